@@ -25,7 +25,14 @@ bool Bonds::may_be_held(TimePoint now, MemberIndex member) const {
 void Bonds::look(TimePoint now) {
   const std::size_t count = context_.keeps_streams ? context_.config.bonds : 0;
   const bool news = table_.epoch() != seen_epoch_ || now >= again_at_;
-  if (count == 0 || context_.leaving || context_.catching_up || now < look_at_ || !news) return;
+  if (count == 0 || context_.leaving) return;
+  if (context_.catching_up) {
+    // Thousands are content at about the same time. Their streams are not to come all at once.
+    const Duration spread = opening_gap * static_cast<Duration::rep>(table_.size());
+    look_at_ = now + context_.rng.below(spread);
+    return;
+  }
+  if (now < look_at_ || !news) return;
   // To look at all takes a while where there are very many.
   constexpr std::size_t looked_at_once = 4096;
   look_at_ = now + context_.config.probing_interval * (1 + table_.size() / looked_at_once);
@@ -102,7 +109,8 @@ void Bonds::on_end(TimePoint now, StreamId stream, const Error* why, bool refuse
                                   {{"why", std::string_view{why->detail}}});
   }
   const auto member = table_.find(bond.who->name());
-  if (!bond.holds || now - bond.since < std::chrono::seconds{1}) {
+  const bool dropped = bond.holds && now - bond.since < std::chrono::seconds{1};
+  if (!bond.holds || dropped) {
     const bool knows_bonds = why != nullptr || (member && comparison_.is_ours(*member));
     pass_over(now, bond.who, knows_bonds ? failed_for : declined_for);
     // Many nodes of one process run out of descriptors together; and in a cluster of memberlist's
@@ -113,6 +121,11 @@ void Bonds::on_end(TimePoint now, StreamId stream, const Error* why, bool refuse
   if (!bond.holds && !refused) return;
   if (!member || table_[*member].identity->endpoint() != bond.who->endpoint()) return;
   checks_.begin(now, *member, bond.holds ? Checks::Why::bond_ended : Checks::Why::refused, now);
+  // Whoever has no descriptor to spare agrees, and hangs up. Nodes of one process all do.
+  if (dropped && !drops_.take(now)) {
+    look_at_ = now + short_for;
+    return;
+  }
   // Those behind it in the ring have lost one who would notice, and may have died with it. And it
   // may be well: then it is held again.
   look_at_ = now;

@@ -21,6 +21,7 @@
 #include "swim/checks.h"
 #include "swim/comparison.h"
 #include "swim/context.h"
+#include "swim/credit.h"
 #include "swim/exchanges.h"
 #include "swim/member_table.h"
 
@@ -57,6 +58,7 @@ class Bonds {
   static constexpr Duration declined_for = std::chrono::hours{1};  // by who knows no bonds
   static constexpr Duration failed_for = std::chrono::minutes{1};  // by anybody, or no way there
   static constexpr Duration short_for = std::chrono::minutes{10};
+  static constexpr Duration opening_gap = std::chrono::milliseconds{6};  // for each member
   static constexpr std::size_t passed_over_most = 256;
   static constexpr int declined_most = 3;  // in a row; then nobody is asked for a while
 
@@ -91,6 +93,7 @@ class Bonds {
   TimePoint look_at_{};              // not before
   TimePoint again_at_ = never;       // somebody is no longer passed over
   int declined_ = 0;                 // so many in a row kept none
+  Credit drops_{2, failed_for / 2};  // bonds that end as soon as they hold
   bool asks_strangers_ = true;       // who may not know bonds
   bool told_short_ = false;
 };

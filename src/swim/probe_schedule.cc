@@ -15,16 +15,15 @@ void ProbeSchedule::on_wall_clock(Duration ahead) {
 }
 
 bool ProbeSchedule::holds() const {
-  return ahead_ && context_.config.staggered_probes &&
+  return ahead_ && !context_.catching_up && context_.config.staggered_probes &&
          context_.config.probe_order == ProbeOrder::round_robin;
 }
 
 void ProbeSchedule::refresh(TimePoint now) {
   if (table_.passages() == seen_ || now < look_at_) return;
-  // To sort all takes a while where there are many, and as thousands start, some always come.
+  // To sort all takes a while where there are many.
   constexpr std::size_t sorted_at_once = 512;
-  const std::size_t seldom = context_.catching_up ? 4 : 1;
-  look_at_ = now + context_.config.probing_interval * (seldom * table_.size() / sorted_at_once);
+  look_at_ = now + context_.config.probing_interval * (table_.size() / sorted_at_once);
   seen_ = table_.passages();
   struct Place {
     std::uint64_t hash = 0;

@@ -69,6 +69,10 @@ class BondsTest : public testing::Test {
                                             wire::Ack{.sequence = ping.sequence, .keep = keep});
       }
       case StreamOrder::Kind::keep:
+        if (hang_up) {
+          ++hung_up;
+          return bench.node.on_stream_closed(bench.now, order.stream, nullptr);
+        }
         held[order.stream.value()] = to[order.stream.value()];
         return;
       default:
@@ -117,6 +121,8 @@ class BondsTest : public testing::Test {
   MachineBench bench{holding(), nullptr, 1, nullptr, false, nullptr, true};
   std::map<std::uint32_t, Endpoint> to, held;
   int opened = 0;
+  bool hang_up = false;  // right after they have agreed
+  int hung_up = 0;
 };
 
 TEST_F(BondsTest, AreHeldToTheNextTwoInTheRing) {
@@ -170,6 +176,16 @@ TEST_F(BondsTest, WhereAFewHaveNoRoomTheOthersAreNotAsked) {
   EXPECT_EQ(opened, 3);
   pass(60s, true);
   EXPECT_EQ(names(), next_two('i'));
+}
+
+TEST_F(BondsTest, WhereAFewAgreeAndHangUpTheOthersAreNotAsked) {
+  meet(20);
+  hang_up = true;
+  pass(2min);
+  EXPECT_LE(hung_up, 4);
+  hang_up = false;
+  pass(10min);
+  EXPECT_EQ(names(), next_two('t'));
 }
 
 // Who is next in the ring changes with each that comes.
