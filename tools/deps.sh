@@ -17,6 +17,7 @@ build libasio-dev                           headers of the Asio body; nothing of
 build liburing-dev                          the io_uring body; 2.3 or later
 build libssl-dev                            OpenSSL 3: AES-GCM
 build libc-ares-dev                         c-ares: host names of seeds
+build libre2-dev                            RE2: filters of Serf's queries
 build zlib1g-dev                            CRC-32
 build libcli11-dev                          the command's options
 build libfmt-dev                            the command's output

@@ -29,9 +29,9 @@ LAW = {
     "cluster": ["runtime", "serf"],
     "capi": ["cluster"],
     "agent": ["cluster"],
-    "cli": ["cluster"],
+    "cli": ["agent"],
 }
-PURE = ("base", "wire", "envelope", "swim", "session")  # no clock, chance or thread
+PURE = ("base", "wire", "envelope", "swim", "session", "serf")  # no clock, chance or thread
 NO_SYSTEM = PURE[1:]  # and nothing of the operating system; base turns text into addresses with it
 
 # Public headers by the layer that implements them; those of base are not listed.
@@ -39,6 +39,9 @@ PUBLIC_LAYER = {
     "wire/": "wire",
     "swim/": "swim",
     "session/": "session",
+    "serf/": "serf",
+    "serf.h": "cluster",
+    "asio_serf.h": "cluster",
     "asio_loop.h": "runtime",
     "asio_names.h": "runtime",
     "reactor.h": "runtime",
@@ -61,8 +64,9 @@ PUBLIC_LAYER = {
 # These folders meet the library as a user does; the exceptions are theirs by design.
 PUBLIC_ONLY = {
     "src/capi": ["capi/", "runtime/posix/ready_flag.h"],
-    "src/cli": ["cli/"],
-    "src/agent": ["agent/"],
+    "src/cli": ["cli/", "agent/", "base/key_text.h"],
+    "src/agent": ["agent/", "base/key_text.h", "base/text.h", "runtime/posix/replace_file.h",
+                  "runtime/sockets/fd.h", "wire/value_scanner.h"],
     "sim": ["sim/", "runtime/virtual/", "runtime/driver.h", "runtime/turn_buffers.h"],
     "examples": [],
 }
@@ -71,9 +75,10 @@ PUBLIC_ONLY = {
 THIRD_PARTY = {
     "openssl/": ("src/envelope/cipher.", "tests/"),
     "zlib.h": ("src/envelope/",),
+    "re2/": ("src/serf/pattern.cc",),
     "ares": ("src/runtime/resolver/",),
     "liburing": ("src/runtime/io_uring/",),
-    "asio": ("src/runtime/reactor/", "include/gossipod/asio", "examples/", "tests/"),
+    "asio": ("src/runtime/reactor/", "src/agent/", "include/gossipod/asio", "examples/", "tests/"),
     "boost/": ("include/gossipod/asio_names.h", "tests/"),
     "CLI/": ("src/cli/", "src/agent/", "sim/"),
     "fmt/": ("src/cli/", "src/agent/", "sim/", "include/gossipod/fmt.h", "tests/"),

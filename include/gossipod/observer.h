@@ -96,6 +96,23 @@ struct Fact {
     // warning: why. No idle streams are kept to others (`with_bonds`), for a while: a process that
     // dies is found by pings then, up to a second later.
     no_bonds = 28,
+    // warning: member, remedy. Once: that member is Serf's, and we are a plain `Gossipod`, which
+    // answers no queries, follows no change of keys, and is seen to fail when it leaves.
+    serf_missing = 29,
+    // info: event (`member-join`, `member-leave`, `member-failed`, `member-update`, `member-reap`),
+    // member, ip, forced (1: by a force-leave). In Serf's layer, before events are coalesced.
+    serf_member = 30,
+    // warning, limited: what, reason. Serf's layer did not take a message, or had no room for it.
+    serf_dropped = 31,
+    // error: file, reason. The snapshot or the keyring could not be written. A warning: a line of
+    // the snapshot was left out.
+    serf_file = 32,
+    // info, or warning: member, address. We joined a member that the snapshot remembered; a
+    // warning, and both empty: none of them answered.
+    serf_rejoined = 33,
+    // warning, or error: ours, votes. Somebody else has our name, and the members were asked whose
+    // it is. An error: we have lost, and stop.
+    serf_name_vote = 34,
   };
   using Value = std::variant<std::uint64_t, std::int64_t, std::string_view>;
   using Field = std::pair<std::string_view, Value>;

@@ -47,7 +47,23 @@ std::optional<Key> from_hex(std::string_view text) {
   return key;
 }
 
-// The standard alphabet, padded to fours, as `serf keygen` prints it.
+}  // namespace
+
+std::string to_base64(Bytes bytes) {
+  constexpr std::string_view alphabet =
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+  std::string text;
+  for (std::size_t at = 0; at < bytes.size(); at += 3) {
+    const std::size_t taken = std::min<std::size_t>(3, bytes.size() - at);
+    std::uint32_t group = 0;
+    for (std::size_t i = 0; i < 3; ++i) group = group << 8 | (i < taken ? bytes[at + i] : 0u);
+    for (std::size_t i = 0; i < 4; ++i) {
+      text += i <= taken ? alphabet[group >> (18 - 6 * i) & 0x3F] : '=';
+    }
+  }
+  return text;
+}
+
 std::optional<Key> from_base64(std::string_view text) {
   if (text.size() % 4 != 0) return std::nullopt;
   std::size_t padding = 0;
@@ -71,8 +87,6 @@ std::optional<Key> from_base64(std::string_view text) {
   if (bits != 0) return std::nullopt;  // the unused bits of the last digit
   return key;
 }
-
-}  // namespace
 
 Result<Key> key_from_text(std::string_view given) {
   const std::string_view text = trimmed(given);

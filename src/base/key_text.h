@@ -1,10 +1,13 @@
 // Keys as people write them: hex or base64. Nothing here, and no error text, ever shows one.
 #pragma once
 
+#include <gossipod/bytes.h>
 #include <gossipod/error.h>
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -13,6 +16,10 @@ namespace gossipod {
 [[nodiscard]] constexpr bool is_key_size(std::size_t bytes) {
   return bytes == 16 || bytes == 24 || bytes == 32;  // AES-128, AES-192, AES-256
 }
+
+// The standard alphabet, padded to fours, as `serf keygen` prints it.
+[[nodiscard]] std::string to_base64(Bytes bytes);
+[[nodiscard]] std::optional<std::vector<std::uint8_t>> from_base64(std::string_view text);
 
 // Blanks and line ends around it do not count: it may come from a file.
 // invalid_config, field "key": neither hex nor base64, or not of such a size.

@@ -125,6 +125,12 @@ constexpr Name<Fact::Id> fact_names[] = {
     {Fact::Id::address_chosen, "address_chosen"},
     {Fact::Id::isolated, "isolated"},
     {Fact::Id::no_bonds, "no_bonds"},
+    {Fact::Id::serf_missing, "serf_missing"},
+    {Fact::Id::serf_member, "serf_member"},
+    {Fact::Id::serf_dropped, "serf_dropped"},
+    {Fact::Id::serf_file, "serf_file"},
+    {Fact::Id::serf_rejoined, "serf_rejoined"},
+    {Fact::Id::serf_name_vote, "serf_name_vote"},
 };
 static_assert(gapless(fact_names));
 

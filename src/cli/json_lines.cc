@@ -6,6 +6,7 @@
 #include <chrono>
 #include <string>
 
+#include "base/key_text.h"
 #include "cli/text.h"
 
 namespace gossipod::cli {

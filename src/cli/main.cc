@@ -13,6 +13,7 @@
 #include <string>
 #include <utility>
 
+#include "base/key_text.h"
 #include "cli/demo.h"
 #include "cli/key_sources.h"
 #include "cli/node_command.h"
@@ -39,7 +40,7 @@ int print_key() {
     std::fputs("gossipod: the system gives no random bytes\n", stderr);
     return 1;
   }
-  std::puts(gossipod::cli::to_base64(key).c_str());
+  std::puts(gossipod::to_base64(key).c_str());
   if (gossipod::cli::is_open_to_all(STDOUT_FILENO)) {
     std::fputs("gossipod: any user can read that file; chmod o-r it\n", stderr);
   }

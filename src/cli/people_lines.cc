@@ -7,6 +7,7 @@
 #include <array>
 #include <chrono>
 
+#include "base/key_text.h"
 #include "cli/text.h"
 
 namespace gossipod::cli {

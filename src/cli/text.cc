@@ -54,21 +54,6 @@ std::string to_hex(std::string_view bytes) {
   return hex;
 }
 
-std::string to_base64(Bytes bytes) {
-  constexpr std::string_view alphabet =
-      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  std::string text;
-  for (std::size_t at = 0; at < bytes.size(); at += 3) {
-    const std::size_t taken = std::min<std::size_t>(3, bytes.size() - at);
-    std::uint32_t group = 0;
-    for (std::size_t i = 0; i < 3; ++i) group = group << 8 | (i < taken ? bytes[at + i] : 0u);
-    for (std::size_t i = 0; i < 4; ++i) {
-      text += i <= taken ? alphabet[group >> (18 - 6 * i) & 0x3F] : '=';
-    }
-  }
-  return text;
-}
-
 std::string escaped(std::string_view bytes) {
   std::string text;
   for (std::size_t at = 0; at < bytes.size();) {

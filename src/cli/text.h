@@ -12,7 +12,6 @@ namespace gossipod::cli {
 
 [[nodiscard]] bool is_utf8(std::string_view bytes);
 [[nodiscard]] std::string to_hex(std::string_view bytes);
-[[nodiscard]] std::string to_base64(Bytes bytes);
 
 // For a terminal: control characters, and all that is not UTF-8, become \xNN, so that nobody's
 // name or metadata can move the cursor or forge a line.

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "base/key_text.h"
+
 #include <chrono>
 
 namespace gossipod::cli {
