@@ -44,7 +44,7 @@ add_library(gossipod_cli STATIC
   run_command.cc run_options.cc seed_lists.cc seed_watch.cc service_process.cc shell_command.cc
   signal_relay.cc signal_watch.cc text.cc trace_observer.cc version.cc words.cc)
 target_link_libraries(gossipod_cli PRIVATE gossipod_options PUBLIC
-  gossipod_cluster CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)
+  gossipod_agent CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)
 gossipod_quick(gossipod_cli)
 
 add_executable(gossipod_command main.cc)

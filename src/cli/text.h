@@ -8,14 +8,14 @@
 #include <string>
 #include <string_view>
 
+#include "agent/text.h"
+
 namespace gossipod::cli {
 
-[[nodiscard]] bool is_utf8(std::string_view bytes);
-[[nodiscard]] std::string to_hex(std::string_view bytes);
+using agent::escaped;
+using agent::is_utf8;
 
-// For a terminal: control characters, and all that is not UTF-8, become \xNN, so that nobody's
-// name or metadata can move the cursor or forge a line.
-[[nodiscard]] std::string escaped(std::string_view bytes);
+[[nodiscard]] std::string to_hex(std::string_view bytes);
 
 // 64 bit FNV-1a in hex: names a message that is too long to show.
 [[nodiscard]] std::string digest(std::string_view bytes);

@@ -1,0 +1,34 @@
+# `gossipod agent` and its clients. They need Asio; without it only what the other commands use of
+# this folder is built.
+set(without "Without the command: -DGOSSIPOD_COMMAND=OFF")
+gossipod_need(fmt libfmt-dev ${without})
+gossipod_need(nlohmann_json nlohmann-json3-dev ${without})
+
+add_library(gossipod_agent STATIC text.cc)
+target_link_libraries(gossipod_agent PRIVATE gossipod_options PUBLIC
+  gossipod_cluster fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)
+if(NOT GOSSIPOD_WITH_ASIO)
+  return()
+endif()
+
+target_compile_definitions(gossipod_agent INTERFACE GOSSIPOD_WITH_AGENT)
+target_sources(gossipod_agent PRIVATE
+  event_filter.cc flags.cc log.cc)
+
+foreach(folder rpc client)
+  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
+    add_subdirectory(${folder})
+  endif()
+endforeach()
+
+# Asio and JSON cost far more than our own lines, so each folder is compiled as one source.
+get_target_property(sources gossipod_agent SOURCES)
+foreach(source IN LISTS sources)
+  get_filename_component(path ${source} ABSOLUTE)
+  get_filename_component(folder ${path} DIRECTORY)
+  get_filename_component(group ${folder} NAME)
+  set_source_files_properties(${path} PROPERTIES UNITY_GROUP ${group})
+endforeach()
+set_target_properties(gossipod_agent PROPERTIES
+  UNITY_BUILD ${GOSSIPOD_QUICK_BUILD} UNITY_BUILD_MODE GROUP)
+target_compile_options(gossipod_agent PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)

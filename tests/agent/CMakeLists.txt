@@ -1,0 +1,14 @@
+# `gossipod agent` and its clients, as processes.
+if(NOT TARGET gossipod_command OR NOT GOSSIPOD_WITH_ASIO)
+  return()
+endif()
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+
+# gossipod_agent_test(name label script.py arguments...): agents.py finds the command.
+function(gossipod_agent_test name label script)
+  add_test(NAME ${name}
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
+  set_tests_properties(${name} PROPERTIES TIMEOUT 300 LABELS ${label} SKIP_RETURN_CODE 77
+    ENVIRONMENT GOSSIPOD_COMMAND=$<TARGET_FILE:gossipod_command>)
+  add_dependencies(tests_${label} gossipod_command)
+endfunction()
