@@ -66,7 +66,7 @@ PUBLIC_ONLY = {
     "src/capi": ["capi/", "runtime/posix/ready_flag.h"],
     "src/cli": ["cli/", "agent/", "base/key_text.h"],
     "src/agent": ["agent/", "base/key_text.h", "base/text.h", "runtime/posix/replace_file.h",
-                  "runtime/sockets/fd.h", "wire/value_scanner.h"],
+                  "runtime/sockets/fd.h", "wire/reader.h", "wire/value_scanner.h", "wire/writer.h"],
     "sim": ["sim/", "runtime/virtual/", "runtime/driver.h", "runtime/turn_buffers.h"],
     "examples": [],
 }

@@ -203,6 +203,37 @@ inline constexpr std::size_t host_threads_max = 256;
 // servers: for DNS.
 inline constexpr std::size_t dns_servers_max = 8;
 
+// --- The agent's RPC
+
+// connections: of clients; half of the descriptors that a process usually has. Past it: the oldest
+// one without handshake or token is closed, or else the new one.
+inline constexpr std::size_t rpc_connections_max = 512;
+// seconds: for handshake and token, for the rest of a request that has begun, and for a client to
+// take any of the output that waits. Past it: the connection is closed.
+inline constexpr std::size_t rpc_patience_seconds = 10;
+// bytes: a header or a body until handshake and token are accepted, besides the token's length.
+// Past it: the connection is closed.
+inline constexpr std::size_t rpc_greeting_bytes_max = 4096;
+// bytes: a header or a body after that. Past it: the connection is closed.
+inline constexpr std::size_t rpc_request_bytes_max = 2'097'152;
+// values: in a header or a body of a request. Past it: the connection is closed.
+inline constexpr std::size_t rpc_request_items_max = 16'384;
+// levels: values inside each other; the protocol needs 4. Past it: the connection is closed.
+inline constexpr std::size_t rpc_depth_max = 16;
+// bytes: records that wait for one client. Past it: the connection is closed.
+inline constexpr std::size_t rpc_backlog_bytes_max = 8'388'608;
+// filters: event streams of one connection, and tags in a filter of members. Past it: an error.
+inline constexpr std::size_t rpc_filters_max = 64;
+// bytes: the filter of an event stream. Past it: an error.
+inline constexpr std::size_t rpc_filter_bytes_max = 4096;
+// queries: that one connection may still respond to. Past it: the oldest is forgotten.
+inline constexpr std::size_t rpc_pending_queries_max = 4096;
+// bytes: a response, as the commands take it; 100,000 members with full tags fit. Past it: the
+// command fails.
+inline constexpr std::size_t rpc_response_bytes_max = 134'217'728;
+// values: in such a response. Past it: the command fails.
+inline constexpr std::size_t rpc_response_items_max = 8'388'608;
+
 // --- Seeds that are host names
 
 // bytes: a host name; DNS's own. Past it: the seed is refused.
