@@ -26,8 +26,8 @@ void Bonds::look(TimePoint now) {
   const std::size_t count = context_.keeps_streams ? context_.config.bonds : 0;
   const bool news = table_.epoch() != seen_epoch_ || now >= again_at_;
   if (count == 0 || context_.leaving) return;
-  if (context_.catching_up) {
-    // Thousands are content at about the same time. Their streams are not to come all at once.
+  if (context_.in_a_crowd) {
+    // All are content at about the same time. Their streams are not to come all at once.
     const Duration spread = opening_gap * static_cast<Duration::rep>(table_.size());
     look_at_ = now + context_.rng.below(spread);
     return;
@@ -101,13 +101,7 @@ void Bonds::on_end(TimePoint now, StreamId stream, const Error* why, bool refuse
   if (found == bonds_.end()) return;
   const Bond bond = std::move(*found);
   bonds_.erase(found);
-  if (why != nullptr && why->code == Errc::system) {
-    look_at_ = now + short_for;
-    seen_epoch_ = 0;
-    if (std::exchange(told_short_, true)) return;
-    return context_.reporter.tell(now, Fact::Level::warning, Fact::Id::no_bonds,
-                                  {{"why", std::string_view{why->detail}}});
-  }
+  if (why != nullptr && why->code == Errc::system) return on_short(now, *why);
   const auto member = table_.find(bond.who->name());
   const bool dropped = bond.holds && now - bond.since < std::chrono::seconds{1};
   if (!bond.holds || dropped) {
@@ -132,6 +126,15 @@ void Bonds::on_end(TimePoint now, StreamId stream, const Error* why, bool refuse
   seen_epoch_ = 0;
   look(now);
   again_at_ = std::min(again_at_, now + context_.config.probing_interval);
+}
+
+// Our process has no descriptors to spare.
+void Bonds::on_short(TimePoint now, const Error& why) {
+  look_at_ = now + short_for;
+  seen_epoch_ = 0;
+  if (std::exchange(told_short_, true)) return;
+  context_.reporter.tell(now, Fact::Level::warning, Fact::Id::no_bonds,
+                         {{"why", std::string_view{why.detail}}});
 }
 
 void Bonds::leave() {
@@ -160,8 +163,10 @@ bool Bonds::accept(StreamId stream, const Endpoint& from) {
   return true;
 }
 
-void Bonds::on_accepted_end(StreamId stream) {
-  std::erase_if(accepted_, [&](const Accepted& one) { return one.stream == stream; });
+void Bonds::on_accepted_end(TimePoint now, StreamId stream, const Error* why) {
+  const auto ended =
+      std::erase_if(accepted_, [&](const Accepted& one) { return one.stream == stream; });
+  if (ended > 0 && why != nullptr && why->code == Errc::system) on_short(now, *why);
 }
 
 }  // namespace gossipod::swim

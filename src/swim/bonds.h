@@ -52,7 +52,7 @@ class Bonds {
 
   // --- Others'. False: there is no room.
   [[nodiscard]] bool accept(StreamId stream, const Endpoint& from);
-  void on_accepted_end(StreamId stream);
+  void on_accepted_end(TimePoint now, StreamId stream, const Error* why);
 
  private:
   static constexpr Duration declined_for = std::chrono::hours{1};  // by who knows no bonds
@@ -78,6 +78,7 @@ class Bonds {
   };
   [[nodiscard]] bool may_be_held(TimePoint now, MemberIndex member) const;
   void open_next(TimePoint now);
+  void on_short(TimePoint now, const Error& why);
   void pass_over(TimePoint now, IdentityRef who, Duration how_long);
 
   Context& context_;

@@ -49,6 +49,10 @@ class CatchUp {
   [[nodiscard]] bool keeps_to_itself(std::size_t members) const {
     return active() && members > large_from;
   }
+  // Hundreds come at once: who is next to whom changes all the time.
+  [[nodiscard]] bool in_a_crowd(std::size_t members) const {
+    return active() && members > crowd_from;
+  }
   // So many of the latest are told of again by who is content: if somebody never heard of them, it
   // hears it now.
   [[nodiscard]] static std::size_t reminded(std::size_t members) {
@@ -58,7 +62,8 @@ class CatchUp {
   [[nodiscard]] static std::size_t oldest_asked(std::size_t places);
 
  private:
-  static constexpr std::uint64_t burst = 8;  // more members heard of within burst_window
+  static constexpr std::size_t crowd_from = 256;  // members
+  static constexpr std::uint64_t burst = 8;       // more members heard of within burst_window
   static constexpr Duration burst_window = std::chrono::seconds{1};
   static constexpr Duration shortest_pause = std::chrono::milliseconds{250};
   // For each so many members as long again. Among many longer still: whoever asks sooner keeps the

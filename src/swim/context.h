@@ -135,6 +135,7 @@ struct Context {
   bool leaving = false;           // from leave() on, for good
   bool moving = false;            // others hear our goodbye from the old address
   bool catching_up = false;       // thousands are starting: see CatchUp
+  bool in_a_crowd = false;        // hundreds are, or more
 };
 
 }  // namespace gossipod::swim

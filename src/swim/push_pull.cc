@@ -67,6 +67,7 @@ void PushPull::watch(TimePoint now) {
   const bool kept = catch_up_.keeps_to_itself(table_.size());
   if (kept != context_.catching_up) claims_.forget_newcomers();  // all ask, or have asked
   context_.catching_up = kept;
+  context_.in_a_crowd = catch_up_.in_a_crowd(table_.size());
   claims_.keep_to_ourselves(kept);
 }
 

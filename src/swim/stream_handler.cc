@@ -182,7 +182,7 @@ void StreamHandler::on_unanswered(TimePoint now, const Exchange& ping, const Err
 }
 
 void StreamHandler::on_closed(TimePoint now, StreamId stream, const Error* why) {
-  if (stream.incoming()) return bonds_.on_accepted_end(stream);
+  if (stream.incoming()) return bonds_.on_accepted_end(now, stream, why);
   const Exchange* exchange = exchanges_.find(stream);
   if (exchange == nullptr) return;
   if (why == nullptr && exchange->kind != Exchange::Kind::user) {

@@ -189,8 +189,8 @@ TEST_F(BondsTest, WhereAFewAgreeAndHangUpTheOthersAreNotAsked) {
 }
 
 // Who is next in the ring changes with each that comes.
-TEST_F(BondsTest, AsThousandsStartNobodyIsHeldYet) {
-  for (int i = 0; i < 1300; ++i) bench.hear_alive("m" + std::to_string(i), 2, 1);
+TEST_F(BondsTest, AsHundredsStartNobodyIsHeldYet) {
+  for (int i = 0; i < 300; ++i) bench.hear_alive("m" + std::to_string(i), 2, 1);
   EXPECT_EQ(asked_in_vain(10s), 0);
   EXPECT_GT(asked_in_vain(80s), 0);
 }
