@@ -67,8 +67,13 @@ void Prober::start(TimePoint now) {
   tick_at_ = schedule_.holds() ? schedule_.next_turn(now) : tick_after(now, interval, interval);
   if (!target) return;
   const Row& row = table_[*target];
-  const Duration ack_timeout = context_.health.stretch(until_others_are_asked());
-  const Duration verdict = context_.health.stretch(context_.config.indirect_ack_timeout);
+  Duration ack_timeout = context_.health.stretch(until_others_are_asked());
+  Duration verdict = context_.health.stretch(context_.config.indirect_ack_timeout);
+  if (context_.catching_up && context_.config.adaptive_ack_timeout) {
+    // All are busy with whole tables, and answer late. To ask again would make them later still.
+    ack_timeout = context_.config.ack_timeout * context_.config.health_max_multiplier;
+    verdict = context_.config.indirect_ack_timeout * context_.config.health_max_multiplier;
+  }
   probe_ = Probe{.target = *target,
                  .identity = row.identity,
                  .incarnation = row.incarnation,
