@@ -37,6 +37,8 @@ foreach(link IN LISTS links)
     set(package liburing-dev)
     if(name STREQUAL "cares")
       set(package libc-ares-dev)
+    elseif(name STREQUAL "re2")
+      set(package libre2-dev)
     endif()
     string(APPEND GOSSIPOD_FIND_DEPENDENCIES "  find_package(PkgConfig QUIET)\n"
       "  if(PKG_CONFIG_FOUND)\n"
@@ -44,7 +46,8 @@ foreach(link IN LISTS links)
       "  endif()\n"
       "  gossipod_needs(${link} \"${package} and pkg-config\")\n")
     list(APPEND pc_modules ${${name}_MODULE_NAME})
-    list(APPEND pc_libraries -l${${name}_LIBRARIES})
+    list(TRANSFORM ${name}_LIBRARIES PREPEND -l OUTPUT_VARIABLE flags)
+    list(APPEND pc_libraries ${flags})
   else()
     message(FATAL_ERROR "cmake/install.cmake does not know how users find ${link}")
   endif()

@@ -36,14 +36,21 @@ endfunction()
 
 set(liburing_MODULE_NAME liburing)
 set(cares_MODULE_NAME libcares)
+set(re2_MODULE_NAME re2)
 if(PKG_CONFIG_FOUND)
   pkg_check_modules(liburing QUIET IMPORTED_TARGET "${liburing_MODULE_NAME}>=2.3")
   pkg_check_modules(cares QUIET IMPORTED_TARGET ${cares_MODULE_NAME})
+  pkg_check_modules(re2 QUIET IMPORTED_TARGET ${re2_MODULE_NAME})
 endif()
 gossipod_part(IO_URING "${liburing_FOUND}"
   "no io_uring body, for there is no liburing 2.3 (Debian: liburing-dev and pkg-config)")
 gossipod_part(CARES "${cares_FOUND}"
   "seeds are IP addresses, for there is no c-ares (Debian: libc-ares-dev and pkg-config)")
+gossipod_part(RE2 "${re2_FOUND}"
+  "Serf's filters match no tags, for there is no RE2 (Debian: libre2-dev and pkg-config)")
+if(TARGET PkgConfig::re2)  # some versions ask for -std=c++11
+  set_property(TARGET PkgConfig::re2 PROPERTY INTERFACE_COMPILE_OPTIONS "")
+endif()
 
 # Many machines forbid io_uring, so Asio is not left out by chance: whoever builds gossipod by
 # itself has to say so. It needs exceptions.

@@ -107,6 +107,8 @@ class AsioGossipod {
   }
 
  private:
+  friend class AsioSerf;
+
   // One operation under way. It belongs to the handler's executor, so whoever tells the outcome on
   // another thread hands it over, and must not be the one who destroys it: the executor's context
   // may be gone as soon as the handler has run.

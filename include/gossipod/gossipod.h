@@ -150,6 +150,7 @@ class GOSSIPOD_EXPORT Gossipod {
  private:
   friend class Async;
   friend class Host;
+  friend class Serf;
   class Impl;
   explicit Gossipod(std::shared_ptr<Impl> impl);
   std::shared_ptr<Impl> impl_;

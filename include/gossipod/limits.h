@@ -244,6 +244,51 @@ inline constexpr std::size_t addresses_per_name_max = 32;
 // seeds: kept, and looked up again as long as we run. Past it: the first ones stay.
 inline constexpr std::size_t seed_names_max = 64;
 
+// --- Serf's layer
+
+// bytes: a user event, whatever is configured; Serf's. Past it: `invalid_config`; of others,
+// `serf_dropped`.
+inline constexpr std::size_t serf_event_bytes_max = 9216;
+// bytes: a response to a query, by stream. Past it: `too_large`; of others, `serf_dropped`.
+inline constexpr std::size_t serf_response_bytes_max = 1 << 20;
+// bytes: replies to one query that wait to be fetched. Past it: `serf_dropped`.
+inline constexpr std::size_t serf_replies_bytes_max = 64 << 20;
+// queries: of ours that run, and of others that can be answered. Past it: `busy`; of others, the
+// oldest is over.
+inline constexpr std::size_t serf_queries_max = 4096;
+// requests: about keys that wait, for their turn or for the disk. Past it: `busy`.
+inline constexpr std::size_t serf_key_changes_max = 64;
+// messages: intents, queries and events that wait for gossip, each; Serf's. Past it: what was told
+// most often goes, `serf_dropped`; an event of our own, `busy`.
+inline constexpr std::size_t serf_queue_max = 4096;
+// members: up to so many are each sent what begins with us, beside gossip. Past it: gossip alone.
+inline constexpr std::size_t serf_told_directly_max = 256;
+// ticks: of the Lamport clocks for which events and queries are remembered; Serf's. Past it: what
+// is older is `serf_dropped`.
+inline constexpr std::size_t serf_history = 512;
+// bytes: of the events that are remembered, and of the queries. Past it: the oldest count as too
+// old.
+inline constexpr std::size_t serf_history_bytes_max = 8 << 20;
+// ticks: that one message may be ahead of our Lamport clock. Past it: `serf_dropped`; a push-pull
+// sets the clock.
+inline constexpr std::size_t serf_clock_jump_max = 1 << 30;
+// members: listed as failed or left; and unknown names of which an intent is kept. Past it: the
+// next is reaped early; an intent is `serf_dropped`.
+inline constexpr std::size_t serf_absent_max = 16'384;
+// events: in one window of coalescing. Past it: the window ends.
+inline constexpr std::size_t serf_coalesced_max = 4096;
+// entries: in all lists and maps of one message or state. Past it: `serf_dropped`.
+inline constexpr std::size_t serf_items_max = 262'144;
+// bytes: a regular expression, and all filters of a query. Past it: `invalid_config`,
+// `serf_dropped`.
+inline constexpr std::size_t serf_pattern_bytes_max = 4096;
+// bytes: a compiled regular expression. Past it: it matches nothing, `serf_dropped`.
+inline constexpr std::size_t serf_pattern_memory_max = 256 << 10;
+// bytes: a snapshot may grow to this, or to twice what it needs. Past it: it is written anew.
+inline constexpr std::size_t serf_snapshot_compacted_from = 128 << 10;
+// bytes: a snapshot that is read. Past it: `invalid_config`.
+inline constexpr std::size_t serf_snapshot_bytes_max = 64 << 20;
+
 // --- Around a packet
 //
 // What label, encryption and checksum take at most. No bounds, but what the others are made of.

@@ -71,12 +71,12 @@ class GOSSIPOD_EXPORT Serf {
   // invalid_config or system with the field "snapshot": the detail has file, line and remedy.
   [[nodiscard]] static Result<Serf> start(const Config& config, const serf::Options& options = {},
                                           std::shared_ptr<serf::Handler> handler = nullptr,
-                                          Parts parts = {});
+                                          const Parts& parts = {});
   Serf(Serf&& other) noexcept;
   Serf& operator=(Serf&& other) noexcept;
   ~Serf();
 
-  // As Gossipod::join.
+  // As Gossipod::join; but seeds are tried again only with Config::join_retry.
   Result<JoinReport> join(std::string_view seed, Duration longest,
                           serf::Replay replay = serf::Replay::no);
   Result<JoinReport> join(std::span<const std::string> seeds, const JoinOptions& options,

@@ -1,5 +1,5 @@
 gossipod_layer(cluster
-  USES base wire envelope swim session runtime
+  USES base wire envelope swim session runtime serf
   LINKS Threads::Threads
   SOURCES
     async.cc gossipod.cc host.cc node_config.cc node_core.cc own_address.cc to_string.cc
@@ -7,7 +7,12 @@ gossipod_layer(cluster
     events/waiting_event.cc
     join/join.cc join/lookups.cc join/seed_sources.cc join/seeds.cc
     loop/dispatcher.cc loop/shared_loop.cc
-    members/leader.cc members/members.cc members/members_builder.cc members/rendezvous.cc)
+    members/leader.cc members/members.cc members/members_builder.cc members/rendezvous.cc
+    serf/serf.cc serf/serf_core.cc serf/state_files.cc)
+
+# Objects of their own: a program that has no Serf links neither that layer nor RE2.
+set_source_files_properties(serf/serf.cc serf/serf_core.cc serf/state_files.cc
+  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # See events/handler_runner.h.
 set_source_files_properties(events/handler_call.cc PROPERTIES COMPILE_OPTIONS -fexceptions)

@@ -42,6 +42,9 @@ class BroadcastBridge final : public swim::Delegate {
     const Bytes message = broadcasts_.next(room);
     return message.data() != nullptr ? message : next_.next_broadcast(room);
   }
+  Backlog broadcast_backlog() noexcept override {
+    return next_.broadcast_backlog() == Backlog::news ? Backlog::news : Backlog::some;
+  }
   bool take_user_message(const Endpoint& from, Bytes payload, bool reliable) noexcept override {
     return next_.take_user_message(from, payload, reliable);
   }

@@ -20,22 +20,28 @@ using cluster::SharedLoop;
 // --- Beginning and ending
 
 Result<Gossipod> Gossipod::start(const Config& config, Parts parts) {
-  if (auto checked = cluster::check_config(config); !checked) return checked.error();
-  if (parts.loop != nullptr) return Impl::start(config, parts, nullptr, false);
-  auto loop = SharedLoop::start(config.body);
-  if (!loop) return loop.error();
-  return Impl::start(config, parts, *std::move(loop), true);
+  return Impl::start(config, parts, nullptr);
 }
 
 Result<Gossipod> Gossipod::Impl::start(const Config& config, const Parts& parts,
-                                       std::shared_ptr<SharedLoop> loop, bool ends_loop) {
+                                       const std::shared_ptr<cluster::Layer>& layer) {
+  if (auto checked = cluster::check_config(config); !checked) return checked.error();
+  if (parts.loop != nullptr) return start(config, parts, nullptr, false, layer);
+  auto loop = SharedLoop::start(config.body);
+  if (!loop) return loop.error();
+  return start(config, parts, *std::move(loop), true, layer);
+}
+
+Result<Gossipod> Gossipod::Impl::start(const Config& config, const Parts& parts,
+                                       std::shared_ptr<SharedLoop> loop, bool ends_loop,
+                                       const std::shared_ptr<cluster::Layer>& layer) {
   using Core = std::shared_ptr<NodeCore>;
   const auto opened = std::make_shared<Pending<Core>>();
   // What is named here outlives the task, for nobody returns before that has run. And the loop's
   // thread must not be the last owner of `loop`.
   const auto open = [&, opened] {
     if (loop == nullptr) loop = SharedLoop::around(parts.loop);
-    auto core = std::make_shared<NodeCore>(parts);
+    auto core = std::make_shared<NodeCore>(parts, layer);
     const auto begun = core->open(*loop, config);
     if (!begun) core = nullptr;
     opened->tell(begun ? Result<Core>{std::move(core)} : begun.error());

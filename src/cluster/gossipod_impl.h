@@ -27,9 +27,13 @@ class Gossipod::Impl : public std::enable_shared_from_this<Impl> {
   template <class T, class... Parameters>
   using Command = void (cluster::NodeCore::*)(const cluster::PendingPointer<T>&, Parameters...);
 
+  // On Parts::loop, or on one of its own. `layer` may be null.
+  static Result<Gossipod> start(const Config& config, const Parts& parts,
+                                const std::shared_ptr<cluster::Layer>& layer);
   // No loop: on Parts::loop. The loop may be the node's alone, and end with it.
   static Result<Gossipod> start(const Config& config, const Parts& parts,
-                                std::shared_ptr<cluster::SharedLoop> loop, bool ends_loop);
+                                std::shared_ptr<cluster::SharedLoop> loop, bool ends_loop,
+                                const std::shared_ptr<cluster::Layer>& layer = nullptr);
   ~Impl() { stop(); }
   Impl(const Impl&) = delete;
   Impl& operator=(const Impl&) = delete;

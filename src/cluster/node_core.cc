@@ -48,8 +48,9 @@ NodeCore::Done outcome_to(const PendingPointer<T>& pending) {
 
 }  // namespace
 
-NodeCore::NodeCore(const Parts& parts)
+NodeCore::NodeCore(const Parts& parts, std::shared_ptr<Layer> layer)
     : parts_{complete_parts(parts)},
+      layer_{std::move(layer)},
       handled_{parts.handler != nullptr},
       members_{nullptr},
       sources_{[this](const Place& place, SeedSources::Done done) {
@@ -91,13 +92,17 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   node.delegate = delegate();
   node.observer = parts_.observer.get();
   node.counters = &counters;
+  // In Serf whoever has left stays out until it joins again, also if it was a seed.
+  node.retries_seeds = retries_seeds_ = layer_ == nullptr || config.join_retry > Duration{0};
   session::SessionContext around;
   around.entropy = &loop.entropy();
   around.scratch = &shared.scratch();
   around.observer = parts_.observer.get();
   around.counters = &counters;
   around.link_secured = link_->secured();
-  session_.emplace(*fitted, around, swim::Node{*fitted, node, now});
+  session_.emplace(*fitted, around,
+                   layer_ ? Protocol{*layer_, layer_->open(*this, shared, *fitted, node, now)}
+                          : Protocol{swim::Node{*fitted, node, now}});
   driver_->join(*session_, *link_, fitted->packet_bytes);
 
   loop_ = &shared;
@@ -106,15 +111,19 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   make_runner(shared);
   lookups_.begin(loop, config);
   members_ = MembersBuilder{shared.pool()};
-  published_.set_self(session_->machine().self(), loop.body());
+  published_.set_self(machine().self(), loop.body());
   published_.set_running(true);
   look_at_wall_clock_at_ = {};
   tell_started(now, config);
   follow_address();
   publish(now);
-  driver_->touch();
-  loop.reschedule(*driver_);
+  touch();
   return {};
+}
+
+void NodeCore::touch() {
+  driver_->touch();
+  loop_->loop().reschedule(*driver_);
 }
 
 Result<void> NodeCore::attach(SharedLoop& shared, const Config& config) {
@@ -137,15 +146,21 @@ swim::Delegate* NodeCore::delegate() {
 
 void NodeCore::make_runner(SharedLoop& shared) {
   if (!handled_) return;
-  Executor executor = parts_.executor;
-  if (!executor && shared.loop().turned_by_caller()) {
-    // Runs on the loop, so the loop is there.
-    executor = [loop = &shared.loop()](std::function<void()> task) { loop->post(std::move(task)); };
-    handled_here_ = true;
-  }
-  if (!executor) executor = shared.dispatcher().executor();
+  runner_ = std::make_shared<HandlerRunner>(parts_.handler, events_, executor(shared),
+                                            on_handler_failure(shared));
+}
+
+Executor NodeCore::executor(SharedLoop& shared) {
+  if (parts_.executor) return parts_.executor;
+  if (!shared.loop().turned_by_caller()) return shared.dispatcher().executor();
+  handled_here_ = true;
+  // Runs on the loop, so the loop is there.
+  return [loop = &shared.loop()](std::function<void()> task) { loop->post(std::move(task)); };
+}
+
+std::function<void(std::string)> NodeCore::on_handler_failure(SharedLoop& shared) {
   // An observer is called on the loop's thread only.
-  auto on_failure = [core = weak_from_this(), weak = shared.weak_from_this()](std::string what) {
+  return [core = weak_from_this(), weak = shared.weak_from_this()](std::string what) {
     const auto alive = weak.lock();
     if (alive == nullptr) return;
     alive->post([core, what = std::move(what)] {
@@ -156,8 +171,6 @@ void NodeCore::make_runner(SharedLoop& shared) {
                  {{"what", what}});
     });
   };
-  runner_ = std::make_shared<HandlerRunner>(parts_.handler, events_, std::move(executor),
-                                            std::move(on_failure));
 }
 
 void NodeCore::close() {
@@ -167,6 +180,7 @@ void NodeCore::close() {
   tell(shared.loop().now(), Fact::Level::info, Fact::Id::stopped, {});
   driver_->part();
   abandon();
+  if (layer_) layer_->close();
   members_ = MembersBuilder{nullptr};
   events_->close(handled_);
   std::erase(shared.nodes(), this);
@@ -211,7 +225,7 @@ void NodeCore::set_metadata(const PendingPointer<void>& pending, const std::stri
 void NodeCore::send(const PendingPointer<void>& pending, const std::string& member,
                     const std::string& data, bool reliable) {
   if (loop_ == nullptr) return pending->tell(stopped());
-  const swim::Node& known = session_->machine();
+  const swim::Node& known = machine();
   const auto index = known.find(member);
   const swim::MemberView found = index ? known.member(*index) : swim::MemberView{};
   const bool lives = found.state == MemberState::alive || found.state == MemberState::suspect;
@@ -318,13 +332,13 @@ void NodeCore::look_up(const Place& place, std::function<bool()> wanted, Lookups
 }
 
 void NodeCore::remember(const Seed& seed) {
-  sources_.add(seed);
+  if (retries_seeds_) sources_.add(seed);
   if (address_ && seed.place && seed.place->host.empty()) address_->on_seed(seed.place->endpoint);
 }
 
 bool NodeCore::is_own(const Endpoint& endpoint) const {
   if (loop_ == nullptr) return false;
-  const swim::Node& node = session_->machine();
+  const swim::Node& node = machine();
   const swim::MemberView own = node.member(node.self());
   return endpoint == link_->local() || endpoint == own.identity->endpoint();
 }
@@ -357,9 +371,8 @@ void NodeCore::tell_seeds(std::vector<Endpoint> all) {
   if (loop_ == nullptr) return;
   std::erase_if(all, [this](const Endpoint& endpoint) { return is_own(endpoint); });
   if (address_) address_->on_seeds(all);
-  session_->machine().on_seeds(loop_->loop().now(), all);
-  driver_->touch();
-  loop_->loop().reschedule(*driver_);
+  machine().on_seeds(loop_->loop().now(), all);
+  touch();
 }
 
 // --- The address that others are told
@@ -389,7 +402,7 @@ void NodeCore::tell_address(const OwnAddress::Choice& choice) {
 }
 
 std::vector<Endpoint> NodeCore::some_neighbours() const {
-  const swim::Node& node = session_->machine();
+  const swim::Node& node = machine();
   std::vector<Endpoint> found;
   for (std::uint32_t place = 0; place < node.slots(); ++place) {
     const swim::MemberView member = node.member(MemberIndex{place});
@@ -416,10 +429,11 @@ void NodeCore::publish(TimePoint now) {
   loop_->pool()->collect();
   events_->reclaim();
   // First the members, then what happened to them: who hears of it can look.
-  if (members_.update(session_->machine())) {
+  if (members_.update(machine())) {
     published_.set_members(members_.current());
     std::erase_if(watches_, [&](const Watch& watch) { return watch.told(members_.current()); });
   }
+  if (layer_) layer_->publish();
   bool arrived = false;
   while (auto event = session_->poll_event()) {
     if (event->kind == swim::Event::Kind::done || event->kind == swim::Event::Kind::pong) {
@@ -433,13 +447,14 @@ void NodeCore::publish(TimePoint now) {
       }
       continue;
     }
+    if (event->kind == swim::Event::Kind::join) notice_serf(now, *event->who);
     if (events_->push(to_waiting(std::move(*event)))) {
       arrived = true;
     } else {
       published_.counters().add(Counter::user_messages_dropped);
     }
   }
-  if (session_->machine().poll_seeds()) {
+  if (machine().poll_seeds()) {
     loop_->post([weak = weak_from_this()] {
       if (const auto core = weak.lock()) core->sources_.ask();
     });
@@ -447,7 +462,7 @@ void NodeCore::publish(TimePoint now) {
   if (arrived && runner_ != nullptr) runner_->wake();
   if (arrived) hand_out_events();
   Stats& gauges = loop_->gauges();
-  session_->machine().fill(gauges);
+  machine().fill(gauges);
   gauges.streams_open = session_->streams();
   gauges.primary_key_seals = session_->keys().primary_seals();
   published_.set_gauges(gauges);
@@ -465,7 +480,7 @@ void NodeCore::follow_wall_clock(TimePoint now) {
   if (now < look_at_wall_clock_at_) return;
   look_at_wall_clock_at_ = now + rarely;
   if (const auto ahead = loop_->loop().wall_clock_ahead()) {
-    session_->machine().on_wall_clock(*ahead);
+    machine().on_wall_clock(*ahead);
   }
 }
 
@@ -490,6 +505,18 @@ void NodeCore::tell(TimePoint now, Fact::Level level, Fact::Id id,
   Observer& observer = *parts_.observer;
   if (level < observer.level()) return;
   observer.on_fact({level, id, now, fields});
+}
+
+// By the versions of its layer, and the byte with which tags begin.
+void NodeCore::notice_serf(TimePoint now, const swim::Identity& member) {
+  const bool is_serf = member.versions().delegate_min == 2 && member.versions().delegate_max >= 4 &&
+                       as_text(member.metadata()).starts_with('\xff');
+  if (!is_serf || layer_ || is_own(member.endpoint()) || std::exchange(met_serf_, true)) return;
+  tell(now, Fact::Level::warning, Fact::Id::serf_missing,
+       {{"member", member.name()},
+        {"remedy",
+         "tags, events, queries, changes of keys and leaves need gossipod/serf.h or gossipod "
+         "agent"}});
 }
 
 void NodeCore::tell_started(TimePoint now, const Config& config) {

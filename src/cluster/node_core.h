@@ -32,6 +32,7 @@
 #include "cluster/members/published.h"
 #include "cluster/own_address.h"
 #include "cluster/pending.h"
+#include "cluster/protocol.h"
 #include "runtime/alarm.h"
 #include "runtime/driver.h"
 
@@ -45,7 +46,8 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   using Key = std::vector<std::uint8_t>;
   using KeyChange = Result<void> (session::Keys::*)(Bytes);
 
-  explicit NodeCore(const Parts& parts);
+  // `layer` may be null.
+  NodeCore(const Parts& parts, std::shared_ptr<Layer> layer);
   ~NodeCore();
   NodeCore(const NodeCore&) = delete;
   NodeCore& operator=(const NodeCore&) = delete;
@@ -98,9 +100,8 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
                const Arguments&... arguments) {
     if (loop_ == nullptr) return operation.done(stopped());
     operations_.emplace(++last_operation_, std::move(operation));
-    (session_->machine().*begin)(loop_->loop().now(), last_operation_, arguments...);
-    driver_->touch();
-    loop_->loop().reschedule(*driver_);
+    (machine().*begin)(loop_->loop().now(), last_operation_, arguments...);
+    touch();
   }
   // As Lookups::add.
   void look_up(const Place& place, std::function<bool()> wanted, Lookups::Done done,
@@ -111,14 +112,29 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   // Calls that in so long, unless the node has ended by then.
   void call_in(Duration span, std::function<void()> what);
 
+  // --- For a layer
+  // The machine was called between turns: one is due.
+  void touch();
+  [[nodiscard]] session::Keys& keys() { return session_->keys(); }
+  // What a handler runs on, and who is told what it throws.
+  [[nodiscard]] Executor executor(SharedLoop& loop);
+  [[nodiscard]] std::function<void(std::string)> on_handler_failure(SharedLoop& loop);
+  void tell(TimePoint now, Fact::Level level, Fact::Id id, std::span<const Fact::Field> fields);
+  void tell(TimePoint now, Fact::Level level, Fact::Id id,
+            std::initializer_list<Fact::Field> fields) {
+    tell(now, level, id, std::span{fields.begin(), fields.size()});
+  }
+
   // --- Any thread
+  [[nodiscard]] static Error stopped() { return {Errc::stopped, {}, "the node no longer runs"}; }
+  [[nodiscard]] bool handles_here() const { return handled_here_; }
   [[nodiscard]] Published& published() { return published_; }
   [[nodiscard]] EventQueue& events() { return *events_; }
   [[nodiscard]] bool has_handler() const { return handled_; }
   [[nodiscard]] std::uint16_t bind_port() const { return bind_port_; }
 
  private:
-  using Session = session::Session<swim::Node>;
+  using Session = session::Session<Protocol>;
   using Driver = runtime::Driver<Session>;
   struct Watch {
     PendingPointer<Members> pending;
@@ -126,7 +142,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
     [[nodiscard]] bool told(const Members& members) const;
   };
 
-  [[nodiscard]] static Error stopped() { return {Errc::stopped, {}, "the node no longer runs"}; }
+  [[nodiscard]] swim::Node& machine() const { return session_->machine().node(); }
   Result<void> attach(SharedLoop& loop, const Config& config);
   void abandon();
   void make_runner(SharedLoop& loop);
@@ -135,11 +151,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   void publish(TimePoint now);
   void end_operation(const swim::Event& event);
   void hand_out_events();
-  void tell(TimePoint now, Fact::Level level, Fact::Id id, std::span<const Fact::Field> fields);
-  void tell(TimePoint now, Fact::Level level, Fact::Id id,
-            std::initializer_list<Fact::Field> fields) {
-    tell(now, level, id, std::span{fields.begin(), fields.size()});
-  }
+  void notice_serf(TimePoint now, const swim::Identity& member);
   void tell_started(TimePoint now, const Config& config);
   // Where we find out ourselves what others are told to reach us by.
   [[nodiscard]] std::optional<Endpoint> choose_address(const Config& config, const Loop& loop);
@@ -149,6 +161,9 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   [[nodiscard]] std::vector<Endpoint> some_neighbours() const;
 
   const Parts parts_;
+  const std::shared_ptr<Layer> layer_;
+  bool retries_seeds_ = true;
+  bool met_serf_ = false;
   std::optional<BroadcastBridge> bridge_;  // to the user's own queue
   const bool handled_;
   bool handled_here_ = false;  // on the loop that our callers turn

@@ -46,7 +46,9 @@ Error unknown_member(std::string_view name) {
 // The parts, in the order in which they need one another.
 struct Node::Parts {
   Parts(const Config& config, const NodeContext& given, TimePoint now)
-      : context{config, given}, table{*context.pool, context.rng} {
+      : retries_seeds{given.retries_seeds},
+        context{config, given},
+        table{*context.pool, context.rng} {
     const Endpoint told = advertised(config, given.local);
     context.doubt.on_heard(now);
     claims.begin(now, own_identity(config, *context.pool, told, config.metadata),
@@ -142,6 +144,7 @@ struct Node::Parts {
     dissemination.finished().clear();
   }
 
+  const bool retries_seeds;
   Context context;
   MemberTable table;
   Suspicions suspicions;
@@ -302,7 +305,7 @@ void Node::join(TimePoint now, OperationId operation, const Peer& seed) {
   if (parts_->context.leaving) {
     return parts_->context.done(operation, Error{Errc::left, {}, "we have left the cluster"});
   }
-  parts_->seeds.on_join(now, seed.endpoint);
+  if (parts_->retries_seeds) parts_->seeds.on_join(now, seed.endpoint);
   parts_->push_pull.dial(now, operation, seed, true);
 }
 
@@ -384,6 +387,19 @@ void Node::remove(TimePoint now, OperationId operation, std::string_view name) {
   const bool removed = p.claims.remove(now, name);
   p.context.done(operation, removed ? std::nullopt : std::optional{unknown_member(name)});
   p.settle(now);
+}
+
+void Node::look_for(TimePoint now, const Peer& lost) {
+  Parts& p = *parts_;
+  if (!within_limits(lost.name) || p.table.find(lost.name)) return;
+  const IdentityFields who{lost.name, lost.endpoint.address(), lost.endpoint.port, {}, {}};
+  p.reconnect.on_lost(now, p.context.pool->intern(who), Incarnation{1});
+}
+
+void Node::stop_looking_for(std::string_view name) {
+  if (const Reconnect::Lost* lost = parts_->reconnect.find(name)) {
+    parts_->reconnect.on_found(*IdentityRef{lost->who});
+  }
 }
 
 // --- Outputs

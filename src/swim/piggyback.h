@@ -34,8 +34,14 @@ class Piggyback {
 
   // How often each thing is told by each member.
   [[nodiscard]] std::uint32_t limit() const;
-  [[nodiscard]] bool has_gossip() const {
-    return !dissemination_.empty() || context_.delegate != nullptr;
+  [[nodiscard]] bool has_gossip() const { return !dissemination_.empty() || delegate_waits_; }
+  // As of the last ask_delegate().
+  [[nodiscard]] bool delegate_waits() const { return delegate_waits_; }
+  // True: it has news.
+  [[nodiscard]] bool ask_delegate() {
+    const Delegate::Backlog backlog = context_.delegate->broadcast_backlog();
+    delegate_waits_ = backlog != Delegate::Backlog::none;
+    return backlog == Delegate::Backlog::news;
   }
 
   // On gossip to a member.
@@ -81,6 +87,7 @@ class Piggyback {
   const RecentChanges& changes_;
   Comparison& comparison_;
   const RecentBroadcasts& broadcasts_;
+  bool delegate_waits_ = context_.delegate != nullptr;
 };
 
 }  // namespace gossipod::swim

@@ -36,7 +36,10 @@ void Transmitter::skip_to(TimePoint now) {
 }
 
 void Transmitter::on_input(TimePoint now) {
-  if (!piggyback_.has_gossip()) skip_to(now);
+  if (piggyback_.has_gossip()) return;
+  skip_to(now);
+  // It was no deadline meanwhile, so we are not late for it.
+  if (context_.delegate != nullptr) hurry_at_ = std::max(hurry_at_, now);
 }
 
 void Transmitter::on_deadline(TimePoint now) {
@@ -88,7 +91,7 @@ void Transmitter::choose_listeners(TimePoint now) {
   };
   // What is in a delegate's queue we cannot see: so anybody may lack some of it.
   gossip_to_.clear();
-  if (context_.delegate == nullptr) choose_who_lacks(lacks);
+  if (!piggyback_.delegate_waits()) choose_who_lacks(lacks);
   if (gossip_to_.empty() && !dissemination_.empty()) {
     // Few are left, if any: they are not found by chance.
     const auto& all = table_.order();
@@ -100,7 +103,7 @@ void Transmitter::choose_listeners(TimePoint now) {
       if (!dissemination_.empty()) choose_who_lacks(lacks);
     }
   }
-  if (context_.delegate != nullptr) table_.pick(count, hears, gossip_to_);
+  if (piggyback_.delegate_waits()) table_.pick(count, hears, gossip_to_);
 }
 
 void Transmitter::tell_at_once(TimePoint now, std::uint32_t urgent) {
@@ -127,7 +130,7 @@ void Transmitter::choose_who_hears_at_once(TimePoint now, Credit& credit) {
   if (!credit.covers(now, told_at_once)) return;
   const auto lacks = [&](MemberIndex member) {
     return !is_gone(table_[member].state) && member != context_.self &&
-           dissemination_.lacks_something(member);
+           (delegate_news_ || dissemination_.lacks_something(member));
   };
   table_.pick(told_at_once, lacks, gossip_to_);
   credit.spend(now, static_cast<std::uint32_t>(gossip_to_.size()));
@@ -148,7 +151,12 @@ std::optional<Transmit> Transmitter::poll(TimePoint now, MutableBytes out) {
     context_.reporter.count(Counter::packets_not_sent);  // it does not fit the room that was lent
   }
   const std::uint32_t urgent = dissemination_.take_urgent();
-  if (dissemination_.take_fresh() && context_.config.eager_gossip && context_.gossips()) {
+  if (context_.delegate != nullptr) {
+    on_input(now);
+    delegate_news_ = piggyback_.ask_delegate();
+  }
+  const bool fresh = dissemination_.take_fresh() || delegate_news_;
+  if (fresh && context_.config.eager_gossip && context_.gossips()) {
     if (gossip_to_.empty()) tell_at_once(now, urgent);
   }
   auto gossip =

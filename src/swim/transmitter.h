@@ -125,6 +125,7 @@ class Transmitter {
   Duration breath_ = breath;
   std::uint32_t hurries_ = 0;                          // so often yet
   bool all_knew_ = false;                              // whom we chose last for gossip
+  bool delegate_news_ = false;                         // which anybody may lack
   Credit at_once_{40, std::chrono::milliseconds{60}};  // packets
   Credit urgent_{150, std::chrono::milliseconds{60}};  // the same, of life and death
   std::size_t user_bytes_ = 0;

@@ -112,7 +112,7 @@ struct Options {
   // After a goodbye we answer those who have not heard it yet, for so long.
   Duration leave_propagate_delay = std::chrono::seconds{1};
   Duration tombstone_timeout = std::chrono::hours{24};  // those who left are listed for so long
-  // Bytes, encoded. Events may have 9,216; what fits no packet travels by streams.
+  // Bytes, encoded. Events may have 9,216; what fits no packet travels by push-pulls.
   std::size_t user_event_size_limit = 512;
   std::size_t query_size_limit = 1024;
   // Larger responses go by stream, up to limits::serf_response_bytes_max.

@@ -45,6 +45,11 @@ class Delegate {
                                  bool /*reliable*/) noexcept {
     return false;
   }
+
+  // What next_broadcast() has, asked in each turn. With `none` the node does not wake to gossip;
+  // `news`, said once, leaves at once like the node's own.
+  enum class Backlog { none, some, news };
+  virtual Backlog broadcast_backlog() noexcept { return Backlog::some; }
 };
 
 }  // namespace gossipod::swim

@@ -88,6 +88,10 @@ class GOSSIPOD_EXPORT Node {
   // force-leave
   void remove(TimePoint now, OperationId operation, std::string_view name);
 
+  // Whom to try again like a member that has failed, and whom not. Nobody else hears of it.
+  void look_for(TimePoint now, const Peer& lost);
+  void stop_looking_for(std::string_view name);
+
   // --- Outputs: what to do next
 
   // Writes one message, type byte first and plain, into `out` with as much gossip as fits.

@@ -34,6 +34,7 @@ struct NodeContext {
   Delegate* delegate = nullptr;  // may be null; must outlive the node
   Observer* observer = nullptr;  // may be null; must outlive the node
   Counters* counters = nullptr;  // must outlive the node
+  bool retries_seeds = true;     // whom join() was given, as long as no member lives there
 };
 
 // Ties the outcome of something asked for to the question; the caller's to choose. 0: not asked.

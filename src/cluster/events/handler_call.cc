@@ -3,5 +3,8 @@
 namespace gossipod::cluster {
 
 void call_handler(EventHandler& handler, const Event& event) noexcept { handler.on_event(event); }
+void call_handler(serf::Handler& handler, const serf::Event& event) noexcept {
+  handler.on_event(event);
+}
 
 }  // namespace gossipod::cluster

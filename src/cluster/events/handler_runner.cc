@@ -5,25 +5,29 @@
 
 namespace gossipod::cluster {
 
-HandlerRunner::HandlerRunner(std::shared_ptr<EventHandler> handler,
-                             std::shared_ptr<EventQueue> queue, Executor executor,
-                             std::function<void(std::string)> on_failure)
+template <class Handler, class Queue>
+BasicHandlerRunner<Handler, Queue>::BasicHandlerRunner(std::shared_ptr<Handler> handler,
+                                                       std::shared_ptr<Queue> queue,
+                                                       Executor executor,
+                                                       std::function<void(std::string)> on_failure)
     : queue_{std::move(queue)},
       executor_{std::move(executor)},
       on_failure_{std::move(on_failure)},
       handler_{std::move(handler)} {}
 
-void HandlerRunner::wake() {
+template <class Handler, class Queue>
+void BasicHandlerRunner<Handler, Queue>::wake() {
   {
     const std::lock_guard lock{mutex_};
     if (stopped_ || scheduled_) return;
     scheduled_ = true;
   }
   // Without the lock: an executor may run the task at once.
-  executor_([self = shared_from_this()] { self->run(); });
+  executor_([self = this->shared_from_this()] { self->run(); });
 }
 
-void HandlerRunner::run() {
+template <class Handler, class Queue>
+void BasicHandlerRunner<Handler, Queue>::run() {
   {
     const std::lock_guard lock{mutex_};
     if (stopped_ || taken_over_) return;
@@ -47,9 +51,10 @@ void HandlerRunner::run() {
   if (queue_->size() > 0) wake();
 }
 
-void HandlerRunner::handle(const Event& event) {
+template <class Handler, class Queue>
+void BasicHandlerRunner<Handler, Queue>::handle(const auto& event) {
   // stop() lets go of the handler, perhaps in this very call.
-  std::shared_ptr<EventHandler> handler;
+  std::shared_ptr<Handler> handler;
   {
     const std::lock_guard lock{mutex_};
     if (stopped_) return;
@@ -69,7 +74,9 @@ void HandlerRunner::handle(const Event& event) {
 }
 
 // A task that is on its way may need this very thread: then it would be waited for in vain.
-void HandlerRunner::handle_the_last(std::unique_lock<std::mutex>& lock, bool here) {
+template <class Handler, class Queue>
+void BasicHandlerRunner<Handler, Queue>::handle_the_last(std::unique_lock<std::mutex>& lock,
+                                                         bool here) {
   const auto until = std::chrono::steady_clock::now() + last_events_longest;
   const auto idle = [&] { return running_on_ == std::thread::id{}; };
   if (!here && ran_on_ != std::this_thread::get_id()) {
@@ -90,8 +97,9 @@ void HandlerRunner::handle_the_last(std::unique_lock<std::mutex>& lock, bool her
   idle_.notify_all();
 }
 
-void HandlerRunner::stop(bool here) {
-  std::shared_ptr<EventHandler> handler;  // destroyed without the lock: it is the user's code
+template <class Handler, class Queue>
+void BasicHandlerRunner<Handler, Queue>::stop(bool here) {
+  std::shared_ptr<Handler> handler;  // destroyed without the lock: it is the user's code
   std::unique_lock lock{mutex_};
   const bool from_within = running_on_ == std::this_thread::get_id();
   if (!stopped_ && !from_within) handle_the_last(lock, here);
@@ -102,5 +110,8 @@ void HandlerRunner::stop(bool here) {
   handler = std::move(handler_);
   lock.unlock();
 }
+
+template class BasicHandlerRunner<EventHandler, EventQueue>;
+template class BasicHandlerRunner<serf::Handler, Mailbox<serf::Event>>;
 
 }  // namespace gossipod::cluster

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <gossipod/event.h>
+#include <gossipod/serf.h>
 
 #include <chrono>
 #include <condition_variable>
@@ -20,6 +21,7 @@
 #include <thread>
 
 #include "cluster/events/event_queue.h"
+#include "cluster/events/mailbox.h"
 
 namespace gossipod::cluster {
 
@@ -31,12 +33,14 @@ using Executor = std::function<void(std::function<void()>)>;
 // waited for without end. Its source is compiled with exceptions even there: otherwise `noexcept`
 // would promise it, and not keep it.
 void call_handler(EventHandler& handler, const Event& event) noexcept;
+void call_handler(serf::Handler& handler, const serf::Event& event) noexcept;
 
-class HandlerRunner : public std::enable_shared_from_this<HandlerRunner> {
+template <class Handler, class Queue>
+class BasicHandlerRunner : public std::enable_shared_from_this<BasicHandlerRunner<Handler, Queue>> {
  public:
   // `on_failure` is told, on the thread of the handler, what a handler threw.
-  HandlerRunner(std::shared_ptr<EventHandler> handler, std::shared_ptr<EventQueue> queue,
-                Executor executor, std::function<void(std::string)> on_failure);
+  BasicHandlerRunner(std::shared_ptr<Handler> handler, std::shared_ptr<Queue> queue,
+                     Executor executor, std::function<void(std::string)> on_failure);
 
   // Something is in the queue.
   void wake();
@@ -50,19 +54,22 @@ class HandlerRunner : public std::enable_shared_from_this<HandlerRunner> {
   static constexpr std::chrono::seconds last_events_longest{1};
   void handle_the_last(std::unique_lock<std::mutex>& lock, bool here);
   void run();
-  void handle(const Event& event);
+  void handle(const auto& event);
 
-  const std::shared_ptr<EventQueue> queue_;
+  const std::shared_ptr<Queue> queue_;
   const Executor executor_;
   const std::function<void(std::string)> on_failure_;
   std::mutex mutex_;
   std::condition_variable idle_;
-  std::shared_ptr<EventHandler> handler_;
+  std::shared_ptr<Handler> handler_;
   std::thread::id running_on_;  // none: nowhere
   std::thread::id ran_on_;      // the last task
   bool scheduled_ = false;
   bool taken_over_ = false;  // by stop(): tasks do nothing any more
   bool stopped_ = false;
 };
+
+using HandlerRunner = BasicHandlerRunner<EventHandler, EventQueue>;
+using SerfHandlerRunner = BasicHandlerRunner<serf::Handler, Mailbox<serf::Event>>;
 
 }  // namespace gossipod::cluster

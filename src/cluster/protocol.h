@@ -1,0 +1,88 @@
+// Protocol: the machine of a node's session: SWIM alone, or with a layer on top.
+//
+// Threads: the loop's.
+#pragma once
+
+#include <gossipod/swim/machine.h>
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <span>
+#include <utility>
+
+namespace gossipod::cluster {
+
+class NodeCore;
+class SharedLoop;
+
+// Owns the node below it. Only who has a layer links its code, and the libraries that it needs.
+class Layer {
+ public:
+  virtual ~Layer() = default;
+  // Core, loop and the node that is returned stay until close().
+  virtual swim::Node& open(NodeCore& core, SharedLoop& loop, const Config& config,
+                           const swim::NodeContext& context, TimePoint now) = 0;
+  virtual void close() = 0;
+
+  // Takes the node's events, and does what is due.
+  virtual void settle(TimePoint now) = 0;
+  [[nodiscard]] virtual TimePoint next_deadline() const = 0;
+  // Those of the node's events that it lets pass.
+  virtual std::optional<swim::Event> poll_event() = 0;
+  // At the end of each turn.
+  virtual void publish() = 0;
+};
+
+class Protocol {
+ public:
+  using Event = swim::Event;
+
+  explicit Protocol(swim::Node alone)
+      : own_{std::make_unique<swim::Node>(std::move(alone))}, node_{*own_} {}
+  Protocol(Layer& layer, swim::Node& below) : node_{below}, layer_{&layer} {}
+
+  [[nodiscard]] swim::Node& node() const { return node_; }
+
+  void expect(std::span<const wire::Message> messages) const { node_.expect(messages); }
+  void expect_streams(std::size_t unheard) { node_.expect_streams(unheard); }
+  void on_message(TimePoint now, const Arrival& arrival, const wire::Message& message) {
+    node_.on_message(now, arrival, message);
+  }
+  void on_stream_opened(TimePoint now, StreamId stream) { node_.on_stream_opened(now, stream); }
+  void on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,
+                         const wire::StreamMessage& message) {
+    settle(now);
+    node_.on_stream_message(now, stream, from, message);
+    settle(now);
+  }
+  void on_stream_refused(TimePoint now, StreamId stream) { node_.on_stream_refused(now, stream); }
+  void on_stream_closed(TimePoint now, StreamId stream, const Error* why) {
+    node_.on_stream_closed(now, stream, why);
+    settle(now);
+  }
+  void on_deadline(TimePoint now) { node_.on_deadline(now); }
+
+  std::optional<swim::Transmit> poll_transmit(TimePoint now, MutableBytes out) {
+    auto transmit = node_.poll_transmit(now, out);
+    if (transmit || layer_ == nullptr) return transmit;
+    layer_->settle(now);  // only now: acks do not wait for it
+    return node_.poll_transmit(now, out);
+  }
+  std::optional<swim::StreamOrder> poll_stream() { return node_.poll_stream(); }
+  std::optional<Event> poll_event() { return layer_ ? layer_->poll_event() : node_.poll_event(); }
+  [[nodiscard]] TimePoint next_deadline() const {
+    return std::min(node_.next_deadline(), layer_ ? layer_->next_deadline() : never);
+  }
+
+ private:
+  void settle(TimePoint now) {
+    if (layer_ != nullptr) layer_->settle(now);
+  }
+
+  std::unique_ptr<swim::Node> own_;
+  swim::Node& node_;
+  Layer* layer_ = nullptr;
+};
+
+}  // namespace gossipod::cluster

@@ -1,0 +1,182 @@
+#include "cluster/serf/state_files.h"
+
+#include <fcntl.h>
+#include <gossipod/limits.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <system_error>
+#include <utility>
+
+#include "cluster/loop/own_thread.h"
+#include "runtime/posix/replace_file.h"
+
+namespace gossipod::cluster {
+namespace {
+
+constexpr unsigned snapshot_mode = 0644, keyring_mode = 0600;
+
+std::string errno_text() { return std::generic_category().message(errno); }
+
+}  // namespace
+
+StateFiles::StateFiles(const serf::Options& options)
+    : snapshot_path_{options.snapshot_path},
+      keyring_path_{options.keyring_path},
+      snapshot_{.rejoin_after_leave = options.rejoin_after_leave} {}
+
+bool StateFiles::open_file() {
+  file_ = runtime::Fd{
+      ::open(snapshot_path_.c_str(), O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC, snapshot_mode)};
+  return static_cast<bool>(file_);
+}
+
+Result<StateFiles::Loaded> StateFiles::load() {
+  if (snapshot_path_.empty()) return Loaded{};
+  const auto unreadable = [&] {
+    return Error{Errc::system, "snapshot",
+                 "failed to open snapshot: " + snapshot_path_ + ": " + errno_text() +
+                     "; it has to be a file that we may read and write, in a folder that exists"};
+  };
+  const auto foreign = [&](const std::string& why) {
+    return Error{Errc::invalid_config, "snapshot",
+                 snapshot_path_ + why + "; name another file, or remove it to begin anew"};
+  };
+  struct stat about {};
+  if (!open_file() || ::fstat(file_.get(), &about) != 0) return unreadable();
+  if (!S_ISREG(about.st_mode)) return foreign(": is not a regular file");
+  if (std::cmp_greater(about.st_size, limits::serf_snapshot_bytes_max)) {
+    return foreign(": is larger than " + std::to_string(limits::serf_snapshot_bytes_max >> 20U) +
+                   " MiB");
+  }
+  std::string text(static_cast<std::size_t>(about.st_size), '\0');
+  for (std::size_t at = 0; at < text.size();) {
+    const ssize_t got = ::read(file_.get(), &text[at], text.size() - at);
+    if (got < 0 && errno != EINTR) return unreadable();
+    if (got == 0) text.resize(at);
+    if (got > 0) at += static_cast<std::size_t>(got);
+  }
+  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
+    return foreign(":1: is UTF-16, and has to be saved as UTF-8");
+  }
+  const auto replayed = snapshot_.replay(text);
+  const std::string line = std::to_string(replayed.first_skipped);
+  if (replayed.skipped > replayed.understood)
+    return foreign(":" + line + ": is no line of a snapshot");
+  bytes_ = replayed.bytes;
+  if (bytes_ < text.size()) cut_at_ = bytes_;
+  Loaded loaded{snapshot_};
+  if (replayed.torn) loaded.warning = "its last line has no end, and is left out";
+  if (replayed.skipped > 0) {
+    loaded.warning = "Unrecognized snapshot line " + line + "; " +
+                     std::to_string(replayed.skipped) + " in all are left out";
+  }
+  return loaded;
+}
+
+void StateFiles::begin(bool with_thread, std::function<void(const Error&)> on_failure) {
+  on_failure_ = std::move(on_failure);
+  with_thread_ = with_thread && !(snapshot_path_.empty() && keyring_path_.empty());
+  if (with_thread_) thread_ = own_thread([this] { run(); });
+}
+
+void StateFiles::append_snapshot(const std::string& lines) {
+  if (snapshot_path_.empty() || lines.empty()) return;
+  Lock lock{mutex_};
+  snapshot_.replay(lines);
+  bytes_ += lines.size();
+  rewrite_ =
+      rewrite_ || bytes_ > std::max(limits::serf_snapshot_compacted_from, 2 * compact_bytes_);
+  if (!rewrite_) lines_ += lines;
+  wake(lock);
+}
+
+void StateFiles::write_keyring(std::span<const std::string> keys, Written written) {
+  if (keyring_path_.empty()) return written({});
+  Lock lock{mutex_};
+  keyring_ = "[";
+  for (const std::string& key : keys) {
+    keyring_ += (&key == keys.data() ? "\n  \"" : ",\n  \"") + key + '"';
+  }
+  keyring_ += "\n]";
+  if (wait_for_keyring_.size() >= limits::serf_key_changes_max) {
+    lock.unlock();
+    return written(Error{Errc::busy, keyring_path_, "the disk does not keep up"});
+  }
+  wait_for_keyring_.push_back(std::move(written));
+  wake(lock);
+}
+
+void StateFiles::wake(Lock& lock) {
+  if (with_thread_) return changed_.notify_one();
+  flush_keyring(lock);
+  flush_snapshot(lock);
+}
+
+void StateFiles::run() {
+  Lock lock{mutex_};
+  const auto urgent = [&] { return finishing_ || !wait_for_keyring_.empty(); };
+  for (bool last = false; !last;) {
+    if (failing_) changed_.wait_for(lock, retry_after, urgent);
+    changed_.wait(lock, [&] { return urgent() || rewrite_ || !lines_.empty(); });
+    last = finishing_;
+    flush_keyring(lock);
+    flush_snapshot(lock);
+  }
+  if (file_) ::fsync(file_.get());
+}
+
+void StateFiles::flush_keyring(Lock& lock) {
+  const auto waiting = std::exchange(wait_for_keyring_, {});
+  if (waiting.empty()) return;
+  const std::string text = std::exchange(keyring_, {});
+  lock.unlock();
+  const auto outcome = runtime::replace_file(keyring_path_, text, keyring_mode);
+  if (!outcome) on_failure_(outcome.error());
+  for (const Written& written : waiting) written(outcome);
+  lock.lock();
+}
+
+void StateFiles::flush_snapshot(Lock& lock) {
+  const bool anew = std::exchange(rewrite_, false);
+  std::string text = std::exchange(lines_, {});
+  if (anew) {
+    text = snapshot_.text();
+    bytes_ = compact_bytes_ = text.size();
+  }
+  if (text.empty()) return;
+  lock.unlock();
+  const auto outcome = anew ? rewrite_file(text) : append_to_file(text);
+  if (!outcome) on_failure_(outcome.error());
+  lock.lock();
+  failing_ = !outcome;
+  rewrite_ = rewrite_ || failing_;  // it may end in half a line
+}
+
+Result<void> StateFiles::append_to_file(const std::string& lines) {
+  const auto cut_at = std::exchange(cut_at_, std::nullopt);
+  const bool whole = !cut_at || ::ftruncate(file_.get(), static_cast<off_t>(*cut_at)) == 0;
+  if (whole && runtime::write_whole(file_.get(), lines)) return {};
+  return Error{Errc::system, snapshot_path_, errno_text()};
+}
+
+Result<void> StateFiles::rewrite_file(const std::string& text) {
+  cut_at_.reset();
+  auto outcome = runtime::replace_file(snapshot_path_, text, snapshot_mode);
+  if (outcome && !open_file()) return Error{Errc::system, snapshot_path_, errno_text()};
+  return outcome;
+}
+
+void StateFiles::finish() {
+  {
+    const Lock lock{mutex_};
+    finishing_ = true;
+    changed_.notify_one();
+  }
+  const Lock lock{thread_mutex_};
+  if (thread_.joinable()) thread_.join();
+}
+
+}  // namespace gossipod::cluster

@@ -1,0 +1,83 @@
+// StateFiles: the snapshot and the keyring on the disk. They are written on a thread of their own,
+// so that a slow disk delays no probe; what waits for it is bounded by the size of a snapshot.
+//
+// Threads: load() before all else; finish() on any; the rest on the loop's.
+#pragma once
+
+#include <gossipod/serf/types.h>
+
+#include <chrono>
+#include <condition_variable>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <span>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "runtime/sockets/fd.h"
+#include "serf/snapshot.h"
+
+namespace gossipod::cluster {
+
+class StateFiles {
+ public:
+  // Called on the thread that writes.
+  using Written = std::function<void(const Result<void>&)>;
+  struct Loaded {
+    serf::Snapshot snapshot{};
+    std::string warning{};
+  };
+
+  explicit StateFiles(const serf::Options& options);
+  ~StateFiles() { finish(); }
+  StateFiles(const StateFiles&) = delete;
+  StateFiles& operator=(const StateFiles&) = delete;
+
+  // Changes nothing that is there.
+  [[nodiscard]] Result<Loaded> load();
+  // Without a thread, for virtual time, each call writes before it returns.
+  void begin(bool with_thread, std::function<void(const Error&)> on_failure);
+  void append_snapshot(const std::string& lines);
+  // `keys`: base64, the primary first.
+  void write_keyring(std::span<const std::string> keys, Written written);
+  // Everything is on the disk when this returns. Idempotent.
+  void finish();
+
+ private:
+  using Lock = std::unique_lock<std::mutex>;
+  static constexpr std::chrono::seconds retry_after{30};
+
+  void wake(Lock& lock);
+  void run();
+  void flush_keyring(Lock& lock);
+  void flush_snapshot(Lock& lock);
+  Result<void> append_to_file(const std::string& lines);
+  Result<void> rewrite_file(const std::string& text);
+  bool open_file();
+
+  const std::string snapshot_path_;
+  const std::string keyring_path_;
+  std::function<void(const Error&)> on_failure_;
+  // The writer's.
+  runtime::Fd file_;
+  std::optional<std::size_t> cut_at_;  // a torn line begins there
+
+  std::mutex mutex_;
+  std::condition_variable changed_;
+  serf::Snapshot snapshot_;
+  std::string lines_;
+  std::size_t bytes_ = 0;          // of the file, with these
+  std::size_t compact_bytes_ = 0;  // when it was last written anew
+  bool rewrite_ = false;
+  bool failing_ = false;
+  std::string keyring_;
+  std::vector<Written> wait_for_keyring_;
+  bool with_thread_ = false;
+  bool finishing_ = false;
+  std::mutex thread_mutex_;
+  std::thread thread_;
+};
+
+}  // namespace gossipod::cluster

@@ -1,0 +1,14 @@
+set(re2 "")
+if(GOSSIPOD_WITH_RE2)
+  set(re2 PkgConfig::re2)
+endif()
+gossipod_layer(serf
+  USES base wire swim
+  LINKS ${re2}
+  SOURCES
+    broadcast_queue.cc coalescer.cc context.cc history.cc key_manager.cc machine.cc messages.cc
+    name_vote.cc pattern.cc queries.cc rejoin.cc roster.cc snapshot.cc types.cc user_events.cc
+    vivaldi.cc)
+if(GOSSIPOD_WITH_RE2)
+  target_compile_definitions(gossipod_serf_objects PRIVATE GOSSIPOD_WITH_RE2)
+endif()

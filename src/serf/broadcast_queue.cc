@@ -1,0 +1,31 @@
+#include "serf/broadcast_queue.h"
+
+#include <gossipod/limits.h>
+
+namespace gossipod::serf {
+
+bool BroadcastQueue::add(std::string message, std::function<void()> on_told) {
+  const bool full = size() >= limits::serf_queue_max;
+  if (full) waiting_.erase(std::prev(waiting_.end()));
+  waiting_[{0, ++added_}] = {std::move(message), std::move(on_told)};
+  return !full;
+}
+
+void BroadcastQueue::begin_packet() { waiting_.merge(in_packet_); }
+
+Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit) {
+  auto at = waiting_.begin();
+  for (std::size_t seen = 0; at != waiting_.end() && seen < looked_at_most; ++at, ++seen) {
+    if (at->second.message.size() > room) continue;
+    auto taken = waiting_.extract(at);
+    Item& item = taken.mapped();
+    given_ = item.message;
+    const std::uint32_t told = ++taken.key().first;
+    if (told >= limit && item.on_told) std::exchange(item.on_told, nullptr)();
+    if (told < limit + (is_short() ? more_when_short : 0)) in_packet_.insert(std::move(taken));
+    return as_bytes(given_);
+  }
+  return {};
+}
+
+}  // namespace gossipod::serf

@@ -1,0 +1,94 @@
+#include "serf/coalescer.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+
+namespace gossipod::serf {
+
+bool Coalescer::Window::extend(TimePoint now) {
+  if (spans.period <= Duration{0} || spans.quiescent <= Duration{0}) return false;
+  if (events++ == 0) opened = now;
+  ends = events >= limits::serf_coalesced_max
+             ? now
+             : std::min(opened + spans.period, now + spans.quiescent);
+  return true;
+}
+
+bool Coalescer::Window::closes(TimePoint now) {
+  if (ends > now) return false;
+  *this = {spans};
+  return true;
+}
+
+void Coalescer::add(TimePoint now, Event event) {
+  if (!event.members.empty() && member_window_.extend(now)) {
+    for (Member& member : event.members) add_member(event.kind, std::move(member));
+  } else if (event.coalesce && user_window_.extend(now)) {
+    std::vector<Event>& newest = users_[event.name];
+    if (!newest.empty() && newest.front().ltime < event.ltime) newest.clear();
+    if (newest.empty() || newest.front().ltime == event.ltime) newest.push_back(std::move(event));
+  } else {
+    ready_.push_back(std::move(event));
+  }
+  on_deadline(now);
+}
+
+void Coalescer::add_member(Event::Kind kind, Member member) {
+  const auto [at, first] = members_.try_emplace(member.name);
+  // New tags do not hide that it has come.
+  const bool joins = !first && at->second.first == Event::Kind::member_join;
+  if (joins && kind == Event::Kind::member_update) kind = Event::Kind::member_join;
+  at->second = {kind, std::move(member)};
+}
+
+void Coalescer::flush_members() {
+  std::map<Event::Kind, std::vector<Member>> by_kind;
+  for (auto& [name, latest] : std::exchange(members_, {})) {
+    auto& [kind, member] = latest;
+    const auto before = told_.find(name);
+    if (before != told_.end() && before->second.first == kind &&
+        kind != Event::Kind::member_update) {
+      // Gone and back within the window: that is news only if it is not as it was.
+      const Member& old = before->second.second;
+      const bool same = old.tags == member.tags && old.endpoint == member.endpoint;
+      if (same || kind != Event::Kind::member_join) continue;
+      kind = Event::Kind::member_update;
+    }
+    if (kind == Event::Kind::member_reap) {
+      told_.erase(name);
+    } else {
+      told_[name] = latest;
+    }
+    by_kind[kind].push_back(std::move(member));
+  }
+  for (auto& [kind, members] : by_kind) {
+    ready_.push_back({.kind = kind, .members = std::move(members)});
+  }
+}
+
+void Coalescer::flush_users() {
+  std::multimap<LamportTime, Event> in_order;
+  for (auto& [name, events] : std::exchange(users_, {})) {
+    for (Event& event : events) in_order.emplace(LamportTime{event.ltime}, std::move(event));
+  }
+  for (auto& [ltime, event] : in_order) ready_.push_back(std::move(event));
+}
+
+void Coalescer::on_deadline(TimePoint now) {
+  if (member_window_.closes(now)) flush_members();
+  if (user_window_.closes(now)) flush_users();
+}
+
+TimePoint Coalescer::next_deadline() const {
+  return std::min(member_window_.ends, user_window_.ends);
+}
+
+std::optional<Event> Coalescer::poll() {
+  if (ready_.empty()) return std::nullopt;
+  Event event = std::move(ready_.front());
+  ready_.pop_front();
+  return event;
+}
+
+}  // namespace gossipod::serf

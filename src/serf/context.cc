@@ -1,0 +1,128 @@
+#include "serf/context.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "base/packet_overhead.h"
+#include "base/secret.h"
+#include "swim/merge_rule.h"
+
+namespace gossipod::serf {
+namespace {
+
+constexpr std::size_t compound_overhead = 5;  // its header, a length, and the type "user"
+
+}  // namespace
+
+Context::Context(const Config& configuration, Options chosen, const swim::NodeContext& given,
+                 TimePoint start)
+    : config{without_keys(configuration)},
+      options{std::move(chosen)},
+      message_bytes_max{config.packet_bytes - packet_overhead(configuration).total() -
+                        compound_overhead},
+      now{start},
+      node{configuration, given, start},
+      rng{~given.seed},
+      reporter{given.observer, given.counters},
+      events{options.member_coalescing, options.user_coalescing} {
+  stats.encrypted = !configuration.keys.empty();
+}
+
+void Context::call_in(Duration span, std::function<void()> what) {
+  calls_.emplace(now + span, std::move(what));
+}
+
+Done Context::within_timeout(Done done, const char* late) {
+  Done once = [waiting = std::make_shared<Done>(std::move(done))](const Result<void>& outcome) {
+    if (*waiting) std::exchange(*waiting, nullptr)(outcome);
+  };
+  call_in(options.broadcast_timeout, [once, late] { once(Error{Errc::timed_out, {}, late}); });
+  return once;
+}
+
+bool Context::call_next() {
+  if (calls_.empty() || calls_.begin()->first > now) return false;
+  calls_.extract(calls_.begin()).mapped()();
+  return true;
+}
+
+TimePoint Context::next_deadline() const {
+  return std::min(events.next_deadline(), calls_.empty() ? never : calls_.begin()->first);
+}
+
+swim::OperationId Context::operation(Done done) {
+  operations_[next_operation_] = std::move(done);
+  return next_operation_++;
+}
+
+bool Context::on_outcome(const swim::Event& event) {
+  if (event.operation < first_operation) return false;
+  if (event.kind != swim::Event::Kind::done) return true;
+  if (const auto over = operations_.extract(event.operation)) {
+    over.mapped()(event.error ? Result<void>{*event.error} : Result<void>{});
+  }
+  return true;
+}
+
+void Context::pass_on(BroadcastQueue& queue, Bytes message, Done told) {
+  if (message.size() > message_bytes_max) return;  // it would wait for ever
+  std::function<void()> on_told;
+  if (told) {  // not while the node writes a packet
+    on_told = [this, told = std::move(told)] { call_in({}, [told] { told({}); }); };
+  }
+  if (!queue.add(std::string{as_text(message)}, std::move(on_told))) {
+    drop("gossip", "the queue is full");
+  }
+  news = news || queue.is_short();
+}
+
+void Context::originate(BroadcastQueue& queue, const std::string& message, Done told) {
+  pass_on(queue, as_bytes(message), std::move(told));
+  if (message.size() > message_bytes_max || !config.eager_gossip || !queue.is_short() ||
+      live_members() > limits::serf_told_directly_max) {
+    return;
+  }
+  for (const swim::Identity* other : others()) {
+    node.send(now, 0, {other->endpoint(), other->name()}, as_bytes(message));
+  }
+}
+
+std::size_t Context::live_members() const {
+  gossipod::Stats gauges;
+  node.fill(gauges);
+  return static_cast<std::size_t>(gauges.members_alive + gauges.members_suspect);
+}
+
+std::vector<const swim::Identity*> Context::others() const {
+  std::vector<const swim::Identity*> found;
+  for (std::uint32_t place = 0; place < node.slots(); ++place) {
+    const swim::MemberView member = node.member(MemberIndex{place});
+    if (member.identity == nullptr || swim::is_gone(member.state)) continue;
+    if (MemberIndex{place} != node.self()) found.push_back(member.identity);
+  }
+  return found;
+}
+
+const Endpoint& Context::endpoint() const { return node.member(node.self()).identity->endpoint(); }
+
+void Context::drop(std::string_view what, std::string_view reason) {
+  ++stats.dropped;
+  reporter.tell_limited(now, Fact::Level::warning, Fact::Id::serf_dropped,
+                        {{"what", what}, {"reason", reason}});
+}
+
+void Context::record(std::string_view name, const Endpoint& at, Status status) {
+  if (!leaving) snapshot_lines += Snapshot::line(name, at, status);
+}
+
+void Context::record(Snapshot::Clock clock, LamportTime used) {
+  LamportTime& recorded = recorded_[static_cast<std::size_t>(clock)];
+  if (used <= recorded || (leaving && !options.rejoin_after_leave)) return;
+  recorded = used;
+  snapshot_lines += Snapshot::line(clock, used);
+}
+
+}  // namespace gossipod::serf

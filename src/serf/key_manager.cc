@@ -1,0 +1,156 @@
+#include "serf/key_manager.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "base/key_text.h"
+#include "serf/codec.h"
+
+namespace gossipod::serf {
+namespace {
+
+// By KeyAction.
+constexpr std::array<std::string_view, 5> key_queries{
+    "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
+
+std::string some_names(const std::map<std::string, std::string>& messages) {
+  constexpr std::size_t shown_most = 10;
+  std::string names;
+  std::size_t shown = 0;
+  for (const auto& [name, message] : messages) {
+    if (shown == shown_most) return names + " and more";
+    names += (shown++ == 0 ? "" : ", ") + name;
+  }
+  return names;
+}
+
+}  // namespace
+
+// One query. `use` begins with a list, and goes on as `force_use` if all have the key.
+struct KeyManager::Round {
+  KeyReport report;
+  std::set<std::string> silent;
+  bool over = false;
+};
+
+void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done) {
+  if (jobs_.size() >= limits::serf_key_changes_max) {
+    return done(Error{Errc::busy, {}, "too many changes of keys wait"});
+  }
+  jobs_.push_back({action, std::move(key), std::move(done)});
+  if (jobs_.size() == 1) begin();
+}
+
+void KeyManager::begin() {
+  const Job& job = jobs_.front();
+  const auto round = std::make_shared<Round>();
+  round->silent.insert(context_.config.name);
+  for (const swim::Identity* other : context_.others()) round->silent.emplace(other->name());
+  round->report.nodes = round->silent.size();
+  const KeyAction action = job.action == KeyAction::use ? KeyAction::list : job.action;
+  const KeyRequest request{action == KeyAction::list ? as_bytes("") : job.key->bytes()};
+  const auto asked = queries_.ask(key_queries[static_cast<std::size_t>(action)], encode(request),
+                                  {}, [this, round](const std::optional<Reply>& reply) {
+                                    if (round->over) return;
+                                    if (reply && !reply->ack) count(*round, *reply);
+                                    if (!reply || round->silent.empty()) end(*round);
+                                  });
+  if (!asked) finish(asked.error());
+}
+
+void KeyManager::count(Round& round, const Reply& reply) const {
+  KeyReport& report = round.report;
+  if (round.silent.erase(reply.from) == 0) ++report.nodes;  // it has come meanwhile
+  ++report.responses;
+  KeyResponse said = decode<KeyResponse>(as_bytes(reply.payload))
+                         .value_or(KeyResponse{.message = "Failed to decode key query response"});
+  if (const Job& job = jobs_.front(); job.action == KeyAction::use && said.result) {
+    const std::string key = to_base64(job.key->bytes());
+    const bool has = std::ranges::count(items(said.keys), std::string_view{key}) > 0;
+    // Serf cuts long lists, and says so.
+    const std::string_view why =
+        said.message.empty() ? "requested key is not in the keyring" : said.message;
+    said = {.result = has, .message = has ? "" : why};
+  }
+  report.errors += said.result ? 0 : 1;
+  if (!said.result || !said.message.empty()) report.messages[reply.from] = said.message;
+  for (const std::string_view key : items(said.keys)) ++report.keys[std::string{key}];
+  if (!said.primary.empty()) ++report.primary_keys[std::string{said.primary}];
+}
+
+void KeyManager::end(Round& round) {
+  round.over = true;
+  KeyReport& report = round.report;
+  // Who has gone meanwhile needs no key.
+  std::size_t silent = 0;
+  for (const swim::Identity* other : context_.others()) {
+    const std::string name{other->name()};
+    if (!round.silent.contains(name)) continue;
+    report.messages[name] = "no response";
+    ++silent;
+  }
+  report.nodes = report.responses + silent + round.silent.count(context_.config.name);
+  const std::string of_all = "/" + std::to_string(report.nodes) + " nodes reported ";
+  if (report.errors > 0) {
+    report.error = Error{Errc::remote, {}, std::to_string(report.errors) + of_all + "failure"};
+  } else if (report.responses < report.nodes) {
+    report.error =
+        Error{Errc::timed_out, {}, std::to_string(report.responses) + of_all + "success"};
+  }
+  if (Job& job = jobs_.front(); job.action == KeyAction::use) {
+    if (!report.error) {
+      job.action = KeyAction::force_use;
+      return begin();
+    }
+    report.error->code = Errc::key_absent;
+    if (report.errors < report.nodes) {
+      report.error->detail += "; nothing was changed, for it would cut off " +
+                              some_names(report.messages) + ": install the key first, or force it";
+    }
+  }
+  finish(std::move(report));
+}
+
+void KeyManager::finish(Result<KeyReport> outcome) {
+  jobs_.front().done(std::move(outcome));
+  jobs_.pop_front();
+  if (!jobs_.empty()) begin();
+}
+
+bool KeyManager::take(const Event& query) {
+  const auto* const found = std::ranges::find(key_queries, std::string_view{query.name});
+  if (found == key_queries.end()) return false;
+  const auto action = static_cast<KeyAction>(found - key_queries.begin());
+  const bool lists = action == KeyAction::list;
+  const auto request = lists ? KeyRequest{} : decode<KeyRequest>(as_bytes(query.payload));
+  const auto refuse = [&](const char* why) { answer(query.query, Error{Errc::remote, {}, why}); };
+  if (!request) {
+    context_.drop("key request", "it is malformed");
+    refuse("");
+  } else if (!context_.stats.encrypted) {
+    refuse(lists ? "Keyring is empty (encryption not enabled)"
+                 : "No keyring to modify (encryption not enabled)");
+  } else if (action == KeyAction::install && !is_key_size(request->key.size())) {
+    refuse("key size must be 16, 24 or 32 bytes");
+  } else {
+    orders_.push_back({action, std::make_shared<const Secret>(request->key), query.query});
+  }
+  return true;
+}
+
+void KeyManager::answer(QueryId query, const Result<void>& outcome,
+                        std::span<const std::string> keys) {
+  KeyResponse response{.result = outcome.has_value()};
+  if (!outcome) response.message = outcome.error().detail;
+  if (!keys.empty()) {
+    response.keys.emplace(keys.begin(), keys.end());
+    response.primary = keys.front();
+  }
+  const auto sent = queries_.respond(query, encode(response));
+  if (!sent) context_.drop("key response", sent.error().detail);
+}
+
+}  // namespace gossipod::serf

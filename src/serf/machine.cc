@@ -1,0 +1,315 @@
+#include "serf/machine.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+#include <type_traits>
+
+#include "serf/codec.h"
+#include "swim/formulas.h"
+
+namespace gossipod::serf {
+namespace {
+
+constexpr std::uint8_t oldest_protocol = 2, newest_protocol = 5;
+
+bool is_valid_name(std::string_view name) {
+  constexpr std::string_view allowed =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-.";
+  return name.size() <= 128 && name.find_first_not_of(allowed) == std::string_view::npos;
+}
+
+swim::NodeContext below(swim::NodeContext given, swim::Delegate* layer) {
+  given.delegate = layer;
+  return given;
+}
+
+}  // namespace
+
+Result<Config> configure(Config config, const Options& options) {
+  const auto bad = [](const char* name, std::string why) {
+    return Error{Errc::invalid_config, name, std::move(why)};
+  };
+  if (options.protocol < oldest_protocol || options.protocol > newest_protocol) {
+    return bad("protocol", "Protocol version '" + std::to_string(options.protocol) + "' too " +
+                               (options.protocol < oldest_protocol ? "low" : "high") +
+                               ". Must be in range: [2, 5]");
+  }
+  if (options.user_event_size_limit > limits::serf_event_bytes_max) {
+    return bad("user_event_size_limit", "user event size limit exceeds limit of " +
+                                            std::to_string(limits::serf_event_bytes_max) +
+                                            " bytes");
+  }
+  if (options.validate_node_names && !is_valid_name(config.name)) {
+    return bad("name",
+               "Node name contains invalid characters, or too many: up to 128 letters, digits, "
+               "dashes and dots");
+  }
+  if (config.level == Level::basic || config.gossip_interval <= Duration{0}) {
+    return bad("gossip_interval", "Serf's messages travel by gossip, which is off");
+  }
+  constexpr Duration century = std::chrono::hours{24 * 36'525};
+  for (const auto& [name, span] : {std::pair{"broadcast_timeout", options.broadcast_timeout},
+                                   {"leave_propagate_delay", options.leave_propagate_delay},
+                                   {"tombstone_timeout", options.tombstone_timeout},
+                                   {"reconnect_timeout", config.reconnect_timeout},
+                                   {"member_coalescing", options.member_coalescing.period},
+                                   {"member_coalescing", options.member_coalescing.quiescent},
+                                   {"user_coalescing", options.user_coalescing.period},
+                                   {"user_coalescing", options.user_coalescing.quiescent}}) {
+    if (span < Duration{0} || span > century) return bad(name, "must be from 0 to 100 years");
+  }
+  auto metadata = encode_tags(options.tags, options.protocol);
+  if (!metadata) return bad("tags", metadata.error().detail);
+  config.metadata = *std::move(metadata);
+  config.delegate_min = oldest_protocol;
+  config.delegate_max = newest_protocol;
+  config.delegate_current = options.protocol;
+  return config;
+}
+
+Machine::Machine(const Config& config, const Options& options, const Snapshot& snapshot,
+                 const swim::NodeContext& given, TimePoint now)
+    : vetoes_{given.delegate},
+      context_{config, options, below(given, this), now},
+      roster_{context_, vivaldi_, snapshot.member_time},
+      events_{context_, snapshot.event_time},
+      queries_{context_, roster_, snapshot.query_time,
+               [this](Event query) { on_query(std::move(query)); }} {
+  if (options.coordinates) ack_ = encode_coordinate(vivaldi_.own());
+  settle(now);
+  rejoin_.begin(snapshot);
+}
+
+// --- What happened
+
+void Machine::settle(TimePoint now) {
+  context_.now = now;
+  do {
+    while (auto event = node().poll_event()) on_node_event(*std::move(event));
+    // After the members that came with it.
+    for (const auto& [state, join] : std::exchange(remote_states_, {}))
+      merge(as_bytes(state), join);
+  } while (context_.call_next());
+  roster_.reap();
+  context_.events.on_deadline(now);
+}
+
+TimePoint Machine::next_deadline() const {
+  return std::min(context_.next_deadline(), roster_.next_deadline());
+}
+
+void Machine::on_node_event(swim::Event event) {
+  using Kind = swim::Event::Kind;
+  if (context_.on_outcome(event)) return;
+  switch (event.kind) {
+    case Kind::message:
+      return on_message(event.payload);
+    case Kind::join:
+      roster_.on_join(*event.who);
+      break;
+    case Kind::update:
+      roster_.on_update(*event.who);
+      break;
+    case Kind::leave:
+    case Kind::dead:
+      roster_.on_gone(*event.who, event.kind == Kind::leave);
+      break;
+    case Kind::conflict:
+      if (event.who->name() == context_.config.name) vote_.begin();
+      break;
+    default:
+      break;
+  }
+  node_events_.push_back(std::move(event));
+}
+
+std::optional<swim::Event> Machine::poll_node_event() {
+  if (node_events_.empty()) return std::nullopt;
+  swim::Event event = std::move(node_events_.front());
+  node_events_.pop_front();
+  return event;
+}
+
+// False: it is no M. News is passed on as it came, with the fields that we do not know.
+template <class M, class Part>
+bool Machine::offer(Bytes message, Part& part, BroadcastQueue* queue) {
+  const auto decoded = decode<M>(message);
+  if (!decoded) return false;
+  if constexpr (std::is_void_v<decltype(part.take(*decoded))>) {
+    part.take(*decoded);
+  } else if (part.take(*decoded)) {
+    context_.pass_on(*queue, message);
+  }
+  return true;
+}
+
+void Machine::on_message(Bytes message) {
+  if (message.empty()) return;
+  ++context_.stats.messages_received;
+  context_.stats.messages_received_bytes += message.size();
+  const bool taken = offer<UserEvent>(message, events_, &context_.event_queue) ||
+                     offer<Query>(message, queries_, &context_.query_queue) ||
+                     offer<JoinIntent>(message, roster_, &context_.intent_queue) ||
+                     offer<LeaveIntent>(message, roster_, &context_.intent_queue) ||
+                     offer<QueryResponse>(message, queries_) || offer<Relay>(message, queries_);
+  if (!taken) context_.drop("message", "it is malformed, or of an unknown type");
+}
+
+void Machine::on_query(Event query) {
+  if (!query.name.starts_with(internal_prefix)) return context_.tell(std::move(query));
+  if (query.name == ping_query || keys_.take(query) || vote_.take(query)) return;
+  context_.drop("query", "it is an internal one that we do not know");
+}
+
+void Machine::merge(Bytes remote, bool join) {
+  const auto state = decode<State>(remote);
+  if (!state) return context_.drop("state", "it is malformed, or not Serf's");
+  std::optional<bool> replay;  // none: it is no join of ours
+  if (join) {
+    replay = std::exchange(retry_replays_, std::nullopt);
+    for (const Joining& one : joins_) {
+      if (one.running()) replay = one.replay;
+    }
+  }
+  roster_.merge(*state);
+  queries_.merge(*state);
+  events_.merge(*state, !replay.value_or(true));
+  if (replay.has_value()) roster_.announce_join();
+}
+
+// --- Commands
+
+Result<void> Machine::begin_join(bool replay, std::function<bool()> running) {
+  if (context_.leaving) return Error{Errc::left, {}, "Serf can't Join after Leave or Shutdown"};
+  std::erase_if(joins_, [](const Joining& one) { return !one.running(); });
+  joins_.push_back({replay, std::move(running)});
+  if (context_.config.join_retry > Duration{0}) retry_replays_ = replay;
+  return {};
+}
+
+// The intent first: Serf's members take a goodbye without one for a failure.
+void Machine::leave(Done done) {
+  if (left_) return done({});
+  wait_for_leave_.push_back(std::move(done));
+  if (std::exchange(context_.leaving, true)) return;
+  context_.snapshot_lines += Snapshot::leave_line;
+  roster_.announce_leave(context_.config.name, false, [this](const auto&) { say_goodbye(); });
+}
+
+void Machine::say_goodbye() {
+  const auto linger = [this](const Result<void>&) {
+    // At least until the next turn: then the packets of this one are out.
+    const Duration delay =
+        context_.live_members() > 0 ? context_.options.leave_propagate_delay : Duration{0};
+    context_.call_in(delay + Duration{1}, [this] {
+      left_ = true;
+      for (const Done& done : std::exchange(wait_for_leave_, {})) done({});
+    });
+  };
+  node().leave(context_.now, context_.operation(context_.within_timeout(linger, "")));
+}
+
+void Machine::force_leave(const std::string& member, bool prune, Done done) {
+  if (member.size() > limits::name_bytes_max) {
+    return done(Error{Errc::unknown_member, "member", "no name is that long"});
+  }
+  roster_.announce_leave(member, prune, std::move(done));
+}
+
+void Machine::set_tags(const Tags& tags, Done done) {
+  const auto metadata = encode_tags(tags, context_.options.protocol);
+  if (!metadata) return done(metadata.error());
+  done = context_.within_timeout(std::move(done), "timeout waiting for update broadcast");
+  node().set_metadata(context_.now, context_.operation(std::move(done)), *metadata);
+}
+
+Result<void> Machine::query(std::string_view name, std::string_view payload,
+                            const QueryOptions& options, Queries::OnReply on_reply) {
+  if (name.starts_with(internal_prefix) && (name != ping_query || !payload.empty())) {
+    return Error{Errc::invalid_config, {}, "Queries cannot contain the '_serf_' prefix"};
+  }
+  return queries_.ask(name, payload, options, std::move(on_reply));
+}
+
+// --- What the node asks
+
+bool Machine::accept_alive(const swim::IdentityFields& claimed) noexcept {
+  if (context_.options.validate_node_names && !is_valid_name(claimed.name)) return false;
+  return vetoes_ == nullptr || vetoes_->accept_alive(claimed);
+}
+
+std::string Machine::refuse_merge(const wire::PushPull& remote) noexcept {
+  return vetoes_ == nullptr ? std::string{} : vetoes_->refuse_merge(remote);
+}
+
+Bytes Machine::local_state(bool /*join*/) noexcept {
+  State state{.query_time = queries_.time()};
+  roster_.write(state);
+  events_.write(state);
+  state_ = encode(state);
+  return as_bytes(state_);
+}
+
+void Machine::merge_remote_state(Bytes state, bool join) noexcept {
+  remote_states_.emplace_back(as_text(state), join);
+}
+
+Bytes Machine::ack_payload() noexcept { return payload_of(ack_); }
+
+void Machine::ping_complete(const swim::Identity& who, Duration round_trip,
+                            Bytes payload) noexcept {
+  if (!context_.options.coordinates || payload.empty() || !roster_.find(who.name())) return;
+  const auto other = decode_coordinate(payload);
+  if (other && vivaldi_.update(who.name(), *other, round_trip)) {
+    ack_ = encode_coordinate(vivaldi_.own());
+  } else {
+    ++context_.stats.coordinates_rejected;
+  }
+}
+
+std::array<BroadcastQueue*, 3> Machine::queues() {
+  return {&context_.intent_queue, &context_.query_queue, &context_.event_queue};
+}
+
+void Machine::begin_packet() noexcept {
+  for (BroadcastQueue* queue : queues()) queue->begin_packet();
+}
+
+Bytes Machine::next_broadcast(std::size_t room) noexcept {
+  const auto limit = swim::retransmit_limit(context_.config.retransmit_multiplier, roster_.size());
+  for (BroadcastQueue* queue : queues()) {
+    const Bytes message = queue->next(room, limit);
+    if (message.empty()) continue;
+    ++context_.stats.messages_sent;
+    context_.stats.messages_sent_bytes += message.size();
+    return message;
+  }
+  return {};
+}
+
+swim::Delegate::Backlog Machine::broadcast_backlog() noexcept {
+  if (std::exchange(context_.news, false)) return Backlog::news;
+  return std::ranges::any_of(queues(), &BroadcastQueue::size) ? Backlog::some : Backlog::none;
+}
+
+// --- Looking in
+
+std::optional<Coordinate> Machine::coordinate(std::string_view member) const {
+  if (!context_.options.coordinates) return std::nullopt;
+  return member == context_.config.name ? vivaldi_.own() : vivaldi_.of(member);
+}
+
+Stats Machine::stats() const {
+  Stats stats = context_.stats;
+  roster_.fill(stats);
+  stats.event_time = events_.time();
+  stats.query_time = queries_.time();
+  stats.intent_queue = context_.intent_queue.size();
+  stats.event_queue = context_.event_queue.size();
+  stats.query_queue = context_.query_queue.size();
+  stats.coordinate_resets = vivaldi_.resets();
+  return stats;
+}
+
+}  // namespace gossipod::serf

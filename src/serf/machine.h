@@ -1,0 +1,123 @@
+// Machine: Serf's layer. It owns a swim::Node and is its delegate; like that it has no I/O, clock
+// or thread.
+//
+// Whoever turns it gives inputs to node() and polls packets and streams there. It calls settle()
+// before it polls, around messages of streams, and before a command: commands happen at that time.
+// Then it carries out keys().take_orders() and writes take_snapshot_lines().
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "serf/context.h"
+#include "serf/key_manager.h"
+#include "serf/name_vote.h"
+#include "serf/queries.h"
+#include "serf/rejoin.h"
+#include "serf/roster.h"
+#include "serf/user_events.h"
+#include "serf/vivaldi.h"
+
+namespace gossipod::serf {
+
+// The configuration of the node below. invalid_config: which option makes no sense.
+[[nodiscard]] Result<Config> configure(Config config, const Options& options);
+
+class Machine final : private swim::Delegate {
+ public:
+  // `config` comes from configure(). Of `given.delegate` the vetoes are asked.
+  Machine(const Config& config, const Options& options, const Snapshot& snapshot,
+          const swim::NodeContext& given, TimePoint now);
+  Machine(const Machine&) = delete;
+  Machine& operator=(const Machine&) = delete;
+
+  [[nodiscard]] swim::Node& node() { return context_.node; }
+  // Takes what the node has to tell, and does what is due.
+  void settle(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const;  // beside the node's
+
+  // --- Commands
+  // The node is about to join somebody, as long as `running` says so.
+  Result<void> begin_join(bool replay, std::function<bool()> running);
+  void leave(Done done);
+  void force_leave(const std::string& member, bool prune, Done done);
+  void set_tags(const Tags& tags, Done done);
+  Result<void> event(std::string_view name, std::string_view payload, bool coalesce) {
+    return events_.send(name, payload, coalesce);
+  }
+  Result<void> query(std::string_view name, std::string_view payload, const QueryOptions& options,
+                     Queries::OnReply on_reply);
+  Result<void> respond(QueryId query, std::string_view payload) {
+    return queries_.respond(query, payload);
+  }
+  [[nodiscard]] KeyManager& keys() { return keys_; }
+  // Before the end: no event waits to be coalesced.
+  void flush() { context_.events.on_deadline(never); }
+  // There was no room for what came out.
+  void on_overflow(std::string_view what) { context_.drop(what, "too much waits to be fetched"); }
+
+  // --- Outputs
+  [[nodiscard]] std::optional<Event> poll_event() { return context_.events.poll(); }
+  // The node's events, but for user messages and the outcomes of our own operations.
+  [[nodiscard]] std::optional<swim::Event> poll_node_event();
+  [[nodiscard]] std::string take_snapshot_lines() {
+    return std::exchange(context_.snapshot_lines, {});
+  }
+
+  // --- Looking in
+  [[nodiscard]] const Roster& roster() const { return roster_; }
+  [[nodiscard]] std::optional<Coordinate> coordinate(std::string_view member) const;
+  [[nodiscard]] Stats stats() const;
+  [[nodiscard]] swim::Delegate& delegate() { return *this; }
+
+ private:
+  struct Joining {
+    bool replay = false;
+    std::function<bool()> running;
+  };
+
+  bool accept_alive(const swim::IdentityFields& claimed) noexcept override;
+  std::string refuse_merge(const wire::PushPull& remote) noexcept override;
+  Bytes local_state(bool join) noexcept override;
+  void merge_remote_state(Bytes state, bool join) noexcept override;
+  Bytes ack_payload() noexcept override;
+  void ping_complete(const swim::Identity& who, Duration round_trip,
+                     Bytes payload) noexcept override;
+  void begin_packet() noexcept override;
+  Bytes next_broadcast(std::size_t room) noexcept override;
+  Backlog broadcast_backlog() noexcept override;
+
+  void on_node_event(swim::Event event);
+  void on_message(Bytes message);
+  template <class M, class Part>
+  bool offer(Bytes message, Part& part, BroadcastQueue* queue = nullptr);
+  void on_query(Event query);
+  void merge(Bytes remote, bool join);
+  void say_goodbye();
+  [[nodiscard]] std::array<BroadcastQueue*, 3> queues();
+
+  swim::Delegate* const vetoes_;  // may be null
+  Context context_;
+  Vivaldi vivaldi_{context_.rng};
+  Roster roster_;
+  UserEvents events_;
+  Queries queries_;
+  KeyManager keys_{context_, queries_};
+  NameVote vote_{context_, roster_, queries_};
+  Rejoin rejoin_{context_, roster_};
+
+  std::deque<swim::Event> node_events_;
+  std::vector<std::pair<std::string, bool>> remote_states_;  // and whether of a join
+  std::vector<Joining> joins_;
+  std::optional<bool> retry_replays_;  // Config::join_retry goes on when a join is over
+  std::vector<Done> wait_for_leave_;
+  bool left_ = false;
+  std::string state_, ack_;  // lent to the node
+};
+
+}  // namespace gossipod::serf

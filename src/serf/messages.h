@@ -1,0 +1,252 @@
+// Serf's messages: a byte for the type, then msgpack. Each lists its fields in the order of the
+// wire, for codec.h. Texts and bytes are borrowed; an absent list is nil.
+#pragma once
+
+#include <gossipod/bytes.h>
+#include <gossipod/serf/types.h>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+namespace gossipod::serf {
+
+template <class T>
+using List = std::optional<std::vector<T>>;
+template <class T>
+using Map = List<std::pair<std::string_view, T>>;
+
+template <class Pointer>
+constexpr auto field(std::string_view name, Pointer member) {
+  return std::pair{name, member};
+}
+
+struct LeaveIntent {
+  static constexpr std::uint8_t type = 0;
+  LamportTime ltime = 0;
+  std::string_view node{};
+  bool prune = false;
+  static constexpr auto fields() {
+    using M = LeaveIntent;
+    return std::tuple{field("LTime", &M::ltime), field("Node", &M::node),
+                      field("Prune", &M::prune)};
+  }
+};
+
+struct JoinIntent {
+  static constexpr std::uint8_t type = 1;
+  LamportTime ltime = 0;
+  std::string_view node{};
+  static constexpr auto fields() {
+    return std::tuple{field("LTime", &JoinIntent::ltime), field("Node", &JoinIntent::node)};
+  }
+};
+
+struct PastEvent {
+  std::string_view name{};
+  Bytes payload{};
+  static constexpr auto fields() {
+    return std::tuple{field("Name", &PastEvent::name), field("Payload", &PastEvent::payload)};
+  }
+};
+
+struct EventSlot {
+  LamportTime ltime = 0;
+  List<PastEvent> events{};
+  static constexpr auto fields() {
+    return std::tuple{field("Events", &EventSlot::events), field("LTime", &EventSlot::ltime)};
+  }
+};
+
+// Rides on a push-pull.
+struct State {
+  static constexpr std::uint8_t type = 2;
+  LamportTime member_time = 0;
+  LamportTime event_time = 0;
+  LamportTime query_time = 0;
+  Map<LamportTime> status_times{};
+  List<std::string_view> left{};
+  List<std::optional<EventSlot>> events{};
+  static constexpr auto fields() {
+    using M = State;
+    return std::tuple{field("EventLTime", &M::event_time), field("Events", &M::events),
+                      field("LTime", &M::member_time),     field("LeftMembers", &M::left),
+                      field("QueryLTime", &M::query_time), field("StatusLTimes", &M::status_times)};
+  }
+};
+
+struct UserEvent {
+  static constexpr std::uint8_t type = 3;
+  LamportTime ltime = 0;
+  std::string_view name{};
+  Bytes payload{};
+  bool coalesce = false;
+  static constexpr auto fields() {
+    using M = UserEvent;
+    return std::tuple{field("CC", &M::coalesce), field("LTime", &M::ltime), field("Name", &M::name),
+                      field("Payload", &M::payload)};
+  }
+};
+
+struct Query {
+  static constexpr std::uint8_t type = 4;
+  static constexpr std::uint32_t wants_ack = 1, no_broadcast = 2;
+  LamportTime ltime = 0;
+  std::uint32_t id = 0;
+  Bytes address{};
+  std::uint16_t port = 0;
+  std::string_view source{};
+  List<Bytes> filters{};
+  std::uint32_t flags = 0;
+  std::uint8_t relay_factor = 0;
+  std::int64_t timeout_ns = 0;
+  std::string_view name{};
+  Bytes payload{};
+  static constexpr auto fields() {
+    using M = Query;
+    return std::tuple{field("Addr", &M::address),
+                      field("Filters", &M::filters),
+                      field("Flags", &M::flags),
+                      field("ID", &M::id),
+                      field("LTime", &M::ltime),
+                      field("Name", &M::name),
+                      field("Payload", &M::payload),
+                      field("Port", &M::port),
+                      field("RelayFactor", &M::relay_factor),
+                      field("SourceNode", &M::source),
+                      field("Timeout", &M::timeout_ns)};
+  }
+};
+
+// Filters have types of their own. A message with `value` is just that, and no map.
+struct NodeFilter {
+  static constexpr std::uint8_t type = 0;
+  List<std::string_view> value{};
+};
+
+struct TagFilter {
+  static constexpr std::uint8_t type = 1;
+  std::string_view tag{};
+  std::string_view expression{};
+  static constexpr auto fields() {
+    return std::tuple{field("Expr", &TagFilter::expression), field("Tag", &TagFilter::tag)};
+  }
+};
+
+struct QueryResponse {
+  static constexpr std::uint8_t type = 5;
+  static constexpr std::uint32_t is_ack = 1;
+  LamportTime ltime = 0;
+  std::uint32_t id = 0;
+  std::string_view from{};
+  std::uint32_t flags = 0;
+  Bytes payload{};
+  static constexpr auto fields() {
+    using M = QueryResponse;
+    return std::tuple{field("Flags", &M::flags), field("From", &M::from), field("ID", &M::id),
+                      field("LTime", &M::ltime), field("Payload", &M::payload)};
+  }
+};
+
+struct MemberRecord {
+  std::string_view name{};
+  Bytes address{};
+  std::uint16_t port = 0;
+  Map<std::string_view> tags{};
+  std::int64_t status = 0;
+  std::uint8_t protocol_min = 0, protocol_max = 0, protocol_current = 0;
+  std::uint8_t delegate_min = 0, delegate_max = 0, delegate_current = 0;
+  static constexpr auto fields() {
+    using M = MemberRecord;
+    return std::tuple{field("Addr", &M::address),
+                      field("DelegateCur", &M::delegate_current),
+                      field("DelegateMax", &M::delegate_max),
+                      field("DelegateMin", &M::delegate_min),
+                      field("Name", &M::name),
+                      field("Port", &M::port),
+                      field("ProtocolCur", &M::protocol_current),
+                      field("ProtocolMax", &M::protocol_max),
+                      field("ProtocolMin", &M::protocol_min),
+                      field("Status", &M::status),
+                      field("Tags", &M::tags)};
+  }
+};
+
+struct ConflictResponse {
+  static constexpr std::uint8_t type = 6;
+  std::optional<MemberRecord> value{};  // none: that name is not known
+};
+
+struct KeyRequest {
+  static constexpr std::uint8_t type = 7;
+  Bytes key{};
+  static constexpr auto fields() { return std::make_tuple(field("Key", &KeyRequest::key)); }
+};
+
+struct KeyResponse {
+  static constexpr std::uint8_t type = 8;
+  bool result = false;
+  std::string_view message{};
+  List<std::string_view> keys{};  // base64
+  std::string_view primary{};
+  static constexpr auto fields() {
+    using M = KeyResponse;
+    return std::tuple{field("Keys", &M::keys), field("Message", &M::message),
+                      field("PrimaryKey", &M::primary), field("Result", &M::result)};
+  }
+};
+
+struct UdpAddress {
+  Bytes ip{};
+  std::int64_t port = 0;
+  std::string_view zone{};
+  static constexpr auto fields() {
+    using M = UdpAddress;
+    return std::tuple{field("IP", &M::ip), field("Port", &M::port), field("Zone", &M::zone)};
+  }
+};
+
+struct Relay {
+  static constexpr std::uint8_t type = 9;
+  UdpAddress to{};
+  std::string_view name{};
+  Bytes rest{};  // behind the map: a whole message
+  static constexpr auto fields() {
+    return std::tuple{field("DestAddr", &Relay::to), field("DestName", &Relay::name)};
+  }
+};
+
+// Rides on an ack.
+struct AckPayload {
+  static constexpr std::uint8_t type = 1;
+  List<double> vec{};
+  double error = 0, adjustment = 0, height = 0;
+  static constexpr auto fields() {
+    using M = AckPayload;
+    return std::tuple{field("Adjustment", &M::adjustment), field("Error", &M::error),
+                      field("Height", &M::height), field("Vec", &M::vec)};
+  }
+};
+
+// A member's metadata.
+struct TagMap {
+  static constexpr std::uint8_t type = 0xff;
+  Map<std::string_view> value{};
+};
+
+[[nodiscard]] Map<std::string_view> borrow(const Tags& tags);
+// too_large
+[[nodiscard]] Result<std::string> encode_tags(const Tags& tags, std::uint8_t protocol);
+// What is no map is the tag "role"; of a broken map, what could be read.
+[[nodiscard]] Tags decode_tags(Bytes metadata);
+
+// Nil if it is empty.
+[[nodiscard]] inline Bytes payload_of(std::string_view text) {
+  return text.empty() ? Bytes{} : as_bytes(text);
+}
+
+}  // namespace gossipod::serf

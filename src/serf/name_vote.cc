@@ -1,0 +1,60 @@
+#include "serf/name_vote.h"
+
+#include "serf/codec.h"
+
+namespace gossipod::serf {
+namespace {
+
+constexpr std::string_view conflict_query = "_serf_conflict";
+
+}  // namespace
+
+void NameVote::begin() {
+  if (running_ || context_.leaving || !context_.options.resolve_name_conflicts) return;
+  votes_ = for_us_ = 0;
+  const auto on_reply = [this](const std::optional<Reply>& reply) {
+    reply ? count(*reply) : end();
+  };
+  running_ = queries_.ask(conflict_query, context_.config.name, {}, on_reply).has_value();
+}
+
+void NameVote::count(const Reply& reply) {
+  const auto vote = decode<ConflictResponse>(as_bytes(reply.payload));
+  if (!vote || !vote->value || roster_.find(reply.from) == nullptr) return;
+  const MemberRecord& known = *vote->value;
+  if (known.status > static_cast<std::int64_t>(Status::leaving)) return;  // it may be our past
+  ++votes_;
+  for_us_ += Endpoint::from_address(known.address, known.port) == context_.endpoint() ? 1 : 0;
+}
+
+void NameVote::end() {
+  running_ = false;
+  const bool lost = 2 * for_us_ < votes_;
+  context_.reporter.tell(context_.now, lost ? Fact::Level::error : Fact::Level::warning,
+                         Fact::Id::serf_name_vote, {{"ours", for_us_}, {"votes", votes_}});
+  if (lost) context_.tell({.kind = Event::Kind::name_lost});
+}
+
+bool NameVote::take(const Event& query) {
+  if (query.name != conflict_query) return false;
+  if (query.payload == context_.config.name) return true;
+  ConflictResponse vote;
+  if (const Member* const known = roster_.find(query.payload)) {
+    const Versions& v = known->versions;
+    vote.value = {known->name,
+                  known->endpoint.address(),
+                  known->endpoint.port,
+                  borrow(known->tags),
+                  static_cast<std::int64_t>(known->status),
+                  v.protocol_min,
+                  v.protocol_max,
+                  v.protocol_current,
+                  v.delegate_min,
+                  v.delegate_max,
+                  v.delegate_current};
+  }
+  static_cast<void>(queries_.respond(query.query, encode(vote)));
+  return true;
+}
+
+}  // namespace gossipod::serf

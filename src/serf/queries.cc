@@ -1,0 +1,237 @@
+#include "serf/queries.h"
+
+#include <gossipod/limits.h>
+#include <gossipod/serf/pattern.h>
+
+#include <algorithm>
+#include <vector>
+
+#include "serf/codec.h"
+#include "swim/formulas.h"
+
+namespace gossipod::serf {
+namespace {
+
+Error exceeds_limit(const std::string& what, std::size_t limit) {
+  return {Errc::too_large, {}, what + " exceeds limit of " + std::to_string(limit) + " bytes"};
+}
+
+std::vector<std::string> filters_of(const QueryOptions& options) {
+  std::vector<std::string> filters;
+  if (!options.nodes.empty()) {
+    filters.push_back(encode(
+        NodeFilter{std::vector<std::string_view>(options.nodes.begin(), options.nodes.end())}));
+  }
+  for (const auto& [tag, pattern] : options.tags)
+    filters.push_back(encode(TagFilter{tag, pattern}));
+  return filters;
+}
+
+}  // namespace
+
+Queries::Queries(Context& context, const Roster& roster, LamportTime remembered,
+                 std::function<void(Event)> on_query)
+    : context_{context}, roster_{roster}, on_query_{std::move(on_query)} {
+  clock_.advance_to(remembered + 1);
+  history_.skip_to(clock_.time());
+}
+
+// --- Ours
+
+Result<void> Queries::ask(std::string_view name, std::string_view payload,
+                          const QueryOptions& options, OnReply on_reply) {
+  if (context_.options.protocol < 4) return Error{Errc::unsupported, {}, "Feature not supported"};
+  if (ours_.size() >= limits::serf_queries_max) {
+    return Error{Errc::busy, {}, "too many queries are running; ask fewer, or with less time"};
+  }
+  const std::size_t members = std::max<std::size_t>(context_.live_members(), 1);
+  const Duration timeout =
+      options.timeout == Duration{0}
+          ? context_.config.gossip_interval * swim::retransmit_limit(timeout_multiplier, members)
+          : std::clamp(options.timeout, Duration{0}, longest_timeout);
+  const Endpoint here = context_.endpoint();
+  Query query{.ltime = clock_.time(),
+              .id = static_cast<std::uint32_t>(context_.rng.next() >> 33U),
+              .address = here.address(),
+              .port = here.port,
+              .source = context_.config.name,
+              .flags = options.acks ? Query::wants_ack : 0,
+              .relay_factor = options.relay_factor,
+              .timeout_ns = timeout.count(),
+              .name = name,
+              .payload = payload_of(payload)};
+  const std::vector<std::string> filters = filters_of(options);
+  if (!filters.empty()) query.filters.emplace();
+  for (const std::string& filter : filters) query.filters->push_back(as_bytes(filter));
+  const std::string message = encode(query);
+  const std::size_t limit = std::min(context_.options.query_size_limit, context_.message_bytes_max);
+  if (message.size() > limit) return exceeds_limit("query", limit);
+
+  ours_[query.ltime] = {query.id, std::move(on_reply)};
+  context_.call_in(timeout, [this, ltime = query.ltime] {
+    ours_.extract(ltime).mapped().on_reply(std::nullopt);
+  });
+  take(query);
+  context_.originate(context_.query_queue, message);
+  return {};
+}
+
+void Queries::take(const QueryResponse& response) {
+  const auto found = ours_.find(response.ltime);
+  if (found == ours_.end() || found->second.id != response.id) {
+    return context_.drop("response", "no such query is running");
+  }
+  Ours& query = found->second;
+  constexpr std::size_t newcomers = 256;  // that we do not know yet
+  if (response.from.empty() || response.from.size() > limits::name_bytes_max ||
+      response.payload.size() > limits::serf_response_bytes_max ||
+      (roster_.find(response.from) == nullptr &&
+       query.heard.size() >= 2 * (roster_.size() + newcomers))) {
+    return context_.drop("response", "it is too large, or of no member");
+  }
+  const bool ack = (response.flags & QueryResponse::is_ack) != 0;
+  Stats& stats = context_.stats;
+  if (!query.heard.emplace(response.from, ack).second) {
+    ++(ack ? stats.query_duplicate_acks : stats.query_duplicate_responses);
+    return;
+  }
+  ++(ack ? stats.query_acks : stats.query_responses);
+  query.on_reply(Reply{std::string{response.from}, ack, std::string{as_text(response.payload)}});
+}
+
+// --- Others'
+
+bool Queries::take(const Query& query) {
+  const auto endpoint = Endpoint::from_address(query.address, query.port);
+  std::size_t filter_bytes = 0;
+  for (const Bytes filter : items(query.filters)) filter_bytes += filter.size();
+  if (!endpoint || query.source.size() > limits::name_bytes_max ||
+      filter_bytes > limits::serf_pattern_bytes_max || !clock_.witness(query.ltime)) {
+    context_.drop("query", "its source, its filters or its time cannot be");
+    return false;
+  }
+  const auto seen = history_.add(clock_.time(), query.ltime, std::to_string(query.id), {});
+  if (seen == History::Seen::too_old) context_.drop("query", "it is too old");
+  if (seen != History::Seen::first) return false;
+  ++context_.stats.queries;
+  context_.record(Snapshot::Clock::query, query.ltime);
+
+  if (std::ranges::all_of(items(query.filters), [&](Bytes filter) { return passes(filter); })) {
+    const Duration timeout = std::clamp(Duration{query.timeout_ns}, Duration{0}, longest_timeout);
+    while (!theirs_.empty() && (theirs_.size() >= limits::serf_queries_max ||
+                                theirs_.begin()->second.deadline < context_.now)) {
+      theirs_.erase(theirs_.begin());
+    }
+    Theirs& open = theirs_[++last_id_];
+    open = {query.ltime, query.id,           std::string{query.source},
+            *endpoint,   query.relay_factor, context_.now + timeout};
+    if ((query.flags & Query::wants_ack) != 0) {
+      static_cast<void>(reply(open, QueryResponse::is_ack, {}));
+    }
+    on_query_({.kind = Event::Kind::query,
+               .name = std::string{query.name},
+               .payload = std::string{as_text(query.payload)},
+               .ltime = query.ltime,
+               .query = last_id_,
+               .from = open.source,
+               .timeout = timeout});
+  }
+  return (query.flags & Query::no_broadcast) == 0;
+}
+
+bool Queries::passes(Bytes filter) {
+  if (const auto nodes = decode<NodeFilter>(filter)) {
+    return std::ranges::count(items(nodes->value), std::string_view{context_.config.name}) > 0;
+  }
+  const auto wanted = decode<TagFilter>(filter);
+  const auto pattern = wanted ? Pattern::compile(wanted->expression)
+                              : Result<Pattern>{Error{Errc::protocol, {}, "it is malformed"}};
+  if (!pattern) {
+    context_.drop("filter", pattern.error().detail);
+    return false;
+  }
+  const Tags& tags = roster_.self().tags;
+  const auto tag = tags.find(wanted->tag);
+  return pattern->found_in(tag == tags.end() ? "" : std::string_view{tag->second});
+}
+
+Result<void> Queries::respond(QueryId query, std::string_view payload) {
+  const auto found = theirs_.find(query);
+  if (found == theirs_.end() || found->second.deadline < context_.now) {
+    return Error{Errc::timed_out, {}, "response is past the deadline"};
+  }
+  if (found->second.answered) return Error{Errc::timed_out, {}, "response already sent"};
+  if (payload.size() > limits::serf_response_bytes_max) {
+    return exceeds_limit("response", limits::serf_response_bytes_max);
+  }
+  auto sent = reply(found->second, 0, payload);
+  found->second.answered = sent.has_value();
+  return sent;
+}
+
+Result<void> Queries::reply(const Theirs& query, std::uint32_t flags, std::string_view payload) {
+  const std::string message = encode(
+      QueryResponse{query.ltime, query.id, context_.config.name, flags, payload_of(payload)});
+  const Peer to{query.endpoint, query.source};
+  const std::size_t limit =
+      std::min(context_.options.query_response_size_limit, context_.message_bytes_max);
+  if (to.endpoint == context_.endpoint()) {
+    context_.call_in({}, [this, message] { take(*decode<QueryResponse>(as_bytes(message))); });
+  } else if (message.size() > limit) {
+    if (!is_member(to)) return exceeds_limit("response", limit);
+    const auto sent = context_.operation([this](const Result<void>& outcome) {
+      if (!outcome) context_.drop("response", outcome.error().detail);
+    });
+    context_.node.send_reliable(context_.now, sent, to, as_bytes(message));
+  } else {
+    if (!may_send_to(to)) return Error{Errc::unknown_member, query.source, "is no member"};
+    context_.node.send(context_.now, 0, to, as_bytes(message));
+    if (query.relay_factor > 0 && is_member(to)) relay(query, as_bytes(message));
+  }
+  return {};
+}
+
+// --- Relays
+
+void Queries::relay(const Theirs& query, Bytes response) {
+  const std::string message =
+      encode(Relay{{query.endpoint.address(), query.endpoint.port}, query.source, response});
+  std::vector<const swim::Identity*> relays = context_.others();
+  std::erase_if(relays, [&](const swim::Identity* who) {
+    return who->versions().delegate_max < 5 || who->name() == query.source;
+  });
+  context_.rng.shuffle(std::span{relays});
+  relays.resize(std::min<std::size_t>(relays.size(), query.relay_factor));
+  for (const swim::Identity* who : relays) {
+    context_.node.send(context_.now, 0, {who->endpoint(), who->name()}, as_bytes(message));
+  }
+}
+
+void Queries::take(const Relay& relay) {
+  const auto to = Endpoint::from_address(relay.to.ip, static_cast<std::uint16_t>(relay.to.port));
+  const auto response = decode<QueryResponse>(relay.rest);
+  if (!to || to->port != relay.to.port || !response) {
+    return context_.drop("relay", "it is no response, or to no address");
+  }
+  if (*to == context_.endpoint()) return take(*response);
+  if (may_send_to({*to, relay.name})) {
+    context_.node.send(context_.now, 0, {*to, relay.name}, relay.rest);
+  }
+}
+
+bool Queries::is_member(const Peer& peer) const {
+  const Member* const member = roster_.find(peer.name);
+  return member != nullptr && member->endpoint == peer.endpoint;
+}
+
+bool Queries::may_send_to(const Peer& peer) {
+  if (is_member(peer)) return true;
+  const Endpoint& to = peer.endpoint;
+  const bool may = to.port != 0 && !to.is_group() && !to.is_unspecified() &&
+                   context_.config.allows(to) && !context_.config.answer_members_only &&
+                   to_strangers_.take(context_.now);
+  if (!may) context_.drop("response", "it is for no member");
+  return may;
+}
+
+}  // namespace gossipod::serf

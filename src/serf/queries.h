@@ -1,0 +1,83 @@
+// Queries: questions to all by gossip, and their answers straight to whoever asked.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "serf/context.h"
+#include "serf/history.h"
+#include "serf/lamport_clock.h"
+#include "serf/messages.h"
+#include "serf/roster.h"
+#include "swim/credit.h"
+
+namespace gossipod::serf {
+
+// Names of queries that members answer by themselves begin so.
+inline constexpr std::string_view internal_prefix = "_serf_";
+inline constexpr std::string_view ping_query = "_serf_ping";
+
+class Queries {
+ public:
+  // Told each reply, and none when the time is over. Never within ask() or respond().
+  using OnReply = std::function<void(std::optional<Reply>)>;
+
+  // `on_query` is told those that are meant for us.
+  Queries(Context& context, const Roster& roster, LamportTime remembered,
+          std::function<void(Event)> on_query);
+
+  Result<void> ask(std::string_view name, std::string_view payload, const QueryOptions& options,
+                   OnReply on_reply);
+  Result<void> respond(QueryId query, std::string_view payload);
+
+  // True: it is to be passed on.
+  bool take(const Query& query);
+  void take(const QueryResponse& response);
+  void take(const Relay& relay);
+
+  void merge(const State& state) { clock_.advance_to(state.query_time); }
+  [[nodiscard]] LamportTime time() const { return clock_.time(); }
+
+ private:
+  static constexpr std::uint32_t timeout_multiplier = 16;
+  static constexpr Duration longest_timeout = std::chrono::hours{24};
+
+  struct Ours {
+    std::uint32_t id = 0;
+    OnReply on_reply;
+    std::set<std::pair<std::string, bool>> heard{};  // from whom, and whether an ack
+  };
+  struct Theirs {
+    LamportTime ltime = 0;
+    std::uint32_t id = 0;
+    std::string source;
+    Endpoint endpoint;
+    std::uint8_t relay_factor = 0;
+    TimePoint deadline;
+    bool answered = false;
+  };
+
+  [[nodiscard]] bool passes(Bytes filter);
+  Result<void> reply(const Theirs& query, std::uint32_t flags, std::string_view payload);
+  void relay(const Theirs& query, Bytes response);
+  [[nodiscard]] bool is_member(const Peer& peer) const;
+  [[nodiscard]] bool may_send_to(const Peer& peer);
+
+  Context& context_;
+  const Roster& roster_;
+  std::function<void(Event)> on_query_;
+  LamportClock clock_;
+  History history_;
+  std::map<LamportTime, Ours> ours_;
+  std::map<QueryId, Theirs> theirs_;
+  QueryId last_id_ = 0;
+  // A newcomer may ask before we know of it; but nobody can have us flood a third party.
+  swim::Credit to_strangers_{32, std::chrono::milliseconds{250}};
+};
+
+}  // namespace gossipod::serf

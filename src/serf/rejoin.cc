@@ -1,0 +1,60 @@
+#include "serf/rejoin.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+namespace gossipod::serf {
+
+void Rejoin::begin(const Snapshot& snapshot) {
+  for (const bool failed : {false, true}) {
+    const std::size_t first = candidates_.size();
+    for (const auto& [name, known] : snapshot.members) {
+      const bool ours = name == context_.config.name || known.endpoint == context_.endpoint();
+      if (!ours && known.failed == failed) candidates_.push_back({name, known.endpoint});
+    }
+    context_.rng.shuffle(std::span{candidates_}.subspan(first));
+  }
+  if (candidates_.empty()) return;
+  const std::size_t looked_for = std::min(candidates_.size(), limits::lost_members_max);
+  for (const Candidate& one : std::span{candidates_}.first(looked_for)) {
+    context_.node.look_for(context_.now, {one.endpoint, one.name});
+  }
+  context_.call_in(context_.config.reconnect_timeout, [this] { forget(); });
+  try_next();
+}
+
+void Rejoin::try_next() {
+  if (joined_ || context_.leaving || tried_ == candidates_.size()) return;
+  const Candidate& next = candidates_[tried_++];
+  const auto join = context_.operation(
+      [this, &next](const Result<void>& outcome) { on_outcome(next, outcome.has_value()); });
+  context_.node.join(context_.now, join, {next.endpoint, next.name});
+  context_.call_in(patience, [this, tried = tried_] {
+    if (tried == tried_) try_next();
+  });
+}
+
+void Rejoin::on_outcome(const Candidate& tried, bool joined) {
+  if (joined_) return;
+  joined_ = joined;
+  if (joined) {
+    const std::string address = to_string(tried.endpoint);
+    context_.reporter.tell(context_.now, Fact::Level::info, Fact::Id::serf_rejoined,
+                           {{"member", tried.name}, {"address", address}});
+  } else if (++failed_ == candidates_.size()) {
+    context_.reporter.tell(context_.now, Fact::Level::warning, Fact::Id::serf_rejoined,
+                           {{"member", ""}, {"address", ""}});
+  }
+  try_next();
+}
+
+void Rejoin::forget() {
+  for (const Candidate& one : candidates_) {
+    if (roster_.find(one.name) == nullptr) context_.record(one.name, {}, Status::none);
+  }
+}
+
+}  // namespace gossipod::serf

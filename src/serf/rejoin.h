@@ -1,0 +1,40 @@
+// Rejoin: after a start, joins the members that the snapshot remembers until one answers, those
+// that lived first. Whom we do not meet that way is looked for like any failed member.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "serf/context.h"
+#include "serf/roster.h"
+#include "serf/snapshot.h"
+
+namespace gossipod::serf {
+
+class Rejoin {
+ public:
+  Rejoin(Context& context, const Roster& roster) : context_{context}, roster_{roster} {}
+
+  void begin(const Snapshot& snapshot);
+
+ private:
+  static constexpr Duration patience = std::chrono::milliseconds{500};  // then the next one too
+  struct Candidate {
+    std::string name;
+    Endpoint endpoint;
+  };
+
+  void try_next();
+  void on_outcome(const Candidate& tried, bool joined);
+  void forget();
+
+  Context& context_;
+  const Roster& roster_;
+  std::vector<Candidate> candidates_;
+  std::size_t tried_ = 0;
+  std::size_t failed_ = 0;
+  bool joined_ = false;
+};
+
+}  // namespace gossipod::serf

@@ -1,0 +1,264 @@
+#include "serf/roster.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+
+#include "serf/codec.h"
+
+namespace gossipod::serf {
+namespace {
+
+bool is_there(Status status) { return status == Status::alive || status == Status::leaving; }
+
+void describe(Member& member, const swim::Identity& who) {
+  member = {std::string{who.name()}, who.endpoint(), decode_tags(who.metadata()), member.status,
+            who.versions()};
+}
+
+}  // namespace
+
+Roster::Roster(Context& context, Vivaldi& vivaldi, LamportTime remembered)
+    : context_{context}, vivaldi_{vivaldi} {
+  clock_.advance_to(remembered + 1);
+}
+
+// --- What SWIM says
+
+void Roster::on_join(const swim::Identity& who) {
+  Row& row = rows_[std::string{who.name()}];
+  describe(row.member, who);
+  if (row.member.status == Status::failed && context_.now - row.gone_at < flap_window) {
+    ++context_.stats.member_flaps;
+  }
+  const auto early = early_.extract(row.member.name);
+  if (early) row.ltime = early.mapped().ltime;
+  set_status(row, early && early.mapped().leave ? Status::leaving : Status::alive);
+  ++context_.stats.member_joins;
+  context_.record(who.name(), who.endpoint(), Status::alive);
+  tell(Event::Kind::member_join, row.member);
+}
+
+void Roster::on_update(const swim::Identity& who) {
+  Row* const row = row_of(who.name());
+  if (row == nullptr) return;
+  if (row->member.endpoint != who.endpoint()) {
+    context_.record(who.name(), who.endpoint(), Status::alive);
+  }
+  describe(row->member, who);
+  ++context_.stats.member_updates;
+  tell(Event::Kind::member_update, row->member);
+}
+
+void Roster::on_gone(const swim::Identity& who, bool said_goodbye) {
+  Row* const row = row_of(who.name());
+  if (row == nullptr || !is_there(row->member.status)) return;
+  // Its goodbye counts, though its intent may not have come yet.
+  const bool left = said_goodbye || row->member.status == Status::leaving;
+  const Prune prune = row->prune;
+  row->gone_at = context_.now;
+  set_status(*row, left ? Status::left : Status::failed);
+  ++(left ? context_.stats.member_leaves : context_.stats.member_failures);
+  tell(left ? Event::Kind::member_leave : Event::Kind::member_failed, row->member);
+  if (prune == Prune::here) erase(*row, true);
+  if (prune == Prune::everywhere) announce_leave(std::string{who.name()}, true, [](const auto&) {});
+}
+
+// --- Intents
+
+bool Roster::witness(LamportTime ltime) {
+  if (!clock_.witness(ltime)) {
+    context_.drop("intent", "its time is far ahead");
+    return false;
+  }
+  context_.record(Snapshot::Clock::member, clock_.time() - 1);
+  return true;
+}
+
+bool Roster::keep_early(std::string_view name, LamportTime ltime, bool leave) {
+  if (const auto known = early_.find(name); known != early_.end()) {
+    if (ltime <= known->second.ltime) return false;
+  } else if (name.size() > limits::name_bytes_max || early_.size() >= limits::serf_absent_max) {
+    context_.drop("intent", "no room for another unknown name");
+    return false;
+  }
+  early_[std::string{name}] = {ltime, leave, context_.now};
+  sweep_at_ = std::min(sweep_at_, context_.now + intents_kept);
+  if (leave) context_.node.stop_looking_for(name);  // the snapshot may have had it
+  return true;
+}
+
+bool Roster::take(const JoinIntent& intent) {
+  if (!witness(intent.ltime)) return false;
+  Row* const row = row_of(intent.node);
+  if (row == nullptr) return keep_early(intent.node, intent.ltime, false);
+  if (intent.ltime <= row->ltime) return false;
+  row->ltime = intent.ltime;
+  if (row->member.status == Status::leaving) set_status(*row, Status::alive);
+  return true;
+}
+
+bool Roster::take(const LeaveIntent& intent) {
+  if (!witness(intent.ltime)) return false;
+  Row* const row = row_of(intent.node);
+  if (row == nullptr) return keep_early(intent.node, intent.ltime, true);
+  if (intent.ltime <= row->ltime) return false;
+  const bool ours = intent.node == context_.config.name;
+  if (ours && !context_.leaving) {
+    announce_join();
+    return false;
+  }
+  row->ltime = intent.ltime;
+  if (row->member.status == Status::alive) set_status(*row, Status::leaving);
+  if (row->member.status == Status::failed) {
+    set_status(*row, Status::left);
+    tell(Event::Kind::member_leave, row->member, true);
+  }
+  if (!intent.prune || ours) return true;
+  if (row->member.status == Status::leaving) {
+    row->prune = Prune::here;
+  } else {
+    erase(*row, true);
+  }
+  return true;
+}
+
+void Roster::announce_join() {
+  if (context_.leaving) return;
+  const JoinIntent intent{clock_.time(), context_.config.name};
+  take(intent);
+  context_.originate(context_.intent_queue, encode(intent));
+}
+
+void Roster::announce_leave(const std::string& name, bool prune, Done done) {
+  Row* const row = row_of(name);
+  // Serf's members would forget one that lives for good, whatever it says: so that waits.
+  const bool lives = row != nullptr && is_there(row->member.status);
+  const LeaveIntent intent{clock_.time(), name, prune && !lives};
+  const bool news = take(intent);
+  if (prune && lives && name != context_.config.name) row->prune = Prune::everywhere;
+  if (!news || context_.others().empty()) return done({});
+  context_.originate(
+      context_.intent_queue, encode(intent),
+      context_.within_timeout(std::move(done), "timed out broadcasting node removal"));
+}
+
+// --- Push-pulls
+
+void Roster::write(State& state) const {
+  state.member_time = clock_.time();
+  state.status_times.emplace().reserve(rows_.size());
+  state.left.emplace();
+  for (const auto& [name, row] : rows_) {
+    // The other takes these for joins. It would ignore the leave of the same time, and see a
+    // failure.
+    const bool hidden = row.member.status == Status::leaving && row.ltime > 0;
+    state.status_times->emplace_back(name, hidden ? row.ltime - 1 : row.ltime);
+    if (row.member.status == Status::left) state.left->emplace_back(name);
+  }
+}
+
+void Roster::merge(const State& state) {
+  clock_.advance_to(state.member_time);
+  std::map<std::string_view, LamportTime> left;
+  for (const std::string_view name : items(state.left)) left[name] = 0;
+  bool misjudged = false;
+  for (const auto& [name, ltime] : items(state.status_times)) {
+    if (const auto found = left.find(name); found != left.end()) {
+      found->second = ltime;
+    } else if (take(JoinIntent{ltime, name}) && name == context_.config.name) {
+      misjudged = true;  // an intent about us that we never heard: it may have been a force-leave
+    }
+  }
+  for (const auto& [name, ltime] : left) {
+    // Each would add one to the other's time without end, and overtake the member's return.
+    const Member* const known = find(name);
+    if (known != nullptr && known->status == Status::left) continue;
+    const LeaveIntent intent{ltime + 1, name, false};
+    if (take(intent) && known != nullptr && known->status == Status::leaving) {
+      // It may be back, and then it contradicts.
+      context_.node.send(context_.now, 0, {known->endpoint, name}, as_bytes(encode(intent)));
+    }
+  }
+  if (misjudged) announce_join();
+}
+
+// --- Reaping
+
+void Roster::set_status(Row& row, Status status) {
+  const std::string& name = row.member.name;
+  gone_.erase({std::exchange(row.reap_at, never), name});
+  row.member.status = status;
+  row.prune = Prune::no;
+  if (is_there(status) || name == context_.config.name) return;
+  const bool failed = status == Status::failed;
+  row.reap_at = row.gone_at +
+                (failed ? context_.config.reconnect_timeout : context_.options.tombstone_timeout);
+  gone_.emplace(row.reap_at, name);
+  context_.record(name, row.member.endpoint, status);
+  if (!failed) context_.node.stop_looking_for(name);
+}
+
+void Roster::erase(Row& row, bool forced) {
+  const std::string name = row.member.name;
+  if (row.member.status == Status::failed) context_.record(name, {}, Status::none);
+  tell(Event::Kind::member_reap, row.member, forced);
+  gone_.erase({row.reap_at, name});
+  vivaldi_.forget(name);
+  rows_.erase(name);
+}
+
+void Roster::reap() {
+  while (!gone_.empty() &&
+         (gone_.begin()->first <= context_.now || gone_.size() > limits::serf_absent_max)) {
+    erase(*row_of(gone_.begin()->second), false);
+  }
+  if (sweep_at_ > context_.now) return;
+  std::erase_if(early_,
+                [&](const auto& one) { return one.second.at + intents_kept <= context_.now; });
+  sweep_at_ = early_.empty() ? never : context_.now + intents_kept / 20;
+}
+
+TimePoint Roster::next_deadline() const {
+  return std::min(sweep_at_, gone_.empty() ? never : gone_.begin()->first);
+}
+
+// --- Looking in
+
+void Roster::tell(Event::Kind kind, const Member& member, bool forced) {
+  const std::string ip = ip_to_string(member.endpoint);
+  context_.reporter.tell(context_.now, Fact::Level::info, Fact::Id::serf_member,
+                         {{"event", to_string(kind)},
+                          {"member", member.name},
+                          {"ip", ip},
+                          {"forced", std::uint64_t{forced}}});
+  context_.tell({.kind = kind, .members = {member}});
+}
+
+Roster::Row* Roster::row_of(std::string_view name) {
+  const auto found = rows_.find(name);
+  return found == rows_.end() ? nullptr : &found->second;
+}
+
+const Member* Roster::find(std::string_view name) const {
+  const auto found = rows_.find(name);
+  return found == rows_.end() ? nullptr : &found->second.member;
+}
+
+std::vector<Member> Roster::list() const {
+  std::vector<Member> members;
+  members.reserve(rows_.size());
+  for (const auto& [name, row] : rows_) members.push_back(row.member);
+  return members;
+}
+
+void Roster::fill(Stats& stats) const {
+  stats.members = rows_.size();
+  stats.member_time = clock_.time();
+  for (const auto& [name, row] : rows_) {
+    stats.failed += row.member.status == Status::failed ? 1 : 0;
+    stats.left += row.member.status == Status::left ? 1 : 0;
+  }
+}
+
+}  // namespace gossipod::serf

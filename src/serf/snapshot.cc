@@ -1,0 +1,122 @@
+#include "serf/snapshot.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+#include "base/text.h"
+#include "serf/lamport_clock.h"
+
+namespace gossipod::serf {
+namespace {
+
+constexpr std::string_view alive_word = "alive: ", gone_word = "not-alive: ",
+                           failed_word = "# failed: ", old_word = "coordinate: ";
+constexpr std::array<std::string_view, 3> clock_words{"clock: ", "event-clock: ", "query-clock: "};
+
+bool strip(std::string_view& text, std::string_view start) {
+  if (!text.starts_with(start)) return false;
+  text.remove_prefix(start.size());
+  return true;
+}
+
+bool read_member(Snapshot& snapshot, std::string_view text, bool failed) {
+  while (text.ends_with(' ') || text.ends_with('\t')) text.remove_suffix(1);
+  const std::size_t blank = text.rfind(' ');  // names may have blanks
+  if (blank == 0 || blank > limits::name_bytes_max) return false;
+  const auto address = parse_host_port(text.substr(blank + 1));
+  if (!address || !address->port) return false;
+  const auto endpoint = Endpoint::from_ip(address->host, *address->port);
+  if (endpoint) snapshot.members[std::string{text.substr(0, blank)}] = {*endpoint, failed};
+  return endpoint.has_value();
+}
+
+bool read_time(LamportTime& time, std::string_view text) {
+  text = trimmed(text);
+  LamportTime value = 0;
+  const char* const end = text.data() + text.size();
+  const auto read = std::from_chars(text.data(), end, value);
+  if (read.ec != std::errc{} || read.ptr != end || value >= LamportClock::latest) return false;
+  time = value;
+  return true;
+}
+
+bool read_line(Snapshot& snapshot, std::string_view line) {
+  if (strip(line, alive_word)) return read_member(snapshot, line, false);
+  if (strip(line, failed_word)) return read_member(snapshot, line, true);
+  if (strip(line, clock_words[0])) return read_time(snapshot.member_time, line);
+  if (strip(line, clock_words[1])) return read_time(snapshot.event_time, line);
+  if (strip(line, clock_words[2])) return read_time(snapshot.query_time, line);
+  if (strip(line, gone_word)) {
+    // Blanks at the end are the name's, or an editor's.
+    if (snapshot.members.erase(std::string{line}) == 0) {
+      snapshot.members.erase(std::string{trimmed(line)});
+    }
+    return true;
+  }
+  if (trimmed(line) != trimmed(Snapshot::leave_line)) return line.starts_with(old_word);
+  if (!snapshot.rejoin_after_leave) snapshot = {};
+  return true;
+}
+
+bool begins_a_line(std::string_view tail) {
+  const std::array words{alive_word,     gone_word,      failed_word,    old_word,
+                         clock_words[0], clock_words[1], clock_words[2], Snapshot::leave_line};
+  return std::ranges::any_of(
+      words, [&](std::string_view word) { return word.starts_with(tail.substr(0, word.size())); });
+}
+
+}  // namespace
+
+Snapshot::Replayed Snapshot::replay(std::string_view lines) {
+  Replayed replayed;
+  const std::size_t all = lines.size();
+  strip(lines, "\xef\xbb\xbf");
+  std::size_t number = 1;
+  const auto skip = [&] {
+    if (replayed.skipped++ == 0) replayed.first_skipped = number;
+  };
+  for (std::size_t end = 0; (end = lines.find_first_of("\r\n")) != std::string_view::npos;
+       ++number) {
+    std::string_view one = lines.substr(0, end);
+    lines.remove_prefix(end + (lines.substr(end).starts_with("\r\n") ? 2 : 1));
+    one.remove_prefix(std::min(one.find_first_not_of(" \t"), one.size()));
+    if (read_line(*this, one)) {
+      ++replayed.understood;
+    } else if (!one.empty() && !one.starts_with('#')) {
+      skip();
+    }
+  }
+  replayed.bytes = all - lines.size();
+  // After a power cut a file may end in zeros.
+  replayed.torn =
+      !lines.empty() && begins_a_line(lines.substr(0, lines.find_last_not_of('\0') + 1));
+  if (!replayed.torn && !trimmed(lines).empty()) skip();
+  return replayed;
+}
+
+std::string Snapshot::text() const {
+  std::string all;
+  for (const auto& [name, known] : members) {
+    all += line(name, known.endpoint, known.failed ? Status::failed : Status::alive);
+  }
+  return all + line(Clock::member, member_time) + line(Clock::event, event_time) +
+         line(Clock::query, query_time);
+}
+
+std::string Snapshot::line(std::string_view name, const Endpoint& at, Status status) {
+  if (name.empty() || name.find_first_of("\r\n") != std::string_view::npos) return {};
+  const std::string place = std::string{name} + ' ' + to_string(at) + '\n';
+  if (status == Status::alive) return std::string{alive_word} + place;
+  std::string gone = std::string{gone_word} + std::string{name} + '\n';
+  if (status == Status::failed) gone += std::string{failed_word} + place;
+  return gone;
+}
+
+std::string Snapshot::line(Clock clock, LamportTime used) {
+  return std::string{clock_words[static_cast<std::size_t>(clock)]} + std::to_string(used) + '\n';
+}
+
+}  // namespace gossipod::serf

@@ -1,0 +1,90 @@
+#include "serf/user_events.h"
+
+#include <gossipod/limits.h>
+
+#include <map>
+
+#include "serf/codec.h"
+
+namespace gossipod::serf {
+
+UserEvents::UserEvents(Context& context, LamportTime remembered) : context_{context} {
+  clock_.advance_to(remembered + 1);
+  skip_to(clock_.time());
+}
+
+Result<void> UserEvents::send(std::string_view name, std::string_view payload, bool coalesce) {
+  const std::size_t limit = context_.options.user_event_size_limit;
+  const auto exceeds = [&](const std::string& what, const char* when) {
+    return Error{Errc::too_large,
+                 {},
+                 what + " exceeds configured limit of " + std::to_string(limit) + " bytes " + when};
+  };
+  if (name.size() + payload.size() > limit) return exceeds("user event", "before encoding");
+  const UserEvent event{clock_.time(), name, payload_of(payload), coalesce};
+  const std::string message = encode(event);
+  if (message.size() > limit) return exceeds("encoded user event", "after encoding");
+  // Alone, nothing leaves the queue, and nobody misses anything.
+  if (context_.event_queue.size() >= limits::serf_queue_max && context_.live_members() > 1) {
+    return Error{Errc::busy, {}, "too many events wait to be told; send fewer"};
+  }
+  take(event);
+  context_.originate(context_.event_queue, message);
+  return {};
+}
+
+bool UserEvents::take(const UserEvent& event) {
+  const History::Seen seen = deliver(event);
+  if (seen == History::Seen::too_old) context_.drop("event", "it is too old");
+  return seen == History::Seen::first;
+}
+
+History::Seen UserEvents::deliver(const UserEvent& event) {
+  const bool large = event.name.size() + event.payload.size() > limits::serf_event_bytes_max;
+  if (large || !clock_.witness(event.ltime)) {
+    context_.drop("event", large ? "it is too large" : "its time is far ahead");
+    return History::Seen::before;
+  }
+  const auto seen = history_.add(clock_.time(), event.ltime, event.name, as_text(event.payload));
+  if (seen != History::Seen::first) return seen;
+  ++context_.stats.events;
+  context_.record(Snapshot::Clock::event, event.ltime);
+  context_.tell({.kind = Event::Kind::user,
+                 .name = std::string{event.name},
+                 .payload = std::string{as_text(event.payload)},
+                 .ltime = event.ltime,
+                 .coalesce = event.coalesce});
+  return seen;
+}
+
+// Also for the next start, which would be told all that we skip now.
+void UserEvents::skip_to(LamportTime ltime) {
+  if (ltime == 0 || ltime > clock_.time()) return;
+  history_.skip_to(ltime);
+  context_.record(Snapshot::Clock::event, ltime - 1);
+}
+
+void UserEvents::write(State& state) const {
+  state.event_time = clock_.time();
+  state.events.emplace();
+  for (const auto& [ltime, seen] : history_.slots()) {
+    std::vector<PastEvent> events;
+    events.reserve(seen.size());
+    for (const auto& [name, payload] : seen) events.push_back({name, payload_of(payload)});
+    state.events->emplace_back(EventSlot{ltime, std::move(events)});
+  }
+}
+
+void UserEvents::merge(const State& state, bool skip_old) {
+  clock_.advance_to(state.event_time);
+  if (skip_old) skip_to(state.event_time);
+  std::multimap<LamportTime, const EventSlot*> in_order;  // Serf's are a ring
+  for (const auto& slot : items(state.events)) {
+    if (slot) in_order.emplace(slot->ltime, &*slot);
+  }
+  for (const auto& [ltime, slot] : in_order) {
+    for (const PastEvent& past : items(slot->events)) deliver({ltime, past.name, past.payload});
+  }
+}
+
+}  // namespace gossipod::serf
