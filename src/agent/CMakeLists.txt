@@ -4,7 +4,7 @@ set(without "Without the command: -DGOSSIPOD_COMMAND=OFF")
 gossipod_need(fmt libfmt-dev ${without})
 gossipod_need(nlohmann_json nlohmann-json3-dev ${without})
 
-add_library(gossipod_agent STATIC text.cc)
+add_library(gossipod_agent STATIC local_socket.cc text.cc)
 target_link_libraries(gossipod_agent PRIVATE gossipod_options PUBLIC
   gossipod_cluster fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)
 if(NOT GOSSIPOD_WITH_ASIO)
@@ -13,7 +13,11 @@ endif()
 
 target_compile_definitions(gossipod_agent INTERFACE GOSSIPOD_WITH_AGENT)
 target_sources(gossipod_agent PRIVATE
-  event_filter.cc flags.cc log.cc)
+  addresses.cc agent.cc agent_command.cc console.cc discovery.cc dns_message.cc event_filter.cc
+  event_script.cc fact_log.cc flags.cc joiner.cc log.cc mdns_service.cc readings.cc
+  script_process.cc scripts.cc signals.cc syslog.cc tag_keeper.cc telemetry.cc watchdog.cc writer.cc
+  config/command_line.cc config/config_file.cc config/json_file.cc config/node_setup.cc
+  config/settings.cc config/state_files.cc)
 
 foreach(folder rpc client)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <ctime>
 #include <utility>
 
 #include "agent/text.h"
@@ -13,14 +12,6 @@ namespace {
 constexpr std::array level_names{"TRACE", "DEBUG", "INFO", "WARN", "ERR"};
 constexpr std::size_t message_bytes_max = 9000;  // room for the output of a script
 
-std::string local_time_text() {
-  const std::time_t now = std::time(nullptr);
-  std::tm parts{};
-  localtime_r(&now, &parts);
-  std::array<char, 32> text{};
-  return {text.data(), std::strftime(text.data(), text.size(), "%Y/%m/%d %H:%M:%S", &parts)};
-}
-
 }  // namespace
 
 std::string_view Log::Line::message() const {
@@ -28,7 +19,7 @@ std::string_view Log::Line::message() const {
 }
 
 void Log::write(Level level, std::string_view message) {
-  Line line{level, local_time_text() + " [" + level_name(level) + "] " +
+  Line line{level, local_time("%Y/%m/%d %T") + " [" + level_name(level) + "] " +
                        escaped(message.substr(0, message_bytes_max))};
   if (message.size() > message_bytes_max) line.text += "...";
   if (kept_.size() == lines_kept) kept_.pop_front();

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <ctime>
 
 namespace gossipod::agent {
 namespace {
@@ -28,6 +29,27 @@ Character character_at(std::string_view bytes, std::size_t at) {
   const bool surrogate = value >= 0xD800 && value <= 0xDFFF;
   if (value < least[length] || surrogate || value > 0x10FFFF) return {};
   return {length, value};
+}
+
+std::string from_utf16(std::string_view bytes, bool big_endian) {
+  std::string text;
+  for (std::size_t at = 0; at + 1 < bytes.size(); at += 2) {
+    const auto high = static_cast<std::uint8_t>(bytes[at + (big_endian ? 0 : 1)]);
+    const auto low = static_cast<std::uint8_t>(bytes[at + (big_endian ? 1 : 0)]);
+    if (high == 0 && low < 0x80) {
+      text += static_cast<char>(low);
+    } else {
+      text += fmt::format("\\u{:02x}{:02x}", high, low);
+    }
+  }
+  return text;
+}
+
+std::string without_mark(std::string_view bytes) {
+  if (bytes.starts_with("\xEF\xBB\xBF")) return std::string{bytes.substr(3)};
+  if (bytes.starts_with("\xFF\xFE")) return from_utf16(bytes.substr(2), false);
+  if (bytes.starts_with("\xFE\xFF")) return from_utf16(bytes.substr(2), true);
+  return std::string{bytes};
 }
 
 }  // namespace
@@ -57,6 +79,24 @@ std::string escaped(std::string_view bytes) {
     at += length;
   }
   return text;
+}
+
+std::string plain_text(std::string_view bytes) {
+  std::string text;
+  char before = 0;
+  for (const char letter : without_mark(bytes)) {
+    if (letter != '\n' || before != '\r') text += letter == '\r' ? '\n' : letter;
+    before = letter;
+  }
+  return text;
+}
+
+std::string local_time(const char* format) {
+  const std::time_t now = std::time(nullptr);
+  std::tm parts{};
+  localtime_r(&now, &parts);
+  std::array<char, 64> text{};
+  return {text.data(), std::strftime(text.data(), text.size(), format, &parts)};
 }
 
 std::string upper_case(std::string_view text) {

@@ -32,32 +32,6 @@ std::string shown(const std::string& path) {
   return path_like && !parse_key(path) ? escaped(path) : "the file";
 }
 
-// As Windows saves "Unicode". Keys are ASCII; what is not becomes something that no key has.
-std::string from_utf16(std::string_view bytes, bool big_endian) {
-  std::string text;
-  for (std::size_t at = 0; at + 1 < bytes.size(); at += 2) {
-    const char high = bytes[at + (big_endian ? 0 : 1)];
-    text += high == 0 ? bytes[at + (big_endian ? 1 : 0)] : '?';
-  }
-  return text;
-}
-
-std::string decoded(std::string_view bytes) {
-  if (bytes.starts_with("\xEF\xBB\xBF")) return std::string{bytes.substr(3)};
-  if (bytes.starts_with("\xFF\xFE")) return from_utf16(bytes.substr(2), false);
-  if (bytes.starts_with("\xFE\xFF")) return from_utf16(bytes.substr(2), true);
-  return std::string{bytes};
-}
-
-// Lines end with \n, \r\n, or \r.
-std::string with_line_ends(std::string text) {
-  for (auto at = text.find('\r'); at != std::string::npos; at = text.find('\r', at)) {
-    const bool two = text.compare(at, 2, "\r\n") == 0;
-    text.replace(at, two ? 2 : 1, "\n");
-  }
-  return text;
-}
-
 // As much as there is room for. 0, or errno.
 int read_into(std::string& bytes, int file) {
   std::size_t size = 0;
@@ -98,7 +72,7 @@ class KeyCollector {
     if (bytes.size() > file_bytes_max) {
       return wrong(source, escaped(path) + ": too long for a file of keys");
     }
-    return add_lines(source, path, with_line_ends(decoded(bytes)));
+    return add_lines(source, path, agent::plain_text(bytes));
   }
 
   GivenKeys take() { return std::move(given_); }

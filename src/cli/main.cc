@@ -1,8 +1,8 @@
 // The command gossipod: `node` runs a member, `run` a service and its member, `demo` shows what
-// members do, `keygen` makes a key.
+// members do, `keygen` makes a key. `agent` and its clients are Serf's, and read their own flags.
 //
 // Exit codes: 0 all is well, 1 it could not be done, 2 the command line makes no sense.
-// Of `run`: the service's.
+// Of `run`: the service's. Of `agent` and its clients: Serf's.
 #include <sys/random.h>
 #include <unistd.h>
 
@@ -10,14 +10,20 @@
 #include <array>
 #include <cstdint>
 #include <cstdio>
+#include <optional>
+#include <span>
 #include <string>
 #include <utility>
+#include <vector>
 
+#include "agent/agent_command.h"
+#include "agent/client/commands.h"
 #include "base/key_text.h"
 #include "cli/demo.h"
 #include "cli/key_sources.h"
 #include "cli/node_command.h"
 #include "cli/node_options.h"
+#include "cli/node_start.h"
 #include "cli/run_command.h"
 #include "cli/run_options.h"
 #include "cli/text.h"
@@ -55,9 +61,40 @@ void begin_as(const gossipod::cli::NodeOptions& options) {
   }
 }
 
+#ifdef GOSSIPOD_WITH_AGENT
+// The exit code; none if it is no command of Serf's.
+std::optional<int> run_as_serf(const std::vector<std::string>& words) {
+  if (words.front() != "agent") return gossipod::agent::client::run(words);
+  const auto given = gossipod::cli::gather_keys({}, {});
+  if (!given) return gossipod::report(given.error());
+  gossipod::cli::forget_key_variable();
+  gossipod::cli::take_all_descriptors();
+  return gossipod::agent::run_agent(std::span{words}.subspan(1), given->keys);
+}
+
+// For --help only.
+void name_serfs_commands(CLI::App& app) {
+  app.add_subcommand("agent", "Run a member of a Serf cluster, as serf agent does");
+  for (const auto& [name, text] : gossipod::agent::client::summaries()) {
+    app.add_subcommand(std::string{name}, std::string{text});
+  }
+}
+#else
+std::optional<int> run_as_serf(const std::vector<std::string>& words) {
+  if (words.front() != "agent") return std::nullopt;
+  return refuse("this build has no agent: it needs -DGOSSIPOD_ASIO=ON");
+}
+
+void name_serfs_commands(CLI::App&) {}
+#endif
+
 }  // namespace
 
 int main(int argc, char** argv) {
+  if (argc > 1) {
+    if (const auto exit_code = run_as_serf({argv + 1, argv + argc})) return *exit_code;
+  }
+
   CLI::App app{"Cluster membership and failure detection, on memberlist's wire", "gossipod"};
   app.set_version_flag("--version", gossipod::cli::version_text());
   app.require_subcommand(0, 1);
@@ -78,6 +115,7 @@ int main(int argc, char** argv) {
   run_arguments.declare(*run);
 
   CLI::App* keygen = app.add_subcommand("keygen", "Print a new key");
+  name_serfs_commands(app);
 
   try {
     app.parse(argc, argv);
@@ -104,5 +142,5 @@ int main(int argc, char** argv) {
     begin_as(options->node);
     return gossipod::cli::run_service(*options);
   }
-  return refuse("what? node, run, demo or keygen; see gossipod --help");
+  return refuse("what? agent, node, run, demo or keygen; see gossipod --help");
 }

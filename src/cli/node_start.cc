@@ -2,19 +2,12 @@
 
 #include <sys/resource.h>
 
-#include <chrono>
-#include <thread>
+#include "agent/patient_start.h"
 
 namespace gossipod::cli {
 
 Result<Gossipod> start_patiently(const Config& config, const Parts& parts) {
-  constexpr auto pause = std::chrono::milliseconds{50};
-  constexpr int tries = 20;
-  for (int left = tries;; --left) {
-    auto started = Gossipod::start(config, parts);
-    if (started || started.error().code != Errc::address_in_use || left == 1) return started;
-    std::this_thread::sleep_for(pause);
-  }
+  return agent::start_patiently([&] { return Gossipod::start(config, parts); });
 }
 
 void take_all_descriptors() {

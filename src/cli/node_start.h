@@ -5,8 +5,7 @@
 
 namespace gossipod::cli {
 
-// The kernel closes the sockets of a ring a moment after the process that had it: who is restarted
-// at once after being killed finds its port taken by itself.
+// Waits a moment for its port: see agent/patient_start.h.
 [[nodiscard]] Result<Gossipod> start_patiently(const Config& config, const Parts& parts);
 
 // Each connection takes one. Whoever starts us often has a soft limit of 1,024 for programs that
