@@ -9,12 +9,12 @@ import json
 import os
 import re
 import shutil
-import signal
 import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
+from signal import SIGINT
 
 TESTS = Path(__file__).resolve().parent.parent
 sys.path.append(str(TESTS / "interop"))
@@ -136,7 +136,7 @@ class Agent:
         """Its exit code."""
         return self.process.wait(PATIENCE)
 
-    def stop(self, number=signal.SIGINT):
+    def stop(self, number=SIGINT):
         self.signal(number)
         return self.wait()
 
