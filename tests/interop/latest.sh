@@ -24,6 +24,9 @@ folder=$PWD/build/interop
 mkdir -p "$folder"
 (cd tests/interop/peer && go build -o "$folder/peer_latest" .)
 GOBIN=$folder go install "github.com/hashicorp/serf/cmd/serf@$serf_version"
+(cd tests/rpc/go_client && go build -o "$folder/go_client" .)
+[ -x "$folder/venv/bin/pip" ] || python3 -m venv "$folder/venv"
+"$folder/venv/bin/pip" install --quiet --disable-pip-version-check -r tests/rpc/requirements.txt
 
 status=0
 run() {
@@ -40,6 +43,10 @@ run memberlist_test.py "${peer[@]}" --seed peer --joiner ours
 run memberlist_test.py "${peer[@]}" --seed ours --joiner peer
 run matrix_test.py --peer "$folder/peer_latest" --peer-labels --ours "$build/interop/ours"
 run serf_test.py --command "$command" --serf "$folder/serf"
+GOSSIPOD_COMMAND=$command run ../rpc/serf_command_test.py "$folder/serf"
+echo "--- client_libraries_test.py"
+GOSSIPOD_COMMAND=$command "$folder/venv/bin/python" -B tests/rpc/client_libraries_test.py \
+  "$folder/go_client" "$folder/serf" || status=1
 wait "$faults" || status=1
 echo "--- faults_test.py --long"
 cat "$folder/faults.log"

@@ -1,0 +1,85 @@
+// Every request of hashicorp/serf's RPC client, against the agent "a", which is to join "b".
+//
+//	go_client RPC_OF_A ADDRESS_OF_B KEY NEW_KEY
+package main
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/hashicorp/serf/client"
+)
+
+func check(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
+
+func must[T any](value T, err error) T {
+	check(err)
+	return value
+}
+
+func expect(got any, want string) {
+	if fmt.Sprint(got) != want {
+		panic(fmt.Sprintf("got %v, want %s", got, want))
+	}
+}
+
+func members(c *client.RPCClient, seed string) {
+	expect(must(c.Join([]string{seed}, false)), "1")
+	expect(len(must(c.Members())), "2")
+	check(c.UpdateTags(map[string]string{"role": "web"}, []string{"foo"}))
+	found := must(c.MembersFiltered(map[string]string{"role": "w.*"}, "alive", ""))
+	expect([]any{len(found), found[0].Name, found[0].Addr, found[0].Tags},
+		"[1 a 127.0.0.1 map[role:web]]")
+	check(c.ForceLeave("nobody"))
+	check(c.ForceLeavePrune("nobody"))
+	expect(must(c.Stats())["agent"], "map[name:a]")
+	expect(len(must(c.GetCoordinate("a")).Vec), "8")
+	expect(must(c.GetCoordinate("nobody")), "<nil>")
+}
+
+func streams(c *client.RPCClient) {
+	lines := make(chan string, 1024)
+	monitor := must(c.Monitor("INFO", lines))
+	for !strings.Contains(<-lines, "Accepted client") {
+	}
+	check(c.Stop(monitor))
+
+	events := make(chan map[string]any, 16)
+	stream := must(c.Stream("user,query", events))
+	check(c.UserEvent("deploy", []byte{1, 2}, false))
+	expect(<-events, "map[Coalesce:false Event:user LTime:1 Name:deploy Payload:[1 2]]")
+
+	acks, responses := make(chan string, 16), make(chan client.NodeResponse, 16)
+	check(c.Query(&client.QueryParam{Name: "load", FilterNodes: []string{"a"}, RequestAck: true,
+		Timeout: time.Hour, AckCh: acks, RespCh: responses}))
+	check(c.Respond(uint64((<-events)["ID"].(int64)), []byte{3}))
+	expect(<-acks, "a")
+	expect(<-responses, "{a [3]}")
+	check(c.Stop(stream))
+}
+
+func keys(c *client.RPCClient, old, next string) {
+	must(c.InstallKey(next))
+	must(c.UseKey(next))
+	messages, err := c.RemoveKey(next)
+	expect([]any{len(messages), err}, "[2 2/2 nodes reported failure]")
+	must(c.RemoveKey(old))
+	counts, nodes, _, err := c.ListKeys()
+	expect([]any{counts, nodes, err}, "[map["+next+":2] 2 <nil>]")
+}
+
+func main() {
+	_, err := must(client.NewRPCClient(os.Args[1])).Members()
+	expect(err, "Authentication required")
+	c := must(client.ClientFromConfig(&client.Config{Addr: os.Args[1], AuthKey: "secret"}))
+	members(c, os.Args[2])
+	streams(c)
+	keys(c, os.Args[3], os.Args[4])
+	check(c.Leave())
+}

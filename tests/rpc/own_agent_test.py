@@ -1,0 +1,18 @@
+"""own_agent_test.py [PART OF A NAME]: all that needs only our agent, side by side."""
+
+import resource
+import sys
+from pathlib import Path
+
+sys.path.extend(str(Path(__file__).resolve().parents[1] / name) for name in ("agent", "interop"))
+import runner
+from command_cases import Commands, OddAgents
+from limit_cases import Limits
+from server_cases import Requests, UnixSocket
+from vector_cases import Vectors
+
+if __name__ == "__main__":
+    most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+    sys.exit(runner.run([Limits, Vectors, OddAgents, Requests, Commands, UnixSocket], 16,
+                        *sys.argv[1:]))

@@ -1,0 +1,195 @@
+"""serf_command_test.py [SERF]: the same command lines four times, by Serf's command and ours,
+against Serf's agents and ours. Output and exit codes equal those of Serf with Serf, but for what
+varies from run to run, and for DIFFERENCES, which docs/rpc.md lists.
+"""
+
+import re
+import signal
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+sys.path.extend(str(Path(__file__).resolve().parents[1] / name) for name in ("agent", "interop"))
+import agents
+import runner
+from agents import OURS, PATIENCE, free_address, wait_until
+from rpc_case import KEY, NEW_KEY, Case
+
+SERF = str(Path(sys.argv[1]).resolve()) if len(sys.argv) > 1 else agents.SERF
+
+VARYING = [
+    (r"127\.0\.0\.1:\d+", "ADDRESS"),
+    (r'("port": |"Port":)\w+', r"\1PORT"),
+    (r"\d+\.\d+ (ms|sec)", "TIME"),
+    # By how a member was learned its IPv4 address has 4 bytes or 16.
+    (r"(0x0, ){10}0xff, 0xff, ", ""),
+]
+DIFFERENCES = [
+    (r"(?s)\s*Usage: .*", "\nUSAGE"),
+    (r"(?s)(Error joining the cluster: ).*ADDRESS.*", r"\1WHY"),
+    (r'((goroutines|max_procs|version)( = |": "))[\w.]+', r"\1RUNTIME"),
+    (r"  primary on \d+", ""),
+    (r"(Error retrieving members: )(client closed|Failed to compile regex: .*)", r"\1BAD REGEX"),
+    (r"Removing the primary", "removing the primary"),  # 0.9.4, not 0.11.0
+]
+# Lines whose order is that of Go's maps, or of arrival.
+UNORDERED = r"(?m)(^(\t?Ack from|Response from|failed:|\S+  \[\d/|\w+  ADDRESS|\t[A-Z]\w+: ).*\n)+"
+
+
+def normalized(text):
+    for pattern, replacement in VARYING + DIFFERENCES:
+        text = re.sub(pattern, replacement, text)
+    return re.sub(UNORDERED, lambda run: "".join(sorted(run[0].splitlines(True))), text)
+
+
+class Story:
+    """One of the four runs."""
+
+    def __init__(self, case, command, agent):
+        self.case, self.command, self.program = case, command, agent
+        self.transcript = ""
+
+    def agent(self, *words, **options):
+        return self.case.agent(*words, program=self.program, **options)
+
+    def pair(self, *flags):
+        a = self.agent("a", "-tag", "role=web", *flags)
+        b = self.agent("b", "-tag", "role=db", "-join", a.address, *flags)
+        a.wait_for_status("b")
+        return a, b
+
+    def note(self, line, code, output):
+        self.transcript += f"$ {normalized(line)[:70]} -> {code}\n{normalized(output)}\n"
+
+    def run(self, agent, line, until=""):
+        """Again until its output has `until`: on a slow machine replies may be late."""
+        command, *words = line.split()
+
+        def attempt():
+            done = subprocess.run([self.command, command, f"-rpc-addr={agent.rpc}", *words],
+                                  env=agent.env, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                                  text=True, timeout=PATIENCE)
+            return until in done.stdout and done
+        done = wait_until(attempt, f"{until!r} from {self.command} {line} at {self.program}")
+        # Go's client may log that its connection ends.
+        output = re.sub(r"(?m)^.*\[ERR\] agent.client: .*\n", "", done.stdout)
+        self.note(line, done.returncode, output)
+
+
+def compared(tell):
+    def test(case):
+        stories = [Story(case, command, agent)
+                   for command in (SERF, OURS) for agent in (SERF, OURS)]
+        with ThreadPoolExecutor(len(stories)) as pool:
+            list(pool.map(tell, stories))
+        for story in stories[1:]:
+            with case.subTest():
+                case.assertEqual(stories[0].transcript, story.transcript,
+                                 f"command {story.command}, agent {story.program}")
+    return test
+
+
+def mistakes(story):
+    agent = story.agent("a")
+    for line in ("event", "event a b c", "event -coalesce=maybe a", "event a " + "x" * 600,
+                 "event a " + "x" * 500, "force-leave", "force-leave a b", "info -format=xml",
+                 "info -x", "info -format", "info -h", "info -rpc-auth=x",
+                 "info -rpc-addr=" + free_address(), "join", "join " + free_address(), "keys",
+                 "keys -list -use k", "keys -list", "keys -install " + KEY, "keys -remove " + KEY,
+                 "keys -install !!", "keys -install AAAAA", "members -tag foo", "members -name (",
+                 "members -format=xml", "query", "query a b c", "query -tag foo q",
+                 "query -timeout=abc q", "query -relay-factor=256 q", "query -format=xml q",
+                 "query _serf_x", "query q " + "x" * 1100, "rtt", "rtt a b c", "rtt nobody", "tags",
+                 "tags -set foo", "tags -set a=" + "x" * 600):
+        story.run(agent, line)
+
+
+def info_and_token(story):
+    agent = story.agent("a", "-tag", "x=<&>", "-event-handler", "user:deploy=true",
+                        "-event-handler", "member-join=true", config={"rpc_auth": "secret"})
+    for line in ("info", "info -rpc-auth=wrong", "info -rpc-auth=secret",
+                 "info -rpc-auth=secret -format=json", "reachability"):
+        story.run(agent, line)
+
+
+def members(story):
+    a, b = story.agent("a", "-tag", "role=web"), story.agent("b", "-tag", "role=db")
+    for line in ("join " + b.address, f"join -replay {b.address} {free_address()}", "members",
+                 "members -detailed", "members -name a -format json", "members -tag role=d.",
+                 "members -role web", "members -status left", "members -status left -format json",
+                 "tags -set x=<&>\u00e4 -delete role", "members -name a",
+                 "members -name a -format json", "tags -delete x", "members -name a",
+                 "members -name a -format json", "event deploy", "event -coalesce=false deploy v1"):
+        story.run(a, line)
+    story.run(a, "rtt b", until="Estimated")
+    story.run(a, "rtt a b")
+    story.run(b, "leave")
+    story.note("its agent", b.wait(), "")
+    story.run(a, "members -name b", until="left")
+
+
+def force_leave(story):
+    a, b = story.pair("-profile=local")
+    b.stop(signal.SIGKILL)
+    story.run(a, "members", until="failed")
+    story.run(a, "force-leave b")
+    story.run(a, "members", until="left")
+    story.run(a, "force-leave -prune b")
+    wait_until(lambda: "b" not in a.members(), "b to be forgotten")
+    story.run(a, "members")
+
+
+def queries(story):
+    a, _ = story.pair("-event-handler", "query:echo=cat")
+    story.run(a, "query -timeout=1s echo hi", until="Total Acks: 2\nTotal Responses: 2")
+    story.run(a, "query -timeout=1s -no-ack -tag role=db echo hi", until="Responses: 1")
+    story.run(a, "query -timeout=1s -node b -relay-factor 1 -format json echo <hi>", until="hi")
+    story.run(a, "query -timeout=100ms -node nobody -format json echo")
+    story.run(a, "reachability -verbose", until="Successfully")
+
+
+def keys(story):
+    a, _ = story.pair("-encrypt", KEY)
+    for line in ("-install " + NEW_KEY, "-use " + NEW_KEY):
+        story.run(a, "keys " + line, until="Successfully")
+    for line in ("-list", "-remove " + NEW_KEY, "-install AAAA"):
+        story.run(a, "keys " + line, until="2/2")
+    story.run(a, "keys -remove " + KEY, until="Successfully")
+    story.run(a, "keys -list", until="2/2")
+
+
+def monitor(story):
+    agent = story.agent("a")
+    agent.wait_for_line("Received event: member-join")
+    story.run(agent, "monitor -log-level=loud")
+    running = story.case.background(agent, "monitor", program=story.command)
+    running.wait_for("[INFO] agent: Serf agent starting")
+    for line, shown in (("event -coalesce=false deploy v1", '"user"'),
+                        ("query -timeout=1s load", '"query"'), ("tags -set a=1", "\tMembers: ")):
+        agent.ask(*line.split())
+        running.wait_for(shown)
+    agent.stop(signal.SIGKILL)
+    code = running.process.wait(PATIENCE)
+    story.note("monitor", code, re.sub(r"(?m)^\d{4}/.*\n", "", running.output()))
+
+
+class SameOutput(Case):
+    test_mistakes = compared(mistakes)
+    test_info_and_token = compared(info_and_token)
+    test_members = compared(members)
+    test_force_leave = compared(force_leave)
+    test_queries = compared(queries)
+    test_keys = compared(keys)
+    test_monitor = compared(monitor)
+
+    def test_version_and_keygen(self):
+        for program in (SERF, OURS):
+            self.assertRegex(subprocess.check_output([program, "version"], text=True),
+                             r"^.*\nAgent Protocol: 5 \(Understands back to: 2\)\n$")
+            self.assertRegex(subprocess.check_output([program, "keygen"], text=True),
+                             r"^[A-Za-z0-9+/]{43}=\n$")
+
+
+if __name__ == "__main__":
+    sys.exit(runner.run([SameOutput], 8))
