@@ -28,10 +28,15 @@ class Option:
     default: str = ""
     again: bool = False
     required: bool = False
+    dashes: str = "--"  # Serf's flags have one
+
+    @property
+    def flag(self):
+        return self.dashes + self.name
 
     @property
     def is_file(self):
-        return self.value == "FILE"
+        return self.value in ("FILE", "DIR")
 
 
 @dataclass
@@ -77,6 +82,17 @@ def option_of(left, about):
     return option
 
 
+def serf_options(text: str) -> list[Option]:
+    """Of the help that src/agent/flags.cc writes."""
+    options = []
+    for name, value, about in re.findall(r"^  -(\w\S*)(?: (\S+))?  +(.*)$", text, re.M):
+        choices = value[1:-1].split(",") if value.startswith("{") else []
+        about, again = re.subn(r"; repeatable\b", "", about)
+        options.append(Option(name, "WORD" if choices else value, about, choices,
+                              again=bool(again), dashes="-"))
+    return options
+
+
 def read_program(command):
     def said(*arguments):
         return subprocess.run([command, *arguments, "--help"], capture_output=True, text=True,
@@ -86,7 +102,8 @@ def read_program(command):
     program = Program({}, dict(entries(text, "Subcommands")))
     for name in ("", *program.subcommands):
         text = said(*name.split())
-        program.options[name] = [option_of(*entry) for entry in entries(text, "Options")]
+        program.options[name] = (serf_options(text) if text.startswith("Usage:") else
+                                 [option_of(*entry) for entry in entries(text, "Options")])
     return program
 
 
@@ -128,13 +145,13 @@ def bash(program):
             reply = ("return" if not option.choices and not option.is_file else
                      "COMPREPLY=($(compgen -f -- \"$word\")); return" if option.is_file else
                      f"COMPREPLY=($(compgen -W '{' '.join(option.choices)}' -- \"$word\")); return")
-            values.setdefault(reply, []).append(f"{subcommand}:--{option.name}")
+            values.setdefault(reply, []).append(f"{subcommand}:{option.flag}")
     cases = []
     for reply, places in values.items():
         cases += ["    " + " | \\\n      ".join(places) + ")", f"      {reply} ;;"]
     words = []
     for subcommand, options in program.options.items():
-        offered = [f"--{option.name}" for option in options]
+        offered = [option.flag for option in options]
         if not subcommand:
             offered = [*program.subcommands, *offered]
         words += [f"    {subcommand or chr(39) * 2})",
@@ -181,10 +198,11 @@ def zsh_quoted(text):
 
 def zsh_option(option):
     about = re.sub(r"([\[\]:\\])", r"\\\1", option.about)
-    text = f"--{option.name}"
+    text = option.flag
     if option.value:
         action = "_files" if option.is_file else f"({' '.join(option.choices)})"
-        text += f"=[{about}]:{option.value}:{action if action != '()' else ' '}"
+        value = option.value.replace(":", "\\:")
+        text += f"=[{about}]:{value}:{action if action != '()' else ' '}"
     else:
         text += f"[{about}]"
     return f"'{'*' if option.again else ''}{zsh_quoted(text)}'"
@@ -198,6 +216,9 @@ def zsh(program):
                    for name, about in program.subcommands.items()]
     cases = []
     for name in program.subcommands:
+        if not program.options[name]:
+            cases.append(f"  {name}) ;;")
+            continue
         cases += [f"  {name})", "    _arguments \\",
                   "      " + arguments(program.options[name], "      ") + " ;;"]
     return (ZSH.replace("SUBCOMMANDS", "\n".join(subcommands)).replace("CASES", "\n".join(cases))
@@ -217,7 +238,8 @@ def fish(program):
         for option in options:
             takes = "" if not option.value else " -r -F" if option.is_file else " -x"
             choices = f" -a {quoted(' '.join(option.choices))}" if option.choices else ""
-            lines.append(f"complete -c gossipod -n {when} -l {option.name}{takes}{choices}"
+            kind = "-l" if option.dashes == "--" else "-o"
+            lines.append(f"complete -c gossipod -n {when} {kind} {option.name}{takes}{choices}"
                          f" -d {quoted(option.about)}")
     return "\n".join(lines) + "\n"
 
@@ -233,7 +255,7 @@ def manual_list(options):
     lines = []
     for option in options:
         value = "|".join(option.choices) or option.value
-        lines += [".TP", f"\\fB{roff('--' + option.name)}\\fR"
+        lines += [".TP", f"\\fB{roff(option.flag)}\\fR"
                   + (f" \\fI{roff(value)}\\fR" if value else "")]
         notes = [note for note, true in (
             ("required", option.required), ("may be given again", option.again),
@@ -258,7 +280,7 @@ def manual(program, text):
         head, found, rest = text.partition(begin)
         if not found:
             raise SystemExit(f"man/gossipod.1 has no place for the options of {name or 'gossipod'}")
-        text = head + begin + "\n".join(manual_list(options)) + "\n" + end + rest.split(end, 1)[1]
+        text = head + begin + "\n".join([*manual_list(options), end]) + rest.split(end, 1)[1]
     return text
 
 

@@ -24,11 +24,11 @@ def said(*arguments):
 
 def subcommands():
     part = said(ARGS.command, "--help").split("Subcommands:", 1)[1]
-    return re.findall(r"^  ([a-z]+) ", part, re.M)
+    return re.findall(r"^  ([a-z-]+) ", part, re.M)
 
 
 def options(*subcommand):
-    return set(re.findall(r"^ +(?:-\w,)?(--[\w-]+)", said(ARGS.command, *subcommand, "--help"),
+    return set(re.findall(r"^ +(?:-\w,)?(--?[\w-]+)", said(ARGS.command, *subcommand, "--help"),
                           re.M))
 
 
@@ -38,7 +38,7 @@ def text(path):
 
 def manual_part(name):
     part = text("man/gossipod.1").split(f'.\\" options of {name}\n', 1)[1].split('.\\" end', 1)[0]
-    return set(re.findall(r"^\\fB(--[\w-]+)", part.replace("\\-", "-"), re.M))
+    return set(re.findall(r"^\\fB(--?[\w-]+)", part.replace("\\-", "-"), re.M))
 
 
 def completed(*words):
@@ -76,22 +76,24 @@ class CommandFiles(unittest.TestCase):
     def test_bash_completes_options_and_values(self):
         self.assertEqual(set(completed("gossipod", "")), {*subcommands(), *options()})
         for name in subcommands():
-            self.assertEqual(set(completed("gossipod", name, "--")), options(name))
+            self.assertEqual(set(completed("gossipod", name, "-")), options(name))
         self.assertEqual(completed("gossipod", "no"), ["node"])
         levels = ["basic", "infection", "suspicion"]
         self.assertEqual(completed("gossipod", "node", "--level", ""), levels)
         self.assertEqual(completed("gossipod", "node", "--json", "--level", "=", "b"), ["basic"])
         self.assertEqual(completed("gossipod", "node", "--level", "="), levels)
         self.assertEqual(completed("gossipod", "node", "--name", ""), [])
+        self.assertEqual(completed("gossipod", "members", "-format", "j"), ["json"])
 
     def test_zsh_and_fish_have_every_option(self):
         cases = text("completion/_gossipod").split("case $words[1] in")[1]
         fish = text("completion/gossipod.fish")
         for name in subcommands():
             case = re.search(rf"^  {name}\)(.*?);;", cases, re.M | re.S).group(1)
-            self.assertEqual(set(re.findall(r"^ +'\*?(--[\w-]+)", case, re.M)), options(name))
-            lines = re.findall(rf"^complete .*_from {name}' -l ([\w-]+)", fish, re.M)
-            self.assertEqual({"--" + line for line in lines}, options(name))
+            self.assertEqual(set(re.findall(r"^ +'\*?(--?[\w-]+)", case, re.M)), options(name))
+            lines = re.findall(rf"^complete .*_from {name}' -([lo]) ([\w-]+)", fish, re.M)
+            self.assertEqual({("--" if kind == "l" else "-") + flag for kind, flag in lines},
+                             options(name))
 
 
 def main():

@@ -64,8 +64,8 @@ int run_leave(Invocation& invocation) {
 
 int run_tags(Invocation& invocation) {
   std::vector<std::string> pairs, remove;
-  invocation.flags().add("set KEY=VALUE", "Set a tag; may be given again", pairs);
-  invocation.flags().add("delete KEY", "Delete a tag; may be given again", remove);
+  invocation.flags().add("set KEY=VALUE", "Set a tag; repeatable", pairs);
+  invocation.flags().add("delete KEY", "Delete a tag; repeatable", remove);
   if (const auto code = invocation.parse()) return *code;
   if (pairs.empty() && remove.empty()) return invocation.usage_error("");
   const auto tags = parse_tags(pairs);

@@ -50,8 +50,8 @@ int run_query(Invocation& invocation) {
   std::int64_t relay_factor = 0;
   std::string format;
   Flags& flags = invocation.flags();
-  flags.add("node NAME", "Ask only this member; may be given again", nodes);
-  flags.add("tag KEY=REGEX", "Ask only those in whose tag it is found; may be given again", pairs);
+  flags.add("node NAME", "Ask only this member; repeatable", nodes);
+  flags.add("tag KEY=REGEX", "Ask only those in whose tag it is found; repeatable", pairs);
   flags.add("timeout TIME", "How long to wait; default: by the size of the cluster", timeout);
   flags.add("no-ack", "Members do not say that they were asked", no_ack);
   flags.add("relay-factor N", "Replies come through so many other members as well", relay_factor);

@@ -73,7 +73,7 @@ int run_members(Invocation& invocation) {
   flags.add("detailed", "Show the versions of the protocol too", detailed);
   flags.add("name REGEX", "Only those whose whole name matches", request.name);
   flags.add("status REGEX", "Only the alive, leaving, left or failed", request.status);
-  flags.add("tag KEY=REGEX", "Only those whose whole tag matches; may be given again", pairs);
+  flags.add("tag KEY=REGEX", "Only those whose whole tag matches; repeatable", pairs);
   flags.add("role REGEX", "The old way to write -tag role=REGEX", role);
   invocation.add_format_flag(format);
   if (const auto code = invocation.parse()) return *code;
