@@ -4,6 +4,7 @@ import os
 import signal
 import socket
 import stat
+import time
 
 from agents import wait_until
 from rpc_case import HOUR_NS, KEY, NEW_KEY, Case
@@ -133,9 +134,16 @@ class Requests(Case):
         stays.close()
         self.assertEqual(agent.wait(), 0)
 
+    def test_after_leave_the_client_has_a_second_to_hang_up_first(self):
+        agent = self.agent("a")
+        client, start = self.connect(agent), time.monotonic()
+        client.call("leave")
+        self.assertEqual(client.rest(), b"")
+        self.assertGreaterEqual(time.monotonic() - start, 1)
+        self.assertEqual(agent.wait(), 0)
+
     def test_a_key_that_a_member_lacks_is_used_only_by_force(self):
-        a = self.agent("a", "-encrypt", KEY)
-        a.ask("keys", "-install", NEW_KEY)
+        a = self.agent("a", "-keyring-file", "keys", files={"keys": [KEY, NEW_KEY]})
         b = self.agent("bert", "-encrypt", KEY, "-join", a.address)
         a.wait_for_status("bert")
         client = self.connect(a)

@@ -92,7 +92,7 @@ void Session::on_request(const Request& request) {
 void Session::on_closed(const std::string& fault) {
   if (!fault.empty()) context_.log.warn("agent.ipc: Closed client " + peer_ + ": " + fault);
   context_.on_ended(*this);
-  if (has_left_) context_.backend.shut_down();
+  if (last_wait_) context_.backend.shut_down();
 }
 
 void Session::handle(const UnknownRequest&) {
@@ -128,7 +128,7 @@ void Session::handle(const FilteredMembersRequest& request) {
 void Session::handle(const JoinRequest& request) {
   if (request.seeds.empty()) return answer({}, JoinResponse{});
   auto done = resume<JoinReport>([this](const Result<JoinReport>& report) {
-    if (!report) return answer(error_text(report.error()), JoinResponse{});
+    if (!report) return answer(gossipod::to_string(report.error()), JoinResponse{});
     answer({}, JoinResponse{static_cast<std::int64_t>(report->contacted())});
   });
   context_.backend.join(request.seeds, request.replay ? serf::Replay::yes : serf::Replay::no,
@@ -141,10 +141,16 @@ void Session::handle(const LeaveRequest&) {
       [weak = weak_from_this(), &backend = context_.backend](const Result<void>& left) {
         const auto self = weak.lock();
         if (!self) return backend.shut_down();
-        self->has_left_ = true;
         self->answer(left ? "" : error_text(left.error()));
-        self->connection_->finish();
+        self->await_hang_up();
       });
+}
+
+// If the answer and the end of the connection come together, Go's client may report the end.
+void Session::await_hang_up() {
+  if (last_wait_) return;
+  last_wait_.emplace(context_.io, std::chrono::seconds{1});
+  last_wait_->async_wait([connection = connection_](const auto&) { connection->close(); });
 }
 
 void Session::handle(const ForceLeaveRequest& request) {

@@ -11,6 +11,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <stop_token>
 #include <string>
 #include <vector>
@@ -72,6 +73,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   void handle(const StatsRequest& request);
   void handle(const CoordinateRequest& request);
 
+  void await_hang_up();
   void run_key_action(serf::KeyAction action, std::string base64);
   void forward_replies(std::uint64_t seq, const Serf::Query& query);
   std::uint64_t remember_query(const serf::Event& query);
@@ -91,7 +93,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   std::string peer_;
   std::uint64_t seq_ = 0;  // of the request at hand
   bool greeted_ = false;
-  bool has_left_ = false;
+  std::optional<asio::steady_timer> last_wait_;  // after "leave": the agent ends with this session
   std::map<std::uint64_t, std::vector<EventFilter>> streams_;  // by Seq
   Log::Subscription monitor_;
   std::uint64_t monitor_seq_ = 0;
