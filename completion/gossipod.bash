@@ -10,7 +10,7 @@ _gossipod() {
   fi
   for ((i = 1; i < COMP_CWORD; ++i)); do
     case ${COMP_WORDS[i]} in
-      node | demo | run | keygen) subcommand=${COMP_WORDS[i]} && break ;;
+      node | demo | run | keygen | agent | event | force-leave | info | join | keys | leave | members | monitor | query | reachability | rtt | tags | version) subcommand=${COMP_WORDS[i]} && break ;;
     esac
   done
   case $subcommand:$before in
@@ -79,14 +79,75 @@ _gossipod() {
       run:--members-per-source-max | \
       run:--bonds | \
       run:--refused-timeout | \
-      run:--witness-timeout)
+      run:--witness-timeout | \
+      agent:-node | \
+      agent:-bind | \
+      agent:-advertise | \
+      agent:-iface | \
+      agent:-protocol | \
+      agent:-tag | \
+      agent:-role | \
+      agent:-encrypt | \
+      agent:-join | \
+      agent:-retry-join | \
+      agent:-retry-interval | \
+      agent:-retry-max | \
+      agent:-discover | \
+      agent:-mdns-iface | \
+      agent:-rpc-addr | \
+      agent:-event-handler | \
+      agent:-script-timeout | \
+      agent:-broadcast-timeout | \
+      event:-rpc-addr | \
+      event:-rpc-auth | \
+      force-leave:-rpc-addr | \
+      force-leave:-rpc-auth | \
+      info:-rpc-addr | \
+      info:-rpc-auth | \
+      join:-rpc-addr | \
+      join:-rpc-auth | \
+      keys:-install | \
+      keys:-use | \
+      keys:-remove | \
+      keys:-rpc-addr | \
+      keys:-rpc-auth | \
+      leave:-rpc-addr | \
+      leave:-rpc-auth | \
+      members:-name | \
+      members:-status | \
+      members:-tag | \
+      members:-role | \
+      members:-rpc-addr | \
+      members:-rpc-auth | \
+      monitor:-rpc-addr | \
+      monitor:-rpc-auth | \
+      query:-node | \
+      query:-tag | \
+      query:-timeout | \
+      query:-relay-factor | \
+      query:-rpc-addr | \
+      query:-rpc-auth | \
+      reachability:-rpc-addr | \
+      reachability:-rpc-auth | \
+      rtt:-rpc-addr | \
+      rtt:-rpc-auth | \
+      tags:-set | \
+      tags:-delete | \
+      tags:-rpc-addr | \
+      tags:-rpc-auth)
       return ;;
     node:--profile | \
       run:--profile)
       COMPREPLY=($(compgen -W 'local lan wan' -- "$word")); return ;;
     node:--key-file | \
       demo:--guest | \
-      run:--key-file)
+      run:--key-file | \
+      agent:-config-file | \
+      agent:-config-dir | \
+      agent:-tags-file | \
+      agent:-keyring-file | \
+      agent:-snapshot | \
+      agent:-rpc-socket)
       COMPREPLY=($(compgen -f -- "$word")); return ;;
     node:--verify-incoming | \
       node:--verify-outgoing | \
@@ -143,11 +204,21 @@ _gossipod() {
     node:--log | \
       run:--log)
       COMPREPLY=($(compgen -W 'trace debug info warning error' -- "$word")); return ;;
+    agent:-profile)
+      COMPREPLY=($(compgen -W 'lan wan local' -- "$word")); return ;;
+    agent:-log-level | \
+      monitor:-log-level)
+      COMPREPLY=($(compgen -W 'trace debug info warn err' -- "$word")); return ;;
+    info:-format | \
+      members:-format | \
+      query:-format)
+      COMPREPLY=($(compgen -W 'text json' -- "$word")); return ;;
   esac
   case $subcommand in
     '')
       COMPREPLY=($(compgen -W '
-        node demo run keygen --help --version
+        node demo run keygen agent event force-leave info join keys leave members monitor query
+        reachability rtt tags version --help --version
       ' -- "$word")) ;;
     node)
       COMPREPLY=($(compgen -W '
@@ -188,6 +259,66 @@ _gossipod() {
     keygen)
       COMPREPLY=($(compgen -W '
         --help
+      ' -- "$word")) ;;
+    agent)
+      COMPREPLY=($(compgen -W '
+        -config-file -config-dir -node -bind -advertise -iface -profile -protocol -tag -role
+        -tags-file -encrypt -keyring-file -snapshot -rejoin -join -retry-join -retry-interval
+        -retry-max -replay -discover -mdns-iface -mdns-disable-ipv4 -mdns-disable-ipv6 -rpc-addr
+        -rpc-socket -event-handler -script-timeout -log-level -syslog -broadcast-timeout
+        -disable-compression
+      ' -- "$word")) ;;
+    event)
+      COMPREPLY=($(compgen -W '
+        -coalesce -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    force-leave)
+      COMPREPLY=($(compgen -W '
+        -prune -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    info)
+      COMPREPLY=($(compgen -W '
+        -format -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    join)
+      COMPREPLY=($(compgen -W '
+        -replay -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    keys)
+      COMPREPLY=($(compgen -W '
+        -install -use -force -remove -list -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    leave)
+      COMPREPLY=($(compgen -W '
+        -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    members)
+      COMPREPLY=($(compgen -W '
+        -detailed -name -status -tag -role -format -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    monitor)
+      COMPREPLY=($(compgen -W '
+        -log-level -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    query)
+      COMPREPLY=($(compgen -W '
+        -node -tag -timeout -no-ack -relay-factor -format -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    reachability)
+      COMPREPLY=($(compgen -W '
+        -verbose -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    rtt)
+      COMPREPLY=($(compgen -W '
+        -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    tags)
+      COMPREPLY=($(compgen -W '
+        -set -delete -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    version)
+      COMPREPLY=($(compgen -W '
+        
       ' -- "$word")) ;;
   esac
 }

@@ -87,9 +87,9 @@ def serf_options(text: str) -> list[Option]:
     options = []
     for name, value, about in re.findall(r"^  -(\w\S*)(?: (\S+))?  +(.*)$", text, re.M):
         choices = value[1:-1].split(",") if value.startswith("{") else []
-        about, again = re.subn(r"; repeatable\b", "", about)
-        options.append(Option(name, "WORD" if choices else value, about, choices,
-                              again=bool(again), dashes="-"))
+        plain = re.sub(r"; repeatable(,?)", lambda found: ";" if found[1] else "", about)
+        options.append(Option(name, "WORD" if choices else value, plain, choices,
+                              again=plain != about, dashes="-"))
     return options
 
 
