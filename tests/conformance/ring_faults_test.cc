@@ -263,6 +263,22 @@ TEST_F(RingFaults, BuffersOfStreamsThatAreUsedUpAreTold) {
   EXPECT_GT(world.b.sink.troubles[Trouble::stream_stalled], 0u);
 }
 
+// Else they would ask again in each turn, and the more there are the less would be read.
+TEST_F(RingFaults, StreamsThatFindNoBufferAreReadAllTheSame) {
+  World world{{.stream_buffers = 1, .stream_buffers_max = 1}};
+  constexpr std::uint32_t count = 60;
+  for (std::uint32_t i = 1; i <= count; ++i) {
+    world.a.link->open(StreamId{i}, {world.b.link->local(), {}});
+    world.a.link->write(StreamId{i}, shared(pattern(100)));
+  }
+  EXPECT_TRUE(world.until([&] {
+    return std::ranges::count_if(world.b.sink.incoming, [&](StreamId id) {
+             return world.b.sink[id].bytes.size() == 100;
+           }) == std::ptrdiff_t{count};
+  }));
+  EXPECT_LE(world.b.sink.troubles[Trouble::stream_stalled], 2 * count);
+}
+
 // An interface of short packets, and a socket that may not keep as many as this takes.
 bool narrow_network() {
   if (::unshare(CLONE_NEWNET) != 0 && ::unshare(CLONE_NEWUSER | CLONE_NEWNET) != 0) return false;

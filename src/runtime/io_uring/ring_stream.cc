@@ -38,6 +38,7 @@ void RingStream::call() {
 void RingStream::on_received(int result, unsigned flags) {
   BufferPool& pool = ring_loop().stream_buffers();
   readable = true;
+  no_buffer_ = result == -ENOBUFS;
   if ((flags & IORING_CQE_F_BUFFER) != 0) {
     filled_ = static_cast<std::uint16_t>(flags >> IORING_CQE_BUFFER_SHIFT);
     filled_bytes_ = result > 0 ? static_cast<std::size_t>(result) : 0;
@@ -47,8 +48,8 @@ void RingStream::on_received(int result, unsigned flags) {
   }
   if (result == 0) {
     ended_ = true;
-  } else if (result == -ENOBUFS) {
-    pool.grow();  // it is asked for again in this turn
+  } else if (no_buffer_) {
+    pool.grow();
     ++stalls;
   } else if (result < 0 && result != -ECANCELED && result != -EINTR && result != -EAGAIN) {
     failed_ = -result;
@@ -99,6 +100,14 @@ Bytes RingStream::read(MutableBytes buffer) {
   if (filled_ != none) {
     read_ = std::exchange(filled_, none);
     return {ring_loop().stream_buffers().at(read_), filled_bytes_};
+  }
+  if (std::exchange(no_buffer_, false) && !in_flight(receive)) {
+    // To ask the ring again, thousands of streams would each do so in every turn, for a few
+    // buffers.
+    const ssize_t got = ::recv(fd_.get(), buffer.data(), buffer.size(), MSG_DONTWAIT);
+    if (got > 0) return Bytes{buffer}.first(static_cast<std::size_t>(got));
+    ended_ |= got == 0;
+    if (got < 0 && errno != EAGAIN && errno != EINTR) failed_ = errno;
   }
   if (failed_ != 0) fail(failed_);
   peer_finished |= ended_;
