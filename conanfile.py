@@ -13,7 +13,7 @@ from conan.tools.files import copy
 from conan.tools.gnu import PkgConfigDeps
 from conan.tools.system.package_manager import Apt
 
-PARTS = ("io_uring", "cares", "asio")
+PARTS = ("io_uring", "cares", "re2", "asio")
 
 
 class Gossipod(ConanFile):
@@ -62,12 +62,15 @@ class Gossipod(ConanFile):
             self.requires("liburing/[>=2.3 <3]")
         if self.options.cares:
             self.requires("c-ares/[>=1.18 <2]")
+        if self.options.re2:
+            self.requires("re2/[>=20220601]")
         if self.options.asio:  # gossipod/asio.h includes it
             self.requires("asio/[>=1.22 <2]", transitive_headers=True)
 
     def system_requirements(self) -> None:
         if self.options.system_dependencies:
-            packages = {"io_uring": "liburing-dev", "cares": "libc-ares-dev", "asio": "libasio-dev"}
+            packages = {"io_uring": "liburing-dev", "cares": "libc-ares-dev", "re2": "libre2-dev",
+                        "asio": "libasio-dev"}
             Apt(self).install(["libssl-dev", "zlib1g-dev", "pkg-config",
                                *(packages[part] for part in PARTS if self.options.get_safe(part))])
 

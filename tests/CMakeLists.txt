@@ -22,7 +22,8 @@ foreach(layer base wire envelope swim session runtime cluster cli)
   endif()
 endforeach()
 foreach(folder abi capi golden scenario explorer mutants conformance hostile integration interop
-        chaos install builds packages ports python asio_kinds libraries examples released agent rpc)
+        chaos install builds packages ports python asio_kinds libraries examples released agent rpc
+        serf)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

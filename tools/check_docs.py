@@ -5,6 +5,7 @@
 * every knob of ConfigBuilder is in docs/configuration.md and, with the knobs of memberlist that
   config.h names, in docs/moving_from_memberlist.md; no document names a knob that does not exist
 * every row of tests/interop/README.md names tests, and they exist, or says why there is none
+* the tests that the lists of Serf's behaviours name exist
 * links between documents lead somewhere
 * the program in README.md is examples/hello.cc, byte for byte
 """
@@ -107,6 +108,15 @@ def check_parity(check):
     for letter, found in numbers.items():
         if not found or found != list(range(1, len(found) + 1)):
             check.say(path, f"the rows {letter} are not numbered from 1 on")
+
+
+def check_indexes(check):
+    existing = tests_of(check.root)
+    for path in (f"tests/{folder}/README.md" for folder in ("serf", "agent", "rpc")):
+        if (check.root / path).is_file():
+            named = re.findall(r"`(?:\w+\.)?(test_\w+)`|`([A-Z]\w+\.[A-Z]\w+)`", check.text(path))
+            for name in sorted({python or cpp for python, cpp in named} - existing):
+                check.say(path, f"there is no test {name}")
 
 
 def documents(root):

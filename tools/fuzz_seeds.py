@@ -202,6 +202,15 @@ def commands():
         yield b"\x05\0" + line + b"\n" + line + b"\r\nmembers\n"
 
 
+def serf_steps():
+    """A snapshot, then a step of fuzz_serf.cc with each recorded message."""
+    yield run((ROOT / "tests" / "released" / "snapshot.1").read_bytes())
+    steps = {"pushPull": b"\1", "tags": b"\2", "coordinate": b"\4", "keyResponse": b"\x17\0\0\x28"}
+    file = load("serf.json")
+    for case, data in each_hex(file["cases"] + file["hostile"]):
+        yield run(b"") + steps.get(case.get("kind"), b"\0") + run(data)
+
+
 def seeds():
     return {
         "fuzz_msgpack": [bytes([KINDS.index(kind)]) + body for kind, body in bodies()],
@@ -213,6 +222,7 @@ def seeds():
         "fuzz_session_packet": list(session_packets()),
         "fuzz_stream_session": list(session_streams()),
         "fuzz_machine": list(machine_steps()),
+        "fuzz_serf": list(serf_steps()),
         "fuzz_config": list(configurations()),
         "fuzz_command": list(commands()),
     }

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # soak.sh <seconds>: what needs patience. First thirty members, half of them memberlist's, together
-# for five minutes (SOAK_CROWD_SECONDS), and five killed at once; then bad networks on real sockets
+# for five minutes (SOAK_CROWD_SECONDS), and five killed at once; then thirty of Serf's agents,
+# replaced by ours and back; then bad networks on real sockets
 # at their whole length, and shortened beside memberlist's (SOAK_CHAOS_RUNS), which mostly wait; so
 # beside them, at the lowest priority, those in virtual time with 200 seeds, the other stories with
 # 500, and how soon everybody hears of everything, with 200 (GOSSIPOD_SEEDS for all). Then an
@@ -29,6 +30,8 @@ figure "version" "$(git describe --always --dirty 2>/dev/null || echo unknown)"
 figure "processors" "$(nproc)"
 python3 -B tests/interop/soak_test.py --command "$build/bin/gossipod" --peer "$build/interop/peer" \
   --seconds "${SOAK_CROWD_SECONDS:-300}" | tee -a "$figures"
+
+python3 -B tests/serf/fleet_test.py --hosts 30 | tee -a "$figures"
 
 chaos_seeds=${GOSSIPOD_SEEDS:-200}
 seeds=${GOSSIPOD_SEEDS:-500}

@@ -7,6 +7,7 @@ vcpkg_check_features(OUT_FEATURE_OPTIONS FEATURE_OPTIONS
     asio GOSSIPOD_ASIO
     cares GOSSIPOD_CARES
     io-uring GOSSIPOD_IO_URING
+    re2 GOSSIPOD_RE2
     tool GOSSIPOD_COMMAND
 )
 vcpkg_cmake_configure(

@@ -4,6 +4,7 @@
 #include <gossipod/member.h>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <signal.h>
 #include <unistd.h>
 
@@ -33,6 +34,11 @@ namespace fs = std::filesystem;
 // Far beyond what each step takes: it is there so that the demo ends.
 constexpr auto stage_patience = 20s;
 constexpr int members_at_first = 5;
+#ifdef GOSSIPOD_WITH_AGENT
+constexpr bool with_agent = true;
+#else
+constexpr bool with_agent = false;
+#endif
 
 MemberState state_from(std::string_view text) {
   for (const MemberState state : {MemberState::alive, MemberState::suspect, MemberState::dead}) {
@@ -69,7 +75,8 @@ class Demo {
     ::signal(SIGPIPE, SIG_IGN);  // a child that is gone is found by its deadline
     fmt::print("A cluster of real processes on loopback, probing every 400 ms.\n\n");
     const bool all = start() && join() && invite() && change_metadata() && pause_and_resume() &&
-                     kill_one() && one_leaves() && show_members() && everybody_leaves();
+                     kill_one() && one_leaves() && show_members() && everybody_leaves() &&
+                     show_agents();
     if (cluster_.interrupted()) {
       fmt::print("\nInterrupted; all processes are ended.\n");
       return 130;
@@ -99,7 +106,7 @@ class Demo {
     for (Node& node : cluster_.nodes()) {
       fmt::print("--- {}{}\n", node.name, node.process.exit_code() ? ", which has ended" : "");
       for (const auto& line : node.said) fmt::print("{}\n", line.dump());
-      fmt::print("{}", node.process.complaints());
+      fmt::print("{}{}", node.text, node.process.complaints());
     }
     return false;
   }
@@ -256,13 +263,60 @@ class Demo {
     });
   }
 
+  // --- Agents. They end with the demo
+
+  // Of the banner's "Bind addr: '127.0.0.1:7946'"; empty: it has not come yet.
+  static std::string address_of(const Node& agent, const std::string& kind) {
+    const std::size_t at = agent.text.find(kind + " addr: '");
+    if (at == std::string::npos) return {};
+    const std::size_t start = agent.text.find('\'', at) + 1;
+    return agent.text.substr(start, agent.text.find('\'', start) - start);
+  }
+
+  // Runs a client's command, and waits until the agents have done something with it.
+  bool ask(const Node& agent, std::vector<std::string> words, std::string_view what,
+           const std::function<bool(const Node& client, const Node& agent)>& done) {
+    say(fmt::format("gossipod {}", fmt::join(words, " ")));
+    words.insert(words.begin() + 1, {"-rpc-addr", address_of(agent, "RPC"), "-rpc-auth="});
+    words.insert(words.begin(), self_);
+    const Node* client = add("client", words);
+    return client != nullptr && expect(what, [&] {
+             return std::ranges::all_of(agents_,
+                                        [&](const Node* one) { return done(*client, *one); });
+           });
+  }
+
+  bool show_agents() {
+    if (!with_agent) return true;
+    say("three agents start, as Serf's would, each with a script for queries");
+    const auto has = [](const Node& node, const std::string& text) {
+      return node.text.find(text) != std::string::npos;
+    };
+    for (const std::string name : {"web-1", "web-2", "web-3"}) {
+      std::vector<std::string> argv{self_, "agent", "-node", name, "-bind=127.0.0.1:0"};
+      argv.insert(argv.end(), {"-rpc-addr=127.0.0.1:0", "-event-handler=query:version=echo v42"});
+      if (!agents_.empty()) argv.insert(argv.end(), {"-join", address_of(*agents_[0], "Bind")});
+      Node* agent = agents_.emplace_back(add(name, argv));
+      const auto runs = [&] { return has(*agent, "Log data will now stream"); };
+      if (agent == nullptr || !expect(name + " is a member", runs)) return false;
+    }
+    return ask(*agents_[0], {"event", "-coalesce=false", "deploy", "v42"},
+               "all three have the event",
+               [&](const Node&, const Node& agent) { return has(agent, "user-event: deploy"); }) &&
+           ask(*agents_[2], {"query", "version"}, "all three answer: v42",
+               [&](const Node& client, const Node& agent) {
+                 return has(client, agent.name + "': v42");
+               });
+  }
+
   const std::string self_;
   const std::optional<Guest> guest_;
   const bool coloured_;
   const std::chrono::steady_clock::time_point begun_ = std::chrono::steady_clock::now();
   std::string seed_;
   DemoCluster cluster_;
-  std::vector<Node*> ours_;                        // that still take part
+  std::vector<Node*> ours_;  // that still take part
+  std::vector<Node*> agents_;
   std::map<std::string, MemberState> in_the_end_;  // what must be believed of everybody
 };
 

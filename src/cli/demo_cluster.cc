@@ -64,7 +64,11 @@ void DemoCluster::take_lines(Node& node) {
   node.process.read_available();
   while (const auto line = node.process.next_line()) {
     nlohmann::json object = nlohmann::json::parse(*line, nullptr, false);
-    if (object.is_object() && object.contains("kind")) node.said.push_back(std::move(object));
+    if (object.is_object() && object.contains("kind")) {
+      node.said.push_back(std::move(object));
+    } else {
+      node.text += *line + "\n";
+    }
   }
 }
 

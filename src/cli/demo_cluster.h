@@ -22,7 +22,8 @@ class DemoCluster {
   struct Node {
     std::string name;
     ChildProcess process;
-    std::vector<nlohmann::json> said{};  // objects with a "kind"; other lines are left out
+    std::vector<nlohmann::json> said{};  // objects with a "kind"
+    std::string text{};                  // the other lines
     [[nodiscard]] bool has_said(std::string_view kind, std::string_view about = {}) const;
     [[nodiscard]] const nlohmann::json* last(std::string_view kind) const;
   };

@@ -90,6 +90,7 @@ class Demo(CommandStory):
         self.assertEqual(demo.exit_code(60), 0, demo.story())
         told = "\n".join(demo.lines())
         self.assertIn("All of this happened", told)
+        self.assertIn("all three answer: v42", told)
         for name, state in (("node-1", "alive"), ("node-2", "alive"), ("node-3", "left"),
                             ("node-4", "alive"), ("node-5", "dead")):
             self.assertRegex(told, rf"(?m)^{name} +127\.0\.0\.1:\d+ +{state}")

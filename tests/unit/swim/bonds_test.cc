@@ -195,6 +195,15 @@ TEST_F(BondsTest, AsHundredsStartNobodyIsHeldYet) {
   EXPECT_GT(asked_in_vain(80s), 0);
 }
 
+TEST_F(BondsTest, AsThousandsStartALateAckCostsNoStream) {
+  for (int i = 0; i < 1300; ++i) bench.hear_alive("m" + std::to_string(i), 2, 1);
+  bench.pass(3s);
+  EXPECT_EQ(bench.counters[Counter::probes], 1u);
+  EXPECT_EQ(bench.streams().size(), bench.counters[Counter::push_pulls]);
+  bench.pass(7s);
+  EXPECT_EQ(bench.counters[Counter::probes_failed], 1u);
+}
+
 // Else each of them would be, one a second.
 TEST_F(BondsTest, OfManyStrangersAFewAreAsked) {
   for (int i = 0; i < 200; ++i) bench.hear_alive("m" + std::to_string(i), 2, 1);

@@ -1,0 +1,201 @@
+// User events, the queues that they wait in, and coalescing.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include "lone_machine.h"
+#include "virtual_fleet.h"
+
+namespace gossipod::serf::test {
+namespace {
+
+using SerfEvents = VirtualFleet;
+
+TEST_F(SerfEvents, ReachEverybodyAtOnceAndOnce) {
+  start_cluster(12);
+  pass(100s);
+  for (const std::string payload : {"v1", "v2"}) {
+    EXPECT_TRUE(n(5).event("deploy", payload));
+    pass(2ms);
+    for (int i = 1; i <= 12; ++i) EXPECT_EQ(told(i), Texts{"user deploy " + payload});
+  }
+  pass(2min);
+  for (int i = 1; i <= 12; ++i) EXPECT_EQ(told(i), Texts{});
+  EXPECT_EQ(facts->count[Fact::Id::late_turn], 0);
+}
+
+TEST_F(SerfEvents, ArePassedOnAtOnce) {
+  start_cluster(4);
+  loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 4).endpoint);
+  EXPECT_TRUE(n(1).event("deploy", ""));
+  pass(3ms);
+  EXPECT_EQ(told(4), Texts{"user deploy"});
+}
+
+TEST_F(SerfEvents, AnIdleMemberDoesNotWakeToGossip) {
+  start_cluster(2);
+  int turns = 0;
+  for (const TimePoint end = loop->now() + 10s; loop->now() < end; ++turns) loop->turn(1s);
+  EXPECT_LE(turns, 2 * 10 * 3 + 5);  // to ping, to answer, to hear the answer
+}
+
+TEST_F(SerfEvents, NoneIsLostOrDoubledWherePacketsAre) {
+  start_cluster(10);
+  loop->set_conditions({.loss_per_thousand = 250, .duplicate_per_thousand = 100});
+  Texts sent;
+  for (int i = 100; i < 400; ++i) {
+    EXPECT_TRUE(n(1 + i % 10).event("e", std::to_string(i)));
+    sent.push_back("user e " + std::to_string(i));
+    pass(10ms);
+  }
+  pass(2min);
+  for (int i = 1; i <= 10; ++i) {
+    Texts got = told(i);
+    std::ranges::sort(got);
+    EXPECT_EQ(got, sent);
+  }
+}
+
+TEST_F(SerfEvents, HaveALimitAndLargeOnesTravelByPushPull) {
+  start(1);
+  EXPECT_EQ(n(1).event("e", std::string(512, 'x')).error().detail,
+            "user event exceeds configured limit of 512 bytes before encoding");
+  EXPECT_EQ(n(1).event("e", std::string(500, 'x')).error().detail,
+            "encoded user event exceeds configured limit of 512 bytes after encoding");
+  options.user_event_size_limit = 9216;
+  config.with_key(std::string(32, 'a'));
+  start_cluster(2);
+  for (std::size_t size = 1300; size < 1400; ++size)
+    EXPECT_TRUE(n(1).event("e", std::string(size, 'x')));
+  pass(2min);
+  EXPECT_EQ(told(2).size(), 100U);
+  EXPECT_EQ(n(1).stats().event_queue + n(2).stats().event_queue, 0U);
+}
+
+TEST_F(SerfEvents, AJoinerIsToldOldOnesIfItWants) {
+  EXPECT_TRUE(start(1).event("old", ""));
+  start(2);
+  start(3);
+  join(2, 1, Replay::no);
+  join(3, 1, Replay::yes);
+  EXPECT_TRUE(n(1).event("new", ""));
+  pass(2min);
+  EXPECT_EQ(n(2).stats().events, 1U);
+  EXPECT_EQ(n(3).stats().events, 2U);
+}
+
+TEST_F(SerfEvents, WhoFetchesNoneHoldsNobodyUp) {
+  config.with_event_queue_bytes(64 << 10);
+  start_cluster(2);
+  for (int i = 0; i < 3000; ++i) ASSERT_TRUE(n(1).event("e", ""));
+  n(2).stop();
+  pass(5s);
+  EXPECT_GT(n(1).stats().dropped, 2000U);
+  EXPECT_EQ(told(1).back(), "member-failed n2");
+}
+
+TEST_F(SerfEvents, EachIsTakenOnceAndOldOnesNever) {
+  LoneMachine lone;
+  for (const bool first : {true, false}) {
+    EXPECT_EQ(lone.hear(UserEvent{1000, "a", as_bytes("1")}), first);
+    EXPECT_EQ(lone.hear(UserEvent{1000, "a", as_bytes("2")}), first);
+    EXPECT_EQ(lone.hear(UserEvent{1000, "b", as_bytes("1")}), first);
+  }
+  EXPECT_TRUE(lone.hear(UserEvent{1001 - 512, "a"}));
+  EXPECT_FALSE(lone.hear(UserEvent{1000 - 512, "a"}));
+  const std::string large(9000, 'x');
+  for (int i = 0; i < 2000; ++i) lone.hear(UserEvent{1000, std::to_string(i), as_bytes(large)});
+  EXPECT_LT(lone.machine.delegate().local_state(false).size(), limits::serf_history_bytes_max);
+  EXPECT_TRUE(lone.hear(UserEvent{1001, "a"}));
+}
+
+TEST_F(SerfEvents, AQueueSaysWhenSomethingIsTold) {
+  BroadcastQueue queue;
+  int told_after = 0, packets = 0;
+  queue.add("long", [&] { told_after += packets; });
+  queue.add("s");
+  for (packets = 1; queue.size() > 0; ++packets) {
+    queue.begin_packet();
+    ASSERT_EQ(as_text(queue.next(2, 4)), "s");
+    ASSERT_EQ(as_text(queue.next(9, 4)), "long");
+    ASSERT_TRUE(queue.next(9, 4).empty());
+  }
+  EXPECT_EQ(told_after, 4);
+}
+
+class SerfCoalescing : public VirtualFleet {
+ protected:
+  void member(Event::Kind kind, const char* who, const Tags& tags = {}) {
+    coalescer.add(now, {.kind = kind, .members = {{.name = who, .tags = tags}}});
+  }
+  void user(const char* what, const char* payload, LamportTime ltime, bool coalesce = true) {
+    coalescer.add(now, {.kind = Event::Kind::user,
+                        .name = what,
+                        .payload = payload,
+                        .ltime = ltime,
+                        .coalesce = coalesce});
+  }
+  Texts after(Duration span) {
+    coalescer.on_deadline(now += span);
+    Texts all;
+    while (auto event = coalescer.poll()) all.push_back(text_of(last = *event));
+    return all;
+  }
+  TimePoint now;
+  Event last;
+  Coalescer coalescer{{3s, 1s}, {3s, 1s}};
+};
+
+TEST_F(SerfCoalescing, EndsWhenItIsQuietOrThePeriodIsOver) {
+  for (const char* who : {"a", "b", "c"}) {
+    member(Event::Kind::member_join, who);
+    EXPECT_EQ(after(900ms), Texts{});
+  }
+  member(Event::Kind::member_join, "d");
+  user("plain", "", 1, false);
+  EXPECT_EQ(after(0s), Texts{"user plain"});
+  EXPECT_EQ(after(300ms), Texts{"member-join a b c d"});
+  member(Event::Kind::member_join, "e");
+  EXPECT_EQ(after(1s), Texts{"member-join e"});
+}
+
+TEST_F(SerfCoalescing, OfEachMemberTheLatestIsToldOnce) {
+  member(Event::Kind::member_join, "a");
+  member(Event::Kind::member_leave, "a");
+  member(Event::Kind::member_leave, "b");
+  member(Event::Kind::member_reap, "c");
+  member(Event::Kind::member_join, "d");
+  member(Event::Kind::member_update, "d");
+  EXPECT_EQ(after(1s), (Texts{"member-join d", "member-leave a b", "member-reap c"}));
+  member(Event::Kind::member_failed, "d");
+  member(Event::Kind::member_join, "d");
+  EXPECT_EQ(after(1s), Texts{});
+  for (const auto kind : {Event::Kind::member_join, Event::Kind::member_update}) {
+    member(kind, "d", {{"v", "old"}});
+    member(kind, "d", {{"v", "new"}});
+    EXPECT_EQ(after(1s), Texts{"member-update d"});
+    EXPECT_EQ(last.members.at(0).tags["v"], "new");
+  }
+  member(Event::Kind::member_join, "e");
+  EXPECT_EQ(after(1s), Texts{"member-join e"});
+}
+
+TEST_F(SerfCoalescing, OfEachNameTheNewestAreTold) {
+  user("a", "1", 1);
+  user("a", "2", 3);
+  user("a", "3", 3);
+  user("a", "4", 2);
+  user("b", "5", 2);
+  EXPECT_EQ(after(1s), (Texts{"user b 5", "user a 2", "user a 3"}));
+}
+
+TEST_F(SerfCoalescing, WhatWaitsIsToldAtTheEnd) {
+  options.user_coalescing = {3s, 1s};
+  start_cluster(1);
+  EXPECT_TRUE(n(1).event("deploy", "", true));
+  EXPECT_EQ(told(1), Texts{});
+  n(1).stop();
+  EXPECT_EQ(told(1), Texts{"user deploy"});
+}
+
+}  // namespace
+}  // namespace gossipod::serf::test

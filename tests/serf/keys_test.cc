@@ -1,0 +1,95 @@
+// Keys of a whole cluster.
+#include <gtest/gtest.h>
+
+#include "base/key_text.h"
+#include "folder.h"
+#include "virtual_fleet.h"
+
+namespace gossipod::serf::test {
+namespace {
+
+class SerfKeys : public VirtualFleet {
+ protected:
+  using Counts = std::map<std::string, std::size_t>;
+  SerfKeys() { config.with_key(key(0)); }
+  static std::vector<std::uint8_t> key(int number) {
+    std::vector<std::uint8_t> bytes(32, static_cast<std::uint8_t>(number));
+    return bytes;
+  }
+  static std::string text(int number) { return to_base64(key(number)); }
+  // The error, if there is one.
+  std::string run(KeyAction action, int number = 0) {
+    report = *n(1).keys(action, key(number));
+    return report.error ? report.error->detail : "";
+  }
+  KeyReport report;
+};
+
+TEST_F(SerfKeys, RotateEverywhereAndInTheFile) {
+  const Folder folder;
+  start_cluster(2);
+  options.keyring_path = folder / "keyring";
+  start(3);
+  join(3);
+  const auto file = [&] { return read_file(options.keyring_path); };
+  const TimePoint begun = loop->now();
+  EXPECT_EQ(run(KeyAction::install, 1), "");
+  EXPECT_EQ(file(), "[\n  \"" + text(0) + "\",\n  \"" + text(1) + "\"\n]");
+  EXPECT_EQ(std::filesystem::status(options.keyring_path).permissions(),
+            std::filesystem::perms{0600});
+  EXPECT_EQ(run(KeyAction::list), "");
+  EXPECT_EQ(report.keys, (Counts{{text(0), 3}, {text(1), 3}}));
+  EXPECT_EQ(report.primary_keys, (Counts{{text(0), 3}}));
+  EXPECT_EQ(run(KeyAction::use, 1), "");
+  EXPECT_EQ(file(), "[\n  \"" + text(1) + "\",\n  \"" + text(0) + "\"\n]");
+  EXPECT_EQ(run(KeyAction::remove, 0) + run(KeyAction::remove, 0), "");
+  EXPECT_EQ(file(), "[\n  \"" + text(1) + "\"\n]");
+  EXPECT_LT(loop->now() - begun, 20ms);
+  pass(1min);
+  EXPECT_EQ(told(2), Texts{"member-join n3"});
+  EXPECT_EQ(n(2).node().keys(), std::vector<std::vector<std::uint8_t>>{key(1)});
+}
+
+TEST_F(SerfKeys, WhoWouldBeCutOffIsNamed) {
+  start(2);
+  config.with_key(key(1));
+  start(1);
+  join(2);
+  EXPECT_NE(run(KeyAction::use, 1).find("would cut off n2:"), std::string::npos);
+  EXPECT_EQ(n(1).node().keys().front(), key(0));
+  run(KeyAction::force_use, 1);
+  EXPECT_EQ(n(1).node().keys().front(), key(1));
+}
+
+TEST_F(SerfKeys, FailuresSayWhoAndWhy) {
+  const Folder folder;
+  options.keyring_path = folder / "absent/keyring";
+  start_cluster(2);
+  EXPECT_EQ(run(KeyAction::use, 7), "2/2 nodes reported failure");
+  EXPECT_EQ(report.messages["n2"], "requested key is not in the keyring");
+  run(KeyAction::remove, 0);
+  EXPECT_EQ(report.messages["n2"], "removing the primary key is not allowed");
+  run(KeyAction::install, 1);
+  EXPECT_TRUE(
+      report.messages["n2"].starts_with("Failed to write keyring file: " + options.keyring_path));
+  EXPECT_EQ(n(1).keys(KeyAction::install, as_bytes("short"))->messages["n2"],
+            "key size must be 16, 24 or 32 bytes");
+  loop->cut_datagrams(seen(1, 2).endpoint, seen(1, 1).endpoint);
+  EXPECT_EQ(run(KeyAction::list), "1/2 nodes reported success");
+  EXPECT_EQ(report.messages["n2"], "no response");
+  config = {};
+  start(1);
+  run(KeyAction::install, 1);
+  EXPECT_EQ(report.messages["n1"], "No keyring to modify (encryption not enabled)");
+}
+
+TEST_F(SerfKeys, ALongListIsWhole) {
+  for (int i = 1; i < 50; ++i) config.with_key(key(i));
+  start_cluster(2);
+  EXPECT_EQ(run(KeyAction::list), "");
+  EXPECT_EQ(report.keys[text(49)], 2U);
+  EXPECT_TRUE(report.messages.empty());
+}
+
+}  // namespace
+}  // namespace gossipod::serf::test

@@ -1,0 +1,277 @@
+// Who is a member, with which tags, and how it comes and goes.
+#include <gtest/gtest.h>
+
+#include "lone_machine.h"
+#include "virtual_fleet.h"
+
+namespace gossipod::serf::test {
+namespace {
+
+using SerfMembers = VirtualFleet;
+
+TEST(SerfIntents, AClockNeverGoesBackNorOverflows) {
+  LamportClock clock;
+  EXPECT_EQ(clock.time(), 1U);
+  for (const LamportTime used : {41U, 41U, 30U}) {
+    EXPECT_TRUE(clock.witness(used));
+    EXPECT_EQ(clock.time(), 42U);
+  }
+  clock.advance_to(UINT64_MAX);
+  EXPECT_FALSE(clock.witness(1ULL << 63U));
+  clock.advance_to(1ULL << 63U);
+  EXPECT_TRUE(clock.witness(1ULL << 63U));
+}
+
+TEST(SerfIntents, EarlyOnesWaitForTheirMember) {
+  LoneMachine lone;
+  for (const char* name : {"a", "b", "c"}) {
+    EXPECT_TRUE(lone.hear(JoinIntent{5, name}));
+    EXPECT_FALSE(lone.hear(JoinIntent{5, name}));
+  }
+  EXPECT_FALSE(lone.hear(LeaveIntent{4, "a"}));
+  EXPECT_TRUE(lone.hear(LeaveIntent{6, "b"}));
+  EXPECT_FALSE(lone.hear(LeaveIntent{6, "b"}));
+  lone.meet("a", 2);
+  lone.meet("b", 3);
+  lone.pass(6min);
+  lone.meet("c", 4);
+  EXPECT_EQ(lone.status_of("a"), Status::alive);
+  EXPECT_EQ(lone.time_of("a"), 5U);
+  EXPECT_EQ(lone.status_of("b"), Status::leaving);
+  EXPECT_FALSE(lone.hear(JoinIntent{6, "b"}));
+  EXPECT_EQ(lone.time_of("c"), 0U);
+}
+
+TEST(SerfIntents, OnlyNewerOnesCount) {
+  LoneMachine lone;
+  lone.meet("a", 2);
+  EXPECT_TRUE(lone.hear(JoinIntent{12, "a"}));
+  EXPECT_FALSE(lone.hear(LeaveIntent{12, "a"}));
+  EXPECT_TRUE(lone.hear(LeaveIntent{14, "a"}));
+  EXPECT_EQ(lone.status_of("a"), Status::leaving);
+  EXPECT_EQ(lone.machine.stats().member_time, 15U);
+  EXPECT_EQ(lone.time_of("a"), 13U);  // or the other would never take the leave
+  EXPECT_TRUE(lone.hear(JoinIntent{15, "a"}));
+  EXPECT_EQ(lone.status_of("a"), Status::alive);
+}
+
+TEST(SerfIntents, AGoodbyeWithoutOneIsALeaveAndNoneGoesRoundForEver) {
+  LoneMachine lone;
+  lone.meet("a", 2);
+  lone.bury("a", "a");
+  EXPECT_EQ(lone.status_of("a"), Status::left);
+  EXPECT_TRUE(lone.hear(LeaveIntent{3, "a"}));
+  EXPECT_TRUE(lone.hear(LeaveIntent{5, "a"}));
+  EXPECT_FALSE(lone.hear(LeaveIntent{3, "a"}) || lone.hear(LeaveIntent{5, "a"}));
+  const State state = lone.state();
+  EXPECT_EQ(*state.left, std::vector<std::string_view>{"a"});
+  EXPECT_EQ(std::tuple(state.member_time, state.event_time, state.query_time), std::tuple(6, 1, 1));
+}
+
+TEST(SerfIntents, WhoIsPrunedWhileLeavingGoesWhenItHasLeft) {
+  LoneMachine lone;
+  lone.meet("a", 2);
+  lone.hear(LeaveIntent{3, "a", true});
+  EXPECT_EQ(lone.status_of("a"), Status::leaving);
+  lone.bury("a", "b");
+  EXPECT_EQ(lone.status_of("a"), Status::none);
+}
+
+TEST(SerfIntents, AForceLeaveThatWeMissedIsContradictedAfterAPushPull) {
+  LoneMachine lone;
+  State state{.member_time = 8};
+  state.status_times.emplace().emplace_back("n1", 7);
+  lone.merge(as_bytes(encode(state)));
+  EXPECT_EQ(lone.time_of("n1"), 8U);
+  EXPECT_EQ(lone.queued(), 1U);
+}
+
+TEST(SerfIntents, StrangersDoNotMakeUsGrow) {
+  LoneMachine lone;
+  for (std::size_t i = 0; i < limits::serf_absent_max; ++i)
+    lone.hear(JoinIntent{1, std::to_string(i)});
+  EXPECT_EQ(lone.queued(), limits::serf_queue_max);
+  lone.hear(JoinIntent{1, "one more"});
+  lone.meet("one more", 2);
+  EXPECT_EQ(lone.time_of("one more"), 0U);
+}
+
+TEST_F(SerfMembers, OptionsAreChecked) {
+  for (std::uint8_t protocol = 1; protocol <= 6; ++protocol) {
+    options.protocol = protocol;
+    const auto node = try_start(1);
+    EXPECT_EQ(node ? node->local_member().versions.delegate_current : 0,
+              protocol % 5 == 1 ? 0 : protocol);
+  }
+  options = {.tags = {{"k", std::string(506, 'x')}}};
+  EXPECT_EQ(try_start(1).error().detail, "Encoded length of tags exceeds limit of 512 bytes");
+  options = {.user_event_size_limit = 9217};
+  EXPECT_EQ(try_start(1).error().field, "user_event_size_limit");
+  options = {.tombstone_timeout = Duration::max()};
+  EXPECT_EQ(try_start(1).error().field, "tombstone_timeout");
+  EXPECT_STREQ(to_string(Status::leaving), "leaving");
+  EXPECT_STREQ(to_string(Status{9}), "unknown");
+}
+
+struct Role {
+  std::string name;
+  [[nodiscard]] std::string encode() const { return name; }
+  static std::optional<Role> decode(std::string_view bytes) { return Role{std::string{bytes}}; }
+};
+
+TEST_F(SerfMembers, JoinAndSeeEachOthersTags) {
+  options.tags = {{"role", "web"}, {"dc", "east"}};
+  EXPECT_EQ(start(1).stats().members, 1U);
+  options.protocol = 2;
+  start(2);
+  join(2);
+  pass(1s);
+  EXPECT_EQ(told(1), (Texts{"member-join n1", "member-join n2"}));
+  EXPECT_EQ(n(1).stats().member_time, 2U);
+  EXPECT_EQ(seen(2, 1).tags, options.tags);
+  EXPECT_EQ(seen(1, 2).tags, (Tags{{"role", "web"}}));
+  EXPECT_TRUE(n(1).set_tags({{"role", Role{"db"}.encode()}}));
+  EXPECT_EQ(told(2).back(), "member-update n1");
+  EXPECT_EQ(metadata_of<Role>(seen(2, 1), "role")->name, "db");
+  EXPECT_FALSE(metadata_of<Role>(seen(2, 1), "dc"));
+  EXPECT_EQ(n(1).set_tags({{"k", std::string(600, 'x')}}).error().code, Errc::too_large);
+  EXPECT_EQ(n(1).local_member().tags, seen(2, 1).tags);
+}
+
+TEST_F(SerfMembers, TheFailedAndTheLeftAreReapedInTheirTime) {
+  config.with_reconnect_timeout(1min);
+  options.tombstone_timeout = 2min;
+  start_cluster(3);
+  n(2).stop();
+  pass(1s);
+  EXPECT_TRUE(n(3).leave(20s));
+  pass(50s);
+  EXPECT_EQ(told(1), (Texts{"member-failed n2", "member-leave n3"}));
+  pass(1min);
+  EXPECT_EQ(told(1), Texts{"member-reap n2"});
+  pass(1min);
+  EXPECT_EQ(told(1), Texts{"member-reap n3"});
+  EXPECT_EQ(n(1).members().size(), 1U);
+}
+
+TEST_F(SerfMembers, LeaveAndComeBackAsAnother) {
+  start_cluster(3);
+  for (const char* role : {"web", "db"}) {
+    EXPECT_TRUE(n(1).leave(20s) && n(1).leave(1s));
+    EXPECT_EQ(n(1).local_member().status, Status::left);
+    EXPECT_EQ(n(1).join(address(2), 1s).error().code, Errc::left);
+    n(1).stop();
+    n(1).stop();
+    EXPECT_EQ(n(1).event("x", "").error().code, Errc::stopped);
+    pass(5s);
+    options.tags = {{"role", role}};
+    start(1);
+    pass(10min);  // it was their seed, and is left alone
+    EXPECT_EQ(n(1).members().size(), 1U);
+    join(1, 2);
+    pass(2min);
+    EXPECT_EQ(told(3), (Texts{"member-leave n1", "member-join n1"}));
+    EXPECT_EQ(seen(3, 1).status, Status::alive);
+    EXPECT_EQ(seen(3, 1).tags, options.tags);
+    EXPECT_EQ(n(3).stats().intent_queue, 0U);
+  }
+}
+
+TEST_F(SerfMembers, WhoRestartsIsFoundAgain) {
+  start_cluster(2);
+  n(2).stop();
+  pass(2min);
+  start(2);
+  pass(40s);
+  EXPECT_EQ(told(1), (Texts{"member-failed n2", "member-join n2"}));
+  options = {.tags = {{"a", "b"}}, .protocol = 4};
+  start(2);
+  join(2);
+  pass(5s);
+  EXPECT_EQ(told(1), Texts{"member-update n2"});
+  EXPECT_EQ(seen(1, 2).versions.delegate_current, 4);
+}
+
+TEST_F(SerfMembers, ForceLeaveAndPrune) {
+  EXPECT_TRUE(start(1).force_leave("nobody"));
+  start_cluster(5);
+  n(3).stop();
+  n(4).stop();
+  pass(1min);
+  told(2);
+  EXPECT_TRUE(n(1).force_leave("n3"));
+  EXPECT_EQ(seen(2, 3).status, Status::left);
+  EXPECT_TRUE(n(1).force_leave("n3", true) && n(1).force_leave("n4", true));
+  n(5).stop();  // nobody knows yet
+  EXPECT_TRUE(n(1).force_leave("n5", true));
+  start(3);
+  pass(5min);
+  EXPECT_EQ(told(2), (Texts{"member-leave n3", "member-reap n3", "member-leave n4",
+                            "member-reap n4", "member-leave n5", "member-reap n5"}));
+  EXPECT_EQ(n(1).members().size(), 2U);
+}
+
+TEST_F(SerfMembers, WhoLivesContradictsAForceLeave) {
+  start_cluster(3);
+  for (const bool prune : {false, true}) {
+    EXPECT_TRUE(n(1).force_leave("n3", prune) && n(3).force_leave("n3", prune));
+    pass(1s);
+    for (int i = 1; i <= 3; ++i) EXPECT_EQ(seen(i, 3).status, Status::alive);
+  }
+  n(3).stop();
+  pass(5s);
+  EXPECT_EQ(told(1), Texts{"member-failed n3"});
+}
+
+TEST_F(SerfMembers, ANewcomerDoesNotGetATakenName) {
+  start_cluster(1);  // nobody can vote
+  EXPECT_EQ(start(2, "n1").join(address(1), 20s).error().code, Errc::name_taken);
+  pass(1min);
+  EXPECT_GT(facts->count[Fact::Id::serf_name_vote], 0);
+  EXPECT_TRUE(n(1).is_running());
+}
+
+TEST_F(SerfMembers, WhenTwoClustersMeetTheMajorityKeepsTheName) {
+  start_cluster(4);
+  start(5, "n1");
+  start(6);
+  join(6, 5);
+  join(6, 2);
+  pass(5min);
+  EXPECT_TRUE(n(1).is_running());
+  EXPECT_FALSE(n(5).is_running());
+  EXPECT_EQ(told(5).back(), "name-lost");
+}
+
+TEST_F(SerfMembers, VetoesAndRulesForNames) {
+  struct Veto : swim::Delegate {
+    std::string refuse_merge(const wire::PushPull&) noexcept override {
+      return std::to_string(++asked);
+    }
+    int asked = 0;
+  };
+  start(2, "n 2");
+  options.validate_node_names = true;
+  EXPECT_FALSE(try_start(1, "n 1") || try_start(1, std::string(129, 'n')));
+  start(1);
+  join(2);
+  EXPECT_EQ(n(1).members().size(), 1U);
+  const auto veto = std::make_shared<Veto>();
+  parts.delegate = veto;
+  start(3);
+  EXPECT_FALSE(start(4).join(address(3), 5s));
+  EXPECT_EQ(veto->asked, 2);
+}
+
+TEST_F(SerfMembers, APlainMemberSaysOnceWhatItLacks) {
+  start_cluster(3);
+  auto plain = Gossipod::start(
+      *config.with_name("n9").with_addr(address(9)).with_delegate_versions(2, 5, 5).build(), parts);
+  EXPECT_TRUE(plain->join(address(1), 5s));
+  pass(1min);
+  EXPECT_EQ(seen(3, 9).status, Status::alive);
+  EXPECT_EQ(facts->count[Fact::Id::serf_missing], 1);
+}
+
+}  // namespace
+}  // namespace gossipod::serf::test

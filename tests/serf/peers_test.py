@@ -1,0 +1,68 @@
+"""What only a live agent of Serf's can show of our layer."""
+
+import json
+import signal
+import sys
+import unittest
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parent.parent / "agent"))
+from agents import OURS, SERF, Agent, wait_until
+
+
+class Peers(unittest.TestCase):
+    def agent(self, *arguments, **named):
+        return self.enterContext(Agent(*arguments, **named))
+
+    def test_each_opens_the_snapshot_of_the_other(self):
+        seed = self.agent("the seed")
+        host = self.agent("host", "-snapshot=snapshot", "-event-handler=user=cat >> events")
+        host.ask("join", seed.address)
+        with Agent("lost", "-join", host.address):
+            host.wait_for_status("lost")
+        wait_until(lambda: "# failed: lost" in host.read("snapshot"), "the failed in the snapshot")
+        sent = ""
+        for number, program in enumerate((SERF, OURS, SERF)):
+            # Neither leaves so, and Serf writes what it has.
+            host.stop(signal.SIGKILL if host.program == OURS else signal.SIGTERM)
+            seed.ask("event", "-coalesce=false", "missed", str(number))
+            sent += f"{number}\n"
+            host.program = program
+            host.start()
+            host.wait_for_line("Re-joined to previously known node: the seed")
+            wait_until(lambda sent=sent: host.read("events") == sent, lambda: host.read("events"))
+            self.assertNotIn("snapshot line", host.output())
+            if program == OURS:
+                wait_until(lambda: "event-clock: 2" in host.read("snapshot"), "its clock")
+
+    def test_serf_takes_relays_coordinates_and_large_answers(self):
+        theirs = self.agent("theirs", program=SERF)
+        self.agent("relay", "-join", theirs.address, program=SERF)
+        self.agent("ours", "-join", theirs.address, "-tag", "role=web",
+                   "-event-handler=query=printf %05000d 7")
+
+        def answered():  # unless Serf's gossip misses us
+            said = json.loads(theirs.ask("query", "-format=json", "-timeout=1s", "-tag=role=^w",
+                                         "-relay-factor=1", "q").stdout)
+            return said == {"Acks": ["ours"], "Responses": {"ours": "7".zfill(5000)}}
+        wait_until(answered, "the answer")
+        wait_until(lambda: theirs.ask("rtt", "ours", check=False).returncode == 0, "a coordinate")
+
+    def test_a_force_leave_by_serf_is_contradicted(self):
+        theirs = self.agent("theirs", program=SERF)
+        self.agent("ours", "-join", theirs.address)
+        theirs.wait_for_status("ours")
+        theirs.ask("force-leave", "ours")
+        theirs.wait_for_status("ours")
+
+    def test_our_vote_lets_serf_keep_its_name(self):
+        holder = self.agent("twin", program=SERF)
+        self.agent("voter", "-join", holder.address)
+        holder.wait_for_status("voter")
+        newcomer = self.agent("twin", "-join", holder.address, program=SERF)
+        newcomer.wait_for_line("minority in name conflict resolution")
+        holder.wait_for_line(r"majority in name conflict resolution \[1 / 1\]")
+
+
+if __name__ == "__main__":
+    unittest.main()

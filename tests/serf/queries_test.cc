@@ -1,0 +1,163 @@
+// Queries: who is asked, and how answers come back.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+#include "lone_machine.h"
+#include "virtual_fleet.h"
+
+namespace gossipod::serf::test {
+namespace {
+
+class SerfQueries : public VirtualFleet {
+ protected:
+  // "n1" for an ack, "n1=payload"; sorted.
+  static Texts replies(Result<Serf::Query> query) {
+    Texts all;
+    while (const auto reply = query->next())
+      all.push_back(reply->from + (reply->ack ? "" : "=" + reply->payload));
+    std::ranges::sort(all);
+    return all;
+  }
+  QueryId asked(int i) { return n(i).next_event(1s).value().query; }
+  Query from_n2(LamportTime ltime, std::uint32_t id) {
+    return {.ltime = ltime,
+            .id = id,
+            .address = n2.address(),
+            .port = n2.port,
+            .source = "n2",
+            .flags = 1,
+            .timeout_ns = 1'000'000'000,
+            .name = "q"};
+  }
+  const Endpoint n2 = LoneMachine::at(2);
+};
+
+TEST_F(SerfQueries, AreAcknowledgedAndAnsweredOnce) {
+  start_cluster(2);
+  const TimePoint begun = loop->now();
+  const auto query = n(1).query("load", "now", {.acks = true});
+  const Event event = n(2).next_event(1s).value();
+  EXPECT_EQ(text_of(event) + " " + event.from, "query load now n1");
+  EXPECT_TRUE(n(2).respond(event.query, "0.5"));
+  EXPECT_EQ(n(2).respond(event.query, "0.6").error().detail, "response already sent");
+  EXPECT_EQ(replies(query), (Texts{"n1", "n2", "n2=0.5"}));
+  EXPECT_EQ(loop->now() - begun, 3200ms);
+  EXPECT_EQ(replies(n(1).query("load", "")), Texts{});
+  EXPECT_EQ(n(1).respond(asked(1), "").error().detail, "response is past the deadline");
+}
+
+TEST_F(SerfQueries, FiltersChooseWhoIsAsked) {
+  start_cluster(3);
+  EXPECT_TRUE(n(2).set_tags({{"role", "webserver"}, {"dc", "east"}}) &&
+              n(3).set_tags({{"role", "web"}}));
+  const auto who = [&](const Texts& names, const Tags& tags) {
+    return replies(n(1).query("q", "", {names, tags, true}));
+  };
+  EXPECT_EQ(who({"n1", "n3"}, {}), (Texts{"n1", "n3"}));
+  EXPECT_EQ(who({}, {{"role", "eb"}}), (Texts{"n2", "n3"}));
+  EXPECT_EQ(who({}, {{"role", "(?i)^WEB"}, {"dc", "^$"}}), Texts{"n3"});
+  EXPECT_EQ(who({"n1", "n2"}, {{"role", "web"}}), Texts{"n2"});
+  EXPECT_EQ(who({}, {{"role", "("}}), Texts{});
+}
+
+TEST_F(SerfQueries, RelaysBringAnswersRoundABrokenWay) {
+  start_cluster(4);
+  loop->cut_datagrams(n2, seen(1, 1).endpoint);
+  const auto query = n(1).query("q", "", {.nodes = {"n2"}, .acks = true, .relay_factor = 5});
+  EXPECT_TRUE(n(2).respond(asked(2), "a"));
+  EXPECT_EQ(replies(query), (Texts{"n2", "n2=a"}));
+  EXPECT_EQ(n(1).stats().query_duplicate_acks, 1U);
+  EXPECT_EQ(n(1).stats().query_duplicate_responses, 1U);
+}
+
+TEST_F(SerfQueries, RelaysAreDifferentLiveMembers) {
+  LoneMachine lone;
+  for (std::uint8_t i = 2; i <= 7; ++i) lone.meet(name(i), i);
+  lone.bury("n7", "n2");
+  std::set<Endpoint> ever;
+  for (std::uint32_t id = 0; id < 20; ++id) {
+    Query query = from_n2(1, id);
+    query.relay_factor = 2;
+    lone.hear(query);
+    const auto relays = lone.sent(Relay::type);
+    ASSERT_EQ(relays.size(), 2U);
+    EXPECT_NE(relays[0], relays[1]);
+    ever.insert(relays.begin(), relays.end());
+  }
+  EXPECT_EQ(ever.size(), 4U);
+}
+
+TEST_F(SerfQueries, LargeAnswersGoByStream) {
+  start_cluster(2);
+  const std::string large(limits::serf_response_bytes_max, 'x');
+  const auto query = n(1).query("q", "");
+  const QueryId id = asked(2);
+  EXPECT_EQ(n(2).respond(id, large + "x").error().code, Errc::too_large);
+  EXPECT_TRUE(n(2).respond(id, large));
+  EXPECT_TRUE(replies(query) == Texts{"n2=" + large});
+}
+
+TEST_F(SerfQueries, WhatCannotBeAskedIsRefused) {
+  const std::string large(1100, 'x');
+  EXPECT_EQ(start(1).query("q", large).error().detail, "query exceeds limit of 1024 bytes");
+  EXPECT_FALSE(n(1).query("_serf_use-key", "") || n(1).query("_serf_ping", "x"));
+  options.query_size_limit = 4096;
+  EXPECT_TRUE(start(1).query("q", large));
+  EXPECT_EQ(n(1).query("q", large + large).error().code, Errc::too_large);  // fits no packet
+  options.protocol = 3;
+  EXPECT_EQ(start(1).query("q", "").error().detail, "Feature not supported");
+}
+
+TEST_F(SerfQueries, InternalOnesReachNoApplication) {
+  start_cluster(2);
+  EXPECT_EQ(replies(n(1).query("_serf_ping", "", {.acks = true})), (Texts{"n1", "n2"}));
+  EXPECT_EQ(told(2), Texts{});
+  LoneMachine lone;
+  Query query = from_n2(1, 0);
+  query.flags = 0;
+  const auto answers = [&](const char* internal, const char* payload) {
+    ++query.id;
+    query.name = internal;
+    query.payload = payload_of(payload);
+    lone.hear(query);
+    return lone.sent(QueryResponse::type).size();
+  };
+  EXPECT_EQ(answers("_serf_conflict", "n1") + answers("_serf_other", ""), 0U);
+  for (const char* empty :
+       {"_serf_conflict", "_serf_install-key", "_serf_use-key", "_serf_remove-key"}) {
+    EXPECT_EQ(answers(empty, ""), 1U);
+  }
+  EXPECT_TRUE(lone.machine.keys().take_orders().empty());
+}
+
+TEST_F(SerfQueries, EachIsTakenOnceAndPassedOnUnlessItSaysNo) {
+  LoneMachine lone;
+  EXPECT_TRUE(lone.hear(from_n2(1000, 1)) && lone.hear(from_n2(1000, 2)));
+  EXPECT_FALSE(lone.hear(from_n2(1000, 1)) || lone.hear(from_n2(1, 3)));
+  Query query = from_n2(1000, 4);
+  query.flags = 3;
+  EXPECT_FALSE(lone.hear(query));
+  EXPECT_EQ(lone.sent(QueryResponse::type).size(), 3U);
+  query = from_n2(1000, 5);
+  query.filters.emplace(1);
+  EXPECT_TRUE(lone.hear(query));
+  EXPECT_TRUE(lone.sent(QueryResponse::type).empty());
+}
+
+TEST_F(SerfQueries, NobodyHasUsFloodAThirdParty) {
+  LoneMachine lone;
+  const auto relay = [&](const auto& inner) {
+    lone.hear(Relay{{n2.address(), n2.port}, "n2", as_bytes(encode(inner))});
+  };
+  relay(UserEvent{1, "e"});
+  EXPECT_TRUE(lone.sent(UserEvent::type).empty());
+  for (std::uint32_t id = 0; id < 200; ++id) {
+    lone.hear(from_n2(1, id));
+    relay(QueryResponse{});
+  }
+  EXPECT_EQ(lone.sent(QueryResponse::type).size(), 32U);
+}
+
+}  // namespace
+}  // namespace gossipod::serf::test

@@ -1,0 +1,140 @@
+// What a member remembers over a restart.
+#include <gtest/gtest.h>
+
+#include "folder.h"
+#include "serf/snapshot.h"
+#include "virtual_fleet.h"
+
+namespace gossipod::serf::test {
+namespace {
+
+class SerfSnapshot : public VirtualFleet {
+ protected:
+  // n3 has the snapshot.
+  void start_three() {
+    start_cluster(2);
+    EXPECT_TRUE(n(1).event("before", ""));
+    options.snapshot_path = path;
+    start(3);
+    join(3);
+    pass(5s);
+  }
+  [[nodiscard]] Snapshot on_disk() const {
+    Snapshot snapshot;
+    EXPECT_EQ(snapshot.replay(read_file(path)).skipped, 0U);
+    return snapshot;
+  }
+  const Folder folder;
+  const std::string path = folder / "snapshot";
+  const std::string released = read_file(GOSSIPOD_RELEASED "/snapshot.1");
+};
+
+TEST_F(SerfSnapshot, TheFileOfTheFirstFormatOpens) {
+  write_file(path, released);
+  const Snapshot snapshot = on_disk();
+  EXPECT_EQ(snapshot.members.size(), 3U);
+  EXPECT_EQ(to_string(snapshot.members.at("web 2").endpoint), "[::1]:17947");
+  EXPECT_TRUE(snapshot.members.at("db").failed);
+  options.snapshot_path = path;
+  const Stats stats = start(1).stats();
+  EXPECT_EQ(std::tuple(stats.member_time, stats.event_time, stats.query_time), std::tuple(5, 3, 2));
+}
+
+TEST_F(SerfSnapshot, ALeaveForgetsEverythingUnlessWeAreToRejoin) {
+  const std::string lines =
+      "alive: d 127.0.0.1:17949\nalive: a 127.0.0.1:17946\nnot-alive: a\nclock: 7\nevent-clock: "
+      "9\nquery-clock: 14\nleave\nclock: 8\n";
+  Snapshot forgets, keeps{.rejoin_after_leave = true};
+  forgets.replay(lines);
+  keeps.replay(lines);
+  EXPECT_EQ(forgets.text(), "clock: 8\nevent-clock: 0\nquery-clock: 0\n");
+  EXPECT_EQ(keeps.text(), "alive: d 127.0.0.1:17949\nclock: 8\nevent-clock: 9\nquery-clock: 14\n");
+}
+
+TEST_F(SerfSnapshot, AfterACrashWeJoinAndAreToldWhatWeMissed) {
+  start_three();
+  for (int round = 0; round < 2; ++round) {
+    n(3).stop();
+    pass(1min);
+    EXPECT_TRUE(n(1).event("meanwhile", ""));
+    start(3);
+    pass(1s);
+    EXPECT_EQ(seen(2, 3).status, Status::alive);
+    EXPECT_EQ(n(3).stats().events, 1U);
+  }
+}
+
+TEST_F(SerfSnapshot, AfterALeaveWeJoinOnlyIfWeAreTo) {
+  for (const bool rejoin : {false, true}) {
+    nodes.clear();
+    options = {.rejoin_after_leave = rejoin};
+    start_three();
+    EXPECT_TRUE(n(3).leave(20s));
+    start(3);
+    pass(2min);
+    EXPECT_EQ(seen(1, 3).status, rejoin ? Status::alive : Status::left);
+  }
+}
+
+TEST_F(SerfSnapshot, TheFailedAreLookedForAfterARestartUntilTheirTimeIsOver) {
+  config.with_reconnect_timeout(10min);
+  start_three();
+  n(1).stop();
+  n(2).stop();
+  pass(1min);
+  EXPECT_TRUE(on_disk().members.at("n1").failed);
+  start(3);
+  pass(1min);
+  options = {};
+  start(1);
+  pass(10min);
+  EXPECT_EQ(seen(3, 1).status, Status::alive);
+  EXPECT_FALSE(on_disk().members.contains("n2"));
+}
+
+TEST_F(SerfSnapshot, IsCompacted) {
+  options.snapshot_path = path;
+  start(1);
+  for (int i = 0; i < 10'000; ++i) ASSERT_TRUE(n(1).event("e", ""));
+  n(1).stop();
+  EXPECT_LT(read_file(path).size(), limits::serf_snapshot_compacted_from);
+  EXPECT_EQ(on_disk().event_time, 10'000U);
+  EXPECT_TRUE(on_disk().members.contains("n1"));
+}
+
+TEST_F(SerfSnapshot, TornAnywhereItLosesItsLastLine) {
+  options.snapshot_path = path;
+  for (std::size_t cut = 0; cut <= released.size(); ++cut) {
+    const std::string torn = released.substr(0, cut);
+    write_file(path, torn + std::string(cut % 2 * 100, '\0'));
+    start(1).stop();
+    EXPECT_TRUE(read_file(path).starts_with(torn.substr(0, torn.rfind('\n') + 1)));
+    EXPECT_TRUE(on_disk().members.contains("n1"));
+  }
+}
+
+TEST_F(SerfSnapshot, WhatEditorsAndSerfLeaveInItDoesNoHarm) {
+  std::string edited = "\xef\xbb\xbf# mine\r\n\r\ncoordinate: {}\r\nclock: 7alive: x\r\n";
+  for (const char c : released) edited += c == '\n' ? " \r\n" : std::string(1, c);
+  Snapshot clean, odd;
+  clean.replay(released);
+  EXPECT_EQ(odd.replay(edited).first_skipped, 4U);
+  EXPECT_EQ(odd.text(), clean.text());
+  EXPECT_EQ(Snapshot::line("x\nleave", {}, Status::alive), "");
+}
+
+TEST_F(SerfSnapshot, AnotherFileIsNotTouched) {
+  options.snapshot_path = path;
+  for (const std::string other : {"{\n  \"a\": 1\n}\n", "[\"key\"]",
+                                  "\xff\xfe"
+                                  "a"}) {
+    write_file(path, other);
+    EXPECT_TRUE(try_start(1).error().detail.starts_with(path + ":1: "));
+    EXPECT_EQ(read_file(path), other);
+  }
+  options.snapshot_path = folder / "absent/snapshot";
+  EXPECT_EQ(try_start(1).error().code, Errc::system);
+}
+
+}  // namespace
+}  // namespace gossipod::serf::test
