@@ -163,7 +163,8 @@ def check_readme(check):
 
 def run(root):
     check = Checker(root)
-    for each in (check_tables, check_configuration, check_parity, check_links, check_readme):
+    for each in (check_tables, check_configuration, check_parity, check_indexes, check_links,
+                 check_readme):
         each(check)
     return check.offences
 

@@ -2,12 +2,11 @@ set(sources
   entropy.cc fork_mark.cc
   posix/arrival_stamps.cc posix/batches.cc posix/netlink_routes.cc posix/new_socket.cc
   posix/plain_routes.cc posix/random_bytes.cc posix/ready_flag.cc
-    posix/replace_file.cc posix/sleep_time.cc
-  posix/wipe_on_fork.cc
+  posix/replace_file.cc posix/sleep_time.cc posix/wipe_on_fork.cc
   sockets/address.cc sockets/arrival_time.cc sockets/driven_sink.cc sockets/lingerers.cc
-  sockets/routes.cc
+  sockets/datagrams.cc sockets/routes.cc
   sockets/socket_link.cc sockets/socket_loop.cc sockets/socket_stream.cc sockets/sockets.cc
-  reactor/datagrams.cc reactor/reactor_link.cc reactor/reactor_loop.cc reactor/reactor_stream.cc
+  reactor/reactor_link.cc reactor/reactor_loop.cc reactor/reactor_stream.cc
   virtual/network_conditions.cc virtual/virtual_link.cc virtual/virtual_loop.cc
   virtual/virtual_network.cc virtual/virtual_stream.cc)
 if(GOSSIPOD_WITH_ASIO)

@@ -85,6 +85,17 @@ TEST_F(Rings, MoreCompletionsThanTheQueueHoldsAreCountedAndNotLost) {
   for (const auto& n : nodes) EXPECT_GT(n->sink.troubles[Trouble::completions_overflowed], 0u);
 }
 
+TEST_F(Rings, LinksThatFindNoBufferAreReadAllTheSame) {
+  ASSERT_NO_FATAL_FAILURE(make({.datagram_buffers = 2, .datagram_buffers_max = 2}));
+  std::vector<std::unique_ptr<Node>> all;
+  for (int i = 0; i < 40; ++i) all.push_back(node());
+  for (const auto& one : all) send(*all[0], *one, 1);
+  for (const auto& one : all) {
+    EXPECT_TRUE(until([&] { return one->sink.packets.size() == 1; }));
+    EXPECT_LE(one->sink.troubles[Trouble::receive_stalled], 2u);
+  }
+}
+
 // Each turn of the flooded one is followed by one of everybody else.
 TEST_F(Rings, AFloodOfOneStarvesNobody) {
   ASSERT_NO_FATAL_FAILURE(make({}));

@@ -134,6 +134,7 @@ bool RingLink::take_datagrams(TimePoint now) {
   std::array<RxDatagram, batch_max> batch;
   std::array<std::uint16_t, batch_max> buffers;
   taken_ = std::min(waiting_.size, limits::datagrams_a_turn);
+  if (taken_ == 0 && stopped_ && !in_flight(receive)) return take_directly(now);
   // One that came alone may have others behind it.
   const bool all = taken_ == waiting_.size && !stopped_ && (!single_ || taken_ == 0);
   std::size_t left = taken_;
@@ -154,6 +155,15 @@ bool RingLink::take_datagrams(TimePoint now) {
     for (std::size_t i = 0; i < count; ++i) received.give_back(buffers[i]);
   }
   return all;
+}
+
+// Others have had all buffers. Among thousands of links it may be so in every turn.
+bool RingLink::take_directly(TimePoint now) {
+  Datagrams& spare = ring_loop().spare_datagrams();
+  const auto batch = spare.receive(sockets().datagrams.get(), std::min(last_turn(), now), now);
+  errors_ += spare.take_errors();
+  if (!batch.empty() && sink() != nullptr) sink()->on_packets(now, batch);
+  return batch.size() < Datagrams::batch;
 }
 
 void RingLink::tell_troubles(TimePoint now) {

@@ -55,6 +55,7 @@ class RingLink final : public SocketLink, public RingUser {
   [[nodiscard]] bool endless_accept();
   void ask_for_datagrams();
   void ask_for_connections();
+  bool take_directly(TimePoint now);
   void tell_troubles(TimePoint now);
   // The number or descriptor of the datagram socket, in that request.
   void address(io_uring_sqe& request);

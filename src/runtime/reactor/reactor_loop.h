@@ -5,8 +5,8 @@
 
 #include <memory>
 
-#include "runtime/reactor/datagrams.h"
 #include "runtime/reactor/reactor_link.h"
+#include "runtime/sockets/datagrams.h"
 #include "runtime/sockets/socket_loop.h"
 
 namespace gossipod::runtime {

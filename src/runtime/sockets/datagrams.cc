@@ -1,4 +1,4 @@
-#include "runtime/reactor/datagrams.h"
+#include "runtime/sockets/datagrams.h"
 
 #include <gossipod/limits.h>
 
