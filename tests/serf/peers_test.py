@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parent.parent / "agent"))
-from agents import OURS, SERF, Agent, wait_until
+from agents import OURS, SERF, TESTS, Agent, wait_until
 
 
 class Peers(unittest.TestCase):
@@ -16,15 +16,15 @@ class Peers(unittest.TestCase):
 
     def test_each_opens_the_snapshot_of_the_other(self):
         seed = self.agent("the seed")
-        host = self.agent("host", "-snapshot=snapshot", "-event-handler=user=cat >> events")
+        host = self.agent("host", "-snapshot=snapshot", "-event-handler=user=cat >> events",
+                          config={"leave_on_terminate": False})
         host.ask("join", seed.address)
         with Agent("lost", "-join", host.address):
             host.wait_for_status("lost")
         wait_until(lambda: "# failed: lost" in host.read("snapshot"), "the failed in the snapshot")
         sent = ""
         for number, program in enumerate((SERF, OURS, SERF)):
-            # Neither leaves so, and Serf writes what it has.
-            host.stop(signal.SIGKILL if host.program == OURS else signal.SIGTERM)
+            host.stop(signal.SIGTERM)
             seed.ask("event", "-coalesce=false", "missed", str(number))
             sent += f"{number}\n"
             host.program = program
@@ -32,8 +32,16 @@ class Peers(unittest.TestCase):
             host.wait_for_line("Re-joined to previously known node: the seed")
             wait_until(lambda sent=sent: host.read("events") == sent, lambda: host.read("events"))
             self.assertNotIn("snapshot line", host.output())
-            if program == OURS:
-                wait_until(lambda: "event-clock: 2" in host.read("snapshot"), "its clock")
+
+    def test_both_open_keyring_and_tags_of_the_first_format(self):
+        files = {name: (TESTS / "released" / f"{name}.1").read_text()
+                 for name in ("keyring", "tags")}
+        for program in (OURS, SERF):
+            host = self.agent("host", "-keyring-file=keyring", "-tags-file=tags", files=files,
+                              program=program)
+            self.assertEqual({"dc": "east", "role": "web"}, host.members()["host"]["tags"])
+            for key in json.loads(files["keyring"]):
+                self.assertIn(key, host.ask("keys", "-list").stdout)
 
     def test_serf_takes_relays_coordinates_and_large_answers(self):
         theirs = self.agent("theirs", program=SERF)

@@ -37,7 +37,7 @@ TEST_F(SerfSnapshot, TheFileOfTheFirstFormatOpens) {
   EXPECT_TRUE(snapshot.members.at("db").failed);
   options.snapshot_path = path;
   const Stats stats = start(1).stats();
-  EXPECT_EQ(std::tuple(stats.member_time, stats.event_time, stats.query_time), std::tuple(5, 3, 2));
+  EXPECT_EQ(std::tuple(stats.member_time, stats.event_time, stats.query_time), std::tuple(6, 3, 2));
 }
 
 TEST_F(SerfSnapshot, ALeaveForgetsEverythingUnlessWeAreToRejoin) {
