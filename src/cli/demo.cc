@@ -75,8 +75,8 @@ class Demo {
     ::signal(SIGPIPE, SIG_IGN);  // a child that is gone is found by its deadline
     fmt::print("A cluster of real processes on loopback, probing every 400 ms.\n\n");
     const bool all = start() && join() && invite() && change_metadata() && pause_and_resume() &&
-                     kill_one() && one_leaves() && show_members() && everybody_leaves() &&
-                     show_agents();
+                     hold_bonds() && kill_one() && one_leaves() && show_members() &&
+                     everybody_leaves() && show_agents();
     if (cluster_.interrupted()) {
       fmt::print("\nInterrupted; all processes are ended.\n");
       return 130;
@@ -201,6 +201,21 @@ class Demo {
     node.process.signal(SIGCONT);
     return expect("it hears of it and contradicts", [&] { return node.has_said("refuted"); }) &&
            expect("all others believe it", [&] { return all_others_said(node, "alive"); });
+  }
+
+  // Members find their neighbours within their first intervals.
+  bool hold_bonds() {
+    auto ask_at = std::chrono::steady_clock::now();
+    return expect("each holds idle streams to two others", [&] {
+      if (const auto now = std::chrono::steady_clock::now(); now >= ask_at) {
+        for (Node* node : ours_) node->process.write_line("stats");
+        ask_at = now + 100ms;
+      }
+      return std::ranges::all_of(ours_, [](const Node* node) {
+        const auto* stats = node->last("stats");
+        return stats != nullptr && stats->value("bonds", 0) >= 2;
+      });
+    });
   }
 
   bool kill_one() {

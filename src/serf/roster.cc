@@ -102,12 +102,13 @@ bool Roster::take(const LeaveIntent& intent) {
   if (!witness(intent.ltime)) return false;
   Row* const row = row_of(intent.node);
   if (row == nullptr) return keep_early(intent.node, intent.ltime, true);
-  if (intent.ltime <= row->ltime) return false;
   const bool ours = intent.node == context_.config.name;
   if (ours && !context_.leaving) {
-    announce_join();
+    // Also of the time of our own join: whoever heard this first ignores that.
+    if (intent.ltime >= row->ltime) announce_join();
     return false;
   }
+  if (intent.ltime <= row->ltime) return false;
   row->ltime = intent.ltime;
   if (row->member.status == Status::alive) set_status(*row, Status::leaving);
   if (row->member.status == Status::failed) {

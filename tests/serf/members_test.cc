@@ -84,6 +84,8 @@ TEST(SerfIntents, AForceLeaveThatWeMissedIsContradictedAfterAPushPull) {
   lone.merge(as_bytes(encode(state)));
   EXPECT_EQ(lone.time_of("n1"), 8U);
   EXPECT_EQ(lone.queued(), 1U);
+  for (int i = 0; i < 2; ++i) lone.hear(LeaveIntent{8, "n1"});
+  EXPECT_EQ(lone.time_of("n1"), 9U);
 }
 
 TEST(SerfIntents, StrangersDoNotMakeUsGrow) {

@@ -59,7 +59,8 @@ class Peers(unittest.TestCase):
     def test_a_force_leave_by_serf_is_contradicted(self):
         theirs = self.agent("theirs", program=SERF)
         self.agent("ours", "-join", theirs.address)
-        theirs.wait_for_status("ours")
+        self.agent("third", "-join", theirs.address)  # or Serf tells nobody, until a push-pull
+        theirs.wait_for_status("third")
         theirs.ask("force-leave", "ours")
         theirs.wait_for_status("ours")
 
