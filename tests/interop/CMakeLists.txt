@@ -80,4 +80,7 @@ if(TARGET gossipod_command)
   gossipod_interop_test(integration_run run_test.py --command ${command})
   set_tests_properties(integration_command integration_command_files integration_command_seeds
     integration_run PROPERTIES LABELS integration)
+  if(NOT GOSSIPOD_WITH_ASIO)  # the manual describes the agent, which such a build lacks
+    set_tests_properties(integration_command_files PROPERTIES DISABLED ON)
+  endif()
 endif()

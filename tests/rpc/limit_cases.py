@@ -84,16 +84,6 @@ class Limits(Case):
         admitted[0].close()
         wait_until(lambda: agent.ask("info", check=False).returncode == 0, "room for one more")
 
-    def test_out_of_descriptors(self):
-        agent = self.agent("a")
-        self.connect(agent)
-        usual = resource.prlimit(agent.process.pid, resource.RLIMIT_NOFILE)
-        resource.prlimit(agent.process.pid, resource.RLIMIT_NOFILE, (3, usual[1]))
-        client = self.connect(agent, handshake=False)
-        agent.wait_for_line("Failed to accept client: .*too many open files")
-        resource.prlimit(agent.process.pid, resource.RLIMIT_NOFILE, usual)
-        self.assertEqual(client.error("handshake", Version=1), "")
-
     def test_a_client_that_asks_and_does_not_read(self):
         agent = self.agent("a")
         echoed = request("monitor", 2, LogLevel="X" * 1_000_000)  # the error names the level
@@ -110,3 +100,15 @@ class Limits(Case):
             reader.call("event", Name=str(number), Payload=bytes(9000))
             self.assertEqual(reader.record(stream)["Name"], str(number))
         self.assert_cut_off(agent, deaf, "reads too slowly")
+
+
+class NoDescriptors(Case):
+    def test_out_of_descriptors(self):
+        agent = self.agent("a")
+        self.connect(agent)
+        usual = resource.prlimit(agent.process.pid, resource.RLIMIT_NOFILE)
+        resource.prlimit(agent.process.pid, resource.RLIMIT_NOFILE, (3, usual[1]))
+        client = self.connect(agent, handshake=False)
+        agent.wait_for_line("Failed to accept client: .*too many open files")
+        resource.prlimit(agent.process.pid, resource.RLIMIT_NOFILE, usual)
+        self.assertEqual(client.error("handshake", Version=1), "")

@@ -6,13 +6,17 @@ from pathlib import Path
 
 sys.path.extend(str(Path(__file__).resolve().parents[1] / name) for name in ("agent", "interop"))
 import runner
+from agents import OURS
 from command_cases import Commands, OddAgents
-from limit_cases import Limits
+from limit_cases import Limits, NoDescriptors
 from server_cases import Requests, UnixSocket
 from vector_cases import Vectors
 
 if __name__ == "__main__":
     most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
-    sys.exit(runner.run([Limits, Vectors, OddAgents, Requests, Commands, UnixSocket], 16,
-                        *sys.argv[1:]))
+    cases = [Limits, Vectors, OddAgents, Requests, Commands, UnixSocket]
+    # UBSan checks a virtual call by means of a pipe, and blames the call if it gets none.
+    if b"__ubsan_handle_dynamic_type" not in Path(OURS).read_bytes():
+        cases.append(NoDescriptors)
+    sys.exit(runner.run(cases, 16, *sys.argv[1:]))

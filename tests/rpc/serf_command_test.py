@@ -31,7 +31,7 @@ DIFFERENCES = [
     (r'((goroutines|max_procs|version)( = |": "))[\w.]+', r"\1RUNTIME"),
     (r"  primary on \d+", ""),
     (r"(Error retrieving members: )(client closed|Failed to compile regex: .*)", r"\1BAD REGEX"),
-    (r"Removing the primary", "removing the primary"),  # 0.9.4, not 0.11.0
+    (r"R(emoving the primary|equested key)", r"r\1"),  # 0.9.4, not 0.11.0
 ]
 # Lines whose order is that of Go's maps, or of arrival.
 UNORDERED = r"(?m)(^(\t?Ack from|Response from|failed:|\S+  \[\d/|\w+  ADDRESS|\t[A-Z]\w+: ).*\n)+"
@@ -151,6 +151,7 @@ def queries(story):
 
 def keys(story):
     a, _ = story.pair("-encrypt", KEY)
+    story.run(a, "keys -use " + NEW_KEY, until="2/2")
     for line in ("-install " + NEW_KEY, "-use " + NEW_KEY):
         story.run(a, "keys " + line, until="Successfully")
     for line in ("-list", "-remove " + NEW_KEY, "-install AAAA"):
