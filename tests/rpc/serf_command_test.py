@@ -77,19 +77,6 @@ class Story:
         self.note(line, done.returncode, output)
 
 
-def compared(tell):
-    def test(case):
-        stories = [Story(case, command, agent)
-                   for command in (SERF, OURS) for agent in (SERF, OURS)]
-        with ThreadPoolExecutor(len(stories)) as pool:
-            list(pool.map(tell, stories))
-        for story in stories[1:]:
-            with case.subTest():
-                case.assertEqual(stories[0].transcript, story.transcript,
-                                 f"command {story.command}, agent {story.program}")
-    return test
-
-
 def mistakes(story):
     agent = story.agent("a")
     for line in ("event", "event a b c", "event -coalesce=maybe a", "event a " + "x" * 600,
@@ -176,13 +163,36 @@ def monitor(story):
 
 
 class SameOutput(Case):
-    test_mistakes = compared(mistakes)
-    test_info_and_token = compared(info_and_token)
-    test_members = compared(members)
-    test_force_leave = compared(force_leave)
-    test_queries = compared(queries)
-    test_keys = compared(keys)
-    test_monitor = compared(monitor)
+    def compare(self, tell):
+        stories = [Story(self, command, agent)
+                   for command in (SERF, OURS) for agent in (SERF, OURS)]
+        with ThreadPoolExecutor(len(stories)) as pool:
+            list(pool.map(tell, stories))
+        for story in stories[1:]:
+            with self.subTest():
+                self.assertEqual(stories[0].transcript, story.transcript,
+                                 f"command {story.command}, agent {story.program}")
+
+    def test_mistakes(self):
+        self.compare(mistakes)
+
+    def test_info_and_token(self):
+        self.compare(info_and_token)
+
+    def test_members(self):
+        self.compare(members)
+
+    def test_force_leave(self):
+        self.compare(force_leave)
+
+    def test_queries(self):
+        self.compare(queries)
+
+    def test_keys(self):
+        self.compare(keys)
+
+    def test_monitor(self):
+        self.compare(monitor)
 
     def test_version_and_keygen(self):
         for program in (SERF, OURS):
