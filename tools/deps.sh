@@ -43,6 +43,7 @@ check nftables                              loss and partitions for the tests of
 check iproute2                              their namespaces and interfaces
 check dnsmasq-base                          a real DNS server, whose answers are late
 check serf                                  a real agent to join and be joined by
+check systemd                               systemd-analyze: is the agent's unit well formed
 check libboost1.81-dev                      Boost.Asio, beside the standalone one; 1.77 or later
 check libspdlog-dev                         gossipod/spdlog.h
 check mmdebstrap                            make deb-check: a fresh Debian for our packages

@@ -19,11 +19,8 @@ target_sources(gossipod_agent PRIVATE
   config/command_line.cc config/config_file.cc config/json_file.cc config/node_setup.cc
   config/settings.cc config/state_files.cc)
 
-foreach(folder rpc client)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-    add_subdirectory(${folder})
-  endif()
-endforeach()
+add_subdirectory(rpc)
+add_subdirectory(client)
 
 # Asio and JSON cost far more than our own lines, so each folder is compiled as one source.
 get_target_property(sources gossipod_agent SOURCES)
@@ -36,3 +33,9 @@ endforeach()
 set_target_properties(gossipod_agent PROPERTIES
   UNITY_BUILD ${GOSSIPOD_QUICK_BUILD} UNITY_BUILD_MODE GROUP)
 target_compile_options(gossipod_agent PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+
+if(GOSSIPOD_INSTALL)
+  set(GOSSIPOD_UNIT_DIR lib/systemd/system CACHE STRING "Where the unit for systemd is installed")
+  install(FILES ${PROJECT_SOURCE_DIR}/systemd/gossipod-agent.service
+    DESTINATION ${GOSSIPOD_UNIT_DIR})
+endif()

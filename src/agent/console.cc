@@ -45,7 +45,7 @@ void Console::log(const Log::Line& line) {
 
 void Console::release_log() {
   if (!held_) return;
-  put("    \n==> Log data will now stream in as it occurs:\n\n" + *held_);
+  put("\n==> Log data will now stream in as it occurs:\n\n" + *held_);
   held_.reset();
 }
 

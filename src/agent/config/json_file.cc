@@ -33,7 +33,7 @@ std::string syntax_remedy(std::string_view read, std::string_view said) {
   if (says("UTF-8")) return "this is not UTF-8; save the file as UTF-8";
   if (says("backslash") || says("'\\u'")) return "a lone backslash; write \\\\";
   if (says("control character"))
-    return "a string is not closed; end it with \", or write \\n and \\t";
+    return R"(a string is not closed; end it with ", or write \n and \t)";
   if (read.ends_with('/') || read.ends_with('#')) return "JSON has no comments; remove it";
   if (says("expected end of input")) return "more follows the end of the JSON; remove it";
   if (says("invalid literal"))

@@ -1,0 +1,52 @@
+// What the agent reads beside RPC: the same bytes as a config file, a keyring, a tags file, and a
+// packet of mDNS. Each refusal names its line, and what we write we can read.
+#include <gossipod/assert.h>
+#include <gossipod/bytes.h>
+
+#include "agent/config/config_file.h"
+#include "agent/config/state_files.h"
+#include "agent/event_script.h"
+#include "agent/mdns_service.h"
+
+namespace {
+
+using namespace gossipod;
+using namespace gossipod::agent;
+
+template <class T>
+bool taken(const Result<T>& result) {
+  GOSSIPOD_ASSERT(result || result.error().detail.starts_with("Error decoding 'f': line "));
+  return result.has_value();
+}
+
+void read_as_files(std::string_view bytes) {
+  const auto json = parse_json(bytes, "f");
+  if (!taken(json)) return;
+  Settings settings;
+  if (taken(merge_config(settings, *json, "f"))) {
+    GOSSIPOD_ASSERT(parse_event_scripts(settings.event_handlers).size() >=
+                    settings.event_handlers.size());
+  }
+  if (const auto keys = keyring_of(*json, "f"); taken(keys)) GOSSIPOD_ASSERT(!keys->empty());
+  if (const auto tags = tags_of(*json, "f"); taken(tags)) {
+    GOSSIPOD_ASSERT(*tags_of(*parse_json(json_text(*tags), "f"), "f") == *tags);
+  }
+}
+
+void read_as_packet(std::string_view bytes) {
+  const auto message = decode_dns(bytes);
+  if (!message) return;
+  GOSSIPOD_ASSERT(decode_dns(encode_dns(*message)).has_value());
+  const MdnsService service{"c", "a", "host"};
+  for (const Endpoint& agent : service.agents_in(*message)) GOSSIPOD_ASSERT(agent.port != 0);
+  const auto answer = service.answer(*message, *Endpoint::from_ip("10.0.0.1", 7946));
+  GOSSIPOD_ASSERT(!answer || encode_dns(*answer).size() < 512);
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  read_as_files(as_text({data, size}));
+  read_as_packet(as_text({data, size}));
+  return 0;
+}

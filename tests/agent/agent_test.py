@@ -1,0 +1,12 @@
+"""agent_test.py [PART OF A NAME]: our agent among its own kind. The cases run side by side."""
+
+import sys
+
+from files_cases import BadInput, Files
+from life_cases import Life
+from output_cases import Output
+from runner import run
+from script_cases import Scripts
+
+if __name__ == "__main__":
+    sys.exit(run([Scripts, Life, Output, Files, BadInput], 10, *sys.argv[1:]))

@@ -1,0 +1,94 @@
+"""What an agent tells others: stdout, syslog, statsd and systemd."""
+
+import os
+import re
+import signal
+import socket
+import unittest
+import uuid
+
+from agents import PATIENCE, Agent, free_address, wait_until
+
+
+def heard(connection, pattern):
+    """All that comes until the pattern has."""
+    connection.settimeout(PATIENCE)
+    text = ""
+
+    def found():
+        nonlocal text
+        text += connection.recv(65536).decode()
+        return re.search(pattern, text, re.M)
+    wait_until(found, lambda: f"{pattern} in {text}")
+    return text
+
+
+class Output(unittest.TestCase):
+    def mock_service(self):
+        name = uuid.uuid4().hex
+        mock = self.enterContext(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM))
+        mock.bind("\0" + name)
+        return mock, "@" + name
+
+    def test_a_stranger_forges_no_line(self):
+        with Agent("a") as a:
+            a.ask("event", "-coalesce=false", "x\n==> \x1b[2J")
+            a.wait_for_line(re.escape(r"user-event: x\x0a==> \x1b[2J"))
+
+    def test_stdout_that_nobody_reads_holds_nothing_up(self):
+        blocked = ["sh", "-c", 'mkfifo pipe; exec "$@" 1<> pipe', "sh"]
+        loud = ",".join(["member-join"] * 100) + "=head -c 8000 /dev/zero; echo >> runs; false"
+        with Agent("a", "-event-handler", loud, prefix=blocked, ready=False) as a:
+            wait_until(lambda: len(a.read("runs")) == 100, "3 MB of log")
+            with Agent("b", "-join", a.address) as b:
+                self.assertEqual(a.stop(), 0)
+                b.wait_for_status("a", "left")
+
+    def test_syslog_gets_the_level_and_above(self):
+        mock, name = self.mock_service()
+        config = {"syslog_socket": name, "syslog_facility": "daemon", "log_level": "warn"}
+        with Agent("a", "-syslog", "-retry-join", free_address(), config=config) as a:
+            self.assertRegex(heard(mock, "\n"),
+                             rf"^<28>\w+ +\d+ [\d:]+ serf\[{a.process.pid}\]: \w+: ")
+            self.assertNotIn("agent: joining", heard(mock, "agent: Join failed"))
+            self.assertNotIn("[INFO]", a.output())
+
+    def test_the_journal_gets_levels(self):
+        journal = ["sh", "-c", 'JOURNAL_STREAM=$(stat -c %d:%i output) exec "$@"', "sh"]
+        with Agent("a", "-retry-join", free_address(), prefix=journal) as a:
+            a.wait_for_line(r"^<6>\[INFO\] agent: Serf agent starting$")
+            a.wait_for_line(r"^<4>\[WARN\] agent: Join failed")
+        with Agent("a", env={"JOURNAL_STREAM": "1:1"}) as a:
+            a.wait_for_line(r"^    \d.* Serf agent starting$")
+
+    def test_systemd_is_told_each_state(self):
+        mock, name = self.mock_service()
+        late = free_address()
+        env = {"NOTIFY_SOCKET": name, "WATCHDOG_USEC": "400000"}
+        with Agent("b", "-retry-join", late, "-retry-interval=1s", env=env) as b:
+            self.assertNotIn("READY", heard(mock, "STATUS=Joining(.*WATCHDOG=1){2}"))
+            with Agent("a", address=late):
+                heard(mock, "READY=1")
+                b.signal(signal.SIGHUP)
+                heard(mock, "RELOADING=1READY=1")
+                b.signal(signal.SIGTERM)
+                heard(mock, "STOPPING=1")
+
+    def test_metrics_reach_statsd_statsite_and_stderr(self):
+        statsd = self.enterContext(socket.socket(type=socket.SOCK_DGRAM))
+        statsd.bind(("127.0.0.1", 0))
+        statsite = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        statsite.settimeout(PATIENCE)
+        config = {"statsd_addr": f"127.0.0.1:{statsd.getsockname()[1]}",
+                  "statsite_addr": f"127.0.0.1:{statsite.getsockname()[1]}"}
+        with Agent("a", "-event-handler", "user=exit 1", config=config) as a:
+            a.ask("event", "-coalesce=false", "x:1|c\ny")
+            a.wait_for_line("Error invoking")
+            a.signal(signal.SIGUSR1)
+            a.wait_for_line(r"\]\[C\] 'serf-agent.serf.events': Sum: 1.000$")
+            a.stop()
+            for sink in (statsd, self.enterContext(statsite.accept()[0])):
+                text = heard(sink, r"(?s)\A(?=.*\.agent.invoke.exit_1:[\d.]+\|ms$)"
+                                   r".*^serf-agent.serf.events.x_1_c_y:1.000000\|c$")
+                self.assertEqual(text.count("serf-agent.serf.member.join:1.000000|c\n"), 1)
+                self.assertIn(f"serf-agent.{os.uname().nodename}.memberlist.health.score:", text)

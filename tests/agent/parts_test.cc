@@ -1,0 +1,132 @@
+// The agent's parts that need no process.
+#include <gtest/gtest.h>
+
+#include "agent/addresses.h"
+#include "agent/config/config_file.h"
+#include "agent/event_script.h"
+#include "agent/log.h"
+#include "agent/mdns_service.h"
+
+namespace gossipod::agent {
+namespace {
+
+using namespace std::literals;
+using Kind = serf::Event::Kind;
+using Texts = std::vector<std::string>;
+
+Settings merged(const Texts& files) {
+  Settings settings;
+  for (const std::string& file : files)
+    EXPECT_TRUE(merge_config(settings, *parse_json(file, "f"), "f")) << file;
+  return settings;
+}
+
+TEST(AgentConfig, EachKeyChangesItsOwnSettingOnly) {
+  const Settings defaults;
+  for (const Setting& setting : all_settings()) {
+    std::string value = R"("7s")";
+    if (setting.holds<bool>()) value = defaults.*std::get<0>(setting.member) ? "false" : "true";
+    if (setting.holds<std::int64_t>()) value = "3";
+    if (setting.holds<Texts>()) value = R"(["x"])";
+    if (setting.holds<serf::Tags>()) value = R"({"k": "v"})";
+    const Settings read = merged({"{\""s.append(setting.key).append("\":").append(value) + "}"});
+    for (const Setting& other : all_settings()) {
+      EXPECT_EQ(other.differs(defaults, read), &other == &setting) << setting.key;
+    }
+  }
+}
+
+TEST(AgentConfig, LaterFilesWinAppendAndMerge) {
+  const Settings settings = merged({
+      R"({"node_name": "a", "profile": "wan", "protocol": 4, "replay_on_join": true,
+          "start_join": ["x"], "tags": {"k": "1", "l": "1"}, "mdns": {"interface": "eth0"}})",
+      R"({"NODE_Name": "b", "profile": "", "protocol": 0, "replay_on_join": false, "bind": null,
+          "start_join": ["y"], "tags": {"l": "2"}, "retry_interval": "1m30s"})"});
+  EXPECT_EQ(settings.node_name, "b");
+  EXPECT_EQ(settings.profile, "wan");
+  EXPECT_EQ(settings.protocol, 4);
+  EXPECT_FALSE(settings.replay_on_join);
+  EXPECT_EQ(settings.start_join, (Texts{"x", "y"}));
+  EXPECT_EQ(settings.tags, (serf::Tags{{"k", "1"}, {"l", "2"}}));
+  EXPECT_EQ(settings.mdns_interface, "eth0");
+  EXPECT_EQ(settings.retry_interval, 90s);
+}
+
+TEST(AgentConfig, OfTwoEqualKeysTheLastCountsWithAWarning) {
+  const Settings settings = merged({"{\"start_join\": [\"x\"],\n\"start_join\": [\"y\"]}"});
+  EXPECT_EQ(settings.start_join, Texts{"y"});
+  EXPECT_EQ(settings.notes,
+            Texts{"Warning: 'start_join' is ignored, since line 2 sets it again ('f', line 1)"});
+}
+
+TEST(AgentConfig, AddressesNeedNoPort) {
+  EXPECT_EQ(to_string(*resolve("10.0.0.1", 7946)), "10.0.0.1:7946");
+  EXPECT_EQ(to_string(*resolve("[::1]:5", 7946)), "[::1]:5");
+  EXPECT_EQ(to_string(*resolve(":5", 7946)), "0.0.0.0:5");
+  EXPECT_FALSE(resolve("10.0.0.1/24", 7946));
+}
+
+TEST(AgentFilters, MatchKindAndName) {
+  const auto matches = [](std::string_view filter, Kind kind) {
+    return parse_event_filters(filter).at(0).matches({.kind = kind, .name = "deploy"});
+  };
+  for (int a = 0; a <= static_cast<int>(Kind::query); ++a) {
+    const auto kind = static_cast<Kind>(a);
+    for (int b = 0; b <= static_cast<int>(Kind::query); ++b) {
+      EXPECT_EQ(matches(to_string(kind), static_cast<Kind>(b)), a == b);
+    }
+    EXPECT_TRUE(matches("", kind) && matches("*", kind));
+    EXPECT_EQ(matches("user:deploy", kind), kind == Kind::user);
+    EXPECT_EQ(matches("query:deploy", kind), kind == Kind::query);
+    EXPECT_FALSE(matches("user:dep", kind));
+  }
+  for (const char* word : {"User", "member", "member-join:x", ",user"}) {
+    EXPECT_FALSE(parse_event_filters(word).at(0).valid()) << word;
+  }
+}
+
+TEST(AgentFilters, EachOfAHandlerGivesAScript) {
+  Texts found;
+  for (const auto& [filter, command] : parse_event_scripts(Texts{"a", "=b", "user:x,query=c=d"})) {
+    found.insert(found.end(), {filter.event, filter.name, command});
+  }
+  EXPECT_EQ(found, (Texts{"*", "", "a", "*", "", "b", "user", "x", "c=d", "query", "", "c=d"}));
+}
+
+TEST(AgentLog, ReplaysTheLastLinesAndFollowsWhileSubscribed) {
+  Log log;
+  for (int line = 0; line < 600; ++line) log.info(std::to_string(line));
+  Texts heard;
+  auto subscription = log.subscribe(
+      Log::Level::info, [&](const Log::Line& line) { heard.emplace_back(line.message()); });
+  log.debug("too low");
+  log.warn("a\nb");
+  subscription.reset();
+  log.warn("too late");
+  ASSERT_EQ(heard.size(), 513U);
+  EXPECT_EQ(heard.front(), "88");
+  EXPECT_EQ(heard.back(), "a\\x0ab");
+}
+
+TEST(AgentMdns, AnswersLeadToTheAgentWithinItsClusterOnly) {
+  const MdnsService ours{"prod", std::string(300, 'n'), "host"};
+  const MdnsService other{"test", "b", "host"};
+  for (const char* ip : {"10.0.0.1", "fd00::1"}) {
+    const Endpoint address = *Endpoint::from_ip(ip, 7946);
+    const std::string packet = encode_dns(ours.answer(ours.question(), address).value());
+    const DnsMessage answer = decode_dns(packet).value();
+    EXPECT_EQ(ours.agents_in(answer), std::vector{address});
+    EXPECT_TRUE(other.agents_in(answer).empty());
+    EXPECT_FALSE(ours.answer(other.question(), address));
+    for (std::size_t size = 0; size < packet.size(); ++size)
+      EXPECT_FALSE(decode_dns(packet.substr(0, size)));
+  }
+}
+
+TEST(AgentMdns, ANameThatPointsAtItselfIsRefused) {
+  EXPECT_TRUE(decode_dns("\0\0\0\0\0\1\0\0\0\0\0\0\xC0\x0B\0\1\0\1"sv));
+  EXPECT_FALSE(decode_dns("\0\0\0\0\0\1\0\0\0\0\0\0\xC0\x0C\0\1\0\1"sv));
+}
+
+}  // namespace
+}  // namespace gossipod::agent
