@@ -39,7 +39,7 @@ class Flags {
   void add(std::string_view flag, std::string help, Duration& target);
 
   // The words behind the command's name. invalid_config: the detail is Serf's complaint.
-  Result<Parsed> parse(std::span<const std::string> words) const;
+  [[nodiscard]] Result<Parsed> parse(std::span<const std::string> words) const;
   // Ends with a newline. tools/command_files.py reads it.
   [[nodiscard]] std::string help() const;
 

@@ -36,7 +36,9 @@ int run_key_request(Client& client, const Request& request, const KeyTexts& text
   report_messages(outcome ? "warning:" : "failed:", response);
   if (!outcome) return fail(fmt::format("\n{}", texts.failed), outcome.error());
   print_line(fmt::format("==> {}", texts.done));
-  if (std::same_as<Request, rpc::ListKeysRequest>) print_line("\n" + key_table(response));
+  if (std::same_as<Request, rpc::ListKeysRequest>) {
+    print_line(fmt::format("\n{}", key_table(response)));
+  }
   return 0;
 }
 

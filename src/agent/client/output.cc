@@ -1,5 +1,7 @@
 #include "agent/client/output.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cstdio>
 
@@ -63,7 +65,7 @@ std::string columns(std::vector<Row> rows) {
 
 std::string address_text(const rpc::MemberRecord& member) {
   const auto endpoint = Endpoint::from_address(as_bytes(member.address.bytes), member.port);
-  return endpoint ? gossipod::to_string(*endpoint) : ":" + std::to_string(member.port);
+  return endpoint ? gossipod::to_string(*endpoint) : fmt::format(":{}", member.port);
 }
 
 }  // namespace gossipod::agent::client

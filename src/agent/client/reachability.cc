@@ -24,7 +24,7 @@ Troubleshooting tips:
 std::string lines_of_others(const NameSet& these, const NameSet& those) {
   std::string lines;
   for (const std::string& name : these) {
-    if (!those.contains(name)) lines += "\t" + escaped(name) + "\n";
+    if (!those.contains(name)) lines += fmt::format("\t{}\n", escaped(name));
   }
   return lines;
 }
