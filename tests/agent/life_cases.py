@@ -82,6 +82,8 @@ class Life(unittest.TestCase):
             a.ask("event", "-coalesce=false", "past")
             with Agent("b", "-join", a.address, "-replay") as b:
                 b.wait_for_line("user-event: past")
+                wait_until(lambda: all("event_queue = 0" in each.ask("info").stdout
+                                       for each in (a, b)), "the end of its gossip")
                 with Agent("c", "-join", a.address) as c:
                     a.ask("event", "-coalesce=false", "new")
                     c.wait_for_line("user-event: new")

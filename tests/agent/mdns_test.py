@@ -25,9 +25,9 @@ class Mdns(unittest.TestCase):
         for number, host in self.hosts.items():
             shell(host, f"ip link set lo up; ip addr add 10.9.0.{number}/24 dev eth0;"
                         "ip link set eth0 up; ip route add default dev eth0")
-        for name in (a, b):
-            wait_until(lambda name=name: b"state UP" in subprocess.check_output(
-                ["ip", "-n", name, "link", "show", "eth0"]), "the cable")
+        for name in (a, b):  # until it can send by IPv6, Serf ignores answers by IPv4 too
+            wait_until(lambda name=name: b"fe80:" in subprocess.check_output(
+                ["ip", "-n", name, "-6", "addr", "show", "eth0", "-tentative"]), "an IPv6 address")
 
     def agent(self, number, *flags, program=OURS):
         return self.enterContext(Agent(f"n{number}.example", "-discover=prod", *flags,
