@@ -259,12 +259,12 @@ inline constexpr std::size_t serf_queries_max = 4096;
 // requests: about keys that wait, for their turn or for the disk. Past it: `busy`.
 inline constexpr std::size_t serf_key_changes_max = 64;
 // messages: intents, queries and events that wait for gossip, each; Serf's. Past it: what was told
-// most often goes, `serf_dropped`; an event of our own, `busy`.
+// most often goes, `serf_dropped`.
 inline constexpr std::size_t serf_queue_max = 4096;
 // members: up to so many are each sent what begins with us, beside gossip. Past it: gossip alone.
 inline constexpr std::size_t serf_told_directly_max = 256;
 // ticks: of the Lamport clocks for which events and queries are remembered; Serf's. Past it: what
-// is older is `serf_dropped`.
+// is older is `serf_dropped`; while as many events wait for gossip, one of our own is `busy`.
 inline constexpr std::size_t serf_history = 512;
 // bytes: of the events that are remembered, and of the queries. Past it: the oldest count as too
 // old.

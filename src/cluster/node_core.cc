@@ -421,7 +421,7 @@ void NodeCore::end_operation(const swim::Event& event) {
   if (operation.empty()) return;
   // Whoever hears that the goodbye is out may end the process at once: so nothing may wait to be
   // sent.
-  link_->send({});
+  flush();
   operation.mapped().done(event.error ? Result<Duration>{*event.error} : event.round_trip);
 }
 

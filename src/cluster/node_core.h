@@ -115,6 +115,8 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   // --- For a layer
   // The machine was called between turns: one is due.
   void touch();
+  // What this turn has sent leaves the process.
+  void flush() { link_->send({}); }
   [[nodiscard]] session::Keys& keys() { return session_->keys(); }
   // What a handler runs on, and who is told what it throws.
   [[nodiscard]] Executor executor(SharedLoop& loop);

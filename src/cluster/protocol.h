@@ -25,8 +25,9 @@ class Layer {
                            const swim::NodeContext& context, TimePoint now) = 0;
   virtual void close() = 0;
 
-  // Takes the node's events, and does what is due.
-  virtual void settle(TimePoint now) = 0;
+  // Takes the node's events, and does what is due. `answered`: it has just had the answer on a
+  // stream of its own.
+  virtual void settle(TimePoint now, bool answered) = 0;
   [[nodiscard]] virtual TimePoint next_deadline() const = 0;
   // Those of the node's events that it lets pass.
   virtual std::optional<swim::Event> poll_event() = 0;
@@ -54,7 +55,7 @@ class Protocol {
                          const wire::StreamMessage& message) {
     settle(now);
     node_.on_stream_message(now, stream, from, message);
-    settle(now);
+    settle(now, !stream.incoming());
   }
   void on_stream_refused(TimePoint now, StreamId stream) { node_.on_stream_refused(now, stream); }
   void on_stream_closed(TimePoint now, StreamId stream, const Error* why) {
@@ -66,7 +67,7 @@ class Protocol {
   std::optional<swim::Transmit> poll_transmit(TimePoint now, MutableBytes out) {
     auto transmit = node_.poll_transmit(now, out);
     if (transmit || layer_ == nullptr) return transmit;
-    layer_->settle(now);  // only now: acks do not wait for it
+    settle(now);  // only now: acks do not wait for it
     return node_.poll_transmit(now, out);
   }
   std::optional<swim::StreamOrder> poll_stream() { return node_.poll_stream(); }
@@ -76,8 +77,8 @@ class Protocol {
   }
 
  private:
-  void settle(TimePoint now) {
-    if (layer_ != nullptr) layer_->settle(now);
+  void settle(TimePoint now, bool answered = false) {
+    if (layer_ != nullptr) layer_->settle(now, answered);
   }
 
   std::unique_ptr<swim::Node> own_;

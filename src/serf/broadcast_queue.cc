@@ -13,9 +13,13 @@ bool BroadcastQueue::add(std::string message, std::function<void()> on_told) {
 
 void BroadcastQueue::begin_packet() { waiting_.merge(in_packet_); }
 
-Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit) {
+Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare) {
+  while (!is_short() && !waiting_.empty() && waiting_.rbegin()->first.first >= limit) {
+    waiting_.erase(std::prev(waiting_.end()));
+  }
   auto at = waiting_.begin();
   for (std::size_t seen = 0; at != waiting_.end() && seen < looked_at_most; ++at, ++seen) {
+    if (at->first.first >= limit && !spare) break;
     if (at->second.message.size() > room) continue;
     auto taken = waiting_.extract(at);
     Item& item = taken.mapped();

@@ -19,8 +19,9 @@ class BroadcastQueue {
   bool add(std::string message, std::function<void()> on_told = {});
 
   void begin_packet();
-  // One that fits and is not in this packet yet, or nil. Good until the next call.
-  [[nodiscard]] Bytes next(std::size_t room, std::uint32_t limit);
+  // One that fits and is not in this packet yet, or nil. Good until the next call. `spare`: nobody
+  // else wants the room, so also one that was told `limit` times.
+  [[nodiscard]] Bytes next(std::size_t room, std::uint32_t limit, bool spare);
 
   [[nodiscard]] std::size_t size() const { return waiting_.size() + in_packet_.size(); }
   // Packets have room to spare.

@@ -32,7 +32,7 @@ std::string some_names(const std::map<std::string, std::string>& messages) {
 // One query. `use` begins with a list, and goes on as `force_use` if all have the key.
 struct KeyManager::Round {
   KeyReport report;
-  std::set<std::string> silent;
+  std::set<std::string> silent, answered;
   bool over = false;
 };
 
@@ -49,7 +49,6 @@ void KeyManager::begin() {
   const auto round = std::make_shared<Round>();
   round->silent.insert(context_.config.name);
   for (const swim::Identity* other : context_.others()) round->silent.emplace(other->name());
-  round->report.nodes = round->silent.size();
   const KeyAction action = job.action == KeyAction::use ? KeyAction::list : job.action;
   const KeyRequest request{action == KeyAction::list ? as_bytes("") : job.key->bytes()};
   const auto asked = queries_.ask(key_queries[static_cast<std::size_t>(action)], encode(request),
@@ -63,8 +62,8 @@ void KeyManager::begin() {
 
 void KeyManager::count(Round& round, const Reply& reply) const {
   KeyReport& report = round.report;
-  if (round.silent.erase(reply.from) == 0) ++report.nodes;  // it has come meanwhile
-  ++report.responses;
+  round.silent.erase(reply.from);
+  round.answered.insert(reply.from);
   KeyResponse said = decode<KeyResponse>(as_bytes(reply.payload))
                          .value_or(KeyResponse{.message = "Failed to decode key query response"});
   if (const Job& job = jobs_.front(); job.action == KeyAction::use && said.result) {
@@ -84,15 +83,16 @@ void KeyManager::count(Round& round, const Reply& reply) const {
 void KeyManager::end(Round& round) {
   round.over = true;
   KeyReport& report = round.report;
-  // Who has gone meanwhile needs no key.
-  std::size_t silent = 0;
-  for (const swim::Identity* other : context_.others()) {
-    const std::string name{other->name()};
-    if (!round.silent.contains(name)) continue;
+  // Who has come meanwhile needs the key too, who has left does not.
+  for (const swim::Identity* other : context_.others()) round.silent.emplace(other->name());
+  report.nodes = report.responses = round.answered.size();
+  for (const std::string& name : round.silent) {
+    const auto known = context_.node.find(name);
+    const bool left = known && context_.node.member(*known).state == MemberState::left;
+    if (left || round.answered.contains(name)) continue;
     report.messages[name] = "no response";
-    ++silent;
+    ++report.nodes;
   }
-  report.nodes = report.responses + silent + round.silent.count(context_.config.name);
   const std::string of_all = "/" + std::to_string(report.nodes) + " nodes reported ";
   if (report.errors > 0) {
     report.error = Error{Errc::remote, {}, std::to_string(report.errors) + of_all + "failure"};

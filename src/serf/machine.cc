@@ -83,13 +83,13 @@ Machine::Machine(const Config& config, const Options& options, const Snapshot& s
 
 // --- What happened
 
-void Machine::settle(TimePoint now) {
+void Machine::settle(TimePoint now, bool answered) {
   context_.now = now;
   do {
     while (auto event = node().poll_event()) on_node_event(*std::move(event));
     // After the members that came with it.
     for (const auto& [state, join] : std::exchange(remote_states_, {}))
-      merge(as_bytes(state), join);
+      merge(as_bytes(state), join && answered);
   } while (context_.call_next());
   roster_.reap();
   context_.events.on_deadline(now);
@@ -162,11 +162,11 @@ void Machine::on_query(Event query) {
   context_.drop("query", "it is an internal one that we do not know");
 }
 
-void Machine::merge(Bytes remote, bool join) {
+void Machine::merge(Bytes remote, bool we_join) {
   const auto state = decode<State>(remote);
   if (!state) return context_.drop("state", "it is malformed, or not Serf's");
-  std::optional<bool> replay;  // none: it is no join of ours
-  if (join) {
+  std::optional<bool> replay;  // none: nobody has asked for this join
+  if (we_join) {
     replay = std::exchange(retry_replays_, std::nullopt);
     for (const Joining& one : joins_) {
       if (one.running()) replay = one.replay;
@@ -199,10 +199,9 @@ void Machine::leave(Done done) {
 
 void Machine::say_goodbye() {
   const auto linger = [this](const Result<void>&) {
-    // At least until the next turn: then the packets of this one are out.
     const Duration delay =
         context_.live_members() > 0 ? context_.options.leave_propagate_delay : Duration{0};
-    context_.call_in(delay + Duration{1}, [this] {
+    context_.call_in(delay, [this] {
       left_ = true;
       for (const Done& done : std::exchange(wait_for_leave_, {})) done({});
     });
@@ -278,12 +277,14 @@ void Machine::begin_packet() noexcept {
 
 Bytes Machine::next_broadcast(std::size_t room) noexcept {
   const auto limit = swim::retransmit_limit(context_.config.retransmit_multiplier, roster_.size());
-  for (BroadcastQueue* queue : queues()) {
-    const Bytes message = queue->next(room, limit);
-    if (message.empty()) continue;
-    ++context_.stats.messages_sent;
-    context_.stats.messages_sent_bytes += message.size();
-    return message;
+  for (const bool spare : {false, true}) {
+    for (BroadcastQueue* queue : queues()) {
+      const Bytes message = queue->next(room, limit, spare);
+      if (message.empty()) continue;
+      ++context_.stats.messages_sent;
+      context_.stats.messages_sent_bytes += message.size();
+      return message;
+    }
   }
   return {};
 }

@@ -37,8 +37,9 @@ class Machine final : private swim::Delegate {
   Machine& operator=(const Machine&) = delete;
 
   [[nodiscard]] swim::Node& node() { return context_.node; }
-  // Takes what the node has to tell, and does what is due.
-  void settle(TimePoint now);
+  // Takes what the node has to tell, and does what is due. `answered`: it has just had the answer
+  // on a stream of its own.
+  void settle(TimePoint now, bool answered = false);
   [[nodiscard]] TimePoint next_deadline() const;  // beside the node's
 
   // --- Commands
@@ -97,7 +98,7 @@ class Machine final : private swim::Delegate {
   template <class M, class Part>
   bool offer(Bytes message, Part& part, BroadcastQueue* queue = nullptr);
   void on_query(Event query);
-  void merge(Bytes remote, bool join);
+  void merge(Bytes remote, bool we_join);
   void say_goodbye();
   [[nodiscard]] std::array<BroadcastQueue*, 3> queues();
 

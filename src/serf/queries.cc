@@ -27,6 +27,12 @@ std::vector<std::string> filters_of(const QueryOptions& options) {
   return filters;
 }
 
+bool has_large_filters(const Query& query) {
+  std::size_t bytes = 0;
+  for (const Bytes filter : items(query.filters)) bytes += filter.size();
+  return bytes > limits::serf_pattern_bytes_max;
+}
+
 }  // namespace
 
 Queries::Queries(Context& context, const Roster& roster, LamportTime remembered,
@@ -66,6 +72,7 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
   const std::string message = encode(query);
   const std::size_t limit = std::min(context_.options.query_size_limit, context_.message_bytes_max);
   if (message.size() > limit) return exceeds_limit("query", limit);
+  if (has_large_filters(query)) return exceeds_limit("filter", limits::serf_pattern_bytes_max);
 
   ours_[query.ltime] = {query.id, std::move(on_reply)};
   context_.call_in(timeout, [this, ltime = query.ltime] {
@@ -103,10 +110,8 @@ void Queries::take(const QueryResponse& response) {
 
 bool Queries::take(const Query& query) {
   const auto endpoint = Endpoint::from_address(query.address, query.port);
-  std::size_t filter_bytes = 0;
-  for (const Bytes filter : items(query.filters)) filter_bytes += filter.size();
-  if (!endpoint || query.source.size() > limits::name_bytes_max ||
-      filter_bytes > limits::serf_pattern_bytes_max || !clock_.witness(query.ltime)) {
+  if (!endpoint || query.source.size() > limits::name_bytes_max || has_large_filters(query) ||
+      !clock_.witness(query.ltime)) {
     context_.drop("query", "its source, its filters or its time cannot be");
     return false;
   }
@@ -118,8 +123,10 @@ bool Queries::take(const Query& query) {
 
   if (std::ranges::all_of(items(query.filters), [&](Bytes filter) { return passes(filter); })) {
     const Duration timeout = std::clamp(Duration{query.timeout_ns}, Duration{0}, longest_timeout);
-    while (!theirs_.empty() && (theirs_.size() >= limits::serf_queries_max ||
-                                theirs_.begin()->second.deadline < context_.now)) {
+    const auto is_over = [&](const auto& one) { return one.second.deadline < context_.now; };
+    if (theirs_.size() >= limits::serf_queries_max) std::erase_if(theirs_, is_over);
+    while (!theirs_.empty() &&
+           (theirs_.size() >= limits::serf_queries_max || is_over(*theirs_.begin()))) {
       theirs_.erase(theirs_.begin());
     }
     Theirs& open = theirs_[++last_id_];

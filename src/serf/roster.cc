@@ -174,14 +174,21 @@ void Roster::merge(const State& state) {
   for (const auto& [name, ltime] : left) {
     // Each would add one to the other's time without end, and overtake the member's return.
     const Member* const known = find(name);
-    if (known != nullptr && known->status == Status::left) continue;
-    const LeaveIntent intent{ltime + 1, name, false};
-    if (take(intent) && known != nullptr && known->status == Status::leaving) {
-      // It may be back, and then it contradicts.
-      context_.node.send(context_.now, 0, {known->endpoint, name}, as_bytes(encode(intent)));
-    }
+    if (known == nullptr || known->status != Status::left) take(LeaveIntent{ltime + 1, name});
   }
   if (misjudged) announce_join();
+  remind_the_leaving();
+}
+
+// Whoever does not mean to leave may not have heard of it, and then contradicts.
+void Roster::remind_the_leaving() {
+  std::size_t left = reminded_at_once;
+  for (const auto& [name, row] : rows_) {
+    if (row.member.status != Status::leaving || name == context_.config.name) continue;
+    context_.node.send(context_.now, 0, {row.member.endpoint, name},
+                       as_bytes(encode(LeaveIntent{row.ltime, name})));
+    if (--left == 0) return;
+  }
 }
 
 // --- Reaping

@@ -46,6 +46,7 @@ class Roster {
 
  private:
   static constexpr Duration intents_kept = std::chrono::minutes{5};
+  static constexpr std::size_t reminded_at_once = 16;
   static constexpr Duration flap_window = std::chrono::minutes{1};
 
   // Of one that still lives: what is to happen if it goes without contradicting.
@@ -66,6 +67,7 @@ class Roster {
   [[nodiscard]] Row* row_of(std::string_view name);
   [[nodiscard]] bool witness(LamportTime ltime);
   bool keep_early(std::string_view name, LamportTime ltime, bool leave);
+  void remind_the_leaving();
   void set_status(Row& row, Status status);
   void erase(Row& row, bool forced);
   void tell(Event::Kind kind, const Member& member, bool forced = false);

@@ -38,8 +38,8 @@ bool read_time(LamportTime& time, std::string_view text) {
   LamportTime value = 0;
   const char* const end = text.data() + text.size();
   const auto read = std::from_chars(text.data(), end, value);
-  if (read.ec != std::errc{} || read.ptr != end || value >= LamportClock::latest) return false;
-  time = value;
+  if (read.ec != std::errc{} || read.ptr != end) return false;
+  if (value < LamportClock::latest) time = value;
   return true;
 }
 

@@ -24,8 +24,8 @@ Result<void> UserEvents::send(std::string_view name, std::string_view payload, b
   const UserEvent event{clock_.time(), name, payload_of(payload), coalesce};
   const std::string message = encode(event);
   if (message.size() > limit) return exceeds("encoded user event", "after encoding");
-  // Alone, nothing leaves the queue, and nobody misses anything.
-  if (context_.event_queue.size() >= limits::serf_queue_max && context_.live_members() > 1) {
+  // With more, the first would be too old for the others when they are told. Alone, none leaves.
+  if (context_.event_queue.size() >= limits::serf_history && context_.live_members() > 1) {
     return Error{Errc::busy, {}, "too many events wait to be told; send fewer"};
   }
   take(event);

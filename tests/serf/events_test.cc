@@ -55,6 +55,48 @@ TEST_F(SerfEvents, NoneIsLostOrDoubledWherePacketsAre) {
   }
 }
 
+TEST_F(SerfEvents, OfABurstAllThatAreTakenArrive) {
+  start_cluster(5);
+  std::uint64_t taken = 0;
+  for (int i = 0; i < 2000; ++i) taken += n(1).event("e", std::string(400, 'x')) ? 1 : 0;
+  EXPECT_GE(taken, 512U);
+  pass(3min);
+  for (int i = 2; i <= 5; ++i) EXPECT_EQ(n(i).stats().events, taken);
+}
+
+TEST_F(SerfEvents, AreOutWhenWeAreToldSo) {
+  start_cluster(2);
+  const auto before = loop->tally().sent;
+  auto when_told = before;
+  SerfAsync::event(n(1), "bye", "", false, {},
+                   [&](const auto&) { when_told = loop->tally().sent; });
+  pass(1ms);
+  EXPECT_GT(when_told, before);
+}
+
+TEST_F(SerfEvents, DoNotWaitForQueriesThatWereToldOftenEnough) {
+  LoneMachine lone;
+  EXPECT_TRUE(lone.machine.query("q", "", {}, [](const auto&) {}) &&
+              lone.machine.event("e", "", false));
+  std::string types;
+  for (int i = 0; i < 8; ++i) {
+    lone.machine.delegate().begin_packet();
+    types += std::to_string(lone.machine.delegate().next_broadcast(1000)[0]);
+  }
+  EXPECT_EQ(types, "44443333");
+}
+
+TEST_F(SerfEvents, AJoinThatIsRetriedSkipsOldOnesThoughOthersJoinedUs) {
+  start(3);
+  config.with_join_retry(5s);
+  EXPECT_FALSE(start(2).join(address(1), 1s));
+  join(3, 2);
+  EXPECT_TRUE(start(1).event("old", ""));
+  pass(3min);
+  EXPECT_EQ(seen(2, 1).status, Status::alive);
+  EXPECT_EQ(n(2).stats().events, 0U);
+}
+
 TEST_F(SerfEvents, HaveALimitAndLargeOnesTravelByPushPull) {
   start(1);
   EXPECT_EQ(n(1).event("e", std::string(512, 'x')).error().detail,
@@ -86,7 +128,7 @@ TEST_F(SerfEvents, AJoinerIsToldOldOnesIfItWants) {
 TEST_F(SerfEvents, WhoFetchesNoneHoldsNobodyUp) {
   config.with_event_queue_bytes(64 << 10);
   start_cluster(2);
-  for (int i = 0; i < 3000; ++i) ASSERT_TRUE(n(1).event("e", ""));
+  for (int i = 0; i < 3000; ++i, pass(50ms)) ASSERT_TRUE(n(1).event("e", ""));
   n(2).stop();
   pass(5s);
   EXPECT_GT(n(1).stats().dropped, 2000U);
@@ -115,9 +157,9 @@ TEST_F(SerfEvents, AQueueSaysWhenSomethingIsTold) {
   queue.add("s");
   for (packets = 1; queue.size() > 0; ++packets) {
     queue.begin_packet();
-    ASSERT_EQ(as_text(queue.next(2, 4)), "s");
-    ASSERT_EQ(as_text(queue.next(9, 4)), "long");
-    ASSERT_TRUE(queue.next(9, 4).empty());
+    ASSERT_EQ(as_text(queue.next(2, 4, true)), "s");
+    ASSERT_EQ(as_text(queue.next(9, 4, true)), "long");
+    ASSERT_TRUE(queue.next(9, 4, true).empty());
   }
   EXPECT_EQ(told_after, 4);
 }

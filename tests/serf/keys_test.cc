@@ -77,6 +77,8 @@ TEST_F(SerfKeys, FailuresSayWhoAndWhy) {
   loop->cut_datagrams(seen(1, 2).endpoint, seen(1, 1).endpoint);
   EXPECT_EQ(run(KeyAction::list), "1/2 nodes reported success");
   EXPECT_EQ(report.messages["n2"], "no response");
+  n(2).stop();  // it is dead before the time is over
+  EXPECT_EQ(run(KeyAction::list), "1/2 nodes reported success");
   config = {};
   start(1);
   run(KeyAction::install, 1);

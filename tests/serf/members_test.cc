@@ -225,6 +225,17 @@ TEST_F(SerfMembers, WhoLivesContradictsAForceLeave) {
   EXPECT_EQ(told(1), Texts{"member-failed n3"});
 }
 
+TEST_F(SerfMembers, WhoMissedAForceLeaveIsReminded) {
+  start_cluster(3);
+  for (const int i : {1, 2}) loop->cut_datagrams(seen(1, i).endpoint, seen(1, 3).endpoint);
+  EXPECT_TRUE(n(1).force_leave("n3"));
+  pass(10s);
+  EXPECT_EQ(seen(2, 3).status, Status::leaving);
+  loop->heal_all();
+  pass(1min);
+  EXPECT_EQ(seen(2, 3).status, Status::alive);
+}
+
 TEST_F(SerfMembers, ANewcomerDoesNotGetATakenName) {
   start_cluster(1);  // nobody can vote
   EXPECT_EQ(start(2, "n1").join(address(1), 20s).error().code, Errc::name_taken);

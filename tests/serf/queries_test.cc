@@ -105,6 +105,9 @@ TEST_F(SerfQueries, WhatCannotBeAskedIsRefused) {
   options.query_size_limit = 4096;
   EXPECT_TRUE(start(1).query("q", large));
   EXPECT_EQ(n(1).query("q", large + large).error().code, Errc::too_large);  // fits no packet
+  options.query_size_limit = 8000;
+  config.with_packet_bytes(8000);
+  EXPECT_EQ(start(1).query("q", "", {.nodes = Texts(4, large)}).error().code, Errc::too_large);
   options.protocol = 3;
   EXPECT_EQ(start(1).query("q", "").error().detail, "Feature not supported");
 }
@@ -143,6 +146,13 @@ TEST_F(SerfQueries, EachIsTakenOnceAndPassedOnUnlessItSaysNo) {
   query.filters.emplace(1);
   EXPECT_TRUE(lone.hear(query));
   EXPECT_TRUE(lone.sent(QueryResponse::type).empty());
+}
+
+TEST_F(SerfQueries, ALongOneOutlastsManyShortOnes) {
+  LoneMachine lone;
+  EXPECT_TRUE(lone.machine.query("q", "", {.timeout = 1h}, [](const auto&) {}));
+  for (LamportTime ltime = 2; ltime < 5000; ++ltime, lone.pass(100ms)) lone.hear(from_n2(ltime, 1));
+  EXPECT_TRUE(lone.machine.respond(1, ""));
 }
 
 TEST_F(SerfQueries, NobodyHasUsFloodAThirdParty) {

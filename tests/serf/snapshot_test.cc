@@ -102,6 +102,17 @@ TEST_F(SerfSnapshot, IsCompacted) {
   EXPECT_TRUE(on_disk().members.contains("n1"));
 }
 
+TEST_F(SerfSnapshot, GrowsWhereItCannotBeReplaced) {
+  std::string large = "clock: 18446744073709551615\n";
+  while (large.size() <= limits::serf_snapshot_compacted_from) large += large;
+  write_file(path, large);
+  std::filesystem::create_directory(path + ".gossipod-new");
+  options.snapshot_path = path;
+  EXPECT_TRUE(start(1).event("e", ""));
+  EXPECT_EQ(on_disk().event_time, 1U);
+  EXPECT_EQ(facts->count[Fact::Id::serf_file], 1);
+}
+
 TEST_F(SerfSnapshot, TornAnywhereItLosesItsLastLine) {
   options.snapshot_path = path;
   for (std::size_t cut = 0; cut <= released.size(); ++cut) {

@@ -147,7 +147,11 @@ class Serf::Impl {
           const auto held =
               finally(pending, [](auto& over) { over.tell(cluster::NodeCore::stopped()); });
           if (serf::Machine* const machine = core->command()) {
-            command(*machine, [held](Result<T> outcome) { held->tell(std::move(outcome)); });
+            command(*machine, [held, owner = core.get()](Result<T> outcome) {
+              owner->when_sent([held, outcome = std::move(outcome)]() mutable {
+                held->tell(std::move(outcome));
+              });
+            });
           }
         });
   }

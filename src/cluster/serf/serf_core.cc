@@ -71,6 +71,7 @@ void SerfCore::close() {
   machine_->flush();
   hand_over();
   machine_.reset();
+  outcomes_.clear();
   events_->close();
 }
 
@@ -107,6 +108,8 @@ std::optional<swim::Event> SerfCore::poll_event() {
 void SerfCore::publish() {
   for (const serf::KeyOrder& order : machine_->keys().take_orders()) carry_out(order);
   hand_over();
+  if (!outcomes_.empty()) core_->flush();
+  for (const auto& tell : std::exchange(outcomes_, {})) tell();
 }
 
 void SerfCore::hand_over() {

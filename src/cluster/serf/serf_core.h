@@ -33,13 +33,15 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
 
   // For a command between turns. Null: closed.
   [[nodiscard]] serf::Machine* command();
+  // Calls that when the packets of this turn are out: who is told may end the process at once.
+  void when_sent(std::function<void()> tell) { outcomes_.push_back(std::move(tell)); }
   [[nodiscard]] const serf::Machine* machine() const { return machine_.get(); }
 
   // --- Layer
   swim::Node& open(NodeCore& core, SharedLoop& loop, const Config& config,
                    const swim::NodeContext& context, TimePoint now) override;
   void close() override;
-  void settle(TimePoint now) override { machine_->settle(now); }
+  void settle(TimePoint now, bool answered) override { machine_->settle(now, answered); }
   [[nodiscard]] TimePoint next_deadline() const override { return machine_->next_deadline(); }
   std::optional<swim::Event> poll_event() override;
   void publish() override;
@@ -60,6 +62,7 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   NodeCore* core_ = nullptr;
   SharedLoop* loop_ = nullptr;
   std::unique_ptr<serf::Machine> machine_;
+  std::vector<std::function<void()>> outcomes_;
   StateFiles::Loaded loaded_;
   StateFiles files_;
 };

@@ -17,6 +17,7 @@ namespace gossipod::cluster {
 namespace {
 
 constexpr unsigned snapshot_mode = 0644, keyring_mode = 0600;
+constexpr std::size_t waiting_bytes_max = 1 << 20;
 
 std::string errno_text() { return std::generic_category().message(errno); }
 
@@ -87,8 +88,7 @@ void StateFiles::append_snapshot(const std::string& lines) {
   Lock lock{mutex_};
   snapshot_.replay(lines);
   bytes_ += lines.size();
-  rewrite_ =
-      rewrite_ || bytes_ > std::max(limits::serf_snapshot_compacted_from, 2 * compact_bytes_);
+  rewrite_ = rewrite_ || lines_.size() > waiting_bytes_max;
   if (!rewrite_) lines_ += lines;
   wake(lock);
 }
@@ -140,18 +140,25 @@ void StateFiles::flush_keyring(Lock& lock) {
 }
 
 void StateFiles::flush_snapshot(Lock& lock) {
-  const bool anew = std::exchange(rewrite_, false);
-  std::string text = std::exchange(lines_, {});
-  if (anew) {
-    text = snapshot_.text();
-    bytes_ = compact_bytes_ = text.size();
-  }
-  if (text.empty()) return;
+  const bool must_rewrite = std::exchange(rewrite_, false);
+  const std::string lines = std::exchange(lines_, {});
+  if (!must_rewrite && lines.empty()) return;
+  const std::size_t grown_to = bytes_;
+  const bool anew =
+      must_rewrite || grown_to > std::max(limits::serf_snapshot_compacted_from, 2 * compact_bytes_);
+  const std::string text = anew ? snapshot_.text() : std::string{};
   lock.unlock();
-  const auto outcome = anew ? rewrite_file(text) : append_to_file(text);
-  if (!outcome) on_failure_(outcome.error());
+  const auto succeeds = [&](const Result<void>& outcome) {
+    if (!outcome) on_failure_(outcome.error());
+    return outcome.has_value();
+  };
+  const bool rewritten = anew && succeeds(rewrite_file(text));
+  // A file that cannot be replaced, one that is mounted for one, can still grow.
+  const bool written = rewritten || (!must_rewrite && succeeds(append_to_file(lines)));
   lock.lock();
-  failing_ = !outcome;
+  if (rewritten) bytes_ = bytes_ - grown_to + text.size();
+  if (anew) compact_bytes_ = bytes_;
+  failing_ = !written;
   rewrite_ = rewrite_ || failing_;  // it may end in half a line
 }
 

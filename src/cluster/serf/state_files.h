@@ -69,8 +69,8 @@ class StateFiles {
   serf::Snapshot snapshot_;
   std::string lines_;
   std::size_t bytes_ = 0;          // of the file, with these
-  std::size_t compact_bytes_ = 0;  // when it was last written anew
-  bool rewrite_ = false;
+  std::size_t compact_bytes_ = 0;  // when it was last written anew, or that was tried
+  bool rewrite_ = false;           // lines are missing, so that appending would not do
   bool failing_ = false;
   std::string keyring_;
   std::vector<Written> wait_for_keyring_;
