@@ -40,6 +40,8 @@ void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnRepo
   if (jobs_.size() >= limits::serf_key_changes_max) {
     return done(Error{Errc::busy, {}, "too many changes of keys wait"});
   }
+  // Without keys nobody can be cut off.
+  if (action == KeyAction::use && !context_.stats.encrypted) action = KeyAction::force_use;
   jobs_.push_back({action, std::move(key), std::move(done)});
   if (jobs_.size() == 1) begin();
 }

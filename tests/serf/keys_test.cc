@@ -81,7 +81,7 @@ TEST_F(SerfKeys, FailuresSayWhoAndWhy) {
   EXPECT_EQ(run(KeyAction::list), "1/2 nodes reported success");
   config = {};
   start(1);
-  run(KeyAction::install, 1);
+  run(KeyAction::use, 1);
   EXPECT_EQ(report.messages["n1"], "No keyring to modify (encryption not enabled)");
 }
 
