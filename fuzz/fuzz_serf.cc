@@ -2,8 +2,8 @@
 // while members come and go. What it writes, it has to be able to read.
 #include <gossipod/assert.h>
 
-#include "fuzz/input.h"
-#include "tests/serf/lone_machine.h"
+#include "../tests/serf/lone_machine.h"
+#include "input.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace gossipod;

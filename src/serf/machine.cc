@@ -148,6 +148,9 @@ void Machine::on_message(Bytes message) {
   if (message.empty()) return;
   ++context_.stats.messages_received;
   context_.stats.messages_received_bytes += message.size();
+  // Gossip may overtake the answer to our first join, which says what is old. The rest comes again.
+  const auto skips_old = [](const Joining& one) { return !one.replay && one.running(); };
+  if (message[0] == UserEvent::type && !merged_ && std::ranges::any_of(joins_, skips_old)) return;
   const bool taken = offer<UserEvent>(message, events_, &context_.event_queue) ||
                      offer<Query>(message, queries_, &context_.query_queue) ||
                      offer<JoinIntent>(message, roster_, &context_.intent_queue) ||
@@ -172,6 +175,7 @@ void Machine::merge(Bytes remote, bool we_join) {
       if (one.running()) replay = one.replay;
     }
   }
+  merged_ = true;
   roster_.merge(*state);
   queries_.merge(*state);
   events_.merge(*state, !replay.value_or(true));

@@ -117,6 +117,7 @@ class Machine final : private swim::Delegate {
   std::vector<Joining> joins_;
   std::optional<bool> retry_replays_;  // Config::join_retry goes on when a join is over
   std::vector<Done> wait_for_leave_;
+  bool merged_ = false;  // any state, ever
   bool left_ = false;
   std::string state_, ack_;  // lent to the node
 };

@@ -125,6 +125,16 @@ TEST_F(SerfEvents, AJoinerIsToldOldOnesIfItWants) {
   EXPECT_EQ(n(3).stats().events, 2U);
 }
 
+TEST_F(SerfEvents, OldGossipDoesNotOvertakeAJoin) {
+  LoneMachine lone;
+  EXPECT_TRUE(lone.machine.begin_join(false, [] { return true; }));
+  EXPECT_FALSE(lone.hear(UserEvent{7, "old"}));
+  lone.machine.delegate().merge_remote_state(as_bytes(encode(State{.event_time = 8})), true);
+  lone.machine.settle(lone.now, true);
+  EXPECT_FALSE(lone.hear(UserEvent{7, "old"}));
+  EXPECT_TRUE(lone.hear(UserEvent{8, "new"}));
+}
+
 TEST_F(SerfEvents, WhoFetchesNoneHoldsNobodyUp) {
   config.with_event_queue_bytes(64 << 10);
   start_cluster(2);
