@@ -34,7 +34,7 @@ test:  ## what proves the product: units, recorded bytes, stories, sockets, exam
 
 check:  ## the rest: sanitizers, bad networks, real peers, faults, packages, fuzz (45 minutes)
 	@tools/deps.sh check
-	@tools/test.sh lint packages peers latest seeds asan fuzz tsan
+	@tools/test.sh packages peers latest seeds asan fuzz tsan lint
 
 nightly:  ## what needs patience, one after the other: other systems, packages, soak, fuzz (5 hours)
 	@tools/deps.sh ports && tools/ports.sh

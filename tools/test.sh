@@ -78,11 +78,12 @@ for stage in "${stages[@]}"; do  # said at once, not after half an hour
   if [ "$stage" = latest ]; then tests/interop/latest.sh --check; fi
 done
 
-# build_for <stage>: what a stage with a sanitizer runs.
+# build_for <stage>: what a stage with a sanitizer runs; and the linters, which keep what passed.
 build_for() {
   case $1 in
     asan) tools/build.sh asan tests_{unit,golden,scenario,conformance} fuzz_targets ;;
     tsan) tools/build.sh tsan tests_threads ;;
+    lint) python3 -B tools/lint.py ;;
   esac
 }
 
@@ -141,7 +142,8 @@ for stage in "${stages[@]}"; do
       run_ctest tsan tsan -L '^threads$'
       ;;
     lint)
-      python3 -B tools/lint.py
+      wait
+      build_for lint
       ;;
     fuzz)
       mkdir -p build/fuzz
