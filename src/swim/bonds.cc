@@ -130,6 +130,7 @@ void Bonds::on_end(TimePoint now, StreamId stream, const Error* why, bool refuse
 
 // Our process has no descriptors to spare.
 void Bonds::on_short(TimePoint now, const Error& why) {
+  wanted_.clear();  // or each answer would open the next one, without end
   look_at_ = now + short_for;
   seen_epoch_ = 0;
   if (std::exchange(told_short_, true)) return;

@@ -69,9 +69,9 @@ class BondsTest : public testing::Test {
                                             wire::Ack{.sequence = ping.sequence, .keep = keep});
       }
       case StreamOrder::Kind::keep:
-        if (hang_up) {
+        if (hang_up && hung_up < 100) {
           ++hung_up;
-          return bench.node.on_stream_closed(bench.now, order.stream, nullptr);
+          return bench.node.on_stream_closed(bench.now, order.stream, hang_up_with);
         }
         held[order.stream.value()] = to[order.stream.value()];
         return;
@@ -122,6 +122,7 @@ class BondsTest : public testing::Test {
   std::map<std::uint32_t, Endpoint> to, held;
   int opened = 0;
   bool hang_up = false;  // right after they have agreed
+  const Error* hang_up_with = nullptr;
   int hung_up = 0;
 };
 
@@ -186,6 +187,15 @@ TEST_F(BondsTest, WhereAFewAgreeAndHangUpTheOthersAreNotAsked) {
   hang_up = false;
   pass(10min);
   EXPECT_EQ(names(), next_two('t'));
+}
+
+TEST_F(BondsTest, WhereOurLinkKeepsNoneTheTwoAreNotAskedInTurn) {
+  meet(9);
+  const Error few{Errc::system, {}, "few descriptors are left"};
+  hang_up = true;
+  hang_up_with = &few;
+  pass(2min);
+  EXPECT_LE(hung_up, 2);
 }
 
 // Who is next in the ring changes with each that comes.
