@@ -42,6 +42,11 @@ class RunStory(CommandStory):
         return witness, service
 
 
+def trapping(name, action):
+    """Runs until a line comes. A shell about to `read` can miss a signal; one that waits cannot."""
+    return f"trap '{action}' {name}; exec 3<&0; (echo up; read x <&3) & until wait; do :; done"
+
+
 def is_up(line):
     return line.startswith("up")
 
@@ -125,16 +130,14 @@ class Signals(RunStory):
 
     def test_how_it_stops_is_its_own_affair(self):
         for code, kind in ((0, "leave"), (128 + signal.SIGTERM, "leave"), (5, "dead")):
-            witness, service = self.met(
-                f"trap 'exit {code}' TERM; echo up; while :; do read x; done")
+            witness, service = self.met(trapping("TERM", f"exit {code}"))
             service.wait(is_up, "up")
             service.signal(signal.SIGTERM)
             witness.wait_kind(kind, node="service")
             self.assertEqual(service.exit_code(), code)
 
     def test_a_hangup_may_mean_something_else(self):
-        witness, service = self.met(
-            "trap 'echo again' HUP; echo up; while :; do read x && exit 0; done")
+        witness, service = self.met(trapping("HUP", "echo again"))
         service.wait(is_up, "up")
         for _ in range(2):
             since = service.mark()
@@ -148,7 +151,7 @@ class Signals(RunStory):
         ours, terminal = os.openpty()
         self.addCleanup(os.close, ours)
         witness = self.node("witness")
-        script = "trap 'echo typed' INT; echo up; while :; do read x && exit 0; done"
+        script = trapping("INT", "echo typed")
         service = subprocess.Popen(
             ["setsid", "--ctty", self.command, "run", "--name=service", "--bind=127.0.0.1:0",
              "--profile=local", "--join", witness.addr, "--", "sh", "-c", script],
