@@ -7,8 +7,9 @@ set(GOSSIPOD_ASIO AUTO CACHE STRING "The Asio body, and gossipod/asio.h: AUTO, O
 set(GOSSIPOD_IO_URING AUTO CACHE STRING "The io_uring body, by liburing: AUTO, ON or OFF")
 set(GOSSIPOD_CARES AUTO CACHE STRING "Seeds may be host names, by c-ares: AUTO, ON or OFF")
 set(GOSSIPOD_RE2 AUTO CACHE STRING "Serf's filters, by RE2: AUTO, ON or OFF")
+set(GOSSIPOD_OUTLETS AUTO CACHE STRING "The agent's HTTP and DNS, by Boost.Beast: AUTO, ON or OFF")
 set_property(CACHE GOSSIPOD_ASIO GOSSIPOD_IO_URING GOSSIPOD_CARES GOSSIPOD_RE2
-  PROPERTY STRINGS AUTO ON OFF)
+  GOSSIPOD_OUTLETS PROPERTY STRINGS AUTO ON OFF)
 option(GOSSIPOD_OWN_LOOP "Programs bring their own event loop: neither body is needed" OFF)
 
 option(GOSSIPOD_COMMAND "The command gossipod, on Linux" ${gossipod_command_default})

@@ -77,3 +77,10 @@ if(NOT GOSSIPOD_WITH_ASIO AND NOT GOSSIPOD_WITH_IO_URING AND NOT GOSSIPOD_OWN_LO
     "one of them (Debian: libasio-dev; liburing-dev and pkg-config), and do not switch both off. "
     "Programs that bring their own event loop need neither: -DGOSSIPOD_OWN_LOOP=ON")
 endif()
+
+set(GOSSIPOD_WITH_OUTLETS OFF)
+if(GOSSIPOD_COMMAND AND GOSSIPOD_WITH_ASIO)
+  find_path(GOSSIPOD_BEAST_INCLUDE boost/beast/http/basic_parser.hpp)
+  gossipod_part(OUTLETS "${GOSSIPOD_BEAST_INCLUDE}"
+    "the agent serves no HTTP and DNS, for there is no Boost.Beast (Debian: libboost1.81-dev)")
+endif()

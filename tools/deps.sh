@@ -18,6 +18,7 @@ build liburing-dev                          the io_uring body; 2.3 or later
 build libssl-dev                            OpenSSL 3: AES-GCM
 build libc-ares-dev                         c-ares: host names of seeds
 build libre2-dev                            RE2: filters of Serf's queries
+build libboost1.81-dev                      headers: Beast for the agent's HTTP; Boost.Asio in tests
 build zlib1g-dev                            CRC-32
 build libcli11-dev                          the command's options
 build libfmt-dev                            the command's output
@@ -44,7 +45,16 @@ check iproute2                              their namespaces and interfaces
 check dnsmasq-base                          a real DNS server, whose answers are late
 check serf                                  a real agent to join and be joined by
 check systemd                               systemd-analyze: is the agent's unit well formed
-check libboost1.81-dev                      Boost.Asio, beside the standalone one; 1.77 or later
+check prometheus                            scrapes the agent and its targets; promtool
+check haproxy                               finds its servers by the agent's DNS
+check nginx                                 the same
+check unbound                               forwards the agent's domain
+check bind9-dnsutils                        dig
+check curl                                  asks on the agent's Unix socket
+check chromium                              shows the status page
+check chromium-driver                       drives it
+check python3-selenium                      the same
+check fonts-dejavu-core                     letters and signs for its screenshots
 check libspdlog-dev                         gossipod/spdlog.h
 check mmdebstrap                            make deb-check: a fresh Debian for our packages
 check ca-certificates                       make interop-latest fetches Go modules over TLS

@@ -21,6 +21,9 @@ target_sources(gossipod_agent PRIVATE
 
 add_subdirectory(rpc)
 add_subdirectory(client)
+if(GOSSIPOD_WITH_OUTLETS)
+  add_subdirectory(outlets)
+endif()
 
 # Asio and JSON cost far more than our own lines, so each folder is compiled as one source.
 get_target_property(sources gossipod_agent SOURCES)

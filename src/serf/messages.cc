@@ -23,6 +23,8 @@ Result<std::string> encode_tags(const Tags& tags, std::uint8_t protocol) {
                    std::to_string(limits::metadata_bytes_max) + " bytes"};
 }
 
+Tags tags_of(std::string_view metadata) { return decode_tags(as_bytes(metadata)); }
+
 Tags decode_tags(Bytes metadata) {
   if (metadata.empty() || metadata[0] != TagMap::type) {
     return {{"role", std::string{as_text(metadata)}}};

@@ -14,6 +14,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace gossipod::serf {
@@ -22,6 +23,8 @@ using LamportTime = std::uint64_t;
 
 // Encoded, all tags of a member have limits::metadata_bytes_max.
 using Tags = std::map<std::string, std::string, std::less<>>;
+// The tags in a member's metadata, as SWIM below has it. Other metadata is the tag "role".
+[[nodiscard]] GOSSIPOD_EXPORT Tags tags_of(std::string_view metadata);
 
 // The numbers are on the wire. A suspect is alive.
 enum class Status : std::uint8_t { none = 0, alive = 1, leaving = 2, left = 3, failed = 4 };

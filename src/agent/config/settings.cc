@@ -21,7 +21,10 @@ void Setting::merge(Settings& settings, const Value& value, const std::string& o
     } else if constexpr (std::is_same_v<T, serf::Tags>) {
       for (const auto& [name, text] : given) target[name] = text;
     } else {
-      const bool zero_counts = std::is_same_v<T, bool> || key.starts_with("script_");
+      // Keys that Serf lacks.
+      const bool zero_counts = std::is_same_v<T, bool> || key.starts_with("script_") ||
+                               key.starts_with("dns_") || key.starts_with("sd_") ||
+                               key == "ready_members" || key == "blind_max";
       if (!zero_counts && given <= T{}) return;
       target = given;
     }
@@ -65,6 +68,29 @@ std::span<const Setting> all_settings() {
       {"rpc_addr", &S::rpc_addr, "rpc-addr ADDRESS",
        "For clients: host:port or unix:PATH; default: 127.0.0.1:7373"},
       {"rpc_socket", &S::rpc_socket, "rpc-socket FILE", "A Unix socket for clients as well"},
+      {"http_addr", &S::http_addr, "http-addr ADDRESS",
+       "Serve metrics, JSON and the page: port, host:port or unix:PATH; repeatable"},
+      {"http_hosts", &S::http_hosts, "http-hosts NAME",
+       "A further name that HTTP clients call us by; repeatable"},
+      {"http_token_file", &S::http_token_file, "http-token-file FILE",
+       "Has the token that allows reading and writing"},
+      {"http_read_token_file", &S::http_read_token_file, "http-read-token-file FILE",
+       "Has the token that allows reading"},
+      {"dns_addr", &S::dns_addr, "dns-addr ADDRESS", "Serve DNS: port or host:port; repeatable"},
+      {"dns_allow", &S::dns_allow, "dns-allow NETWORK",
+       "Who may ask DNS; repeatable; default: loopback"},
+      {"dns_domain", &S::dns_domain, "dns-domain NAME", "Default: gossipod.internal"},
+      {"dns_ttl", &S::dns_ttl, "dns-ttl TIME", "Of all records, up to 60s; default: 0s"},
+      {"dns_service_tag", &S::dns_service_tag, "dns-service-tag NAME",
+       "The tag that names a service; default: role"},
+      {"dns_port_tag", &S::dns_port_tag, "dns-port-tag NAME",
+       "The tag that has its port; default: port"},
+      {"sd_file", &S::sd_file, "sd-file FILE", "Keep Prometheus' targets in this .json file"},
+      {"sd_port", &S::sd_port, "sd-port NUMBER", "The port of targets without a tag metrics_port"},
+      {"ready_members", &S::ready_members, "ready-members NUMBER",
+       "/readyz waits for so many living members; default: 1"},
+      {"blind_max", &S::blind_max, "blind-max TIME",
+       "Answer with errors for so long when nobody is heard; default: 10m"},
       {"event_handlers", &S::event_handlers, "event-handler SCRIPT",
        "A shell command, or FILTERS=command; repeatable"},
       {"script_timeout", &S::script_timeout, "script-timeout TIME",

@@ -44,6 +44,21 @@ struct Settings {
   std::string rpc_socket;
   std::string rpc_auth;
 
+  std::vector<std::string> http_addr;
+  std::vector<std::string> http_hosts;
+  std::string http_token_file;
+  std::string http_read_token_file;
+  std::vector<std::string> dns_addr;
+  std::vector<std::string> dns_allow;
+  std::string dns_domain = "gossipod.internal";
+  Duration dns_ttl{};
+  std::string dns_service_tag = "role";
+  std::string dns_port_tag = "port";
+  std::string sd_file;
+  std::int64_t sd_port = 0;
+  std::int64_t ready_members = 1;
+  Duration blind_max = std::chrono::minutes{10};
+
   std::vector<std::string> event_handlers;
   Duration script_timeout = std::chrono::minutes{10};
   Duration script_stop_timeout = std::chrono::seconds{10};
