@@ -1,4 +1,4 @@
-// DNS messages (RFC 1035), as far as Serf's discovery uses them. Names have no dot at their end.
+// DNS messages (RFC 1035), as far as Serf's discovery uses them.
 #pragma once
 
 #include <cstdint>
@@ -7,12 +7,14 @@
 #include <string_view>
 #include <vector>
 
+#include "agent/dns_wire.h"
+
 namespace gossipod::agent {
 
 struct DnsRecord {
-  enum class Type : std::uint16_t { a = 1, ptr = 12, txt = 16, aaaa = 28, srv = 33, any = 255 };
+  using Type = DnsType;
   std::string name{};
-  Type type{};
+  DnsType type{};
   std::string data{};      // ptr, srv: a name; else the bytes; nothing in a question
   std::uint16_t port = 0;  // srv
 };
@@ -26,7 +28,6 @@ struct DnsMessage {
 
 // None: malformed, truncated, an error, or no plain query or response.
 [[nodiscard]] std::optional<DnsMessage> decode_dns(std::string_view packet);
-// Labels are cut at 63 bytes.
 [[nodiscard]] std::string encode_dns(const DnsMessage& message);
 
 }  // namespace gossipod::agent

@@ -41,7 +41,11 @@ class Server {
 
  private:
   struct State;
-  std::shared_ptr<State> state_;
+
+  asio::io_context& io_;
+  const Directory& directory_;
+  Warn warn_;
+  std::unique_ptr<State> state_;  // once started
 };
 
 }  // namespace gossipod::agent::outlets::dns

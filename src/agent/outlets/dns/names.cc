@@ -1,0 +1,52 @@
+#include "agent/outlets/dns/names.h"
+
+#include <fmt/core.h>
+
+#include "agent/dns_wire.h"
+
+namespace gossipod::agent::outlets::dns {
+
+bool is_valid_name(std::string_view name) {
+  std::size_t label = 0;
+  for (const char c : fold_case(name)) {
+    if (c == '.' && label > 0) {
+      label = 0;
+      continue;
+    }
+    const bool allowed = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_';
+    if (!allowed || ++label > dns_label_bytes_max) return false;
+  }
+  return label > 0 && name.size() <= name_length_max;
+}
+
+std::string fold_case(std::string_view name) {
+  std::string folded{name};
+  for (char& c : folded) {
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  }
+  return folded;
+}
+
+std::optional<std::string_view> relative_name(std::string_view name, std::string_view parent) {
+  if (!name.ends_with(parent)) return std::nullopt;
+  name.remove_suffix(parent.size());
+  if (name.empty()) return name;
+  if (!name.ends_with('.')) return std::nullopt;
+  return name.substr(0, name.size() - 1);
+}
+
+std::string address_name(const Endpoint& endpoint) {
+  std::string name;
+  for (const std::uint8_t byte : endpoint.address()) name += fmt::format("{:02x}", byte);
+  return name + ".addr";
+}
+
+std::string reverse_name(const Endpoint& endpoint) {
+  const bool v4 = endpoint.is_v4();
+  std::string name = v4 ? "in-addr.arpa" : "ip6.arpa";
+  for (const std::uint8_t byte : endpoint.address())
+    name.insert(0, v4 ? fmt::format("{}.", byte) : fmt::format("{:x}.{:x}.", byte & 15, byte >> 4));
+  return name;
+}
+
+}  // namespace gossipod::agent::outlets::dns
