@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# deps.sh [--list] [build|deb|test|check|ports|bench|all]: installs the Debian packages that are
-# missing, and says nothing when none is; with --list it only prints their names. This is the only
-# list of packages; README, CI and the Makefile point here.
+# deps.sh [--list] [build|deb|demo|test|check|ports|bench|all]: installs the Debian packages that
+# are missing, and says nothing when none is; with --list it only prints their names. This is the
+# only list of packages; README, CI and the Makefile point here.
 #
 # GOSSIPOD_DEPS=skip skips the check, for systems where the tools come from elsewhere.
 set -euo pipefail
@@ -24,6 +24,7 @@ build libcli11-dev                          the command's options
 build libfmt-dev                            the command's output
 build nlohmann-json3-dev                    the command's --json; golden vectors of the tests
 deb   debhelper                             make deb: makes packages of what was built
+demo  python3                               make demo-page
 test  libgtest-dev                          GoogleTest
 test  clang-format                          the test "format"
 test  git                                   make lint: which files are new
@@ -35,6 +36,7 @@ test  ccache                                what did not change is not compiled 
 check clang                                 fuzz targets, and a second opinion on warnings
 check libclang-rt-14-dev                    libFuzzer and the sanitizers of that Clang
 check clang-tidy                            make lint
+check node-typescript                       make lint: the types of the status page
 check abigail-tools                         abidiff: does the C interface keep its ABI
 check python3-venv                          make lint: ruff and mypy, from PyPI
 check llvm                                  llvm-symbolizer; and for make coverage
@@ -73,12 +75,13 @@ wanted() {
   case "$1" in
     build) packages | awk '$1 == "build" {print $2}' ;;
     deb) packages | awk '$1 == "build" || $1 == "deb" {print $2}' ;;
+    demo) packages | awk '$1 == "build" || $1 == "demo" {print $2}' ;;
     test) packages | awk '$1 == "build" || $1 == "test" {print $2}' ;;
     check) packages | awk '$1 != "bench" && $1 != "ports" {print $2}' ;;
     ports) packages | awk '$1 == "build" || $1 == "test" || $1 == "ports" {print $2}' ;;
     bench) packages | awk '$1 == "build" || $1 == "bench" {print $2}' ;;
     all) packages | awk '{print $2}' ;;
-    *) echo "usage: tools/deps.sh [--list] [build|deb|test|check|ports|bench|all]" >&2 && exit 2 ;;
+    *) echo "usage: tools/deps.sh [--list] [build|deb|demo|test|check|ports|bench|all]" >&2 && exit 2 ;;
   esac
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """lint.py [--list]: the linters, on files that are new since the last release only: clang-tidy for
-C++, ruff for Python, mypy for Python that is no test. --list says which files these are.
+C++, ruff for Python, mypy for Python that is no test, tsc for the types in JavaScript's comments.
+--list says which files these are.
 
 A file is new if git finds no predecessor of it in RELEASE: what was renamed, or joined from older
 files, is old. clang-tidy is slow, so a file that passed is looked at again only when it, a header
@@ -231,6 +232,20 @@ def mypy(root: Path, names: list[str]) -> bool:
     return good
 
 
+# --- JavaScript ----------------------------------------------------------------------------------
+
+
+def tsc(root: Path, names: list[str]) -> bool:
+    if not names:
+        return True
+    tool = shutil.which("tsc")
+    if tool is None:
+        raise Unable("tsc is not installed; see tools/deps.sh")
+    return subprocess.run([tool, "--allowJs", "--checkJs", "--strict", "--noEmit",
+                           "--noUnusedLocals", "--skipLibCheck", "--target", "es2022", *names],
+                          cwd=root, check=False).returncode == 0
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0] if __doc__ else None)
     parser.add_argument("--list", action="store_true", help="only say which files are new")
@@ -239,16 +254,18 @@ def main() -> int:
         names = new_files(ROOT)
         code = [name for name in names if name.endswith((".h", ".cc"))]
         scripts = [name for name in names if name.endswith(".py")]
+        modules = [name for name in names if name.endswith(".js")]
         if only_list:
-            print("\n".join(code + scripts))
+            print("\n".join(code + scripts + modules))
             return 0
         results = [ruff(ROOT, scripts), mypy(ROOT, [each for each in scripts if not is_test(each)]),
-                   clang_tidy(ROOT, code)]
+                   tsc(ROOT, modules), clang_tidy(ROOT, code)]
     except Unable as error:
         print(f"lint: {error}", file=sys.stderr)
         return 1
     if all(results):
-        print(f"lint: {len(code)} new C++ and {len(scripts)} new Python files are fine")
+        print(f"lint: {len(code)} C++, {len(scripts)} Python and {len(modules)} JavaScript files "
+              "are new, and fine")
     return 0 if all(results) else 1
 
 

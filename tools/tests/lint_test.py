@@ -7,6 +7,7 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 sys.path.insert(0, str(ROOT / "tools"))
@@ -86,6 +87,14 @@ class NewFiles(unittest.TestCase):
         self.write("src/a/one.cc", '#include "a/one.h"\n#include "same.h"\n')
         names = ["src/a/one.cc", "src/a/one.h", "src/a/other.h", "src/a/same.h", "src/b/same.h"]
         self.assertEqual({"src/a/one.h"}, lint.included(self.root, names))
+
+
+class JavaScript(unittest.TestCase):
+    def test_needs_tsc_only_if_there_is_some(self):
+        with mock.patch.dict("os.environ", PATH=""):
+            self.assertTrue(lint.tsc(ROOT, []))
+            with self.assertRaisesRegex(lint.Unable, "tsc is not installed"):
+                lint.tsc(ROOT, ["app.js"])
 
 
 if __name__ == "__main__":

@@ -1,0 +1,100 @@
+// The agent's JSON interface. Addresses are relative, so that a proxy may put a path before them.
+
+/**
+ * @typedef {'alive' | 'suspect' | 'dead' | 'left'} State
+ * @typedef {{name: string, addr: string, state: State, leaving: boolean,
+ *   tags?: Record<string, string>, meta?: string, meta_hex?: string, incarnation: number,
+ *   since: ?number, by: ?string, accuser: ?string, confirmations: ?number, rtt_us: ?number,
+ *   answered: ?number, lost: ?number, probes: ?number}} Member
+ * @typedef {Member & {estimated_rtt_us: ?number, explanation: string[],
+ *   history: {t: number, kind: string, text: string}[]}} Story
+ * @typedef {{members: Member[], next: ?string, event: string}} MemberPage
+ * @typedef {{name: string, addr: string, version: string, body: string, health_score: number,
+ *   blind: boolean, label: ?string, t: number, started: number, writable: boolean,
+ *   encrypted: boolean}} Self
+ * @typedef {{t: number, stats: Record<string, number>}} Stats
+ * @typedef {{kind: string, t: number, node?: string, member?: Member, by?: string,
+ *   accuser?: string, other?: string, name?: string, from?: string}} ClusterEvent
+ * @typedef {{keys: {id: string, members: number, primary: number, missing: string[]}[],
+ *   nodes: number, silent: string[], errors: Record<string, string>}} Keys
+ * @typedef {{method?: string, body?: object, signal?: AbortSignal}} Options
+ */
+
+const TIMEOUT_MS = 30000;
+
+// TypeScript 4.8 does not know timeout().
+/** @returns {AbortSignal} */
+export const deadline = () => /** @type {any} */ (AbortSignal).timeout(TIMEOUT_MS);
+
+export class Problem extends Error {
+  /** @param {number} status @param {string} detail */
+  constructor(status, detail) {
+    super(detail);
+    this.status = status;
+  }
+}
+
+/** @param {unknown} error */
+export const needsToken = (error) => error instanceof Problem && error.status === 401;
+
+/** @param {unknown} error */
+export const describe = (error) =>
+  error instanceof Problem ? error.message : 'the agent did not answer';
+
+/** @param {string} name */
+export function memberPath(name) {
+  if (/^\.\.?$/.test(name)) throw new Problem(400, 'a browser cannot put this name into a URL');
+  return `members/${encodeURIComponent(name)}`;
+}
+
+export class Api {
+  token = '';
+
+  /** @param {string} path @param {Options} options @returns {Promise<any>} */
+  async json(path, options = {}) {
+    const response = await this.#send(path, 'application/json', {signal: deadline(), ...options});
+    return response.status === 204 ? null : response.json();
+  }
+
+  /**
+   * Server-sent events. EventSource could not send the token.
+   * @param {string} path @param {Options} options
+   * @returns {AsyncGenerator<{id: string, event: string, data: any}>}
+   */
+  async *stream(path, options) {
+    const {body} = await this.#send(path, 'text/event-stream', options);
+    if (!body) return;
+    const reader = body.getReader();
+    const decoder = new TextDecoder();
+    let rest = '';
+    for (let chunk; !(chunk = await reader.read()).done;) {
+      const blocks = (rest + decoder.decode(chunk.value, {stream: true})).split('\n\n');
+      rest = blocks.pop() ?? '';
+      for (const block of blocks) {
+        const lines = block.split('\n');
+        const [id, event, data] = ['id:', 'event:', 'data:'].map((field) =>
+          lines.find((line) => line.startsWith(field))?.slice(field.length).trim() ?? '');
+        if (data) yield {id, event, data: JSON.parse(data)};
+      }
+    }
+  }
+
+  /**
+   * @param {string} path @param {string} accept @param {Options} options
+   * @returns {Promise<Response>}
+   */
+  async #send(path, accept, {method = 'GET', body, signal}) {
+    const headers = new Headers({Accept: accept});
+    const {token} = this;
+    if (token) headers.set('Authorization', `Bearer ${token}`);
+    if (method !== 'GET') headers.set('Content-Type', 'application/json');
+    const response = await fetch(`../v1/${path}`,
+      {method, headers, signal, body: JSON.stringify(body), cache: 'no-store'});
+    if (response.ok) return response;
+    const problem = await response.json().catch(() => null);
+    if (response.status === 401 && token !== this.token) {
+      return this.#send(path, accept, {method, body, signal});
+    }
+    throw new Problem(response.status, problem?.detail ?? `status ${response.status}`);
+  }
+}

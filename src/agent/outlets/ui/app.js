@@ -1,0 +1,104 @@
+// Joins the parts of the status page, and decides when they are drawn.
+import {AgentPanel} from './agent.js';
+import {Api} from './api.js';
+import {Cluster} from './cluster.js';
+import {byId} from './dom.js';
+import {EventList} from './events.js';
+import {Feed} from './feed.js';
+import {MemberTable} from './members.js';
+import {Reach} from './reach.js';
+import {Summary} from './summary.js';
+import {TokenDialog} from './token.js';
+import {View} from './view.js';
+
+const TICK_MS = 1000;
+const DRAW_MS = 250;
+const LARGE_CLUSTER = 1000;  // Its events wait for the next tick.
+
+export class Page {
+  #timer = 0;
+  #drawn = 0;
+  #hurried = false;
+
+  constructor() {
+    this.api = new Api();
+    this.cluster = new Cluster();
+    this.view = new View(this.cluster, () => {
+      this.table.rewind();
+      this.draw();
+    });
+    this.token = new TokenDialog(this.api, () => {
+      if (this.feed.locked) this.feed.start();
+      this.draw();
+    });
+    this.feed = new Feed(this.api, this.cluster, {
+      changed: () => this.draw(),
+      event: (event) => {
+        this.events.add(event);
+        this.#drawSoon();
+      },
+      refused: () => {
+        this.token.askAfterRefusal();
+        this.api.token = '';
+        this.draw();
+      },
+      refresh: () => { this.#refresh(); },
+    });
+    this.summary = new Summary(this);
+    this.table = new MemberTable(this);
+    this.events = new EventList(this);
+    this.reach = new Reach(this);
+    this.agent = new AgentPanel(this);
+  }
+
+  start() {
+    addEventListener('keydown', (event) => this.#shortcut(event));
+    document.addEventListener('visibilitychange', () => this.draw());
+    this.feed.start();
+    this.#drawIn(TICK_MS);
+  }
+
+  draw() {
+    if (document.hidden) {
+      document.title = 'gossipod';  // A verdict would go stale.
+      return;
+    }
+    this.#drawn = performance.now();
+    this.#hurried = false;
+    this.#drawIn(TICK_MS);
+    document.body.classList.toggle('loaded', this.cluster.members.size > 0);
+    document.body.classList.toggle('frozen', this.feed.frozen);
+    // The table measures, so it comes before anything changes the layout.
+    for (const part of [this.table, this.summary, this.events, this.reach, this.agent]) part.draw();
+  }
+
+  #drawSoon() {
+    if (this.#hurried || this.cluster.members.size > LARGE_CLUSTER) return;
+    this.#hurried = true;
+    this.#drawIn(this.#drawn + DRAW_MS - performance.now());
+  }
+
+  /** @param {number} ms */
+  #drawIn(ms) {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.draw(), ms);
+  }
+
+  async #refresh() {
+    this.table.details?.refresh();
+    await this.feed.refreshFigures([...this.table.namesInView, ...this.reach.namesInView]);
+    await this.reach.refresh();
+  }
+
+  /** @param {KeyboardEvent} event */
+  #shortcut(event) {
+    if (event.ctrlKey || event.metaKey || document.querySelector('dialog[open]')) return;
+    if (event.key === '/' && !(event.target instanceof HTMLInputElement)) byId('filter').focus();
+    else if (event.key !== 'Escape') return;
+    else if (byId('events').contains(document.activeElement)) this.events.choose(null);
+    else this.table.escape();
+    event.preventDefault();
+  }
+}
+
+new Page().start();

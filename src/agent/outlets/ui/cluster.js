@@ -1,0 +1,130 @@
+// What the page knows of the cluster.
+
+/** @typedef {import('./api.js').Member} Member */
+/** @typedef {ReturnType<typeof toEntry>} Entry */
+
+const RECENT_SECONDS = 600;
+
+// A key by which digits sort as numbers.
+/** @param {string} text */
+export const natural = (text) =>
+  text.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(20, '0'));
+
+// A member, with what sorting and filtering need ready.
+/** @param {Member} member */
+function toEntry(member) {
+  const pairs = Object.entries(member.tags ?? {}).map(([key, value]) => `${key}=${value}`);
+  const tagText = pairs.filter((pair) => !pair.startsWith('gossipod=')).join(' ') ||
+    member.meta || member.meta_hex || '';
+  const accused = member.state === 'suspect' || member.state === 'dead';
+  return {
+    ...member, pairs, tagText,
+    version: member.tags?.gossipod ?? '',
+    accusedBy: (accused && (member.accuser || member.by)) || '',
+    nameKey: natural(member.name),
+    searchText: `${member.name} ${member.addr} ${tagText}`.toLowerCase(),
+  };
+}
+
+export class Cluster {
+  /** @type {?import('./api.js').Self} */ self = null;
+  /** @type {?import('./api.js').Keys} */ keys = null;
+  /** @type {Map<string, Entry>} */ members = new Map();
+  /** Grows when members change. */ revision = 0;
+  /** @type {import('./api.js').Stats[]} */ #samples = [];
+  /** @type {Map<string, number>} */ #conflicts = new Map();
+  #clockOffset = 0;
+  #census = {revision: -1, ...this.#count()};
+
+  /** By the agent's clock: the browser's may differ. */
+  now() { return Date.now() / 1000 + this.#clockOffset; }
+
+  /** @param {import('./api.js').Self} self */
+  setSelf(self) {
+    if (self.started !== this.self?.started) this.#samples = [];
+    this.self = self;
+    this.#clockOffset = self.t - Date.now() / 1000;
+  }
+
+  /** @param {Member[]} members */
+  setMembers(members) {
+    this.members = new Map(members.map((member) => [member.name, toEntry(member)]));
+    this.revision++;
+  }
+
+  // Takes no state from them: an event may have overtaken the answer.
+  /** @param {Member[]} members */
+  setFigures(members) {
+    for (const {name, rtt_us, answered, confirmations, state} of members) {
+      const entry = this.members.get(name);
+      if (entry?.state === state) Object.assign(entry, {rtt_us, answered, confirmations});
+    }
+    this.revision++;
+  }
+
+  /** @param {import('./api.js').ClusterEvent} event @param {boolean} past */
+  apply({kind, t, node = '', member}, past) {
+    if (kind === 'conflict') this.#conflicts.set(node, t);
+    if (past) return;
+    if (kind === 'reap') this.members.delete(node);
+    else if (member) this.members.set(member.name, toEntry(member));
+    else return;
+    this.revision++;
+  }
+
+  // Keeps a good minute of them.
+  /** @param {import('./api.js').Stats} sample */
+  addStats(sample) {
+    this.#samples = [...this.#samples.filter(({t}) => sample.t - t < 66), sample];
+  }
+
+  get stats() { return this.#samples.at(-1)?.stats ?? {}; }
+
+  /** The seconds that growth() covers. */
+  get observed() { return (this.#samples.at(-1)?.t ?? 0) - (this.#samples[0]?.t ?? 0); }
+
+  /** @param {string} counter */
+  growth(counter) { return this.stats[counter] - this.#samples[0]?.stats[counter] || 0; }
+
+  get unhealthy() {
+    return this.observed >= 60 && this.#samples.every(({stats}) => stats.health_score > 2);
+  }
+
+  get conflicts() {
+    for (const [name, t] of this.#conflicts) {
+      if (this.now() - t > RECENT_SECONDS) this.#conflicts.delete(name);
+    }
+    return [...this.#conflicts.keys()];
+  }
+
+  /** Newest first. */
+  get recentlyFailed() {
+    const from = this.now() - RECENT_SECONDS;
+    return this.census.dead.filter(({since}) => (since ?? 0) > from)
+      .sort((a, b) => (b.since ?? 0) - (a.since ?? 0));
+  }
+
+  get lackingKeys() { return [...new Set(this.keys?.keys.flatMap((key) => key.missing))]; }
+
+  /** Members by state, and the versions of the living, commonest first. */
+  get census() {
+    const {revision} = this;
+    if (this.#census.revision !== revision) this.#census = {revision, ...this.#count()};
+    return this.#census;
+  }
+
+  #count() {
+    /** @type {Record<Member['state'], Entry[]>} */
+    const states = {alive: [], suspect: [], dead: [], left: []};
+    /** @type {Map<string, number>} */
+    const versions = new Map();
+    for (const member of this.members.values()) {
+      const {state, version} = member;
+      states[state].push(member);
+      if (version && (state === 'alive' || state === 'suspect')) {
+        versions.set(version, (versions.get(version) ?? 0) + 1);
+      }
+    }
+    return {...states, versions: [...versions].sort((a, b) => b[1] - a[1])};
+  }
+}

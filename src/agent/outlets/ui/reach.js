@@ -1,0 +1,192 @@
+// Who reaches whom: the test on demand, and before it our own probes.
+import {deadline, describe, memberPath} from './api.js';
+import {natural} from './cluster.js';
+import {byId, el, fill, foreign, moveByArrows, printable, say, set} from './dom.js';
+import {clock, duration, millis} from './format.js';
+
+/**
+ * @typedef {{members: string[], rows: {from: string, us: (?number)[]}[],
+ *   findings?: string[]}} Result
+ * @typedef {[text: string, style: string, meaning: string]} Cell
+ */
+
+const MEMBERS = 32;
+const TAG_CHOICES = 50;
+const RATIOS = [1, 1.5, 3, 10, Infinity];
+const ESTIMATE_SECONDS = 300;
+
+/** @param {(?number)[]} figures */
+function median(figures) {
+  const sorted = figures.map(Number).filter(Boolean).sort((a, b) => a - b);
+  return sorted[sorted.length >> 1] ?? 1;
+}
+
+/** @param {?number} us @param {number} usual @returns {Cell} */
+function toCell(us, usual, mark = '') {
+  if (us === null) return ['·', 'muted', 'not measured'];
+  if (us === 0) return ['x', 'broken', 'not reached'];
+  const text = mark + millis(us);
+  return [text, `step${RATIOS.findIndex((ratio) => us <= ratio * usual)}`, `${text} ms`];
+}
+
+export class Reach {
+  // Those of our own row.
+  /** @type {string[]} */ namesInView = [];
+  /** @type {Map<string, {t: number, us: ?number}>} */ #estimates = new Map();
+  #table = /** @type {HTMLTableElement} */ (byId('reach-table'));
+  #choice = /** @type {HTMLSelectElement} */ (byId('reach-choice'));
+  #button = byId('reach-test');
+  #layout = '';
+  #tested = false;
+  #running = false;
+
+  /** @param {import('./app.js').Page} page */
+  constructor(page) {
+    this.page = page;
+    this.#button.onclick = () => this.#test();
+    this.#choice.onchange = () => this.draw();
+    this.#choice.onfocus = this.#choice.onpointerenter = () => this.#offerTags();
+    this.#offerTags();
+    moveByArrows(this.#table, 'tbody td', () => this.#table.rows[0].cells.length - 1);
+  }
+
+  draw() {
+    const {cluster, cluster: {self}} = this.page;
+    set(this.#button, 'aria-disabled', this.#running || !self?.writable);
+    fill(this.#button, this.#running ? 'Testing…' : 'Test now');
+    if (this.#tested || !self) return;
+    const names = this.namesInView = this.#choose();
+    const members = names.flatMap((name) => cluster.members.get(name) ?? []);
+    const usual = median(members.map(({rtt_us}) => rtt_us));
+    const figures = members.map(({name, state, rtt_us}) => state === 'dead' ? toCell(0, usual)
+      : rtt_us ? toCell(rtt_us, usual) : toCell(this.#estimates.get(name)?.us || null, usual, '~'));
+    const ages = members.map(/** @returns {Cell} */ ({answered}) =>
+      [answered ? duration(cluster.now() - answered) : '', 'muted', '']);
+    this.#drawTable('Not tested yet. This agent’s own round trips in ms; ~ is an estimate.' +
+      (self.writable ? '' : ' A test needs an agent with http_token_file.'),
+    names, [self.name, 'age'], [figures, ages]);
+  }
+
+  /** Fetches estimates for those whom we have not probed. */
+  async refresh() {
+    const {api, cluster} = this.page;
+    for (const [name, {t}] of this.#estimates) {
+      if (cluster.now() - t > ESTIMATE_SECONDS) this.#estimates.delete(name);
+    }
+    for (const name of this.namesInView) {
+      const member = cluster.members.get(name);
+      if (member?.state !== 'alive' || member.rtt_us) continue;
+      if (name === cluster.self?.name || this.#estimates.has(name)) continue;
+      const estimate = {t: cluster.now(), us: null};
+      this.#estimates.set(name, estimate);
+      try {
+        estimate.us = (await api.json(memberPath(name))).estimated_rtt_us;
+      } catch {
+        return;  // The cell stays without a figure.
+      }
+    }
+  }
+
+  #offerTags() {
+    const chosen = this.#choice.value;
+    const keys = new Set(this.page.view.members.flatMap(({tags}) => Object.keys(tags ?? {})));
+    const offered = new Set([...[...keys].sort().slice(0, TAG_CHOICES), chosen].filter(Boolean));
+    fill(this.#choice, new Option('troubled, then as filtered', ''),
+      ...[...offered].map((key) => new Option(`one for each ${printable(key)}`, key)));
+    this.#choice.value = chosen;
+  }
+
+  #choose() {
+    const {cluster, view} = this.page;
+    const tag = this.#choice.value;
+    if (tag) {
+      /** @type {Map<string, import('./cluster.js').Entry>} */
+      const byValue = new Map();
+      for (const member of view.members) {
+        const value = member.tags?.[tag];
+        if (typeof value !== 'string' || member.state !== 'alive') continue;
+        // Only members with a version answer a test.
+        if (!byValue.get(value)?.version) byValue.set(value, member);
+      }
+      return [...byValue.values()].slice(0, MEMBERS).map(({name}) => name);
+    }
+    const troubled = [...cluster.census.suspect, ...cluster.recentlyFailed];
+    const names = new Set([...troubled.map(({name}) => name),
+      ...troubled.map(({accusedBy}) => accusedBy).filter((name) => cluster.members.has(name)),
+      ...view.members.slice(0, MEMBERS).map(({name}) => name)]);
+    return [...names].slice(0, MEMBERS);
+  }
+
+  async #test() {
+    if (this.#running) return;
+    this.#running = true;
+    fill(byId('reach-error'));
+    this.draw();
+    await this.page.token.authorized(() => this.#run())
+      .catch((error) => fill(byId('reach-error'), say`The test failed: ${describe(error)}.`));
+    this.#running = false;
+    this.draw();
+  }
+
+  async #run() {
+    /** @type {Result} */
+    let result = {members: this.#choose(), rows: []};
+    const answers = this.page.api.stream('reach',
+      {method: 'POST', body: {members: result.members}, signal: deadline()});
+    for await (const {event, data} of answers) {
+      if (event === 'row') result.rows.push(data);
+      else result = {...result, ...data};
+      this.#drawResult(result);
+    }
+    if (!result.findings) throw new Error('the stream ended early');
+  }
+
+  /** @param {Result} result */
+  #drawResult({members, rows, findings}) {
+    this.#tested = true;
+    this.namesInView = [];
+    const usual = median(rows.flatMap(({us}) => us));
+    // One order for rows and columns keeps the diagonal.
+    const order = members.map((name, index) => {
+      const row = rows.find(({from}) => from === name)?.us;
+      const links = [...row ?? [], ...rows.map(({us}) => us[index])];
+      return {name, index, row, broken: links.filter((us) => us === 0).length};
+    }).sort((a, b) => b.broken - a.broken || (natural(a.name) < natural(b.name) ? -1 : 1));
+    /** @type {Cell} */
+    const missing = findings ? ['?', 'silent', 'did not answer'] : ['', '', 'no answer yet'];
+    const cells = order.map((from) => order.map((to) =>
+      from.row || from === to ? toCell(from.row?.[to.index] ?? null, usual) : missing));
+    const names = order.map(({name}) => name);
+    this.#drawTable(`From row to column, in ms. Tested at ${clock(this.page.cluster.now())}.`,
+      names, names, cells);
+    fill(byId('findings'), ...(findings ?? []).map((text) => el('li', {}, foreign(text))));
+    byId('legend').hidden = false;
+  }
+
+  /**
+   * Cells stay while the names do, and so does the focus.
+   * @param {string} caption @param {string[]} columns @param {string[]} rows
+   * @param {Cell[][]} cells
+   */
+  #drawTable(caption, columns, rows, cells) {
+    const table = this.#table;
+    const layout = JSON.stringify([columns, rows]);
+    if (layout !== this.#layout) {
+      this.#layout = layout;
+      /** @param {string} scope @param {string} name */
+      const head = (scope, name) => el('th', {scope, title: printable(name)}, foreign(name));
+      table.replaceChildren(
+        el('thead', {}, el('tr', {}, el('td'), ...columns.map((name) => head('col', name)))),
+        el('tbody', {}, ...rows.map((name, y) => el('tr', {}, head('row', name),
+          ...columns.map((_, x) => el('td', {tabindex: x + y ? '-1' : '0'}))))));
+    }
+    table.classList.toggle('own', !this.#tested);
+    fill(table.createCaption(), caption);
+    cells.forEach((row, y) => row.forEach(([text, style, meaning], x) => {
+      const cell = table.rows[y + 1].cells[x + 1];
+      if (cell.textContent !== text) cell.textContent = text;
+      set(cell, 'class', style);
+      if (meaning) set(cell, 'title', printable(`${rows[y]} to ${columns[x]}: ${meaning}`));
+    }));
+  }
+}
