@@ -81,7 +81,10 @@ wanted() {
     ports) packages | awk '$1 == "build" || $1 == "test" || $1 == "ports" {print $2}' ;;
     bench) packages | awk '$1 == "build" || $1 == "bench" {print $2}' ;;
     all) packages | awk '{print $2}' ;;
-    *) echo "usage: tools/deps.sh [--list] [build|deb|demo|test|check|ports|bench|all]" >&2 && exit 2 ;;
+    *)
+      echo "usage: tools/deps.sh [--list] [build|deb|demo|test|check|ports|bench|all]" >&2
+      exit 2
+      ;;
   esac
 }
 

@@ -48,7 +48,7 @@ export class AgentPanel {
     fill(byId('symptoms'), ...symptoms.length ? symptoms
       : [el('li', {}, sign('alive'), 'Healthy, never late, nothing dropped.')]);
     const seals = stats.primary_key_seals;
-    const share = `${count(seals)} of 2³¹ (${(100 * seals / SEALS_MAX).toFixed(1)} %)`;
+    const share = `${count(seals)} of 2³¹ (${(100 * seals / SEALS_MAX).toFixed(1)}%)`;
     fill(byId('agent-facts'), ...facts({
       version: `${self.version} on ${self.body}`,
       'running for': duration(self.t - self.started),

@@ -13,12 +13,13 @@ import {View} from './view.js';
 
 const TICK_MS = 1000;
 const DRAW_MS = 250;
-const LARGE_CLUSTER = 1000;  // Its events wait for the next tick.
+const BUSY_EVENTS = 4;  // After so many in one drawing, the next ones wait for the tick.
 
 export class Page {
   #timer = 0;
   #drawn = 0;
-  #hurried = false;
+  #undrawn = 0;
+  #busy = false;
 
   constructor() {
     this.api = new Api();
@@ -64,7 +65,8 @@ export class Page {
       return;
     }
     this.#drawn = performance.now();
-    this.#hurried = false;
+    this.#busy = this.#undrawn >= BUSY_EVENTS;
+    this.#undrawn = 0;
     this.#drawIn(TICK_MS);
     document.body.classList.toggle('loaded', this.cluster.members.size > 0);
     document.body.classList.toggle('frozen', this.feed.frozen);
@@ -73,8 +75,7 @@ export class Page {
   }
 
   #drawSoon() {
-    if (this.#hurried || this.cluster.members.size > LARGE_CLUSTER) return;
-    this.#hurried = true;
+    if (this.#undrawn++ || this.#busy) return;
     this.#drawIn(this.#drawn + DRAW_MS - performance.now());
   }
 

@@ -56,8 +56,10 @@ export function set(element, name, value) {
 /** @param {Element} parent @param {Node[]} nodes */
 export function arrange(parent, nodes) {
   const focused = document.activeElement;
-  const wanted = new Set(nodes);
-  for (const child of [...parent.children]) if (!wanted.has(child)) child.remove();
+  const places = new Map(nodes.filter((node) => node.parentNode).map((node, i) => [node, i]));
+  for (const child of [...parent.children]) if (!places.has(child)) child.remove();
+  // A child that goes far down is taken out. Else all that it passes would be laid out anew.
+  [...parent.children].forEach((child, i) => (places.get(child) ?? 0) > i + 8 && child.remove());
   let next = parent.firstChild;
   for (const node of nodes) {
     if (node === next) next = next.nextSibling;

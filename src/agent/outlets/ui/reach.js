@@ -164,29 +164,33 @@ export class Reach {
   }
 
   /**
-   * Cells stay while the names do, and so does the focus.
+   * Cells stay while the size does, and so does the focus.
    * @param {string} caption @param {string[]} columns @param {string[]} rows
    * @param {Cell[][]} cells
    */
   #drawTable(caption, columns, rows, cells) {
     const table = this.#table;
-    const layout = JSON.stringify([columns, rows]);
+    const layout = `${columns.length} by ${rows.length}`;
     if (layout !== this.#layout) {
       this.#layout = layout;
-      /** @param {string} scope @param {string} name */
-      const head = (scope, name) => el('th', {scope, title: printable(name)}, foreign(name));
       table.replaceChildren(
-        el('thead', {}, el('tr', {}, el('td'), ...columns.map((name) => head('col', name)))),
-        el('tbody', {}, ...rows.map((name, y) => el('tr', {}, head('row', name),
+        el('thead', {}, el('tr', {}, el('td'), ...columns.map(() => el('th', {scope: 'col'})))),
+        el('tbody', {}, ...rows.map((_, y) => el('tr', {}, el('th', {scope: 'row'}),
           ...columns.map((_, x) => el('td', {tabindex: x + y ? '-1' : '0'}))))));
     }
+    const heads = table.querySelectorAll('th');
+    [...columns, ...rows].forEach((name, i) => {
+      if (heads[i].title === printable(name)) return;
+      heads[i].title = printable(name);
+      fill(heads[i], foreign(name));
+    });
     table.classList.toggle('own', !this.#tested);
     fill(table.createCaption(), caption);
     cells.forEach((row, y) => row.forEach(([text, style, meaning], x) => {
       const cell = table.rows[y + 1].cells[x + 1];
       if (cell.textContent !== text) cell.textContent = text;
       set(cell, 'class', style);
-      if (meaning) set(cell, 'title', printable(`${rows[y]} to ${columns[x]}: ${meaning}`));
+      set(cell, 'title', meaning && printable(`${rows[y]} to ${columns[x]}: ${meaning}`));
     }));
   }
 }
