@@ -55,6 +55,8 @@ PUBLIC_LAYER = {
     "join.h": "cluster",
     "leader.h": "cluster",
     "members.h": "cluster",
+    "member_monitor.h": "cluster",
+    "prometheus.h": "cluster",
     "metadata.h": "cluster",
     "rendezvous.h": "cluster",
     "to_string.h": "cluster",
@@ -65,18 +67,19 @@ PUBLIC_LAYER = {
 PUBLIC_ONLY = {
     "src/capi": ["capi/", "runtime/posix/ready_flag.h"],
     "src/cli": ["cli/", "agent/", "base/key_text.h"],
-    "src/agent": ["agent/", "base/key_text.h", "base/text.h", "runtime/posix/replace_file.h",
-                  "runtime/sockets/fd.h", "wire/reader.h", "wire/value_scanner.h", "wire/writer.h"],
+    "src/agent": ["agent/", "base/key_text.h", "base/text.h", "base/utf8.h",
+                  "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/reader.h",
+                  "wire/value_scanner.h", "wire/writer.h"],
     "sim": ["sim/", "runtime/virtual/", "runtime/driver.h", "runtime/turn_buffers.h"],
     "examples": [],
 }
 
 # Who may include what is not ours: the beginning of the include, the files that may.
 THIRD_PARTY = {
-    "openssl/": ("src/envelope/cipher.", "tests/"),
+    "openssl/": ("src/envelope/cipher.", "src/agent/outlets/api/keys.cc", "tests/"),
     "zlib.h": ("src/envelope/",),
     "re2/": ("src/serf/pattern.cc",),
-    "ares": ("src/runtime/resolver/",),
+    "ares": ("src/runtime/resolver/", "tests/"),
     "liburing": ("src/runtime/io_uring/",),
     "asio": ("src/runtime/reactor/", "src/agent/", "include/gossipod/asio", "examples/", "tests/"),
     "boost/": ("src/agent/outlets/http/request_parser.cc", "include/gossipod/asio_names.h", "tests/"),

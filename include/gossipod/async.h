@@ -37,6 +37,9 @@ class GOSSIPOD_EXPORT Async {
                            Done<void> done);
   static void ping(const Gossipod& node, std::string_view member, std::stop_token cancel,
                    Done<Duration> done);
+  // Also one that is forgotten.
+  static void ping_at(const Gossipod& node, std::string_view member, const Endpoint& at,
+                      std::stop_token cancel, Done<Duration> done);
   // The next event, each to one who waits, in order. unsupported: a handler takes them.
   static void next_event(const Gossipod& node, std::stop_token cancel, Done<Event> done);
   // As Gossipod::wait_until; `holds` runs on the protocol's thread.

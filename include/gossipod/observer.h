@@ -113,6 +113,18 @@ struct Fact {
     // warning, or error: ours, votes. Somebody else has our name, and the members were asked whose
     // it is. An error: we have lost, and stop.
     serf_name_vote = 34,
+    // debug: member, took_ns, direct (0: only when asked again, through others or by stream). A
+    // probe of ours got a sign of life.
+    probe_answered = 35,
+    // debug: member, state, by, cause, confirmations, evidence (the numbers of `MemberState`,
+    // `Cause` and `Evidence`). Each change of a state, with all that is known of why.
+    state_changed = 36,
+    // debug: member. It has been gone for long, and is no longer in `Members::everyone`.
+    forgotten = 37,
+    // debug: member, status (the number of `serf::Status`; 0: it is reaped). Each change of it.
+    serf_status = 38,
+    // debug: members. The snapshot remembers so many, and they are tried now.
+    serf_rejoining = 39,
   };
   using Value = std::variant<std::uint64_t, std::int64_t, std::string_view>;
   using Field = std::pair<std::string_view, Value>;
@@ -121,6 +133,10 @@ struct Fact {
   Id id{};
   TimePoint at;
   std::span<const Field> fields;  // borrowed for the call
+
+  // The field of that name; empty, or 0, if there is none of that type.
+  [[nodiscard]] GOSSIPOD_EXPORT std::string_view text(std::string_view name) const;
+  [[nodiscard]] GOSSIPOD_EXPORT std::int64_t number(std::string_view name) const;
 };
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Fact::Level level);
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Fact::Id id);

@@ -12,29 +12,22 @@ namespace {
 
 constexpr std::size_t waiting_facts_max = 1 << 16;  // a join tells of all members in one turn
 
-std::string fact_field(const Fact& fact, std::string_view name) {
-  for (const auto& [key, value] : fact.fields) {
-    if (key == name) return std::visit([](auto held) { return fmt::format("{}", held); }, value);
-  }
-  return {};
-}
-
 std::string member_message(const Fact& fact) {
-  const std::string event = fact_field(fact, "event");
-  const std::string what = event.substr(event.find('-') + 1);
-  const bool forced = fact_field(fact, "forced") == "1";
+  const std::string_view event = fact.text("event");
+  const std::string_view what = event.substr(event.find('-') + 1);
+  const bool forced = fact.number("forced") == 1;
   const bool with_ip = forced || (what != "update" && what != "reap");
   return fmt::format("serf: EventMember{}{}{}: {}{}", upper_case(what.substr(0, 1)), what.substr(1),
-                     forced ? " (forced)" : "", fact_field(fact, "member"),
-                     with_ip ? " " + fact_field(fact, "ip") : "");
+                     forced ? " (forced)" : "", fact.text("member"),
+                     with_ip ? fmt::format(" {}", fact.text("ip")) : "");
 }
 
 std::string fact_message(const Fact& fact) {
   if (fact.id == Fact::Id::serf_member) return member_message(fact);
   if (fact.id == Fact::Id::serf_rejoined) {
     if (fact.level != Fact::Level::info) return "serf: Failed to re-join any previously known node";
-    return fmt::format("serf: Re-joined to previously known node: {}: {}",
-                       fact_field(fact, "member"), fact_field(fact, "address"));
+    return fmt::format("serf: Re-joined to previously known node: {}: {}", fact.text("member"),
+                       fact.text("address"));
   }
   std::string text = to_string(fact);
   text.erase(0, text.find(' ') + 1);  // the level
@@ -49,6 +42,10 @@ Log::Level fact_level(const Fact& fact) {
     case Fact::Id::updated:
     case Fact::Id::member_left:
       return Log::Level::debug;
+    case Fact::Id::probe_answered:  // for programs
+    case Fact::Id::state_changed:
+    case Fact::Id::serf_status:
+      return Log::Level::trace;
     default:
       return static_cast<Log::Level>(fact.level);
   }
@@ -57,6 +54,7 @@ Log::Level fact_level(const Fact& fact) {
 }  // namespace
 
 void FactLog::on_fact(const Fact& fact) noexcept {
+  if (!trace_ && fact_level(fact) == Log::Level::trace) return;
   if (waiting_ >= waiting_facts_max) {
     ++lost_;
     return;

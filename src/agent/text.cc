@@ -6,30 +6,10 @@
 #include <cstdint>
 #include <ctime>
 
+#include "base/utf8.h"
+
 namespace gossipod::agent {
 namespace {
-
-// How long the character at `at` is, and which; length 0: no character starts there.
-struct Character {
-  std::size_t length = 0;
-  std::uint32_t value = 0;
-};
-Character character_at(std::string_view bytes, std::size_t at) {
-  const auto lead = static_cast<std::uint8_t>(bytes[at]);
-  if (lead < 0x80) return {1, lead};
-  const std::size_t length = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : 2;
-  if (lead < 0xC2 || lead > 0xF4 || at + length > bytes.size()) return {};
-  std::uint32_t value = lead & (0xFFu >> (length + 1));
-  for (std::size_t i = 1; i < length; ++i) {
-    const auto next = static_cast<std::uint8_t>(bytes[at + i]);
-    if ((next & 0xC0) != 0x80) return {};
-    value = (value << 6) | (next & 0x3Fu);
-  }
-  constexpr std::array<std::uint32_t, 5> least{0, 0, 0x80, 0x800, 0x10000};
-  const bool surrogate = value >= 0xD800 && value <= 0xDFFF;
-  if (value < least[length] || surrogate || value > 0x10FFFF) return {};
-  return {length, value};
-}
 
 std::string from_utf16(std::string_view bytes, bool big_endian) {
   std::string text;

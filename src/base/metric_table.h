@@ -197,14 +197,14 @@ inline constexpr auto counter_table = std::to_array<CounterRow>({
     {Counter::probe_fallbacks, "probe_fallbacks", "probes", "probes answered by stream only"},
     {Counter::checks, "checks", "members",
      "members asked again by all ways, before anybody else hears that they may have failed"},
-    {Counter::checks_answered, "checks_answered", "members", "of them, those that answered"},
+    {Counter::checks_answered, "checks_answered", "members", "checked members that answered"},
     // The process is gone, or a firewall rejects what comes from here.
     {Counter::refusals, "refusals", "members",
-     "of them, those whose hosts refused connections to us and to others"},
+     "checked members whose hosts refused connections to us and to others"},
     {Counter::vetoes, "vetoes", "members",
-     "of them, those to which somebody else has an idle stream that stands"},
+     "refusing members to which somebody else has an idle stream that stands"},
     {Counter::pardons, "pardons", "members",
-     "of them, those that answered all the same: refusals do not count for 10 minutes"},
+     "refusing members that answered all the same: refusals do not count for 10 minutes"},
     {Counter::pings_relayed, "pings_relayed", "pings", "pings sent for others"},
     {Counter::acks_received, "acks_received", "messages", "acks received"},
     {Counter::nacks_received, "nacks_received", "messages", "nacks received"},
@@ -244,7 +244,7 @@ inline constexpr auto counter_table = std::to_array<CounterRow>({
     {Counter::differences_found, "differences_found", "digests",
      "pings and acks whose sender believed otherwise than we do"},
     {Counter::differences_explained, "differences_explained", "digests",
-     "of them, those in which it was clear what the sender had missed"},
+     "differences in which it was clear what the sender had missed"},
     {Counter::changes_told_again, "changes_told_again", "messages",
      "claims told again to who had missed them"},
     {Counter::user_messages_received, "user_messages_received", "messages",
@@ -277,7 +277,7 @@ inline constexpr auto gauge_table = std::to_array<GaugeRow>({
     {&Stats::members_left, "members_left", "members", "members that left, still remembered"},
     {&Stats::streams_open, "streams_open", "streams", "streams open"},
     // See `with_bonds`.
-    {&Stats::bonds, "bonds", "streams", "of them, idle ones kept to other members"},
+    {&Stats::bonds, "bonds", "streams", "idle streams kept to other members"},
     // Since it was added here. Their sum over the cluster must stay below 2^32: see
     // [SECURITY.md](../SECURITY.md).
     {&Stats::primary_key_seals, "primary_key_seals", "seals",

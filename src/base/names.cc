@@ -131,6 +131,11 @@ constexpr Name<Fact::Id> fact_names[] = {
     {Fact::Id::serf_file, "serf_file"},
     {Fact::Id::serf_rejoined, "serf_rejoined"},
     {Fact::Id::serf_name_vote, "serf_name_vote"},
+    {Fact::Id::probe_answered, "probe_answered"},
+    {Fact::Id::state_changed, "state_changed"},
+    {Fact::Id::forgotten, "forgotten"},
+    {Fact::Id::serf_status, "serf_status"},
+    {Fact::Id::serf_rejoining, "serf_rejoining"},
 };
 static_assert(gapless(fact_names));
 

@@ -4,6 +4,23 @@
 
 namespace gossipod::inline v0 {
 
+std::string_view Fact::text(std::string_view name) const {
+  for (const auto& [key, value] : fields) {
+    if (const auto* held = std::get_if<std::string_view>(&value); held && key == name) return *held;
+  }
+  return {};
+}
+
+std::int64_t Fact::number(std::string_view name) const {
+  for (const auto& [key, value] : fields) {
+    if (key != name) continue;
+    if (const auto* held = std::get_if<std::int64_t>(&value)) return *held;
+    if (const auto* held = std::get_if<std::uint64_t>(&value))
+      return static_cast<std::int64_t>(*held);
+  }
+  return 0;
+}
+
 std::string to_string(const Fact& fact) {
   std::string out = to_string(fact.level);
   out += ' ';

@@ -25,6 +25,12 @@ void append_word(std::string& out, std::string_view text);
 // Without the blanks and line ends around it.
 [[nodiscard]] std::string_view trimmed(std::string_view text);
 
+// What stands before the first `separator`, or all; `rest` is what follows it then.
+[[nodiscard]] std::string_view take_until(std::string_view& rest, char separator);
+
+// Of ASCII only.
+[[nodiscard]] std::string lower_case(std::string_view text);
+
 // What stands between commas, blanks and line ends; nothing of it is empty. Borrowed from `text`.
 [[nodiscard]] std::vector<std::string_view> list_items(std::string_view text);
 

@@ -8,6 +8,7 @@ gossipod_layer(cluster
     join/join.cc join/lookups.cc join/seed_sources.cc join/seeds.cc
     loop/dispatcher.cc loop/shared_loop.cc
     members/leader.cc members/members.cc members/members_builder.cc members/rendezvous.cc
+    monitoring/member_monitor.cc monitoring/prometheus.cc
     serf/serf.cc serf/serf_core.cc serf/state_files.cc)
 
 # Objects of their own: a program that has no Serf links neither that layer nor RE2.

@@ -48,6 +48,11 @@ void Async::ping(const Gossipod& node, std::string_view member, std::stop_token 
   node.impl_->call(cancel, std::move(done), &NodeCore::ping, std::string{member});
 }
 
+void Async::ping_at(const Gossipod& node, std::string_view member, const Endpoint& at,
+                    std::stop_token cancel, Done<Duration> done) {
+  node.impl_->call(cancel, std::move(done), &NodeCore::ping_at, std::string{member}, at);
+}
+
 void Async::next_event(const Gossipod& node, std::stop_token cancel, Done<Event> done) {
   node.impl_->call(cancel, std::move(done), &NodeCore::next_event);
 }

@@ -260,6 +260,11 @@ void NodeCore::ping(const PendingPointer<Duration>& pending, const std::string& 
   operate(outcome_to(pending), &swim::Node::ping, member);
 }
 
+void NodeCore::ping_at(const PendingPointer<Duration>& pending, const std::string& member,
+                       const Endpoint& at) {
+  operate(outcome_to(pending), &swim::Node::ping_at, Peer{at, member});
+}
+
 void NodeCore::add_key(const PendingPointer<void>& pending,
                        const std::shared_ptr<const Secret>& key) {
   const Members& members = members_.current();

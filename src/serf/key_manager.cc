@@ -78,7 +78,11 @@ void KeyManager::count(Round& round, const Reply& reply) const {
   }
   report.errors += said.result ? 0 : 1;
   if (!said.result || !said.message.empty()) report.messages[reply.from] = said.message;
-  for (const std::string_view key : items(said.keys)) ++report.keys[std::string{key}];
+  for (const std::string_view key : items(said.keys)) {
+    ++report.keys[std::string{key}];
+    auto& holders = report.holders[std::string{key}];
+    if (holders.empty() || holders.back() != reply.from) holders.push_back(reply.from);
+  }
   if (!said.primary.empty()) ++report.primary_keys[std::string{said.primary}];
 }
 
@@ -93,6 +97,7 @@ void KeyManager::end(Round& round) {
     const bool left = known && context_.node.member(*known).state == MemberState::left;
     if (left || round.answered.contains(name)) continue;
     report.messages[name] = "no response";
+    report.silent.push_back(name);
     ++report.nodes;
   }
   const std::string of_all = "/" + std::to_string(report.nodes) + " nodes reported ";

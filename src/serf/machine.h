@@ -60,6 +60,7 @@ class Machine final : private swim::Delegate {
   // Before the end: no event waits to be coalesced.
   void flush() { context_.events.on_deadline(never); }
   // There was no room for what came out.
+  void on_unwanted_message() { context_.drop("message", "it is of an unknown type"); }
   void on_overflow(std::string_view what) { context_.drop(what, "too much waits to be fetched"); }
 
   // --- Outputs

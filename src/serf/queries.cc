@@ -27,6 +27,14 @@ std::vector<std::string> filters_of(const QueryOptions& options) {
   return filters;
 }
 
+std::vector<std::string> named_nodes(const Query& query) {
+  for (const Bytes filter : items(query.filters)) {
+    const auto nodes = decode<NodeFilter>(filter);
+    if (nodes && nodes->value) return {nodes->value->begin(), nodes->value->end()};
+  }
+  return {};
+}
+
 bool has_large_filters(const Query& query) {
   std::size_t bytes = 0;
   for (const Bytes filter : items(query.filters)) bytes += filter.size();
@@ -141,7 +149,8 @@ bool Queries::take(const Query& query) {
                .ltime = query.ltime,
                .query = last_id_,
                .from = open.source,
-               .timeout = timeout});
+               .timeout = timeout,
+               .nodes = named_nodes(query)});
   }
   return (query.flags & Query::no_broadcast) == 0;
 }

@@ -16,6 +16,11 @@ void describe(Member& member, const swim::Identity& who) {
             who.versions()};
 }
 
+void tell_status(Context& context, std::string_view member, Status status) {
+  context.reporter.tell(context.now, Fact::Level::debug, Fact::Id::serf_status,
+                        {{"member", member}, {"status", static_cast<std::uint64_t>(status)}});
+}
+
 }  // namespace
 
 Roster::Roster(Context& context, Vivaldi& vivaldi, LamportTime remembered)
@@ -197,6 +202,7 @@ void Roster::set_status(Row& row, Status status) {
   const std::string& name = row.member.name;
   gone_.erase({std::exchange(row.reap_at, never), name});
   row.member.status = status;
+  tell_status(context_, name, status);
   row.prune = Prune::no;
   if (is_there(status) || name == context_.config.name) return;
   const bool failed = status == Status::failed;
@@ -212,6 +218,7 @@ void Roster::erase(Row& row, bool forced) {
   if (row.member.status == Status::failed) context_.record(name, {}, Status::none);
   tell(Event::Kind::member_reap, row.member, forced);
   gone_.erase({row.reap_at, name});
+  tell_status(context_, name, Status::none);
   vivaldi_.forget(name);
   rows_.erase(name);
 }

@@ -41,6 +41,7 @@ void Claims::begin(TimePoint now, IdentityRef self, Incarnation incarnation) {
     dissemination_.tell_of_ourselves(context_.self, 0, true);
   context_.reporter.count(Counter::claims_alive);
   context_.reporter.count(Counter::joins);
+  note_state(context_.self);
   tell(Event::Kind::join, context_.self);
 }
 
@@ -186,7 +187,10 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   lift_suspicion(member);
   table_.set_identity(member, std::move(identity));
   table_.set_incarnation(member, incarnation);
-  if (before != MemberState::alive) table_.set_state(member, MemberState::alive, now);
+  if (before != MemberState::alive) {
+    table_.set_state(member, MemberState::alive, now);
+    note_state(member);
+  }
   remember(now, member);
   context_.reporter.count(Counter::claims_alive);
   if (context_.config.level != Level::basic) {
@@ -337,6 +341,7 @@ void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
   if (cause == Cause::claim && context_.config.verification) hearsay_.push_back({member});
   context_.reporter.count(Counter::claims_suspect);
   note(now, Fact::Id::suspected, member, from->name());
+  note_state(member, from->name(), {cause});
   tell(Event::Kind::suspect, member, from, {cause});
 }
 
@@ -496,6 +501,7 @@ void Claims::let_rest(TimePoint now, MemberIndex member, Incarnation incarnation
   reconnect_.on_found(*from);
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, MemberState::left, now);
+  note_state(member, {}, {Cause::removal});
   remember(now, member, from);
   context_.reporter.count(Counter::claims_dead);
   spread_accusation(now, member, MemberState::left, from);
@@ -535,6 +541,7 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   context_.reporter.count(Counter::claims_dead);
   context_.reporter.count(Counter::leaves);
   note(now, said_so ? Fact::Id::member_left : Fact::Id::died, member, from->name());
+  note_state(member, from->name(), reason);
   tell(said_so ? Event::Kind::leave : Event::Kind::dead, member, from, reason);
 }
 
@@ -561,6 +568,18 @@ void Claims::give_up(TimePoint now, std::string_view accuser) {
 void Claims::note(TimePoint now, Fact::Id id, MemberIndex member, std::string_view by) {
   context_.reporter.tell(now, Fact::Level::info, id,
                          {{"member", table_[member].identity->name()}, {"by", by}});
+}
+
+void Claims::note_state(MemberIndex member, std::string_view by, const Reason& reason) {
+  if (!context_.reporter.wants(Fact::Level::debug)) return;
+  const Row& row = table_[member];
+  context_.reporter.tell(row.changed, Fact::Level::debug, Fact::Id::state_changed,
+                         {{"member", row.identity->name()},
+                          {"state", static_cast<std::uint64_t>(row.state)},
+                          {"by", by},
+                          {"cause", static_cast<std::uint64_t>(reason.cause)},
+                          {"confirmations", std::uint64_t{reason.confirmations}},
+                          {"evidence", static_cast<std::uint64_t>(reason.evidence)}});
 }
 
 void Claims::tell(Event::Kind kind, MemberIndex member, const IdentityRef& by,

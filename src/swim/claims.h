@@ -174,6 +174,7 @@ class Claims {
 
   // --- What the application and the log hear
   void note(TimePoint now, Fact::Id id, MemberIndex member, std::string_view by = {});
+  void note_state(MemberIndex member, std::string_view by = {}, const Reason& reason = {});
   void tell(Event::Kind kind, MemberIndex member, const IdentityRef& by = {},
             const Reason& reason = {});
   void refuse(TimePoint now, Counter counter, std::string_view member, std::string_view reason);

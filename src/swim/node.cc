@@ -378,7 +378,20 @@ void Node::ping(TimePoint now, OperationId operation, std::string_view name) {
   Parts& p = *parts_;
   const auto member = p.table.find(name);
   if (!member) return p.context.done(operation, unknown_member(name));
-  p.prober.ping(now, operation, *member);
+  p.prober.ping(now, operation, p.table[*member].identity);
+}
+
+void Node::ping_at(TimePoint now, OperationId operation, const Peer& peer) {
+  Parts& p = *parts_;
+  if (peer.name.empty() || peer.name.size() > limits::name_bytes_max) {
+    return p.context.done(operation, unknown_member(peer.name));
+  }
+  p.prober.ping(now, operation,
+                p.context.pool->intern({.name = peer.name,
+                                        .address = peer.endpoint.address(),
+                                        .port = peer.endpoint.port,
+                                        .metadata = {},
+                                        .versions = {}}));
 }
 
 void Node::remove(TimePoint now, OperationId operation, std::string_view name) {

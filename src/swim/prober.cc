@@ -143,6 +143,7 @@ bool Prober::on_ack(TimePoint now, TimePoint arrived, const wire::Ack& ack) {
     } else {
       answered_ = probe_->identity;
     }
+    tell_answer(now, *probe_, sample);
     succeed(now);
     return true;
   }
@@ -213,6 +214,7 @@ void Prober::judge(TimePoint now) {
     context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::stream_fallback,
                                    {{"member", probe.identity->name()}});
     context_.losses.on_sign(now);
+    tell_answer(now, probe, now - probe.started);
     return succeed(now);
   }
   context_.reporter.count(Counter::probes_failed);
@@ -245,8 +247,7 @@ void Prober::excuse(TimePoint now) {
   begin_ticking(now);
 }
 
-void Prober::ping(TimePoint now, OperationId operation, MemberIndex member) {
-  const IdentityRef& target = table_[member].identity;
+void Prober::ping(TimePoint now, OperationId operation, const IdentityRef& target) {
   pings_.push_back({.operation = operation,
                     .target = target,
                     .sequence = transmitter_.next_sequence(),
@@ -268,6 +269,13 @@ void Prober::expire_pings(TimePoint now) {
                                         std::string{ping.target->name()} + " did not answer"});
     return true;
   });
+}
+
+void Prober::tell_answer(TimePoint now, const Probe& probe, Duration took) {
+  context_.reporter.tell(now, Fact::Level::debug, Fact::Id::probe_answered,
+                         {{"member", probe.identity->name()},
+                          {"took_ns", std::int64_t{took.count()}},
+                          {"direct", std::uint64_t{!probe.asked_others}}});
 }
 
 void Prober::tell_health(TimePoint now, std::uint32_t before) {

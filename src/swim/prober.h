@@ -70,7 +70,7 @@ class Prober {
   [[nodiscard]] IdentityRef take_answered() { return std::exchange(answered_, IdentityRef{}); }
 
   // A ping the application asked for: one datagram, no consequences.
-  void ping(TimePoint now, OperationId operation, MemberIndex member);
+  void ping(TimePoint now, OperationId operation, const IdentityRef& target);
 
  private:
   struct Probe {
@@ -102,6 +102,7 @@ class Prober {
   [[nodiscard]] Duration until_others_are_asked() const;
   void judge(TimePoint now);
   void succeed(TimePoint now);
+  void tell_answer(TimePoint now, const Probe& probe, Duration took);
   void end_probe(TimePoint now);
   [[nodiscard]] std::optional<MemberIndex> next_target(TimePoint now);
   void expire_pings(TimePoint now);

@@ -13,6 +13,8 @@ void Reaper::reap(TimePoint now) {
     const Row& row = table_[member];
     if (!row.identity || member == context_.self || !is_gone(row.state)) continue;
     if (now - row.changed <= context_.config.gossip_to_the_dead) continue;
+    context_.reporter.tell(now, Fact::Level::debug, Fact::Id::forgotten,
+                           {{"member", row.identity->name()}});
     dissemination_.forget(member);
     table_.remove(member);
   }

@@ -189,7 +189,7 @@ class Install(unittest.TestCase):
         face = re.compile(r"(?:(?:vtable|typeinfo|typeinfo name|VTT) for )?gossipod::(?:v0::|"
                           r"swim::(?:Node|Identity|IdentityRef|IdentityPool)::|"
                           r"session::(?:SessionCore|Session<gossipod::swim::Node>)::|"
-                          r"serf::(?:Pattern::|distance\(|to_string\()|"
+                          r"serf::(?:Pattern::|distance\(|tags_of(?:\[abi:\w+\])?\(|to_string\()|"
                           r"session::check_keys\(|"
                           r"runtime::SocketEngine::)")
         strangers = [name for name in names if not face.match(name)

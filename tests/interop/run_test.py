@@ -130,7 +130,7 @@ class Signals(RunStory):
 
     def test_how_it_stops_is_its_own_affair(self):
         for code, kind in ((0, "leave"), (128 + signal.SIGTERM, "leave"), (5, "dead")):
-            witness, service = self.met(trapping("TERM", f"exit {code}"))
+            witness, service = self.met(trapping("TERM", f"kill $!; exit {code}"))
             service.wait(is_up, "up")
             service.signal(signal.SIGTERM)
             witness.wait_kind(kind, node="service")

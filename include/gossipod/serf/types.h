@@ -38,6 +38,9 @@ struct Member {
   Versions versions{};
 };
 
+// A message of SWIM below is Serf's if its first byte is less. Parts::handler gets the others.
+inline constexpr std::uint8_t message_types = 10;
+
 // Names a query that was asked of us, to respond to it.
 using QueryId = std::uint64_t;
 
@@ -53,14 +56,16 @@ struct Event {
     name_lost = 7,  // most members know somebody else by our name: the node stops
   };
   Kind kind = Kind::member_join;
-  std::vector<Member> members{};  // one, unless they are coalesced
-  std::string name{};             // user, query
-  std::string payload{};          // user, query: any bytes
-  LamportTime ltime = 0;          // user, query
-  bool coalesce = false;          // user
-  QueryId query = 0;              // query
-  std::string from{};             // query: who asks
-  Duration timeout{};             // query: how long it could be answered when it came
+  std::vector<Member> members{};     // one, unless they are coalesced
+  std::string name{};                // user, query
+  std::string payload{};             // user, query: any bytes
+  LamportTime ltime = 0;             // user, query
+  bool coalesce = false;             // user
+  QueryId query = 0;                 // query
+  std::string from{};                // query: who asks
+  Duration timeout{};                // query: how long it could be answered when it came
+  std::vector<std::string> nodes{};  // query: whom it names; none: all
+  TimePoint at{};                    // when it could first be fetched, by the clock of Fact::at
 };
 // Serf's words: "member-join", "user".
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Event::Kind kind);
@@ -92,10 +97,12 @@ struct KeyReport {
   std::size_t nodes = 0;  // that live
   std::size_t responses = 0;
   std::size_t errors = 0;
-  std::map<std::string, std::string> messages{};      // by member
-  std::map<std::string, std::size_t> keys{};          // list: base64, and how many have it
-  std::map<std::string, std::size_t> primary_keys{};  // list: how many seal with it
-  std::optional<Error> error{};                       // none: all have done it
+  std::map<std::string, std::string> messages{};              // by member
+  std::map<std::string, std::size_t> keys{};                  // list: base64, and how many have it
+  std::map<std::string, std::size_t> primary_keys{};          // list: how many seal with it
+  std::map<std::string, std::vector<std::string>> holders{};  // list: who has it
+  std::vector<std::string> silent{};                          // who did not respond
+  std::optional<Error> error{};                               // none: all have done it
 };
 
 // Events wait until none has come for `quiescent`, `period` at most; of each member, or of each

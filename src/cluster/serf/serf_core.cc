@@ -11,6 +11,7 @@ namespace {
 std::size_t bytes_in(const serf::Event& event) {
   constexpr std::size_t tag_overhead = 96;
   std::size_t bytes = event.name.size() + event.payload.size() + event.from.size();
+  for (const std::string& node : event.nodes) bytes += sizeof(std::string) + node.size();
   for (const serf::Member& member : event.members) {
     bytes += sizeof member + member.name.size();
     for (const auto& [key, value] : member.tags) bytes += tag_overhead + key.size() + value.size();
@@ -101,6 +102,7 @@ void SerfCore::post(std::function<void()> task) {
 std::optional<swim::Event> SerfCore::poll_event() {
   while (auto event = machine_->poll_node_event()) {
     if (event->operation != 0 || core_->has_handler()) return event;
+    if (event->kind == swim::Event::Kind::message) machine_->on_unwanted_message();
   }
   return std::nullopt;
 }
@@ -117,6 +119,7 @@ void SerfCore::hand_over() {
   bool any = false;
   while (auto event = machine_->poll_event()) {
     any = true;
+    event->at = loop_->loop().now();
     // What users send does not crowd out what becomes of members.
     std::size_t most = event->members.empty() ? event_bytes_ : 2 * event_bytes_;
     if (event->kind == serf::Event::Kind::name_lost) {

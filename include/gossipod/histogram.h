@@ -1,0 +1,48 @@
+// Histogram: how many times fell into each of some fixed buckets. No allocation, no lock.
+//
+// Threads: any.
+#pragma once
+
+#include <gossipod/assert.h>
+#include <gossipod/time.h>
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <initializer_list>
+#include <span>
+
+namespace gossipod::inline v0 {
+
+class Histogram {
+ public:
+  static constexpr std::size_t bounds_max = 15;
+
+  // The upper bound of each bucket, rising. One more bucket takes all above.
+  Histogram(std::initializer_list<Duration> bounds) : size_{bounds.size()} {
+    GOSSIPOD_ASSERT(size_ <= bounds_max && std::is_sorted(bounds.begin(), bounds.end()));
+    std::copy(bounds.begin(), bounds.end(), bounds_.begin());
+  }
+
+  void observe(Duration time) {
+    std::size_t bucket = 0;
+    while (bucket < size_ && bounds_[bucket] < time) ++bucket;
+    counts_[bucket].fetch_add(1, std::memory_order_relaxed);
+    sum_.fetch_add(std::max(time, Duration{}).count(), std::memory_order_relaxed);
+  }
+
+  [[nodiscard]] std::span<const Duration> bounds() const { return {bounds_.data(), size_}; }
+  // Of that bucket alone, from 0 to bounds().size().
+  [[nodiscard]] std::uint64_t count(std::size_t bucket) const { return counts_[bucket]; }
+  [[nodiscard]] Duration sum() const { return Duration{sum_.load()}; }
+
+ private:
+  std::size_t size_;
+  std::array<Duration, bounds_max> bounds_{};
+  std::array<std::atomic<std::uint64_t>, bounds_max + 1> counts_{};
+  std::atomic<Duration::rep> sum_{0};
+};
+
+}  // namespace gossipod::inline v0
