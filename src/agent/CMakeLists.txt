@@ -4,7 +4,7 @@ set(without "Without the command: -DGOSSIPOD_COMMAND=OFF")
 gossipod_need(fmt libfmt-dev ${without})
 gossipod_need(nlohmann_json nlohmann-json3-dev ${without})
 
-add_library(gossipod_agent STATIC local_socket.cc text.cc)
+add_library(gossipod_agent STATIC event_json.cc local_socket.cc text.cc)
 target_link_libraries(gossipod_agent PRIVATE gossipod_options PUBLIC
   gossipod_cluster fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)
 if(NOT GOSSIPOD_WITH_ASIO)
@@ -21,9 +21,7 @@ target_sources(gossipod_agent PRIVATE
 
 add_subdirectory(rpc)
 add_subdirectory(client)
-if(GOSSIPOD_WITH_OUTLETS)
-  add_subdirectory(outlets)
-endif()
+add_subdirectory(outlets)
 
 # Asio and JSON cost far more than our own lines, so each folder is compiled as one source.
 get_target_property(sources gossipod_agent SOURCES)

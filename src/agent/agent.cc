@@ -30,7 +30,8 @@ std::string event_title(const serf::Event& event) {
 }  // namespace
 
 Agent::Agent(asio::io_context& io, Console& console, Log& log, const CommandLine& command_line,
-             const Settings& settings, const NodeSetup& setup, Serf& node)
+             const Settings& settings, const NodeSetup& setup, Serf& node,
+             outlets::Outlets& outlets)
     : io_{io},
       console_{console},
       log_{log},
@@ -38,9 +39,10 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, const CommandLine
       settings_{settings},
       setup_{setup},
       node_{node},
+      outlets_{outlets},
       log_level_{*parse_level(settings.log_level)},
       configured_tags_{settings.tags},
-      tags_{io, node, setup.options.tags, settings.tags_file},
+      tags_{io, node, setup.options.tags, outlets::Outlets::tags(settings), settings.tags_file},
       joiner_{io, node, log, settings},
       discovery_{io, node, joiner_, log},
       telemetry_{io, [this] { return readings(); }},
@@ -53,6 +55,8 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, const CommandLine
 // --- The start
 
 Result<int> Agent::run() {
+  const auto addresses = outlets_.start(node_, setup_.config, *this);
+  if (!addresses) return addresses.error();
   if (auto started = start_log(); !started) return started.error();
   if (auto started = telemetry_.start(settings_); !started) return started.error();
   if (!settings_.discover.empty()) {
@@ -60,7 +64,7 @@ Result<int> Agent::run() {
   }
   const auto rpc_address = start_rpc();
   if (!rpc_address) return rpc_address.error();
-  print_banner(*rpc_address);
+  print_banner(*rpc_address, *addresses);
   scripts_.configure(settings_);
   watch_events();
   start_joining();
@@ -95,7 +99,8 @@ Result<std::string> Agent::start_rpc() {
   return address;
 }
 
-void Agent::print_banner(const std::string& rpc_address) {
+void Agent::print_banner(const std::string& rpc_address,
+                         const outlets::Outlets::Addresses& others) {
   const auto row = [&](std::string_view name, const auto& value) {
     console_.detail(fmt::format("{:>27}: {}", name, value));
   };
@@ -110,6 +115,7 @@ void Agent::print_banner(const std::string& rpc_address) {
   if (config.advertise) console_.detail("Advertise addr: " + in_quotes(to_string(advertised)));
   row("RPC addr", in_quotes(rpc_address));
   if (!settings_.rpc_socket.empty()) row("RPC socket", in_quotes(settings_.rpc_socket));
+  for (const auto& [name, address] : others) row(name, in_quotes(address));
   row("Encrypted", !config.keys.empty());
   row("Snapshot", !settings_.snapshot_path.empty());
   row("Profile", settings_.profile);
@@ -141,6 +147,7 @@ void Agent::keep_joining() {
 }
 
 void Agent::become_ready() {
+  outlets_.on_joined();
   if (!std::exchange(ready_, true)) tell_service_manager("READY=1\nSTATUS=Running");
 }
 
@@ -164,6 +171,7 @@ bool Agent::take_event() {
     shut_down();
     return true;
   }
+  if (outlets_.take(*event)) return true;
   log_.info("agent: Received event: " + event_title(*event));
   telemetry_.on_event(*event);
   scripts_.on_event(*event);
@@ -174,6 +182,9 @@ bool Agent::take_event() {
 Scripts::Hooks Agent::script_hooks() {
   Scripts::Hooks hooks;
   hooks.self = [this] { return serf::Member{.name = settings_.node_name, .tags = tags_.tags()}; };
+  hooks.started = [this](const serf::Event& event) {
+    outlets_.on_handed_over(event, outlets::Outlets::Receiver::handler);
+  };
   hooks.ran = [this](const std::string& command, Duration took) {
     telemetry_.on_script(command, took);
   };
@@ -217,6 +228,19 @@ void Agent::leave(SerfAsync::Done<void> done) {
 
 void Agent::shut_down() {
   asio::post(io_, [this] { drain(); });
+}
+
+void Agent::explain(const std::string& member, const SerfAsync::Done<std::string>& done) {
+  outlets_.explain(member, done);
+}
+
+void Agent::reach(const std::vector<std::string>& members,
+                  const SerfAsync::Done<std::string>& done) {
+  outlets_.reach(members, done);
+}
+
+void Agent::on_streamed(const serf::Event& event) {
+  outlets_.on_handed_over(event, outlets::Outlets::Receiver::rpc);
 }
 
 std::map<std::string, std::string> Agent::event_handlers() const {
@@ -309,6 +333,7 @@ void Agent::reload_tags(const serf::Tags& tags) {
 void Agent::begin_stopping() {
   if (phase_ != Phase::running) return;
   phase_ = Phase::leaving;
+  outlets_.on_leaving();
   tell_service_manager("STOPPING=1");
   joiner_.stop_retrying();
   discovery_.stop();
@@ -328,7 +353,8 @@ void Agent::drain() {
   phase_ = Phase::draining;
   while (take_event()) continue;
   if (scripts_.idle()) return finish(0);
-  server_.reset();  // a successor may want the port
+  server_.reset();  // a successor may want the ports
+  outlets_.stop();
   call_after(drain_timer_, settings_.script_stop_timeout, [this] { finish(0); });
 }
 

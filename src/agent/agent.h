@@ -1,6 +1,6 @@
 // Agent: a running node with all that surrounds it, from the banner to the exit code.
 //
-// Threads: the io_context's; the protocol has its own.
+// Threads: the io_context's; the protocol and the outlets have their own.
 #pragma once
 
 #include <gossipod/serf.h>
@@ -16,6 +16,7 @@
 #include "agent/console.h"
 #include "agent/discovery.h"
 #include "agent/joiner.h"
+#include "agent/outlets/outlets.h"
 #include "agent/rpc/server.h"
 #include "agent/scripts.h"
 #include "agent/signals.h"
@@ -29,8 +30,11 @@ class Agent final : private rpc::Backend {
  public:
   // Borrows all. The io_context must not run after this is destroyed.
   Agent(asio::io_context& io, Console& console, Log& log, const CommandLine& command_line,
-        const Settings& settings, const NodeSetup& setup, Serf& node);
-  ~Agent() override { node_.stop(); }
+        const Settings& settings, const NodeSetup& setup, Serf& node, outlets::Outlets& outlets);
+  ~Agent() override {
+    node_.stop();
+    outlets_.stop();
+  }
 
   // The exit code, or why it could not start.
   Result<int> run();
@@ -44,11 +48,15 @@ class Agent final : private rpc::Backend {
                    SerfAsync::Done<void> done) override;
   void leave(SerfAsync::Done<void> done) override;
   void shut_down() override;
+  void explain(const std::string& member, const SerfAsync::Done<std::string>& done) override;
+  void reach(const std::vector<std::string>& members,
+             const SerfAsync::Done<std::string>& done) override;
+  void on_streamed(const serf::Event& event) override;
   [[nodiscard]] std::map<std::string, std::string> event_handlers() const override;
 
   Result<void> start_log();
   Result<std::string> start_rpc();
-  void print_banner(const std::string& rpc_address);
+  void print_banner(const std::string& rpc_address, const outlets::Outlets::Addresses& others);
   void start_joining();
   void keep_joining();
   void become_ready();
@@ -75,6 +83,7 @@ class Agent final : private rpc::Backend {
   const Settings& settings_;  // as at the start
   const NodeSetup& setup_;
   Serf& node_;
+  outlets::Outlets& outlets_;
 
   Log::Level log_level_;
   serf::Tags configured_tags_;

@@ -32,8 +32,10 @@ Result<int> start_and_run(std::span<const std::string> words, const Keyring& cre
   }
   const auto settings = command_line->settings();
   if (!settings) return settings.error();
-  const auto setup = node_setup(*settings, credentials);
+  auto setup = node_setup(*settings, credentials);
   if (!setup) return setup.error();
+  for (const auto& [name, value] : outlets::Outlets::tags(*settings))
+    setup->options.tags[name] = value;
 
   Signals::block();  // the console's first line starts a thread
   for (const std::string& note : settings->notes) console.say(note);
@@ -48,10 +50,11 @@ Result<int> start_and_run(std::span<const std::string> words, const Keyring& cre
   Parts parts;
   parts.observer =
       std::make_shared<FactLog>(io, log, parse_level(settings->log_level) == Log::Level::trace);
+  outlets::Outlets outlets{io, log, *settings, parts};
   auto node =
       start_patiently([&] { return Serf::start(setup->config, setup->options, nullptr, parts); });
   if (!node) return start_error(*settings, node.error());
-  return Agent{io, console, log, *command_line, *settings, *setup, *node}.run();
+  return Agent{io, console, log, *command_line, *settings, *setup, *node, outlets}.run();
 }
 
 }  // namespace

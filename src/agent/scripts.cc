@@ -61,6 +61,7 @@ class Scripts::Queue {
       const auto started =
           run_->process.start(owner_.io_, command_, script_environment(event, owner_.hooks_.self()),
                               script_input(event));
+      owner_.hooks_.started(event);
       if (started) return watch_time();
       finish({to_string(started.error()), ""});
     }

@@ -22,6 +22,7 @@ class Scripts {
   struct Hooks {
     std::function<serf::Member()> self;
     std::function<void(const serf::Event& query, const std::string& response)> respond;
+    std::function<void(const serf::Event& event)> started;
     std::function<void(const std::string& command, Duration took)> ran;
   };
 

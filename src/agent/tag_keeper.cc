@@ -7,8 +7,13 @@
 
 namespace gossipod::agent {
 
-TagKeeper::TagKeeper(asio::io_context& io, Serf& node, serf::Tags tags, std::string file)
-    : io_{io}, node_{node}, tags_{std::move(tags)}, file_{std::move(file)} {}
+TagKeeper::TagKeeper(asio::io_context& io, Serf& node, serf::Tags tags, serf::Tags fixed,
+                     std::string file)
+    : io_{io},
+      node_{node},
+      tags_{std::move(tags)},
+      fixed_{std::move(fixed)},
+      file_{std::move(file)} {}
 
 void TagKeeper::change(Change change) {
   constexpr std::size_t changes_max = 256;
@@ -24,6 +29,7 @@ void TagKeeper::begin_first() {
   serf::Tags next = tags_;
   for (const std::string& name : changes_.front().remove) next.erase(name);
   for (const auto& [name, value] : changes_.front().set) next[name] = value;
+  for (const auto& [name, value] : fixed_) next[name] = value;
 
   const auto done = on_io<void>(io_, [this, before = tags_](const Result<void>& result) {
     const bool refused = !result && result.error().code == Errc::too_large;
@@ -42,7 +48,9 @@ void TagKeeper::end_first(const Result<void>& result) {
 }
 
 Result<void> TagKeeper::keep(const serf::Tags& tags) {
-  if (const auto written = file_.empty() ? Result<void>{} : write_tags_file(file_, tags);
+  serf::Tags stored = tags;
+  for (const auto& [name, value] : fixed_) stored.erase(name);
+  if (const auto written = file_.empty() ? Result<void>{} : write_tags_file(file_, stored);
       !written) {
     return Error{Errc::system, "", "Failed to write tags file: " + to_string(written.error())};
   }

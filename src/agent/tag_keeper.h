@@ -20,8 +20,8 @@ class TagKeeper {
     SerfAsync::Done<void> done{};
   };
 
-  // `file` may be empty.
-  TagKeeper(asio::io_context& io, Serf& node, serf::Tags tags, std::string file);
+  // `file` may be empty. The `fixed` ones of `tags` outlast each change, and are in no file.
+  TagKeeper(asio::io_context& io, Serf& node, serf::Tags tags, serf::Tags fixed, std::string file);
 
   [[nodiscard]] const serf::Tags& tags() const { return tags_; }
   void change(Change change);
@@ -34,6 +34,7 @@ class TagKeeper {
   asio::io_context& io_;
   Serf& node_;
   serf::Tags tags_;
+  serf::Tags fixed_;
   std::string file_;
   std::deque<Change> changes_;
 };

@@ -1,6 +1,7 @@
 #include "agent/text.h"
 
 #include <fmt/format.h>
+#include <gossipod/bytes.h>
 
 #include <array>
 #include <cstdint>
@@ -47,7 +48,9 @@ std::string escaped(std::string_view bytes) {
   std::string text;
   for (std::size_t at = 0; at < bytes.size();) {
     const Character c = character_at(bytes, at);
-    const bool control = c.value < 0x20 || (c.value >= 0x7F && c.value < 0xA0);
+    const bool control = c.value < 0x20 || (c.value >= 0x7F && c.value < 0xA0) ||
+                         (c.value >= 0x2028 && c.value <= 0x202E) ||
+                         (c.value >= 0x2066 && c.value <= 0x2069);
     const std::size_t length = c.length == 0 ? 1 : c.length;
     if (c.length == 0 || control) {
       for (std::size_t i = 0; i < length; ++i) {
@@ -71,10 +74,28 @@ std::string plain_text(std::string_view bytes) {
   return text;
 }
 
-std::string local_time(const char* format) {
-  const std::time_t now = std::time(nullptr);
+std::string to_hex(std::string_view bytes) {
+  return fmt::format("{:02x}", fmt::join(as_bytes(bytes), ""));
+}
+
+std::string digest(std::string_view bytes) {
+  std::uint64_t hash = 0xcbf29ce484222325U;
+  for (const std::uint8_t byte : as_bytes(bytes)) hash = (hash ^ byte) * 0x100000001b3U;
+  return fmt::format("{:016x}", hash);
+}
+
+bool is_same_token(std::string_view given, std::string_view expected) {
+  if (expected.empty()) return given.empty();
+  volatile std::size_t difference = given.size() ^ expected.size();
+  for (std::size_t i = 0; i < given.size(); ++i) {
+    difference = difference | static_cast<unsigned char>(given[i] ^ expected[i % expected.size()]);
+  }
+  return difference == 0;
+}
+
+std::string local_time(const char* format, std::time_t time) {
   std::tm parts{};
-  localtime_r(&now, &parts);
+  localtime_r(&time, &parts);
   std::array<char, 64> text{};
   return {text.data(), std::strftime(text.data(), text.size(), format, &parts)};
 }

@@ -1,108 +1,52 @@
 #include "cli/json_lines.h"
 
 #include <gossipod/metrics.h>
-#include <nlohmann/json.hpp>
 
 #include <chrono>
 #include <string>
 
+#include "agent/event_json.h"
 #include "base/key_text.h"
 #include "cli/text.h"
 
 namespace gossipod::cli {
 namespace {
 
-using Json = nlohmann::ordered_json;
-
-Json object(std::string_view kind) {
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  return {{"kind", kind}, {"t", std::chrono::duration<double>(now).count()}};
-}
-
-std::string line(const Json& json) {
-  // Names need not be UTF-8 either; what is not is replaced, so that every line is valid JSON.
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
-}
+using agent::Json;
+using agent::json_line;
+using agent::json_of_kind;
+using agent::set_member;
 
 template <class T>
 Json problem(const Result<T>& result) {
   return result ? Json{} : Json(to_string(result.error()));
 }
 
-void set_bytes(Json& into, const std::string& name, const std::string& bytes) {
-  if (is_utf8(bytes)) {
-    into[name] = bytes;
-  } else {
-    into[name + "_hex"] = to_hex(bytes);
-  }
-}
-
-void set_member(Json& into, const char* name, const Member& member) {
-  into[name] = member.name;
-  into["addr"] = to_string(member.endpoint);
-  set_bytes(into, "meta", member.metadata);
-  into["incarnation"] = member.incarnation.value();
-}
-
-void set_message(Json& into, const Event& event) {
-  into["from"] = to_string(event.from);
-  into["reliable"] = event.reliable;
-  into["size"] = event.data.size();
-  if (event.data.size() > shown_message_bytes) into["fnv1a"] = digest(event.data);
-  set_bytes(into, "data", event.data);
-}
-
 }  // namespace
 
 std::string JsonLines::ready(const Member& self) const {
-  Json json = object("ready");
+  Json json = json_of_kind("ready");
   json["name"] = self.name;
   json["addr"] = to_string(self.endpoint);
-  return line(json);
+  return json_line(json);
 }
 
 std::string JsonLines::gathered(std::size_t members) const {
-  Json json = object("gathered");
+  Json json = json_of_kind("gathered");
   json["members"] = members;
-  return line(json);
+  return json_line(json);
 }
 
 std::string JsonLines::event(const Event& event) const {
-  Json json = object(to_string(event.kind));
-  switch (event.kind) {
-    case Event::Kind::message:
-      set_message(json, event);
-      break;
-    case Event::Kind::refuted:
-      json["incarnation"] = event.member.incarnation.value();
-      break;
-    case Event::Kind::conflict:
-      set_member(json, "node", event.member);
-      json["other"] = to_string(event.other);
-      break;
-    default:
-      set_member(json, "node", event.member);
-      break;
-  }
-  if (!event.by.empty()) json["by"] = event.by;
-  if (event.kind == Event::Kind::dead) json["confirmations"] = event.confirmations;
-  if (event.evidence != Evidence::none) json["evidence"] = to_string(event.evidence);
-  return line(json);
+  return json_line(agent::event_json(event));
 }
 
 std::string JsonLines::joined(const Result<JoinReport>& report) const {
-  Json json = object("joined");
+  Json json = json_of_kind("joined");
   json["contacted"] = report ? report->contacted() : 0;
   json["error"] = problem(report);
-  if (report) {
-    Json seeds = Json::array();
-    for (const JoinReport::Seed& seed : report->seeds) {
-      seeds.push_back({{"address", seed.address},
-                       {"error", seed.error ? Json(to_string(*seed.error)) : Json{}}});
-    }
-    json["seeds"] = std::move(seeds);
-  }
-  return line(json);
+  if (report) json["seeds"] = agent::seeds_json(*report);
+  return json_line(json);
 }
 
 std::string JsonLines::members(std::span<const Member> members) const {
@@ -113,56 +57,56 @@ std::string JsonLines::members(std::span<const Member> members) const {
     row["state"] = to_string(member.state);
     list.push_back(std::move(row));
   }
-  Json json = object("members");
+  Json json = json_of_kind("members");
   json["list"] = std::move(list);
-  return line(json);
+  return json_line(json);
 }
 
 std::string JsonLines::sent(const Result<void>& result) const {
-  Json json = object("sent");
+  Json json = json_of_kind("sent");
   json["error"] = problem(result);
-  return line(json);
+  return json_line(json);
 }
 
 std::string JsonLines::pinged(std::string_view node, const Result<Duration>& round_trip) const {
-  Json json = object("pinged");
+  Json json = json_of_kind("pinged");
   json["node"] = node;
   json["us"] =
       round_trip ? Json(std::chrono::duration<double, std::micro>(*round_trip).count()) : Json{};
   json["error"] = problem(round_trip);
-  return line(json);
+  return json_line(json);
 }
 
 std::string JsonLines::left(const Result<void>& result) const {
-  Json json = object("left");
+  Json json = json_of_kind("left");
   json["error"] = problem(result);
-  return line(json);
+  return json_line(json);
 }
 
 std::string JsonLines::stats(const Stats& stats) const {
-  Json json = object("stats");
+  Json json = json_of_kind("stats");
   for_each_metric(stats,
                   [&](const Metric& metric) { json[std::string{metric.name}] = metric.value; });
   json["body"] = stats.body;
-  return line(json);
+  return json_line(json);
 }
 
 std::string JsonLines::keys(std::span<const std::vector<std::uint8_t>> keys) const {
-  Json json = object("keys");
+  Json json = json_of_kind("keys");
   json["list"] = Json::array();
   for (const auto& key : keys) json["list"].push_back(to_base64(key));
-  return line(json);
+  return json_line(json);
 }
 
 std::string JsonLines::removed(std::string_view node, const Result<void>& result) const {
-  Json json = object("removed");
+  Json json = json_of_kind("removed");
   json["node"] = node;
   json["error"] = problem(result);
-  return line(json);
+  return json_line(json);
 }
 
 std::string JsonLines::trace(const Fact& fact) const {
-  Json json = object("trace");
+  Json json = json_of_kind("trace");
   json["direction"] = fact.id == Fact::Id::message_sent ? "sent" : "received";
   json["incarnation"] = Json{};  // of what is no claim about a member
   for (const auto& [name, value] : fact.fields) {
@@ -175,14 +119,14 @@ std::string JsonLines::trace(const Fact& fact) const {
       json[key] = *integer;
     }
   }
-  return line(json);
+  return json_line(json);
 }
 
 std::string JsonLines::failed(std::string_view command, std::string_view why) const {
-  Json json = object("error");
+  Json json = json_of_kind("error");
   json["command"] = command;
   json["error"] = why;
-  return line(json);
+  return json_line(json);
 }
 
 }  // namespace gossipod::cli

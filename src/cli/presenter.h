@@ -15,8 +15,6 @@
 
 namespace gossipod::cli {
 
-inline constexpr std::size_t shown_message_bytes = 4096;  // to people; of a longer one its size
-
 class Presenter {
  public:
   virtual ~Presenter() = default;

@@ -9,28 +9,6 @@
 #include <cstdint>
 
 namespace gossipod::cli {
-namespace {
-
-std::uint8_t octet(std::string_view bytes, std::size_t at) {
-  return static_cast<std::uint8_t>(bytes[at]);
-}
-
-}  // namespace
-
-std::string to_hex(std::string_view bytes) {
-  std::string hex;
-  for (std::size_t at = 0; at < bytes.size(); ++at) hex += fmt::format("{:02x}", octet(bytes, at));
-  return hex;
-}
-
-std::string digest(std::string_view bytes) {
-  std::uint64_t hash = 0xcbf29ce484222325u;
-  for (std::size_t at = 0; at < bytes.size(); ++at) {
-    hash = (hash ^ octet(bytes, at)) * 0x100000001b3u;
-  }
-  return fmt::format("{:016x}", hash);
-}
-
 Result<Duration> parse_duration(std::string_view text, std::string_view field) {
   struct Unit {
     std::string_view name;

@@ -12,13 +12,11 @@
 
 namespace gossipod::cli {
 
+using agent::digest;
 using agent::escaped;
 using agent::is_utf8;
-
-[[nodiscard]] std::string to_hex(std::string_view bytes);
-
-// 64 bit FNV-1a in hex: names a message that is too long to show.
-[[nodiscard]] std::string digest(std::string_view bytes);
+using agent::shown_message_bytes;
+using agent::to_hex;
 
 // "200ms", "1s", "1.5s", "2m", "1h"; invalid_config with `field` for anything else.
 [[nodiscard]] Result<Duration> parse_duration(std::string_view text, std::string_view field);

@@ -18,6 +18,8 @@ struct Command {
 
 constexpr std::array commands{
     Command{"event", " [options] NAME [PAYLOAD]", "Send an event to all members", run_event},
+    Command{"explain", " [options] NODE", "Say why a member is suspected, failed or back",
+            run_explain},
     Command{"force-leave", " [options] NODE", "Say that a failed member has left", run_force_leave},
     Command{"info", " [options]", "Show an agent's counters, tags and handlers", run_info},
     Command{"join", " [options] ADDRESS...", "Make an agent join a cluster", run_join},
@@ -27,6 +29,7 @@ constexpr std::array commands{
     Command{"monitor", " [options]", "Follow an agent's log and events", run_monitor},
     Command{"query", " [options] NAME [PAYLOAD]", "Ask the members, and show their responses",
             run_query},
+    Command{"reach", " [options] [NODE...]", "Test which members reach each other", run_reach},
     Command{"reachability", " [options]", "Test whether all live members answer", run_reachability},
     Command{"rtt", " [options] NODE [NODE]", "Estimate the round trip between two members",
             run_rtt},

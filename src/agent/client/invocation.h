@@ -52,6 +52,7 @@ class Invocation {
 
 // The commands. Each returns its exit code.
 int run_event(Invocation& invocation);
+int run_explain(Invocation& invocation);
 int run_force_leave(Invocation& invocation);
 int run_info(Invocation& invocation);
 int run_join(Invocation& invocation);
@@ -60,6 +61,7 @@ int run_leave(Invocation& invocation);
 int run_members(Invocation& invocation);
 int run_monitor(Invocation& invocation);
 int run_query(Invocation& invocation);
+int run_reach(Invocation& invocation);
 int run_reachability(Invocation& invocation);
 int run_rtt(Invocation& invocation);
 int run_tags(Invocation& invocation);

@@ -43,6 +43,10 @@ int fail(std::string_view what, const Error& error) {
   return fail(std::string{what} + ": " + error.detail);
 }
 
+int unknown_format(std::string_view format) {
+  return fail("Encoding error: Invalid output format " + gossipod::quoted(format));
+}
+
 std::string columns(std::vector<Row> rows) {
   std::vector<std::size_t> widths;
   for (Row& row : rows) {

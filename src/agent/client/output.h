@@ -17,6 +17,7 @@ void print_line(std::string_view text);
 // The same to stderr. The exit code: 1.
 int fail(std::string_view text);
 int fail(std::string_view what, const Error& error);
+int unknown_format(std::string_view format);
 
 // Cells are escaped, trimmed, and padded to the widest of their column.
 using Row = std::vector<std::string>;

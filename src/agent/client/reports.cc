@@ -13,10 +13,6 @@
 namespace gossipod::agent::client {
 namespace {
 
-int unknown_format(std::string_view format) {
-  return fail("Encoding error: Invalid output format " + gossipod::quoted(format));
-}
-
 std::string members_text(const std::vector<rpc::MemberRecord>& members, bool detailed) {
   std::vector<Row> rows;
   for (const rpc::MemberRecord& member : members) {

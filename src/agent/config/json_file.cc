@@ -144,6 +144,12 @@ Result<JsonValue> parse_json(std::string_view bytes, const std::string& path) {
 }
 
 Result<JsonValue> read_json(const std::string& path) {
+  const auto bytes = read_small_file(path);
+  if (!bytes) return bytes.error();
+  return parse_json(*bytes, path);
+}
+
+Result<std::string> read_small_file(const std::string& path) {
   // A pipe is read, but a writer is not waited for.
   const runtime::Fd file{open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)};
   if (!file || fcntl(file.get(), F_SETFL, 0) != 0) return reading_error(path, errno);
@@ -152,7 +158,7 @@ Result<JsonValue> read_json(const std::string& path) {
     std::array<char, 4096> piece{};
     const ssize_t count = read(file.get(), piece.data(), piece.size());
     if (count < 0) return reading_error(path, errno);
-    if (count == 0) return parse_json(bytes, path);
+    if (count == 0) return bytes;
     bytes.append(piece.data(), static_cast<std::size_t>(count));
   }
   return Error{Errc::too_large, "",

@@ -27,6 +27,7 @@ struct JsonValue {
 // UTF-8, or UTF-16 with a byte-order mark. `path` is for errors.
 [[nodiscard]] Result<JsonValue> parse_json(std::string_view bytes, const std::string& path);
 [[nodiscard]] Result<JsonValue> read_json(const std::string& path);
+[[nodiscard]] Result<std::string> read_small_file(const std::string& path);  // up to 1 MiB
 
 [[nodiscard]] Result<serf::Tags> tags_of(const JsonValue& object, const std::string& path);
 // Sorted and indented, as Serf writes them.

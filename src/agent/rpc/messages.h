@@ -339,6 +339,26 @@ struct CoordinateRequest {
   static void fields(auto& self, auto visit) { visit("Node", self.node); }
 };
 
+// Two of our own. They are answered with what the JSON interface has.
+struct JsonResponse {
+  std::string json{};
+  static void fields(auto& self, auto visit) { visit("JSON", self.json); }
+};
+
+struct ExplainRequest {
+  static constexpr std::string_view command = "gossipod-explain";
+  using Response = JsonResponse;
+  std::string node{};
+  static void fields(auto& self, auto visit) { visit("Node", self.node); }
+};
+
+struct ReachRequest {
+  static constexpr std::string_view command = "gossipod-reach";
+  using Response = JsonResponse;
+  Strings nodes{};
+  static void fields(auto& self, auto visit) { visit("Nodes", self.nodes); }
+};
+
 // Whether it has a body nobody knows, so nothing behind it can be read.
 struct UnknownRequest : NoBody {};
 
@@ -347,7 +367,7 @@ using RequestBody =
                  JoinRequest, MembersRequest, FilteredMembersRequest, TagsRequest, StreamRequest,
                  MonitorRequest, StopRequest, LeaveRequest, QueryRequest, RespondRequest,
                  InstallKeyRequest, UseKeyRequest, RemoveKeyRequest, ListKeysRequest, StatsRequest,
-                 CoordinateRequest>;
+                 CoordinateRequest, ExplainRequest, ReachRequest>;
 
 struct Request {
   std::uint64_t seq = 0;

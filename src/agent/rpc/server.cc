@@ -1,67 +1,26 @@
 #include "agent/rpc/server.h"
 
 #include <gossipod/limits.h>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
 
 #include <algorithm>
-#include <asio/posix/stream_descriptor.hpp>
-#include <cerrno>
 #include <list>
 #include <utility>
 
-#include "agent/rpc/listening_socket.h"
+#include "agent/rpc/acceptor.h"
 #include "agent/rpc/session.h"
 
 namespace gossipod::agent::rpc {
 
-struct Server::State : std::enable_shared_from_this<State> {
-  struct Listener {
-    Listener(asio::io_context& io, ListeningSocket bound)
-        : socket{std::move(bound)}, watch{io, socket.descriptor()}, pause{io} {}
-    ~Listener() { watch.release(); }
-
-    ListeningSocket socket;
-    asio::posix::stream_descriptor watch;
-    asio::steady_timer pause;
-  };
-
+struct Server::State {
   explicit State(Session::Context shared) : context{std::move(shared)} {}
 
-  auto accept_later(Listener& listener) {
-    return [weak = weak_from_this(), &listener](const asio::error_code& error) {
-      if (const auto self = weak.lock(); self && !error) self->accept(listener);
-    };
-  }
-  void await_client(Listener& listener) {
-    listener.watch.async_wait(asio::posix::descriptor_base::wait_read, accept_later(listener));
-  }
-  void accept(Listener& listener);
   void begin_session(int descriptor, const SocketAddress& peer);
   bool make_room();
 
   Session::Context context;
-  std::list<Listener> listeners;
+  std::list<Acceptor> acceptors;
   std::vector<std::shared_ptr<Session>> sessions;  // the oldest first
 };
-
-// Not by Asio's acceptor: scripts would inherit its sockets.
-void Server::State::accept(Listener& listener) {
-  const SocketAddress& own = listener.socket.address();
-  SocketAddress peer;
-  const int descriptor =
-      ::accept4(listener.socket.descriptor(), peer.get(), &peer.size, SOCK_CLOEXEC);
-  if (descriptor >= 0) {
-    begin_session(descriptor, own.is_unix() ? own : peer);
-  } else if (errno != EAGAIN && errno != EINTR && errno != ECONNABORTED) {
-    // Out of descriptors, most likely. The client still waits, so trying at once would spin.
-    context.log.error("agent.ipc: Failed to accept client: " +
-                      own.failure("accept", "accept4", errno).detail);
-    listener.pause.expires_after(std::chrono::seconds{1});
-    return listener.pause.async_wait(accept_later(listener));
-  }
-  await_client(listener);
-}
 
 void Server::State::begin_session(int descriptor, const SocketAddress& peer) {
   Connection::Socket socket{context.io};
@@ -75,11 +34,6 @@ void Server::State::begin_session(int descriptor, const SocketAddress& peer) {
   if (error || !make_room()) {
     return context.log.warn("agent.ipc: Refused client " + peer.text() + ": " +
                             (error ? error.message() : "too many connections"));
-  }
-  if (!peer.is_unix()) {
-    const int on = 1;
-    ::setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
-    ::setsockopt(descriptor, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof(on));
   }
   ++context.counts.accepted;
   context.log.info("agent.ipc: Accepted client: " + peer.text());
@@ -118,7 +72,14 @@ Result<std::string> Server::listen(std::string_view address) {
     state_->context.log.warn("agent.ipc: Whoever reaches " + bound.text() +
                              " can read the keys and command the cluster; set rpc_auth");
   }
-  state_->await_client(state_->listeners.emplace_back(state_->context.io, *std::move(socket)));
+  state_->acceptors.emplace_back(
+      state_->context.io, *std::move(socket),
+      [this](int descriptor, const SocketAddress& peer) {
+        state_->begin_session(descriptor, peer);
+      },
+      [this](const Error& error) {
+        state_->context.log.error("agent.ipc: Failed to accept client: " + error.detail);
+      });
   return bound.text();
 }
 

@@ -29,6 +29,11 @@ class Backend {
   virtual void leave(SerfAsync::Done<void> done) = 0;
   // A client has asked to leave, and has had its answer or is gone.
   virtual void shut_down() = 0;
+  // As JSON; `done` is called on any thread.
+  virtual void explain(const std::string& member, const SerfAsync::Done<std::string>& done) = 0;
+  virtual void reach(const std::vector<std::string>& members,
+                     const SerfAsync::Done<std::string>& done) = 0;
+  virtual void on_streamed(const serf::Event& event) = 0;
   // "member-join:" or "user:deploy", and the command.
   [[nodiscard]] virtual std::map<std::string, std::string> event_handlers() const = 0;
 };

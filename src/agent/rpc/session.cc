@@ -18,16 +18,6 @@ std::string error_text(const Error& error) {
   return error.detail.empty() ? gossipod::to_string(error.code) : error.detail;
 }
 
-// Takes a time that depends only on the length of `given`.
-bool is_same_token(std::string_view given, std::string_view expected) {
-  if (expected.empty()) return given.empty();
-  volatile std::size_t difference = given.size() ^ expected.size();
-  for (std::size_t i = 0; i < given.size(); ++i) {
-    difference = difference | static_cast<unsigned char>(given[i] ^ expected[i % expected.size()]);
-  }
-  return difference == 0;
-}
-
 std::string base64_complaint(std::string_view text) {
   std::size_t at =
       text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/");
@@ -170,6 +160,20 @@ void Session::handle(const TagsRequest& request) {
                                answer_outcome("set tags"));
 }
 
+void Session::handle(const ExplainRequest& request) {
+  context_.backend.explain(request.node, answer_json());
+}
+
+void Session::handle(const ReachRequest& request) {
+  context_.backend.reach(request.nodes, answer_json());
+}
+
+SerfAsync::Done<std::string> Session::answer_json() {
+  return resume<std::string>([this](const Result<std::string>& json) {
+    answer(json ? "" : error_text(json.error()), JsonResponse{json.value_or("")});
+  });
+}
+
 void Session::handle(const StatsRequest&) {
   answer({}, stats_response(context_.node, context_.backend.event_handlers()));
 }
@@ -204,6 +208,7 @@ void Session::on_event(const serf::Event& event) {
     EventRecord record = event_record(event);
     if (event.kind == serf::Event::Kind::query) record.id.value = remember_query(event);
     send_record(seq, record);
+    context_.backend.on_streamed(event);
   }
 }
 

@@ -72,6 +72,9 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   void handle(const ListKeysRequest& request);
   void handle(const StatsRequest& request);
   void handle(const CoordinateRequest& request);
+  void handle(const ExplainRequest& request);
+  void handle(const ReachRequest& request);
+  SerfAsync::Done<std::string> answer_json();
 
   void await_hang_up();
   void run_key_action(serf::KeyAction action, std::string base64);

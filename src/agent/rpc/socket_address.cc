@@ -44,6 +44,11 @@ Result<std::vector<SocketAddress>> resolve_unix(std::string_view text) {
 
 }  // namespace
 
+std::string loopback_by_default(const std::string& address) {
+  const std::string port = address.substr(address.starts_with(':') ? 1 : 0);
+  return port.find_first_not_of("0123456789") == std::string::npos ? "127.0.0.1:" + port : address;
+}
+
 Result<std::vector<SocketAddress>> SocketAddress::resolve(std::string_view text) {
   if (text.starts_with(unix_scheme)) return resolve_unix(text);
   if (text.starts_with('/')) return bad_address(text, "a socket is written unix:PATH");

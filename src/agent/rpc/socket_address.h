@@ -31,4 +31,7 @@ struct SocketAddress {
   [[nodiscard]] Error failure(std::string_view operation, std::string_view call, int code) const;
 };
 
+// For the outlets: "7374" and ":7374" are "127.0.0.1:7374".
+[[nodiscard]] std::string loopback_by_default(const std::string& address);
+
 }  // namespace gossipod::agent::rpc

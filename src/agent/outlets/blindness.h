@@ -1,0 +1,51 @@
+// Blindness: whether we hear nobody, though there should be somebody. Consumers keep their last
+// list when they get an error, and drop it when they get an empty one.
+#pragma once
+
+#include <gossipod/time.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <optional>
+
+namespace gossipod::agent::outlets {
+
+class Blindness {
+ public:
+  using Time = std::chrono::steady_clock::time_point;
+
+  explicit Blindness(Duration longest) : longest_{longest} {}
+
+  // At the start: there are seeds, or members in the snapshot.
+  void expect_others(Time now) { until_ = now + longest_; }
+  // The only seed that answered may be ourselves.
+  void on_seed_answered() {
+    if (most_alive_ == 0) until_.reset();
+  }
+  // Counts of the others. `lost`: suspected or dead. `goodbye`: this change is a leave.
+  void on_members(Time now, std::size_t alive, std::size_t lost, bool goodbye) {
+    most_alive_ = std::max(most_alive_, alive);
+    if (alive > 0) {
+      until_.reset();
+    } else if (alive_ > 0 && most_alive_ >= too_many && lost >= too_many && !goodbye) {
+      until_ = now + longest_;
+    }
+    alive_ = alive;
+  }
+
+  // None: we are not blind.
+  [[nodiscard]] std::optional<Time> until(Time now) const {
+    return until_ > now ? until_ : std::nullopt;
+  }
+
+ private:
+  static constexpr std::size_t too_many = 3;  // to fail together by chance
+
+  Duration longest_;
+  std::size_t alive_ = 0;
+  std::size_t most_alive_ = 0;
+  std::optional<Time> until_;
+};
+
+}  // namespace gossipod::agent::outlets

@@ -1,0 +1,59 @@
+// Context: what all parts of the outlets share.
+//
+// Threads: that of `io`. Calls of the node that wait, the backend and the log are for `agent_io`'s.
+#pragma once
+
+#include <gossipod/member_monitor.h>
+#include <gossipod/serf.h>
+
+#include <asio/io_context.hpp>
+#include <asio/post.hpp>
+#include <atomic>
+#include <functional>
+#include <string>
+#include <utility>
+
+#include "agent/config/settings.h"
+#include "agent/outlets/directory.h"
+#include "agent/outlets/recorder.h"
+#include "agent/rpc/server.h"
+
+namespace gossipod::agent::outlets {
+
+struct EventDelays {
+  static Histogram buckets() {
+    using namespace std::chrono_literals;
+    return {1ms, 5ms, 25ms, 100ms, 500ms, 1s, 5s, 30s};
+  }
+  Histogram handler = buckets();
+  Histogram rpc = buckets();
+  Histogram http = buckets();
+};
+
+struct Context {
+  asio::io_context& io;
+  asio::io_context& agent_io;
+  const Settings& settings;
+  const Config& config;
+  const Serf& node;
+  const MemberMonitor& monitor;
+  rpc::Backend& backend;
+  Log& log;
+
+  const WallTime started = std::chrono::system_clock::now();
+  Directory directory{};
+  Recorder recorder{};
+  EventDelays delays{};
+  std::atomic<bool> leaving = false;
+
+  void on_agent(std::function<void()> call) const { asio::post(agent_io, std::move(call)); }
+  void warn(std::string message) const {
+    on_agent([&to = log, message = std::move(message)] { to.warn(message); });
+  }
+};
+
+[[nodiscard]] inline Error unknown_member(const std::string& name) {
+  return {Errc::unknown_member, "", "no member is called \"" + name + "\""};
+}
+
+}  // namespace gossipod::agent::outlets
