@@ -82,7 +82,9 @@ THIRD_PARTY = {
     "ares": ("src/runtime/resolver/", "tests/"),
     "liburing": ("src/runtime/io_uring/",),
     "asio": ("src/runtime/reactor/", "src/agent/", "include/gossipod/asio", "examples/", "tests/"),
-    "boost/": ("src/agent/outlets/http/request_parser.cc", "include/gossipod/asio_names.h", "tests/"),
+    "boost/": ("src/agent/outlets/http/request_parser.cc", "include/gossipod/asio_names.h",
+               "tests/"),
+    "page_files.inc": ("src/agent/outlets/api/page.cc",),  # CMake writes it
     "CLI/": ("src/cli/", "src/agent/", "sim/"),
     "fmt/": ("src/cli/", "src/agent/", "sim/", "include/gossipod/fmt.h", "tests/"),
     "spdlog/": ("include/gossipod/spdlog.h", "tests/"),

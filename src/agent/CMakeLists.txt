@@ -37,6 +37,12 @@ target_compile_options(gossipod_agent PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subo
 
 if(GOSSIPOD_INSTALL)
   set(GOSSIPOD_UNIT_DIR lib/systemd/system CACHE STRING "Where the unit for systemd is installed")
-  install(FILES ${PROJECT_SOURCE_DIR}/systemd/gossipod-agent.service
-    DESTINATION ${GOSSIPOD_UNIT_DIR})
+  set(unit_file ${PROJECT_SOURCE_DIR}/systemd/gossipod-agent.service)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${unit_file})
+  file(READ ${unit_file} unit)
+  if(NOT GOSSIPOD_WITH_OUTLETS)
+    string(REGEX REPLACE " \\\\\n  -http-addr[^\n]*" "" unit "${unit}")
+  endif()
+  file(CONFIGURE OUTPUT gossipod-agent.service CONTENT "@unit@" @ONLY)
+  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/gossipod-agent.service DESTINATION ${GOSSIPOD_UNIT_DIR})
 endif()

@@ -21,7 +21,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent.parent
 ARGS = argparse.Namespace()
 TOOLS = {"until", "openssl", "chmod", "cmake", "ldconfig", "apt-get", "c++", "pip", "serf",
-         "install", "systemctl", "journalctl"}
+         "install", "systemctl", "journalctl", "curl", "dig", "getent", "promtool"}
 
 
 def documents():

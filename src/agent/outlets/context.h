@@ -22,8 +22,8 @@ namespace gossipod::agent::outlets {
 
 struct EventDelays {
   static Histogram buckets() {
-    using namespace std::chrono_literals;
-    return {1ms, 5ms, 25ms, 100ms, 500ms, 1s, 5s, 30s};
+    using Ms = std::chrono::milliseconds;
+    return {Ms{1}, Ms{5}, Ms{25}, Ms{100}, Ms{500}, Ms{1000}, Ms{5000}, Ms{30'000}};
   }
   Histogram handler = buckets();
   Histogram rpc = buckets();

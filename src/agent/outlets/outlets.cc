@@ -42,7 +42,7 @@ struct Services {
         explainer{context},
         reach{context},
         dns{context.io, context.directory,
-            [&context](std::string message) { context.warn(std::move(message)); }},
+            [&context](const std::string& message) { context.warn("agent.dns: " + message); }},
         router{context, events, explainer, reach, dns} {}
 
   Result<Outlets::Addresses> listen(const Settings& settings) {

@@ -11,7 +11,7 @@ struct PageFile {
   std::string_view name, content_type, content;
 };
 constexpr auto page_files = std::to_array<PageFile>({
-#include "agent/outlets/page_files.inc"
+#include <page_files.inc>
 });
 
 }  // namespace
