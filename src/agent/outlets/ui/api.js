@@ -6,7 +6,7 @@
  *   tags?: Record<string, string>, meta?: string, meta_hex?: string, incarnation: number,
  *   since: ?number, by: ?string, accuser: ?string, confirmations: ?number, rtt_us: ?number,
  *   answered: ?number, lost: ?number, probes: ?number}} Member
- * @typedef {Member & {estimated_rtt_us: ?number, explanation: string[],
+ * @typedef {Member & {estimated_rtt_us: ?number, explanation: string,
  *   history: {t: number, kind: string, text: string}[]}} Story
  * @typedef {{members: Member[], next: ?string, event: string}} MemberPage
  * @typedef {{name: string, addr: string, version: string, body: string, health_score: number,

@@ -4,7 +4,7 @@ import {el, fill, foreign, printable, say, set} from './dom.js';
 import {clock, duration, facts, millis, timestamp} from './format.js';
 
 export class Details {
-  #history = el('div');
+  #history = el('div', {}, 'Asking…');
   #facts = el('dl', {class: 'facts'});
   #result = el('span', {id: 'action-result', role: 'status'});
   #actions = el('div', {class: 'actions'});
@@ -65,7 +65,7 @@ export class Details {
       if (request !== this.#requests) return;
       this.#story = story;
       const steps = story.history.map(({t, text}) => el('li', {}, timestamp(t), foreign(text)));
-      fill(this.#history, el('p', {}, foreign(story.explanation.join(' '))),
+      fill(this.#history, el('p', {}, foreign(story.explanation)),
         el('ol', {'aria-label': 'History, newest first'}, ...steps.reverse()));
       this.page.draw();
       if (request === 1) this.#reveal();
