@@ -41,6 +41,8 @@ class Output(unittest.TestCase):
         with Agent("a", "-event-handler", loud, prefix=blocked, ready=False) as a:
             wait_until(lambda: len(a.read("runs")) == 100, "3 MB of log")
             with Agent("b", "-join", a.address) as b:
+                a.prefix = []
+                a.wait_for_status("b")
                 self.assertEqual(a.stop(), 0)
                 b.wait_for_status("a", "left")
 

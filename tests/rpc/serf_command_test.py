@@ -22,6 +22,7 @@ VARYING = [
     (r"127\.0\.0\.1:\d+", "ADDRESS"),
     (r'("port": |"Port":)\w+', r"\1PORT"),
     (r"\d+\.\d+ (ms|sec)", "TIME"),
+    (r'(health_score( = |": "))\d+', r"\1SCORE"),  # a late turn raises it
     # By how a member was learned its IPv4 address has 4 bytes or 16.
     (r"(0x0, ){10}0xff, 0xff, ", ""),
 ]
@@ -117,7 +118,7 @@ def members(story):
 
 
 def force_leave(story):
-    a, b = story.pair("-profile=local")
+    a, b = story.pair()
     b.stop(signal.SIGKILL)
     story.run(a, "members", until="failed")
     story.run(a, "force-leave b")

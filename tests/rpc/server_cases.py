@@ -30,8 +30,8 @@ class Requests(Case):
         wait_until(lambda: names(client, Status="leaving|left") == ["db1"], "db1 to leave")
 
     def test_force_leave_and_prune(self):
-        a = self.agent("a", "-profile=local")
-        b = self.agent("b", "-profile=local", "-join", a.address)
+        a = self.agent("a")
+        b = self.agent("b", "-join", a.address)
         a.wait_for_status("b")
         b.stop(signal.SIGKILL)
         a.wait_for_status("b", "failed")
