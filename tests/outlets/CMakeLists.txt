@@ -1,0 +1,8 @@
+# The agent's HTTP side, from the outside.
+if(NOT COMMAND gossipod_agent_test OR NOT GOSSIPOD_WITH_OUTLETS)
+  return()
+endif()
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+
+gossipod_agent_test(integration_http integration http_test.py)
+gossipod_agent_test(interop_http interop stock_test.py)

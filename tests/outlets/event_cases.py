@@ -1,0 +1,112 @@
+"""The stream of events."""
+
+import signal
+
+from http_agent import HttpCase
+from http_wire import Client, request
+
+
+class Events(HttpCase):
+    def setUp(self):
+        self.a = self.agent("a")
+        self.others = self.stand_ins(self.a, {"witness": {}})
+
+    def follow(self, *parts):
+        return self.enterContext(self.a.events(*parts))
+
+    def flood(self, readers, count, size):
+        """In steps that the kernel holds, so that none is lost. Returns the events."""
+        events, step = [], 50_000 // (size + 1000)
+        for start in range(0, count, step):
+            names = [str(number) for number in range(start, min(count, start + step))]
+            for name in names:
+                self.others.user_event(name, b"x" * size)
+            for reader in readers:
+                heard = [reader.next() for _ in names]
+                self.assertEqual([event.data["name"] for event in heard], names)
+            events += heard
+        return events
+
+    def test_a_life_is_told_in_order(self):
+        start = self.a.get("/v1/members")["event"]
+        self.others.join({"b": {}})
+        stream, chosen = self.follow(f"?after={start}"), self.follow("?kind=dead&kind=reap")
+        self.assertEqual(stream.opening.headers["x-accel-buffering"], "no")
+        self.assertEqual(stream.line(), "retry: 2000")
+        self.others.join({"b": {"v": "2"}})
+        self.others.suspect("b", by="witness")
+        self.others.join({"b": {"v": "2"}})
+        self.others.fail("b")
+        self.others.join({"b": {}})
+        self.others.leave("b")
+        self.enterContext(Client(self.a.unix)).send(request("DELETE", "/v1/members/b?prune=true"))
+        events = [stream.next() for _ in range(9)]
+        self.assertEqual(
+            [(event.kind, event.data.get("member", {}).get("state")) for event in events],
+            [("join", "alive"), ("update", "alive"), ("suspect", "suspect"), ("alive", "alive"),
+             ("dead", "dead"), ("join", "alive"), ("leaving", "alive"), ("leave", "left"),
+             ("reap", None)])
+        process, first = start.split("-")
+        for number, event in enumerate(events, int(first) + 1):
+            self.assertEqual(event.id, f"{process}-{number}")
+            self.assert_has(event.data, kind=event.kind, node="b")
+        self.assertEqual(events[1].data["member"]["tags"], {"v": "2"})
+        self.assert_has(events[4].data, by="witness", cause="claim", addr=self.others.address)
+        self.assertEqual([chosen.next(), chosen.next()], [events[4], events[8]])
+
+    def test_refutations_and_conflicts(self):
+        stream = self.follow()
+        self.others.accuse_the_agent(by="witness")
+        self.assert_has(stream.next_of("refuted").data, by="witness")
+        self.others.claim_elsewhere("witness", "127.0.0.2")
+        self.assert_has(stream.next_of("conflict").data, node="witness",
+                        other=f"127.0.0.2:{self.others.port}")
+
+    def test_a_client_goes_on_where_it_was(self):
+        events = self.flood([self.follow()], 5, 1)
+        self.assertEqual(self.follow(f"?after={events[1].id}").next(), events[2])
+        # A browser comes back with the old URL and the new header.
+        for query in ("", f"?after={events[0].id}"):
+            self.assertEqual(self.follow(query, {"Last-Event-ID": events[2].id}).next(), events[3])
+        self.assertEqual(self.follow("?after=0&kind=user").next(), events[0])
+        self.assertEqual(self.follow("?after=0&last=2").next(), events[3])
+
+    def test_an_id_of_another_process_gives_a_reset(self):
+        old = self.a.get("/v1/members")["event"]
+        self.assertEqual(self.follow(f"?after={old}000").next().kind, "reset")
+        self.a.stop(signal.SIGKILL)
+        self.a.start()
+        self.flood([self.follow("?kind=user")], 5, 1)
+        stream = self.follow(f"?after={old}&kind=user")
+        self.assertEqual(stream.next().kind, "reset")
+        self.others.user_event("new")
+        self.assert_has(stream.next().data, name="new")
+
+    def forgets(self, count, size, kept):
+        events = self.flood([self.follow("?kind=user")], count, size)
+        self.assertEqual(self.follow(f"?after={events[0].id}").next().kind, "reset")
+        late = self.follow(f"?kind=user&after={events[-kept - 1].id}")
+        self.assertTrue([late.next() for _ in range(kept)] == events[-kept:])
+
+    def test_4096_events_are_remembered(self):
+        self.forgets(4100, 1, kept=4090)
+
+    def test_two_mebibytes_are_remembered(self):
+        self.forgets(270, 8000, kept=240)
+
+    def test_of_64_streams_a_stopped_one_is_closed_and_none_loses_an_event(self):
+        stopped, *readers = (self.follow("?kind=user") for _ in range(64))
+        self.assertEqual(self.a.call("GET", "/v1/events").outcome(), "503 too_many_streams")
+        events = self.flood(readers, 120, 8000)
+        heard = list(stopped)
+        self.assertLess(len(heard), len(events))
+        back = self.follow(f"?kind=user&after={heard[-1].id}")
+        self.assertTrue(heard + [back.next() for _ in events[len(heard):]] == events)
+
+        def status():
+            with Client(self.a.unix) as client:
+                client.send(request("GET", "/v1/events"))
+                return client.head().status
+        self.assertEqual(status(), 503)
+        back.close()
+        self.wait_for_equal(status, 200)

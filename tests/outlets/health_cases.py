@@ -1,0 +1,112 @@
+"""Liveness, readiness, and an agent that hears nobody."""
+
+import contextlib
+import json
+import signal
+
+from agents import free_address, wait_until
+from http_agent import HttpCase
+from metric_cases import samples, scrape
+
+THREE = {"b": {}, "c": {}, "d": {}}
+
+
+class Health(HttpCase):
+    def test_readiness_waits_for_members_and_liveness_does_not(self):
+        a = self.agent("a", "-ready-members=3")
+        for path in ("/livez", "/healthz"):
+            live = a.call("GET", path)
+            self.assertEqual((live.status, live.body), (200, b"ok\n"))
+            self.assertRegex(live.headers["content-type"], "^text/plain")
+        self.assertIn(b"[+]loop ok\n", a.call("GET", "/livez?verbose").body)
+        unready = a.call("GET", "/readyz?verbose")
+        self.assertEqual(unready.status, 503)
+        self.assertIn(b"[-]members 1 of 3\n", unready.body)
+        others = self.stand_ins(a, {"b": {}, "c": {}})
+        self.assertEqual(a.wait_for_answer("/readyz").body, b"ok\n")
+        others.fail("c")
+        self.assertEqual(a.call("GET", "/readyz").status, 503)
+
+    def test_who_leaves_is_live_but_not_ready(self):
+        def answers():  # None if the goodbye was over before we could ask
+            a = self.agent("a")
+            self.stand_ins(a, {"b": {}})
+            a.signal(signal.SIGTERM)
+            with contextlib.suppress(OSError, EOFError):
+                return (a.wait_for_answer("/readyz", 503).body, a.call("GET", "/livez").status,
+                        a.call("POST", "/v1/join", {"seeds": [a.address]}).outcome())
+        self.assertEqual(wait_until(answers, "answers while it leaves"),
+                         (b"not ready: leaving\n", 200, "409 leaving"))
+
+
+class Blindness(HttpCase):
+    def assert_blind(self, agent):
+        ready = agent.call("GET", "/readyz")
+        self.assertEqual((ready.status, ready.body), (503, b"not ready: blind\n"))
+        for path in ("/sd/prometheus", "/v1/members?tag=role=web"):
+            self.assertEqual(agent.call("GET", path).outcome(), "503 blind")
+        self.assertTrue(agent.get("/v1/self")["blind"])
+        self.assertEqual(agent.get("/v1/members")["members"][0]["name"], "a")
+        self.assertEqual(samples(scrape(agent))["gossipod_blind"], 1)
+        self.assertEqual(agent.call("GET", "/livez").status, 200)
+
+    def assert_sees(self, agent):
+        for path in ("/readyz", "/sd/prometheus"):
+            self.assertEqual(agent.call("GET", path).status, 200)
+        self.assertEqual(samples(scrape(agent))["gossipod_blind"], 0)
+
+    def test_until_a_seed_answers(self):
+        seed = free_address()
+        a = self.agent("a", "-retry-join", seed, "-retry-interval=1s", "-sd-file=t.json",
+                       "-sd-port=1", files={"t.json": '["old"]'})
+        self.assert_blind(a)
+        a.wait_for_line("Join failed", 3)
+        self.assertEqual(a.read("t.json"), '["old"]')
+        self.agent("b", address=seed)
+        a.wait_for_member("b")
+        self.assert_sees(a)
+        self.wait_for_equal(lambda: len(json.loads(a.read("t.json"))), 2)
+
+    def test_until_somebody_comes_if_the_snapshot_has_members(self):
+        a = self.agent("a", "-snapshot=snap", files={"snap": f"alive: b {free_address()}\n"})
+        self.assert_blind(a)
+        self.stand_ins(a, {"c": {}})
+        self.assert_sees(a)
+
+    def test_not_if_it_was_alone_before(self):
+        own = free_address()
+        self.assert_sees(self.agent("a", "-snapshot=snap", address=own,
+                                    files={"snap": f"alive: a {own}\n"}))
+
+    def test_when_three_have_failed_until_one_is_back(self):
+        a = self.agent("a")
+        others = self.stand_ins(a, THREE)
+        for name in THREE:
+            self.assert_sees(a)
+            others.fail(name)
+        self.assert_blind(a)
+        others.join({"c": {}})
+        self.assert_sees(a)
+
+    def test_not_when_two_have_failed(self):
+        a = self.agent("a")
+        others = self.stand_ins(a, {"b": {}, "c": {}})
+        others.fail("b")
+        others.fail("c")
+        self.assert_sees(a)
+
+    def test_not_when_all_said_goodbye(self):
+        a = self.agent("a")
+        others = self.stand_ins(a, THREE)
+        for name in THREE:
+            others.leave(name)
+        self.assert_sees(a)
+
+    def test_blind_max_ends_both_kinds(self):
+        a = self.agent("a", "-retry-join", free_address(), "-blind-max=300ms", "-sd-file=t.json")
+        wait_until(lambda: a.read("t.json"), "the targets")
+        self.assert_sees(a)
+        others = self.stand_ins(a, THREE)
+        for name in THREE:
+            others.fail(name)
+        a.wait_for_answer("/readyz")

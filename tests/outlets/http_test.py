@@ -1,0 +1,22 @@
+"""http_test.py [PART OF A NAME]: the agent's HTTP side, asked by a client of our own."""
+
+import sys
+
+import neighbours  # noqa: F401
+
+# isort: split
+from access_cases import Access
+from diagnosis_cases import Explain, Reach
+from event_cases import Events
+from health_cases import Blindness, Health
+from metric_cases import Metrics
+from protocol_cases import Protocol
+from resource_cases import Reads, Writes
+from runner import run
+from start_cases import Start
+from target_cases import Targets
+from text_cases import OddText
+
+if __name__ == "__main__":
+    sys.exit(run([Writes, Reach, Explain, Targets, Blindness, Health, OddText, Metrics, Events,
+                  Start, Reads, Access, Protocol], 6, *sys.argv[1:]))

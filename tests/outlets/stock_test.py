@@ -1,0 +1,21 @@
+"""stock_test.py [PART OF A NAME]: stock programs and bad clients, in a network of their own."""
+
+import os
+import subprocess
+import sys
+
+import neighbours  # noqa: F401
+
+# isort: split
+import sandbox
+from load_cases import Load
+from network_cases import ELSEWHERE, Elsewhere, Links
+from runner import run
+from stock_cases import Prometheus, Tools
+
+if __name__ == "__main__":
+    os.environ["PATH"] += ":/usr/sbin"
+    os.environ["no_proxy"] = "*"
+    sandbox.enter()
+    subprocess.run(["ip", "addr", "add", f"{ELSEWHERE}.1/24", "dev", "lo"], check=True)
+    sys.exit(run([Prometheus, Links, Tools, Elsewhere, Load], 7, *sys.argv[1:]))
