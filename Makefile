@@ -6,8 +6,9 @@ N ?= 50
 SEED ?=
 export JOBS
 
-.PHONY: help deps build examples reference test check nightly demo bench experiments fuzz coverage \
-        mutants interop-latest soak format format-check tidy lint install deb deb-check release clean
+.PHONY: help deps build examples reference test check nightly demo demo-page bench experiments fuzz \
+        coverage mutants interop-latest soak format format-check tidy lint install deb deb-check \
+        release clean
 .DEFAULT_GOAL := help
 
 help:  ## this list
@@ -46,6 +47,10 @@ nightly:  ## what needs patience, one after the other: other systems, packages, 
 
 demo: build  ## watch five nodes find each other, lose one, and notice
 	@build/release/bin/gossipod demo
+
+demo-page: build  ## the status page of twelve agents among which things go wrong, until Ctrl-C
+	@tools/deps.sh demo
+	@exec python3 -B tools/demo_page.py build/release/bin/gossipod
 
 bench:  ## measure, beside Go memberlist: one table, docs/performance.md (an hour on 2 cores)
 	@tools/deps.sh bench
@@ -95,7 +100,7 @@ tidy:  ## the house rules: arrows, includes, forbidden words
 	@python3 tools/tidy.py
 	@python3 tools/check_docs.py
 
-lint:  ## clang-tidy, ruff and mypy, on files that are new since the last release
+lint:  ## clang-tidy, ruff, mypy and tsc, on files that are new since the last release
 	@tools/deps.sh check
 	@python3 -B tools/lint.py
 

@@ -2,7 +2,7 @@
 
 /**
  * @typedef {'alive' | 'suspect' | 'dead' | 'left'} State
- * @typedef {{name: string, addr: string, state: State, leaving: boolean,
+ * @typedef {{name: string, name_hex?: string, addr: string, state: State, leaving: boolean,
  *   tags?: Record<string, string>, meta?: string, meta_hex?: string, incarnation: number,
  *   since: ?number, by: ?string, accuser: ?string, confirmations: ?number, rtt_us: ?number,
  *   answered: ?number, lost: ?number, probes: ?number}} Member

@@ -18,11 +18,12 @@ function toEntry(member) {
     member.meta || member.meta_hex || '';
   const accused = member.state === 'suspect' || member.state === 'dead';
   return {
-    ...member, pairs, tagText,
+    pairs, tagText,
     version: member.tags?.gossipod ?? '',
     accusedBy: (accused && (member.accuser || member.by)) || '',
     nameKey: natural(member.name),
     searchText: `${member.name} ${member.addr} ${tagText}`.toLowerCase(),
+    ...member,
   };
 }
 
@@ -48,7 +49,9 @@ export class Cluster {
 
   /** @param {Member[]} members */
   setMembers(members) {
-    this.members = new Map(members.map((member) => [member.name, toEntry(member)]));
+    // What is nearly in order is quick to sort for each drawing.
+    const entries = members.map(toEntry).sort((a, b) => (a.nameKey < b.nameKey ? -1 : 1));
+    this.members = new Map(entries.map((entry) => [entry.name, entry]));
     this.revision++;
   }
 

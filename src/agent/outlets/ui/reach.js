@@ -104,17 +104,18 @@ export class Reach {
       const byValue = new Map();
       for (const member of view.members) {
         const value = member.tags?.[tag];
-        if (typeof value !== 'string' || member.state !== 'alive') continue;
+        if (typeof value !== 'string' || member.state !== 'alive' || member.name_hex) continue;
         // Only members with a version answer a test.
         if (!byValue.get(value)?.version) byValue.set(value, member);
       }
       return [...byValue.values()].slice(0, MEMBERS).map(({name}) => name);
     }
-    const troubled = [...cluster.census.suspect, ...cluster.recentlyFailed];
-    const names = new Set([...troubled.map(({name}) => name),
-      ...troubled.map(({accusedBy}) => accusedBy).filter((name) => cluster.members.has(name)),
-      ...view.members.slice(0, MEMBERS).map(({name}) => name)]);
-    return [...names].slice(0, MEMBERS);
+    // An accuser follows its accused, so that a list that is cut short has some who answer.
+    const troubled = [...cluster.census.suspect, ...cluster.recentlyFailed].slice(0, MEMBERS)
+      .flatMap((member) => [member, cluster.members.get(member.accusedBy) ?? member]);
+    const shown = view.members.filter(({state}) => state === 'alive').slice(0, MEMBERS);
+    return [...new Set([...troubled, ...shown, ...view.members.slice(0, MEMBERS)])]
+      .filter(({name_hex}) => !name_hex).slice(0, MEMBERS).map(({name}) => name);
   }
 
   async #test() {
@@ -157,7 +158,7 @@ export class Reach {
     const cells = order.map((from) => order.map((to) =>
       from.row || from === to ? toCell(from.row?.[to.index] ?? null, usual) : missing));
     const names = order.map(({name}) => name);
-    this.#drawTable(`From row to column, in ms. Tested at ${clock(this.page.cluster.now())}.`,
+    this.#drawTable(`Tested at ${clock(this.page.cluster.now())}. Row to column, in ms.`,
       names, names, cells);
     fill(byId('findings'), ...(findings ?? []).map((text) => el('li', {}, foreign(text))));
     byId('legend').hidden = false;

@@ -1,0 +1,59 @@
+#!/usr/bin/env python3
+"""tools/demo_page.py, in a network of its own."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from urllib.request import ProxyHandler, Request, build_opener
+
+TESTS = Path(__file__).resolve().parent.parent
+sys.path += [str(TESTS / "agent"), str(TESTS / "chaos")]
+import sandbox  # noqa: E402
+from agents import OURS, PATIENCE, wait_until  # noqa: E402
+
+
+class Demo(unittest.TestCase):
+    def start(self, seconds):
+        self.folder = self.enterContext(tempfile.TemporaryDirectory())
+        self.demo = self.enterContext(subprocess.Popen(
+            [sys.executable, TESTS.parent / "tools/demo_page.py", OURS, f"--seconds={seconds}"],
+            env={**os.environ, "TMPDIR": self.folder}, stdout=subprocess.PIPE, text=True,
+            start_new_session=True))
+        self.addCleanup(self.demo.terminate)
+        self.url, self.token = (self.demo.stdout.readline().split()[1] for _ in range(2))
+
+    def get(self, path):
+        request = Request(self.url.removesuffix("ui/") + path,
+                          headers={"Authorization": f"Bearer {self.token}"})
+        with build_opener(ProxyHandler({})).open(request, timeout=PATIENCE) as answer:
+            return answer.read()
+
+    def assert_nothing_is_left(self):
+        self.assertEqual(0, self.demo.wait(PATIENCE))
+        self.assertRaises(ProcessLookupError, os.killpg, self.demo.pid, 0)
+        self.assertEqual([], os.listdir(self.folder))
+
+    def test_serves_twelve_members_until_ctrl_c(self):
+        self.start(seconds=1000)
+        self.assertIn(b"<title>gossipod", self.get("ui/"))
+        wait_until(lambda: len(json.loads(self.get("v1/members"))["members"]) == 12, "12 members")
+        self.assertEqual(1, len(json.loads(self.get("v1/keys"))["keys"]))  # needs the token
+        os.killpg(self.demo.pid, signal.SIGINT)
+        self.assert_nothing_is_left()
+
+    def test_makes_trouble_round_after_round_until_sigterm(self):
+        self.start(seconds=0.2)
+        for trouble in ("killed", "stopped", "leaves", "again", "returns", "killed", "stopped"):
+            self.assertTrue(any(trouble in line for line in self.demo.stdout), trouble)
+        self.demo.terminate()
+        self.assert_nothing_is_left()
+
+
+if __name__ == "__main__":
+    sandbox.enter()
+    unittest.main()

@@ -1,0 +1,36 @@
+"""What all cases of the page share: one browser, and what must hold after each."""
+
+import sys
+import unittest
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parent.parent / "agent"))
+from agents import Agent, free_address  # noqa: E402
+
+
+class PageAgent(Agent):
+    def __init__(self, name, *flags, **options):
+        self.http = free_address()
+        self.url = f"http://{self.http}/"
+        super().__init__(name, "-http-addr", self.http, *flags, **options)
+
+
+class PageCase(unittest.TestCase):
+    browser = None
+    options = None
+
+    def watch(self, root, refused=None):
+        """Checks at the end that the page asked only below `root`, and that the console has no
+        errors but failed requests that match `refused`. Call it after starting the servers."""
+        def check():
+            errors = self.browser.errors()
+            self.browser.driver.get("about:blank")
+            self.browser.errors()
+            requests = self.browser.requests()
+            self.assertIn(f"{root}v1/self", requests)
+            self.assertEqual([], [url for url in requests if not url.startswith(root)])
+            for error in errors:
+                self.assertTrue(refused, error)
+                self.assertRegex(error, f"Failed to load resource.*({refused})")
+        self.addCleanup(check)
+        return self.browser

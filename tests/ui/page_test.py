@@ -1,0 +1,36 @@
+#!/usr/bin/python3
+"""The status page in Chromium, in a network of its own. Further arguments are unittest's."""
+
+import argparse
+import contextlib
+import os
+import sys
+import unittest
+from pathlib import Path
+
+from agent_cases import WithAgents  # noqa: F401
+from browser import Browser
+from page_case import PageCase
+from stand_in_cases import WithStandIn  # noqa: F401
+
+ROOT = Path(__file__).resolve().parent.parent.parent
+sys.path.append(str(ROOT / "tests" / "chaos"))
+import sandbox  # noqa: E402
+
+
+class Files(unittest.TestCase):
+    def test_are_small(self):
+        files = (ROOT / "src/agent/outlets/ui").iterdir()
+        self.assertLessEqual(sum(file.stat().st_size for file in files), 80 * 1024)
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--screenshots", type=Path, default=ROOT / "build/dev/tests/ui")
+    parser.add_argument("--picture", type=Path, help="write the README's picture; needs pngquant")
+    PageCase.options, rest = parser.parse_known_args()
+    PageCase.options.screenshots.mkdir(parents=True, exist_ok=True)
+    sandbox.enter()
+    os.umask(0o077)  # for the files of tokens
+    with contextlib.closing(Browser()) as PageCase.browser:
+        unittest.main(argv=[sys.argv[0], *rest])
