@@ -1,0 +1,14 @@
+# The agent's DNS server: without sockets, as a process, and asked by stock programs.
+if(NOT TARGET gossipod_command OR NOT GOSSIPOD_WITH_OUTLETS)
+  return()
+endif()
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+
+set(sources protocol_test.cc rate_limiter_test.cc)
+set(links "")
+if(GOSSIPOD_WITH_CARES)
+  list(APPEND sources zone_test.cc)
+  set(links PkgConfig::cares)
+endif()
+gossipod_test(unit_dns USES agent LABELS unit SOURCES ${sources} LINKS ${links})
+gossipod_agent_test(interop_dns interop dns_test.py)

@@ -1,0 +1,17 @@
+"""Agents that serve DNS, asked by dig, by hand, and by the programs of docs/dns.md."""
+
+import sys
+from pathlib import Path
+
+sys.path += [str(Path(__file__).resolve().parent.parent / folder)
+             for folder in ("agent", "interop", "rpc", "hostile", "chaos", "outlets")]
+import sandbox  # noqa: E402
+from balancer_cases import Balancers  # noqa: E402
+from dig_cases import Dig  # noqa: E402
+from forwarder_cases import Forwarders  # noqa: E402
+from runner import run  # noqa: E402
+from socket_cases import Sockets  # noqa: E402
+
+if __name__ == "__main__":
+    sandbox.enter()
+    sys.exit(run([Balancers, Sockets, Forwarders, Dig], 6, *sys.argv[1:]))

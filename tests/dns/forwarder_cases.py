@@ -1,0 +1,81 @@
+"""Resolvers that forward the domain, and programs that ask through them."""
+
+import json
+
+from dns_case import DOMAIN, SERVICE, DnsCase, dig, fetch, output_of, snippet
+
+
+class Forwarders(DnsCase):
+    def setUp(self):
+        super().setUp()
+        self.server()
+        self.members = [self.web_member(2, "web.rack"), self.web_member(3)]
+
+    def wait_for_addresses(self, *addresses):
+        self.wait_for(lambda: dig(SERVICE, port=53).data == list(addresses), addresses)
+
+    def start_dnsmasq(self):
+        self.launch("dnsmasq", "--no-daemon", "--no-resolv", "--no-hosts", "--stop-dns-rebind",
+                    "-C", self.file("dnsmasq.conf", snippet("dnsmasq")))
+        self.wait_for_addresses("10.0.0.2", "10.0.0.3")
+
+    def with_local_resolver(self, *command):
+        """An empty /run hides the machine's name service cache."""
+        resolv = self.file("resolv.conf", "nameserver 127.0.0.1\noptions timeout:30\n")
+        nsswitch = self.file("nsswitch.conf", "hosts: dns\n")
+        script = ("mount -t tmpfs none /run; mount -t tmpfs none /etc;"
+                  f'cp {resolv} {nsswitch} /etc; exec "$@"')
+        return ["unshare", "--mount", "sh", "-ec", script, "sh", *command]
+
+    def check_forwarding(self):
+        for question in (f"web.rack.node.{DOMAIN}", f"web-3.node.{DOMAIN} TXT", f"{SERVICE} AAAA",
+                         f"_web._tcp.service.{DOMAIN} SRV", f"_web._tcp.{DOMAIN} SRV +tcp",
+                         f"web.role.tag.{DOMAIN}", f"db.service.{DOMAIN}"):
+            direct, forwarded = dig(question), dig(question, port=53)
+            self.assertEqual((direct.status, direct.data), (forwarded.status, forwarded.data),
+                             forwarded.text)
+        self.members[0].ask("tags", "-set", "role=db")
+        self.wait_for_addresses("10.0.0.3")
+        self.wait_for(lambda: dig(f"db.service.{DOMAIN}", port=53).data == ["10.0.0.2"], "db")
+
+    def test_dnsmasq(self):
+        self.start_dnsmasq()
+        self.check_forwarding()
+
+    def test_unbound(self):
+        # Strict minimisation gives up at the first name on the way that does not exist.
+        self.launch("unbound", "-d", "-c", self.file("unbound.conf", f"""
+            server:
+              username: ""
+              chroot: ""
+              pidfile: ""
+              directory: "{self.folder}"
+              use-syslog: no
+              qname-minimisation-strict: yes
+              use-caps-for-id: yes
+              local-zone: "." refuse
+              local-zone: "{DOMAIN}" transparent
+            {snippet("unbound")}"""))
+        self.wait_for_addresses("10.0.0.2", "10.0.0.3")
+        self.check_forwarding()
+
+    def test_glibc(self):
+        self.start_dnsmasq()
+        found = output_of(*self.with_local_resolver(*snippet("glibc").split()))
+        self.assertCountEqual([["10.0.0.2", SERVICE], ["10.0.0.3", SERVICE]],
+                              [line.split() for line in found.splitlines()])
+
+    def test_prometheus(self):
+        self.start_dnsmasq()
+        self.file("prometheus.yml", snippet("Prometheus"))
+        self.launch(*self.with_local_resolver(
+            "prometheus", "--config.file=prometheus.yml", "--storage.tsdb.path=data",
+            "--web.listen-address=127.0.0.1:9090"))
+
+        def targets():
+            status, body = fetch(9090, "/api/v1/targets")
+            return status == 200 and json.loads(body)["data"]["activeTargets"]
+
+        self.assertCountEqual(
+            [f"web.rack.node.{DOMAIN}:8080", f"web-3.node.{DOMAIN}:8080"],
+            [target["labels"]["instance"] for target in self.wait_for(targets, "targets")])

@@ -1,0 +1,168 @@
+"""Where the server listens, whom it answers, and clients that are slow or many."""
+
+import contextlib
+import socket
+import struct
+
+from agents import PATIENCE, wait_until
+from dns_case import DOMAIN, PORT, SERVICE, DnsCase, dig, output_of
+
+TRUNCATED = 0x200
+SRV = 33
+
+
+def query(number=1, name=f"ns.{DOMAIN}", kind=1):
+    labels = b"".join(bytes([len(label)]) + label for label in name.encode().split(b"."))
+    return struct.pack("!6H", number, 0, 1, 0, 0, 0) + labels + struct.pack("!B2H", 0, kind, 1)
+
+
+def framed(message):
+    return struct.pack("!H", len(message)) + message
+
+
+def answers_until_closed(link):
+    """Their ids."""
+    ids = []
+    with link.makefile("rb") as stream, contextlib.suppress(ConnectionResetError):
+        while size := stream.read(2):
+            ids.append(int.from_bytes(stream.read(int.from_bytes(size))[:2]))
+    return ids
+
+
+def open_clients():
+    """The ports of the clients whose connection the server holds."""
+    listed = output_of("ss", "-Htn", "state", "established", f"sport = :{PORT}")
+    return {int(line.rpartition(":")[2]) for line in listed.splitlines()}
+
+
+class Sockets(DnsCase):
+    def connect(self, source="127.0.0.1", kind=socket.SOCK_STREAM):
+        link = self.enterContext(socket.socket(type=kind))
+        link.settimeout(PATIENCE)
+        link.bind((source, 0))
+        link.connect(("127.0.0.1", PORT))
+        return link
+
+    def test_bad_settings_stop_the_start(self):
+        self.enterContext(socket.create_server(("127.0.0.1", 1001)))
+        self.enterContext(socket.socket(type=socket.SOCK_DGRAM)).bind(("127.0.0.1", 1002))
+        for key, value, why in (
+                ("dns_addr", ["1001"], "tcp.*in use"),
+                ("dns_addr", ["1002"], "udp.*in use"),
+                ("dns_addr", ["65536"], "invalid port"),
+                ("dns_addr", ["unix:dns"], "host:port"),
+                ("dns_addr", ["0.0.0.0:53"], "set dns_allow"),
+                ("dns_allow", ["10.0.0.0/33"], "33"),
+                ("dns_domain", "a..b", "labels"),
+                ("dns_domain", "a." * 107 + "aa", "215 bytes"),
+                ("dns_ttl", "61s", "60s"),
+                ("dns_ttl", "500ms", "whole seconds"),
+                ("dns_service_tag", "", "a tag"),
+                ("dns_port_tag", "", "a tag")):
+            agent = self.agent("a", config={"dns_addr": ["0"], key: value}, ready=False)
+            self.assertEqual(1, agent.wait())
+            self.assertRegex(agent.output(), rf"{key}: .*{why}.*config\.json")
+
+    def test_a_wildcard_answers_from_the_address_asked(self):
+        agent = self.agent("a", "-dns-addr=0.0.0.0:0", "-dns-addr=[::]:53",
+                           "-dns-allow=10.0.0.0/24", "-dns-allow=fd00::/64")
+        chosen = agent.wait_for_line(r"DNS addr: '0.0.0.0:(\d+)")[1]
+        for server, port, options in (("10.0.0.9", chosen, "A -b 10.0.0.2"),
+                                      ("10.0.0.9", 53, "A -b 10.0.0.2"),
+                                      ("fd00::2", 53, "AAAA -b fd00::1")):
+            for transport in ("+notcp", "+tcp"):
+                reply = dig(f"ns.{DOMAIN} {options} {transport}", server, port)
+                self.assertEqual([server], reply.data, reply.text)
+
+    def test_only_allowed_networks_are_answered(self):
+        self.server("-dns-allow=10.0.1.0/24")
+        self.agent("default", "-dns-addr=53")
+        for port, source, status in ((PORT, "10.0.1.5", "NOERROR"), (PORT, "10.0.2.5", "REFUSED"),
+                                     (PORT, "127.0.0.1", "REFUSED"), (53, "10.0.1.5", "REFUSED")):
+            for transport in ("+notcp", "+tcp"):
+                self.assertEqual(status, dig(f"{DOMAIN} -b {source} {transport}", port=port).status)
+
+    def test_the_rate_limit_sends_clients_to_tcp(self):
+        self.server("-dns-allow=10.0.0.0/16")
+        link = self.connect("10.0.1.5", socket.SOCK_DGRAM)
+        answers = []
+
+        def limited():
+            for _ in range(50):
+                link.send(query())
+            for _ in range(50):
+                flags, _, records = struct.unpack_from("!3H", link.recv(512), 2)
+                answers.append(records)
+                if flags & TRUNCATED:
+                    return True
+            return False
+
+        wait_until(limited, "an answer with TC")
+        self.assertEqual(([1] * 100, 0), (answers[:100], answers[-1]))
+        self.assertEqual(["127.0.0.1"], dig(f"ns.{DOMAIN} -b 10.0.1.5 +tcp").data)
+
+    def test_what_is_no_query_gets_no_answer(self):
+        self.server()
+        datagrams = self.connect(kind=socket.SOCK_DGRAM)
+        for message in (b"", query()[:11], b"\0\1\x80" + query()[3:]):
+            datagrams.send(message)
+            link = self.connect()
+            link.sendall(framed(message))
+            self.assertEqual([], answers_until_closed(link))
+        datagrams.send(query(7))
+        self.assertEqual(b"\0\7", datagrams.recv(512)[:2])
+
+    def test_an_oversized_query_ends_the_connection(self):
+        self.server()
+        for size, answered in ((4096, [1]), (4097, [])):
+            link = self.connect()
+            link.sendall(framed(query().ljust(size, b"\0")) + framed(b""))
+            self.assertEqual(answered, answers_until_closed(link))
+
+    def test_queries_in_pieces_and_in_a_row(self):
+        self.server()
+        link = self.connect()
+        link.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        for byte in framed(query(0)):
+            link.send(bytes([byte]))
+        link.sendall(b"".join(framed(query(number)) for number in range(1, 200)))
+        link.shutdown(socket.SHUT_WR)
+        self.assertEqual(list(range(200)), answers_until_closed(link))
+
+    def test_clients_that_stall_are_closed(self):
+        self.crowd(200, "-dns-addr", PORT)
+        silent, slow, deaf = self.connect(), self.connect(), self.connect()
+        deaf.sendall(framed(query(1, SERVICE, SRV)) * 600)
+        slow.sendall(struct.pack("!H", 4096))
+        self.assertEqual("NOERROR", dig(f"{SERVICE} +tcp").status)
+
+        def slow_is_closed():
+            try:
+                slow.send(b"\0")
+            except ConnectionError:
+                return True
+            return False
+
+        wait_until(slow_is_closed, "the end of a client that sends single bytes")
+        self.assertEqual([], answers_until_closed(silent))
+        wait_until(lambda: not open_clients(), "the end of a client that does not read")
+        self.assertLess(len(answers_until_closed(deaf)), 600)
+
+    def test_too_many_connections_close_strangers_then_the_oldest(self):
+        self.server()
+
+        def newest_stay():  # tried again if the machine stalls for the idle time
+            links = [self.connect() for _ in range(100)]
+            stranger = self.connect("10.0.1.5")
+            self.assertEqual([], answers_until_closed(stranger))
+            return open_clients() == {link.getsockname()[1] for link in links[-64:]}
+
+        self.assertTrue(any(newest_stay() for _ in range(3)))
+        self.assertEqual("NOERROR", dig(f"{DOMAIN} +tcp").status)
+
+    def test_the_agent_stops_with_a_connection_open(self):
+        agent = self.server()
+        link = self.connect()
+        link.sendall(framed(query()) + b"\0")
+        self.assertTrue(link.recv(512))
+        self.assertEqual(0, agent.stop())
