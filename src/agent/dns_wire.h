@@ -1,12 +1,13 @@
 // Numbers and names as DNS writes them (RFC 1035). As text, names have no dot at their end.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <initializer_list>
 #include <string>
 #include <string_view>
 #include <utility>
+
+#include "base/text.h"
 
 namespace gossipod::agent {
 
@@ -84,10 +85,8 @@ inline std::string dns_numbers(std::initializer_list<std::size_t> numbers) {
 inline std::string dns_name(std::string_view name) {
   std::string out;
   while (!name.empty()) {
-    const std::size_t dot = std::min(name.find('.'), name.size());
-    const std::string_view label = name.substr(0, std::min(dot, dns_label_bytes_max));
+    const std::string_view label = take_until(name, '.').substr(0, dns_label_bytes_max);
     if (!label.empty()) out.append(1, static_cast<char>(label.size())).append(label);
-    name.remove_prefix(std::min(dot + 1, name.size()));
   }
   return out + '\0';
 }

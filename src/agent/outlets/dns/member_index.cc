@@ -92,7 +92,7 @@ void MemberIndex::add(const MemberRecord& member) {
   if (const auto port = tags.find(options_.port_tag); port != tags.end())
     host.service_port = parse_port(port->second);
 
-  const std::string node = fold_case(member.name) + ".node";
+  const std::string node = lower_case(member.name) + ".node";
   host.shadowed = find(node) != nullptr;
   const bool named = !host.shadowed && is_valid_name(full_name(node));
   const std::string target = full_name(named ? node : address_name(host.endpoint));
@@ -118,7 +118,7 @@ MemberIndex::Hosts::iterator MemberIndex::remove(Hosts::iterator place) {
 std::set<std::string> MemberIndex::names_of(const std::string& member, const Host& host) const {
   std::set<std::string> names{address_name(host.endpoint), reverse_name(host.endpoint) + '.'};
   const auto add_if_valid = [&](const std::string& name) {
-    if (is_valid_name(full_name(name))) names.insert(fold_case(name));
+    if (is_valid_name(full_name(name))) names.insert(lower_case(name));
   };
   if (!host.shadowed) add_if_valid(member + ".node");
   for (const auto& [key, value] : serf::tags_of(host.metadata)) {

@@ -3,12 +3,13 @@
 #include <fmt/core.h>
 
 #include "agent/dns_wire.h"
+#include "base/text.h"
 
 namespace gossipod::agent::outlets::dns {
 
 bool is_valid_name(std::string_view name) {
   std::size_t label = 0;
-  for (const char c : fold_case(name)) {
+  for (const char c : lower_case(name)) {
     if (c == '.' && label > 0) {
       label = 0;
       continue;
@@ -17,14 +18,6 @@ bool is_valid_name(std::string_view name) {
     if (!allowed || ++label > dns_label_bytes_max) return false;
   }
   return label > 0 && name.size() <= name_length_max;
-}
-
-std::string fold_case(std::string_view name) {
-  std::string folded{name};
-  for (char& c : folded) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  }
-  return folded;
 }
 
 std::optional<std::string_view> relative_name(std::string_view name, std::string_view parent) {

@@ -13,7 +13,6 @@ inline constexpr std::size_t name_length_max = 253;
 
 // Labels of 1 to 63 letters, digits, - and _.
 [[nodiscard]] bool is_valid_name(std::string_view name);
-[[nodiscard]] std::string fold_case(std::string_view name);
 // "a.b" of "a.b.c" under "c". Empty for `parent` itself; none for a name elsewhere.
 [[nodiscard]] std::optional<std::string_view> relative_name(std::string_view name,
                                                             std::string_view parent);

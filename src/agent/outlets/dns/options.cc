@@ -11,7 +11,7 @@ namespace gossipod::agent::outlets::dns {
 
 Result<Options> Options::from(const Settings& settings) {
   using namespace std::chrono_literals;
-  std::string domain = fold_case(settings.dns_domain);
+  std::string domain = lower_case(settings.dns_domain);
   if (domain.ends_with('.')) domain.pop_back();
   // Every member needs a name, at least that of its IPv6 address.
   const std::size_t longest = name_length_max - address_name(Endpoint{}).size() - 1;

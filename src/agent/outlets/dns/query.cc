@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "agent/outlets/dns/names.h"
+#include "base/text.h"
 
 namespace gossipod::agent::outlets::dns {
 namespace {
@@ -16,7 +17,7 @@ std::string read_question_name(DnsReader& in) {
     std::ranges::replace_copy(in.take(length), std::back_inserter(name), '.', '?');
     in.failed = in.failed || length > dns_label_bytes_max || name.size() > name_length_max;
   }
-  return fold_case(name);
+  return lower_case(name);
 }
 
 // Skips all but OPT.

@@ -14,8 +14,7 @@ namespace {
 constexpr int free_port_attempts = 16;
 
 Result<Endpoint> listen_endpoint(const std::string& text) {
-  const bool only_port = text.find_first_not_of("0123456789") == std::string::npos;
-  const auto resolved = rpc::SocketAddress::resolve(only_port ? "127.0.0.1:" + text : text);
+  const auto resolved = rpc::SocketAddress::resolve(rpc::loopback_by_default(text));
   if (!resolved) return resolved.error();
   if (const auto endpoint = resolved->front().endpoint()) return *endpoint;
   return Error{Errc::invalid_address, "", text + " must be a port or host:port"};
@@ -26,8 +25,8 @@ Result<Endpoint> listen_endpoint(const std::string& text) {
 struct Server::State {
   State(asio::io_context& context, const Directory& directory, Options options, Warn warn)
       : io{context},
-        responder{directory, std::move(options), std::random_device{}(), std::move(warn)},
-        tcp{context, responder} {}
+        responder{directory, std::move(options), std::random_device{}(), warn},
+        tcp{context, responder, std::move(warn)} {}
 
   Result<std::string> listen(const Endpoint& endpoint) {
     for (int attempt = 1;; ++attempt) {

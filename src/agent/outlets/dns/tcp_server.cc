@@ -1,30 +1,17 @@
 #include "agent/outlets/dns/tcp_server.h"
 
-#include <netinet/in.h>
-#include <netinet/tcp.h>
+#include <sys/socket.h>
 
 #include <algorithm>
 #include <asio/generic/stream_protocol.hpp>
-#include <asio/posix/stream_descriptor.hpp>
 #include <asio/read.hpp>
 #include <asio/steady_timer.hpp>
 #include <asio/write.hpp>
-#include <cerrno>
 #include <utility>
 
 #include "agent/outlets/limits.h"
 
 namespace gossipod::agent::outlets::dns {
-
-struct TcpServer::Listener {
-  Listener(asio::io_context& io, rpc::ListeningSocket bound)
-      : socket{std::move(bound)}, watch{io, socket.descriptor()}, pause{io} {}
-  ~Listener() { watch.release(); }
-
-  rpc::ListeningSocket socket;
-  asio::posix::stream_descriptor watch;
-  asio::steady_timer pause;
-};
 
 // Reads the next query only when the last answer is written, so it holds one message at most.
 class TcpServer::Connection : public std::enable_shared_from_this<Connection> {
@@ -92,43 +79,21 @@ class TcpServer::Connection : public std::enable_shared_from_this<Connection> {
   std::string buffer_;
 };
 
-TcpServer::TcpServer(asio::io_context& io, Responder& responder) : io_{io}, responder_{responder} {}
+TcpServer::TcpServer(asio::io_context& io, Responder& responder, Warn warn)
+    : io_{io}, responder_{responder}, warn_{std::move(warn)} {}
 
 TcpServer::~TcpServer() {
   while (!connections_.empty()) connections_.back()->close();
 }
 
 void TcpServer::listen(rpc::ListeningSocket socket) {
-  // Connections inherit both. The kernel would else hold megabytes for one that does not read.
-  const int on = 1;
+  // Connections inherit it. The kernel would else hold megabytes for one that does not read.
   const int send_buffer_size = tcp_size;
-  ::setsockopt(socket.descriptor(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
   ::setsockopt(socket.descriptor(), SOL_SOCKET, SO_SNDBUF, &send_buffer_size, sizeof(int));
-  await_client(*listeners_.emplace_back(std::make_unique<Listener>(io_, std::move(socket))));
-}
-
-void TcpServer::await_client(Listener& listener) {
-  listener.watch.async_wait(asio::posix::descriptor_base::wait_read,
-                            [this, &listener](const asio::error_code& error) {
-                              if (!error) accept(listener);
-                            });
-}
-
-// Not by Asio's acceptor: scripts would inherit its sockets.
-void TcpServer::accept(Listener& listener) {
-  rpc::SocketAddress remote;
-  const int descriptor =
-      ::accept4(listener.socket.descriptor(), remote.get(), &remote.size, SOCK_CLOEXEC);
-  if (descriptor >= 0) {
-    serve(descriptor, remote);
-  } else if (errno != EAGAIN && errno != EINTR && errno != ECONNABORTED) {
-    // Without a free descriptor, trying at once would spin.
-    listener.pause.expires_after(std::chrono::seconds{1});
-    return listener.pause.async_wait([this, &listener](const asio::error_code& error) {
-      if (!error) await_client(listener);
-    });
-  }
-  await_client(listener);
+  acceptors_.emplace_back(
+      io_, std::move(socket),
+      [this](int descriptor, const rpc::SocketAddress& remote) { serve(descriptor, remote); },
+      [this](const Error& error) { warn_(error.detail); });
 }
 
 void TcpServer::serve(int descriptor, const rpc::SocketAddress& remote) {

@@ -2,33 +2,32 @@
 #pragma once
 
 #include <asio/io_context.hpp>
+#include <list>
 #include <memory>
 #include <vector>
 
 #include "agent/outlets/dns/responder.h"
-#include "agent/rpc/listening_socket.h"
+#include "agent/rpc/acceptor.h"
 
 namespace gossipod::agent::outlets::dns {
 
 class TcpServer {
  public:
-  // Borrows both.
-  TcpServer(asio::io_context& io, Responder& responder);
+  // Borrows the first two.
+  TcpServer(asio::io_context& io, Responder& responder, Warn warn);
   ~TcpServer();
 
   void listen(rpc::ListeningSocket socket);
 
  private:
-  struct Listener;
   class Connection;
 
-  void await_client(Listener& listener);
-  void accept(Listener& listener);
   void serve(int descriptor, const rpc::SocketAddress& remote);
 
   asio::io_context& io_;
   Responder& responder_;
-  std::vector<std::unique_ptr<Listener>> listeners_;
+  Warn warn_;
+  std::list<rpc::Acceptor> acceptors_;
   std::vector<std::shared_ptr<Connection>> connections_;
 };
 
