@@ -23,7 +23,7 @@ foreach(layer base wire envelope swim session runtime cluster cli)
 endforeach()
 foreach(folder abi capi golden scenario explorer mutants conformance hostile integration interop
         chaos install builds packages ports python asio_kinds libraries examples released agent rpc
-        serf outlets dns ui)
+        serf outlets outlets/parts dns ui)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

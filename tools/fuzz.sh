@@ -22,7 +22,7 @@ for target in "$@"; do
   if [ -d "fuzz/corpus/$target" ]; then seeds=("fuzz/corpus/$target"); fi
   log=build/fuzz/$target.log
   dictionary=fuzz/wire.dict
-  case $target in fuzz_config | fuzz_command) dictionary=fuzz/text.dict ;; esac
+  case $target in fuzz_config | fuzz_command | fuzz_http) dictionary=fuzz/text.dict ;; esac
   if ! "build/asan/fuzz/bin/$target" -max_total_time="$seconds" -timeout=10 -rss_limit_mb=2048 \
     -print_final_stats=1 -dict="$dictionary" \
     -artifact_prefix="fuzz/found/$target-" "$corpus" "${seeds[@]}" \

@@ -90,8 +90,9 @@ struct Fact {
     // bound and none is advertised by `with_advertise`; told again when it changes. A warning: none
     // is fit yet, and it is looked for again when the network changes.
     address_chosen = 26,
-    // warning, limited: member. Neither a member that we asked answered, nor those who were to ask
-    // it for us: it is probably we who are cut off, so nobody is accused for a minute.
+    // warning, limited: member, silence (1: nothing has come from anybody of late). Neither a
+    // member that we asked answered, nor those who were to ask it for us: it is probably we who are
+    // cut off, so nobody is accused for a minute.
     isolated = 27,
     // warning: why. No idle streams are kept to others (`with_bonds`), for a while: a process that
     // dies is found by pings then, up to a second later.

@@ -23,12 +23,14 @@ add_subdirectory(rpc)
 add_subdirectory(client)
 add_subdirectory(outlets)
 
-# Asio and JSON cost far more than our own lines, so each folder is compiled as one source.
+# Asio and JSON cost far more than our own lines, so the compiler gets two sources.
 get_target_property(sources gossipod_agent SOURCES)
 foreach(source IN LISTS sources)
   get_filename_component(path ${source} ABSOLUTE)
-  get_filename_component(folder ${path} DIRECTORY)
-  get_filename_component(group ${folder} NAME)
+  set(group agent)
+  if(path MATCHES "/src/agent/outlets/")
+    set(group outlets)
+  endif()
   set_source_files_properties(${path} PROPERTIES UNITY_GROUP ${group})
 endforeach()
 set_target_properties(gossipod_agent PROPERTIES

@@ -353,8 +353,9 @@ void Checks::find_nobody(TimePoint now, const Check& check) {
 
 void Checks::tell_of_isolation(TimePoint now, const Identity& asked) {
   context_.health.on_trouble();
-  context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::isolated,
-                                 {{"member", asked.name()}});
+  context_.reporter.tell_limited(
+      now, Fact::Level::warning, Fact::Id::isolated,
+      {{"member", asked.name()}, {"silence", std::uint64_t{context_.doubt.hears_nobody(now)}}});
 }
 
 bool Checks::judge(TimePoint now, Check& check) {

@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstddef>
 #include <optional>
+#include <utility>
 
 namespace gossipod::agent::outlets {
 
@@ -19,19 +20,29 @@ class Blindness {
 
   // At the start: there are seeds, or members in the snapshot.
   void expect_others(Time now) { until_ = now + longest_; }
-  // The only seed that answered may be ourselves.
+  // The one seed that there is may be ourselves.
   void on_seed_answered() {
     if (most_alive_ == 0) until_.reset();
   }
   // Counts of the others. `lost`: suspected or dead. `goodbye`: this change is a leave.
   void on_members(Time now, std::size_t alive, std::size_t lost, bool goodbye) {
     most_alive_ = std::max(most_alive_, alive);
-    if (alive > 0) {
+    if (alive > alive_) {
+      cut_off_ = false;
       until_.reset();
-    } else if (alive_ > 0 && most_alive_ >= too_many && lost >= too_many && !goodbye) {
+    } else if (alive == 0 && alive_ > 0 && most_alive_ >= too_many && lost >= too_many &&
+               !goodbye && !cut_off_) {
       until_ = now + longest_;
     }
     alive_ = alive;
+  }
+
+  // Who is cut off gives the others up one by one, and each of those lists would be wrong.
+  void on_cut_off(Time now) {
+    if (alive_ >= too_many && !std::exchange(cut_off_, true)) until_ = now + longest_;
+  }
+  void on_heard() {
+    if (std::exchange(cut_off_, false) && alive_ > 0) until_.reset();
   }
 
   // None: we are not blind.
@@ -45,6 +56,7 @@ class Blindness {
   Duration longest_;
   std::size_t alive_ = 0;
   std::size_t most_alive_ = 0;
+  bool cut_off_ = false;
   std::optional<Time> until_;
 };
 

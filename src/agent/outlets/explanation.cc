@@ -21,6 +21,7 @@ std::string time_of_day(WallTime time) {
 
 std::string time_between(WallTime from, WallTime to) {
   const double seconds = std::max(std::chrono::duration<double>{to - from}.count(), 0.0);
+  if (seconds < 1) return fmt::format("{:.0f} ms", seconds * 1000);
   return seconds < 120 ? fmt::format("{:.1f} s", seconds) : fmt::format("{:.0f} min", seconds / 60);
 }
 
@@ -77,7 +78,9 @@ std::string incident_text(const Incident& incident) {
                                   probed ? "after a failed probe " : "", time_of_day(began)));
     if (!incident.agreed.empty()) clauses.push_back(listed(incident.agreed) + " agreed");
     if (incident.death != nullptr) {
-      clauses.push_back("no answer for " + time_between(began, incident.death->at));
+      // A refused connection is not waited for.
+      if (incident.death->at - began > std::chrono::milliseconds{500})
+        clauses.push_back("no answer for " + time_between(began, incident.death->at));
     } else if (incident.back != nullptr && incident.leave == nullptr) {
       clauses.push_back("it contradicted after " + time_between(began, incident.back->at));
     }
@@ -163,6 +166,12 @@ std::string explanation(const MemberRecord& member, std::span<const Step> histor
   const bool refused_then =
       incident.death != nullptr && incident.death->evidence >= Evidence::refused;
   if (port != PortState::refused || !refused_then) text += port_sentence(port);
+  const auto refuted =
+      std::ranges::find(history.rbegin(), history.rend(), StepKind::refuted, &Step::kind);
+  if (refuted != history.rend() && !refuted->by.empty()) {
+    text += fmt::format(" It was accused by {}, and contradicted at {}.", refuted->by,
+                        time_of_day(refuted->at));
+  }
   if (member.leaving) text += " It is leaving.";
   if (const auto times = std::ranges::count(history, StepKind::suspect, &Step::kind); times > 1) {
     text +=

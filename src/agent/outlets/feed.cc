@@ -1,5 +1,7 @@
 #include "agent/outlets/feed.h"
 
+#include <set>
+
 #include "agent/on_io.h"
 #include "agent/outlets/limits.h"
 #include "agent/outlets/member_json.h"
@@ -17,20 +19,28 @@ Feed::Feed(Context& context, Inbox& inbox, EventLog& events)
       target_file_{context},
       blindness_{context.settings.blind_max},
       blind_timer_{context.io} {
-  if (!context.settings.start_join.empty() || !context.settings.retry_join.empty())
-    blindness_.expect_others(std::chrono::steady_clock::now());
+  std::set<std::string> seeds{context.settings.start_join.begin(),
+                              context.settings.start_join.end()};
+  seeds.insert(context.settings.retry_join.begin(), context.settings.retry_join.end());
+  may_be_alone_ = seeds.size() == 1;
+  if (!seeds.empty()) blindness_.expect_others(std::chrono::steady_clock::now());
   follow_blindness();
 }
 
 void Feed::take_notices() {
   for (Notice& notice : inbox_.take()) {
     if (notice.id == Fact::Id::serf_rejoining) {
-      rejoining_ = true;
+      may_be_alone_ = false;
       blindness_.expect_others(std::chrono::steady_clock::now());
-      follow_blindness();
+    } else if (notice.id == Fact::Id::isolated) {
+      blindness_.on_cut_off(std::chrono::steady_clock::now());
+    } else if (notice.id == Fact::Id::probe_answered) {
+      blindness_.on_heard();
     } else {
       tracker_.on_notice(std::move(notice));
+      continue;
     }
+    follow_blindness();
   }
 }
 
@@ -51,7 +61,7 @@ void Feed::on_user_event(const serf::Event& event) {
 
 // If others came with it, their events end the blindness.
 void Feed::on_joined() {
-  if (rejoining_ || context_.node.node().members().size() > 1) return;
+  if (!may_be_alone_ || context_.node.node().members().size() > 1) return;
   blindness_.on_seed_answered();
   follow_blindness();
 }

@@ -34,8 +34,8 @@ class Feed {
   TargetFile target_file_;
   Blindness blindness_;
   asio::steady_timer blind_timer_;
-  bool rejoining_ = false;
-  EventLog::Time happened_;  // of the event in hand
+  bool may_be_alone_ = false;  // one seed, which may be ourselves
+  EventLog::Time happened_;    // of the event in hand
 };
 
 }  // namespace gossipod::agent::outlets

@@ -47,6 +47,17 @@ std::chrono::steady_clock::time_point Inbox::steady_time(TimePoint time) const {
 
 Fact::Level Inbox::level() const noexcept { return std::min(next_->level(), Fact::Level::debug); }
 
+// Of those that are no steps.
+bool Inbox::is_wanted(const Fact& fact) {
+  if (fact.id == Fact::Id::probe_answered) return std::exchange(cut_off_, false);
+  if (fact.id == Fact::Id::isolated && fact.number("silence") == 1) {
+    cut_off_ = true;
+    return true;
+  }
+  return fact.id == Fact::Id::serf_status || fact.id == Fact::Id::serf_rejoining ||
+         fact.id == Fact::Id::late_turn;
+}
+
 void Inbox::on_fact(const Fact& fact) noexcept {
   next_->on_fact(fact);
   // A fact is never early, so the least difference is the truest.
@@ -57,9 +68,7 @@ void Inbox::on_fact(const Fact& fact) noexcept {
     health_score_ = static_cast<std::uint32_t>(fact.number("score"));
 
   const auto kind = step_of(fact);
-  if (!kind && fact.id != Fact::Id::serf_status && fact.id != Fact::Id::serf_rejoining &&
-      fact.id != Fact::Id::late_turn)
-    return;
+  if (!kind && !is_wanted(fact)) return;
   Notice notice{
       .id = fact.id,
       .member = std::string{fact.text("member")},

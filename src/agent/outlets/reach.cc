@@ -31,11 +31,12 @@ std::vector<std::string> Reach::default_names() const {
         add(name, limits::reach_members / 2);
     }
   }
-  for (const std::string& name : std::vector{names}) {
+  const std::vector<std::string> in_trouble = names;
+  add(context_.config.name);
+  for (const std::string& name : in_trouble) {
     const MemberRecord& member = *context_.directory.find(name);
     add(member.accuser.empty() ? member.by : member.accuser);
   }
-  add(context_.config.name);
   for (const auto& [name, member] : context_.directory.members()) {
     if (member.lives()) add(name);
   }
@@ -78,7 +79,7 @@ void Reach::ask(const std::shared_ptr<Test>& test) {
     }
     if (query.error().code != Errc::too_large || test->table.members.size() < 2)
       return test->listener.on_done(query.error());
-    test->table.members.pop_back();
+    test->table.shorten();
     ask(test);
   };
   SerfAsync::query(context_.node, reach_query, "", options, {},

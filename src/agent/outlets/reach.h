@@ -26,7 +26,7 @@ class Reach {
 
   explicit Reach(Context& context) : context_{context} {}
 
-  // No names: those in trouble, their accusers, ourselves, then others.
+  // No names: those in trouble, ourselves, the accusers, then others.
   void test(std::vector<std::string> names, Listener listener);
   // Until the next test may begin.
   [[nodiscard]] std::chrono::seconds pause() const;

@@ -31,8 +31,15 @@ class Findings {
     for (const std::size_t member : all_) {
       for (const auto& [tag, value] : members_[member].tags) by_tag[tag][value].push_back(member);
     }
-    for (const auto& [tag, groups] : by_tag) find_split(tag, groups);
-    find_lone_members();
+    const Group unreached = find_lone_members();
+    for (const auto& [tag, groups] : by_tag) {
+      find_split(tag, groups);
+      // No rows come from the far side of a whole split.
+      for (const auto& [value, group] : groups) {
+        if (group.size() > 1 && group == unreached && group != all_)
+          sentences_.push_back(fmt::format("{} {} is down, or apart from the rest", tag, value));
+      }
+    }
     for (const std::size_t member : all_) find_single_links(member);
     return std::move(sentences_);
   }
@@ -60,7 +67,8 @@ class Findings {
     }
   }
 
-  void find_lone_members() {
+  // Returns those that nobody reaches.
+  Group find_lone_members() {
     Group unreached, unreaching;
     for (const std::size_t member : all_) {
       if (count(all_, {member}).all_broken()) unreached.push_back(member);
@@ -72,6 +80,7 @@ class Findings {
     mark_told(unreaching, all_);
     say(unreached, "is reached by nobody", "are reached by nobody");
     say(unreaching, "reaches nobody", "reach nobody");
+    return unreached;
   }
 
   void find_split(const std::string& tag, const std::map<std::string, Group>& groups) {
@@ -145,6 +154,14 @@ std::optional<ReachRow> decode_row(std::string_view bytes, std::size_t cells) {
   for (Bytes rest = as_bytes(bytes); !rest.empty(); rest = rest.subspan(2))
     row.push_back(static_cast<std::uint16_t>(rest[0] * 256 + rest[1]));
   return row;
+}
+
+void ReachTable::shorten() {
+  const bool most_answer =
+      2 * std::ranges::count(members, true, &Entry::should_answer) > std::ssize(members);
+  const auto last =
+      std::ranges::find(members.rbegin(), members.rend(), most_answer, &Entry::should_answer);
+  members.erase(std::prev(last.base()));
 }
 
 bool ReachTable::complete() const {

@@ -33,6 +33,9 @@ struct ReachTable {
   };
   std::vector<Entry> members;
 
+  // By the last of those who answer, or of those who do not, whichever are more.
+  void shorten();
+
   // Links were tested, none is broken, and all answered who should.
   [[nodiscard]] bool ok() const;
   [[nodiscard]] bool complete() const;

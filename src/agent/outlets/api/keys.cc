@@ -85,8 +85,8 @@ struct KeyJob {
   }
 
   void change(KeyAction action, const KeyBytes& key) const {
-    ask(action, key, [*this](const Result<KeyReport>& report) {
-      report->error ? reply(key_problem(*report)) : list();
+    ask(action, key, [*this, action](const Result<KeyReport>& report) {
+      report->error&& action != KeyAction::force_use ? reply(key_problem(*report)) : list();
     });
   }
 

@@ -1,0 +1,7 @@
+# The outlets' parts without processes, and what the library has for them.
+if(NOT GOSSIPOD_WITH_OUTLETS)
+  return()
+endif()
+gossipod_test(unit_outlets USES agent LABELS unit
+  SOURCES history_test.cc monitoring_test.cc reach_test.cc requests_test.cc)
+gossipod_test(outlets_thread USES agent LABELS integration threads SOURCES thread_test.cc)

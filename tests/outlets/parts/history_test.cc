@@ -1,0 +1,181 @@
+// What the outlets remember: directory, recorder, explanations, blindness, the log of events.
+#include <gtest/gtest.h>
+
+#include <deque>
+
+#include "../../serf/virtual_fleet.h"
+#include "agent/outlets/blindness.h"
+#include "agent/outlets/event_log.h"
+#include "agent/outlets/explanation.h"
+#include "agent/outlets/limits.h"
+#include "agent/outlets/tracker.h"
+#include "base/rng.h"
+
+namespace gossipod::agent::outlets {
+namespace {
+
+using namespace std::chrono_literals;
+using testing::IsNotSubstring;
+using testing::IsSubstring;
+
+// n1 has a tracker, which hears of things only when it is told to catch up.
+class Tracking : public serf::test::VirtualFleet {
+ protected:
+  struct Waiting : EventHandler {
+    void on_event(const Event& event) override { events.push_back(event); }
+    std::deque<Event> events;
+  };
+  Tracking() {
+    options.tombstone_timeout = 20s;
+    parts.observer = inbox;
+    parts.handler = waiting;
+    start(1);
+    parts.observer = facts;
+    parts.handler = nullptr;
+  }
+  void catch_up(std::size_t events = SIZE_MAX) {
+    for (Notice& notice : inbox->take()) {
+      if (notice.id != Fact::Id::isolated && notice.id != Fact::Id::probe_answered)
+        tracker.on_notice(std::move(notice));
+    }
+    for (; events > 0 && !waiting->events.empty(); --events) {
+      tracker.on_event(waiting->events.front());
+      waiting->events.pop_front();
+    }
+  }
+  void change(int i, std::uint32_t how) {
+    if (how < 2) {
+      static_cast<void>(n(1).force_leave(name(i), how == 0));
+    } else if (!nodes.contains(i)) {
+      static_cast<void>(start(i).join(address(1), 5s));
+    } else if (how == 2) {
+      static_cast<void>(n(i).set_tags({{"v", std::to_string(++version)}}));
+    } else {
+      if (how == 3) static_cast<void>(n(i).leave(20s));
+      nodes.erase(i);
+    }
+  }
+
+  std::shared_ptr<Inbox> inbox = std::make_shared<Inbox>(facts, [] {});
+  std::shared_ptr<Waiting> waiting = std::make_shared<Waiting>();
+  Directory directory;
+  Recorder recorder;
+  Tracker tracker{"n1", directory, recorder, [](auto&, auto) {}, [](auto, auto&) {}};
+  int version = 0;
+};
+
+TEST_F(Tracking, TheDirectoryEqualsSerfsListHoweverEventsLag) {
+  Rng rng{20};
+  for (int round = 1; round <= 600; ++round) {
+    change(2 + static_cast<int>(rng.below(5U)), rng.below(6U));
+    pass(rng.below(Duration{round % 2 == 0 ? 6s : 20ms}));
+    if (round % 3 == 0) catch_up(rng.below(3U));
+    if (round % 10 != 0) continue;
+    catch_up();
+    const auto members = n(1).members();
+    ASSERT_EQ(directory.members().size(), members.size()) << round;
+    for (const serf::Member& member : members) {
+      const MemberRecord& ours = directory.members().at(member.name);
+      const auto status = ours.leaving                      ? serf::Status::leaving
+                          : ours.lives()                    ? serf::Status::alive
+                          : ours.state == MemberState::dead ? serf::Status::failed
+                                                            : serf::Status::left;
+      ASSERT_EQ(status, member.status) << member.name << " in round " << round;
+      ASSERT_EQ(ours.tags(), member.tags);
+    }
+  }
+}
+
+TEST(FlightRecorder, StaysWithinItsLimitsAndOneMemberCrowdsOutNoOther) {
+  Recorder recorder;
+  recorder.add("quiet", {});
+  for (std::uint32_t i = 0; i < 50'000; ++i) recorder.add("flapping", {.confirmations = i});
+  EXPECT_EQ(recorder.history("quiet").size(), 1U);
+  EXPECT_EQ(recorder.history("flapping").size(), limits::steps_per_member);
+  EXPECT_EQ(recorder.history("flapping").back().confirmations, 49'999U);
+  for (int i = 0; i < 50'000; ++i) recorder.add(std::to_string(i), {.by = std::string(255, 'x')});
+  EXPECT_LE(recorder.bytes(), limits::recorder_bytes);
+  EXPECT_TRUE(recorder.history("quiet").empty());
+  EXPECT_EQ(recorder.history("49999").size(), 1U);
+}
+
+TEST(Explanation, TellsOfTheLastIncidentOnly) {
+  using Kind = Step::Kind;
+  const WallTime t{24h};
+  MemberRecord member;
+  member.name = "web-7";
+  std::vector<Step> steps{{Kind::suspect, t - 1h, "old"}, {Kind::alive, t - 1h + 20ms}};
+  const auto said = [&](MemberState state, PortState port = PortState::unknown) {
+    member.state = state;
+    member.since = steps.back().at;
+    return explanation(member, steps, {}, port);
+  };
+  EXPECT_PRED_FORMAT2(IsSubstring, "it contradicted after 20 ms.", said(MemberState::alive));
+
+  steps.insert(steps.end(), {{Kind::probe_failed, t},
+                             {Kind::suspect, t + 1s, "web-3", Cause::own_probe},
+                             {Kind::confirmed, t + 2s, "web-9"},
+                             {Kind::confirmed, t + 2s, "db-1"}});
+  EXPECT_PRED_FORMAT2(IsSubstring, "agreed. Its port does not answer now",
+                      said(MemberState::suspect, PortState::silent));
+  steps.push_back({Kind::dead, t + 4100ms, "web-3", Cause::suspicion, Evidence::refused});
+  const std::string dead = said(MemberState::dead, PortState::refused);
+  EXPECT_PRED_FORMAT2(IsSubstring, ": accused by web-3 after a failed probe at ", dead);
+  EXPECT_PRED_FORMAT2(IsSubstring,
+                      ", web-9 and db-1 agreed, no answer for 4.1 s, declared failed by web-3; "
+                      "refused connections at its port: the process is gone, its host lives. It "
+                      "was suspected 2 times",
+                      dead);
+  EXPECT_PRED_FORMAT2(IsNotSubstring, "unwell", dead);
+  steps.back().late_turns = 2;
+  steps.push_back({Kind::join, t + 5min});
+  EXPECT_PRED_FORMAT2(IsSubstring, ", after 5 min. Before that: accused", said(MemberState::alive));
+  EXPECT_PRED_FORMAT2(IsSubstring, "This agent was unwell itself", said(MemberState::alive));
+  steps.push_back({Kind::leave, t + 1h, "web-7", Cause::goodbye});
+  EXPECT_PRED_FORMAT2(IsSubstring, ": it said goodbye.", said(MemberState::left));
+}
+
+TEST(Blind, WhenThreeOrMoreAreLostWithoutAGoodbye) {
+  const Blindness::Time t;
+  const auto after = [&](std::size_t alive, std::size_t lost, bool goodbye) {
+    Blindness blindness{10min};
+    blindness.on_members(t, alive, 0, false);
+    blindness.on_members(t, 0, lost, goodbye);
+    EXPECT_FALSE(blindness.until(t + 10min));
+    return blindness.until(t + 9min).has_value();
+  };
+  EXPECT_TRUE(after(3, 3, false));
+  EXPECT_FALSE(after(2, 5, false));
+  EXPECT_FALSE(after(5, 1, false));
+  EXPECT_FALSE(after(5, 4, true));
+}
+
+TEST(Blind, FromTheMomentOfBeingCutOffUntilSomebodyAnswers) {
+  const Blindness::Time t;
+  Blindness blindness{10min};
+  blindness.on_members(t, 50, 0, false);
+  blindness.on_cut_off(t);
+  blindness.on_cut_off(t + 1min);
+  blindness.on_members(t + 2min, 40, 10, false);
+  EXPECT_EQ(blindness.until(t + 2min), t + 10min);
+  blindness.on_heard();
+  EXPECT_FALSE(blindness.until(t + 2min));
+}
+
+TEST(EventStream, WhoIsOvertakenStartsAnewButNotForEventsOfOtherKinds) {
+  Histogram delays{1s};
+  EventLog log{"p", delays};
+  const auto all = log.follow({}), deaths = log.follow({.kinds = {"dead"}});
+  for (std::size_t i = 0; i <= limits::events; ++i) log.add({{"kind", "user"}}, {});
+  log.add({{"kind", "dead"}, {"node", "\n\ndata: \xff"}}, {});
+  EXPECT_TRUE(all->read().starts_with("id: p-4098\nevent: reset\n"));
+  EXPECT_EQ(deaths->read(),
+            "id: p-4098\nevent: dead\n"
+            "data: {\"kind\":\"dead\",\"node\":\"\\n\\ndata: \xef\xbf\xbd\"}\n\n");
+  EXPECT_EQ(all->unread() + deaths->unread(), 0U);
+  EXPECT_TRUE(log.follow({.after = "p-2"})->read().starts_with("id: p-3\n"));
+  EXPECT_PRED_FORMAT2(IsSubstring, "event: reset", log.follow({.after = "p-1"})->read());
+}
+
+}  // namespace
+}  // namespace gossipod::agent::outlets

@@ -1,0 +1,84 @@
+// The outlets go on answering while the protocol's thread hangs, and /livez says that it does.
+#include <gtest/gtest.h>
+#include <sys/socket.h>
+
+#include <array>
+#include <atomic>
+#include <thread>
+
+#include "agent/outlets/outlets.h"
+#include "agent/rpc/socket_address.h"
+#include "runtime/sockets/fd.h"
+
+namespace gossipod::agent::outlets {
+namespace {
+
+using namespace std::chrono_literals;
+
+struct Brake : Observer {
+  void on_fact(const Fact&) noexcept override {
+    while (on) std::this_thread::sleep_for(10ms);
+  }
+  std::atomic<bool> on = false;
+};
+
+// Reading needs nothing of the agent.
+struct NoAgent : rpc::Backend {
+  using Names = std::vector<std::string>;
+  void join(Names, serf::Replay, SerfAsync::Done<JoinReport>) override { FAIL(); }
+  void change_tags(serf::Tags, Names, SerfAsync::Done<void>) override { FAIL(); }
+  void leave(SerfAsync::Done<void>) override { FAIL(); }
+  void shut_down() override { FAIL(); }
+  void explain(const std::string&, const SerfAsync::Done<std::string>&) override { FAIL(); }
+  void reach(const Names&, const SerfAsync::Done<std::string>&) override { FAIL(); }
+  void on_streamed(const serf::Event&) override { FAIL(); }
+  [[nodiscard]] std::map<std::string, std::string> event_handlers() const override { return {}; }
+};
+
+std::string status_of(const std::string& address, const std::string& path) {
+  const rpc::SocketAddress to = rpc::SocketAddress::resolve(address)->front();
+  const runtime::Fd socket{::socket(AF_INET, SOCK_STREAM, 0)};
+  const std::string request = "GET " + path + " HTTP/1.0\r\n\r\n";
+  std::array<char, 12> line{};
+  EXPECT_EQ(::connect(socket.get(), to.get(), to.size), 0);
+  EXPECT_GT(::send(socket.get(), request.data(), request.size(), MSG_NOSIGNAL), 0);
+  EXPECT_EQ(::recv(socket.get(), line.data(), line.size(), MSG_WAITALL), 12);
+  return {&line[9], 3};
+}
+
+bool turns_to(const std::string& address, const std::string& status) {
+  for (int tries = 0; tries < 600; ++tries) {
+    if (status_of(address, "/livez") == status) return true;
+    std::this_thread::sleep_for(100ms);
+  }
+  return false;
+}
+
+TEST(OutletsThread, AnswersWhileTheProtocolHangs) {
+  asio::io_context io;
+  Log log;
+  NoAgent backend;
+  Settings settings;
+  settings.http_addr = {"0"};
+  const auto brake = std::make_shared<Brake>();
+  Parts parts;
+  parts.observer = brake;
+  Outlets outlets{io, log, settings, parts};
+  const Config config = *ConfigBuilder{}.with_name("a").with_addr("127.0.0.1").with_port(0).build();
+  Serf node = *Serf::start(config, {}, nullptr, parts);
+  const std::string address = outlets.start(node, config, backend)->front().second;
+  EXPECT_EQ(status_of(address, "/livez"), "200");
+
+  brake->on = true;
+  SerfAsync::set_tags(node, {{"a", "b"}}, {}, [](const auto&) {});  // gives a fact
+  EXPECT_TRUE(turns_to(address, "503"));
+  for (const char* path : {"/metrics", "/v1/members", "/v1/self", "/sd/prometheus", "/ui/"})
+    EXPECT_EQ(status_of(address, path), "200") << path;
+  brake->on = false;
+  EXPECT_TRUE(turns_to(address, "200"));
+  node.stop();
+  outlets.stop();
+}
+
+}  // namespace
+}  // namespace gossipod::agent::outlets
