@@ -12,7 +12,6 @@
 namespace gossipod::agent {
 
 struct DnsRecord {
-  using Type = DnsType;
   std::string name{};
   DnsType type{};
   std::string data{};      // ptr, srv: a name; else the bytes; nothing in a question

@@ -5,8 +5,6 @@
 namespace gossipod::agent {
 namespace {
 
-using DnsType = DnsRecord::Type;
-
 std::string service_name(const std::string& cluster) { return "_serf_" + cluster + "._tcp.local"; }
 
 }  // namespace

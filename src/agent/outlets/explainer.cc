@@ -84,6 +84,10 @@ Result<Json> Explainer::report(const std::string& name, PortState port,
   if (context_.directory.blind())
     text += " This agent hears nobody: doubt its view, not the cluster.";
   Json json = member_json(*member, context_.monitor);
+  // It rises without an event if we never heard the accusation.
+  const Members current = context_.node.node().members();
+  if (const MemberEntry* entry = current.find(name))
+    json["incarnation"] = entry->incarnation().value();
   json["estimated_rtt_us"] = microseconds_json(estimate);
   json["explanation"] = text;
   json["history"] = history_json(history);

@@ -18,7 +18,8 @@ void set_tags(Json& into, const MemberRecord& member) {
   const serf::Tags tags = member.tags();
   into["tags"] = tags_json(tags);
   const auto is_text = [](const auto& tag) { return is_utf8(tag.first) && is_utf8(tag.second); };
-  if (!std::ranges::all_of(tags, is_text)) set_bytes(into, "meta", member.metadata);
+  const bool unreadable = tags.empty() && member.metadata.size() > 2;
+  if (unreadable || !std::ranges::all_of(tags, is_text)) set_bytes(into, "meta", member.metadata);
 }
 
 }  // namespace

@@ -78,7 +78,7 @@ TEST(PrometheusText, StrangersTextAndBucketsInBothFormats) {
 }
 
 TEST(PrometheusText, EachCounterIsOneSample) {
-  Stats stats;
+  gossipod::Stats stats;
   for (std::size_t i = 0; i < counter_count; ++i) stats.counters[i] = 1000 + i;
   const std::string text = prometheus_text(stats);
   for (const std::uint64_t value : stats.counters) {

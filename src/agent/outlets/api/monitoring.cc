@@ -56,7 +56,7 @@ void add_outlets(PrometheusWriter& writer, const Context& context, const Resourc
   writer.family("gossipod_http_requests", MetricType::counter, "requests that were answered");
   for (const auto& [key, count] : resources.requests)
     writer.sample(count, {{"route", key.first}, {"code", std::to_string(key.second)}});
-  writer.family("gossipod_dns_queries", MetricType::counter, "questions that were answered");
+  writer.family("gossipod_dns_queries", MetricType::counter, "questions, by what became of them");
   resources.dns.for_each_count(
       [&](std::string_view type, std::string_view rcode, std::uint64_t count) {
         writer.sample(count, {{"type", type}, {"rcode", rcode}});

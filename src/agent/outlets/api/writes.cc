@@ -94,6 +94,7 @@ void patch_tags(const Call& call) {
   Body body{call.request.body};
   const serf::Tags set = body.tags("set");
   const auto remove = body.texts("delete");
+  if (set.contains("")) body.must_be("set", "an object whose keys are not empty");
   if (const auto fault = body.fault()) return call.reply(*fault);
   Context& context = call.context;
   const auto done =
