@@ -62,7 +62,7 @@ class Links(HttpCase):
         a.ask("query", "-timeout=1s", "later")
         self.wait_for_equal(lambda: serf.read("asked"), "later\n")
 
-    def test_an_agent_is_blind_when_all_others_fall_silent(self):
+    def test_an_agent_is_blind_while_all_others_are_silent(self):
         a = self.agent("a")
         others = [self.agent(name, "-join", a.address) for name in "bcd"]
         for each in others:
@@ -70,3 +70,6 @@ class Links(HttpCase):
         for each in others:
             each.signal(signal.SIGSTOP)
         a.wait_for_answer("/readyz", 503)
+        for each in others:
+            each.signal(signal.SIGCONT)
+        a.wait_for_answer("/readyz")
