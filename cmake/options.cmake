@@ -70,5 +70,6 @@ foreach(sanitizer IN LISTS GOSSIPOD_SANITIZE)
   endif()
 endforeach()
 if(GOSSIPOD_FUZZ)  # so that the fuzzer sees which way the library's code went
-  target_compile_options(gossipod_options INTERFACE -fsanitize=fuzzer-no-link)
+  target_compile_options(gossipod_options INTERFACE
+    $<$<NOT:$<BOOL:$<TARGET_PROPERTY:GOSSIPOD_NOT_FUZZED>>>:-fsanitize=fuzzer-no-link>)
 endif()

@@ -21,3 +21,5 @@ if(GOSSIPOD_COMMAND)
   set_target_properties(experiments PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
   target_link_libraries(experiments PRIVATE gossipod_options gossipod_experiments CLI11::CLI11)
 endif()
+
+set_target_properties(gossipod_sim PROPERTIES GOSSIPOD_NOT_FUZZED ON)

@@ -62,6 +62,7 @@ check mmdebstrap                            make deb-check: a fresh Debian for o
 check ca-certificates                       make interop-latest fetches Go modules over TLS
 ports python3-venv                          tools/ports.sh: Zig, from PyPI
 ports qemu-user                             runs programs of other machines
+bench pngquant                              shrinks the picture of the status page
 bench libbenchmark-dev                      Google Benchmark
 bench openssl                               its "speed": the bare cipher, to compare with
 bench python3                               bench/run.py
@@ -135,3 +136,12 @@ if ! { apt-get $options update && apt-get $options install -y --no-install-recom
   echo "tools/deps.sh: installing failed, see above" >&2
   exit 1
 fi
+
+# Debian starts the servers that it installs. The tests start their own.
+for name in $missing; do
+  case $name in haproxy | nginx | prometheus | unbound)
+    invoke-rc.d "$name" stop >/dev/null 2>&1 || true
+    update-rc.d "$name" disable >/dev/null 2>&1 || true
+    ;;
+  esac
+done

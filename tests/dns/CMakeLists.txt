@@ -12,3 +12,5 @@ if(GOSSIPOD_WITH_CARES)
 endif()
 gossipod_test(unit_dns USES agent LABELS unit SOURCES ${sources} LINKS ${links})
 gossipod_agent_test(interop_dns interop dns_test.py)
+# Many processes at once would starve the members of other tests.
+set_tests_properties(interop_dns PROPERTIES RUN_SERIAL ON)

@@ -3,6 +3,7 @@
 #include <ares.h>
 #include <gossipod/bytes.h>
 
+#include <algorithm>
 #include <random>
 
 #include "fixture.h"

@@ -6,3 +6,5 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 gossipod_agent_test(integration_http integration http_test.py)
 gossipod_agent_test(interop_http interop stock_test.py)
+# Many processes at once would starve the members of other tests.
+set_tests_properties(integration_http interop_http PROPERTIES RUN_SERIAL ON)

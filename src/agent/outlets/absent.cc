@@ -27,6 +27,7 @@ Result<Outlets::Addresses> Outlets::start(const Serf&, const Config&, rpc::Backe
   return state_->settings.complaint(key, "Invalid " + key + ": " + not_built().detail);
 }
 
+// NOLINTBEGIN(readability-convert-member-functions-to-static): the header is both builds'
 void Outlets::stop() {}
 void Outlets::on_joined() {}
 void Outlets::on_leaving() {}
@@ -39,5 +40,6 @@ void Outlets::explain(const std::string&, const SerfAsync::Done<std::string>& do
 void Outlets::reach(const std::vector<std::string>&, const SerfAsync::Done<std::string>& done) {
   done(not_built());
 }
+// NOLINTEND(readability-convert-member-functions-to-static)
 
 }  // namespace gossipod::agent::outlets

@@ -35,11 +35,13 @@ class Blindness {
       until_ = now + longest_;
     }
     alive_ = alive;
+    lost_ = lost;
   }
 
   // Who is cut off gives the others up one by one, and each of those lists would be wrong.
   void on_cut_off(Time now) {
-    if (alive_ >= too_many && !std::exchange(cut_off_, true)) until_ = now + longest_;
+    const bool many = alive_ > 0 && std::min(most_alive_, alive_ + lost_) >= too_many;
+    if (many && !std::exchange(cut_off_, true)) until_ = now + longest_;
   }
   void on_heard() {
     if (std::exchange(cut_off_, false) && alive_ > 0) until_.reset();
@@ -55,6 +57,7 @@ class Blindness {
 
   Duration longest_;
   std::size_t alive_ = 0;
+  std::size_t lost_ = 0;
   std::size_t most_alive_ = 0;
   bool cut_off_ = false;
   std::optional<Time> until_;

@@ -91,7 +91,7 @@ Result<Json> Explainer::report(const std::string& name, PortState port,
   json["estimated_rtt_us"] = microseconds_json(estimate);
   json["explanation"] = text;
   json["history"] = history_json(history);
-  return Result<Json>(std::move(json));
+  return json;
 }
 
 }  // namespace gossipod::agent::outlets

@@ -26,7 +26,7 @@ std::string time_between(WallTime from, WallTime to) {
 }
 
 std::string death_text(const Step& step) {
-  const std::string declared = "declared failed by " + step.by;
+  std::string declared = "declared failed by " + step.by;
   if (step.evidence == Evidence::none) return declared;
   if (step.evidence == Evidence::silence)
     return declared + "; it neither answered nor contradicted";

@@ -5,6 +5,7 @@
 #include "agent/on_io.h"
 #include "agent/outlets/limits.h"
 #include "agent/outlets/member_json.h"
+#include "agent/outlets/outlets.h"
 
 namespace gossipod::agent::outlets {
 
@@ -106,6 +107,8 @@ void Feed::follow_blindness() {
   if (until) call_after(blind_timer_, *until - now, [this] { follow_blindness(); });
   if (until.has_value() == context_.directory.blind()) return;
   context_.directory.set_blind(until.has_value());
+  if (until && context_.directory.members().size() > 1 && !first_outlet(context_.settings).empty())
+    context_.warn("agent: No member is heard; the outlets answer with errors until one is");
   target_file_.on_change();
 }
 
