@@ -35,6 +35,9 @@ class StartCase(HttpCase):
 
 
 class Start(StartCase):
+    def test_who_locks_the_rpc_is_told_that_http_is_open(self):
+        self.agent("a", config={"rpc_auth": "secret"}).wait_for_line("rpc_auth does not guard HTTP")
+
     def test_nothing_is_opened_or_tagged_unasked(self):
         with Agent("a") as a:
             self.wait_for_equal(lambda: bound_ports(a),

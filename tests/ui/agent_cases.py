@@ -57,7 +57,7 @@ class WithAgents(PageCase):
             agents[name] = self.start(
                 name, "-encrypt", KEY, f"-tag=role={name[:-2]}", f"-tag=zone={'ba'[number % 2]}",
                 *(["-join", "127.0.0.1:7946"] if agents else []), address=f"127.0.0.{number}:7946")
-        page = self.watch(agents["web-1"].url, refused="429|504")
+        page = self.watch(agents["web-1"].url, refused="404|429|504")
         page.open(agents["web-1"].url)
         for agent in agents.values():
             page.until(lambda agent=agent: len(agent.members()) == 8, "all to know all")

@@ -105,7 +105,7 @@ class WithStandIn(PageCase):
         for kind in ["update"] * 79 + ["reap"]:
             server.emit(kind, "web-2", t=START + 20)
         page.expect(EVENTS, ["Over 50 events a second: 30 only counted"]
-                    + ["web-2 changed its tags"] * 499)
+                    + ["web-2 was updated"] * 499)
         page.expect(NAMES, webs(5, 1, 3, 4))
 
     def test_catches_up_after_being_hidden_and_after_a_reset(self):

@@ -4,12 +4,14 @@
 
 #include <gossipod/cause.h>
 #include <gossipod/member.h>
+#include <gossipod/member_monitor.h>
 #include <gossipod/serf/types.h>
 
 #include <array>
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -25,6 +27,8 @@ struct MemberRecord : Member {
   std::string accuser{};
   Cause cause = Cause::unknown;
   std::uint32_t confirmations = 0;
+  // Of one that is gone: the monitor forgets it long before we do.
+  std::shared_ptr<const MemberStats> last_probes{};
 
   [[nodiscard]] bool lives() const {
     return state == MemberState::alive || state == MemberState::suspect;

@@ -14,7 +14,10 @@ Feed::Feed(Context& context, Inbox& inbox, EventLog& events)
       inbox_{inbox},
       events_{events},
       tracker_{
-          context.config.name, context.directory, context.recorder,
+          context.config.name,
+          context.monitor,
+          context.directory,
+          context.recorder,
           [this](const Event& event, const MemberRecord* member) { publish(event, member); },
           [this](std::string_view kind, const MemberRecord& member) { publish(kind, member); }},
       target_file_{context},

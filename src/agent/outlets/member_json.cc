@@ -35,7 +35,8 @@ Json microseconds_json(std::optional<Duration> time) {
 }
 
 Json member_json(const MemberRecord& member, const MemberMonitor& monitor) {
-  const MemberStats probes = monitor.find(member.name).value_or(MemberStats{});
+  const MemberStats probes =
+      monitor.find(member.name).value_or(member.last_probes ? *member.last_probes : MemberStats{});
   Json json = Json::object();
   json.get_ref<Json::object_t&>().reserve(24);  // to grow it copies all that it has
   json["name"] = member.name;

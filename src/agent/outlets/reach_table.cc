@@ -171,7 +171,7 @@ bool ReachTable::complete() const {
 
 bool ReachTable::ok() const {
   const auto links = Findings{*this}.total();
-  return complete() && links.broken == 0 && (links.reached > 0 || members.size() == 1);
+  return complete() && links.broken == 0 && links.reached > 0;
 }
 
 std::vector<std::string> ReachTable::names() const {

@@ -5,9 +5,10 @@
 
 namespace gossipod::agent::outlets {
 
-Tracker::Tracker(std::string self, Directory& directory, Recorder& recorder, OnEvent on_event,
-                 OnChange on_change)
+Tracker::Tracker(std::string self, const MemberMonitor& monitor, Directory& directory,
+                 Recorder& recorder, OnEvent on_event, OnChange on_change)
     : self_{std::move(self)},
+      monitor_{monitor},
       directory_{directory},
       recorder_{recorder},
       on_event_{std::move(on_event)},
@@ -46,7 +47,8 @@ void Tracker::on_event(Event event) {
   const serf::Status status = status_of(name);
   const auto now = std::chrono::system_clock::now();
   // It said that it would leave, or was told to.
-  if (event.kind == Kind::dead && status == serf::Status::left) {
+  const bool pruned = status == serf::Status::none && known != nullptr && known->leaving;
+  if (event.kind == Kind::dead && (status == serf::Status::left || pruned)) {
     event.kind = Kind::leave;
     event.member.state = MemberState::left;
   }
@@ -67,6 +69,8 @@ void Tracker::on_event(Event event) {
     if (!accused || !event.accuser.empty()) member.accuser = event.accuser;
     if (event.kind == Kind::suspect) member.accuser = event.by;
     member.leaving = member.lives() && status == serf::Status::leaving;
+    const auto probes = member.lives() ? std::nullopt : monitor_.find(name);
+    member.last_probes = probes ? std::make_shared<MemberStats>(*probes) : nullptr;
   }
   directory_.put(std::move(member));
   on_event_(event, directory_.find(name));

@@ -23,9 +23,9 @@ class Tracker {
   // With the member after it; null if the event is about none.
   using OnEvent = std::function<void(const Event&, const MemberRecord*)>;
 
-  // Borrows both.
-  Tracker(std::string self, Directory& directory, Recorder& recorder, OnEvent on_event,
-          OnChange on_change);
+  // Borrows all three.
+  Tracker(std::string self, const MemberMonitor& monitor, Directory& directory, Recorder& recorder,
+          OnEvent on_event, OnChange on_change);
 
   void on_notice(Notice notice);
   void on_event(Event event);
@@ -38,6 +38,7 @@ class Tracker {
   [[nodiscard]] std::uint32_t confirmations(std::string_view name) const;
 
   std::string self_;
+  const MemberMonitor& monitor_;
   Directory& directory_;
   Recorder& recorder_;
   OnEvent on_event_;

@@ -8,6 +8,7 @@
 #include "agent/outlets/event_log.h"
 #include "agent/outlets/explanation.h"
 #include "agent/outlets/limits.h"
+#include "agent/outlets/member_json.h"
 #include "agent/outlets/tracker.h"
 #include "base/rng.h"
 
@@ -27,7 +28,7 @@ class Tracking : public serf::test::VirtualFleet {
   };
   Tracking() {
     options.tombstone_timeout = 20s;
-    parts.observer = inbox;
+    parts.observer = monitor;
     parts.handler = waiting;
     start(1);
     parts.observer = facts;
@@ -57,10 +58,17 @@ class Tracking : public serf::test::VirtualFleet {
   }
 
   std::shared_ptr<Inbox> inbox = std::make_shared<Inbox>(facts, [] {});
+  std::shared_ptr<MemberMonitor> monitor = std::make_shared<MemberMonitor>(inbox);
   std::shared_ptr<Waiting> waiting = std::make_shared<Waiting>();
   Directory directory;
   Recorder recorder;
-  Tracker tracker{"n1", directory, recorder, [](auto&, auto) {}, [](auto, auto&) {}};
+  Event last;
+  Tracker tracker{"n1",
+                  *monitor,
+                  directory,
+                  recorder,
+                  [this](auto& event, auto) { last = event; },
+                  [](auto, auto&) {}};
   int version = 0;
 };
 
@@ -84,6 +92,33 @@ TEST_F(Tracking, TheDirectoryEqualsSerfsListHoweverEventsLag) {
       ASSERT_EQ(ours.tags(), member.tags);
     }
   }
+}
+
+TEST_F(Tracking, TheLastSignOfLifeStaysAsLongAsTheMemberIsListed) {
+  start(2);
+  join(2);
+  pass(5s);
+  nodes.erase(2);
+  for (int i = 0; i < 600 && monitor->find("n2"); ++i) {
+    catch_up();
+    pass(1s);
+  }
+  ASSERT_FALSE(monitor->find("n2"));
+  EXPECT_TRUE(member_json(directory.members().at("n2"), *monitor)["answered"].is_number());
+}
+
+TEST_F(Tracking, WhoIsPrunedBeforeItsDeathIsKnownHasLeft) {
+  start(2);
+  join(2);
+  pass(5s);
+  loop->set_group(n(2).node().local_endpoint(), 1);
+  SerfAsync::force_leave(n(1), "n2", true, {}, [](const auto&) {});
+  pass(10ms);
+  catch_up();
+  pass(5min);
+  catch_up();
+  EXPECT_EQ(last.kind, Event::Kind::leave);
+  EXPECT_EQ(directory.find("n2"), nullptr);
 }
 
 TEST(FlightRecorder, StaysWithinItsLimitsAndOneMemberCrowdsOutNoOther) {

@@ -49,6 +49,7 @@ TEST(ReachFindings, EachBrokenLinkIsToldOnce) {
   }
   EXPECT_TRUE(table_of({".+", ""}).ok());
   EXPECT_FALSE(table_of({"", ""}).ok());
+  EXPECT_FALSE(table_of({""}).ok());
 }
 
 TEST(ReachFindings, AShortenedTestKeepsSomebodyToDoIt) {

@@ -132,6 +132,11 @@ Result<std::vector<std::string>> Router::start() {
       return settings.complaint("http_addr", "Invalid http_addr: " + to_string(opened.error()));
     bound.push_back(*opened);
   }
+  if (!settings.rpc_auth.empty() && settings.http_read_token_file.empty()) {
+    context_.warn(
+        "agent.http: rpc_auth does not guard HTTP; without http_read_token_file each local user "
+        "can read members and events on loopback");
+  }
   for (const Route& route : routes) resources_.requests[{route.pattern, route.success}] = 0;
   watch_loop();
   return bound;

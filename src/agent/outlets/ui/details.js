@@ -30,7 +30,7 @@ export class Details {
     });
     remove.onclick = () => this.#act(async () => {
       await page.api.json(`${memberPath(name)}?prune=true`, {method: 'DELETE'});
-      return 'Removed.';
+      return 'Removed, unless it lives and contradicts.';
     });
     this.#actions.append(ping, typed, remove, this.#result);
   }

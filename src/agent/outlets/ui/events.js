@@ -27,7 +27,7 @@ function sentence(line) {
   switch (line.kind) {
     case 'join': return ['alive', say`${who} joined`];
     case 'alive': return ['alive', say`${who} is well again`];
-    case 'update': return ['alive', say`${who} changed its tags`];
+    case 'update': return ['alive', say`${who} was updated`];
     case 'suspect': return ['suspect', say`${who} suspected${by}`];
     case 'dead': return ['dead', by ? say`${who} failed, accused${by}` : say`${who} failed`];
     case 'leaving': return ['left', say`${who} is leaving`];
