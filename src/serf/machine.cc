@@ -104,7 +104,8 @@ void Machine::on_node_event(swim::Event event) {
   if (context_.on_outcome(event)) return;
   switch (event.kind) {
     case Kind::message:
-      if (!event.payload.empty() && event.payload[0] >= message_types) break;
+      if (passes_other_messages_ && !event.payload.empty() && event.payload[0] >= message_types)
+        break;
       return on_message(event.payload);
     case Kind::join:
       roster_.on_join(*event.who);

@@ -60,8 +60,9 @@ class Machine final : private swim::Delegate {
   // Before the end: no event waits to be coalesced.
   void flush() { context_.events.on_deadline(never); }
   // There was no room for what came out.
-  void on_unwanted_message() { context_.drop("message", "it is of an unknown type"); }
   void on_overflow(std::string_view what) { context_.drop(what, "too much waits to be fetched"); }
+  // Messages that are not Serf's become events of the node, instead of being dropped.
+  void pass_other_messages() { passes_other_messages_ = true; }
 
   // --- Outputs
   [[nodiscard]] std::optional<Event> poll_event() { return context_.events.poll(); }
@@ -118,6 +119,7 @@ class Machine final : private swim::Delegate {
   std::vector<Joining> joins_;
   std::optional<bool> retry_replays_;  // Config::join_retry goes on when a join is over
   std::vector<Done> wait_for_leave_;
+  bool passes_other_messages_ = false;
   bool merged_ = false;  // any state, ever
   bool left_ = false;
   std::string state_, ack_;  // lent to the node

@@ -41,7 +41,6 @@ void Claims::begin(TimePoint now, IdentityRef self, Incarnation incarnation) {
     dissemination_.tell_of_ourselves(context_.self, 0, true);
   context_.reporter.count(Counter::claims_alive);
   context_.reporter.count(Counter::joins);
-  note_state(context_.self);
   tell(Event::Kind::join, context_.self);
 }
 

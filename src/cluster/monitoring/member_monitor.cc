@@ -41,6 +41,9 @@ void MemberMonitor::on_fact(const Fact& fact) noexcept {
     on_state(fact);
   } else if (fact.id == Fact::Id::probe_answered || fact.id == Fact::Id::probe_failed) {
     on_probe(fact);
+  } else if (fact.id == Fact::Id::started) {
+    const std::lock_guard lock{mutex_};
+    rows_[std::string{fact.text("name")}].stats.since = std::chrono::system_clock::now();
   } else if (fact.id == Fact::Id::forgotten) {
     const std::lock_guard lock{mutex_};
     rows_.erase(std::string{fact.text("member")});

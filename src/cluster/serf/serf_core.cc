@@ -58,6 +58,7 @@ swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& confi
     tell_of_file(Fact::Level::warning, options_.snapshot_path, loaded.warning);
   }
   machine_ = std::make_unique<serf::Machine>(config, options_, loaded.snapshot, context, now);
+  if (core.has_handler()) machine_->pass_other_messages();
   if (handler_ != nullptr) {
     runner_ = std::make_shared<SerfHandlerRunner>(std::move(handler_), events_, core.executor(loop),
                                                   core.on_handler_failure(loop));
@@ -102,7 +103,6 @@ void SerfCore::post(std::function<void()> task) {
 std::optional<swim::Event> SerfCore::poll_event() {
   while (auto event = machine_->poll_node_event()) {
     if (event->operation != 0 || core_->has_handler()) return event;
-    if (event->kind == swim::Event::Kind::message) machine_->on_unwanted_message();
   }
   return std::nullopt;
 }

@@ -11,9 +11,13 @@ class Log final : public Observer {
  public:
   [[nodiscard]] Fact::Level level() const noexcept override { return Fact::Level::debug; }
   void on_fact(const Fact& fact) noexcept override {
+    if (fact.id == Fact::Id::state_changed || fact.id == Fact::Id::probe_answered) {
+      return for_monitors.push_back(to_string(fact));
+    }
     lines += (lines.empty() ? "" : "; ") + to_string(fact);
   }
   std::string lines;
+  std::vector<std::string> for_monitors;
 };
 
 class FactsTest : public testing::Test {
@@ -147,6 +151,9 @@ TEST(Facts, GivingUpOnesOwn) {
   MachineBench bench{config, nullptr, 1, &log};
   bench.hear_dead("a", 1, "b");
   EXPECT_EQ(log.lines, "warning gave_up by=b; info member_left member=a by=a");
+  EXPECT_EQ(log.for_monitors,
+            std::vector<std::string>{
+                "debug state_changed member=a state=3 by=a cause=4 confirmations=0 evidence=0"});
 }
 
 TEST_F(FactsTest, WhatIsRefused) {
@@ -187,7 +194,8 @@ TEST_F(FactsTest, AProbeIsDegradedFromTheFirstDoubtOfOurselves) {
   EXPECT_EQ(bench.counters[Counter::probes_degraded], 1u);
 }
 
-TEST_F(FactsTest, AnsweredProbesAreCountedAndSayNothing) {
+TEST_F(FactsTest, AnsweredProbesAreCountedAndToldToMonitors) {
+  log.for_monitors.clear();
   std::uint64_t pings = 0;
   for (int i = 0; i < 100; ++i) {
     bench.pass(100ms);
@@ -200,6 +208,7 @@ TEST_F(FactsTest, AnsweredProbesAreCountedAndSayNothing) {
   }
   EXPECT_EQ(pings, 10u);
   expect("", "probes 10, acks_received 10");
+  EXPECT_EQ(log.for_monitors.size(), 10u);
 }
 
 }  // namespace
