@@ -10,7 +10,7 @@ _gossipod() {
   fi
   for ((i = 1; i < COMP_CWORD; ++i)); do
     case ${COMP_WORDS[i]} in
-      node | demo | run | keygen | agent | event | force-leave | info | join | keys | leave | members | monitor | query | reachability | rtt | tags | version) subcommand=${COMP_WORDS[i]} && break ;;
+      node | demo | run | keygen | agent | event | explain | force-leave | info | join | keys | leave | members | monitor | query | reach | reachability | rtt | tags | version) subcommand=${COMP_WORDS[i]} && break ;;
     esac
   done
   case $subcommand:$before in
@@ -95,11 +95,24 @@ _gossipod() {
       agent:-discover | \
       agent:-mdns-iface | \
       agent:-rpc-addr | \
+      agent:-http-addr | \
+      agent:-http-hosts | \
+      agent:-dns-addr | \
+      agent:-dns-allow | \
+      agent:-dns-domain | \
+      agent:-dns-ttl | \
+      agent:-dns-service-tag | \
+      agent:-dns-port-tag | \
+      agent:-sd-port | \
+      agent:-ready-members | \
+      agent:-blind-max | \
       agent:-event-handler | \
       agent:-script-timeout | \
       agent:-broadcast-timeout | \
       event:-rpc-addr | \
       event:-rpc-auth | \
+      explain:-rpc-addr | \
+      explain:-rpc-auth | \
       force-leave:-rpc-addr | \
       force-leave:-rpc-auth | \
       info:-rpc-addr | \
@@ -127,6 +140,8 @@ _gossipod() {
       query:-relay-factor | \
       query:-rpc-addr | \
       query:-rpc-auth | \
+      reach:-rpc-addr | \
+      reach:-rpc-auth | \
       reachability:-rpc-addr | \
       reachability:-rpc-auth | \
       rtt:-rpc-addr | \
@@ -147,7 +162,10 @@ _gossipod() {
       agent:-tags-file | \
       agent:-keyring-file | \
       agent:-snapshot | \
-      agent:-rpc-socket)
+      agent:-rpc-socket | \
+      agent:-http-token-file | \
+      agent:-http-read-token-file | \
+      agent:-sd-file)
       COMPREPLY=($(compgen -f -- "$word")); return ;;
     node:--verify-incoming | \
       node:--verify-outgoing | \
@@ -209,16 +227,18 @@ _gossipod() {
     agent:-log-level | \
       monitor:-log-level)
       COMPREPLY=($(compgen -W 'trace debug info warn err' -- "$word")); return ;;
-    info:-format | \
+    explain:-format | \
+      info:-format | \
       members:-format | \
-      query:-format)
+      query:-format | \
+      reach:-format)
       COMPREPLY=($(compgen -W 'text json' -- "$word")); return ;;
   esac
   case $subcommand in
     '')
       COMPREPLY=($(compgen -W '
-        node demo run keygen agent event force-leave info join keys leave members monitor query
-        reachability rtt tags version --help --version
+        node demo run keygen agent event explain force-leave info join keys leave members
+        monitor query reach reachability rtt tags version --help --version
       ' -- "$word")) ;;
     node)
       COMPREPLY=($(compgen -W '
@@ -265,12 +285,18 @@ _gossipod() {
         -config-file -config-dir -node -bind -advertise -iface -profile -protocol -tag -role
         -tags-file -encrypt -keyring-file -snapshot -rejoin -join -retry-join -retry-interval
         -retry-max -replay -discover -mdns-iface -mdns-disable-ipv4 -mdns-disable-ipv6 -rpc-addr
-        -rpc-socket -event-handler -script-timeout -log-level -syslog -broadcast-timeout
-        -disable-compression
+        -rpc-socket -http-addr -http-hosts -http-token-file -http-read-token-file -dns-addr
+        -dns-allow -dns-domain -dns-ttl -dns-service-tag -dns-port-tag -sd-file -sd-port
+        -ready-members -blind-max -event-handler -script-timeout -log-level -syslog
+        -broadcast-timeout -disable-compression
       ' -- "$word")) ;;
     event)
       COMPREPLY=($(compgen -W '
         -coalesce -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    explain)
+      COMPREPLY=($(compgen -W '
+        -format -rpc-addr -rpc-auth
       ' -- "$word")) ;;
     force-leave)
       COMPREPLY=($(compgen -W '
@@ -303,6 +329,10 @@ _gossipod() {
     query)
       COMPREPLY=($(compgen -W '
         -node -tag -timeout -no-ack -relay-factor -format -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    reach)
+      COMPREPLY=($(compgen -W '
+        -format -rpc-addr -rpc-auth
       ' -- "$word")) ;;
     reachability)
       COMPREPLY=($(compgen -W '
