@@ -38,7 +38,6 @@ def _end_with_us():
 def refused():
     """Why the kernel lets us have no such place here; None if it does. Ends the program if a tool
     is missing."""
-    os.environ["PATH"] += ":/usr/sbin"
     for tool in ("unshare", "ip", "nft", "mount"):
         if shutil.which(tool) is None:
             sys.exit(f"{tool} is not there; tools/deps.sh lists the packages")

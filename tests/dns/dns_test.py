@@ -1,5 +1,6 @@
 """Agents that serve DNS, asked by dig, by hand, and by the programs of docs/dns.md."""
 
+import os
 import sys
 from pathlib import Path
 
@@ -13,5 +14,6 @@ from runner import run  # noqa: E402
 from socket_cases import Sockets  # noqa: E402
 
 if __name__ == "__main__":
+    os.environ["PATH"] += ":/usr/sbin"
     sandbox.enter()
     sys.exit(run([Balancers, Sockets, Forwarders, Dig], 6, *sys.argv[1:]))

@@ -14,6 +14,7 @@ from runner import run
 from stock_cases import Prometheus, Tools
 
 if __name__ == "__main__":
+    os.environ["PATH"] += ":/usr/sbin"
     os.environ["no_proxy"] = "*"
     sandbox.enter()
     subprocess.run(["ip", "addr", "add", f"{ELSEWHERE}.1/24", "dev", "lo"], check=True)

@@ -55,5 +55,6 @@ class Demo(unittest.TestCase):
 
 
 if __name__ == "__main__":
+    os.environ["PATH"] += ":/usr/sbin"
     sandbox.enter()
     unittest.main()

@@ -30,6 +30,7 @@ if __name__ == "__main__":
     parser.add_argument("--picture", type=Path, help="write the README's picture; needs pngquant")
     PageCase.options, rest = parser.parse_known_args()
     PageCase.options.screenshots.mkdir(parents=True, exist_ok=True)
+    os.environ["PATH"] += ":/usr/sbin"
     sandbox.enter()
     os.umask(0o077)  # for the files of tokens
     with contextlib.closing(Browser()) as PageCase.browser:
