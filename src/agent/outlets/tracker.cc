@@ -68,7 +68,8 @@ void Tracker::on_event(Event event) {
     member.confirmations = accused ? std::max(event.confirmations, confirmations(name)) : 0;
     if (!accused || !event.accuser.empty()) member.accuser = event.accuser;
     if (event.kind == Kind::suspect) member.accuser = event.by;
-    member.leaving = member.lives() && status == serf::Status::leaving;
+    if (status == serf::Status::leaving) member.leaving = true;
+    if (status == serf::Status::alive || !member.lives()) member.leaving = false;
     const auto probes = member.lives() ? std::nullopt : monitor_.find(name);
     member.last_probes = probes ? std::make_shared<MemberStats>(*probes) : nullptr;
   }
