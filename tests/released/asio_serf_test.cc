@@ -1,0 +1,28 @@
+// asio_serf.h: the arguments and result type of each operation. It only has to compile.
+#include <gossipod/asio_serf.h>
+
+namespace {
+
+using namespace gossipod;
+
+template <class T>
+using Takes = void (*)(Result<T>);
+
+[[maybe_unused]] inline void every_operation(const Serf& node, const Serf::Query& query,
+                                             const asio::any_io_executor& executor) {
+  const AsioSerf on{node, executor};
+  on.async_join({"seed"}, JoinOptions{}, serf::Replay::no, Takes<JoinReport>{});
+  on.async_leave(Takes<void>{});
+  on.async_leave(Takes<void>{}, AsioSerf::forever);
+  on.async_force_leave("bert", true, Takes<void>{});
+  on.async_set_tags(serf::Tags{}, Takes<void>{});
+  on.async_event("deploy", "v42", true, Takes<void>{});
+  on.async_respond(serf::QueryId{}, "low", Takes<void>{});
+  on.async_query("load", "cpu", serf::QueryOptions{}, Takes<Serf::Query>{});
+  on.async_next_reply(query, Takes<std::optional<serf::Reply>>{});
+  on.async_keys(serf::KeyAction::list, std::vector<std::uint8_t>{}, Takes<serf::KeyReport>{});
+  on.async_next_event(Takes<serf::Event>{});
+  on.async_next_event(Takes<serf::Event>{}, AsioSerf::forever);
+}
+
+}  // namespace
