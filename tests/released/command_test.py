@@ -1,18 +1,14 @@
 #!/usr/bin/env python3
-"""What scripts written for the released command rely on is there: options with their values, words
-on stdin, and the fields of each line of --json.
+"""The commands on stdin of `gossipod node`, and the fields of each line of --json.
 
-  command_test.py --command gossipod [--record]
+  command_test.py --command gossipod
 
-command.json has them as the release had them. With --record it is written from this command: for a
-new release only.
+command.json has the fields as released. node_cases.py tests its options.
 """
 
 import argparse
 import json
-import re
 import socket
-import subprocess
 import sys
 import unittest
 from pathlib import Path
@@ -27,26 +23,6 @@ RECORD = HERE / "command.json"
 KEY = "000102030405060708090a0b0c0d0e0f"
 OTHER_KEY = "101112131415161718191a1b1c1d1e1f"
 BYTES = b"\xff\xfe"  # no text
-
-
-def said(*arguments):
-    done = subprocess.run(list(arguments), capture_output=True, text=True, check=True,
-                          stdin=subprocess.DEVNULL, timeout=60)
-    return done.stdout
-
-
-def options(command):
-    """subcommand -> option -> the values it takes, if those are listed."""
-    found = {}
-    subcommands = re.findall(r"^  ([a-z]+) ", said(command, "--help").split("Subcommands:", 1)[1],
-                             re.M)
-    for words in [[], *([name] for name in subcommands)]:
-        text = said(command, *words, "--help")
-        found["".join(words)] = {
-            name: values.replace(",", " ")
-            for name, values in re.findall(r"^ +(?:-\w,)?(--[\w-]+)(?: \w+:\{([^}]*)\})?", text,
-                                           re.M)}
-    return found
 
 
 class Session:
@@ -141,15 +117,6 @@ class Released(unittest.TestCase):
     def setUp(self):
         self.record = json.loads(RECORD.read_text(encoding="utf-8"))
 
-    def test_options(self):
-        today = options(self.command)
-        for subcommand, released in self.record["options"].items():
-            for name, values in released.items():
-                with self.subTest(subcommand=subcommand, option=name):
-                    self.assertIn(name, today[subcommand])
-                    self.assertLessEqual(set(values.split()),
-                                         set(today[subcommand][name].split()))
-
     def test_lines(self):
         today = Session(self.command).run()
         for kind, released in self.record["lines"].items():
@@ -162,13 +129,8 @@ class Released(unittest.TestCase):
 def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n\n", maxsplit=1)[0])
     parser.add_argument("--command", required=True)
-    parser.add_argument("--record", action="store_true")
     given = parser.parse_args()
     Released.command = given.command
-    if given.record:
-        record = {"options": options(given.command), "lines": Session(given.command).run()}
-        RECORD.write_text(json.dumps(record, indent=1) + "\n", encoding="utf-8")
-        return
     unittest.main(argv=[sys.argv[0]], verbosity=2)
 
 
