@@ -1,6 +1,5 @@
 # The examples as they were at the release. One that is still the same is built and run as today's;
 # the others are built from here, and run by the same test.
-set(headers ping_pong.h poll_reactor.h)
 set(programs consistent_hashing custom_broadcast_queue custom_transport events hello metadata
              own_loop ping_node pong_node watch)
 if(GOSSIPOD_ASIO_COROUTINES)
@@ -10,6 +9,8 @@ set(built ${PROJECT_BINARY_DIR}/released_examples)
 set(changed "")
 foreach(name IN LISTS programs)
   set(differs OFF)
+  file(STRINGS ${name}.cc headers REGEX "^#include \"")
+  list(TRANSFORM headers REPLACE "^#include \"(.*)\".*" "\\1")
   foreach(file ${name}.cc ${headers})
     set(today ${PROJECT_SOURCE_DIR}/examples/${file})
     if(EXISTS ${today})
@@ -25,7 +26,7 @@ foreach(name IN LISTS programs)
   if(differs)
     add_executable(released_${name} ${name}.cc)
     target_link_libraries(released_${name} PRIVATE gossipod_options gossipod_cluster)
-    gossipod_quick(released_${name})
+    gossipod_quick(released_${name} SEPARATE)
     set_target_properties(released_${name} PROPERTIES
       OUTPUT_NAME ${name} RUNTIME_OUTPUT_DIRECTORY ${built})
     list(APPEND changed released_${name})
