@@ -1,18 +1,67 @@
-# Programs written against the headers of the release (0.1.0) build and run unchanged: tests that
-# use all that those declare, and the examples as they were then. And whoever reads the command's
-# output finds what was there.
+# Compatibility with what was released; see README.md.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
+
+# ALONE: joined sources would hide a declaration that has moved to another header.
 set(sources values_test.cc node_test.cc machine_test.cc)
 if(GOSSIPOD_WITH_ASIO)
   list(APPEND sources asio_test.cc)
 endif()
 gossipod_test(released ALONE USES cluster SOURCES ${sources} LABELS integration)
 
+set(sources serf_test.cc sharing_test.cc monitoring_test.cc additions_test.cc)
+if(GOSSIPOD_WITH_ASIO)
+  list(APPEND sources asio_serf_test.cc)
+endif()
+gossipod_test(released_additions USES cluster SOURCES ${sources} LABELS integration)
+
+# Needs spdlog, which only `make check` installs.
+gossipod_test(released_adapters USES cluster SOURCES adapters_test.cc LABELS packages)
+target_compile_definitions(released_adapters PRIVATE FMT_HEADER_ONLY SPDLOG_FMT_EXTERNAL)
+set_target_properties(released_adapters PROPERTIES EXCLUDE_FROM_ALL TRUE)
+
+# The C compiler gets the options of the C++ compiler, so it must be of the same family.
+if(NOT CMAKE_C_COMPILER AND CMAKE_CXX_COMPILER MATCHES "(.*)clang\\+\\+(.*)")
+  set(CMAKE_C_COMPILER ${CMAKE_MATCH_1}clang${CMAKE_MATCH_2})
+endif()
+enable_language(C)
+add_executable(released_c c_test.c c_declarations.c)
+target_link_libraries(released_c PRIVATE gossipod_options gossipod_capi)
+set_target_properties(released_c PROPERTIES C_STANDARD 11 GOSSIPOD_NOT_FUZZED ON)
+add_test(NAME released_c COMMAND released_c ${CMAKE_CURRENT_SOURCE_DIR}/options.txt)
+set_tests_properties(released_c PROPERTIES LABELS integration TIMEOUT 300)
+add_dependencies(tests_integration released_c)
+
+if(NOT GOSSIPOD_SANITIZE)
+  add_test(NAME released_python
+    COMMAND ${GOSSIPOD_SYSTEM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/python_test.py)
+  set_tests_properties(released_python PROPERTIES LABELS integration TIMEOUT 300
+    ENVIRONMENT PYTHONPATH=${PROJECT_BINARY_DIR}/python)
+  add_dependencies(tests_integration gossipod_python)
+endif()
+
 if(TARGET gossipod_command)
   add_test(NAME released_command
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/command_test.py
             --command $<TARGET_FILE:gossipod_command>)
-  set_tests_properties(released_command PROPERTIES LABELS integration TIMEOUT 300)
+  add_test(NAME released_node
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/run_cases.py node_cases)
+  set_tests_properties(released_command released_node PROPERTIES LABELS integration TIMEOUT 300
+    ENVIRONMENT GOSSIPOD_COMMAND=$<TARGET_FILE:gossipod_command>)
+  add_dependencies(tests_integration gossipod_command)
+endif()
+
+if(TARGET gossipod_command AND GOSSIPOD_WITH_ASIO)
+  set(agent handler_cases agent_config_cases agent_setting_cases rpc_cases client_cases
+            statsd_cases)
+  set(outlets http_cases http_error_cases http_setting_cases prometheus_cases dns_name_cases)
+  if(GOSSIPOD_WITH_RE2)
+    list(APPEND agent filter_cases)
+    list(APPEND outlets explain_reach_cases)
+  endif()
+  gossipod_agent_test(released_agent integration run_cases.py ${agent})
+  if(GOSSIPOD_WITH_OUTLETS)
+    gossipod_agent_test(released_outlets integration run_cases.py ${outlets})
+  endif()
 endif()
 
 add_subdirectory(examples)
