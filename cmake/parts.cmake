@@ -1,17 +1,46 @@
-# The libraries that gossipod stands on. What is missing is named together with its remedy.
+# Finds the libraries that gossipod uses. One message at the end lists all that are missing, each
+# with its remedy.
+set(gossipod_missing "")
 
-# gossipod_need(CLI11 libcli11-dev "To leave out the command: -DGOSSIPOD_COMMAND=OFF" [version])
+# gossipod_need(CLI11 libcli11-dev "Without the command: -DGOSSIPOD_COMMAND=OFF" [version])
 macro(gossipod_need name package otherwise)
   find_package(${name} ${ARGN} QUIET)
   if(NOT ${name}_FOUND)
     string(JOIN " " needed ${name} ${ARGN})
-    message(FATAL_ERROR "gossipod needs ${needed}: install it (Debian: ${package}), or say where "
-      "it is: -DCMAKE_PREFIX_PATH=<folder>. ${otherwise}")
+    string(APPEND gossipod_missing "\n  * ${needed} (Debian: ${package}). ${otherwise}")
   endif()
 endmacro()
 
 gossipod_need(OpenSSL libssl-dev "" 3)
 gossipod_need(ZLIB zlib1g-dev "")
+set(without_command "Without the command: -DGOSSIPOD_COMMAND=OFF")
+if(GOSSIPOD_COMMAND)
+  gossipod_need(CLI11 libcli11-dev "${without_command}")
+  gossipod_need(fmt libfmt-dev "${without_command}")
+endif()
+if(GOSSIPOD_TESTS OR GOSSIPOD_SIM)
+  gossipod_need(nlohmann_json nlohmann-json3-dev "")
+elseif(GOSSIPOD_COMMAND)
+  gossipod_need(nlohmann_json nlohmann-json3-dev "${without_command}")
+endif()
+if(GOSSIPOD_TESTS)
+  gossipod_need(GTest libgtest-dev "Without tests: -DGOSSIPOD_TESTS=OFF")
+endif()
+if(GOSSIPOD_TESTS AND NOT GOSSIPOD_SANITIZE)
+  # The first Python on PATH may be a virtual environment without cffi.
+  function(gossipod_has_cffi result python)
+    execute_process(COMMAND ${python} -c "import cffi, sys; sys.exit(sys.version_info < (3, 11))"
+      RESULT_VARIABLE status OUTPUT_QUIET ERROR_QUIET)
+    if(NOT status EQUAL 0)
+      set(${result} FALSE PARENT_SCOPE)
+    endif()
+  endfunction()
+  find_program(GOSSIPOD_SYSTEM_PYTHON python3 VALIDATOR gossipod_has_cffi)
+  if(NOT GOSSIPOD_SYSTEM_PYTHON)
+    string(APPEND gossipod_missing "\n  * Python 3.11 with cffi (Debian: python3-cffi). "
+      "Without tests: -DGOSSIPOD_TESTS=OFF")
+  endif()
+endif()
 find_package(Threads REQUIRED)
 find_package(PkgConfig QUIET)
 
@@ -29,7 +58,8 @@ function(gossipod_part part found remedy)
   elseif(wanted STREQUAL "AUTO")
     message(STATUS "gossipod: ${remedy}")
   elseif(wanted)
-    message(FATAL_ERROR "gossipod: ${remedy}. To do without: -DGOSSIPOD_${part}=OFF")
+    set(gossipod_missing "${gossipod_missing}\n  * ${remedy}. To do without: -DGOSSIPOD_${part}=OFF"
+      PARENT_SCOPE)
   endif()
   set(GOSSIPOD_WITH_${part} ${with} PARENT_SCOPE)
 endfunction()
@@ -43,11 +73,11 @@ if(PKG_CONFIG_FOUND)
   pkg_check_modules(re2 QUIET IMPORTED_TARGET ${re2_MODULE_NAME})
 endif()
 gossipod_part(IO_URING "${liburing_FOUND}"
-  "no io_uring body, for there is no liburing 2.3 (Debian: liburing-dev and pkg-config)")
+  "pkg-config found no liburing 2.3, so there is no io_uring backend (Debian: liburing-dev)")
 gossipod_part(CARES "${cares_FOUND}"
-  "seeds are IP addresses, for there is no c-ares (Debian: libc-ares-dev and pkg-config)")
+  "pkg-config found no c-ares, so seeds must be IP addresses (Debian: libc-ares-dev)")
 gossipod_part(RE2 "${re2_FOUND}"
-  "Serf's filters match no tags, for there is no RE2 (Debian: libre2-dev and pkg-config)")
+  "pkg-config found no RE2, so Serf's filters match no tags (Debian: libre2-dev)")
 if(TARGET PkgConfig::re2)  # some versions ask for -std=c++11
   set_property(TARGET PkgConfig::re2 PROPERTY INTERFACE_COMPILE_OPTIONS "")
 endif()
@@ -66,21 +96,26 @@ if(GOSSIPOD_ASIO STREQUAL "AUTO")
     set(GOSSIPOD_ASIO ON)
   endif()
 endif()
-gossipod_part(ASIO ${asio_found} "no Asio body, for there are no headers of Asio (Debian: \
+gossipod_part(ASIO ${asio_found} "Asio was not found, so there is no Asio backend (Debian: \
 libasio-dev; elsewhere: -DGOSSIPOD_ASIO_INCLUDE=<folder>)")
 if(GOSSIPOD_WITH_ASIO)
   target_include_directories(gossipod_options SYSTEM INTERFACE ${GOSSIPOD_ASIO_INCLUDE})
+endif()
+
+set(GOSSIPOD_WITH_OUTLETS OFF)
+if(GOSSIPOD_COMMAND AND GOSSIPOD_WITH_ASIO)
+  find_path(GOSSIPOD_BEAST_INCLUDE boost/beast/http/parser.hpp)
+  gossipod_part(OUTLETS "${GOSSIPOD_BEAST_INCLUDE}"
+    "Boost.Beast was not found, so the agent serves no HTTP and DNS (Debian: libboost-dev)")
+endif()
+
+if(NOT gossipod_missing STREQUAL "")
+  message(FATAL_ERROR "gossipod: dependencies are missing. Install them, or name their folder with "
+    "-DCMAKE_PREFIX_PATH=<folder>.${gossipod_missing}")
 endif()
 
 if(NOT GOSSIPOD_WITH_ASIO AND NOT GOSSIPOD_WITH_IO_URING AND NOT GOSSIPOD_OWN_LOOP)
   message(FATAL_ERROR "gossipod: without Asio and without liburing no member can start. Install "
     "one of them (Debian: libasio-dev; liburing-dev and pkg-config), and do not switch both off. "
     "Programs that bring their own event loop need neither: -DGOSSIPOD_OWN_LOOP=ON")
-endif()
-
-set(GOSSIPOD_WITH_OUTLETS OFF)
-if(GOSSIPOD_COMMAND AND GOSSIPOD_WITH_ASIO)
-  find_path(GOSSIPOD_BEAST_INCLUDE boost/beast/http/basic_parser.hpp)
-  gossipod_part(OUTLETS "${GOSSIPOD_BEAST_INCLUDE}"
-    "the agent serves no HTTP and DNS, for there is no Boost.Beast (Debian: libboost1.81-dev)")
 endif()

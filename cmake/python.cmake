@@ -10,8 +10,7 @@ endif()
 if(GOSSIPOD_PYTHON)
   find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
   set(python ${Python3_EXECUTABLE})
-else()  # the system's, which has the system's cffi
-  find_program(GOSSIPOD_SYSTEM_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
+else()
   set(python ${GOSSIPOD_SYSTEM_PYTHON})
 endif()
 

@@ -1,6 +1,5 @@
-gossipod_need(GTest libgtest-dev "Without tests: -DGOSSIPOD_TESTS=OFF")
 foreach(label unit golden scenario theory conformance integration interop chaos fault tool threads
-        packages)
+        packages style)
   gossipod_label(${label})
 endforeach()
 
@@ -22,8 +21,8 @@ foreach(layer base wire envelope swim session runtime cluster cli)
   endif()
 endforeach()
 foreach(folder abi capi golden scenario explorer mutants conformance hostile integration interop
-        chaos install builds packages ports python asio_kinds libraries examples released agent rpc
-        serf outlets outlets/parts dns ui)
+        chaos install builds packages ports python asio_kinds libraries examples agent rpc serf
+        outlets outlets/parts dns ui released)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

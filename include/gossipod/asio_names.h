@@ -11,11 +11,11 @@
 #if defined(GOSSIPOD_BOOST_ASIO)
 
 #if !__has_include(<boost/version.hpp>)
-#error gossipod: GOSSIPOD_BOOST_ASIO is defined, but there is no Boost (libboost1.81-dev)
+#error gossipod: GOSSIPOD_BOOST_ASIO is defined, but there is no Boost
 #endif
 #include <boost/version.hpp>
 #if BOOST_VERSION < 107700
-#error gossipod needs Boost 1.77 or newer (libboost1.81-dev)
+#error gossipod needs Boost 1.77 or newer
 #endif
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/asio/associated_cancellation_slot.hpp>

@@ -1,6 +1,6 @@
 #include "agent/discovery.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <netinet/in.h>
 
 #include <algorithm>

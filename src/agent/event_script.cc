@@ -1,6 +1,6 @@
 #include "agent/event_script.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "agent/fact_log.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <asio/post.hpp>
 #include <string>

@@ -1,6 +1,7 @@
 #include "agent/joiner.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <utility>
 

@@ -1,6 +1,6 @@
 #include "agent/scripts.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <asio/steady_timer.hpp>
 #include <chrono>

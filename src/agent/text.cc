@@ -1,6 +1,7 @@
 #include "agent/text.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gossipod/bytes.h>
 
 #include <array>

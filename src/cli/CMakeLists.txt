@@ -1,9 +1,5 @@
 # The command: it meets the library as any user does, through the public headers. All but main is an
 # archive, which tests use too.
-set(without "Without the command: -DGOSSIPOD_COMMAND=OFF")
-gossipod_need(CLI11 libcli11-dev ${without})
-gossipod_need(fmt libfmt-dev ${without})
-gossipod_need(nlohmann_json nlohmann-json3-dev ${without})
 
 # What --version says: which bodies are compiled in, and what they and the library are linked to.
 set(transports "")
@@ -39,10 +35,10 @@ set_source_files_properties(version.cc PROPERTIES COMPILE_DEFINITIONS "${said}")
 
 add_library(gossipod_cli STATIC
   aside.cc child_process.cc demo.cc demo_cluster.cc demo_guest.cc gathering.cc health.cc
-  health_watch.cc http_check.cc json_lines.cc key_sources.cc line_buffer.cc node_command.cc
-  node_console.cc node_options.cc node_start.cc output.cc people_lines.cc quiet_lines.cc
-  run_command.cc run_options.cc seed_lists.cc seed_watch.cc service_process.cc shell_command.cc
-  signal_relay.cc signal_watch.cc text.cc trace_observer.cc version.cc words.cc)
+  health_watch.cc help_text.cc http_check.cc json_lines.cc key_sources.cc line_buffer.cc
+  node_command.cc node_console.cc node_options.cc node_start.cc output.cc people_lines.cc
+  quiet_lines.cc run_command.cc run_options.cc seed_lists.cc seed_watch.cc service_process.cc
+  shell_command.cc signal_relay.cc signal_watch.cc text.cc trace_observer.cc version.cc words.cc)
 target_link_libraries(gossipod_cli PRIVATE gossipod_options PUBLIC
   gossipod_agent CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)
 gossipod_quick(gossipod_cli)

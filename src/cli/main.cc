@@ -20,6 +20,7 @@
 #include "agent/client/commands.h"
 #include "base/key_text.h"
 #include "cli/demo.h"
+#include "cli/help_text.h"
 #include "cli/key_sources.h"
 #include "cli/node_command.h"
 #include "cli/node_options.h"
@@ -96,6 +97,7 @@ int main(int argc, char** argv) {
   }
 
   CLI::App app{"Cluster membership and failure detection, on memberlist's wire", "gossipod"};
+  app.formatter_fn(gossipod::cli::help_text);
   app.set_version_flag("--version", gossipod::cli::version_text());
   app.require_subcommand(0, 1);
 

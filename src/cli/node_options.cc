@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "cli/key_sources.h"
+#include "cli/optional_option.h"
 #include "cli/seed_lists.h"
 #include "cli/text.h"
 #include "cli/words.h"
@@ -103,17 +104,18 @@ std::string name_of_host() {
 
 void NodeArguments::declare(CLI::App& app) {
   const auto on_off = CLI::IsMember({"on", "off"});
-  app.add_option("--name", name_, "Name of this node, unique in its cluster; default: the host's");
+  add_optional(app, "--name", name_,
+               "Name of this node, unique in its cluster; default: the host's");
   app.add_option("--bind", bind_, "HOST:PORT to listen on, UDP and TCP; port 0 takes a free one")
       ->required();
-  app.add_option("--advertise", advertise_, "HOST:PORT told to others, if not what is bound");
+  add_optional(app, "--advertise", advertise_, "HOST:PORT told to others, if not what is bound");
   app.add_option("--join", seeds_,
                  "HOST[:PORT][,HOST[:PORT]...]: members to join through; also dnssrv+SERVICE, "
                  "file:PATH or exec:COMMAND")
       ->allow_extra_args(false);
   app.add_option("--wait-for", wait_for_, "Say \"gathered\" when so many members are there");
-  app.add_option("--dns-servers", dns_servers_,
-                 "IP[:PORT][,IP[:PORT]...]: asked for host names, instead of the system's");
+  add_optional(app, "--dns-servers", dns_servers_,
+               "IP[:PORT][,IP[:PORT]...]: asked for host names, instead of the system's");
   app.add_option("--profile", profile_, "Timings for: local, lan or wan")
       ->check(CLI::IsMember({"local", "lan", "wan"}))
       ->capture_default_str();
@@ -123,24 +125,24 @@ void NodeArguments::declare(CLI::App& app) {
       ->allow_extra_args(false);
   app.add_option("--key", keys_, "A key itself; every user of this machine can see it here")
       ->allow_extra_args(false);
-  app.add_option("--label", label_, "Label that separates this cluster from others");
-  app.add_option("--verify-incoming", verify_incoming_, "With a key: drop what is not sealed")
+  add_optional(app, "--label", label_, "Label that separates this cluster from others");
+  add_optional(app, "--verify-incoming", verify_incoming_, "With a key: drop what is not sealed")
       ->check(on_off);
-  app.add_option("--verify-outgoing", verify_outgoing_, "With a key: seal what is sent")
+  add_optional(app, "--verify-outgoing", verify_outgoing_, "With a key: seal what is sent")
       ->check(on_off);
   app.add_flag("--refuse-encryption-v0", refuse_encryption_v0_,
                "With a key: take nothing sealed as protocol version 1 does");
   app.add_option("--cidr", allowed_, "A network that members may live in; again for more")
       ->allow_extra_args(false);
-  app.add_option("--filter-sources", filter_sources_,
-                 "With --cidr: drop all that comes from elsewhere")
+  add_optional(app, "--filter-sources", filter_sources_,
+               "With --cidr: drop all that comes from elsewhere")
       ->check(on_off);
   app.add_flag("--answer-members-only", answer_members_only_,
                "Answer pings of known members only, and ping only them for others");
-  app.add_option("--transport", transport_, "What to run on: auto, asio or io_uring")
+  add_optional(app, "--transport", transport_, "What to run on: auto, asio or io_uring")
       ->check(CLI::IsMember({"auto", "asio", "io_uring"}));
-  app.add_option("--meta", metadata_, "Metadata of this node, at most 512 bytes");
-  app.add_option("--delegate-protocol", delegate_, "MIN:MAX:CUR, what a Serf cluster asks for");
+  add_optional(app, "--meta", metadata_, "Metadata of this node, at most 512 bytes");
+  add_optional(app, "--delegate-protocol", delegate_, "MIN:MAX:CUR, what a Serf cluster asks for");
   app.add_flag("--no-compress", no_compression_, "Send nothing compressed");
   app.add_option("--level", level_, "How much of SWIM runs: basic, infection or suspicion")
       ->check(CLI::IsMember({"basic", "infection", "suspicion"}))
@@ -148,19 +150,20 @@ void NodeArguments::declare(CLI::App& app) {
   app.add_option("--protocol", protocol_, "Version of memberlist's protocol to speak")
       ->check(CLI::Range(1, 5))
       ->capture_default_str();
-  app.add_option("--probing-interval", probing_interval_, "Time between probes: 200ms, 1s");
-  app.add_option("--ack-timeout", ack_timeout_, "Wait for a direct answer");
-  app.add_option("--indirect-ack-timeout", indirect_ack_timeout_, "Wait for any answer");
-  app.add_option("--suspicious-timeout", suspicious_timeout_, "Shortest time to refute in");
-  app.add_option("--gossip-interval", gossip_interval_, "Time between rounds of gossip");
-  app.add_option("--push-pull-interval", push_pull_interval_, "Time between full comparisons");
-  app.add_option("--dead-reclaim-time", dead_reclaim_time_,
-                 "Time until a dead member's name may appear at another address; 0: never");
-  app.add_option("--reconnect-interval", reconnect_interval_, "Time between tries of lost members");
-  app.add_option("--reconnect-timeout", reconnect_timeout_, "How long lost members are tried");
-  app.add_option("--join-retry", join_retry_, "While alone: time between tries of the seeds");
-  app.add_option("--gossip-to-the-dead", gossip_to_the_dead_,
-                 "How long the dead are told things, and remembered");
+  add_optional(app, "--probing-interval", probing_interval_, "Time between probes: 200ms, 1s");
+  add_optional(app, "--ack-timeout", ack_timeout_, "Wait for a direct answer");
+  add_optional(app, "--indirect-ack-timeout", indirect_ack_timeout_, "Wait for any answer");
+  add_optional(app, "--suspicious-timeout", suspicious_timeout_, "Shortest time to refute in");
+  add_optional(app, "--gossip-interval", gossip_interval_, "Time between rounds of gossip");
+  add_optional(app, "--push-pull-interval", push_pull_interval_, "Time between full comparisons");
+  add_optional(app, "--dead-reclaim-time", dead_reclaim_time_,
+               "Time until a dead member's name may appear at another address; 0: never");
+  add_optional(app, "--reconnect-interval", reconnect_interval_,
+               "Time between tries of lost members");
+  add_optional(app, "--reconnect-timeout", reconnect_timeout_, "How long lost members are tried");
+  add_optional(app, "--join-retry", join_retry_, "While alone: time between tries of the seeds");
+  add_optional(app, "--gossip-to-the-dead", gossip_to_the_dead_,
+               "How long the dead are told things, and remembered");
   declare_parts(app);
   declare_detector(app);
   app.add_option("--log", log_, "To stderr: trace, debug, info, warning or error")
@@ -172,32 +175,36 @@ void NodeArguments::declare(CLI::App& app) {
 
 void NodeArguments::declare_parts(CLI::App& app) {
   const auto on_off = CLI::IsMember({"on", "off"});
-  app.add_option("--indirect-checks", indirect_checks_, "Members asked to ping for us: SWIM's k");
-  app.add_option("--gossip-nodes", gossip_nodes_, "Members told in each round of gossip");
-  app.add_option("--retransmit-multiplier", retransmit_multiplier_, "How often changes are told");
-  app.add_option("--suspicion-multiplier", suspicion_multiplier_, "How long suspicions last");
-  app.add_option("--members-max", members_max_, "Members beyond that are not learned");
-  app.add_option("--members-per-source-max", members_per_source_max_,
-                 "Members learned from one address in a minute");
-  app.add_option("--lha-probe", lha_probe_, "Lifeguard: local health stretches probes")
+  add_optional(app, "--indirect-checks", indirect_checks_,
+               "Members asked to ping for us: SWIM's k");
+  add_optional(app, "--gossip-nodes", gossip_nodes_, "Members told in each round of gossip");
+  add_optional(app, "--retransmit-multiplier", retransmit_multiplier_,
+               "How often changes are told");
+  add_optional(app, "--suspicion-multiplier", suspicion_multiplier_, "How long suspicions last");
+  add_optional(app, "--members-max", members_max_, "Members beyond that are not learned");
+  add_optional(app, "--members-per-source-max", members_per_source_max_,
+               "Members learned from one address in a minute");
+  add_optional(app, "--lha-probe", lha_probe_, "Lifeguard: local health stretches probes")
       ->check(on_off);
-  app.add_option("--lha-suspicion", lha_suspicion_, "Lifeguard: suspicions shrink as others agree")
+  add_optional(app, "--lha-suspicion", lha_suspicion_,
+               "Lifeguard: suspicions shrink as others agree")
       ->check(on_off);
-  app.add_option("--buddy", buddy_, "Lifeguard: a suspect is told so with the ping")->check(on_off);
-  app.add_option("--eager-gossip", eager_gossip_,
-                 "News leaves at once, and pings show who missed some")
+  add_optional(app, "--buddy", buddy_, "Lifeguard: a suspect is told so with the ping")
       ->check(on_off);
-  app.add_option("--last-calls", last_calls_, "ask a suspect again before it is declared dead")
+  add_optional(app, "--eager-gossip", eager_gossip_,
+               "News leaves at once, and pings show who missed some")
       ->check(on_off);
-  app.add_option("--probe-order", probe_order_, "Whom to probe next: round-robin or random")
+  add_optional(app, "--last-calls", last_calls_, "ask a suspect again before it is declared dead")
+      ->check(on_off);
+  add_optional(app, "--probe-order", probe_order_, "Whom to probe next: round-robin or random")
       ->check(CLI::IsMember({"round-robin", "random"}));
-  app.add_option("--on-own-death", on_own_death_, "Declared dead: refute or leave")
+  add_optional(app, "--on-own-death", on_own_death_, "Declared dead: refute or leave")
       ->check(CLI::IsMember({"refute", "leave"}));
-  app.add_option("--drain-before-judging", drain_before_judging_,
-                 "Judge no probe while datagrams wait")
+  add_optional(app, "--drain-before-judging", drain_before_judging_,
+               "Judge no probe while datagrams wait")
       ->check(on_off);
-  app.add_option("--excuse-late-turns", excuse_late_turns_,
-                 "Accuse nobody for the time we were not scheduled")
+  add_optional(app, "--excuse-late-turns", excuse_late_turns_,
+               "Accuse nobody for the time we were not scheduled")
       ->check(on_off);
   app.add_flag("--incarnation-from-clock", incarnation_from_clock_,
                "Begin newer than any past of this name");
@@ -207,30 +214,32 @@ void NodeArguments::declare_detector(CLI::App& app) {
   const auto on_off = CLI::IsMember({"on", "off"});
   app.add_flag("--memberlist-detector", memberlist_detector_,
                "Find failures as memberlist does: what follows is off unless it is given");
-  app.add_option("--bonds", bonds_, "Idle streams to other members, which end with them: 0 to 8");
-  app.add_option("--refusals", refusals_, "A member whose host refuses connections to it is dead")
+  add_optional(app, "--bonds", bonds_,
+               "Idle streams to other members, which end with them: 0 to 8");
+  add_optional(app, "--refusals", refusals_,
+               "A member whose host refuses connections to it is dead")
       ->check(on_off);
-  app.add_option("--refused-timeout", refused_timeout_, "Time to contradict in then");
-  app.add_option("--witness-timeout", witness_timeout_,
-                 "How long a host may be silent to those who ask it themselves");
-  app.add_option("--private-checks", private_checks_,
-                 "Ask by all ways whoever fails a probe, before accusing it")
+  add_optional(app, "--refused-timeout", refused_timeout_, "Time to contradict in then");
+  add_optional(app, "--witness-timeout", witness_timeout_,
+               "How long a host may be silent to those who ask it themselves");
+  add_optional(app, "--private-checks", private_checks_,
+               "Ask by all ways whoever fails a probe, before accusing it")
       ->check(on_off);
-  app.add_option("--self-doubt", self_doubt_, "Accuse nobody while nobody answers at all")
+  add_optional(app, "--self-doubt", self_doubt_, "Accuse nobody while nobody answers at all")
       ->check(on_off);
-  app.add_option("--verification", verification_, "Some who hear a suspicion ask the suspect")
+  add_optional(app, "--verification", verification_, "Some who hear a suspicion ask the suspect")
       ->check(on_off);
-  app.add_option("--staggered-probes", staggered_probes_,
-                 "Members take turns, so that each is asked in every interval")
+  add_optional(app, "--staggered-probes", staggered_probes_,
+               "Members take turns, so that each is asked in every interval")
       ->check(on_off);
-  app.add_option("--flap-damping", flap_damping_,
-                 "Wait longer for whoever was given up before and came back")
+  add_optional(app, "--flap-damping", flap_damping_,
+               "Wait longer for whoever was given up before and came back")
       ->check(on_off);
-  app.add_option("--early-verdict", early_verdict_,
-                 "A probe has failed when all who were asked say so")
+  add_optional(app, "--early-verdict", early_verdict_,
+               "A probe has failed when all who were asked say so")
       ->check(on_off);
-  app.add_option("--adaptive-ack-timeout", adaptive_ack_timeout_,
-                 "Ask others after 4 round trips, not after the ack timeout")
+  add_optional(app, "--adaptive-ack-timeout", adaptive_ack_timeout_,
+               "Ask others after 4 round trips, not after the ack timeout")
       ->check(on_off);
 }
 

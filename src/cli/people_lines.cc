@@ -1,12 +1,13 @@
 #include "cli/people_lines.h"
 
-#include <fmt/chrono.h>
+#include <fmt/format.h>
 #include <gossipod/metrics.h>
 
 #include <algorithm>
 #include <array>
 #include <chrono>
 
+#include "agent/text.h"
 #include "base/key_text.h"
 #include "cli/text.h"
 
@@ -116,9 +117,10 @@ std::string PeopleLines::news(std::string_view kind, fmt::terminal_color colour,
   const auto now = std::chrono::system_clock::now();
   const auto second = std::chrono::floor<std::chrono::seconds>(now);
   const auto fraction = std::chrono::duration_cast<std::chrono::milliseconds>(now - second);
-  return fmt::format("{:%H:%M:%S}.{:03}  {}  {}\n",
-                     fmt::localtime(std::chrono::system_clock::to_time_t(second)), fraction.count(),
-                     painted(fmt::format("{:<8}", kind), colour, coloured_), rest);
+  return fmt::format("{}.{:03}  {}  {}\n",
+                     agent::local_time("%H:%M:%S", std::chrono::system_clock::to_time_t(second)),
+                     fraction.count(), painted(fmt::format("{:<8}", kind), colour, coloured_),
+                     rest);
 }
 
 std::string PeopleLines::problem(std::string_view what, const Error& error) const {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cli/health.h"
+#include "cli/optional_option.h"
 #include "cli/text.h"
 #include "cli/words.h"
 
@@ -43,10 +44,10 @@ void RunArguments::declare(CLI::App& app) {
   app.footer(
       "What follows -- is the command to start:\n"
       "  gossipod run --bind 127.0.0.1:7946 -- ./server --port 8080");
-  app.add_option("--check", check_,
-                 "Shell command that says whether the service is well: exit code 0");
-  app.add_option("--check-http", check_http_,
-                 "http://127.0.0.1:PORT/PATH that says so: any answer from 200 to 299");
+  add_optional(app, "--check", check_,
+               "Shell command that says whether the service is well: exit code 0");
+  add_optional(app, "--check-http", check_http_,
+               "http://127.0.0.1:PORT/PATH that says so: any answer from 200 to 299");
   app.add_option("--check-interval", check_interval_, "Time between checks")->capture_default_str();
   app.add_option("--check-timeout", check_timeout_, "A check that takes longer has failed")
       ->capture_default_str();

@@ -23,7 +23,8 @@ if(GOSSIPOD_WITH_IO_URING)
 endif()
 if(GOSSIPOD_WITH_CARES)
   list(APPEND sources
-    resolver/ares_channel.cc resolver/cares_resolver.cc resolver/service_resolver.cc)
+    resolver/ares_channel.cc resolver/cares_resolver.cc resolver/service_resolver.cc
+    resolver/srv_query.cc)
   list(APPEND links PkgConfig::cares)
 else()
   list(APPEND sources resolver/no_resolver.cc)

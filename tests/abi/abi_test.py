@@ -43,8 +43,8 @@ def symbols(library):
 
 def compile_header(to):
     """A shared library of nothing but what the header declares."""
-    header = output("cc", "-E", "-P", "-x", "c", "-include", "gossipod/c.h", "/dev/null",
-                    "-I", ROOT / "include")
+    header = output("cc", "-std=c99", "-E", "-P", "-x", "c", "-include", "gossipod/c.h",
+                    "/dev/null", "-I", ROOT / "include")
     exported = r'(__attribute__\(\(visibility\("default"\)\)\)[^;]*);'
     source = to.with_suffix(".c")
     source.write_text(re.sub(exported, r"\1 { __builtin_trap(); }", header), encoding="utf-8")

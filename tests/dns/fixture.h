@@ -1,7 +1,7 @@
 // A responder with members, and no sockets.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include "agent/dns_message.h"

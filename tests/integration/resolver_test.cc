@@ -1,6 +1,7 @@
 // The resolver by itself, on a loop that the test turns.
 #include "runtime/resolver/resolver.h"
 
+#include <ares.h>
 #include <gossipod/limits.h>
 #include <gtest/gtest.h>
 
@@ -129,11 +130,13 @@ TEST_F(Resolving, SaysWhyThereIsNoService) {
   dns.set_service("lost.test", {{"unknown.test", 1}});
   dns.set("mute.test", {}, DnsServer::Manner::silence);
   dns.set("garbage.test", {"10.0.0.1"}, DnsServer::Manner::garbage);
+  // Since 1.34, c-ares reports a malformed reply; older versions ignore it.
+  const Errc on_garbage = ARES_VERSION >= 0x012200 ? Errc::unresolved : Errc::timed_out;
   const std::vector<std::pair<std::string, Errc>> all{{"unknown.test", Errc::unresolved},
                                                       {"host.test", Errc::unresolved},
                                                       {"lost.test", Errc::unresolved},
                                                       {"mute.test", Errc::timed_out},
-                                                      {"garbage.test", Errc::timed_out}};
+                                                      {"garbage.test", on_garbage}};
   for (const auto& [name, code] : all) {
     Question asked = question(name);
     asked.name_of = runtime::NameOf::service;

@@ -6,7 +6,7 @@ endif()
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 
 # Of all this the quick part: the package as cmake/python.cmake lays it out, and nothing from PyPI.
-add_test(NAME integration_python COMMAND /usr/bin/python3 -B ${here}/smoke.py)
+add_test(NAME integration_python COMMAND ${GOSSIPOD_SYSTEM_PYTHON} -B ${here}/smoke.py)
 set_tests_properties(integration_python PROPERTIES LABELS integration TIMEOUT 60
   ENVIRONMENT PYTHONPATH=${PROJECT_BINARY_DIR}/python)
 add_dependencies(tests_integration gossipod_python)
@@ -23,4 +23,7 @@ foreach(part package install)
     FIXTURES_REQUIRED python_wheel ENVIRONMENT "${environment}")
 endforeach()
 set_tests_properties(packages_python_install PROPERTIES LABELS nightly)
-add_dependencies(tests_packages gossipod_command gossipod_interop_peer)
+add_dependencies(tests_packages gossipod_command)
+if(TARGET gossipod_interop_peer)
+  add_dependencies(tests_packages gossipod_interop_peer)
+endif()

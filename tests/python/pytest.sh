@@ -6,7 +6,7 @@ tools=$(../../python/venv.sh)
 case $1 in
   package)
     (cd ../.. && "$tools/mypy" --strict --cache-dir build/python/mypy python tests/python)
-    "$tools/python" -B -X dev -m pytest --ignore test_install.py
+    "$tools/python" -B -X dev -m pytest -rs --ignore test_install.py
     ;;
-  install) "$tools/python" -B -m pytest test_install.py ;;
+  install) "$tools/python" -B -m pytest -rs test_install.py ;;
 esac

@@ -1,5 +1,5 @@
 // The commands that have the agent do one thing: event, force-leave, join, leave, tags.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "agent/client/invocation.h"
 

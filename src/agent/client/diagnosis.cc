@@ -1,5 +1,5 @@
 // explain and reach: what only our own agent answers.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 

@@ -1,6 +1,6 @@
 #include "agent/client/json_output.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 

@@ -1,5 +1,5 @@
 // `gossipod keys`.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "agent/client/invocation.h"
 

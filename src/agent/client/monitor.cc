@@ -1,5 +1,5 @@
 // `gossipod monitor`: an agent's log, and its events in Go's notation, as Serf prints them.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdio>
 

@@ -1,6 +1,6 @@
 #include "agent/client/output.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstdio>

@@ -1,5 +1,5 @@
 // `gossipod query`.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "agent/client/invocation.h"
 #include "agent/client/json_output.h"

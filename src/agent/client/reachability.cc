@@ -1,5 +1,5 @@
 // `gossipod reachability`: who acks a query, compared with who is believed to live.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <chrono>
 #include <set>

@@ -1,5 +1,5 @@
 // The commands that show what is known: members, info, rtt, version.
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <gossipod/serf/coordinate.h>
 #include <gossipod/version.h>
 

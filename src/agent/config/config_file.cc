@@ -1,6 +1,6 @@
 #include "agent/config/config_file.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>

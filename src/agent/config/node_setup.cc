@@ -1,6 +1,6 @@
 #include "agent/config/node_setup.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "agent/outlets/outlets.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <gossipod/version.h>
 #include <pthread.h>
 

@@ -1,6 +1,6 @@
 #include "agent/outlets/reach.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <gossipod/async.h>
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "agent/outlets/reach_table.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 #include "agent/outlets/target_file.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <filesystem>

@@ -12,14 +12,12 @@
 #include "runtime/alarm.h"
 #include "runtime/resolver/address_list.h"
 #include "runtime/resolver/ares_channel.h"
+#include "runtime/resolver/srv_query.h"
 #include "runtime/resolver/telling.h"
 
 namespace gossipod::runtime {
 namespace {
 
-// DNS's numbers.
-constexpr int class_internet = 1;
-constexpr int type_srv = 33;
 // How long those that are found wait for hosts that nobody knows.
 constexpr Duration others_timeout = std::chrono::seconds{1};
 
@@ -31,39 +29,28 @@ class ServiceResolver final : public Resolver {
         deadline_{loop.now() + question.timeout},
         telling_{std::move(done)},
         alarm_{loop, [this](TimePoint) { tell(); }},
+        query_{[this](int status, const auto& records) { take(status, records); }},
         channel_{loop, question, [this] { settle(); }} {
     error_ = channel_.open("b");
     if (error_) {
       tell();
       return;
     }
-    ares_search(channel_.get(), question_.host.c_str(), class_internet, type_srv, &on_answer, this);
+    query_.send(channel_.get(), question_.host);
     settle();
   }
 
  private:
-  struct Target {
-    std::string host;
-    std::uint16_t port = 0;
-  };
-
   // Called by c-ares, in the middle of its work: nothing here calls it.
-  static void on_answer(void* self, int status, int, unsigned char* bytes, int size) {
-    static_cast<ServiceResolver*>(self)->take(status, bytes, size);
-  }
-
-  void take(int status, const unsigned char* bytes, int size) {
+  void take(int status, const std::vector<SrvRecord>& records) {
     if (status == ARES_EDESTRUCTION) return;  // we have given up
     answered_ = true;
-    ares_srv_reply* replies = nullptr;
-    if (status == ARES_SUCCESS) status = ares_parse_srv_reply(bytes, size, &replies);
-    for (const auto* reply = replies; reply != nullptr; reply = reply->next) {
-      const std::uint16_t port = question_.port != 0 ? question_.port : reply->port;
-      const std::string host = reply->host;  // none, or the root: the service is not offered
+    for (const SrvRecord& record : records) {
+      const std::uint16_t port = question_.port != 0 ? question_.port : record.port;
+      const std::string& host = record.host;  // none, or the root: the service is not offered
       if (host.empty() || host == "." || port == 0) continue;
       if (targets_.size() < limits::addresses_per_name_max) targets_.push_back({host, port});
     }
-    if (replies != nullptr) ares_free_data(replies);
     if (status == ARES_SUCCESS && !targets_.empty()) return;
     const bool none = status == ARES_SUCCESS || status == ARES_ENODATA || status == ARES_ENOTFOUND;
     error_ = none ? Error{Errc::unresolved, question_.host, "DNS knows no such service (SRV)"}
@@ -83,7 +70,7 @@ class ServiceResolver final : public Resolver {
 
   void look_up_hosts() {
     open_questions_ = targets_.size();
-    for (const Target& target : std::exchange(targets_, {})) {
+    for (const SrvRecord& target : std::exchange(targets_, {})) {
       Question question = question_;
       question.host = target.host;
       question.port = target.port;
@@ -120,11 +107,12 @@ class ServiceResolver final : public Resolver {
   Telling telling_;
   Alarm alarm_;  // set once somebody is found
   bool answered_ = false;
-  std::vector<Target> targets_;
+  std::vector<SrvRecord> targets_;
   std::size_t open_questions_ = 0;
   AddressList addresses_;
   std::optional<Error> error_;  // the first one
   std::vector<std::unique_ptr<Resolver>> hosts_;
+  SrvQuery query_;
   AresChannel channel_;  // ends first: it tells of that
 };
 

@@ -35,7 +35,11 @@ TEST(HttpRequests, AreTheSameHoweverTheyArrive) {
 TEST(HttpRequests, WithoutEndOrOfUnclearLengthAreRefused) {
   const std::string post = "POST / HTTP/1.1\r\n", endless(20'000, 'a');
   const std::string chunked = post + "Transfer-Encoding: chunked\r\n\r\n";
+  std::string fields;
+  for (int line = 0; line < 101; ++line) fields += "A: b\r\n";
   const std::vector<std::pair<std::string, Parsed>> cases{
+      {post + fields + "\r\n", Parsed::header_too_large},
+      {chunked + "0\r\nA: " + std::string(70'000, 'a') + "\r\n\r\n", Parsed::body_too_large},
       {"GET /" + endless, Parsed::header_too_large},
       {post + "A: " + endless, Parsed::header_too_large},
       {post + "Content-Length: 65537\r\n\r\n", Parsed::body_too_large},
@@ -47,7 +51,7 @@ TEST(HttpRequests, WithoutEndOrOfUnclearLengthAreRefused) {
       {post + "Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n", Parsed::malformed},
   };
   for (const auto& [bytes, refusal] : cases) {
-    for (const std::size_t piece : {7U, 8192U}) {
+    for (const std::size_t piece : {7U, 8192U, 100'000U}) {
       RequestParser parser;
       EXPECT_EQ(in_pieces(parser, bytes, piece), refusal) << bytes.substr(0, 80) << piece;
     }

@@ -1,6 +1,7 @@
 #include "agent/outlets/api/body.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

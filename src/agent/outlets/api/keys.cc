@@ -1,5 +1,5 @@
 // The keys of all members. A key goes by its id, and never leaves by HTTP.
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <openssl/sha.h>
 
 #include <algorithm>

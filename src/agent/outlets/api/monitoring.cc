@@ -1,5 +1,5 @@
 // /metrics, and the checks of health.
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <gossipod/prometheus.h>
 #include <sys/resource.h>
 #include <unistd.h>

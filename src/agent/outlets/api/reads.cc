@@ -1,5 +1,6 @@
 // What may be read: ourselves, members, events, targets.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gossipod/metrics.h>
 #include <gossipod/version.h>
 

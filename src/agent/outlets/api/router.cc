@@ -1,6 +1,6 @@
 #include "agent/outlets/api/router.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <gossipod/async.h>
 #include <sys/stat.h>
 

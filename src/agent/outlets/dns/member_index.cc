@@ -1,6 +1,6 @@
 #include "agent/outlets/dns/member_index.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <tuple>

@@ -1,6 +1,6 @@
 #include "agent/outlets/dns/names.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "agent/dns_wire.h"
 #include "base/text.h"

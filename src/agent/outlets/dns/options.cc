@@ -1,6 +1,6 @@
 #include "agent/outlets/dns/options.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "agent/outlets/dns/udp_server.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 

@@ -1,6 +1,6 @@
 #include "agent/outlets/http/access.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

@@ -1,6 +1,6 @@
 #include "agent/outlets/http/message.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

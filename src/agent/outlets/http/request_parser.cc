@@ -1,7 +1,10 @@
 #include "agent/outlets/http/request_parser.h"
 
-#include <boost/beast/http/basic_parser.hpp>
+#include <algorithm>
+#include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/status.hpp>
+#include <boost/beast/http/string_body.hpp>
+#include <utility>
 
 #include "agent/outlets/limits.h"
 #include "base/text.h"
@@ -10,38 +13,19 @@ namespace gossipod::agent::outlets::http {
 
 namespace beast = boost::beast;
 
-class RequestParser::Beast final : public beast::http::basic_parser<true> {
+// No overrides: the virtual functions of Beast's parsers differ between versions of Boost.
+class RequestParser::Beast final : public beast::http::request_parser<beast::http::string_body> {
  public:
-  Request request;
-
- private:
-  using Text = beast::string_view;
-  using Failure = beast::error_code;
-
-  void on_request_impl(beast::http::verb, Text method, Text target, int version,
-                       Failure&) override {
-    request.method.assign(method.data(), method.size());
-    request.target.assign(target.data(), target.size());
-    request.is_1_0 = version < 11;
+  // Call this before the body is parsed, because Beast adds trailers to the same fields.
+  void copy_header(Request& request) const {
+    const auto text = [](beast::string_view view) { return std::string{view.data(), view.size()}; };
+    request.method = text(get().method_string());
+    request.target = text(get().target());
+    request.is_1_0 = get().version() < 11;
+    request.headers.clear();
+    for (const auto& field : get())
+      request.headers.emplace_back(lower_case(text(field.name_string())), text(field.value()));
   }
-  void on_field_impl(beast::http::field, Text name, Text value, Failure& failure) override {
-    if (is_header_done()) return;  // a trailer
-    if (request.headers.size() == limits::header_lines) failure = beast::http::error::header_limit;
-    request.headers.emplace_back(lower_case({name.data(), name.size()}),
-                                 std::string{value.data(), value.size()});
-  }
-  std::size_t on_body_impl(Text part, Failure&) override {
-    request.body.append(part.data(), part.size());
-    return part.size();
-  }
-  std::size_t on_chunk_body_impl(std::uint64_t, Text part, Failure& failure) override {
-    return on_body_impl(part, failure);
-  }
-  void on_response_impl(int, Text, int, Failure&) override {}
-  void on_header_impl(Failure&) override {}
-  void on_body_init_impl(const boost::optional<std::uint64_t>&, Failure&) override {}
-  void on_chunk_header_impl(std::uint64_t, Text, Failure&) override {}
-  void on_finish_impl(Failure&) override {}
 };
 
 RequestParser::RequestParser() : beast_{std::make_unique<Beast>()} {
@@ -51,7 +35,7 @@ RequestParser::RequestParser() : beast_{std::make_unique<Beast>()} {
 
 RequestParser::~RequestParser() = default;
 
-Request& RequestParser::request() { return beast_->request; }
+Request& RequestParser::request() { return request_; }
 
 RequestParser::Status RequestParser::parse(std::string& input) {
   using beast::http::error;
@@ -60,16 +44,24 @@ RequestParser::Status RequestParser::parse(std::string& input) {
   std::size_t taken = 0;
   while (taken < input.size() && !failure && !beast_->is_done()) {
     const bool in_header = !beast_->is_header_done();
-    const std::size_t count =
-        beast_->put(boost::asio::const_buffer{&input[taken], input.size() - taken}, failure);
+    // Some versions of Beast throw if they are given a trailer of 64 KiB.
+    const std::size_t size = std::min(input.size() - taken, 2 * limits::header_bytes);
+    const std::size_t count = beast_->put(boost::asio::const_buffer{&input[taken], size}, failure);
     taken += count;
-    if (in_header) header_bytes_ += count;
+    if (!in_header || count == 0) continue;
+    header_bytes_ += count;
+    beast_->copy_header(request_);
   }
   input.erase(0, taken);
 
-  if (failure == error::header_limit || header_bytes_ > limits::header_bytes)
+  if (header_bytes_ > limits::header_bytes || request_.headers.size() > limits::header_lines)
     return Status::header_too_large;
+  if (failure == error::header_limit)  // newer versions of Beast apply it to trailers too
+    return beast_->is_header_done() ? Status::body_too_large : Status::header_too_large;
   if (failure == error::body_limit) return Status::body_too_large;
+  // Newer versions of Beast report an overlong, unfinished chunk header as a bad extension.
+  if (failure == error::bad_chunk_extension && input.find('\n', 2) == std::string::npos)
+    return Status::body_too_large;
   if (failure && failure != error::need_more) return Status::malformed;
   if (!beast_->is_header_done())
     return header_bytes_ + input.size() > limits::header_bytes ? Status::header_too_large
@@ -78,7 +70,10 @@ RequestParser::Status RequestParser::parse(std::string& input) {
   if (lower_case(request().header("transfer-encoding").value_or("chunked")) != "chunked")
     return Status::malformed;
   request().keep_alive = beast_->keep_alive();
-  if (beast_->is_done()) return Status::done;
+  if (beast_->is_done()) {
+    request_.body += std::exchange(beast_->get().body(), {});
+    return Status::done;
+  }
   // It has no limit for the lines between chunks, and for trailers.
   if (input.size() > limits::header_bytes) return Status::body_too_large;
   const bool waits = !had_header && !request().is_1_0 &&

@@ -34,6 +34,7 @@ class RequestParser {
  private:
   class Beast;
   std::unique_ptr<Beast> beast_;
+  Request request_;
   std::size_t header_bytes_ = 0;
 };
 
