@@ -310,3 +310,13 @@ TEST(Machine, identities_are_shared) {
 }
 
 }  // namespace
+
+// An implementation of Keys needs only the functions that it needed in 660ec10.
+struct OwnKeys : gossipod::session::Keys {
+  gossipod::Result<void> add(gossipod::Bytes) override { return {}; }
+  gossipod::Result<void> use(gossipod::Bytes) override { return {}; }
+  gossipod::Result<void> remove(gossipod::Bytes) override { return {}; }
+  std::vector<std::vector<std::uint8_t>> list() const override { return {}; }
+  std::uint64_t primary_seals() const override { return 0; }
+};
+static_assert(!std::is_abstract_v<OwnKeys>);

@@ -73,7 +73,7 @@ class Keys {
   [[nodiscard]] virtual std::vector<std::vector<std::uint8_t>> list() const = 0;  // primary first
   // There is none yet, and the first one would change at once what others understand of us, or we
   // of them: they do not have it.
-  [[nodiscard]] virtual bool first_cuts_off() const = 0;
+  [[nodiscard]] virtual bool first_cuts_off() const { return false; }
   // How often the first has sealed here. Nonces are random: see SECURITY.md on when it is worn.
   [[nodiscard]] virtual std::uint64_t primary_seals() const = 0;
 };
