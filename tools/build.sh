@@ -16,6 +16,7 @@ if ! cmake --preset "$preset" >"$log" 2>&1; then
   echo "configuring $preset failed, see above" >&2
   exit 1
 fi
+sed -n 's/^-- \(gossipod: \)/\1/p' "$log"  # optional parts that are left out
 
 # Ninja's own progress says enough: on a terminal all of it, elsewhere every tenth line.
 progress() {

@@ -1,147 +1,271 @@
 #!/usr/bin/env bash
-# deps.sh [--list] [build|deb|demo|test|check|ports|bench|all]: installs the Debian packages that
-# are missing, and says nothing when none is; with --list it only prints their names. This is the
-# only list of packages; README, CI and the Makefile point here.
+# deps.sh [--list] [build|deb|demo|test|check|bare|ports|bench|all]: installs the packages of that
+# group that are missing, and prints nothing if none is. It never removes a package. Without apt it
+# installs nothing, and fails with a list if something that the build needs is missing.
 #
-# GOSSIPOD_DEPS=skip skips the check, for systems where the tools come from elsewhere.
+#   --list    prints the group's package names on this system
+#   --conda   prints the group's package names on conda-forge
+#
+# This is the only list of packages. GOSSIPOD_DEPS=skip turns the check off.
 set -euo pipefail
+set -f  # the table contains patterns
+export LC_ALL=C
+project=$(dirname "$0")/..
 
-# group  package  what it is for
+# Columns: group; apt package; program; conda-forge package; purpose.
+#
+# The apt column holds alternatives, a|b, each with an optional minimum version. Any of them is
+# accepted if installed; otherwise the first that apt offers is installed. In a name, # stands for
+# the highest version number, and {clang} for the major version of that package. If the program is
+# on PATH and new enough, the package is not needed.
 packages() {
   cat <<'LIST'
-build g++                                   the compiler: C++20, so 12 or later
-build cmake                                 the build; 3.25 or later
-build ninja-build                           what CMake drives
-build pkg-config                            finds c-ares and liburing
-build libasio-dev                           headers of the Asio body; nothing of it is linked
-build liburing-dev                          the io_uring body; 2.3 or later
-build libssl-dev                            OpenSSL 3: AES-GCM
-build libc-ares-dev                         c-ares: host names of seeds
-build libre2-dev                            RE2: filters of Serf's queries
-build libboost1.81-dev                      headers: Beast for the agent's HTTP; Boost.Asio in tests
-build zlib1g-dev                            CRC-32
-build libcli11-dev                          the command's options
-build libfmt-dev                            the command's output
-build nlohmann-json3-dev                    the command's --json; golden vectors of the tests
-deb   debhelper                             make deb: makes packages of what was built
-demo  python3                               make demo-page
-test  libgtest-dev                          GoogleTest
-test  clang-format                          the test "format"
-test  git                                   make lint: which files are new
-test  doxygen                               the reference, and that it has no mistakes
-test  python3                               tools/*.py and the tests of the documents
-test  python3-cffi                          the Python package, in a build for tests
-test  groff-base                            is the manual page well formed
-test  ccache                                what did not change is not compiled again
-check clang                                 fuzz targets, and a second opinion on warnings
-check libclang-rt-14-dev                    libFuzzer and the sanitizers of that Clang
-check clang-tidy                            make lint
-check node-typescript                       make lint: the types of the status page
-check abigail-tools                         abidiff: does the C interface keep its ABI
-check python3-venv                          make lint: ruff and mypy, from PyPI
-check llvm                                  llvm-symbolizer; and for make coverage
-check golang-go                             builds the memberlist peer of the interop tests
-check golang-github-hashicorp-memberlist-dev  that peer's library, as Debian has it
-check nftables                              loss and partitions for the tests of bad networks
-check iproute2                              their namespaces and interfaces
-check dnsmasq-base                          a real DNS server, whose answers are late
-check serf                                  a real agent to join and be joined by
-check systemd                               systemd-analyze: is the agent's unit well formed
-check prometheus                            scrapes the agent and its targets; promtool
-check haproxy                               finds its servers by the agent's DNS
-check nginx                                 the same
-check unbound                               forwards the agent's domain
-check bind9-dnsutils                        dig
-check curl                                  asks on the agent's Unix socket
-check chromium                              shows the status page
-check chromium-driver                       drives it
-check python3-selenium                      the same
-check fonts-dejavu-core                     letters and signs for its screenshots
-check libspdlog-dev                         gossipod/spdlog.h
-check mmdebstrap                            make deb-check: a fresh Debian for our packages
-check ca-certificates                       make interop-latest fetches Go modules over TLS
-ports python3-venv                          tools/ports.sh: Zig, from PyPI
-ports qemu-user                             runs programs of other machines
-bench pngquant                              shrinks the picture of the status page
-bench libbenchmark-dev                      Google Benchmark
-bench openssl                               its "speed": the bare cipher, to compare with
-bench python3                               bench/run.py
-bench golang-go                             builds bench/peer, if it is new enough for memberlist
-bench ca-certificates                       memberlist's newest version comes over TLS
-bench strace                                counts system calls
+build g++>=12             c++          gxx            the compiler; $CXX replaces it
+build cmake>=3.25         cmake        cmake          the build
+build ninja-build         ninja        ninja          what CMake drives
+build pkg-config          pkg-config   pkg-config     finds c-ares, liburing and RE2
+build libasio-dev         -            asio           the Asio backend; headers only
+build liburing-dev        -            liburing       the io_uring backend
+build libssl-dev>=3       -            openssl        AES-GCM
+build libc-ares-dev       -            c-ares         host names of seeds
+build libre2-dev          -            re2            filters of Serf's queries
+build libboost-dev>=1.77|libboost#-dev>=1.74 - libboost-headers  Beast; Boost.Asio in make check
+build zlib1g-dev          -            zlib           CRC-32
+build libcli11-dev        -            cli11          the command's options
+build libfmt-dev          -            fmt            the command's output
+build nlohmann-json3-dev  -            nlohmann_json  the command's --json; golden vectors
+deb   debhelper           dh           -              make deb
+demo  python3>=3.11       python3      python         make demo-page
+test  libgtest-dev        -            gtest          GoogleTest
+test  git                 git          -              tests of the project's tools
+test  python3>=3.11       python3      python         tools and tests
+test  python3-cffi        -            cffi           the Python package, in a build for tests
+test  ccache              -            -              compiler cache; optional without apt
+docs  doxygen             doxygen      -              make reference
+check clang-format        clang-format -              make format
+check groff-base          groff        -              checks the man page
+check clang>=14           clang++      -              fuzz targets, and more warnings
+check libclang-rt-{clang}-dev -        -              libFuzzer and the sanitizers of that Clang
+check clang-tidy          clang-tidy   -              make lint
+check node-typescript     tsc          -              make lint: the types of the status page
+check abigail-tools       abidiff      -              the ABI checks
+check python3-venv        -            -              make lint: ruff and mypy, from PyPI
+check llvm                llvm-cov     -              llvm-symbolizer; make coverage
+check golang-go           -            -              builds the memberlist peer
+check golang-github-hashicorp-memberlist-dev - -      that peer's library
+check nftables            nft          -              packet loss and network partitions
+check iproute2            ip           -              network namespaces and interfaces
+check dnsmasq-base        dnsmasq      -              a real DNS server
+check serf                serf         -              a real Serf agent
+check systemd             systemd-analyze -           checks the agent's unit
+check prometheus          prometheus   -              scrapes the agent and its targets; promtool
+check haproxy             haproxy      -              finds its servers through the agent's DNS
+check nginx               nginx        -              the same
+check unbound             unbound      -              forwards the agent's domain
+check bind9-dnsutils      dig          -              queries the agent's DNS
+check curl                curl         -              requests on the agent's Unix socket
+check chromium            -            -              shows the status page
+check chromium-driver     -            -              drives it
+check python3-selenium    -            -              the same
+check fonts-dejavu-core   -            -              fonts for its screenshots
+check libspdlog-dev       -            spdlog         gossipod/spdlog.h
+check ca-certificates     -            -              Go modules and PyPI use TLS
+bare  mmdebstrap          mmdebstrap   -              a bare Debian: tools/bare.sh, make deb-check
+bare  ccache              ccache       -              its cache is shared with the bare system
+ports python3-venv        -            -              tools/ports.sh: Zig, from PyPI
+ports qemu-user           qemu-aarch64 -              runs programs of other architectures
+bench pngquant            pngquant     -              compresses the picture of the status page
+bench libbenchmark-dev    -            benchmark      Google Benchmark
+bench openssl             openssl      -              "openssl speed", for comparison
+bench python3>=3.11       python3      -              bench/run.py
+bench golang-go           go           -              builds bench/peer
+bench ca-certificates     -            -              Go modules use TLS
+bench strace              strace       -              counts system calls
 LIST
 }
 
-wanted() {
-  case "$1" in
-    build) packages | awk '$1 == "build" {print $2}' ;;
-    deb) packages | awk '$1 == "build" || $1 == "deb" {print $2}' ;;
-    demo) packages | awk '$1 == "build" || $1 == "demo" {print $2}' ;;
-    test) packages | awk '$1 == "build" || $1 == "test" {print $2}' ;;
-    check) packages | awk '$1 != "bench" && $1 != "ports" {print $2}' ;;
-    ports) packages | awk '$1 == "build" || $1 == "test" || $1 == "ports" {print $2}' ;;
-    bench) packages | awk '$1 == "build" || $1 == "bench" {print $2}' ;;
-    all) packages | awk '{print $2}' ;;
-    *)
-      echo "usage: tools/deps.sh [--list] [build|deb|demo|test|check|ports|bench|all]" >&2
-      exit 2
-      ;;
-  esac
+fail() {
+  printf 'tools/deps.sh: %s\n' "$1" >&2
+  if [ $# -gt 1 ]; then printf '  %s\n' "${@:2}" >&2; fi
+  exit 1
 }
 
-list=no
-if [ "${1:-}" = --list ]; then
-  list=yes
-  shift
-fi
-group=${1:-all}
-names=$(wanted "$group")
-if [ $list = yes ]; then
-  echo "$names"
-  exit 0
-fi
+rows() { packages | awk -v groups="^($groups)\$" '$1 ~ groups && !seen[$2]++ {print $2, $3, $4}'; }
 
-if [ "${GOSSIPOD_DEPS:-}" = skip ]; then exit 0; fi
-if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
-  {
-    echo "tools/deps.sh: this is no Debian; install what corresponds to these packages and"
-    echo "set GOSSIPOD_DEPS=skip:"
-    echo $names
-  } >&2
-  exit 1
-fi
+# --- Versions ------------------------------------------------------------------------------------
 
-installed=$(dpkg-query -W -f='${db:Status-Abbrev} ${Package}\n' | awk '$1 == "ii" {print $2}')
-missing=$(comm -23 <(sort -u <<<"$names") <(sort -u <<<"$installed"))
-if [ -z "$missing" ]; then exit 0; fi
-missing=$(echo $missing)
+# is_new_enough <version> <name[>=minimum]>
+is_new_enough() {
+  [[ $2 != *'>='* ]] || printf '%s\n' "${2#*>=}" "${1#*:}" | sort --version-sort --check=quiet
+}
 
-if [ "$(id -u)" != 0 ]; then
-  {
-    echo "tools/deps.sh: these packages are missing, and only root can install them:"
-    echo "  sudo apt-get install $missing"
-  } >&2
-  exit 1
-fi
+# has_program <program> <name[>=minimum]>
+has_program() {
+  local words=$1
+  if [ "$1" = c++ ]; then words=${CXX:-c++}; fi
+  [ "$1" != - ] && command -v "${words%% *}" >/dev/null || return 1
+  [[ $2 == *'>='* ]] || return 0
+  [[ $($words --version 2>/dev/null | sed 's/([^)]*)//g') =~ \ ([0-9]+\.[0-9.]+) ]] &&
+    is_new_enough "${BASH_REMATCH[1]}" "$2"
+}
 
-echo "installing: $missing"
-log=$(mktemp)
-trap 'rm -f "$log"' EXIT
-export DEBIAN_FRONTEND=noninteractive
-# Another installation on this machine is waited for.
-options="-o Acquire::Retries=3 -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0"
-if ! { apt-get $options update && apt-get $options install -y --no-install-recommends $missing; } \
-  >"$log" 2>&1; then
-  cat "$log" >&2
-  echo "tools/deps.sh: installing failed, see above" >&2
-  exit 1
-fi
+# --- With apt ------------------------------------------------------------------------------------
+
+# installed <regex>, offered <regex>: "name version" of each package with such a name.
+installed() { grep -E "^$1 " <<<"$installed_packages" || true; }
+offered() { grep -E "^$1 " <<<"$offered_packages" || true; }
+
+read_installed() {
+  local format='${db:Status-Status} ${Architecture} ${Package} ${Version}\n'
+  installed_packages=$(dpkg-query -W -f="$format" |
+    awk -v native="$(dpkg --print-architecture)" \
+      '$1 == "installed" && ($2 == native || $2 == "all") {print $3, $4}')
+}
+
+read_offered() {
+  offered_packages=$(apt-cache dumpavail |
+    awk '/^Package: / {name = $2} /^Version: / {print name, $2}')
+}
+
+# choose installed|offered <alternatives>: prints the best such package; fails if there is none.
+choose() {
+  local alternative pattern name version
+  for alternative in ${2//|/ }; do
+    pattern=${alternative%>=*}
+    pattern=${pattern//+/[+]}
+    pattern=${pattern//[#]/[0-9.]+}
+    if [[ $pattern =~ \{(.*)\} ]]; then
+      read -r name version <<<"$(installed "${BASH_REMATCH[1]}" && offered "${BASH_REMATCH[1]}")"
+      version=${version#*:}
+      pattern=${pattern/\{*\}/${version%%.*}}
+    fi
+    while read -r name version; do
+      if is_new_enough "$version" "$alternative"; then
+        echo "$name"
+        return 0
+      fi
+    done < <("$1" "$pattern" | sort --version-sort --reverse)
+  done
+  return 1
+}
+
+install_with_apt() {
+  local wanted program name missing=() names=() unavailable=()
+  read_installed
+  while read -r wanted program _; do
+    choose installed "$wanted" >/dev/null || has_program "$program" "$wanted" ||
+      missing+=("$wanted")
+  done < <(rows)
+  if [ ${#missing[@]} = 0 ]; then return; fi
+
+  if [ "$(id -u)" != 0 ]; then
+    fail "packages are missing. To install them: sudo tools/deps.sh $group" "${missing[@]%%[>|]*}"
+  fi
+
+  log=$(mktemp)
+  trap 'rm -f "$log"' EXIT
+  export DEBIAN_FRONTEND=noninteractive
+  local apt=(apt-get -o Acquire::Retries=3 -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0
+    -o APT::Get::AutomaticRemove=false)
+  # A broken third-party source must not stop an installation that does not use it.
+  "${apt[@]}" update >"$log" 2>&1 || true
+  read_offered
+  for wanted in "${missing[@]}"; do
+    if name=$(choose offered "$wanted"); then names+=("$name"); else unavailable+=("$wanted"); fi
+  done
+
+  if [ ${#names[@]} -gt 0 ]; then
+    echo "installing: ${names[*]}"
+    if ! "${apt[@]}" install -y --no-remove --no-install-recommends "${names[@]}" &>>"$log"; then
+      cat "$log" >&2
+      fail "apt could not install these packages, see above. No package was removed."
+    fi
+    grep 'newly installed' "$log" || true
+    disable_servers "${names[@]}"
+  fi
+  if [ ${#unavailable[@]} -gt 0 ]; then
+    grep -E '^(E|W): ' "$log" >&2 || true
+    fail "apt offers no suitable version of these. See docs/building.md for other ways:" \
+      "${unavailable[@]%%|*}"
+  fi
+}
 
 # Debian starts the servers that it installs. The tests start their own.
-for name in $missing; do
-  case $name in haproxy | nginx | prometheus | unbound)
-    invoke-rc.d "$name" stop >/dev/null 2>&1 || true
-    update-rc.d "$name" disable >/dev/null 2>&1 || true
+disable_servers() {
+  local name
+  for name in "$@"; do
+    case $name in haproxy | nginx | prometheus | unbound)
+      invoke-rc.d "$name" stop >/dev/null 2>&1 || true
+      update-rc.d "$name" disable >/dev/null 2>&1 || true
+      ;;
+    esac
+  done
+}
+
+# --- Without apt ---------------------------------------------------------------------------------
+
+check_without_apt() {
+  local wanted program missing=() tests=OFF
+  while read -r wanted program _; do
+    if [ "$program" != - ] && ! has_program "$program" "$wanted"; then
+      missing+=("$program (Debian: $wanted)")
+    fi
+  done < <(rows)
+  if [ ${#missing[@]} -gt 0 ]; then
+    fail "these programs are missing or too old; docs/building.md also lists the libraries:" \
+      "${missing[@]}"
+  fi
+
+  if [[ ! build =~ ^($groups)$ ]]; then return; fi
+  if [[ test =~ ^($groups)$ ]]; then tests=ON; fi
+  folder=$(mktemp -d)
+  trap 'rm -rf "$folder"' EXIT
+  cmake -S "$project" -B "$folder" -G Ninja -DGOSSIPOD_TESTS=$tests >/dev/null ||
+    fail "install what CMake lists above, or add its folder to the variable CMAKE_PREFIX_PATH."
+}
+
+# --- Main ----------------------------------------------------------------------------------------
+
+has_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
+
+list_names() {
+  local wanted
+  if has_apt; then read_installed && read_offered; fi
+  while read -r wanted _; do
+    choose installed "$wanted" || choose offered "$wanted" || echo "${wanted%%[>|]*}"
+  done < <(rows)
+}
+
+installed_packages=""
+offered_packages=""
+action=install
+case ${1:-} in --list | --conda)
+  action=$1
+  shift
+  ;;
+esac
+group=${1:-all}
+case $group in
+  build | bare) groups=$group ;;
+  deb | demo | test | bench) groups="build|$group" ;;
+  check) groups="build|deb|docs|test|check|bare" ;;
+  docs | ports) groups="build|test|$group" ;;
+  all) groups=".*" ;;
+  *)
+    echo "usage: tools/deps.sh [--list|--conda]" \
+      "[build|deb|demo|docs|test|check|bare|ports|bench|all]" >&2
+    exit 2
     ;;
-  esac
-done
+esac
+
+if [ $action = --list ]; then
+  list_names
+elif [ $action = --conda ]; then
+  rows | awk '$3 != "-" {print $3}'
+elif [ "${GOSSIPOD_DEPS:-}" = skip ]; then
+  exit 0
+elif has_apt; then
+  install_with_apt
+else
+  check_without_apt
+fi
