@@ -46,7 +46,9 @@ in_virtual_time scenario_stories "$seeds" &
 stories=$!
 in_virtual_time scenario_news "$news_seeds" &
 news=$!
-trap 'kill "$chaos" "$stories" "$news" 2>/dev/null || true' EXIT
+in_virtual_time scenario_news_large "$news_seeds" &
+large=$!
+trap 'kill "$chaos" "$stories" "$news" "$large" 2>/dev/null || true' EXIT
 
 python3 -B tests/chaos/soak.py --command "$build/bin/gossipod" --peer "$build/interop/peer" \
   --runs "${SOAK_CHAOS_RUNS:-10}" | tee -a "$figures"
@@ -62,6 +64,9 @@ figure "stories in virtual time" "$(grep -c '^\[       OK' "$virtual"), each wit
 virtual=$build/soak_scenario_news.log
 wait "$news" || give_up "who hears of what, and when, with $news_seeds seeds" "$virtual"
 grep -E '^\|| rules|node-second' "$virtual" | tee -a "$figures"
+virtual=$build/soak_scenario_news_large.log
+wait "$large" || give_up "dissemination in large clusters with $news_seeds seeds" "$virtual"
+grep -E '^\|' "$virtual" | tee -a "$figures"
 
 for mode in Keyed Plain EndOfNumbers; do
   python3 -B tests/hostile/hostile_test.py --command "$build/bin/gossipod" \

@@ -87,6 +87,7 @@ TEST(NewsTroubles, EightJoinAtOnce) {
   print("8 join within 10 ms", "new", with);
   print("8 join within 10 ms", "old", without);
   EXPECT_EQ(with.later_than(2s), 0);
+  EXPECT_LT(with.latest(), without.latest());
 }
 
 struct Crowd {
@@ -140,6 +141,7 @@ void splits(const char* what, Duration how_long) {
   print(what, "new", with);
   print(what, "old", without);
   EXPECT_LE(with.latest(), 60s);
+  EXPECT_LT(without.latest(), 300s);  // the partition heals with the old rules too
 }
 
 TEST(NewsTroubles, HalvesMeetAgainWhileTheyRemember) { splits("split in two for 20 s", 20s); }
@@ -178,16 +180,20 @@ Times deaf(std::size_t members, std::size_t changes, bool eager, std::uint64_t r
 TEST(NewsTroubles, AMemberThatWasDeafCatchesUp) {
   const Times with = deaf(50, 5, true, 10 + seeds());
   print("deaf for 4 s while 5 change", "new", with);
-  print("deaf for 4 s while 5 change", "old", deaf(50, 5, false, 10 + seeds()));
+  const Times without = deaf(50, 5, false, 10 + seeds());
+  print("deaf for 4 s while 5 change", "old", without);
   EXPECT_EQ(with.later_than(2s), 0);
+  EXPECT_LT(with.middle(), without.middle());
 }
 
 // More changes than a member remembers for others.
 TEST(NewsTroubles, AndAfterManyChangesToo) {
   const Times with = deaf(100, 60, true, 10 + seeds() / 4);
   print("deaf for 4 s while 60 change", "new", with);
-  print("deaf for 4 s while 60 change", "old", deaf(100, 60, false, 10 + seeds() / 4));
+  const Times without = deaf(100, 60, false, 10 + seeds() / 4);
+  print("deaf for 4 s while 60 change", "old", without);
   EXPECT_EQ(with.later_than(5s), 0);
+  EXPECT_LT(with.middle(), without.middle());
 }
 
 // Wrong news are as fast as true ones, so they must stay as rare: none in 1,200 minutes of members.
