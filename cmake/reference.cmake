@@ -1,5 +1,5 @@
-# The target reference: the public headers as HTML, by Doxygen, with its warnings as errors. Only
-# where Doxygen is.
+# The target reference: the public headers as HTML, by Doxygen, if that is installed. Its warnings
+# fail the test of the same name, but not the target.
 find_program(GOSSIPOD_DOXYGEN doxygen)
 find_package(Python3 COMPONENTS Interpreter)
 mark_as_advanced(GOSSIPOD_DOXYGEN)
@@ -10,6 +10,7 @@ if(GOSSIPOD_DOXYGEN AND Python3_FOUND)
     COMMENT "The reference: ${PROJECT_BINARY_DIR}/reference/html/index.html" VERBATIM)
   if(GOSSIPOD_TESTS)
     add_test(NAME reference COMMAND ${GOSSIPOD_DOXYGEN} ${PROJECT_BINARY_DIR}/Doxyfile)
-    set_tests_properties(reference PROPERTIES LABELS tool TIMEOUT 120)
+    set_tests_properties(reference PROPERTIES LABELS style TIMEOUT 120
+      ENVIRONMENT GOSSIPOD_DOXYGEN_WARNINGS=FAIL_ON_WARNINGS)
   endif()
 endif()

@@ -3,20 +3,22 @@
 # other; the first that fails ends it.
 #
 #   test      what proves the product, with few seeds for each story in virtual time
+#   style     checks that depend on a tool's version: clang-format, Doxygen, groff
 #   peers     memberlist and Serf as Debian has them, attackers, bad networks, hand-written faults
-#             that the tests have to notice, builds without parts; none of it may be skipped
+#             that the tests have to notice, builds without parts
 #   packages  what is handed out: packages, releases, faces in other languages
 #   nightly   more of that: every way to embed the library, Conan, vcpkg, pip from sources
 #   latest    the same peers in their newest versions
 #   seeds     the stories again, with more seeds, and the numbers of theory
 #   asan      unit, golden, scenario and conformance tests under AddressSanitizer and UBSan
 #   tsan      tests labelled "threads" under ThreadSanitizer
-#   lint      the linters, on files that are new since the last release
+#   lint      the linters, on files added since commit 660ec10
 #   fuzz      each fuzz target for a few seconds
 #
 # At the end the closing lines of each stage are shown once more. Whatever was started is gone then:
 # every process carries a mark in its environment, and what still has it afterwards is ended, and
-# counts as a failure. What ctest said is in build/<preset>/ctest.<stage>.log.
+# counts as a failure. What ctest said is in build/<preset>/ctest.<stage>.log. Skipped test cases
+# are listed; with GOSSIPOD_SKIPS=fail they are failures.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 jobs=${JOBS:-$(nproc)}
@@ -58,13 +60,14 @@ finish() {
 trap finish EXIT
 trap 'exit 130' INT TERM
 
-# run_ctest <stage> <preset> <arguments of ctest ...>
+# [required=<tests that must pass>] run_ctest <stage> <preset> <arguments of ctest ...>
 run_ctest() {
-  local stage=$1 preset=$2 log=build/$2/ctest.$1.log status=0
+  local stage=$1 preset=$2 log=build/$2/ctest.$1.log report=$PWD/build/$2/ctest.$1.xml status=0
   shift 2
   # One more than processors, since many tests mostly wait.
   ctest --test-dir "build/$preset" --output-on-failure --no-tests=error --parallel $((jobs + 1)) \
-    "$@" 2>&1 | tee "$log" || status=$?
+    --output-junit "$report" --test-output-size-passed 10000000 "$@" 2>&1 | tee "$log" || status=$?
+  python3 -B tools/ran.py "$report" ${required:-} 2>&1 | tee -a "$log" || status=$?
   closing[$stage]=$(awk '/tests passed|No tests were found/{p = 1} p' "$log")
   if [ -z "${closing[$stage]}" ]; then closing[$stage]=$(tail -n 20 "$log"); fi
   return $status
@@ -110,8 +113,12 @@ for stage in "${stages[@]}"; do
     peers)
       tools/build.sh dev tests_interop tests_chaos tests_fault
       build_ahead
-      run_ctest peers dev -L '^(interop|chaos|fault|builds)$'
-      tools/ran.sh build/dev/ctest.peers.log chaos_sandbox chaos_ours chaos_mixed
+      required="chaos_sandbox chaos_ours chaos_mixed" \
+        run_ctest peers dev -L '^(interop|chaos|fault|builds)$'
+      ;;
+    style)
+      tools/build.sh dev tests_style
+      run_ctest style dev -L '^style$'
       ;;
     packages | nightly)
       tools/build.sh dev tests_packages

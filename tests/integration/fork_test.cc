@@ -135,10 +135,9 @@ TEST(Fork, NoLockIsWaitedForThatSomebodyHadAtThatMoment) {
   for (std::thread& thread : busy) thread.join();
 }
 
+// ThreadSanitizer does not support new threads in the child of a multithreaded process.
+#if !defined(__SANITIZE_THREAD__)
 TEST(Fork, TheChildMayStartNodesOfItsOwn) {
-#if defined(__SANITIZE_THREAD__)
-  GTEST_SKIP() << "ThreadSanitizer lets no child of a process with threads start one";
-#endif
   Gossipod a = started(built(quick("a")));
   const std::string seed = address(a);
   EXPECT_TRUE(in_child([&](Checks& checks) {
@@ -153,6 +152,7 @@ TEST(Fork, TheChildMayStartNodesOfItsOwn) {
   EXPECT_TRUE(test::sees(a, Kind::leave, "own"));
   EXPECT_TRUE(a.is_running());
 }
+#endif
 
 }  // namespace
 }  // namespace gossipod

@@ -68,11 +68,6 @@ class CommandFiles(unittest.TestCase):
             self.assertRegex(manual, rf"(?m)^(\.B |.*\\fB){command}(\\fR|$)")
             self.assertRegex(document, rf"`{command}[` ]")
 
-    def test_the_manual_is_clean_roff(self):
-        done = subprocess.run(["groff", "-man", "-ww", "-Tutf8", "-z", ROOT / "man/gossipod.1"],
-                              capture_output=True, text=True, check=True, timeout=60)
-        self.assertEqual(done.stderr, "")
-
     def test_bash_completes_options_and_values(self):
         self.assertEqual(set(completed("gossipod", "")), {*subcommands(), *options()})
         for name in subcommands():

@@ -43,6 +43,8 @@ def run(cases, workers, only=None):
             failed += 1 if wrong else 0
             name = test.id().split(".", 1)[-1]
             print(f"{'FAILED' if wrong else 'ok':6} {name} ({seconds:.1f} s)", flush=True)
+            for _, reason in result.skipped:
+                print(f"skipped {name}: {reason}", flush=True)
             for _, text in wrong:
                 print(text, flush=True)
     print(f"{len(tests)} tests, {failed} failed", flush=True)

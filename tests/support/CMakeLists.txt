@@ -13,3 +13,6 @@ target_link_libraries(gossipod_test_body PRIVATE gossipod_options GTest::gtest)
 add_library(gossipod_ring STATIC ring.cc)
 target_include_directories(gossipod_ring PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(gossipod_ring PRIVATE gossipod_options PUBLIC gossipod_swim)
+
+add_executable(skip_sample skip_sample.cc)
+target_link_libraries(skip_sample PRIVATE gossipod_options GTest::gtest_main)

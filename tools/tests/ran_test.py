@@ -1,38 +1,53 @@
-"""A test that was skipped is noticed by tools/ran.sh, with logs that ctest wrote."""
+"""ran_test.py CTEST SKIP_SAMPLE: tools/ran.py finds skips in the output of the real runners."""
 
 import os
 import subprocess
 import sys
 import tempfile
 import unittest
+from pathlib import Path
 
-RAN = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "ran.sh")
-CTEST = sys.argv.pop(1) if len(sys.argv) > 1 else "ctest"
+ROOT = Path(__file__).resolve().parents[2]
+CTEST, SAMPLE = sys.argv.pop(1), sys.argv.pop(1)
 TESTS = """
 add_test(chaos_ours sh -c "exit 0")
-add_test(chaos_mixed sh -c "exit {code}")
+add_test(chaos_mixed {command})
 set_tests_properties(chaos_mixed PROPERTIES SKIP_RETURN_CODE 77 DISABLED {disabled})
+"""
+PYTHON_SAMPLE = f"""
+import sys, unittest
+sys.path.append({str(ROOT / "tests" / "interop")!r})
+import runner
+class Sample(unittest.TestCase):
+    def test_passes(self): pass
+    def test_skips(self): self.skipTest("needs a larger machine")
 """
 
 
 class SkippedTests(unittest.TestCase):
-    def ran(self, *names, code=0, disabled="OFF"):
+    def ran(self, *names, command=("true",), disabled="OFF", skips="fail"):
         with tempfile.TemporaryDirectory() as folder:
-            with open(os.path.join(folder, "CTestTestfile.cmake"), "w") as tests:
-                tests.write(TESTS.format(code=code, disabled=disabled))
-            log = os.path.join(folder, "ctest.log")
-            with open(log, "w") as out:
-                subprocess.run([CTEST, "--test-dir", folder], stdout=out, check=True)
-            return subprocess.run([RAN, log, *names], capture_output=True, text=True, check=False)
+            words = " ".join(f"[==[{word}]==]" for word in command)
+            Path(folder, "CTestTestfile.cmake").write_text(
+                TESTS.format(command=words, disabled=disabled))
+            report = Path(folder, "report.xml")
+            subprocess.run([CTEST, "--test-dir", folder, "--output-junit", report,
+                            "--test-output-size-passed", "10000"], capture_output=True, check=True)
+            return subprocess.run([sys.executable, ROOT / "tools" / "ran.py", report, *names],
+                                  env={**os.environ, "GOSSIPOD_SKIPS": skips},
+                                  capture_output=True, text=True, check=False)
+
+    def assert_reported(self, pattern, *command):
+        done = self.ran(command=command)
+        self.assertEqual(done.returncode, 1)
+        self.assertRegex(done.stdout, rf"\ASkipped:\n  chaos_mixed.*{pattern}.*\n\Z")
 
     def test_are_none_when_all_ran(self):
-        done = self.ran("chaos_ours", "chaos_mixed")
+        done = self.ran("chaos_ours", "chaos_mixed", command=(SAMPLE, "--gtest_filter=*Passes"))
         self.assertEqual((done.returncode, done.stderr), (0, ""))
 
     def test_fail_by_their_name(self):
-        done = self.ran("chaos_ours", code=77)
-        self.assertEqual(done.returncode, 1)
-        self.assertIn("chaos_mixed", done.stderr)
+        self.assert_reported("no IPv6", "sh", "-c", "echo no IPv6 && exit 77")
 
     def test_fail_when_they_are_switched_off(self):
         self.assertEqual(self.ran(disabled="ON").returncode, 1)
@@ -42,6 +57,25 @@ class SkippedTests(unittest.TestCase):
         self.assertEqual((done.returncode, done.stderr),
                          (1, "chaos_sandbox did not run, and has to\n"))
         self.assertEqual(self.ran("chaos").returncode, 1)  # a part of a name is none
+
+    def test_one_googletest_case_is_found(self):
+        for colour in ("no", "yes"):
+            self.assert_reported("Sample.Skips: needs a larger", SAMPLE, f"--gtest_color={colour}")
+
+    def test_one_python_case_is_found(self):
+        for main, pattern in (("unittest.main(verbosity=2)", "test_skips.*needs a larger"),
+                              ("unittest.main()", "skipped=1"),
+                              ("runner.run([Sample], 1)", "test_skips.*needs a larger")):
+            with self.subTest(main):
+                self.assert_reported(pattern, sys.executable, "-Bc", PYTHON_SAMPLE + main)
+
+    def test_truncated_output_cannot_hide_one(self):
+        self.assert_reported("removed", "seq", "10000")
+
+    def test_are_only_listed_outside_ci(self):
+        done = self.ran(command=(SAMPLE,), skips="")
+        self.assertEqual(done.returncode, 0)
+        self.assertIn("Sample.Skips", done.stdout)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,5 @@
+// Input for ran_test.py: what the installed GoogleTest prints when a case is skipped.
+#include <gtest/gtest.h>
+
+TEST(Sample, Passes) { SUCCEED(); }
+TEST(Sample, Skips) { GTEST_SKIP() << "needs a larger machine"; }
