@@ -11,7 +11,11 @@ function(gossipod_layer name)
                                                ${PROJECT_SOURCE_DIR}/src)
   target_link_libraries(${objects} PRIVATE gossipod_options PUBLIC ${layer_LINKS})
   target_compile_definitions(${objects} PRIVATE GOSSIPOD_BUILDING)
-  gossipod_quick(${objects})
+  if(name STREQUAL "swim")  # the layer that tests/mutants changes
+    gossipod_quick(${objects} SEPARATE)
+  else()
+    gossipod_quick(${objects})
+  endif()
   set_property(GLOBAL APPEND PROPERTY gossipod_objects ${objects})
   set_property(GLOBAL APPEND PROPERTY gossipod_links ${layer_LINKS})
 
@@ -27,19 +31,21 @@ function(gossipod_layer name)
 endfunction()
 
 # gossipod_test(unit_wire USES wire SOURCES lzw_test.cc ...
-#               [LABELS unit] [TIMEOUT 120] [BODIES asio] [ALONE])
+#               [LABELS unit] [TIMEOUT 120] [BODIES asio] [ALONE] [OPTIMISED])
 #
 # One test program = one ctest entry, or, given bodies, one entry for each (tests/support/body.h):
 # integration_pair.asio. Labels choose what the sanitizers run: see the Makefile.
 function(gossipod_test name)
-  cmake_parse_arguments(PARSE_ARGV 1 test "ALONE" "TIMEOUT" "USES;SOURCES;LINKS;LABELS;BODIES")
+  cmake_parse_arguments(PARSE_ARGV 1 test "ALONE;OPTIMISED" "TIMEOUT"
+    "USES;SOURCES;LINKS;LABELS;BODIES")
   if(NOT test_TIMEOUT)
     set(test_TIMEOUT 300)
   endif()
   set(headers gossipod_test_headers)
   set(options "")
-  # Under a sanitizer, optimising a unit test takes far longer than running it.
-  if(GOSSIPOD_SANITIZE AND test_LABELS STREQUAL "unit")
+  # Optimising a test's own code takes longer than running it, except for simulations and for tests
+  # marked OPTIMISED. The library under test is always optimised.
+  if(NOT test_OPTIMISED AND NOT test_LABELS MATCHES "scenario|theory")
     set(headers gossipod_unit_headers)
     set(options -O0)
   endif()

@@ -47,6 +47,14 @@ if(PROJECT_IS_TOP_LEVEL AND GOSSIPOD_CCACHE AND NOT DEFINED CMAKE_CXX_COMPILER_L
     ${GOSSIPOD_CCACHE})
 endif()
 
+if(GOSSIPOD_EXAMPLES OR GOSSIPOD_TESTS)
+  # The C compiler gets the options of the C++ compiler, so it must be of the same family.
+  if(NOT CMAKE_C_COMPILER AND CMAKE_CXX_COMPILER MATCHES "(.*)clang\\+\\+(.*)")
+    set(CMAKE_C_COMPILER ${CMAKE_MATCH_1}clang${CMAKE_MATCH_2})
+  endif()
+  enable_language(C)
+endif()
+
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)

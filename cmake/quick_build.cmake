@@ -1,15 +1,18 @@
 # What makes compiling quick; half of what a source of ours costs are headers.
 #
-# Where tests are built, sources change all the time: they share headers that were compiled before,
-# and test sources are joined, several to one. Where only the library is wanted, and for sanitizers,
-# all sources of a layer are one. Off, every source is compiled by itself: for clang-tidy, for
-# includes that were forgotten, or to change one test over and over.
+# All sources of a layer are compiled as one. Test sources are joined in batches and share
+# precompiled headers. With the option off, every source is compiled by itself: for clang-tidy, to
+# find missing includes, or to edit one file repeatedly.
 option(GOSSIPOD_QUICK_BUILD "Precompiled headers for tests, joined sources" ON)
 
-# gossipod_quick(target), after its options are known
+# gossipod_quick(target [SEPARATE]), after its options are known
+#
+# SEPARATE: in a build for tests, each source has its own object and uses precompiled headers. That
+# is faster for a target of one source, and lets tests/mutants replace single objects.
 function(gossipod_quick target)
+  cmake_parse_arguments(PARSE_ARGV 1 quick "SEPARATE" "" "")
   set(joined OFF)
-  if(GOSSIPOD_QUICK_BUILD AND (GOSSIPOD_SANITIZE OR NOT GOSSIPOD_TESTS))
+  if(GOSSIPOD_QUICK_BUILD AND (GOSSIPOD_SANITIZE OR NOT GOSSIPOD_TESTS OR NOT quick_SEPARATE))
     set(joined ON)
     # GCC takes the sources for headers then, and wants nothing unnamed in their types.
     target_compile_options(${target} PRIVATE

@@ -5,7 +5,7 @@ add_custom_target(examples)
 function(gossipod_example name)
   add_executable(example_${name} ${name}.cc)
   target_link_libraries(example_${name} PRIVATE gossipod_cluster ${ARGN})
-  gossipod_quick(example_${name})
+  gossipod_quick(example_${name} SEPARATE)
   gossipod_shown(${name})
 endfunction()
 
@@ -40,15 +40,11 @@ gossipod_example(consistent_hashing)
 gossipod_example(own_loop)
 gossipod_example(own_machine)
 
-# The C compiler that belongs to the one for C++: they get the same options.
-if(NOT CMAKE_C_COMPILER AND CMAKE_CXX_COMPILER MATCHES "(.*)clang\\+\\+(.*)")
-  set(CMAKE_C_COMPILER ${CMAKE_MATCH_1}clang${CMAKE_MATCH_2})
-endif()
-enable_language(C)
 gossipod_c_example(member)
 
 if(GOSSIPOD_WITH_ASIO)
   set(CMAKE_REQUIRED_FLAGS -std=c++20)
+  set(CMAKE_REQUIRED_INCLUDES ${GOSSIPOD_ASIO_INCLUDE})
   check_cxx_source_compiles("
     #define ASIO_STANDALONE
     #include <asio/detail/config.hpp>

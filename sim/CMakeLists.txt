@@ -5,18 +5,19 @@ target_include_directories(gossipod_sim PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(gossipod_sim PUBLIC gossipod_runtime PRIVATE gossipod_options)
 
 # What the detector can do, as numbers: docs/experiments.md.
-gossipod_need(nlohmann_json nlohmann-json3-dev "Without the simulator: -DGOSSIPOD_SIM=OFF")
 add_library(gossipod_experiments STATIC
   experiments/catalogue.cc experiments/deaths.cc experiments/document.cc experiments/kept_runs.cc
   experiments/lifeguard.cc
   experiments/measures.cc experiments/outcome.cc experiments/pool.cc experiments/results.cc
   experiments/stage.cc experiments/strike.cc experiments/text.cc experiments/troubles.cc
   experiments/way.cc)
+gossipod_quick(gossipod_experiments)
+# Its local names would hide those of the other files.
+set_source_files_properties(experiments/lifeguard.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(gossipod_experiments PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/experiments)
 target_link_libraries(gossipod_experiments
   PUBLIC gossipod_sim Threads::Threads PRIVATE gossipod_options nlohmann_json::nlohmann_json)
 if(GOSSIPOD_COMMAND)
-  gossipod_need(CLI11 libcli11-dev "Without the command: -DGOSSIPOD_COMMAND=OFF")
   add_executable(experiments experiments/main.cc)
   set_target_properties(experiments PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
   target_link_libraries(experiments PRIVATE gossipod_options gossipod_experiments CLI11::CLI11)

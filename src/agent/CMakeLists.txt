@@ -1,8 +1,5 @@
 # `gossipod agent` and its clients. They need Asio; without it only what the other commands use of
 # this folder is built.
-set(without "Without the command: -DGOSSIPOD_COMMAND=OFF")
-gossipod_need(fmt libfmt-dev ${without})
-gossipod_need(nlohmann_json nlohmann-json3-dev ${without})
 
 add_library(gossipod_agent STATIC event_json.cc local_socket.cc text.cc)
 target_link_libraries(gossipod_agent PRIVATE gossipod_options PUBLIC

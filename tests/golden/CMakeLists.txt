@@ -1,5 +1,3 @@
-find_package(nlohmann_json REQUIRED)
-
 # Reads the vectors; for the golden tests of every layer.
 add_library(gossipod_vectors STATIC vectors.cc)
 target_include_directories(gossipod_vectors PUBLIC ${PROJECT_SOURCE_DIR}/include
@@ -20,6 +18,7 @@ gossipod_test(golden_envelope
   LABELS golden)
 
 gossipod_test(golden_session
+  OPTIMISED
   USES session envelope wire vectors
   SOURCES reject_test.cc exchange_test.cc said.cc scenario_test.cc behaviour_test.cc
           catalogue_test.cc

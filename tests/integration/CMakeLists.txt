@@ -16,12 +16,14 @@ gossipod_test(integration_steady_state
   BODIES ${gossipod_bodies}
   LABELS integration)
 gossipod_test(integration_crowd
+  OPTIMISED
   USES cluster
   SOURCES crowd_test.cc
   BODIES ${gossipod_bodies}
   LABELS integration threads)
 if(NOT GOSSIPOD_SANITIZE)  # whose own memory is terabytes to look through
   gossipod_test(integration_secrets
+    OPTIMISED
     USES cluster
     SOURCES secrets_test.cc
     BODIES ${gossipod_bodies}

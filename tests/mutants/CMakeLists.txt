@@ -8,7 +8,6 @@ if(GOSSIPOD_SANITIZE)
   return()  # whether the suite notices is no question of sanitizers
 endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
-find_package(nlohmann_json REQUIRED)  # which the programs link
 set(faults_json ${CMAKE_CURRENT_SOURCE_DIR}/faults.json)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${faults_json})
 file(READ ${faults_json} faults)
@@ -36,7 +35,7 @@ function(gossipod_fault fault)
   target_include_directories(gossipod_fault_${fault} BEFORE PRIVATE ${folder})
   target_link_libraries(gossipod_fault_${fault} PRIVATE gossipod_options gossipod_swim)
   target_compile_definitions(gossipod_fault_${fault} PRIVATE GOSSIPOD_BUILDING)
-  gossipod_quick(gossipod_fault_${fault})
+  gossipod_quick(gossipod_fault_${fault} SEPARATE)
   target_compile_options(gossipod_fault_${fault} PRIVATE -w)  # broken code may look odd
 endfunction()
 

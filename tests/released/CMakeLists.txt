@@ -19,11 +19,6 @@ gossipod_test(released_adapters USES cluster SOURCES adapters_test.cc LABELS pac
 target_compile_definitions(released_adapters PRIVATE FMT_HEADER_ONLY SPDLOG_FMT_EXTERNAL)
 set_target_properties(released_adapters PROPERTIES EXCLUDE_FROM_ALL TRUE)
 
-# The C compiler gets the options of the C++ compiler, so it must be of the same family.
-if(NOT CMAKE_C_COMPILER AND CMAKE_CXX_COMPILER MATCHES "(.*)clang\\+\\+(.*)")
-  set(CMAKE_C_COMPILER ${CMAKE_MATCH_1}clang${CMAKE_MATCH_2})
-endif()
-enable_language(C)
 add_executable(released_c c_test.c c_declarations.c)
 target_link_libraries(released_c PRIVATE gossipod_options gossipod_capi)
 set_target_properties(released_c PROPERTIES C_STANDARD 11 GOSSIPOD_NOT_FUZZED ON)
