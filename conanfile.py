@@ -100,6 +100,6 @@ class Gossipod(ConanFile):
 
     def package_info(self) -> None:
         self.cpp_info.libs = ["gossipod"]
-        self.cpp_info.system_libs = ["pthread"]
+        self.cpp_info.system_libs = ["m", "pthread"]
         self.cpp_info.set_property("cmake_find_mode", "none")
         self.cpp_info.builddirs = ["lib/cmake/gossipod"]

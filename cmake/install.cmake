@@ -22,7 +22,10 @@ foreach(link IN LISTS links)
     string(APPEND GOSSIPOD_FIND_DEPENDENCIES "  find_package(OpenSSL 3 QUIET)\n"
       "  gossipod_needs(${link} libssl-dev)\n")
     list(APPEND pc_modules libcrypto)
-    list(APPEND pc_libraries -lcrypto)
+    if(PKG_CONFIG_FOUND)
+      pkg_check_modules(libcrypto QUIET libcrypto)
+    endif()
+    list(APPEND pc_libraries -lcrypto ${libcrypto_STATIC_LDFLAGS})
   elseif(link STREQUAL "ZLIB::ZLIB")
     string(APPEND GOSSIPOD_FIND_DEPENDENCIES "  find_package(ZLIB QUIET)\n"
       "  gossipod_needs(${link} zlib1g-dev)\n")
@@ -46,8 +49,7 @@ foreach(link IN LISTS links)
       "  endif()\n"
       "  gossipod_needs(${link} \"${package} and pkg-config\")\n")
     list(APPEND pc_modules ${${name}_MODULE_NAME})
-    list(TRANSFORM ${name}_LIBRARIES PREPEND -l OUTPUT_VARIABLE flags)
-    list(APPEND pc_libraries ${flags})
+    list(APPEND pc_libraries ${${name}_STATIC_LDFLAGS})
   else()
     message(FATAL_ERROR "cmake/install.cmake does not know how users find ${link}")
   endif()
@@ -57,17 +59,24 @@ set(package_folder ${CMAKE_INSTALL_LIBDIR}/cmake/gossipod)
 configure_package_config_file(cmake/gossipod-config.cmake.in
   ${PROJECT_BINARY_DIR}/gossipod-config.cmake INSTALL_DESTINATION ${package_folder})
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/gossipod-config-version.cmake
-  COMPATIBILITY ${gossipod_compatibility})
+  COMPATIBILITY AnyNewerVersion)  # the API stays compatible even when the soname changes
 
 # pkg-config wants to see what stands under Requires.private even for the shared library, which
 # needs none of it. So that is said as libraries, which only --static shows.
 list(JOIN pc_modules " " pc_modules)
+foreach(folder IN LISTS CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES)
+  list(REMOVE_ITEM pc_libraries -L${folder})
+endforeach()
 list(JOIN pc_libraries " " pc_libraries)
+list(TRANSFORM gossipod_cxx_runtime PREPEND -l OUTPUT_VARIABLE pc_runtime)
+string(JOIN " " pc_runtime ${pc_runtime} ${pc_threads})
 if(gossipod_kinds STREQUAL "static")
-  set(pc_needs "Libs: -L\${libdir} -lgossipod ${pc_threads}\nRequires: ${pc_modules}")
+  set(pc_needs "Libs: -L\${libdir} -lgossipod ${pc_runtime}\nRequires: ${pc_modules}")
 else()
-  set(pc_needs "Libs: -L\${libdir} -lgossipod\nLibs.private: ${pc_libraries} ${pc_threads}")
+  set(pc_needs "Libs: -L\${libdir} -lgossipod")
 endif()
+# The C++ runtime comes last, because RE2 needs it too.
+string(APPEND pc_needs "\nLibs.private: ${pc_libraries} ${pc_runtime}")
 # The folders as seen from the file, so that the tree can be moved; absolute ones stay.
 file(RELATIVE_PATH pc_prefix /${CMAKE_INSTALL_LIBDIR}/pkgconfig /)
 string(REGEX REPLACE "/$" "" pc_prefix "${pc_prefix}")

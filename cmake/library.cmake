@@ -29,6 +29,13 @@ list(GET gossipod_kinds 0 kind)
 add_library(gossipod::gossipod ALIAS gossipod_library_${kind})
 
 target_compile_definitions(gossipod_library_static INTERFACE GOSSIPOD_STATIC)
+# What the C++ compiler links by itself and the C compiler does not.
+set(gossipod_cxx_runtime ${CMAKE_CXX_IMPLICIT_LINK_LIBRARIES})
+list(FILTER gossipod_cxx_runtime INCLUDE REGEX "^(stdc\\+\\+|c\\+\\+|c\\+\\+abi|m)$")
+list(REMOVE_DUPLICATES gossipod_cxx_runtime)
+foreach(library IN LISTS gossipod_cxx_runtime)
+  target_link_libraries(gossipod_library_static INTERFACE $<$<LINK_LANGUAGE:C>:${library}>)
+endforeach()
 # Hidden visibility keeps our inner parts inside; the map does it for the standard library's
 # templates too, whose visibility is not ours to say.
 target_link_options(gossipod_library_shared PRIVATE -Wl,--version-script=${export_map})

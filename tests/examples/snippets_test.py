@@ -12,6 +12,7 @@ function that has a `node`, and returns a number.
 """
 
 import argparse
+import os
 import re
 import subprocess
 import tempfile
@@ -20,6 +21,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 ARGS = argparse.Namespace()
+WERROR = ["-Werror"] if os.environ.get("GOSSIPOD_WERROR") == "ON" else []
 TOOLS = {"until", "openssl", "chmod", "cmake", "ldconfig", "apt-get", "c++", "pip", "serf",
          "install", "systemctl", "journalctl", "curl", "dig", "getent", "promtool"}
 
@@ -67,7 +69,7 @@ class Snippets(unittest.TestCase):
             file = Path(folder) / "snippets.cc"
             file.write_text(unit, encoding="utf-8")
             done = subprocess.run(
-                [ARGS.compiler, "-std=c++20", "-fsyntax-only", "-Wall", "-Wextra", "-Werror",
+                [ARGS.compiler, "-std=c++20", "-fsyntax-only", "-Wall", "-Wextra", *WERROR,
                  "-Wno-return-type", "-Wno-unused-function",
                  f"-I{ROOT / 'include'}", file],
                 capture_output=True, text=True, check=False, timeout=120)

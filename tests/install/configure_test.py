@@ -11,6 +11,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from project_version import ABI, MAJOR, MINOR, VERSION
+
 ROOT = Path(__file__).resolve().parent.parent.parent
 ARGS = argparse.Namespace()
 # Headers of the system are not looked for, but for those that are named here.
@@ -84,12 +86,22 @@ class Configure(unittest.TestCase):
         self.assert_fine(absent)
         self.assert_refused(["libgtest-dev", "-DGOSSIPOD_TESTS=OFF"], absent, "-DGOSSIPOD_TESTS=ON")
 
+    def test_tests_need_no_go(self):
+        self.assert_fine("-DGOSSIPOD_TESTS=ON", "-DGOSSIPOD_COMMAND=ON", "-DGOSSIPOD_DEBIAN_GO=OFF")
+
+    def test_warnings_are_errors_only_on_request(self):
+        for preset in ("release", "dev"):
+            for value in ("ON", ""):
+                self.assert_fine("--preset", preset, env={"GOSSIPOD_WERROR": value})
+                commands = (self.folder / "build" / "compile_commands.json").read_text()
+                self.assertEqual(value == "ON", "-Werror" in commands, preset)
+
     def install(self, *options):
         """Installs empty libraries; the folder."""
         prefix = self.folder / "prefix"
         self.assert_fine(f"-DCMAKE_INSTALL_PREFIX={prefix}", *options)
         build = self.folder / "build"
-        for name in ("libgossipod.a", "libgossipod.so.0.1.0", "libgossipod.so.0.1",
+        for name in ("libgossipod.a", f"libgossipod.so.{VERSION}", f"libgossipod.so.{ABI}",
                      "libgossipod.so"):
             (build / name).touch()
         # Without this CMake keeps an installed file that is less than a second older.
@@ -121,7 +133,7 @@ class Configure(unittest.TestCase):
         self.assertRegex(said, "Debian: lib.*-dev")
         status, said = self.find(prefix, "QUIET", env=self.without_modules())
         self.assertRegex(said, "found: (1|TRUE)")
-        _, said = self.find(prefix, "0.2 QUIET")
+        _, said = self.find(prefix, f"{MAJOR}.{MINOR + 1} QUIET")
         self.assertRegex(said, "found: (0|FALSE)")
 
     def test_one_kind(self):

@@ -11,6 +11,8 @@ import subprocess
 import unittest
 from pathlib import Path
 
+from project_version import VERSION
+
 ROOT = Path(__file__).resolve().parent.parent.parent
 HERE = Path(__file__).resolve().parent
 ARGS = argparse.Namespace()
@@ -79,7 +81,7 @@ class Embedding(unittest.TestCase):
         build("embedded", tree, f"-DGOSSIPOD={ROOT}", "-DBUILD_SHARED_LIBS=ON",
               "-DCMAKE_CXX_COMPILER=clang++")
         run(tree / "consumer")
-        self.assertEqual(["libgossipod.so.0.1.0", "libpart.a"], made(tree))
+        self.assertEqual([f"libgossipod.so.{VERSION}", "libpart.a"], made(tree))
 
         prefix = self.folder / "prefix"
         shutil.rmtree(prefix, ignore_errors=True)

@@ -19,9 +19,13 @@ import threading
 import unittest
 from pathlib import Path
 
+from project_version import ABI
+
 ROOT = Path(__file__).resolve().parent.parent.parent
 CONSUMER = Path(__file__).resolve().parent / "consumer"
 ARGS = argparse.Namespace()
+C_COMPILER = shlex.split(os.environ.get("CC", "cc"))
+WERROR = ["-Werror"] if os.environ.get("GOSSIPOD_WERROR") == "ON" else []
 
 
 def run(*command, env=None):
@@ -47,7 +51,7 @@ class Install(unittest.TestCase):
         run(ARGS.cmake, "--install", ARGS.build, "--prefix", first)
         cls.tree = Path(cls.folder.name) / "moved here"
         shutil.move(first, cls.tree)
-        cls.lib = next(cls.tree.glob("lib/**/libgossipod.so")).parent
+        cls.lib = next(cls.tree.glob("lib*/**/libgossipod.so")).parent
         cls.env = {"LD_LIBRARY_PATH": str(cls.lib)}
         # The program as it is printed, but for its ports: those may be in use here.
         cls.ports = {"7948": str(free_port()), "7947": str(free_port())}
@@ -180,6 +184,34 @@ class Install(unittest.TestCase):
     def test_pkg_config_static(self):
         self.check(self.with_pkg_config("--static"), False)
 
+    def check_c_member(self, program):
+        subprocess.run([program, "anna", "127.0.0.1:0"], stdin=subprocess.DEVNULL, check=True,
+                       timeout=60)
+        self.assertNotIn("libgossipod", run("readelf", "-d", program))
+
+    def link_c_member(self, name, *options):
+        flags = shlex.split(run("pkg-config", "--static", "--cflags", "--libs", "gossipod",
+                                env={"PKG_CONFIG_PATH": str(self.lib / "pkgconfig")}))
+        flags = ["-l:libgossipod.a" if flag == "-lgossipod" else flag for flag in flags]
+        run(*C_COMPILER, *options, ROOT / "examples" / "member.c", "-o", self.build(name), *flags)
+        self.check_c_member(self.build(name))
+
+    def test_c_with_pkg_config_static(self):
+        self.link_c_member("c-archive")
+
+    def test_c_fully_static(self):
+        for archive in ("libc.a", "libstdc++.a", "libcrypto.a"):
+            if run(*C_COMPILER, f"-print-file-name={archive}").strip() == archive:
+                self.skipTest(f"this system has no {archive}")
+        self.link_c_member("c-static", "-static")
+
+    def test_c_with_cmake_static(self):
+        build = self.build("c-cmake")
+        run(ARGS.cmake, "-S", CONSUMER.parent / "c_consumer", "-B", build, "-G", "Ninja",
+            f"-DCMAKE_PREFIX_PATH={self.tree}")
+        run(ARGS.cmake, "--build", build)
+        self.check_c_member(build / "member")
+
     def test_the_shared_library_shows_only_what_is_exported(self):
         shown = run("nm", "-DC", "--defined-only", self.lib / "libgossipod.so").splitlines()
         kinds_and_names = [line.split(maxsplit=2)[1:] for line in shown]
@@ -198,17 +230,17 @@ class Install(unittest.TestCase):
 
     def test_the_manual_and_the_completions_are_there(self):
         if not (self.tree / "bin/gossipod").exists():
-            return  # built without the command
+            self.skipTest("built without the command")
         for path in ("man/man1/gossipod.1", "bash-completion/completions/gossipod",
                      "zsh/site-functions/_gossipod", "fish/vendor_completions.d/gossipod.fish"):
             self.assertTrue((self.tree / "share" / path).is_file(), path)
 
     def test_the_shared_library_says_its_version(self):
         dynamic = run("readelf", "-d", self.lib / "libgossipod.so")
-        self.assertRegex(dynamic, r"SONAME.*\[libgossipod\.so\.0\.1\]")
+        self.assertRegex(dynamic, rf"SONAME.*\[libgossipod\.so\.{re.escape(ABI)}\]")
         self.assertRegex(run("nm", "-D", "--defined-only", self.lib / "libgossipod.so"),
-                         r" T _ZN8gossipod2v08Gossipod5start\w+@@GOSSIPOD_0\.1\n")
-        self.assertTrue((self.lib / "libgossipod.so.0.1").is_symlink())
+                         rf" T _ZN8gossipod2v08Gossipod5start\w+@@GOSSIPOD_{re.escape(ABI)}\n")
+        self.assertTrue((self.lib / f"libgossipod.so.{ABI}").is_symlink())
         version = run("pkg-config", "--modversion", "gossipod",
                       env={"PKG_CONFIG_PATH": str(self.lib / "pkgconfig")}).strip()
         self.assertTrue((self.lib / f"libgossipod.so.{version}").is_file())
@@ -218,9 +250,9 @@ class Install(unittest.TestCase):
         headers = sorted(include.rglob("*.h"))
         self.assertGreater(len(headers), 15)
         for header in headers:
-            if header.name == "spdlog.h" and not Path("/usr/include/spdlog").is_dir():
-                continue  # only `make check` needs spdlog, and looks at this header
-            run(ARGS.compiler, "-std=c++20", "-Wall", "-Wextra", "-Werror", "-fsyntax-only", "-x",
+            if header.name == "spdlog.h":
+                continue  # needs spdlog, so tests/libraries checks it
+            run(ARGS.compiler, "-std=c++20", "-Wall", "-Wextra", *WERROR, "-fsyntax-only", "-x",
                 "c++", "-include", header, f"-I{include}", "/dev/null")
 
 

@@ -8,13 +8,14 @@ others stand in (vcpkg.cmake). Everything is kept in --folder, so that the next 
 import argparse
 import json
 import os
-import re
 import shutil
 import subprocess
 import sys
 import unittest
 import venv
 from pathlib import Path
+
+from project_version import VERSION
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 HERE = Path(__file__).resolve().parent
@@ -28,11 +29,6 @@ def run(*command, env=None, fails=False):
     if (done.returncode != 0) != fails:
         raise AssertionError(f"{command} gave {done.returncode}:\n{done.stdout}{done.stderr}")
     return done.stdout + done.stderr
-
-
-def version():
-    header = (ROOT / "include" / "gossipod" / "version.h").read_text(encoding="utf-8")
-    return ".".join(re.findall(r"^#define GOSSIPOD_VERSION_[MP]\w+ (\d+)$", header, re.M))
 
 
 class Conan(unittest.TestCase):
@@ -59,7 +55,7 @@ class Conan(unittest.TestCase):
         for shared in (False, True):
             with self.subTest(shared=shared):
                 said = self.create("-o", "&:system_dependencies=True", "-o", f"&:shared={shared}")
-                self.assertIn(f"gossipod/{version()}", said)
+                self.assertIn(f"gossipod/{VERSION}", said)
 
     def test_its_own_dependencies(self):
         """Without the system's libraries they come from Conan; here there is no network."""
@@ -96,7 +92,7 @@ class Vcpkg(unittest.TestCase):
 
     def test_the_version_is_ours(self):
         port = json.loads((ROOT / "ports/gossipod/vcpkg.json").read_text(encoding="utf-8"))
-        self.assertEqual(version(), port["version"])
+        self.assertEqual(VERSION, port["version"])
 
 
 def main():

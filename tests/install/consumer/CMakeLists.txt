@@ -3,7 +3,7 @@ cmake_minimum_required(VERSION 3.25)
 project(consumer LANGUAGES CXX)
 # Our headers have to be clean under the warnings of others, not only as "system headers".
 set(CMAKE_NO_SYSTEM_FROM_IMPORTED ON)
-add_compile_options(-Wall -Wextra -Wconversion -Werror)
+add_compile_options(-Wall -Wextra -Wconversion $<$<BOOL:$ENV{GOSSIPOD_WERROR}>:-Werror>)
 find_package(gossipod 0.1 REQUIRED COMPONENTS ${KIND})
 
 add_executable(consumer main.cc)

@@ -2,7 +2,7 @@
 # is gossipod's folder; -DGOSSIPOD_URL a repository of it.
 cmake_minimum_required(VERSION 3.25)
 project(embedding LANGUAGES CXX)
-add_compile_options(-Wall -Wextra -Wconversion -Werror)
+add_compile_options(-Wall -Wextra -Wconversion $<$<BOOL:$ENV{GOSSIPOD_WERROR}>:-Werror>)
 
 if(GOSSIPOD_URL)
   include(FetchContent)
