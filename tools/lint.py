@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""lint.py [--list]: the linters, on files that are new since the last release only: clang-tidy for
+"""lint.py [--list]: the linters, only on files added since the baseline commit: clang-tidy for
 C++, ruff for Python, mypy for Python that is no test, tsc for the types in JavaScript's comments.
 --list says which files these are.
 
@@ -21,8 +21,10 @@ from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-RELEASE = "660ec10"  # the commit of the last release; a new release is written here, nowhere else
-EXEMPT = ("tests/released/",)  # as users of that release wrote it
+RELEASE = "660ec10"  # the linters' baseline; it never moves, not even with a new release
+# Programs as users of that commit wrote them.
+EXEMPT = tuple(f"tests/released/{name}" for name in (
+    "examples/", "asio_test.cc", "machine_test.cc", "node_test.cc", "values_test.cc"))
 C = ("--", "-x", "c", "-std=c99", "-Iinclude")  # how a header is compiled that C includes as well
 JOINED = 16  # sources that clang-tidy looks at as one
 ROOT = Path(__file__).resolve().parent.parent
