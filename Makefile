@@ -8,7 +8,7 @@ export JOBS
 
 .PHONY: help deps build examples reference test check nightly demo demo-page bench experiments fuzz \
         coverage mutants interop-latest soak format format-check tidy lint install deb deb-check \
-        release clean
+        release portability clean
 .DEFAULT_GOAL := help
 
 help:  ## this list
@@ -26,7 +26,7 @@ examples:  ## the small programs of examples/: build/release/examples
 	@tools/build.sh release examples
 
 reference:  ## the public headers as HTML: build/dev/reference/html
-	@tools/deps.sh test
+	@tools/deps.sh docs
 	@tools/build.sh dev reference
 
 test:  ## what proves the product: units, recorded bytes, stories, sockets, examples (12 minutes)
@@ -35,11 +35,20 @@ test:  ## what proves the product: units, recorded bytes, stories, sockets, exam
 
 check:  ## the rest: sanitizers, bad networks, real peers, faults, packages, fuzz (45 minutes)
 	@tools/deps.sh check
-	@tools/test.sh packages peers latest seeds asan fuzz tsan lint
+	@tools/test.sh style packages peers latest seeds asan fuzz tsan lint
 
-nightly:  ## what needs patience, one after the other: other systems, packages, soak, fuzz (5 hours)
+portability nightly: export GOSSIPOD_WERROR = ON
+
+portability:  ## demo and test on bare Debian 12 and 13, and with the newest toolchain (45 minutes)
+	@GOSSIPOD_SKIPS=fail tools/bare.sh trixie demo test
+	@GOSSIPOD_SKIPS=fail tools/bare.sh trixie test demo
+	@GOSSIPOD_SKIPS=fail tools/bare.sh --with libboost-dev bookworm demo test
+	@tools/newest.sh
+
+nightly: portability  ## the slow checks: portability, other systems, packages, soak, fuzz (6 hours)
 	@tools/deps.sh ports && tools/ports.sh
 	@tools/deps.sh check && tools/test.sh nightly
+	@tools/build.sh clang gossipod_command gossipod_library_static
 	@$(MAKE) --no-print-directory deb-check
 	@$(MAKE) --no-print-directory soak
 	@$(MAKE) --no-print-directory fuzz
@@ -100,7 +109,7 @@ tidy:  ## the house rules: arrows, includes, forbidden words
 	@python3 tools/tidy.py
 	@python3 tools/check_docs.py
 
-lint:  ## clang-tidy, ruff, mypy and tsc, on files that are new since the last release
+lint:  ## clang-tidy, ruff, mypy and tsc, on files added since commit 660ec10
 	@tools/deps.sh check
 	@python3 -B tools/lint.py
 
