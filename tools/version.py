@@ -4,6 +4,7 @@
 include/gossipod/version.h has it; the build reads it there. The changelogs and the manual page say
 it, too, and its day. --set writes it everywhere: what is "Unreleased" in CHANGELOG.md becomes the
 section of that version, dated today; if nothing is, the newest section has to be that version's.
+The vcpkg port has the version too, and Debian's library package is named after the soname.
 """
 
 import argparse
@@ -17,12 +18,16 @@ HEADER = "include/gossipod/version.h"
 CHANGES = "CHANGELOG.md"
 DEBIAN = "debian/changelog"
 MANUAL = "man/gossipod.1"
+CONTROL = "debian/control"
+PORT = "ports/gossipod/vcpkg.json"
 
 UNRELEASED = re.compile(r"^## Unreleased\n(.*?)(?=^## |\Z)", re.M | re.S)
 RELEASED = re.compile(r"^## (\d+\.\d+\.\d+) - (\d{4}-\d\d-\d\d)$", re.M)
 ENTRY = re.compile(r"gossipod \((?P<version>[^)]*)-[^-)]*\).*?^ -- (?P<who>.*?>)  (?P<date>.*?)$",
                    re.M | re.S)
 TITLE = re.compile(r'^\.TH GOSSIPOD 1 "([^"]*)" "gossipod ?([^"]*)"', re.M)
+PORT_VERSION = re.compile(r'(?<="version": ")[^"]*')
+PACKAGE_ABI = re.compile(r"(?<=libgossipod)\d[\d.]*")
 
 
 class Trouble(Exception):
@@ -68,6 +73,8 @@ def disagreements(root: Path) -> list[str]:
     if title is None:
         raise Trouble(f"{MANUAL} has no title with a day and a version")
     said += [(MANUAL, title.group(2), version), (MANUAL, title.group(1), day)]
+    said += [(PORT, found, version) for found in PORT_VERSION.findall(read(root, PORT))]
+    said += [(CONTROL, found, abi(version)) for found in PACKAGE_ABI.findall(read(root, CONTROL))]
     return [f"{name} says {here or 'nothing'}, not {there}"
             for name, here, there in said if here != there]
 
@@ -96,6 +103,12 @@ def numbers(version: str) -> list[int]:
     return [int(each) for each in version.split(".")]
 
 
+def abi(version: str) -> str:
+    """The version in the soname, as in cmake/version.cmake."""
+    major, minor, _ = numbers(version)
+    return f"0.{minor}" if major == 0 else str(major)
+
+
 def write(root: Path, version: str, today: str) -> None:
     """The version in all places; nothing is written if one of them has not the form it should."""
     parts = numbers(version)
@@ -122,8 +135,13 @@ def write(root: Path, version: str, today: str) -> None:
         raise Trouble(f"{MANUAL} has no title with a day and a version")
     manual = TITLE.sub(f'.TH GOSSIPOD 1 "{day}" "gossipod {version}"', manual)
 
-    for name, text in {HEADER: header, CHANGES: changes, DEBIAN: debian, MANUAL: manual}.items():
+    texts = {HEADER: header, CHANGES: changes, DEBIAN: debian, MANUAL: manual,
+             PORT: PORT_VERSION.sub(version, read(root, PORT)),
+             CONTROL: PACKAGE_ABI.sub(abi(version), read(root, CONTROL))}
+    for name, text in texts.items():
         (root / name).write_text(text, encoding="utf-8")
+    for path in list((root / "debian").glob("libgossipod[0-9]*.install")):
+        path.rename(path.with_name(f"libgossipod{abi(version)}.install"))
 
 
 def main() -> int:

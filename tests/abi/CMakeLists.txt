@@ -1,4 +1,4 @@
-# What programs in C were linked to stays.
+# The C ABI never changes; the C++ ABI changes only with the soname.
 if(NOT GOSSIPOD_SANITIZE)
   find_package(Python3 REQUIRED COMPONENTS Interpreter)
   foreach(kind symbols types)
@@ -10,4 +10,11 @@ if(NOT GOSSIPOD_SANITIZE)
   set_tests_properties(abi_types PROPERTIES LABELS packages)
   add_dependencies(tests_integration gossipod_library_shared)
   add_dependencies(tests_packages gossipod_library_shared)
+
+  set(python ${Python3_EXECUTABLE} -B)
+  add_test(NAME abi_cxx
+    COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cxx_abi.py ${PROJECT_BINARY_DIR}/abi)
+  add_test(NAME abi_cxx_rules COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cxx_abi_test.py)
+  set_tests_properties(abi_cxx abi_cxx_rules PROPERTIES LABELS packages TIMEOUT 900)
+  set_tests_properties(abi_cxx PROPERTIES SKIP_RETURN_CODE 77 PROCESSORS 2)
 endif()

@@ -20,7 +20,7 @@ import root
 ROOT = Path(__file__).resolve().parent.parent.parent
 CONSUMER = Path(__file__).resolve().parent / "consumer"
 DEB = ROOT / "build" / "deb"
-PACKAGES = ("gossipod", "libgossipod-dev", "libgossipod0.1")
+PACKAGES = re.findall(r"^Package: (.*)", (ROOT / "debian" / "control").read_text("utf-8"), re.M)
 FRESH = ("g++", "cmake", "ninja-build", "pkg-config", "lintian")
 
 

@@ -92,7 +92,8 @@ class Release(unittest.TestCase):
         self.refused("was released already")
 
     def test_each_place_has_to_say_the_same_version(self):
-        for name in ("CHANGELOG.md", "debian/changelog", "man/gossipod.1"):
+        for name in ("CHANGELOG.md", "debian/changelog", "man/gossipod.1",
+                     "ports/gossipod/vcpkg.json"):
             with self.subTest(name):
                 path = self.clone / name
                 text = path.read_text()
@@ -113,6 +114,9 @@ class Release(unittest.TestCase):
             rf"## Unreleased\n\n## {next_version} - [-\d]+\n\n### Fixed\n\n\* A fault")
         header = (self.clone / "include/gossipod/version.h").read_text()
         self.assertIn(f"GOSSIPOD_VERSION_MAJOR {major}\n", header)
+        control = (self.clone / "debian/control").read_text()
+        self.assertEqual({str(major)}, set(re.findall(r"libgossipod([\d.]+)", control)))
+        self.assertTrue((self.clone / f"debian/libgossipod{major}.install").is_file())
 
     def test_versions_that_cannot_come_next_are_refused(self):
         self.add_changes()
@@ -146,8 +150,9 @@ class Lists(unittest.TestCase):
         control = (ROOT / "debian/control").read_text(encoding="utf-8")
         field = re.search(r"^Build-Depends:(.*(?:\n .*)*)", control, re.M).group(1)
         names = {each.split()[0] for each in field.split(",") if each.strip()}
+        needed = {re.sub(r"^libboost[\d.]+", "libboost", name) for name in self.needed()}
         # Debian takes a compiler for granted.
-        self.assertEqual(self.needed() - {"g++"}, names - {"debhelper-compat"})
+        self.assertEqual(needed - {"g++"}, names - {"debhelper-compat"})
 
 
 if __name__ == "__main__":
