@@ -27,6 +27,7 @@ build pkg-config          pkg-config   pkg-config     finds c-ares, liburing and
 build libasio-dev         -            asio           the Asio backend; headers only
 build liburing-dev        -            liburing       the io_uring backend
 build libssl-dev>=3       -            openssl        AES-GCM
+build libzstd-dev         -            -              static linking: OpenSSL may need it
 build libc-ares-dev       -            c-ares         host names of seeds
 build libre2-dev          -            re2            filters of Serf's queries
 build libboost-dev>=1.77|libboost#-dev>=1.74 - libboost-headers  Beast; Boost.Asio in make check
