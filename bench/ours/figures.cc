@@ -7,7 +7,7 @@
 namespace gossipod::bench {
 namespace {
 
-std::string quoted(std::string_view text) {
+std::string quote(std::string_view text) {
   std::string out = "\"";
   for (const char letter : text) {
     if (letter == '"' || letter == '\\') out += '\\';
@@ -32,11 +32,11 @@ void Figures::print() const {
   std::string line = "{";
   const auto add = [&](std::string_view name, std::string_view value) {
     if (line.size() > 1) line += ", ";
-    line += quoted(name);
+    line += quote(name);
     line += ": ";
     line += value;
   };
-  for (const auto& [name, text] : notes_) add(name, quoted(text));
+  for (const auto& [name, text] : notes_) add(name, quote(text));
   for (const auto& [name, value] : values_) {
     char number[64];
     std::snprintf(number, sizeof number, "%.9g", value);

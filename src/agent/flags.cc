@@ -103,7 +103,7 @@ Result<Flags::Parsed> Flags::parse(std::span<const std::string> words) const {
     if (flag->value_name.empty()) {
       const auto on = parse_go_bool(value);
       if (!on) {
-        return flag_error("invalid boolean value " + gossipod::quoted(value) + " for -" + name +
+        return flag_error("invalid boolean value " + gossipod::quote(value) + " for -" + name +
                           ": parse error");
       }
       value = *on ? "true" : "false";
@@ -113,7 +113,7 @@ Result<Flags::Parsed> Flags::parse(std::span<const std::string> words) const {
       words = words.subspan(1);
     }
     if (!flag->set(value)) {
-      return flag_error("invalid value " + gossipod::quoted(value) + " for flag -" + name +
+      return flag_error("invalid value " + gossipod::quote(value) + " for flag -" + name +
                         ": parse error");
     }
   }

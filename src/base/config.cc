@@ -120,7 +120,7 @@ class ConfigCheck {
     take_text("name", named_.name, config_.name, limits::name_bytes_max);
     if (config_.name.empty()) fail("name", "missing: every member needs a name of its own");
     if (has_control_characters(config_.name)) {
-      fail("name", quoted(config_.name) + ": must not have control characters");
+      fail("name", quote(config_.name) + ": must not have control characters");
     }
     take_text("metadata", named_.metadata, config_.metadata, limits::metadata_bytes_max);
     take("protocol_version", named_.protocol_version, config_.protocol_version, std::uint8_t{1},
@@ -148,8 +148,8 @@ class ConfigCheck {
       return std::nullopt;
     }
     auto result = Endpoint::from_ip(parsed->host, parsed->port.value_or(port_if_none));
-    if (!result) fail(field, quoted(parsed->host) + ": must be an IP address");
-    if (!parsed->name.empty()) fail(field, quoted(text) + ": must not have a name/ before it");
+    if (!result) fail(field, quote(parsed->host) + ": must be an IP address");
+    if (!parsed->name.empty()) fail(field, quote(text) + ": must not have a name/ before it");
     if (result) check_one_host(field, *result);
     return result;
   }
@@ -165,12 +165,12 @@ class ConfigCheck {
     const std::string addr = named_.addr.value_or("127.0.0.1");
     const auto bind = Endpoint::from_ip(addr, port);
     if (names_link_local(addr)) {
-      fail("addr", quoted(addr) + ": " + link_local_refused);
+      fail("addr", quote(addr) + ": " + link_local_refused);
     } else if (bind) {
       check_one_host("addr", *bind);
       config_.bind = *bind;
     } else {
-      fail("addr", quoted(addr) + ": must be an IP address");
+      fail("addr", quote(addr) + ": must be an IP address");
     }
     if (named_.bind) {
       if (const auto both = endpoint("bind", *named_.bind, port)) {
@@ -186,7 +186,7 @@ class ConfigCheck {
     if (named_.advertise) {
       config_.advertise = endpoint("advertise", *named_.advertise, 0);
       if (config_.advertise && config_.advertise->is_unspecified()) {
-        fail("advertise", quoted(*named_.advertise) + ": nobody can be reached there");
+        fail("advertise", quote(*named_.advertise) + ": nobody can be reached there");
       }
     }
   }
@@ -361,7 +361,7 @@ class ConfigCheck {
     for (const std::string& list : named_.allowed) {
       const auto items = list_items(list);
       // Never "anywhere": somebody meant to say something.
-      if (items.empty()) fail("allowed", quoted(list) + ": names no network");
+      if (items.empty()) fail("allowed", quote(list) + ": names no network");
       for (const std::string_view text : items) {
         if (auto prefix = Prefix::parse(text)) {
           config_.allowed.push_back(*prefix);

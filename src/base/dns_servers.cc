@@ -14,7 +14,7 @@ constexpr std::uint16_t dns_port = 53;
 
 Result<Endpoint> parse_one(std::string_view text) {
   const auto wrong = [&](const std::string& why) {
-    return Error{Errc::invalid_config, "dns_servers", quoted(text) + ": " + why};
+    return Error{Errc::invalid_config, "dns_servers", quote(text) + ": " + why};
   };
   const Result<HostPort> parsed = parse_host_port(text);
   if (!parsed) return wrong(parsed.error().detail);
@@ -40,7 +40,7 @@ Result<std::vector<Endpoint>> parse_dns_servers(std::string_view list) {
     }
   }
   if (servers.empty()) {
-    return Error{Errc::invalid_config, "dns_servers", quoted(list) + ": names no server"};
+    return Error{Errc::invalid_config, "dns_servers", quote(list) + ": names no server"};
   }
   return servers;
 }

@@ -15,7 +15,7 @@ namespace {
 constexpr std::array<std::uint8_t, 12> mapped_prefix{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
 
 Error bad(const char* part, std::string_view text, const char* why) {
-  return {.code = Errc::invalid_address, .field = part, .detail = quoted(text) + ": " + why};
+  return {.code = Errc::invalid_address, .field = part, .detail = quote(text) + ": " + why};
 }
 
 std::optional<std::uint16_t> parse_port(std::string_view text) {

@@ -10,7 +10,7 @@ namespace {
 constexpr std::uint8_t v4_bits = 96;  // that come before the address itself
 
 Error bad(std::string_view text, const char* why) {
-  return {.code = Errc::invalid_address, .field = "network", .detail = quoted(text) + ": " + why};
+  return {.code = Errc::invalid_address, .field = "network", .detail = quote(text) + ": " + why};
 }
 
 // Whether the first `bits` are equal.

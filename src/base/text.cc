@@ -37,11 +37,11 @@ void append_word(std::string& out, std::string_view text) {
   if (!text.empty() && text.find_first_of(" =\"") == std::string_view::npos) {
     append_escaped(out, text);
   } else {
-    out += quoted(text);
+    out += quote(text);
   }
 }
 
-std::string quoted(std::string_view text) {
+std::string quote(std::string_view text) {
   std::string out = "\"";
   append_escaped(out, text);
   out += '"';

@@ -20,7 +20,7 @@ void append_escaped(std::string& out, std::string_view text);
 void append_word(std::string& out, std::string_view text);
 
 // `text` in quotes, escaped.
-[[nodiscard]] std::string quoted(std::string_view text);
+[[nodiscard]] std::string quote(std::string_view text);
 
 // Without the blanks and line ends around it.
 [[nodiscard]] std::string_view trimmed(std::string_view text);

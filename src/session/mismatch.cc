@@ -23,7 +23,7 @@ std::string shown(std::string_view label) {
   const bool cut = label.size() > shown_max;
   const std::string_view some = label.substr(0, shown_max);
   const bool clear = some.find_first_not_of(plain) == std::string_view::npos;
-  return (clear ? std::string{some} : quoted(some)) + (cut ? "..." : "");
+  return (clear ? std::string{some} : quote(some)) + (cut ? "..." : "");
 }
 
 // Nothing: it is damaged. Empty: there is none.

@@ -44,7 +44,7 @@ int fail(std::string_view what, const Error& error) {
 }
 
 int unknown_format(std::string_view format) {
-  return fail("Encoding error: Invalid output format " + gossipod::quoted(format));
+  return fail("Encoding error: Invalid output format " + gossipod::quote(format));
 }
 
 std::string columns(std::vector<Row> rows) {

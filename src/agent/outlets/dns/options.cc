@@ -19,7 +19,7 @@ Result<Options> Options::from(const Settings& settings) {
     return invalid_setting(
         settings, "dns_domain",
         fmt::format("{} must have labels of 1 to 63 letters, digits, - or _, and at most {} bytes",
-                    gossipod::quoted(settings.dns_domain), longest));
+                    gossipod::quote(settings.dns_domain), longest));
   }
   const Duration ttl = settings.dns_ttl;
   if (ttl < 0s || ttl > 60s || ttl % 1s != 0s)
