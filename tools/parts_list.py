@@ -22,6 +22,7 @@ SPDX = {
     "Expat with embedded exception": "MIT",  # it allows more, for compiled programs
     "Boost": "BSL-1.0",
     "BSD-3-clause": "BSD-3-Clause",
+    "BSD-3-clause or GPL-2": "BSD-3-Clause",  # the licensee chooses
     "BSD-3-google": "BSD-3-Clause",
 }
 KNOWN = {*SPDX.values(), "Apache-2.0", "Zlib"}
