@@ -29,23 +29,23 @@ reference:  ## the public headers as HTML: build/dev/reference/html
 	@tools/deps.sh docs
 	@tools/build.sh dev reference
 
-test:  ## what proves the product: units, recorded bytes, stories, sockets, examples (12 minutes)
+test:  ## what proves the product: units, recorded bytes, stories, sockets, examples
 	@tools/deps.sh test
 	@tools/test.sh test
 
-check:  ## the rest: sanitizers, bad networks, real peers, faults, packages, fuzz (45 minutes)
+check:  ## the rest: style, sanitizers, bad networks, real peers, faults, packages, fuzz
 	@tools/deps.sh check
 	@tools/test.sh style packages peers latest seeds asan fuzz tsan lint
 
 portability nightly: export GOSSIPOD_WERROR = ON
 
-portability:  ## demo and test on bare Debian 12 and 13, and with the newest toolchain (45 minutes)
+portability:  ## demo and test on bare Debian 12 and 13, and with the newest toolchain
+	@tools/newest.sh
 	@GOSSIPOD_SKIPS=fail tools/bare.sh trixie demo test
 	@GOSSIPOD_SKIPS=fail tools/bare.sh trixie test demo
 	@GOSSIPOD_SKIPS=fail tools/bare.sh --with libboost-dev bookworm demo test
-	@tools/newest.sh
 
-nightly: portability  ## the slow checks: portability, other systems, packages, soak, fuzz (6 hours)
+nightly: portability  ## the slow checks: portability, other systems, packages, soak, fuzz
 	@tools/deps.sh ports && tools/ports.sh
 	@tools/deps.sh check && tools/test.sh nightly
 	@tools/build.sh clang gossipod_command gossipod_library_static

@@ -45,7 +45,7 @@ test  ccache              -            -              compiler cache; optional w
 docs  doxygen             doxygen      -              make reference
 check clang-format        clang-format -              make format
 check groff-base          groff        -              checks the man page
-check clang>=14           clang++      -              fuzz targets, and more warnings
+check clang>=14           clang++      clangxx        fuzz targets, and more warnings
 check libclang-rt-{clang}-dev -        -              libFuzzer and the sanitizers of that Clang
 check clang-tidy          clang-tidy   -              make lint
 check node-typescript     tsc          -              make lint: the types of the status page

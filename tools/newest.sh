@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# newest.sh: runs `make demo` and `make test` with the newest compiler, CMake, Python and libraries
-# of conda-forge, in a copy of this checkout under build/newest. Needs micromamba.
+# newest.sh: tests a copy of this checkout, in build/newest, with the newest compilers, CMake,
+# Python and libraries of conda-forge: `make demo` and `make test` with GCC, the headers for
+# Boost.Asio, fmt and spdlog, and `make demo` with Clang. Needs micromamba.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -12,14 +13,28 @@ folder=$PWD/build/newest
 prefix=$folder/prefix
 rm -rf "$folder"
 mkdir -p "$folder/source"
-mapfile -t packages < <(tools/deps.sh --conda test)
-micromamba create --yes --quiet --prefix "$prefix" --override-channels --channel conda-forge \
-  "${packages[@]}"
-micromamba list --prefix "$prefix" | awk -v wanted=" ${packages[*]} " \
-  'NF && index(wanted, " " $1 " ") {print $1, $2}' | tee "$folder/versions.txt"
+
+# create <prefix> <package ...>: also records the versions that it got.
+create() {
+  micromamba create --yes --quiet --prefix "$1" --override-channels --channel conda-forge "${@:2}"
+  micromamba list --prefix "$1" | awk -v wanted=" ${*:2} " \
+    'NF && index(wanted, " " $1 " ") {print $1, $2}' | tee -a "$folder/versions.txt"
+}
+
+# spdlog's package pins an older fmt. It gets its own prefix, of which only the headers are used.
+mapfile -t packages < <(tools/deps.sh --conda check | grep -vx spdlog)
+create "$prefix" "${packages[@]}"
+create "$folder/spdlog" spdlog
+ln -s "$folder/spdlog/include/spdlog" "$prefix/include/spdlog"
 git ls-files -z | tar --create --null --files-from - | tar --extract -C "$folder/source"
 
+cd "$folder/source"
 export PATH=$prefix/bin:$PATH CC=$prefix/bin/gcc CXX=$prefix/bin/g++
 export CMAKE_PREFIX_PATH=$prefix GOSSIPOD_DEPS=skip
-make -C "$folder/source" demo
-make -C "$folder/source" test
+make demo
+make test
+tools/build.sh dev asio_kinds libraries released_adapters
+ctest --test-dir build/dev --output-on-failure -R '^(asio_kinds|libraries|released_adapters)'
+
+rm -r build/release
+CC=$prefix/bin/clang CXX=$prefix/bin/clang++ make demo
