@@ -9,6 +9,7 @@ import time
 
 from command_story import CommandStory
 from harness import PATIENCE, until
+from steady_ports import reserved
 
 
 class Host(CommandStory):
@@ -31,7 +32,7 @@ class Host(CommandStory):
     def test_nobody_reads_any_more(self):
         first = self.node("first")
         child = subprocess.Popen(
-            [self.command, "node", "--json", "--name", "child", "--bind", "127.0.0.1:0",
+            [self.command, "node", "--json", "--name", "child", "--bind", reserved(),
              "--profile", "local", "--join", first.addr],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
         self.addCleanup(end, child)

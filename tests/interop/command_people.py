@@ -7,11 +7,12 @@ import subprocess
 
 from command_story import CommandStory
 from harness import PATIENCE, until
+from steady_ports import reserved
 
 
 class People(CommandStory):
     def start(self, *arguments):
-        process = self.process("node", "--name", "person", "--bind", "127.0.0.1:0",
+        process = self.process("node", "--name", "person", "--bind", reserved(),
                                "--profile", "local", *arguments)
         ready = process.wait(lambda line: "ready" in line, "ready")
         return process, ready.split()[-1]

@@ -4,6 +4,7 @@ import subprocess
 import unittest
 
 from harness import PATIENCE, Node, Process
+from steady_ports import reserved
 
 
 class CommandStory(unittest.TestCase):
@@ -17,8 +18,8 @@ class CommandStory(unittest.TestCase):
         """`through` is a program that becomes the command, like nohup."""
         if "--profile" not in arguments:
             arguments += ("--profile", "local")
-        node = Node([*through, self.command, "node", "--json", "--name", name, "--bind", bind,
-                     *arguments], name)
+        node = Node([*through, self.command, "node", "--json", "--name", name,
+                     "--bind", reserved(bind), *arguments], name)
         self.addCleanup(node.close)
         return node
 

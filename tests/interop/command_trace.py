@@ -2,6 +2,7 @@
 
 from command_story import CommandStory
 from harness import PAUSE, RESUME
+from steady_ports import reserved
 
 FAST = ("--probing-interval", "300ms", "--ack-timeout", "100ms", "--trace")
 PLAIN = {"PING", "PING-REQ", "ACK", "NACK", "USER"}
@@ -93,7 +94,7 @@ class Trace(CommandStory):
         self.told(second, "sent", "BROADCAST LEAVE", node="second", peer=first.addr)
 
     def test_for_people(self):
-        first = self.process("node", "--name", "first", "--bind", "127.0.0.1:0", "--profile",
+        first = self.process("node", "--name", "first", "--bind", reserved(), "--profile",
                              "local", *FAST)
         ready = first.wait(lambda line: "ready" in line, "ready")
         second = self.node("second", "--join", ready.split()[-1])

@@ -2,8 +2,8 @@
 
 A node is a process: `gossipod node --json` or the Go peer, which take the same options, commands
 and print the same lines. One thread a process collects the lines; a test waits for a condition
-over them with a deadline, and never for an amount of time. Ports are chosen by the system and
-taken from the `ready` line, where they can be.
+over them with a deadline, and never for an amount of time. A node's address is taken from its
+`ready` line.
 """
 
 import contextlib

@@ -20,7 +20,7 @@ import story
 from command_story import CommandStory
 from harness import PATIENCE, Process, until
 from serf_test import Agent
-from steady_ports import steady_port
+from steady_ports import reserved, steady_port
 
 SLEEP = "exec sleep 1000"
 
@@ -28,7 +28,7 @@ SLEEP = "exec sleep 1000"
 class RunStory(CommandStory):
     def run_service(self, seed, script, *arguments, name="service", bind="127.0.0.1:0", through=()):
         """A shell script as the service. It says "up" when it is ready for what comes."""
-        process = Process([*through, self.command, "run", "--name", name, "--bind", bind,
+        process = Process([*through, self.command, "run", "--name", name, "--bind", reserved(bind),
                            "--profile", "local", "--join", seed.addr, *arguments, "--",
                            "/bin/sh", "-c", script], name)
         self.addCleanup(process.close)
@@ -153,7 +153,7 @@ class Signals(RunStory):
         witness = self.node("witness")
         script = trapping("INT", "echo typed")
         service = subprocess.Popen(
-            ["setsid", "--ctty", self.command, "run", "--name=service", "--bind=127.0.0.1:0",
+            ["setsid", "--ctty", self.command, "run", "--name=service", f"--bind={reserved()}",
              "--profile=local", "--join", witness.addr, "--", "sh", "-c", script],
             stdin=terminal, stdout=terminal, stderr=terminal)
         os.close(terminal)
@@ -189,7 +189,7 @@ class Service(RunStory):
     def test_it_has_our_streams_and_arguments(self):
         seed = self.node("seed")
         done = subprocess.run(
-            [self.command, "run", "--bind=127.0.0.1:0", "--profile=local", "--name=service",
+            [self.command, "run", f"--bind={reserved()}", "--profile=local", "--name=service",
              "--join", seed.addr, "--", "sh", "-c", 'cat; echo "$@" >&2', "sh", "--name",
              "two  words"],
             input="grüße\n", capture_output=True, text=True, timeout=PATIENCE, check=False)

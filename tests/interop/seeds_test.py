@@ -13,6 +13,7 @@ import runner
 import story
 from command_story import CommandStory
 from harness import PATIENCE, Node
+from steady_ports import reserved
 
 
 class Seeds(CommandStory):
@@ -52,7 +53,7 @@ class Seeds(CommandStory):
             manager.bind(str(self.folder / "manager"))
             manager.settimeout(PATIENCE)
             node = Node(["/usr/bin/env", f"NOTIFY_SOCKET={self.folder / 'manager'}", self.command,
-                         "node", "--json", "--name", "node", "--bind", "127.0.0.1:0",
+                         "node", "--json", "--name", "node", "--bind", reserved(),
                          "--wait-for", "3"], "node")
             self.addCleanup(node.close)
             self.node("second", "--join", node.addr)

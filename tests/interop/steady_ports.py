@@ -46,6 +46,16 @@ def steady_port() -> int:
     raise AssertionError("no free port in a thousand attempts")
 
 
+def reserved(address: str = "127.0.0.1:0") -> str:
+    """The address, with a steady port in place of port 0. Use it for every member of a cluster.
+
+    Members keep sending to the address of a dead peer. If the system gave that port to a node of
+    another test, the two clusters would merge.
+    """
+    host, _, port = address.rpartition(":")
+    return f"{host}:{steady_port()}" if port == "0" else address
+
+
 def ports_in_use() -> set[int]:
     """As the kernel lists them. A socket that tried a port would keep it for longer than we mean:
     a process that another thread starts just then has a copy of it, until its program begins.

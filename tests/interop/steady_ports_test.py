@@ -1,11 +1,13 @@
 """A port that a test is given is free, and stays so until its node takes it."""
 
+import contextlib
 import random
 import socket
 import unittest
 from unittest import mock
 
 import steady_ports
+import story
 
 
 class SteadyPorts(unittest.TestCase):
@@ -32,6 +34,15 @@ class SteadyPorts(unittest.TestCase):
     def test_no_socket_is_opened_that_a_new_process_would_copy(self):
         with mock.patch("socket.socket", side_effect=AssertionError("a socket")):
             steady_ports.steady_port()
+
+    def test_a_member_gets_a_port_that_no_other_test_can_reuse(self):
+        # A stand-in for a node: it reports the value of --bind as its address.
+        kind = story.Kind(["sh", "-c", """echo '{"kind": "ready", "addr": "'"$5"'"}'""", "sh"], [])
+        for host, bind in (("127.0.0.1", story.LOOPBACK), ("[::1]", story.LOOPBACK6)):
+            with contextlib.closing(kind.start("a", bind)) as node:
+                port = int(node.addr.removeprefix(f"{host}:"))
+                self.assertNotEqual(0, port)
+                self.refuses(port)
 
 
 if __name__ == "__main__":

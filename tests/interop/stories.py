@@ -139,11 +139,11 @@ class Parting(Story):
         again.wait_kind("join", node=witness.name)
 
     def test_the_seed_comes_back_under_its_name(self):
-        seed, joiner = self.joined_pair(steady=True)
+        seed, joiner = self.joined_pair()
         self.check_return(self.seed_kind, seed, joiner)
 
     def test_the_joiner_comes_back_under_its_name(self):
-        seed, joiner = self.joined_pair(steady=True)
+        seed, joiner = self.joined_pair()
         self.check_return(self.joiner_kind, joiner, seed)
 
     def check_pause(self, paused, witness):

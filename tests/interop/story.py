@@ -6,7 +6,7 @@ import subprocess
 import unittest
 
 from harness import GOSSIP_PATIENCE, PATIENCE, Node, until
-from steady_ports import steady_port
+from steady_ports import reserved
 
 KEY = "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f"
 OTHER_KEY = "ff" * 32
@@ -25,7 +25,8 @@ class Kind:
 
     def start(self, name, bind=LOOPBACK, profile="local", **options):
         """Options as on the command line: True is a flag, a list is an option given repeatedly."""
-        argv = self.argv + ["--json", "--name", name, "--bind", bind, "--profile", profile]
+        argv = self.argv + ["--json", "--name", name, "--bind", reserved(bind),
+                            "--profile", profile]
         for option, value in options.items():
             word = "--" + option.replace("_", "-")
             for each in value if isinstance(value, list) else [value]:
@@ -60,11 +61,9 @@ class Story(unittest.TestCase):
         self.addCleanup(node.close)
         return node
 
-    def joined_pair(self, steady=False, **more):
-        def bind():  # on ports that can be had again, or any
-            return {"bind": f"127.0.0.1:{steady_port()}"} if steady else {}
-        seed = self.start(self.seed_kind, "seed", meta="first", **more, **bind())
-        joiner = self.start(self.joiner_kind, "joiner", meta="second", **more, **bind())
+    def joined_pair(self, **more):
+        seed = self.start(self.seed_kind, "seed", meta="first", **more)
+        joiner = self.start(self.joiner_kind, "joiner", meta="second", **more)
         answer = joiner.join(seed)
         self.assertEqual((answer["contacted"], answer["error"]), (1, None), joiner.story())
         self.both_see_each_other(seed, joiner)

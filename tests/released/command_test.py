@@ -18,6 +18,7 @@ sys.path[:0] = [str(HERE.parent / "interop"), str(HERE.parent / "hostile")]
 
 import lies  # noqa: E402
 from harness import Node  # noqa: E402
+from steady_ports import reserved  # noqa: E402
 
 RECORD = HERE / "command.json"
 KEY = "000102030405060708090a0b0c0d0e0f"
@@ -34,7 +35,7 @@ class Session:
 
     def start(self, name, *more):
         node = Node([self.command, "node", "--json", "--trace", "--name", name, "--bind",
-                     "127.0.0.1:0", "--profile", "local", *more], name)
+                     reserved(), "--profile", "local", *more], name)
         self.nodes.append(node)
         return node
 

@@ -49,14 +49,16 @@ def wait_for_metadata(node, metadata):
 
 class NodeAndRun(Case):
     def node(self, name, *flags, env=()):
-        node = Node(["env", *env, OURS, "node", *COMMON, "--name", name, *flags], name)
+        node = Node(["env", *env, OURS, "node", "--json", "--bind", free_address(), "--name", name,
+                     *flags], name)
         self.addCleanup(node.close)
         return node
 
     def service(self, seed, *flags):
         """Exits with the code that it reads from stdin. `run` prints its JSON lines on stderr."""
-        node = Node(["sh", "-c", 'exec "$0" "$@" 2>&1', OURS, "run", *COMMON, "--name=service",
-                     "--join", seed.addr, *flags, "--", "sh", "-c", "read code; exit $code"], "run")
+        node = Node(["sh", "-c", 'exec "$0" "$@" 2>&1', OURS, "run", "--json",
+                     "--bind", free_address(), "--name=service", "--join", seed.addr, *flags,
+                     "--", "sh", "-c", "read code; exit $code"], "run")
         self.addCleanup(node.close)
         node.wait_kind("joined")
         seed.wait_kind("join", node="service")
