@@ -70,7 +70,9 @@ set(re2_MODULE_NAME re2)
 if(PKG_CONFIG_FOUND)
   pkg_check_modules(liburing QUIET IMPORTED_TARGET "${liburing_MODULE_NAME}>=2.3")
   pkg_check_modules(cares QUIET IMPORTED_TARGET ${cares_MODULE_NAME})
-  pkg_check_modules(re2 QUIET IMPORTED_TARGET ${re2_MODULE_NAME})
+  if(GOSSIPOD_RE2)  # pkgconf 1.8 takes half a minute for an RE2 that depends on Abseil
+    pkg_check_modules(re2 QUIET IMPORTED_TARGET ${re2_MODULE_NAME})
+  endif()
 endif()
 gossipod_part(IO_URING "${liburing_FOUND}"
   "pkg-config found no liburing 2.3, so there is no io_uring backend (Debian: liburing-dev)")

@@ -11,6 +11,7 @@ if [ $# -gt 0 ]; then targets=(--target "$@"); fi
 
 mkdir -p "build/$preset"
 log=build/$preset/configure.log
+if [ ! -f "build/$preset/build.ninja" ]; then echo "configuring $preset"; fi
 if ! cmake --preset "$preset" >"$log" 2>&1; then
   cat "$log" >&2
   echo "configuring $preset failed, see above" >&2

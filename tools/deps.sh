@@ -160,7 +160,8 @@ install_with_apt() {
   if [ ${#missing[@]} = 0 ]; then return; fi
 
   if [ "$(id -u)" != 0 ]; then
-    fail "packages are missing. To install them: sudo tools/deps.sh $group" "${missing[@]%%[>|]*}"
+    fail "packages are missing. To install them: sudo tools/deps.sh $group" \
+      "${missing[@]%%[>|]*}" "(To try without them, set GOSSIPOD_DEPS=skip; see docs/building.md.)"
   fi
 
   log=$(mktemp)
@@ -221,7 +222,8 @@ check_without_apt() {
   if [[ test =~ ^($groups)$ ]]; then tests=ON; fi
   folder=$(mktemp -d)
   trap 'rm -rf "$folder"' EXIT
-  cmake -S "$project" -B "$folder" -G Ninja -DGOSSIPOD_TESTS=$tests >/dev/null ||
+  # RE2 is optional, and the search for it can be slow.
+  cmake -S "$project" -B "$folder" -G Ninja -DGOSSIPOD_TESTS=$tests -DGOSSIPOD_RE2=OFF >/dev/null ||
     fail "install what CMake lists above, or add its folder to the variable CMAKE_PREFIX_PATH."
 }
 

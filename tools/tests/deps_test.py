@@ -110,7 +110,9 @@ class WithApt(System):
     def test_other_users_are_given_the_command(self):
         self.system(without="libfmt-dev")
         self.program("id", "echo 1000")
-        self.assertIn("sudo tools/deps.sh build\n  libfmt-dev\n", self.deps("build", status=1))
+        output = self.deps("build", status=1)
+        self.assertIn("sudo tools/deps.sh build\n  libfmt-dev\n", output)
+        self.assertIn("GOSSIPOD_DEPS=skip", output)
 
 
 class WithoutApt(System):
@@ -129,6 +131,16 @@ class WithoutApt(System):
     def test_it_goes_on_if_cmake_finds_the_libraries(self):
         self.add_toolchain()
         self.deps("build")
+
+    def test_the_slow_search_for_re2_is_left_to_the_build(self):
+        self.add_toolchain()
+        asked = self.folder / "asked"
+        self.program("pkg-config", f'echo "$@" >>"{asked}"\n'
+                                   f'PATH="{os.environ["PATH"]}"; exec pkg-config "$@"')
+        self.env["PKG_CONFIG"] = str(self.bin / "pkg-config")
+        self.deps("build")
+        self.assertIn("libcares", asked.read_text())
+        self.assertNotIn("re2", asked.read_text())
 
     def test_all_missing_libraries_are_listed(self):
         self.add_toolchain()
