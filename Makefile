@@ -113,8 +113,8 @@ lint:  ## clang-tidy, ruff, mypy and tsc, on files added since commit 660ec10
 	@tools/deps.sh check
 	@python3 -B tools/lint.py
 
-install: build  ## library, headers and command to PREFIX (default /usr/local)
-	@cmake --install build/release --prefix $(PREFIX)
+install:  ## library, headers and command to PREFIX (default /usr/local)
+	@tools/install.sh "$(PREFIX)"
 
 deb:  ## Debian packages: build/deb
 	@tools/deps.sh deb

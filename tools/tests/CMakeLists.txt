@@ -24,6 +24,7 @@ gossipod_tool_test(chaos_ran tools/tests/ran_test.py ${CMAKE_CTEST_COMMAND}
   $<TARGET_FILE:skip_sample>)
 add_dependencies(tests_tool skip_sample)
 gossipod_tool_test(deps tools/tests/deps_test.py)
+gossipod_tool_test(make_install tools/tests/make_install_test.py)
 gossipod_tool_test(mutants_text tools/tests/mutations_test.py)
 gossipod_tool_test(bench_table tools/tests/bench_table_test.py)
 if(NOT GOSSIPOD_SANITIZE)
