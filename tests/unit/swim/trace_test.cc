@@ -115,6 +115,14 @@ TEST(Trace, UsersMessagesAndBroadcastsHaveTheirNames) {
   EXPECT_EQ(listener.lines, (std::vector<std::string>{"heard BROADCAST USER", "heard USER"}));
 }
 
+TEST(Trace, AShortBroadcastMarkIsNotShownAsANack) {
+  Listener listener{Fact::Level::trace};
+  MachineBench bench{gossiping(), nullptr, 1, &listener};
+  bench.hear(wire::Nack{.broadcast_id = 42});
+  bench.hear(wire::User{.payload = as_bytes("hello")});
+  EXPECT_EQ(listener.lines, (std::vector<std::string>{"heard BROADCAST USER", "heard USER"}));
+}
+
 TEST(Trace, WhatGoesToEachDirectlyIsToldWithItsReceiver) {
   Listener listener{Fact::Level::trace};
   Config config = default_config();
