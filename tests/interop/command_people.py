@@ -6,7 +6,7 @@ import signal
 import subprocess
 
 from command_story import CommandStory
-from harness import PATIENCE, until
+from harness import PATIENCE, alive, until
 from steady_ports import reserved
 
 
@@ -67,14 +67,6 @@ def children_of(pid):
         return [int(child) for child in children.read().split()]
 
 
-def runs(pid):
-    try:
-        with open(f"/proc/{pid}/stat", encoding="ascii") as stat:
-            return stat.read().rsplit(")", 1)[1].split()[0] not in "ZX"
-    except FileNotFoundError:
-        return False
-
-
 class Demo(CommandStory):
     guest = None
     serf = None
@@ -108,5 +100,5 @@ class Demo(CommandStory):
             demo.signal(number)
             code = -number if number == signal.SIGKILL else 130
             self.assertEqual(demo.exit_code(), code, demo.story())
-            until(lambda c=children: not any(map(runs, c)),
+            until(lambda c=children: not any(map(alive, c)),
                   "no child is left", demo)

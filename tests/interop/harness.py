@@ -208,6 +208,15 @@ def always(true, what, *nodes, seconds):
         time.sleep(0.2)
 
 
+def alive(pid):
+    """Whether the process runs; a zombie does not."""
+    try:
+        with open(f"/proc/{pid}/stat", encoding="ascii") as stat:
+            return stat.read().rsplit(")", 1)[1].split()[0] not in "ZX"
+    except (FileNotFoundError, ProcessLookupError):  # the latter if it ends after open()
+        return False
+
+
 def digest(data):
     """The same one that nodes print for messages too long to show."""
     value = 0xCBF29CE484222325

@@ -18,7 +18,7 @@ import threading
 import runner
 import story
 from command_story import CommandStory
-from harness import PATIENCE, Process, until
+from harness import PATIENCE, Process, alive, until
 from serf_test import Agent
 from steady_ports import reserved, steady_port
 
@@ -49,15 +49,6 @@ def trapping(name, action):
 
 def is_up(line):
     return line.startswith("up")
-
-
-def alive(pid):
-    """Not even a zombie, which waits for its parent, counts."""
-    try:
-        with open(f"/proc/{pid}/stat", encoding="ascii") as stat:
-            return stat.read().rsplit(")", 1)[1].split()[0] != "Z"
-    except FileNotFoundError:
-        return False
 
 
 class Ends(RunStory):
