@@ -128,6 +128,8 @@ class Fleet(unittest.TestCase):
                 for rotation, program in enumerate((OURS, SERF)):
                     for number, host in enumerate(hosts):
                         if number == len(hosts) // 2:  # once at Serf's agent, once at ours
+                            for other in hosts:  # it waits only for the members that it knows
+                                host.wait_for_status(other.name)
                             self.rotate(host, KEYS[rotation], KEYS[rotation + 1])
                         with load.without(host):
                             self.replace(host, program, console)
