@@ -198,7 +198,10 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     TimePoint now;
     const Arrival& arrival;
 
-    void operator()(const wire::Ping& m) const { p.responder.on_ping(now, arrival.from, m); }
+    void operator()(const wire::Ping& m) const {
+      p.responder.on_ping(now, arrival.from, m);
+      p.push_pull.on_ping(arrival.from, m);
+    }
     void operator()(const wire::IndirectPing& m) const {
       p.responder.on_indirect_ping(now, arrival.from, m);
     }

@@ -24,8 +24,20 @@ void PushPull::on_deadline(TimePoint now) {
   if (catch_up_.next_deadline() <= now) ask_again(now);
   if (next_at_ > now) return;
   next_at_ = now + interval_by_size();
+  const IdentityRef fallback = std::exchange(still_pinging_, IdentityRef{});
   pick_anybody();
-  if (!partner_.empty() && !is_needless(now)) dial(now, partner_.front());
+  if (partner_.empty() && fallback) {
+    if (const auto member = table_.find(fallback->name())) dial(now, *member);
+  } else if (!partner_.empty() && !is_needless(now)) {
+    dial(now, partner_.front());
+  }
+}
+
+void PushPull::on_ping(const Endpoint& from, const wire::Ping& ping) {
+  if (table_.count(MemberState::alive) > 1 || ping.node != claims_.self()->name()) return;
+  const auto member = table_.find(ping.source_node);
+  if (!member || table_[*member].state != MemberState::left) return;
+  if (table_[*member].identity->endpoint() == from) still_pinging_ = table_[*member].identity;
 }
 
 // Whoever agrees with us by its digest has nothing to tell, unless a delegate has. Now and then it

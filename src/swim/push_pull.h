@@ -61,6 +61,9 @@ class PushPull {
   void on_reached(IdentityRef who) { reached_ = std::move(who); }
   // The same of somebody who can be reached. Too often, or without push-pulls: of nobody.
   void ask_for_an_opinion(TimePoint now);
+  // A ping from a member that we believe has left shows that it has not. If no other member is
+  // alive, it is the next partner: a node that is alone sends no pings and so compares no digests.
+  void on_ping(const Endpoint& from, const wire::Ping& ping);
   // From time to time, and not only to join.
   [[nodiscard]] bool is_regular() const { return next_at_ != never; }
   // Asked again, the answer may be another one. False: it has been the same for too long.
@@ -146,6 +149,7 @@ class PushPull {
   std::uint32_t left_out_ = 0;  // of the regular ones, in a row
   TimePoint opinion_at_{};      // not before
   IdentityRef reached_;         // who answered a ping last, directly
+  IdentityRef still_pinging_;   // although we believe that it has left
   CatchUp catch_up_;
   std::uint64_t taught_ = 0;  // learned by answers to our own questions
 };

@@ -20,6 +20,26 @@ TEST(PushPullTest, AnswersWithWhatItKnewBefore) {
   EXPECT_EQ(bench.belief("c"), "alive/1");
 }
 
+TEST(PushPullTest, ANodeThatBelievesAllHaveLeftSyncsWithOneThatStillPingsIt) {
+  Config config = default_config();
+  config.push_pull_interval = 5s;
+  MachineBench bench{config};
+  bench.hear_alive("b", 2, 1);
+  bench.hear_dead("b", 1, "b");
+  const auto opened_after = [&](const wire::Ping& ping, std::uint8_t from) {
+    bench.hear(ping, endpoint_of(from));
+    bench.pass(10s);
+    std::string names;
+    for (const StreamOrder& order : bench.streams()) {
+      if (order.kind == StreamOrder::Kind::open) names += to_string(order.peer.endpoint);
+    }
+    return names;
+  };
+  const wire::Ping of_b{.sequence = SequenceNumber{7}, .node = "a", .source_node = "b"};
+  EXPECT_EQ(opened_after(of_b, 3), "");  // not from b's address
+  EXPECT_EQ(opened_after(of_b, 2), to_string(endpoint_of(2)));
+}
+
 TEST(PushPullTest, OneAnswerServesManyUntilSomethingChanges) {
   MachineBench bench;
   hear(bench, incoming, encode(true, {{"c"}}));
