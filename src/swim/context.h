@@ -132,10 +132,11 @@ struct Context {
   const std::uint16_t bind_port;  // what a claim without a port means
   const bool keeps_streams;       // the link does
   bool answers_find_us;           // what is sent back to where our datagrams come from
-  bool leaving = false;           // from leave() on, for good
-  bool moving = false;            // others hear our goodbye from the old address
-  bool catching_up = false;       // thousands are starting: see CatchUp
-  bool in_a_crowd = false;        // hundreds are, or more
+  TimePoint refuted_at = TimePoint::min();
+  bool leaving = false;      // from leave() on, for good
+  bool moving = false;       // others hear our goodbye from the old address
+  bool catching_up = false;  // thousands are starting: see CatchUp
+  bool in_a_crowd = false;   // hundreds are, or more
 };
 
 }  // namespace gossipod::swim

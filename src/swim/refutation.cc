@@ -17,6 +17,7 @@ void Claims::refute(TimePoint now, Incarnation accused, std::string_view by) {
   const Incarnation answer = next_of_ours(std::max(accused, own.incarnation));
   const std::string accuser_name{by};  // `by` may be borrowed from what changes
   table_.set_incarnation(context_.self, answer);
+  context_.refuted_at = now;
   remember(now, context_.self);
   context_.health.on_trouble();
   answered_at_ = now;

@@ -60,7 +60,13 @@ bool Transmitter::hears_gossip(TimePoint now, MemberIndex member) const {
   // goodbye.
   const bool last = context_.leaving &&
                     table_.count(MemberState::alive) + table_.count(MemberState::suspect) == 0;
-  if (row.state == MemberState::left || last) return last;
+  if (last) return true;
+  // If we were wrongly accused and all others seem to have left, that may be wrong too. Nobody else
+  // could hear our refutation, and they would never contact us again.
+  if (row.state == MemberState::left) {
+    return !context_.leaving && table_.count(MemberState::alive) == 1 &&
+           context_.refuted_at > now - context_.config.gossip_to_the_dead;
+  }
   // The dead are told for a while, so that those who are not dead hear of it and refute.
   return row.state != MemberState::dead || now - row.changed <= context_.config.gossip_to_the_dead;
 }

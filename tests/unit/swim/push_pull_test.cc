@@ -40,6 +40,24 @@ TEST(PushPullTest, ANodeThatBelievesAllHaveLeftSyncsWithOneThatStillPingsIt) {
   EXPECT_EQ(opened_after(of_b, 2), to_string(endpoint_of(2)));
 }
 
+TEST(PushPullTest, ANodeThatBelievesAllHaveLeftStillSendsThemItsRefutation) {
+  Config config = default_config();
+  config.gossip_interval = 200ms;
+  MachineBench bench{config};
+  bench.hear_alive("b", 2, 1);
+  bench.hear_dead("b", 1, "b");
+  bench.sent();
+  EXPECT_TRUE(bench.live(1s).empty());
+
+  bench.hear_dead("a", 5, "a");
+  const auto sent = bench.live(1s);
+  ASSERT_FALSE(sent.empty());
+  EXPECT_EQ(sent.front()->to, endpoint_of(2));
+  const auto* alive = sent.front()->first<wire::Alive>();
+  ASSERT_NE(alive, nullptr);
+  EXPECT_EQ(alive->incarnation, Incarnation{6});
+}
+
 TEST(PushPullTest, OneAnswerServesManyUntilSomethingChanges) {
   MachineBench bench;
   hear(bench, incoming, encode(true, {{"c"}}));
