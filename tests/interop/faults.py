@@ -5,7 +5,7 @@ The peer keeps a barrier for its datagrams and streams (`block`), counts what ea
 """
 
 from harness import PAUSE, RESUME, until
-from steady_ports import steady_port
+from steady_ports import reserved
 from story import Story
 
 
@@ -144,7 +144,7 @@ class Restart(Faults):
 
     def pair(self, **more):
         stays = self.start(self.stays_kind, "stays", **more)
-        back = self.start(self.back_kind, "back", bind=f"127.0.0.1:{steady_port()}",
+        back = self.start(self.back_kind, "back", bind=reserved(),
                           meta="before", **more)
         self.met(stays, back)
         return stays, back

@@ -94,7 +94,7 @@ class Ends(RunStory):
         witness.wait_kind("dead", node="gossipod run", by="gossipod")
 
     def test_it_comes_back_after_its_death(self):
-        bind = f"127.0.0.1:{steady_port()}"
+        bind = reserved()
         witness, service = self.met("read line; exit 3", bind=bind)
         service.write("end")
         witness.wait_kind("dead", node="service")

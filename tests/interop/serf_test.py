@@ -17,7 +17,7 @@ import unittest
 import runner
 import story
 from harness import Process, always, until
-from steady_ports import steady_port
+from steady_ports import reserved
 
 VERSIONS = "2:5:5"
 
@@ -26,8 +26,8 @@ class Agent(Process):
     def __init__(self, serf, name, key=None, addr=None):
         self.serf = serf
         self.name = name
-        self.addr = addr or f"127.0.0.1:{steady_port()}"
-        self.rpc = f"127.0.0.1:{steady_port()}"
+        self.addr = addr or reserved()
+        self.rpc = reserved()
         argv = [serf, "agent", f"-node={name}", f"-bind={self.addr}", f"-rpc-addr={self.rpc}",
                 "-profile=local", "-log-level=debug", "-tag", "color=blue"]
         if key:
@@ -178,7 +178,7 @@ class Returning(SerfStory):
     """Nobody joins again: who stayed asks for who failed."""
 
     def test_the_agent_asks_for_us(self):
-        ours, agent = self.met(bind=f"127.0.0.1:{steady_port()}")
+        ours, agent = self.met(bind=reserved())
         ours.kill()
         until(lambda: agent.status("ours") == "failed", "failed", ours, agent)
         again = self.ours(meta="again", bind=ours.addr)

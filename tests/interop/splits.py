@@ -6,7 +6,7 @@ import time
 
 from faults import Faults
 from harness import until
-from steady_ports import steady_port
+from steady_ports import reserved
 from story import KEY, OTHER_KEY, remembered
 
 PATIENCE = 300  # until all is forgotten, or found again: many intervals of asking
@@ -62,7 +62,7 @@ class Split(Faults):
     def halves(self, size):
         def one(number):
             kind = self.our if number % 2 == 0 else self.their
-            bind = f"127.0.0.1:{steady_port()}"
+            bind = reserved()
             return kind(f"member-{number}", key=KEY, bind=bind)
         nodes = self.met(*(one(number) for number in range(2 * size)))
         return nodes[:size], nodes[size:]
