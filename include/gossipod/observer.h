@@ -90,9 +90,8 @@ struct Fact {
     // bound and none is advertised by `with_advertise`; told again when it changes. A warning: none
     // is fit yet, and it is looked for again when the network changes.
     address_chosen = 26,
-    // warning, limited: member, silence (1: nothing has come from anybody of late). Neither a
-    // member that we asked answered, nor those who were to ask it for us: it is probably we who are
-    // cut off, so nobody is accused for a minute.
+    // warning: member (the last one probed), silence (always 1). No member has answered for four
+    // probing intervals: this node is isolated, or all others have failed.
     isolated = 27,
     // warning: why. No idle streams are kept to others (`with_bonds`), for a while: a process that
     // dies is found by pings then, up to a second later.
@@ -126,6 +125,8 @@ struct Fact {
     serf_status = 38,
     // debug: members. The snapshot remembers so many, and they are tried now.
     serf_rejoining = 39,
+    // info: duration_ns. The isolation has ended: a member answered, or none is expected any more.
+    reconnected = 40,
   };
   using Value = std::variant<std::uint64_t, std::int64_t, std::string_view>;
   using Field = std::pair<std::string_view, Value>;

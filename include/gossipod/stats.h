@@ -137,6 +137,7 @@ struct Stats {
   std::uint64_t bonds = 0;
   std::uint64_t primary_key_seals = 0;
   std::string_view body;  // which transport: "io_uring", "asio", "virtual", or a loop of your own
+  std::uint64_t isolated = 0;  // 1 while no other member answers
 
   [[nodiscard]] std::uint64_t operator[](Counter counter) const {
     return counters[static_cast<std::size_t>(counter)];

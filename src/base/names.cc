@@ -136,6 +136,7 @@ constexpr Name<Fact::Id> fact_names[] = {
     {Fact::Id::forgotten, "forgotten"},
     {Fact::Id::serf_status, "serf_status"},
     {Fact::Id::serf_rejoining, "serf_rejoining"},
+    {Fact::Id::reconnected, "reconnected"},
 };
 static_assert(gapless(fact_names));
 

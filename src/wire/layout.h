@@ -49,7 +49,8 @@ struct Layout<Ping> {
                                      field("SeqNo", &Ping::sequence),
                                      field("SourceAddr", &Ping::source_address, true),
                                      field("SourceNode", &Ping::source_node, true),
-                                     field("SourcePort", &Ping::source_port, true)};
+                                     field("SourcePort", &Ping::source_port, true),
+                                     field("Uptime", &Ping::uptime, true)};
   static constexpr std::array<std::size_t, 5> positions{4, 3, 5, 7, 6};
 };
 
@@ -71,9 +72,9 @@ struct Layout<IndirectPing> {
 template <>
 struct Layout<Ack> {
   static constexpr std::tuple fields{
-      field("D", &Ack::digest, true), field("H", &Ack::broadcasts, true),
+      field("D", &Ack::digest, true),  field("H", &Ack::broadcasts, true),
       field("Keep", &Ack::keep, true), field("Payload", &Ack::payload),
-      field("SeqNo", &Ack::sequence)};
+      field("SeqNo", &Ack::sequence),  field("Uptime", &Ack::uptime, true)};
   static constexpr std::array<std::size_t, 2> positions{4, 3};
 };
 

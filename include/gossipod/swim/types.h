@@ -65,18 +65,20 @@ struct StreamOrder {
 
 struct Event {
   enum class Kind : std::uint8_t {
-    join,      // a member we did not have, or had lost
-    leave,     // it said goodbye
-    dead,      // it is believed to have failed
-    suspect,   // it may have failed
-    alive,     // a suspect that is well again
-    update,    // its metadata or address changed
-    refuted,   // somebody accused us; incarnation is our new one
-    conflict,  // `who` is known, `other` claims its name
-    message,   // payload, from
-    done,      // the operation is over; error says why it failed
-    pong,      // the operation, an on-demand ping, was answered after `round_trip`
-    delayed,   // the operation goes on; error says what it waits for
+    join,         // a member we did not have, or had lost
+    leave,        // it said goodbye
+    dead,         // it is believed to have failed
+    suspect,      // it may have failed
+    alive,        // a suspect that is well again
+    update,       // its metadata or address changed
+    refuted,      // somebody accused us; incarnation is our new one
+    conflict,     // `who` is known, `other` claims its name
+    message,      // payload, from
+    done,         // the operation is over; error says why it failed
+    pong,         // the operation, an on-demand ping, was answered after `round_trip`
+    delayed,      // the operation goes on; error says what it waits for
+    isolated,     // no other member answers; `who` is this node
+    reconnected,  // the isolation has ended; `who` is this node
   };
   Kind kind = Kind::join;
   IdentityRef who;

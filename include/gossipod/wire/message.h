@@ -41,7 +41,8 @@ struct Ping {
   // has heard lately, 4 bytes each.
   Bytes digest{};
   Bytes broadcasts{};
-  std::uint8_t keep = 0;  // ours, on a stream: 1: let it stay open, in silence
+  std::uint8_t keep = 0;    // ours, on a stream: 1: let it stay open, in silence
+  std::uint8_t uptime = 0;  // ours: 1: the ack is to carry the uptime of its sender
 };
 
 struct IndirectPing {
@@ -65,6 +66,8 @@ struct Ack {
   Bytes digest{};
   Bytes broadcasts{};
   std::uint8_t keep = 0;  // as in a ping: it stays open
+  // Ours, if the ping asked for it: milliseconds since the sender started, at least 1.
+  std::int64_t uptime = 0;
 };
 
 struct Nack {

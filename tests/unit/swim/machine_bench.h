@@ -164,9 +164,9 @@ class MachineBench {
   // "join b, suspect c": everything since the last call, but for operations.
   std::string story() {
     collect();
-    static constexpr std::array names{"join",    "leave",  "dead",    "suspect",
-                                      "alive",   "update", "refuted", "conflict",
-                                      "message", "done",   "pong",    "delayed"};
+    static constexpr std::array names{"join",   "leave",   "dead",     "suspect",    "alive",
+                                      "update", "refuted", "conflict", "message",    "done",
+                                      "pong",   "delayed", "isolated", "reconnected"};
     std::string text;
     for (const Event& event : std::exchange(events, {})) {
       if (!text.empty()) text += ", ";
