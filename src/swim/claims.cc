@@ -191,6 +191,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
     note_state(member);
   }
   remember(now, member);
+  const std::string_view name = table_[member].identity->name();
   context_.reporter.count(Counter::claims_alive);
   if (context_.config.level != Level::basic) {
     if (!unknown || !to_ourselves_) dissemination_.tell_alive(member, 0, unknown);
@@ -199,6 +200,19 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   }
   if (is_gone(before)) {
     ++learned_;
+    const Reconnect::Lost* lost = unknown ? reconnect_.find(name) : nullptr;
+    if (lost != nullptr && incarnation <= lost->incarnation && context_.config.self_doubt) {
+      context_.history.add_echo(now, table_[member].identity, lost->since, lost->incarnation);
+    }
+  }
+  if (context_.history.has(name)) {
+    // Every member asks, so in a large cluster they spread out.
+    constexpr std::size_t askers_per_interval = 256;
+    const Duration spread = context_.config.probing_interval *
+                            static_cast<Duration::rep>(table_.size()) / int{askers_per_interval};
+    context_.history.ask_at(name, now + context_.rng.below(spread + Duration{1}));
+  }
+  if (is_gone(before)) {
     reconnect_.on_found(*table_[member].identity);
     context_.reporter.count(Counter::joins);
     note(now, Fact::Id::joined, member);
@@ -206,9 +220,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   }
   if (before == MemberState::suspect) {
     dissemination_.hurry(1);
-    context_.losses.on_sign(now);
-    note(now, Fact::Id::alive_again, member);
-    tell(Event::Kind::alive, member);
+    report_alive_again(now, member);
   }
   if (changed) tell(Event::Kind::update, member);
 }
@@ -279,78 +291,42 @@ IdentityRef Claims::accuser(std::string_view name) const {
   return context_.pool->intern({.name = name, .address = {}, .metadata = {}, .versions = {}});
 }
 
-void Claims::suspect(TimePoint now, MemberIndex member, Incarnation probed) {
-  if (probed < table_[member].incarnation) return;  // it spoke up while we waited
-  if (context_.config.level == Level::suspicion) {
-    return accuse(now, member, probed, self(), Cause::own_probe);
-  }
-  mark_dead(now, member, probed, self(), {Cause::own_probe}, 0);
-}
-
-void Claims::witness(TimePoint now, MemberIndex member, Incarnation asked, TimePoint since,
-                     Duration usually_tolerated) {
-  if (asked < table_[member].incarnation) return;
-  accuse(now, member, asked, self(), Cause::own_probe);
-  const Row& row = table_[member];
-  if (row.suspicion == no_slot) return;
-  Suspicions::Course course = usual_course(now, member);
-  course.witnessed = true;
-  if (context_.doubt.keeps_to_itself(now)) course.wanted = 0;  // nobody is left to agree
-  const Duration tolerated = patience(now, member, usually_tolerated);
-  if (tolerated == Duration{0} || since + tolerated >= now + course.low) {
-    return suspicions_.change(row.suspicion, course, now);
-  }
-  course.low = tolerated;
-  course.high = tolerated * context_.config.suspicion_max_multiplier;
-  course.first_call = tolerated / 2;
-  suspicions_.change(row.suspicion, course, since);
-}
-
-void Claims::bury(TimePoint now, MemberIndex member, Evidence evidence) {
-  const std::uint32_t slot = table_[member].suspicion;
-  if (slot == no_slot) return;
-  const Suspicions::Outcome outcome = suspicions_.outcome(slot);
-  mark_dead(now, member, table_[member].incarnation, self(),
-            {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence}, 0);
-}
-
 void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
                     const IdentityRef& from, Cause cause) {
   const Row& row = table_[member];
   if (row.suspicion != no_slot && incarnation == row.incarnation) {
-    if (!suspicions_.confirm(row.suspicion, from, now)) {
-      return context_.reporter.count(Counter::claims_stale);
+    const bool confirmed = suspicions_.confirm(row.suspicion, from, now);
+    if (confirmed) note(now, Fact::Id::confirmed, member, from->name());
+    if (row.local) {
+      if (cause == Cause::claim)
+        suspicions_.change(row.suspicion, usual_course(now, member), now, now);
+      return share_suspicion(now, member, from);
     }
-    note(now, Fact::Id::confirmed, member, from->name());
-    return spread_accusation(now, member, MemberState::suspect, from);
+    if (!confirmed) return context_.reporter.count(Counter::claims_stale);
+    return spread_accusation(member, MemberState::suspect, from);
   }
   // A newer incarnation under accusation: it has answered the older one, only we did not hear it.
   // So that suspicion was false, and its time must not count against the member: this one begins
   // anew.
   if (row.suspicion != no_slot) {
     lift_suspicion(member);
-    return begin_suspicion(now, member, incarnation, from, cause);
+    begin_suspicion(now, member, incarnation, from, now);
+    return share_suspicion(now, member, from);
   }
   if (!overrides({MemberState::suspect, incarnation}, row.belief())) {
     return context_.reporter.count(Counter::claims_stale);
   }
   if (member == context_.self) return refute(now, incarnation, from->name());
 
-  begin_suspicion(now, member, incarnation, from, cause);
+  begin_suspicion(now, member, incarnation, from, now);
+  share_suspicion(now, member, from);
   if (cause == Cause::claim && context_.config.verification) hearsay_.push_back({member});
-  context_.reporter.count(Counter::claims_suspect);
-  note(now, Fact::Id::suspected, member, from->name());
-  note_state(member, from->name(), {cause});
-  tell(Event::Kind::suspect, member, from, {cause});
-}
-
-Duration Claims::patience(TimePoint now, MemberIndex member, Duration usual) const {
-  return flaps_.patience(now, table_[member].identity->name(), usual);
+  report_suspect(now, member, from, cause);
 }
 
 Suspicions::Course Claims::usual_course(TimePoint now, MemberIndex member) const {
-  const Duration low = patience(
-      now, member,
+  const Duration low = context_.history.damped(
+      now, table_[member].identity->name(),
       context_.config.suspicious_timeout.value_or(suspicion_low(
           context_.config.suspicion_multiplier, table_.size(), context_.config.probing_interval)));
   return {.low = low,
@@ -361,56 +337,41 @@ Suspicions::Course Claims::usual_course(TimePoint now, MemberIndex member) const
           .late_gap = context_.config.probing_interval};
 }
 
-// Whoever has asked the suspect judges first, and tells us. If nobody has by then, we ask it.
-Suspicions::Course Claims::course_of_hearsay(TimePoint now, MemberIndex member) const {
-  constexpr Duration later = std::chrono::seconds{2};
-  Suspicions::Course course = usual_course(now, member);
-  if (context_.config.witness_timeout == Duration{0}) return course;
-  // Not sooner: all who have heard of it would ask at once.
-  if (context_.config.verification) course.first_call = course.low + later / 4;
-  course.low += later;
-  course.high += later;
-  return course;
-}
-
 void Claims::begin_suspicion(TimePoint now, MemberIndex member, Incarnation incarnation,
-                             const IdentityRef& from, Cause cause) {
-  const bool heard = cause == Cause::claim;
-  const Suspicions::Course course =
-      heard ? course_of_hearsay(now, member) : usual_course(now, member);
+                             const IdentityRef& from, TimePoint start) {
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, MemberState::suspect, now);
+  table_.row(member).suspicion = suspicions_.begin(member, from, usual_course(now, member), start);
+}
+
+void Claims::share_suspicion(TimePoint now, MemberIndex member, const IdentityRef& from) {
+  table_.set_local(member, false);
   remember(now, member, from);
-  table_.row(member).suspicion = suspicions_.begin(member, from, course, now);
-  spread_accusation(now, member, MemberState::suspect, from);
+  spread_accusation(member, MemberState::suspect, from);
+}
+
+void Claims::report_suspect(TimePoint now, MemberIndex member, const IdentityRef& from,
+                            Cause cause) {
+  context_.reporter.count(Counter::claims_suspect);
+  note(now, Fact::Id::suspected, member, from->name());
+  note_state(member, from->name(), {cause});
+  tell(Event::Kind::suspect, member, from, {cause});
+}
+
+void Claims::report_alive_again(TimePoint now, MemberIndex member) {
+  context_.losses.on_sign(now);
+  note(now, Fact::Id::alive_again, member);
+  tell(Event::Kind::alive, member);
 }
 
 // Without gossip only what begins with us is ours to tell.
-void Claims::spread_accusation(TimePoint now, MemberIndex member, MemberState state,
-                               const IdentityRef& from) {
+void Claims::spread_accusation(MemberIndex member, MemberState state, const IdentityRef& from) {
   const bool ours = from->name() == self()->name();
   if (context_.config.level == Level::basic && !ours) return;
-  if (ours && context_.doubt.keeps_to_itself(now)) return;
   // Few find out themselves that somebody is dead. With one packet to five each, one in 150 would
   // hear nothing of it.
   dissemination_.hurry(state == MemberState::suspect ? 1 : 3);
   dissemination_.tell_accusation(member, state, from);
-}
-
-void Claims::answered(TimePoint now, MemberIndex member) {
-  const std::uint32_t slot = table_[member].suspicion;
-  if (slot == no_slot || !context_.config.last_calls) return;
-  suspicions_.begin_anew(slot, usual_course(now, member), now);
-  context_.reporter.count(Counter::suspects_answered);
-}
-
-bool Claims::doubt_ourselves(TimePoint now, MemberIndex member) {
-  // There are others, but for us and the suspect.
-  const bool others = table_.count(MemberState::alive) + table_.count(MemberState::suspect) > 2;
-  if (!others || !context_.doubt.hears_nobody(now)) return false;
-  context_.health.on_trouble();
-  suspicions_.postpone(table_[member].suspicion, now + context_.config.probing_interval);
-  return true;
 }
 
 void Claims::lift_suspicion(MemberIndex member) {
@@ -422,15 +383,7 @@ void Claims::lift_suspicion(MemberIndex member) {
 
 void Claims::on_deadline(TimePoint now) {
   if (arrive_at_ <= now) arrive();
-  while (const auto member = suspicions_.poll_expired(now)) {
-    if (doubt_ourselves(now, *member)) continue;
-    const Suspicions::Outcome outcome = suspicions_.outcome(table_[*member].suspicion);
-    if (outcome.confirmations < outcome.wanted) {
-      context_.reporter.count(Counter::suspicions_degraded);
-    }
-    mark_dead(now, *member, table_[*member].incarnation, self(),
-              {Cause::suspicion, outcome.accuser, outcome.confirmations, Evidence::silence}, 0);
-  }
+  expire_suspicions(now);
   while (const auto back = returns_.poll(now)) {
     const Identity& who = *back->who;
     const Versions& v = who.versions();
@@ -449,15 +402,19 @@ void Claims::on_deadline(TimePoint now) {
 
 // --- It failed, or left
 
-void Claims::on_dead(TimePoint now, const wire::Dead& claim) {
+void Claims::on_dead(TimePoint now, const wire::Dead& claim, bool stale) {
   const bool goodbye = claim.from == claim.node;
   if (goodbye && !beyond_accusing(claim.incarnation)) recall(now, claim.node, claim.incarnation);
   if (const auto member = accused(now, claim.node, claim.from, claim.incarnation)) {
     if (goodbye && table_[*member].state == MemberState::dead) {
       return let_rest(now, *member, claim.incarnation);
     }
+    if (!goodbye && context_.history.is_echo(now, claim.node, claim.incarnation)) {
+      return accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim);
+    }
     const std::uint32_t slot = table_[*member].suspicion;
     Reason reason{goodbye ? Cause::goodbye : Cause::claim};
+    reason.local = stale && !goodbye;
     if (slot != no_slot) {
       Suspicions::Outcome before = suspicions_.outcome(slot);
       reason.accuser = std::move(before.accuser);
@@ -503,7 +460,7 @@ void Claims::let_rest(TimePoint now, MemberIndex member, Incarnation incarnation
   note_state(member, {}, {Cause::removal});
   remember(now, member, from);
   context_.reporter.count(Counter::claims_dead);
-  spread_accusation(now, member, MemberState::left, from);
+  spread_accusation(member, MemberState::left, from);
 }
 
 void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnation,
@@ -522,8 +479,9 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   }
 
   // Refused to all it would have been accused for less.
+  const TimePoint suspected_at = row.changed;
   const bool was_silent =
-      row.state == MemberState::suspect && now - row.changed > std::chrono::seconds{1};
+      row.state == MemberState::suspect && now - suspected_at > std::chrono::seconds{1};
   lift_suspicion(member);
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, gone, now);
@@ -533,9 +491,12 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   } else {
     if (!said_so) {
       reconnect_.on_lost(now, row.identity, incarnation);
-      if (was_silent && context_.config.flap_damping) flaps_.on_given_up(now, row.identity);
+      if (was_silent && context_.config.flap_damping)
+        context_.history.add_flap(now, row.identity, suspected_at);
     }
-    spread_accusation(now, member, gone, from);
+    context_.history.on_death(row.identity->name());
+    table_.set_local(member, reason.local);
+    if (!reason.local) spread_accusation(member, gone, from);
   }
   context_.reporter.count(Counter::claims_dead);
   context_.reporter.count(Counter::leaves);

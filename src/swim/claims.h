@@ -3,7 +3,7 @@
 // are its exceptions (ourselves, other addresses) and its consequences: what is told on, which
 // suspicion begins or ends, what the application hears. claims.cc has the claims about members,
 // refutation.cc our answers to those about ourselves, moving.cc what we say when our address
-// changes.
+// changes, detector/verdicts.cc what our own failure detector claims.
 //
 // SWIM 4.2; memberlist-compatible but for the quirks named in docs/moving_from_memberlist.md.
 #pragma once
@@ -19,7 +19,6 @@
 #include "swim/admissions.h"
 #include "swim/context.h"
 #include "swim/dissemination.h"
-#include "swim/flaps.h"
 #include "swim/member_table.h"
 #include "swim/moves.h"
 #include "swim/recent_changes.h"
@@ -35,6 +34,18 @@ struct Reason {
   IdentityRef accuser{};
   std::uint32_t confirmations = 0;
   Evidence evidence = Evidence::none;
+  bool local = false;  // others are not told
+};
+
+// What our own probes found out about a member that does not answer.
+struct Finding {
+  TimePoint suspect_at;    // the ordinary suspicion timeout counts from then
+  bool local = false;      // the fault may be ours, so nobody is told
+  bool witnessed = false;  // a helper could not reach it either
+  bool checked = false;    // by all routes
+  // If others confirm, it is dead after this much silence. 0: the ordinary timeout only.
+  TimePoint silent_since{};
+  Duration tolerated{};
 };
 
 class Claims {
@@ -60,15 +71,13 @@ class Claims {
   // The same from a table, which does not say who suspects: it begins a suspicion, in our name, but
   // confirms none. One accuser would be many otherwise, by as many as compared tables.
   void on_hearsay(TimePoint now, const wire::Suspect& claim);
-  void on_dead(TimePoint now, const wire::Dead& claim);
+  // `stale`: it waited for us during a long stall. It is believed, but not passed on.
+  void on_dead(TimePoint now, const wire::Dead& claim, bool stale = false);
 
   // What we claim.
-  void suspect(TimePoint now, MemberIndex member, Incarnation probed);  // it did not answer
-  // The same, by all ways, from `since` on. That is tolerated for so long, if others agree; 0: as
-  // if we had only heard of it.
-  void witness(TimePoint now, MemberIndex member, Incarnation asked, TimePoint since,
-               Duration tolerated);
-  void bury(TimePoint now, MemberIndex member, Evidence evidence);  // a suspect of ours
+  void suspect(TimePoint now, MemberIndex member, const Finding& finding);
+  // Ends a suspicion of ours early. Without a witness others are not told.
+  void bury(TimePoint now, MemberIndex member, Evidence evidence, bool witnessed);
   // A goodbye; or, if somebody else is named who says so, that we are dead.
   void leave(TimePoint now, OperationId operation, std::string_view by = {});
   void announce(TimePoint now, IdentityRef self, OperationId operation);  // our new identity
@@ -88,7 +97,7 @@ class Claims {
   [[nodiscard]] const std::optional<Former>& former() const { return former_; }
 
   // It answered a ping of ours. If it is suspected, that is no contradiction, but nothing that the
-  // dead do either: its suspicion begins anew.
+  // dead do either: its suspicion begins anew, or ends if nobody else knows of it.
   void answered(TimePoint now, MemberIndex member);
   [[nodiscard]] std::optional<Suspicions::Call> poll_call(TimePoint now) {
     return suspicions_.poll_call(now);
@@ -142,15 +151,15 @@ class Claims {
   void accuse(TimePoint now, MemberIndex member, Incarnation incarnation, const IdentityRef& from,
               Cause cause);
   void begin_suspicion(TimePoint now, MemberIndex member, Incarnation incarnation,
-                       const IdentityRef& from, Cause cause);
-  [[nodiscard]] Duration patience(TimePoint now, MemberIndex member, Duration usual) const;
+                       const IdentityRef& from, TimePoint start);
+  void share_suspicion(TimePoint now, MemberIndex member, const IdentityRef& from);
+  void report_suspect(TimePoint now, MemberIndex member, const IdentityRef& from, Cause cause);
+  void report_alive_again(TimePoint now, MemberIndex member);
   [[nodiscard]] Suspicions::Course usual_course(TimePoint now, MemberIndex member) const;
-  [[nodiscard]] Suspicions::Course course_of_hearsay(TimePoint now, MemberIndex member) const;
-  // It may be we whom nobody reaches: so the suspicion goes on for a while.
-  [[nodiscard]] bool doubt_ourselves(TimePoint now, MemberIndex member);
+  void confirm(TimePoint now, MemberIndex member, const Finding& finding);
+  void expire_suspicions(TimePoint now);
   void lift_suspicion(MemberIndex member);
-  void spread_accusation(TimePoint now, MemberIndex member, MemberState state,
-                         const IdentityRef& from);
+  void spread_accusation(MemberIndex member, MemberState state, const IdentityRef& from);
 
   // --- It failed, or left
   void mark_dead(TimePoint now, MemberIndex member, Incarnation incarnation,
@@ -188,7 +197,6 @@ class Claims {
   Moves moves_;
   Returns returns_;
   Admissions admissions_;
-  Flaps flaps_;
   std::vector<Hearsay> hearsay_;
   std::uint64_t learned_ = 0;
   bool to_ourselves_ = false;

@@ -17,11 +17,12 @@
 #include "base/reporter.h"
 #include "base/rng.h"
 #include "base/secret.h"
+#include "swim/detector/history.h"
+#include "swim/detector/isolation.h"
 #include "swim/fifo.h"
 #include "swim/local_health.h"
 #include "swim/loss_watch.h"
 #include "swim/own_identity.h"
-#include "swim/self_doubt.h"
 
 namespace gossipod::swim {
 
@@ -41,7 +42,7 @@ struct Context {
         reporter{given.observer, given.counters},
         health{configuration.health_max_multiplier},
         losses{configuration.probing_interval},
-        doubt{config},
+        isolation{configuration.probing_interval},
         bind_port{given.local.port},
         keeps_streams{given.keeps_streams},
         answers_find_us{given.sends_from_local &&
@@ -97,6 +98,23 @@ struct Context {
            config.gossip_interval > Duration{0};
   }
 
+  // Every change of the local health score goes through these, and is reported.
+  void worsen_health(TimePoint now, std::uint32_t amount = 1) {
+    const std::uint32_t before = health.score();
+    health.on_trouble(amount);
+    report_health(now, before);
+  }
+  void improve_health(TimePoint now) {
+    const std::uint32_t before = health.score();
+    health.on_probe_answered();
+    report_health(now, before);
+  }
+  void report_health(TimePoint now, std::uint32_t before) {
+    if (health.score() == before) return;
+    reporter.tell(now, Fact::Level::debug, Fact::Id::health_changed,
+                  {{"score", std::uint64_t{health.score()}}});
+  }
+
   // Dropped because a bound is reached: counted and told.
   void drop(TimePoint now, Counter why, const Endpoint& from) {
     reporter.count(why);
@@ -122,7 +140,8 @@ struct Context {
   Reporter reporter;
   LocalHealth health;
   LossWatch losses;
-  SelfDoubt doubt;
+  Isolation isolation;
+  History history;
   Fifo<Event, 0> events;              // in the steady state there are none
   std::size_t undelivered_bytes = 0;  // of them, the messages
   // How late our turns have been of late. Others on this machine answer as late.
@@ -132,6 +151,8 @@ struct Context {
   const std::uint16_t bind_port;  // what a claim without a port means
   const bool keeps_streams;       // the link does
   bool answers_find_us;           // what is sent back to where our datagrams come from
+  TimePoint started;
+  bool lost_in_silence = false;  // a member was just declared dead while nobody answered us
   TimePoint refuted_at = TimePoint::min();
   bool leaving = false;      // from leave() on, for good
   bool moving = false;       // others hear our goodbye from the old address

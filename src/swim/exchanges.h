@@ -30,15 +30,15 @@ struct Exchange {
   TimePoint since{};          // push-pull: when it was asked first
   SequenceNumber sequence{};  // ping
   enum class Asks : std::uint8_t {
-    probe,     // its datagrams go unanswered
-    check,     // the same, see Checks
+    probe,     // see Probes
     relay,     // for somebody else
     greeting,  // if that is who answers, we compare everything
     bond,      // whether it keeps the stream, see Bonds
   };
-  Asks asks = Asks::probe;  // ping
-  bool refused = false;     // nobody listens there
-  SharedBytes message{};    // user
+  Asks asks = Asks::probe;      // ping
+  bool refused = false;         // nobody listens there
+  bool closed_by_peer = false;  // in order, not by a reset or a timeout
+  SharedBytes message{};        // user
 };
 
 class Exchanges {

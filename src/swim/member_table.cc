@@ -141,8 +141,16 @@ void MemberTable::set_state(MemberIndex index, MemberState state, TimePoint now)
   if (is_gone(row.state) != is_gone(state)) ++passages_;
   digest_ -= part_of_digest(row);
   row.state = state;
+  row.local = false;
   digest_ += part_of_digest(row);
   row.changed = now;
+  touch(index);
+}
+
+void MemberTable::set_local(MemberIndex index, bool local) {
+  Row& row = rows_[index.value()];
+  if (row.local == local) return;
+  row.local = local;
   touch(index);
 }
 

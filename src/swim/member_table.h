@@ -33,13 +33,19 @@ struct Row {
   Incarnation incarnation;
   std::uint32_t suspicion = no_slot;  // Suspicions' slot, while suspect
   std::uint32_t told = no_slot;       // Dissemination's slot, while there is something to tell
-  static constexpr std::uint32_t place_bits = 28;
+  static constexpr std::uint32_t place_bits = 27;
   static constexpr std::uint32_t no_place = (1u << place_bits) - 1;
   std::uint32_t order_at : place_bits = no_place;  // of a free place: the next free one
   enum class Compares : std::uint8_t { unknown, no, yes };
   Compares compares : 2 = Compares::unknown;  // its last ping or ack had a digest
   MemberState state : 2 = MemberState::alive;
+  // Suspect or dead without a witness. Others are told the next milder state.
+  bool local : 1 = false;
 
+  [[nodiscard]] MemberState shared_state() const {
+    if (!local) return state;
+    return state == MemberState::dead ? MemberState::suspect : MemberState::alive;
+  }
   [[nodiscard]] Belief belief() const { return {state, incarnation}; }
   void set_order_at(std::size_t place) {
     GOSSIPOD_ASSERT(place <= no_place);
@@ -69,7 +75,8 @@ class MemberTable {
   void remove(MemberIndex index);
   void set_identity(MemberIndex index, IdentityRef identity);  // of the same name
   void set_incarnation(MemberIndex index, Incarnation incarnation);
-  void set_state(MemberIndex index, MemberState state, TimePoint now);
+  void set_state(MemberIndex index, MemberState state, TimePoint now);  // and not local
+  void set_local(MemberIndex index, bool local);
 
   // How many are known, ourselves and the dead included: N in all formulas.
   [[nodiscard]] std::size_t size() const { return order_.size(); }

@@ -8,18 +8,20 @@
 #include <string>
 #include <utility>
 
-#include "swim/bonds.h"
-#include "swim/checks.h"
 #include "swim/claim_checks.h"
 #include "swim/claims.h"
 #include "swim/comparison.h"
 #include "swim/context.h"
+#include "swim/detector/bonds.h"
+#include "swim/detector/detector.h"
+#include "swim/detector/isolation_watch.h"
+#include "swim/detector/prober.h"
+#include "swim/detector/probes.h"
+#include "swim/detector/uptime_questions.h"
 #include "swim/dissemination.h"
 #include "swim/exchanges.h"
-#include "swim/last_calls.h"
 #include "swim/member_table.h"
 #include "swim/own_identity.h"
-#include "swim/prober.h"
 #include "swim/push_pull.h"
 #include "swim/reaper.h"
 #include "swim/reconnect.h"
@@ -50,7 +52,7 @@ struct Node::Parts {
         context{config, given},
         table{*context.pool, context.rng} {
     const Endpoint told = advertised(config, given.local);
-    context.doubt.on_heard(now);
+    context.started = now;
     claims.begin(now, own_identity(config, *context.pool, told, config.metadata),
                  given.incarnation);
     transmitter.begin(now);
@@ -70,12 +72,27 @@ struct Node::Parts {
     context.reporter.count(Counter::late_turns);
     context.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::late_turn,
                                   {{"lateness_ns", std::int64_t{lateness.count()}}});
-    context.health.on_trouble();
-    context.doubt.excuse(lateness);
-    checks.excuse(now);
-    prober.excuse(now);
-    responder.excuse();
+    // One point at most, or regular stalls would stretch every probe to its longest.
+    if (context.health.score() == 0) context.worsen_health(now);
+    context.isolation.on_stall(lateness);
+    probes.on_stall(now);
+    detector.on_stall(lateness);
     claims.excuse(lateness);
+  }
+
+  [[nodiscard]] TimePoint next_deadline() const {
+    return std::min({prober.next_deadline(), probes.next_deadline(), detector.next_deadline(),
+                     context.isolation.next_deadline(), context.history.next_deadline(),
+                     responder.next_deadline(), claims.next_deadline(), push_pull.next_deadline(),
+                     transmitter.next_deadline(), reconnect.next_deadline(), seeds.next_deadline(),
+                     reaper.next_deadline(), streams.next_deadline()});
+  }
+
+  // The datagram may have been in the socket for so long that the others have moved on. Not every
+  // link reports arrival times, so an overdue deadline counts too.
+  [[nodiscard]] bool has_waited_long(TimePoint now, const Arrival& arrival) const {
+    const TimePoint recent = now - 4 * context.config.probing_interval;
+    return context.config.excuse_late_turns && std::min(arrival.at, next_deadline()) < recent;
   }
 
   // Who told us something need not be told. If all compare, and often, whom gossip misses soon
@@ -135,9 +152,9 @@ struct Node::Parts {
     if (IdentityRef answered = prober.take_answered()) push_pull.on_reached(std::move(answered));
     if (const auto other = comparison.take_partner()) push_pull.compare_all(now, *other);
     while (const auto heard = claims.take_hearsay()) {
-      checks.verify(now, heard->member, heard->by_table);
+      detector.on_hearsay(now, heard->member, heard->by_table);
     }
-    if (prober.wants_fallback()) streams.open_fallback(*prober.poll_fallback());
+    isolation_watch.update(now);
     if (claims.said_goodbye()) claims.let_it_spread(now, dissemination.finished());
     if (dissemination.finished().empty()) return;
     for (const OperationId operation : dissemination.finished()) context.done(operation);
@@ -160,16 +177,18 @@ struct Node::Parts {
   Piggyback piggyback{context, table, dissemination, changes, comparison, recent_broadcasts};
   Transmitter transmitter{context, table, dissemination, comparison, recent_broadcasts, piggyback};
   Exchanges exchanges{context};
-  Checks checks{context, table, claims, comparison, transmitter, exchanges};
-  Bonds bonds{context, table, comparison, checks, exchanges};
-  Prober prober{context, table, claims, reaper, transmitter, checks};
-  Responder responder{context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds};
   PushPull push_pull{context, table, claims, exchanges, comparison};
-  LastCalls last_calls{context, table, claims, push_pull, transmitter, checks};
+  Probes probes{context, table, comparison, transmitter, exchanges};
+  Detector detector{context, table, claims, comparison, transmitter, push_pull, probes};
+  Prober prober{context, table, reaper, probes, detector};
+  Bonds bonds{context, table, comparison, detector, exchanges};
+  IsolationWatch isolation_watch{context, table, reconnect, push_pull, probes, detector};
+  UptimeQuestions uptime_questions{context, table, probes};
+  Responder responder{context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds};
   UserMessages user_messages{context,   table,      dissemination, transmitter,
                              exchanges, comparison, broadcast_log, recent_broadcasts};
-  StreamHandler streams{context, table,     exchanges, push_pull, seeds,
-                        prober,  responder, checks,    bonds,     user_messages};
+  StreamHandler streams{context, table,     exchanges, push_pull,    seeds,
+                        probes,  responder, bonds,     user_messages};
 };
 
 Node::Node(const Config& config, const NodeContext& context, TimePoint now)
@@ -208,17 +227,14 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     void operator()(const wire::Ack& m) const {
       p.context.reporter.count(Counter::acks_received);
       p.compare(now, m.sequence, arrival.from, m.digest, m.broadcasts);
-      if (p.prober.on_ack(now, arrival.at, m) || p.responder.on_ack(now, m.sequence)) return;
-      if (p.checks.on_ack(now, m.sequence)) return;
-      if (p.last_calls.on_ack(now, m.sequence)) return;
+      if (p.probes.on_ack(now, arrival, m) || p.responder.on_ack(now, m.sequence)) return;
       p.context.reporter.count(Counter::drop_unexpected);
     }
     void operator()(const wire::Nack& m) const {
       if (p.user_messages.on_mark(arrival, m)) return;
       p.context.reporter.count(Counter::nacks_received);
       p.compare(now, m.sequence, arrival.from, m.digest);
-      if (p.prober.on_nack(now, m.sequence)) return;
-      if (p.checks.on_nack(now, m.sequence, arrival.from, m.refused)) return;
+      if (p.probes.on_nack(now, arrival.from, m)) return;
       p.context.reporter.count(Counter::drop_unexpected);
     }
     void operator()(const wire::Suspect& m) const {
@@ -234,7 +250,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       p.hear(arrival.from, m);
     }
     void operator()(const wire::Dead& m) const {
-      p.claims.on_dead(now, m);
+      p.claims.on_dead(now, m, p.has_waited_long(now, arrival));
       p.hear(arrival.from, m);
     }
     void operator()(const wire::User& m) const {
@@ -247,10 +263,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     trace(p.context.reporter, now, Fact::Id::message_received, arrival.from, message,
           {.piggyback = arrival.piggyback, .first = first});
   }
-  if (!arrival.piggyback) {
-    p.responder.on_datagram();
-    p.context.doubt.on_heard(now);
-  }
+  if (!arrival.piggyback) p.responder.on_datagram();
   p.transmitter.on_input(now);
   std::visit(Route{p, now, arrival}, message);
   p.settle(now);
@@ -266,7 +279,6 @@ void Node::on_stream_opened(TimePoint now, StreamId stream) {
 void Node::on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,
                              const wire::StreamMessage& message) {
   parts_->transmitter.on_input(now);
-  parts_->context.doubt.on_heard(now);
   parts_->streams.on_message(now, stream, from, message);
   parts_->settle(now);
 }
@@ -288,10 +300,12 @@ void Node::on_deadline(TimePoint now) {
   p.context.on_turn(std::min<Duration>(now - due, config.ack_timeout / 2));
   if (config.excuse_late_turns && now - due > config.ack_timeout) p.excuse(now, now - due);
   p.responder.on_deadline(now);
+  p.probes.on_deadline(now);
   p.prober.on_deadline(now);
-  p.checks.on_deadline(now);
+  p.detector.on_deadline(now);
+  p.isolation_watch.on_deadline(now);
+  p.uptime_questions.on_deadline(now);
   p.bonds.look(now);
-  p.last_calls.on_deadline(now);
   p.claims.on_deadline(now);
   p.reaper.on_deadline(now);
   p.push_pull.on_deadline(now);
@@ -359,7 +373,7 @@ void Node::move(TimePoint now, OperationId operation, const Endpoint& to) {
   if (p.context.leaving || to == self.endpoint()) return p.context.done(operation);
   p.transmitter.on_input(now);
   p.context.answers_find_us = false;
-  p.prober.excuse(now);  // acks on their way to the old address are lost
+  p.prober.begin(now);
   p.claims.move(now, moved(self, *p.context.pool, to), operation);
   p.settle(now);
 }
@@ -438,13 +452,7 @@ std::optional<Event> Node::poll_event() { return parts_->context.next_event(); }
 
 bool Node::poll_seeds() { return parts_->seeds.poll_sources(); }
 
-TimePoint Node::next_deadline() const {
-  const Parts& p = *parts_;
-  return std::min({p.prober.next_deadline(), p.checks.next_deadline(), p.responder.next_deadline(),
-                   p.claims.next_deadline(), p.push_pull.next_deadline(),
-                   p.transmitter.next_deadline(), p.reconnect.next_deadline(),
-                   p.seeds.next_deadline(), p.reaper.next_deadline(), p.streams.next_deadline()});
-}
+TimePoint Node::next_deadline() const { return parts_->next_deadline(); }
 
 // --- Looking in
 
@@ -467,6 +475,7 @@ void Node::fill(Stats& stats) const {
   stats.health_score = p.context.health.score();
   stats.queue_length = p.dissemination.size();
   stats.bonds = p.bonds.size();
+  stats.isolated = p.context.isolation.isolated() ? 1 : 0;
   stats.members_alive = p.table.count(MemberState::alive);
   stats.members_suspect = p.table.count(MemberState::suspect);
   stats.members_dead = p.table.count(MemberState::dead);
@@ -488,6 +497,7 @@ void Node::check_invariants() const {
     const bool suspect = row.state == MemberState::suspect;
     suspects += suspect ? 1 : 0;
     GOSSIPOD_ASSERT(suspect == (row.suspicion != no_slot));
+    GOSSIPOD_ASSERT(!row.local || suspect || row.state == MemberState::dead);
     GOSSIPOD_ASSERT(p.table.find(row.identity->name()) == MemberIndex{place});
     GOSSIPOD_ASSERT(p.table.order()[row.order_at] == MemberIndex{place});
     GOSSIPOD_ASSERT(row.incarnation != Incarnation{});

@@ -252,7 +252,10 @@ LargeBytes PushPull::encode(bool join, Bytes user_state, const About& about) con
     append(wire::encoded_size(record), record);
   };
   const auto append_row = [&](MemberIndex member) {
-    append_record(*table_[member].identity, table_[member].belief());
+    // A dead record is only a suspicion to the receiver, so it needs no witness.
+    const Row& row = table_[member];
+    const MemberState state = is_gone(row.state) ? row.state : row.shared_state();
+    append_record(*row.identity, {state, row.incarnation});
   };
   const auto for_each_told = [&](const auto& tell) {
     if (about.also) tell(*about.also);

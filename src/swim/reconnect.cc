@@ -54,6 +54,17 @@ IdentityRef Reconnect::poll(TimePoint now) {
   return choose();
 }
 
+IdentityRef Reconnect::any() {
+  if (lost_.empty()) return {};
+  return lost_[context_.rng.below(static_cast<std::uint32_t>(lost_.size()))].who;
+}
+
+bool Reconnect::is_looking(TimePoint now) const {
+  return std::ranges::any_of(lost_, [&](const Lost& lost) {
+    return now - lost.since <= context_.config.reconnect_timeout;
+  });
+}
+
 IdentityRef Reconnect::choose() {
   if (lost_.empty()) return {};
   auto chosen = std::ranges::find(lost_, false, &Lost::tried);

@@ -41,6 +41,10 @@ class Reconnect {
 
   // Whom to look for now, if it is time and there is somebody.
   [[nodiscard]] IdentityRef poll(TimePoint now);
+  // One of the lost at random, if there is any.
+  [[nodiscard]] IdentityRef any();
+  // Somebody is lost, and not for longer than reconnect_timeout.
+  [[nodiscard]] bool is_looking(TimePoint now) const;
   // Null: nobody of that name is looked for.
   [[nodiscard]] const Lost* find(std::string_view name) const;
   [[nodiscard]] TimePoint next_deadline() const;

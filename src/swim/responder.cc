@@ -64,6 +64,7 @@ void Responder::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& p
                            .subject = {},
                            .sequence = ping.sequence,
                            .incarnation = {},
+                           .uptime = ping.uptime != 0,
                            .digest = digest,
                            .missed = missed,
                            .payload = {}});

@@ -21,8 +21,8 @@
 #include <vector>
 
 #include "base/source.h"
-#include "swim/bonds.h"
 #include "swim/context.h"
+#include "swim/detector/bonds.h"
 #include "swim/exchanges.h"
 #include "swim/member_table.h"
 #include "swim/transmitter.h"
@@ -46,13 +46,11 @@ class Responder {
   void on_ping(TimePoint now, const Endpoint& from, const wire::Ping& ping);
   void on_indirect_ping(TimePoint now, const Endpoint& from, const wire::IndirectPing& request);
   bool on_ack(TimePoint now, SequenceNumber sequence);  // false: not ours
-  // A stream for somebody else was refused: that is told at once. But who has a bond that stands
-  // knows that the member lives.
+  // A stream for somebody else was refused: that is told at once, and so is a bond of ours that is
+  // still open, since then the refusal may be a firewall's.
   void on_stream_refused(TimePoint now, SequenceNumber sequence);
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
-  // The process was stopped: nobody waits for these any more.
-  void excuse() { relays_.clear(); }
 
  private:
   struct Relay {

@@ -18,10 +18,6 @@ void StreamHandler::write(StreamId stream, const M& message) {
   exchanges_.write(stream, std::make_shared<const LargeBytes>(std::move(bytes)));
 }
 
-void StreamHandler::open_fallback(const Prober::Fallback& fallback) {
-  exchanges_.ping(fallback.deadline, fallback.target, fallback.sequence, Exchange::Asks::probe);
-}
-
 void StreamHandler::greet(TimePoint now, const IdentityRef& lost) {
   exchanges_.ping(now + context_.config.stream_timeout, lost,
                   SequenceNumber{static_cast<std::uint32_t>(context_.rng.next())},
@@ -41,7 +37,7 @@ void StreamHandler::on_opened(StreamId stream) {
       break;
     case Exchange::Kind::ping: {
       const Identity& self = *table_[context_.self].identity;
-      if (exchange->asks == Exchange::Asks::check) checks_.on_stream_opened(exchange->sequence);
+      if (exchange->asks == Exchange::Asks::probe) probes_.on_stream_opened(exchange->sequence);
       const bool keep = exchange->asks == Exchange::Asks::bond;
       write(stream, wire::Ping{.sequence = exchange->sequence,
                                .node = exchange->peer->name(),
@@ -159,32 +155,29 @@ void StreamHandler::on_refused(StreamId stream) {
 void StreamHandler::on_answered(TimePoint now, const Exchange& ping) {
   switch (ping.asks) {
     case Exchange::Asks::probe:
-      return prober_.on_stream_ack(ping.sequence);
-    case Exchange::Asks::check:
-      checks_.on_ack(now, ping.sequence);
-      return;
+      return probes_.on_stream_ack(now, ping.sequence);
     case Exchange::Asks::relay:
       responder_.on_ack(now, ping.sequence);
       return;
     case Exchange::Asks::bond:
-      return bonds_.on_end(now, ping.stream, nullptr);
+      return bonds_.on_end(now, ping, nullptr);
     case Exchange::Asks::greeting:
       return;
   }
 }
 
 void StreamHandler::on_unanswered(TimePoint now, const Exchange& ping, const Error& why) {
-  if (ping.asks == Exchange::Asks::bond) return bonds_.on_end(now, ping.stream, &why, ping.refused);
+  if (ping.asks == Exchange::Asks::bond) return bonds_.on_end(now, ping, &why);
   if (!ping.refused) return;
-  if (ping.asks == Exchange::Asks::probe) prober_.on_stream_refused(now, ping.sequence);
-  if (ping.asks == Exchange::Asks::check) checks_.on_stream_refused(now, ping.sequence);
+  if (ping.asks == Exchange::Asks::probe) probes_.on_stream_refused(now, ping.sequence);
   if (ping.asks == Exchange::Asks::relay) responder_.on_stream_refused(now, ping.sequence);
 }
 
 void StreamHandler::on_closed(TimePoint now, StreamId stream, const Error* why) {
   if (stream.incoming()) return bonds_.on_accepted_end(now, stream, why);
-  const Exchange* exchange = exchanges_.find(stream);
+  Exchange* const exchange = exchanges_.find(stream);
   if (exchange == nullptr) return;
+  exchange->closed_by_peer = why == nullptr;
   if (why == nullptr && exchange->kind != Exchange::Kind::user) {
     const Error early{Errc::connection_failed, {}, "the peer hung up without an answer"};
     return end(now, *exchange, &early);

@@ -17,10 +17,9 @@
 
 #include <vector>
 
-#include "swim/bonds.h"
-#include "swim/checks.h"
+#include "swim/detector/bonds.h"
+#include "swim/detector/probes.h"
 #include "swim/exchanges.h"
-#include "swim/prober.h"
 #include "swim/push_pull.h"
 #include "swim/responder.h"
 #include "swim/seeds.h"
@@ -31,20 +30,18 @@ namespace gossipod::swim {
 class StreamHandler {
  public:
   StreamHandler(Context& context, MemberTable& table, Exchanges& exchanges, PushPull& push_pull,
-                Seeds& seeds, Prober& prober, Responder& responder, Checks& checks, Bonds& bonds,
+                Seeds& seeds, Probes& probes, Responder& responder, Bonds& bonds,
                 UserMessages& user_messages)
       : context_{context},
         table_{table},
         exchanges_{exchanges},
         push_pull_{push_pull},
         seeds_{seeds},
-        prober_{prober},
+        probes_{probes},
         responder_{responder},
-        checks_{checks},
         bonds_{bonds},
         user_messages_{user_messages} {}
 
-  void open_fallback(const Prober::Fallback& fallback);
   // Compares everything with a lost member, if it is the one that lives there.
   void greet(TimePoint now, const IdentityRef& lost);
   void on_opened(StreamId stream);
@@ -93,9 +90,8 @@ class StreamHandler {
   Exchanges& exchanges_;
   PushPull& push_pull_;
   Seeds& seeds_;
-  Prober& prober_;
+  Probes& probes_;
   Responder& responder_;
-  Checks& checks_;
   Bonds& bonds_;
   UserMessages& user_messages_;
   std::vector<Owed> owed_;       // push-pulls that were taken and not answered

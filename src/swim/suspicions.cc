@@ -33,6 +33,8 @@ std::uint32_t Suspicions::begin(MemberIndex member, IdentityRef accuser, const C
   suspicion.start = start;
   suspicion.course = course;
   suspicion.accusers.push_back(std::move(accuser));
+  suspicion.deadline = never;
+  suspicion.shift = {};
   ++count_;
   arm_end(slot, start);
   suspicion.calls = 0;
@@ -45,13 +47,16 @@ bool Suspicions::confirm(std::uint32_t slot, const IdentityRef& accuser, TimePoi
   Suspicion& suspicion = suspicions_[slot];
   GOSSIPOD_ASSERT(suspicion.running);
   if (suspicion.confirmations >= suspicion.course.wanted) return false;
-  for (const IdentityRef& known : suspicion.accusers) {
-    if (known->name() == accuser->name()) return false;
-  }
+  if (is_accuser(slot, accuser->name())) return false;
   suspicion.accusers.push_back(accuser);
   ++suspicion.confirmations;
   arm_end(slot, now);
   return true;
+}
+
+bool Suspicions::is_accuser(std::uint32_t slot, std::string_view name) const {
+  return std::ranges::any_of(suspicions_[slot].accusers,
+                             [&](const IdentityRef& known) { return known->name() == name; });
 }
 
 void Suspicions::arm_end(std::uint32_t slot, TimePoint not_before) {
@@ -62,7 +67,7 @@ void Suspicions::arm_end(std::uint32_t slot, TimePoint not_before) {
           ? suspicion_timeout(suspicion.confirmations, course.wanted, course.low, course.high)
       : course.wanted == 0 ? course.low
                            : course.high;
-  arm(slot, std::max(not_before, suspicion.start + total));
+  arm(slot, std::max(not_before, std::min(suspicion.deadline, suspicion.start + total)));
 }
 
 void Suspicions::lift(std::uint32_t slot) {
@@ -105,7 +110,7 @@ std::optional<Suspicions::Call> Suspicions::poll_call(TimePoint now) {
               .answered = std::exchange(suspicion.answered, false),
               .doubtful = doubtful,
               .alone = alone,
-              .witnessed = course.witnessed};
+              .checked = course.checked};
 }
 
 void Suspicions::begin_anew(std::uint32_t slot, const Course& course, TimePoint now) {
@@ -113,6 +118,8 @@ void Suspicions::begin_anew(std::uint32_t slot, const Course& course, TimePoint 
   GOSSIPOD_ASSERT(suspicion.running);
   suspicion.course = course;
   suspicion.start = now;
+  suspicion.deadline = never;
+  suspicion.shift = {};
   suspicion.confirmations = 0;
   suspicion.accusers.resize(1);
   suspicion.answered = true;
@@ -121,19 +128,25 @@ void Suspicions::begin_anew(std::uint32_t slot, const Course& course, TimePoint 
   if (course.call_gap > Duration{0}) arm_call(slot, now + course.call_gap);
 }
 
-void Suspicions::change(std::uint32_t slot, const Course& course, TimePoint start) {
+void Suspicions::change(std::uint32_t slot, const Course& course, TimePoint start, TimePoint now) {
   Suspicion& suspicion = suspicions_[slot];
   GOSSIPOD_ASSERT(suspicion.running);
-  suspicion.course = course;
+  const Course before = suspicion.course;
+  if (course.low < before.low) suspicion.course = course;
+  suspicion.course.checked = before.checked || course.checked;
+  suspicion.course.witnessed = before.witnessed || course.witnessed;
   suspicion.start = std::min(suspicion.start, start);
-  arm_end(slot, start);
-  if (course.call_gap > Duration{0}) arm_call(slot, suspicion.start + course.first_call);
+  arm_end(slot, now);
+  if (suspicion.course.call_gap == Duration{0} || suspicion.calls > 0) return;
+  const TimePoint first_call = std::max(now, suspicion.start + suspicion.course.first_call);
+  if (first_call < suspicion.call_at) arm_call(slot, first_call);
 }
 
 Suspicions::Outcome Suspicions::outcome(std::uint32_t slot) const {
   const Suspicion& suspicion = suspicions_[slot];
   GOSSIPOD_ASSERT(suspicion.running);
-  return {suspicion.confirmations, suspicion.course.wanted, suspicion.accusers.front()};
+  return {suspicion.confirmations, suspicion.course.wanted, suspicion.accusers.front(),
+          suspicion.course.witnessed};
 }
 
 void Suspicions::delay(Duration lateness) {
@@ -142,9 +155,10 @@ void Suspicions::delay(Duration lateness) {
   for (std::uint32_t slot = 0; slot < suspicions_.size(); ++slot) {
     Suspicion& suspicion = suspicions_[slot];
     if (!suspicion.running) continue;
-    suspicion.start += lateness;
-    arm(slot, suspicion.deadline + lateness);
-    if (suspicion.course.call_gap > Duration{0}) arm_call(slot, suspicion.call_at + lateness);
+    const Duration shift = suspicion.shift.add(lateness);
+    suspicion.start += shift;
+    arm(slot, suspicion.deadline + shift);
+    if (suspicion.course.call_gap > Duration{0}) arm_call(slot, suspicion.call_at + shift);
   }
 }
 

@@ -3,7 +3,7 @@
 // Each begins at its longest and is shortened by every member that independently agrees. Deadlines
 // sit in a heap; one that was shortened or lifted leaves a stale entry behind, which is skipped,
 // and thrown out when most are. Beside it a heap of the same kind says when a suspect is due to be
-// asked again (LastCalls).
+// asked again (detector/last_calls.cc).
 //
 // Threads: none. Allocates: only when somebody is suspected.
 #pragma once
@@ -17,6 +17,7 @@
 #include <string_view>
 #include <vector>
 
+#include "swim/detector/stall_shift.h"
 #include "swim/member_table.h"
 
 namespace gossipod::swim {
@@ -33,7 +34,8 @@ class Suspicions {
     Duration first_call{};
     Duration call_gap{};
     Duration late_gap{};
-    bool witnessed = false;  // we have asked the suspect ourselves
+    bool checked = false;    // we have asked the suspect ourselves, by all routes
+    bool witnessed = false;  // a helper could not reach it either
   };
 
   // Returns the slot, to be kept in the member's row until lift().
@@ -42,6 +44,7 @@ class Suspicions {
                       TimePoint start);
   // True if it was news: another accuser, and more were wanted.
   bool confirm(std::uint32_t slot, const IdentityRef& accuser, TimePoint now);
+  [[nodiscard]] bool is_accuser(std::uint32_t slot, std::string_view name) const;
   void lift(std::uint32_t slot);
 
   [[nodiscard]] TimePoint next_deadline();
@@ -54,24 +57,23 @@ class Suspicions {
     bool answered = false;     // it did answer the last time, but did not contradict
     bool doubtful = false;     // fewer agree than could, or nobody could
     bool alone = false;        // nobody agrees, and some could
-    bool witnessed = false;
+    bool checked = false;
   };
   [[nodiscard]] std::optional<Call> poll_call(TimePoint now);
   // The suspect answered: all begins anew, and the next call comes soon.
   void begin_anew(std::uint32_t slot, const Course& course, TimePoint now);
-  // We know more by now: it takes another course, from `start` on, if that was before its own. Who
-  // has agreed still counts.
-  void change(std::uint32_t slot, const Course& course, TimePoint start);
-  // It does not end before.
-  void postpone(std::uint32_t slot, TimePoint until) { arm(slot, until); }
+  // We know more by now: it takes another course, from `start` on, if that was before its own.
+  // Confirmations still count, and it never ends later for this.
+  void change(std::uint32_t slot, const Course& course, TimePoint start, TimePoint now);
 
   struct Outcome {
     std::uint32_t confirmations = 0;
     std::uint32_t wanted = 0;
     IdentityRef accuser;  // the first one
+    bool witnessed = false;
   };
   [[nodiscard]] Outcome outcome(std::uint32_t slot) const;
-  // We were not there for that long: everything ends later by it.
+  // We were not there for that long: each suspicion ends later by its longest stall.
   void delay(Duration lateness);
   [[nodiscard]] std::size_t size() const { return count_; }
   // Stale ones included, of both kinds: how much is kept.
@@ -90,6 +92,7 @@ class Suspicions {
     TimePoint deadline;
     TimePoint call_at;
     Course course;
+    StallShift shift;
     std::vector<IdentityRef> accusers;  // by name; at most wanted + 1
   };
   struct Entry {

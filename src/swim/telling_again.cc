@@ -43,9 +43,10 @@ std::size_t Dissemination::tell_again(TimePoint now, wire::PacketBuilder& packet
     if (latest != age && (some >> latest & 1) != 0) continue;  // told already
     const Row& row = table_[about];
     Item item{.ref = row.identity, .about = about.value(), .incarnation = row.incarnation};
-    if (row.state != MemberState::alive) {
-      const bool asks = row.state == MemberState::suspect ||
-                        (row.state == MemberState::dead && now - row.changed > dead_for_long);
+    const MemberState state = row.shared_state();
+    if (state != MemberState::alive) {
+      const bool asks = state == MemberState::suspect ||
+                        (state == MemberState::dead && now - row.changed > dead_for_long);
       item.kind = asks ? Kind::suspect : Kind::dead;
       if (row.state != MemberState::left) item.ref = changes[latest].accuser;
       if (!item.ref) continue;

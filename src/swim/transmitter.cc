@@ -195,10 +195,12 @@ void Transmitter::add_ping(TimePoint now, wire::PacketBuilder& packet, const Int
   const DigestField digest = comparison_.ours();
   auto ping =
       asked_by_us(wire::Ping{.sequence = intention.sequence, .node = intention.subject->name()});
+  ping.uptime = intention.uptime ? 1 : 0;
   ping.digest = digest.bytes();
   if (!ping.digest.empty()) ping.broadcasts = broadcasts_.ids(now);
   if (add(now, packet, ping, intention.to)) return;
   ping.digest = ping.broadcasts = {};
+  ping.uptime = 0;
   add(now, packet, ping, intention.to);
 }
 
@@ -206,10 +208,12 @@ void Transmitter::add_ack(TimePoint now, wire::PacketBuilder& packet, const Inte
   const DigestField digest = comparison_.answer(intention.digest);
   wire::Ack ack{.sequence = intention.sequence, .digest = digest.bytes()};
   if (context_.delegate != nullptr) ack.payload = context_.delegate->ack_payload();
+  if (intention.uptime) ack.uptime = 1 + (now - context_.started) / std::chrono::milliseconds{1};
   const bool asks = intention.missed.we_lack && !digest.bytes().empty();
   if (asks) ack.broadcasts = broadcasts_.ids_or_none(now);
   if (add(now, packet, ack, intention.to)) return;
   ack.digest = ack.broadcasts = {};
+  ack.uptime = 0;
   if (add(now, packet, ack, intention.to)) return;
   ack.payload = {};  // better an ack without it than none, and a member lost
   add(now, packet, ack, intention.to);
@@ -219,7 +223,8 @@ std::optional<Incarnation> Transmitter::accused_at(const Intention& intention) c
   if (intention.buddy) return intention.incarnation;
   if (!intention.relayed || !context_.config.buddy_system) return std::nullopt;
   const auto member = table_.find(intention.subject->name());
-  if (!member || table_[*member].state != MemberState::suspect) return std::nullopt;
+  if (!member || table_[*member].state != MemberState::suspect || table_[*member].local)
+    return std::nullopt;
   return table_[*member].incarnation;
 }
 

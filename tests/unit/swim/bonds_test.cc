@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "swim/ring.h"
+#include "swim/detector/ring.h"
 #include "unit/swim/machine_bench.h"
 #include "wire/codec.h"
 #include "wire/writer.h"

@@ -1,5 +1,5 @@
 // Who asks whom, and when: all members together, each with a table of its own.
-#include "swim/probe_schedule.h"
+#include "swim/detector/probe_schedule.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // The ring: everybody finds the same neighbours, in every release.
-#include "swim/ring.h"
+#include "swim/detector/ring.h"
 
 #include <gtest/gtest.h>
 

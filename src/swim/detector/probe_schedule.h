@@ -53,6 +53,7 @@ class ProbeSchedule {
   std::optional<Duration> ahead_;  // whole steps
   std::vector<MemberIndex> ring_;  // all who are not gone
   std::size_t rank_ = 0;           // ours in it
+  std::size_t turn_ = 0;           // of the last probe
   std::uint64_t seen_ = 0;         // of the table
   TimePoint look_at_{};            // not before
   // While members come and go a round may leave some out: whom we did not ask in two of them is

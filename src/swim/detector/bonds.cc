@@ -1,11 +1,11 @@
-#include "swim/bonds.h"
+#include "swim/detector/bonds.h"
 
 #include <gossipod/limits.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "swim/ring.h"
+#include "swim/detector/ring.h"
 
 namespace gossipod::swim {
 
@@ -16,7 +16,8 @@ bool Bonds::may_be_held(TimePoint now, MemberIndex member) const {
   if (member == context_.self || row.state != MemberState::alive) return false;
   if (row.compares == Row::Compares::no || row.identity->versions().protocol_max < 3) return false;
   const std::string_view name = row.identity->name();
-  if (checks_.runs(name) || (!asks_strangers_ && !comparison_.is_ours(member))) return false;
+  if (detector_.is_checking(name) || (!asks_strangers_ && !comparison_.is_ours(member)))
+    return false;
   return std::ranges::none_of(passed_over_, [&](const PassedOver& one) {
     return one.until > now && one.who->name() == name;
   });
@@ -96,8 +97,9 @@ void Bonds::pass_over(TimePoint now, IdentityRef who, Duration how_long) {
   seen_epoch_ = 0;
 }
 
-void Bonds::on_end(TimePoint now, StreamId stream, const Error* why, bool refused) {
-  const auto found = std::ranges::find(bonds_, stream, &Bond::stream);
+void Bonds::on_end(TimePoint now, const Exchange& exchange, const Error* why) {
+  const bool refused = exchange.refused;
+  const auto found = std::ranges::find(bonds_, exchange.stream, &Bond::stream);
   if (found == bonds_.end()) return;
   const Bond bond = std::move(*found);
   bonds_.erase(found);
@@ -114,7 +116,9 @@ void Bonds::on_end(TimePoint now, StreamId stream, const Error* why, bool refuse
   }
   if (!bond.holds && !refused) return;
   if (!member || table_[*member].identity->endpoint() != bond.who->endpoint()) return;
-  checks_.begin(now, *member, bond.holds ? Checks::Why::bond_ended : Checks::Why::refused, now);
+  using Trigger = Detector::Trigger;
+  const Trigger ended = exchange.closed_by_peer ? Trigger::bond_closed : Trigger::bond_broken;
+  detector_.check(now, *member, bond.holds ? ended : Trigger::refused);
   // Whoever has no descriptor to spare agrees, and hangs up. Nodes of one process all do.
   if (dropped && !drops_.take(now)) {
     look_at_ = now + short_for;

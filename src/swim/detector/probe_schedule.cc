@@ -1,11 +1,11 @@
-#include "swim/probe_schedule.h"
+#include "swim/detector/probe_schedule.h"
 
 #include <algorithm>
 #include <string_view>
 #include <utility>
 
+#include "swim/detector/ring.h"
 #include "swim/merge_rule.h"
-#include "swim/ring.h"
 
 namespace gossipod::swim {
 
@@ -77,8 +77,11 @@ std::optional<MemberIndex> ProbeSchedule::next_target(TimePoint now) {
     return member;
   }
   if (size < 2) return std::nullopt;
-  // One place further back in each interval: who asks it next is the one behind us.
-  const std::size_t first = rank_ + 2 * size - 1 - interval_at(now) % (size - 1);
+  // One place further back in each interval: who asks it next is the one behind us. Probes that
+  // local health has stretched skip intervals, and by the clock could hit the same member each
+  // time.
+  turn_ = context_.health.score() > 0 ? turn_ + 1 : interval_at(now);
+  const std::size_t first = rank_ + 2 * size - 1 - turn_ % (size - 1);
   for (std::size_t back = 0; back < size; ++back) {
     const MemberIndex member = ring_[(first - back) % size];
     if (!is_target(member)) continue;

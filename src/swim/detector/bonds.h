@@ -1,10 +1,11 @@
 // Bonds: idle streams to the next members in a ring (see ring.h). The kernel ends them with the
 // process at their other end, within milliseconds, and then that member is checked; until somebody
-// happens to ping it up to a second would pass. The end itself proves nothing.
+// happens to ping it up to a second would pass. The end itself proves nothing, and
+// neither does an open bond: it may be half-open. The link notices that by TCP keepalive.
 //
 // A bond begins as a ping by stream that asks to keep it; whoever knows that answers so, and
 // nothing more is ever said. Others answer and hang up: they are not asked again for an hour, and
-// the next member in the ring is taken instead. Idle, bonds cost nothing on the wire.
+// the next member in the ring is taken instead. Idle, a bond costs only its keepalives.
 //
 // Threads: none. Bounded: Config::bonds, and limits::bonds_in_max for those of others. Ours: no
 // paper and no peer has it.
@@ -18,10 +19,10 @@
 #include <vector>
 
 #include "base/source.h"
-#include "swim/checks.h"
 #include "swim/comparison.h"
 #include "swim/context.h"
 #include "swim/credit.h"
+#include "swim/detector/detector.h"
 #include "swim/exchanges.h"
 #include "swim/member_table.h"
 
@@ -29,12 +30,12 @@ namespace gossipod::swim {
 
 class Bonds {
  public:
-  Bonds(Context& context, MemberTable& table, Comparison& comparison, Checks& checks,
+  Bonds(Context& context, MemberTable& table, Comparison& comparison, Detector& detector,
         Exchanges& exchanges)
       : context_{context},
         table_{table},
         comparison_{comparison},
-        checks_{checks},
+        detector_{detector},
         exchanges_{exchanges} {}
 
   // Members may have changed: whom to hold to now. There is a turn in each probing interval, so
@@ -44,8 +45,7 @@ class Bonds {
 
   // --- Ours. The member keeps the stream; or it has ended, also because it was answered only.
   void on_kept(TimePoint now, StreamId stream);
-  // `refused`: it was not there any more.
-  void on_end(TimePoint now, StreamId stream, const Error* why, bool refused = false);
+  void on_end(TimePoint now, const Exchange& exchange, const Error* why);
   // An idle stream of ours to it is there.
   [[nodiscard]] bool stands(std::string_view name) const;
   [[nodiscard]] std::size_t size() const;
@@ -84,7 +84,7 @@ class Bonds {
   Context& context_;
   MemberTable& table_;
   Comparison& comparison_;
-  Checks& checks_;
+  Detector& detector_;
   Exchanges& exchanges_;
   std::vector<Bond> bonds_;
   std::vector<Accepted> accepted_;

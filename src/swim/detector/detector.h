@@ -1,0 +1,144 @@
+// Detector: the state machine of each member that may have failed. docs/failure_detection.md has
+// the diagram and the guarantees.
+//
+// Every failed probe ends in an ack or in a suspicion whose ordinary timeout counts from that
+// probe. The states here decide only whether the verdict may come sooner, and whether others are
+// told. A member has no case while it is healthy, nor while it is an ordinary suspect.
+//
+// detector.cc has the transitions, last_calls.cc what is done for ordinary suspects.
+//
+// Threads: none. Allocates: only when a member is checked.
+#pragma once
+
+#include <gossipod/swim/types.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "swim/claims.h"
+#include "swim/comparison.h"
+#include "swim/context.h"
+#include "swim/detector/probes.h"
+#include "swim/detector/stall_shift.h"
+#include "swim/member_table.h"
+#include "swim/push_pull.h"
+#include "swim/transmitter.h"
+
+namespace gossipod::swim {
+
+class Detector final : private ProbeOwner {
+ public:
+  // Why a member is checked, from the weakest reason to the strongest.
+  enum class Trigger : std::uint8_t {
+    hearsay,       // another member suspects it
+    silence,       // nobody answers us
+    probe_failed,  // of the protocol period
+    refused,       // a connection to it was
+    bond_broken,   // by a reset or a timeout, which a middlebox may have caused
+    bond_closed,   // in order, as the kernel does when the process ends
+  };
+
+  Detector(Context& context, MemberTable& table, Claims& claims, Comparison& comparison,
+           const Transmitter& transmitter, PushPull& push_pull, Probes& probes)
+      : context_{context},
+        table_{table},
+        claims_{claims},
+        comparison_{comparison},
+        transmitter_{transmitter},
+        push_pull_{push_pull},
+        probes_{probes} {}
+
+  void on_probe_answered(TimePoint now, const Probe& probe);
+  // `incarnation`: the target's when the probe started.
+  void on_probe_failed(TimePoint now, const Probe& probe, Incarnation incarnation);
+  // A few of all who hear of a suspicion check the suspect themselves. `surely`: we do.
+  void on_hearsay(TimePoint now, MemberIndex member, bool surely);
+  void check(TimePoint now, MemberIndex member, Trigger trigger);
+
+  [[nodiscard]] bool is_checking(std::string_view name) const;
+  // How many more checks may begin for a weak reason.
+  [[nodiscard]] std::size_t room() const;
+
+  // Comes before Claims judges the suspicions that are over.
+  void on_deadline(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const;
+  void on_stall(Duration stall);
+
+ private:
+  enum class State : std::uint8_t {
+    pending,      // it is suspected by others, and has a moment to refute that
+    checking,     // it is probed by all routes at once
+    refused,      // its host refuses connections; it may be restarting
+    accused,      // that has lasted, and it has a moment to refute the suspicion
+    confirming,   // it is probed for the last time
+    confirmed,    // it was refused again, and is dead at dead_at
+    unreachable,  // only we suspect it, for lack of a witness
+  };
+  struct Case {
+    IdentityRef who;
+    Incarnation incarnation;
+    Trigger trigger = Trigger::hearsay;
+    State state = State::pending;
+    TimePoint began;
+    TimePoint silent_since;
+    TimePoint suspect_at = never;  // when plain SWIM would have suspected it
+    TimePoint next_at = never;     // when this state ends, unless a probe ends it
+    TimePoint dead_at = never;     // at the earliest, by refusals
+    StallShift shift{};
+    SequenceNumber probe{};
+    std::uint8_t checks_while_connected = 0;
+    bool witnessed = false;    // a helper could not reach it either
+    bool was_refused = false;  // in any probe
+    bool vetoed = false;       // a helper's bond to it is open
+    bool watched = false;      // it is pinged until it answers
+  };
+
+  void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
+  void on_evidence(TimePoint now, const Probe& probe) override;
+  void on_timeout(TimePoint now, const Probe& probe) override;
+
+  [[nodiscard]] Case* find(std::string_view name);
+  [[nodiscard]] Case* case_of(const Probe& probe);
+  [[nodiscard]] std::optional<MemberIndex> member_of(const Identity& who) const;
+  // Nothing if the member is gone, has moved, or has spoken since.
+  [[nodiscard]] std::optional<MemberIndex> subject(const Case& one) const;
+  // Null: there is nothing to find out.
+  Case* open(TimePoint now, MemberIndex member, Trigger trigger);
+  void close(const Case& one);
+
+  void escalate(TimePoint now, Case& one, Trigger trigger);
+  void start_probe(TimePoint now, Case& one, State state);
+  void wait(Case& one, State state, TimePoint until);
+  void advance(TimePoint now, Case& one);
+
+  [[nodiscard]] bool refusal_counts(TimePoint now, const Case& one, const Probe& probe,
+                                    bool timed_out) const;
+  [[nodiscard]] Duration refusal_time(TimePoint now, const Case& one, MemberIndex member) const;
+  void on_refusal(TimePoint now, Case& one, MemberIndex member);
+  void on_silence(TimePoint now, Case& one, MemberIndex member, bool host_listens);
+  void on_alive(TimePoint now, const Case& one);
+  void declare_dead(TimePoint now, const Case& one, MemberIndex member);
+  [[nodiscard]] Finding finding(TimePoint now, const Case& one, MemberIndex member,
+                                bool host_listens) const;
+
+  // --- last_calls.cc
+  void make_last_calls(TimePoint now);
+  [[nodiscard]] bool calls_by_stream(const Suspicions::Call& call) const;
+  [[nodiscard]] bool may_call(TimePoint now);
+
+  Context& context_;
+  MemberTable& table_;
+  Claims& claims_;
+  Comparison& comparison_;
+  const Transmitter& transmitter_;
+  PushPull& push_pull_;
+  Probes& probes_;
+  std::vector<Case> cases_;
+  TimePoint calls_since_ = TimePoint::min();
+  std::size_t calls_ = 0;  // since then
+};
+
+}  // namespace gossipod::swim

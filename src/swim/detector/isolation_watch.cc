@@ -1,0 +1,100 @@
+#include "swim/detector/isolation_watch.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+namespace gossipod::swim {
+namespace {
+
+// Members checked per probing interval.
+constexpr std::size_t checked_in_doubt = 3;
+constexpr std::size_t checked_when_isolated = 16;
+
+}  // namespace
+
+bool IsolationWatch::has_others() const {
+  return table_.count(MemberState::alive) + table_.count(MemberState::suspect) > 1;
+}
+
+void IsolationWatch::update(TimePoint now) {
+  if (!context_.config.self_doubt) return;
+  Isolation& isolation = context_.isolation;
+  const bool lost_in_silence = std::exchange(context_.lost_in_silence, false);
+  if (context_.leaving) return isolation.stop();
+  if (has_others()) {
+    // While thousands join, answers are late for everybody.
+    const bool busy = context_.catching_up && !isolation.isolated();
+    if (isolation.next_deadline() == never || busy) isolation.restart(now);
+    if (isolation.is_answered()) end(now);
+    return;
+  }
+  // With short suspicion timeouts the last verdict may come before the isolation is noticed.
+  if (lost_in_silence && !isolation.isolated()) begin(now);
+  if (isolation.isolated() && !reconnect_.is_looking(now)) end(now);
+  if (!isolation.isolated()) isolation.stop();
+}
+
+void IsolationWatch::on_deadline(TimePoint now) {
+  Isolation& isolation = context_.isolation;
+  if (isolation.next_deadline() > now) return;
+  if (isolation.step(now) && !isolation.isolated()) begin(now);
+  check_others(now, isolation.isolated() ? checked_when_isolated : checked_in_doubt);
+  if (!isolation.isolated() || context_.config.reconnect_interval == Duration{0}) return;
+  if (const IdentityRef lost = reconnect_.any()) {
+    probes_.start(now, *this, lost, {.valid_for = 2 * context_.config.ack_timeout});
+  }
+}
+
+// First the member that answered last: in a small partition few others can.
+void IsolationWatch::check_others(TimePoint now, std::size_t count) {
+  const auto is_unchecked = [&](MemberIndex member) {
+    const Row& row = table_[member];
+    return member != context_.self && row.state == MemberState::alive &&
+           !detector_.is_checking(row.identity->name());
+  };
+  const auto last = table_.find(context_.isolation.answered_by());
+  if (last && is_unchecked(*last)) detector_.check(now, *last, Detector::Trigger::silence);
+  table_.pick(std::min(count, detector_.room()), is_unchecked, picked_);
+  for (const MemberIndex member : picked_) detector_.check(now, member, Detector::Trigger::silence);
+}
+
+// A lost member is back. It has answered to its name, so its address is still its own.
+void IsolationWatch::on_ack(TimePoint now, const Probe& probe, TimePoint /*arrived*/,
+                            Bytes /*payload*/) {
+  if (!rejoins_.take(now)) return;
+  push_pull_.dial(now, 0, {probe.target->endpoint(), probe.target->name()}, true);
+}
+
+void IsolationWatch::begin(TimePoint now) {
+  context_.isolation.begin(now);
+  const auto last = table_.find(context_.isolation.answered_by());
+  const std::string_view name = last ? table_[*last].identity->name() : std::string_view{};
+  context_.reporter.tell(now, Fact::Level::warning, Fact::Id::isolated,
+                         {{"member", name}, {"silence", std::uint64_t{1}}});
+  tell(Event::Kind::isolated);
+}
+
+void IsolationWatch::end(TimePoint now) {
+  const Duration lasted = context_.isolation.end(now);
+  context_.reporter.tell(now, Fact::Level::info, Fact::Id::reconnected,
+                         {{"duration_ns", std::int64_t{lasted.count()}}});
+  tell(Event::Kind::reconnected);
+  // Members that we declared dead meanwhile must hear of that to refute it.
+  if (table_.count(MemberState::dead) == 0) return;
+  if (const auto partner = table_.find(context_.isolation.answered_by())) {
+    push_pull_.compare_all(now, *partner);
+  }
+}
+
+void IsolationWatch::tell(Event::Kind kind) {
+  const Row& self = table_[context_.self];
+  Event event;
+  event.kind = kind;
+  event.who = self.identity;
+  event.incarnation = self.incarnation;
+  event.state = self.state;
+  context_.events.push(std::move(event));
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,67 @@
+// Last calls: a suspect is pinged again before its suspicion can end.
+//
+// Under packet loss a member may miss every copy of a refutation. So from shortly before the
+// earliest end of a suspicion, the suspect gets pings that carry the accusation, every second one
+// through helpers too. A few members also ask by stream. A live suspect refutes with its ack.
+//
+// An ack without a refutation still proves life (memberlist refutes an accusation only once, and
+// that may have been lost). The suspicion then restarts, and we ask the suspect for its state.
+// If few members confirm, the others may know better, so now and then one of them is asked too.
+//
+// Nothing is sent if others confirm and no packet was lost lately, unless we have checked the
+// suspect ourselves and so may be the first to declare it dead.
+#include "swim/detector/detector.h"
+
+namespace gossipod::swim {
+namespace {
+
+// Enough for what a lossy network causes, and little when half of the cluster is cut off.
+constexpr std::size_t calls_per_ack_timeout = 16;
+// The fourth call is the last one before the earliest end of a suspicion, when all confirmations
+// are in. After it one call in eight asks for more, about five until the latest end.
+constexpr std::uint32_t calls_before_an_opinion = 3;
+constexpr std::uint32_t calls_per_opinion = 8;
+// So many members of the whole cluster call a suspect by stream at a time.
+constexpr std::uint32_t stream_callers = 8;
+
+bool asks_more(const Suspicions::Call& call) {
+  return call.number % calls_per_opinion == calls_before_an_opinion;
+}
+
+}  // namespace
+
+void Detector::make_last_calls(TimePoint now) {
+  while (const auto call = claims_.poll_call(now)) {
+    const Row& row = table_[call->member];
+    if (row.local) continue;  // its case pings it
+    const bool lossy = context_.losses.lossy(now);
+    if (!lossy && !call->alone && !call->checked) continue;
+    if (lossy && call->doubtful && asks_more(*call)) push_pull_.ask_for_an_opinion(now);
+    if (!may_call(now)) continue;
+    if (call->answered || (lossy && calls_by_stream(*call))) push_pull_.ask(now, call->member);
+    context_.reporter.count(Counter::last_calls);
+    // An ack counts once and soon, or a recorded one could keep a dead member alive.
+    ProbePlan plan{.valid_for = 4 * context_.config.ack_timeout,
+                   .helpers = ProbePlan::Helpers::silent,
+                   .buddy = true};
+    if (call->number % 2 == 1) plan.helpers_after = Duration{0};
+    probes_.start(now, *this, row.identity, plan);
+  }
+}
+
+bool Detector::may_call(TimePoint now) {
+  if (now - context_.config.ack_timeout >= calls_since_) {
+    calls_since_ = now;
+    calls_ = 0;
+  }
+  return calls_++ < calls_per_ack_timeout;
+}
+
+bool Detector::calls_by_stream(const Suspicions::Call& call) const {
+  if (call.number != 1 && !asks_more(call)) return false;
+  if (!context_.config.stream_fallback || !push_pull_.is_regular()) return false;
+  const auto members = table_.count(MemberState::alive) + table_.count(MemberState::suspect);
+  return context_.rng.below(static_cast<std::uint32_t>(members)) < stream_callers;
+}
+
+}  // namespace gossipod::swim

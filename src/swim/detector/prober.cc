@@ -1,0 +1,180 @@
+#include "swim/detector/prober.h"
+
+#include <algorithm>
+#include <string>
+
+#include "swim/formulas.h"
+
+namespace gossipod::swim {
+
+// Anywhere in the interval: nodes started together do not all probe at the same time.
+void Prober::begin(TimePoint now) {
+  if (running_) end(now);
+  const Duration interval = context_.config.probing_interval;
+  tick_at_ = tick_after(now, context_.rng.below(interval), interval);
+}
+
+void Prober::on_deadline(TimePoint now) {
+  if (!running_ && now >= tick_at_) start(now);
+}
+
+std::optional<MemberIndex> Prober::next_target(TimePoint now) {
+  const auto is_target = [&](MemberIndex member) {
+    return member != context_.self && !is_gone(table_[member].state);
+  };
+  if (context_.config.probe_order == ProbeOrder::random) {
+    table_.pick(1, is_target, picked_);
+    return picked_.empty() ? std::nullopt : std::optional{picked_.front()};
+  }
+  if (schedule_.holds()) {
+    if (schedule_.ends_round()) reaper_.reap(now);
+    return schedule_.next_target(now);
+  }
+  // At most one whole round; its end is also the time to forget members that are long gone.
+  for (std::size_t checked = 0; checked <= table_.size(); ++checked) {
+    const auto next = table_.next_in_order();
+    if (!next) {
+      reaper_.reap(now);
+    } else if (is_target(*next)) {
+      return next;
+    }
+  }
+  return std::nullopt;
+}
+
+Duration Prober::until_helpers_are_asked() const {
+  constexpr Duration least = std::chrono::milliseconds{200};
+  const Duration most = context_.config.ack_timeout;
+  const Duration round_trip = probes_.round_trip();
+  if (!context_.config.adaptive_ack_timeout || round_trip == Duration{0}) return most;
+  return std::clamp(4 * std::max(round_trip, context_.lateness), std::min(least, most), most);
+}
+
+void Prober::start(TimePoint now) {
+  const Config& config = context_.config;
+  const Duration interval = config.probing_interval;
+  const auto target = next_target(now);
+  tick_at_ = schedule_.holds() ? schedule_.next_turn(now) : tick_after(now, interval, interval);
+  if (!target) return;
+  Duration ack_timeout = context_.health.stretch(until_helpers_are_asked());
+  Duration timeout = context_.health.stretch(config.indirect_ack_timeout);
+  if (context_.catching_up && config.adaptive_ack_timeout) {
+    // All members are busy with whole tables and answer late. Asking again would add to that.
+    ack_timeout = config.ack_timeout * config.health_max_multiplier;
+    timeout = config.indirect_ack_timeout * config.health_max_multiplier;
+  }
+  ack_timeout = std::min(ack_timeout, timeout);
+  context_.reporter.count(Counter::probes);
+  if (context_.health.score() > 0) context_.reporter.count(Counter::probes_degraded);
+  const Row& row = table_[*target];
+  // After an adaptive timeout the ping may only have been lost, so it is sent once more.
+  const ProbePlan plan{.timeout = timeout,
+                       .helpers_after = ack_timeout,
+                       .stream = true,
+                       .awaits_datagram = true,
+                       .buddy = true,
+                       .repeat_after = config.adaptive_ack_timeout ? ack_timeout : Duration{0},
+                       .repeats_once = true};
+  running_ = {probes_.start(now, *this, row.identity, plan), row.incarnation};
+}
+
+void Prober::end(TimePoint now) {
+  if (running_) probes_.stop(running_->sequence);
+  running_.reset();
+  // A probe may outlast its interval. The next one is then due now, not in the past.
+  tick_at_ = std::max(tick_at_, now);
+}
+
+void Prober::on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) {
+  const Duration took = arrived - probe.started;
+  if (!probe.plan.helpers_after) {
+    Event event;
+    event.kind = Event::Kind::pong;
+    event.operation = probe.plan.operation;
+    event.who = probe.target;
+    event.round_trip = took;
+    return context_.events.push(std::move(event));
+  }
+  if (!is_running(probe)) return;
+  // A repeated or relayed ping looks slower than it is. Then we wait longer for a while.
+  probes_.add_round_trip(took);
+  if (probe.asked_helpers) {
+    context_.losses.on_sign(now);
+  } else {
+    answered_ = probe.target;
+    if (context_.delegate != nullptr)
+      context_.delegate->ping_complete(*probe.target, took, payload);
+  }
+  succeed(now, probe, took);
+}
+
+void Prober::on_evidence(TimePoint now, const Probe& probe) {
+  if (!is_running(probe)) return;
+  const Config& config = context_.config;
+  const bool refused = probe.refused && config.refusals && config.private_checks;
+  const bool all_nacked = !probe.helpers.empty() && probe.nacks() == probe.helpers.size();
+  if (refused || (all_nacked && config.early_verdict)) judge(now, probe, refused);
+}
+
+void Prober::on_timeout(TimePoint now, const Probe& probe) {
+  if (is_running(probe)) return judge(now, probe, false);
+  context_.done(probe.plan.operation, Error{Errc::timed_out, "ping",
+                                            std::string{probe.target->name()} + " did not answer"});
+}
+
+void Prober::succeed(TimePoint now, const Probe& probe, Duration took) {
+  context_.reporter.tell(now, Fact::Level::debug, Fact::Id::probe_answered,
+                         {{"member", probe.target->name()},
+                          {"took_ns", std::int64_t{took.count()}},
+                          {"direct", std::uint64_t{!probe.asked_helpers}}});
+  end(now);
+  context_.improve_health(now);
+  detector_.on_probe_answered(now, probe);
+}
+
+void Prober::judge(TimePoint now, const Probe& probe, bool refused) {
+  if (probe.stream_acked) {
+    context_.reporter.count(Counter::probe_fallbacks);
+    context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::stream_fallback,
+                                   {{"member", probe.target->name()}});
+    context_.losses.on_sign(now);
+    return succeed(now, probe, now - probe.started);
+  }
+  const Incarnation incarnation = running_.value_or(Running{}).incarnation;
+  end(now);
+  context_.reporter.count(Counter::probes_failed);
+  context_.reporter.tell(now, Fact::Level::info, Fact::Id::probe_failed,
+                         {{"member", probe.target->name()}});
+  // Lifeguard: missing nacks are a sign of our own trouble. After a refusal there was no time for
+  // them.
+  if (!refused) {
+    const auto expected = static_cast<std::size_t>(
+        std::ranges::count(probe.helpers, true, &Probe::Helper::knows_nacks));
+    const std::size_t missing = expected - std::min(expected, probe.nacks());
+    context_.worsen_health(now, expected > 0 ? static_cast<std::uint32_t>(missing) : 1);
+  }
+  detector_.on_probe_failed(now, probe, incarnation);
+}
+
+std::optional<MemberIndex> Prober::asked(SequenceNumber sequence, const Endpoint& at) const {
+  if (!running_ || running_->sequence != sequence) return std::nullopt;
+  const Probe* const probe = probes_.find(sequence);
+  if (probe == nullptr) return std::nullopt;
+  const auto member_there = [&](const Identity& who) -> std::optional<MemberIndex> {
+    if (who.endpoint() != at) return std::nullopt;
+    const auto member = table_.find(who.name());
+    return member && table_[*member].identity->endpoint() == at ? member : std::nullopt;
+  };
+  if (const auto target = member_there(*probe->target)) return target;
+  for (const Probe::Helper& helper : probe->helpers) {
+    if (const auto member = member_there(*helper.who)) return member;
+  }
+  return std::nullopt;
+}
+
+void Prober::ping(TimePoint now, OperationId operation, const IdentityRef& target) {
+  probes_.start(now, *this, target,
+                {.timeout = context_.config.ack_timeout, .operation = operation});
+}
+
+}  // namespace gossipod::swim

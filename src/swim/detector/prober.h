@@ -1,0 +1,81 @@
+// Prober: SWIM's protocol period (SWIM 3.1, 4.3) with Lifeguard's local health (LHA-Probe). It
+// probes one member per interval and reports the result to the detector. Nothing else in the
+// detector delays or cancels this.
+//
+// Both timeouts of a probe are stretched by local health; memberlist stretches only the second.
+// The order is that of ProbeSchedule, else a shuffled round robin.
+//
+// It also sends the pings that the application asks for.
+#pragma once
+
+#include <gossipod/swim/types.h>
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "swim/context.h"
+#include "swim/detector/detector.h"
+#include "swim/detector/probe_schedule.h"
+#include "swim/detector/probes.h"
+#include "swim/member_table.h"
+#include "swim/reaper.h"
+
+namespace gossipod::swim {
+
+class Prober final : private ProbeOwner {
+ public:
+  Prober(Context& context, MemberTable& table, Reaper& reaper, Probes& probes, Detector& detector)
+      : context_{context},
+        table_{table},
+        reaper_{reaper},
+        probes_{probes},
+        detector_{detector},
+        schedule_{context, table} {}
+
+  // Also when our address has changed: acks on their way to the old one are lost.
+  void begin(TimePoint now);
+  void on_wall_clock(Duration ahead) { schedule_.on_wall_clock(ahead); }
+  void on_deadline(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const { return running_ ? never : tick_at_; }
+
+  // Whom the running probe has asked at that address: the target, or a helper.
+  [[nodiscard]] std::optional<MemberIndex> asked(SequenceNumber sequence, const Endpoint& at) const;
+  // Who answered a probe directly since the last call, if anybody did.
+  [[nodiscard]] IdentityRef take_answered() { return std::exchange(answered_, IdentityRef{}); }
+
+  // A ping for the application: one datagram, no consequences.
+  void ping(TimePoint now, OperationId operation, const IdentityRef& target);
+
+ private:
+  struct Running {
+    SequenceNumber sequence;
+    Incarnation incarnation;
+  };
+  void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
+  void on_evidence(TimePoint now, const Probe& probe) override;
+  void on_timeout(TimePoint now, const Probe& probe) override;
+
+  [[nodiscard]] bool is_running(const Probe& probe) const {
+    return running_ && running_->sequence == probe.sequence;
+  }
+  [[nodiscard]] std::optional<MemberIndex> next_target(TimePoint now);
+  [[nodiscard]] Duration until_helpers_are_asked() const;
+  void start(TimePoint now);
+  void end(TimePoint now);
+  void succeed(TimePoint now, const Probe& probe, Duration took);
+  void judge(TimePoint now, const Probe& probe, bool refused);
+
+  Context& context_;
+  MemberTable& table_;
+  Reaper& reaper_;
+  Probes& probes_;
+  Detector& detector_;
+  ProbeSchedule schedule_;
+  std::optional<Running> running_;
+  IdentityRef answered_;
+  std::vector<MemberIndex> picked_;  // scratch
+  TimePoint tick_at_ = never;
+};
+
+}  // namespace gossipod::swim

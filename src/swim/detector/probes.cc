@@ -1,0 +1,269 @@
+#include "swim/detector/probes.h"
+
+#include <utility>
+
+#include "swim/detector/ring.h"
+
+namespace gossipod::swim {
+namespace {
+
+constexpr std::size_t holders_asked = 2;
+constexpr std::uint8_t first_protocol_with_stream_pings = 3;
+constexpr std::uint8_t first_protocol_with_nacks = 4;
+constexpr std::uint8_t nack_bond_stands = 2;  // wire::Nack::refused
+
+bool is_valid(TimePoint now, const Probe& probe) {
+  return probe.timeout_at != never || now - probe.started <= probe.plan.valid_for;
+}
+
+}  // namespace
+
+Probes::Probes(Context& context, MemberTable& table, const Comparison& comparison,
+               Transmitter& transmitter, Exchanges& exchanges)
+    : context_{context},
+      table_{table},
+      comparison_{comparison},
+      transmitter_{transmitter},
+      exchanges_{exchanges} {
+  probes_.reserve(1);
+}
+
+SequenceNumber Probes::start(TimePoint now, ProbeOwner& owner, const IdentityRef& target,
+                             const ProbePlan& plan) {
+  const auto after = [now](Duration span) { return span > Duration{0} ? now + span : never; };
+  probes_.push_back({.owner = &owner,
+                     .plan = plan,
+                     .target = target,
+                     .sequence = transmitter_.next_sequence(),
+                     .started = now,
+                     .helpers_at = plan.helpers_after ? now + *plan.helpers_after : never,
+                     .repeat_at = after(plan.repeat_after),
+                     .timeout_at = after(plan.timeout),
+                     .asks_uptime = context_.history.has(target->name())});
+  Probe& probe = probes_.back();
+  ping(now, probe);
+  if (probe.helpers_at <= now) ask_helpers(now, probe);
+  return probe.sequence;
+}
+
+void Probes::stop(SequenceNumber sequence) {
+  const auto probe = std::ranges::find(probes_, sequence, &Probe::sequence);
+  if (probe != probes_.end()) probe->helpers_at = probe->repeat_at = probe->timeout_at = never;
+}
+
+void Probes::cancel(const ProbeOwner& owner, std::string_view name) {
+  std::erase_if(probes_, [&](const Probe& probe) {
+    return probe.owner == &owner && probe.target->name() == name;
+  });
+}
+
+const Probe* Probes::find(SequenceNumber sequence) const {
+  const auto found = std::ranges::find(probes_, sequence, &Probe::sequence);
+  return found == probes_.end() ? nullptr : &*found;
+}
+
+Probe* Probes::find_valid(TimePoint now, SequenceNumber sequence) {
+  const auto found = std::ranges::find(probes_, sequence, &Probe::sequence);
+  return found != probes_.end() && is_valid(now, *found) ? &*found : nullptr;
+}
+
+Probe Probes::take(Probe& probe) {
+  Probe taken = std::move(probe);
+  probes_.erase(probes_.begin() + (&probe - probes_.data()));
+  return taken;
+}
+
+void Probes::add_round_trip(Duration sample) {
+  round_trip_ = round_trip_ == Duration{0} ? sample : round_trip_ + (sample - round_trip_) / 8;
+}
+
+// --- Asking
+
+void Probes::ping(TimePoint now, const Probe& probe) {
+  const std::string_view name = probe.target->name();
+  const bool may_accuse =
+      probe.plan.buddy && context_.config.buddy_system && table_.count(MemberState::suspect) > 0;
+  const auto member = may_accuse ? table_.find(name) : std::nullopt;
+  const bool accuses = member && table_[*member].shared_state() == MemberState::suspect;
+  transmitter_.queue(now, {.kind = Intention::Kind::ping,
+                           .to = probe.target->endpoint(),
+                           .peer = probe.target,
+                           .subject = probe.target,
+                           .sequence = probe.sequence,
+                           .incarnation = accuses ? table_[*member].incarnation : Incarnation{},
+                           .buddy = accuses,
+                           .uptime = probe.asks_uptime,
+                           .payload = {}});
+}
+
+void Probes::ping_by_stream(TimePoint now, Probe& probe) {
+  if (!probe.plan.stream || !context_.config.stream_fallback) return;
+  if (probe.target->versions().protocol_max < first_protocol_with_stream_pings) return;
+  if (probe.timeout_at <= now) return;
+  probe.listens = false;
+  exchanges_.ping(probe.timeout_at, probe.target, probe.sequence, Exchange::Asks::probe);
+}
+
+void Probes::choose_helpers(const Probe& probe) {
+  const std::string_view target = probe.target->name();
+  const auto usable = [&](MemberIndex member) {
+    const Row& row = table_[member];
+    return member != context_.self && row.state == MemberState::alive &&
+           row.identity->name() != target;
+  };
+  table_.pick(context_.config.indirect_checks, usable, chosen_);
+  if (probe.plan.helpers == ProbePlan::Helpers::holders) {
+    find_neighbours(table_, target, RingWay::before, holders_asked, usable, extra_);
+    for (const MemberIndex member : extra_) {
+      if (std::ranges::find(chosen_, member) == chosen_.end()) chosen_.push_back(member);
+    }
+  }
+  // Only a gossipod member reports a refusal at once, so one of them should be asked.
+  const auto is_ours = [&](MemberIndex member) { return comparison_.is_ours(member); };
+  if (probe.plan.helpers < ProbePlan::Helpers::witnesses) return;
+  if (chosen_.empty() || std::ranges::any_of(chosen_, is_ours)) return;
+  table_.pick(
+      1, [&](MemberIndex member) { return usable(member) && is_ours(member); }, extra_);
+  if (!extra_.empty()) chosen_.front() = extra_.front();
+}
+
+void Probes::ask_helpers(TimePoint now, Probe& probe) {
+  probe.helpers_at = never;
+  probe.asked_helpers = true;
+  choose_helpers(probe);
+  for (const MemberIndex member : chosen_) {
+    const IdentityRef& who = table_[member].identity;
+    probe.helpers.push_back({who, who->versions().protocol_max >= first_protocol_with_nacks});
+    ask(now, probe, probe.helpers.back());
+  }
+  ping_by_stream(now, probe);
+}
+
+void Probes::ask(TimePoint now, const Probe& probe, const Probe::Helper& helper) {
+  const ProbePlan::Helpers role = probe.plan.helpers;
+  transmitter_.queue(now,
+                     {.kind = Intention::Kind::indirect_ping,
+                      .to = helper.who->endpoint(),
+                      .peer = helper.who,
+                      .subject = probe.target,
+                      .sequence = probe.sequence,
+                      .incarnation = {},
+                      .nack = helper.knows_nacks && role != ProbePlan::Helpers::silent,
+                      .refusal = context_.config.refusals && role >= ProbePlan::Helpers::witnesses,
+                      .payload = {}});
+}
+
+void Probes::repeat(TimePoint now, Probe& probe) {
+  Duration& gap = probe.plan.repeat_after;
+  gap = std::min(2 * gap, context_.config.probing_interval);
+  probe.repeat_at = probe.plan.repeats_once || gap == Duration{0} ? never : now + gap;
+  ping(now, probe);
+  if (!probe.plan.repeats_all && !probe.refused && !probe.extended) return;
+  for (const Probe::Helper& helper : probe.helpers) {
+    if (!helper.nacked) ask(now, probe, helper);
+  }
+  if (probe.asked_helpers && !probe.refused) ping_by_stream(now, probe);
+}
+
+// --- Replies
+
+bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack) {
+  Probe* const found = find_valid(now, ack.sequence);
+  if (found == nullptr) return false;
+  const Probe probe = take(*found);
+  context_.isolation.on_answer(now, arrival.from);
+  probe.owner->on_ack(now, probe, std::max(arrival.at, probe.started), ack.payload);
+  if (!probe.asks_uptime) return true;
+  // A relayed ack has no uptime either, but says nothing about the process.
+  if (ack.uptime > 0) {
+    constexpr auto longest = std::chrono::floor<std::chrono::milliseconds>(Duration::max());
+    const Duration uptime = std::min(std::chrono::milliseconds{ack.uptime}, longest);
+    context_.history.on_answer(now, probe.target->name(), uptime);
+  } else if (arrival.from == probe.target->endpoint() && !probe.asked_helpers) {
+    context_.history.on_answer(now, probe.target->name(), std::nullopt);
+  }
+  return true;
+}
+
+bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::Nack& nack) {
+  Probe* const probe = find_valid(now, nack.sequence);
+  if (probe == nullptr) return false;
+  auto helper = std::ranges::find_if(
+      probe->helpers, [&](const Probe::Helper& one) { return one.who->endpoint() == from; });
+  // It may reply from another of its addresses.
+  if (helper == probe->helpers.end()) {
+    helper = std::ranges::find(probe->helpers, false, &Probe::Helper::nacked);
+  }
+  if (helper == probe->helpers.end()) return true;
+  helper->nacked = true;
+  probe->bond_stands = probe->bond_stands || nack.refused == nack_bond_stands;
+  context_.isolation.on_answer(now, from);
+  probe->owner->on_evidence(now, Probe{*probe});
+  return true;
+}
+
+void Probes::on_stream_opened(SequenceNumber sequence) {
+  const auto probe = std::ranges::find(probes_, sequence, &Probe::sequence);
+  if (probe != probes_.end()) probe->listens = true;
+}
+
+void Probes::on_stream_ack(TimePoint now, SequenceNumber sequence) {
+  Probe* const found = find_valid(now, sequence);
+  if (found == nullptr) return;
+  context_.isolation.on_answer(now, found->target->endpoint());
+  found->stream_acked = true;
+  if (found->plan.awaits_datagram && found->timeout_at != never) return;
+  const Probe probe = take(*found);
+  probe.owner->on_ack(now, probe, now, {});
+}
+
+void Probes::on_stream_refused(TimePoint now, SequenceNumber sequence) {
+  Probe* const probe = find_valid(now, sequence);
+  if (probe == nullptr) return;
+  probe->refused = true;
+  probe->owner->on_evidence(now, Probe{*probe});
+}
+
+// --- Time
+
+void Probes::on_deadline(TimePoint now) {
+  for (Probe& probe : probes_) {
+    if (probe.repeat_at <= now && probe.timeout_at > now) repeat(now, probe);
+    if (probe.helpers_at <= now) ask_helpers(now, probe);
+  }
+  const auto is_due = [now](const Probe& probe) { return probe.timeout_at <= now; };
+  for (auto due = std::ranges::find_if(probes_, is_due); due != probes_.end();
+       due = std::ranges::find_if(probes_, is_due)) {
+    const Probe probe = *due;
+    stop(probe.sequence);
+    probe.owner->on_timeout(now, probe);
+  }
+  std::erase_if(probes_, [now](const Probe& probe) { return !is_valid(now, probe); });
+}
+
+TimePoint Probes::next_deadline() const {
+  TimePoint next = never;
+  for (const Probe& probe : probes_) {
+    next = std::min({next, probe.helpers_at, probe.repeat_at, probe.timeout_at});
+  }
+  return next;
+}
+
+void Probes::on_stall(TimePoint now) {
+  for (Probe& probe : probes_) {
+    if (probe.timeout_at == never) continue;
+    Duration shift{};
+    if (probe.helpers_at < now) {
+      shift = now - probe.helpers_at;
+    } else if (probe.timeout_at <= now && !probe.extended) {
+      // The whole machine may have been paused, and then the replies are lost.
+      probe.extended = true;
+      probe.repeat_at = now;
+      shift = now + context_.config.ack_timeout - probe.timeout_at;
+    }
+    probe.timeout_at += shift;
+    probe.shifted += shift;
+  }
+}
+
+}  // namespace gossipod::swim

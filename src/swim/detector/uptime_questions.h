@@ -1,0 +1,31 @@
+// UptimeQuestions: pings that only ask a member for its uptime, when History wants to know whether
+// it is still the same process. Probes adds the question and passes the answer on.
+#pragma once
+
+#include "swim/context.h"
+#include "swim/detector/probes.h"
+#include "swim/member_table.h"
+
+namespace gossipod::swim {
+
+class UptimeQuestions final : private ProbeOwner {
+ public:
+  UptimeQuestions(Context& context, const MemberTable& table, Probes& probes)
+      : context_{context}, table_{table}, probes_{probes} {}
+
+  void on_deadline(TimePoint now) {
+    const Config& config = context_.config;
+    while (const IdentityRef who = context_.history.poll_question(now, config.probing_interval)) {
+      const auto member = table_.find(who->name());
+      if (!member || is_gone(table_[*member].state)) continue;
+      probes_.start(now, *this, table_[*member].identity, {.valid_for = 2 * config.ack_timeout});
+    }
+  }
+
+ private:
+  Context& context_;
+  const MemberTable& table_;
+  Probes& probes_;
+};
+
+}  // namespace gossipod::swim

@@ -1,0 +1,90 @@
+// Verdicts: the claims that our own failure detector makes, and which of them others are told.
+//
+// A suspicion is gossiped unless the fault may be ours. A death is gossiped only if another member
+// agrees and our own network worked a moment ago. Otherwise the belief stays local (Row::local).
+#include <algorithm>
+
+#include "swim/claims.h"
+
+namespace gossipod::swim {
+
+void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) {
+  const Row& row = table_[member];
+  if (context_.config.level != Level::suspicion) {
+    return mark_dead(now, member, row.incarnation, self(), {Cause::own_probe}, 0);
+  }
+  if (finding.local && row.state == MemberState::alive) {
+    begin_suspicion(now, member, row.incarnation, self(), std::max(now, finding.suspect_at));
+    table_.set_local(member, true);
+    report_suspect(now, member, self(), Cause::own_probe);
+  } else if (row.suspicion == no_slot || (row.local && !finding.local)) {
+    accuse(now, member, row.incarnation, self(), Cause::own_probe);
+  } else {
+    confirm(now, member, finding);
+  }
+  if (row.suspicion == no_slot) return;
+
+  Suspicions::Course course = usual_course(now, member);
+  course.checked = finding.checked;
+  course.witnessed = finding.witnessed;
+  TimePoint start = finding.suspect_at;
+  const Duration tolerated = context_.history.damped(now, row.identity->name(), finding.tolerated);
+  if (tolerated > Duration{0} && tolerated <= course.low) {
+    course.low = tolerated;
+    course.high = tolerated * context_.config.suspicion_max_multiplier;
+    course.first_call = tolerated / 2;
+    start = std::min(start, finding.silent_since);
+  }
+  suspicions_.change(row.suspicion, course, start, now);
+}
+
+// Our own confirmation always shortens our timeout, but is not sent if the fault may be ours.
+void Claims::confirm(TimePoint now, MemberIndex member, const Finding& finding) {
+  const std::uint32_t slot = table_[member].suspicion;
+  const Suspicions::Outcome before = suspicions_.outcome(slot);
+  const bool counted = suspicions_.confirm(slot, self(), now);
+  if (counted) note(now, Fact::Id::confirmed, member, self()->name());
+  const bool withheld = context_.config.self_doubt && finding.witnessed && !before.witnessed &&
+                        suspicions_.is_accuser(slot, self()->name());
+  if (!finding.local && (counted || withheld))
+    spread_accusation(member, MemberState::suspect, self());
+}
+
+void Claims::answered(TimePoint now, MemberIndex member) {
+  const Row& row = table_[member];
+  if (row.suspicion == no_slot) return;
+  if (row.local) {
+    lift_suspicion(member);
+    table_.set_state(member, MemberState::alive, now);
+    note_state(member);
+    return report_alive_again(now, member);
+  }
+  if (!context_.config.last_calls) return;
+  suspicions_.begin_anew(row.suspicion, usual_course(now, member), now);
+  context_.reporter.count(Counter::suspects_answered);
+}
+
+void Claims::bury(TimePoint now, MemberIndex member, Evidence evidence, bool witnessed) {
+  const Row& row = table_[member];
+  if (row.suspicion == no_slot) return;
+  const Suspicions::Outcome outcome = suspicions_.outcome(row.suspicion);
+  const bool local = context_.config.self_doubt && !witnessed;
+  mark_dead(now, member, row.incarnation, self(),
+            {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence, local}, 0);
+}
+
+void Claims::expire_suspicions(TimePoint now) {
+  while (const auto member = suspicions_.poll_expired(now)) {
+    const Suspicions::Outcome outcome = suspicions_.outcome(table_[*member].suspicion);
+    if (outcome.confirmations < outcome.wanted) {
+      context_.reporter.count(Counter::suspicions_degraded);
+    }
+    const bool others_agree =
+        outcome.witnessed || outcome.confirmations > 0 || outcome.accuser->name() != self()->name();
+    const bool connected = context_.isolation.is_connected(now);
+    context_.lost_in_silence = table_[*member].local && !connected;
+    bury(now, *member, Evidence::silence, others_agree && connected);
+  }
+}
+
+}  // namespace gossipod::swim
