@@ -27,6 +27,12 @@ struct Event {
     refuted = 6,   // somebody accused us and we contradicted; member.incarnation is our new one
     conflict = 7,  // a claim for the name of `member` came from another address, `other`
     message = 8,   // a user message
+    // No other member has answered for four probing intervals: this node is cut off, or all others
+    // have failed. `member` is this node. Requires Config::self_doubt.
+    isolated = 9,
+    // The isolation has ended: a member answered, or none is expected to any more. `member` is this
+    // node. The two kinds alternate, starting with `isolated`.
+    reconnected = 10,
   };
   Kind kind = Kind::join;
   Member member;                       // not for messages
@@ -81,8 +87,16 @@ class EventHandler {
         return on_conflict(event.member, event.other);
       case Event::Kind::message:
         return on_message(event.from, event.data);
+      case Event::Kind::isolated:
+        return on_isolated();
+      case Event::Kind::reconnected:
+        return on_reconnected();
     }
   }
+
+  // Declared last, so that the older functions keep their places in the virtual table.
+  virtual void on_isolated() {}
+  virtual void on_reconnected() {}
 };
 
 }  // namespace gossipod::inline v0

@@ -112,6 +112,9 @@ class GOSSIPOD_EXPORT Gossipod {
   [[nodiscard]] Member local_member() const;
   [[nodiscard]] Endpoint local_endpoint() const;  // advertised
   [[nodiscard]] Stats stats() const;
+  // True from an Event::Kind::isolated until the next `reconnected`; false after stop(). While it
+  // is true, members() may still list members that this node cannot reach.
+  [[nodiscard]] bool isolated() const;
   // The first snapshot of which `holds` is true, at once if the present one is: no need to ask
   // again and again. `holds` is called here, once per snapshot at most, and may take its time.
   // timed_out, stopped.

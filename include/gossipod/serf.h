@@ -90,6 +90,8 @@ class GOSSIPOD_EXPORT Serf {
   // Without a word. Files are written when it returns.
   void stop();
   [[nodiscard]] bool is_running() const;
+  // As Gossipod::isolated. Parts::handler receives the changes; serf::Event has no kind for them.
+  [[nodiscard]] bool isolated() const;
 
   // Copies, between two turns; empty once it has stopped.
   [[nodiscard]] std::vector<serf::Member> members() const;  // by name; the failed and left too

@@ -82,11 +82,17 @@ constexpr Name<Evidence> evidence_names[] = {
 static_assert(gapless(evidence_names));
 
 constexpr Name<Event::Kind> event_names[] = {
-    {Event::Kind::join, "join"},       {Event::Kind::leave, "leave"},
-    {Event::Kind::dead, "dead"},       {Event::Kind::suspect, "suspect"},
-    {Event::Kind::alive, "alive"},     {Event::Kind::update, "update"},
-    {Event::Kind::refuted, "refuted"}, {Event::Kind::conflict, "conflict"},
+    {Event::Kind::join, "join"},
+    {Event::Kind::leave, "leave"},
+    {Event::Kind::dead, "dead"},
+    {Event::Kind::suspect, "suspect"},
+    {Event::Kind::alive, "alive"},
+    {Event::Kind::update, "update"},
+    {Event::Kind::refuted, "refuted"},
+    {Event::Kind::conflict, "conflict"},
     {Event::Kind::message, "message"},
+    {Event::Kind::isolated, "isolated"},
+    {Event::Kind::reconnected, "reconnected"},
 };
 static_assert(gapless(event_names));
 

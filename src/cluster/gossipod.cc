@@ -124,6 +124,8 @@ Member Gossipod::local_member() const {
 Endpoint Gossipod::local_endpoint() const { return local_member().endpoint; }
 Stats Gossipod::stats() const { return impl_->core().published().stats(); }
 
+bool Gossipod::isolated() const { return is_running() && stats().isolated != 0; }
+
 Result<Members> Gossipod::wait_until(const std::function<bool(const Members&)>& holds,
                                      Duration longest) {
   const auto impl = impl_;

@@ -439,6 +439,12 @@ void NodeCore::publish(TimePoint now) {
     std::erase_if(watches_, [&](const Watch& watch) { return watch.told(members_.current()); });
   }
   if (layer_) layer_->publish();
+  // Before the events too, so that isolated() is current when an isolation event is delivered.
+  Stats& gauges = loop_->gauges();
+  machine().fill(gauges);
+  gauges.streams_open = session_->streams();
+  gauges.primary_key_seals = session_->keys().primary_seals();
+  published_.set_gauges(gauges);
   bool arrived = false;
   while (auto event = session_->poll_event()) {
     if (event->kind == swim::Event::Kind::done || event->kind == swim::Event::Kind::pong) {
@@ -466,11 +472,6 @@ void NodeCore::publish(TimePoint now) {
   }
   if (arrived && runner_ != nullptr) runner_->wake();
   if (arrived) hand_out_events();
-  Stats& gauges = loop_->gauges();
-  machine().fill(gauges);
-  gauges.streams_open = session_->streams();
-  gauges.primary_key_seals = session_->keys().primary_seals();
-  published_.set_gauges(gauges);
   follow_wall_clock(now);
   if (address_) {
     const Counters& counters = published_.counters();

@@ -112,13 +112,28 @@ std::vector<WaitingEvent> merged(std::vector<WaitingEvent>& events, Places place
   return told;
 }
 
+// The two kinds alternate, so dropping the oldest pairs keeps the order and the final state.
+std::vector<WaitingEvent> merged_isolation(std::vector<WaitingEvent>& events, Places places) {
+  std::vector<WaitingEvent> kept;
+  for (const std::size_t place : places.last(places.size() % 2 == 0 ? 2 : 1)) {
+    kept.push_back(std::move(events[place]));
+  }
+  return kept;
+}
+
 }  // namespace
 
 void merge_waiting(std::vector<WaitingEvent>& events) {
   std::vector<std::size_t> order;
+  std::vector<std::size_t> isolation;
   order.reserve(events.size());
   for (std::size_t i = 0; i < events.size(); ++i) {
-    if (events[i].kind != Kind::message) order.push_back(i);
+    const Kind kind = events[i].kind;
+    if (kind == Kind::isolated || kind == Kind::reconnected) {
+      isolation.push_back(i);
+    } else if (kind != Kind::message) {
+      order.push_back(i);
+    }
   }
   std::ranges::stable_sort(order, {}, [&](std::size_t i) { return events[i].who->name(); });
 
@@ -131,6 +146,7 @@ void merge_waiting(std::vector<WaitingEvent>& events) {
     told_at[place] = merged(events, Places{order}.subspan(first, last - first));
     first = last;
   }
+  if (!isolation.empty()) told_at[isolation.front()] = merged_isolation(events, isolation);
 
   std::vector<WaitingEvent> next;
   for (std::size_t i = 0; i < events.size(); ++i) {

@@ -28,6 +28,10 @@ Event::Kind to_public(swim::Event::Kind kind) {
       return Event::Kind::conflict;
     case Inner::message:
       return Event::Kind::message;
+    case Inner::isolated:
+      return Event::Kind::isolated;
+    case Inner::reconnected:
+      return Event::Kind::reconnected;
     case Inner::done:
     case Inner::pong:
     case Inner::delayed:

@@ -192,6 +192,8 @@ void Serf::stop() {
 }
 bool Serf::is_running() const { return node().is_running(); }
 
+bool Serf::isolated() const { return node().isolated(); }
+
 // --- Looking in
 
 const Gossipod& Serf::node() const { return impl_->node(); }

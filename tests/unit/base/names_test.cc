@@ -35,7 +35,9 @@ TEST(Names, OfStatesAndEvents) {
   EXPECT_STREQ(to_string(Cause::own_probe), "own_probe");
   EXPECT_STREQ(to_string(Cause::removal), "removal");
   EXPECT_STREQ(to_string(Cause{6}), "unknown");
-  EXPECT_STREQ(to_string(Event::Kind{9}), "unknown");
+  EXPECT_STREQ(to_string(Event::Kind::isolated), "isolated");
+  EXPECT_STREQ(to_string(Event::Kind::reconnected), "reconnected");
+  EXPECT_STREQ(to_string(Event::Kind{11}), "unknown");
 }
 
 TEST(Names, OfFacts) {
