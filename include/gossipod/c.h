@@ -81,7 +81,9 @@ enum {  // gossipod::Event::Kind; event.h says when each comes
   GOSSIPOD_EVENT_UPDATE = 5,
   GOSSIPOD_EVENT_REFUTED = 6,
   GOSSIPOD_EVENT_CONFLICT = 7,
-  GOSSIPOD_EVENT_MESSAGE = 8
+  GOSSIPOD_EVENT_MESSAGE = 8,
+  GOSSIPOD_EVENT_ISOLATED = 9,
+  GOSSIPOD_EVENT_RECONNECTED = 10
 };
 enum {  // gossipod::Cause; cause.h says what each means
   GOSSIPOD_CAUSE_UNKNOWN = 0,
@@ -236,6 +238,8 @@ GOSSIPOD_EXPORT gossipod_status gossipod_remove(gossipod_node* node, const char*
 GOSSIPOD_EXPORT void gossipod_stop(gossipod_node* node);
 // 1 until gossipod_stop; 0 in a forked child.
 GOSSIPOD_EXPORT int32_t gossipod_is_running(const gossipod_node* node);
+// 1 while no other member answers (see GOSSIPOD_EVENT_ISOLATED); 0 after gossipod_stop.
+GOSSIPOD_EXPORT int32_t gossipod_is_isolated(const gossipod_node* node);
 // Stops it. No other thread may begin a call any more. Allowed in on_event.
 GOSSIPOD_EXPORT void gossipod_node_free(gossipod_node* node);
 

@@ -117,6 +117,11 @@ class Core:
         return self._node is not None and bool(lib.gossipod_is_running(self._node))
 
     @property
+    def isolated(self) -> bool:
+        """True while no other member answers; see the events Isolated and Reconnected."""
+        return self._node is not None and bool(lib.gossipod_is_isolated(self._node))
+
+    @property
     def address(self) -> str:
         """What others are told, with the port that was bound."""
         text = ffi.new("char[]", 64)

@@ -18,9 +18,11 @@ from gossipod.events import (
     Event,
     Evidence,
     Failed,
+    Isolated,
     Joined,
     Left,
     Message,
+    Reconnected,
     Recovered,
     Refuted,
     Suspected,
@@ -143,6 +145,10 @@ def to_event(event: Any) -> Event:
             return Refuted(member.incarnation, by, cause)
         case lib.GOSSIPOD_EVENT_CONFLICT:
             return Conflict(member, _from(event))
+        case lib.GOSSIPOD_EVENT_ISOLATED:
+            return Isolated(member)
+        case lib.GOSSIPOD_EVENT_RECONNECTED:
+            return Reconnected(member)
     raise NotImplementedError(f"an event of kind {event.kind}")
 
 

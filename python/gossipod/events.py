@@ -104,6 +104,30 @@ class Message:
     reliable: bool = False  # it came by stream
 
 
+@dataclass(frozen=True, slots=True)
+class Isolated:
+    """No other member answers: this node is cut off, or all others have failed."""
+
+    member: Member  # this node
+
+
+@dataclass(frozen=True, slots=True)
+class Reconnected:
+    """The isolation has ended: a member answered, or none is expected to any more."""
+
+    member: Member  # this node
+
+
 Event: TypeAlias = (
-    Joined | Left | Failed | Suspected | Recovered | Updated | Refuted | Conflict | Message
+    Joined
+    | Left
+    | Failed
+    | Suspected
+    | Recovered
+    | Updated
+    | Refuted
+    | Conflict
+    | Message
+    | Isolated
+    | Reconnected
 )

@@ -60,6 +60,8 @@ static_assert(GOSSIPOD_EVENT_UPDATE == number(Event::Kind::update));
 static_assert(GOSSIPOD_EVENT_REFUTED == number(Event::Kind::refuted));
 static_assert(GOSSIPOD_EVENT_CONFLICT == number(Event::Kind::conflict));
 static_assert(GOSSIPOD_EVENT_MESSAGE == number(Event::Kind::message));
+static_assert(GOSSIPOD_EVENT_ISOLATED == number(Event::Kind::isolated));
+static_assert(GOSSIPOD_EVENT_RECONNECTED == number(Event::Kind::reconnected));
 
 static_assert(GOSSIPOD_CAUSE_UNKNOWN == number(Cause::unknown));
 static_assert(GOSSIPOD_CAUSE_OWN_PROBE == number(Cause::own_probe));

@@ -136,6 +136,11 @@ int32_t gossipod_is_running(const gossipod_node* node) {
   return node->running().is_running() ? 1 : 0;
 }
 
+int32_t gossipod_is_isolated(const gossipod_node* node) {
+  GOSSIPOD_ASSERT(node != nullptr);
+  return node->running().isolated() ? 1 : 0;
+}
+
 void gossipod_node_free(gossipod_node* node) { delete node; }
 
 size_t gossipod_local_address(const gossipod_node* node, char* text, size_t room) {

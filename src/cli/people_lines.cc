@@ -46,8 +46,10 @@ fmt::terminal_color colour_of(Event::Kind kind) {
   switch (kind) {
     case Event::Kind::join:
     case Event::Kind::alive:
+    case Event::Kind::reconnected:
       return good;
     case Event::Kind::dead:
+    case Event::Kind::isolated:
       return bad;
     case Event::Kind::suspect:
     case Event::Kind::refuted:
@@ -151,6 +153,12 @@ std::string PeopleLines::event(const Event& event) const {
     case Event::Kind::conflict:
       rest = fmt::format("{}  also claimed by {}", who, to_string(event.other));
       break;
+    case Event::Kind::isolated:
+      rest = "no other member answers: this node is cut off, or all others have failed";
+      break;
+    case Event::Kind::reconnected:
+      rest = "this node is no longer isolated";
+      break;
     default:
       rest = who + shown_metadata(event.member.metadata) + by;
       rest.erase(rest.find_last_not_of(' ') + 1);
@@ -194,6 +202,7 @@ std::string PeopleLines::stats(const Stats& stats) const {
       "members: {} alive, {} suspect, {} dead, {} left\n",
       stats.health_score, stats.queue_length, stats.streams_open, stats.body, stats.members_alive,
       stats.members_suspect, stats.members_dead, stats.members_left);
+  if (stats.isolated != 0) text += "isolated: no other member answers\n";
   for_each_metric(stats, [&](const Metric& metric) {
     if (metric.kind != Metric::Kind::counter || metric.value == 0) return;
     text += fmt::format("{:<26} {:>12}\n", metric.name, metric.value);

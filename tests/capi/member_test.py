@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """member_test.py EXAMPLES COMMANDS: the C example and the command are members of one cluster."""
 
+import json
 import re
+import signal
 import sys
 import unittest
 from pathlib import Path
@@ -27,6 +29,38 @@ class Member(unittest.TestCase):
         member.program.stdin.close()
         self.assertEqual(0, member.end(), member.lines)
         command.wait_for(r".*leave.*bert.*")
+
+    def test_reports_isolation(self):
+        command = self.started("gossipod", "node", "--name", "anna", "--bind", "127.0.0.1:0")
+        address = command.wait_for(r".*?(127\.0\.0\.1:\d+).*").group(1)
+        member = self.started("member", "bert", "127.0.0.1:0", address)
+        member.wait_for("join anna")
+        command.program.send_signal(signal.SIGSTOP)
+        member.wait_for("isolated bert")
+        command.program.send_signal(signal.SIGCONT)
+        member.wait_for("reconnected bert")
+
+    def test_the_command_reports_isolation(self):
+        command = self.started("gossipod", "node", "--json", "--name", "anna",
+                               "--bind", "127.0.0.1:0")
+
+        def line(kind, pattern=""):
+            return json.loads(command.wait_for(rf'(?=.*"kind":"{kind}").*{pattern}.*').group())
+
+        def expect_gauge(value):
+            print("stats", file=command.program.stdin, flush=True)
+            line("stats", f'"isolated":{value}')
+
+        address = line("ready")["addr"]
+        member = self.started("member", "bert", "127.0.0.1:0", address)
+        line("join", '"node":"bert"')
+        member.program.send_signal(signal.SIGSTOP)
+        isolated = line("isolated")
+        self.assertEqual((isolated["node"], isolated["addr"]), ("anna", address))
+        expect_gauge(1)
+        member.program.send_signal(signal.SIGCONT)
+        self.assertEqual(line("reconnected")["node"], "anna")
+        expect_gauge(0)
 
     def test_says_what_is_wrong(self):
         member = self.started("member", "bert", "nowhere")

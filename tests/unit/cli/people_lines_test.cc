@@ -63,6 +63,18 @@ TEST(PeopleLines, NewsStandInColumns) {
   EXPECT_EQ(rest_of(lines.removed("b", {})), "removed   b\n");
 }
 
+TEST(PeopleLines, Isolation) {
+  const PeopleLines lines{false};
+  EXPECT_EQ(rest_of(lines.event(event_of(Event::Kind::isolated))),
+            "isolated  no other member answers: this node is cut off, or all others have failed\n");
+  EXPECT_EQ(rest_of(lines.event(event_of(Event::Kind::reconnected))),
+            "reconnected  this node is no longer isolated\n");
+  Stats stats;
+  EXPECT_EQ(lines.stats(stats).find("isolated"), std::string::npos);
+  stats.isolated = 1;
+  EXPECT_NE(lines.stats(stats).find("\nisolated: "), std::string::npos);
+}
+
 TEST(PeopleLines, NobodysBytesReachTheTerminal) {
   const PeopleLines lines{false};
   const std::string nasty = "x\x1b[31m\n";
