@@ -50,6 +50,7 @@ std::vector<Reading> readings_of(const Serf& node) {
   add("memberlist.node.instances.suspect", gauge, swim.members_suspect);
   add("memberlist.node.instances.dead", gauge, swim.members_dead);
   add("memberlist.node.instances.left", gauge, swim.members_left);
+  add("gossipod.isolated", gauge, swim.isolated);
   for_each_metric(swim, [&](const Metric& metric) {
     if (metric.kind != Metric::Kind::counter || metric.value == 0) return;
     all.push_back({std::string{"gossipod."}.append(metric.name), counter, metric.value});

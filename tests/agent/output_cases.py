@@ -94,3 +94,4 @@ class Output(unittest.TestCase):
                                    r".*^serf-agent.serf.events.x_1_c_y:1.000000\|c$")
                 self.assertEqual(text.count("serf-agent.serf.member.join:1.000000|c\n"), 1)
                 self.assertIn(f"serf-agent.{os.uname().nodename}.memberlist.health.score:", text)
+                self.assertIn(f"serf-agent.{os.uname().nodename}.gossipod.isolated:0", text)

@@ -88,6 +88,43 @@ class Blindness(HttpCase):
         others.join({"c": {}})
         self.assert_sees(a)
 
+    @contextlib.contextmanager
+    def isolate(self, names):
+        """Stops all peers of a new agent and checks what it reports until they resume."""
+        a = self.agent("a")
+        others = [self.agent(name, "-join", a.address) for name in names]
+        for each in others:
+            a.wait_for_member(each.name)
+        stream = self.enterContext(a.events("?kind=isolated&kind=reconnected"))
+        since = a.get("/v1/members/a")["since"]
+
+        def expect(kind, isolated):
+            event = stream.next()
+            self.assert_has(event.data, kind=kind, node="a", addr=a.address)
+            self.assertNotIn("member", event.data)
+            self.assertIs(a.get("/v1/self")["isolated"], isolated)
+            self.assertEqual(samples(scrape(a))["gossipod_isolated"], int(isolated))
+            self.assert_has(a.get("/v1/members/a"), state="alive", since=since)
+
+        for each in others:
+            each.signal(signal.SIGSTOP)
+        try:
+            expect("isolated", True)
+            yield a
+        finally:
+            for each in others:
+                each.signal(signal.SIGCONT)
+        expect("reconnected", False)
+        a.wait_for_answer("/readyz")
+
+    def test_while_isolated_from_three(self):
+        with self.isolate("bcd") as a:
+            self.assert_blind(a)
+
+    def test_not_while_isolated_from_two(self):
+        with self.isolate("bc") as a:
+            self.assert_sees(a)
+
     def test_not_when_two_have_failed(self):
         a = self.agent("a")
         others = self.stand_ins(a, {"b": {}, "c": {}})

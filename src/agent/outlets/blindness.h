@@ -38,12 +38,13 @@ class Blindness {
     lost_ = lost;
   }
 
-  // Who is cut off gives the others up one by one, and each of those lists would be wrong.
-  void on_cut_off(Time now) {
+  // The node's isolation events. An isolated node declares the others dead one by one, and each of
+  // those lists would be wrong.
+  void on_isolated(Time now) {
     const bool many = alive_ > 0 && std::min(most_alive_, alive_ + lost_) >= too_many;
     if (many && !std::exchange(cut_off_, true)) until_ = now + longest_;
   }
-  void on_heard() {
+  void on_reconnected() {
     if (std::exchange(cut_off_, false) && alive_ > 0) until_.reset();
   }
 

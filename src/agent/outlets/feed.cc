@@ -36,21 +36,23 @@ void Feed::take_notices() {
     if (notice.id == Fact::Id::serf_rejoining) {
       may_be_alone_ = false;
       blindness_.expect_others(std::chrono::steady_clock::now());
-    } else if (notice.id == Fact::Id::isolated) {
-      blindness_.on_cut_off(std::chrono::steady_clock::now());
-    } else if (notice.id == Fact::Id::probe_answered) {
-      blindness_.on_heard();
+      follow_blindness();
     } else {
       tracker_.on_notice(std::move(notice));
-      continue;
     }
-    follow_blindness();
   }
 }
 
 void Feed::on_event(const Event& event, EventLog::Time happened) {
   take_notices();
   happened_ = happened;
+  if (event.kind == Event::Kind::isolated) {
+    blindness_.on_isolated(std::chrono::steady_clock::now());
+    follow_blindness();
+  } else if (event.kind == Event::Kind::reconnected) {
+    blindness_.on_reconnected();
+    follow_blindness();
+  }
   tracker_.on_event(event);
 }
 

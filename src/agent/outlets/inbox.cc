@@ -34,6 +34,12 @@ std::optional<Step::Kind> step_of(const Fact& fact) {
   return state == MemberState::dead ? Step::Kind::dead : Step::Kind::leave;
 }
 
+// Of those that are no steps.
+bool is_wanted(const Fact& fact) {
+  return fact.id == Fact::Id::serf_status || fact.id == Fact::Id::serf_rejoining ||
+         fact.id == Fact::Id::late_turn;
+}
+
 }  // namespace
 
 std::vector<Notice> Inbox::take() {
@@ -46,17 +52,6 @@ std::chrono::steady_clock::time_point Inbox::steady_time(TimePoint time) const {
 }
 
 Fact::Level Inbox::level() const noexcept { return std::min(next_->level(), Fact::Level::debug); }
-
-// Of those that are no steps.
-bool Inbox::is_wanted(const Fact& fact) {
-  if (fact.id == Fact::Id::probe_answered) return std::exchange(cut_off_, false);
-  if (fact.id == Fact::Id::isolated && fact.number("silence") == 1) {
-    cut_off_ = true;
-    return true;
-  }
-  return fact.id == Fact::Id::serf_status || fact.id == Fact::Id::serf_rejoining ||
-         fact.id == Fact::Id::late_turn;
-}
 
 void Inbox::on_fact(const Fact& fact) noexcept {
   next_->on_fact(fact);

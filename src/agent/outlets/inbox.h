@@ -38,12 +38,9 @@ class Inbox final : public Observer {
   void on_fact(const Fact& fact) noexcept override;
 
  private:
-  bool is_wanted(const Fact& fact);
-
   std::shared_ptr<Observer> next_;
   std::function<void()> wake_;
   std::uint32_t health_score_ = 0;
-  bool cut_off_ = false;
   std::atomic<Duration> clock_offset_{Duration::max()};
   std::mutex mutex_;
   std::vector<Notice> waiting_;

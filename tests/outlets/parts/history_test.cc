@@ -190,11 +190,11 @@ TEST(Blind, FromTheMomentOfBeingCutOffUntilSomebodyAnswers) {
   Blindness blindness{10min};
   blindness.on_members(t, 3, 0, false);
   blindness.on_members(t, 2, 1, false);
-  blindness.on_cut_off(t);
-  blindness.on_cut_off(t + 1min);
+  blindness.on_isolated(t);
+  blindness.on_isolated(t + 1min);
   blindness.on_members(t + 2min, 1, 2, false);
   EXPECT_EQ(blindness.until(t + 2min), t + 10min);
-  blindness.on_heard();
+  blindness.on_reconnected();
   EXPECT_FALSE(blindness.until(t + 2min));
 }
 

@@ -18,7 +18,7 @@ namespace {
 
 constexpr auto event_kinds = std::to_array<std::string_view>(
     {"join", "leave", "dead", "suspect", "alive", "update", "refuted", "conflict", "message",
-     "leaving", "reap", "user", "reset"});
+     "isolated", "reconnected", "leaving", "reap", "user", "reset"});
 
 // All that queries can say; the router has seen to it that the names fit the path.
 struct Parameters {
@@ -92,6 +92,7 @@ void get_self(const Call& call) {
   json["version"] = GOSSIPOD_VERSION_TEXT;
   json["body"] = stats.body;
   json["health_score"] = stats.health_score;
+  json["isolated"] = stats.isolated != 0;
   json["blind"] = context.directory.blind();
   json["leaving"] = context.leaving.load();
   json["label"] = context.config.label;

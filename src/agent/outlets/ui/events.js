@@ -35,6 +35,8 @@ function sentence(line) {
     case 'reap': return ['left', say`${who} is forgotten`];
     case 'conflict': return ['suspect', say`${line.other ?? 'Another'} also claims to be ${who}`];
     case 'refuted': return ['suspect', say`This agent was accused${by}, and contradicted`];
+    case 'isolated': return ['dead', say`This agent is isolated: no other member answers`];
+    case 'reconnected': return ['alive', say`This agent is no longer isolated`];
     case 'user': return ['left', say`User event ${bold(line.name ?? '')}`];
     case 'message': return ['left', say`Message from ${line.from ?? 'a member'}`];
     case 'flap': {
