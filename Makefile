@@ -66,7 +66,7 @@ bench:  ## measure, beside Go memberlist: one table, docs/performance.md (an hou
 	@tools/build.sh bench
 	@python3 bench/run.py --write docs/performance.md
 
-experiments:  ## deaths and bad networks in virtual time: docs/experiments.md (90 minutes on 2 cores)
+experiments:  ## deaths and bad networks in virtual time: docs/experiments.md (45 minutes on 2 cores)
 	@tools/deps.sh test
 	@tools/build.sh experiments experiments
 	@build/experiments/bin/experiments --keep build/experiments/runs.json --write docs/experiments.md

@@ -1,21 +1,38 @@
 #include "catalogue.h"
 
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 
 #include "deaths.h"
 #include "lifeguard.h"
 #include "measures.h"
+#include "stage.h"
+#include "strike.h"
 #include "troubles.h"
 
 namespace gossipod::sim::experiments {
 namespace {
 
+Outcome lost_host_under_loss(const Way& way, std::uint64_t seed) {
+  Stage stage{seed, 20, way};
+  stage.world().set_weather({.loss_per_thousand = 250});
+  Outcome outcome;
+  stage.watch(
+      std::chrono::minutes{5}, [](std::size_t) { return true; }, outcome);
+  strike(stage, {.victims = stage.choose(1), .death = Death::host}, outcome);
+  return outcome;
+}
+
 // What each rule is good for: the others stay on.
 Experiment without() {
   Experiment experiment{
       "without",
-      "Each rule of the detector off in turn: a process is killed, a host is lost, and the part of "
-      "`interval` in which most is removed, packets waiting.",
+      "Each rule of the detector off in turn: a process is killed; a host is lost; a quarter of "
+      "all "
+      "packets is lost for 5 minutes, and then a host; 2 of 20 members are cut off for 10 s in "
+      "every "
+      "20 s; and the part of `interval` in which most is removed, packets waiting.",
       {},
       true};
   std::vector<Way> ways = each_rule_off();
@@ -31,6 +48,14 @@ Experiment without() {
   };
   add({"50 members, killed", {}, deaths(false), 0.2, {all_know({})}}, 200, 10);
   add({"50 members, host lost", {}, deaths(true), 0.2, {all_know({})}}, 200, 10);
+  add({"20 members, 25 % loss", {}, lost_host_under_loss, 0.2, {wrongs({}), all_know({})}}, 50, 3);
+  add({"20 members, 2 flapping",
+       {},
+       flapping_minutes,
+       0.2,
+       {changes_of_the_faulty(),
+        {"removed, of the others", {in_a_run("removed", &Outcome::removed)}, {}, {}}}},
+      10, 2);
   add({"`interval`",
        {},
        hot_interval,

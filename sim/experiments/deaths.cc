@@ -133,8 +133,9 @@ Experiment host() {
 Experiment small() {
   Experiment experiment{
       "small",
-      "Few members die one after another, or all but one at once, until one is left. Whoever is "
-      "alone with a lost host cannot tell whether it is cut off itself, and waits a minute.",
+      "Few members die one after another, or all but one at once, until one is left. The last "
+      "one has no witness: unless a bond to the dead was closed, it waits for the ordinary "
+      "timeout.",
       {}};
   for (std::size_t members = 2; members <= 5; ++members) {
     for (const Death death : {Death::process, Death::host}) {

@@ -68,6 +68,13 @@ std::string runs_of(const Row& row) {
   return text;
 }
 
+std::string cell_of(const Figure& figure, const Column& column) {
+  if (column.by_seed.empty()) return {};
+  std::string text = text_of(figure, column.all);
+  if (figure.scaled_to == 0 || figure.scaled_to == column.all.runs) return text;
+  return text + " (estimate from " + text_of(static_cast<double>(column.all.runs)) + " runs)";
+}
+
 // One line for each figure, one column for each way.
 std::string with_ways_beside(const Table& table) {
   const bool published = any_text(table, &Figure::published);
@@ -90,7 +97,7 @@ std::string with_ways_beside(const Table& table) {
       if (published) cells.push_back(figure.published);
       if (modelled) cells.push_back(figure.modelled);
       for (const Column& column : row.columns) {
-        cells.push_back(column.by_seed.empty() ? "" : text_of(figure, column.all));
+        cells.push_back(cell_of(figure, column));
       }
       cells.push_back(goal_of(row, figure));
       cells.push_back(is_first ? runs_of(row) : "");
@@ -163,11 +170,12 @@ std::string document_of(const std::vector<Table>& tables, const Wanted& wanted,
       "# Experiments\n\n"
       "Whole clusters in virtual time, with the code that runs in production. Written by `" +
       command +
-      "`; do not edit it. `make experiments` writes all of it, in up to 90 minutes on two "
+      "`; do not edit it. `make experiments` writes all of it, in up to 45 minutes on two "
       "cores.\n\n"
       "* **memberlist's way**: our code with all rules off that memberlist does not have.\n"
       "* **published**: by the authors of a paper; **modelled**: by a prototype, before this was "
       "built.\n"
+      "* **estimate from N runs**: the total of N runs, scaled to the number that the paper has.\n"
       "* **at most**: the goal of gossipod's column.\n"
       "* **runs**: of both columns, with the seeds from " +
       std::to_string(wanted.first) +

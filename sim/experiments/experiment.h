@@ -27,6 +27,8 @@ struct Figure {
   std::vector<Measure> measures;
   std::string published;  // by others, if anybody has
   std::string modelled;   // by a prototype, or by theory
+  // Its totals are scaled from the runs that were made to this many. 0: they are not.
+  std::uint64_t scaled_to = 0;
   bool no_later = false;  // the first number is to be no larger than that of the first way
 };
 

@@ -21,7 +21,7 @@ constexpr std::array<std::size_t, 9> blocked_at_once{1, 4, 8, 12, 16, 20, 24, 28
 constexpr std::array<int, 6> anomalies_ms{128, 512, 2048, 8192, 16'384, 32'768};
 constexpr std::array<int, 8> pauses_ms{1, 4, 16, 64, 256, 1024, 4096, 16'384};
 constexpr std::size_t grid = blocked_at_once.size() * anomalies_ms.size() * pauses_ms.size();
-constexpr double runs_published = 4320;  // ten times the grid
+constexpr std::uint64_t runs_published = 4320;  // ten times the grid
 constexpr Duration whole = seconds{120};
 
 enum class Block : std::uint8_t { loops, packets, process };
@@ -232,7 +232,8 @@ Way lifeguard(const Multipliers& both) {
 // --- Figures
 
 double in_all(std::uint64_t count, const Outcome& outcome) {
-  return static_cast<double>(count) * runs_published / static_cast<double>(outcome.runs);
+  return static_cast<double>(count) * static_cast<double>(runs_published) /
+         static_cast<double>(outcome.runs);
 }
 
 Figure false_positives(std::string published, std::string modelled) {
@@ -241,7 +242,8 @@ Figure false_positives(std::string published, std::string modelled) {
       {{"FP", [](const Outcome& outcome) { return in_all(outcome.removed, outcome); }, 50},
        {"FP−", [](const Outcome& outcome) { return in_all(outcome.removed_by_well, outcome); }, 5}},
       std::move(published),
-      std::move(modelled)};
+      std::move(modelled),
+      runs_published};
 }
 
 Figure sent(std::string published) {
@@ -255,11 +257,12 @@ Figure sent(std::string published) {
             },
             146.1}},
           std::move(published),
-          {}};
+          {},
+          runs_published};
 }
 
 Figure by_blocked(std::string published) {
-  Figure figure{"FP by members blocked", {}, std::move(published), {}};
+  Figure figure{"FP by members blocked", {}, std::move(published), {}, runs_published};
   for (const std::size_t blocked : {8u, 16u, 24u, 32u}) {
     figure.measures.push_back({std::to_string(blocked),
                                [blocked](const Outcome& outcome) {
@@ -311,7 +314,10 @@ Experiment interval() {
       "Lifeguard's experiment: C of 128 members are blocked for D, free for I, and so on for two "
       "minutes; C from 1 to 32, D from 0.1 to 33 s, I from 1 ms to 16 s. FP is how often a member "
       "was told that one had failed that was never blocked, FP− how often that was a member never "
-      "blocked itself; both, and what is sent, for 4,320 runs. Blocked is, as in the paper, each "
+      "blocked itself; both, and what is sent, scaled to the paper's 4,320 runs: ten of each of "
+      "the "
+      "432 points of its grid. Our column of the Lifeguard row visits each point once. Blocked is, "
+      "as in the paper, each "
       "loop at its next send or receive; where packets wait, timers go on, and so each interval "
       "has a probe that fails.",
       {}};
@@ -332,7 +338,7 @@ Experiment interval() {
     if (is_first) figures.push_back(by_blocked("11,290 / 34,510 / 58,970 / 81,680"));
     if (is_last) figures.push_back(by_blocked("110 / 573 / 842 / 1,197"));
     add(each.name, lifeguard(each.parts), is_first || is_last ? grid / 6 : grid / 16,
-        is_last ? grid / 8 : 0, 4, Block::loops, std::move(figures));
+        is_last ? grid : 0, 4, Block::loops, std::move(figures));
   }
   const Way last = lifeguard(table.back());
   add("Lifeguard, packets wait", last, grid / 16, grid / 8, 4, Block::packets,

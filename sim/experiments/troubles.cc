@@ -183,6 +183,26 @@ Outcome lossy_minutes(const Way& way, std::uint64_t seed, std::size_t members,
   return outcome;
 }
 
+Outcome flapping_minutes(const Way& way, std::uint64_t seed) {
+  constexpr std::size_t members = 20;
+  Stage stage{seed, members, way};
+  const std::vector<std::size_t> bad = stage.choose(2);
+  const auto is_well = all_but(members, bad);
+  Outcome outcome;
+  for (int cycle = 0; cycle < 15; ++cycle) {
+    for (const std::size_t member : bad) {
+      stage.world().loop().set_group(World::endpoint_of(member),
+                                     static_cast<std::uint32_t>(1 + member));
+    }
+    stage.watch(seconds{10}, is_well, outcome);
+    stage.world().heal();
+    stage.watch(seconds{10}, is_well, outcome);
+  }
+  return outcome;
+}
+
+Figure changes_of_the_faulty() { return changes({}); }
+
 Experiment loss() {
   Experiment experiment{
       "loss", "That share of all datagrams is lost for 10 minutes. Everybody is well.", {}};

@@ -81,9 +81,9 @@ void Claims::expire_suspicions(TimePoint now) {
     }
     const bool others_agree =
         outcome.witnessed || outcome.confirmations > 0 || outcome.accuser->name() != self()->name();
-    const bool connected = context_.isolation.is_connected(now);
-    context_.lost_in_silence = table_[*member].local && !connected;
-    bury(now, *member, Evidence::silence, others_agree && connected);
+    const Row& row = table_[*member];
+    context_.lost_in_silence = row.local && !context_.isolation.answered_since(row.changed);
+    bury(now, *member, Evidence::silence, others_agree && context_.isolation.is_connected(now));
   }
 }
 

@@ -158,6 +158,29 @@ TEST_F(BondsTest, TheirEndBeginsACheck) {
   EXPECT_EQ(names(), next_two('i'));
 }
 
+// A firewall can reset a bond and refuse connections, but only the peer's kernel closes it in
+// order.
+TEST_F(BondsTest, OnlyAnOrderlyCloseMakesRefusalsCountWithoutAWitness) {
+  meet(2);
+  const Error reset{Errc::connection_failed, {}, "connection reset by peer"};
+  for (const bool orderly : {false, true}) {
+    pass(5s);
+    ASSERT_EQ(held.size(), 1u);
+    const StreamId bond{held.begin()->first};
+    held.clear();
+    bench.node.on_stream_closed(bench.now, bond, orderly ? nullptr : &reset);
+    for (const TimePoint end = bench.now + (orderly ? 350ms : 2s); bench.now < end;
+         bench.pass(5ms)) {
+      for (const StreamOrder& order : bench.streams()) {
+        if (order.kind != StreamOrder::Kind::open) continue;
+        bench.node.on_stream_refused(bench.now, order.stream);
+        bench.node.on_stream_closed(bench.now, order.stream, &reset);
+      }
+    }
+    EXPECT_EQ(bench.belief("b"), orderly ? "dead/1" : "suspect/1");
+  }
+}
+
 TEST_F(BondsTest, WhoHasNoRoomIsAskedAgainInAMinute) {
   meet(3);
   bench.let_compare(2);

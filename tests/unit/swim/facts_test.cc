@@ -131,11 +131,13 @@ TEST_F(FactsTest, ASuspicionThatEndsSaysWhetherEnoughAgreed) {
 
 TEST_F(FactsTest, WhatWeAreAccusedOf) {
   bench.hear_suspect("a", 1, "b");
-  expect("warning refuted incarnation=2 by=b", "refutations 1");
+  expect("debug health_changed score=1; warning refuted incarnation=2 by=b", "refutations 1");
   bench.hear_dead("a", 3, "stranger");
-  expect("warning refuted incarnation=4 by=stranger", "refutations 1");
+  expect("debug health_changed score=2; warning refuted incarnation=4 by=stranger",
+         "refutations 1");
   bench.hear_alive("a", 1, 6);
-  expect("warning refuted incarnation=7 by=a", "claims_alive 1, refutations 1");
+  expect("debug health_changed score=3; warning refuted incarnation=7 by=a",
+         "claims_alive 1, refutations 1");
   bench.hear_alive("a", 1, 7);
   expect("", "claims_stale 1");
   bench.hear_alive("a", 1, 6);

@@ -87,6 +87,20 @@ TEST_F(SuspicionsTest, OurOwnAbsenceDoesNotCount) {
   EXPECT_EQ(suspicions.next_deadline(), start + 10s + 1250ms);
 }
 
+TEST_F(SuspicionsTest, OfSeveralStallsOnlyTheLongestCounts) {
+  suspicions.begin(MemberIndex{1}, who("a"), course, start);
+  for (const Duration stall : {700ms, 700ms, 900ms, 700ms}) suspicions.delay(stall);
+  EXPECT_EQ(suspicions.next_deadline(), start + 2900ms);
+}
+
+TEST_F(SuspicionsTest, AnotherCourseNeverEndsItLater) {
+  const std::uint32_t slot = suspicions.begin(MemberIndex{1}, who("a"), course, start);
+  suspicions.change(slot, {.low = 5s, .high = 30s, .wanted = 3}, start + 1s, start + 1s);
+  EXPECT_EQ(suspicions.next_deadline(), start + 2s);
+  suspicions.change(slot, {.low = 250ms, .high = 1500ms, .wanted = 3}, start, start + 1s);
+  EXPECT_EQ(suspicions.next_deadline(), start + 1500ms);
+}
+
 TEST_F(SuspicionsTest, ManyAtOnceEndInTheirOrder) {
   for (std::uint32_t i = 0; i < 100; ++i) {
     suspicions.begin(MemberIndex{i}, who("a"),

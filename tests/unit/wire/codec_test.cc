@@ -70,6 +70,22 @@ TEST(Codec, RefusalsAndKeptStreams) {
   EXPECT_EQ(read.refused, 1);
 }
 
+TEST(Codec, UptimeIsAskedForAndAnswered) {
+  const Octets ping = octets("00 83 a4 'Node' a1 'b' a5 'SeqNo' 07 a6 'Uptime' 01");
+  EXPECT_EQ(encoded(Ping{.sequence = SequenceNumber{7}, .node = "b", .uptime = 1}), ping);
+  Ping asked;
+  Reader ping_in{Bytes{ping}.subspan(1)};
+  ASSERT_TRUE(decode(ping_in, asked));
+  EXPECT_EQ(asked.uptime, 1);
+
+  const Octets ack = octets("02 83 a7 'Payload' c0 a5 'SeqNo' 07 a6 'Uptime' d1 1388");
+  EXPECT_EQ(encoded(Ack{.sequence = SequenceNumber{7}, .uptime = 5000}), ack);
+  Ack answered;
+  Reader ack_in{Bytes{ack}.subspan(1)};
+  ASSERT_TRUE(decode(ack_in, answered));
+  EXPECT_EQ(answered.uptime, 5000);
+}
+
 TEST(Codec, DecodingStartsFromNothing) {
   Alive message = sample();
   const Octets empty = octets("80");

@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 
 // a, which has found out that b does not answer, and c, d, e, which it asks for help. All are of
 // this release.
-class ChecksTest : public testing::Test {
+class DetectorTest : public testing::Test {
  protected:
   static Config checking() {
     Config config;
@@ -52,6 +52,7 @@ class ChecksTest : public testing::Test {
     for (const auto& packet : bench.sent()) {
       const auto* ping = packet->first<wire::Ping>();
       const auto* request = packet->first<wire::IndirectPing>();
+      deaths_sent += packet->first<wire::Dead>() != nullptr ? 1 : 0;
       if (ping != nullptr && packet->to != endpoint_of(2)) {
         const auto same = bench.digest();
         const Bytes digest = packet->to == endpoint_of(slow) ? Bytes{} : Bytes{same};
@@ -75,10 +76,11 @@ class ChecksTest : public testing::Test {
   [[nodiscard]] std::uint64_t count(Counter counter) const { return bench.counters[counter]; }
 
   MachineBench bench{checking()};
+  int deaths_sent = 0;
   std::uint8_t slow = 0;  // of memberlist, and so it says nothing yet
 };
 
-TEST_F(ChecksTest, WhoIsRefusedToAllIsAccusedAndDeadAfterTheTimeToContradict) {
+TEST_F(DetectorTest, WhoIsRefusedToAllIsAccusedAndDeadAfterTheTimeToContradict) {
   meet();
   find_out(Others::refuse, true);
   pass(90ms, Others::refuse, true);
@@ -92,7 +94,7 @@ TEST_F(ChecksTest, WhoIsRefusedToAllIsAccusedAndDeadAfterTheTimeToContradict) {
   EXPECT_EQ(count(Counter::refusals), 1u);
 }
 
-TEST_F(ChecksTest, TheEventSaysHowItWasKnown) {
+TEST_F(DetectorTest, TheEventSaysHowItWasKnown) {
   meet();
   find_out(Others::refuse, true);
   pass(400ms, Others::refuse, true);
@@ -103,7 +105,7 @@ TEST_F(ChecksTest, TheEventSaysHowItWasKnown) {
   EXPECT_EQ(died->cause, Cause::suspicion);
 }
 
-TEST_F(ChecksTest, WhoContradictsIsNotJudgedByRefusalsForAWhile) {
+TEST_F(DetectorTest, WhoContradictsIsNotJudgedByRefusalsForAWhile) {
   meet();
   find_out(Others::refuse, true);
   pass(150ms, Others::refuse, true);
@@ -114,23 +116,43 @@ TEST_F(ChecksTest, WhoContradictsIsNotJudgedByRefusalsForAWhile) {
   EXPECT_NE(bench.belief("b").substr(0, 4), "dead");
 }
 
-TEST_F(ChecksTest, OneWhoseBondStandsSavesIt) {
+// The bond may be half-open, so it only rules out the verdict by refusals.
+TEST_F(DetectorTest, AnOpenBondLeavesTheVerdictToTheSuspicionTimeout) {
   meet();
   find_out(Others::veto, true);
-  pass(1s, Others::veto, true);
-  EXPECT_EQ(bench.story(), "");
+  pass(3s, Others::veto, true);
+  EXPECT_EQ(bench.story(), "suspect b");
   EXPECT_GE(count(Counter::vetoes), 1u);
-  EXPECT_GE(count(Counter::pardons), 1u);
+  bench.hear_suspect("b", 1, "c");
+  bench.hear_suspect("b", 1, "d");
+  pass(1s, Others::veto, true);
+  EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
-TEST_F(ChecksTest, ARefusalThatOnlyWeSeeIsNoProof) {
+TEST_F(DetectorTest, ARefusalThatOnlyWeSeeIsNoProof) {
   meet();
   find_out(Others::silent, true);
-  pass(450ms, Others::silent, true);
-  EXPECT_NE(bench.belief("b").substr(0, 4), "dead");
+  pass(20s, Others::silent, true);
+  EXPECT_EQ(bench.belief("b"), "suspect/1");
+  EXPECT_EQ(count(Counter::refusals), 0u);
 }
 
-TEST_F(ChecksTest, ASilentHostIsSuspectedByWhoHasAskedItself) {
+TEST_F(DetectorTest, AVerdictWithoutAWitnessIsNotGossipedAsADeath) {
+  meet();
+  find_out(Others::silent, true);
+  pass(26s, Others::silent, true);
+  EXPECT_EQ(bench.belief("b"), "dead/1");
+  EXPECT_EQ(deaths_sent, 0);
+}
+
+TEST_F(DetectorTest, AVerdictWithAWitnessIsGossiped) {
+  meet();
+  find_out(Others::nack, false);
+  pass(26s, Others::nack, false);
+  EXPECT_GT(deaths_sent, 0);
+}
+
+TEST_F(DetectorTest, ASilentHostIsSuspectedByWhoHasAskedItself) {
   meet();
   find_out(Others::nack, false);
   EXPECT_EQ(bench.story(), "");
@@ -144,21 +166,7 @@ TEST_F(ChecksTest, ASilentHostIsSuspectedByWhoHasAskedItself) {
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
-TEST_F(ChecksTest, WhereNobodyAnswersNobodyIsAccused) {
-  meet();
-  for (int i = 0; i < 400; ++i) {
-    bench.sent();  // and nobody hears it
-    for (const StreamOrder& order : bench.streams()) {
-      if (order.kind != StreamOrder::Kind::open) continue;
-      const Error failed{Errc::timed_out, {}, "failed"};
-      bench.node.on_stream_closed(bench.now, order.stream, &failed);
-    }
-    bench.pass(100ms);
-  }
-  EXPECT_EQ(bench.story(), "");
-}
-
-TEST_F(ChecksTest, AnAnswerEndsItUnheard) {
+TEST_F(DetectorTest, AnAnswerEndsItUnheard) {
   meet();
   find_out(Others::nack, false);
   for (const auto& packet : bench.sent()) {
@@ -170,7 +178,7 @@ TEST_F(ChecksTest, AnAnswerEndsItUnheard) {
   EXPECT_EQ(bench.story(), "");
 }
 
-TEST_F(ChecksTest, AHelperOfMemberlistHoldsNobodyUp) {
+TEST_F(DetectorTest, AHelperOfMemberlistHoldsNobodyUp) {
   slow = 5;
   meet();
   bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(slow));
@@ -180,7 +188,7 @@ TEST_F(ChecksTest, AHelperOfMemberlistHoldsNobodyUp) {
 }
 
 // Its release may take longer to answer: it is judged no harder than by its own kind.
-TEST_F(ChecksTest, MembersOfMemberlistGetMoreTime) {
+TEST_F(DetectorTest, MembersOfMemberlistGetMoreTime) {
   meet(false);
   find_out(Others::refuse, true);
   pass(1900ms, Others::refuse, true);
@@ -190,7 +198,7 @@ TEST_F(ChecksTest, MembersOfMemberlistGetMoreTime) {
 }
 
 // With nothing to gossip its tick lies in the past; what we learn by a stream is no late turn.
-TEST_F(ChecksTest, ARefusalAfterALongQuietIsNoLateTurn) {
+TEST_F(DetectorTest, ARefusalAfterALongQuietIsNoLateTurn) {
   meet();
   for (int i = 0; i < 100; ++i) {
     for (const auto& packet : bench.sent()) {

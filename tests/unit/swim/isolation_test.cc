@@ -1,0 +1,160 @@
+// A node that nobody answers: what it tells the application, and what it keeps from other members.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+
+#include "unit/swim/machine_bench.h"
+#include "wire/stream_reader.h"
+
+namespace gossipod::swim::test {
+namespace {
+
+using namespace std::chrono_literals;
+
+class IsolationTest : public testing::Test {
+ protected:
+  static Config defaults() {
+    Config config;
+    config.name = "a";
+    return config;
+  }
+  // The others answer for a while, and then no more.
+  static void meet(MachineBench& bench, std::uint8_t others) {
+    for (std::uint8_t i = 2; i < 2 + others; ++i) bench.hear_alive("m" + std::to_string(i), i, 1);
+    bench.live(10s);
+    bench.story();
+  }
+  static Stats stats(const MachineBench& bench) {
+    Stats stats;
+    bench.node.fill(stats);
+    return stats;
+  }
+  static std::ptrdiff_t count(MachineBench& bench, Event::Kind kind) {
+    bench.collect();
+    return std::ranges::count(bench.events, kind, &Event::kind);
+  }
+};
+
+TEST_F(IsolationTest, IsReportedWithinFourIntervalsAndWhenItEnds) {
+  for (const int others : {1, 2, 5, 40}) {
+    SCOPED_TRACE(others);
+    Config config = defaults();
+    config.suspicious_timeout = 20s;
+    MachineBench bench{config};
+    meet(bench, static_cast<std::uint8_t>(others));
+    bench.pass(2900ms);
+    EXPECT_EQ(stats(bench).isolated, 0u);
+    bench.pass(1100ms);
+    EXPECT_EQ(stats(bench).isolated, 1u);
+    bench.pass(4s);
+    EXPECT_EQ(stats(bench).members_alive, 1u);
+    EXPECT_EQ(count(bench, Event::Kind::isolated), 1);
+
+    bench.sent();
+    bench.live(1100ms);
+    EXPECT_EQ(stats(bench).isolated, 0u);
+    EXPECT_EQ(stats(bench).members_suspect, 0u);
+    EXPECT_EQ(count(bench, Event::Kind::reconnected), 1);
+  }
+}
+
+TEST_F(IsolationTest, MessagesFromOthersDoNotEndIt) {
+  MachineBench bench{defaults()};
+  meet(bench, 2);
+  for (int i = 0; i < 9; ++i) {
+    bench.pass(1s);
+    bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(2));
+  }
+  EXPECT_EQ(stats(bench).isolated, 1u);
+  EXPECT_EQ(stats(bench).members_dead, 2u);
+}
+
+TEST_F(IsolationTest, ItsSuspicionsAndVerdictsAreNotGossiped) {
+  MachineBench bench{defaults()};
+  meet(bench, 5);
+  bench.pass(20s);
+  EXPECT_EQ(stats(bench).members_suspect, 5u);
+  for (const auto& packet : bench.sent()) EXPECT_EQ(packet->first<wire::Suspect>(), nullptr);
+  bench.pass(12s);
+  EXPECT_EQ(stats(bench).members_dead, 5u);
+  for (const auto& packet : bench.sent()) EXPECT_EQ(packet->first<wire::Dead>(), nullptr);
+}
+
+TEST_F(IsolationTest, ItsSuspectsAreAliveInAPushPull) {
+  MachineBench bench{defaults()};
+  meet(bench, 5);
+  bench.pass(6s);
+  ASSERT_EQ(stats(bench).members_suspect, 5u);
+  bench.streams();
+  bench.node.on_stream_message(bench.now, StreamId{1 | StreamId::incoming_bit}, endpoint_of(2),
+                               wire::PushPull{});
+  const auto orders = bench.streams();
+  wire::StreamReader reader;
+  ASSERT_EQ(reader.read(*orders.at(0).bytes), wire::StreamReader::Status::message);
+  wire::Records records{std::get<wire::PushPull>(reader.message())};
+  int alive = 0;
+  while (const auto record = records.next()) alive += record->state == 0 ? 1 : 0;
+  EXPECT_EQ(alive, 6);
+}
+
+TEST_F(IsolationTest, ALostMemberThatAnswersIsJoinedAtOnce) {
+  MachineBench bench{defaults()};
+  meet(bench, 1);
+  bench.pass(10min);
+  ASSERT_EQ(bench.belief("m2"), "none");
+  EXPECT_EQ(stats(bench).isolated, 1u);
+  bench.sent();
+  const auto before = bench.counters[Counter::push_pulls];
+  bench.live(1s);
+  EXPECT_EQ(bench.counters[Counter::push_pulls], before + 1);
+}
+
+TEST_F(IsolationTest, ItEndsWhenNobodyIsExpectedAnyMore) {
+  MachineBench bench{defaults()};
+  meet(bench, 1);
+  bench.pass(10s);
+  EXPECT_EQ(bench.story(), "suspect m2, isolated a, dead m2");
+  bench.node.remove(bench.now, 0, "m2");
+  EXPECT_EQ(bench.story(), "reconnected a");
+}
+
+TEST_F(IsolationTest, ItIsReportedEvenIfTheLastVerdictComesFirst) {
+  Config config = defaults();
+  config.suspicious_timeout = 500ms;
+  MachineBench bench{config};
+  meet(bench, 1);
+  bench.pass(4s);
+  EXPECT_EQ(bench.story(), "suspect m2, dead m2, isolated a");
+}
+
+TEST_F(IsolationTest, ANodeWhoseOthersHaveLeftIsOnlyAlone) {
+  MachineBench bench{defaults()};
+  meet(bench, 1);
+  bench.hear_dead("m2", 1, "m2");
+  bench.pass(1min);
+  EXPECT_EQ(bench.story(), "leave m2");
+}
+
+TEST_F(IsolationTest, OurOwnStallIsNoIsolation) {
+  MachineBench bench{defaults()};
+  meet(bench, 3);
+  bench.now += 1min;
+  bench.node.on_deadline(bench.now);
+  bench.live(5s);
+  EXPECT_EQ(bench.story(), "");
+}
+
+TEST_F(IsolationTest, WithoutSelfDoubtVerdictsAreGossipedAsMemberlistDoes) {
+  Config config = defaults();
+  config.self_doubt = false;
+  MachineBench bench{config};
+  meet(bench, 2);
+  bench.pass(20s);
+  EXPECT_EQ(count(bench, Event::Kind::isolated), 0);
+  EXPECT_TRUE(std::ranges::any_of(
+      bench.sent(), [](const auto& packet) { return packet->template first<wire::Dead>(); }));
+}
+
+}  // namespace
+}  // namespace gossipod::swim::test

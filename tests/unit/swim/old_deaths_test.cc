@@ -1,0 +1,85 @@
+// Reports of a death that arrive long after it, because a member was paused meanwhile.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "unit/swim/machine_bench.h"
+
+namespace gossipod::swim::test {
+namespace {
+
+using namespace std::chrono_literals;
+
+class OldDeathsTest : public testing::Test {
+ protected:
+  static Config defaults() {
+    Config config;
+    config.name = "a";
+    return config;
+  }
+  void SetUp() override {
+    bench.hear_alive("b", 2, 1);
+    bench.hear_alive("c", 3, 1);
+    bench.hear_alive("d", 4, 1);
+    bench.live(10s);
+    bench.story();
+  }
+  bool gossips_a_death() {
+    return std::ranges::any_of(bench.live(2s), [](const auto& packet) {
+      return packet->template first<wire::Dead>() != nullptr;
+    });
+  }
+  void forget_b_and_meet_it_again() {
+    bench.hear_dead("b", 1, "c");
+    bench.live(70s);
+    ASSERT_EQ(bench.belief("b"), "none");
+    bench.hear_alive("b", 2, 1);
+    bench.story();
+  }
+
+  MachineBench bench{defaults()};
+};
+
+TEST_F(OldDeathsTest, AFreshOneIsPassedOn) {
+  bench.hear_dead("b", 1, "c");
+  EXPECT_TRUE(gossips_a_death());
+}
+
+TEST_F(OldDeathsTest, OneThatWaitedInOurSocketIsNotPassedOn) {
+  bench.now += 40s;
+  bench.hear_dead("b", 1, "c");
+  bench.node.on_deadline(bench.now);
+  EXPECT_EQ(bench.story(), "dead b");
+  EXPECT_FALSE(gossips_a_death());
+}
+
+TEST_F(OldDeathsTest, AMemberThatIsBackDoesNotDieOfItsOldDeathAgain) {
+  forget_b_and_meet_it_again();
+  bench.hear_dead("b", 1, "c");
+  bench.hear_alive("b", 2, 2);
+  EXPECT_EQ(bench.story(), "suspect b, alive b");
+}
+
+TEST_F(OldDeathsTest, ARestartedMemberCanDieAtTheSameIncarnation) {
+  forget_b_and_meet_it_again();
+  bench.pass(100ms);
+  for (const auto& packet : bench.sent()) {
+    const auto* ping = packet->first<wire::Ping>();
+    if (ping == nullptr || ping->uptime == 0) continue;
+    bench.hear(wire::Ack{.sequence = ping->sequence, .uptime = 500}, packet->to);
+  }
+  bench.hear_dead("b", 1, "c");
+  EXPECT_EQ(bench.story(), "dead b");
+}
+
+TEST_F(OldDeathsTest, OurUptimeIsReportedOnlyOnRequest) {
+  for (const bool asked : {false, true}) {
+    bench.sent();
+    bench.hear(
+        wire::Ping{.sequence = SequenceNumber{7}, .uptime = static_cast<std::uint8_t>(asked)});
+    EXPECT_EQ(bench.sent().at(0)->first<wire::Ack>()->uptime, asked ? 10'001 : 0);
+  }
+}
+
+}  // namespace
+}  // namespace gossipod::swim::test
