@@ -282,6 +282,7 @@ inline constexpr auto gauge_table = std::to_array<GaugeRow>({
     // [SECURITY.md](../SECURITY.md).
     {&Stats::primary_key_seals, "primary_key_seals", "seals",
      "packets and frames that we encrypted under the primary key"},
+    {&Stats::isolated, "isolated", "", "1 while no other member answers"},
 });
 
 // Row by row as the enumerators, so that a counter's row is found by its number.
