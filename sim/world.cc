@@ -61,7 +61,7 @@ Endpoint World::endpoint_of(std::size_t member) {
 Config World::config_of(std::size_t member) const {
   ConfigBuilder builder;
   builder.with_name(name_of(member))
-      .with_bind(to_string(endpoint_of(member)))
+      .with_bind(to_string(address_of(member)))
       .with_network_type(options_.network)
       .with_metadata(members_[member].metadata);
   auto config = builder.build();
@@ -135,7 +135,7 @@ swim::Node& World::machine(std::size_t member) {
 }
 
 void World::join(std::size_t member, std::size_t seed) {
-  machine(member).join(now(), 0, {endpoint_of(seed), {}});
+  machine(member).join(now(), 0, {address_of(seed), {}});
   touch(member);
 }
 
@@ -162,7 +162,12 @@ void World::broadcast(std::size_t member, std::string_view data) {
 
 void World::kill(std::size_t member) {
   GOSSIPOD_ASSERT(runs(member));
-  loop_.kill(endpoint_of(member));
+  loop_.kill(address_of(member));
+  members_[member].node.reset();
+}
+
+void World::lose_host(std::size_t member) {
+  loop_.lose_host(address_of(member));
   members_[member].node.reset();
 }
 
@@ -174,7 +179,7 @@ void World::restart(std::size_t member, std::string_view metadata) {
 
 void World::stall(std::size_t member, Duration how_long) {
   members_[member].stalled_until = now() + how_long;
-  loop_.stall(endpoint_of(member), how_long);
+  loop_.stall(address_of(member), how_long);
 }
 
 void World::hold(std::size_t member) { members_[member].node->valve->shut(); }
@@ -191,27 +196,27 @@ void World::release(std::size_t member) {
 }
 
 void World::say(std::size_t member, std::size_t to, Bytes datagram) {
-  const TxDatagram forged{{endpoint_of(to), {}}, datagram};
+  const TxDatagram forged{{address_of(to), {}}, datagram};
   members_[member].node->valve->send({&forged, 1});
 }
 
-void World::cut(std::size_t from, std::size_t to) { loop_.cut(endpoint_of(from), endpoint_of(to)); }
+void World::cut(std::size_t from, std::size_t to) { loop_.cut(address_of(from), address_of(to)); }
 
 void World::deafen(std::size_t member) {
   for (std::size_t other = 0; other < members_.size(); ++other) {
-    if (other != member) loop_.cut_datagrams(endpoint_of(other), endpoint_of(member));
+    if (other != member) loop_.cut_datagrams(address_of(other), address_of(member));
   }
 }
 
 void World::mute(std::size_t member) {
   for (std::size_t other = 0; other < members_.size(); ++other) {
-    if (other != member) loop_.cut_datagrams(endpoint_of(member), endpoint_of(other));
+    if (other != member) loop_.cut_datagrams(address_of(member), address_of(other));
   }
 }
 
 void World::split(std::size_t first_of_second_half) {
   for (std::size_t i = first_of_second_half; i < members_.size(); ++i) {
-    loop_.set_group(endpoint_of(i), 1);
+    loop_.set_group(address_of(i), 1);
   }
 }
 
@@ -278,6 +283,14 @@ std::uint64_t World::counter(std::size_t member, Counter counter) const {
   return members_[member].node->counters[counter];
 }
 
+Stats World::gauges(std::size_t member) const {
+  Running& running = *members_[member].node;
+  Stats stats;
+  running.session->machine().fill(stats);
+  stats.streams_open = running.session->streams();
+  return stats;
+}
+
 void World::on_turn(std::size_t index, TimePoint now) {
   Running& running = *members_[index].node;
   listen(index, now);
@@ -304,6 +317,9 @@ void World::listen(std::size_t index, TimePoint now) {
     heard.incarnation = event->incarnation;
     if (event->other) heard.accuser = event->other->name();
     heard.evidence = event->evidence;
+    const bool about_isolation =
+        event->kind == swim::Event::Kind::isolated || event->kind == swim::Event::Kind::reconnected;
+    if (about_isolation) continue;
 
     // Incarnations only grow, unless the name moved to another address.
     auto& [endpoint, newest] = running.newest[heard.about];

@@ -12,6 +12,7 @@
 #include <gossipod/bytes.h>
 #include <gossipod/config.h>
 #include <gossipod/observer.h>
+#include <gossipod/stats.h>
 #include <gossipod/swim/node.h>
 #include <gossipod/virtual.h>
 
@@ -73,6 +74,12 @@ class World {
   void move(std::size_t member, const Endpoint& to);
   void broadcast(std::size_t member, std::string_view data);
   void kill(std::size_t member);  // gone, without a word
+  // Power loss: its connections stay half-open, and its address is silent until the host boots or
+  // a member starts there.
+  void lose_host(std::size_t member);
+  void boot_host(std::size_t member) { loop_.boot_host(address_of(member)); }
+  // Address reuse: when `member` starts, it binds the address of `previous`.
+  void reuse_address(std::size_t member, std::size_t previous) { members_[member].host = previous; }
   // Comes back as a new process: same name and address, nothing remembered.
   void restart(std::size_t member, std::string_view metadata = {});
   void stall(std::size_t member, Duration how_long);  // alive, but not scheduled
@@ -114,6 +121,7 @@ class World {
   // Deaths told of members that were running, and not stalled, when they were told.
   [[nodiscard]] std::uint64_t false_positives() const { return false_positives_; }
   [[nodiscard]] std::uint64_t counter(std::size_t member, Counter counter) const;
+  [[nodiscard]] Stats gauges(std::size_t member) const;
   [[nodiscard]] std::uint64_t trace_hash() const { return loop_.trace_hash(); }
   [[nodiscard]] TimePoint now() const { return loop_.now(); }
   [[nodiscard]] VirtualLoop& loop() { return loop_; }
@@ -121,6 +129,10 @@ class World {
   [[nodiscard]] swim::Node& machine(std::size_t member);
   [[nodiscard]] static std::string name_of(std::size_t member);
   [[nodiscard]] static Endpoint endpoint_of(std::size_t member);
+  // endpoint_of(member), unless it reuses the address of another member.
+  [[nodiscard]] Endpoint address_of(std::size_t member) const {
+    return endpoint_of(members_[member].host.value_or(member));
+  }
 
  private:
   struct Running;
@@ -129,6 +141,7 @@ class World {
     TimePoint stalled_until{};
     std::uint32_t lives = 0;
     std::string metadata;
+    std::optional<std::size_t> host;  // whose address it reuses
   };
   [[nodiscard]] Config config_of(std::size_t member) const;
   void touch(std::size_t member);

@@ -46,6 +46,20 @@ struct VirtualTally {
   std::uint64_t overflowed = 0;  // the receiver did not keep up: LinkOptions::socket_buffer_bytes
 };
 
+// What a middlebox does with the packets of a TCP connection that it has forgotten.
+enum class VirtualUnknownFlow : std::uint8_t { drop, reset };
+
+// What a proxy does with a connection while no process listens behind it.
+enum class VirtualProxy : std::uint8_t { none, accept_and_close, accept_and_ignore };
+
+// The kept streams (Link::keep) of one link.
+struct VirtualKeptStreams {
+  std::size_t opened = 0;    // working, and opened by this link
+  std::size_t accepted = 0;  // working, and opened by the peer
+  std::size_t stale = 0;     // half-open, or forgotten by a middlebox
+  std::size_t not_kept = 0;  // the link's other streams
+};
+
 class GOSSIPOD_EXPORT VirtualLoop final : public Loop {
  public:
   explicit VirtualLoop(const VirtualOptions& options = {});
@@ -84,21 +98,41 @@ class GOSSIPOD_EXPORT VirtualLoop final : public Loop {
   void cut_both_ways(const Endpoint& one, const Endpoint& other);
   // Datagrams do not get there, streams do: like a firewall that knows TCP only.
   void cut_datagrams(const Endpoint& from, const Endpoint& to);
+  // TCP packets are dropped in that direction; datagrams pass.
+  void cut_streams(const Endpoint& from, const Endpoint& to);
+  // A firewall refuses connections from one to the other. It answers packets of existing ones with
+  // a reset, which only the sender of the packet sees.
+  void reject_streams(const Endpoint& from, const Endpoint& to);
+  // Ends all cuts and rejections in that direction.
   void heal(const Endpoint& from, const Endpoint& to);
   // Only members of the same group reach each other; everybody begins in group 0.
   void set_group(const Endpoint& member, std::uint32_t group);
-  void heal_all();  // no cuts, and all in group 0
+  void heal_all();  // no cuts or rejections, and all in group 0
   // The process stops for that long, like one that was swapped out or got SIGSTOP: it does
   // nothing, while its sockets go on receiving. Then it gets everything at once.
   void stall(const Endpoint& member, Duration span);
   // The process ends without a word: its sockets are gone, its streams are reset, and its sink is
-  // not called any more. Its endpoint is free for another link.
+  // not called any more. Kept streams have no unread data, so they get an orderly close instead.
+  // Its endpoint is free for another link.
   void kill(const Endpoint& member);
+  // Power loss: like kill(), but nothing is sent and nothing is answered, so the peers' connections
+  // stay half-open. TCP keepalive ends the kept ones after at most 40 s.
+  void lose_host(const Endpoint& member);
+  // The lost host is back: it resets its old connections and refuses new ones. Attaching a link to
+  // the endpoint boots the host too.
+  void boot_host(const Endpoint& member);
+  // A middlebox in front of the member forgets all of its current TCP connections.
+  void forget_flows(const Endpoint& member, VirtualUnknownFlow then);
+  // It forgets each connection that has been idle for that long. Zero: never.
+  void set_flow_timeout(const Endpoint& member, Duration idle, VirtualUnknownFlow then);
+  // A proxy in front of the member accepts connections even if the process or its host is gone.
+  void set_proxy(const Endpoint& member, VirtualProxy proxy);
 
   // --- What happened
   // A hash over everything delivered so far, datagrams and streams: when, from whom, to whom, what.
   [[nodiscard]] std::uint64_t trace_hash() const;
   [[nodiscard]] const VirtualTally& tally() const;
+  [[nodiscard]] VirtualKeptStreams kept_streams(const Endpoint& member) const;
 
  private:
   struct Impl;

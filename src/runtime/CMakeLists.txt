@@ -7,8 +7,8 @@ set(sources
   sockets/datagrams.cc sockets/routes.cc
   sockets/socket_link.cc sockets/socket_loop.cc sockets/socket_stream.cc sockets/sockets.cc
   reactor/reactor_link.cc reactor/reactor_loop.cc reactor/reactor_stream.cc
-  virtual/network_conditions.cc virtual/virtual_link.cc virtual/virtual_loop.cc
-  virtual/virtual_network.cc virtual/virtual_stream.cc)
+  virtual/network_conditions.cc virtual/virtual_flow.cc virtual/virtual_link.cc
+  virtual/virtual_loop.cc virtual/virtual_network.cc virtual/virtual_stream.cc)
 if(GOSSIPOD_WITH_ASIO)
   list(APPEND sources reactor/asio_loop.cc)
 endif()

@@ -25,14 +25,26 @@ void NetworkConditions::set_group(const Endpoint& member, std::uint32_t group) {
   }
 }
 
+void NetworkConditions::set_down(const Endpoint& host, bool down) {
+  if (down) {
+    down_.insert(host);
+  } else {
+    down_.erase(host);
+  }
+}
+
 void NetworkConditions::heal(const Endpoint& from, const Endpoint& to) {
   cuts_.erase({from, to});
   datagram_cuts_.erase({from, to});
+  stream_cuts_.erase({from, to});
+  rejections_.erase({from, to});
 }
 
 void NetworkConditions::heal_all() {
   cuts_.clear();
   datagram_cuts_.clear();
+  stream_cuts_.clear();
+  rejections_.clear();
   groups_.clear();
 }
 
@@ -43,6 +55,20 @@ bool NetworkConditions::passes(const Endpoint& from, const Endpoint& to) const {
 
 bool NetworkConditions::passes_datagrams(const Endpoint& from, const Endpoint& to) const {
   return passes(from, to) && (datagram_cuts_.empty() || !datagram_cuts_.contains({from, to}));
+}
+
+bool NetworkConditions::passes_streams(const Endpoint& from, const Endpoint& to) const {
+  return passes(from, to) && (stream_cuts_.empty() || !stream_cuts_.contains({from, to}));
+}
+
+NetworkConditions::FlowTimeout NetworkConditions::flow_timeout(const Endpoint& host) const {
+  const auto found = timeouts_.find(host);
+  return found == timeouts_.end() ? FlowTimeout{} : found->second;
+}
+
+VirtualProxy NetworkConditions::proxy(const Endpoint& host) const {
+  const auto found = proxies_.find(host);
+  return found == proxies_.end() ? VirtualProxy::none : found->second;
 }
 
 std::uint32_t NetworkConditions::group(const Endpoint& member) const {

@@ -21,6 +21,11 @@ namespace gossipod::runtime {
 
 class NetworkConditions {
  public:
+  struct FlowTimeout {
+    Duration idle{};  // zero: none
+    VirtualUnknownFlow then = VirtualUnknownFlow::drop;
+  };
+
   NetworkConditions(std::uint64_t seed, const VirtualConditions& conditions) : rng_{seed} {
     set_conditions(conditions);
   }
@@ -30,6 +35,11 @@ class NetworkConditions {
   void cut_datagrams(const Endpoint& from, const Endpoint& to) {
     datagram_cuts_.insert({from, to});
   }
+  void cut_streams(const Endpoint& from, const Endpoint& to) { stream_cuts_.insert({from, to}); }
+  void reject_streams(const Endpoint& from, const Endpoint& to) { rejections_.insert({from, to}); }
+  void set_down(const Endpoint& host, bool down);
+  void set_flow_timeout(const Endpoint& host, FlowTimeout timeout) { timeouts_[host] = timeout; }
+  void set_proxy(const Endpoint& host, VirtualProxy proxy) { proxies_[host] = proxy; }
   void heal(const Endpoint& from, const Endpoint& to);
   void set_group(const Endpoint& member, std::uint32_t group);
   void heal_all();
@@ -37,6 +47,15 @@ class NetworkConditions {
   [[nodiscard]] bool passes(const Endpoint& from, const Endpoint& to) const;
   // Datagrams too.
   [[nodiscard]] bool passes_datagrams(const Endpoint& from, const Endpoint& to) const;
+  [[nodiscard]] bool passes_streams(const Endpoint& from, const Endpoint& to) const;
+  [[nodiscard]] bool rejects(const Endpoint& opener, const Endpoint& acceptor) const {
+    return !rejections_.empty() && rejections_.contains({opener, acceptor});
+  }
+  [[nodiscard]] bool is_down(const Endpoint& host) const {
+    return !down_.empty() && down_.contains(host);
+  }
+  [[nodiscard]] FlowTimeout flow_timeout(const Endpoint& host) const;
+  [[nodiscard]] VirtualProxy proxy(const Endpoint& host) const;
   [[nodiscard]] Duration latency() { return conditions_.latency_min + rng_.below(spread_); }
   [[nodiscard]] bool loses() { return chance(conditions_.loss_per_thousand); }
   // Now and then turns one bit round.
@@ -62,6 +81,11 @@ class NetworkConditions {
   Ways cuts_;
   Ways datagram_cuts_;                                                // cut for datagrams only
   std::unordered_map<Endpoint, std::uint32_t, EndpointHash> groups_;  // those not in group 0
+  Ways stream_cuts_;
+  Ways rejections_;
+  std::unordered_set<Endpoint, EndpointHash> down_;
+  std::unordered_map<Endpoint, FlowTimeout, EndpointHash> timeouts_;
+  std::unordered_map<Endpoint, VirtualProxy, EndpointHash> proxies_;
 };
 
 }  // namespace gossipod::runtime

@@ -43,6 +43,7 @@ Result<LinkRef> VirtualLinks::attach(const LinkOptions& options, Sink& sink) {
   port.local = *local;
   port.sink = &sink;
   port.inbox_bytes_max = options.socket_buffer_bytes;
+  network_.conditions().set_down(port.local, false);
   bound_.emplace(port.local, link);
   sinks_.emplace(&sink, link);
   if (port.local.is_unspecified()) ++wildcards_;

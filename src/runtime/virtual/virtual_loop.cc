@@ -48,7 +48,10 @@ class LinkHandle final : public Link {
     network_->streams().pause(self_, stream, paused);
   }
   [[nodiscard]] bool keeps_streams() const override { return true; }
-  bool keep(StreamId) override { return true; }
+  bool keep(StreamId stream) override {
+    network_->streams().keep(self_, stream);
+    return true;
+  }
 
  private:
   std::shared_ptr<VirtualNetwork> network_;
@@ -147,6 +150,12 @@ void VirtualLoop::cut(const Endpoint& from, const Endpoint& to) {
 void VirtualLoop::cut_datagrams(const Endpoint& from, const Endpoint& to) {
   impl_->network->conditions().cut_datagrams(from, to);
 }
+void VirtualLoop::cut_streams(const Endpoint& from, const Endpoint& to) {
+  impl_->network->conditions().cut_streams(from, to);
+}
+void VirtualLoop::reject_streams(const Endpoint& from, const Endpoint& to) {
+  impl_->network->conditions().reject_streams(from, to);
+}
 void VirtualLoop::cut_both_ways(const Endpoint& one, const Endpoint& other) {
   cut(one, other);
   cut(other, one);
@@ -162,8 +171,28 @@ void VirtualLoop::stall(const Endpoint& member, Duration span) {
   impl_->network->stall(member, span);
 }
 void VirtualLoop::kill(const Endpoint& member) { impl_->network->links().kill(member); }
+void VirtualLoop::lose_host(const Endpoint& member) {
+  impl_->network->conditions().set_down(member, true);
+  impl_->network->streams().lose_all(member);
+  kill(member);
+}
+void VirtualLoop::boot_host(const Endpoint& member) {
+  impl_->network->conditions().set_down(member, false);
+}
+void VirtualLoop::forget_flows(const Endpoint& member, VirtualUnknownFlow then) {
+  impl_->network->streams().forget_flows(member, then);
+}
+void VirtualLoop::set_flow_timeout(const Endpoint& member, Duration idle, VirtualUnknownFlow then) {
+  impl_->network->conditions().set_flow_timeout(member, {idle, then});
+}
+void VirtualLoop::set_proxy(const Endpoint& member, VirtualProxy proxy) {
+  impl_->network->conditions().set_proxy(member, proxy);
+}
 
 std::uint64_t VirtualLoop::trace_hash() const { return impl_->network->trace().hash(); }
 const VirtualTally& VirtualLoop::tally() const { return impl_->network->links().tally(); }
+VirtualKeptStreams VirtualLoop::kept_streams(const Endpoint& member) const {
+  return impl_->network->streams().kept_streams(member);
+}
 
 }  // namespace gossipod::inline v0

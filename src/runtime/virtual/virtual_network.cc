@@ -71,6 +71,8 @@ void VirtualNetwork::handle(const VirtualEvent& event) {
       return streams_->retry({event.index, event.generation, event.side});
     case VirtualEvent::Kind::linger:
       return streams_->linger_is_over({event.index, event.generation, event.side});
+    case VirtualEvent::Kind::keepalive:
+      return streams_->keepalive({event.index, event.generation, event.side});
     case VirtualEvent::Kind::wake: {
       const LinkRef link{event.index, event.generation};
       if (links_->port(link) != nullptr) mark_ready(link);

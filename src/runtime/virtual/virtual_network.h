@@ -47,7 +47,7 @@ struct EndRef {
 };
 
 struct VirtualEvent {
-  enum class Kind : std::uint8_t { packet, segment, retry, linger, wake };
+  enum class Kind : std::uint8_t { packet, segment, retry, linger, keepalive, wake };
   TimePoint at;
   std::uint64_t order = 0;  // given by VirtualNetwork::schedule
   Kind kind = Kind::packet;

@@ -67,6 +67,7 @@ void VirtualStreams::open(LinkRef link, StreamId stream, const Endpoint& to) {
   end.stream = stream;
   end.attached = true;
   connection.ends[1].endpoint = to;
+  connection.last_packet = network_.now();
   port->streams.emplace(stream.value(), ref);
   send(ref, What::connect);
 }
@@ -97,12 +98,7 @@ void VirtualStreams::close(LinkRef link, StreamId stream) {
   detach(*ref);
   if (hopeless) return conclude(*ref);
   end.finish_wanted = true;
-  VirtualEvent event{.at = network_.now() + seconds{limits::lingering_seconds},
-                     .kind = VirtualEvent::Kind::linger};
-  event.index = ref->connection;
-  event.generation = ref->generation;
-  event.side = ref->side;
-  network_.schedule(event);
+  schedule(VirtualEvent::Kind::linger, *ref, network_.now() + seconds{limits::lingering_seconds});
   while (!end.received.empty()) {
     const Segment segment = std::move(end.received.front());
     end.received.pop_front();
@@ -123,34 +119,51 @@ void VirtualStreams::pause(LinkRef link, StreamId stream, bool paused) {
   if (!paused) eventful(*ref);
 }
 
+// As in a kernel, a socket without unread data gets an orderly close. Only kept streams are
+// certain to have none.
 void VirtualStreams::abandon_all(LinkRef link) {
   VirtualPort& port = *network_.links().port(link);
-  while (!port.streams.empty()) abort(port.streams.begin()->second);
+  while (!port.streams.empty()) {
+    const EndRef ref = port.streams.begin()->second;
+    const End& end = *find(ref);
+    if (end.kept && end.connected) {
+      close(link, end.stream);
+    } else {
+      abort(ref);
+    }
+  }
 }
 
 // --- The way of a segment
+
+void VirtualStreams::schedule(VirtualEvent::Kind kind, EndRef ref, TimePoint at) {
+  network_.schedule({.at = at,
+                     .kind = kind,
+                     .index = ref.connection,
+                     .generation = ref.generation,
+                     .side = ref.side});
+}
 
 void VirtualStreams::send(EndRef from, What what, SharedBytes bytes, std::size_t offset,
                           std::size_t size) {
   End& end = *find(from);
   Segment segment{what, other(from), std::move(bytes), offset, size};
-  const bool passes = network_.conditions().passes(end.endpoint, find(segment.to)->endpoint);
-  if (passes && end.parked.empty()) return travel(from, std::move(segment));
+  const Fate fate = end.parked.empty() ? route(from) : Fate::dropped;
+  if (fate == Fate::passes) return travel(from, std::move(segment));
   if (what == What::reset) return;  // said once, and lost
+  if (fate == Fate::rejected) return reject(from);
   end.parked.push_back(std::move(segment));
   if (end.parked.size() > 1) return;
   end.back_off = repeat_first;
-  VirtualEvent event{.at = network_.now() + end.back_off, .kind = VirtualEvent::Kind::retry};
-  event.index = from.connection;
-  event.generation = from.generation;
-  event.side = from.side;
-  network_.schedule(event);
+  schedule(VirtualEvent::Kind::retry, from, network_.now() + end.back_off);
 }
 
 void VirtualStreams::retry(EndRef ref) {
   End* end = find(ref);
   if (end == nullptr || end->parked.empty()) return;
-  if (network_.conditions().passes(end->endpoint, find(other(ref))->endpoint)) {
+  const Fate fate = route(ref);
+  if (fate == Fate::rejected) return reject(ref);
+  if (fate == Fate::passes) {
     while (!end->parked.empty()) {
       travel(ref, std::move(end->parked.front()));
       end->parked.pop_front();
@@ -158,11 +171,7 @@ void VirtualStreams::retry(EndRef ref) {
     return;
   }
   end->back_off = std::min(2 * end->back_off, repeat_max);
-  VirtualEvent event{.at = network_.now() + end->back_off, .kind = VirtualEvent::Kind::retry};
-  event.index = ref.connection;
-  event.generation = ref.generation;
-  event.side = ref.side;
-  network_.schedule(event);
+  schedule(VirtualEvent::Kind::retry, ref, network_.now() + end->back_off);
 }
 
 void VirtualStreams::travel(EndRef from, Segment segment) {
@@ -215,6 +224,8 @@ void VirtualStreams::arrive(std::uint32_t index) {
   const EndRef ref = segment.to;
   End* end = find(ref);
   if (end == nullptr) return;
+  end->last_heard = network_.now();
+  end->unanswered_probes = 0;
   switch (segment.what) {
     case What::connect:
       return accept(ref);
@@ -243,6 +254,8 @@ void VirtualStreams::accept(EndRef ref) {
   End& end = *find(ref);
   const auto link = network_.links().find(end.endpoint);
   if (!link) {
+    const VirtualProxy proxy = network_.conditions().proxy(end.endpoint);
+    if (proxy != VirtualProxy::none) return accept_by_proxy(ref, proxy);
     send(ref, What::refuse);
     return conclude(ref);
   }

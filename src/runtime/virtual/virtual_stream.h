@@ -7,6 +7,8 @@
 // while: it sends what was written, throws away what comes, and is reset if the other side does not
 // finish in time.
 //
+// Middleboxes, lost hosts and TCP keepalive are in virtual_flow.cc.
+//
 // Threads: one. Small allocations per connection; none while there are none.
 #pragma once
 
@@ -36,17 +38,25 @@ class VirtualStreams {
   void close(LinkRef link, StreamId stream);
   void reset(LinkRef link, StreamId stream);
   void pause(LinkRef link, StreamId stream, bool paused);
+  void keep(LinkRef link, StreamId stream);
   void abandon_all(LinkRef link);  // the link is gone
+
+  // --- Faults, and their effect
+  void lose_all(const Endpoint& host);  // without notifying the peers
+  void forget_flows(const Endpoint& host, VirtualUnknownFlow then);
+  [[nodiscard]] VirtualKeptStreams kept_streams(const Endpoint& host);
 
   // --- From the network
   void arrive(std::uint32_t segment);
   void retry(EndRef end);
   void linger_is_over(EndRef end);
+  void keepalive(EndRef ref);
   // Tells the link's sink what there is to tell.
   void deliver(LinkRef link);
 
  private:
   enum class What : std::uint8_t { connect, accept, refuse, data, finish, reset };
+  enum class Fate : std::uint8_t { passes, dropped, rejected };
   struct Segment {
     What what = What::data;
     EndRef to;
@@ -82,10 +92,17 @@ class VirtualStreams {
     std::deque<Segment> received;
     bool paused = false;
     bool peer_finish_seen = false;
+
+    bool proxied = false;  // a proxy accepted it in place of a link
+    bool kept = false;
+    TimePoint last_heard;
+    int unanswered_probes = 0;
   };
   struct Connection {
     std::uint32_t generation = 0;
     End ends[2];
+    TimePoint last_packet;                        // that passed the middleboxes
+    std::optional<VirtualUnknownFlow> forgotten;  // by a middlebox
   };
 
   [[nodiscard]] End* find(EndRef ref);
@@ -96,6 +113,13 @@ class VirtualStreams {
 
   void send(EndRef from, What what, SharedBytes bytes = {}, std::size_t offset = 0,
             std::size_t size = 0);
+  void schedule(VirtualEvent::Kind kind, EndRef ref, TimePoint at);
+  // Decides what happens to a packet that this side sends now, and refreshes the flow.
+  [[nodiscard]] Fate route(EndRef from);
+  [[nodiscard]] Fate probe(EndRef from);
+  void expire_flow(Connection& connection);
+  void reject(EndRef sender);
+  void accept_by_proxy(EndRef ref, VirtualProxy proxy);
   void travel(EndRef from, Segment segment);
   void pump(EndRef ref);
   void eventful(EndRef ref);
