@@ -7,7 +7,7 @@ SEED ?=
 export JOBS
 
 .PHONY: help deps build examples reference test check nightly demo demo-page bench experiments fuzz \
-        coverage mutants interop-latest soak format format-check tidy lint install deb deb-check \
+        schedules coverage mutants interop-latest soak format format-check tidy lint install deb deb-check \
         release portability clean
 .DEFAULT_GOAL := help
 
@@ -70,6 +70,11 @@ experiments:  ## deaths and bad networks in virtual time: docs/experiments.md (9
 	@tools/deps.sh test
 	@tools/build.sh experiments experiments
 	@build/experiments/bin/experiments --keep build/experiments/runs.json --write docs/experiments.md
+
+schedules:  ## 100,000 seeded fault schedules against the detector's guarantees (10 minutes on 2 cores)
+	@tools/deps.sh test
+	@tools/build.sh experiments schedules
+	@build/experiments/bin/schedules --count 100000
 
 fuzz:  ## each fuzz target for T seconds (default 900)
 	@tools/deps.sh check

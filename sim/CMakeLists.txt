@@ -1,5 +1,5 @@
 # The simulator: production code in virtual time. Not part of the library.
-add_library(gossipod_sim STATIC valve.cc world.cc)
+add_library(gossipod_sim STATIC experiments/way.cc valve.cc world.cc)
 gossipod_quick(gossipod_sim)
 target_include_directories(gossipod_sim PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(gossipod_sim PUBLIC gossipod_runtime PRIVATE gossipod_options)
@@ -9,8 +9,7 @@ add_library(gossipod_experiments STATIC
   experiments/catalogue.cc experiments/deaths.cc experiments/document.cc experiments/kept_runs.cc
   experiments/lifeguard.cc
   experiments/measures.cc experiments/outcome.cc experiments/pool.cc experiments/results.cc
-  experiments/stage.cc experiments/strike.cc experiments/text.cc experiments/troubles.cc
-  experiments/way.cc)
+  experiments/stage.cc experiments/strike.cc experiments/text.cc experiments/troubles.cc)
 gossipod_quick(gossipod_experiments)
 # Its local names would hide those of the other files.
 set_source_files_properties(experiments/lifeguard.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
@@ -21,6 +20,20 @@ if(GOSSIPOD_COMMAND)
   add_executable(experiments experiments/main.cc)
   set_target_properties(experiments PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
   target_link_libraries(experiments PRIVATE gossipod_options gossipod_experiments CLI11::CLI11)
+endif()
+
+# Seeded combinations of faults, and the detector's guarantees under them: docs/testing.md.
+add_library(gossipod_schedules STATIC
+  schedules/bounds.cc schedules/death_checks.cc schedules/generator.cc schedules/history.cc
+  schedules/injector.cc schedules/isolation_checks.cc schedules/run.cc schedules/schedule.cc
+  schedules/summary.cc schedules/trial.cc schedules/truth.cc)
+gossipod_quick(gossipod_schedules)
+target_link_libraries(gossipod_schedules PUBLIC gossipod_sim PRIVATE gossipod_options)
+if(GOSSIPOD_COMMAND)
+  add_executable(schedules schedules/main.cc)
+  set_target_properties(schedules PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
+  target_link_libraries(schedules
+    PRIVATE gossipod_options gossipod_schedules Threads::Threads CLI11::CLI11)
 endif()
 
 set_target_properties(gossipod_sim PROPERTIES GOSSIPOD_NOT_FUZZED ON)

@@ -5,17 +5,17 @@
 namespace gossipod::sim::experiments {
 namespace {
 
-void be_memberlist(Config& config) {
-  use_memberlist_detector(config);
-  config.eager_gossip = false;
-  config.last_calls = false;
-}
-
 Way without(std::string rule, void (*off)(Config&)) {
   return {"without " + std::move(rule), [off](std::size_t, Config& config) { off(config); }};
 }
 
 }  // namespace
+
+void be_memberlist(Config& config) {
+  use_memberlist_detector(config);
+  config.eager_gossip = false;
+  config.last_calls = false;
+}
 
 Way memberlists() {
   return {"memberlist's way", [](std::size_t, Config& config) { be_memberlist(config); }};

@@ -15,6 +15,9 @@ struct Way {
   std::function<void(std::size_t member, Config&)> configure;
 };
 
+// Switches off all rules that memberlist does not have.
+void be_memberlist(Config& config);
+
 // Our code with all rules off that memberlist does not have.
 [[nodiscard]] Way memberlists();
 [[nodiscard]] Way ours();

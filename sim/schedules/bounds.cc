@@ -1,0 +1,41 @@
+#include "bounds.h"
+
+#include <gossipod/assert.h>
+
+#include <algorithm>
+
+#include "swim/formulas.h"
+
+namespace gossipod::sim::schedules {
+
+Bounds::Bounds(const Schedule& schedule) {
+  const auto config = ConfigBuilder{}
+                          .with_name("m")
+                          .with_bind("10.0.0.1:7946")
+                          .with_network_type(schedule.profile)
+                          .build();
+  GOSSIPOD_ASSERT(config.has_value());
+  interval = config->probing_interval;
+  ack_timeout = config->ack_timeout;
+  suspicion_min = swim::suspicion_low(config->suspicion_multiplier, schedule.size(), interval);
+  suspicion_max = config->suspicion_max_multiplier * suspicion_min;
+  probing_max =
+      5 * static_cast<Duration::rep>(schedule.size()) * config->health_max_multiplier * interval;
+  isolation = 5 * interval;
+  tolerated = std::min(config->witness_timeout, suspicion_min);
+  if (const Fault* stalls = schedule.find(Family::stalls)) {
+    stall = stalls->span;
+    stall_period = stalls->period;
+  }
+}
+
+Duration Bounds::detection(bool flapped) const {
+  return with_stalls(probing_max + (flapped ? 6 : 1) * suspicion_max);
+}
+
+Duration Bounds::with_stalls(Duration span) const {
+  if (stall == Duration::zero()) return span;
+  return span + (span / (stall_period - stall) + 1) * stall;
+}
+
+}  // namespace gossipod::sim::schedules

@@ -1,0 +1,86 @@
+#include "death_checks.h"
+
+#include <algorithm>
+
+#include "world.h"
+
+namespace gossipod::sim::schedules {
+namespace {
+
+// Whether the accuser had been cut off for a probing interval when it reached this verdict.
+bool comes_from_isolated_member(const Truth& truth, const History& history, const Report& death) {
+  if (!death.accuser || *death.accuser == death.by) return false;
+  const std::size_t accuser = *death.accuser;
+  if (!has(truth.schedule().checked(), accuser)) return false;
+  const Report* verdict = nullptr;
+  for (const Report& report : history.reports) {
+    if (report.at > death.at) break;
+    if (report.kind == Report::Kind::dead && report.by == accuser && report.about == death.about &&
+        report.incarnation == death.incarnation) {
+      verdict = &report;
+    }
+  }
+  if (verdict == nullptr) return false;
+  const Duration from = verdict->at - truth.bounds().interval;
+  return std::ranges::all_of(truth.epochs(), [&](const Epoch& epoch) {
+    return epoch.end <= from || epoch.begin > verdict->at || epoch.is_cut_off(accuser);
+  });
+}
+
+std::string death_text(const Report& death) {
+  return World::name_of(death.by) + " reports " + World::name_of(death.about) + " dead at " +
+         seconds_text(death.at);
+}
+
+}  // namespace
+
+bool victim_flapped(const Truth& truth, const History& history) {
+  const Crash& crash = truth.schedule().crash;
+  return std::ranges::any_of(history.reports, [&](const Report& report) {
+    return report.kind == Report::Kind::dead && has(crash.victims, report.about) &&
+           report.at < crash.at && report.at >= truth.started(report.about, crash.at);
+  });
+}
+
+void check_completeness(const Truth& truth, Outcome& outcome) {
+  const History& history = outcome.history;
+  const Crash& crash = truth.schedule().crash;
+  const Members observers = truth.schedule().checked() & ~crash.victims;
+  const Members timed = observers & truth.at(crash.at).running;
+  const bool flapped = victim_flapped(truth, history);
+  outcome.is_timed = !flapped && std::ranges::all_of(list_of(timed), [&](std::size_t member) {
+    return (crash.victims & ~history.view(truth, member, crash.at).live) == 0;
+  });
+  for (const Report& report : history.reports) {
+    if (report.kind == Report::Kind::dead && has(timed, report.by) &&
+        has(crash.victims, report.about)) {
+      outcome.detection = std::max(outcome.detection, report.at - crash.at);
+    }
+  }
+  for (const std::size_t member : list_of(observers)) {
+    const Members missed = history.view(truth, member, history.end).live & crash.victims;
+    if (missed == 0) continue;
+    outcome.detection = history.end - crash.at;
+    outcome.add(Check::completeness, World::name_of(member) + " still counts " +
+                                         World::name_of(list_of(missed).front()) + " as live " +
+                                         seconds_text(outcome.detection) + " after the crash");
+  }
+}
+
+void check_false_deaths(const Truth& truth, bool strict, Outcome& outcome) {
+  const Schedule& schedule = truth.schedule();
+  const bool only_an_outage = schedule.memberlist_members == 0 && schedule.faults.size() == 1 &&
+                              schedule.find(Family::outage) != nullptr;
+  for (const Report& report : outcome.history.reports) {
+    if (report.kind != Report::Kind::dead || !has(schedule.checked(), report.by)) continue;
+    if (truth.was_unresponsive(report.about, report.by, report.at)) continue;
+    outcome.false_deaths.push_back(report.at);
+    if (!strict) continue;
+    if (only_an_outage) outcome.add(Check::death_in_short_outage, death_text(report));
+    if (comes_from_isolated_member(truth, outcome.history, report)) {
+      outcome.add(Check::isolated_verdict_spread, death_text(report));
+    }
+  }
+}
+
+}  // namespace gossipod::sim::schedules

@@ -1,0 +1,17 @@
+// Checks of the deaths in a history: every crash is detected, and no running member is removed.
+#pragma once
+
+#include "outcome.h"
+
+namespace gossipod::sim::schedules {
+
+// Whether a victim's last process was declared dead before it crashed.
+[[nodiscard]] bool victim_flapped(const Truth& truth, const History& history);
+
+// Sets the detection time and checks it against the bound.
+void check_completeness(const Truth& truth, Outcome& outcome);
+
+// Counts false deaths and, if `strict`, reports those that the guarantees rule out.
+void check_false_deaths(const Truth& truth, bool strict, Outcome& outcome);
+
+}  // namespace gossipod::sim::schedules

@@ -1,0 +1,206 @@
+#include "generator.h"
+
+#include <algorithm>
+#include <initializer_list>
+
+#include "base/rng.h"
+#include "bounds.h"
+
+namespace gossipod::sim::schedules {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+
+// Each statement draws at most once, because the order of evaluation within one is unspecified.
+class Generator {
+ public:
+  explicit Generator(std::uint64_t seed) : rng_{seed}, schedule_{cluster(seed)} {}
+
+  Schedule generate() {
+    choose_victims();
+    const std::size_t count = pick<std::size_t>({1, 1, 2, 2, 3});
+    while (schedule_.faults.size() < count) {
+      const auto family = static_cast<Family>(index_below(family_names.size()));
+      if (!schedule_.find(family)) schedule_.faults.push_back(fault_of(family));
+    }
+    schedule_.crash.at = earliest_crash_ + between({}, 6 * bounds_.interval);
+    add_newcomer();
+    return schedule_;
+  }
+
+ private:
+  std::size_t index_below(std::size_t bound) {
+    return rng_.below(static_cast<std::uint32_t>(bound));
+  }
+  bool percent(std::size_t chance) { return index_below(100) < chance; }
+  Duration between(Duration low, Duration high) { return low + rng_.below(high - low); }
+  template <class T>
+  T pick(std::initializer_list<T> choices) {
+    return choices.begin()[index_below(choices.size())];
+  }
+  Members one_of(Members set) {
+    const auto list = list_of(set);
+    return only(list[index_below(list.size())]);
+  }
+  // At least one member, and never all.
+  Members some() {
+    const Members inside = one_of(all_);
+    const Members outside = one_of(all_ & ~inside);
+    return ((rng_.next() & all_) | inside) & ~outside;
+  }
+  Members one_or_some() { return percent(60) ? one_of(all_) : some(); }
+
+  Schedule cluster(std::uint64_t seed) {
+    Schedule schedule{.seed = seed};
+    const std::size_t rarity = index_below(1000);
+    if (rarity < 4) {
+      schedule.members = 17 + index_below(34);
+    } else {
+      schedule.members = rarity < 40 ? 8 + index_below(9) : 2 + index_below(6);
+    }
+    schedule.profile =
+        pick({NetworkType::local, NetworkType::lan, NetworkType::lan, NetworkType::wan});
+    schedule.encrypted = percent(30);
+    return schedule;
+  }
+
+  void choose_victims() {
+    const Members survivor = one_of(all_);
+    Crash& crash = schedule_.crash;
+    crash.victims = one_of(all_ & ~survivor);
+    crash.loses_host = percent(60);
+    if (crash.loses_host && percent(30)) {
+      crash.victims |= (percent(40) ? all_ : rng_.next() & all_) & ~survivor;
+    }
+    if (percent(25)) schedule_.memberlist_members = some() & ~survivor;
+  }
+
+  // Between the subjects and all others or, with that chance, between all members.
+  void block(Fault& fault, std::size_t everywhere_percent) {
+    const bool everywhere = percent(everywhere_percent);
+    fault.subjects = everywhere ? all_ : one_or_some();
+    fault.peers = everywhere ? all_ : all_ & ~fault.subjects;
+    if (percent(25)) fault.end = fault.begin + between(bounds_.interval, 20 * bounds_.interval);
+  }
+
+  void crash_after(Duration at) { earliest_crash_ = std::max(earliest_crash_, at); }
+
+  Fault fault_of(Family family) {
+    const Duration interval = bounds_.interval;
+    Fault fault{.family = family, .begin = between({}, 3 * interval)};
+    switch (family) {
+      case Family::forgotten_flows:
+        fault.subjects = percent(60) ? all_ : one_or_some();
+        fault.tcp = pick({Tcp::drop, Tcp::reset});
+        break;
+      case Family::idle_timeout:
+        fault.subjects = percent(60) ? all_ : one_or_some();
+        fault.tcp = pick({Tcp::drop, Tcp::reset});
+        fault.span = seconds{pick({10, 20, 30})};
+        crash_after(fault.span);
+        break;
+      case Family::reject:
+        block(fault, 25);
+        fault.tcp = Tcp::reset;
+        fault.both_ways = percent(70);
+        fault.drops_udp = percent(25);
+        break;
+      case Family::outage: {
+        fault.subjects = one_of(all_);
+        fault.peers = all_ & ~fault.subjects;
+        fault.drops_udp = true;
+        fault.tcp = pick({Tcp::drop, Tcp::reset});
+        const Duration tolerated =
+            fault.tcp == Tcp::reset ? bounds_.tolerated_if_refused : bounds_.tolerated;
+        fault.end = fault.begin + between(tolerated / 5, tolerated * 4 / 5);
+        crash_after(fault.end);
+        break;
+      }
+      case Family::proxy:
+        fault.subjects = all_;
+        fault.proxy = pick({VirtualProxy::accept_and_close, VirtualProxy::accept_and_ignore});
+        break;
+      case Family::udp_blocked:
+        block(fault, 50);
+        fault.drops_udp = true;
+        break;
+      case Family::tcp_blocked:
+        block(fault, 50);
+        fault.tcp = Tcp::drop;
+        break;
+      case Family::one_way:
+        block(fault, 0);
+        if (percent(30)) fault.peers = one_of(fault.peers);
+        if (percent(50)) std::swap(fault.subjects, fault.peers);
+        fault.both_ways = false;
+        fault.drops_udp = true;
+        fault.tcp = pick({Tcp::pass, Tcp::drop});
+        break;
+      case Family::partition:
+        block(fault, 0);
+        fault.drops_udp = true;
+        fault.tcp = Tcp::drop;
+        break;
+      case Family::latency:
+        fault.span = between(bounds_.ack_timeout * 3 / 10, bounds_.ack_timeout);
+        break;
+      case Family::loss:
+        fault.loss_per_thousand = pick<std::uint32_t>({10, 50, 100, 200, 300});
+        break;
+      case Family::stalls:
+        stalls(fault);
+        break;
+      case Family::reboot:
+        fault.subjects = one_of(percent(50) ? schedule_.crash.victims : all_);
+        fault.host_stays_up = percent(25);
+        fault.end = fault.begin + between(milliseconds{100}, 12 * interval);
+        fault.span = between({}, fault.end - fault.begin);
+        crash_after(fault.end + interval);
+        break;
+      case Family::address_reuse:
+        fault.subjects = one_of(schedule_.crash.victims);
+        break;
+    }
+    crash_after(fault.begin);
+    return fault;
+  }
+
+  void stalls(Fault& fault) {
+    const Duration interval = bounds_.interval;
+    fault.subjects = percent(50) ? all_ & ~schedule_.crash.victims : one_or_some();
+    if (percent(75)) {
+      fault.period = between(interval / 2, 2 * interval);
+      fault.span = between(fault.period * 3 / 10, fault.period * 8 / 10);
+    } else {
+      fault.span = between(2 * interval, 10 * interval);
+      fault.period = 3 * fault.span;
+    }
+    if (percent(50)) fault.stagger = between({}, fault.period);
+  }
+
+  // The newcomer starts after the crash, and has the network faults of the address that it reuses.
+  void add_newcomer() {
+    const Fault* reuse = schedule_.find(Family::address_reuse);
+    if (reuse == nullptr) return;
+    const Members previous = reuse->subjects;
+    for (Fault& fault : schedule_.faults) {
+      if (fault.family == Family::address_reuse) fault.begin += schedule_.crash.at + Duration{1};
+      if (fault.peers == 0) continue;
+      if ((fault.subjects & previous) != 0) fault.subjects |= only(schedule_.members);
+      if ((fault.peers & previous) != 0) fault.peers |= only(schedule_.members);
+    }
+  }
+
+  Rng rng_;
+  Schedule schedule_;
+  Bounds bounds_{schedule_};
+  Members all_ = first_members(schedule_.members);
+  Duration earliest_crash_{};
+};
+
+}  // namespace
+
+Schedule generate(std::uint64_t seed) { return Generator{seed}.generate(); }
+
+}  // namespace gossipod::sim::schedules

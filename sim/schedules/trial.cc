@@ -1,0 +1,59 @@
+#include "trial.h"
+
+#include <algorithm>
+
+#include "run.h"
+
+namespace gossipod::sim::schedules {
+namespace {
+
+// Detection times have a long tail under both rules, so one slow run proves nothing. A schedule is
+// too slow if the run and most of its repetitions take longer than 1.5 times the slowest
+// repetition under memberlist's rules, plus the shortest suspicion.
+void check_speed(const Schedule& schedule, Trial& trial) {
+  constexpr std::uint64_t repetitions = 7;
+  const Duration margin = Bounds{schedule}.suspicion_min;
+  Duration slowest = margin;  // memberlist's rules are never faster
+  bool has_reference = false;
+  const auto include = [&](const Outcome& reference) {
+    if (reference.is_timed) slowest = std::max(slowest, reference.detection);
+    has_reference = has_reference || reference.is_timed;
+  };
+  const auto is_slow = [&](const Outcome& outcome) {
+    return outcome.is_timed && outcome.detection > slowest * 3 / 2 + margin;
+  };
+  if (trial.reference) include(*trial.reference);
+  for (std::uint64_t i = trial.reference ? 1 : 0; i <= repetitions && is_slow(trial.ours); ++i) {
+    include(run(schedule, Rules::memberlist, i));
+  }
+  if (!has_reference || !is_slow(trial.ours)) return;
+  std::uint64_t slow = 0;
+  for (std::uint64_t i = 1; i <= repetitions; ++i) {
+    if (is_slow(run(schedule, Rules::gossipod, i))) ++slow;
+  }
+  if (2 * slow <= repetitions) return;
+  trial.ours.add(Check::slow_detection, seconds_text(trial.ours.detection) + ", but at most " +
+                                            seconds_text(slowest) + " under memberlist's rules");
+}
+
+}  // namespace
+
+Trial run_trial(const Schedule& schedule, bool compare) {
+  Trial trial;
+  if (compare) {
+    trial.reference = run(schedule, Rules::memberlist);
+    trial.ours = run(schedule, Rules::gossipod, 0, trial.reference->history.end);
+    for (const Violation& violation : trial.reference->violations) {
+      trial.ours.add(Check::reference_completeness, violation.detail);
+    }
+  } else {
+    trial.ours = run(schedule, Rules::gossipod);
+  }
+  const auto& violations = trial.ours.violations;
+  if (std::ranges::count(violations, Check::completeness, &Violation::check) == 0) {
+    check_speed(schedule, trial);
+  }
+  return trial;
+}
+
+}  // namespace gossipod::sim::schedules

@@ -1,0 +1,89 @@
+#include "truth.h"
+
+#include <algorithm>
+#include <set>
+
+namespace gossipod::sim::schedules {
+
+Truth::Truth(const Schedule& schedule) : schedule_{schedule}, bounds_{schedule} {
+  std::set<Duration> changes{Duration::zero(), schedule.crash.at};
+  for (const Fault& fault : schedule.faults) {
+    changes.insert(fault.begin);
+    if (fault.end != forever) changes.insert(fault.end);
+    if (fault.family == Family::reboot) changes.insert(fault.begin + fault.span);
+  }
+  for (const Duration begin : changes) {
+    if (!epochs_.empty()) epochs_.back().end = begin;
+    epochs_.push_back(epoch_from(begin));
+  }
+}
+
+Epoch Truth::epoch_from(Duration begin) const {
+  const std::size_t size = schedule_.size();
+  const std::vector<Members> none(size);
+  Epoch epoch{begin, forever, first_members(schedule_.members), none, none, none};
+  if (begin >= schedule_.crash.at) epoch.running &= ~schedule_.crash.victims;
+  std::vector<Members> no_udp = none;
+  std::vector<Members> no_tcp = none;
+  for (const Fault& fault : schedule_.faults) {
+    if (!fault.is_active(begin)) continue;
+    if (fault.family == Family::reboot) epoch.running &= ~fault.subjects;
+    if (fault.family == Family::address_reuse) epoch.running |= only(schedule_.members);
+    for (std::size_t member = 0; member < size; ++member) {
+      const Members outbound = has(fault.subjects, member) ? fault.peers : 0;
+      const Members inbound = has(fault.peers, member) ? fault.subjects : 0;
+      if (fault.drops_udp) no_udp[member] |= outbound | inbound;
+      if (fault.tcp == Tcp::drop) no_tcp[member] |= outbound | inbound;
+      if (fault.tcp == Tcp::reset) {
+        epoch.refused[member] |= outbound | (fault.both_ways ? inbound : 0);
+      }
+    }
+  }
+  for (const std::size_t member : list_of(epoch.running)) {
+    const Members others = epoch.running & ~only(member);
+    epoch.udp[member] = others & ~no_udp[member];
+    epoch.tcp[member] = others & ~no_tcp[member] & ~epoch.refused[member];
+  }
+  return epoch;
+}
+
+const Epoch& Truth::at(Duration time) const {
+  return *std::ranges::upper_bound(epochs_, time, {}, &Epoch::end);
+}
+
+Duration Truth::started(std::size_t member, Duration time) const {
+  Duration start{};
+  for (const Epoch& epoch : epochs_) {
+    if (epoch.end <= time && !has(epoch.running, member)) start = epoch.end;
+  }
+  return start;
+}
+
+bool Truth::was_unresponsive(std::size_t subject, std::size_t observer, Duration time) const {
+  // A suspicion that began while the subject was unresponsive can last this long.
+  const Duration earliest = time - bounds_.suspicion_max - bounds_.isolation;
+  const Fault* stalls = schedule_.find(Family::stalls);
+  // Stalls repeat more often than that.
+  if (stalls != nullptr && has(stalls->subjects, subject) && stalls->span >= bounds_.tolerated &&
+      stalls->first_stall(subject) + bounds_.tolerated <= time) {
+    return true;
+  }
+  Duration since{};
+  bool refused = false;
+  for (const Epoch& epoch : epochs_) {
+    if (epoch.begin > time) break;
+    const bool recent = epoch.end >= earliest;
+    if (recent && !has(epoch.running, subject)) return true;
+    if (!has(epoch.running, observer) || epoch.reaches(observer, subject)) {
+      since = epoch.end;
+      refused = false;
+      continue;
+    }
+    refused = refused || has(epoch.refused[observer], subject);
+    const Duration tolerated = refused ? bounds_.tolerated_if_refused : bounds_.tolerated;
+    if (recent && std::min(epoch.end, time) - since >= tolerated) return true;
+  }
+  return false;
+}
+
+}  // namespace gossipod::sim::schedules
