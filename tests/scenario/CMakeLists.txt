@@ -14,7 +14,7 @@ if(GOSSIPOD_SIM)
       USES experiments SOURCES experiments_test.cc LABELS scenario TIMEOUT 300)
   endif()
   gossipod_test(scenario_schedules
-    USES schedules SOURCES schedules_test.cc LABELS scenario TIMEOUT 600)
+    USES schedules SOURCES schedule_checks_test.cc schedules_test.cc LABELS scenario TIMEOUT 600)
   gossipod_test(scenario_steady_state
     USES sim LINKS gossipod_heap_calls SOURCES steady_state_test.cc LABELS scenario)
 endif()
