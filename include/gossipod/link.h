@@ -124,6 +124,10 @@ class Link {
   virtual void pause(StreamId stream, bool paused) = 0;
   // Nothing more is said on it, but it stays open, and its end is told: at once if we opened it,
   // else within 10 s. False: descriptors are short, so it had better be closed.
+  // An orderly close by the peer (FIN) is reported by on_stream_peer_finished, and counts as
+  // evidence that its process has ended. A reset or a keepalive timeout is reported by
+  // on_stream_closed alone, with an error other than Errc::system. The link keeps the connection
+  // alive through NATs, notices when it is half-open, and closes it in order when it is destroyed.
   virtual bool keep(StreamId /*stream*/) { return false; }
 };
 

@@ -68,7 +68,7 @@ struct Fact {
     late_turn = 18,
     // info, or warning: name, address, body, features, why. `features`: on io_uring, what it uses
     // of
-    // the kernel (`single_issuer`, `multishot_receive`, `multishot_accept`, `registered_files`);
+    // the kernel (`single_issuer`, `multishot_receive`, `registered_files`);
     // one
     // that is missing is done in a slower way. `why`: the loop does not run on io_uring though it
     // might have been chosen; a warning if this machine refuses it, for the first node of a loop.

@@ -2,8 +2,8 @@
 gossipod_test(conformance
   USES base
   LINKS gossipod_runtime_objects Threads::Threads
-  SOURCES accept_errors_test.cc bodies.cc datagrams_test.cc loop_test.cc socket_faults_test.cc
-          streams_test.cc virtual_test.cc
+  SOURCES accept_errors_test.cc bodies.cc datagrams_test.cc kept_streams_test.cc loop_test.cc
+          socket_faults_test.cc streams_test.cc virtual_test.cc
   LABELS conformance threads)
 target_link_options(conformance PRIVATE -Wl,--wrap=accept4,--wrap=accept)  # accept_errors_test.cc
 if(GOSSIPOD_WITH_ASIO)

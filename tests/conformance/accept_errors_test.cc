@@ -69,21 +69,8 @@ TEST_P(AcceptErrors, OfTheNetworkKeepNobodyWaiting) {
   EXPECT_EQ(b->sink.troubles[Trouble::accept_paused], 0u);
 }
 
-// Only Asio calls accept() for every connection; with io_uring the kernel does.
-class AsioAcceptErrors : public AcceptErrors {};
-
-std::vector<Body> asio_only() {
-  std::vector<Body> all = bodies();
-  std::erase_if(all, [](const Body& body) { return body.name != "asio"; });
-  return all;
-}
-
-INSTANTIATE_TEST_SUITE_P(Bodies, AsioAcceptErrors, testing::ValuesIn(asio_only()),
-                         [](const auto& body) { return std::string{body.param.name}; });
-GTEST_ALLOW_UNINSTANTIATED_PARAMETERIZED_TEST(AsioAcceptErrors);
-
 // Who says nothing else is asked less often, as for any other error.
-TEST_P(AsioAcceptErrors, ThatNeverEndAreNotAskedForWithoutEnd) {
+TEST_P(AcceptErrors, ThatNeverEndAreNotAskedForWithoutEnd) {
   const auto a = node();
   const auto b = node();
   every_time = EPROTO;

@@ -29,7 +29,6 @@ std::vector<Body> bodies() {
                  []() -> Made {
                    return runtime::make_uring_loop({.single_issuer = false,
                                                     .multishot_receive = false,
-                                                    .multishot_accept = false,
                                                     .registered_files = false});
                  },
                  65'507});

@@ -14,8 +14,6 @@
 #include <vector>
 
 #include "conformance/world.h"
-#include "runtime/io_uring/ring_link.h"
-#include "runtime/io_uring/ring_loop.h"
 #include "runtime/io_uring/uring_loop.h"
 #include "support/descriptors.h"
 #include "support/sandbox.h"
@@ -78,20 +76,9 @@ bool linux_at_least(int major, int minor) {
 
 TEST_F(RingFaults, AllThatMakesItFastIsInUse) {
   if (!linux_at_least(6, 1)) GTEST_SKIP() << "an older kernel";
-  rlimit limit{};
-  ASSERT_EQ(::getrlimit(RLIMIT_NOFILE, &limit), 0);
-  const rlimit enough{std::max<rlim_t>(limit.rlim_cur, std::min<rlim_t>(limit.rlim_max, 8192)),
-                      limit.rlim_max};
-  if (enough.rlim_cur < 4096) GTEST_SKIP() << "few descriptors";
-  ASSERT_EQ(::setrlimit(RLIMIT_NOFILE, &enough), 0);
   const World all;
-  EXPECT_EQ(all.loop->features(),
-            "single_issuer multishot_receive multishot_accept registered_files");
-  ASSERT_EQ(::setrlimit(RLIMIT_NOFILE, &limit), 0);
-  const World none{{.single_issuer = false,
-                    .multishot_receive = false,
-                    .multishot_accept = false,
-                    .registered_files = false}};
+  EXPECT_EQ(all.loop->features(), "single_issuer multishot_receive registered_files");
+  const World none{{.single_issuer = false, .multishot_receive = false, .registered_files = false}};
   EXPECT_EQ(none.loop->features(), "");
 }
 
@@ -108,32 +95,6 @@ TEST_F(RingFaults, WhatTheKernelDoesNotKnowIsDoneTheOldWay) {
   EXPECT_EQ(world.loop->features().find("multishot"), std::string::npos);
   EXPECT_EQ(world.a.sink.troubles[Trouble::receive_failed], 0u);
   EXPECT_EQ(world.a.sink.troubles[Trouble::accept_paused], 0u);
-}
-
-// What the kernel says of connections that broke before it accepted them, as accept(2) lists it.
-TEST_F(RingFaults, ErrorsOfTheNetworkDoNotPauseAccepting) {
-  constexpr unsigned accept = 1;  // a RingLink's name for that request
-  const auto loop = *runtime::RingLoop::open({});
-  Recorder sink;
-  const auto link = *loop->attach({.bind = loopback()}, sink);
-  auto& taking = dynamic_cast<runtime::RingLink&>(*link);
-  const auto turn = [&] {
-    const std::size_t before = sink.turns;
-    while (sink.turns == before) loop->turn(milliseconds{20});
-  };
-  for (const int error : {ENETDOWN, EPROTO, ENOPROTOOPT, EHOSTDOWN, ENONET, EHOSTUNREACH,
-                          EOPNOTSUPP, ENETUNREACH, ECONNABORTED, EINTR}) {
-    taking.on_completion(accept, -error, 0);
-    turn();
-    EXPECT_EQ(sink.troubles[Trouble::accept_paused], 0u) << std::strerror(error);
-  }
-  for (int i = 0; i < 20; ++i) {
-    taking.on_completion(accept, -EPROTO, 0);
-    turn();
-  }
-  EXPECT_GT(sink.troubles[Trouble::accept_paused], 0u);
-  link->detach();
-  loop->end();
 }
 
 TEST_F(RingFaults, ASandboxThatForbidsOnlyPartOfItIsNamed) {
@@ -220,7 +181,6 @@ TEST_F(RingFaults, AStreamThatCannotGoOnIsToldSo) {
   EXPECT_EQ(said, "");
 }
 
-// The kernel takes all that wait, whatever anybody thinks of them: not if that may be too much.
 TEST_F(RingFaults, AFloodOfConnectionsDoesNotTakeAllDescriptors) {
   const std::string said = in_child([]() -> std::string {
     rlimit limit{};
@@ -228,7 +188,6 @@ TEST_F(RingFaults, AFloodOfConnectionsDoesNotTakeAllDescriptors) {
     limit.rlim_cur = 1000;
     if (::setrlimit(RLIMIT_NOFILE, &limit) != 0) return "no limit";
     World world;
-    if (world.loop->features().find("multishot_accept") != std::string::npos) return "endless";
     World::Node& a = world.a;
     world.loop->turn(Duration{0});
     for (std::uint32_t i = 1; i <= 300; ++i) {

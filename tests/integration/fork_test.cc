@@ -1,10 +1,16 @@
 // The child of a process that forks has a copy of its parent's nodes, and no thread that turns
-// them. Whatever it calls says so, at once; destroying the copy disturbs nobody.
+// them. Whatever it calls says so, at once; destroying the copy disturbs nobody. It holds none
+// of their sockets.
+#include <fcntl.h>
 #include <gossipod/async.h>
 #include <gossipod/gossipod.h>
 #include <gtest/gtest.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
 
+#include <array>
 #include <atomic>
+#include <fstream>
 #include <optional>
 #include <string>
 #include <thread>
@@ -133,6 +139,96 @@ TEST(Fork, NoLockIsWaitedForThatSomebodyHadAtThatMoment) {
   }
   over = true;
   for (std::thread& thread : busy) thread.join();
+}
+
+constexpr int descriptors_checked = 512;
+
+// Network sockets and io_uring instances that this process holds. Allocates nothing.
+int network_descriptors() {
+  int count = 0;
+  for (int descriptor = STDERR_FILENO + 1; descriptor < descriptors_checked; ++descriptor) {
+    sockaddr_storage address{};
+    socklen_t size = sizeof address;
+    if (::getsockname(descriptor, reinterpret_cast<sockaddr*>(&address), &size) == 0) {
+      count += address.ss_family != AF_UNIX ? 1 : 0;
+      continue;
+    }
+    std::array<char, 32> path{};
+    std::array<char, 64> target{};
+    std::snprintf(path.data(), path.size(), "/proc/self/fd/%d", descriptor);
+    if (::readlink(path.data(), target.data(), target.size() - 1) < 0) continue;
+    count += std::string_view{target.data()} == "anon_inode:[io_uring]" ? 1 : 0;
+  }
+  return count;
+}
+
+bool maps_a_ring() {
+  std::ifstream maps{"/proc/self/maps"};
+  for (std::string line; std::getline(maps, line);) {
+    if (line.ends_with("[io_uring]")) return true;
+  }
+  return false;
+}
+
+TEST(Fork, TheChildHoldsNoSocketWhileConnectionsOpenAndClose) {
+  Gossipod a = started(built(quick("a")));
+  Gossipod b = started(built(quick("b")));
+  ASSERT_TRUE(b.join({address(a)}, patience));
+  std::atomic<bool> over{false};
+  std::thread busy{[&] {
+    while (!over) {
+      static_cast<void>(a.send_reliable("b", "x", patience));
+      while (b.next_event()) continue;
+    }
+  }};
+  for (int i = 0; i < 200 && !HasFailure(); ++i) {
+    EXPECT_TRUE(in_child([](Checks& checks) { checks.that(network_descriptors() == 0); }));
+  }
+  over = true;
+  busy.join();
+  EXPECT_TRUE(in_child([](Checks& checks) { checks.that(!maps_a_ring()); }));
+  talk(a, b, "b", "still here");
+}
+
+TEST(Fork, ThePortIsFreeWhileTheChildLives) {
+  std::optional<Gossipod> a{started(built(quick("a")))};
+  const Config same_port = built(quick("a").with_port(a->local_endpoint().port));
+  const pid_t child = ::fork();
+  if (child == 0) {
+    ::alarm(60);
+    for (;;) ::pause();
+  }
+  ASSERT_GT(child, 0);
+  ::kill(child, SIGSTOP);  // it has released the sockets before fork() returned
+  a.reset();
+  const auto again = Gossipod::start(same_port);
+  EXPECT_TRUE(again) << to_string(again.error());
+  ::kill(child, SIGKILL);
+  ::waitpid(child, nullptr, 0);
+}
+
+// As a daemon does: the child reuses all descriptor numbers and forks again.
+TEST(Fork, DescriptorsOfTheApplicationAreLeftAlone) {
+  std::optional<Gossipod> a{started(built(quick("a")))};
+  started(built(quick("stopped"))).stop();
+  std::array<int, 16> own{};  // some have numbers that the stopped node had
+  for (int& descriptor : own) descriptor = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
+  const auto is_null_device = [](int descriptor) {
+    struct stat status {};
+    return ::fstat(descriptor, &status) == 0 && S_ISCHR(status.st_mode);
+  };
+  EXPECT_TRUE(in_child([&](Checks& checks) {
+    for (const int descriptor : own) checks.that(is_null_device(descriptor));
+    constexpr int first = STDERR_FILENO + 1;
+    for (int number = first; number < descriptors_checked; ++number) ::dup2(own[0], number);
+    a.reset();
+    checks.that(in_child([&](Checks& inner) {
+      for (int number = first; number < descriptors_checked; ++number) {
+        inner.that(is_null_device(number));
+      }
+    }));
+  }));
+  for (const int descriptor : own) ::close(descriptor);
 }
 
 // ThreadSanitizer does not support new threads in the child of a multithreaded process.

@@ -9,7 +9,7 @@ foreach(way own plain)
             ${runtime}/posix/netlink_routes.cc ${runtime}/posix/new_socket.cc
             ${runtime}/posix/plain_routes.cc ${runtime}/posix/random_bytes.cc
             ${runtime}/posix/ready_flag.cc ${runtime}/posix/sleep_time.cc
-            ${runtime}/posix/wipe_on_fork.cc
+            ${runtime}/posix/fork_guard.cc ${runtime}/posix/wipe_on_fork.cc
     LABELS unit)
 endforeach()
 target_compile_definitions(unit_posix_plain PRIVATE GOSSIPOD_PLAIN_POSIX)

@@ -2,9 +2,11 @@
 
 import asyncio
 import gc
+import multiprocessing
 import os
 import subprocess
 import sys
+import time
 import traceback
 from collections.abc import Callable
 from pathlib import Path
@@ -12,7 +14,7 @@ from typing import Any
 
 import gossipod
 import pytest
-from conftest import PATIENCE
+from conftest import PATIENCE, until_now
 from gossipod import sync
 
 Options = dict[str, Any]
@@ -59,6 +61,53 @@ def test_fork(options: Options) -> None:
         names = [event.member.name for event in anna.events(timeout=0.5)
                  if isinstance(event, gossipod.Left)]
         assert names == ["carl"]
+
+
+@pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
+def test_a_multiprocessing_child_does_not_keep_the_port(options: Options) -> None:
+    worker = multiprocessing.get_context("fork").Process(target=time.sleep, args=(2 * PATIENCE,))
+    with sync.Node("anna", **options) as anna:
+        address = anna.address
+        worker.start()
+    try:
+        with sync.Node("anna", **{**options, "port": int(address.rsplit(":", 1)[1])}) as again:
+            assert again.address == address
+        assert worker.is_alive()
+    finally:
+        worker.kill()
+        worker.join()
+
+
+PARENT_OF_A_WORKER = """
+import multiprocessing, os, sys
+from gossipod import sync
+node = sync.Node("bert", seeds=sys.argv[1], **{options!r})
+node.start()
+sys.stdin.readline()
+# The worker outlives this process, until the test closes the pipe.
+multiprocessing.get_context("fork").Process(target=os.read, args=(os.dup(0), 1)).start()
+print("forked", flush=True)
+"""
+
+
+def test_a_crash_is_detected_while_a_multiprocessing_child_lives(options: Options) -> None:
+    """The crash shows in closed sockets, not only in silence."""
+    program = PARENT_OF_A_WORKER.format(options=options)
+    with (
+        sync.Node("anna", **options) as anna,
+        subprocess.Popen([sys.executable, "-c", program, anna.address], text=True,
+                         stdin=subprocess.PIPE, stdout=subprocess.PIPE) as parent,
+    ):
+        assert parent.stdin and parent.stdout
+        try:
+            until_now(lambda: anna.stats()["bonds"] > 0)
+            print(file=parent.stdin, flush=True)
+            assert parent.stdout.readline() == "forked\n"
+        finally:
+            parent.kill()
+        failed = next(event for event in anna.events(timeout=PATIENCE)
+                      if isinstance(event, gossipod.Failed))
+        assert failed.evidence in (gossipod.Evidence.REFUSED, gossipod.Evidence.BOND_ENDED)
 
 
 def resources() -> tuple[int, int, int]:

@@ -12,6 +12,8 @@
 #include <string>
 #include <system_error>
 
+#include "runtime/posix/fork_guard.h"
+
 namespace gossipod::runtime {
 namespace {
 
@@ -23,9 +25,8 @@ constexpr Duration pause_max = std::chrono::milliseconds{10};
 // What this backend cannot do without.
 constexpr unsigned features =
     IORING_FEAT_NODROP | IORING_FEAT_EXT_ARG | IORING_FEAT_CQE_SKIP | IORING_FEAT_FAST_POLL;
-constexpr std::array operations = {IORING_OP_SENDMSG,     IORING_OP_RECVMSG,  IORING_OP_ACCEPT,
-                                   IORING_OP_RECV,        IORING_OP_POLL_ADD, IORING_OP_READ,
-                                   IORING_OP_ASYNC_CANCEL};
+constexpr std::array operations = {IORING_OP_SENDMSG,  IORING_OP_RECVMSG, IORING_OP_RECV,
+                                   IORING_OP_POLL_ADD, IORING_OP_READ,    IORING_OP_ASYNC_CANCEL};
 // Came with the same kernel as receiving many datagrams, of which no probe tells: Linux 6.0.
 constexpr auto as_old_as_multishot_receive = IORING_OP_SEND_ZC;
 constexpr unsigned operations_max = 256;
@@ -120,8 +121,11 @@ int Ring::set_up(const RingOptions& options) {
     io_uring_params params{};
     params.flags = common | flags;
     params.cq_entries = options.completions;
+    const ForkGuard guard;
     failed = -io_uring_queue_init_params(options.submissions, &ring_, &params);
     if (failed == 0) {
+      guard.add(ring_.ring_fd);
+      io_uring_ring_dontfork(&ring_);
       open_ = true;
       single_issuer_ = flags == one;
       return 0;
@@ -150,7 +154,10 @@ Result<void> Ring::probe() {
 }
 
 Ring::~Ring() {
-  if (open_) io_uring_queue_exit(&ring_);
+  if (!open_ || mark_.forked()) return;
+  const ForkGuard guard;
+  guard.remove(ring_.ring_fd);
+  io_uring_queue_exit(&ring_);
 }
 
 bool Ring::usable_here() const { return !mark_.forked() && (!enabled_.load() || owned_here()); }
@@ -165,6 +172,7 @@ void Ring::enable() {
 }
 
 io_uring_sqe* Ring::entry() {
+  if (mark_.forked()) return nullptr;
   for (int tries = 0; tries < tries_max; ++tries) {
     if (io_uring_sqe* free = io_uring_get_sqe(&ring_)) return free;
     enable();
@@ -174,13 +182,14 @@ io_uring_sqe* Ring::entry() {
 }
 
 int Ring::submit() {
+  if (mark_.forked()) return -EBADF;
   enable();
   return io_uring_submit_and_get_events(&ring_);
 }
 
 void Ring::wait(Duration timeout) {
   int result = 0;
-  if (timeout <= Duration::zero()) {
+  if (timeout <= Duration::zero() || mark_.forked()) {
     result = submit();
   } else {
     enable();
@@ -202,6 +211,7 @@ void Ring::wait(Duration timeout) {
 }
 
 bool Ring::take(io_uring_cqe& out) {
+  if (mark_.forked()) return false;
   unsigned head = 0;
   io_uring_cqe* next = nullptr;
   io_uring_for_each_cqe(&ring_, head, next) {

@@ -3,6 +3,10 @@
 //
 // Threads: opened on any thread; from enable() on, it belongs to the one that called that.
 // Allocates nothing after it was opened.
+//
+// The child of a fork() inherits neither the descriptor nor the queues: either would keep the ring
+// alive, and with it every socket that a request or the file table refers to. There the copy of
+// this object accepts no requests and has no completions.
 #pragma once
 
 #include <gossipod/error.h>
@@ -40,7 +44,7 @@ class Ring {
   // takes no more for now.
   [[nodiscard]] io_uring_sqe* entry();
   // No request waits to be submitted.
-  [[nodiscard]] bool empty() const { return io_uring_sq_ready(&ring_) == 0; }
+  [[nodiscard]] bool empty() const { return mark_.forked() || io_uring_sq_ready(&ring_) == 0; }
   // Submits, and does what can be done at once. Negative: the number of an error.
   int submit();
   // The same, and waits for something to come back, at most that long. If the kernel refuses, for a
@@ -51,13 +55,8 @@ class Ring {
   // The next that came back; false: none.
   bool take(io_uring_cqe& out);
   // The kernel has more to do or to tell, and does it with the next call.
-  [[nodiscard]] bool more() const {
-    return (IO_URING_READ_ONCE(*ring_.sq.kflags) & (IORING_SQ_TASKRUN | IORING_SQ_CQ_OVERFLOW)) !=
-           0;
-  }
-  [[nodiscard]] bool overflowed() const {
-    return (IO_URING_READ_ONCE(*ring_.sq.kflags) & IORING_SQ_CQ_OVERFLOW) != 0;
-  }
+  [[nodiscard]] bool more() const { return flagged(IORING_SQ_TASKRUN | IORING_SQ_CQ_OVERFLOW); }
+  [[nodiscard]] bool overflowed() const { return flagged(IORING_SQ_CQ_OVERFLOW); }
 
   // Makes the descriptor known under that number: a request with it is cheaper. False: it is not.
   bool register_file(std::uint32_t number, int descriptor);
@@ -76,6 +75,9 @@ class Ring {
   Ring() = default;
   [[nodiscard]] int set_up(const RingOptions& options);
   [[nodiscard]] Result<void> probe();
+  [[nodiscard]] bool flagged(unsigned flags) const {
+    return !mark_.forked() && (IO_URING_READ_ONCE(*ring_.sq.kflags) & flags) != 0;
+  }
 
   io_uring ring_{};
   bool open_ = false;

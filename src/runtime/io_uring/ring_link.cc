@@ -1,6 +1,7 @@
 #include "runtime/io_uring/ring_link.h"
 
 #include <gossipod/limits.h>
+#include <poll.h>
 
 #include <algorithm>
 #include <array>
@@ -34,7 +35,6 @@ struct RingLink::Single {
 RingLink::RingLink(RingLoop& loop, Sink& sink, Sockets sockets, std::uint32_t slot)
     : SocketLink{loop, sink, std::move(sockets), slot},
       RingUser{loop},
-      endless_accept_{loop.take_endless_accept()},
       overflows_{loop.overflows()},
       waits_{loop.failures()} {}
 
@@ -63,7 +63,7 @@ void RingLink::on_completion(unsigned kind, int result, unsigned flags) {
   if (kind == receive) {
     on_received(result, flags);
   } else {
-    on_accepted(result, flags);
+    listener_ready_ = true;
   }
   if (attached()) request_turn();
 }
@@ -95,22 +95,6 @@ void RingLink::on_received(int result, unsigned flags) {
     // News about something sent earlier, mostly, which has nothing to do with what arrives.
     ++failures_;
     ++errors_;
-  }
-}
-
-void RingLink::on_accepted(int result, unsigned flags) {
-  if (result >= 0) {
-    Fd fd{result};
-    if (attached()) accepted_.push_back(std::move(fd));
-    return;
-  }
-  if ((flags & IORING_CQE_F_MORE) != 0) return;
-  if (result == -EINVAL && endless_accept_) {
-    ring_loop().options().multishot_accept = false;
-    endless_accept_ = false;
-  } else {
-    const bool over = result == -ECANCELED || result == -EAGAIN;
-    if (!over && !was_of_one_connection(-result)) accept_failed_ = -result;
   }
 }
 
@@ -182,24 +166,8 @@ void RingLink::tell_troubles(TimePoint now) {
 }
 
 void RingLink::take_connections(TimePoint now) {
-  accept_again(now);
-  const std::size_t count = std::min(accepted_.size(), limits::connections_a_turn);
-  for (std::size_t i = 0; i < count; ++i) {
-    sockaddr_storage address{};
-    socklen_t size = sizeof address;
-    // It may be gone already: its stream is then told of that.
-    ::getpeername(accepted_[i].get(), reinterpret_cast<sockaddr*>(&address), &size);
-    adopt(std::move(accepted_[i]), from_sockaddr(address));
-  }
-  accepted_.erase(accepted_.begin(), accepted_.begin() + static_cast<std::ptrdiff_t>(count));
-  if (!accepted_.empty()) request_turn();
-  // Who was brought one may have others behind it.
-  if (!endless_accept() && count > 0) accept_some(now, limits::connections_a_turn - count);
-  if (const int error = std::exchange(accept_failed_, 0)) pause_accepting(now, error);
-}
-
-bool RingLink::endless_accept() {
-  return endless_accept_ && ring_loop().options().multishot_accept;
+  const bool again = accept_again(now);
+  if (std::exchange(listener_ready_, false) || again) accept_some(now, limits::connections_a_turn);
 }
 
 void RingLink::wait() {
@@ -238,10 +206,8 @@ void RingLink::stop_listening() {
       loop.retire(std::move(sockets().listener));
     }
   }
-  if (std::exchange(endless_accept_, false)) loop.give_back_endless_accept();
   loop.enter_sender(slot(), nullptr);
   loop.received().drop_all(waiting_);
-  accepted_.clear();
 }
 
 // --- Requests
@@ -280,13 +246,7 @@ void RingLink::ask_for_datagrams() {
 void RingLink::ask_for_connections() {
   io_uring_sqe* request = ring_loop().ring().entry();
   if (request == nullptr) return call_again(ring_loop().now() + pause_after_failures);
-  constexpr int flags = SOCK_NONBLOCK | SOCK_CLOEXEC;
-  if (endless_accept()) {
-    io_uring_prep_multishot_accept(request, sockets().listener.get(), nullptr, nullptr, flags);
-    if (ring_loop().options().multishot_unheard_of) request->ioprio |= unheard_of;
-  } else {
-    io_uring_prep_accept(request, sockets().listener.get(), nullptr, nullptr, flags);
-  }
+  io_uring_prep_poll_add(request, sockets().listener.get(), POLLIN);
   launch(*request, accept);
 }
 

@@ -1,5 +1,6 @@
 // RingLink: a link whose sockets are read by the kernel: one request brings datagrams until it is
-// cancelled, another connections. What came is kept until the link's turn.
+// cancelled. What came is kept until the link's turn. The listener is only polled: a descriptor
+// that the kernel accepted for us would be unknown to ForkGuard until its completion is read.
 //
 // A link that was brought more than its quota is not read until it has worked that off: the rest
 // waits in its socket, and the buffers are the others'.
@@ -50,9 +51,7 @@ class RingLink final : public SocketLink, public RingUser {
   [[nodiscard]] std::shared_ptr<RingUser> itself() override;
 
   void on_received(int result, unsigned flags);
-  void on_accepted(int result, unsigned flags);
   bool send_one(const TxDatagram& datagram);
-  [[nodiscard]] bool endless_accept();
   void ask_for_datagrams();
   void ask_for_connections();
   bool take_directly(TimePoint now);
@@ -62,12 +61,10 @@ class RingLink final : public SocketLink, public RingUser {
 
   ReceivedDatagrams::List waiting_;
   std::unique_ptr<Single> single_;  // if the kernel needs it
-  std::vector<Fd> accepted_;
-  bool endless_accept_;             // we may ask for all connections at once
+  bool listener_ready_ = false;     // connections may be waiting
   bool registered_ = false;         // the datagram socket, under our slot's number
   bool stopped_ = false;            // not read for now: there may be more in the socket
   bool cancelled_ = false;          // the request for datagrams, on its way back
-  int accept_failed_ = 0;           // with that error; connections wait
   std::size_t taken_ = 0;           // datagrams, in the last turn
   unsigned failures_ = 0;           // of receiving, in a row
   std::uint64_t stalls_ = 0;        // to be told

@@ -1,7 +1,6 @@
 #include "runtime/io_uring/ring_loop.h"
 
 #include <sys/eventfd.h>
-#include <sys/resource.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -19,16 +18,6 @@ constexpr int settle_max = 64;  // calls; each lets the kernel do some more
 constexpr int rest_max = 16;
 constexpr Duration wait_max = std::chrono::hours{1};
 
-// The kernel accepts without us, all that wait at a listener: no more links have that done than a
-// quarter of our descriptors is enough for. The others take their share a turn.
-std::uint32_t endless_accepts() {
-  rlimit limit{};
-  ::getrlimit(RLIMIT_NOFILE, &limit);
-  constexpr rlim_t part = 4;
-  constexpr rlim_t enough = 1 << 20;
-  return static_cast<std::uint32_t>(std::min(limit.rlim_cur, enough) / part / backlog);
-}
-
 }  // namespace
 
 Result<std::shared_ptr<RingLoop>> RingLoop::open(const RingOptions& options) {
@@ -39,7 +28,7 @@ Result<std::shared_ptr<RingLoop>> RingLoop::open(const RingOptions& options) {
   const char* call = "io_uring_register";
   int failed = loop->received_.buffers().register_with(raw);
   if (failed == 0) failed = loop->stream_buffers_.register_with(raw);
-  Fd descriptor{::eventfd(0, EFD_CLOEXEC)};
+  Fd descriptor = Fd::close_on_fork([] { return ::eventfd(0, EFD_CLOEXEC); });
   if (failed == 0 && !descriptor) {
     call = "eventfd";
     failed = errno;
@@ -62,7 +51,6 @@ std::string RingLoop::features() const {
   if (ring_ == nullptr) return all;
   add(ring_->single_issuer(), "single_issuer");
   add(options_.multishot_receive, "multishot_receive");
-  add(options_.multishot_accept, "multishot_accept");
   add(ring_->registered_files(), "registered_files");
   return all;
 }
@@ -73,11 +61,8 @@ RingLoop::RingLoop(const RingOptions& options, std::unique_ptr<Ring> ring)
       received_{options},
       stream_buffers_{stream_group,
                       {stream_buffer_bytes, options.stream_buffers, options.stream_buffers_max}},
-      ring_{std::move(ring)},
-      endless_accepts_{endless_accepts()} {
+      ring_{std::move(ring)} {
   options_.multishot_receive &= ring_->multishot_receive();
-  // As old as the shared buffers, without which there is no ring.
-  options_.multishot_accept &= endless_accepts_ > 0;
 }
 
 RingLoop::~RingLoop() = default;

@@ -80,13 +80,6 @@ class RingLoop final : private Reactor, public SocketLoop {
   void enter_sender(std::uint32_t slot, RingLink* link);
   // Has its wait() called after all others of this turn: it took more than its share.
   void last_in_line(RingLink& link);
-  // Whether the kernel may accept all that wait at the listener of one more link.
-  [[nodiscard]] bool take_endless_accept() {
-    if (!options_.multishot_accept || endless_accepts_ == 0) return false;
-    --endless_accepts_;
-    return true;
-  }
-  void give_back_endless_accept() { ++endless_accepts_; }
   // How often the queue of completions was too short.
   [[nodiscard]] std::uint64_t overflows() const { return overflows_; }
   // How often it could not wait.
@@ -120,7 +113,6 @@ class RingLoop final : private Reactor, public SocketLoop {
   std::vector<Fd> retired_;
   std::vector<std::shared_ptr<RingUser>> called_;
   std::vector<std::shared_ptr<RingLink>> last_;
-  std::uint32_t endless_accepts_;  // left
   std::uint64_t overflows_ = 0;
   timespec wall_{};
   bool wall_known_ = false;

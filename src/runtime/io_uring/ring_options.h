@@ -10,10 +10,9 @@ struct RingOptions {
   // One thread submits, and completions are worked on when it asks: Linux 6.1.
   bool single_issuer = true;
   bool multishot_receive = true;  // Linux 6.0
-  bool multishot_accept = true;   // Linux 5.19, if descriptors are plenty
   bool registered_files = true;
-  // Both are asked for in a way that no kernel knows, and so refused like something new by an old
-  // one: when they are used for the first time.
+  // Multishot receive is requested with a flag that no kernel knows, so it is refused on first use,
+  // as by an old kernel.
   bool multishot_unheard_of = false;
 
   std::uint32_t submissions = 128;   // in one call; more take another

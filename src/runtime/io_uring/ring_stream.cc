@@ -25,7 +25,7 @@ std::shared_ptr<RingUser> RingStream::itself() {
 void RingStream::on_completion(unsigned kind, int result, unsigned flags) {
   if (kind == receive) on_received(result, flags);
   if (kind == send) on_sent(result);
-  if (kind == ready && kept) readable = ended_ = true;  // whatever comes: nothing was to be said
+  if (kind == ready && kept) readable = read_directly_ = true;  // a FIN, an error or stray bytes
   writable |= kind != receive;
   if (owner != nullptr && !std::exchange(called_, true)) ring_loop().call_later(itself());
 }
@@ -38,7 +38,7 @@ void RingStream::call() {
 void RingStream::on_received(int result, unsigned flags) {
   BufferPool& pool = ring_loop().stream_buffers();
   readable = true;
-  no_buffer_ = result == -ENOBUFS;
+  read_directly_ = result == -ENOBUFS;
   if ((flags & IORING_CQE_F_BUFFER) != 0) {
     filled_ = static_cast<std::uint16_t>(flags >> IORING_CQE_BUFFER_SHIFT);
     filled_bytes_ = result > 0 ? static_cast<std::size_t>(result) : 0;
@@ -48,7 +48,7 @@ void RingStream::on_received(int result, unsigned flags) {
   }
   if (result == 0) {
     ended_ = true;
-  } else if (no_buffer_) {
+  } else if (result == -ENOBUFS) {
     pool.grow();
     ++stalls;
   } else if (result < 0 && result != -ECANCELED && result != -EINTR && result != -EAGAIN) {
@@ -101,7 +101,7 @@ Bytes RingStream::read(MutableBytes buffer) {
     read_ = std::exchange(filled_, none);
     return {ring_loop().stream_buffers().at(read_), filled_bytes_};
   }
-  if (std::exchange(no_buffer_, false) && !in_flight(receive)) {
+  if (std::exchange(read_directly_, false) && !in_flight(receive)) {
     // To ask the ring again, thousands of streams would each do so in every turn, for a few
     // buffers.
     const ssize_t got = ::recv(fd_.get(), buffer.data(), buffer.size(), MSG_DONTWAIT);
@@ -110,7 +110,7 @@ Bytes RingStream::read(MutableBytes buffer) {
     if (got < 0 && errno != EAGAIN && errno != EINTR) failed_ = errno;
   }
   if (failed_ != 0) fail(failed_);
-  peer_finished |= ended_;
+  if (ended_) on_end_of_input();
   return {};
 }
 

@@ -56,7 +56,7 @@ class RingStream final : public SocketStream, public RingUser {
   std::uint16_t read_ = none;        // lent to the reader
   std::vector<std::uint8_t> aside_;  // came while paused: the buffer is the others'
   bool ended_ = false;               // by the peer, behind what is to be read
-  bool no_buffer_ = false;           // something has come, and the ring had no room for it
+  bool read_directly_ = false;       // something has arrived that no request has received
   bool called_ = false;              // soon
   int failed_ = 0;                   // the same
   std::unique_ptr<Sending> sending_;

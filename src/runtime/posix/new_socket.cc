@@ -20,25 +20,28 @@ Fd without_signals(Fd fd) {
 #ifdef GOSSIPOD_HAS_SOCKET_FLAGS
 
 Fd new_socket(int family, int type) {
-  return without_signals(Fd{::socket(family, type | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)});
+  return without_signals(
+      Fd::close_on_fork([&] { return ::socket(family, type | SOCK_NONBLOCK | SOCK_CLOEXEC, 0); }));
 }
 
 Fd accept_one(int listener, sockaddr_storage& from) {
   socklen_t size = sizeof from;
   auto* const address = reinterpret_cast<sockaddr*>(&from);
-  return without_signals(Fd{::accept4(listener, address, &size, SOCK_NONBLOCK | SOCK_CLOEXEC)});
+  return without_signals(Fd::close_on_fork(
+      [&] { return ::accept4(listener, address, &size, SOCK_NONBLOCK | SOCK_CLOEXEC); }));
 }
 
 #else
 
 Fd new_socket(int family, int type) {
-  return without_signals(with_flags(Fd{::socket(family, type, 0)}));
+  return without_signals(with_flags(Fd::close_on_fork([&] { return ::socket(family, type, 0); })));
 }
 
 Fd accept_one(int listener, sockaddr_storage& from) {
   socklen_t size = sizeof from;
   auto* const address = reinterpret_cast<sockaddr*>(&from);
-  return without_signals(with_flags(Fd{::accept(listener, address, &size)}));
+  return without_signals(
+      with_flags(Fd::close_on_fork([&] { return ::accept(listener, address, &size); })));
 }
 
 #endif

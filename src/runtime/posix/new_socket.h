@@ -1,5 +1,5 @@
-// Sockets as all of ours are: not blocking, closed on exec, and without a signal when the peer is
-// gone.
+// Sockets as all of ours are: not blocking, closed on exec and on fork, and without a signal when
+// the peer is gone.
 #pragma once
 
 #include <sys/socket.h>

@@ -14,7 +14,7 @@ std::optional<Endpoint> default_source(Family family) { return source_towards(fa
 // The kernel tells of each change to whoever holds such a socket (route(4)).
 Fd watch_network() {
 #ifdef GOSSIPOD_HAS_ROUTE_SOCKET
-  return with_flags(Fd{::socket(PF_ROUTE, SOCK_RAW, 0)});
+  return with_flags(Fd::close_on_fork([] { return ::socket(PF_ROUTE, SOCK_RAW, 0); }));
 #else
   return {};
 #endif

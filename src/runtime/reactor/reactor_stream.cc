@@ -42,7 +42,7 @@ Bytes ReactorStream::read(MutableBytes buffer) {
     if (got < 0 && errno == EINTR) continue;
     readable = false;
     if (got == 0) {
-      peer_finished = true;
+      on_end_of_input();
     } else if (errno != EAGAIN && errno != EWOULDBLOCK) {
       fail(errno);
     }

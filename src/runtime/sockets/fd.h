@@ -3,7 +3,10 @@
 
 #include <unistd.h>
 
+#include <cstdint>
 #include <utility>
+
+#include "runtime/posix/fork_guard.h"
 
 namespace gossipod::runtime {
 
@@ -11,20 +14,45 @@ class Fd {
  public:
   Fd() = default;
   explicit Fd(int descriptor) : descriptor_{descriptor} {}
-  Fd(Fd&& other) noexcept : descriptor_{std::exchange(other.descriptor_, -1)} {}
+  // Calls `open`, which returns a descriptor or -1 with errno and must not block. The child of a
+  // fork() does not inherit that descriptor: there the copy of this object is empty.
+  template <class Open>
+  [[nodiscard]] static Fd close_on_fork(Open open) {
+    const ForkGuard guard;
+    Fd fd{open()};
+    if (fd) {
+      guard.add(fd.descriptor_);
+      fd.generation_ = fork_generation();
+    }
+    return fd;
+  }
+  Fd(Fd&& other) noexcept
+      : descriptor_{std::exchange(other.descriptor_, -1)},
+        generation_{std::exchange(other.generation_, 0)} {}
   Fd& operator=(Fd&& other) noexcept {
     std::swap(descriptor_, other.descriptor_);
+    std::swap(generation_, other.generation_);
     return *this;
   }
   ~Fd() {
-    if (descriptor_ >= 0) ::close(descriptor_);
+    if (get() < 0) return;
+    if (generation_ == 0) {
+      ::close(descriptor_);
+      return;
+    }
+    const ForkGuard guard;
+    guard.remove(descriptor_);
+    ::close(descriptor_);
   }
 
-  [[nodiscard]] int get() const { return descriptor_; }
-  explicit operator bool() const { return descriptor_ >= 0; }
+  [[nodiscard]] int get() const {
+    return generation_ == 0 || generation_ == fork_generation() ? descriptor_ : -1;
+  }
+  explicit operator bool() const { return get() >= 0; }
 
  private:
   int descriptor_ = -1;
+  std::uint32_t generation_ = 0;  // in which it was registered with ForkGuard; 0: it was not
 };
 
 }  // namespace gossipod::runtime

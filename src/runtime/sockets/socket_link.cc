@@ -34,7 +34,14 @@ SocketLink::SocketLink(SocketLoop& loop, Sink& sink, Sockets sockets, std::uint3
 
 void SocketLink::detach() {
   if (loop_ == nullptr) return;
-  for (const auto& [id, stream] : streams_) stream->reset();
+  // Kept streams end with a FIN, as when the process ends: peers take a reset for a network fault.
+  for (const auto& [id, stream] : streams_) {
+    if (stream->kept) {
+      stream->drop();
+    } else {
+      stream->reset();
+    }
+  }
   streams_.clear();
   eventful_.clear();
   stop_listening();
@@ -215,7 +222,7 @@ void SocketLink::attend(TimePoint now, const std::shared_ptr<SocketStream>& stre
 void SocketLink::look_at_kept(TimePoint now) {
   looked_at_ = now;
   for (const auto& [id, stream] : streams_) {
-    if (!stream->kept || !stream->paused || !stream->has_ended()) continue;
+    if (!stream->kept || !stream->paused || !stream->check_ended(loop_->stream_buffer())) continue;
     --kept_;
     stream->kept = stream->paused = false;
     stream->readable = true;
@@ -323,6 +330,7 @@ bool SocketLink::keep(StreamId id) {
   if (!stream->may_be_kept()) return false;
   stream->kept = true;
   ++kept_;
+  stream->start_keepalive();
   stream->stop_reading();
   if (id.incoming()) stream->paused = true;
   verb_done(stream);

@@ -69,16 +69,9 @@ class SocketLink : public SocketStream::Owner, public Turnable {
 
   // Takes what waits at the listener, at most so many; pauses if that cannot be done.
   void accept_some(TimePoint now, std::size_t most);
-  // Whether accepting goes on at once after that error: it was one connection's, which is gone. But
-  // not for ever, if there is nothing else.
-  [[nodiscard]] bool was_of_one_connection(int error);
-  // Mostly we have no descriptors left. The connections wait in the kernel's queue: asking at once
-  // would be asking for ever.
-  void pause_accepting(TimePoint now, int error);
   [[nodiscard]] bool accepting() const { return accept_again_ == never; }
   // True once when the pause is over.
   bool accept_again(TimePoint now);
-  void adopt(Fd fd, const Endpoint& from);
   void mark(const std::shared_ptr<SocketStream>& stream);
   void request_turn();
   // A turn of its own, at that time.
@@ -88,6 +81,13 @@ class SocketLink : public SocketStream::Owner, public Turnable {
   [[nodiscard]] Sockets& sockets() { return sockets_; }
 
  private:
+  // Whether accepting goes on at once after that error: it was one connection's, which is gone. But
+  // not for ever, if there is nothing else.
+  [[nodiscard]] bool was_of_one_connection(int error);
+  // Mostly we have no descriptors left. The connections wait in the kernel's queue: asking at once
+  // would be asking for ever.
+  void pause_accepting(TimePoint now, int error);
+  void adopt(Fd fd, const Endpoint& from);
   bool attend_streams(TimePoint now);  // false: the others in the next turn
   void attend(TimePoint now, const std::shared_ptr<SocketStream>& stream);
   void look_at_kept(TimePoint now);

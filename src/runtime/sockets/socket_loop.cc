@@ -72,7 +72,8 @@ Duration SocketLoop::slept() const { return sleep_time(); }
 // moving it with every packet.
 void SocketLoop::arm() {
   const TimePoint next = deadlines_.next();
-  if (closed_ || next == armed_) return;
+  // In a forked child the reactor's timer may be shared with the parent.
+  if (closed_ || next == armed_ || forked()) return;
   if (next == never) {
     armed_ = never;
     return reactor_.wake_never();

@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <utility>
 
+#include "runtime/posix/tcp_keepalive.h"
 #include "runtime/sockets/sockets.h"
 
 namespace gossipod::runtime {
@@ -75,15 +76,21 @@ void SocketStream::send_finish() {
 }
 
 void SocketStream::fail(int number) {
-  if (broken) return;  // a first error stays: it is closer to the cause
+  aborted_ |= number != EPIPE;  // EPIPE may follow an orderly close
+  if (broken) return;           // a first error stays: it is closer to the cause
   broken = connection_error(peer, number);
   refused = connecting && number == ECONNREFUSED;
 }
 
-bool SocketStream::has_ended() const {
-  std::uint8_t byte = 0;
-  const ssize_t got = ::recv(fd_.get(), &byte, 1, MSG_PEEK | MSG_DONTWAIT);
-  return got == 0 || (got < 0 && errno != EAGAIN && errno != EWOULDBLOCK && errno != EINTR);
+void SocketStream::start_keepalive() { enable_keepalive(fd_.get()); }
+
+bool SocketStream::check_ended(MutableBytes scratch) {
+  ssize_t got = ::recv(fd_.get(), scratch.data(), scratch.size(), MSG_DONTWAIT);
+  if (got > 0) got = ::recv(fd_.get(), scratch.data(), scratch.size(), MSG_DONTWAIT);
+  if (got >= 0) return got == 0;
+  if (errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR) return false;
+  fail(errno);
+  return true;
 }
 
 bool SocketStream::may_be_kept() const {

@@ -62,7 +62,10 @@ class SocketStream : public std::enable_shared_from_this<SocketStream> {
   [[nodiscard]] bool may_be_kept() const;
   // Nobody reads it for now: the kernel is not to wait for us.
   virtual void stop_reading() {}
-  [[nodiscard]] bool has_ended() const;  // by the peer, or it broke
+  void start_keepalive();
+  // For a kept stream that nobody reads: whether the peer has closed it or it has failed.
+  // Discards bytes that the peer should not have sent, because they would hide the end.
+  [[nodiscard]] bool check_ended(MutableBytes scratch);
 
   const StreamId id;
   const Endpoint peer;
@@ -87,6 +90,9 @@ class SocketStream : public std::enable_shared_from_this<SocketStream> {
   // The descriptor is there now.
   virtual bool begin() = 0;
   void fail(int number);
+  // A read returned no bytes. That is the peer's FIN only if the connection was not aborted: the
+  // kernel reports a reset or a timeout once, to any call, and then reads return no bytes too.
+  void on_end_of_input() { peer_finished |= !aborted_; }
   // So many bytes of what is unsent went out.
   void sent(std::size_t bytes);
   // If it is wanted, and all is sent.
@@ -99,6 +105,7 @@ class SocketStream : public std::enable_shared_from_this<SocketStream> {
  private:
   bool finish_wanted_ = false;
   bool finish_sent_ = false;
+  bool aborted_ = false;
 };
 
 }  // namespace gossipod::runtime
