@@ -32,14 +32,6 @@ class Told:
     why: str = ""
 
 
-def is_echo(line, verdicts):
-    """Who wakes up passes on its old table, and then the claims that waited in its socket. Whoever
-    has forgotten the dead so hears of the same death again. Who finds a death has evidence."""
-    same = ("kind", "node", "incarnation", "by")
-    return "evidence" not in line and any(
-        all(line.get(field) == old.get(field) for field in same) for old in verdicts)
-
-
 class Stories:
     def __init__(self, cluster, whole):
         self.cluster = cluster
@@ -142,12 +134,11 @@ class Stories:
                               mark, patience=max(0, end - time.monotonic()))
         self._pass(end - time.monotonic())
         over = time.time()
-        verdicts = self.cluster.removals(marks)
         for number in stopped:
             nodes[number].signal(RESUME)
         # They themselves hear of one another's removal when they are awake again.
         return self._ended(marks, lambda line, witness, about: about in stopped
-                           and (line["t"] <= over or witness in stopped or is_echo(line, verdicts)))
+                           and (line["t"] <= over or witness in stopped))
 
     def half(self):
         """Half of all are killed at once."""
