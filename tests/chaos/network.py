@@ -4,8 +4,7 @@ eth0, 10.77.0.N: a veth pair into one bridge; losses and partitions are nftables
 member. tun0, 10.78.0.N: whatever is sent there is handed to relay.py, which delays, doubles and
 spoils it. All addresses are private, and nothing routes beyond.
 
-Several networks may stand side by side, each in a place of its own, and do not see each other. Only
-the first has relays.
+Several networks may stand side by side, each in a place of its own, and do not see each other.
 """
 
 import os
@@ -26,11 +25,14 @@ class Network:
     def __init__(self, members, place=0):
         self.members = members
         self.place = place
-        self.bridge = f"bridge{place}"
         self._relay = None
+        self._build()
+
+    def _build(self):
+        self.bridge = f"bridge{self.place}"
         run("ip", "link", "add", self.bridge, "type", "bridge")
         run("ip", "link", "set", self.bridge, "up")
-        for number in range(members):
+        for number in range(self.members):
             name = self.namespace(number)
             run("ip", "netns", "add", name)
             run("ip", "link", "add", self.plug(number), "type", "veth",
@@ -147,8 +149,8 @@ class Network:
             raise RuntimeError(f"the relay said {ready!r}")
 
     def weather(self, **conditions):
-        """delay_ms_most; twice, flip (per thousand each); flip_from, a byte. What is not named does
-        not happen."""
+        """delay_ms_least, delay_ms_most; twice, flip (per thousand each); flip_from, a byte. What
+        is not named does not happen."""
         words = " ".join(f"{name}={value}" for name, value in sorted(conditions.items()))
         self._relay.stdin.write(words + "\n")
         self._relay.stdin.flush()

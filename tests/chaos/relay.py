@@ -71,7 +71,8 @@ def flip(packet, dice, first):
 class Relay:
     def __init__(self, namespaces, dice):
         self.dice = dice
-        self.weather = {"delay_ms_most": 0, "twice": 0, "flip": 0, "flip_from": 0}
+        self.weather = {"delay_ms_least": 0, "delay_ms_most": 0, "twice": 0, "flip": 0,
+                        "flip_from": 0}
         self.counts = {"passed": 0, "twice": 0, "flipped": 0}
         self.waiting = []  # when, a number that keeps the rest from being compared, whither, what
         self.number = 0
@@ -102,7 +103,8 @@ class Relay:
                 self.counts["flipped"] += 1
             for _ in range(copies):
                 self.number += 1
-                delay = self.dice.uniform(0, self.weather["delay_ms_most"]) / 1000
+                delay = self.dice.uniform(self.weather["delay_ms_least"],
+                                          self.weather["delay_ms_most"]) / 1000
                 heapq.heappush(self.waiting,
                                (time.monotonic() + delay, self.number, to, bytes(packet)))
 
