@@ -1,4 +1,6 @@
-// TCP keepalive settings of kept streams (Link::keep), on real sockets and in the virtual network.
+// TCP keepalive of kept streams (Link::keep). The idle time is below the shortest common idle
+// timeout of NATs and load balancers (30 s). A half-open connection fails after at most
+// idle + probes * interval = 40 s.
 #pragma once
 
 namespace gossipod::runtime {
