@@ -28,6 +28,7 @@ add_library(gossipod_schedules STATIC
   schedules/injector.cc schedules/isolation_checks.cc schedules/run.cc schedules/schedule.cc
   schedules/summary.cc schedules/trial.cc schedules/truth.cc)
 gossipod_quick(gossipod_schedules)
+target_include_directories(gossipod_schedules PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/experiments)
 target_link_libraries(gossipod_schedules PUBLIC gossipod_sim PRIVATE gossipod_options)
 if(GOSSIPOD_COMMAND)
   add_executable(schedules schedules/main.cc)

@@ -3,8 +3,7 @@
 #include <gossipod/assert.h>
 
 #include <algorithm>
-
-#include "swim/formulas.h"
+#include <cmath>
 
 namespace gossipod::sim::schedules {
 
@@ -17,7 +16,9 @@ Bounds::Bounds(const Schedule& schedule) {
   GOSSIPOD_ASSERT(config.has_value());
   interval = config->probing_interval;
   ack_timeout = config->ack_timeout;
-  suspicion_min = swim::suspicion_low(config->suspicion_multiplier, schedule.size(), interval);
+  const double scale = std::max(1.0, std::log10(static_cast<double>(schedule.size())));
+  suspicion_min =
+      config->suspicion_multiplier * static_cast<Duration::rep>(scale * 1000) * interval / 1000;
   suspicion_max = config->suspicion_max_multiplier * suspicion_min;
   probing_max =
       5 * static_cast<Duration::rep>(schedule.size()) * config->health_max_multiplier * interval;

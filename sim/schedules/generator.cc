@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <random>
 
-#include "base/rng.h"
 #include "bounds.h"
 
 namespace gossipod::sim::schedules {
@@ -30,11 +30,11 @@ class Generator {
   }
 
  private:
-  std::size_t index_below(std::size_t bound) {
-    return rng_.below(static_cast<std::uint32_t>(bound));
-  }
+  std::size_t index_below(std::size_t bound) { return static_cast<std::size_t>(rng_() % bound); }
   bool percent(std::size_t chance) { return index_below(100) < chance; }
-  Duration between(Duration low, Duration high) { return low + rng_.below(high - low); }
+  Duration between(Duration low, Duration high) {
+    return low + Duration{static_cast<Duration::rep>(rng_() >> 1U)} % (high - low);
+  }
   template <class T>
   T pick(std::initializer_list<T> choices) {
     return choices.begin()[index_below(choices.size())];
@@ -47,7 +47,7 @@ class Generator {
   Members some() {
     const Members inside = one_of(all_);
     const Members outside = one_of(all_ & ~inside);
-    return ((rng_.next() & all_) | inside) & ~outside;
+    return ((rng_() & all_) | inside) & ~outside;
   }
   Members one_or_some() { return percent(60) ? one_of(all_) : some(); }
 
@@ -71,7 +71,7 @@ class Generator {
     crash.victims = one_of(all_ & ~survivor);
     crash.loses_host = percent(60);
     if (crash.loses_host && percent(30)) {
-      crash.victims |= (percent(40) ? all_ : rng_.next() & all_) & ~survivor;
+      crash.victims |= (percent(40) ? all_ : rng_() & all_) & ~survivor;
     }
     if (percent(25)) schedule_.memberlist_members = some() & ~survivor;
   }
@@ -192,7 +192,7 @@ class Generator {
     }
   }
 
-  Rng rng_;
+  std::mt19937_64 rng_;  // without the standard distributions, which differ between libraries
   Schedule schedule_;
   Bounds bounds_{schedule_};
   Members all_ = first_members(schedule_.members);

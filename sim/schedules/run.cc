@@ -6,10 +6,9 @@
 #include <bit>
 
 #include "death_checks.h"
-#include "experiments/way.h"
 #include "injector.h"
 #include "isolation_checks.h"
-#include "runtime/keepalive.h"
+#include "way.h"
 #include "world.h"
 
 namespace gossipod::sim::schedules {
@@ -33,9 +32,8 @@ std::size_t member_named(const std::string& name) { return std::stoul(name.subst
 // Whether the schedule breaks bonds, and has no fault that prevents their repair.
 bool expects_bond_repair(const Schedule& schedule) {
   const auto prevents_repair = [](const Fault& fault) {
-    if (fault.family == Family::idle_timeout) {
-      return fault.span <= std::chrono::seconds{runtime::keepalive_idle_seconds};
-    }
+    // Bonds have to survive idle timeouts of 30 s or more.
+    if (fault.family == Family::idle_timeout) return fault.span < std::chrono::seconds{30};
     return (fault.peers != 0 && fault.family != Family::outage) || fault.family == Family::stalls ||
            fault.loss_per_thousand > 50;
   };
