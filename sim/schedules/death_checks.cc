@@ -1,6 +1,8 @@
 #include "death_checks.h"
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 #include "world.h"
 
@@ -27,6 +29,22 @@ bool comes_from_isolated_member(const Truth& truth, const History& history, cons
   });
 }
 
+// Whether a victim has restarted, and at the crash somebody still suspects it for its first
+// failure. That timeout has a head start, so the detection time says nothing about the crash.
+bool suspects_an_earlier_process(const Truth& truth, const History& history) {
+  const Crash& crash = truth.schedule().crash;
+  std::map<std::pair<std::size_t, std::size_t>, const Report*> latest;  // by observer and victim
+  for (const Report& report : history.reports) {
+    if (report.at > crash.at || !has(crash.victims, report.about)) continue;
+    latest[{report.by, report.about}] = &report;
+  }
+  return std::ranges::any_of(latest, [&](const auto& entry) {
+    const Report& report = *entry.second;
+    return report.kind == Report::Kind::suspect &&
+           truth.started(report.about, crash.at) > Duration::zero();
+  });
+}
+
 std::string death_text(const Report& death) {
   return World::name_of(death.by) + " reports " + World::name_of(death.about) + " dead at " +
          seconds_text(death.at);
@@ -48,9 +66,10 @@ void check_completeness(const Truth& truth, Outcome& outcome) {
   const Members observers = truth.schedule().checked() & ~crash.victims;
   const Members timed = observers & truth.at(crash.at).running;
   const bool flapped = victim_flapped(truth, history);
-  outcome.is_timed = !flapped && std::ranges::all_of(list_of(timed), [&](std::size_t member) {
-    return (crash.victims & ~history.view(truth, member, crash.at).live) == 0;
-  });
+  outcome.is_timed = !flapped && !suspects_an_earlier_process(truth, history) &&
+                     std::ranges::all_of(list_of(timed), [&](std::size_t member) {
+                       return (crash.victims & ~history.view(truth, member, crash.at).live) == 0;
+                     });
   for (const Report& report : history.reports) {
     if (report.kind == Report::Kind::dead && has(timed, report.by) &&
         has(crash.victims, report.about)) {

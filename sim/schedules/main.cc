@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <atomic>
 #include <cstdio>
+#include <functional>
 #include <map>
 #include <mutex>
 #include <string>
@@ -62,9 +63,10 @@ std::vector<std::uint64_t> seeds_of(const Options& options) {
 int run_many(const Options& options) {
   const std::vector<std::uint64_t> seeds = seeds_of(options);
   std::atomic<std::size_t> next = 0;
-  std::mutex mutex;  // for the three below
+  std::mutex mutex;  // for the four below
   Summary summary;
   std::map<Check, std::map<std::uint64_t, std::string>> violations;
+  std::multimap<std::size_t, std::uint64_t, std::greater<>> false_deaths;  // seeds, by their number
   std::size_t failed = 0;
   const auto work = [&] {
     for (std::size_t i = next++; i < seeds.size(); i = next++) {
@@ -73,6 +75,7 @@ int run_many(const Options& options) {
       const std::lock_guard lock{mutex};
       summary.add(schedule, trial);
       if (!trial.ours.violations.empty()) ++failed;
+      if (const auto count = trial.ours.false_deaths.size()) false_deaths.emplace(count, seeds[i]);
       for (const Violation& violation : trial.ours.violations) {
         violations[violation.check][schedule.seed] = violation.detail;
       }
@@ -93,6 +96,12 @@ int run_many(const Options& options) {
       if (left-- == 0) break;
       print("* seed " + std::to_string(seed) + ": " + detail + "\n");
     }
+  }
+  print("\nfalse positives: " + std::to_string(false_deaths.size()) + " schedules\n");
+  std::size_t listed = 0;
+  for (const auto& [count, seed] : false_deaths) {
+    if (listed++ == options.shown) break;
+    print("* seed " + std::to_string(seed) + ": " + std::to_string(count) + "\n");
   }
   const std::vector<std::string> regressions = summary.regressions();
   print("\n" + std::to_string(failed) + " of " + std::to_string(seeds.size()) +

@@ -200,6 +200,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   }
   if (is_gone(before)) {
     ++learned_;
+    if (!unknown) returned_at_ = now;
     const Reconnect::Lost* lost = unknown ? reconnect_.find(name) : nullptr;
     if (lost != nullptr && incarnation <= lost->incarnation && context_.config.self_doubt) {
       context_.history.add_echo(now, table_[member].identity, lost->since, lost->incarnation);
@@ -359,6 +360,7 @@ void Claims::report_suspect(TimePoint now, MemberIndex member, const IdentityRef
 }
 
 void Claims::report_alive_again(TimePoint now, MemberIndex member) {
+  returned_at_ = now;
   context_.losses.on_sign(now);
   note(now, Fact::Id::alive_again, member);
   tell(Event::Kind::alive, member);
@@ -409,7 +411,7 @@ void Claims::on_dead(TimePoint now, const wire::Dead& claim, bool stale) {
     if (goodbye && table_[*member].state == MemberState::dead) {
       return let_rest(now, *member, claim.incarnation);
     }
-    if (!goodbye && context_.history.is_echo(now, claim.node, claim.incarnation)) {
+    if (!goodbye && doubts_death(now, *member, claim)) {
       return accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim);
     }
     const std::uint32_t slot = table_[*member].suspicion;

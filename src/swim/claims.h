@@ -116,7 +116,7 @@ class Claims {
     return std::min({suspicions_.next_deadline(), returns_.next_deadline(), arrive_at_});
   }
   // The process was stopped for that long: nobody is accused for it.
-  void excuse(Duration lateness) { suspicions_.delay(lateness); }
+  void excuse(TimePoint now, Duration lateness) { suspicions_.delay(lateness, now); }
 
   // While this is on, new members are not told on: whoever could want to hear of them has heard, or
   // asks for himself.
@@ -157,6 +157,7 @@ class Claims {
   void report_alive_again(TimePoint now, MemberIndex member);
   [[nodiscard]] Suspicions::Course usual_course(TimePoint now, MemberIndex member) const;
   void confirm(TimePoint now, MemberIndex member, const Finding& finding);
+  [[nodiscard]] bool doubts_death(TimePoint now, MemberIndex member, const wire::Dead& claim) const;
   void expire_suspicions(TimePoint now);
   void lift_suspicion(MemberIndex member);
   void spread_accusation(MemberIndex member, MemberState state, const IdentityRef& from);
@@ -200,7 +201,8 @@ class Claims {
   std::vector<Hearsay> hearsay_;
   std::uint64_t learned_ = 0;
   bool to_ourselves_ = false;
-  TimePoint answered_at_{};  // when we last contradicted an accusation
+  TimePoint answered_at_{};                   // when we last contradicted an accusation
+  TimePoint returned_at_ = TimePoint::min();  // when a suspect or dead member last came back
   std::optional<Former> former_;
   TimePoint arrive_at_ = never;  // and then that we live
   std::vector<OperationId> arriving_;

@@ -152,7 +152,6 @@ struct Context {
   const bool keeps_streams;       // the link does
   bool answers_find_us;           // what is sent back to where our datagrams come from
   TimePoint started;
-  bool lost_in_silence = false;  // a member was just declared dead while nobody answered us
   TimePoint refuted_at = TimePoint::min();
   bool leaving = false;      // from leave() on, for good
   bool moving = false;       // others hear our goodbye from the old address

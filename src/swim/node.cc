@@ -74,10 +74,10 @@ struct Node::Parts {
                                   {{"lateness_ns", std::int64_t{lateness.count()}}});
     // One point at most, or regular stalls would stretch every probe to its longest.
     if (context.health.score() == 0) context.worsen_health(now);
-    context.isolation.on_stall(lateness);
+    context.isolation.on_stall(now, lateness);
     probes.on_stall(now);
-    detector.on_stall(lateness);
-    claims.excuse(lateness);
+    detector.on_stall(now, lateness);
+    claims.excuse(now, lateness);
   }
 
   [[nodiscard]] TimePoint next_deadline() const {

@@ -17,6 +17,10 @@
 
 namespace gossipod::swim {
 
+// A death that old may have been decided in another part of a split network: as in a push-pull, the
+// accused is asked.
+inline constexpr Duration dead_for_long = std::chrono::seconds{10};
+
 class RecentChanges {
  public:
   static constexpr std::size_t kept = 32;

@@ -34,7 +34,7 @@ std::uint32_t Suspicions::begin(MemberIndex member, IdentityRef accuser, const C
   suspicion.course = course;
   suspicion.accusers.push_back(std::move(accuser));
   suspicion.deadline = never;
-  suspicion.shift = {};
+  suspicion.shift = StallShift{start};
   ++count_;
   arm_end(slot, start);
   suspicion.calls = 0;
@@ -119,7 +119,7 @@ void Suspicions::begin_anew(std::uint32_t slot, const Course& course, TimePoint 
   suspicion.course = course;
   suspicion.start = now;
   suspicion.deadline = never;
-  suspicion.shift = {};
+  suspicion.shift = StallShift{now};
   suspicion.confirmations = 0;
   suspicion.accusers.resize(1);
   suspicion.answered = true;
@@ -133,6 +133,7 @@ void Suspicions::change(std::uint32_t slot, const Course& course, TimePoint star
   GOSSIPOD_ASSERT(suspicion.running);
   const Course before = suspicion.course;
   if (course.low < before.low) suspicion.course = course;
+  suspicion.course.wanted = std::min(before.wanted, course.wanted);
   suspicion.course.checked = before.checked || course.checked;
   suspicion.course.witnessed = before.witnessed || course.witnessed;
   suspicion.start = std::min(suspicion.start, start);
@@ -149,13 +150,13 @@ Suspicions::Outcome Suspicions::outcome(std::uint32_t slot) const {
           suspicion.course.witnessed};
 }
 
-void Suspicions::delay(Duration lateness) {
+void Suspicions::delay(Duration lateness, TimePoint now) {
   heap_.clear();
   calls_.clear();
   for (std::uint32_t slot = 0; slot < suspicions_.size(); ++slot) {
     Suspicion& suspicion = suspicions_[slot];
     if (!suspicion.running) continue;
-    const Duration shift = suspicion.shift.add(lateness);
+    const Duration shift = suspicion.shift.add(now, lateness);
     suspicion.start += shift;
     arm(slot, suspicion.deadline + shift);
     if (suspicion.course.call_gap > Duration{0}) arm_call(slot, suspicion.call_at + shift);

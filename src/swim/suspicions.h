@@ -74,7 +74,7 @@ class Suspicions {
   };
   [[nodiscard]] Outcome outcome(std::uint32_t slot) const;
   // We were not there for that long: each suspicion ends later by its longest stall.
-  void delay(Duration lateness);
+  void delay(Duration lateness, TimePoint now = never);
   [[nodiscard]] std::size_t size() const { return count_; }
   // Stale ones included, of both kinds: how much is kept.
   [[nodiscard]] std::size_t entries() const { return heap_.size() + calls_.size(); }

@@ -6,13 +6,6 @@
 #include "swim/dissemination.h"
 
 namespace gossipod::swim {
-namespace {
-
-// A death that old may have been decided in another part of a split network: as in a push-pull, the
-// accused is asked.
-constexpr Duration dead_for_long = std::chrono::seconds{10};
-
-}  // namespace
 
 RecentChanges::Set Dissemination::not_queued(const RecentChanges& changes, RecentChanges::Set some,
                                              std::optional<MemberIndex> missed_by) {

@@ -75,7 +75,8 @@ Detector::Case* Detector::open(TimePoint now, MemberIndex member, Trigger trigge
                     .incarnation = row.incarnation,
                     .trigger = trigger,
                     .began = now,
-                    .silent_since = now});
+                    .silent_since = now,
+                    .shift = StallShift{now}});
   return &cases_.back();
 }
 
@@ -112,6 +113,7 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
   const Trigger trigger = refused ? Trigger::refused : Trigger::probe_failed;
   Case* const one = open(now, *member, trigger);
   if (one == nullptr) return;
+  if (one->state == State::pending) one->began = std::min(one->began, probe.started);
   one->silent_since = std::min(one->silent_since, probe.started + probe.shifted);
   one->suspect_at = std::min(one->suspect_at, probe.timeout_at);
   one->witnessed = one->witnessed || nacked;
@@ -148,7 +150,10 @@ void Detector::start_probe(TimePoint now, Case& one, State state) {
   const Duration delay = probes_.round_trip() + 4 * context_.lateness;
   const bool sudden = one.trigger >= Trigger::refused || one.was_refused;
   const Duration usual = ack_timeout * 6 / 5;  // memberlist sends its nack after ack_timeout
-  const Duration timeout = delay + (sudden ? std::max(usual, quick_timeout_min) : usual);
+  // Replies get at least as long as in a probe of the protocol period.
+  const Duration rest = one.silent_since + context_.config.indirect_ack_timeout - now;
+  const Duration timeout =
+      std::max(rest, delay + (sudden ? std::max(usual, quick_timeout_min) : usual));
   if (one.state != State::pending) probes_.stop(one.probe);
   one.state = state;
   one.next_at = never;
@@ -368,9 +373,9 @@ TimePoint Detector::next_deadline() const {
   return next;
 }
 
-void Detector::on_stall(Duration stall) {
+void Detector::on_stall(TimePoint now, Duration stall) {
   for (Case& one : cases_) {
-    const Duration shift = one.shift.add(stall);
+    const Duration shift = one.shift.add(now, stall);
     for (TimePoint* time : {&one.silent_since, &one.suspect_at, &one.dead_at}) {
       if (*time != never) *time += shift;
     }

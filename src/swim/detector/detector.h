@@ -65,7 +65,7 @@ class Detector final : private ProbeOwner {
   // Comes before Claims judges the suspicions that are over.
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
-  void on_stall(Duration stall);
+  void on_stall(TimePoint now, Duration stall);
 
  private:
   enum class State : std::uint8_t {

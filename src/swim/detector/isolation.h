@@ -29,12 +29,12 @@ class Isolation {
   void restart(TimePoint now) {
     next_at_ = now + quiet_intervals * interval_;
     silent_steps_ = 0;
-    shift_ = {};
+    shift_ = StallShift{now};
   }
   // There is nobody to expect an answer from.
   void stop() { next_at_ = never; }
-  void on_stall(Duration stall) {
-    if (next_at_ != never) next_at_ += shift_.add(stall);
+  void on_stall(TimePoint now, Duration stall) {
+    if (next_at_ != never) next_at_ += shift_.add(now, stall);
   }
 
   [[nodiscard]] TimePoint next_deadline() const { return next_at_; }

@@ -20,19 +20,16 @@ bool IsolationWatch::has_others() const {
 void IsolationWatch::update(TimePoint now) {
   if (!context_.config.self_doubt) return;
   Isolation& isolation = context_.isolation;
-  const bool lost_in_silence = std::exchange(context_.lost_in_silence, false);
   if (context_.leaving) return isolation.stop();
-  if (has_others()) {
-    // While thousands join, answers are late for everybody.
-    const bool busy = context_.catching_up && !isolation.isolated();
-    if (isolation.next_deadline() == never || busy) isolation.restart(now);
-    if (isolation.is_answered()) end(now);
-    return;
+  // Members that failed are expected back. Those that left, or were removed, are not.
+  if (!has_others() && !reconnect_.is_looking(now)) {
+    if (isolation.isolated()) end(now);
+    return isolation.stop();
   }
-  // With short suspicion timeouts the last verdict may come before the isolation is noticed.
-  if (lost_in_silence && !isolation.isolated()) begin(now);
-  if (isolation.isolated() && !reconnect_.is_looking(now)) end(now);
-  if (!isolation.isolated()) isolation.stop();
+  // While thousands join, answers are late for everybody.
+  const bool busy = context_.catching_up && !isolation.isolated();
+  if (isolation.next_deadline() == never || busy) isolation.restart(now);
+  if (isolation.is_answered() && has_others()) end(now);
 }
 
 void IsolationWatch::on_deadline(TimePoint now) {
@@ -62,6 +59,11 @@ void IsolationWatch::check_others(TimePoint now, std::size_t count) {
 // A lost member is back. It has answered to its name, so its address is still its own.
 void IsolationWatch::on_ack(TimePoint now, const Probe& probe, TimePoint /*arrived*/,
                             Bytes /*payload*/) {
+  const Reconnect::Lost* const lost = reconnect_.find(probe.target->name());
+  if (lost == nullptr || probe.plan.accuses_at) return;
+  // Its refutation brings it back even if streams do not pass.
+  probes_.start(now, *this, probe.target,
+                {.valid_for = probe.plan.valid_for, .accuses_at = lost->incarnation});
   if (!rejoins_.take(now)) return;
   push_pull_.dial(now, 0, {probe.target->endpoint(), probe.target->name()}, true);
 }

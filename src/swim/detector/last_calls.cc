@@ -42,7 +42,9 @@ void Detector::make_last_calls(TimePoint now) {
     context_.reporter.count(Counter::last_calls);
     // An ack counts once and soon, or a recorded one could keep a dead member alive.
     ProbePlan plan{.valid_for = 4 * context_.config.ack_timeout,
-                   .helpers = ProbePlan::Helpers::silent,
+                   // Nacks show that our own network works, without which the verdict stays local.
+                   .helpers = context_.config.self_doubt ? ProbePlan::Helpers::nacking
+                                                         : ProbePlan::Helpers::silent,
                    .buddy = true};
     if (call->number % 2 == 1) plan.helpers_after = Duration{0};
     probes_.start(now, *this, row.identity, plan);

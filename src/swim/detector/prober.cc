@@ -69,6 +69,7 @@ void Prober::start(TimePoint now) {
   const Row& row = table_[*target];
   // After an adaptive timeout the ping may only have been lost, so it is sent once more.
   const ProbePlan plan{.timeout = timeout,
+                       .valid_for = timeout,  // also after an early verdict
                        .helpers_after = ack_timeout,
                        .stream = true,
                        .awaits_datagram = true,
@@ -95,7 +96,7 @@ void Prober::on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes 
     event.round_trip = took;
     return context_.events.push(std::move(event));
   }
-  if (!is_running(probe)) return;
+  if (!is_running(probe)) return detector_.on_probe_answered(now, probe);
   // A repeated or relayed ping looks slower than it is. Then we wait longer for a while.
   probes_.add_round_trip(took);
   if (probe.asked_helpers) {

@@ -84,14 +84,17 @@ void Probes::ping(TimePoint now, const Probe& probe) {
   const bool may_accuse =
       probe.plan.buddy && context_.config.buddy_system && table_.count(MemberState::suspect) > 0;
   const auto member = may_accuse ? table_.find(name) : std::nullopt;
-  const bool accuses = member && table_[*member].shared_state() == MemberState::suspect;
+  std::optional<Incarnation> accused = probe.plan.accuses_at;
+  if (member && table_[*member].shared_state() == MemberState::suspect) {
+    accused = table_[*member].incarnation;
+  }
   transmitter_.queue(now, {.kind = Intention::Kind::ping,
                            .to = probe.target->endpoint(),
                            .peer = probe.target,
                            .subject = probe.target,
                            .sequence = probe.sequence,
-                           .incarnation = accuses ? table_[*member].incarnation : Incarnation{},
-                           .buddy = accuses,
+                           .incarnation = accused.value_or(Incarnation{}),
+                           .buddy = accused.has_value(),
                            .uptime = probe.asks_uptime,
                            .payload = {}});
 }
@@ -101,7 +104,8 @@ void Probes::ping_by_stream(TimePoint now, Probe& probe) {
   if (probe.target->versions().protocol_max < first_protocol_with_stream_pings) return;
   if (probe.timeout_at <= now) return;
   probe.listens = false;
-  exchanges_.ping(probe.timeout_at, probe.target, probe.sequence, Exchange::Asks::probe);
+  const TimePoint deadline = std::max(probe.timeout_at, probe.started + probe.plan.valid_for);
+  exchanges_.ping(deadline, probe.target, probe.sequence, Exchange::Asks::probe);
 }
 
 void Probes::choose_helpers(const Probe& probe) {

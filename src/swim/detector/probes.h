@@ -42,7 +42,8 @@ struct ProbePlan {
   bool stream = false;  // together with the helpers
   // An ack by stream does not end the probe: the owner wants to know whether datagrams pass.
   bool awaits_datagram = false;
-  bool buddy = false;       // tell a suspect of the suspicion (Lifeguard)
+  bool buddy = false;                       // tell a suspect of the suspicion (Lifeguard)
+  std::optional<Incarnation> accuses_at{};  // tell it so, whatever we believe
   Duration repeat_after{};  // 0: never. Then twice as long each time, up to the probing interval
   bool repeats_once = false;
   bool repeats_all = false;  // the stream and unanswered indirect pings are repeated too

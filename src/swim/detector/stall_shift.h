@@ -10,14 +10,19 @@ namespace gossipod::swim {
 
 class StallShift {
  public:
-  // The additional shift that this stall causes.
-  [[nodiscard]] Duration add(Duration stall) {
-    const Duration more = std::max(stall - longest_, Duration{0});
+  StallShift() = default;
+  explicit StallShift(TimePoint began) : began_{began} {}
+
+  // The additional shift that a stall causes which lasted until now. Only its part after the
+  // timeout began counts.
+  [[nodiscard]] Duration add(TimePoint now, Duration stall) {
+    const Duration more = std::max(std::min(stall, now - began_) - longest_, Duration{0});
     longest_ += more;
     return more;
   }
 
  private:
+  TimePoint began_{};
   Duration longest_{};
 };
 

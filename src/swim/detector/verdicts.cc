@@ -33,6 +33,9 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
     course.low = tolerated;
     course.high = tolerated * context_.config.suspicion_max_multiplier;
     course.first_call = tolerated / 2;
+    // The dead that are still remembered cannot confirm.
+    const std::size_t live = table_.count(MemberState::alive) + table_.count(MemberState::suspect);
+    if (live - 2 < course.wanted) course.wanted = static_cast<std::uint32_t>(live - 2);
     start = std::min(start, finding.silent_since);
   }
   suspicions_.change(row.suspicion, course, start, now);
@@ -73,6 +76,18 @@ void Claims::bury(TimePoint now, MemberIndex member, Evidence evidence, bool wit
             {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence, local}, 0);
 }
 
+// Another member's verdict is only a suspicion to us if it is likely to be out of date.
+bool Claims::doubts_death(TimePoint now, MemberIndex member, const wire::Dead& claim) const {
+  if (!context_.config.self_doubt || member == context_.self) return false;
+  if (context_.history.is_echo(now, claim.node, claim.incarnation)) return true;
+  // We never heard the suspicion, and could not reach its judge: it was across a partition.
+  const auto judge = table_.find(claim.from);
+  if (!judge || table_[member].state != MemberState::alive) return false;
+  const Row& row = table_[*judge];
+  if (row.state != MemberState::alive) return row.state != MemberState::left;
+  return std::min(row.changed, returned_at_) > now - dead_for_long;
+}
+
 void Claims::expire_suspicions(TimePoint now) {
   while (const auto member = suspicions_.poll_expired(now)) {
     const Suspicions::Outcome outcome = suspicions_.outcome(table_[*member].suspicion);
@@ -81,9 +96,9 @@ void Claims::expire_suspicions(TimePoint now) {
     }
     const bool others_agree =
         outcome.witnessed || outcome.confirmations > 0 || outcome.accuser->name() != self()->name();
-    const Row& row = table_[*member];
-    context_.lost_in_silence = row.local && !context_.isolation.answered_since(row.changed);
-    bury(now, *member, Evidence::silence, others_agree && context_.isolation.is_connected(now));
+    const bool connected =
+        context_.isolation.answered_since(now - context_.config.probing_interval);
+    bury(now, *member, Evidence::silence, others_agree && connected);
   }
 }
 

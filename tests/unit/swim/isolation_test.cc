@@ -119,7 +119,7 @@ TEST_F(IsolationTest, ItEndsWhenNobodyIsExpectedAnyMore) {
   EXPECT_EQ(bench.story(), "reconnected a");
 }
 
-TEST_F(IsolationTest, ItIsReportedEvenIfTheLastVerdictComesFirst) {
+TEST_F(IsolationTest, ItIsReportedEvenIfAllOthersAreDeadAlready) {
   Config config = defaults();
   config.suspicious_timeout = 500ms;
   MachineBench bench{config};

@@ -1,4 +1,4 @@
-// Reports of a death that arrive long after it, because a member was paused meanwhile.
+// Reports of a death that arrive long after it, because of a pause or a network partition.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -70,6 +70,15 @@ TEST_F(OldDeathsTest, ARestartedMemberCanDieAtTheSameIncarnation) {
   }
   bench.hear_dead("b", 1, "c");
   EXPECT_EQ(bench.story(), "dead b");
+}
+
+TEST_F(OldDeathsTest, AVerdictFromAcrossAPartitionIsOnlyASuspicion) {
+  bench.hear_dead("c", 1, "d");
+  bench.hear_dead("b", 1, "c");
+  EXPECT_EQ(bench.story(), "dead c, suspect b");
+  bench.hear_alive("c", 3, 2);
+  bench.hear_dead("d", 1, "c");
+  EXPECT_EQ(bench.story(), "join c, suspect d");
 }
 
 TEST_F(OldDeathsTest, OurUptimeIsReportedOnlyOnRequest) {
