@@ -19,7 +19,7 @@ class Generator {
 
   Schedule generate() {
     choose_victims();
-    const std::size_t count = pick<std::size_t>({1, 1, 2, 2, 3});
+    const auto count = pick<std::size_t>({1, 1, 2, 2, 3});
     while (schedule_.faults.size() < count) {
       const auto family = static_cast<Family>(index_below(family_names.size()));
       if (!schedule_.find(family)) schedule_.faults.push_back(fault_of(family));
