@@ -81,8 +81,9 @@ def test_a_multiprocessing_child_does_not_keep_the_port(options: Options) -> Non
 PARENT_OF_A_WORKER = """
 import multiprocessing, os, sys
 from gossipod import sync
-node = sync.Node("bert", seeds=sys.argv[1], **{options!r})
+node = sync.Node("bert", **{options!r})
 node.start()
+node.join([sys.argv[1]])
 sys.stdin.readline()
 # The worker outlives this process, until the test closes the pipe.
 multiprocessing.get_context("fork").Process(target=os.read, args=(os.dup(0), 1)).start()
