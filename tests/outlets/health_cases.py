@@ -39,7 +39,7 @@ class Health(HttpCase):
                          (b"not ready: leaving\n", 200, "409 leaving"))
 
 
-class Blindness(HttpCase):
+class BlindnessCase(HttpCase):
     def assert_blind(self, agent):
         ready = agent.call("GET", "/readyz")
         self.assertEqual((ready.status, ready.body), (503, b"not ready: blind\n"))
@@ -55,6 +55,8 @@ class Blindness(HttpCase):
             self.assertEqual(agent.call("GET", path).status, 200)
         self.assertEqual(samples(scrape(agent))["gossipod_blind"], 0)
 
+
+class Blindness(BlindnessCase):
     def test_until_a_seed_answers(self):
         seed = free_address()
         a = self.agent("a", "-retry-join", seed, "-retry-interval=1s", "-sd-file=t.json",
@@ -88,43 +90,6 @@ class Blindness(HttpCase):
         others.join({"c": {}})
         self.assert_sees(a)
 
-    @contextlib.contextmanager
-    def isolate(self, names):
-        """Stops all peers of a new agent and checks what it reports until they resume."""
-        a = self.agent("a")
-        others = [self.agent(name, "-join", a.address) for name in names]
-        for each in others:
-            a.wait_for_member(each.name)
-        stream = self.enterContext(a.events("?kind=isolated&kind=reconnected"))
-        since = a.get("/v1/members/a")["since"]
-
-        def expect(kind, isolated):
-            event = stream.next()
-            self.assert_has(event.data, kind=kind, node="a", addr=a.address)
-            self.assertNotIn("member", event.data)
-            self.assertIs(a.get("/v1/self")["isolated"], isolated)
-            self.assertEqual(samples(scrape(a))["gossipod_isolated"], int(isolated))
-            self.assert_has(a.get("/v1/members/a"), state="alive", since=since)
-
-        for each in others:
-            each.signal(signal.SIGSTOP)
-        try:
-            expect("isolated", True)
-            yield a
-        finally:
-            for each in others:
-                each.signal(signal.SIGCONT)
-        expect("reconnected", False)
-        a.wait_for_answer("/readyz")
-
-    def test_while_isolated_from_three(self):
-        with self.isolate("bcd") as a:
-            self.assert_blind(a)
-
-    def test_not_while_isolated_from_two(self):
-        with self.isolate("bc") as a:
-            self.assert_sees(a)
-
     def test_not_when_two_have_failed(self):
         a = self.agent("a")
         others = self.stand_ins(a, {"b": {}, "c": {}})
@@ -147,3 +112,60 @@ class Blindness(HttpCase):
         for name in THREE:
             others.fail(name)
         a.wait_for_answer("/readyz")
+
+
+class Isolation(BlindnessCase):
+    profile = "lan"
+
+    def cluster(self, names):
+        a = self.agent("a")
+        others = [self.agent(name, "-join", a.address) for name in names]
+        for each in others:
+            a.wait_for_member(each.name)
+        return a, others
+
+    @contextlib.contextmanager
+    def isolate(self, names):
+        """Stops all peers of a new agent and checks what it reports until they resume."""
+        a, others = self.cluster(names)
+        stream = self.enterContext(a.events("?kind=isolated&kind=reconnected"))
+        since = a.get("/v1/members/a")["since"]
+
+        def expect(kind, isolated):
+            event = stream.next()
+            self.assert_has(event.data, kind=kind, node="a", addr=a.address)
+            self.assertNotIn("member", event.data)
+            self.assertIs(a.get("/v1/self")["isolated"], isolated)
+            self.assertEqual(samples(scrape(a))["gossipod_isolated"], int(isolated))
+            self.assert_has(a.get("/v1/members/a"), state="alive", since=since)
+
+        for each in others:
+            each.signal(signal.SIGSTOP)
+        try:
+            expect("isolated", True)
+            yield a
+        finally:
+            for each in others:
+                each.signal(signal.SIGCONT)
+        expect("reconnected", False)
+        a.wait_for_answer("/readyz")
+
+    def test_is_blind_without_three_peers(self):
+        with self.isolate("bcd") as a:
+            self.assert_blind(a)
+
+    def test_is_not_blind_without_two_peers(self):
+        with self.isolate("bc") as a:
+            self.assert_sees(a)
+
+    def test_stays_blind_after_all_others_are_killed(self):
+        a, others = self.cluster("bcd")
+        for each in others:
+            each.signal(signal.SIGKILL)
+        for each in others:
+            a.wait_for_status(each.name, "failed")
+        a.wait_for_answer("/readyz", 503)
+        self.assert_blind(a)
+        self.agent("e", "-join", a.address)
+        a.wait_for_answer("/readyz")
+        self.wait_for_equal(lambda: a.get("/v1/self")["isolated"], False)
