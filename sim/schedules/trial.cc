@@ -7,6 +7,14 @@
 namespace gossipod::sim::schedules {
 namespace {
 
+// A survivor that the others have removed gets no more gossip, and so needs its own timeout. Rules
+// that remove it later look faster only for that reason.
+bool removes_a_survivor(const Schedule& schedule, const Outcome& outcome) {
+  return std::ranges::any_of(outcome.history.reports, [&](const Report& report) {
+    return report.kind == Report::Kind::dead && !has(schedule.crash.victims, report.about);
+  });
+}
+
 // Detection times have a long tail under both rules, so one slow run proves nothing. A schedule is
 // too slow if the run and most of its repetitions take longer than 1.5 times the slowest
 // repetition under memberlist's rules, plus the shortest suspicion.
@@ -20,7 +28,9 @@ void check_speed(const Schedule& schedule, Trial& trial) {
     has_reference = has_reference || reference.is_timed;
   };
   const auto is_slow = [&](const Outcome& outcome) {
-    return outcome.is_timed && outcome.detection > slowest * 3 / 2 + margin;
+    const Duration own_timeout =
+        removes_a_survivor(schedule, outcome) ? Bounds{schedule}.suspicion_max : Duration::zero();
+    return outcome.is_timed && outcome.detection > slowest * 3 / 2 + margin + own_timeout;
   };
   if (trial.reference) include(*trial.reference);
   for (std::uint64_t i = trial.reference ? 1 : 0; i <= repetitions && is_slow(trial.ours); ++i) {

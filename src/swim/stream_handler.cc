@@ -77,7 +77,7 @@ void StreamHandler::on_request(TimePoint now, StreamId stream, const Endpoint& f
   }
   if (const auto* ping = std::get_if<wire::Ping>(&message)) {
     if (ping->node.empty() || ping->node == table_[context_.self].identity->name()) {
-      const bool keeps = ping->keep != 0 && bonds_.accept(stream, from);
+      const bool keeps = ping->keep != 0 && bonds_.accept(stream, from, ping->source_node);
       write(stream, wire::Ack{.sequence = ping->sequence,
                               .payload = {},
                               .keep = keeps ? std::uint8_t{1} : std::uint8_t{0}});

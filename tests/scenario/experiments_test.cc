@@ -62,6 +62,17 @@ TEST(Experiments, OneIsLeftAtLast) {
   EXPECT_LE(quantile(last.all, 0.99), 0.5);
 }
 
+// No witness is left, but each of the four had a bond to or from the survivor.
+TEST(Experiments, FourOfFiveKilledAtOnceAreFoundWithoutTheOrdinaryTimeout) {
+  const Outcome killed = repeat(20, [](auto seed) {
+    Stage stage{seed, 5, ours()};
+    Outcome outcome;
+    strike(stage, {.victims = stage.choose(4)}, outcome);
+    return outcome;
+  });
+  EXPECT_LE(quantile(killed.all, 1), 5);
+}
+
 TEST(Experiments, TheSameSeedGivesTheSameRun) {
   const auto run = [] { return one_by_one(ours(), 7, 10, 2, true); };
   EXPECT_EQ(run().all, run().all);

@@ -158,20 +158,25 @@ std::size_t Bonds::size() const {
 
 // --- Others'
 
-bool Bonds::accept(StreamId stream, const Endpoint& from) {
+bool Bonds::accept(StreamId stream, const Endpoint& from, std::string_view holder) {
   const bool holds = context_.keeps_streams && context_.config.bonds > 0 && !context_.leaving;
   if (!holds || accepted_.size() >= limits::bonds_in_max) return false;
   const Source source = source_of(from);
   const auto same = std::ranges::count(accepted_, source, &Accepted::source);
   if (static_cast<std::size_t>(same) >= limits::bonds_in_per_source_max) return false;
-  accepted_.push_back({stream, source});
+  accepted_.push_back({stream, source, std::string{holder.substr(0, limits::name_bytes_max)}});
   return true;
 }
 
 void Bonds::on_accepted_end(TimePoint now, StreamId stream, const Error* why) {
-  const auto ended =
-      std::erase_if(accepted_, [&](const Accepted& one) { return one.stream == stream; });
-  if (ended > 0 && why != nullptr && why->code == Errc::system) on_short(now, *why);
+  const auto found = std::ranges::find(accepted_, stream, &Accepted::stream);
+  if (found == accepted_.end()) return;
+  const auto member = why == nullptr ? table_.find(found->holder) : std::nullopt;
+  const IdentityRef holder = member ? table_[*member].identity : IdentityRef{};
+  const bool closed_by_member = holder && source_of(holder->endpoint()) == found->source;
+  accepted_.erase(found);
+  if (closed_by_member) detector_.on_incoming_bond_closed(now, holder);
+  if (why != nullptr && why->code == Errc::system) on_short(now, *why);
 }
 
 }  // namespace gossipod::swim

@@ -15,6 +15,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -51,7 +52,7 @@ class Bonds {
   [[nodiscard]] std::size_t size() const;
 
   // --- Others'. False: there is no room.
-  [[nodiscard]] bool accept(StreamId stream, const Endpoint& from);
+  [[nodiscard]] bool accept(StreamId stream, const Endpoint& from, std::string_view holder);
   void on_accepted_end(TimePoint now, StreamId stream, const Error* why);
 
  private:
@@ -75,6 +76,7 @@ class Bonds {
   struct Accepted {
     StreamId stream;
     Source source;
+    std::string holder;  // as it says itself
   };
   [[nodiscard]] bool may_be_held(TimePoint now, MemberIndex member) const;
   void open_next(TimePoint now);

@@ -10,6 +10,7 @@ using std::chrono::milliseconds;
 
 constexpr std::size_t checks_max = 32;  // at a time, for weak reasons
 constexpr std::size_t cases_max = 256;  // the same
+constexpr std::ptrdiff_t watched_per_interval = 8;
 constexpr std::uint32_t verifiers = 3;  // of a suspicion, in the whole cluster
 // By then most suspects have refuted, and a killed process is known to be dead.
 constexpr Duration verification_delay = milliseconds{400};
@@ -19,6 +20,8 @@ constexpr Duration quick_timeout_min = milliseconds{600};
 constexpr Duration confirmation_lead = milliseconds{100};  // of the last probe, before the verdict
 // A firewall refuses connections too. Unless a bond was closed, refusals must last this long.
 constexpr Duration plain_refusal_time = milliseconds{2500};
+constexpr std::size_t closed_bonds_max = 8;
+constexpr Duration closed_bond_time = std::chrono::seconds{10};
 constexpr Duration refusal_time_when_busy = std::chrono::seconds{1};
 
 }  // namespace
@@ -101,6 +104,22 @@ void Detector::on_hearsay(TimePoint now, MemberIndex member, bool surely) {
   one->next_at = std::min<TimePoint>(one->next_at, now + verification_delay);
 }
 
+void Detector::on_incoming_bond_closed(TimePoint now, const IdentityRef& holder) {
+  if (closed_bonds_.size() == closed_bonds_max) closed_bonds_.erase(closed_bonds_.begin());
+  closed_bonds_.push_back({holder, now});
+  Case* const one = find(holder->name());
+  if (one != nullptr && one->state == State::unreachable && take_closed_bond(now, *one)) {
+    escalate(now, *one, Trigger::bond_closed);
+  }
+}
+
+bool Detector::take_closed_bond(TimePoint now, const Case& one) {
+  if (!one.was_refused || one.witnessed) return false;
+  return std::erase_if(closed_bonds_, [&](const ClosedBond& bond) {
+           return now - bond.at <= closed_bond_time && bond.holder->name() == one.who->name();
+         }) > 0;
+}
+
 void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation incarnation) {
   const auto member = member_of(*probe.target);
   if (!member || table_[*member].incarnation != incarnation) return;
@@ -166,6 +185,7 @@ void Detector::start_probe(TimePoint now, Case& one, State state) {
                              .stream = true,
                              .buddy = true,
                              .repeat_after = sudden ? quick_repeat + delay : timeout / 4,
+                             .repeat_max = timeout,
                              .repeats_all = sudden});
 }
 
@@ -241,6 +261,9 @@ void Detector::on_timeout(TimePoint now, const Probe& probe) {
   const auto member = subject(*one);
   if (!member) return advance(now, *one);
   if (refusal_counts(now, *one, probe, true)) return on_refusal(now, *one, *member);
+  if (one->trigger != Trigger::bond_closed && take_closed_bond(now, *one)) {
+    return escalate(now, *one, Trigger::bond_closed);
+  }
   if (context_.isolation.answered_since(probe.started - context_.config.probing_interval)) {
     ++one->checks_while_connected;
   }
@@ -313,7 +336,7 @@ Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
   if (suspect_at == never) {
     // An isolated node finds many members at once. Their timeouts start one probing interval apart,
     // which is the earliest that SWIM would have probed them.
-    const auto earlier = shared ? 0 : std::ranges::count(cases_, true, &Case::watched);
+    const auto earlier = shared ? 0 : watched();
     suspect_at = now + earlier * context_.config.probing_interval;
   }
   return {.suspect_at = suspect_at,
@@ -330,10 +353,25 @@ void Detector::on_silence(TimePoint now, Case& one, MemberIndex member, bool hos
   wait(one, State::unreachable, now + context_.config.probing_interval);
   one.trigger = Trigger::silence;
   one.dead_at = never;
-  if (std::exchange(one.watched, true)) return;
-  // Any ack to these pings is newer than the suspicion, however long it was on its way.
-  probes_.start(now, *this, one.who,
-                {.valid_for = Duration::max(), .buddy = true, .repeat_after = verification_delay});
+  if (one.watch) return;
+  // Any ack to these pings is newer than the suspicion, however long it was on its way. The more
+  // members are watched, the less often each further one is pinged.
+  const Duration gap = (1 + watched() / watched_per_interval) * context_.config.probing_interval;
+  one.watch = probes_.start(
+      now, *this, one.who,
+      {.valid_for = Duration::max(), .buddy = true, .repeat_after = gap, .repeat_max = gap});
+}
+
+std::ptrdiff_t Detector::watched() const {
+  return std::ranges::count_if(cases_, [](const Case& one) { return one.watch.has_value(); });
+}
+
+// A ping is enough for most, so the next checks wait for the acks.
+void Detector::on_reconnected(TimePoint now) {
+  for (Case& one : cases_) {
+    if (one.watch) probes_.hurry(now, *one.watch);
+    if (one.state == State::unreachable) one.next_at = now + context_.config.probing_interval;
+  }
 }
 
 void Detector::on_alive(TimePoint now, const Case& one) {

@@ -57,6 +57,12 @@ class Detector final : private ProbeOwner {
   // A few of all who hear of a suspicion check the suspect themselves. `surely`: we do.
   void on_hearsay(TimePoint now, MemberIndex member, bool surely);
   void check(TimePoint now, MemberIndex member, Trigger trigger);
+  // A holder also closes its bond when the ring changes, so this alone is no reason for a check.
+  // But if it then refuses connections and no witness is left, it is evidence that its process
+  // ended.
+  void on_incoming_bond_closed(TimePoint now, const IdentityRef& holder);
+  // Our own isolation has ended.
+  void on_reconnected(TimePoint now);
 
   [[nodiscard]] bool is_checking(std::string_view name) const;
   // How many more checks may begin for a weak reason.
@@ -90,10 +96,15 @@ class Detector final : private ProbeOwner {
     StallShift shift{};
     SequenceNumber probe{};
     std::uint8_t checks_while_connected = 0;
-    bool witnessed = false;    // a helper could not reach it either
-    bool was_refused = false;  // in any probe
-    bool vetoed = false;       // a helper's bond to it is open
-    bool watched = false;      // it is pinged until it answers
+    bool witnessed = false;                 // a helper could not reach it either
+    bool was_refused = false;               // in any probe
+    bool vetoed = false;                    // a helper's bond to it is open
+    std::optional<SequenceNumber> watch{};  // the pings that go on until it answers
+  };
+
+  struct ClosedBond {
+    IdentityRef holder;
+    TimePoint at;
   };
 
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
@@ -105,6 +116,7 @@ class Detector final : private ProbeOwner {
   [[nodiscard]] std::optional<MemberIndex> member_of(const Identity& who) const;
   // Nothing if the member is gone, has moved, or has spoken since.
   [[nodiscard]] std::optional<MemberIndex> subject(const Case& one) const;
+  [[nodiscard]] std::ptrdiff_t watched() const;
   // Null: there is nothing to find out.
   Case* open(TimePoint now, MemberIndex member, Trigger trigger);
   void close(const Case& one);
@@ -116,6 +128,7 @@ class Detector final : private ProbeOwner {
 
   [[nodiscard]] bool refusal_counts(TimePoint now, const Case& one, const Probe& probe,
                                     bool timed_out) const;
+  [[nodiscard]] bool take_closed_bond(TimePoint now, const Case& one);
   [[nodiscard]] Duration refusal_time(TimePoint now, const Case& one, MemberIndex member) const;
   void on_refusal(TimePoint now, Case& one, MemberIndex member);
   void on_silence(TimePoint now, Case& one, MemberIndex member, bool host_listens);
@@ -137,6 +150,7 @@ class Detector final : private ProbeOwner {
   PushPull& push_pull_;
   Probes& probes_;
   std::vector<Case> cases_;
+  std::vector<ClosedBond> closed_bonds_;  // the latest few
   TimePoint calls_since_ = TimePoint::min();
   std::size_t calls_ = 0;  // since then
 };

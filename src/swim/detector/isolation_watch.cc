@@ -9,7 +9,7 @@ namespace {
 
 // Members checked per probing interval.
 constexpr std::size_t checked_in_doubt = 3;
-constexpr std::size_t checked_when_isolated = 16;
+constexpr std::size_t checked_when_isolated = 8;
 
 }  // namespace
 
@@ -82,6 +82,7 @@ void IsolationWatch::end(TimePoint now) {
   context_.reporter.tell(now, Fact::Level::info, Fact::Id::reconnected,
                          {{"duration_ns", std::int64_t{lasted.count()}}});
   tell(Event::Kind::reconnected);
+  detector_.on_reconnected(now);
   // Members that we declared dead meanwhile must hear of that to refute it.
   if (table_.count(MemberState::dead) == 0) return;
   if (const auto partner = table_.find(context_.isolation.answered_by())) {

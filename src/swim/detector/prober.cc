@@ -74,8 +74,7 @@ void Prober::start(TimePoint now) {
                        .stream = true,
                        .awaits_datagram = true,
                        .buddy = true,
-                       .repeat_after = config.adaptive_ack_timeout ? ack_timeout : Duration{0},
-                       .repeats_once = true};
+                       .repeat_after = config.adaptive_ack_timeout ? ack_timeout : Duration{0}};
   running_ = {probes_.start(now, *this, row.identity, plan), row.incarnation};
 }
 

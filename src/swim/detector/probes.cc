@@ -51,6 +51,13 @@ void Probes::stop(SequenceNumber sequence) {
   if (probe != probes_.end()) probe->helpers_at = probe->repeat_at = probe->timeout_at = never;
 }
 
+void Probes::hurry(TimePoint now, SequenceNumber sequence) {
+  const auto probe = std::ranges::find(probes_, sequence, &Probe::sequence);
+  if (probe == probes_.end()) return;
+  probe->plan.repeat_max = context_.config.probing_interval;
+  repeat(now, *probe);
+}
+
 void Probes::cancel(const ProbeOwner& owner, std::string_view name) {
   std::erase_if(probes_, [&](const Probe& probe) {
     return probe.owner == &owner && probe.target->name() == name;
@@ -159,8 +166,8 @@ void Probes::ask(TimePoint now, const Probe& probe, const Probe::Helper& helper)
 
 void Probes::repeat(TimePoint now, Probe& probe) {
   Duration& gap = probe.plan.repeat_after;
-  gap = std::min(2 * gap, context_.config.probing_interval);
-  probe.repeat_at = probe.plan.repeats_once || gap == Duration{0} ? never : now + gap;
+  gap = std::min(2 * gap, probe.plan.repeat_max);
+  probe.repeat_at = gap == Duration{0} ? never : now + gap;
   ping(now, probe);
   if (!probe.plan.repeats_all && !probe.refused && !probe.extended) return;
   for (const Probe::Helper& helper : probe.helpers) {

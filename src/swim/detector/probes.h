@@ -44,8 +44,10 @@ struct ProbePlan {
   bool awaits_datagram = false;
   bool buddy = false;                       // tell a suspect of the suspicion (Lifeguard)
   std::optional<Incarnation> accuses_at{};  // tell it so, whatever we believe
-  Duration repeat_after{};  // 0: never. Then twice as long each time, up to the probing interval
-  bool repeats_once = false;
+  // The ping is repeated after that long (0: never), then at twice the interval each time, up to
+  // repeat_max (0: only once).
+  Duration repeat_after{};
+  Duration repeat_max{};
   bool repeats_all = false;  // the stream and unanswered indirect pings are repeated too
   OperationId operation = 0;
 };
@@ -105,6 +107,8 @@ class Probes {
                        const ProbePlan& plan);
   // Nothing more is sent, and there is no timeout. Replies count while they are valid.
   void stop(SequenceNumber sequence);
+  // Repeats the ping now, and from then on every probing interval.
+  void hurry(TimePoint now, SequenceNumber sequence);
   // No reply to the owner's probes of that member counts any more.
   void cancel(const ProbeOwner& owner, std::string_view name);
   [[nodiscard]] const Probe* find(SequenceNumber sequence) const;

@@ -36,7 +36,8 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
     // The dead that are still remembered cannot confirm.
     const std::size_t live = table_.count(MemberState::alive) + table_.count(MemberState::suspect);
     if (live - 2 < course.wanted) course.wanted = static_cast<std::uint32_t>(live - 2);
-    start = std::min(start, finding.silent_since);
+    // However long the probes took, half of the time is left to refute.
+    start = std::min(start, std::max(finding.silent_since, now - tolerated / 2));
   }
   suspicions_.change(row.suspicion, course, start, now);
 }
