@@ -291,6 +291,7 @@ def main():
     parser.add_argument("--memberlist", dest="peer", help="run this Go peer instead")
     parser.add_argument("--only", nargs="*", choices=CASES, help="these cases")
     parser.add_argument("--logs", help="write the members' output into this folder")
+    story.add_transport(parser)
     options = parser.parse_args()
     sandbox.enter()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
@@ -299,6 +300,7 @@ def main():
     options.patience = 75
     options.dead_seconds = 30
     options.our_settings = {"log": "debug", "trace": True} if options.logs else {}
+    options.our_settings["transport"] = options.transport
     cases = [CASES[name] for name in options.only or CASES
              if not (options.peer and CASES[name].bonds)]
     with contextlib.ExitStack() as stack, concurrent.futures.ThreadPoolExecutor(len(cases)) as pool:
