@@ -29,20 +29,16 @@ bool comes_from_isolated_member(const Truth& truth, const History& history, cons
   });
 }
 
-// Whether a victim has restarted, and at the crash somebody still suspects it for its first
-// failure. That timeout has a head start, so the detection time says nothing about the crash.
-bool suspects_an_earlier_process(const Truth& truth, const History& history) {
+// Whether somebody suspected a victim already when it crashed.
+bool has_head_start(const Truth& truth, const History& history) {
   const Crash& crash = truth.schedule().crash;
   std::map<std::pair<std::size_t, std::size_t>, const Report*> latest;  // by observer and victim
   for (const Report& report : history.reports) {
     if (report.at > crash.at || !has(crash.victims, report.about)) continue;
     latest[{report.by, report.about}] = &report;
   }
-  return std::ranges::any_of(latest, [&](const auto& entry) {
-    const Report& report = *entry.second;
-    return report.kind == Report::Kind::suspect &&
-           truth.started(report.about, crash.at) > Duration::zero();
-  });
+  return std::ranges::any_of(
+      latest, [&](const auto& entry) { return entry.second->kind == Report::Kind::suspect; });
 }
 
 std::string death_text(const Report& death) {
@@ -66,10 +62,10 @@ void check_completeness(const Truth& truth, Outcome& outcome) {
   const Members observers = truth.schedule().checked() & ~crash.victims;
   const Members timed = observers & truth.at(crash.at).running;
   const bool flapped = victim_flapped(truth, history);
-  outcome.is_timed = !flapped && !suspects_an_earlier_process(truth, history) &&
-                     std::ranges::all_of(list_of(timed), [&](std::size_t member) {
-                       return (crash.victims & ~history.view(truth, member, crash.at).live) == 0;
-                     });
+  outcome.has_head_start = has_head_start(truth, history);
+  outcome.is_timed = !flapped && std::ranges::all_of(list_of(timed), [&](std::size_t member) {
+    return (crash.victims & ~history.view(truth, member, crash.at).live) == 0;
+  });
   for (const Report& report : history.reports) {
     if (report.kind == Report::Kind::dead && has(timed, report.by) &&
         has(crash.victims, report.about)) {

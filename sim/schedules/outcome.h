@@ -42,6 +42,7 @@ struct Outcome {
   Duration detection{};
   // False if a victim had flapped, or a checked member did not count it as live when it crashed.
   bool is_timed = false;
+  bool has_head_start = false;         // a suspicion was running before the crash
   std::vector<Duration> false_deaths;  // when they were reported
   std::vector<Violation> violations;   // the first of each check
   History history;

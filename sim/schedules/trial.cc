@@ -24,8 +24,9 @@ void check_speed(const Schedule& schedule, Trial& trial) {
   Duration slowest = margin;  // memberlist's rules are never faster
   bool has_reference = false;
   const auto include = [&](const Outcome& reference) {
-    if (reference.is_timed) slowest = std::max(slowest, reference.detection);
-    has_reference = has_reference || reference.is_timed;
+    if (!reference.is_timed) return;
+    slowest = std::max(slowest, reference.detection);
+    has_reference = has_reference || !reference.has_head_start;
   };
   const auto is_slow = [&](const Outcome& outcome) {
     const Duration own_timeout =

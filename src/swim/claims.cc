@@ -308,10 +308,13 @@ void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
   }
   // A newer incarnation under accusation: it has answered the older one, only we did not hear it.
   // So that suspicion was false, and its time must not count against the member: this one begins
-  // anew.
+  // anew. But the answer may be old: if our own check has failed, that is worth the shortest
+  // timeout.
   if (row.suspicion != no_slot) {
+    const Suspicions::Outcome before = suspicions_.outcome(row.suspicion);
     lift_suspicion(member);
     begin_suspicion(now, member, incarnation, from, now);
+    if (before.checked) suspicions_.carry_over(row.suspicion, before.deadline);
     return share_suspicion(now, member, from);
   }
   if (!overrides({MemberState::suspect, incarnation}, row.belief())) {

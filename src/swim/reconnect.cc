@@ -54,10 +54,7 @@ IdentityRef Reconnect::poll(TimePoint now) {
   return choose();
 }
 
-IdentityRef Reconnect::any() {
-  if (lost_.empty()) return {};
-  return lost_[context_.rng.below(static_cast<std::uint32_t>(lost_.size()))].who;
-}
+const IdentityRef& Reconnect::next_in_turn() { return lost_[turn_++ % lost_.size()].who; }
 
 bool Reconnect::is_looking(TimePoint now) const {
   return std::ranges::any_of(lost_, [&](const Lost& lost) {

@@ -41,8 +41,8 @@ class Reconnect {
 
   // Whom to look for now, if it is time and there is somebody.
   [[nodiscard]] IdentityRef poll(TimePoint now);
-  // One of the lost at random, if there is any.
-  [[nodiscard]] IdentityRef any();
+  // The lost, one after another. There has to be one.
+  [[nodiscard]] const IdentityRef& next_in_turn();
   // Somebody is lost, and not for longer than reconnect_timeout.
   [[nodiscard]] bool is_looking(TimePoint now) const;
   // Null: nobody of that name is looked for.
@@ -57,6 +57,7 @@ class Reconnect {
 
   Context& context_;
   std::vector<Lost> lost_;
+  std::size_t turn_ = 0;
   TimePoint next_at_ = never;
 };
 

@@ -143,11 +143,17 @@ void Suspicions::change(std::uint32_t slot, const Course& course, TimePoint star
   if (first_call < suspicion.call_at) arm_call(slot, first_call);
 }
 
+void Suspicions::carry_over(std::uint32_t slot, TimePoint deadline) {
+  Suspicion& suspicion = suspicions_[slot];
+  suspicion.course.checked = true;
+  arm(slot, std::clamp(deadline, suspicion.start + suspicion.course.low, suspicion.deadline));
+}
+
 Suspicions::Outcome Suspicions::outcome(std::uint32_t slot) const {
   const Suspicion& suspicion = suspicions_[slot];
   GOSSIPOD_ASSERT(suspicion.running);
-  return {suspicion.confirmations, suspicion.course.wanted, suspicion.accusers.front(),
-          suspicion.course.witnessed};
+  return {suspicion.confirmations,    suspicion.course.wanted,  suspicion.accusers.front(),
+          suspicion.course.witnessed, suspicion.course.checked, suspicion.deadline};
 }
 
 void Suspicions::delay(Duration lateness, TimePoint now) {

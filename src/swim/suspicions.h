@@ -65,12 +65,17 @@ class Suspicions {
   // We know more by now: it takes another course, from `start` on, if that was before its own.
   // Confirmations still count, and it never ends later for this.
   void change(std::uint32_t slot, const Course& course, TimePoint start, TimePoint now);
+  // It follows one that we had checked: it ends with that one, but lasts its shortest time at
+  // least.
+  void carry_over(std::uint32_t slot, TimePoint deadline);
 
   struct Outcome {
     std::uint32_t confirmations = 0;
     std::uint32_t wanted = 0;
     IdentityRef accuser;  // the first one
     bool witnessed = false;
+    bool checked = false;
+    TimePoint deadline;
   };
   [[nodiscard]] Outcome outcome(std::uint32_t slot) const;
   // We were not there for that long: each suspicion ends later by its longest stall.

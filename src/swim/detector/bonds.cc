@@ -47,14 +47,19 @@ void Bonds::look(TimePoint now) {
       table_, self, RingWay::after, count,
       [&](MemberIndex member) { return may_be_held(now, member); }, wanted_);
 
+  // Neither the end of a check nor the news that a member has bonds changes the table.
+  if (detector_.is_checking()) again_at_ = std::min(again_at_, look_at_);
+  if (wanted_.size() < count) again_at_ = std::min<TimePoint>(again_at_, now + failed_for / 2);
+
   std::erase_if(bonds_, [&](const Bond& bond) {
     const bool wanted = std::ranges::any_of(wanted_, [&](MemberIndex member) {
       const Identity& who = *table_[member].identity;
       return who.name() == bond.who->name() && who.endpoint() == bond.who->endpoint();
     });
-    // A suspect may be well, and then its bond is still there.
+    // A suspect, or a member that is being checked, may be well. Then its bond is still needed.
+    if (wanted || detector_.is_checking(bond.who->name())) return false;
     const auto member = table_.find(bond.who->name());
-    if (wanted || (member && table_[*member].state == MemberState::suspect)) return false;
+    if (member && table_[*member].state == MemberState::suspect) return false;
     exchanges_.finish(bond.stream);
     return true;
   });

@@ -176,17 +176,22 @@ void Detector::start_probe(TimePoint now, Case& one, State state) {
   if (one.state != State::pending) probes_.stop(one.probe);
   one.state = state;
   one.next_at = never;
-  one.probe = probes_.start(now, *this, one.who,
-                            {.timeout = timeout,
-                             .valid_for = timeout + 2 * ack_timeout,
-                             .helpers_after = Duration{0},
-                             .helpers = state == State::confirming ? ProbePlan::Helpers::holders
-                                                                   : ProbePlan::Helpers::witnesses,
-                             .stream = true,
-                             .buddy = true,
-                             .repeat_after = sudden ? quick_repeat + delay : timeout / 4,
-                             .repeat_max = timeout,
-                             .repeats_all = sudden});
+  ProbePlan plan{.timeout = timeout,
+                 .valid_for = timeout + 2 * ack_timeout,
+                 .helpers_after = Duration{0},
+                 .helpers = state == State::confirming ? ProbePlan::Helpers::holders
+                                                       : ProbePlan::Helpers::witnesses,
+                 .stream = true,
+                 .buddy = true,
+                 .repeat_after = sudden ? quick_repeat + delay : timeout / 4,
+                 .repeat_max = timeout,
+                 .repeats_all = sudden};
+  // While we are isolated only the protocol period keeps trying helpers and streams.
+  if (one.trigger == Trigger::silence && context_.isolation.isolated()) {
+    plan.helpers_after.reset();
+    plan.repeat_after = Duration{0};
+  }
+  one.probe = probes_.start(now, *this, one.who, plan);
 }
 
 void Detector::wait(Case& one, State state, TimePoint until) {

@@ -65,6 +65,7 @@ class Detector final : private ProbeOwner {
   void on_reconnected(TimePoint now);
 
   [[nodiscard]] bool is_checking(std::string_view name) const;
+  [[nodiscard]] bool is_checking() const { return !cases_.empty(); }
   // How many more checks may begin for a weak reason.
   [[nodiscard]] std::size_t room() const;
 

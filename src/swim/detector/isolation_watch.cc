@@ -10,6 +10,7 @@ namespace {
 // Members checked per probing interval.
 constexpr std::size_t checked_in_doubt = 3;
 constexpr std::size_t checked_when_isolated = 8;
+constexpr std::size_t lost_pinged = 3;
 
 }  // namespace
 
@@ -38,8 +39,9 @@ void IsolationWatch::on_deadline(TimePoint now) {
   if (isolation.step(now) && !isolation.isolated()) begin(now);
   check_others(now, isolation.isolated() ? checked_when_isolated : checked_in_doubt);
   if (!isolation.isolated() || context_.config.reconnect_interval == Duration{0}) return;
-  if (const IdentityRef lost = reconnect_.any()) {
-    probes_.start(now, *this, lost, {.valid_for = 2 * context_.config.ack_timeout});
+  for (std::size_t left = std::min(reconnect_.lost(), lost_pinged); left > 0; --left) {
+    probes_.start(now, *this, reconnect_.next_in_turn(),
+                  {.valid_for = 2 * context_.config.ack_timeout});
   }
 }
 

@@ -113,7 +113,9 @@ void Prober::on_evidence(TimePoint now, const Probe& probe) {
   const Config& config = context_.config;
   const bool refused = probe.refused && config.refusals && config.private_checks;
   const bool all_nacked = !probe.helpers.empty() && probe.nacks() == probe.helpers.size();
-  if (refused || (all_nacked && config.early_verdict)) judge(now, probe, refused);
+  // Where datagrams are blocked, a stretched probe would otherwise always take its full time.
+  const bool fell_back = probe.stream_acked && now - probe.started >= config.indirect_ack_timeout;
+  if (refused || ((all_nacked || fell_back) && config.early_verdict)) judge(now, probe, refused);
 }
 
 void Prober::on_timeout(TimePoint now, const Probe& probe) {

@@ -223,7 +223,9 @@ void Probes::on_stream_ack(TimePoint now, SequenceNumber sequence) {
   if (found == nullptr) return;
   context_.isolation.on_answer(now, found->target->endpoint());
   found->stream_acked = true;
-  if (found->plan.awaits_datagram && found->timeout_at != never) return;
+  if (found->plan.awaits_datagram && found->timeout_at != never) {
+    return found->owner->on_evidence(now, Probe{*found});
+  }
   const Probe probe = take(*found);
   probe.owner->on_ack(now, probe, now, {});
 }

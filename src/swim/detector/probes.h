@@ -87,7 +87,7 @@ class ProbeOwner {
   // The probe is over.
   virtual void on_ack(TimePoint /*now*/, const Probe& /*probe*/, TimePoint /*arrived*/,
                       Bytes /*payload*/) {}
-  // A nack came, or our stream was refused.
+  // A nack came, our stream was refused, or it was answered (awaits_datagram).
   virtual void on_evidence(TimePoint /*now*/, const Probe& /*probe*/) {}
   virtual void on_timeout(TimePoint /*now*/, const Probe& /*probe*/) {}
 

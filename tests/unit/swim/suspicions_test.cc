@@ -101,6 +101,16 @@ TEST_F(SuspicionsTest, AnotherCourseNeverEndsItLater) {
   EXPECT_EQ(suspicions.next_deadline(), start + 1500ms);
 }
 
+TEST_F(SuspicionsTest, ACarriedOverDeadlineStaysBetweenTheShortestAndTheLongestTime) {
+  for (const auto& [before, after] :
+       {std::pair{100ms, 500ms}, {1200ms, 1200ms}, {9000ms, 2000ms}}) {
+    const std::uint32_t slot = suspicions.begin(MemberIndex{1}, who("a"), course, start);
+    suspicions.carry_over(slot, start + before);
+    EXPECT_EQ(suspicions.next_deadline(), start + after);
+    suspicions.lift(slot);
+  }
+}
+
 TEST_F(SuspicionsTest, ManyAtOnceEndInTheirOrder) {
   for (std::uint32_t i = 0; i < 100; ++i) {
     suspicions.begin(MemberIndex{i}, who("a"),
