@@ -71,7 +71,10 @@ void Bonds::open_next(TimePoint now) {
   if (std::ranges::any_of(bonds_, [](const Bond& bond) { return !bond.holds; })) return;
   for (const MemberIndex member : wanted_) {
     const IdentityRef& who = table_[member].identity;
-    if (!who || !may_be_held(now, member)) continue;
+    if (!who || !may_be_held(now, member)) {
+      seen_epoch_ = 0;  // it has changed since it was chosen, so another one is
+      continue;
+    }
     const bool has = std::ranges::any_of(
         bonds_, [&](const Bond& bond) { return bond.who->name() == who->name(); });
     if (has) continue;
