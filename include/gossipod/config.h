@@ -98,9 +98,9 @@ struct Config {
   bool adaptive_ack_timeout = true;  // others are asked after 4 round trips, from 200 ms on
   bool early_verdict = true;         // a probe has failed when all who were asked say so
   bool private_checks = true;        // whoever fails a probe is asked again before it is accused
-  bool self_doubt = true;            // where nobody answers at all nobody is accused
-  // A host that lives refuses connections to a dead process: if it refuses others too, and nobody
-  // contradicts for so long, the member is dead.
+  bool self_doubt = true;            // report isolation; verdicts without a witness stay local
+  // A live host refuses connections to a dead process. If its bond was closed too and it does not
+  // refute for so long, the member is dead. Without a closed bond it takes a witness and 2.5 s.
   bool refusals = true;
   Duration refused_timeout = std::chrono::milliseconds{300};
   // Idle streams to the next members in a ring: they end with the process at their other end.
@@ -112,13 +112,13 @@ struct Config {
   // In round robin order: members take turns by the wall clock, so that each is asked once in each
   // probing interval, by another one each time.
   bool staggered_probes = true;
-  // Who fell silent, was given up and came back is given longer the next time, up to six times as
-  // long; half of that is forgotten in 7 minutes.
+  // A process that was declared dead after silence and came back is given up to six times as long
+  // the next time; half of that is forgotten in 7 minutes.
   bool flap_damping = true;
 
   // The process was stopped, swapped out or starved: see docs/design.md on late turns.
   bool drain_before_judging = true;  // judge no deadline while datagrams wait to be read
-  bool excuse_late_turns = true;     // accuse nobody for our own absence
+  bool excuse_late_turns = true;     // timeouts move by the longest stall
 
   // Begin at the seconds since 1970 instead of 1: who comes back is newer than it ever was, and
   // need not be contradicted first.

@@ -95,7 +95,7 @@ struct Fact {
     // probing intervals: this node is isolated, or all others have failed.
     isolated = 27,
     // warning: why. No idle streams are kept to others (`with_bonds`), for a while: a process that
-    // dies is found by pings then, up to a second later.
+    // dies is found by refusals then, after about 3 s.
     no_bonds = 28,
     // warning: member, remedy. Once: that member is Serf's, and we are a plain `Gossipod`, which
     // answers no queries, follows no change of keys, and is seen to fail when it leaves.

@@ -200,9 +200,9 @@ inline constexpr auto counter_table = std::to_array<CounterRow>({
     {Counter::checks_answered, "checks_answered", "members", "checked members that answered"},
     // The process is gone, or a firewall rejects what comes from here.
     {Counter::refusals, "refusals", "members",
-     "checked members whose hosts refused connections to us and to others"},
+     "checked members whose hosts refused connections, with a witness or after a closed bond"},
     {Counter::vetoes, "vetoes", "members",
-     "refusing members to which somebody else has an idle stream that stands"},
+     "refusing members left to the suspicion timeout, because a helper's bond to them is open"},
     {Counter::pardons, "pardons", "members",
      "refusing members that answered all the same: refusals do not count for 10 minutes"},
     {Counter::pings_relayed, "pings_relayed", "pings", "pings sent for others"},
