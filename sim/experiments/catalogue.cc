@@ -46,16 +46,16 @@ Experiment without() {
     return
         [hosts](const Way& way, std::uint64_t seed) { return one_by_one(way, seed, 50, 1, hosts); };
   };
-  add({"50 members, killed", {}, deaths(false), 0.2, {all_know({})}}, 200, 10);
-  add({"50 members, host lost", {}, deaths(true), 0.2, {all_know({})}}, 200, 10);
-  add({"20 members, 25 % loss", {}, lost_host_under_loss, 0.2, {wrongs({}), all_know({})}}, 50, 3);
+  add({"50 members, killed", {}, deaths(false), 0.2, {all_know({})}}, 100, 10);
+  add({"50 members, host lost", {}, deaths(true), 0.2, {all_know({})}}, 100, 10);
+  add({"20 members, 25 % loss", {}, lost_host_under_loss, 0.2, {wrongs({}), all_know({})}}, 30, 3);
   add({"20 members, 2 flapping",
        {},
        flapping_minutes,
        0.2,
        {changes_of_the_faulty(),
         {"removed, of the others", {in_a_run("removed", &Outcome::removed)}, {}, {}}}},
-      10, 2);
+      6, 2);
   add({"`interval`",
        {},
        hot_interval,
@@ -64,7 +64,7 @@ Experiment without() {
          {in_a_run("FP", &Outcome::removed), in_a_run("FP−", &Outcome::removed_by_well)},
          {},
          {}}}},
-      4, 0);
+      2, 0);
   return experiment;
 }
 

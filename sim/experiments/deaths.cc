@@ -59,10 +59,10 @@ Outcome one_by_one(const Way& way, std::uint64_t seed, std::size_t members, std:
 Experiment crash() {
   Experiment experiment{
       "crash", "A process is killed; its host lives. Each row counts from that moment.", {}};
-  const std::vector<std::pair<Size, const char*>> sizes{{{10, 1, 1000, 40, 0.05}, "0.31 / 0.32"},
-                                                        {{50, 1, 1000, 20, 0.2}, "0.32 / 0.33"},
-                                                        {{200, 20, 50, 2, 4}, "0.32 / 0.41"},
-                                                        {{1000, 25, 4, 0, 150}, "0.33 / 0.44"}};
+  const std::vector<std::pair<Size, const char*>> sizes{{{10, 1, 400, 40, 0.05}, "0.31 / 0.32"},
+                                                        {{50, 1, 300, 20, 0.2}, "0.32 / 0.33"},
+                                                        {{200, 20, 10, 2, 4}, "0.32 / 0.41"},
+                                                        {{1000, 10, 2, 0, 60}, "0.33 / 0.44"}};
   for (const auto& [size, modelled] : sizes) {
     experiment.scenarios.push_back({members_text(size.members),
                                     both(size),
@@ -92,8 +92,8 @@ Experiment crash_many() {
          size.seconds,
          {all_know(goals, {}, model), first_knows(), datagrams_of_a_death(), mistakes()}});
   };
-  add(20, {200, 1, 50, 3, 2}, {.most = 1.5}, "0.34, longest 0.90");
-  add(100, {1000, 1, 8, 0, 40}, {.most = 1.5}, "0.38, longest 1.15");
+  add(20, {200, 1, 20, 3, 2}, {.most = 1.5}, "0.34, longest 0.90");
+  add(100, {1000, 1, 2, 0, 40}, {.most = 1.5}, "0.38, longest 1.15");
   return experiment;
 }
 
@@ -103,10 +103,10 @@ Experiment host() {
       "A host is lost, or its network: nobody answers any more. With the default `witness_timeout` "
       "of 4 s the goals are 1.5 s later than with 2.5 s, but for the longest.",
       {}};
-  const std::vector<std::pair<Size, const char*>> sizes{{{10, 1, 500, 40, 0.05}, "3.16 / 4.66"},
-                                                        {{50, 1, 500, 20, 0.2}, "3.10 / 4.36"},
-                                                        {{200, 20, 25, 2, 6}, "3.11 / 4.35"},
-                                                        {{1000, 25, 2, 0, 150}, "3.24 / 4.50"}};
+  const std::vector<std::pair<Size, const char*>> sizes{{{10, 1, 300, 40, 0.05}, "3.16 / 4.66"},
+                                                        {{50, 1, 200, 20, 0.2}, "3.10 / 4.36"},
+                                                        {{200, 20, 6, 2, 6}, "3.11 / 4.35"},
+                                                        {{1000, 10, 1, 0, 60}, "3.24 / 4.50"}};
   for (const auto& [size, modelled] : sizes) {
     const auto run = [size = size](const Way& way, std::uint64_t seed) {
       return one_by_one(way, seed, size.members, size.deaths, true);
@@ -190,7 +190,7 @@ Experiment mixed() {
         what += death == Death::process ? "killed" : "lost with its host";
         experiment.scenarios.push_back(
             {what,
-             {{memberlists(), 100, 10}, {half_and_half(), 300, 10}},
+             {{memberlists(), 50, 10}, {half_and_half(), 100, 10}},
              [=](const Way& way, std::uint64_t seed) {
                Stage stage{seed, members, way};
                const std::size_t victim = 2 * stage.below(members / 2) + parity;

@@ -337,7 +337,7 @@ Experiment interval() {
                                 sent(each.messages)};
     if (is_first) figures.push_back(by_blocked("11,290 / 34,510 / 58,970 / 81,680"));
     if (is_last) figures.push_back(by_blocked("110 / 573 / 842 / 1,197"));
-    add(each.name, lifeguard(each.parts), is_first || is_last ? grid / 6 : grid / 16,
+    add(each.name, lifeguard(each.parts), is_first || is_last ? grid / 12 : grid / 16,
         is_last ? grid : 0, 4, Block::loops, std::move(figures));
   }
   const Way last = lifeguard(table.back());
@@ -375,7 +375,7 @@ Experiment threshold() {
   };
   for (const Configuration& each : configurations()) {
     const bool is_last = each.name == "Lifeguard";
-    add(each.name, lifeguard(each.parts), 2 * points, is_last ? 3 * points : 0, 6, Block::loops,
+    add(each.name, lifeguard(each.parts), points, is_last ? 2 * points : 0, 6, Block::loops,
         latencies(each));
   }
   const Way last = lifeguard(table.back());

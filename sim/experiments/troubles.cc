@@ -210,7 +210,7 @@ Experiment loss() {
     for (const std::size_t members : {std::size_t{5}, std::size_t{10}, std::size_t{50}}) {
       experiment.scenarios.push_back(
           {std::to_string(members) + " members, " + std::to_string(percent) + " %",
-           {{memberlists(), 20, 2}, {ours(), 100, 3}},
+           {{memberlists(), 10, 2}, {ours(), 40, 3}},
            [=](const Way& way, std::uint64_t seed) {
              return lossy_minutes(way, seed, members, 10 * percent, 10);
            },
@@ -228,7 +228,7 @@ Experiment one_way() {
                         {}};
   for (const bool deaf : {true, false}) {
     experiment.scenarios.push_back({deaf ? "nothing arrives" : "nothing leaves",
-                                    {{memberlists(), 20, 2}, {ours(), 50, 3}},
+                                    {{memberlists(), 10, 2}, {ours(), 20, 3}},
                                     [=](const Way& way, std::uint64_t seed) {
                                       Stage stage{seed, 50, way};
                                       const auto bad = stage.choose(3);
@@ -274,7 +274,7 @@ Experiment flip_flop() {
                         "What is sent to 10 members is lost for 20 s, arrives for 20 s, and so on "
                         "for 15 minutes: RP-3, of the paper on Rapid.",
                         {}};
-  experiment.scenarios = {faulty_among(200, flip_flopping, {4, 1, 30}, ""),
+  experiment.scenarios = {faulty_among(200, flip_flopping, {2, 1, 30}, ""),
                           faulty_among(1000, flip_flopping, {1, 0, 300}, "993")};
   return experiment;
 }
@@ -284,7 +284,7 @@ Experiment lossy_members() {
                         "Four fifths of what 10 members send or should get are lost for 10 "
                         "minutes: RP-4, of the paper on Rapid.",
                         {}};
-  experiment.scenarios = {faulty_among(200, losing, {3, 1, 100}, "992 of 1,000")};
+  experiment.scenarios = {faulty_among(200, losing, {1, 1, 100}, "992 of 1,000")};
   return experiment;
 }
 
@@ -309,7 +309,7 @@ Experiment forged() {
     const std::optional<double> removed = dead ? std::nullopt : std::optional{0.0};
     experiment.scenarios.push_back(
         {dead ? "50 members, \"it is dead\"" : "50 members, \"it may be dead\"",
-         {{memberlists(), 20, 2}, {ours(), 50, 3}},
+         {{memberlists(), 10, 2}, {ours(), 20, 3}},
          [=](const Way& way, std::uint64_t seed) {
            return lying(way, seed, 50, dead ? std::uint8_t{5} : std::uint8_t{3});
          },

@@ -188,6 +188,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   table_.set_incarnation(member, incarnation);
   if (before != MemberState::alive) {
     table_.set_state(member, MemberState::alive, now);
+    if (unknown) table_.row(member).returned = false;
     note_state(member);
   }
   remember(now, member);
@@ -200,7 +201,6 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   }
   if (is_gone(before)) {
     ++learned_;
-    if (!unknown) returned_at_ = now;
     const Reconnect::Lost* lost = unknown ? reconnect_.find(name) : nullptr;
     if (lost != nullptr && incarnation <= lost->incarnation && context_.config.self_doubt) {
       context_.history.add_echo(now, table_[member].identity, lost->since, lost->incarnation);
@@ -363,7 +363,6 @@ void Claims::report_suspect(TimePoint now, MemberIndex member, const IdentityRef
 }
 
 void Claims::report_alive_again(TimePoint now, MemberIndex member) {
-  returned_at_ = now;
   context_.losses.on_sign(now);
   note(now, Fact::Id::alive_again, member);
   tell(Event::Kind::alive, member);

@@ -201,8 +201,7 @@ class Claims {
   std::vector<Hearsay> hearsay_;
   std::uint64_t learned_ = 0;
   bool to_ourselves_ = false;
-  TimePoint answered_at_{};                   // when we last contradicted an accusation
-  TimePoint returned_at_ = TimePoint::min();  // when a suspect or dead member last came back
+  TimePoint answered_at_{};  // when we last contradicted an accusation
   std::optional<Former> former_;
   TimePoint arrive_at_ = never;  // and then that we live
   std::vector<OperationId> arriving_;

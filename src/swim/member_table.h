@@ -33,7 +33,7 @@ struct Row {
   Incarnation incarnation;
   std::uint32_t suspicion = no_slot;  // Suspicions' slot, while suspect
   std::uint32_t told = no_slot;       // Dissemination's slot, while there is something to tell
-  static constexpr std::uint32_t place_bits = 27;
+  static constexpr std::uint32_t place_bits = 26;
   static constexpr std::uint32_t no_place = (1u << place_bits) - 1;
   std::uint32_t order_at : place_bits = no_place;  // of a free place: the next free one
   enum class Compares : std::uint8_t { unknown, no, yes };
@@ -41,6 +41,7 @@ struct Row {
   MemberState state : 2 = MemberState::alive;
   // Suspect or dead without a witness. Others are told the next milder state.
   bool local : 1 = false;
+  bool returned : 1 = false;  // alive, and was suspect or dead until `changed`
 
   [[nodiscard]] MemberState shared_state() const {
     if (!local) return state;

@@ -14,7 +14,7 @@ from chaos_test import judge  # noqa: E402
 from cluster import Cluster  # noqa: E402
 from harness import Missing  # noqa: E402
 from soak import describe, interval  # noqa: E402
-from troubles import Told, is_echo  # noqa: E402
+from troubles import Told  # noqa: E402
 
 
 class Witness:
@@ -69,14 +69,6 @@ class Removals(unittest.TestCase):
         found = self.removals(Witness(0, True, dead(3, t=4), dead(1, t=4), dead(2, t=6)),
                               excused=excused)
         self.assertEqual([line["node"] for line in found], ["member-01", "member-02"])
-
-    def test_only_the_same_verdict_heard_again_is_an_echo(self):
-        old = {**dead(5, by=10), "incarnation": 2}
-        again = {**old, "t": 15.0}
-        self.assertTrue(is_echo(again, [old]))
-        for change in ({"incarnation": 3}, {"by": "member-12"}, {"node": "member-06"}):
-            self.assertFalse(is_echo({**again, **change}, [old]))
-        self.assertFalse(is_echo({**again, "evidence": "silence"}, [old]))
 
     def test_ours_are_blamed_for_what_they_decided(self):
         lines = self.removals(

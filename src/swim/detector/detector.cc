@@ -333,8 +333,9 @@ void Detector::on_refusal(TimePoint now, Case& one, MemberIndex member) {
 Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
                           bool host_listens) const {
   // Helpers may be unable to send nacks. Then it is enough that other members keep answering.
-  const bool shared =
-      one.witnessed || one.checks_while_connected >= 2 || !context_.config.self_doubt;
+  // In a cluster of two only the suspect itself can be told.
+  const bool shared = table_.size() == 2 || one.witnessed || one.checks_while_connected >= 2 ||
+                      !context_.config.self_doubt;
   // A host that accepts connections is up: its process may only be paused.
   const bool fast = one.witnessed && !host_listens && comparison_.is_ours(member);
   TimePoint suspect_at = one.suspect_at;

@@ -86,7 +86,7 @@ bool Claims::doubts_death(TimePoint now, MemberIndex member, const wire::Dead& c
   if (!judge || table_[member].state != MemberState::alive) return false;
   const Row& row = table_[*judge];
   if (row.state != MemberState::alive) return row.state != MemberState::left;
-  return std::min(row.changed, returned_at_) > now - dead_for_long;
+  return row.returned && now - row.changed < dead_for_long;
 }
 
 void Claims::expire_suspicions(TimePoint now) {

@@ -67,7 +67,9 @@ class Tracking : public serf::test::VirtualFleet {
                   *monitor,
                   directory,
                   recorder,
-                  [this](auto& event, auto) { last = event; },
+                  [this](auto& event, auto) {
+                    if (event.member.name != name(1)) last = event;
+                  },
                   [](auto, auto&) {}};
   int version = 0;
 };

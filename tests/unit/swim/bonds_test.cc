@@ -177,7 +177,8 @@ TEST_F(BondsTest, OnlyAnOrderlyCloseMakesRefusalsCountWithoutAWitness) {
         bench.node.on_stream_closed(bench.now, order.stream, &reset);
       }
     }
-    EXPECT_EQ(bench.belief("b"), orderly ? "dead/1" : "suspect/1");
+    EXPECT_EQ(bench.belief("b"), orderly ? "dead/2" : "suspect/1");
+    bench.hear_alive("b", 2, 2);
   }
 }
 

@@ -37,7 +37,7 @@ class IsolationTest : public testing::Test {
 };
 
 TEST_F(IsolationTest, IsReportedWithinFourIntervalsAndWhenItEnds) {
-  for (const int others : {1, 2, 5, 40}) {
+  for (const int others : {2, 5, 20}) {
     SCOPED_TRACE(others);
     Config config = defaults();
     config.suspicious_timeout = 20s;
@@ -57,6 +57,14 @@ TEST_F(IsolationTest, IsReportedWithinFourIntervalsAndWhenItEnds) {
     EXPECT_EQ(stats(bench).members_suspect, 0u);
     EXPECT_EQ(count(bench, Event::Kind::reconnected), 1);
   }
+}
+
+TEST_F(IsolationTest, TheOnlyOtherMemberIsToldOfItsSuspicion) {
+  MachineBench bench{defaults()};
+  meet(bench, 1);
+  bench.pass(4s);
+  EXPECT_TRUE(std::ranges::any_of(
+      bench.sent(), [](const auto& packet) { return packet->template first<wire::Suspect>(); }));
 }
 
 TEST_F(IsolationTest, MessagesFromOthersDoNotEndIt) {

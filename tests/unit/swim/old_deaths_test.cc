@@ -81,6 +81,14 @@ TEST_F(OldDeathsTest, AVerdictFromAcrossAPartitionIsOnlyASuspicion) {
   EXPECT_EQ(bench.story(), "join c, suspect d");
 }
 
+TEST_F(OldDeathsTest, ANewMemberIsBelieved) {
+  bench.hear_suspect("b", 1, "c");
+  bench.hear_alive("b", 2, 2);
+  bench.hear_alive("e", 5, 1);
+  bench.hear_dead("b", 2, "e");
+  EXPECT_EQ(bench.belief("b"), "dead/2");
+}
+
 TEST_F(OldDeathsTest, OurUptimeIsReportedOnlyOnRequest) {
   for (const bool asked : {false, true}) {
     bench.sent();
