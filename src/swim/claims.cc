@@ -299,8 +299,10 @@ void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
     const bool confirmed = suspicions_.confirm(row.suspicion, from, now);
     if (confirmed) note(now, Fact::Id::confirmed, member, from->name());
     if (row.local) {
-      if (cause == Cause::claim)
+      // Its timeout may have been set to start later.
+      if (cause == Cause::claim) {
         suspicions_.change(row.suspicion, usual_course(now, member), now, now);
+      }
       return share_suspicion(now, member, from);
     }
     if (!confirmed) return context_.reporter.count(Counter::claims_stale);
@@ -495,8 +497,11 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   } else {
     if (!said_so) {
       reconnect_.on_lost(now, row.identity, incarnation);
-      if (was_silent && context_.config.flap_damping)
+      // Without a witness the link that flapped may be our own, unless there is no other.
+      const bool flapped = was_silent && (!reason.local || table_.size() == 2);
+      if (flapped && context_.config.flap_damping) {
         context_.history.add_flap(now, row.identity, suspected_at);
+      }
     }
     context_.history.on_death(row.identity->name());
     table_.set_local(member, reason.local);

@@ -50,8 +50,9 @@ void Claims::confirm(TimePoint now, MemberIndex member, const Finding& finding) 
   if (counted) note(now, Fact::Id::confirmed, member, self()->name());
   const bool withheld = context_.config.self_doubt && finding.witnessed && !before.witnessed &&
                         suspicions_.is_accuser(slot, self()->name());
-  if (!finding.local && (counted || withheld))
+  if (!finding.local && (counted || withheld)) {
     spread_accusation(member, MemberState::suspect, self());
+  }
 }
 
 void Claims::answered(TimePoint now, MemberIndex member) {
