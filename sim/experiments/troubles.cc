@@ -272,7 +272,8 @@ Scenario faulty_among(std::size_t members,
 Experiment flip_flop() {
   Experiment experiment{"flip-flop",
                         "What is sent to 10 members is lost for 20 s, arrives for 20 s, and so on "
-                        "for 15 minutes: RP-3, of the paper on Rapid.",
+                        "for 15 minutes: RP-3, of the paper on Rapid. Our suspects are "
+                        "those that the deaf members mark locally while they are isolated.",
                         {}};
   experiment.scenarios = {faulty_among(200, flip_flopping, {2, 1, 30}, ""),
                           faulty_among(1000, flip_flopping, {1, 0, 300}, "993")};

@@ -204,7 +204,7 @@ void NodeArguments::declare_parts(CLI::App& app) {
                "Judge no probe while datagrams wait")
       ->check(on_off);
   add_optional(app, "--excuse-late-turns", excuse_late_turns_,
-               "Accuse nobody for the time we were not scheduled")
+               "Move timeouts by the longest stall of this process")
       ->check(on_off);
   app.add_flag("--incarnation-from-clock", incarnation_from_clock_,
                "Begin newer than any past of this name");
@@ -225,7 +225,8 @@ void NodeArguments::declare_detector(CLI::App& app) {
   add_optional(app, "--private-checks", private_checks_,
                "Ask by all ways whoever fails a probe, before accusing it")
       ->check(on_off);
-  add_optional(app, "--self-doubt", self_doubt_, "Accuse nobody while nobody answers at all")
+  add_optional(app, "--self-doubt", self_doubt_,
+               "Report isolation, and gossip no verdict without a witness")
       ->check(on_off);
   add_optional(app, "--verification", verification_, "Some who hear a suspicion ask the suspect")
       ->check(on_off);

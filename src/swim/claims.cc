@@ -183,7 +183,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   const Identity& known = *table_[member].identity;
   const bool changed = !std::ranges::equal(known.metadata(), identity->metadata()) ||
                        known.endpoint() != identity->endpoint();
-  lift_suspicion(member);
+  lift_suspicion(now, member);
   table_.set_identity(member, std::move(identity));
   table_.set_incarnation(member, incarnation);
   if (before != MemberState::alive) {
@@ -314,7 +314,7 @@ void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
   // timeout.
   if (row.suspicion != no_slot) {
     const Suspicions::Outcome before = suspicions_.outcome(row.suspicion);
-    lift_suspicion(member);
+    lift_suspicion(now, member);
     begin_suspicion(now, member, incarnation, from, now);
     if (before.checked) suspicions_.carry_over(row.suspicion, before.deadline);
     return share_suspicion(now, member, from);
@@ -380,15 +380,18 @@ void Claims::spread_accusation(MemberIndex member, MemberState state, const Iden
   dissemination_.tell_accusation(member, state, from);
 }
 
-void Claims::lift_suspicion(MemberIndex member) {
+void Claims::lift_suspicion(TimePoint now, MemberIndex member) {
   std::uint32_t& slot = table_.row(member).suspicion;
   if (slot == no_slot) return;
   suspicions_.lift(slot);
   slot = no_slot;
+  if (last_suspects_[0].member != member) last_suspects_[1] = last_suspects_[0];
+  last_suspects_[0] = {member, now};
 }
 
 void Claims::on_deadline(TimePoint now) {
   if (arrive_at_ <= now) arrive();
+  believe_deferred_deaths(now);
   expire_suspicions(now);
   while (const auto back = returns_.poll(now)) {
     const Identity& who = *back->who;
@@ -415,19 +418,23 @@ void Claims::on_dead(TimePoint now, const wire::Dead& claim, bool stale) {
     if (goodbye && table_[*member].state == MemberState::dead) {
       return let_rest(now, *member, claim.incarnation);
     }
-    if (!goodbye && doubts_death(now, *member, claim)) {
+    if (!goodbye && context_.history.is_echo(now, claim.node, claim.incarnation)) {
       return accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim);
     }
-    const std::uint32_t slot = table_[*member].suspicion;
-    Reason reason{goodbye ? Cause::goodbye : Cause::claim};
-    reason.local = stale && !goodbye;
-    if (slot != no_slot) {
-      Suspicions::Outcome before = suspicions_.outcome(slot);
-      reason.accuser = std::move(before.accuser);
-      reason.confirmations = before.confirmations;
-    }
-    mark_dead(now, *member, claim.incarnation, accuser(claim.from), reason, 0);
+    if (!goodbye && !stale && defers_death(now, *member, claim)) return;
+    believe_death(now, *member, claim.incarnation, accuser(claim.from),
+                  {.cause = goodbye ? Cause::goodbye : Cause::claim, .local = stale && !goodbye});
   }
+}
+
+void Claims::believe_death(TimePoint now, MemberIndex member, Incarnation incarnation,
+                           const IdentityRef& from, Reason reason) {
+  if (const std::uint32_t slot = table_[member].suspicion; slot != no_slot) {
+    Suspicions::Outcome before = suspicions_.outcome(slot);
+    reason.accuser = std::move(before.accuser);
+    reason.confirmations = before.confirmations;
+  }
+  mark_dead(now, member, incarnation, from, reason, 0);
 }
 
 bool Claims::remove(TimePoint now, std::string_view name) {
@@ -488,7 +495,7 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   const TimePoint suspected_at = row.changed;
   const bool was_silent =
       row.state == MemberState::suspect && now - suspected_at > std::chrono::seconds{1};
-  lift_suspicion(member);
+  lift_suspicion(now, member);
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, gone, now);
   remember(now, member, from);

@@ -12,12 +12,14 @@
 #include <gossipod/wire/message.h>
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <string_view>
 #include <vector>
 
 #include "swim/admissions.h"
 #include "swim/context.h"
+#include "swim/detector/deferred_deaths.h"
 #include "swim/dissemination.h"
 #include "swim/member_table.h"
 #include "swim/moves.h"
@@ -109,11 +111,16 @@ class Claims {
     bool by_table = false;  // and nobody knows by whom
   };
   [[nodiscard]] std::optional<Hearsay> take_hearsay();
+  // A member whose death we have deferred, and that is to be told of it.
+  [[nodiscard]] std::optional<DeferredDeaths::Death> take_deferred_death() {
+    return deferred_.poll_unchallenged();
+  }
 
   // Suspicions that are over become deaths; the dead may return elsewhere.
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const {
-    return std::min({suspicions_.next_deadline(), returns_.next_deadline(), arrive_at_});
+    return std::min({suspicions_.next_deadline(), deferred_.next_deadline(),
+                     returns_.next_deadline(), arrive_at_});
   }
   // The process was stopped for that long: nobody is accused for it.
   void excuse(TimePoint now, Duration lateness) { suspicions_.delay(lateness, now); }
@@ -157,14 +164,17 @@ class Claims {
   void report_alive_again(TimePoint now, MemberIndex member);
   [[nodiscard]] Suspicions::Course usual_course(TimePoint now, MemberIndex member) const;
   void confirm(TimePoint now, MemberIndex member, const Finding& finding);
-  [[nodiscard]] bool doubts_death(TimePoint now, MemberIndex member, const wire::Dead& claim) const;
+  [[nodiscard]] bool defers_death(TimePoint now, MemberIndex member, const wire::Dead& claim);
+  void believe_deferred_deaths(TimePoint now);
   void expire_suspicions(TimePoint now);
-  void lift_suspicion(MemberIndex member);
+  void lift_suspicion(TimePoint now, MemberIndex member);
   void spread_accusation(MemberIndex member, MemberState state, const IdentityRef& from);
 
   // --- It failed, or left
   void mark_dead(TimePoint now, MemberIndex member, Incarnation incarnation,
                  const IdentityRef& from, const Reason& reason, OperationId operation);
+  void believe_death(TimePoint now, MemberIndex member, Incarnation incarnation,
+                     const IdentityRef& from, Reason reason);
   void give_up(TimePoint now, std::string_view accuser);
   void recall(TimePoint now, std::string_view name, Incarnation incarnation);
   void let_rest(TimePoint now, MemberIndex member, Incarnation incarnation);
@@ -198,6 +208,12 @@ class Claims {
   Moves moves_;
   Returns returns_;
   Admissions admissions_;
+  DeferredDeaths deferred_;
+  struct EndedSuspicion {
+    MemberIndex member;
+    TimePoint at = TimePoint::min();
+  };
+  std::array<EndedSuspicion, 2> last_suspects_{};  // two different members, the latest first
   std::vector<Hearsay> hearsay_;
   std::uint64_t learned_ = 0;
   bool to_ourselves_ = false;

@@ -154,6 +154,9 @@ struct Node::Parts {
     while (const auto heard = claims.take_hearsay()) {
       detector.on_hearsay(now, heard->member, heard->by_table);
     }
+    while (const auto death = claims.take_deferred_death()) {
+      detector.challenge(now, death->who, death->incarnation);
+    }
     isolation_watch.update(now);
     if (claims.said_goodbye()) claims.let_it_spread(now, dissemination.finished());
     if (dissemination.finished().empty()) return;

@@ -73,6 +73,23 @@ TEST(Experiments, FourOfFiveKilledAtOnceAreFoundWithoutTheOrdinaryTimeout) {
   EXPECT_LE(quantile(killed.all, 1), 5);
 }
 
+// Each side is still gossiping its verdicts on the other when the network is back.
+TEST(Experiments, AShortPartitionRemovesNobodyOnTheSameSide) {
+  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+    Stage stage{seed, 7, ours()};
+    World& world = stage.world();
+    const std::size_t border = 2 + seed % 2;
+    world.split(border);
+    world.run_for(milliseconds{4000 + stage.below(6000)});
+    world.heal();
+    world.run_for(std::chrono::seconds{20});
+    for (const Heard& heard : world.heard()) {
+      if (heard.kind != swim::Event::Kind::dead) continue;
+      EXPECT_NE(heard.by < border, Stage::member_called(heard.about) < border) << "seed " << seed;
+    }
+  }
+}
+
 TEST(Experiments, TheSameSeedGivesTheSameRun) {
   const auto run = [] { return one_by_one(ours(), 7, 10, 2, true); };
   EXPECT_EQ(run().all, run().all);

@@ -24,10 +24,12 @@ class Blindness {
   void on_seed_answered() {
     if (most_alive_ == 0) until_.reset();
   }
-  // Counts of the others. `lost`: suspected or dead. `goodbye`: this change is a leave.
+  // Counts of the others. Suspects are `alive`; `lost` are the dead. `goodbye`: this change is a
+  // leave.
   void on_members(Time now, std::size_t alive, std::size_t lost, bool goodbye) {
     most_alive_ = std::max(most_alive_, alive);
-    if (alive > alive_) {
+    const bool none_expected = most_alive_ > 0 && alive == 0 && lost == 0;
+    if (alive > alive_ || none_expected) {
       cut_off_ = false;
       until_.reset();
     } else if (alive == 0 && alive_ > 0 && most_alive_ >= too_many && lost >= too_many &&

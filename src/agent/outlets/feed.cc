@@ -100,9 +100,10 @@ void Feed::count_members(bool goodbye) {
   if (directory.blind() && directory.living() < context_.node.node().members().size()) return;
   const MemberRecord* self = directory.find(context_.config.name);
   const std::size_t own = self != nullptr && self->state == MemberState::alive ? 1 : 0;
-  blindness_.on_members(std::chrono::steady_clock::now(), directory.count(MemberState::alive) - own,
-                        directory.count(MemberState::suspect) + directory.count(MemberState::dead),
-                        goodbye);
+  const std::size_t living =
+      directory.count(MemberState::alive) + directory.count(MemberState::suspect);
+  blindness_.on_members(std::chrono::steady_clock::now(), living - own,
+                        directory.count(MemberState::dead), goodbye);
   follow_blindness();
 }
 

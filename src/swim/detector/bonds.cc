@@ -23,10 +23,25 @@ bool Bonds::may_be_held(TimePoint now, MemberIndex member) const {
   });
 }
 
+// A bond that failed because its process died says nothing about the next process of that name.
+void Bonds::forget_failures_of_the_dead(TimePoint now) {
+  const auto has_died = [&](const IdentityRef& who) {
+    const auto member = table_.find(who->name());
+    return !member || is_gone(table_[*member].state);
+  };
+  std::erase_if(passed_over_, [&](const PassedOver& one) { return has_died(one.who); });
+  if (!dropped_by_ || !has_died(dropped_by_)) return;
+  dropped_by_ = {};
+  drops_ = drops_allowed;
+  look_at_ = std::min(look_at_, now);
+}
+
 void Bonds::look(TimePoint now) {
   const std::size_t count = context_.keeps_streams ? context_.config.bonds : 0;
   const bool news = table_.epoch() != seen_epoch_ || now >= again_at_;
   if (count == 0 || context_.leaving) return;
+  if (std::exchange(seen_passages_, table_.passages()) != table_.passages())
+    forget_failures_of_the_dead(now);
   if (context_.in_a_crowd) {
     // All are content at about the same time. Their streams are not to come all at once.
     const Duration spread = opening_gap * static_cast<Duration::rep>(table_.size());
@@ -128,6 +143,7 @@ void Bonds::on_end(TimePoint now, const Exchange& exchange, const Error* why) {
   const Trigger ended = exchange.closed_by_peer ? Trigger::bond_closed : Trigger::bond_broken;
   detector_.check(now, *member, bond.holds ? ended : Trigger::refused);
   // Whoever has no descriptor to spare agrees, and hangs up. Nodes of one process all do.
+  if (dropped) dropped_by_ = bond.who;
   if (dropped && !drops_.take(now)) {
     look_at_ = now + short_for;
     return;

@@ -62,6 +62,7 @@ class Bonds {
   static constexpr Duration opening_gap = std::chrono::milliseconds{6};  // for each member
   static constexpr std::size_t passed_over_most = 256;
   static constexpr int declined_most = 3;  // in a row; then nobody is asked for a while
+  static constexpr Credit drops_allowed{2, failed_for / 2};
 
   struct Bond {
     IdentityRef who;
@@ -79,6 +80,7 @@ class Bonds {
     std::string holder;  // as it says itself
   };
   [[nodiscard]] bool may_be_held(TimePoint now, MemberIndex member) const;
+  void forget_failures_of_the_dead(TimePoint now);
   void open_next(TimePoint now);
   void on_short(TimePoint now, const Error& why);
   void pass_over(TimePoint now, IdentityRef who, Duration how_long);
@@ -93,10 +95,12 @@ class Bonds {
   std::vector<PassedOver> passed_over_;
   std::vector<MemberIndex> wanted_;  // scratch
   std::uint64_t seen_epoch_ = 0;     // of the table
+  std::uint64_t seen_passages_ = 0;  // the same
   TimePoint look_at_{};              // not before
   TimePoint again_at_ = never;       // somebody is no longer passed over
   int declined_ = 0;                 // so many in a row kept none
-  Credit drops_{2, failed_for / 2};  // bonds that end as soon as they hold
+  Credit drops_ = drops_allowed;     // bonds that end as soon as they hold
+  IdentityRef dropped_by_;           // the last of them, while that is unexplained
   bool asks_strangers_ = true;       // who may not know bonds
   bool told_short_ = false;
 };

@@ -104,6 +104,12 @@ void Detector::on_hearsay(TimePoint now, MemberIndex member, bool surely) {
   one->next_at = std::min<TimePoint>(one->next_at, now + verification_delay);
 }
 
+void Detector::challenge(TimePoint now, const IdentityRef& who, Incarnation incarnation) {
+  const Duration time = context_.config.ack_timeout;
+  probes_.start(now, *this, who,
+                {.valid_for = time, .accuses_at = incarnation, .repeat_after = time / 2});
+}
+
 void Detector::on_incoming_bond_closed(TimePoint now, const IdentityRef& holder) {
   if (closed_bonds_.size() == closed_bonds_max) closed_bonds_.erase(closed_bonds_.begin());
   closed_bonds_.push_back({holder, now});

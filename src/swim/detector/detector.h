@@ -61,6 +61,8 @@ class Detector final : private ProbeOwner {
   // But if it then refuses connections and no witness is left, it is evidence that its process
   // ended.
   void on_incoming_bond_closed(TimePoint now, const IdentityRef& holder);
+  // Tells a member that it is said to be dead, so that it can refute that.
+  void challenge(TimePoint now, const IdentityRef& who, Incarnation incarnation);
   // Our own isolation has ended.
   void on_reconnected(TimePoint now);
 

@@ -75,8 +75,9 @@ Probe* Probes::find_valid(TimePoint now, SequenceNumber sequence) {
 }
 
 Probe Probes::take(Probe& probe) {
-  Probe taken = std::move(probe);
-  probes_.erase(probes_.begin() + (&probe - probes_.data()));
+  const auto place = probes_.begin() + (&probe - probes_.data());
+  Probe taken = std::move(*place);
+  probes_.erase(place);
   return taken;
 }
 

@@ -59,7 +59,7 @@ void Claims::answered(TimePoint now, MemberIndex member) {
   const Row& row = table_[member];
   if (row.suspicion == no_slot) return;
   if (row.local) {
-    lift_suspicion(member);
+    lift_suspicion(now, member);
     table_.set_state(member, MemberState::alive, now);
     note_state(member);
     return report_alive_again(now, member);
@@ -78,16 +78,41 @@ void Claims::bury(TimePoint now, MemberIndex member, Evidence evidence, bool wit
             {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence, local}, 0);
 }
 
-// Another member's verdict is only a suspicion to us if it is likely to be out of date.
-bool Claims::doubts_death(TimePoint now, MemberIndex member, const wire::Dead& claim) const {
-  if (!context_.config.self_doubt || member == context_.self) return false;
-  if (context_.history.is_echo(now, claim.node, claim.incarnation)) return true;
-  // We never heard the suspicion, and could not reach its judge: it was across a partition.
+// A verdict follows its suspicion by some time. If we hear both at once, and have had trouble
+// reaching other members too, it was probably made across a network partition.
+bool Claims::defers_death(TimePoint now, MemberIndex member, const wire::Dead& claim) {
+  constexpr Duration suspicion_just_heard = std::chrono::milliseconds{100};
+  const Row& row = table_[member];
+  if (!context_.config.self_doubt || member == context_.self || is_gone(row.state)) return false;
+  if (deferred_.has(claim.node, claim.incarnation)) return true;
+  const bool suspect = row.state == MemberState::suspect;
+  if (suspect) {
+    // A suspicion from a push-pull is in our own name, and has not been gossiped before.
+    const Suspicions::Outcome outcome = suspicions_.outcome(row.suspicion);
+    const bool from_table = !outcome.checked && outcome.accuser->name() == self()->name();
+    const Duration recent = from_table ? context_.config.ack_timeout : suspicion_just_heard;
+    if (now - row.changed >= recent) return false;
+  }
+  const bool others_suspect = table_.count(MemberState::suspect) > (suspect ? 1U : 0U);
+  const bool others_were = std::ranges::any_of(last_suspects_, [&](const EndedSuspicion& ended) {
+    return ended.member != member && ended.at > now - dead_for_long;
+  });
   const auto judge = table_.find(claim.from);
-  if (!judge || table_[member].state != MemberState::alive) return false;
-  const Row& row = table_[*judge];
-  if (row.state != MemberState::alive) return row.state != MemberState::left;
-  return row.returned && now - row.changed < dead_for_long;
+  const bool judge_was_lost =
+      judge && (table_[*judge].state == MemberState::dead ||
+                (table_[*judge].returned && now - table_[*judge].changed < dead_for_long));
+  if (!(others_suspect || others_were || judge_was_lost) || !deferred_.has_room()) return false;
+  deferred_.add(
+      {row.identity, accuser(claim.from), claim.incarnation, now + context_.config.ack_timeout});
+  return true;
+}
+
+void Claims::believe_deferred_deaths(TimePoint now) {
+  while (const auto death = deferred_.poll_due(now)) {
+    const auto member = table_.find(death->who->name());
+    if (!member || table_[*member].identity->endpoint() != death->who->endpoint()) continue;
+    believe_death(now, *member, death->incarnation, death->judge, {Cause::claim});
+  }
 }
 
 void Claims::expire_suspicions(TimePoint now) {

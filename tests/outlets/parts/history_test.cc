@@ -187,6 +187,17 @@ TEST(Blind, WhenThreeOrMoreAreLostWithoutAGoodbye) {
   EXPECT_FALSE(after(5, 4, true));
 }
 
+TEST(Blind, UntilAllWhoWereLostAreRemoved) {
+  const Blindness::Time t;
+  Blindness blindness{10min};
+  blindness.on_members(t, 3, 0, false);
+  blindness.on_isolated(t);
+  blindness.on_members(t, 0, 1, true);
+  EXPECT_TRUE(blindness.until(t));
+  blindness.on_members(t, 0, 0, true);
+  EXPECT_FALSE(blindness.until(t));
+}
+
 TEST(Blind, FromTheMomentOfBeingCutOffUntilSomebodyAnswers) {
   const Blindness::Time t;
   Blindness blindness{10min};

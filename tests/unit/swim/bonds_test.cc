@@ -182,6 +182,24 @@ TEST_F(BondsTest, OnlyAnOrderlyCloseMakesRefusalsCountWithoutAWitness) {
   }
 }
 
+TEST_F(BondsTest, AMemberInACrashLoopIsHeldAgainAfterEachRestart) {
+  meet(3);
+  bench.let_compare(2);
+  pass(5s);
+  for (std::uint32_t incarnation = 1; incarnation <= 5; ++incarnation) {
+    const auto bond =
+        std::ranges::find(held, endpoint_of(2), [](const auto& one) { return one.second; });
+    ASSERT_NE(bond, held.end()) << incarnation;
+    const StreamId stream{bond->first};
+    held.erase(bond);
+    bench.node.on_stream_closed(bench.now, stream, nullptr);
+    bench.hear_dead("b", incarnation, "z");
+    pass(2s);
+    bench.hear_alive("b", 2, incarnation + 1);
+    for (int i = 0; i < 25 && !names().contains("b"); ++i) pass(100ms);
+  }
+}
+
 TEST_F(BondsTest, WhoHasNoRoomIsAskedAgainInAMinute) {
   meet(3);
   bench.let_compare(2);

@@ -72,13 +72,26 @@ TEST_F(OldDeathsTest, ARestartedMemberCanDieAtTheSameIncarnation) {
   EXPECT_EQ(bench.story(), "dead b");
 }
 
-TEST_F(OldDeathsTest, AVerdictFromAcrossAPartitionIsOnlyASuspicion) {
+TEST_F(OldDeathsTest, AVerdictFromAcrossAPartitionCanBeRefutedFirst) {
   bench.hear_dead("c", 1, "d");
+  bench.sent();
+  for (int copies = 0; copies < 3; ++copies) bench.hear_dead("b", 1, "c");
+  EXPECT_TRUE(std::ranges::any_of(bench.sent(), [](const auto& packet) {
+    return packet->to == endpoint_of(2) && packet->template first<wire::Suspect>() != nullptr;
+  }));
+  bench.hear_alive("b", 2, 2);
+  bench.live(2s);
+  EXPECT_EQ(bench.story(), "dead c");
+}
+
+TEST_F(OldDeathsTest, IfItIsNotRefutedItCountsAfterTheAckTimeout) {
+  bench.hear_suspect("d", 1, "b");
+  bench.hear_suspect("b", 1, "c");
   bench.hear_dead("b", 1, "c");
-  EXPECT_EQ(bench.story(), "dead c, suspect b");
-  bench.hear_alive("c", 3, 2);
-  bench.hear_dead("d", 1, "c");
-  EXPECT_EQ(bench.story(), "join c, suspect d");
+  bench.pass(499ms);
+  EXPECT_EQ(bench.belief("b"), "suspect/1");
+  bench.pass(1ms);
+  EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
 TEST_F(OldDeathsTest, ANewMemberIsBelieved) {
