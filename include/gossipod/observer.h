@@ -91,8 +91,7 @@ struct Fact {
     // is fit yet, and it is looked for again when the network changes.
     address_chosen = 26,
     // warning: member (the last one that answered, if known), silence (always 1). No member has
-    // answered for four
-    // probing intervals: this node is isolated, or all others have failed.
+    // answered for four probing intervals: this node is isolated, or all others have failed.
     isolated = 27,
     // warning: why. No idle streams are kept to others (`with_bonds`), for a while: a process that
     // dies is found by refusals then, after about 3 s.

@@ -192,28 +192,15 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
     note_state(member);
   }
   remember(now, member);
-  const std::string_view name = table_[member].identity->name();
   context_.reporter.count(Counter::claims_alive);
   if (context_.config.level != Level::basic) {
     if (!unknown || !to_ourselves_) dissemination_.tell_alive(member, 0, unknown);
   } else if (is_gone(before)) {
     dissemination_.greet(member);  // nobody else will tell it of us
   }
+  update_history(now, member, unknown);
   if (is_gone(before)) {
     ++learned_;
-    const Reconnect::Lost* lost = unknown ? reconnect_.find(name) : nullptr;
-    if (lost != nullptr && incarnation <= lost->incarnation && context_.config.self_doubt) {
-      context_.history.add_echo(now, table_[member].identity, lost->since, lost->incarnation);
-    }
-  }
-  if (context_.history.has(name)) {
-    // Every member asks, so in a large cluster they spread out.
-    constexpr std::size_t askers_per_interval = 256;
-    const Duration spread = context_.config.probing_interval *
-                            static_cast<Duration::rep>(table_.size()) / int{askers_per_interval};
-    context_.history.ask_at(name, now + context_.rng.below(spread + Duration{1}));
-  }
-  if (is_gone(before)) {
     reconnect_.on_found(*table_[member].identity);
     context_.reporter.count(Counter::joins);
     note(now, Fact::Id::joined, member);

@@ -165,6 +165,7 @@ class Claims {
   [[nodiscard]] Suspicions::Course usual_course(TimePoint now, MemberIndex member) const;
   void confirm(TimePoint now, MemberIndex member, const Finding& finding);
   [[nodiscard]] bool defers_death(TimePoint now, MemberIndex member, const wire::Dead& claim);
+  void update_history(TimePoint now, MemberIndex member, bool unknown);
   void believe_deferred_deaths(TimePoint now);
   void expire_suspicions(TimePoint now);
   void lift_suspicion(TimePoint now, MemberIndex member);

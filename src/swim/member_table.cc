@@ -148,6 +148,11 @@ void MemberTable::set_state(MemberIndex index, MemberState state, TimePoint now)
   touch(index);
 }
 
+std::optional<MemberIndex> MemberTable::find_unmoved(const Identity& who) const {
+  const auto member = find(who.name());
+  return member && (*this)[*member].identity->endpoint() == who.endpoint() ? member : std::nullopt;
+}
+
 void MemberTable::set_local(MemberIndex index, bool local) {
   Row& row = rows_[index.value()];
   if (row.local == local) return;

@@ -62,6 +62,8 @@ class MemberTable {
   [[nodiscard]] std::optional<MemberIndex> find(std::string_view name) const;
   // Whose datagrams come from there, or who has to be told what is sent there.
   [[nodiscard]] std::optional<MemberIndex> find(const Endpoint& endpoint) const;
+  // The member of that name, unless it has moved to another endpoint.
+  [[nodiscard]] std::optional<MemberIndex> find_unmoved(const Identity& who) const;
   // These will be looked for: asks the memory for all of them together, or each would be waited for
   // three times, one after another: its index entry, its row, its identity.
   static constexpr std::size_t expected_max = 32;
@@ -84,6 +86,10 @@ class MemberTable {
   [[nodiscard]] std::size_t slots() const { return rows_.size(); }
   [[nodiscard]] std::size_t count(MemberState state) const {
     return counts_[static_cast<std::size_t>(state)];
+  }
+  // Alive or suspect, ourselves included.
+  [[nodiscard]] std::size_t live() const {
+    return count(MemberState::alive) + count(MemberState::suspect);
   }
   [[nodiscard]] std::size_t bytes() const;
   // It has answered from its endpoint: if others claim to be there, it is found all the same.

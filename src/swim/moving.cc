@@ -15,7 +15,7 @@ namespace gossipod::swim {
 void Claims::move(TimePoint now, IdentityRef identity, OperationId operation) {
   const Row& own = table_[context_.self];
   former_ = Former{own.identity, own.incarnation};
-  const std::size_t live = table_.count(MemberState::alive) + table_.count(MemberState::suspect);
+  const std::size_t live = table_.live();
   context_.moving = live > 1;
   arrive_at_ = never;
   if (context_.moving) dissemination_.tell_farewell(context_.self, operation);

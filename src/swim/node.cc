@@ -63,7 +63,7 @@ struct Node::Parts {
   }
 
   [[nodiscard]] bool alone() const {
-    const std::size_t live = table.count(MemberState::alive) + table.count(MemberState::suspect);
+    const std::size_t live = table.live();
     return live == (is_gone(table[context.self].state) ? 0u : 1u);
   }
 

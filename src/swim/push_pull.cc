@@ -155,7 +155,7 @@ bool PushPull::ask_later(TimePoint now, const Exchange& exchange) {
 std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& exchange,
                                                const wire::PushPull& remote) const {
   // Two halves of a cluster that find each other may both have the name: the others compare too.
-  const bool alone = table_.count(MemberState::alive) + table_.count(MemberState::suspect) == 1;
+  const bool alone = table_.live() == 1;
   if (!exchange.join || (exchange.operation == 0 && !alone)) return std::nullopt;
   const Identity& self = *claims_.self();
   bool others = false;

@@ -31,9 +31,7 @@ constexpr Duration answer_longest = minutes{2};
 
 }  // namespace
 
-bool Seeds::alone() const {
-  return table_.count(MemberState::alive) + table_.count(MemberState::suspect) <= 1;
-}
+bool Seeds::alone() const { return table_.live() <= 1; }
 
 // 0: never.
 Duration Seeds::interval(TimePoint now) const {

@@ -58,8 +58,7 @@ bool Transmitter::hears_gossip(TimePoint now, MemberIndex member) const {
   if (member == context_.self || !row.identity) return false;
   // All others have left as well, lately perhaps: who leaves with us may still wait for our
   // goodbye.
-  const bool last = context_.leaving &&
-                    table_.count(MemberState::alive) + table_.count(MemberState::suspect) == 0;
+  const bool last = context_.leaving && table_.live() == 0;
   if (last) return true;
   // If we were wrongly accused and all others seem to have left, that may be wrong too. Nobody else
   // could hear our refutation, and they would never contact us again.

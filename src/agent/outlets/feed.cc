@@ -100,9 +100,7 @@ void Feed::count_members(bool goodbye) {
   if (directory.blind() && directory.living() < context_.node.node().members().size()) return;
   const MemberRecord* self = directory.find(context_.config.name);
   const std::size_t own = self != nullptr && self->state == MemberState::alive ? 1 : 0;
-  const std::size_t living =
-      directory.count(MemberState::alive) + directory.count(MemberState::suspect);
-  blindness_.on_members(std::chrono::steady_clock::now(), living - own,
+  blindness_.on_members(std::chrono::steady_clock::now(), directory.living() - own,
                         directory.count(MemberState::dead), goodbye);
   follow_blindness();
 }

@@ -41,9 +41,8 @@ Detector::Case* Detector::case_of(const Probe& probe) {
 }
 
 std::optional<MemberIndex> Detector::member_of(const Identity& who) const {
-  const auto member = table_.find(who.name());
-  if (!member || is_gone(table_[*member].state)) return std::nullopt;
-  return table_[*member].identity->endpoint() == who.endpoint() ? member : std::nullopt;
+  const auto member = table_.find_unmoved(who);
+  return member && !is_gone(table_[*member].state) ? member : std::nullopt;
 }
 
 std::optional<MemberIndex> Detector::subject(const Case& one) const {
@@ -241,10 +240,7 @@ void Detector::advance(TimePoint now, Case& one) {
 // --- Results of probes
 
 void Detector::on_ack(TimePoint now, const Probe& probe, TimePoint /*arrived*/, Bytes /*payload*/) {
-  const Case* const one = find(probe.target->name());
-  if (one != nullptr && one->state != State::pending && probe.started >= one->began) {
-    on_alive(now, *one);
-  }
+  on_probe_answered(now, probe);
   if (const auto member = member_of(*probe.target)) claims_.answered(now, *member);
 }
 

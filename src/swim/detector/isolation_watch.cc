@@ -14,9 +14,7 @@ constexpr std::size_t lost_pinged = 3;
 
 }  // namespace
 
-bool IsolationWatch::has_others() const {
-  return table_.count(MemberState::alive) + table_.count(MemberState::suspect) > 1;
-}
+bool IsolationWatch::has_others() const { return table_.live() > 1; }
 
 void IsolationWatch::update(TimePoint now) {
   if (!context_.config.self_doubt) return;

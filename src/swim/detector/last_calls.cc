@@ -62,7 +62,7 @@ bool Detector::may_call(TimePoint now) {
 bool Detector::calls_by_stream(const Suspicions::Call& call) const {
   if (call.number != 1 && !asks_more(call)) return false;
   if (!context_.config.stream_fallback || !push_pull_.is_regular()) return false;
-  const auto members = table_.count(MemberState::alive) + table_.count(MemberState::suspect);
+  const auto members = table_.live();
   return context_.rng.below(static_cast<std::uint32_t>(members)) < stream_callers;
 }
 

@@ -163,9 +163,7 @@ std::optional<MemberIndex> Prober::asked(SequenceNumber sequence, const Endpoint
   const Probe* const probe = probes_.find(sequence);
   if (probe == nullptr) return std::nullopt;
   const auto member_there = [&](const Identity& who) -> std::optional<MemberIndex> {
-    if (who.endpoint() != at) return std::nullopt;
-    const auto member = table_.find(who.name());
-    return member && table_[*member].identity->endpoint() == at ? member : std::nullopt;
+    return who.endpoint() == at ? table_.find_unmoved(who) : std::nullopt;
   };
   if (const auto target = member_there(*probe->target)) return target;
   for (const Probe::Helper& helper : probe->helpers) {

@@ -47,13 +47,13 @@ SequenceNumber Probes::start(TimePoint now, ProbeOwner& owner, const IdentityRef
 }
 
 void Probes::stop(SequenceNumber sequence) {
-  const auto probe = std::ranges::find(probes_, sequence, &Probe::sequence);
-  if (probe != probes_.end()) probe->helpers_at = probe->repeat_at = probe->timeout_at = never;
+  Probe* const probe = find(sequence);
+  if (probe != nullptr) probe->helpers_at = probe->repeat_at = probe->timeout_at = never;
 }
 
 void Probes::hurry(TimePoint now, SequenceNumber sequence) {
-  const auto probe = std::ranges::find(probes_, sequence, &Probe::sequence);
-  if (probe == probes_.end()) return;
+  Probe* const probe = find(sequence);
+  if (probe == nullptr) return;
   probe->plan.repeat_max = context_.config.probing_interval;
   repeat(now, *probe);
 }
@@ -64,14 +64,14 @@ void Probes::cancel(const ProbeOwner& owner, std::string_view name) {
   });
 }
 
-const Probe* Probes::find(SequenceNumber sequence) const {
+Probe* Probes::find(SequenceNumber sequence) {
   const auto found = std::ranges::find(probes_, sequence, &Probe::sequence);
   return found == probes_.end() ? nullptr : &*found;
 }
 
 Probe* Probes::find_valid(TimePoint now, SequenceNumber sequence) {
-  const auto found = std::ranges::find(probes_, sequence, &Probe::sequence);
-  return found != probes_.end() && is_valid(now, *found) ? &*found : nullptr;
+  Probe* const probe = find(sequence);
+  return probe != nullptr && is_valid(now, *probe) ? probe : nullptr;
 }
 
 Probe Probes::take(Probe& probe) {
@@ -215,8 +215,8 @@ bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::Nack& nack
 }
 
 void Probes::on_stream_opened(SequenceNumber sequence) {
-  const auto probe = std::ranges::find(probes_, sequence, &Probe::sequence);
-  if (probe != probes_.end()) probe->listens = true;
+  Probe* const probe = find(sequence);
+  if (probe != nullptr) probe->listens = true;
 }
 
 void Probes::on_stream_ack(TimePoint now, SequenceNumber sequence) {

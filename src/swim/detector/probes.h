@@ -111,7 +111,7 @@ class Probes {
   void hurry(TimePoint now, SequenceNumber sequence);
   // No reply to the owner's probes of that member counts any more.
   void cancel(const ProbeOwner& owner, std::string_view name);
-  [[nodiscard]] const Probe* find(SequenceNumber sequence) const;
+  [[nodiscard]] Probe* find(SequenceNumber sequence);
 
   // --- Replies. False: no probe has that number.
   bool on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack);

@@ -34,7 +34,7 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
     course.high = tolerated * context_.config.suspicion_max_multiplier;
     course.first_call = tolerated / 2;
     // The dead that are still remembered cannot confirm.
-    const std::size_t live = table_.count(MemberState::alive) + table_.count(MemberState::suspect);
+    const std::size_t live = table_.live();
     if (live - 2 < course.wanted) course.wanted = static_cast<std::uint32_t>(live - 2);
     // However long the probes took, half of the time is left to refute.
     start = std::min(start, std::max(finding.silent_since, now - tolerated / 2));
@@ -107,10 +107,26 @@ bool Claims::defers_death(TimePoint now, MemberIndex member, const wire::Dead& c
   return true;
 }
 
+// The member is alive at a new incarnation, or new to the table. It may have restarted.
+void Claims::update_history(TimePoint now, MemberIndex member, bool unknown) {
+  const Row& row = table_[member];
+  const std::string_view name = row.identity->name();
+  const Reconnect::Lost* lost = unknown ? reconnect_.find(name) : nullptr;
+  if (lost != nullptr && row.incarnation <= lost->incarnation && context_.config.self_doubt) {
+    context_.history.add_echo(now, row.identity, lost->since, lost->incarnation);
+  }
+  if (!context_.history.has(name)) return;
+  // Every member asks, so in a large cluster they spread out.
+  constexpr int askers_per_interval = 256;
+  const Duration spread = context_.config.probing_interval *
+                          static_cast<Duration::rep>(table_.size()) / askers_per_interval;
+  context_.history.ask_at(name, now + context_.rng.below(spread + Duration{1}));
+}
+
 void Claims::believe_deferred_deaths(TimePoint now) {
   while (const auto death = deferred_.poll_due(now)) {
-    const auto member = table_.find(death->who->name());
-    if (!member || table_[*member].identity->endpoint() != death->who->endpoint()) continue;
+    const auto member = table_.find_unmoved(*death->who);
+    if (!member) continue;
     believe_death(now, *member, death->incarnation, death->judge, {Cause::claim});
   }
 }

@@ -36,8 +36,7 @@ class Tracking : public serf::test::VirtualFleet {
   }
   void catch_up(std::size_t events = SIZE_MAX) {
     for (Notice& notice : inbox->take()) {
-      if (notice.id != Fact::Id::isolated && notice.id != Fact::Id::probe_answered)
-        tracker.on_notice(std::move(notice));
+      tracker.on_notice(std::move(notice));
     }
     for (; events > 0 && !waiting->events.empty(); --events) {
       tracker.on_event(waiting->events.front());

@@ -21,8 +21,7 @@ using namespace std::chrono_literals;
 class BondsTest : public testing::Test {
  public:
   static Config holding() {
-    Config config;
-    config.name = "a";
+    Config config = product_config();
     config.push_pull_interval = Duration{0};
     return config;
   }

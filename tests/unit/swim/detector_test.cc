@@ -18,8 +18,7 @@ using namespace std::chrono_literals;
 class DetectorTest : public testing::Test {
  protected:
   static Config checking() {
-    Config config;
-    config.name = "a";
+    Config config = product_config();
     config.push_pull_interval = Duration{0};
     config.verification = false;
     return config;

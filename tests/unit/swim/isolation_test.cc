@@ -14,11 +14,6 @@ using namespace std::chrono_literals;
 
 class IsolationTest : public testing::Test {
  protected:
-  static Config defaults() {
-    Config config;
-    config.name = "a";
-    return config;
-  }
   // The others answer for a while, and then no more.
   static void meet(MachineBench& bench, std::uint8_t others) {
     for (std::uint8_t i = 2; i < 2 + others; ++i) bench.hear_alive("m" + std::to_string(i), i, 1);
@@ -39,7 +34,7 @@ class IsolationTest : public testing::Test {
 TEST_F(IsolationTest, IsReportedWithinFourIntervalsAndWhenItEnds) {
   for (const int others : {2, 5, 20}) {
     SCOPED_TRACE(others);
-    Config config = defaults();
+    Config config = product_config();
     config.suspicious_timeout = 20s;
     MachineBench bench{config};
     meet(bench, static_cast<std::uint8_t>(others));
@@ -60,7 +55,7 @@ TEST_F(IsolationTest, IsReportedWithinFourIntervalsAndWhenItEnds) {
 }
 
 TEST_F(IsolationTest, TheOnlyOtherMemberIsToldOfItsSuspicion) {
-  MachineBench bench{defaults()};
+  MachineBench bench{product_config()};
   meet(bench, 1);
   bench.pass(4s);
   EXPECT_TRUE(std::ranges::any_of(
@@ -68,7 +63,7 @@ TEST_F(IsolationTest, TheOnlyOtherMemberIsToldOfItsSuspicion) {
 }
 
 TEST_F(IsolationTest, MessagesFromOthersDoNotEndIt) {
-  MachineBench bench{defaults()};
+  MachineBench bench{product_config()};
   meet(bench, 2);
   for (int i = 0; i < 9; ++i) {
     bench.pass(1s);
@@ -79,7 +74,7 @@ TEST_F(IsolationTest, MessagesFromOthersDoNotEndIt) {
 }
 
 TEST_F(IsolationTest, ItsSuspicionsAndVerdictsAreNotGossiped) {
-  MachineBench bench{defaults()};
+  MachineBench bench{product_config()};
   meet(bench, 5);
   bench.pass(20s);
   EXPECT_EQ(stats(bench).members_suspect, 5u);
@@ -90,7 +85,7 @@ TEST_F(IsolationTest, ItsSuspicionsAndVerdictsAreNotGossiped) {
 }
 
 TEST_F(IsolationTest, ItsSuspectsAreAliveInAPushPull) {
-  MachineBench bench{defaults()};
+  MachineBench bench{product_config()};
   meet(bench, 5);
   bench.pass(6s);
   ASSERT_EQ(stats(bench).members_suspect, 5u);
@@ -107,7 +102,7 @@ TEST_F(IsolationTest, ItsSuspectsAreAliveInAPushPull) {
 }
 
 TEST_F(IsolationTest, ALostMemberThatAnswersIsJoinedAtOnce) {
-  MachineBench bench{defaults()};
+  MachineBench bench{product_config()};
   meet(bench, 1);
   bench.pass(10min);
   ASSERT_EQ(bench.belief("m2"), "none");
@@ -119,7 +114,7 @@ TEST_F(IsolationTest, ALostMemberThatAnswersIsJoinedAtOnce) {
 }
 
 TEST_F(IsolationTest, ItEndsWhenNobodyIsExpectedAnyMore) {
-  MachineBench bench{defaults()};
+  MachineBench bench{product_config()};
   meet(bench, 1);
   bench.pass(10s);
   EXPECT_EQ(bench.story(), "suspect m2, isolated a, dead m2");
@@ -128,7 +123,7 @@ TEST_F(IsolationTest, ItEndsWhenNobodyIsExpectedAnyMore) {
 }
 
 TEST_F(IsolationTest, ItIsReportedEvenIfAllOthersAreDeadAlready) {
-  Config config = defaults();
+  Config config = product_config();
   config.suspicious_timeout = 500ms;
   MachineBench bench{config};
   meet(bench, 1);
@@ -137,7 +132,7 @@ TEST_F(IsolationTest, ItIsReportedEvenIfAllOthersAreDeadAlready) {
 }
 
 TEST_F(IsolationTest, ANodeWhoseOthersHaveLeftIsOnlyAlone) {
-  MachineBench bench{defaults()};
+  MachineBench bench{product_config()};
   meet(bench, 1);
   bench.hear_dead("m2", 1, "m2");
   bench.pass(1min);
@@ -145,7 +140,7 @@ TEST_F(IsolationTest, ANodeWhoseOthersHaveLeftIsOnlyAlone) {
 }
 
 TEST_F(IsolationTest, OurOwnStallIsNoIsolation) {
-  MachineBench bench{defaults()};
+  MachineBench bench{product_config()};
   meet(bench, 3);
   bench.now += 1min;
   bench.node.on_deadline(bench.now);
@@ -154,7 +149,7 @@ TEST_F(IsolationTest, OurOwnStallIsNoIsolation) {
 }
 
 TEST_F(IsolationTest, WithoutSelfDoubtVerdictsAreGossipedAsMemberlistDoes) {
-  Config config = defaults();
+  Config config = product_config();
   config.self_doubt = false;
   MachineBench bench{config};
   meet(bench, 2);

@@ -29,11 +29,17 @@ inline Endpoint endpoint_of(std::uint8_t last) {
   return *Endpoint::from_ip("10.0.0." + std::to_string(last), 7946);
 }
 
+// With all rules of our own detector.
+inline Config product_config() {
+  Config config;
+  config.name = "a";
+  return config;
+}
+
 // As memberlist has it, but for how news goes round: what is ours is tested by itself.
 inline Config default_config() {
-  Config config;
+  Config config = product_config();
   use_memberlist_detector(config);
-  config.name = "a";
   config.push_pull_interval = Duration{0};
   config.gossip_interval = Duration{0};
   return config;

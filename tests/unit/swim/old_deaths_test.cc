@@ -12,11 +12,6 @@ using namespace std::chrono_literals;
 
 class OldDeathsTest : public testing::Test {
  protected:
-  static Config defaults() {
-    Config config;
-    config.name = "a";
-    return config;
-  }
   void SetUp() override {
     bench.hear_alive("b", 2, 1);
     bench.hear_alive("c", 3, 1);
@@ -37,7 +32,7 @@ class OldDeathsTest : public testing::Test {
     bench.story();
   }
 
-  MachineBench bench{defaults()};
+  MachineBench bench{product_config()};
 };
 
 TEST_F(OldDeathsTest, AFreshOneIsPassedOn) {
