@@ -24,15 +24,29 @@ Outcome lost_host_under_loss(const Way& way, std::uint64_t seed) {
   return outcome;
 }
 
+// Without the ping by TCP, lost datagrams lead to suspicions.
+Outcome loss_without_streams(const Way& way, std::uint64_t seed) {
+  Stage stage{seed, 20, way};
+  for (std::size_t from = 0; from < stage.size(); ++from) {
+    for (std::size_t to = 0; to < stage.size(); ++to) {
+      stage.world().loop().cut_streams(World::endpoint_of(from), World::endpoint_of(to));
+    }
+  }
+  stage.world().set_weather({.loss_per_thousand = 500});
+  Outcome outcome;
+  stage.watch(
+      std::chrono::minutes{5}, [](std::size_t) { return true; }, outcome);
+  return outcome;
+}
+
 // What each rule is good for: the others stay on.
 Experiment without() {
   Experiment experiment{
       "without",
-      "Each rule of the detector off in turn: a process is killed; a host is lost; a quarter of "
-      "all "
-      "packets is lost for 5 minutes, and then a host; 2 of 20 members are cut off for 10 s in "
-      "every "
-      "20 s; and the part of `interval` in which most is removed, packets waiting.",
+      "Each rule of the detector off in turn: a process is killed; a host is lost; "
+      "a quarter of all packets is lost for 5 minutes, and then a host; "
+      "half of all datagrams are lost and TCP is blocked; 2 of 20 members are cut off for 10 s in "
+      "every 20 s; and the part of `interval` in which most is removed, packets waiting.",
       {},
       true};
   std::vector<Way> ways = each_rule_off();
@@ -49,6 +63,7 @@ Experiment without() {
   add({"50 members, killed", {}, deaths(false), 0.2, {all_know({})}}, 100, 10);
   add({"50 members, host lost", {}, deaths(true), 0.2, {all_know({})}}, 100, 10);
   add({"20 members, 25 % loss", {}, lost_host_under_loss, 0.2, {wrongs({}), all_know({})}}, 30, 3);
+  add({"20 members, 50 % loss, no TCP", {}, loss_without_streams, 0.5, {wrongs({})}}, 6, 1);
   add({"20 members, 2 flapping",
        {},
        flapping_minutes,

@@ -188,7 +188,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   table_.set_incarnation(member, incarnation);
   if (before != MemberState::alive) {
     table_.set_state(member, MemberState::alive, now);
-    if (unknown) table_.row(member).returned = false;
+    if (before == MemberState::dead && !unknown) note_end_of_silence(now, member);
     note_state(member);
   }
   remember(now, member);
@@ -243,14 +243,6 @@ void Claims::on_hearsay(TimePoint now, const wire::Suspect& claim) {
     return context_.reporter.count(Counter::claims_stale);
   }
   accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim);
-  if (!hearsay_.empty() && hearsay_.back().member == *member) hearsay_.back().by_table = true;
-}
-
-std::optional<Claims::Hearsay> Claims::take_hearsay() {
-  if (hearsay_.empty()) return std::nullopt;
-  const Hearsay last = hearsay_.back();
-  hearsay_.pop_back();
-  return last;
 }
 
 std::optional<MemberIndex> Claims::accused(TimePoint now, std::string_view node,
@@ -313,7 +305,6 @@ void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
 
   begin_suspicion(now, member, incarnation, from, now);
   share_suspicion(now, member, from);
-  if (cause == Cause::claim && context_.config.verification) hearsay_.push_back({member});
   report_suspect(now, member, from, cause);
 }
 
@@ -322,11 +313,12 @@ Suspicions::Course Claims::usual_course(TimePoint now, MemberIndex member) const
       now, table_[member].identity->name(),
       context_.config.suspicious_timeout.value_or(suspicion_low(
           context_.config.suspicion_multiplier, table_.size(), context_.config.probing_interval)));
+  const bool calls = context_.config.last_calls || context_.config.verification;
   return {.low = low,
           .high = low * context_.config.suspicion_max_multiplier,
           .wanted = confirmations_wanted(context_.config.suspicion_multiplier, table_.size()),
           .first_call = low - std::min(low / 2, 4 * context_.config.ack_timeout),
-          .call_gap = context_.config.last_calls ? context_.config.ack_timeout : Duration{0},
+          .call_gap = calls ? context_.config.ack_timeout : Duration{0},
           .late_gap = context_.config.probing_interval};
 }
 
@@ -372,8 +364,7 @@ void Claims::lift_suspicion(TimePoint now, MemberIndex member) {
   if (slot == no_slot) return;
   suspicions_.lift(slot);
   slot = no_slot;
-  if (last_suspects_[0].member != member) last_suspects_[1] = last_suspects_[0];
-  last_suspects_[0] = {member, now};
+  if (is_silent(now, member)) note_end_of_silence(now, member);
 }
 
 void Claims::on_deadline(TimePoint now) {
@@ -480,8 +471,7 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
 
   // Refused to all it would have been accused for less.
   const TimePoint suspected_at = row.changed;
-  const bool was_silent =
-      row.state == MemberState::suspect && now - suspected_at > std::chrono::seconds{1};
+  const bool was_silent = is_silent(now, member);
   lift_suspicion(now, member);
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, gone, now);

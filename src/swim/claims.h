@@ -105,12 +105,6 @@ class Claims {
     return suspicions_.poll_call(now);
   }
 
-  // Who is suspected by others since this was last asked.
-  struct Hearsay {
-    MemberIndex member;
-    bool by_table = false;  // and nobody knows by whom
-  };
-  [[nodiscard]] std::optional<Hearsay> take_hearsay();
   // A member whose death we have deferred, and that is to be told of it.
   [[nodiscard]] std::optional<DeferredDeaths::Death> take_deferred_death() {
     return deferred_.poll_unchallenged();
@@ -123,7 +117,9 @@ class Claims {
                      returns_.next_deadline(), arrive_at_});
   }
   // The process was stopped for that long: nobody is accused for it.
-  void excuse(TimePoint now, Duration lateness) { suspicions_.delay(lateness, now); }
+  void excuse(TimePoint now, Duration lateness) {
+    suspicions_.delay(lateness, now, context_.config.ack_timeout / 2);
+  }
 
   // While this is on, new members are not told on: whoever could want to hear of them has heard, or
   // asks for himself.
@@ -165,6 +161,9 @@ class Claims {
   [[nodiscard]] Suspicions::Course usual_course(TimePoint now, MemberIndex member) const;
   void confirm(TimePoint now, MemberIndex member, const Finding& finding);
   [[nodiscard]] bool defers_death(TimePoint now, MemberIndex member, const wire::Dead& claim);
+  [[nodiscard]] bool is_silent(TimePoint now, MemberIndex member) const;
+  void note_end_of_silence(TimePoint now, MemberIndex member);
+  [[nodiscard]] bool others_were_silent(TimePoint now, MemberIndex except) const;
   void update_history(TimePoint now, MemberIndex member, bool unknown);
   void believe_deferred_deaths(TimePoint now);
   void expire_suspicions(TimePoint now);
@@ -210,12 +209,11 @@ class Claims {
   Returns returns_;
   Admissions admissions_;
   DeferredDeaths deferred_;
-  struct EndedSuspicion {
+  struct Silence {
     MemberIndex member;
-    TimePoint at = TimePoint::min();
+    TimePoint ended = TimePoint::min();
   };
-  std::array<EndedSuspicion, 2> last_suspects_{};  // two different members, the latest first
-  std::vector<Hearsay> hearsay_;
+  std::array<Silence, 2> last_silent_{};  // two different members, the latest first
   std::uint64_t learned_ = 0;
   bool to_ourselves_ = false;
   TimePoint answered_at_{};  // when we last contradicted an accusation

@@ -140,7 +140,6 @@ void MemberTable::set_state(MemberIndex index, MemberState state, TimePoint now)
   if (is_gone(row.state) && !is_gone(state)) index_endpoint(index);
   if (is_gone(row.state) != is_gone(state)) ++passages_;
   digest_ -= part_of_digest(row);
-  row.returned = state == MemberState::alive && row.state != MemberState::left;
   row.state = state;
   row.local = false;
   digest_ += part_of_digest(row);

@@ -41,7 +41,6 @@ struct Row {
   MemberState state : 2 = MemberState::alive;
   // Suspect or dead without a witness. Others are told the next milder state.
   bool local : 1 = false;
-  bool returned : 1 = false;  // alive, and was suspect or dead until `changed`
 
   [[nodiscard]] MemberState shared_state() const {
     if (!local) return state;

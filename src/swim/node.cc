@@ -75,7 +75,7 @@ struct Node::Parts {
     // One point at most, or regular stalls would stretch every probe to its longest.
     if (context.health.score() == 0) context.worsen_health(now);
     context.isolation.on_stall(now, lateness);
-    probes.on_stall(now);
+    probes.on_stall(now, lateness);
     detector.on_stall(now, lateness);
     claims.excuse(now, lateness);
   }
@@ -151,9 +151,6 @@ struct Node::Parts {
     push_pull.watch(now);
     if (IdentityRef answered = prober.take_answered()) push_pull.on_reached(std::move(answered));
     if (const auto other = comparison.take_partner()) push_pull.compare_all(now, *other);
-    while (const auto heard = claims.take_hearsay()) {
-      detector.on_hearsay(now, heard->member, heard->by_table);
-    }
     while (const auto death = claims.take_deferred_death()) {
       detector.challenge(now, death->who, death->incarnation);
     }

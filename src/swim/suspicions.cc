@@ -38,7 +38,7 @@ std::uint32_t Suspicions::begin(MemberIndex member, IdentityRef accuser, const C
   ++count_;
   arm_end(slot, start);
   suspicion.calls = 0;
-  suspicion.answered = false;
+  suspicion.answered = suspicion.extended = false;
   if (course.call_gap > Duration{0}) arm_call(slot, start + course.first_call);
   return slot;
 }
@@ -110,7 +110,8 @@ std::optional<Suspicions::Call> Suspicions::poll_call(TimePoint now) {
               .answered = std::exchange(suspicion.answered, false),
               .doubtful = doubtful,
               .alone = alone,
-              .checked = course.checked};
+              .checked = course.checked,
+              .accuser = suspicion.accusers.front()};
 }
 
 void Suspicions::begin_anew(std::uint32_t slot, const Course& course, TimePoint now) {
@@ -123,6 +124,7 @@ void Suspicions::begin_anew(std::uint32_t slot, const Course& course, TimePoint 
   suspicion.confirmations = 0;
   suspicion.accusers.resize(1);
   suspicion.answered = true;
+  suspicion.extended = false;
   suspicion.calls = 0;
   arm_end(slot, now);
   if (course.call_gap > Duration{0}) arm_call(slot, now + course.call_gap);
@@ -156,7 +158,7 @@ Suspicions::Outcome Suspicions::outcome(std::uint32_t slot) const {
           suspicion.course.witnessed, suspicion.course.checked, suspicion.deadline};
 }
 
-void Suspicions::delay(Duration lateness, TimePoint now) {
+void Suspicions::delay(Duration lateness, TimePoint now, Duration grace) {
   heap_.clear();
   calls_.clear();
   for (std::uint32_t slot = 0; slot < suspicions_.size(); ++slot) {
@@ -164,7 +166,11 @@ void Suspicions::delay(Duration lateness, TimePoint now) {
     if (!suspicion.running) continue;
     const Duration shift = suspicion.shift.add(now, lateness);
     suspicion.start += shift;
-    arm(slot, suspicion.deadline + shift);
+    TimePoint deadline = suspicion.deadline + shift;
+    if (deadline <= now && grace > Duration{0} && !std::exchange(suspicion.extended, true)) {
+      deadline = now + grace;
+    }
+    arm(slot, deadline);
     if (suspicion.course.call_gap > Duration{0}) arm_call(slot, suspicion.call_at + shift);
   }
 }

@@ -11,6 +11,7 @@
 #include <gossipod/swim/identity.h>
 #include <gossipod/time.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -58,6 +59,7 @@ class Suspicions {
     bool doubtful = false;     // fewer agree than could, or nobody could
     bool alone = false;        // nobody agrees, and some could
     bool checked = false;
+    IdentityRef accuser{};
   };
   [[nodiscard]] std::optional<Call> poll_call(TimePoint now);
   // The suspect answered: all begins anew, and the next call comes soon.
@@ -78,8 +80,14 @@ class Suspicions {
     TimePoint deadline;
   };
   [[nodiscard]] Outcome outcome(std::uint32_t slot) const;
-  // We were not there for that long: each suspicion ends later by its longest stall.
-  void delay(Duration lateness, TimePoint now = never);
+  // We were not there for that long: each suspicion ends later by its longest stall. One that has
+  // run out nevertheless gets `grace`, once, in which the replies that waited are read.
+  void delay(Duration lateness, TimePoint now = never, Duration grace = {});
+  template <class Predicate>  // of a MemberIndex
+  [[nodiscard]] bool any_of(const Predicate& holds) const {
+    return std::ranges::any_of(
+        suspicions_, [&](const Suspicion& one) { return one.running && holds(one.member); });
+  }
   [[nodiscard]] std::size_t size() const { return count_; }
   // Stale ones included, of both kinds: how much is kept.
   [[nodiscard]] std::size_t entries() const { return heap_.size() + calls_.size(); }
@@ -93,6 +101,7 @@ class Suspicions {
     std::uint32_t calls = 0;
     bool running = false;
     bool answered = false;
+    bool extended = false;  // because it ran out during a stall
     TimePoint start;
     TimePoint deadline;
     TimePoint call_at;

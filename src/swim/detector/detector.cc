@@ -11,9 +11,6 @@ using std::chrono::milliseconds;
 constexpr std::size_t checks_max = 32;  // at a time, for weak reasons
 constexpr std::size_t cases_max = 256;  // the same
 constexpr std::ptrdiff_t watched_per_interval = 8;
-constexpr std::uint32_t verifiers = 3;  // of a suspicion, in the whole cluster
-// By then most suspects have refuted, and a killed process is known to be dead.
-constexpr Duration verification_delay = milliseconds{400};
 // A port may outlive its process by some milliseconds, so a sudden end is probed again quickly.
 constexpr Duration quick_repeat = milliseconds{50};
 constexpr Duration quick_timeout_min = milliseconds{600};
@@ -36,8 +33,7 @@ Detector::Case* Detector::find(std::string_view name) {
 
 Detector::Case* Detector::case_of(const Probe& probe) {
   Case* const one = find(probe.target->name());
-  return one != nullptr && one->state != State::pending && one->probe == probe.sequence ? one
-                                                                                        : nullptr;
+  return one != nullptr && one->probe == probe.sequence ? one : nullptr;
 }
 
 std::optional<MemberIndex> Detector::member_of(const Identity& who) const {
@@ -51,15 +47,12 @@ std::optional<MemberIndex> Detector::subject(const Case& one) const {
 }
 
 bool Detector::is_checking(std::string_view name) const {
-  return std::ranges::any_of(cases_, [&](const Case& one) {
-    return one.state != State::pending && one.who->name() == name;
-  });
+  return std::ranges::any_of(cases_, [&](const Case& one) { return one.who->name() == name; });
 }
 
 std::size_t Detector::room() const {
-  const auto checks = static_cast<std::size_t>(std::ranges::count_if(cases_, [](const Case& one) {
-    return one.state != State::pending && one.state != State::unreachable;
-  }));
+  const auto checks = static_cast<std::size_t>(std::ranges::count_if(
+      cases_, [](const Case& one) { return one.state != State::unreachable; }));
   return checks_max - std::min(checks, checks_max);
 }
 
@@ -83,24 +76,16 @@ Detector::Case* Detector::open(TimePoint now, MemberIndex member, Trigger trigge
 }
 
 void Detector::close(const Case& one) {
-  if (one.state != State::pending) probes_.cancel(*this, one.who->name());
-  cases_.erase(cases_.begin() + (&one - cases_.data()));
+  probes_.cancel(*this, one.who->name());
+  erase(one);
 }
+
+void Detector::erase(const Case& one) { cases_.erase(cases_.begin() + (&one - cases_.data())); }
 
 // --- Triggers
 
 void Detector::check(TimePoint now, MemberIndex member, Trigger trigger) {
   if (Case* const one = open(now, member, trigger)) escalate(now, *one, trigger);
-}
-
-void Detector::on_hearsay(TimePoint now, MemberIndex member, bool surely) {
-  if (!surely) {
-    const auto ours = static_cast<std::uint32_t>(comparison_.comparing(now));
-    if (ours > verifiers && context_.rng.below(ours) >= verifiers) return;
-  }
-  Case* const one = open(now, member, Trigger::hearsay);
-  if (one == nullptr || one->state != State::pending) return;
-  one->next_at = std::min<TimePoint>(one->next_at, now + verification_delay);
 }
 
 void Detector::challenge(TimePoint now, const IdentityRef& who, Incarnation incarnation) {
@@ -137,7 +122,7 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
   const Trigger trigger = refused ? Trigger::refused : Trigger::probe_failed;
   Case* const one = open(now, *member, trigger);
   if (one == nullptr) return;
-  if (one->state == State::pending) one->began = std::min(one->began, probe.started);
+  if (one->state == State::opened) one->began = std::min(one->began, probe.started);
   one->silent_since = std::min(one->silent_since, probe.started + probe.shifted);
   one->suspect_at = std::min(one->suspect_at, probe.timeout_at);
   one->witnessed = one->witnessed || nacked;
@@ -149,17 +134,17 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
                      .witnessed = nacked});
   }
   if (config.private_checks) return escalate(now, *one, trigger);
-  if (one->state == State::pending) on_silence(now, *one, *member, true);
+  if (one->state == State::opened) on_silence(now, *one, *member, true);
 }
 
 void Detector::on_probe_answered(TimePoint now, const Probe& probe) {
   const Case* const one = find(probe.target->name());
-  if (one == nullptr || one->state == State::pending || probe.started < one->began) return;
+  if (one == nullptr || probe.started < one->began) return;
   on_alive(now, *one);
 }
 
 void Detector::escalate(TimePoint now, Case& one, Trigger trigger) {
-  const bool idle = one.state == State::pending || one.state == State::unreachable;
+  const bool idle = one.state == State::opened || one.state == State::unreachable;
   const bool stronger = trigger > one.trigger && trigger >= Trigger::refused;
   if (idle) context_.reporter.count(Counter::checks);
   one.trigger = std::max(one.trigger, trigger);
@@ -178,7 +163,7 @@ void Detector::start_probe(TimePoint now, Case& one, State state) {
   const Duration rest = one.silent_since + context_.config.indirect_ack_timeout - now;
   const Duration timeout =
       std::max(rest, delay + (sudden ? std::max(usual, quick_timeout_min) : usual));
-  if (one.state != State::pending) probes_.stop(one.probe);
+  if (one.state != State::opened) probes_.stop(one.probe);
   one.state = state;
   one.next_at = never;
   ProbePlan plan{.timeout = timeout,
@@ -200,7 +185,7 @@ void Detector::start_probe(TimePoint now, Case& one, State state) {
 }
 
 void Detector::wait(Case& one, State state, TimePoint until) {
-  if (one.state != State::pending) probes_.stop(one.probe);
+  if (one.state != State::opened) probes_.stop(one.probe);
   one.state = state;
   one.next_at = until;
 }
@@ -212,11 +197,7 @@ void Detector::advance(TimePoint now, Case& one) {
     if (one.was_refused && member_of(*one.who)) return on_alive(now, one);
     return close(one);
   }
-  const Row& row = table_[*member];
   switch (one.state) {
-    case State::pending:
-      if (row.state != MemberState::suspect || room() == 0) return close(one);
-      return escalate(now, one, Trigger::hearsay);
     case State::refused:
       return start_probe(now, one, State::checking);
     case State::accused:
@@ -224,13 +205,14 @@ void Detector::advance(TimePoint now, Case& one) {
     case State::confirmed:
       return declare_dead(now, one, *member);
     case State::unreachable:
-      if (row.state != MemberState::suspect) return close(one);
+      if (table_[*member].state != MemberState::suspect) return close(one);
       if (context_.isolation.is_connected(now) && room() > 0) {
         return escalate(now, one, Trigger::silence);
       }
       one.checks_while_connected = 0;
       one.next_at = now + context_.config.probing_interval;
       return;
+    case State::opened:
     case State::checking:
     case State::confirming:
       return;
@@ -300,12 +282,9 @@ bool Detector::refusal_counts(TimePoint now, const Case& one, const Probe& probe
 }
 
 // How long the refusals must go on, from now.
-Duration Detector::refusal_time(TimePoint now, const Case& one, MemberIndex member) const {
+Duration Detector::refusal_time(TimePoint now, const Case& one) const {
   const Duration shortest = context_.config.refused_timeout;
-  const bool has_bonds = context_.keeps_streams && context_.config.bonds > 0;
-  if (one.trigger == Trigger::bond_closed || (!has_bonds && comparison_.is_ours(member))) {
-    return shortest;
-  }
+  if (one.trigger == Trigger::bond_closed) return shortest;
   return std::max<Duration>(shortest, one.silent_since + plain_refusal_time - now);
 }
 
@@ -316,7 +295,7 @@ void Detector::on_refusal(TimePoint now, Case& one, MemberIndex member) {
   }
   if (one.dead_at == never) {
     context_.reporter.count(Counter::refusals);
-    const Duration time = refusal_time(now, one, member);
+    const Duration time = refusal_time(now, one);
     one.dead_at = now + time;
     one.suspect_at = std::min(one.suspect_at, now + context_.config.indirect_ack_timeout);
     return wait(one, State::refused, now + std::min(time / 3, context_.config.probing_interval));
@@ -342,10 +321,10 @@ Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
   const bool fast = one.witnessed && !host_listens && comparison_.is_ours(member);
   TimePoint suspect_at = one.suspect_at;
   if (suspect_at == never) {
-    // An isolated node finds many members at once. Their timeouts start one probing interval apart,
-    // which is the earliest that SWIM would have probed them.
+    // An isolated node finds many members at once. Their timeouts start no faster than Lifeguard
+    // would probe them, so that a long isolation does not remove more members than it must.
     const auto earlier = shared ? 0 : watched();
-    suspect_at = now + earlier * context_.config.probing_interval;
+    suspect_at = now + earlier * context_.health.stretch(context_.config.probing_interval);
   }
   return {.suspect_at = suspect_at,
           .local = !shared,
@@ -357,17 +336,32 @@ Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
 
 void Detector::on_silence(TimePoint now, Case& one, MemberIndex member, bool host_listens) {
   claims_.suspect(now, member, finding(now, one, member, host_listens));
-  if (!table_[member].local) return close(one);
+  if (!table_[member].local) {
+    // It is an ordinary suspect now. An ack that is on its way counts like one to a last call.
+    probes_.stop_all(*this, one.who->name(), now + last_call_validity());
+    return erase(one);
+  }
   wait(one, State::unreachable, now + context_.config.probing_interval);
   one.trigger = Trigger::silence;
   one.dead_at = never;
-  if (one.watch) return;
-  // Any ack to these pings is newer than the suspicion, however long it was on its way. The more
-  // members are watched, the less often each further one is pinged.
-  const Duration gap = (1 + watched() / watched_per_interval) * context_.config.probing_interval;
-  one.watch = probes_.start(
-      now, *this, one.who,
-      {.valid_for = Duration::max(), .buddy = true, .repeat_after = gap, .repeat_max = gap});
+  watch(now, one);
+}
+
+// Any ack to these pings is newer than the suspicion, however long it was on its way. The more
+// members are watched, the less often each further one is pinged. But those that failed a probe of
+// the protocol period are few, and their timeouts end first.
+void Detector::watch(TimePoint now, Case& one) {
+  const Config& config = context_.config;
+  const bool urgent = one.suspect_at != never;
+  const Duration gap = urgent ? config.ack_timeout
+                              : (1 + watched() / watched_per_interval) * config.probing_interval;
+  if (!one.watch) {
+    one.watch = probes_.start(
+        now, *this, one.who,
+        {.valid_for = Duration::max(), .buddy = true, .repeat_after = gap, .repeat_max = gap});
+  } else if (urgent) {
+    probes_.hurry(now, *one.watch, gap);
+  }
 }
 
 std::ptrdiff_t Detector::watched() const {
@@ -377,7 +371,7 @@ std::ptrdiff_t Detector::watched() const {
 // A ping is enough for most, so the next checks wait for the acks.
 void Detector::on_reconnected(TimePoint now) {
   for (Case& one : cases_) {
-    if (one.watch) probes_.hurry(now, *one.watch);
+    if (one.watch) probes_.hurry(now, *one.watch, context_.config.probing_interval);
     if (one.state == State::unreachable) one.next_at = now + context_.config.probing_interval;
   }
 }

@@ -54,8 +54,6 @@ class Detector final : private ProbeOwner {
   void on_probe_answered(TimePoint now, const Probe& probe);
   // `incarnation`: the target's when the probe started.
   void on_probe_failed(TimePoint now, const Probe& probe, Incarnation incarnation);
-  // A few of all who hear of a suspicion check the suspect themselves. `surely`: we do.
-  void on_hearsay(TimePoint now, MemberIndex member, bool surely);
   void check(TimePoint now, MemberIndex member, Trigger trigger);
   // A holder also closes its bond when the ring changes, so this alone is no reason for a check.
   // But if it then refuses connections and no witness is left, it is evidence that its process
@@ -78,7 +76,7 @@ class Detector final : private ProbeOwner {
 
  private:
   enum class State : std::uint8_t {
-    pending,      // it is suspected by others, and has a moment to refute that
+    opened,       // just now; it does not stay so
     checking,     // it is probed by all routes at once
     refused,      // its host refuses connections; it may be restarting
     accused,      // that has lasted, and it has a moment to refute the suspicion
@@ -90,7 +88,7 @@ class Detector final : private ProbeOwner {
     IdentityRef who;
     Incarnation incarnation;
     Trigger trigger = Trigger::hearsay;
-    State state = State::pending;
+    State state = State::opened;
     TimePoint began;
     TimePoint silent_since;
     TimePoint suspect_at = never;  // when plain SWIM would have suspected it
@@ -122,7 +120,8 @@ class Detector final : private ProbeOwner {
   [[nodiscard]] std::ptrdiff_t watched() const;
   // Null: there is nothing to find out.
   Case* open(TimePoint now, MemberIndex member, Trigger trigger);
-  void close(const Case& one);
+  void close(const Case& one);  // replies to its probes count no more
+  void erase(const Case& one);
 
   void escalate(TimePoint now, Case& one, Trigger trigger);
   void start_probe(TimePoint now, Case& one, State state);
@@ -132,9 +131,10 @@ class Detector final : private ProbeOwner {
   [[nodiscard]] bool refusal_counts(TimePoint now, const Case& one, const Probe& probe,
                                     bool timed_out) const;
   [[nodiscard]] bool take_closed_bond(TimePoint now, const Case& one);
-  [[nodiscard]] Duration refusal_time(TimePoint now, const Case& one, MemberIndex member) const;
+  [[nodiscard]] Duration refusal_time(TimePoint now, const Case& one) const;
   void on_refusal(TimePoint now, Case& one, MemberIndex member);
   void on_silence(TimePoint now, Case& one, MemberIndex member, bool host_listens);
+  void watch(TimePoint now, Case& one);
   void on_alive(TimePoint now, const Case& one);
   void declare_dead(TimePoint now, const Case& one, MemberIndex member);
   [[nodiscard]] Finding finding(TimePoint now, const Case& one, MemberIndex member,
@@ -142,6 +142,9 @@ class Detector final : private ProbeOwner {
 
   // --- last_calls.cc
   void make_last_calls(TimePoint now);
+  // An ack counts once and soon, or a recorded one could keep a dead member alive.
+  [[nodiscard]] Duration last_call_validity() const { return 4 * context_.config.ack_timeout; }
+  [[nodiscard]] bool verifies(TimePoint now, const Suspicions::Call& call);
   [[nodiscard]] bool calls_by_stream(const Suspicions::Call& call) const;
   [[nodiscard]] bool may_call(TimePoint now);
 

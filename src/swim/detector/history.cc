@@ -15,6 +15,8 @@ constexpr double flaps_negligible = 0.01;
 constexpr Duration pardon_time = std::chrono::minutes{10};
 constexpr Duration echo_time = std::chrono::seconds{10};
 constexpr std::uint8_t questions_max = 8;
+// When a network partition heals, every member has questions for the whole other side.
+constexpr int questions_per_retry = 32;
 
 constexpr auto name_in_record = [](const auto& record) { return record.who->name(); };
 
@@ -96,9 +98,9 @@ void History::ask_at(std::string_view name, TimePoint at) {
 }
 
 IdentityRef History::poll_question(TimePoint now, Duration retry) {
-  const auto due =
-      std::ranges::find_if(records_, [&](const Record& record) { return record.ask_at <= now; });
-  if (due == records_.end()) return {};
+  if (next_deadline() > now) return {};
+  const auto due = std::ranges::min_element(records_, {}, &Record::ask_at);
+  quiet_until_ = now + retry / questions_per_retry;
   due->ask_at = --due->questions_left > 0 ? now + retry : never;
   return due->who;
 }
@@ -117,7 +119,7 @@ void History::on_answer(TimePoint now, std::string_view name, std::optional<Dura
 TimePoint History::next_deadline() const {
   TimePoint next = never;
   for (const Record& record : records_) next = std::min(next, record.ask_at);
-  return next;
+  return std::max(next, quiet_until_);
 }
 
 }  // namespace gossipod::swim

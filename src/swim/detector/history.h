@@ -42,6 +42,7 @@ class History {
   // It may have restarted. If there is a record, it gets such a ping at that time.
   void ask_at(std::string_view name, TimePoint at);
   // Whom to ping now. Without an answer it is due again after `retry`, a few times.
+  // Questions are spaced out if there are many.
   [[nodiscard]] IdentityRef poll_question(TimePoint now, Duration retry);
   // No uptime: it is memberlist's, or of an older release.
   void on_answer(TimePoint now, std::string_view name, std::optional<Duration> uptime);
@@ -67,6 +68,7 @@ class History {
   Record& find_or_add(const IdentityRef& who, TimePoint running_at);
 
   std::vector<Record> records_;
+  TimePoint quiet_until_ = TimePoint::min();  // no question before
 };
 
 }  // namespace gossipod::swim

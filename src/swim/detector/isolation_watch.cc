@@ -50,8 +50,14 @@ void IsolationWatch::check_others(TimePoint now, std::size_t count) {
     return member != context_.self && row.state == MemberState::alive &&
            !detector_.is_checking(row.identity->name());
   };
-  const auto last = table_.find(context_.isolation.answered_by());
-  if (last && is_unchecked(*last)) detector_.check(now, *last, Detector::Trigger::silence);
+  // After an address was reused, two members have it.
+  for (std::uint32_t place = 0; place < table_.slots(); ++place) {
+    const MemberIndex member{place};
+    const IdentityRef& who = table_[member].identity;
+    if (who && who->endpoint() == context_.isolation.answered_by() && is_unchecked(member)) {
+      detector_.check(now, member, Detector::Trigger::silence);
+    }
+  }
   table_.pick(std::min(count, detector_.room()), is_unchecked, picked_);
   for (const MemberIndex member : picked_) detector_.check(now, member, Detector::Trigger::silence);
 }

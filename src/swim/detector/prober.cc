@@ -54,7 +54,9 @@ void Prober::start(TimePoint now) {
   const Config& config = context_.config;
   const Duration interval = config.probing_interval;
   const auto target = next_target(now);
-  tick_at_ = schedule_.holds() ? schedule_.next_turn(now) : tick_after(now, interval, interval);
+  // A stall keeps the phase, or all nodes of a paused machine would probe together from then on.
+  const Duration wait = interval - (now - tick_at_) % interval;
+  tick_at_ = schedule_.holds() ? schedule_.next_turn(now) : tick_after(now, wait, interval);
   if (!target) return;
   Duration ack_timeout = context_.health.stretch(until_helpers_are_asked());
   Duration timeout = context_.health.stretch(config.indirect_ack_timeout);

@@ -51,10 +51,18 @@ void Probes::stop(SequenceNumber sequence) {
   if (probe != nullptr) probe->helpers_at = probe->repeat_at = probe->timeout_at = never;
 }
 
-void Probes::hurry(TimePoint now, SequenceNumber sequence) {
+void Probes::stop_all(const ProbeOwner& owner, std::string_view name, TimePoint until) {
+  for (Probe& probe : probes_) {
+    if (probe.owner != &owner || probe.target->name() != name) continue;
+    stop(probe.sequence);
+    probe.plan.valid_for = std::min(probe.plan.valid_for, until - probe.started);
+  }
+}
+
+void Probes::hurry(TimePoint now, SequenceNumber sequence, Duration gap) {
   Probe* const probe = find(sequence);
   if (probe == nullptr) return;
-  probe->plan.repeat_max = context_.config.probing_interval;
+  probe->plan.repeat_max = std::min(probe->plan.repeat_max, gap);
   repeat(now, *probe);
 }
 
@@ -180,7 +188,7 @@ void Probes::repeat(TimePoint now, Probe& probe) {
 // --- Replies
 
 bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack) {
-  Probe* const found = find_valid(now, ack.sequence);
+  Probe* const found = find_valid(arrival.at, ack.sequence);
   if (found == nullptr) return false;
   const Probe probe = take(*found);
   context_.isolation.on_answer(now, arrival.from);
@@ -263,9 +271,16 @@ TimePoint Probes::next_deadline() const {
   return next;
 }
 
-void Probes::on_stall(TimePoint now) {
+void Probes::on_stall(TimePoint now, Duration stall) {
   for (Probe& probe : probes_) {
-    if (probe.timeout_at == never) continue;
+    if (probe.timeout_at == never) {
+      // Its ack may be waiting in our socket.
+      if (!is_valid(now, probe) && is_valid(now - stall, probe) && !probe.extended) {
+        probe.extended = true;
+        probe.plan.valid_for = now - probe.started + context_.config.ack_timeout / 2;
+      }
+      continue;
+    }
     Duration shift{};
     if (probe.helpers_at < now) {
       shift = now - probe.helpers_at;

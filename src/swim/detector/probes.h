@@ -107,8 +107,10 @@ class Probes {
                        const ProbePlan& plan);
   // Nothing more is sent, and there is no timeout. Replies count while they are valid.
   void stop(SequenceNumber sequence);
-  // Repeats the ping now, and from then on every probing interval.
-  void hurry(TimePoint now, SequenceNumber sequence);
+  // The same for all of the owner's probes of that member. Replies count until `until` at most.
+  void stop_all(const ProbeOwner& owner, std::string_view name, TimePoint until);
+  // Repeats the ping now, and from then on at least every `gap`.
+  void hurry(TimePoint now, SequenceNumber sequence, Duration gap);
   // No reply to the owner's probes of that member counts any more.
   void cancel(const ProbeOwner& owner, std::string_view name);
   [[nodiscard]] Probe* find(SequenceNumber sequence);
@@ -122,8 +124,8 @@ class Probes {
 
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
-  // This process did not run until now. A step that was missed gets its time, once.
-  void on_stall(TimePoint now);
+  // This process did not run until now. A step or reply that was missed gets its time, once.
+  void on_stall(TimePoint now, Duration stall);
 
   // Smoothed as TCP does it; 0: not known yet.
   [[nodiscard]] Duration round_trip() const { return round_trip_; }

@@ -78,33 +78,46 @@ void Claims::bury(TimePoint now, MemberIndex member, Evidence evidence, bool wit
             {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence, local}, 0);
 }
 
-// A verdict follows its suspicion by some time. If we hear both at once, and have had trouble
-// reaching other members too, it was probably made across a network partition.
+// A verdict follows its suspicion by some time. If we hear both at once, and its judge or other
+// members were out of contact with us lately, it was probably made across a network partition.
 bool Claims::defers_death(TimePoint now, MemberIndex member, const wire::Dead& claim) {
   constexpr Duration suspicion_just_heard = std::chrono::milliseconds{100};
   const Row& row = table_[member];
   if (!context_.config.self_doubt || member == context_.self || is_gone(row.state)) return false;
   if (deferred_.has(claim.node, claim.incarnation)) return true;
-  const bool suspect = row.state == MemberState::suspect;
-  if (suspect) {
+  if (row.state == MemberState::suspect) {
     // A suspicion from a push-pull is in our own name, and has not been gossiped before.
     const Suspicions::Outcome outcome = suspicions_.outcome(row.suspicion);
     const bool from_table = !outcome.checked && outcome.accuser->name() == self()->name();
     const Duration recent = from_table ? context_.config.ack_timeout : suspicion_just_heard;
     if (now - row.changed >= recent) return false;
   }
-  const bool others_suspect = table_.count(MemberState::suspect) > (suspect ? 1U : 0U);
-  const bool others_were = std::ranges::any_of(last_suspects_, [&](const EndedSuspicion& ended) {
-    return ended.member != member && ended.at > now - dead_for_long;
-  });
   const auto judge = table_.find(claim.from);
-  const bool judge_was_lost =
-      judge && (table_[*judge].state == MemberState::dead ||
-                (table_[*judge].returned && now - table_[*judge].changed < dead_for_long));
-  if (!(others_suspect || others_were || judge_was_lost) || !deferred_.has_room()) return false;
+  const bool judge_is_dead = judge && table_[*judge].state == MemberState::dead;
+  if (!deferred_.has_room() || !(judge_is_dead || others_were_silent(now, member))) return false;
   deferred_.add(
       {row.identity, accuser(claim.from), claim.incarnation, now + context_.config.ack_timeout});
   return true;
+}
+
+// A killed process is suspected for a fraction of a second, so crashes alone do not count.
+bool Claims::is_silent(TimePoint now, MemberIndex member) const {
+  const Row& row = table_[member];
+  return row.state == MemberState::suspect && now - row.changed > std::chrono::seconds{1};
+}
+
+void Claims::note_end_of_silence(TimePoint now, MemberIndex member) {
+  if (last_silent_[0].member != member) last_silent_[1] = last_silent_[0];
+  last_silent_[0] = {member, now};
+}
+
+bool Claims::others_were_silent(TimePoint now, MemberIndex except) const {
+  const auto is_recent = [&](const Silence& silence) {
+    return silence.member != except && silence.ended > now - dead_for_long;
+  };
+  return std::ranges::any_of(last_silent_, is_recent) ||
+         suspicions_.any_of(
+             [&](MemberIndex member) { return member != except && is_silent(now, member); });
 }
 
 // The member is alive at a new incarnation, or new to the table. It may have restarted.

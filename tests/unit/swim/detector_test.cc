@@ -79,16 +79,17 @@ class DetectorTest : public testing::Test {
   std::uint8_t slow = 0;  // of memberlist, and so it says nothing yet
 };
 
+// No bond was closed, so a firewall may be the cause. The refusals must last for 2.5 s.
 TEST_F(DetectorTest, WhoIsRefusedToAllIsAccusedAndDeadAfterTheTimeToContradict) {
   meet();
   find_out(Others::refuse, true);
-  pass(90ms, Others::refuse, true);
+  pass(500ms, Others::refuse, true);
   EXPECT_EQ(bench.story(), "");  // it may be starting again
-  pass(40ms, Others::refuse, true);
+  pass(400ms, Others::refuse, true);
   EXPECT_EQ(bench.story(), "suspect b");
-  pass(120ms, Others::refuse, true);
+  pass(1000ms, Others::refuse, true);
   EXPECT_EQ(bench.story(), "");
-  pass(60ms, Others::refuse, true);
+  pass(200ms, Others::refuse, true);
   EXPECT_EQ(bench.belief("b"), "dead/1");
   EXPECT_EQ(count(Counter::refusals), 1u);
 }
@@ -96,7 +97,7 @@ TEST_F(DetectorTest, WhoIsRefusedToAllIsAccusedAndDeadAfterTheTimeToContradict) 
 TEST_F(DetectorTest, TheEventSaysHowItWasKnown) {
   meet();
   find_out(Others::refuse, true);
-  pass(400ms, Others::refuse, true);
+  pass(2100ms, Others::refuse, true);
   bench.collect();
   const auto died = std::ranges::find(bench.events, Event::Kind::dead, &Event::kind);
   ASSERT_NE(died, bench.events.end());
@@ -107,12 +108,14 @@ TEST_F(DetectorTest, TheEventSaysHowItWasKnown) {
 TEST_F(DetectorTest, WhoContradictsIsNotJudgedByRefusalsForAWhile) {
   meet();
   find_out(Others::refuse, true);
-  pass(150ms, Others::refuse, true);
+  pass(1s, Others::refuse, true);
+  ASSERT_EQ(bench.belief("b"), "suspect/1");
   bench.hear_alive("b", 2, 2);
   pass(1s, Others::refuse, true);
   EXPECT_EQ(bench.belief("b").substr(0, 4), "aliv");
-  pass(500ms, Others::refuse, true);
-  EXPECT_NE(bench.belief("b").substr(0, 4), "dead");
+  pass(7s, Others::refuse, true);
+  EXPECT_EQ(count(Counter::pardons), 1u);
+  EXPECT_EQ(count(Counter::refusals), 1u);
 }
 
 // The bond may be half-open, so it only rules out the verdict by refusals.
@@ -177,17 +180,49 @@ TEST_F(DetectorTest, AnAnswerEndsItUnheard) {
   EXPECT_EQ(bench.story(), "");
 }
 
+TEST_F(DetectorTest, AnAckThatCrossesOurAccusationRestartsTheSuspicion) {
+  meet();
+  find_out(Others::nack, false);
+  std::optional<SequenceNumber> sequence;
+  while (bench.belief("b") == "alive/1") {
+    bench.collect();
+    for (const auto& packet : bench.outbox) {
+      const auto* ping = packet->first<wire::Ping>();
+      if (ping != nullptr && packet->to == endpoint_of(2) && !sequence) sequence = ping->sequence;
+    }
+    pass(5ms, Others::nack, false);
+  }
+  ASSERT_TRUE(sequence);
+  bench.hear(wire::Ack{.sequence = sequence.value_or(SequenceNumber{})}, endpoint_of(2));
+  EXPECT_EQ(count(Counter::suspects_answered), 1u);
+}
+
+TEST(Verification, TheFirstLastCallIsAFullCheck) {
+  for (const bool verification : {true, false}) {
+    Config config = product_config();
+    config.verification = verification;
+    config.last_calls = false;
+    MachineBench bench{config};
+    bench.hear_alive("b", 2, 1);
+    bench.hear_alive("c", 3, 1);
+    bench.live(5s);
+    bench.hear_suspect("b", 1, "c");
+    bench.live(2100ms);
+    EXPECT_EQ(bench.counters[Counter::checks], verification ? 1u : 0u);
+    EXPECT_EQ(bench.counters[Counter::last_calls], 0u);
+  }
+}
+
 TEST_F(DetectorTest, AHelperOfMemberlistHoldsNobodyUp) {
   slow = 5;
   meet();
   bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(slow));
   find_out(Others::refuse, true);
-  pass(330ms, Others::refuse, true);
+  pass(2100ms, Others::refuse, true);
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
-// Its release may take longer to answer: it is judged no harder than by its own kind.
-TEST_F(DetectorTest, MembersOfMemberlistGetMoreTime) {
+TEST_F(DetectorTest, MembersOfMemberlistAreFoundByRefusalsToo) {
   meet(false);
   find_out(Others::refuse, true);
   pass(1900ms, Others::refuse, true);
@@ -209,7 +244,7 @@ TEST_F(DetectorTest, ARefusalAfterALongQuietIsNoLateTurn) {
     bench.pass(100ms);
   }
   find_out(Others::refuse, true);
-  pass(400ms, Others::refuse, true);
+  pass(2500ms, Others::refuse, true);
   EXPECT_EQ(count(Counter::late_turns), 0u);
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }

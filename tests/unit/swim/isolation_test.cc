@@ -79,9 +79,18 @@ TEST_F(IsolationTest, ItsSuspicionsAndVerdictsAreNotGossiped) {
   bench.pass(20s);
   EXPECT_EQ(stats(bench).members_suspect, 5u);
   for (const auto& packet : bench.sent()) EXPECT_EQ(packet->first<wire::Suspect>(), nullptr);
-  bench.pass(12s);
-  EXPECT_EQ(stats(bench).members_dead, 5u);
+  // Lifeguard's probes of five members have failed after 1 + 4 + 7 + 8 + 8 s, and 24 s follow.
+  bench.pass(32s);
+  EXPECT_EQ(count(bench, Event::Kind::dead), 5);
   for (const auto& packet : bench.sent()) EXPECT_EQ(packet->first<wire::Dead>(), nullptr);
+}
+
+TEST_F(IsolationTest, ItRemovesMembersAtAboutThePaceOfLifeguard) {
+  MachineBench bench{product_config()};
+  meet(bench, 99);
+  bench.pass(72s);  // the suspicion timeout is 48 s
+  EXPECT_GE(count(bench, Event::Kind::dead), 4);
+  EXPECT_LE(count(bench, Event::Kind::dead), 12);
 }
 
 TEST_F(IsolationTest, ItsSuspectsAreAliveInAPushPull) {

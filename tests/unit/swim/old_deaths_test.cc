@@ -81,11 +81,20 @@ TEST_F(OldDeathsTest, AVerdictFromAcrossAPartitionCanBeRefutedFirst) {
 
 TEST_F(OldDeathsTest, IfItIsNotRefutedItCountsAfterTheAckTimeout) {
   bench.hear_suspect("d", 1, "b");
+  bench.live(1100ms);
   bench.hear_suspect("b", 1, "c");
   bench.hear_dead("b", 1, "c");
   bench.pass(499ms);
   EXPECT_EQ(bench.belief("b"), "suspect/1");
   bench.pass(1ms);
+  EXPECT_EQ(bench.belief("b"), "dead/1");
+}
+
+TEST_F(OldDeathsTest, AnotherCrashIsNoSignOfAPartition) {
+  bench.hear_suspect("d", 1, "c");
+  bench.live(300ms);
+  bench.hear_dead("d", 1, "c");
+  bench.hear_dead("b", 1, "c");
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 

@@ -111,6 +111,18 @@ TEST(ProbeDetails, AfterAStallTheOverdueProbeStartsAtOnce) {
   EXPECT_EQ(bench.counters[Counter::probes], 1u);
 }
 
+TEST(ProbeDetails, AStallKeepsThePhaseOfTheProbes) {
+  MachineBench bench;
+  know(bench, 2);
+  while (bench.counters[Counter::probes] == 0) bench.live(10ms);
+  bench.now += 5400ms;
+  bench.node.on_deadline(bench.now);
+  bench.live(550ms);
+  EXPECT_EQ(bench.counters[Counter::probes], 2u);
+  bench.live(100ms);
+  EXPECT_EQ(bench.counters[Counter::probes], 3u);
+}
+
 TEST(ProbeDetails, RepeatedStallsDelayAProbeButDoNotDiscardIt) {
   MachineBench bench;
   know(bench, 2);

@@ -93,6 +93,15 @@ TEST_F(SuspicionsTest, OfSeveralStallsOnlyTheLongestCounts) {
   EXPECT_EQ(suspicions.next_deadline(), start + 2900ms);
 }
 
+TEST_F(SuspicionsTest, OneThatRunsOutDuringAStallIsExtendedOnce) {
+  suspicions.begin(MemberIndex{1}, who("a"), course, start);
+  suspicions.delay(10s, start + 10s, 250ms);
+  suspicions.delay(10s, start + 21s, 250ms);
+  EXPECT_EQ(suspicions.next_deadline(), start + 21250ms);
+  suspicions.delay(10s, start + 32s, 250ms);
+  EXPECT_EQ(suspicions.next_deadline(), start + 21250ms);
+}
+
 TEST_F(SuspicionsTest, AnotherCourseNeverEndsItLater) {
   const std::uint32_t slot = suspicions.begin(MemberIndex{1}, who("a"), course, start);
   suspicions.change(slot, {.low = 5s, .high = 30s, .wanted = 3}, start + 1s, start + 1s);
