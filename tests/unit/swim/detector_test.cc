@@ -197,6 +197,26 @@ TEST_F(DetectorTest, AnAckThatCrossesOurAccusationRestartsTheSuspicion) {
   EXPECT_EQ(count(Counter::suspects_answered), 1u);
 }
 
+TEST(Stalls, AnAckThatWaitedInOurSocketCounts) {
+  Config config = product_config();
+  config.verification = false;
+  MachineBench bench{config};
+  for (std::uint8_t i = 2; i <= 5; ++i) bench.hear_alive("m" + std::to_string(i), i, 1);
+  bench.live(5s);
+  bench.hear_suspect("m2", 1, "m3");
+  bench.live(1990ms);
+  bench.pass(10ms);
+  ASSERT_EQ(bench.counters[Counter::last_calls], 1u);
+  const auto sent = bench.sent();
+  bench.now += 20s;
+  bench.node.on_deadline(bench.now);
+  for (const auto& packet : sent) {
+    const auto* ping = packet->first<wire::Ping>();
+    if (ping != nullptr) bench.hear(wire::Ack{.sequence = ping->sequence}, packet->to);
+  }
+  EXPECT_EQ(bench.counters[Counter::suspects_answered], 1u);
+}
+
 TEST(Verification, TheFirstLastCallIsAFullCheck) {
   for (const bool verification : {true, false}) {
     Config config = product_config();

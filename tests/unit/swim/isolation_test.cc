@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <map>
 #include <string>
 
 #include "unit/swim/machine_bench.h"
@@ -91,6 +92,21 @@ TEST_F(IsolationTest, ItRemovesMembersAtAboutThePaceOfLifeguard) {
   bench.pass(72s);  // the suspicion timeout is 48 s
   EXPECT_GE(count(bench, Event::Kind::dead), 4);
   EXPECT_LE(count(bench, Event::Kind::dead), 12);
+}
+
+// Their timeouts end first, so they must not wait behind all the others that are watched.
+TEST_F(IsolationTest, MembersThatFailedAProbeArePingedMostOften) {
+  MachineBench bench{product_config()};
+  meet(bench, 99);
+  bench.pass(30s);
+  const auto failed = bench.counters[Counter::probes_failed];
+  bench.sent();
+  bench.pass(10s);
+  std::map<std::string, int> pings;
+  for (const auto& packet : bench.sent()) {
+    if (const auto* ping = packet->first<wire::Ping>()) ++pings[std::string{ping->node}];
+  }
+  EXPECT_GE(std::ranges::count_if(pings, [](const auto& one) { return one.second >= 20; }), failed);
 }
 
 TEST_F(IsolationTest, ItsSuspectsAreAliveInAPushPull) {
