@@ -107,14 +107,6 @@ TEST(Schedules, StalledSurvivorsDetectALostHost) {
       {.members = 4, .faults = {stalls}, .crash = {seconds{5}, only(3), true}}, seconds{7});
 }
 
-// Two members have one address, and only the new one still answers the survivor.
-TEST(Schedules, AMemberAtAReusedAddressPreventsIsolation) {
-  const Fault reuse{.family = Family::address_reuse, .begin = seconds{3}, .subjects = only(1)};
-  run_with_several_seeds({.members = 20,
-                          .faults = {reuse},
-                          .crash = {seconds{1}, first_members(20) & ~only(0), true}});
-}
-
 TEST(Schedules, ARestartedProcessInheritsNoFlapPenalty) {
   Schedule schedule{.members = 5, .crash = {seconds{2}, only(4), true}};
   const Outcome first = run(schedule, Rules::gossipod);

@@ -253,9 +253,9 @@ void Detector::on_timeout(TimePoint now, const Probe& probe) {
   if (one->trigger != Trigger::bond_closed && take_closed_bond(now, *one)) {
     return escalate(now, *one, Trigger::bond_closed);
   }
-  if (context_.isolation.answered_since(probe.started - context_.config.probing_interval)) {
-    ++one->checks_while_connected;
-  }
+  // A check that our own stall interrupted says little about the member.
+  const TimePoint recent = probe.started - context_.config.probing_interval;
+  if (!probe.extended && context_.isolation.answered_since(recent)) ++one->checks_while_connected;
   on_silence(now, *one, *member, probe.listens);
 }
 

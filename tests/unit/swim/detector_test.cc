@@ -52,6 +52,7 @@ class DetectorTest : public testing::Test {
       const auto* ping = packet->first<wire::Ping>();
       const auto* request = packet->first<wire::IndirectPing>();
       deaths_sent += packet->first<wire::Dead>() != nullptr ? 1 : 0;
+      suspicions_sent += packet->first<wire::Suspect>() != nullptr ? 1 : 0;
       if (ping != nullptr && packet->to != endpoint_of(2)) {
         const auto same = bench.digest();
         const Bytes digest = packet->to == endpoint_of(slow) ? Bytes{} : Bytes{same};
@@ -76,6 +77,7 @@ class DetectorTest : public testing::Test {
 
   MachineBench bench{checking()};
   int deaths_sent = 0;
+  int suspicions_sent = 0;
   std::uint8_t slow = 0;  // of memberlist, and so it says nothing yet
 };
 
@@ -145,6 +147,21 @@ TEST_F(DetectorTest, AVerdictWithoutAWitnessIsNotGossipedAsADeath) {
   pass(26s, Others::silent, true);
   EXPECT_EQ(bench.belief("b"), "dead/1");
   EXPECT_EQ(deaths_sent, 0);
+}
+
+// Without a witness, two failed checks while others answer make a suspicion public.
+TEST_F(DetectorTest, ChecksThatOurOwnStallsInterruptAccuseNobody) {
+  meet();
+  find_out(Others::silent, false);
+  for (std::uint64_t checks = 2; checks <= 4; ++checks) {
+    bench.now += 2s;
+    bench.node.on_deadline(bench.now);
+    for (int i = 0; i < 2000 && count(Counter::checks) < checks; ++i) {
+      pass(5ms, Others::silent, false);
+    }
+  }
+  EXPECT_EQ(bench.belief("b"), "suspect/1");
+  EXPECT_EQ(suspicions_sent, 0);
 }
 
 TEST_F(DetectorTest, AVerdictWithAWitnessIsGossiped) {

@@ -164,6 +164,25 @@ TEST_F(IsolationTest, ANodeWhoseOthersHaveLeftIsOnlyAlone) {
   EXPECT_EQ(bench.story(), "leave m2");
 }
 
+TEST_F(IsolationTest, TheLastMemberThatAnswersMayHaveReusedAnAddress) {
+  MachineBench bench{product_config()};
+  meet(bench, 99);
+  bench.hear_alive("new", 2, 1);
+  bench.hear_alive("m2", 2, 2);
+  bool alone = false;  // from its first answer on, only the new member answers
+  for (int step = 0; step < 20'000; ++step) {
+    bench.pass(10ms);
+    for (const auto& packet : bench.sent()) {
+      const auto* ping = packet->first<wire::Ping>();
+      if (ping == nullptr || (alone && ping->node != "new")) continue;
+      alone = ping->node == "new";
+      bench.hear(wire::Ack{.sequence = ping->sequence}, packet->to);
+    }
+  }
+  ASSERT_TRUE(alone);
+  EXPECT_EQ(count(bench, Event::Kind::isolated), 0);
+}
+
 TEST_F(IsolationTest, OurOwnStallIsNoIsolation) {
   MachineBench bench{product_config()};
   meet(bench, 3);
