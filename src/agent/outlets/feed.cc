@@ -85,7 +85,7 @@ void Feed::publish(const Event& event, const MemberRecord* member) {
 }
 
 void Feed::publish(std::string_view kind, const MemberRecord& member) {
-  target_file_.on_change();
+  count_members(true);  // the last failed member may have been removed
   if (context_.settings.http_addr.empty()) return;
   Json json = json_of_kind(kind);
   set_member(json, "node", member);

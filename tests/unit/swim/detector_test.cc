@@ -154,7 +154,7 @@ TEST_F(DetectorTest, ChecksThatOurOwnStallsInterruptAccuseNobody) {
   meet();
   find_out(Others::silent, false);
   for (std::uint64_t checks = 2; checks <= 4; ++checks) {
-    bench.now += 2s;
+    bench.now += 10s;
     bench.node.on_deadline(bench.now);
     for (int i = 0; i < 2000 && count(Counter::checks) < checks; ++i) {
       pass(5ms, Others::silent, false);

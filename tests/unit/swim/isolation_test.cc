@@ -167,8 +167,7 @@ TEST_F(IsolationTest, ANodeWhoseOthersHaveLeftIsOnlyAlone) {
 TEST_F(IsolationTest, TheLastMemberThatAnswersMayHaveReusedAnAddress) {
   MachineBench bench{product_config()};
   meet(bench, 99);
-  bench.hear_alive("new", 2, 1);
-  bench.hear_alive("m2", 2, 2);
+  bench.hear_alive("new", 200, 1);
   bool alone = false;  // from its first answer on, only the new member answers
   for (int step = 0; step < 20'000; ++step) {
     bench.pass(10ms);
@@ -177,6 +176,7 @@ TEST_F(IsolationTest, TheLastMemberThatAnswersMayHaveReusedAnAddress) {
       if (ping == nullptr || (alone && ping->node != "new")) continue;
       alone = ping->node == "new";
       bench.hear(wire::Ack{.sequence = ping->sequence}, packet->to);
+      if (alone) bench.hear_alive("old", 200, 1);  // its predecessor, from somebody's gossip
     }
   }
   ASSERT_TRUE(alone);
