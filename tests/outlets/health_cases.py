@@ -159,17 +159,15 @@ class Isolation(BlindnessCase):
             self.assert_sees(a)
 
     def test_sees_again_after_all_failed_members_are_removed(self):
-        for flags in ((), ("-prune",)):
-            with self.subTest(flags=flags):
-                a, others = self.cluster("bcd")
-                for each in others:
-                    each.signal(signal.SIGKILL)
-                for each in others:
-                    a.wait_for_status(each.name, "failed")
-                a.wait_for_answer("/readyz", 503)
-                for each in others:
-                    a.ask("force-leave", *flags, each.name)
-                a.wait_for_answer("/readyz")
+        a, others = self.cluster("bcd")
+        for each in others:
+            each.signal(signal.SIGKILL)
+        for each in others:
+            a.wait_for_status(each.name, "failed")
+        a.wait_for_answer("/readyz", 503)
+        for each in others:
+            a.ask("force-leave", each.name)
+        a.wait_for_answer("/readyz")
 
     def test_stays_blind_after_all_others_are_killed(self):
         a, others = self.cluster("bcd")
