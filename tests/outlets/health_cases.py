@@ -158,24 +158,23 @@ class Isolation(BlindnessCase):
         with self.isolate("bc") as a:
             self.assert_sees(a)
 
-    def test_sees_again_after_all_failed_members_are_removed(self):
-        a, others = self.cluster("bcd")
+    def survivor_of(self, names):
+        a, others = self.cluster(names)
         for each in others:
             each.signal(signal.SIGKILL)
         for each in others:
             a.wait_for_status(each.name, "failed")
         a.wait_for_answer("/readyz", 503)
-        for each in others:
-            a.ask("force-leave", each.name)
+        return a
+
+    def test_sees_again_after_all_failed_members_are_removed(self):
+        a = self.survivor_of("bcd")
+        for name in "bcd":
+            a.ask("force-leave", name)
         a.wait_for_answer("/readyz")
 
     def test_stays_blind_after_all_others_are_killed(self):
-        a, others = self.cluster("bcd")
-        for each in others:
-            each.signal(signal.SIGKILL)
-        for each in others:
-            a.wait_for_status(each.name, "failed")
-        a.wait_for_answer("/readyz", 503)
+        a = self.survivor_of("bcd")
         self.assert_blind(a)
         self.agent("e", "-join", a.address)
         a.wait_for_answer("/readyz")
