@@ -76,7 +76,7 @@ class Detector final : private ProbeOwner {
 
  private:
   enum class State : std::uint8_t {
-    opened,       // just now; it does not stay so
+    opened,       // the initial state, left within the same call
     checking,     // it is probed by all routes at once
     refused,      // its host refuses connections; it may be restarting
     accused,      // that has lasted, and it has a moment to refute the suspicion

@@ -188,6 +188,7 @@ void Probes::repeat(TimePoint now, Probe& probe) {
 // --- Replies
 
 bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack) {
+  // The time of arrival counts: the ack may have waited in our socket during a stall.
   Probe* const found = find_valid(arrival.at, ack.sequence);
   if (found == nullptr) return false;
   const Probe probe = take(*found);

@@ -115,7 +115,9 @@ TEST_F(DetectorTest, WhoContradictsIsNotJudgedByRefusalsForAWhile) {
   bench.hear_alive("b", 2, 2);
   pass(1s, Others::refuse, true);
   EXPECT_EQ(bench.belief("b").substr(0, 4), "aliv");
-  pass(7s, Others::refuse, true);
+  pass(2s, Others::refuse, true);
+  EXPECT_NE(bench.belief("b").substr(0, 4), "dead");
+  pass(5s, Others::refuse, true);
   EXPECT_EQ(count(Counter::pardons), 1u);
   EXPECT_EQ(count(Counter::refusals), 1u);
 }
@@ -255,7 +257,9 @@ TEST_F(DetectorTest, AHelperOfMemberlistHoldsNobodyUp) {
   meet();
   bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(slow));
   find_out(Others::refuse, true);
-  pass(2100ms, Others::refuse, true);
+  pass(30ms, Others::refuse, true);
+  EXPECT_EQ(count(Counter::refusals), 1u);  // without the nack of the slow helper
+  pass(2070ms, Others::refuse, true);
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
