@@ -50,6 +50,12 @@ JOBS = [
         "cluster --nodes 20 --changes 2 --broadcasts 2"),
     Job("deaths", "cluster --nodes 200 --apart 0.005 --kill 2",
         "cluster --nodes 20 --apart 0.05 --kill 1", counted=True, together=2, timeout=120),
+    # Further cluster sizes for the plots.
+    *(Job(f"spread_{nodes}", f"cluster --nodes {nodes} --apart {1 / nodes} --changes 5",
+          "cluster --nodes 10 --changes 2") for nodes in (10, 100)),
+    *(Job(f"deaths_{nodes}", f"cluster --nodes {nodes} --apart {1 / nodes} --kill 2",
+          "cluster --nodes 10 --apart 0.05 --kill 1", counted=True, together=2, timeout=120)
+      for nodes in (10, 100)),
     Job("keyed", "cluster --nodes 50 --keys 1 --idle 5", "cluster --nodes 10 --keys 1 --idle 1",
         counted=True),
     Job("syscalls", "cluster --nodes 50 --keys 1 --idle 0.1 --hold 1",

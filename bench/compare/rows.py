@@ -90,6 +90,10 @@ SECTIONS = [
         Row("events", "broadcast_bytes", "one user broadcast among 50: bytes of all", "bytes"),
     ]),
     ("How long news takes", [
+        Row("spread_10", "change_ms_p50", "metadata change to 10 members, median", "ms"),
+        Row("spread_100", "change_ms_p50", "metadata change to 100 members, median", "ms"),
+        Row("deaths_10", "kill_all_s", "one of 10 killed: all know", "s"),
+        Row("deaths_100", "kill_all_s", "one of 100 killed: all know", "s"),
         Row("news", "change_ms_p50", "metadata change to 50 members, median", "ms"),
         Row("news", "change_ms_p99", "metadata change to 50 members, 99 %", "ms"),
         Row("spread", "change_ms_p50", "metadata change to 200 members, median", "ms"),
