@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "base/rng.h"
-#include "swim/member_table.h"
+#include "swim/members/member_table.h"
 #include "wire/packet_builder.h"
 #include "wire/walk.h"
 

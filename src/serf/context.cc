@@ -8,7 +8,7 @@
 
 #include "base/packet_overhead.h"
 #include "base/secret.h"
-#include "swim/merge_rule.h"
+#include "swim/members/merge_rule.h"
 
 namespace gossipod::serf {
 namespace {

@@ -1,10 +1,13 @@
 gossipod_layer(swim
   USES base wire
-  SOURCES catch_up.cc claim_checks.cc claims.cc comparison.cc compatibility.cc dissemination.cc
-          exchanges.cc identity.cc member_table.cc moving.cc node.cc own_identity.cc piggyback.cc
-          push_pull.cc reaper.cc recent_broadcasts.cc recent_changes.cc reconnect.cc refutation.cc
-          responder.cc seeds.cc stream_handler.cc suspicions.cc telling_again.cc trace.cc
-          transmitter.cc user_messages.cc
+  SOURCES node.cc trace.cc transmitter.cc
+          members/claim_checks.cc members/claims.cc members/compatibility.cc members/identity.cc
+          members/member_table.cc members/moving.cc members/own_identity.cc members/reaper.cc
+          members/refutation.cc
           detector/bonds.cc detector/detector.cc detector/history.cc detector/isolation_watch.cc
           detector/last_calls.cc detector/probe_schedule.cc detector/prober.cc detector/probes.cc
-          detector/verdicts.cc)
+          detector/responder.cc detector/suspicions.cc detector/verdicts.cc
+          gossip/dissemination.cc gossip/piggyback.cc gossip/recent_broadcasts.cc
+          gossip/telling_again.cc gossip/user_messages.cc
+          sync/catch_up.cc sync/comparison.cc sync/exchanges.cc sync/push_pull.cc
+          sync/recent_changes.cc sync/reconnect.cc sync/seeds.cc sync/stream_handler.cc)

@@ -19,10 +19,10 @@
 #include "base/secret.h"
 #include "swim/detector/history.h"
 #include "swim/detector/isolation.h"
+#include "swim/detector/local_health.h"
+#include "swim/detector/loss_watch.h"
 #include "swim/fifo.h"
-#include "swim/local_health.h"
-#include "swim/loss_watch.h"
-#include "swim/own_identity.h"
+#include "swim/members/own_identity.h"
 
 namespace gossipod::swim {
 

@@ -15,13 +15,13 @@
 #include <optional>
 #include <vector>
 
-#include "swim/comparison.h"
 #include "swim/context.h"
 #include "swim/credit.h"
-#include "swim/dissemination.h"
-#include "swim/member_table.h"
-#include "swim/piggyback.h"
-#include "swim/recent_broadcasts.h"
+#include "swim/gossip/dissemination.h"
+#include "swim/gossip/piggyback.h"
+#include "swim/gossip/recent_broadcasts.h"
+#include "swim/members/member_table.h"
+#include "swim/sync/comparison.h"
 
 namespace gossipod::swim {
 

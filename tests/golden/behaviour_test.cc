@@ -13,8 +13,8 @@
 #include "golden/deviations.h"
 #include "golden/vectors.h"
 #include "session/key_face.h"
-#include "swim/dissemination.h"
 #include "swim/formulas.h"
+#include "swim/gossip/dissemination.h"
 #include "wire/walk.h"
 
 namespace gossipod::golden {

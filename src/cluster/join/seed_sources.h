@@ -1,6 +1,7 @@
 // SeedSources: all that join() was given, kept whatever came of it. Names may lead elsewhere
-// tomorrow, so they are looked up whenever the machine asks where its seeds are (swim/seeds.h), and
-// it tries what is new to it. Who did not answer this time led where he did before.
+// tomorrow, so they are looked up whenever the machine asks where its seeds are
+// (swim/sync/seeds.h), and it tries what is new to it. Who did not answer this time led where he
+// did before.
 //
 // Threads: the loop's. Bounded: limits::seed_names_max; the first ones stay.
 #pragma once

@@ -20,12 +20,12 @@
 #include <vector>
 
 #include "base/source.h"
-#include "swim/comparison.h"
 #include "swim/context.h"
 #include "swim/credit.h"
 #include "swim/detector/detector.h"
-#include "swim/exchanges.h"
-#include "swim/member_table.h"
+#include "swim/members/member_table.h"
+#include "swim/sync/comparison.h"
+#include "swim/sync/exchanges.h"
 
 namespace gossipod::swim {
 

@@ -18,13 +18,13 @@
 #include <string_view>
 #include <vector>
 
-#include "swim/claims.h"
-#include "swim/comparison.h"
 #include "swim/context.h"
 #include "swim/detector/probes.h"
 #include "swim/detector/stall_shift.h"
-#include "swim/member_table.h"
-#include "swim/push_pull.h"
+#include "swim/members/claims.h"
+#include "swim/members/member_table.h"
+#include "swim/sync/comparison.h"
+#include "swim/sync/push_pull.h"
 #include "swim/transmitter.h"
 
 namespace gossipod::swim {

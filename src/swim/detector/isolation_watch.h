@@ -13,9 +13,9 @@
 #include "swim/credit.h"
 #include "swim/detector/detector.h"
 #include "swim/detector/probes.h"
-#include "swim/member_table.h"
-#include "swim/push_pull.h"
-#include "swim/reconnect.h"
+#include "swim/members/member_table.h"
+#include "swim/sync/push_pull.h"
+#include "swim/sync/reconnect.h"
 
 namespace gossipod::swim {
 

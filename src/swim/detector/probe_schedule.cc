@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "swim/detector/ring.h"
-#include "swim/merge_rule.h"
+#include "swim/members/merge_rule.h"
 
 namespace gossipod::swim {
 

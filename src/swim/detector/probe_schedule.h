@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "swim/context.h"
-#include "swim/member_table.h"
+#include "swim/members/member_table.h"
 
 namespace gossipod::swim {
 

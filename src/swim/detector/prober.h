@@ -18,8 +18,8 @@
 #include "swim/detector/detector.h"
 #include "swim/detector/probe_schedule.h"
 #include "swim/detector/probes.h"
-#include "swim/member_table.h"
-#include "swim/reaper.h"
+#include "swim/members/member_table.h"
+#include "swim/members/reaper.h"
 
 namespace gossipod::swim {
 

@@ -18,10 +18,10 @@
 #include <optional>
 #include <vector>
 
-#include "swim/comparison.h"
 #include "swim/context.h"
-#include "swim/exchanges.h"
-#include "swim/member_table.h"
+#include "swim/members/member_table.h"
+#include "swim/sync/comparison.h"
+#include "swim/sync/exchanges.h"
 #include "swim/transmitter.h"
 
 namespace gossipod::swim {

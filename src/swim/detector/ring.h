@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "swim/digest.h"
-#include "swim/member_table.h"
+#include "swim/members/member_table.h"
+#include "swim/sync/digest.h"
 
 namespace gossipod::swim {
 

@@ -4,7 +4,7 @@
 
 #include "swim/context.h"
 #include "swim/detector/probes.h"
-#include "swim/member_table.h"
+#include "swim/members/member_table.h"
 
 namespace gossipod::swim {
 

@@ -4,7 +4,7 @@
 // agrees and our own network worked a moment ago. Otherwise the belief stays local (Row::local).
 #include <algorithm>
 
-#include "swim/claims.h"
+#include "swim/members/claims.h"
 
 namespace gossipod::swim {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "swim/admissions.h"
+#include "swim/members/admissions.h"
 #include "unit/swim/machine_bench.h"
 
 namespace gossipod::swim::test {

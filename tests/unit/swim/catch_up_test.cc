@@ -1,5 +1,5 @@
 // CatchUp: when a joiner asks again.
-#include "swim/catch_up.h"
+#include "swim/sync/catch_up.h"
 
 #include <gtest/gtest.h>
 

@@ -1,12 +1,12 @@
 // Digests, which all releases compute in the same way for ever, and what a difference of two says.
-#include "swim/digest.h"
+#include "swim/sync/digest.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
 #include "base/rng.h"
-#include "swim/recent_changes.h"
+#include "swim/sync/recent_changes.h"
 
 namespace gossipod::swim::test {
 namespace {

@@ -1,5 +1,5 @@
 // What rides on the next packet: least told first, then longest, then newest; each so many times.
-#include "swim/dissemination.h"
+#include "swim/gossip/dissemination.h"
 
 #include <gtest/gtest.h>
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "golden/vectors.h"
-#include "swim/local_health.h"
+#include "swim/detector/local_health.h"
 
 namespace gossipod::swim {
 namespace {

@@ -1,6 +1,6 @@
 // LossWatch: what is a sign that packets are lost, and for how long; only then are there last
 // calls.
-#include "swim/loss_watch.h"
+#include "swim/detector/loss_watch.h"
 
 #include <gtest/gtest.h>
 

@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
-#include "swim/digest.h"
-#include "swim/merge_rule.h"
+#include "swim/members/merge_rule.h"
+#include "swim/sync/digest.h"
 #include "wire/codec.h"
 #include "wire/walk.h"
 

@@ -1,5 +1,5 @@
 // The table: found by name, probed once a round, picked at random, and small.
-#include "swim/member_table.h"
+#include "swim/members/member_table.h"
 
 #include <gtest/gtest.h>
 

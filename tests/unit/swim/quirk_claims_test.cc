@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "swim/dissemination.h"
+#include "swim/gossip/dissemination.h"
 #include "unit/swim/machine_bench.h"
 
 namespace gossipod::swim::test {

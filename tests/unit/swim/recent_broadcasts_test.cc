@@ -1,9 +1,9 @@
 // Broadcasts where all compare: told less often, in fewer bytes, and given to whoever missed one.
-#include "swim/recent_broadcasts.h"
+#include "swim/gossip/recent_broadcasts.h"
 
 #include <gtest/gtest.h>
 
-#include "swim/broadcast_number.h"
+#include "swim/gossip/broadcast_number.h"
 #include "unit/swim/machine_bench.h"
 
 namespace gossipod::swim::test {

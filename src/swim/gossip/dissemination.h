@@ -1,0 +1,242 @@
+// Dissemination: which claims and user broadcasts ride on the next packet (SWIM 4.1).
+//
+// What we say of ourselves goes before everything: whoever pings a suspect finds its answer in the
+// ack, however much else there is to tell. Of the room of a packet a quarter is the users', if they
+// have something to say, and the rest the claims': so neither starves the other, however much comes
+// of either. What one leaves, the other takes.
+//
+// Told least often first; among those the longest, which packs tightest; among those the newest.
+// Each is told so many times, then it is done. Of a member there is one claim, the newest.
+// memberlist: TransmitLimitedQueue (but ids are never used again).
+//
+// Who knows something is passed over: whoever told it to us, and whom we have told. So it may be
+// done earlier: see finish_what_all_know().
+//
+// A claim is kept as a reference and encoded when it is told: 48 bytes each, whatever its length.
+// Without gossip (Level::basic) nothing rides along: each thing is told to each member once, in a
+// packet of its own, one thing after another: see tell_next().
+//
+// Threads: none. Allocates: when something is queued; what a burst took is given back.
+#pragma once
+
+#include <gossipod/config.h>
+#include <gossipod/swim/delegate.h>
+#include <gossipod/swim/identity.h>
+#include <gossipod/swim/types.h>
+#include <gossipod/wire/message.h>
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "swim/members/member_table.h"
+#include "swim/sync/recent_changes.h"
+#include "swim/trace.h"
+#include "wire/packet_builder.h"
+
+namespace gossipod::swim {
+
+struct Listener {                       // who hears a packet
+  std::optional<MemberIndex> member{};  // if known: passes over what it knows
+  bool compares = false;                // it has digests, and knows the short mark of a broadcast
+  // All have, and soon give each other what somebody missed: broadcasts are told less often.
+  bool mends_soon = false;
+  // Anybody may have asked for the packet: of a queue that the member knows not all is looked at.
+  bool asked_for = false;
+};
+
+class Dissemination {
+ public:
+  explicit Dissemination(MemberTable& table, Level level = Level::suspicion)
+      : table_{table}, direct_{level == Level::basic} {}
+
+  // Newest claim about a member; replaces the older one, whose operation is over by that.
+  // Alive: what the table says of it; `first` (for traces only): nobody has said so before.
+  void tell_alive(MemberIndex about, OperationId operation = 0, bool first = false);
+  void tell_accusation(MemberIndex about, MemberState state, const IdentityRef& from,
+                       OperationId operation = 0);  // suspect or dead, at the table's incarnation
+  void tell_of_ourselves(MemberIndex self, OperationId operation = 0, bool first = false);
+  // Ours, or what somebody else says of us; nobody: a goodbye.
+  void tell_farewell(MemberIndex self, OperationId operation, const IdentityRef& from = {});
+  // Something of the user's. Nothing: too much is waiting, or too many.
+  // With a number it is a broadcast that others pass on (see wire::Nack::broadcast); without, for
+  // those who hear it from us.
+  struct Ticket {  // for asking about it later
+    std::uint32_t slot = no_slot;
+    std::uint64_t id = 0;
+  };
+  std::optional<Ticket> tell_user(Bytes payload, std::size_t bytes_max, std::int64_t broadcast = 0,
+                                  std::uint8_t told = 0);
+  // How often a broadcast is told where whoever misses it is soon given it.
+  static constexpr std::uint8_t told_where_mended = 4;
+  // Nobody will be given that broadcast who misses it now: so it is told more often. False: it is
+  // not queued any more.
+  bool tell_more_often(const Ticket& ticket);
+  // A member has missed that broadcast. True: it will hear it with what is queued.
+  [[nodiscard]] bool tells_who_missed(const Ticket& ticket, std::optional<MemberIndex> member);
+  // Somebody sent us that broadcast, and so knows it.
+  void on_heard(const Ticket& ticket, const Endpoint& from);
+  // What a broadcast may take of a packet besides its payload.
+  static constexpr std::size_t broadcast_overhead = 1 + 2 + (1 + 1 + 10 + 9 + 6 + 1) + 8;
+  void forget(MemberIndex about);
+  // Something is told of the member that nobody had said before, and no operation waits for it.
+  [[nodiscard]] bool tells_of_newcomer(MemberIndex about) const {
+    const std::uint32_t slot = table_[about].told;
+    return slot != no_slot && items_[slot].first && items_[slot].extra == no_slot;
+  }
+  // Another operation waits for what is being told about the member; false: nothing is.
+  bool wait_for(MemberIndex about, OperationId operation);
+
+  // Who waits for what is told about the member need not wait longer, if it was told so often.
+  void release(MemberIndex about, std::uint32_t told);
+
+  // Adds to the packet what fits and is due; `limit`: how often each is told in all. A delegate has
+  // its own broadcasts, which share the users' room. What is told is traced, if somebody gives a
+  // trace.
+  void take(wire::PacketBuilder& packet, std::uint32_t limit, Delegate* delegate = nullptr,
+            const PacketTrace* trace = nullptr, const Listener& to = {});
+
+  // Somebody said this too, and so knows it. With a limit that is one telling less for us; but not
+  // of a farewell, nor of what an operation waits for.
+  void on_heard(const Endpoint& from, const wire::Alive& claim, std::uint32_t limit);
+  void on_heard(const Endpoint& from, const wire::Suspect& claim, std::uint32_t limit);
+  void on_heard(const Endpoint& from, const wire::Dead& claim, std::uint32_t limit);
+  // Whether there is something that the member may not know. Of a long queue hardly anybody knows
+  // all, so that is only looked at `closely`.
+  [[nodiscard]] bool lacks_something(MemberIndex member, bool closely = false) const;
+  // Nobody lacks anything, as far as packets are not lost: all is done, if what is lost is mended
+  // soon. Else it goes round again, until it was told often enough; so does a farewell, for we will
+  // not be there to repeat it.
+  void finish_what_all_know(bool mends_soon);
+  // Of recent changes those that are not queued any more. Those that are the member hears with the
+  // queue, if it has missed them.
+  [[nodiscard]] RecentChanges::Set not_queued(const RecentChanges& changes, RecentChanges::Set some,
+                                              std::optional<MemberIndex> missed_by = std::nullopt);
+  // Tells them once more, but nobody that it lives itself. How many fit.
+  std::size_t tell_again(TimePoint now, wire::PacketBuilder& packet, const RecentChanges& changes,
+                         RecentChanges::Set some, std::optional<MemberIndex> to,
+                         const PacketTrace* trace);
+  // Something has been queued since this was last asked.
+  [[nodiscard]] bool take_fresh() { return std::exchange(fresh_, false); }
+  // What was queued last is about life and death: it goes first, where much happens.
+  // `times`: in so many packets to some others, soon one after another.
+  void hurry(std::uint32_t times) { urgent_ = std::max(urgent_, times); }
+  [[nodiscard]] std::uint32_t take_urgent() { return std::exchange(urgent_, 0u); }
+
+  // Drops what is longer than a whole packet: it could never be told, and would wait for good.
+  void drop_longer_than(std::size_t packet_bytes);
+  // How many were dropped so since this was last asked.
+  [[nodiscard]] std::size_t take_dropped() { return std::exchange(dropped_, 0); }
+  // Without gossip: adds the next thing that somebody has to be told to an empty packet.
+  std::optional<MemberIndex> tell_next(wire::PacketBuilder& packet, MemberIndex self,
+                                       const PacketTrace* trace = nullptr);
+  // Without gossip: this member has to be told of us, and of nothing else.
+  void greet(MemberIndex member) { greeted_.push_back(member); }
+
+  [[nodiscard]] bool empty() const { return live_ == 0; }
+  [[nodiscard]] std::size_t size() const { return live_; }
+  [[nodiscard]] std::size_t users() const { return users_live_; }
+  // Operations whose claim has been told often enough or was replaced; cleared by the caller.
+  [[nodiscard]] std::vector<OperationId>& finished() { return finished_; }
+
+ private:
+  enum class Kind : std::uint8_t { alive, suspect, dead, user };
+  enum class Rank : std::uint8_t { own, claim, user };
+  struct Item {
+    std::uint64_t id = 0;     // grows, never used again
+    std::uint64_t knows = 0;  // who does: see bit_of
+    IdentityRef ref{};        // alive: who it is; suspect, dead: who says so
+    std::uint32_t about = no_slot;
+    Incarnation incarnation{};
+    std::uint32_t extra = no_slot;  // slot in extras_: a payload or an operation
+    std::uint16_t length = 0;
+    std::uint8_t told = 0;
+    Kind kind = Kind::alive;
+    Rank rank = Rank::claim;
+    bool first = false;   // alive: of a member that is new to us as well
+    bool often = false;   // a broadcast that nobody is given who misses it
+    bool hashed = false;  // there are more members than bits
+  };
+  struct Extra {
+    std::vector<std::uint8_t> payload;
+    std::vector<OperationId> operations;  // that are over when it has been told
+    std::int64_t broadcast = 0;
+    bool short_mark = false;  // it has one
+  };
+  using Tier = std::vector<std::uint32_t>;  // slots of items told equally often, in order
+  using Tiers = std::vector<Tier>;
+
+  static constexpr std::size_t users_share = 4;  // one part in so many
+
+  void queue_alive(MemberIndex about, Rank rank, OperationId operation, bool first);
+  void queue_accusation(MemberIndex about, Kind kind, Rank rank, const IdentityRef& from,
+                        OperationId operation);
+  std::uint32_t queue(Item item, Bytes payload, OperationId operation);
+  Extra& extra_of(Item& item);
+  void finish(std::uint32_t slot);  // already out of its tier
+  // A broadcast is told half as often again as a claim, where others do not compare: no push-pull
+  // brings what gossip has missed, and each member misses it with a probability of e^-(times it is
+  // told).
+  [[nodiscard]] std::uint32_t limit_of(const Item& item, std::uint32_t claims_limit,
+                                       const Listener& to) const;
+  // Few find out themselves that somebody is dead: the others wait for their word. So of all deaths
+  // one in a hundred may miss somebody. 0: what is heard does not count.
+  [[nodiscard]] static std::uint32_t deaths_limit(std::uint32_t claims_limit) {
+    return claims_limit == 0 ? 0 : claims_limit + 8;
+  }
+  Tier& tier_of(const Item& item);
+  std::size_t take_from(Rank rank, wire::PacketBuilder& packet, std::size_t bytes_max,
+                        const PacketTrace* trace, const Listener& to);
+  static std::size_t take_from(Delegate& delegate, wire::PacketBuilder& packet,
+                               std::size_t bytes_max, const PacketTrace* trace);
+  [[nodiscard]] bool must_hear(MemberIndex member, const Item& item, MemberIndex self) const;
+  [[nodiscard]] bool before(std::uint32_t a, std::uint32_t b) const;
+  // The member's among those who know the item. Among many members several share one: others than
+  // at the next node, so that whom we pass over by mistake somebody else does not.
+  [[nodiscard]] std::uint64_t bit_of(MemberIndex member, const Item& item) const;
+  [[nodiscard]] std::uint32_t told_about(std::string_view member) const;  // a slot, or none
+  void note_knowing(std::uint32_t slot, const Endpoint& who, std::uint32_t limit);
+  [[nodiscard]] bool is_farewell(const Item& item) const {
+    return item.kind == Kind::dead && item.rank == Rank::own;
+  }
+  void take_out(std::uint32_t slot);  // of its tier
+  [[nodiscard]] bool is_queued(const Ticket& ticket) const {
+    return ticket.id != 0 && ticket.slot < items_.size() && items_[ticket.slot].id == ticket.id;
+  }
+  // After a burst, when all is told: there may be hundreds of nodes in this process.
+  void give_up_memory();
+  bool add_to(wire::PacketBuilder& packet, const Item& item, const PacketTrace* trace,
+              bool short_mark = false) const;
+  bool add_directly(wire::PacketBuilder& packet, const Item& item, MemberIndex to,
+                    const PacketTrace* trace) const;
+  void insert(std::uint32_t slot);  // into the tier for how often it was told
+  [[nodiscard]] wire::Alive alive_of(const Item& item) const;
+
+  MemberTable& table_;
+  std::vector<Item> items_;
+  std::vector<std::uint32_t> free_;
+  std::vector<Extra> extras_;
+  std::vector<std::uint32_t> free_extras_;
+  std::array<Tiers, 3> tiers_;  // by rank
+  Tier taken_;                  // scratch
+  const bool direct_;
+  std::vector<MemberIndex> greeted_;
+  std::vector<std::uint32_t> waiting_;  // direct_: slots of items, in the order in which they came
+  std::uint32_t place_ = 0;             // direct_: who is next to hear the first of them
+  std::size_t users_credit_ = 0;        // bytes that the users may take before the claims
+  std::vector<OperationId> finished_;
+  std::uint64_t next_id_ = 1;
+  std::size_t live_ = 0;
+  std::size_t users_live_ = 0;  // of them: users' messages
+  std::size_t user_bytes_ = 0;
+  std::size_t dropped_ = 0;
+  static constexpr std::size_t known_most = 64;
+  std::size_t known_seen_ = 0;  // of the queue, for the packet that is being written
+  bool fresh_ = false;
+  std::uint32_t urgent_ = 0;
+};
+
+}  // namespace gossipod::swim

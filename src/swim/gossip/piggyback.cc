@@ -1,0 +1,110 @@
+#include "swim/gossip/piggyback.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+
+#include "swim/formulas.h"
+#include "swim/gossip/broadcast_number.h"
+#include "swim/trace.h"
+
+namespace gossipod::swim {
+
+std::uint32_t Piggyback::limit() const {
+  const std::uint32_t usual =
+      retransmit_limit(context_.config.retransmit_multiplier, table_.size());
+  return context_.config.eager_gossip ? std::max(usual, told_at_least) : usual;
+}
+
+Piggyback::Missed Piggyback::news_for(TimePoint now, const To& to) const {
+  if (!to.member) return {};
+  // Of itself it hears as it always has.
+  return {.changes = changes_.without(comparison_.remind(now, *to.member), *to.member),
+          .certainly = false};
+}
+
+void Piggyback::on_ping(TimePoint now, wire::PacketBuilder& packet, const Endpoint& to) {
+  const bool reminds = comparison_.reminds(now);
+  if (!reminds && !has_gossip()) return;
+  const To whom{to, table_.find(to)};
+  add(now, packet, whom, reminds ? news_for(now, whom) : Missed{}, true);
+}
+
+void Piggyback::on_answer(TimePoint now, wire::PacketBuilder& packet, const Endpoint& to,
+                          std::optional<std::uint32_t> theirs,
+                          const RecentBroadcasts::Difference& missed) {
+  if (!theirs) return on_ping(now, packet, to);
+  Missed all{.changes = comparison_.explain(now, *theirs)};
+  const RecentBroadcasts::Set lacking = broadcasts_.lacking(missed);
+  if (lacking != 0 && comparison_.may_give(now)) all.broadcasts = lacking;
+  if (all.changes == 0 && all.broadcasts == 0 && !has_gossip()) return;
+  add(now, packet, {to, table_.find(to)}, all, true);
+}
+
+void Piggyback::on_difference(TimePoint now, wire::PacketBuilder& packet, MemberIndex to,
+                              std::optional<std::uint32_t> theirs,
+                              const RecentBroadcasts::Difference& missed) {
+  const bool differs = theirs && theirs != table_.digest();
+  const RecentBroadcasts::Set lacking = broadcasts_.lacking(missed);
+  if (!differs && lacking == 0) return;
+  add(now, packet, {table_[to].identity->endpoint(), to},
+      {.changes = differs ? comparison_.correct(now, to, *theirs) : 0, .broadcasts = lacking});
+}
+
+void Piggyback::add(TimePoint now, wire::PacketBuilder& packet, const To& to, const Missed& missed,
+                    bool asked_for) {
+  if (context_.config.level == Level::basic) return;
+  const PacketTrace known{context_.reporter, now, to.endpoint};
+  const PacketTrace* trace = context_.reporter.wants(Fact::Level::trace) ? &known : nullptr;
+  const std::size_t before = packet.parts();
+  const auto missed_by = missed.certainly ? to.member : std::nullopt;
+  RecentChanges::Set changes = dissemination_.not_queued(changes_, missed.changes, missed_by);
+  if (context_.moving) changes = changes_.without(changes, context_.self);  // a goodbye comes first
+  const RecentBroadcasts::Set broadcasts = not_queued(missed.broadcasts, missed_by);
+
+  // Without ticks nobody notices that all know: so each thing is told so often, to anybody.
+  const bool passes_over = context_.config.eager_gossip && context_.gossips();
+  dissemination_.take(packet, limit(), context_.delegate, trace,
+                      {.member = passes_over ? to.member : std::nullopt,
+                       .compares = to.member && comparison_.compares(*to.member),
+                       .mends_soon = comparison_.mends_soon(),
+                       .asked_for = asked_for});
+  const std::size_t told =
+      dissemination_.tell_again(now, packet, changes_, changes, to.member, trace) +
+      give(packet, broadcasts, trace);
+  if (missed.certainly) context_.reporter.count(Counter::changes_told_again, told);
+  context_.reporter.count(Counter::messages_sent, packet.parts() - before);
+}
+
+RecentBroadcasts::Set Piggyback::not_queued(RecentBroadcasts::Set set,
+                                            std::optional<MemberIndex> missed_by) {
+  RecentBroadcasts::Set bit = 1;
+  for (const RecentBroadcasts::Kept& one : broadcasts_.all()) {
+    const bool lacking = (set & bit) != 0;
+    // Without a ticket we do not pass it on.
+    if (lacking && (one.ticket.id == 0 || dissemination_.tells_who_missed(one.ticket, missed_by))) {
+      set = static_cast<RecentBroadcasts::Set>(set & ~bit);
+    }
+    bit = static_cast<RecentBroadcasts::Set>(bit << 1);
+  }
+  return set;
+}
+
+std::size_t Piggyback::give(wire::PacketBuilder& packet, RecentBroadcasts::Set set,
+                            const PacketTrace* trace) {
+  std::size_t given = 0;
+  for (const RecentBroadcasts::Kept& one : broadcasts_.all()) {
+    const bool lacking = (set & 1) != 0;
+    set = static_cast<RecentBroadcasts::Set>(set >> 1);
+    // Its mark and the message: both or neither.
+    const bool fits = packet.parts() + 2 <= limits::compound_parts_max &&
+                      packet.room() >= one.payload.size() + Dissemination::broadcast_overhead;
+    if (!lacking || !fits) continue;
+    add_traced(packet, mark_of(one.number, has_short_mark(one.number, one.payload)), trace);
+    add_traced(packet, wire::User{.payload = one.payload}, trace);
+    ++given;
+  }
+  return given;
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,560 @@
+#include "swim/members/claims.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <limits>
+#include <string>
+#include <utility>
+
+#include "swim/formulas.h"
+#include "swim/members/claim_checks.h"
+
+namespace gossipod::swim {
+namespace {
+
+std::size_t bytes_of(const IdentityFields& fields) {
+  return fields.name.size() + fields.metadata.size();
+}
+
+std::string_view reason_of(Counter full) {
+  switch (full) {
+    case Counter::drop_members:
+      return "too many members";
+    case Counter::drop_source_members:
+      return "too many members from one address";
+    case Counter::drop_source_names:
+      return "too many bytes of names from one address";
+    default:
+      return "too many bytes of names";
+  }
+}
+
+}  // namespace
+
+void Claims::begin(TimePoint now, IdentityRef self, Incarnation incarnation) {
+  context_.self = table_.add(std::move(self), {MemberState::alive, incarnation}, now);
+  remember(now, context_.self);
+  if (context_.config.level != Level::basic)
+    dissemination_.tell_of_ourselves(context_.self, 0, true);
+  context_.reporter.count(Counter::claims_alive);
+  context_.reporter.count(Counter::joins);
+  tell(Event::Kind::join, context_.self);
+}
+
+void Claims::announce(TimePoint now, IdentityRef identity, OperationId operation) {
+  const Row& own = table_[context_.self];
+  const bool changed = !std::ranges::equal(own.identity->metadata(), identity->metadata());
+  table_.set_identity(context_.self, std::move(identity));
+  table_.set_incarnation(context_.self, next_of_ours(own.incarnation));
+  remember(now, context_.self);
+  speak_up(operation);
+  context_.reporter.count(Counter::claims_alive);
+  if (!changed) return;
+  note(now, Fact::Id::updated, context_.self);
+  tell(Event::Kind::update, context_.self);
+}
+
+// --- It lives
+
+void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& claim) {
+  const bool no_port = claim.port == 0 || context_.config.protocol_version < 2;
+  if (no_port && claim.port != context_.bind_port) {
+    wire::Alive with_port = claim;
+    with_port.port = context_.bind_port;
+    return on_alive(now, from, with_port);
+  }
+  if (!within_limits(claim)) return refuse(now, Counter::drop_invalid_claim, claim.node, "invalid");
+  if (!allowed(claim)) return refuse(now, Counter::drop_source, claim.node, "not allowed there");
+
+  const auto known = table_.find(claim.node);
+  if (known == context_.self && context_.leaving) return;
+  Delegate* delegate = context_.delegate;
+  if (known && *known != context_.self && delegate == nullptr &&
+      says_nothing_new(claim, *table_[*known].identity, table_[*known].incarnation)) {
+    return context_.reporter.count(Counter::claims_stale);  // nearly all of what we hear is this
+  }
+  IdentityFields fields = fields_of(claim);
+  if (delegate != nullptr && !delegate->accept_alive(fields)) {
+    return refuse(now, Counter::drop_invalid_claim, claim.node, "vetoed");
+  }
+
+  if (beyond_living(claim.incarnation)) {
+    return refuse(now, Counter::drop_invalid_claim, claim.node, "incarnation");
+  }
+  // At incarnation 0 nothing could ever be known of it: an entry, but no member.
+  if (claim.incarnation == Incarnation{} && (!known || is_gone(table_[*known].state))) {
+    return refuse(now, Counter::drop_invalid_claim, claim.node, "incarnation 0");
+  }
+  if (!known) {
+    if (const auto full = no_room(now, from, fields)) {
+      return refuse(now, *full, claim.node, reason_of(*full));
+    }
+    const MemberIndex member =
+        table_.add(context_.pool->intern(fields), {MemberState::dead, Incarnation{}}, now);
+    return adopt(now, member, table_[member].identity, claim.incarnation);
+  }
+
+  const Row& row = table_[*known];
+  if (row.identity->endpoint() != *Endpoint::from_address(claim.address, claim.port)) {
+    if (!may_move(now, *known, claim, fields)) return;
+  } else if (*known == context_.self) {
+    return on_alive_self(now, claim);
+  } else if (!overrides({MemberState::alive, claim.incarnation}, row.belief())) {
+    return context_.reporter.count(Counter::claims_stale);
+  } else if (const auto full = no_room_to_grow(now, from, row, fields)) {
+    return refuse(now, *full, claim.node, reason_of(*full));
+  }
+  // Without versions the claim says nothing new about them.
+  if (fields.versions == Versions{}) fields.versions = row.identity->versions();
+  adopt(now, *known, context_.pool->intern(fields), claim.incarnation);
+}
+
+// A name may move only when whoever had it is gone, at once if it said so, else after a time; and
+// by a newer claim. Who restarts elsewhere begins with an old number, but whomever it joins tells
+// it as what it is remembered: it contradicts, and thereby is newer.
+bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim,
+                      const IdentityFields& fields) {
+  const Row& row = table_[known];
+  const Endpoint to = *Endpoint::from_address(claim.address, claim.port);
+  if (known == context_.self && is_our_past(to, claim.incarnation)) {
+    context_.reporter.count(Counter::claims_stale);
+    return false;
+  }
+  if (moves_.take_back(now, row.identity, row.incarnation, to, claim.incarnation)) return true;
+  const Duration reclaim = context_.config.dead_reclaim_time;
+  const bool free =
+      row.state == MemberState::left ||
+      (row.state == MemberState::dead && reclaim > Duration{0} && now - row.changed > reclaim);
+  if (free && claim.incarnation <= row.incarnation) {
+    context_.reporter.count(Counter::claims_stale);
+    return false;
+  }
+  if (free && moves_.move(now, row.identity, row.incarnation)) return true;
+  if (!free && row.state == MemberState::dead && reclaim > Duration{0}) {
+    const TimePoint at = row.changed + reclaim + Duration{1};
+    if (claim.incarnation > row.incarnation) {
+      returns_.add({context_.pool->intern(fields), claim.incarnation, at});
+    }
+    return false;
+  }
+
+  context_.reporter.count(Counter::conflicts);
+  context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::conflict,
+                                 {{"member", claim.node},
+                                  {"known", to_string(row.identity->endpoint())},
+                                  {"claimed", to_string(to)}});
+  tell(Event::Kind::conflict, known, context_.pool->intern(fields));
+  if (known == context_.self) keep_our_name(now, claim.incarnation);
+  return false;
+}
+
+// Why no further member can be learned now, if so.
+std::optional<Counter> Claims::no_room(TimePoint now, const Endpoint& from,
+                                       const IdentityFields& fields) {
+  if (table_.size() >= context_.config.members_max) return Counter::drop_members;
+  if (context_.pool->full()) return Counter::drop_names;
+  return admissions_.admit(now, from, {.members = 1, .bytes = bytes_of(fields)});
+}
+
+// Members may grow after they were let in. Suspects, and whoever comes back, are believed in any
+// case, or whoever fills our memory could keep them from contradicting.
+std::optional<Counter> Claims::no_room_to_grow(TimePoint now, const Endpoint& from, const Row& row,
+                                               const IdentityFields& fields) {
+  const std::size_t before = row.identity->name().size() + row.identity->metadata().size();
+  const std::size_t after = bytes_of(fields);
+  if (after <= before || row.state != MemberState::alive) return std::nullopt;
+  if (context_.pool->full()) return Counter::drop_names;
+  return admissions_.admit(now, from, {.members = 0, .bytes = after - before});
+}
+
+bool Claims::allowed(const wire::Alive& claim) const {
+  if (context_.config.allowed.empty()) return true;
+  const auto endpoint = Endpoint::from_address(claim.address, claim.port);
+  return endpoint && context_.config.allows(*endpoint);
+}
+
+void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
+                   Incarnation incarnation) {
+  const MemberState before = table_[member].state;
+  const bool unknown = table_[member].incarnation == Incarnation{};
+  const Identity& known = *table_[member].identity;
+  const bool changed = !std::ranges::equal(known.metadata(), identity->metadata()) ||
+                       known.endpoint() != identity->endpoint();
+  lift_suspicion(now, member);
+  table_.set_identity(member, std::move(identity));
+  table_.set_incarnation(member, incarnation);
+  if (before != MemberState::alive) {
+    table_.set_state(member, MemberState::alive, now);
+    if (before == MemberState::dead && !unknown) note_end_of_silence(now, member);
+    note_state(member);
+  }
+  remember(now, member);
+  context_.reporter.count(Counter::claims_alive);
+  if (context_.config.level != Level::basic) {
+    if (!unknown || !to_ourselves_) dissemination_.tell_alive(member, 0, unknown);
+  } else if (is_gone(before)) {
+    dissemination_.greet(member);  // nobody else will tell it of us
+  }
+  update_history(now, member, unknown);
+  if (is_gone(before)) {
+    ++learned_;
+    reconnect_.on_found(*table_[member].identity);
+    context_.reporter.count(Counter::joins);
+    note(now, Fact::Id::joined, member);
+    return tell(Event::Kind::join, member);
+  }
+  if (before == MemberState::suspect) {
+    dissemination_.hurry(1);
+    report_alive_again(now, member);
+  }
+  if (changed) tell(Event::Kind::update, member);
+}
+
+void Claims::forget_newcomers() {
+  for (std::uint32_t place = 0; place < table_.slots(); ++place) {
+    const MemberIndex member{place};
+    if (member == context_.self) continue;  // of us nobody else would tell
+    if (dissemination_.tells_of_newcomer(member)) dissemination_.forget(member);
+  }
+}
+
+void Claims::remind(MemberIndex member) {
+  const Row& row = table_[member];
+  const bool quiet = row.state == MemberState::alive && row.told == no_slot;
+  if (quiet && context_.config.level != Level::basic) dissemination_.tell_alive(member);
+}
+
+// --- It may have failed
+
+void Claims::on_suspect(TimePoint now, const wire::Suspect& claim) {
+  if (const auto member = accused(now, claim.node, claim.from, claim.incarnation)) {
+    accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim);
+  }
+}
+
+void Claims::on_hearsay(TimePoint now, const wire::Suspect& claim) {
+  const auto member = accused(now, claim.node, claim.from, claim.incarnation);
+  if (!member) return;
+  const Row& row = table_[*member];
+  if (row.suspicion != no_slot && row.incarnation == claim.incarnation) {
+    return context_.reporter.count(Counter::claims_stale);
+  }
+  accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim);
+}
+
+std::optional<MemberIndex> Claims::accused(TimePoint now, std::string_view node,
+                                           std::string_view from, Incarnation incarnation) {
+  if (!within_limits(from)) {
+    refuse(now, Counter::drop_invalid_claim, "", "the accuser's name");
+    return std::nullopt;
+  }
+  const auto member = table_.find(node);
+  if (!member || incarnation < table_[*member].incarnation) {
+    context_.reporter.count(Counter::claims_stale);
+    if (member == context_.self) refute_again(now);
+    return std::nullopt;
+  }
+  // Accusations of ourselves are answered as long as we can, also at a number that others would not
+  // believe: whoever probed us in vain accuses us at any.
+  if (member == context_.self ? !answerable(incarnation) : beyond_accusing(incarnation)) {
+    refuse(now, Counter::drop_invalid_claim, node, "incarnation");
+    return std::nullopt;
+  }
+  return member;
+}
+
+IdentityRef Claims::accuser(std::string_view name) const {
+  if (const auto member = table_.find(name)) return table_[*member].identity;
+  return context_.pool->intern({.name = name, .address = {}, .metadata = {}, .versions = {}});
+}
+
+void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
+                    const IdentityRef& from, Cause cause) {
+  const Row& row = table_[member];
+  if (row.suspicion != no_slot && incarnation == row.incarnation) {
+    const bool confirmed = suspicions_.confirm(row.suspicion, from, now);
+    if (confirmed) note(now, Fact::Id::confirmed, member, from->name());
+    if (row.local) {
+      // Its timeout may have been set to start later.
+      if (cause == Cause::claim) {
+        suspicions_.change(row.suspicion, usual_course(now, member), now, now);
+      }
+      return share_suspicion(now, member, from);
+    }
+    if (!confirmed) return context_.reporter.count(Counter::claims_stale);
+    return spread_accusation(member, MemberState::suspect, from);
+  }
+  // A newer incarnation under accusation: it has answered the older one, only we did not hear it.
+  // So that suspicion was false, and its time must not count against the member: this one begins
+  // anew. But the answer may be old: if our own check has failed, that is worth the shortest
+  // timeout.
+  if (row.suspicion != no_slot) {
+    const Suspicions::Outcome before = suspicions_.outcome(row.suspicion);
+    lift_suspicion(now, member);
+    begin_suspicion(now, member, incarnation, from, now);
+    if (before.checked) suspicions_.carry_over(row.suspicion, before.deadline);
+    return share_suspicion(now, member, from);
+  }
+  if (!overrides({MemberState::suspect, incarnation}, row.belief())) {
+    return context_.reporter.count(Counter::claims_stale);
+  }
+  if (member == context_.self) return refute(now, incarnation, from->name());
+
+  begin_suspicion(now, member, incarnation, from, now);
+  share_suspicion(now, member, from);
+  report_suspect(now, member, from, cause);
+}
+
+Suspicions::Course Claims::usual_course(TimePoint now, MemberIndex member) const {
+  const Duration low = context_.history.damped(
+      now, table_[member].identity->name(),
+      context_.config.suspicious_timeout.value_or(suspicion_low(
+          context_.config.suspicion_multiplier, table_.size(), context_.config.probing_interval)));
+  const bool calls = context_.config.last_calls || context_.config.verification;
+  return {.low = low,
+          .high = low * context_.config.suspicion_max_multiplier,
+          .wanted = confirmations_wanted(context_.config.suspicion_multiplier, table_.size()),
+          .first_call = low - std::min(low / 2, 4 * context_.config.ack_timeout),
+          .call_gap = calls ? context_.config.ack_timeout : Duration{0},
+          .late_gap = context_.config.probing_interval};
+}
+
+void Claims::begin_suspicion(TimePoint now, MemberIndex member, Incarnation incarnation,
+                             const IdentityRef& from, TimePoint start) {
+  table_.set_incarnation(member, incarnation);
+  table_.set_state(member, MemberState::suspect, now);
+  table_.row(member).suspicion = suspicions_.begin(member, from, usual_course(now, member), start);
+}
+
+void Claims::share_suspicion(TimePoint now, MemberIndex member, const IdentityRef& from) {
+  table_.set_local(member, false);
+  remember(now, member, from);
+  spread_accusation(member, MemberState::suspect, from);
+}
+
+void Claims::report_suspect(TimePoint now, MemberIndex member, const IdentityRef& from,
+                            Cause cause) {
+  context_.reporter.count(Counter::claims_suspect);
+  note(now, Fact::Id::suspected, member, from->name());
+  note_state(member, from->name(), {cause});
+  tell(Event::Kind::suspect, member, from, {cause});
+}
+
+void Claims::report_alive_again(TimePoint now, MemberIndex member) {
+  context_.losses.on_sign(now);
+  note(now, Fact::Id::alive_again, member);
+  tell(Event::Kind::alive, member);
+}
+
+// Without gossip only what begins with us is ours to tell.
+void Claims::spread_accusation(MemberIndex member, MemberState state, const IdentityRef& from) {
+  const bool ours = from->name() == self()->name();
+  if (context_.config.level == Level::basic && !ours) return;
+  // Few find out themselves that somebody is dead. With one packet to five each, one in 150 would
+  // hear nothing of it.
+  dissemination_.hurry(state == MemberState::suspect ? 1 : 3);
+  dissemination_.tell_accusation(member, state, from);
+}
+
+void Claims::lift_suspicion(TimePoint now, MemberIndex member) {
+  std::uint32_t& slot = table_.row(member).suspicion;
+  if (slot == no_slot) return;
+  suspicions_.lift(slot);
+  slot = no_slot;
+  if (is_silent(now, member)) note_end_of_silence(now, member);
+}
+
+void Claims::on_deadline(TimePoint now) {
+  if (arrive_at_ <= now) arrive();
+  believe_deferred_deaths(now);
+  expire_suspicions(now);
+  while (const auto back = returns_.poll(now)) {
+    const Identity& who = *back->who;
+    const Versions& v = who.versions();
+    const std::array<std::uint8_t, limits::versions_bytes> versions{
+        v.protocol_min, v.protocol_max, v.protocol_current,
+        v.delegate_min, v.delegate_max, v.delegate_current};
+    on_alive(now, who.endpoint(),
+             {.incarnation = back->incarnation,
+              .node = who.name(),
+              .address = who.address(),
+              .port = who.endpoint().port,
+              .metadata = who.metadata(),
+              .versions = who.knows_versions() ? Bytes{versions} : Bytes{}});
+  }
+}
+
+// --- It failed, or left
+
+void Claims::on_dead(TimePoint now, const wire::Dead& claim, bool stale) {
+  const bool goodbye = claim.from == claim.node;
+  if (goodbye && !beyond_accusing(claim.incarnation)) recall(now, claim.node, claim.incarnation);
+  if (const auto member = accused(now, claim.node, claim.from, claim.incarnation)) {
+    if (goodbye && table_[*member].state == MemberState::dead) {
+      return let_rest(now, *member, claim.incarnation);
+    }
+    if (!goodbye && context_.history.is_echo(now, claim.node, claim.incarnation)) {
+      return accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim);
+    }
+    if (!goodbye && !stale && defers_death(now, *member, claim)) return;
+    believe_death(now, *member, claim.incarnation, accuser(claim.from),
+                  {.cause = goodbye ? Cause::goodbye : Cause::claim, .local = stale && !goodbye});
+  }
+}
+
+void Claims::believe_death(TimePoint now, MemberIndex member, Incarnation incarnation,
+                           const IdentityRef& from, Reason reason) {
+  if (const std::uint32_t slot = table_[member].suspicion; slot != no_slot) {
+    Suspicions::Outcome before = suspicions_.outcome(slot);
+    reason.accuser = std::move(before.accuser);
+    reason.confirmations = before.confirmations;
+  }
+  mark_dead(now, member, incarnation, from, reason, 0);
+}
+
+bool Claims::remove(TimePoint now, std::string_view name) {
+  constexpr Incarnation any{std::numeric_limits<std::uint32_t>::max()};
+  recall(now, name, any);
+  const auto member = table_.find(name);
+  if (!member || *member == context_.self) return false;
+  const IdentityRef from = table_[*member].identity;
+  const Incarnation incarnation = table_[*member].incarnation;
+  if (table_[*member].state == MemberState::dead) {
+    let_rest(now, *member, incarnation);
+  } else {
+    mark_dead(now, *member, incarnation, from, {Cause::removal}, 0);
+  }
+  if (context_.config.level == Level::basic) {  // it begins with us, whatever the claim says
+    dissemination_.tell_accusation(*member, MemberState::left, from);
+  }
+  return true;
+}
+
+// Whom we have forgotten, but still look for, is dead again: so that we can tell of it.
+void Claims::recall(TimePoint now, std::string_view name, Incarnation incarnation) {
+  if (table_.find(name) || table_.size() >= context_.config.members_max) return;
+  const Reconnect::Lost* lost = reconnect_.find(name);
+  if (lost == nullptr || lost->incarnation > incarnation) return;
+  table_.add(lost->who, {MemberState::dead, lost->incarnation}, now);
+}
+
+// One of the dead is said to have left: somebody has removed it, or it did say goodbye. So nobody
+// has to look for it, and whoever learns that passes it on once. memberlist keeps it as dead.
+void Claims::let_rest(TimePoint now, MemberIndex member, Incarnation incarnation) {
+  const IdentityRef from = table_[member].identity;
+  reconnect_.on_found(*from);
+  table_.set_incarnation(member, incarnation);
+  table_.set_state(member, MemberState::left, now);
+  note_state(member, {}, {Cause::removal});
+  remember(now, member, from);
+  context_.reporter.count(Counter::claims_dead);
+  spread_accusation(member, MemberState::left, from);
+}
+
+void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnation,
+                       const IdentityRef& given, const Reason& reason, OperationId operation) {
+  const IdentityRef from = given;  // may live in what changes below
+  const Row& row = table_[member];
+  const bool said_so = from->name() == row.identity->name();
+  const MemberState gone = said_so ? MemberState::left : MemberState::dead;
+  if (!overrides({gone, incarnation}, row.belief())) {
+    context_.reporter.count(Counter::claims_stale);
+    return context_.done(operation);
+  }
+  if (member == context_.self && !context_.leaving) {
+    if (context_.config.on_own_death == OwnDeath::leave) return give_up(now, from->name());
+    return refute(now, incarnation, from->name());
+  }
+
+  // Refused to all it would have been accused for less.
+  const TimePoint suspected_at = row.changed;
+  const bool was_silent = is_silent(now, member);
+  lift_suspicion(now, member);
+  table_.set_incarnation(member, incarnation);
+  table_.set_state(member, gone, now);
+  remember(now, member, from);
+  if (member == context_.self) {
+    dissemination_.tell_farewell(member, operation, from);
+  } else {
+    if (!said_so) {
+      reconnect_.on_lost(now, row.identity, incarnation);
+      // Without a witness the link that flapped may be our own, unless there is no other.
+      const bool flapped = was_silent && (!reason.local || table_.size() == 2);
+      if (flapped && context_.config.flap_damping) {
+        context_.history.add_flap(now, row.identity, suspected_at);
+      }
+    }
+    context_.history.on_death(row.identity->name());
+    table_.set_local(member, reason.local);
+    if (!reason.local) spread_accusation(member, gone, from);
+  }
+  context_.reporter.count(Counter::claims_dead);
+  context_.reporter.count(Counter::leaves);
+  note(now, said_so ? Fact::Id::member_left : Fact::Id::died, member, from->name());
+  note_state(member, from->name(), reason);
+  tell(said_so ? Event::Kind::leave : Event::Kind::dead, member, from, reason);
+}
+
+void Claims::leave(TimePoint now, OperationId operation, std::string_view by) {
+  context_.leaving = true;
+  if (is_gone(table_[context_.self].state)) {
+    // Said already: the same outcome as the first time, once it is out.
+    if (!dissemination_.wait_for(context_.self, operation)) context_.done(operation);
+    return;
+  }
+  mark_dead(now, context_.self, table_[context_.self].incarnation,
+            by.empty() ? self() : accuser(by), {by.empty() ? Cause::goodbye : Cause::claim},
+            operation);
+}
+
+// The others have given us up, and we are told to take that for granted.
+void Claims::give_up(TimePoint now, std::string_view accuser) {
+  context_.reporter.tell(now, Fact::Level::warning, Fact::Id::gave_up, {{"by", accuser}});
+  leave(now, 0);
+}
+
+// --- What the application and the log hear
+
+void Claims::note(TimePoint now, Fact::Id id, MemberIndex member, std::string_view by) {
+  context_.reporter.tell(now, Fact::Level::info, id,
+                         {{"member", table_[member].identity->name()}, {"by", by}});
+}
+
+void Claims::note_state(MemberIndex member, std::string_view by, const Reason& reason) {
+  if (!context_.reporter.wants(Fact::Level::debug)) return;
+  const Row& row = table_[member];
+  context_.reporter.tell(row.changed, Fact::Level::debug, Fact::Id::state_changed,
+                         {{"member", row.identity->name()},
+                          {"state", static_cast<std::uint64_t>(row.state)},
+                          {"by", by},
+                          {"cause", static_cast<std::uint64_t>(reason.cause)},
+                          {"confirmations", std::uint64_t{reason.confirmations}},
+                          {"evidence", static_cast<std::uint64_t>(reason.evidence)}});
+}
+
+void Claims::tell(Event::Kind kind, MemberIndex member, const IdentityRef& by,
+                  const Reason& reason) {
+  Event event;
+  event.kind = kind;
+  event.who = table_[member].identity;
+  event.other = by;
+  event.incarnation = table_[member].incarnation;
+  event.cause = reason.cause;
+  event.accuser = reason.accuser;
+  event.confirmations = reason.confirmations;
+  event.evidence = reason.evidence;
+  event.state = table_[member].state;
+  context_.events.push(std::move(event));
+}
+
+void Claims::refuse(TimePoint now, Counter counter, std::string_view member,
+                    std::string_view reason) {
+  context_.reporter.count(counter);
+  context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::claim_refused,
+                                 {{"member", member}, {"reason", reason}});
+}
+
+}  // namespace gossipod::swim

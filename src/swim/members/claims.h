@@ -1,0 +1,225 @@
+// Claims: every claim about every member goes through here, from gossip, push-pull, our own probes
+// or ourselves; this is the only place where beliefs change. The rule itself is merge_rule.h; here
+// are its exceptions (ourselves, other addresses) and its consequences: what is told on, which
+// suspicion begins or ends, what the application hears. claims.cc has the claims about members,
+// refutation.cc our answers to those about ourselves, moving.cc what we say when our address
+// changes, detector/verdicts.cc what our own failure detector claims.
+//
+// SWIM 4.2; memberlist-compatible but for the quirks named in docs/moving_from_memberlist.md.
+#pragma once
+
+#include <gossipod/swim/types.h>
+#include <gossipod/wire/message.h>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "swim/context.h"
+#include "swim/detector/deferred_deaths.h"
+#include "swim/detector/suspicions.h"
+#include "swim/gossip/dissemination.h"
+#include "swim/members/admissions.h"
+#include "swim/members/member_table.h"
+#include "swim/members/moves.h"
+#include "swim/members/returns.h"
+#include "swim/sync/recent_changes.h"
+#include "swim/sync/reconnect.h"
+
+namespace gossipod::swim {
+
+// Why a member is suspected or gone: for the application, not for the rule.
+struct Reason {
+  Cause cause = Cause::unknown;
+  IdentityRef accuser{};
+  std::uint32_t confirmations = 0;
+  Evidence evidence = Evidence::none;
+  bool local = false;  // others are not told
+};
+
+// What our own probes found out about a member that does not answer.
+struct Finding {
+  TimePoint suspect_at;    // the ordinary suspicion timeout counts from then
+  bool local = false;      // the fault may be ours, so nobody is told
+  bool witnessed = false;  // a helper could not reach it either
+  bool checked = false;    // by all routes
+  // If others confirm, it is dead after this much silence. 0: the ordinary timeout only.
+  TimePoint silent_since{};
+  Duration tolerated{};
+};
+
+class Claims {
+ public:
+  Claims(Context& context, MemberTable& table, Suspicions& suspicions, Dissemination& dissemination,
+         Reconnect& reconnect, RecentChanges& changes)
+      : context_{context},
+        table_{table},
+        suspicions_{suspicions},
+        dissemination_{dissemination},
+        reconnect_{reconnect},
+        changes_{changes},
+        moves_{context.config.gossip_to_the_dead},
+        admissions_{context.config.members_per_source_max} {}
+
+  // We are, with this identity: the first claim of all, and a join for the application.
+  void begin(TimePoint now, IdentityRef self, Incarnation incarnation);
+
+  // What others claim. Validated here: nothing outside the limits gets in.
+  // `from`: the address it came from, which may tell of so many new members only.
+  void on_alive(TimePoint now, const Endpoint& from, const wire::Alive& claim);
+  void on_suspect(TimePoint now, const wire::Suspect& claim);
+  // The same from a table, which does not say who suspects: it begins a suspicion, in our name, but
+  // confirms none. One accuser would be many otherwise, by as many as compared tables.
+  void on_hearsay(TimePoint now, const wire::Suspect& claim);
+  // `stale`: it waited for us during a long stall. It is believed, but not passed on.
+  void on_dead(TimePoint now, const wire::Dead& claim, bool stale = false);
+
+  // What we claim.
+  void suspect(TimePoint now, MemberIndex member, const Finding& finding);
+  // Ends a suspicion of ours early. Without a witness others are not told.
+  void bury(TimePoint now, MemberIndex member, Evidence evidence, bool witnessed);
+  // A goodbye; or, if somebody else is named who says so, that we are dead.
+  void leave(TimePoint now, OperationId operation, std::string_view by = {});
+  void announce(TimePoint now, IdentityRef self, OperationId operation);  // our new identity
+  // As if it had left. False: nobody of that name is known, nor looked for.
+  [[nodiscard]] bool remove(TimePoint now, std::string_view name);
+
+  // We are reached elsewhere from now on, as this identity says: a goodbye, and when we
+  // said_goodbye(), a while in which others pass it on; these operations wait for what follows.
+  void move(TimePoint now, IdentityRef identity, OperationId operation);
+  [[nodiscard]] bool said_goodbye() const;
+  void let_it_spread(TimePoint now, std::vector<OperationId>& operations);
+  // Who we were before we moved last, and our number then.
+  struct Former {
+    IdentityRef who;
+    Incarnation number;
+  };
+  [[nodiscard]] const std::optional<Former>& former() const { return former_; }
+
+  // It answered a ping of ours. If it is suspected, that is no contradiction, but nothing that the
+  // dead do either: its suspicion begins anew, or ends if nobody else knows of it.
+  void answered(TimePoint now, MemberIndex member);
+  [[nodiscard]] std::optional<Suspicions::Call> poll_call(TimePoint now) {
+    return suspicions_.poll_call(now);
+  }
+
+  // A member whose death we have deferred, and that is to be told of it.
+  [[nodiscard]] std::optional<DeferredDeaths::Death> take_deferred_death() {
+    return deferred_.poll_unchallenged();
+  }
+
+  // Suspicions that are over become deaths; the dead may return elsewhere.
+  void on_deadline(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const {
+    return std::min({suspicions_.next_deadline(), deferred_.next_deadline(),
+                     returns_.next_deadline(), arrive_at_});
+  }
+  // The process was stopped for that long: nobody is accused for it.
+  void excuse(TimePoint now, Duration lateness) {
+    suspicions_.delay(lateness, now, context_.config.ack_timeout / 2);
+  }
+
+  // While this is on, new members are not told on: whoever could want to hear of them has heard, or
+  // asks for himself.
+  void keep_to_ourselves(bool on) { to_ourselves_ = on; }
+  // Nor are those that we have begun to tell of.
+  void forget_newcomers();
+
+  // Tells of a live member as if it were news.
+  void remind(MemberIndex member);
+
+  // How many members were learned of so far; those that came back included.
+  [[nodiscard]] std::uint64_t learned() const { return learned_; }
+  [[nodiscard]] const IdentityRef& self() const { return table_[context_.self].identity; }
+
+ private:
+  // --- It lives
+  void adopt(TimePoint now, MemberIndex member, IdentityRef identity, Incarnation incarnation);
+  [[nodiscard]] std::optional<Counter> no_room(TimePoint now, const Endpoint& from,
+                                               const IdentityFields& fields);
+  [[nodiscard]] std::optional<Counter> no_room_to_grow(TimePoint now, const Endpoint& from,
+                                                       const Row& row,
+                                                       const IdentityFields& fields);
+  [[nodiscard]] bool allowed(const wire::Alive& claim) const;
+  // The name is claimed at another address than we know. If it may not move, that is all.
+  [[nodiscard]] bool may_move(TimePoint now, MemberIndex known, const wire::Alive& claim,
+                              const IdentityFields& fields);
+
+  // --- It may have failed
+  [[nodiscard]] std::optional<MemberIndex> accused(TimePoint now, std::string_view node,
+                                                   std::string_view from, Incarnation incarnation);
+  [[nodiscard]] IdentityRef accuser(std::string_view name) const;
+  void accuse(TimePoint now, MemberIndex member, Incarnation incarnation, const IdentityRef& from,
+              Cause cause);
+  void begin_suspicion(TimePoint now, MemberIndex member, Incarnation incarnation,
+                       const IdentityRef& from, TimePoint start);
+  void share_suspicion(TimePoint now, MemberIndex member, const IdentityRef& from);
+  void report_suspect(TimePoint now, MemberIndex member, const IdentityRef& from, Cause cause);
+  void report_alive_again(TimePoint now, MemberIndex member);
+  [[nodiscard]] Suspicions::Course usual_course(TimePoint now, MemberIndex member) const;
+  void confirm(TimePoint now, MemberIndex member, const Finding& finding);
+  [[nodiscard]] bool defers_death(TimePoint now, MemberIndex member, const wire::Dead& claim);
+  [[nodiscard]] bool is_silent(TimePoint now, MemberIndex member) const;
+  void note_end_of_silence(TimePoint now, MemberIndex member);
+  [[nodiscard]] bool others_were_silent(TimePoint now, MemberIndex except) const;
+  void update_history(TimePoint now, MemberIndex member, bool unknown);
+  void believe_deferred_deaths(TimePoint now);
+  void expire_suspicions(TimePoint now);
+  void lift_suspicion(TimePoint now, MemberIndex member);
+  void spread_accusation(MemberIndex member, MemberState state, const IdentityRef& from);
+
+  // --- It failed, or left
+  void mark_dead(TimePoint now, MemberIndex member, Incarnation incarnation,
+                 const IdentityRef& from, const Reason& reason, OperationId operation);
+  void believe_death(TimePoint now, MemberIndex member, Incarnation incarnation,
+                     const IdentityRef& from, Reason reason);
+  void give_up(TimePoint now, std::string_view accuser);
+  void recall(TimePoint now, std::string_view name, Incarnation incarnation);
+  void let_rest(TimePoint now, MemberIndex member, Incarnation incarnation);
+
+  // --- Refutation: it was about ourselves
+  void refute(TimePoint now, Incarnation accused, std::string_view by);
+  void refute_again(TimePoint now);
+  void on_alive_self(TimePoint now, const wire::Alive& claim);
+  void keep_our_name(TimePoint now, Incarnation claimed);
+  void speak_up(OperationId operation = 0);  // that we live; not into our own goodbye
+  void arrive();
+  [[nodiscard]] bool is_our_past(const Endpoint& at, Incarnation claimed) const;
+
+  void remember(TimePoint now, MemberIndex member, const IdentityRef& accuser = {}) {
+    changes_.add(now, member, table_.digest(), accuser);
+  }
+
+  // --- What the application and the log hear
+  void note(TimePoint now, Fact::Id id, MemberIndex member, std::string_view by = {});
+  void note_state(MemberIndex member, std::string_view by = {}, const Reason& reason = {});
+  void tell(Event::Kind kind, MemberIndex member, const IdentityRef& by = {},
+            const Reason& reason = {});
+  void refuse(TimePoint now, Counter counter, std::string_view member, std::string_view reason);
+
+  Context& context_;
+  MemberTable& table_;
+  Suspicions& suspicions_;
+  Dissemination& dissemination_;
+  Reconnect& reconnect_;
+  RecentChanges& changes_;
+  Moves moves_;
+  Returns returns_;
+  Admissions admissions_;
+  DeferredDeaths deferred_;
+  struct Silence {
+    MemberIndex member;
+    TimePoint ended = TimePoint::min();
+  };
+  std::array<Silence, 2> last_silent_{};  // two different members, the latest first
+  std::uint64_t learned_ = 0;
+  bool to_ourselves_ = false;
+  TimePoint answered_at_{};  // when we last contradicted an accusation
+  std::optional<Former> former_;
+  TimePoint arrive_at_ = never;  // and then that we live
+  std::vector<OperationId> arriving_;
+};
+
+}  // namespace gossipod::swim

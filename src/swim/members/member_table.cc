@@ -1,0 +1,216 @@
+#include "swim/members/member_table.h"
+
+#include <gossipod/assert.h>
+
+#include <algorithm>
+#include <array>
+
+#include "swim/sync/digest.h"
+
+namespace gossipod::swim {
+namespace {
+constexpr std::size_t page_rows = 64;
+
+std::uint32_t part_of_digest(const Row& row) {
+  const bool counts = row.identity && !is_gone(row.state);
+  return counts ? digest_part(row.identity->name(), row.incarnation) : 0;
+}
+}  // namespace
+
+std::optional<MemberIndex> MemberTable::find(std::string_view name) const {
+  const std::uint32_t row = by_name_.find(
+      pool_.hash(name), [&](std::uint32_t at) { return rows_[at].identity->name() == name; });
+  return row == no_slot ? std::nullopt : std::optional{MemberIndex{row}};
+}
+
+std::optional<MemberIndex> MemberTable::find(const Endpoint& endpoint) const {
+  const std::uint32_t row = by_endpoint_.find(hash_of(endpoint), [&](std::uint32_t at) {
+    return rows_[at].identity->endpoint() == endpoint;
+  });
+  return row == no_slot ? std::nullopt : std::optional{MemberIndex{row}};
+}
+
+void MemberTable::expect(std::span<const std::string_view> names) const {
+  constexpr std::size_t in_cache_anyway = 512;  // members; found by measuring
+  if (rows_.size() < in_cache_anyway) return;
+  GOSSIPOD_ASSERT(names.size() <= expected_max);
+  std::array<std::uint32_t, expected_max> hashes;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    hashes[i] = pool_.hash(names[i]);
+    by_name_.expect(hashes[i]);
+  }
+  std::array<std::uint32_t, expected_max> rows;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    rows[i] = by_name_.likely(hashes[i]);
+    if (rows[i] != no_slot) __builtin_prefetch(&rows_[rows[i]]);
+  }
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    if (rows[i] == no_slot) continue;
+    const auto* identity = reinterpret_cast<const char*>(rows_[rows[i]].identity.get());
+    __builtin_prefetch(identity);
+    __builtin_prefetch(identity + 64);
+  }
+}
+
+MemberIndex MemberTable::add(IdentityRef identity, Belief belief, TimePoint now) {
+  std::uint32_t place = free_;
+  if (place != Row::no_place) {
+    free_ = rows_[place].order_at;
+  } else {
+    place = static_cast<std::uint32_t>(rows_.size());
+    // By an eighth, not by as much again: rows are most of what a node takes.
+    const std::size_t size = rows_.size();
+    if (size == rows_.capacity()) rows_.reserve(size + std::max<std::size_t>(size / 8, 8));
+    rows_.emplace_back();
+  }
+  const MemberIndex index{place};
+  by_name_.add(identity->name_hash(), place,
+               [this](std::uint32_t at) { return rows_[at].identity->name_hash(); });
+  Row& row = rows_[place];
+  row = Row{.identity = std::move(identity),
+            .changed = now,
+            .incarnation = belief.incarnation,
+            .state = belief.state};
+  row.set_order_at(order_.size());
+  order_.push_back(index);
+  if (order_.size() > 1) {
+    const std::uint32_t at = rng_.below(static_cast<std::uint32_t>(order_.size() - 1));
+    std::swap(order_[at], order_.back());
+    rows_[order_[at].value()].set_order_at(at);
+    rows_[order_.back().value()].set_order_at(order_.size() - 1);
+  }
+  ++counts_[static_cast<std::size_t>(belief.state)];
+  if (!is_gone(belief.state)) {
+    index_endpoint(index);
+    ++passages_;
+  }
+  digest_ += part_of_digest(row);
+  touch(index);
+  return index;
+}
+
+void MemberTable::remove(MemberIndex index) {
+  Row& row = rows_[index.value()];
+  GOSSIPOD_ASSERT(row.identity && row.suspicion == no_slot && row.told == no_slot);
+  digest_ -= part_of_digest(row);
+  by_name_.remove(row.identity->name_hash(), index.value(),
+                  [this](std::uint32_t at) { return rows_[at].identity->name_hash(); });
+  forget_endpoint(index);
+  --counts_[static_cast<std::size_t>(row.state)];
+  if (!is_gone(row.state)) ++passages_;
+  // Fill the gap so that nobody is skipped or probed twice in this round: from the end if the gap
+  // lies ahead of the cursor, else by way of the last one that was probed.
+  std::uint32_t gap = row.order_at;
+  const auto fill = [&](std::size_t from) {
+    if (from == gap) return;  // whoever stands there has been moved already, or is the one to go
+    order_[gap] = order_[from];
+    rows_[order_[gap].value()].set_order_at(gap);
+    gap = static_cast<std::uint32_t>(from);
+  };
+  if (gap < cursor_) fill(--cursor_);
+  fill(order_.size() - 1);
+  order_.pop_back();
+  row = Row{};
+  row.set_order_at(free_);
+  free_ = index.value();
+  touch(index);
+}
+
+void MemberTable::set_identity(MemberIndex index, IdentityRef identity) {
+  Row& row = rows_[index.value()];
+  const bool moved = row.identity->endpoint() != identity->endpoint();
+  if (moved) forget_endpoint(index);
+  row.identity = std::move(identity);
+  if (moved && !is_gone(row.state)) index_endpoint(index);
+  touch(index);
+}
+
+void MemberTable::set_incarnation(MemberIndex index, Incarnation incarnation) {
+  Row& row = rows_[index.value()];
+  digest_ -= part_of_digest(row);
+  row.incarnation = incarnation;
+  digest_ += part_of_digest(row);
+  touch(index);
+}
+
+void MemberTable::set_state(MemberIndex index, MemberState state, TimePoint now) {
+  Row& row = rows_[index.value()];
+  --counts_[static_cast<std::size_t>(row.state)];
+  ++counts_[static_cast<std::size_t>(state)];
+  if (is_gone(row.state) && !is_gone(state)) index_endpoint(index);
+  if (is_gone(row.state) != is_gone(state)) ++passages_;
+  digest_ -= part_of_digest(row);
+  row.state = state;
+  row.local = false;
+  digest_ += part_of_digest(row);
+  row.changed = now;
+  touch(index);
+}
+
+std::optional<MemberIndex> MemberTable::find_unmoved(const Identity& who) const {
+  const auto member = find(who.name());
+  return member && (*this)[*member].identity->endpoint() == who.endpoint() ? member : std::nullopt;
+}
+
+void MemberTable::set_local(MemberIndex index, bool local) {
+  Row& row = rows_[index.value()];
+  if (row.local == local) return;
+  row.local = local;
+  touch(index);
+}
+
+std::size_t MemberTable::bytes() const {
+  return rows_.capacity() * sizeof(Row) + by_name_.bytes() + by_endpoint_.bytes() +
+         order_.capacity() * sizeof(MemberIndex) + draw_.capacity() * sizeof(MemberIndex);
+}
+
+std::optional<MemberIndex> MemberTable::next_in_order() {
+  if (cursor_ < order_.size()) return order_[cursor_++];
+  cursor_ = 0;
+  rng_.shuffle(std::span{order_});
+  for (std::uint32_t at = 0; at < order_.size(); ++at) rows_[order_[at].value()].set_order_at(at);
+  return std::nullopt;
+}
+
+std::optional<std::size_t> MemberTable::poll_changed_page() {
+  if (changed_pages_.empty()) return std::nullopt;
+  const std::size_t page = changed_pages_.back();
+  changed_pages_.pop_back();
+  page_changed_[page] = false;
+  return page;
+}
+
+void MemberTable::touch(MemberIndex index) {
+  ++epoch_;
+  const std::size_t page = index.value() / page_rows;
+  if (page >= page_changed_.size()) page_changed_.resize(page + 1);
+  if (page_changed_[page]) return;
+  page_changed_[page] = true;
+  changed_pages_.push_back(static_cast<std::uint32_t>(page));
+}
+
+std::uint32_t MemberTable::hash_of(const Endpoint& endpoint) const {
+  static_assert(sizeof(Endpoint) == sizeof(endpoint.ip) + sizeof(endpoint.port));
+  return pool_.hash({reinterpret_cast<const char*>(&endpoint), sizeof(endpoint)});
+}
+
+// Each endpoint is in the index once, however many claim to be there: so it stays quick.
+void MemberTable::index_endpoint(MemberIndex index) {
+  const Endpoint& endpoint = rows_[index.value()].identity->endpoint();
+  if (const auto before = find(endpoint)) {
+    if (*before == index) return;
+    forget_endpoint(*before);
+  }
+  by_endpoint_.add(hash_of(endpoint), index.value(),
+                   [this](std::uint32_t row) { return hash_of(rows_[row].identity->endpoint()); });
+}
+
+void MemberTable::forget_endpoint(MemberIndex index) {
+  const Endpoint& endpoint = rows_[index.value()].identity->endpoint();
+  if (find(endpoint) != index) return;
+  by_endpoint_.remove(hash_of(endpoint), index.value(), [this](std::uint32_t row) {
+    return hash_of(rows_[row].identity->endpoint());
+  });
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,160 @@
+// MemberTable: what is believed of each member, ourselves included.
+//
+// A member is a dense index; its row, its entries in the indexes by name and endpoint and its place
+// in the probe order take some 50 bytes. Who it says it is lives in the pool. Places of forgotten
+// members are used again. Nothing here decides anything: see Claims.
+#pragma once
+
+#include <gossipod/assert.h>
+#include <gossipod/endpoint.h>
+#include <gossipod/limits.h>
+#include <gossipod/member.h>
+#include <gossipod/numbers.h>
+#include <gossipod/swim/identity.h>
+#include <gossipod/time.h>
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "base/rng.h"
+#include "swim/members/merge_rule.h"
+#include "swim/members/row_index.h"
+
+namespace gossipod::swim {
+
+struct Row {
+  IdentityRef identity;  // none: a free place
+  TimePoint changed;     // when the state last changed
+  Incarnation incarnation;
+  std::uint32_t suspicion = no_slot;  // Suspicions' slot, while suspect
+  std::uint32_t told = no_slot;       // Dissemination's slot, while there is something to tell
+  static constexpr std::uint32_t place_bits = 26;
+  static constexpr std::uint32_t no_place = (1u << place_bits) - 1;
+  std::uint32_t order_at : place_bits = no_place;  // of a free place: the next free one
+  enum class Compares : std::uint8_t { unknown, no, yes };
+  Compares compares : 2 = Compares::unknown;  // its last ping or ack had a digest
+  MemberState state : 2 = MemberState::alive;
+  // Suspect or dead without a witness. Others are told the next milder state.
+  bool local : 1 = false;
+
+  [[nodiscard]] MemberState shared_state() const {
+    if (!local) return state;
+    return state == MemberState::dead ? MemberState::suspect : MemberState::alive;
+  }
+  [[nodiscard]] Belief belief() const { return {state, incarnation}; }
+  void set_order_at(std::size_t place) {
+    GOSSIPOD_ASSERT(place <= no_place);
+    order_at = static_cast<std::uint32_t>(place) & no_place;
+  }
+};
+static_assert(sizeof(Row) <= 32 && limits::members_max < Row::no_place);
+
+class MemberTable {
+ public:
+  MemberTable(IdentityPool& pool, Rng& rng) : pool_{pool}, rng_{rng} {}
+
+  [[nodiscard]] std::optional<MemberIndex> find(std::string_view name) const;
+  // Whose datagrams come from there, or who has to be told what is sent there.
+  [[nodiscard]] std::optional<MemberIndex> find(const Endpoint& endpoint) const;
+  // The member of that name, unless it has moved to another endpoint.
+  [[nodiscard]] std::optional<MemberIndex> find_unmoved(const Identity& who) const;
+  // These will be looked for: asks the memory for all of them together, or each would be waited for
+  // three times, one after another: its index entry, its row, its identity.
+  static constexpr std::size_t expected_max = 32;
+  void expect(std::span<const std::string_view> names) const;
+  [[nodiscard]] const Row& operator[](MemberIndex index) const { return rows_[index.value()]; }
+  // For the slots that the parts keep in a row; beliefs change through the functions below.
+  [[nodiscard]] Row& row(MemberIndex index) { return rows_[index.value()]; }
+
+  // A new member, placed at random in the probe order so that it is probed within this round or the
+  // next (SWIM 4.3).
+  MemberIndex add(IdentityRef identity, Belief belief, TimePoint now);
+  void remove(MemberIndex index);
+  void set_identity(MemberIndex index, IdentityRef identity);  // of the same name
+  void set_incarnation(MemberIndex index, Incarnation incarnation);
+  void set_state(MemberIndex index, MemberState state, TimePoint now);  // and not local
+  void set_local(MemberIndex index, bool local);
+
+  // How many are known, ourselves and the dead included: N in all formulas.
+  [[nodiscard]] std::size_t size() const { return order_.size(); }
+  [[nodiscard]] std::size_t slots() const { return rows_.size(); }
+  [[nodiscard]] std::size_t count(MemberState state) const {
+    return counts_[static_cast<std::size_t>(state)];
+  }
+  // Alive or suspect, ourselves included.
+  [[nodiscard]] std::size_t live() const {
+    return count(MemberState::alive) + count(MemberState::suspect);
+  }
+  [[nodiscard]] std::size_t bytes() const;
+  // It has answered from its endpoint: if others claim to be there, it is found all the same.
+  void index_endpoint(MemberIndex index);
+  // What we believe of everybody: see digest.h.
+  [[nodiscard]] std::uint32_t digest() const { return digest_; }
+  // Grows with every change anybody could see.
+  [[nodiscard]] std::uint64_t epoch() const { return epoch_; }
+  // Grows only when somebody comes or goes.
+  [[nodiscard]] std::uint64_t passages() const { return passages_; }
+
+  // --- Probe order: random round robin
+  // The next in the order; nothing at the end of a round, which also starts the next one,
+  // reshuffled.
+  [[nodiscard]] std::optional<MemberIndex> next_in_order();
+  [[nodiscard]] const std::vector<MemberIndex>& order() const { return order_; }
+
+  // Up to `k` different members for which `wanted` holds, at random, into `out`. Exhaustive while
+  // the table is small, else drawn 3 N times at most; may be fewer. memberlist-compatible.
+  template <class Wanted>
+  void pick(std::size_t k, Wanted wanted, std::vector<MemberIndex>& out);
+
+  // Pages of 64 places that changed since this was asked last.
+  [[nodiscard]] std::optional<std::size_t> poll_changed_page();
+
+ private:
+  [[nodiscard]] std::uint32_t hash_of(const Endpoint& endpoint) const;
+  void forget_endpoint(MemberIndex index);
+  void touch(MemberIndex index);
+
+  IdentityPool& pool_;
+  Rng& rng_;
+  std::vector<Row> rows_;
+  RowIndex by_name_;
+  RowIndex by_endpoint_;  // who was heard of last at each
+  std::vector<MemberIndex> order_;
+  std::vector<std::uint32_t> changed_pages_;
+  std::vector<bool> page_changed_;
+  std::vector<MemberIndex> draw_;
+  std::array<std::size_t, 4> counts_{};
+  std::uint64_t epoch_ = 0;
+  std::uint64_t passages_ = 0;
+  std::uint32_t digest_ = 0;
+  std::size_t cursor_ = 0;
+  std::uint32_t free_ = Row::no_place;
+};
+
+template <class Wanted>
+void MemberTable::pick(std::size_t k, Wanted wanted, std::vector<MemberIndex>& out) {
+  out.clear();
+  const std::size_t n = order_.size();
+  if (n < 3 * k) {
+    draw_ = order_;
+    for (std::size_t left = n; left > 0 && out.size() < k; --left) {
+      const std::uint32_t at = rng_.below(static_cast<std::uint32_t>(left));
+      if (wanted(draw_[at])) out.push_back(draw_[at]);
+      draw_[at] = draw_[left - 1];
+    }
+    return;
+  }
+  for (std::size_t tries = 0; tries < 3 * n && out.size() < k; ++tries) {
+    const MemberIndex drawn = order_[rng_.below(static_cast<std::uint32_t>(n))];
+    bool taken = false;
+    for (const MemberIndex other : out) taken = taken || other == drawn;
+    if (!taken && wanted(drawn)) out.push_back(drawn);
+  }
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,81 @@
+#include "swim/sync/reconnect.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+#include <string>
+
+namespace gossipod::swim {
+
+void Reconnect::begin(TimePoint now) { wake(now); }
+
+TimePoint Reconnect::next_deadline() const { return lost_.empty() ? never : next_at_; }
+
+// With nothing to try the time of the next attempt goes by unnoticed; it must not be due in the
+// past.
+void Reconnect::wake(TimePoint now) {
+  const Duration span = context_.config.reconnect_interval;
+  if (span == Duration{0}) {
+    next_at_ = never;
+  } else if (next_at_ <= now || next_at_ - now > span + span / 20) {
+    next_at_ = now + context_.rng.below(span);
+  }
+}
+
+void Reconnect::on_lost(TimePoint now, const IdentityRef& who, Incarnation incarnation) {
+  wake(now);
+  on_found(*who);
+  if (lost_.size() >= limits::lost_members_max) {
+    // Somebody has to make room: anybody, so that no pattern of losses pushes out a whole side.
+    lost_[context_.rng.below(static_cast<std::uint32_t>(lost_.size()))] = std::move(lost_.back());
+    lost_.pop_back();
+    context_.reporter.count(Counter::lost_forgotten);
+  }
+  lost_.push_back({.who = who, .incarnation = incarnation, .since = now});
+}
+
+void Reconnect::on_found(const Identity& who) {
+  std::erase_if(lost_, [&](const Lost& lost) { return lost.who->name() == who.name(); });
+}
+
+const Reconnect::Lost* Reconnect::find(std::string_view name) const {
+  const auto found =
+      std::ranges::find_if(lost_, [&](const Lost& lost) { return lost.who->name() == name; });
+  return found == lost_.end() ? nullptr : &*found;
+}
+
+IdentityRef Reconnect::poll(TimePoint now) {
+  if (next_at_ > now) return {};
+  const Duration span = context_.config.reconnect_interval;
+  // A tenth of play, so that two sides of a split do not keep missing each other in step.
+  next_at_ = span == Duration{0} ? never : now + span - span / 20 + context_.rng.below(span / 10);
+  if (span == Duration{0} || context_.leaving) return {};
+  forget_old(now);
+  return choose();
+}
+
+const IdentityRef& Reconnect::next_in_turn() { return lost_[turn_++ % lost_.size()].who; }
+
+bool Reconnect::is_looking(TimePoint now) const {
+  return std::ranges::any_of(lost_, [&](const Lost& lost) {
+    return now - lost.since <= context_.config.reconnect_timeout;
+  });
+}
+
+IdentityRef Reconnect::choose() {
+  if (lost_.empty()) return {};
+  auto chosen = std::ranges::find(lost_, false, &Lost::tried);
+  if (chosen == lost_.end()) {
+    chosen = lost_.begin() + context_.rng.below(static_cast<std::uint32_t>(lost_.size()));
+  }
+  chosen->tried = true;
+  return chosen->who;
+}
+
+void Reconnect::forget_old(TimePoint now) {
+  std::erase_if(lost_, [&](const Lost& lost) {
+    return now - lost.since > context_.config.reconnect_timeout;
+  });
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,219 @@
+#include "swim/sync/stream_handler.h"
+
+#include <gossipod/assert.h>
+
+#include <string>
+
+#include "wire/codec.h"
+
+namespace gossipod::swim {
+
+template <class M>
+void StreamHandler::write(StreamId stream, const M& message) {
+  LargeBytes bytes(1024);  // pings and acks: two names at most
+  wire::Writer writer{bytes};
+  wire::encode(writer, message);
+  GOSSIPOD_ASSERT(writer.ok());
+  bytes.resize(writer.size());
+  exchanges_.write(stream, std::make_shared<const LargeBytes>(std::move(bytes)));
+}
+
+void StreamHandler::greet(TimePoint now, const IdentityRef& lost) {
+  exchanges_.ping(now + context_.config.stream_timeout, lost,
+                  SequenceNumber{static_cast<std::uint32_t>(context_.rng.next())},
+                  Exchange::Asks::greeting);
+}
+
+void StreamHandler::on_opened(StreamId stream) {
+  const Exchange* exchange = exchanges_.find(stream);
+  if (exchange == nullptr) return;
+  switch (exchange->kind) {
+    case Exchange::Kind::push_pull:
+      exchanges_.write(stream, push_pull_.question(*exchange));
+      break;
+    case Exchange::Kind::user:
+      exchanges_.write(stream, exchange->message);
+      exchanges_.finish(stream);
+      break;
+    case Exchange::Kind::ping: {
+      const Identity& self = *table_[context_.self].identity;
+      if (exchange->asks == Exchange::Asks::probe) probes_.on_stream_opened(exchange->sequence);
+      const bool keep = exchange->asks == Exchange::Asks::bond;
+      write(stream, wire::Ping{.sequence = exchange->sequence,
+                               .node = exchange->peer->name(),
+                               .source_address = self.address(),
+                               .source_port = self.endpoint().port,
+                               .source_node = self.name(),
+                               .keep = keep ? std::uint8_t{1} : std::uint8_t{0}});
+      break;
+    }
+  }
+}
+
+void StreamHandler::on_message(TimePoint now, StreamId stream, const Endpoint& from,
+                               const wire::StreamMessage& message) {
+  if (stream.incoming()) return on_request(now, stream, from, message);
+  if (const Exchange* exchange = exchanges_.find(stream)) on_reply(now, *exchange, from, message);
+}
+
+void StreamHandler::on_request(TimePoint now, StreamId stream, const Endpoint& from,
+                               const wire::StreamMessage& message) {
+  if (const auto* remote = std::get_if<wire::PushPull>(&message)) {
+    // Our answer is what we knew before; a refusal of ours does not show on the wire. But when
+    // others are about to ask as well, all of them get the same answer, later: with each other in
+    // it, and encoded once.
+    if (unheard_ == 0 && owed_.empty()) {
+      answer(stream, remote->join());
+    } else {
+      owe(now, stream, remote->join());
+    }
+    if (const auto error = push_pull_.merge(now, from, *remote)) {
+      context_.reporter.count(Counter::push_pulls_failed);
+      context_.reporter.tell_limited(
+          now, Fact::Level::warning, Fact::Id::push_pull_failed,
+          {{"peer", to_string(from)}, {"reason", std::string_view{error->detail}}});
+    }
+    return;
+  }
+  if (const auto* ping = std::get_if<wire::Ping>(&message)) {
+    if (ping->node.empty() || ping->node == table_[context_.self].identity->name()) {
+      const bool keeps = ping->keep != 0 && bonds_.accept(stream, from, ping->source_node);
+      write(stream, wire::Ack{.sequence = ping->sequence,
+                              .payload = {},
+                              .keep = keeps ? std::uint8_t{1} : std::uint8_t{0}});
+      if (keeps) return exchanges_.keep(stream);
+    } else {
+      context_.reporter.count(Counter::stream_drop_wrong_node);
+    }
+  } else if (const auto* user = std::get_if<wire::User>(&message)) {
+    // Unlike in a packet, nothing is not a message here.
+    if (!user->payload.empty()) user_messages_.deliver(now, from, user->payload, true);
+  } else {
+    context_.reporter.count(Counter::stream_drop_type);
+  }
+  exchanges_.finish(stream);
+}
+
+void StreamHandler::answer(StreamId stream, bool join) {
+  exchanges_.write(stream, push_pull_.state(join));
+  exchanges_.finish(stream);
+}
+
+void StreamHandler::owe(TimePoint now, StreamId stream, bool join) {
+  if (owed_.empty()) answer_at_ = now + answer_longest;
+  owed_.push_back({stream, join});
+}
+
+void StreamHandler::answer_owed() {
+  for (const Owed& owed : owed_) answer(owed.stream, owed.join);
+  owed_.clear();
+  answer_at_ = never;
+}
+
+void StreamHandler::on_reply(TimePoint now, const Exchange& exchange, const Endpoint& from,
+                             const wire::StreamMessage& message) {
+  const auto* remote = std::get_if<wire::PushPull>(&message);
+  const auto doubt = remote != nullptr ? push_pull_.doubt(now, exchange, *remote) : std::nullopt;
+  // Where we are no member, we are not to know the others either.
+  std::optional<Error> error;
+  if (!doubt || doubt->merge) error = take_reply(now, exchange, from, message);
+  if (!error && exchange.kind == Exchange::Kind::ping && exchange.asks == Exchange::Asks::bond &&
+      std::get<wire::Ack>(message).keep != 0) {
+    exchanges_.keep(exchange.stream);
+    return bonds_.on_kept(now, exchange.stream);
+  }
+  exchanges_.finish(exchange.stream);
+  if (doubt && !error) return end(now, exchange, &doubt->why, doubt->passing);
+  const bool greeted = exchange.asks == Exchange::Asks::greeting && !error;
+  const IdentityRef met = greeted ? exchange.peer : IdentityRef{};
+  end(now, exchange, error ? &*error : nullptr);
+  if (met) push_pull_.dial(now, 0, {met->endpoint(), met->name()}, true);
+}
+
+std::optional<Error> StreamHandler::take_reply(TimePoint now, const Exchange& exchange,
+                                               const Endpoint& from,
+                                               const wire::StreamMessage& message) {
+  if (const auto* refusal = std::get_if<wire::ErrorReply>(&message)) {
+    return Error{Errc::remote, {}, "the peer refused: " + std::string{refusal->text}};
+  }
+  if (exchange.kind == Exchange::Kind::push_pull) {
+    if (const auto* remote = std::get_if<wire::PushPull>(&message)) {
+      return push_pull_.merge(now, from, *remote, &exchange);
+    }
+  }
+  if (exchange.kind == Exchange::Kind::ping) {
+    const auto* ack = std::get_if<wire::Ack>(&message);
+    if (ack != nullptr && ack->sequence == exchange.sequence) return std::nullopt;
+  }
+  return Error{Errc::protocol, {}, "the peer answered something else"};
+}
+
+void StreamHandler::on_refused(StreamId stream) {
+  if (Exchange* const exchange = exchanges_.find(stream)) exchange->refused = true;
+}
+
+void StreamHandler::on_answered(TimePoint now, const Exchange& ping) {
+  switch (ping.asks) {
+    case Exchange::Asks::probe:
+      return probes_.on_stream_ack(now, ping.sequence);
+    case Exchange::Asks::relay:
+      responder_.on_ack(now, ping.sequence);
+      return;
+    case Exchange::Asks::bond:
+      return bonds_.on_end(now, ping, nullptr);
+    case Exchange::Asks::greeting:
+      return;
+  }
+}
+
+void StreamHandler::on_unanswered(TimePoint now, const Exchange& ping, const Error& why) {
+  if (ping.asks == Exchange::Asks::bond) return bonds_.on_end(now, ping, &why);
+  if (!ping.refused) return;
+  if (ping.asks == Exchange::Asks::probe) probes_.on_stream_refused(now, ping.sequence);
+  if (ping.asks == Exchange::Asks::relay) responder_.on_stream_refused(now, ping.sequence);
+}
+
+void StreamHandler::on_closed(TimePoint now, StreamId stream, const Error* why) {
+  if (stream.incoming()) return bonds_.on_accepted_end(now, stream, why);
+  Exchange* const exchange = exchanges_.find(stream);
+  if (exchange == nullptr) return;
+  exchange->closed_by_peer = why == nullptr;
+  if (why == nullptr && exchange->kind != Exchange::Kind::user) {
+    const Error early{Errc::connection_failed, {}, "the peer hung up without an answer"};
+    return end(now, *exchange, &early);
+  }
+  end(now, *exchange, why);
+}
+
+void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* why, bool passing) {
+  if (why != nullptr && (passing || why->code == Errc::busy) &&
+      push_pull_.ask_later(now, exchange)) {
+    context_.delayed(exchange.operation, *why);
+    return exchanges_.end(now, exchange.stream);
+  }
+  const bool is_ping = exchange.kind == Exchange::Kind::ping;
+  const bool compares = exchange.kind == Exchange::Kind::push_pull ||
+                        (is_ping && exchange.asks == Exchange::Asks::greeting);
+  if (compares && why != nullptr) {
+    context_.reporter.count(Counter::push_pulls_failed);
+    if (exchange.again) push_pull_.on_unanswered(now);
+    // The one who asked for it is told by the operation.
+    if (exchange.operation == 0) {
+      context_.reporter.tell_limited(
+          now, Fact::Level::warning, Fact::Id::push_pull_failed,
+          {{"peer", to_string(exchange.to)}, {"reason", std::string_view{why->detail}}});
+    }
+  }
+  if (exchange.kind == Exchange::Kind::push_pull) seeds_.on_end(now, exchange.to, why == nullptr);
+  context_.done(exchange.operation, why == nullptr ? std::nullopt : std::optional{*why});
+  const Exchange over = exchange;  // whoever hears of it may begin another
+  exchanges_.end(now, over.stream);
+  if (!is_ping) return;
+  if (why == nullptr) {
+    on_answered(now, over);
+  } else {
+    on_unanswered(now, over, *why);
+  }
+}
+
+}  // namespace gossipod::swim
