@@ -3,15 +3,16 @@
 #include <gossipod/assert.h>
 #include <gossipod/bytes.h>
 
-#include "agent/config/config_file.h"
-#include "agent/config/state_files.h"
-#include "agent/event_script.h"
-#include "agent/mdns_service.h"
+#include "app/agent/config/config_file.h"
+#include "app/agent/config/state_files.h"
+#include "app/agent/mdns/mdns_service.h"
+#include "app/agent/scripts/event_script.h"
 
 namespace {
 
 using namespace gossipod;
-using namespace gossipod::agent;
+using namespace gossipod::app;
+using namespace gossipod::app::agent;
 
 template <class T>
 bool taken(const Result<T>& result) {

@@ -11,19 +11,19 @@
 #include <string>
 #include <vector>
 
-#include "cli/json_lines.h"
-#include "cli/key_sources.h"
-#include "cli/line_buffer.h"
-#include "cli/node_console.h"
-#include "cli/node_options.h"
-#include "cli/text.h"
-#include "cli/words.h"
+#include "app/node/json_lines.h"
+#include "app/node/node_console.h"
+#include "app/node/node_options.h"
+#include "app/options/key_sources.h"
+#include "app/os/line_buffer.h"
+#include "app/text/duration.h"
+#include "app/text/words.h"
 #include "fuzz/input.h"
 
 namespace {
 
 using namespace gossipod;
-using namespace gossipod::cli;
+using namespace gossipod::app;
 
 constexpr std::size_t line_bytes_max = 256;
 

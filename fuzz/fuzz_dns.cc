@@ -3,14 +3,13 @@
 #include <gossipod/assert.h>
 #include <gossipod/bytes.h>
 
-#include "agent/dns_message.h"
-#include "agent/outlets/dns/responder.h"
+#include "app/agent/dns/responder.h"
+#include "app/agent/mdns/dns_message.h"
 
 namespace {
 
 using namespace gossipod;
-using namespace gossipod::agent;
-using namespace gossipod::agent::outlets;
+using namespace gossipod::app::agent;
 
 void add_member(Directory& directory, std::string_view name, const char* ip,
                 std::string_view metadata) {

@@ -4,14 +4,15 @@
 #include <gossipod/bytes.h>
 #include <gossipod/prometheus.h>
 
-#include "agent/outlets/api/body.h"
-#include "agent/outlets/http/access.h"
-#include "agent/outlets/http/request_parser.h"
-#include "agent/outlets/limits.h"
+#include "app/agent/api/body.h"
+#include "app/agent/catalog/limits.h"
+#include "app/agent/http/access.h"
+#include "app/agent/http/request_parser.h"
 
 namespace {
 
-using namespace gossipod::agent::outlets;
+using namespace gossipod::app;
+using namespace gossipod::app::agent;
 using Status = http::RequestParser::Status;
 
 void read_as_values(std::string_view bytes) {
@@ -25,7 +26,7 @@ void read_as_values(std::string_view bytes) {
   body.texts("delete");
   body.tags("set");
   if (const auto fault = body.fault())
-    GOSSIPOD_ASSERT(gossipod::agent::parse_json(fault->body, ""));
+    GOSSIPOD_ASSERT(gossipod::app::agent::parse_json(fault->body, ""));
 }
 
 void read_as_request(std::string_view bytes, std::size_t piece) {

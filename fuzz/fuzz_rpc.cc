@@ -2,12 +2,13 @@
 // and again when they are written anew; so does whatever a command takes of them as a response.
 #include <gossipod/assert.h>
 
-#include "agent/rpc/request_reader.h"
+#include "app/agent/rpc/request_reader.h"
 
 namespace {
 
 using namespace gossipod;
-using namespace gossipod::agent::rpc;
+using namespace gossipod::app;
+using namespace gossipod::app::agent::rpc;
 
 std::string rewritten_requests(std::string_view bytes, std::size_t piece, std::size_t bytes_max) {
   RequestReader reader;

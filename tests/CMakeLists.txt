@@ -15,7 +15,7 @@ endif()
 add_subdirectory(support)
 
 # unit/ mirrors src/: a test of a layer links that layer and what it uses, and nothing else.
-foreach(layer base wire envelope swim session runtime cluster cli)
+foreach(layer base wire envelope swim session runtime cluster app)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${layer}/CMakeLists.txt)
     add_subdirectory(unit/${layer})
   endif()

@@ -83,7 +83,7 @@ def option_of(left, about):
 
 
 def serf_options(text: str) -> list[Option]:
-    """Of the help that src/agent/flags.cc writes."""
+    """Of the help that src/app/options/flags.cc writes."""
     options = []
     for name, value, about in re.findall(r"^  -(\w\S*)(?: (\S+))?  +(.*)$", text, re.M):
         choices = value[1:-1].split(",") if value.startswith("{") else []

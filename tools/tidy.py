@@ -28,8 +28,7 @@ LAW = {
     "serf": ["swim"],
     "cluster": ["runtime", "serf"],
     "capi": ["cluster"],
-    "agent": ["cluster"],
-    "cli": ["agent"],
+    "app": ["cluster"],
 }
 PURE = ("base", "wire", "envelope", "swim", "session", "serf")  # no clock, chance or thread
 NO_SYSTEM = PURE[1:]  # and nothing of the operating system; base turns text into addresses with it
@@ -66,29 +65,28 @@ PUBLIC_LAYER = {
 # These folders meet the library as a user does; the exceptions are theirs by design.
 PUBLIC_ONLY = {
     "src/capi": ["capi/", "runtime/posix/ready_flag.h"],
-    "src/cli": ["cli/", "agent/", "base/key_text.h"],
-    "src/agent": ["agent/", "base/key_text.h", "base/text.h", "base/utf8.h",
-                  "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/reader.h",
-                  "wire/value_scanner.h", "wire/writer.h"],
+    "src/app": ["app/", "base/key_text.h", "base/text.h", "base/utf8.h",
+                "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/reader.h",
+                "wire/value_scanner.h", "wire/writer.h"],
     "sim": ["sim/", "runtime/virtual/", "runtime/driver.h", "runtime/turn_buffers.h"],
     "examples": [],
 }
 
 # Who may include what is not ours: the beginning of the include, the files that may.
 THIRD_PARTY = {
-    "openssl/": ("src/envelope/cipher.", "src/agent/outlets/api/keys.cc", "tests/"),
+    "openssl/": ("src/envelope/cipher.", "src/app/agent/api/keys.cc", "tests/"),
     "zlib.h": ("src/envelope/",),
     "re2/": ("src/serf/pattern.cc",),
     "ares": ("src/runtime/resolver/", "tests/"),
     "liburing": ("src/runtime/io_uring/",),
-    "asio": ("src/runtime/reactor/", "src/agent/", "include/gossipod/asio", "examples/", "tests/"),
-    "boost/": ("src/agent/outlets/http/request_parser.cc", "include/gossipod/asio_names.h",
+    "asio": ("src/runtime/reactor/", "src/app/", "include/gossipod/asio", "examples/", "tests/"),
+    "boost/": ("src/app/agent/http/request_parser.cc", "include/gossipod/asio_names.h",
                "tests/"),
-    "page_files.inc": ("src/agent/outlets/api/page.cc",),  # CMake writes it
-    "CLI/": ("src/cli/", "src/agent/", "sim/"),
-    "fmt/": ("src/cli/", "src/agent/", "sim/", "include/gossipod/fmt.h", "tests/"),
+    "page_files.inc": ("src/app/agent/api/page.cc",),  # CMake writes it
+    "CLI/": ("src/app/", "sim/"),
+    "fmt/": ("src/app/", "sim/", "include/gossipod/fmt.h", "tests/"),
     "spdlog/": ("include/gossipod/spdlog.h", "tests/"),
-    "nlohmann/": ("src/cli/", "src/agent/", "sim/", "tests/", "bench/"),
+    "nlohmann/": ("src/app/", "sim/", "tests/", "bench/"),
     "gtest/": ("tests/",),
     "gmock/": ("tests/",),
     "benchmark/": ("bench/",),

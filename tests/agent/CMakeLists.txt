@@ -13,7 +13,7 @@ function(gossipod_agent_test name label script)
   add_dependencies(tests_${label} gossipod_command)
 endfunction()
 
-gossipod_test(unit_agent USES agent LABELS unit SOURCES parts_test.cc)
+gossipod_test(unit_agent USES app LABELS unit SOURCES parts_test.cc)
 gossipod_agent_test(integration_agent integration agent_test.py)
 gossipod_agent_test(interop_agent_drop_in interop drop_in_test.py)
 gossipod_agent_test(interop_agent_mdns interop mdns_test.py)

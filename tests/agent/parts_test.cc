@@ -1,13 +1,13 @@
 // The agent's parts that need no process.
 #include <gtest/gtest.h>
 
-#include "agent/addresses.h"
-#include "agent/config/config_file.h"
-#include "agent/event_script.h"
-#include "agent/log.h"
-#include "agent/mdns_service.h"
+#include "app/agent/config/config_file.h"
+#include "app/agent/log/log.h"
+#include "app/agent/mdns/mdns_service.h"
+#include "app/agent/scripts/event_script.h"
+#include "app/net/addresses.h"
 
-namespace gossipod::agent {
+namespace gossipod::app::agent {
 namespace {
 
 using namespace std::literals;
@@ -129,4 +129,4 @@ TEST(AgentMdns, ANameThatPointsAtItselfIsRefused) {
 }
 
 }  // namespace
-}  // namespace gossipod::agent
+}  // namespace gossipod::app::agent

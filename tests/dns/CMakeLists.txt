@@ -10,7 +10,7 @@ if(GOSSIPOD_WITH_CARES)
   list(APPEND sources zone_test.cc)
   set(links PkgConfig::cares)
 endif()
-gossipod_test(unit_dns USES agent LABELS unit SOURCES ${sources} LINKS ${links})
+gossipod_test(unit_dns USES app LABELS unit SOURCES ${sources} LINKS ${links})
 gossipod_agent_test(interop_dns interop dns_test.py)
 # Many processes at once would starve the members of other tests.
 set_tests_properties(interop_dns PROPERTIES RUN_SERIAL ON)

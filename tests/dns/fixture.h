@@ -4,11 +4,11 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "agent/dns_message.h"
-#include "agent/outlets/dns/responder.h"
+#include "app/agent/dns/responder.h"
+#include "app/agent/mdns/dns_message.h"
 #include "serf/messages.h"
 
-namespace gossipod::agent::outlets::dns {
+namespace gossipod::app::agent::dns {
 
 inline Endpoint ip(std::string_view text) { return Endpoint::from_ip(text, 7946).value(); }
 
@@ -59,4 +59,4 @@ struct DnsFixture : testing::Test {
                       [this](const std::string& message) { warnings.push_back(message); }};
 };
 
-}  // namespace gossipod::agent::outlets::dns
+}  // namespace gossipod::app::agent::dns

@@ -1,7 +1,7 @@
 // The bytes of answers, their size, and what is not answered.
 #include "fixture.h"
 
-namespace gossipod::agent::outlets::dns {
+namespace gossipod::app::agent::dns {
 namespace {
 
 using namespace std::string_literals;
@@ -121,4 +121,4 @@ TEST_F(DnsProtocol, QueriesAreCountedByTypeAndCode) {
 
 }  // namespace
 
-}  // namespace gossipod::agent::outlets::dns
+}  // namespace gossipod::app::agent::dns

@@ -1,6 +1,6 @@
 #include "fixture.h"
 
-namespace gossipod::agent::outlets::dns {
+namespace gossipod::app::agent::dns {
 namespace {
 
 using Verdict = RateLimiter::Verdict;
@@ -51,4 +51,4 @@ TEST_F(DnsRate, TheNetworkSilentLongestIsForgotten) {
 
 }  // namespace
 
-}  // namespace gossipod::agent::outlets::dns
+}  // namespace gossipod::app::agent::dns

@@ -8,7 +8,7 @@
 
 #include "fixture.h"
 
-namespace gossipod::agent::outlets::dns {
+namespace gossipod::app::agent::dns {
 namespace {
 
 using namespace std::string_literals;
@@ -160,4 +160,4 @@ TEST_F(DnsZone, TheLongestTagIsOneRecord) {
 
 }  // namespace
 
-}  // namespace gossipod::agent::outlets::dns
+}  // namespace gossipod::app::agent::dns

@@ -27,7 +27,7 @@ if(TARGET gossipod_command)
   add_executable(gossipod_interop_node ours/node.cc)
   set_target_properties(gossipod_interop_node PROPERTIES
     OUTPUT_NAME ours RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/interop)
-  target_link_libraries(gossipod_interop_node PRIVATE gossipod_options gossipod_cli)
+  target_link_libraries(gossipod_interop_node PRIVATE gossipod_options gossipod_app)
   add_dependencies(tests_interop gossipod_interop_node)
 endif()
 

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "agent/rpc/request_reader.h"
+#include "app/agent/rpc/request_reader.h"
 #include "golden/vectors.h"
 
-namespace gossipod::agent::rpc {
+namespace gossipod::app::agent::rpc {
 namespace {
 
 std::string hex_of(const std::string& bytes) { return golden::to_hex(as_bytes(bytes)); }
@@ -116,4 +116,4 @@ TEST(RpcCodec, AValueMayHaveTheLimitAndNoMore) {
 }
 
 }  // namespace
-}  // namespace gossipod::agent::rpc
+}  // namespace gossipod::app::agent::rpc

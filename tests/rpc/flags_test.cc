@@ -1,8 +1,8 @@
-#include "agent/flags.h"
+#include "app/options/flags.h"
 
 #include <gtest/gtest.h>
 
-namespace gossipod::agent {
+namespace gossipod::app::agent {
 namespace {
 
 using namespace std::chrono_literals;
@@ -59,4 +59,4 @@ TEST(TagPairs, AreSplitAtTheFirstEqualsSign) {
 }
 
 }  // namespace
-}  // namespace gossipod::agent
+}  // namespace gossipod::app::agent

@@ -94,7 +94,7 @@ class Rules(unittest.TestCase):
     def test_users_of_the_library_see_public_headers_only(self):
         self.expect("includes", "examples/one.cc", '#include "wire/codec.h"\n')
         self.expect("includes", "sim/world.cc", '#include "wire/codec.h"\n')
-        self.expect("includes", "src/cli/main.cc", '#include "wire/codec.h"\n')
+        self.expect("includes", "src/app/main.cc", '#include "wire/codec.h"\n')
 
     def test_purity(self):
         for rule, text in {

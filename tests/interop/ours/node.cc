@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "cli/node_command.h"
-#include "cli/node_options.h"
+#include "app/node/node_command.h"
+#include "app/node/node_options.h"
 
 namespace {
 
@@ -64,7 +64,7 @@ class StateKeeper final : public gossipod::swim::Delegate {
 
 int main(int argc, char** argv) {
   CLI::App app{"A member for tests", "gossipod_interop_node"};
-  gossipod::cli::NodeArguments arguments;
+  gossipod::app::NodeArguments arguments;
   arguments.declare(app);
   std::size_t state_bytes = 0;
   app.add_option("--state-bytes", state_bytes, "That much state rides on a push-pull");
@@ -76,5 +76,5 @@ int main(int argc, char** argv) {
   }
   gossipod::Parts parts;
   parts.delegate = std::make_shared<StateKeeper>(options->config.name, state_bytes);
-  return gossipod::cli::run_node(*options, std::move(parts));
+  return gossipod::app::run_node(*options, std::move(parts));
 }

@@ -2,6 +2,6 @@
 if(NOT GOSSIPOD_WITH_OUTLETS)
   return()
 endif()
-gossipod_test(unit_outlets USES agent LABELS unit
+gossipod_test(unit_outlets USES app LABELS unit
   SOURCES history_test.cc monitoring_test.cc reach_test.cc requests_test.cc)
-gossipod_test(outlets_thread USES agent LABELS integration threads SOURCES thread_test.cc)
+gossipod_test(outlets_thread USES app LABELS integration threads SOURCES thread_test.cc)

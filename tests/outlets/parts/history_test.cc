@@ -4,15 +4,15 @@
 #include <deque>
 
 #include "../../serf/virtual_fleet.h"
-#include "agent/outlets/blindness.h"
-#include "agent/outlets/event_log.h"
-#include "agent/outlets/explanation.h"
-#include "agent/outlets/limits.h"
-#include "agent/outlets/member_json.h"
-#include "agent/outlets/tracker.h"
+#include "app/agent/catalog/blindness.h"
+#include "app/agent/catalog/event_log.h"
+#include "app/agent/catalog/limits.h"
+#include "app/agent/catalog/member_json.h"
+#include "app/agent/catalog/tracker.h"
+#include "app/agent/diagnostics/explanation.h"
 #include "base/rng.h"
 
-namespace gossipod::agent::outlets {
+namespace gossipod::app::agent {
 namespace {
 
 using namespace std::chrono_literals;
@@ -226,4 +226,4 @@ TEST(EventStream, WhoIsOvertakenStartsAnewButNotForEventsOfOtherKinds) {
 }
 
 }  // namespace
-}  // namespace gossipod::agent::outlets
+}  // namespace gossipod::app::agent

@@ -1,9 +1,9 @@
 // Rows of the test of reach on the wire, and tables in words.
 #include <gtest/gtest.h>
 
-#include "agent/outlets/reach_table.h"
+#include "app/agent/diagnostics/reach_table.h"
 
-namespace gossipod::agent::outlets {
+namespace gossipod::app::agent {
 namespace {
 
 using Sentences = std::vector<std::string>;
@@ -60,4 +60,4 @@ TEST(ReachFindings, AShortenedTestKeepsSomebodyToDoIt) {
 }
 
 }  // namespace
-}  // namespace gossipod::agent::outlets
+}  // namespace gossipod::app::agent

@@ -1,9 +1,9 @@
 // Requests in pieces of any size, and their queries.
 #include <gtest/gtest.h>
 
-#include "agent/outlets/http/request_parser.h"
+#include "app/agent/http/request_parser.h"
 
-namespace gossipod::agent::outlets::http {
+namespace gossipod::app::agent::http {
 namespace {
 
 using Parsed = RequestParser::Status;
@@ -65,4 +65,4 @@ TEST(HttpQueries, AreDecodedOnce) {
 }
 
 }  // namespace
-}  // namespace gossipod::agent::outlets::http
+}  // namespace gossipod::app::agent::http

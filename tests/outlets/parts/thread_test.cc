@@ -6,11 +6,11 @@
 #include <atomic>
 #include <thread>
 
-#include "agent/outlets/outlets.h"
-#include "agent/rpc/socket_address.h"
+#include "app/agent/catalog/outlets.h"
+#include "app/net/socket_address.h"
 #include "runtime/sockets/fd.h"
 
-namespace gossipod::agent::outlets {
+namespace gossipod::app::agent {
 namespace {
 
 using namespace std::chrono_literals;
@@ -36,7 +36,7 @@ struct NoAgent : rpc::Backend {
 };
 
 std::string status_of(const std::string& address, const std::string& path) {
-  const rpc::SocketAddress to = rpc::SocketAddress::resolve(address)->front();
+  const SocketAddress to = SocketAddress::resolve(address)->front();
   const runtime::Fd socket{::socket(AF_INET, SOCK_STREAM, 0)};
   const std::string request = "GET " + path + " HTTP/1.0\r\n\r\n";
   std::array<char, 12> line{};
@@ -81,4 +81,4 @@ TEST(OutletsThread, AnswersWhileTheProtocolHangs) {
 }
 
 }  // namespace
-}  // namespace gossipod::agent::outlets
+}  // namespace gossipod::app::agent

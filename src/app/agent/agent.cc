@@ -1,0 +1,372 @@
+#include "app/agent/agent.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <utility>
+
+#include "app/agent/log/syslog.h"
+#include "app/net/local_socket.h"
+#include "app/net/on_io.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+constexpr int events_per_turn = 64;
+// timeout(1), wrappers and supervisors signal twice.
+constexpr std::chrono::seconds same_stop_wish{1};
+constexpr std::array<std::string_view, 5> reloaded_keys{"log_level", "event_handlers",
+                                                        "script_timeout", "tags", "role"};
+
+std::string event_title(const serf::Event& event) {
+  if (event.kind == serf::Event::Kind::user) return "user-event: " + event.name;
+  if (event.kind == serf::Event::Kind::query) return "query: " + event.name;
+  return to_string(event.kind);
+}
+
+}  // namespace
+
+Agent::Agent(asio::io_context& io, Console& console, Log& log, const CommandLine& command_line,
+             const Settings& settings, const NodeSetup& setup, Serf& node, Outlets& outlets)
+    : io_{io},
+      console_{console},
+      log_{log},
+      command_line_{command_line},
+      settings_{settings},
+      setup_{setup},
+      node_{node},
+      outlets_{outlets},
+      log_level_{*parse_level(settings.log_level)},
+      configured_tags_{settings.tags},
+      tags_{io, node, setup.options.tags, Outlets::tags(settings), settings.tags_file},
+      joiner_{io, node, log, settings},
+      discovery_{io, node, joiner_, log},
+      telemetry_{io, [this] { return readings(); }},
+      scripts_{io, log, script_hooks()},
+      watchdog_{io, node},
+      signals_{io, [this](int number) { on_signal(number); }},
+      events_{io, fcntl(node.event_descriptor(), F_DUPFD_CLOEXEC, 0)},
+      drain_timer_{io} {}
+
+// --- The start
+
+Result<int> Agent::run() {
+  const auto addresses = outlets_.start(node_, setup_.config, *this);
+  if (!addresses) return addresses.error();
+  if (auto started = start_log(); !started) return started.error();
+  if (auto started = telemetry_.start(settings_); !started) return started.error();
+  if (!settings_.discover.empty()) {
+    if (auto started = discovery_.start(settings_); !started) return started.error();
+  }
+  const auto rpc_address = start_rpc();
+  if (!rpc_address) return rpc_address.error();
+  print_banner(*rpc_address, *addresses);
+  scripts_.configure(settings_);
+  watch_events();
+  start_joining();
+  io_.run();
+  return exit_code_;
+}
+
+Result<void> Agent::start_log() {
+  const auto opened = settings_.enable_syslog ? open_syslog(settings_) : Log::Listener{};
+  if (!opened) return opened.error();
+  log_output_ = log_.subscribe(Log::Level::trace, [this, syslog = *opened](const Log::Line& line) {
+    if (line.level < log_level_) return;
+    console_.log(line);
+    if (syslog) syslog(line);
+  });
+  log_.info("agent: Serf agent starting");
+  return {};
+}
+
+Result<std::string> Agent::start_rpc() {
+  server_.emplace(io_, node_, static_cast<rpc::Backend&>(*this), log_, settings_.rpc_auth);
+  const auto refusal = [&](const std::string& key, const Error& error) {
+    return settings_.complaint(key, "Error starting RPC listener: " + to_string(error));
+  };
+  auto address = server_->listen(settings_.rpc_addr);
+  if (!address) return refusal("rpc_addr", address.error());
+  if (!settings_.rpc_socket.empty()) {
+    const auto socket = server_->listen("unix:" + settings_.rpc_socket);
+    if (!socket) return refusal("rpc_socket", socket.error());
+  }
+  console_.say("Starting Serf agent RPC...");
+  return address;
+}
+
+void Agent::print_banner(const std::string& rpc_address, const Outlets::Addresses& others) {
+  const auto row = [&](std::string_view name, const auto& value) {
+    console_.detail(fmt::format("{:>27}: {}", name, value));
+  };
+  const auto in_quotes = [](const std::string& text) { return fmt::format("'{}'", text); };
+  const Config& config = setup_.config;
+  const Endpoint advertised = node_.node().local_endpoint();
+  console_.say("Serf agent running!");
+  row("Node name", in_quotes(config.name));
+  row("Bind addr",
+      in_quotes(
+          to_string(config.advertise ? config.bind : Endpoint{config.bind.ip, advertised.port})));
+  if (config.advertise) console_.detail("Advertise addr: " + in_quotes(to_string(advertised)));
+  row("RPC addr", in_quotes(rpc_address));
+  if (!settings_.rpc_socket.empty()) row("RPC socket", in_quotes(settings_.rpc_socket));
+  for (const auto& [name, address] : others) row(name, in_quotes(address));
+  row("Encrypted", !config.keys.empty());
+  row("Snapshot", !settings_.snapshot_path.empty());
+  row("Profile", settings_.profile);
+  row("Message Compression Enabled", config.compression);
+  if (!settings_.discover.empty()) row("mDNS cluster", settings_.discover);
+}
+
+void Agent::start_joining() {
+  if (settings_.start_join.empty()) return keep_joining();
+  console_.say(fmt::format("Joining cluster...(replay: {})", settings_.replay_on_join));
+  joiner_.join(settings_.start_join, [this](const Result<JoinReport>& report) {
+    if (phase_ != Phase::running) return;
+    if (!report) {
+      console_.error("Failed to join " + to_string(report.error()));
+      return finish(1);
+    }
+    console_.detail(
+        fmt::format("Join completed. Synced with {} initial agents", report->contacted()));
+    become_ready();
+    keep_joining();
+  });
+}
+
+void Agent::keep_joining() {
+  console_.release_log();
+  if (settings_.retry_join.empty()) return become_ready();
+  if (!ready_) tell_service_manager("STATUS=Joining");
+  joiner_.retry([this](bool joined) { joined ? become_ready() : finish(1); });
+}
+
+void Agent::become_ready() {
+  outlets_.on_joined();
+  if (!std::exchange(ready_, true)) tell_service_manager("READY=1\nSTATUS=Running");
+}
+
+// --- Events
+
+void Agent::watch_events() {
+  events_.async_wait(asio::posix::descriptor_base::wait_read, [this](std::error_code error) {
+    if (error || phase_ >= Phase::draining) return;
+    int left = events_per_turn;
+    while (left > 0 && take_event()) --left;
+    if (!node_.is_running()) return drain();
+    watch_events();
+  });
+}
+
+bool Agent::take_event() {
+  const auto event = node_.next_event();
+  if (!event) return false;
+  if (event->kind == serf::Event::Kind::name_lost) {
+    log_.warn("serf: minority in name conflict resolution, quiting");  // as Serf spells it
+    shut_down();
+    return true;
+  }
+  if (outlets_.take(*event)) return true;
+  log_.info("agent: Received event: " + event_title(*event));
+  telemetry_.on_event(*event);
+  scripts_.on_event(*event);
+  if (server_) server_->on_event(*event);
+  return true;
+}
+
+Scripts::Hooks Agent::script_hooks() {
+  Scripts::Hooks hooks;
+  hooks.self = [this] { return serf::Member{.name = settings_.node_name, .tags = tags_.tags()}; };
+  hooks.started = [this](const serf::Event& event) {
+    outlets_.on_handed_over(event, Outlets::Receiver::handler);
+  };
+  hooks.ran = [this](const std::string& command, Duration took) {
+    telemetry_.on_script(command, took);
+  };
+  hooks.respond = [this](const serf::Event& query, const std::string& response) {
+    const auto done = [this, title = event_title(query)](const Result<void>& sent) {
+      if (sent) return;
+      log_.warn(fmt::format("agent: Failed to respond to query '{}': {}", title,
+                            to_string(sent.error())));
+    };
+    SerfAsync::respond(node_, query.query, response, {}, on_io<void>(io_, done));
+  };
+  return hooks;
+}
+
+std::vector<Reading> Agent::readings() const {
+  if (!node_.is_running()) return {};
+  std::vector<Reading> all = readings_of(node_);
+  const auto counts = server_ ? server_->counts() : rpc::Server::Counts{};
+  all.push_back({"agent.ipc.accept", Reading::Kind::counter, counts.accepted});
+  all.push_back({"agent.ipc.command", Reading::Kind::counter, counts.commands});
+  return all;
+}
+
+// --- For clients
+
+void Agent::join(std::vector<std::string> seeds, serf::Replay replay,
+                 SerfAsync::Done<JoinReport> done) {
+  joiner_.join(seeds, replay, std::move(done));
+}
+
+void Agent::change_tags(serf::Tags set, std::vector<std::string> remove,
+                        SerfAsync::Done<void> done) {
+  tags_.change({std::move(set), std::move(remove), std::move(done)});
+}
+
+void Agent::leave(SerfAsync::Done<void> done) {
+  begin_stopping();
+  log_.info("agent: requesting graceful leave from Serf");
+  SerfAsync::leave(node_, {}, on_io(io_, std::move(done)));
+}
+
+void Agent::shut_down() {
+  asio::post(io_, [this] { drain(); });
+}
+
+void Agent::explain(const std::string& member, const SerfAsync::Done<std::string>& done) {
+  outlets_.explain(member, done);
+}
+
+void Agent::reach(const std::vector<std::string>& members,
+                  const SerfAsync::Done<std::string>& done) {
+  outlets_.reach(members, done);
+}
+
+void Agent::on_streamed(const serf::Event& event) {
+  outlets_.on_handed_over(event, Outlets::Receiver::rpc);
+}
+
+std::map<std::string, std::string> Agent::event_handlers() const {
+  std::map<std::string, std::string> handlers;
+  for (const auto& [filter, command] : scripts_.configured())
+    handlers[filter.event + ":" + filter.name] = command;
+  return handlers;
+}
+
+// --- Signals
+
+void Agent::on_signal(int number) {
+  switch (number) {
+    case SIGCHLD:
+      scripts_.reap();
+      if (phase_ == Phase::draining && scripts_.idle()) finish(0);
+      return;
+    case SIGUSR1:
+      return telemetry_.dump();
+    case SIGHUP:
+      console_.say("Caught signal: hangup");
+      return reload();
+    case SIGINT:
+      console_.say("Caught signal: interrupt");
+      return on_stop_signal(!settings_.skip_leave_on_interrupt);
+    default:
+      console_.say("Caught signal: terminated");
+      return on_stop_signal(settings_.leave_on_terminate);
+  }
+}
+
+void Agent::on_stop_signal(bool graceful) {
+  const auto now = std::chrono::steady_clock::now();
+  if (!first_stop_signal_) first_stop_signal_ = now;
+  if (!graceful || now > *first_stop_signal_ + same_stop_wish) return finish(1);
+  if (phase_ != Phase::running) return;
+  console_.say("Gracefully shutting down agent...");
+  leave([this](const Result<void>& left) {
+    if (!left) log_.warn("agent: error leaving: " + to_string(left.error()));
+    drain();
+  });
+}
+
+void Agent::reload() {
+  if (phase_ != Phase::running) return;
+  console_.say("Reloading configuration...");
+  if (ready_) tell_service_manager("RELOADING=1");
+  const auto fresh = command_line_.settings();
+  if (fresh) {
+    for (const std::string& note : fresh->notes) console_.say(note);
+    log_level_ = *parse_level(fresh->log_level);
+    scripts_.configure(*fresh);
+    reload_tags(fresh->tags);
+    for (const Setting& setting : all_settings()) {
+      if (!setting.differs(settings_, *fresh) || std::ranges::count(reloaded_keys, setting.key) > 0)
+        continue;
+      console_.say(fmt::format("Warning: the new '{}' needs a restart", setting.key));
+    }
+  } else {
+    console_.error(to_string(fresh.error()));
+    console_.error("Failed to reload configs");
+  }
+  if (ready_)
+    tell_service_manager(fresh ? "READY=1\nSTATUS=Running"
+                               : "READY=1\nSTATUS=Running; the last reload failed");
+}
+
+// Only what has changed in the files, so that what clients have set stays.
+void Agent::reload_tags(const serf::Tags& tags) {
+  if (tags == configured_tags_) return;
+  TagKeeper::Change change{tags};
+  for (const auto& [name, value] : configured_tags_) {
+    const auto now = tags.find(name);
+    if (now == tags.end()) {
+      change.remove.push_back(name);
+    } else if (now->second == value) {
+      change.set.erase(name);
+    }
+  }
+  change.done = [this, before = std::exchange(configured_tags_, tags)](const Result<void>& result) {
+    if (result) return;
+    if (result.error().code != Errc::timed_out) configured_tags_ = before;
+    console_.error("Failed to update tags: " + to_string(result.error()));
+  };
+  tags_.change(std::move(change));
+}
+
+// --- The end
+
+void Agent::begin_stopping() {
+  if (phase_ != Phase::running) return;
+  phase_ = Phase::leaving;
+  outlets_.on_leaving();
+  tell_service_manager("STOPPING=1");
+  joiner_.stop_retrying();
+  discovery_.stop();
+}
+
+void Agent::stop_node() {
+  begin_stopping();
+  log_.info("agent: requesting serf shutdown");
+  telemetry_.flush();
+  node_.stop();
+}
+
+// The snapshot counts each event that the node took as done, so its scripts still run.
+void Agent::drain() {
+  if (phase_ >= Phase::draining) return;
+  stop_node();
+  phase_ = Phase::draining;
+  while (take_event()) continue;
+  if (scripts_.idle()) return finish(0);
+  server_.reset();  // a successor may want the ports
+  outlets_.stop();
+  call_after(drain_timer_, settings_.script_stop_timeout, [this] { finish(0); });
+}
+
+void Agent::finish(int exit_code) {
+  if (phase_ == Phase::over) return;
+  if (phase_ < Phase::draining) stop_node();
+  phase_ = Phase::over;
+  exit_code_ = exit_code;
+  scripts_.abandon();
+  telemetry_.flush();
+  asio::post(io_, [this] {  // behind the node's last lines
+    log_.info("agent: shutdown complete");
+    io_.stop();
+  });
+}
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,108 @@
+// Agent: a running node with all that surrounds it, from the banner to the exit code.
+//
+// Threads: the io_context's; the protocol and the outlets have their own.
+#pragma once
+
+#include <gossipod/serf.h>
+
+#include <asio/io_context.hpp>
+#include <asio/posix/stream_descriptor.hpp>
+#include <asio/steady_timer.hpp>
+#include <chrono>
+#include <optional>
+
+#include "app/agent/catalog/outlets.h"
+#include "app/agent/config/command_line.h"
+#include "app/agent/config/node_setup.h"
+#include "app/agent/joiner.h"
+#include "app/agent/log/console.h"
+#include "app/agent/log/telemetry.h"
+#include "app/agent/mdns/discovery.h"
+#include "app/agent/rpc/server.h"
+#include "app/agent/scripts/scripts.h"
+#include "app/agent/tag_keeper.h"
+#include "app/agent/watchdog.h"
+#include "app/os/signals.h"
+
+namespace gossipod::app::agent {
+
+class Agent final : private rpc::Backend {
+ public:
+  // Borrows all. The io_context must not run after this is destroyed.
+  Agent(asio::io_context& io, Console& console, Log& log, const CommandLine& command_line,
+        const Settings& settings, const NodeSetup& setup, Serf& node, Outlets& outlets);
+  ~Agent() override {
+    node_.stop();
+    outlets_.stop();
+  }
+
+  // The exit code, or why it could not start.
+  Result<int> run();
+
+ private:
+  enum class Phase : std::uint8_t { running, leaving, draining, over };
+
+  void join(std::vector<std::string> seeds, serf::Replay replay,
+            SerfAsync::Done<JoinReport> done) override;
+  void change_tags(serf::Tags set, std::vector<std::string> remove,
+                   SerfAsync::Done<void> done) override;
+  void leave(SerfAsync::Done<void> done) override;
+  void shut_down() override;
+  void explain(const std::string& member, const SerfAsync::Done<std::string>& done) override;
+  void reach(const std::vector<std::string>& members,
+             const SerfAsync::Done<std::string>& done) override;
+  void on_streamed(const serf::Event& event) override;
+  [[nodiscard]] std::map<std::string, std::string> event_handlers() const override;
+
+  Result<void> start_log();
+  Result<std::string> start_rpc();
+  void print_banner(const std::string& rpc_address, const Outlets::Addresses& others);
+  void start_joining();
+  void keep_joining();
+  void become_ready();
+
+  void watch_events();
+  bool take_event();
+  Scripts::Hooks script_hooks();
+  [[nodiscard]] std::vector<Reading> readings() const;
+
+  void on_signal(int number);
+  void on_stop_signal(bool graceful);
+  void reload();
+  void reload_tags(const serf::Tags& tags);
+
+  void begin_stopping();
+  void stop_node();
+  void drain();
+  void finish(int exit_code);
+
+  asio::io_context& io_;
+  Console& console_;
+  Log& log_;
+  const CommandLine& command_line_;
+  const Settings& settings_;  // as at the start
+  const NodeSetup& setup_;
+  Serf& node_;
+  Outlets& outlets_;
+
+  Log::Level log_level_;
+  serf::Tags configured_tags_;
+  Phase phase_ = Phase::running;
+  bool ready_ = false;
+  int exit_code_ = 0;
+  std::optional<std::chrono::steady_clock::time_point> first_stop_signal_;
+
+  Log::Subscription log_output_;
+  TagKeeper tags_;
+  Joiner joiner_;
+  Discovery discovery_;
+  Telemetry telemetry_;
+  Scripts scripts_;
+  Watchdog watchdog_;
+  Signals signals_;
+  asio::posix::stream_descriptor events_;
+  asio::steady_timer drain_timer_;
+  std::optional<rpc::Server> server_;
+};
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,128 @@
+// The keys of all members. A key goes by its id, and never leaves by HTTP.
+#include <fmt/format.h>
+#include <openssl/sha.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "app/agent/api/body.h"
+#include "app/agent/api/call.h"
+#include "app/agent/config/state_files.h"
+#include "app/text/text.h"
+#include "base/key_text.h"
+
+namespace gossipod::app::agent::api {
+namespace {
+
+using serf::KeyAction;
+using serf::KeyReport;
+using KeyBytes = std::vector<std::uint8_t>;
+
+// The first 8 bytes of its SHA-256.
+std::string key_id(const std::string& base64) {
+  const KeyBytes key = from_base64(base64).value_or(KeyBytes{});
+  std::array<std::uint8_t, SHA256_DIGEST_LENGTH> hash{};
+  ::SHA256(key.data(), key.size(), hash.data());
+  return to_hex(as_text(Bytes{hash}.first(8)));
+}
+
+Json keys_json(const KeyReport& report) {
+  constexpr std::size_t names_max = 100;
+  std::set<std::string_view> answered;
+  for (const auto& [key, holders] : report.holders) answered.insert(holders.begin(), holders.end());
+  Json json;
+  json["keys"] = Json::array();
+  for (const auto& [key, holders] : report.holders) {
+    const std::set<std::string_view> having{holders.begin(), holders.end()};
+    const auto primary = report.primary_keys.find(key);
+    Json& entry = json["keys"].emplace_back();
+    entry["id"] = key_id(key);
+    entry["members"] = having.size();
+    entry["primary"] = primary == report.primary_keys.end() ? 0 : primary->second;
+    Json& missing = entry["missing"] = Json::array();
+    for (auto name = answered.begin(); name != answered.end() && missing.size() < names_max;
+         ++name) {
+      if (!having.contains(*name)) missing.push_back(*name);
+    }
+  }
+  json["nodes"] = report.nodes;
+  json["responses"] = report.responses;
+  json["silent"] = report.silent;
+  auto errors = report.messages;
+  for (const std::string& name : report.silent) errors.erase(name);
+  json["errors"] = errors;
+  return json;
+}
+
+http::Response key_problem(const KeyReport& report) {
+  std::string detail = report.error->detail;
+  if (report.error->code == Errc::key_absent)
+    return http::problem(409, "key_missing_on_members", detail);
+  if (const auto first = report.messages.begin(); first != report.messages.end())
+    detail += fmt::format("; {}: {}", first->first, first->second);
+  return problem_of({report.error->code, "", detail});
+}
+
+// Copied from one query to the next.
+struct KeyJob {
+  Context& context;
+  http::Reply reply;
+
+  void ask(KeyAction action, const KeyBytes& key,
+           std::function<void(const Result<KeyReport>&)> then) const {
+    if (context.config.keys.empty()) {
+      return reply(http::problem(422, "bad_value",
+                                 "this agent does not encrypt; start it with a keyring_file"));
+    }
+    SerfAsync::keys(context.node, action, key, {},
+                    unless_failed<KeyReport>(context, reply, std::move(then)));
+  }
+
+  void list() const {
+    ask(KeyAction::list, {},
+        [*this](const auto& report) { reply(http::json_response(keys_json(*report))); });
+  }
+
+  void change(KeyAction action, const KeyBytes& key) const {
+    ask(action, key, [*this, action](const Result<KeyReport>& report) {
+      report->error&& action != KeyAction::force_use ? reply(key_problem(*report)) : list();
+    });
+  }
+
+  // It may be one that only others have.
+  void change_by_id(KeyAction action, const std::string& id) const {
+    ask(KeyAction::list, {}, [*this, action, id](const Result<KeyReport>& report) {
+      for (const auto& [key, count] : report->keys) {
+        if (key_id(key) == id) return change(action, from_base64(key).value_or(KeyBytes{}));
+      }
+      reply(http::problem(404, "unknown_key", "no member has a key of that id; see GET /v1/keys"));
+    });
+  }
+};
+
+}  // namespace
+
+void get_keys(const Call& call) { KeyJob{call.context, call.reply}.list(); }
+
+void post_key(const Call& call) {
+  Body body{call.request.body};
+  const auto key = decode_serf_key(body.required_text("key"));
+  if (!key) body.must_be("key", "16, 24 or 32 bytes in base64, as gossipod keygen prints them");
+  if (const auto fault = body.fault()) return call.reply(*fault);
+  KeyJob{call.context, call.reply}.change(KeyAction::install, *key);
+}
+
+void put_primary_key(const Call& call) {
+  Body body{call.request.body};
+  const std::string id = body.required_text("id");
+  const KeyAction action = body.flag("force") ? KeyAction::force_use : KeyAction::use;
+  if (const auto fault = body.fault()) return call.reply(*fault);
+  KeyJob{call.context, call.reply}.change_by_id(action, id);
+}
+
+void delete_key(const Call& call) {
+  KeyJob{call.context, call.reply}.change_by_id(KeyAction::remove, call.name);
+}
+
+}  // namespace gossipod::app::agent::api

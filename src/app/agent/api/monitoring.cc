@@ -1,0 +1,130 @@
+// /metrics, and the checks of health.
+#include <fmt/format.h>
+#include <gossipod/prometheus.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <ctime>
+#include <filesystem>
+#include <fstream>
+
+#include "app/agent/api/call.h"
+
+namespace gossipod::app::agent::api {
+namespace {
+
+using MetricType = PrometheusWriter::Type;
+
+void add_process(PrometheusWriter& writer, WallTime started) {
+  timespec used{};
+  ::clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used);
+  writer.family("process_cpu_seconds", MetricType::counter, "processor time, user and system");
+  writer.sample(std::chrono::seconds{used.tv_sec} + Duration{used.tv_nsec});
+  writer.family("process_start_time_seconds", MetricType::gauge, "the start, since the epoch");
+  writer.sample(Duration{started.time_since_epoch()});
+
+  rlimit descriptors{};
+  ::getrlimit(RLIMIT_NOFILE, &descriptors);
+  writer.family("process_max_fds", MetricType::gauge, "descriptors that may be open");
+  writer.sample(descriptors.rlim_cur);
+
+  if (std::uint64_t size = 0, pages = 0; std::ifstream{"/proc/self/statm"} >> size >> pages) {
+    writer.family("process_resident_memory_bytes", MetricType::gauge, "resident memory");
+    writer.sample(pages * static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE)));
+  }
+  std::error_code error;
+  std::uint64_t open = 0;
+  for (std::filesystem::directory_iterator entry{"/proc/self/fd", error}, end; entry != end;
+       entry.increment(error))
+    ++open;
+  if (open > 0) {
+    writer.family("process_open_fds", MetricType::gauge, "descriptors that are open");
+    writer.sample(open - 1);  // one is the listing's
+  }
+}
+
+void add_outlets(PrometheusWriter& writer, const Context& context, const Resources& resources) {
+  writer.family("gossipod_event_delay_seconds", MetricType::histogram,
+                "from the turn that gave an event to its hand-over");
+  writer.sample(context.delays.handler, {{"to", "handler"}});
+  writer.sample(context.delays.rpc, {{"to", "rpc"}});
+  writer.sample(context.delays.http, {{"to", "http"}});
+  writer.family("gossipod_blind", MetricType::gauge,
+                "1: this agent hears nobody, though it should");
+  writer.sample(context.directory.blind() ? 1U : 0U);
+  writer.family("gossipod_http_requests", MetricType::counter, "requests that were answered");
+  for (const auto& [key, count] : resources.requests)
+    writer.sample(count, {{"route", key.first}, {"code", std::to_string(key.second)}});
+  writer.family("gossipod_dns_queries", MetricType::counter, "questions, by what became of them");
+  resources.dns.for_each_count(
+      [&](std::string_view type, std::string_view rcode, std::uint64_t count) {
+        writer.sample(count, {{"type", type}, {"rcode", rcode}});
+      });
+  writer.family("gossipod_dns_cut", MetricType::counter, "answers that did not fit even by TCP");
+  writer.sample(resources.dns.answers_cut());
+}
+
+struct Check {
+  std::string_view name;
+  bool good;
+  std::string complaint;
+};
+
+Check loop_check(const Call& call) {
+  const auto silence = std::chrono::steady_clock::now() - call.resources.last_turn;
+  return {"loop", silence <= std::chrono::seconds{10},
+          fmt::format("loop silent for {} s", silence / std::chrono::seconds{1})};
+}
+
+void answer_checks(const Call& call, std::string_view failure,
+                   std::initializer_list<Check> checks) {
+  std::string text;
+  if (std::ranges::any_of(call.query, [](auto& each) { return each.first == "verbose"; })) {
+    for (const Check& check : checks)
+      text += check.good ? fmt::format("[+]{} ok\n", check.name) : "[-]" + check.complaint + "\n";
+  }
+  const auto* const failed = std::ranges::find(checks, false, &Check::good);
+  const bool good = failed == checks.end();
+  text += good ? "ok\n" : fmt::format("{}: {}\n", failure, failed->complaint);
+  call.reply({good ? 200 : 503, "text/plain; charset=utf-8", std::move(text)});
+}
+
+}  // namespace
+
+void get_metrics(const Call& call) {
+  const Context& context = call.context;
+  const MetricsFormat format = metrics_format(call.request.header("accept").value_or(""));
+  PrometheusWriter writer{format};
+  writer.add(current_stats(context));
+  writer.add(context.monitor);
+  add_outlets(writer, context, call.resources);
+  add_process(writer, context.started);
+  call.reply({200, content_type(format), writer.text()});
+}
+
+Stats current_stats(const Context& context) {
+  Stats stats = context.node.node().stats();
+  stats.members_alive = context.directory.count(MemberState::alive);
+  stats.members_suspect = context.directory.count(MemberState::suspect);
+  stats.members_dead = context.directory.count(MemberState::dead);
+  stats.members_left = context.directory.count(MemberState::left);
+  return stats;
+}
+
+// Never by other members: else a split would restart all of them.
+void get_live(const Call& call) { answer_checks(call, "not live", {loop_check(call)}); }
+
+void get_ready(const Call& call) {
+  const Context& context = call.context;
+  const std::size_t living = context.directory.living();
+  const std::int64_t wanted = context.settings.ready_members;
+  answer_checks(call, "not ready",
+                {loop_check(call),
+                 {"leaving", !context.leaving, "leaving"},
+                 {"blind", !context.directory.blind(), "blind"},
+                 {"members", std::cmp_greater_equal(living, wanted),
+                  fmt::format("members {} of {}", living, wanted)}});
+}
+
+}  // namespace gossipod::app::agent::api

@@ -1,0 +1,173 @@
+// What may be read: ourselves, members, events, targets.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <gossipod/metrics.h>
+#include <gossipod/version.h>
+
+#include <algorithm>
+#include <array>
+
+#include "app/agent/api/call.h"
+#include "app/agent/catalog/limits.h"
+#include "app/agent/catalog/member_json.h"
+#include "app/agent/catalog/targets.h"
+#include "app/text/text.h"
+
+namespace gossipod::app::agent::api {
+namespace {
+
+constexpr auto event_kinds = std::to_array<std::string_view>(
+    {"join", "leave", "dead", "suspect", "alive", "update", "refuted", "conflict", "message",
+     "isolated", "reconnected", "leaving", "reap", "user", "reset"});
+
+// All that queries can say; the router has seen to it that the names fit the path.
+struct Parameters {
+  MemberFilter filter;
+  EventLog::Selection events;
+  std::size_t limit = client_limits::members_per_page;
+  std::optional<std::uint16_t> port;
+
+  // What the value should have been; empty: it is taken.
+  std::string take(const std::string& name, const std::string& value) {
+    const auto number = http::parse_number(value);
+    if (name == "state") {
+      constexpr std::array states{MemberState::alive, MemberState::suspect, MemberState::dead,
+                                  MemberState::left};
+      const auto* const state =
+          std::ranges::find_if(states, [&](MemberState each) { return value == to_string(each); });
+      if (state == states.end()) return "alive, suspect, dead or left";
+      filter.states.push_back(*state);
+    } else if (name == "tag") {
+      const std::size_t sign = value.find('=');
+      if (sign == std::string::npos) return "KEY=VALUE";
+      filter.tags.emplace_back(value.substr(0, sign), value.substr(sign + 1));
+    } else if (name == "name") {
+      filter.names.push_back(value);
+    } else if (name == "limit") {
+      if (number < 1U || number > client_limits::members_per_page)
+        return fmt::format("from 1 to {}", client_limits::members_per_page);
+      limit = static_cast<std::size_t>(*number);
+    } else if (name == "port") {
+      port = parse_port(value);
+      if (!port) return "from 1 to 65535";
+    } else if (name == "kind") {
+      if (std::ranges::count(event_kinds, std::string_view{value}) == 0)
+        return fmt::format("one of {}", fmt::join(event_kinds, ", "));
+      if (std::ranges::count(events.kinds, value) == 0) events.kinds.push_back(value);
+    } else if (name == "last") {
+      if (!number) return "a whole number";
+      events.last = *number;
+    } else if (name == "after") {
+      events.after = value;
+    }
+    return {};
+  }
+};
+
+// None: it has been answered. An empty value is none.
+std::optional<Parameters> parameters_of(const Call& call) {
+  Parameters parameters;
+  for (const auto& [name, value] : call.query) {
+    const std::string right = value.empty() ? "" : parameters.take(name, value);
+    if (right.empty()) continue;
+    call.reply(http::problem(400, "bad_query", fmt::format("{} must be {}", name, right), name));
+    return std::nullopt;
+  }
+  return parameters;
+}
+
+http::Response blind_problem() {
+  return http::problem(503, "blind", "this agent hears nobody; keep your list, or ask another one");
+}
+
+}  // namespace
+
+void get_self(const Call& call) {
+  const Context& context = call.context;
+  const Member self = context.node.node().local_member();
+  const Stats stats = context.node.node().stats();
+  Json json;
+  json["name"] = self.name;
+  json["addr"] = to_string(self.endpoint);
+  json["version"] = GOSSIPOD_VERSION_TEXT;
+  json["body"] = stats.body;
+  json["health_score"] = stats.health_score;
+  json["isolated"] = stats.isolated != 0;
+  json["blind"] = context.directory.blind();
+  json["leaving"] = context.leaving.load();
+  json["label"] = context.config.label;
+  json["encrypted"] = !context.config.keys.empty();
+  json["writable"] = !call.request.peer || !context.settings.http_token_file.empty();
+  json["started"] = epoch_seconds(context.started);
+  json["t"] = epoch_seconds(std::chrono::system_clock::now());
+  json["tags"] = tags_json(serf::tags_of(self.metadata));
+  call.reply(http::json_response(json));
+}
+
+void get_stats(const Call& call) {
+  const Stats stats = current_stats(call.context);
+  Json json;
+  json["t"] = epoch_seconds(std::chrono::system_clock::now());
+  json["body"] = stats.body;
+  auto& all = (json["stats"] = Json::object()).get_ref<Json::object_t&>();
+  for_each_metric(stats,
+                  [&](const Metric& metric) { all.emplace_back(metric.name, metric.value); });
+  call.reply(http::json_response(json));
+}
+
+void get_members(const Call& call) {
+  const auto parameters = parameters_of(call);
+  if (!parameters) return;
+  const Directory::Members& all = call.context.directory.members();
+  std::string list;
+  std::string_view last;
+  std::size_t count = 0;
+  Json next;
+  for (auto at = all.upper_bound(parameters->events.after.value_or("")); at != all.end(); ++at) {
+    if (!parameters->filter.matches(at->second)) continue;
+    // JSON cannot say a name that is not UTF-8, so no page ends with one.
+    if (count >= parameters->limit && is_utf8(last)) {
+      next = last;
+      break;
+    }
+    list.append(count++ == 0 ? "" : ",")
+        .append(json_line(member_json(at->second, call.context.monitor)));
+    last = at->first;
+  }
+  if (count == 0 && call.context.directory.blind()) return call.reply(blind_problem());
+  Json rest;
+  rest["next"] = next;
+  rest["event"] = call.resources.events.last_id();
+  rest["blind"] = call.context.directory.blind();
+  call.reply({200, "application/json",
+              fmt::format(R"({{"members":[{}],{})", list, json_line(rest).substr(1))});
+}
+
+void get_member(const Call& call) {
+  call.resources.explainer.explain(call.name, [reply = call.reply](const Result<Json>& json) {
+    reply(json ? http::json_response(*json) : problem_of(json.error()));
+  });
+}
+
+void get_events(const Call& call) {
+  auto parameters = parameters_of(call);
+  if (!parameters) return;
+  if (const auto id = call.request.header("last-event-id")) parameters->events.after = id;
+  const auto stream = call.resources.events.follow(std::move(parameters->events));
+  call.reply(stream ? http::stream_response(stream, "retry: 2000\n\n")
+                    : http::problem(503, "too_many_streams",
+                                    fmt::format("{} streams are open; close one",
+                                                client_limits::event_streams)));
+}
+
+void get_targets(const Call& call) {
+  const auto parameters = parameters_of(call);
+  if (!parameters) return;
+  if (call.context.directory.blind()) return call.reply(blind_problem());
+  Targets found = targets(call.context.directory, parameters->filter,
+                          parameters->port.value_or(call.context.settings.sd_port));
+  call.reply(http::Response{200, "application/json", std::move(found.json)}.with(
+      "X-Gossipod-Left-Out", std::to_string(found.left_out)));
+}
+
+}  // namespace gossipod::app::agent::api

@@ -1,0 +1,210 @@
+#include "app/agent/api/router.h"
+
+#include <fmt/format.h>
+#include <gossipod/async.h>
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "base/text.h"
+
+namespace gossipod::app::agent::api {
+namespace {
+
+using http::problem;
+using http::Right;
+
+struct Route {
+  std::string_view method;
+  std::string_view pattern;  // "{...}" takes the rest of the path
+  Right right;
+  int success;
+  void (*answer)(const Call&);
+  std::string_view parameters{};  // of its query; "*": any
+
+  [[nodiscard]] std::string_view prefix() const { return pattern.substr(0, pattern.find('{')); }
+  [[nodiscard]] bool matches(std::string_view path) const {
+    return pattern.ends_with('}') ? path.starts_with(prefix()) : path == pattern;
+  }
+};
+
+constexpr std::string_view no_route = "other";
+constexpr auto routes = std::to_array<Route>({
+    {"GET", "/livez", Right::health, 200, get_live, "*"},
+    {"GET", "/healthz", Right::health, 200, get_live, "*"},
+    {"GET", "/readyz", Right::health, 200, get_ready, "*"},
+    {"GET", "/", Right::page, 302, get_root, "*"},
+    {"GET", "/ui", Right::page, 302, get_root, "*"},
+    {"GET", "/ui/{file}", Right::page, 200, get_page, "*"},
+    {"GET", "/metrics", Right::read, 200, get_metrics, "*"},
+    {"GET", "/sd/prometheus", Right::read, 200, get_targets, "port, state, tag"},
+    {"GET", "/v1/self", Right::read, 200, get_self},
+    {"GET", "/v1/stats", Right::read, 200, get_stats},
+    {"GET", "/v1/events", Right::read, 200, get_events, "kind, after, last"},
+    {"GET", "/v1/members", Right::read, 200, get_members, "state, tag, name, limit, after"},
+    {"GET", "/v1/members/{name}", Right::read, 200, get_member},
+    {"DELETE", "/v1/members/{name}", Right::write, 204, delete_member, "prune"},
+    {"POST", "/v1/join", Right::write, 200, post_join},
+    {"POST", "/v1/messages", Right::write, 202, post_message},
+    {"POST", "/v1/user-events", Right::write, 202, post_user_event},
+    {"PATCH", "/v1/self/tags", Right::write, 200, patch_tags},
+    {"POST", "/v1/pings", Right::write, 200, post_ping},
+    {"POST", "/v1/reach", Right::write, 200, post_reach},
+    {"GET", "/v1/keys", Right::write, 200, get_keys},
+    {"POST", "/v1/keys", Right::write, 200, post_key},
+    {"PUT", "/v1/keys/primary", Right::write, 200, put_primary_key},
+    {"DELETE", "/v1/keys/{id}", Right::write, 200, delete_key},
+    {"POST", "/v1/leave", Right::write, 202, post_leave},
+});
+
+std::string allowed_methods(std::string_view pattern) {
+  std::string methods;
+  for (const Route& route : routes) {
+    if (route.pattern != pattern) continue;
+    methods.append(route.method).append(route.method == "GET" ? ", HEAD, " : ", ");
+  }
+  return methods + "OPTIONS";
+}
+
+std::optional<http::Response> refuse_query(const Route& route, const http::Pairs& query) {
+  if (route.parameters == "*") return std::nullopt;
+  const auto known = list_items(route.parameters);
+  for (const auto& [name, value] : query) {
+    if (std::ranges::count(known, std::string_view{name}) > 0) continue;
+    return problem(400, "bad_query",
+                   fmt::format("this path takes {}", known.empty() ? "no query" : route.parameters),
+                   name);
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+http::Response problem_of(const Error& error) {
+  const std::string detail = error.detail.empty() ? to_string(error.code) : to_string(error);
+  switch (error.code) {
+    case Errc::unknown_member:
+      return problem(404, "unknown_member", detail);
+    case Errc::too_large:
+      return problem(422, "too_large", detail, error.field);
+    case Errc::busy:
+      return problem(429, "too_often", detail).with("Retry-After", "1");
+    case Errc::left:
+    case Errc::stopped:
+      return problem(409, "leaving", detail);
+    case Errc::timed_out:
+    case Errc::no_seed_answered:
+    case Errc::connection_failed:
+    case Errc::unresolved:
+      return problem(504, "no_answer", detail);
+    case Errc::system:
+      return problem(500, "system", detail);
+    default:
+      return problem(422, "bad_value", detail);
+  }
+}
+
+Router::Router(Context& context, EventLog& events, Explainer& explainer, Reach& reach,
+               const dns::Server& dns)
+    : Server{context.io,
+             [&context](const Error& error) {
+               context.warn("agent.http: Failed to accept client: " + error.detail);
+             }},
+      context_{context},
+      resources_{events, explainer, reach, dns},
+      loop_timer_{context.io} {}
+
+Result<std::vector<std::string>> Router::start() {
+  const Settings& settings = context_.settings;
+  std::vector<std::string> bound;
+  if (settings.http_addr.empty()) return bound;
+  auto access = http::Access::load(settings);
+  if (!access) return access.error();
+  access_ = *std::move(access);
+  std::set<std::string> seen;  // the unit and a config file may name the same
+  for (const std::string& given : settings.http_addr) {
+    const std::string address = loopback_by_default(given);
+    if (!seen.insert(address).second) continue;
+    const auto opened = open(address);
+    if (!opened)
+      return settings.complaint("http_addr", "Invalid http_addr: " + to_string(opened.error()));
+    bound.push_back(*opened);
+  }
+  if (!settings.rpc_auth.empty() && settings.http_read_token_file.empty()) {
+    context_.warn(
+        "agent.http: rpc_auth does not guard HTTP; without http_read_token_file each local user "
+        "can read members and events on loopback");
+  }
+  for (const Route& route : routes) resources_.requests[{route.pattern, route.success}] = 0;
+  watch_loop();
+  return bound;
+}
+
+Result<std::string> Router::open(const std::string& address) {
+  auto socket = ListeningSocket::open(address);
+  if (!socket) return socket.error();
+  const SocketAddress own = socket->address();
+  if (own.is_unix()) {
+    if (::chmod(own.path(), 0660) != 0) return own.failure("listen", "chmod", errno);
+  } else if (!own.endpoint()->is_loopback() && !access_.has_token()) {
+    return Error{Errc::invalid_config, "",
+                 address + " is beyond loopback; set http_token_file or http_read_token_file"};
+  }
+  listen(*std::move(socket));
+  return own.text();
+}
+
+// A loop with nothing to do does not turn, so it is asked to.
+void Router::watch_loop() {
+  Async::wait_until(
+      context_.node.node(), [](const Members&) { return true; }, {},
+      on_io<Members>(context_.io, [this](const Result<Members>& turned) {
+        if (!turned) return;
+        resources_.last_turn = std::chrono::steady_clock::now();
+        call_after(loop_timer_, std::chrono::seconds{2}, [this] { watch_loop(); });
+      }));
+}
+
+void Router::on_unreadable(int status) { ++resources_.requests[{no_route, status}]; }
+
+void Router::on_request(const http::Request& request, const http::Reply& send) {
+  const std::string_view path = request.path();
+  const auto* const first =
+      std::ranges::find_if(routes, [&](auto& each) { return each.matches(path); });
+  const bool known = first != routes.end();
+  const std::string_view pattern = known ? first->pattern : no_route;
+  const http::Reply reply = [this, pattern, send](http::Response response) {
+    ++resources_.requests[{pattern, response.status}];
+    send(std::move(response));
+  };
+
+  if (auto refusal = access_.refuse_origin(request, known ? first->right : Right::read))
+    return reply(*std::move(refusal));
+  if (!known) return reply(problem(404, "unknown_path", "try /ui/, /metrics or /v1/members"));
+  const auto* const route = std::find_if(first, routes.end(), [&](const Route& each) {
+    return each.pattern == pattern &&
+           (each.method == request.method || (each.method == "GET" && request.method == "HEAD"));
+  });
+  if (route == routes.end()) {
+    const std::string allowed = allowed_methods(pattern);
+    return reply((request.method == "OPTIONS"
+                      ? http::Response{204}
+                      : problem(405, "method", "this path takes " + allowed))
+                     .with("Allow", allowed));
+  }
+  if (auto refusal = access_.refuse_caller(request, route->right, std::chrono::steady_clock::now()))
+    return reply(*std::move(refusal));
+
+  auto name = http::percent_decoded(path.substr(route->prefix().size()));
+  auto query = http::parse_query(request.query());
+  if (!name || !query)
+    return reply(problem(400, "bad_query", "two hex digits follow each %; a % itself is %25"));
+  if (auto refusal = refuse_query(*route, *query)) return reply(*std::move(refusal));
+  if (route->right == Right::write && context_.leaving)
+    return reply(problem(409, "leaving", "this agent is leaving; ask another one"));
+  route->answer({context_, resources_, request, *std::move(name), *std::move(query), reply});
+}
+
+}  // namespace gossipod::app::agent::api

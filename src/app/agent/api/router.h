@@ -1,0 +1,35 @@
+// Router: the HTTP server of the agent. It knows the paths, and what each asks of its callers.
+#pragma once
+
+#include <asio/steady_timer.hpp>
+#include <string>
+#include <vector>
+
+#include "app/agent/api/call.h"
+#include "app/agent/http/access.h"
+#include "app/agent/http/server.h"
+
+namespace gossipod::app::agent::api {
+
+class Router final : private http::Server {
+ public:
+  // Borrows all.
+  Router(Context& context, EventLog& events, Explainer& explainer, Reach& reach,
+         const dns::Server& dns);
+
+  // Says what was bound. An error names the key.
+  Result<std::vector<std::string>> start();
+
+ private:
+  void on_request(const http::Request& request, const http::Reply& send) override;
+  void on_unreadable(int status) override;
+  Result<std::string> open(const std::string& address);
+  void watch_loop();
+
+  Context& context_;
+  Resources resources_;
+  http::Access access_;
+  asio::steady_timer loop_timer_;
+};
+
+}  // namespace gossipod::app::agent::api

@@ -1,0 +1,59 @@
+// Context: what all parts of the outlets share.
+//
+// Threads: that of `io`. Calls of the node that wait, the backend and the log are for `agent_io`'s.
+#pragma once
+
+#include <gossipod/member_monitor.h>
+#include <gossipod/serf.h>
+
+#include <asio/io_context.hpp>
+#include <asio/post.hpp>
+#include <atomic>
+#include <functional>
+#include <string>
+#include <utility>
+
+#include "app/agent/catalog/directory.h"
+#include "app/agent/config/settings.h"
+#include "app/agent/diagnostics/recorder.h"
+#include "app/agent/rpc/server.h"
+
+namespace gossipod::app::agent {
+
+struct EventDelays {
+  static Histogram buckets() {
+    using Ms = std::chrono::milliseconds;
+    return {Ms{1}, Ms{5}, Ms{25}, Ms{100}, Ms{500}, Ms{1000}, Ms{5000}, Ms{30'000}};
+  }
+  Histogram handler = buckets();
+  Histogram rpc = buckets();
+  Histogram http = buckets();
+};
+
+struct Context {
+  asio::io_context& io;
+  asio::io_context& agent_io;
+  const Settings& settings;
+  const Config& config;
+  const Serf& node;
+  const MemberMonitor& monitor;
+  rpc::Backend& backend;
+  Log& log;
+
+  const WallTime started = std::chrono::system_clock::now();
+  Directory directory{};
+  Recorder recorder{};
+  EventDelays delays{};
+  std::atomic<bool> leaving = false;
+
+  void on_agent(std::function<void()> call) const { asio::post(agent_io, std::move(call)); }
+  void warn(std::string message) const {
+    on_agent([&to = log, message = std::move(message)] { to.warn(message); });
+  }
+};
+
+[[nodiscard]] inline Error unknown_member(const std::string& name) {
+  return {Errc::unknown_member, "", "no member is called \"" + name + "\""};
+}
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,102 @@
+#include "app/agent/catalog/event_log.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "app/agent/catalog/limits.h"
+#include "base/text.h"
+
+namespace gossipod::app::agent {
+
+std::string stream_event(std::string_view kind, const Json& data) {
+  return fmt::format("event: {}\ndata: {}\n", kind, json_line(data));
+}
+
+class EventLog::Reader final : public http::Stream {
+ public:
+  Reader(EventLog& log, std::vector<std::string> kinds, std::uint64_t next)
+      : log_{log}, kinds_{std::move(kinds)}, next_{next}, first_live_{log.end_} {}
+
+  void on_added(const Entry& entry) {
+    if (wants(entry)) {
+      unread_ += entry.text.size();
+      wake();
+    } else if (next_ + 1 == log_.end_) {
+      ++next_;
+    }
+  }
+
+  std::string read() override {
+    constexpr std::size_t bytes_at_once = 16 * client_limits::kib;
+    if (next_ < log_.first()) {
+      next_ = log_.end_;
+      unread_ = 0;
+      return "id: " + log_.last_id() + "\n" + stream_event("reset", json_of_kind("reset"));
+    }
+    std::string text;
+    for (; next_ < log_.end_ && text.size() < bytes_at_once; ++next_) {
+      const Entry& entry = log_.entries_[static_cast<std::size_t>(next_ - log_.first())];
+      if (!wants(entry)) continue;
+      text += entry.text;
+      if (next_ < first_live_) continue;
+      unread_ -= entry.text.size();
+      log_.delays_.observe(std::chrono::steady_clock::now() - entry.happened);
+    }
+    return text;
+  }
+
+  [[nodiscard]] std::size_t unread() const override { return unread_; }
+  [[nodiscard]] bool ended() const override { return false; }
+
+ private:
+  [[nodiscard]] bool wants(const Entry& entry) const {
+    return kinds_.empty() || std::ranges::count(kinds_, entry.kind) > 0;
+  }
+
+  EventLog& log_;
+  std::vector<std::string> kinds_;
+  std::uint64_t next_;
+  std::uint64_t first_live_;  // what is replayed is neither late nor unread
+  std::size_t unread_ = 0;
+};
+
+std::string EventLog::id(std::uint64_t number) const {
+  return fmt::format("{}-{}", process_, number);
+}
+
+void EventLog::add(const Json& event, Time happened) {
+  const auto& kind = event["kind"].get_ref<const std::string&>();
+  entries_.push_back(
+      {kind, fmt::format("id: {}\n{}", id(end_++), stream_event(kind, event)), happened});
+  bytes_ += sizeof(Entry) + entries_.back().text.size();
+  for (const auto& weak : readers_) {
+    if (const auto reader = weak.lock()) reader->on_added(entries_.back());
+  }
+  while (entries_.size() > client_limits::events || bytes_ > client_limits::event_bytes) {
+    bytes_ -= sizeof(Entry) + entries_.front().text.size();
+    entries_.pop_front();
+  }
+}
+
+// Less than first(): the reader is told to start anew.
+std::uint64_t EventLog::start_of(const Selection& selection) const {
+  if (!selection.after) return end_;
+  std::string_view rest = *selection.after;
+  if (rest == "0") return end_ - std::min<std::uint64_t>(selection.last, entries_.size());
+  if (take_until(rest, '-') != process_) return 0;
+  const auto number = http::parse_number(rest);
+  return number && *number < end_ ? *number + 1 : 0;
+}
+
+std::shared_ptr<http::Stream> EventLog::follow(Selection selection) {
+  std::erase_if(readers_, [](const auto& reader) { return reader.expired(); });
+  if (readers_.size() >= client_limits::event_streams) return nullptr;
+  const std::uint64_t next = start_of(selection);
+  auto reader = std::make_shared<Reader>(*this, std::move(selection.kinds), next);
+  readers_.push_back(reader);
+  return reader;
+}
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,62 @@
+#include "app/agent/catalog/target_file.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <filesystem>
+
+#include "app/agent/catalog/targets.h"
+#include "app/net/on_io.h"
+#include "runtime/posix/replace_file.h"
+
+namespace gossipod::app::agent {
+
+Result<void> TargetFile::check(const Settings& settings) {
+  const std::string& path = settings.sd_file;
+  if (path.empty()) return {};
+  const auto refusal = [&](std::string_view why) {
+    return settings.complaint("sd_file", fmt::format("Invalid sd_file '{}': {}", path, why));
+  };
+  if (!path.ends_with(".json")) return refusal("Prometheus needs a name that ends in .json");
+  const std::string folder = path.substr(0, path.rfind('/') + 1) + ".";
+  if (::access(folder.c_str(), W_OK | X_OK) != 0)
+    return refusal("its folder has to be there, and writable");
+  std::error_code absent;
+  const auto status = std::filesystem::status(path, absent);
+  if (exists(status) && !is_regular_file(status)) return refusal("it is not a regular file");
+  return {};
+}
+
+// The wait comes first: members that are lost together make us blind before the file is touched.
+void TargetFile::on_change() {
+  if (context_.settings.sd_file.empty()) return;
+  changed_ = true;
+  if (!std::exchange(busy_, true)) call_after(timer_, std::chrono::seconds{1}, [this] { write(); });
+}
+
+void TargetFile::write() {
+  changed_ = busy_ = false;
+  if (context_.directory.blind() || context_.leaving) return;
+  std::string json =
+      targets(context_.directory, {}, static_cast<std::uint16_t>(context_.settings.sd_port)).json;
+  const std::size_t hash = std::hash<std::string>{}(json);
+  if (std::exchange(written_, hash) == hash) return;
+  busy_ = true;
+  // No answer waits for the disk.
+  context_.on_agent([&path = context_.settings.sd_file, json = std::move(json),
+                     done = on_io<void>(context_.io, [this](const auto& how) {
+                       on_written(how);
+                     })] { done(runtime::replace_file(path, json, 0644)); });
+}
+
+void TargetFile::on_written(const Result<void>& outcome) {
+  busy_ = false;
+  if (!outcome) {
+    if (!failing_) context_.warn("agent: Failed to write sd_file " + to_string(outcome.error()));
+    written_.reset();
+  }
+  failing_ = !outcome;
+  if (changed_ || failing_) on_change();
+}
+
+}  // namespace gossipod::app::agent

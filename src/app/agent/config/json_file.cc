@@ -1,0 +1,200 @@
+#include "app/agent/config/json_file.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <nlohmann/json.hpp>
+#include <sstream>
+#include <system_error>
+#include <utility>
+
+#include "app/text/text.h"
+#include "base/text.h"
+#include "runtime/sockets/fd.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+constexpr std::size_t json_bytes_max = 1 << 20;
+constexpr std::size_t json_depth_max = 8;  // our files have two levels
+
+// `read` ends with the byte that the parser stumbled over; `said` is its complaint.
+std::string syntax_remedy(std::string_view read, std::string_view said) {
+  const auto says = [&](std::string_view words) {
+    return said.find(words) != std::string_view::npos;
+  };
+  if (says("unexpected end of input") || says("missing closing quote")) {
+    return "the file ends too early; complete it, or restore it from a copy";
+  }
+  if (says("UTF-8")) return "this is not UTF-8; save the file as UTF-8";
+  if (says("backslash") || says("'\\u'")) return "a lone backslash; write \\\\";
+  if (says("control character"))
+    return R"(a string is not closed; end it with ", or write \n and \t)";
+  if (read.ends_with('/') || read.ends_with('#')) return "JSON has no comments; remove it";
+  if (says("expected end of input")) return "more follows the end of the JSON; remove it";
+  if (says("invalid literal"))
+    return "this is not JSON; put names and texts in straight double quotes";
+  return "this is not JSON; look for a missing comma, colon, quote or bracket here or just before";
+}
+
+class JsonReader final : public nlohmann::json::json_sax_t {
+ public:
+  JsonReader(std::string text, const std::string& path)
+      : text_{std::move(text)}, stream_{text_}, path_{path} {}
+
+  Result<JsonValue> read() {
+    if (trimmed(text_).empty()) {
+      return decoding_error(path_, 1, "the file is empty; fill it, restore it or remove it");
+    }
+    if (const auto zero = text_.find('\0'); zero != std::string::npos) {
+      return decoding_error(path_, line_at(zero),
+                            "a zero byte; save the file as UTF-8, or restore it from a copy");
+    }
+    if (!nlohmann::json::sax_parse(stream_, this)) return error_;
+    return std::move(top_.items.front());
+  }
+
+  bool null() override { return add({}); }
+  bool boolean(bool on) override { return add({.kind = Kind::boolean, .number = on ? 1.0 : 0.0}); }
+  bool number_integer(number_integer_t n) override {
+    return number_float(static_cast<double>(n), {});
+  }
+  bool number_unsigned(number_unsigned_t n) override {
+    return number_float(static_cast<double>(n), {});
+  }
+  bool number_float(double n, const std::string&) override {
+    return add({.kind = Kind::number, .number = n});
+  }
+  bool string(std::string& text) override { return add({.kind = Kind::string, .text = text}); }
+  bool binary(binary_t&) override { return false; }  // not in text
+  bool key(std::string& text) override {
+    key_ = text;
+    return true;
+  }
+  bool start_object(std::size_t) override { return enter(Kind::object); }
+  bool start_array(std::size_t) override { return enter(Kind::list); }
+  bool end_object() override { return end_array(); }
+  bool end_array() override {
+    open_.pop_back();
+    return true;
+  }
+
+  bool parse_error(std::size_t end, const std::string&,
+                   const nlohmann::json::exception& error) override {
+    const std::string_view read = std::string_view{text_}.substr(0, std::max<std::size_t>(end, 1));
+    const auto before = read.substr(0, read.size() - 1).find_last_not_of(" \t\r\n");
+    if ((read.ends_with('}') || read.ends_with(']')) && before < read.size() &&
+        read[before] == ',') {
+      error_ = decoding_error(path_, line_at(before), "a comma after the last item; remove it");
+    } else {
+      error_ = decoding_error(path_, line_at(read.size() - 1), syntax_remedy(read, error.what()));
+    }
+    return false;
+  }
+
+ private:
+  using Kind = JsonValue::Kind;
+
+  // Only forward.
+  std::size_t line_at(std::size_t offset) {
+    for (; counted_ < offset; ++counted_) line_ += text_[counted_] == '\n' ? 1 : 0;
+    return line_;
+  }
+
+  bool add(JsonValue value) {
+    const std::streamoff taken = stream_.rdbuf()->pubseekoff(0, std::ios::cur, std::ios::in);
+    value.line = line_at(static_cast<std::size_t>(taken) - 1);
+    value.key = std::exchange(key_, {});
+    open_.back()->items.push_back(std::move(value));
+    return true;
+  }
+
+  bool enter(Kind kind) {
+    add({.kind = kind});
+    open_.push_back(&open_.back()->items.back());
+    if (open_.size() <= json_depth_max) return true;
+    error_ =
+        decoding_error(path_, line_, "nested too deeply; look for brackets that are not closed");
+    return false;
+  }
+
+  std::string text_;
+  std::istringstream stream_;  // tells how far the parser is
+  const std::string& path_;
+  JsonValue top_;
+  std::vector<JsonValue*> open_{&top_};
+  std::string key_;
+  std::size_t counted_ = 0;
+  std::size_t line_ = 1;
+  Error error_;
+};
+
+std::string indented_json(const nlohmann::json& value) {
+  return value.dump(2, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+}  // namespace
+
+Result<JsonValue> parse_json(std::string_view bytes, const std::string& path) {
+  return JsonReader{plain_text(bytes), path}.read();
+}
+
+Result<JsonValue> read_json(const std::string& path) {
+  const auto bytes = read_small_file(path);
+  if (!bytes) return bytes.error();
+  return parse_json(*bytes, path);
+}
+
+Result<std::string> read_small_file(const std::string& path) {
+  // A pipe is read, but a writer is not waited for.
+  const runtime::Fd file{open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)};
+  if (!file || fcntl(file.get(), F_SETFL, 0) != 0) return reading_error(path, errno);
+  std::string bytes;
+  while (bytes.size() <= json_bytes_max) {
+    std::array<char, 4096> piece{};
+    const ssize_t count = read(file.get(), piece.data(), piece.size());
+    if (count < 0) return reading_error(path, errno);
+    if (count == 0) return bytes;
+    bytes.append(piece.data(), static_cast<std::size_t>(count));
+  }
+  return Error{Errc::too_large, "",
+               fmt::format("Error reading '{}': larger than 1 MiB; is it the right file?", path)};
+}
+
+Result<serf::Tags> tags_of(const JsonValue& object, const std::string& path) {
+  using Kind = JsonValue::Kind;
+  if (object.kind != Kind::object && object.kind != Kind::null) {
+    return decoding_error(path, object.line, R"(tags must be an object, as {"role": "web"})");
+  }
+  serf::Tags tags;
+  for (const JsonValue& tag : object.items) {
+    if (tag.kind != Kind::string && tag.kind != Kind::null) {
+      return decoding_error(
+          path, tag.line,
+          fmt::format("the tag '{}' must be a string; put it in double quotes", tag.key));
+    }
+    tags[tag.key] = tag.text;
+  }
+  return tags;
+}
+
+std::string json_text(const serf::Tags& tags) { return indented_json(tags); }
+std::string json_text(const std::vector<std::string>& list) { return indented_json(list); }
+
+Error reading_error(const std::string& path, int error_number) {
+  return {
+      Errc::system, "",
+      fmt::format("Error reading '{}': {}; {}", path, std::generic_category().message(error_number),
+                  error_number == EACCES ? "let the agent's user read it" : "check the path")};
+}
+
+Error decoding_error(const std::string& path, std::size_t line, std::string_view what) {
+  return {Errc::invalid_config, "",
+          fmt::format("Error decoding '{}': line {}: {}", path, line, what)};
+}
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,41 @@
+// JSON files that people write: each value knows its line, and each error says what to do.
+//
+// No error shows a value: it may be a key.
+#pragma once
+
+#include <gossipod/error.h>
+#include <gossipod/serf/types.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace gossipod::app::agent {
+
+struct JsonValue {
+  enum class Kind : std::uint8_t { null, boolean, number, string, list, object };
+  Kind kind = Kind::null;
+  std::size_t line = 1;
+  std::string key{};  // in the object around it
+  std::string text{};
+  double number = 0;  // of a boolean 0 or 1
+  std::vector<JsonValue> items{};
+};
+
+// UTF-8, or UTF-16 with a byte-order mark. `path` is for errors.
+[[nodiscard]] Result<JsonValue> parse_json(std::string_view bytes, const std::string& path);
+[[nodiscard]] Result<JsonValue> read_json(const std::string& path);
+[[nodiscard]] Result<std::string> read_small_file(const std::string& path);  // up to 1 MiB
+
+[[nodiscard]] Result<serf::Tags> tags_of(const JsonValue& object, const std::string& path);
+// Sorted and indented, as Serf writes them.
+[[nodiscard]] std::string json_text(const serf::Tags& tags);
+[[nodiscard]] std::string json_text(const std::vector<std::string>& list);
+
+[[nodiscard]] Error reading_error(const std::string& path, int error_number);
+[[nodiscard]] Error decoding_error(const std::string& path, std::size_t line,
+                                   std::string_view what);
+
+}  // namespace gossipod::app::agent

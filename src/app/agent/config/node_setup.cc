@@ -1,0 +1,131 @@
+#include "app/agent/config/node_setup.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "app/net/addresses.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+constexpr std::uint16_t gossip_port = 7946;
+constexpr serf::Coalescing serfs_coalescing{std::chrono::seconds{3}, std::chrono::seconds{1}};
+
+Error setup_error(const Error& error) {
+  return {error.code, "", "Failed to setup the Serf agent: " + to_string(error)};
+}
+
+Result<Endpoint> bind_address(const Settings& settings) {
+  auto bind = resolve(settings.bind, gossip_port);
+  if (!bind) return settings.complaint("bind", "Invalid bind address: " + to_string(bind.error()));
+  if (settings.interface.empty()) return bind;
+
+  const auto interface = find_interface(settings.interface);
+  if (!interface) {
+    return settings.complaint("interface",
+                              "Invalid network interface: " + to_string(interface.error()));
+  }
+  for (const Endpoint& address : interface->addresses) {
+    const bool link_local =
+        address.is_link_local() || ip_to_string(address).starts_with("169.254.");
+    if (bind->is_unspecified() ? !link_local : address.ip == bind->ip)
+      return Endpoint{address.ip, bind->port};
+  }
+  return settings.complaint(
+      "interface",
+      bind->is_unspecified()
+          ? fmt::format("Failed to find usable address for interface '{}'", settings.interface)
+          : fmt::format("Interface '{}' has no '{}' address", settings.interface,
+                        ip_to_string(*bind)));
+}
+
+Result<NetworkType> network_type(const Settings& settings) {
+  if (settings.profile == "lan") return NetworkType::lan;
+  if (settings.profile == "wan") return NetworkType::wan;
+  if (settings.profile == "local") return NetworkType::local;
+  return settings.complaint("profile",
+                            "Unknown profile: " + settings.profile + "; write lan, wan or local");
+}
+
+Result<Keyring> keys_to_start_with(const Settings& settings, const Keyring& credentials) {
+  if (!settings.keyring_file.empty()) {
+    auto keys = open_keyring_file(settings.keyring_file, credentials);
+    if (!keys) return setup_error(keys.error());
+    return keys;
+  }
+  if (settings.encrypt_key.empty()) return credentials;
+  const auto key = decode_serf_key(settings.encrypt_key);
+  if (!key)
+    return settings.complaint("encrypt_key", "Invalid encryption key: " + key.error().detail);
+  return Keyring{*key};
+}
+
+Result<Config> swim_config(const Settings& settings, const Keyring& credentials) {
+  const auto bind = bind_address(settings);
+  if (!bind) return bind.error();
+  const auto type = network_type(settings);
+  if (!type) return type.error();
+  ConfigBuilder builder;
+  builder.with_name(settings.node_name)
+      .with_bind(to_string(*bind))
+      .with_network_type(*type)
+      .with_compression(settings.enable_compression)
+      .with_reconnect_interval(settings.reconnect_interval)
+      .with_reconnect_timeout(settings.reconnect_timeout);
+  if (!settings.advertise.empty()) {
+    const auto address = resolve(settings.advertise, gossip_port);
+    if (!address)
+      return settings.complaint("advertise",
+                                "Invalid advertise address: " + to_string(address.error()));
+    builder.with_advertise(to_string(*address));
+  }
+  const auto keys = keys_to_start_with(settings, credentials);
+  if (!keys) return keys.error();
+  for (const auto& key : *keys) builder.with_key(Bytes{key});
+  auto config = builder.build();
+  if (!config) return start_error(settings, config.error());
+  return config;
+}
+
+}  // namespace
+
+Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credentials) {
+  if (settings.protocol < 2 || settings.protocol > 5) {
+    return start_error(settings,
+                       {Errc::invalid_config, "protocol",
+                        fmt::format("version '{}' must be in range: [2, 5]", settings.protocol)});
+  }
+  const auto tags = settings.tags_file.empty() ? settings.tags : read_tags_file(settings.tags_file);
+  if (!tags) return setup_error(tags.error());
+  const auto config = swim_config(settings, credentials);
+  if (!config) return config.error();
+
+  serf::Options options;
+  options.tags = *tags;
+  options.protocol = static_cast<std::uint8_t>(settings.protocol);
+  options.broadcast_timeout = settings.broadcast_timeout;
+  options.tombstone_timeout = settings.tombstone_timeout;
+  options.user_event_size_limit = static_cast<std::size_t>(settings.user_event_size_limit);
+  options.query_size_limit = static_cast<std::size_t>(settings.query_size_limit);
+  options.query_response_size_limit = static_cast<std::size_t>(settings.query_response_size_limit);
+  options.member_coalescing = serfs_coalescing;
+  options.user_coalescing = serfs_coalescing;
+  options.coordinates = !settings.disable_coordinates;
+  options.resolve_name_conflicts = !settings.disable_name_resolution;
+  options.validate_node_names = settings.validate_node_names;
+  options.snapshot_path = settings.snapshot_path;
+  options.rejoin_after_leave = settings.rejoin_after_leave;
+  options.keyring_path = settings.keyring_file;
+  return NodeSetup{*config, std::move(options)};
+}
+
+Error start_error(const Settings& settings, const Error& refusal) {
+  std::string what = "Failed to start the Serf agent: Error creating Serf: " + to_string(refusal);
+  if (refusal.field == "tags" && !settings.tags_file.empty())
+    what += " ('" + settings.tags_file + "')";
+  return settings.complaint(refusal.field == "name" ? "node_name" : refusal.field, std::move(what));
+}
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,118 @@
+// Settings: all that flags and config files can say, named as the files name it.
+#pragma once
+
+#include <gossipod/error.h>
+#include <gossipod/serf/types.h>
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <span>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+namespace gossipod::app::agent {
+
+struct Settings {
+  std::string node_name;
+  std::string role;
+  serf::Tags tags;
+  std::string tags_file;
+  std::string bind = "0.0.0.0";
+  std::string advertise;
+  std::string interface;
+  std::string profile = "lan";
+  std::int64_t protocol = 5;
+  std::string encrypt_key;
+  std::string keyring_file;
+  std::string snapshot_path;
+  bool rejoin_after_leave = false;
+
+  std::vector<std::string> start_join;
+  std::vector<std::string> retry_join;
+  Duration retry_interval = std::chrono::seconds{30};
+  std::int64_t retry_max_attempts = 0;
+  bool replay_on_join = false;
+  std::string discover;
+  std::string mdns_interface;
+  bool mdns_disable_ipv4 = false;
+  bool mdns_disable_ipv6 = false;
+
+  std::string rpc_addr = "127.0.0.1:7373";
+  std::string rpc_socket;
+  std::string rpc_auth;
+
+  std::vector<std::string> http_addr;
+  std::vector<std::string> http_hosts;
+  std::string http_token_file;
+  std::string http_read_token_file;
+  std::vector<std::string> dns_addr;
+  std::vector<std::string> dns_allow;
+  std::string dns_domain = "gossipod.internal";
+  Duration dns_ttl{};
+  std::string dns_service_tag = "role";
+  std::string dns_port_tag = "port";
+  std::string sd_file;
+  std::int64_t sd_port = 0;
+  std::int64_t ready_members = 1;
+  Duration blind_max = std::chrono::minutes{10};
+
+  std::vector<std::string> event_handlers;
+  Duration script_timeout = std::chrono::minutes{10};
+  Duration script_stop_timeout = std::chrono::seconds{10};
+  bool leave_on_terminate = true;
+  bool skip_leave_on_interrupt = false;
+
+  std::string log_level = "INFO";
+  bool enable_syslog = false;
+  std::string syslog_facility = "LOCAL0";
+  std::string syslog_socket = "/dev/log";
+  std::string statsd_addr;
+  std::string statsite_addr;
+
+  Duration broadcast_timeout = std::chrono::seconds{5};
+  Duration reconnect_interval = std::chrono::seconds{30};
+  Duration reconnect_timeout = std::chrono::hours{24};
+  Duration tombstone_timeout = std::chrono::hours{24};
+  std::int64_t user_event_size_limit = 512;
+  std::int64_t query_size_limit = 1024;
+  std::int64_t query_response_size_limit = 1024;
+  bool enable_compression = true;
+  bool disable_coordinates = false;
+  bool disable_name_resolution = false;
+  bool validate_node_names = false;
+
+  std::vector<std::string> notes;  // for the console: what was adjusted, or looks wrong
+  // File and line: by key, and of each event handler by its text.
+  std::map<std::string, std::string> origins;
+
+  // `what`, with the place where `key` was set if that is a file.
+  [[nodiscard]] Error complaint(const std::string& key, std::string what) const;
+};
+
+struct Setting {
+  using Value =
+      std::variant<bool, std::int64_t, Duration, std::string, std::vector<std::string>, serf::Tags>;
+
+  std::string_view key;  // "mdns.interface" is within "mdns"
+  std::variant<bool Settings::*, std::int64_t Settings::*, Duration Settings::*,
+               std::string Settings::*, std::vector<std::string> Settings::*,
+               serf::Tags Settings::*>
+      member;
+  std::string_view flag{};  // as Flags::add takes it; empty: only in files
+  std::string_view help{};
+
+  template <class T>
+  [[nodiscard]] bool holds() const {
+    return std::holds_alternative<T Settings::*>(member);
+  }
+  // Lists are appended to and tags merged. As in Serf, "" and 0 change nothing.
+  void merge(Settings& settings, const Value& value, const std::string& origin) const;
+  [[nodiscard]] bool differs(const Settings& a, const Settings& b) const;
+};
+
+[[nodiscard]] std::span<const Setting> all_settings();
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,26 @@
+// Why a member is suspected, failed or back, in words.
+#pragma once
+
+#include <gossipod/member_monitor.h>
+
+#include <cstdint>
+#include <span>
+#include <string>
+
+#include "app/agent/diagnostics/recorder.h"
+
+namespace gossipod::app::agent {
+
+// What became of a connection to a member's port just now.
+enum class PortState : std::uint8_t { unknown, open, refused, silent };
+
+// A clause, without the time and the member's name.
+[[nodiscard]] std::string step_text(const Step& step);
+
+[[nodiscard]] std::string explanation(const MemberRecord& member, std::span<const Step> history,
+                                      const MemberStats& probes, PortState port);
+
+// "a, b and c", "a, b, c and 9 more".
+[[nodiscard]] std::string listed(std::span<const std::string> names);
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,74 @@
+// MemberIndex: the served members under each of their names.
+//
+// Names are in lower case and relative to the domain, as "web.service". Those of reverse lookups
+// end with a dot.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/agent/catalog/directory.h"
+#include "app/agent/dns/options.h"
+#include "app/net/dns_wire.h"
+
+namespace gossipod::app::agent::dns {
+
+using Warn = std::function<void(std::string message)>;
+
+struct Host {
+  Endpoint endpoint;
+  std::string metadata;
+  std::optional<std::uint16_t> service_port{};
+  std::string target{};   // encoded: a full name that leads to its address and no other
+  bool shadowed = false;  // another member holds its name, spelled in another case
+};
+
+// The hosts under one name.
+class HostGroup {
+ public:
+  void add(const Host& host);
+  void remove(const Host& host);
+  [[nodiscard]] bool empty() const { return hosts_.empty(); }
+  // One for each distinct record of that type. The caller may reorder them.
+  [[nodiscard]] std::span<const Host*> with_record(DnsType type);
+
+ private:
+  std::vector<const Host*> hosts_;
+  std::vector<std::pair<DnsType, std::vector<const Host*>>> cache_;
+};
+
+class MemberIndex {
+ public:
+  // Borrows `options`.
+  MemberIndex(const Options& options, Warn warn);
+
+  // Indexes only the members that changed.
+  void update(const Directory& directory);
+  [[nodiscard]] HostGroup* find(std::string_view name);
+  [[nodiscard]] bool has_names_below(std::string_view name) const;
+
+ private:
+  using Hosts = std::map<std::string, Host, std::less<>>;
+
+  void add(const MemberRecord& member);
+  Hosts::iterator remove(Hosts::iterator place);
+  [[nodiscard]] std::set<std::string> names_of(const std::string& member, const Host& host) const;
+  [[nodiscard]] std::string full_name(const std::string& name) const;
+
+  const Options& options_;
+  Warn warn_;
+  std::uint64_t epoch_ = 0;
+  Hosts hosts_;
+  // By the name spelled backwards, so that all below a name are adjacent.
+  std::map<std::string, HostGroup> groups_;
+  std::set<std::string> warned_;
+};
+
+}  // namespace gossipod::app::agent::dns

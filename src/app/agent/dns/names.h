@@ -1,0 +1,24 @@
+// Domain names as text.
+#pragma once
+
+#include <gossipod/endpoint.h>
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace gossipod::app::agent::dns {
+
+inline constexpr std::size_t name_length_max = 253;
+
+// Labels of 1 to 63 letters, digits, - and _.
+[[nodiscard]] bool is_valid_name(std::string_view name);
+// "a.b" of "a.b.c" under "c". Empty for `parent` itself; none for a name elsewhere.
+[[nodiscard]] std::optional<std::string_view> relative_name(std::string_view name,
+                                                            std::string_view parent);
+// "0a000007.addr"
+[[nodiscard]] std::string address_name(const Endpoint& endpoint);
+// "7.0.0.10.in-addr.arpa"
+[[nodiscard]] std::string reverse_name(const Endpoint& endpoint);
+
+}  // namespace gossipod::app::agent::dns

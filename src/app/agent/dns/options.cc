@@ -1,0 +1,51 @@
+#include "app/agent/dns/options.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "app/agent/dns/names.h"
+#include "base/text.h"
+
+namespace gossipod::app::agent::dns {
+
+Result<Options> Options::from(const Settings& settings) {
+  using namespace std::chrono_literals;
+  std::string domain = lower_case(settings.dns_domain);
+  if (domain.ends_with('.')) domain.pop_back();
+  // Every member needs a name, at least that of its IPv6 address.
+  const std::size_t longest = name_length_max - address_name(Endpoint{}).size() - 1;
+  if (!is_valid_name(domain) || domain.size() > longest) {
+    return invalid_setting(
+        settings, "dns_domain",
+        fmt::format("{} must have labels of 1 to 63 letters, digits, - or _, and at most {} bytes",
+                    gossipod::quote(settings.dns_domain), longest));
+  }
+  const Duration ttl = settings.dns_ttl;
+  if (ttl < 0s || ttl > 60s || ttl % 1s != 0s)
+    return invalid_setting(settings, "dns_ttl", "must be whole seconds from 0s to 60s");
+  if (settings.dns_service_tag.empty())
+    return invalid_setting(settings, "dns_service_tag", "must name a tag");
+  if (settings.dns_port_tag.empty())
+    return invalid_setting(settings, "dns_port_tag", "must name a tag");
+
+  Options options{domain, static_cast<std::uint16_t>(ttl / 1s), settings.dns_service_tag,
+                  settings.dns_port_tag};
+  for (const std::string& text : settings.dns_allow) {
+    const auto network = Prefix::parse(text);
+    if (!network) return invalid_setting(settings, "dns_allow", network.error().detail);
+    options.allowed.push_back(*network);
+  }
+  return options;
+}
+
+bool Options::allows(const Endpoint& client) const {
+  if (allowed.empty()) return client.is_loopback();
+  return std::ranges::any_of(allowed, [&](const Prefix& each) { return each.contains(client); });
+}
+
+Error invalid_setting(const Settings& settings, const std::string& key, const std::string& why) {
+  return settings.complaint(key, fmt::format("Invalid {}: {}", key, why));
+}
+
+}  // namespace gossipod::app::agent::dns

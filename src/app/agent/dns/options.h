@@ -1,0 +1,30 @@
+// Options: the dns_* settings that shape answers, checked.
+#pragma once
+
+#include <gossipod/error.h>
+#include <gossipod/prefix.h>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "app/agent/config/settings.h"
+
+namespace gossipod::app::agent::dns {
+
+struct Options {
+  std::string domain;  // in lower case
+  std::uint16_t ttl_seconds = 0;
+  std::string service_tag;
+  std::string port_tag;
+  std::vector<Prefix> allowed{};  // none: loopback
+
+  static Result<Options> from(const Settings& settings);
+  [[nodiscard]] bool allows(const Endpoint& client) const;
+};
+
+// "Invalid KEY: WHY", and where the key was set.
+[[nodiscard]] Error invalid_setting(const Settings& settings, const std::string& key,
+                                    const std::string& why);
+
+}  // namespace gossipod::app::agent::dns

@@ -1,0 +1,42 @@
+// Responder: the server without its sockets. It decides who is answered, and with how many bytes.
+#pragma once
+
+#include <gossipod/endpoint.h>
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "app/agent/dns/counters.h"
+#include "app/agent/dns/rate_limiter.h"
+#include "app/agent/dns/zone.h"
+
+namespace gossipod::app::agent::dns {
+
+struct Client {
+  Endpoint remote;
+  Endpoint local;  // the address it asks
+  bool tcp = false;
+};
+
+class Responder {
+ public:
+  // Borrows `directory`.
+  Responder(const Directory& directory, Options options, std::uint32_t seed, Warn warn);
+  Responder(const Responder&) = delete;
+  Responder& operator=(const Responder&) = delete;
+
+  // Empty: send nothing.
+  [[nodiscard]] std::string respond(std::string_view packet, const Client& client,
+                                    Clock::time_point now);
+  [[nodiscard]] bool allows(const Client& client) const { return options_.allows(client.remote); }
+  [[nodiscard]] const Counters& counters() const { return counters_; }
+
+ private:
+  Options options_;
+  Zone zone_;
+  RateLimiter limiter_;
+  Counters counters_;
+};
+
+}  // namespace gossipod::app::agent::dns

@@ -1,0 +1,102 @@
+#include "app/agent/dns/udp_server.h"
+
+#include <fmt/format.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <system_error>
+#include <utility>
+
+namespace gossipod::app::agent::dns {
+namespace {
+
+// Then the other outlets get their turn.
+constexpr int datagrams_per_turn = 32;
+// Holds a burst while they have it. The kernel may grant less.
+constexpr int receive_buffer_size = 1 << 20;
+
+// Gives the address that was asked, and leaves `control` fit for sending from it. Routes choose
+// the interface, for the way back may be another.
+Endpoint prepare_source(cmsghdr& control) {
+  if (control.cmsg_level == IPPROTO_IP) {
+    in_pktinfo info{};
+    std::memcpy(&info, CMSG_DATA(&control), sizeof(info));
+    info.ipi_ifindex = 0;
+    std::memcpy(CMSG_DATA(&control), &info, sizeof(info));
+    return *Endpoint::from_address({reinterpret_cast<std::uint8_t*>(&info.ipi_spec_dst), 4}, 0);
+  }
+  in6_pktinfo info{};
+  std::memcpy(&info, CMSG_DATA(&control), sizeof(info));
+  const Endpoint local = *Endpoint::from_address(info.ipi6_addr.s6_addr, 0);
+  if (!local.is_link_local()) info.ipi6_ifindex = 0;
+  std::memcpy(CMSG_DATA(&control), &info, sizeof(info));
+  return local;
+}
+
+}  // namespace
+
+Result<runtime::Fd> UdpServer::bind(const SocketAddress& address) {
+  const int family = address.storage.ss_family;
+  runtime::Fd socket{::socket(family, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
+  const auto set = [&](int level, int option, int value) {
+    return ::setsockopt(socket.get(), level, option, &value, sizeof(value)) == 0;
+  };
+  if (socket && set(SOL_SOCKET, SO_RCVBUF, receive_buffer_size) &&
+      (family == AF_INET ? set(IPPROTO_IP, IP_PKTINFO, 1)
+                         : set(IPPROTO_IPV6, IPV6_RECVPKTINFO, 1)) &&
+      ::bind(socket.get(), address.get(), address.size) == 0)
+    return socket;
+  const int code = errno;
+  return Error{
+      code == EADDRINUSE ? Errc::address_in_use : Errc::system, "",
+      fmt::format("listen udp {}: {}", address.text(), std::generic_category().message(code))};
+}
+
+UdpServer::UdpServer(asio::io_context& io, Responder& responder, runtime::Fd socket)
+    : responder_{responder}, socket_{std::move(socket)}, watch_{io, socket_.get()} {
+  await_queries();
+}
+
+UdpServer::~UdpServer() { watch_.release(); }
+
+void UdpServer::await_queries() {
+  watch_.async_wait(asio::posix::descriptor_base::wait_read, [this](const asio::error_code& error) {
+    if (error) return;
+    const Clock::time_point now = Clock::now();
+    for (int i = 0; i < datagrams_per_turn; ++i) {
+      if (!answer_one(now)) break;
+    }
+    await_queries();
+  });
+}
+
+bool UdpServer::answer_one(Clock::time_point now) {
+  std::array<char, query_size_max> packet;
+  alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof(in6_pktinfo))> control{};
+  SocketAddress remote;
+  iovec data{packet.data(), packet.size()};
+  msghdr message{};
+  message.msg_name = remote.get();
+  message.msg_namelen = remote.size;
+  message.msg_iov = &data;
+  message.msg_iovlen = 1;
+  message.msg_control = control.data();
+  message.msg_controllen = control.size();
+  const ssize_t size = ::recvmsg(socket_.get(), &message, 0);
+  if (size < 0) return false;
+  cmsghdr* const destination = CMSG_FIRSTHDR(&message);
+  if (destination == nullptr) return true;
+
+  const Client client{*remote.endpoint(), prepare_source(*destination)};
+  std::string response =
+      responder_.respond({packet.data(), static_cast<std::size_t>(size)}, client, now);
+  data = {response.data(), response.size()};
+  // If sending fails the client asks again.
+  if (!response.empty()) ::sendmsg(socket_.get(), &message, 0);
+  return true;
+}
+
+}  // namespace gossipod::app::agent::dns

@@ -1,0 +1,182 @@
+#include "app/agent/dns/zone.h"
+
+#include <gossipod/bytes.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "app/agent/dns/names.h"
+
+namespace gossipod::app::agent::dns {
+namespace {
+
+constexpr std::uint16_t negative_ttl_max = 5;
+
+DnsType address_type(const Endpoint& endpoint) {
+  return endpoint.is_v4() ? DnsType::a : DnsType::aaaa;
+}
+
+// These exist without any member. Resolvers ask for them on their way down.
+bool is_fixed_name(std::string_view name) {
+  const auto key = relative_name(name, "tag");
+  return name.empty() || name == "ns" || name == "node" || name == "addr" || name == "service" ||
+         name == "_tcp" || name == "_tcp.service" || (key && key->find('.') == std::string::npos);
+}
+
+// RFC 1464.
+std::string tag_text(std::string_view key, std::string_view value) {
+  std::string text;
+  for (const char c : key) text.append(c == '`' || c == '=' ? "`" : "").push_back(c);
+  text += '=';
+  for (const char c : value) text.append(c == '`' ? "`" : "").push_back(c);
+  return text;
+}
+
+std::string character_strings(std::string_view text) {
+  std::string data;
+  do {
+    const std::string_view part = text.substr(0, 255);
+    data.append(1, static_cast<char>(part.size())).append(part);
+    text.remove_prefix(part.size());
+  } while (!text.empty());
+  return data;
+}
+
+}  // namespace
+
+// Writes the records for one query.
+class Zone::Lookup {
+ public:
+  Lookup(Zone& zone, const Query& query, Response& response)
+      : zone_{zone}, query_{query}, response_{response} {}
+
+  Rcode forward(std::string_view name, const Endpoint& local) {
+    HostGroup* const group = zone_.index_.find(name);
+    const bool exists = group || is_fixed_name(name) || zone_.index_.has_names_below(name);
+    if (exists && query_.type == DnsType::any) {
+      add_hinfo();
+    } else if (group) {
+      add_members(name, *group);
+    } else if (name.empty() && query_.type == DnsType::soa) {
+      add_soa(Section::answer);
+    } else if (name.empty() && query_.type == DnsType::ns) {
+      add_answer(DnsType::ns, in_domain("ns"));
+      add_glue(in_domain("ns"), local);
+    } else if (name == "ns" && query_.type == address_type(local)) {
+      add_answer(query_.type, as_text(local.address()));
+    }
+    if (!has_answer_) add_soa(Section::authority);
+    return exists ? Rcode::noerror : Rcode::nxdomain;
+  }
+
+  // Without SOA: the zone is not ours.
+  Rcode reverse() {
+    const std::string name = query_.name + '.';
+    HostGroup* const group = zone_.index_.find(name);
+    if (!group && !zone_.index_.has_names_below(name)) return Rcode::nxdomain;
+    if (query_.type == DnsType::any) {
+      add_hinfo();
+    } else if (group && query_.type == DnsType::ptr) {
+      add_shuffled(*group, [&](const Host& host) { return add_answer(DnsType::ptr, host.target); });
+    }
+    return Rcode::noerror;
+  }
+
+ private:
+  void add_members(std::string_view name, HostGroup& group) {
+    const DnsType type = query_.type;
+    const bool is_node = name.ends_with(".node");
+    if (type == DnsType::a || type == DnsType::aaaa) {
+      add_shuffled(group, [&](const Host& host) {
+        return add_answer(type, as_text(host.endpoint.address()));
+      });
+    } else if (type == DnsType::txt && is_node) {
+      for (const auto& [key, value] : serf::tags_of(group.with_record(type).front()->metadata))
+        add_answer(type, character_strings(tag_text(key, value)));
+    } else if (type == DnsType::srv && !is_node && !name.ends_with(".addr")) {
+      add_services(group);
+    }
+  }
+
+  // Targets are not compressed: RFC 2782 forbids it, and some resolvers reject the answer.
+  void add_services(HostGroup& group) {
+    constexpr std::size_t priority = 0, weight = 1;
+    std::vector<std::pair<const Host*, std::size_t>> targets;
+    std::string data;
+    add_shuffled(group, [&](const Host& host) {
+      data.assign(dns_numbers({priority, weight, *host.service_port})).append(host.target);
+      if (!add_answer(DnsType::srv, data)) return false;
+      targets.emplace_back(&host, response_.size() - host.target.size());
+      return true;
+    });
+    if (response_.incomplete()) return;
+    for (const auto& [host, offset] : targets)
+      add_glue(offset <= pointer_offset_max ? name_pointer(offset) : host->target, host->endpoint);
+  }
+
+  // Shuffles only as far as records fit, so the size of the group costs nothing.
+  template <class Add>
+  void add_shuffled(HostGroup& group, Add add) {
+    const std::span<const Host*> hosts = group.with_record(query_.type);
+    for (std::size_t i = 0; i < hosts.size(); ++i) {
+      std::uniform_int_distribution<std::size_t> pick{i, hosts.size() - 1};
+      std::swap(hosts[i], hosts[pick(zone_.random_)]);
+      if (!add(*hosts[i])) return;
+    }
+  }
+
+  void add_soa(Section section) {
+    constexpr std::uint32_t refresh = 3600, retry = 600, expire = 86400;
+    const auto serial = static_cast<std::uint32_t>(zone_.directory_.served_epoch());
+    const std::uint16_t ttl = std::min(zone_.options_.ttl_seconds, negative_ttl_max);
+    std::string data = in_domain("ns") + in_domain("hostmaster");
+    for (const std::uint32_t number : {serial, refresh, retry, expire, std::uint32_t{ttl}})
+      data += dns_numbers({number >> 16, number & 0xFFFF});
+    response_.add(section, domain(), DnsType::soa, ttl, data);
+    has_answer_ = section == Section::answer;
+  }
+
+  void add_hinfo() {
+    add_answer(DnsType::hinfo, character_strings("RFC8482") + character_strings(""));
+  }
+
+  bool add_answer(DnsType type, std::string_view data) {
+    has_answer_ = true;
+    return response_.add(Section::answer, asked_name_, type, zone_.options_.ttl_seconds, data);
+  }
+
+  void add_glue(std::string_view owner, const Endpoint& endpoint) {
+    response_.add(Section::additional, owner, address_type(endpoint), zone_.options_.ttl_seconds,
+                  as_text(endpoint.address()));
+  }
+
+  [[nodiscard]] std::string domain() const {
+    return name_pointer(header_size + query_.name.size() - zone_.options_.domain.size());
+  }
+  [[nodiscard]] std::string in_domain(std::string_view label) const {
+    return character_strings(label) + domain();
+  }
+
+  Zone& zone_;
+  const Query& query_;
+  Response& response_;
+  std::string asked_name_ = name_pointer(header_size);
+  bool has_answer_ = false;  // even one that did not fit
+};
+
+Zone::Zone(const Directory& directory, const Options& options, std::uint32_t seed, Warn warn)
+    : directory_{directory}, options_{options}, index_{options, std::move(warn)}, random_{seed} {}
+
+Rcode Zone::answer(const Query& query, const Endpoint& local, Response& response) {
+  const auto name = relative_name(query.name, options_.domain);
+  const bool ours =
+      name || relative_name(query.name, "in-addr.arpa") || relative_name(query.name, "ip6.arpa");
+  const bool transfer = query.type == DnsType::axfr || query.type == DnsType::ixfr;
+  if (!ours || !query.internet || transfer) return Rcode::refused;
+  if (directory_.blind()) return Rcode::servfail;
+  index_.update(directory_);
+  Lookup lookup{*this, query, response};
+  return name ? lookup.forward(*name, local) : lookup.reverse();
+}
+
+}  // namespace gossipod::app::agent::dns

@@ -1,0 +1,205 @@
+#include "app/agent/http/connection.h"
+
+#include <fmt/format.h>
+#include <sys/socket.h>
+
+#include <array>
+#include <asio/post.hpp>
+#include <cerrno>
+#include <utility>
+
+#include "app/agent/catalog/limits.h"
+
+namespace gossipod::app::agent::http {
+namespace {
+
+using Wait = asio::posix::descriptor_base::wait_type;
+
+constexpr std::chrono::seconds answer_time{120};  // a join may try many seeds
+constexpr std::chrono::seconds linger_time{2};
+constexpr std::chrono::seconds comment_interval{15};
+
+}  // namespace
+
+Connection::Connection(asio::posix::stream_descriptor socket, std::optional<Endpoint> peer,
+                       Owner& owner)
+    : socket_{std::move(socket)}, timer_{socket_.get_executor()}, peer_{peer}, owner_{owner} {}
+
+void Connection::start() {
+  parser_.emplace();
+  in(client_limits::request_time, &Connection::close);
+  read();
+}
+
+std::function<void(std::error_code)> Connection::then(Action action) {
+  return [weak = weak_from_this(), action](std::error_code cancelled) {
+    const auto self = weak.lock();
+    if (self && !cancelled && self->phase_ != Phase::closed) (*self.*action)();
+  };
+}
+
+// After the other clients have had their turn.
+void Connection::soon(Action action) {
+  asio::post(socket_.get_executor(), [call = then(action)] { call({}); });
+}
+
+void Connection::in(std::chrono::seconds time, Action action) {
+  timer_.expires_after(time);
+  timer_.async_wait(then(action));
+}
+
+void Connection::close() {
+  phase_ = Phase::closed;
+  owner_.on_closed(*this);
+}
+
+// --- Requests
+
+// False: the client is gone.
+bool Connection::receive() {
+  std::array<char, client_limits::header_bytes> buffer{};
+  const ssize_t count = ::recv(socket_.native_handle(), buffer.data(), buffer.size(), 0);
+  if (count <= 0) return count < 0 && (errno == EAGAIN || errno == EINTR);
+  input_.append(buffer.data(), static_cast<std::size_t>(count));
+  return true;
+}
+
+void Connection::read() { receive() ? parse() : close(); }
+
+void Connection::parse() {
+  using Status = RequestParser::Status;
+  if (!parser_) {
+    input_.erase(0, input_.find_first_not_of("\r\n"));  // some clients end a body with a line end
+    if (input_.empty()) return socket_.async_wait(Wait::wait_read, then(&Connection::read));
+    parser_.emplace();
+    in(client_limits::request_time, &Connection::close);
+  }
+  switch (parser_->parse(input_)) {
+    case Status::more_after_continue: {
+      constexpr std::string_view go_on = "HTTP/1.1 100 Continue\r\n\r\n";
+      if (::send(socket_.native_handle(), go_on.data(), go_on.size(), MSG_NOSIGNAL) !=
+          std::ssize(go_on))
+        return close();
+      [[fallthrough]];
+    }
+    case Status::more:
+      return socket_.async_wait(Wait::wait_read, then(&Connection::read));
+    case Status::malformed:
+      return refuse(problem(400, "bad_request", "send HTTP/1.0 or HTTP/1.1, without TLS"));
+    case Status::header_too_large:
+      return refuse(problem(431, "header",
+                            fmt::format("a header may have {} bytes in {} lines",
+                                        client_limits::header_bytes, client_limits::header_lines)));
+    case Status::body_too_large:
+      return refuse(
+          problem(413, "body", fmt::format("a body may have {} bytes", client_limits::body_bytes)));
+    case Status::done:
+      break;
+  }
+  Request request = std::move(parser_->request());
+  parser_.reset();
+  request.peer = peer_;
+  keep_alive_ = request.keep_alive;
+  head_only_ = request.method == "HEAD";
+  phase_ = Phase::answering;
+  in(answer_time, &Connection::close);
+  owner_.on_request(request, [weak = weak_from_this()](Response response) {
+    const auto self = weak.lock();
+    if (self && self->phase_ == Phase::answering) self->respond(std::move(response));
+  });
+}
+
+void Connection::refuse(Response response) {
+  owner_.on_unreadable(response.status);
+  parser_.reset();
+  keep_alive_ = head_only_ = false;
+  respond(std::move(response));
+}
+
+// --- Responses
+
+void Connection::respond(Response response) {
+  phase_ = Phase::writing;
+  last_served_ = std::chrono::steady_clock::now();
+  keep_alive_ = keep_alive_ && !response.stream;
+  output_ = response_head(response, keep_alive_);
+  if (!head_only_) {
+    output_ += response.body;
+    stream_ = std::move(response.stream);
+  }
+  stream_ ? begin_stream() : in(client_limits::idle_time, &Connection::close);
+  write();
+}
+
+void Connection::write() {
+  woken_ = false;
+  if (stalled_) {
+    if (stream_ && stream_->unread() > client_limits::unread_stream_bytes) close();
+    return;
+  }
+  for (;;) {
+    if (sent_ == output_.size()) {
+      (stream_ ? stream_->read() : std::string{}).swap(output_);
+      sent_ = 0;
+      if (output_.empty()) return end_response();
+    }
+    const ssize_t count =
+        ::send(socket_.native_handle(), &output_[sent_], output_.size() - sent_, MSG_NOSIGNAL);
+    if (count < 0) break;
+    sent_ += static_cast<std::size_t>(count);
+  }
+  if (errno != EAGAIN && errno != EINTR) return close();
+  stalled_ = true;
+  socket_.async_wait(Wait::wait_write, then(&Connection::on_writable));
+  owner_.on_stalled(*this);
+}
+
+void Connection::on_writable() {
+  stalled_ = false;
+  write();
+}
+
+void Connection::end_response() {
+  if (stream_) {
+    if (stream_->ended()) close();
+  } else if (keep_alive_) {
+    phase_ = Phase::reading;
+    in(client_limits::idle_time, &Connection::close);
+    soon(&Connection::parse);
+  } else {
+    // To close with unread bytes would reset the connection, and lose the answer.
+    ::shutdown(socket_.native_handle(), SHUT_WR);
+    in(linger_time, &Connection::close);
+    discard();
+  }
+}
+
+void Connection::discard() {
+  if (!receive()) return close();
+  input_.clear();
+  socket_.async_wait(Wait::wait_read, then(&Connection::discard));
+}
+
+// --- Streams
+
+void Connection::begin_stream() {
+  // Else the kernel would keep megabytes for a client that does not read.
+  const int buffer = client_limits::unread_stream_bytes / 2;
+  ::setsockopt(socket_.native_handle(), SOL_SOCKET, SO_SNDBUF, &buffer, sizeof(buffer));
+  stream_->wake = [call = then(&Connection::on_stream_news)] { call({}); };
+  in(comment_interval, &Connection::keep_awake);
+  soon(&Connection::discard);
+}
+
+void Connection::on_stream_news() {
+  if (!std::exchange(woken_, true)) soon(&Connection::write);
+}
+
+// For proxies, which close what is silent.
+void Connection::keep_awake() {
+  in(comment_interval, &Connection::keep_awake);
+  if (!stalled_) output_ += ":\n\n";
+  write();
+}
+
+}  // namespace gossipod::app::agent::http

@@ -1,0 +1,72 @@
+// Requests and responses of HTTP/1.1, as values.
+#pragma once
+
+#include <gossipod/endpoint.h>
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "app/text/event_json.h"
+
+namespace gossipod::app::agent::http {
+
+using Pairs = std::vector<std::pair<std::string, std::string>>;
+
+struct Request {
+  std::string method{};
+  std::string target{};
+  Pairs headers{};  // names in lower case
+  std::string body{};
+  bool is_1_0 = false;
+  bool keep_alive = false;
+  std::optional<Endpoint> peer{};  // none: it came by a Unix socket
+
+  [[nodiscard]] std::string_view path() const;  // not decoded
+  [[nodiscard]] std::string_view query() const;
+  // Several of one name are joined by commas.
+  [[nodiscard]] std::optional<std::string> header(std::string_view name) const;
+};
+
+// The body of a text/event-stream, read as fast as the client takes it.
+class Stream {
+ public:
+  virtual ~Stream() = default;
+  virtual std::string read() = 0;  // whole events; empty: none now
+  [[nodiscard]] virtual std::size_t unread() const = 0;
+  [[nodiscard]] virtual bool ended() const = 0;
+
+  std::function<void()> wake = [] {};  // the stream calls it when there is more
+};
+
+struct Response {
+  int status = 200;
+  std::string_view content_type{};  // a literal
+  std::string body{};
+  Pairs headers{};
+  std::shared_ptr<Stream> stream{};  // follows the body
+
+  [[nodiscard]] Response with(std::string name, std::string value) &&;
+};
+
+[[nodiscard]] Response json_response(const Json& json, int status = 200);
+[[nodiscard]] Response stream_response(std::shared_ptr<Stream> stream, std::string first);
+// RFC 9457. `detail` says what would be right.
+[[nodiscard]] Response problem(int status, std::string_view code, std::string_view detail,
+                               std::string_view field = {});
+
+// The status line and the headers.
+[[nodiscard]] std::string response_head(const Response& response, bool keep_alive);
+
+// None: a % without two hex digits.
+[[nodiscard]] std::optional<std::string> percent_decoded(std::string_view text);
+[[nodiscard]] std::optional<Pairs> parse_query(std::string_view query);
+// Digits only.
+[[nodiscard]] std::optional<std::uint64_t> parse_number(std::string_view text, int base = 10);
+
+}  // namespace gossipod::app::agent::http

@@ -1,0 +1,61 @@
+#include "app/agent/http/server.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "app/agent/catalog/limits.h"
+
+namespace gossipod::app::agent::http {
+
+void Server::listen(ListeningSocket socket) {
+  acceptors_.emplace_back(
+      io_, std::move(socket),
+      [this](int descriptor, const SocketAddress& peer) { on_client(descriptor, peer); },
+      on_error_);
+}
+
+void Server::on_client(int descriptor, const SocketAddress& peer) {
+  asio::posix::stream_descriptor socket{io_};
+  std::error_code error;
+  socket.assign(descriptor, error);
+  if (error) {
+    ::close(descriptor);
+    return;
+  }
+  if (connections_.size() >= client_limits::http_connections) {
+    connections_.erase(std::ranges::min_element(connections_, {}, [](const auto& each) {
+      return std::pair{each->is_busy(), each->last_served()};
+    }));
+  }
+  // No peer means the Unix socket, which may write: an unknown one is a stranger.
+  const auto from =
+      peer.is_unix() ? std::nullopt : std::optional{peer.endpoint().value_or(Endpoint{})};
+  const auto connection =
+      std::make_shared<Connection>(std::move(socket), from, static_cast<Connection::Owner&>(*this));
+  connections_.push_back(connection);
+  connection->start();
+}
+
+void Server::on_stalled(const Connection& connection) {
+  std::size_t bytes = 0;
+  for (const auto& each : connections_) bytes += each->output_bytes();
+  const auto stays = [&](const std::shared_ptr<Connection>& each) {
+    return each.get() == &connection || each->is_busy() || each->output_bytes() == 0;
+  };
+  while (bytes > client_limits::unsent_response_bytes) {
+    const auto oldest = std::ranges::min_element(connections_, {}, [&](const auto& each) {
+      return std::pair{stays(each), each->last_served()};
+    });
+    if (stays(*oldest)) return;
+    bytes -= (*oldest)->output_bytes();
+    connections_.erase(oldest);
+  }
+}
+
+void Server::on_closed(const Connection& connection) {
+  std::erase_if(connections_, [&](const auto& each) { return each.get() == &connection; });
+}
+
+}  // namespace gossipod::app::agent::http

@@ -1,0 +1,33 @@
+// Server: listens, and keeps the connections and their unsent bytes within the limits.
+#pragma once
+
+#include <list>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "app/agent/http/connection.h"
+#include "app/net/acceptor.h"
+
+namespace gossipod::app::agent::http {
+
+// Whoever derives from it answers the requests.
+class Server : private Connection::Owner {
+ public:
+  Server(asio::io_context& io, Acceptor::OnError on_error)
+      : io_{io}, on_error_{std::move(on_error)} {}
+
+  void listen(ListeningSocket socket);
+
+ private:
+  void on_client(int descriptor, const SocketAddress& peer);
+  void on_stalled(const Connection& connection) override;
+  void on_closed(const Connection& connection) override;
+
+  asio::io_context& io_;
+  Acceptor::OnError on_error_;
+  std::list<Acceptor> acceptors_;
+  std::vector<std::shared_ptr<Connection>> connections_;
+};
+
+}  // namespace gossipod::app::agent::http

@@ -1,0 +1,71 @@
+#include "app/agent/log/fact_log.h"
+
+#include <fmt/format.h>
+
+#include <asio/post.hpp>
+#include <string>
+
+#include "app/text/text.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+constexpr std::size_t waiting_facts_max = 1 << 16;  // a join tells of all members in one turn
+
+std::string member_message(const Fact& fact) {
+  const std::string_view event = fact.text("event");
+  const std::string_view what = event.substr(event.find('-') + 1);
+  const bool forced = fact.number("forced") == 1;
+  const bool with_ip = forced || (what != "update" && what != "reap");
+  return fmt::format("serf: EventMember{}{}{}: {}{}", upper_case(what.substr(0, 1)), what.substr(1),
+                     forced ? " (forced)" : "", fact.text("member"),
+                     with_ip ? fmt::format(" {}", fact.text("ip")) : "");
+}
+
+std::string fact_message(const Fact& fact) {
+  if (fact.id == Fact::Id::serf_member) return member_message(fact);
+  if (fact.id == Fact::Id::serf_rejoined) {
+    if (fact.level != Fact::Level::info) return "serf: Failed to re-join any previously known node";
+    return fmt::format("serf: Re-joined to previously known node: {}: {}", fact.text("member"),
+                       fact.text("address"));
+  }
+  std::string text = to_string(fact);
+  text.erase(0, text.find(' ') + 1);  // the level
+  return (text.starts_with("serf_") ? "serf: " : "memberlist: ") + text;
+}
+
+Log::Level fact_level(const Fact& fact) {
+  switch (fact.id) {
+    case Fact::Id::started:  // other lines say these
+    case Fact::Id::stopped:
+    case Fact::Id::joined:
+    case Fact::Id::updated:
+    case Fact::Id::member_left:
+      return Log::Level::debug;
+    case Fact::Id::probe_answered:  // for programs
+    case Fact::Id::state_changed:
+    case Fact::Id::serf_status:
+      return Log::Level::trace;
+    default:
+      return static_cast<Log::Level>(fact.level);
+  }
+}
+
+}  // namespace
+
+void FactLog::on_fact(const Fact& fact) noexcept {
+  if (!trace_ && fact_level(fact) == Log::Level::trace) return;
+  if (waiting_ >= waiting_facts_max) {
+    ++lost_;
+    return;
+  }
+  ++waiting_;
+  asio::post(io_, [this, level = fact_level(fact), message = fact_message(fact)] {
+    --waiting_;
+    log_.write(level, message);
+    if (const std::size_t lost = lost_.exchange(0))
+      log_.warn(fmt::format("agent: {} lines were lost", lost));
+  });
+}
+
+}  // namespace gossipod::app::agent

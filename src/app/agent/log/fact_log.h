@@ -1,0 +1,34 @@
+// FactLog: the library's facts as lines of the log, in Serf's words where tools look for them.
+//
+// Threads: told on the protocol's, writes on the io_context's.
+#pragma once
+
+#include <gossipod/observer.h>
+
+#include <asio/io_context.hpp>
+#include <atomic>
+#include <cstddef>
+
+#include "app/agent/log/log.h"
+
+namespace gossipod::app::agent {
+
+class FactLog final : public Observer {
+ public:
+  // `trace`: each message of the protocol too.
+  FactLog(asio::io_context& io, Log& log, bool trace) : io_{io}, log_{log}, trace_{trace} {}
+
+  [[nodiscard]] Fact::Level level() const noexcept override {
+    return trace_ ? Fact::Level::trace : Fact::Level::debug;
+  }
+  void on_fact(const Fact& fact) noexcept override;
+
+ private:
+  asio::io_context& io_;
+  Log& log_;
+  bool trace_;
+  std::atomic<std::size_t> waiting_ = 0;
+  std::atomic<std::size_t> lost_ = 0;
+};
+
+}  // namespace gossipod::app::agent

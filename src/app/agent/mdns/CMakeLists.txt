@@ -1,0 +1,1 @@
+gossipod_app_sources(agent discovery.cc dns_message.cc mdns_service.cc)

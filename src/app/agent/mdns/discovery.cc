@@ -1,0 +1,156 @@
+#include "app/agent/mdns/discovery.h"
+
+#include <fmt/format.h>
+#include <netinet/in.h>
+
+#include <algorithm>
+#include <array>
+#include <asio/ip/multicast.hpp>
+#include <asio/ip/v6_only.hpp>
+#include <cerrno>
+#include <utility>
+
+#include "app/net/addresses.h"
+#include "app/net/on_io.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+constexpr std::uint16_t mdns_port = 5353;
+constexpr std::size_t mdns_packet_bytes_max = 9000;  // RFC 6762, 17
+constexpr std::size_t found_per_question_max = 64;   // one of them tells of all others
+constexpr std::chrono::seconds mdns_first_pause{1};  // doubles
+constexpr std::chrono::seconds mdns_longest_pause{60};
+constexpr std::chrono::seconds mdns_answer_time{5};
+constexpr std::chrono::milliseconds mdns_gathering{100};
+
+// Asio names an IPv4 interface by an address, which it need not have.
+void set_ipv4_multicast(asio::ip::udp::socket& socket, int option, const asio::ip::address& group,
+                        unsigned interface) {
+  ip_mreqn request{};
+  request.imr_multiaddr.s_addr = htonl(group.to_v4().to_uint());
+  request.imr_ifindex = static_cast<int>(interface);
+  if (setsockopt(socket.native_handle(), IPPROTO_IP, option, &request, sizeof request) != 0) {
+    throw std::system_error{errno, std::generic_category()};
+  }
+}
+
+}  // namespace
+
+Result<void> Discovery::start(const Settings& settings) {
+  if (settings.discover.size() > MdnsService::cluster_bytes_max) {
+    return settings.complaint(
+        "discover",
+        fmt::format("Error starting mDNS listener: the cluster's name may have {} bytes",
+                    MdnsService::cluster_bytes_max));
+  }
+  const std::string& name =
+      settings.mdns_interface.empty() ? settings.interface : settings.mdns_interface;
+  const auto interface = name.empty() ? Interface{} : find_interface(name);
+  if (!interface) {
+    return settings.complaint("mdns.interface",
+                              "Invalid mDNS network interface: " + to_string(interface.error()));
+  }
+  std::error_code error;
+  if (!settings.mdns_disable_ipv6) error = open("ff02::fb", interface->index);
+  if (!settings.mdns_disable_ipv4) error = open("224.0.0.251", interface->index);
+  if (families_.empty()) {
+    return settings.complaint(
+        "discover",
+        fmt::format(
+            "Error starting mDNS listener: {}; name an interface with multicast by -mdns-iface",
+            error.message()));
+  }
+  service_ = {settings.discover, settings.node_name, host_name()};
+  for (Family& family : families_) {
+    receive(family.responder, &Discovery::on_query);
+    receive(family.querier, &Discovery::on_response);
+  }
+  ask(mdns_first_pause);
+  return {};
+}
+
+std::error_code Discovery::open(const char* group, unsigned interface) {
+  const Udp::endpoint all{asio::ip::make_address(group), mdns_port};
+  try {
+    Family family{all, Udp::socket{io_, all.protocol()}, Udp::socket{io_, all.protocol()}};
+    family.responder.set_option(Udp::socket::reuse_address{true});
+    if (all.address().is_v4()) {
+      family.responder.bind(all);
+      set_ipv4_multicast(family.responder, IP_ADD_MEMBERSHIP, all.address(), interface);
+      set_ipv4_multicast(family.querier, IP_MULTICAST_IF, all.address(), interface);
+    } else {
+      family.responder.set_option(asio::ip::v6_only{true});
+      family.responder.bind({Udp::v6(), mdns_port});
+      family.responder.set_option(
+          asio::ip::multicast::join_group{all.address().to_v6(), interface});
+      family.querier.set_option(asio::ip::multicast::outbound_interface{interface});
+    }
+    family.responder.non_blocking(true);
+    family.querier.non_blocking(true);
+    families_.push_back(std::move(family));
+    return {};
+  } catch (const std::system_error& error) {
+    log_.info(fmt::format("agent.mdns: Not listening to {}: {}", group, error.code().message()));
+    return error.code();
+  }
+}
+
+void Discovery::receive(Udp::socket& socket, Receiver receiver) {
+  socket.async_wait(Udp::socket::wait_read, [this, &socket, receiver](std::error_code error) {
+    if (error || stopped_) return;
+    std::array<char, mdns_packet_bytes_max> packet{};
+    Udp::endpoint from;
+    const std::size_t size = socket.receive_from(asio::buffer(packet), from, 0, error);
+    if (const auto message = decode_dns({packet.data(), size}))
+      (this->*receiver)(socket, from, *message);
+    receive(socket, receiver);
+  });
+}
+
+void Discovery::on_query(Udp::socket& socket, const Udp::endpoint& from, const DnsMessage& query) {
+  // Nobody beyond the link gets answers. For IPv4 the socket is bound to the group.
+  if (from.address().is_v6() && !from.address().to_v6().is_link_local()) return;
+  const auto answer = service_.answer(query, node_.node().local_endpoint());
+  std::error_code lost;  // they ask again
+  if (answer) socket.send_to(asio::buffer(encode_dns(*answer)), from, 0, lost);
+}
+
+void Discovery::on_response(Udp::socket&, const Udp::endpoint& from, const DnsMessage& response) {
+  if (from.port() != mdns_port || std::chrono::steady_clock::now() > asked_ + mdns_answer_time)
+    return;
+  for (const Endpoint& agent : service_.agents_in(response)) {
+    if (room_ == 0 || !known_.insert(agent).second) continue;
+    --room_;
+    if (found_.empty()) call_after(join_timer_, mdns_gathering, [this] { join_found(); });
+    found_.push_back(to_string(agent));
+  }
+}
+
+void Discovery::ask(Duration pause) {
+  if (stopped_) return;
+  known_ = {node_.node().local_endpoint()};
+  for (const Member member : node_.node().members()) known_.insert(member.endpoint);
+  room_ = found_per_question_max;
+  asked_ = std::chrono::steady_clock::now();
+
+  std::error_code error;
+  std::size_t sent = 0;
+  for (Family& family : families_) {
+    sent += family.querier.send_to(asio::buffer(encode_dns(service_.question())), family.group, 0,
+                                   error);
+  }
+  if (sent == 0) log_.error("agent.mdns: Failed to poll for new hosts: " + error.message());
+  call_after(ask_timer_, pause,
+             [this, pause] { ask(std::min<Duration>(2 * pause, mdns_longest_pause)); });
+}
+
+void Discovery::join_found() {
+  if (stopped_) return;
+  joiner_.join(std::exchange(found_, {}), [this](const Result<JoinReport>& report) {
+    if (report) return log_.info(fmt::format("agent.mdns: Joined {} hosts", report->contacted()));
+    log_.error("agent.mdns: Failed to join: " + to_string(report.error()));
+  });
+}
+
+}  // namespace gossipod::app::agent

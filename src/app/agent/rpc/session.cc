@@ -1,0 +1,325 @@
+#include "app/agent/rpc/session.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+#include <asio/post.hpp>
+#include <utility>
+
+#include "app/agent/rpc/records.h"
+#include "app/text/text.h"
+#include "base/key_text.h"
+
+namespace gossipod::app::agent::rpc {
+namespace {
+
+// Never empty, which would mean success.
+std::string error_text(const Error& error) {
+  return error.detail.empty() ? gossipod::to_string(error.code) : error.detail;
+}
+
+std::string base64_complaint(std::string_view text) {
+  std::size_t at =
+      text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/");
+  if (at == std::string_view::npos) at = text.size() / 4 * 4;
+  return "illegal base64 data at input byte " + std::to_string(at);
+}
+
+}  // namespace
+
+Session::Session(Context& context, std::shared_ptr<Connection> connection, std::string peer)
+    : context_{context}, connection_{std::move(connection)}, peer_{std::move(peer)} {}
+
+Session::~Session() {
+  ended_.request_stop();
+  connection_->close();
+}
+
+template <class Body>
+void Session::answer(std::string_view error, const Body& body) {
+  connection_->answer(encode(ResponseHeader{seq_, std::string{error}}, body));
+}
+
+template <class Record>
+void Session::send_record(std::uint64_t seq, const Record& record) {
+  connection_->send(encode(ResponseHeader{.seq = seq}, record));
+}
+
+template <class T>
+SerfAsync::Done<T> Session::resume(std::function<void(const Result<T>&)> then) {
+  return [&io = context_.io, weak = weak_from_this(), then = std::move(then)](Result<T> result) {
+    asio::post(io, [weak, then, result = std::move(result)] {
+      if (const auto self = weak.lock()) then(result);
+    });
+  };
+}
+
+SerfAsync::Done<void> Session::answer_outcome(const char* action) {
+  return resume<void>([this, action](const Result<void>& outcome) {
+    if (outcome) return answer();
+    const std::string error = error_text(outcome.error());
+    context_.log.warn(std::string{"agent: failed to "} + action + ": " + error);
+    answer(error);
+  });
+}
+
+// --- Admission
+
+void Session::on_request(const Request& request) {
+  seq_ = request.seq;
+  const bool is_handshake = std::holds_alternative<HandshakeRequest>(request.body);
+  if (!greeted_ && !is_handshake) {
+    answer(handshake_required);
+    return connection_->finish();
+  }
+  ++context_.counts.commands;
+  if (!admitted() && !is_handshake && !std::holds_alternative<AuthRequest>(request.body)) {
+    return answer(auth_required);
+  }
+  std::visit([this](const auto& body) { this->handle(body); }, request.body);
+}
+
+void Session::on_closed(const std::string& fault) {
+  if (!fault.empty()) context_.log.warn("agent.ipc: Closed client " + peer_ + ": " + fault);
+  context_.on_ended(*this);
+  if (last_wait_) context_.backend.shut_down();
+}
+
+void Session::handle(const UnknownRequest&) {
+  answer(unsupported_command);
+  connection_->finish();
+}
+
+void Session::handle(const HandshakeRequest& request) {
+  if (request.version != protocol_version) return answer("Unsupported IPC version");
+  if (std::exchange(greeted_, true)) return answer("Handshake already performed");
+  if (context_.auth_token.empty()) connection_->admit();
+  answer();
+}
+
+void Session::handle(const AuthRequest& request) {
+  if (!is_same_token(request.token, context_.auth_token)) {
+    return answer("Invalid authentication token");
+  }
+  connection_->admit();
+  answer();
+}
+
+// --- Members
+
+void Session::handle(const MembersRequest&) { handle(FilteredMembersRequest{}); }
+
+void Session::handle(const FilteredMembersRequest& request) {
+  const auto response = members_response(context_.node.members(), request);
+  if (!response) return answer(error_text(response.error()), MembersResponse{});
+  answer({}, *response);
+}
+
+void Session::handle(const JoinRequest& request) {
+  if (request.seeds.empty()) return answer({}, JoinResponse{});
+  auto done = resume<JoinReport>([this](const Result<JoinReport>& report) {
+    if (!report) return answer(gossipod::to_string(report.error()), JoinResponse{});
+    answer({}, JoinResponse{static_cast<std::int64_t>(report->contacted())});
+  });
+  context_.backend.join(request.seeds, request.replay ? serf::Replay::yes : serf::Replay::no,
+                        std::move(done));
+}
+
+void Session::handle(const LeaveRequest&) {
+  context_.log.info("agent.ipc: Graceful leave triggered");
+  context_.backend.leave(
+      [weak = weak_from_this(), &backend = context_.backend](const Result<void>& left) {
+        const auto self = weak.lock();
+        if (!self) return backend.shut_down();
+        self->answer(left ? "" : error_text(left.error()));
+        self->await_hang_up();
+      });
+}
+
+// If the answer and the end of the connection come together, Go's client may report the end.
+void Session::await_hang_up() {
+  if (last_wait_) return;
+  last_wait_.emplace(context_.io, std::chrono::seconds{1});
+  last_wait_->async_wait([connection = connection_](const auto&) { connection->close(); });
+}
+
+void Session::handle(const ForceLeaveRequest& request) {
+  context_.log.info(
+      (request.prune ? "agent: Force leaving node (prune): " : "agent: Force leaving node: ") +
+      request.node);
+  const auto members = context_.node.members();
+  if (std::ranges::find(members, request.node, &serf::Member::name) == members.end()) {
+    context_.log.warn("agent: no member is known here by the name " + request.node);
+  }
+  SerfAsync::force_leave(context_.node, request.node, request.prune, {},
+                         answer_outcome("remove node"));
+}
+
+void Session::handle(const TagsRequest& request) {
+  context_.backend.change_tags(request.set, request.remove.value_or(Strings{}),
+                               answer_outcome("set tags"));
+}
+
+void Session::handle(const ExplainRequest& request) {
+  context_.backend.explain(request.node, answer_json());
+}
+
+void Session::handle(const ReachRequest& request) {
+  context_.backend.reach(request.nodes, answer_json());
+}
+
+SerfAsync::Done<std::string> Session::answer_json() {
+  return resume<std::string>([this](const Result<std::string>& json) {
+    answer(json ? "" : error_text(json.error()), JsonResponse{json.value_or("")});
+  });
+}
+
+void Session::handle(const StatsRequest&) {
+  answer({}, stats_response(context_.node, context_.backend.event_handlers()));
+}
+
+void Session::handle(const CoordinateRequest& request) {
+  answer({}, coordinate_response(context_.node.coordinate(request.node)));
+}
+
+// --- Events and the log
+
+void Session::handle(const EventRequest& request) {
+  context_.log.debug("agent: Requesting user event send: " + request.name);
+  SerfAsync::event(context_.node, request.name, request.payload.bytes, request.coalesce, {},
+                   answer_outcome("send user event"));
+}
+
+void Session::handle(const StreamRequest& request) {
+  if (request.filter.size() > limits::rpc_filter_bytes_max) return answer("Invalid event filter");
+  auto filters = parse_event_filters(request.filter);
+  if (!std::ranges::all_of(filters, &EventFilter::valid)) return answer("Invalid event filter");
+  if (streams_.contains(seq_)) return answer("Stream with given sequence exists");
+  if (streams_.size() == limits::rpc_filters_max) return answer("Too many streams");
+  streams_[seq_] = std::move(filters);
+  answer();
+}
+
+void Session::on_event(const serf::Event& event) {
+  for (const auto& [seq, filters] : streams_) {
+    if (std::ranges::none_of(filters, [&](const auto& each) { return each.matches(event); })) {
+      continue;
+    }
+    EventRecord record = event_record(event);
+    if (event.kind == serf::Event::Kind::query) record.id.value = remember_query(event);
+    send_record(seq, record);
+    context_.backend.on_streamed(event);
+  }
+}
+
+void Session::handle(const MonitorRequest& request) {
+  const auto level = parse_level(request.level);
+  if (!level) return answer("Unknown log level: " + upper_case(request.level));
+  if (monitor_) return answer("Monitor already exists");
+  answer();
+  monitor_seq_ = seq_;
+  monitor_ = context_.log.subscribe(
+      *level, [this](const Log::Line& line) { send_record(monitor_seq_, LogRecord{line.text}); });
+}
+
+void Session::handle(const StopRequest& request) {
+  streams_.erase(request.seq);
+  if (request.seq == monitor_seq_) monitor_.reset();
+  answer();
+}
+
+// --- Queries
+
+void Session::handle(const QueryRequest& request) {
+  context_.log.debug("agent: Requesting query send: " + request.name);
+  const serf::QueryOptions options{
+      .nodes = request.nodes.value_or(Strings{}),
+      .tags = request.tags.value_or(serf::Tags{}),
+      .acks = request.acks,
+      .relay_factor = request.relay_factor,
+      .timeout = Duration{request.timeout_ns < 0 ? 1 : request.timeout_ns}};  // 0 is the default
+  auto done = resume<Serf::Query>([this](const Result<Serf::Query>& query) {
+    if (!query) {
+      context_.log.warn("agent: failed to start user query: " + error_text(query.error()));
+      return answer(error_text(query.error()));
+    }
+    answer();
+    forward_replies(seq_, *query);
+  });
+  SerfAsync::query(context_.node, request.name, request.payload.bytes, options, {},
+                   std::move(done));
+}
+
+void Session::forward_replies(std::uint64_t seq, const Serf::Query& query) {
+  using Next = std::optional<serf::Reply>;
+  auto done = resume<Next>([this, seq, query](const Result<Next>& next) {
+    if (!next || !*next) return send_record(seq, QueryRecord{.type = "done"});
+    const serf::Reply& reply = **next;
+    // Clients take a reply without a name for the end.
+    if (!reply.from.empty()) {
+      send_record(seq, QueryRecord{reply.ack ? "ack" : "response", reply.from, {reply.payload}});
+    }
+    forward_replies(seq, query);
+  });
+  SerfAsync::next_reply(query, ended_.get_token(), std::move(done));
+}
+
+std::uint64_t Session::remember_query(const serf::Event& query) {
+  const auto now = Clock::now();
+  std::erase_if(pending_queries_, [&](const auto& entry) { return entry.second.deadline < now; });
+  if (pending_queries_.size() == limits::rpc_pending_queries_max) {
+    pending_queries_.erase(pending_queries_.begin());
+  }
+  const Duration left = std::min(query.timeout, Clock::time_point::max() - now);
+  pending_queries_[++last_query_id_] = {query.query, now + left};
+  return last_query_id_;
+}
+
+void Session::handle(const RespondRequest& request) {
+  const auto pending = pending_queries_.find(request.id);
+  if (pending == pending_queries_.end() || pending->second.deadline < Clock::now()) {
+    return answer("No pending queries matching ID");
+  }
+  auto done = resume<void>([this](const Result<void>& sent) {
+    // Serf says "key query" of every query.
+    answer(sent ? "" : "failed to respond to key query: " + error_text(sent.error()));
+  });
+  SerfAsync::respond(context_.node, pending->second.query, request.payload.bytes, {},
+                     std::move(done));
+}
+
+// --- Keys
+
+void Session::handle(const InstallKeyRequest& request) {
+  context_.log.info("agent: Initiating key installation");
+  run_key_action(serf::KeyAction::install, request.key);
+}
+
+void Session::handle(const UseKeyRequest& request) {
+  context_.log.info("agent: Initiating primary key change");
+  const bool force = request.force.value.value_or(false);
+  run_key_action(force ? serf::KeyAction::force_use : serf::KeyAction::use, request.key);
+}
+
+void Session::handle(const RemoveKeyRequest& request) {
+  context_.log.info("agent: Initiating key removal");
+  run_key_action(serf::KeyAction::remove, request.key);
+}
+
+void Session::handle(const ListKeysRequest&) {
+  context_.log.info("agent: Initiating key listing");
+  run_key_action(serf::KeyAction::list, {});
+}
+
+void Session::run_key_action(serf::KeyAction action, std::string base64) {
+  std::erase_if(base64, [](char c) { return c == '\r' || c == '\n'; });  // as Go's decoder does
+  const auto key = from_base64(base64);
+  if (!key) return answer(base64_complaint(base64), KeyResponse{});
+  auto done = resume<serf::KeyReport>([this, action](const Result<serf::KeyReport>& report) {
+    if (!report) return answer(error_text(report.error()), KeyResponse{});
+    answer(report->error ? error_text(*report->error) : "", key_response(action, *report));
+  });
+  SerfAsync::keys(context_.node, action, *key, {}, std::move(done));
+}
+
+}  // namespace gossipod::app::agent::rpc

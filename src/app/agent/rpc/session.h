@@ -1,0 +1,108 @@
+// Session: what one client's requests do, and the streams that it has begun.
+//
+// Threads: the io_context's. What the node tells later is posted there, and dropped if the session
+// is gone by then.
+#pragma once
+
+#include <gossipod/serf.h>
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <stop_token>
+#include <string>
+#include <vector>
+
+#include "app/agent/rpc/connection.h"
+#include "app/agent/rpc/server.h"
+#include "app/agent/scripts/event_filter.h"
+
+namespace gossipod::app::agent::rpc {
+
+class Session final : public Connection::Handler, public std::enable_shared_from_this<Session> {
+ public:
+  // The server's, and the same for all its sessions.
+  struct Context {
+    asio::io_context& io;
+    Serf& node;
+    Backend& backend;
+    Log& log;
+    std::string auth_token;
+    std::function<void(const Session&)> on_ended;
+    Server::Counts counts{};
+  };
+
+  Session(Context& context, std::shared_ptr<Connection> connection, std::string peer);
+  ~Session() override;
+
+  [[nodiscard]] bool admitted() const { return connection_->admitted(); }
+  void on_event(const serf::Event& event);
+
+ private:
+  using Clock = std::chrono::steady_clock;
+  struct PendingQuery {
+    serf::QueryId query = 0;
+    Clock::time_point deadline;
+  };
+
+  void on_request(const Request& request) override;
+  void on_closed(const std::string& fault) override;
+
+  void handle(const UnknownRequest& request);
+  void handle(const HandshakeRequest& request);
+  void handle(const AuthRequest& request);
+  void handle(const EventRequest& request);
+  void handle(const ForceLeaveRequest& request);
+  void handle(const JoinRequest& request);
+  void handle(const MembersRequest& request);
+  void handle(const FilteredMembersRequest& request);
+  void handle(const TagsRequest& request);
+  void handle(const StreamRequest& request);
+  void handle(const MonitorRequest& request);
+  void handle(const StopRequest& request);
+  void handle(const LeaveRequest& request);
+  void handle(const QueryRequest& request);
+  void handle(const RespondRequest& request);
+  void handle(const InstallKeyRequest& request);
+  void handle(const UseKeyRequest& request);
+  void handle(const RemoveKeyRequest& request);
+  void handle(const ListKeysRequest& request);
+  void handle(const StatsRequest& request);
+  void handle(const CoordinateRequest& request);
+  void handle(const ExplainRequest& request);
+  void handle(const ReachRequest& request);
+  SerfAsync::Done<std::string> answer_json();
+
+  void await_hang_up();
+  void run_key_action(serf::KeyAction action, std::string base64);
+  void forward_replies(std::uint64_t seq, const Serf::Query& query);
+  std::uint64_t remember_query(const serf::Event& query);
+
+  template <class Body = NoBody>
+  void answer(std::string_view error = {}, const Body& body = {});
+  template <class Record>
+  void send_record(std::uint64_t seq, const Record& record);
+  // A callback for any thread that runs `then` on ours, while this session lives.
+  template <class T>
+  SerfAsync::Done<T> resume(std::function<void(const Result<T>&)> then);
+  // Answers with the outcome, and logs a failure.
+  SerfAsync::Done<void> answer_outcome(const char* action);
+
+  Context& context_;
+  std::shared_ptr<Connection> connection_;
+  std::string peer_;
+  std::uint64_t seq_ = 0;  // of the request at hand
+  bool greeted_ = false;
+  std::optional<asio::steady_timer> last_wait_;  // after "leave": the agent ends with this session
+  std::map<std::uint64_t, std::vector<EventFilter>> streams_;  // by Seq
+  Log::Subscription monitor_;
+  std::uint64_t monitor_seq_ = 0;
+  std::map<std::uint64_t, PendingQuery> pending_queries_;  // by the ID that the client was told
+  std::uint64_t last_query_id_ = 0;
+  std::stop_source ended_;
+};
+
+}  // namespace gossipod::app::agent::rpc

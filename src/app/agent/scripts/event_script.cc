@@ -1,0 +1,94 @@
+#include "app/agent/scripts/event_script.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cctype>
+#include <map>
+#include <utility>
+
+#include "app/text/text.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+std::string role_of(const serf::Member& member) {
+  const auto role = member.tags.find("role");
+  return role == member.tags.end() ? "" : role->second;
+}
+
+std::string tag_variable(std::string_view tag) {
+  std::string name = upper_case(tag);
+  std::erase_if(name, [](unsigned char byte) { return (byte & 0xC0) == 0x80; });  // one _ a letter
+  std::ranges::replace_if(
+      name, [](unsigned char byte) { return std::isalnum(byte) == 0; }, '_');
+  return "SERF_TAG_" + name;
+}
+
+std::string input_column(std::string_view text) {
+  std::string column;
+  for (const char letter : text) {
+    if (letter == '\t' || letter == '\n') {
+      column += letter == '\t' ? "\\t" : "\\n";
+    } else {
+      column += letter;
+    }
+  }
+  return column;
+}
+
+}  // namespace
+
+std::vector<EventScript> parse_event_scripts(std::span<const std::string> handlers) {
+  std::vector<EventScript> scripts;
+  for (const std::string& handler : handlers) {
+    const std::size_t equals = handler.find('=');
+    const bool bare = equals == std::string::npos;
+    for (EventFilter& filter : parse_event_filters(bare ? "" : handler.substr(0, equals))) {
+      scripts.push_back({std::move(filter), bare ? handler : handler.substr(equals + 1)});
+    }
+  }
+  return scripts;
+}
+
+std::vector<std::string> script_environment(const serf::Event& event, const serf::Member& self) {
+  std::map<std::string, std::string, std::less<>> ours{{"SERF_EVENT", to_string(event.kind)},
+                                                       {"SERF_SELF_NAME", self.name},
+                                                       {"SERF_SELF_ROLE", role_of(self)}};
+  for (const auto& [tag, value] : self.tags) ours[tag_variable(tag)] = value;
+  if (event.kind == serf::Event::Kind::user) {
+    ours["SERF_USER_EVENT"] = event.name;
+    ours["SERF_USER_LTIME"] = std::to_string(event.ltime);
+  } else if (event.kind == serf::Event::Kind::query) {
+    ours["SERF_QUERY_NAME"] = event.name;
+    ours["SERF_QUERY_LTIME"] = std::to_string(event.ltime);
+  }
+
+  std::vector<std::string> all;
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    const std::string_view pair = *entry;
+    const std::string_view name = pair.substr(0, pair.find('='));
+    const bool for_us_only =
+        name == "NOTIFY_SOCKET" || name == "WATCHDOG_USEC" || name == "WATCHDOG_PID";
+    if (!for_us_only && !ours.contains(name)) all.emplace_back(pair);
+  }
+  for (const auto& [name, value] : ours) all.push_back(fmt::format("{}={}", name, value));
+  return all;
+}
+
+std::string script_input(const serf::Event& event) {
+  std::string input = event.payload;
+  if (!input.empty() && !input.ends_with('\n')) input += '\n';
+  for (const serf::Member& member : event.members) {
+    std::string tags;
+    for (const auto& [tag, value] : member.tags)
+      tags += fmt::format("{}{}={}", tags.empty() ? "" : ",", tag, value);
+    input +=
+        fmt::format("{}\t{}\t{}\t{}\n", input_column(member.name), ip_to_string(member.endpoint),
+                    input_column(role_of(member)), input_column(tags));
+  }
+  return input;
+}
+
+}  // namespace gossipod::app::agent

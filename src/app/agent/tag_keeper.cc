@@ -1,0 +1,61 @@
+#include "app/agent/tag_keeper.h"
+
+#include <utility>
+
+#include "app/agent/config/state_files.h"
+#include "app/net/on_io.h"
+
+namespace gossipod::app::agent {
+
+TagKeeper::TagKeeper(asio::io_context& io, Serf& node, serf::Tags tags, serf::Tags fixed,
+                     std::string file)
+    : io_{io},
+      node_{node},
+      tags_{std::move(tags)},
+      fixed_{std::move(fixed)},
+      file_{std::move(file)} {}
+
+void TagKeeper::change(Change change) {
+  constexpr std::size_t changes_max = 256;
+  if (changes_.size() == changes_max) {
+    return on_io(io_,
+                 std::move(change.done))(Error{Errc::busy, "", "too many changes of tags wait"});
+  }
+  changes_.push_back(std::move(change));
+  if (changes_.size() == 1) begin_first();
+}
+
+void TagKeeper::begin_first() {
+  serf::Tags next = tags_;
+  for (const std::string& name : changes_.front().remove) next.erase(name);
+  for (const auto& [name, value] : changes_.front().set) next[name] = value;
+  for (const auto& [name, value] : fixed_) next[name] = value;
+
+  const auto done = on_io<void>(io_, [this, before = tags_](const Result<void>& result) {
+    const bool refused = !result && result.error().code == Errc::too_large;
+    const auto restored = refused ? keep(before) : Result<void>{};
+    end_first(restored ? result : restored);
+  });
+  if (const auto kept = keep(next); !kept) return done(kept);
+  SerfAsync::set_tags(node_, next, {}, done);
+}
+
+void TagKeeper::end_first(const Result<void>& result) {
+  const auto done = std::move(changes_.front().done);
+  changes_.pop_front();
+  if (!changes_.empty()) begin_first();
+  done(result);
+}
+
+Result<void> TagKeeper::keep(const serf::Tags& tags) {
+  serf::Tags stored = tags;
+  for (const auto& [name, value] : fixed_) stored.erase(name);
+  if (const auto written = file_.empty() ? Result<void>{} : write_tags_file(file_, stored);
+      !written) {
+    return Error{Errc::system, "", "Failed to write tags file: " + to_string(written.error())};
+  }
+  tags_ = tags;
+  return {};
+}
+
+}  // namespace gossipod::app::agent

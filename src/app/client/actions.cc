@@ -1,0 +1,78 @@
+// The commands that have the agent do one thing: event, force-leave, join, leave, tags.
+#include <fmt/format.h>
+
+#include "app/client/invocation.h"
+
+namespace gossipod::app::client {
+
+int run_event(Invocation& invocation) {
+  rpc::EventRequest request{.coalesce = true};
+  invocation.flags().add("coalesce",
+                         "Of several with one name the last suffices; on, unless =false",
+                         request.coalesce);
+  if (const auto code = invocation.parse()) return *code;
+  const auto& arguments = invocation.arguments();
+  if (arguments.empty()) return invocation.usage_error("An event name must be specified.");
+  if (arguments.size() > 2) {
+    return invocation.usage_error(
+        "Too many command line arguments. Only a name and payload must be specified.");
+  }
+  request.name = arguments[0];
+  if (arguments.size() == 2) request.payload.bytes = arguments[1];
+  if (!invocation.call(request, "Error sending event")) return 1;
+  print_line(
+      fmt::format("Event '{}' dispatched! Coalescing enabled: {}", request.name, request.coalesce));
+  return 0;
+}
+
+int run_force_leave(Invocation& invocation) {
+  rpc::ForceLeaveRequest request;
+  invocation.flags().add("prune", "Remove it from the list of members as well", request.prune);
+  if (const auto code = invocation.parse()) return *code;
+  if (invocation.arguments().size() != 1) {
+    return invocation.usage_error("A node name must be specified to force leave.");
+  }
+  request.node = invocation.arguments()[0];
+  return invocation.call(request, "Error force leaving") ? 0 : 1;
+}
+
+int run_join(Invocation& invocation) {
+  rpc::JoinRequest request;
+  invocation.flags().add("replay", "Run the cluster's past events too", request.replay);
+  if (const auto code = invocation.parse()) return *code;
+  request.seeds = invocation.arguments();
+  if (request.seeds.empty()) {
+    return invocation.usage_error("At least one address to join must be specified.");
+  }
+  const auto response = invocation.call(request, "Error joining the cluster");
+  if (!response) return 1;
+  print_line(
+      fmt::format("Successfully joined cluster by contacting {} nodes.", response->contacted));
+  return 0;
+}
+
+int run_leave(Invocation& invocation) {
+  if (const auto code = invocation.parse()) return *code;
+  // Serf ignores them, and so stops the wrong agent.
+  if (!invocation.arguments().empty()) {
+    return invocation.usage_error("leave takes no arguments; for another member see force-leave.");
+  }
+  if (!invocation.call(rpc::LeaveRequest{}, "Error leaving")) return 1;
+  print_line("Graceful leave complete");
+  return 0;
+}
+
+int run_tags(Invocation& invocation) {
+  std::vector<std::string> pairs, remove;
+  invocation.flags().add("set KEY=VALUE", "Set a tag; repeatable", pairs);
+  invocation.flags().add("delete KEY", "Delete a tag; repeatable", remove);
+  if (const auto code = invocation.parse()) return *code;
+  if (pairs.empty() && remove.empty()) return invocation.usage_error("");
+  const auto tags = parse_tags(pairs);
+  if (!tags) return fail("Error", tags.error());
+  if (!invocation.call(rpc::TagsRequest{*tags, remove}, "Error setting tags")) return 1;
+  print_line("Successfully updated agent tags");
+  return 0;
+}
+
+}  // namespace gossipod::app::client

@@ -1,0 +1,82 @@
+// Client: a connection to an agent. Its calls block.
+#pragma once
+
+#include <gossipod/error.h>
+#include <gossipod/limits.h>
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "app/agent/rpc/messages.h"
+#include "app/agent/rpc/value_buffer.h"
+#include "runtime/sockets/fd.h"
+
+namespace gossipod::app::client {
+
+namespace rpc = agent::rpc;
+
+class Client {
+ public:
+  // With the handshake, and the token unless it is empty.
+  static Result<Client> connect(std::string_view address, const std::string& token);
+
+  // From now on SIGINT does not end the process, but a wait for the agent: `cancelled`.
+  void catch_interrupt();
+
+  // While no stream is open. remote: the agent's error; `response` may still say more.
+  template <class Request>
+  Result<void> call(const Request& request, typename Request::Response& response) {
+    if (const auto seq = send(request); !seq) return seq.error();
+    const auto header = receive<rpc::ResponseHeader>();
+    if (!header) return header.error();
+    if (!std::same_as<typename Request::Response, rpc::NoBody> && body_follows(*header)) {
+      auto body = receive<typename Request::Response>();
+      if (!body) return body.error();
+      response = *std::move(body);
+    }
+    if (!header->error.empty()) return Error{Errc::remote, "", header->error};
+    return {};
+  }
+  template <class Request>
+  Result<typename Request::Response> call(const Request& request) {
+    typename Request::Response response;
+    if (const auto done = call(request, response); !done) return done.error();
+    return response;
+  }
+
+  // Says its Seq.
+  template <class Request>
+  Result<std::uint64_t> send(const Request& request) {
+    const rpc::RequestHeader header{std::string{Request::command}, ++seq_};
+    if (const auto sent = write(rpc::encode(header, request)); !sent) return sent.error();
+    return seq_;
+  }
+  template <class T>
+  Result<T> receive() {
+    const auto bytes = next_value();
+    if (!bytes) return bytes.error();
+    T value;
+    if (!rpc::decode(*bytes, value))
+      return Error{Errc::protocol, "", "the answer is not Serf's RPC"};
+    return value;
+  }
+
+  // Of the query that was called last. None: it is done.
+  Result<std::optional<rpc::QueryRecord>> next_reply();
+
+ private:
+  explicit Client(runtime::Fd socket) : socket_{std::move(socket)} {}
+  static bool body_follows(const rpc::ResponseHeader& header);
+  Result<void> write(std::string_view bytes);
+  Result<Bytes> next_value();
+
+  runtime::Fd socket_;
+  runtime::Fd interrupt_;
+  rpc::ValueBuffer values_{limits::rpc_response_items_max};
+  std::uint64_t seq_ = 0;
+  bool admitted_ = false;  // then the agent may take its time
+};
+
+}  // namespace gossipod::app::client

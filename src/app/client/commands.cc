@@ -1,0 +1,60 @@
+#include "app/client/commands.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+
+#include "app/client/invocation.h"
+
+namespace gossipod::app::client {
+namespace {
+
+struct Command {
+  std::string_view name;
+  std::string_view usage;
+  std::string_view summary;
+  int (*run)(Invocation&);
+};
+
+constexpr std::array commands{
+    Command{"event", " [options] NAME [PAYLOAD]", "Send an event to all members", run_event},
+    Command{"explain", " [options] NODE", "Say why a member is suspected, failed or back",
+            run_explain},
+    Command{"force-leave", " [options] NODE", "Say that a failed member has left", run_force_leave},
+    Command{"info", " [options]", "Show an agent's counters, tags and handlers", run_info},
+    Command{"join", " [options] ADDRESS...", "Make an agent join a cluster", run_join},
+    Command{"keys", " [options]", "List or change the keys of all members", run_keys},
+    Command{"leave", " [options]", "Make an agent leave and end", run_leave},
+    Command{"members", " [options]", "List the members that an agent knows", run_members},
+    Command{"monitor", " [options]", "Follow an agent's log and events", run_monitor},
+    Command{"query", " [options] NAME [PAYLOAD]", "Ask the members, and show their responses",
+            run_query},
+    Command{"reach", " [options] [NODE...]", "Test which members reach each other", run_reach},
+    Command{"reachability", " [options]", "Test whether all live members answer", run_reachability},
+    Command{"rtt", " [options] NODE [NODE]", "Estimate the round trip between two members",
+            run_rtt},
+    Command{"tags", " [options]", "Change an agent's tags", run_tags},
+    Command{"version", "", "Print the version, and that of Serf's protocol", run_version},
+};
+
+}  // namespace
+
+std::vector<Summary> summaries() {
+  std::vector<Summary> all;
+  all.reserve(commands.size());
+  for (const Command& command : commands) all.push_back({command.name, command.summary});
+  return all;
+}
+
+std::optional<int> run(std::span<const std::string> words) {
+  if (words.empty()) return std::nullopt;
+  const auto* const command = std::ranges::find(commands, words.front(), &Command::name);
+  if (command == commands.end()) return std::nullopt;
+  Invocation invocation{
+      Flags{words.front() + std::string{command->usage}, std::string{command->summary} + "."},
+      words.subspan(1)};
+  const int code = command->run(invocation);
+  return std::ferror(stdout) != 0 ? fail("Error writing the output") : code;
+}
+
+}  // namespace gossipod::app::client

@@ -1,0 +1,86 @@
+// explain and reach: what only our own agent answers.
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+
+#include "app/client/invocation.h"
+#include "app/text/text.h"
+
+namespace gossipod::app::client {
+namespace {
+
+using Report = nlohmann::json;
+
+// `to_text` may throw what the JSON library throws, and so may `exit_code`.
+template <class Request>
+int show_report(const Invocation& invocation, const std::string& format, const Request& request,
+                std::string (*to_text)(const Report&), int (*exit_code)(const Report&)) {
+  if (format != "text" && format != "json") return unknown_format(format);
+  auto client = invocation.connect();
+  if (!client) return 1;
+  const auto response = client->call(request);
+  if (!response && response.error().detail == rpc::unsupported_command)
+    return fail("This agent does not know the command; ask a gossipod agent");
+  if (!response) return fail("Error querying agent", response.error());
+  try {
+    const Report report = Report::parse(response->json);
+    print_line(format == "json" ? report.dump(2, ' ', true) : to_text(report));
+    return exit_code(report);
+  } catch (const Report::exception&) {
+    return fail("Error querying agent: its answer makes no sense");
+  }
+}
+
+std::string explanation_text(const Report& member) {
+  std::vector<Row> steps;
+  for (const Report& step : member.at("history"))
+    steps.push_back({local_time("%F %T", step.at("t").get<std::time_t>()), step.at("text")});
+  return escaped(member.at("explanation").get<std::string>()) +
+         (steps.empty() ? "" : "\n\n" + columns(std::move(steps)));
+}
+
+std::string reach_text(const Report& test) {
+  std::string text;
+  for (const Report& finding : test.at("findings"))
+    text += escaped(finding.get<std::string>()) + "\n";
+  const Report& members = test.at("members");
+  std::vector<Row> table{{"ms", "from \\ to"}};
+  for (const Report& name : members) {
+    const std::string number = std::to_string(table.size());
+    table.front().push_back(number);
+    Row& cells = table.emplace_back(Row{number, name});
+    for (const Report& row : test.at("rows")) {
+      if (row.at("from") != name) continue;
+      for (const Report& us : row.at("us")) {
+        cells.push_back(us.is_null() ? "."
+                        : us == 0    ? "x"
+                                     : fmt::format("{:.2f}", us.get<double>() / 1000));
+      }
+    }
+    cells.resize(2 + members.size(), "?");
+  }
+  return text + "\n" + columns(std::move(table)) +
+         "\n\nx not reached, ? did not answer, . itself or unknown to it";
+}
+
+}  // namespace
+
+int run_explain(Invocation& invocation) {
+  std::string format;
+  invocation.add_format_flag(format);
+  if (const auto code = invocation.parse()) return *code;
+  if (invocation.arguments().size() != 1)
+    return invocation.usage_error("One node name must be specified");
+  return show_report(invocation, format, rpc::ExplainRequest{invocation.arguments().front()},
+                     explanation_text, [](const Report&) { return 0; });
+}
+
+int run_reach(Invocation& invocation) {
+  std::string format;
+  invocation.add_format_flag(format);
+  if (const auto code = invocation.parse()) return *code;
+  return show_report(invocation, format, rpc::ReachRequest{invocation.arguments()}, reach_text,
+                     [](const Report& test) { return test.at("ok") == true ? 0 : 1; });
+}
+
+}  // namespace gossipod::app::client

@@ -1,0 +1,58 @@
+#include "app/client/invocation.h"
+
+#include <cstdlib>
+#include <utility>
+
+#include "base/text.h"
+
+namespace gossipod::app::client {
+namespace {
+
+const char* variable_or(const char* name, const char* otherwise) {
+  const char* const value = std::getenv(name);
+  return value != nullptr && *value != '\0' ? value : otherwise;
+}
+
+}  // namespace
+
+Invocation::Invocation(Flags flags, std::span<const std::string> words)
+    : flags_{std::move(flags)},
+      words_{words},
+      address_{variable_or("SERF_RPC_ADDR", "127.0.0.1:7373")},
+      token_{variable_or("SERF_RPC_AUTH", "")} {}
+
+void Invocation::add_format_flag(std::string& format) {
+  format = "text";
+  flags_.add("format {text,json}", "Form of the output; default: text", format);
+}
+
+std::optional<int> Invocation::parse() {
+  flags_.add("rpc-addr ADDRESS",
+             "HOST:PORT or unix:PATH; default: $SERF_RPC_ADDR, or 127.0.0.1:7373", address_);
+  flags_.add("rpc-auth TOKEN", "The agent's rpc_auth; default: $SERF_RPC_AUTH", token_);
+  return parse_own_flags();
+}
+
+std::optional<int> Invocation::parse_own_flags() {
+  auto parsed = flags_.parse(words_);
+  if (!parsed) return usage_error(parsed.error().detail);
+  if (parsed->help) {
+    print_line(trimmed(flags_.help()));
+    return 0;
+  }
+  arguments_ = std::move(parsed->arguments);
+  return std::nullopt;
+}
+
+int Invocation::usage_error(std::string_view complaint) const {
+  return fail(trimmed(std::string{complaint} + "\n\n" + flags_.help()));
+}
+
+std::optional<Client> Invocation::connect() const {
+  auto client = Client::connect(address_, token_);
+  if (client) return *std::move(client);
+  fail("Error connecting to Serf agent", client.error());
+  return std::nullopt;
+}
+
+}  // namespace gossipod::app::client

@@ -1,0 +1,70 @@
+// Invocation: one run of a command: its flags and arguments, and the way to the agent.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/client/client.h"
+#include "app/client/output.h"
+#include "app/options/flags.h"
+
+namespace gossipod::app::client {
+
+class Invocation {
+ public:
+  // `words`: behind the command's name; borrowed.
+  Invocation(Flags flags, std::span<const std::string> words);
+
+  [[nodiscard]] Flags& flags() { return flags_; }
+  void add_format_flag(std::string& format);
+  // Adds -rpc-addr and -rpc-auth. An exit code, if that was all: help, or a complaint.
+  [[nodiscard]] std::optional<int> parse();
+  // The same for a command that needs no agent.
+  [[nodiscard]] std::optional<int> parse_own_flags();
+  [[nodiscard]] const std::vector<std::string>& arguments() const { return arguments_; }
+  // Prints it, and the help. The exit code.
+  [[nodiscard]] int usage_error(std::string_view complaint) const;
+
+  // None: why has been printed.
+  [[nodiscard]] std::optional<Client> connect() const;
+  // Connects for one request. None: why has been printed, behind `failure`.
+  template <class Request>
+  [[nodiscard]] std::optional<typename Request::Response> call(const Request& request,
+                                                               std::string_view failure) const {
+    auto client = connect();
+    if (!client) return std::nullopt;
+    auto response = client->call(request);
+    if (response) return *std::move(response);
+    fail(failure, response.error());
+    return std::nullopt;
+  }
+
+ private:
+  Flags flags_;
+  std::span<const std::string> words_;
+  std::vector<std::string> arguments_;
+  std::string address_;
+  std::string token_;
+};
+
+// The commands. Each returns its exit code.
+int run_event(Invocation& invocation);
+int run_explain(Invocation& invocation);
+int run_force_leave(Invocation& invocation);
+int run_info(Invocation& invocation);
+int run_join(Invocation& invocation);
+int run_keys(Invocation& invocation);
+int run_leave(Invocation& invocation);
+int run_members(Invocation& invocation);
+int run_monitor(Invocation& invocation);
+int run_query(Invocation& invocation);
+int run_reach(Invocation& invocation);
+int run_reachability(Invocation& invocation);
+int run_rtt(Invocation& invocation);
+int run_tags(Invocation& invocation);
+int run_version(Invocation& invocation);
+
+}  // namespace gossipod::app::client

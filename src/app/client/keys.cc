@@ -1,0 +1,85 @@
+// `gossipod keys`.
+#include <fmt/format.h>
+
+#include "app/client/invocation.h"
+
+namespace gossipod::app::client {
+namespace {
+
+struct KeyTexts {
+  std::string_view begun;
+  std::string_view done;
+  std::string_view failed;
+};
+
+std::string key_table(const rpc::KeyResponse& response) {
+  const auto primaries = response.primary_keys.value.value_or(rpc::KeyCounts{});
+  std::vector<Row> rows;
+  for (const auto& [key, count] : response.keys.value_or(rpc::KeyCounts{})) {
+    Row& row = rows.emplace_back(Row{key, fmt::format("[{}/{}]", count, response.nodes)});
+    if (primaries.contains(key)) row.push_back(fmt::format("primary on {}", primaries.at(key)));
+  }
+  return columns(std::move(rows));
+}
+
+void report_messages(const char* label, const rpc::KeyResponse& response) {
+  std::vector<Row> rows;
+  for (const auto& [node, message] : response.messages) rows.push_back({label, node, message});
+  if (!rows.empty()) fail(columns(std::move(rows)));
+}
+
+template <class Request>
+int run_key_request(Client& client, const Request& request, const KeyTexts& texts) {
+  print_line(fmt::format("==> {}", texts.begun));
+  rpc::KeyResponse response;
+  const auto outcome = client.call(request, response);
+  report_messages(outcome ? "warning:" : "failed:", response);
+  if (!outcome) return fail(fmt::format("\n{}", texts.failed), outcome.error());
+  print_line(fmt::format("==> {}", texts.done));
+  if (std::same_as<Request, rpc::ListKeysRequest>) {
+    print_line(fmt::format("\n{}", key_table(response)));
+  }
+  return 0;
+}
+
+}  // namespace
+
+int run_keys(Invocation& invocation) {
+  std::string install, use, remove;
+  bool list = false, force = false;
+  Flags& flags = invocation.flags();
+  flags.add("install KEY", "Give all members a key, in base64", install);
+  flags.add("use KEY", "Make it the primary key, with which they encrypt", use);
+  flags.add("force", "With -use: even if that cuts off members who lack the key", force);
+  flags.add("remove KEY", "Take a key from all members", remove);
+  flags.add("list", "Show the keys, and how many members have each", list);
+  if (const auto code = invocation.parse()) return *code;
+  const int actions = !install.empty() + !use.empty() + !remove.empty() + list;
+  if (actions == 0) return invocation.usage_error("");
+  if (actions > 1) return fail("Only one of -install, -use, -remove, or -list allowed");
+  if (force && use.empty()) return fail("-force goes only with -use");
+
+  auto client = invocation.connect();
+  if (!client) return 1;
+  if (!install.empty()) {
+    return run_key_request(*client, rpc::InstallKeyRequest{install},
+                           {"Installing key on all members...", "Successfully installed key!",
+                            "Error installing key"});
+  }
+  if (!use.empty()) {
+    return run_key_request(*client, rpc::UseKeyRequest{use, {force}},
+                           {"Changing primary key on all members...",
+                            "Successfully changed primary key!", "Error changing primary key"});
+  }
+  if (!remove.empty()) {
+    return run_key_request(
+        *client, rpc::RemoveKeyRequest{remove},
+        {"Removing key on all members...", "Successfully removed key!", "Error removing key"});
+  }
+  return run_key_request(
+      *client, rpc::ListKeysRequest{},
+      {"Asking all members for installed keys...", "Keys gathered, listing cluster keys...",
+       "Failed to gather member keys"});
+}
+
+}  // namespace gossipod::app::client

@@ -1,0 +1,75 @@
+#include "app/client/output.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdio>
+
+#include "app/text/text.h"
+#include "base/text.h"
+
+namespace gossipod::app::client {
+namespace {
+
+void write_escaped_line(std::FILE* stream, std::string_view text) {
+  std::string line;
+  while (true) {
+    const std::size_t end = text.find_first_of("\n\t");
+    line += escaped(text.substr(0, end));
+    if (end == std::string_view::npos) break;
+    line += text[end];
+    text.remove_prefix(end + 1);
+  }
+  line += '\n';
+  std::fwrite(line.data(), 1, line.size(), stream);
+  std::fflush(stream);
+}
+
+std::size_t code_points(std::string_view text) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
+}
+
+}  // namespace
+
+void print_line(std::string_view text) { write_escaped_line(stdout, text); }
+
+int fail(std::string_view text) {
+  write_escaped_line(stderr, text);
+  return 1;
+}
+
+int fail(std::string_view what, const Error& error) {
+  return fail(std::string{what} + ": " + error.detail);
+}
+
+int unknown_format(std::string_view format) {
+  return fail("Encoding error: Invalid output format " + gossipod::quote(format));
+}
+
+std::string columns(std::vector<Row> rows) {
+  std::vector<std::size_t> widths;
+  for (Row& row : rows) {
+    widths.resize(std::max(widths.size(), row.size()));
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      row[i] = trimmed(escaped(row[i]));
+      widths[i] = std::max(widths[i], code_points(row[i]));
+    }
+  }
+  std::string text;
+  for (const Row& row : rows) {
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      text += row[i];
+      if (i + 1 < row.size()) text.append(widths[i] - code_points(row[i]) + 2, ' ');
+    }
+    text += '\n';
+  }
+  return std::string{trimmed(text)};
+}
+
+std::string address_text(const rpc::MemberRecord& member) {
+  const auto endpoint = Endpoint::from_address(as_bytes(member.address.bytes), member.port);
+  return endpoint ? gossipod::to_string(*endpoint) : fmt::format(":{}", member.port);
+}
+
+}  // namespace gossipod::app::client

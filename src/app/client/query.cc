@@ -1,0 +1,86 @@
+// `gossipod query`.
+#include <fmt/format.h>
+
+#include "app/client/invocation.h"
+#include "app/client/json_output.h"
+#include "app/text/text.h"
+
+namespace gossipod::app::client {
+namespace {
+
+std::string reply_text(const rpc::QueryRecord& reply) {
+  if (reply.type == "ack") return fmt::format("Ack from '{}'", escaped(reply.from));
+  std::string_view payload = reply.payload.bytes;
+  if (payload.ends_with('\n')) payload.remove_suffix(1);
+  return fmt::format("Response from '{}': {}", escaped(reply.from), payload);
+}
+
+int show_replies(Client& client, const rpc::QueryRequest& request, bool json) {
+  if (!json) print_line(fmt::format("Query '{}' dispatched", request.name));
+  std::vector<std::string> acks;
+  std::map<std::string, std::string> responses;
+  while (true) {
+    const auto next = client.next_reply();
+    if (!next && next.error().code == Errc::cancelled) return 1;
+    if (!next) return fail("Error receiving replies", next.error());
+    if (!*next) break;
+    const rpc::QueryRecord& reply = **next;
+    if (!json) print_line(reply_text(reply));
+    if (reply.type == "ack") {
+      acks.push_back(reply.from);
+    } else {
+      responses[reply.from] = reply.payload.bytes;
+    }
+  }
+  if (json) {
+    print_line(query_json(acks, responses));
+    return 0;
+  }
+  if (request.acks) print_line(fmt::format("Total Acks: {}", acks.size()));
+  print_line(fmt::format("Total Responses: {}", responses.size()));
+  return 0;
+}
+
+}  // namespace
+
+int run_query(Invocation& invocation) {
+  std::vector<std::string> nodes, pairs;
+  Duration timeout{};
+  bool no_ack = false;
+  std::int64_t relay_factor = 0;
+  std::string format;
+  Flags& flags = invocation.flags();
+  flags.add("node NAME", "Ask only this member; repeatable", nodes);
+  flags.add("tag KEY=REGEX", "Ask only those in whose tag it is found; repeatable", pairs);
+  flags.add("timeout TIME", "How long to wait; default: by the size of the cluster", timeout);
+  flags.add("no-ack", "Members do not say that they were asked", no_ack);
+  flags.add("relay-factor N", "Replies come through so many other members as well", relay_factor);
+  invocation.add_format_flag(format);
+  if (const auto code = invocation.parse()) return *code;
+  const auto tags = parse_tags(pairs);
+  if (!tags) return fail("Error", tags.error());
+  const auto& arguments = invocation.arguments();
+  if (arguments.empty()) return invocation.usage_error("A query name must be specified.");
+  if (arguments.size() > 2) {
+    return invocation.usage_error(
+        "Too many command line arguments. Only a name and payload must be specified.");
+  }
+  if (relay_factor < 0 || relay_factor > 255) return fail("Relay factor must be between 0 and 255");
+  if (format != "text" && format != "json") return fail("Invalid format: " + format);
+
+  const rpc::QueryRequest request{.nodes = nodes,
+                                  .tags = *tags,
+                                  .acks = !no_ack,
+                                  .relay_factor = static_cast<std::uint8_t>(relay_factor),
+                                  .timeout_ns = timeout.count(),
+                                  .name = arguments[0],
+                                  .payload = {arguments.size() == 2 ? arguments[1] : ""}};
+  auto client = invocation.connect();
+  if (!client) return 1;
+  client->catch_interrupt();
+  if (const auto sent = client->call(request); !sent)
+    return fail("Error sending query", sent.error());
+  return show_replies(*client, request, format == "json");
+}
+
+}  // namespace gossipod::app::client

@@ -1,0 +1,133 @@
+// The commands that show what is known: members, info, rtt, version.
+#include <fmt/format.h>
+#include <gossipod/serf/coordinate.h>
+#include <gossipod/version.h>
+
+#include <algorithm>
+
+#include "app/client/invocation.h"
+#include "app/client/json_output.h"
+#include "app/text/text.h"
+#include "base/text.h"
+
+namespace gossipod::app::client {
+namespace {
+
+std::string members_text(const std::vector<rpc::MemberRecord>& members, bool detailed) {
+  std::vector<Row> rows;
+  for (const rpc::MemberRecord& member : members) {
+    std::string tags;
+    for (const auto& [key, value] : member.tags) {
+      tags += fmt::format("{}{}={}", tags.empty() ? "" : ",", key, value);
+    }
+    Row& row = rows.emplace_back(Row{member.name, address_text(member), member.status, tags});
+    if (!detailed) continue;
+    row.push_back(fmt::format("Protocol Version: {}", member.delegate_current));
+    row.push_back(fmt::format("Available Protocol Range: [{}, {}]", member.delegate_min,
+                              member.delegate_max));
+  }
+  return columns(std::move(rows));
+}
+
+std::string info_text(const rpc::StatsResponse& stats) {
+  std::string text;
+  for (const auto& [group, values] : stats) {
+    text += escaped(group) + ":\n";
+    for (const auto& [key, value] : values) {
+      text += fmt::format("\t{} = {}\n", escaped(key), escaped(value));
+    }
+  }
+  return std::string{trimmed(text)};
+}
+
+// None: why has been printed.
+std::optional<serf::Coordinate> fetch_coordinate(Client& client, const std::string& node) {
+  const auto response = client.call(rpc::CoordinateRequest{node});
+  if (!response) {
+    fail("Error getting coordinates", response.error());
+    return std::nullopt;
+  }
+  const rpc::CoordinateRecord& record = response->coordinate;
+  serf::Coordinate place{
+      .error = record.error, .adjustment = record.adjustment, .height = record.height};
+  if (!response->known || !record.vec || record.vec->size() != place.vec.size()) {
+    fail(fmt::format("Could not find a coordinate for node \"{}\"", escaped(node)));
+    return std::nullopt;
+  }
+  std::ranges::copy(*record.vec, place.vec.begin());
+  return place;
+}
+
+}  // namespace
+
+int run_members(Invocation& invocation) {
+  rpc::FilteredMembersRequest request;
+  bool detailed = false;
+  std::string format, role;
+  std::vector<std::string> pairs;
+  Flags& flags = invocation.flags();
+  flags.add("detailed", "Show the versions of the protocol too", detailed);
+  flags.add("name REGEX", "Only those whose whole name matches", request.name);
+  flags.add("status REGEX", "Only the alive, leaving, left or failed", request.status);
+  flags.add("tag KEY=REGEX", "Only those whose whole tag matches; repeatable", pairs);
+  flags.add("role REGEX", "The old way to write -tag role=REGEX", role);
+  invocation.add_format_flag(format);
+  if (const auto code = invocation.parse()) return *code;
+  if (format != "text" && format != "json") return unknown_format(format);
+  if (!role.empty()) {
+    write_line_to_stderr("Deprecation warning: 'Role' has been replaced with 'Tags'");
+    pairs.push_back("role=" + role);
+  }
+  const auto tags = parse_tags(pairs);
+  if (!tags) return fail("Error", tags.error());
+  request.tags = *tags;
+
+  auto response = invocation.call(request, "Error retrieving members");
+  if (!response) return 1;
+  auto& members = response->members;
+  std::ranges::sort(members, {}, &rpc::MemberRecord::name);
+  print_line(format == "json" ? members_json(members) : members_text(members, detailed));
+  return 0;
+}
+
+int run_info(Invocation& invocation) {
+  std::string format;
+  invocation.add_format_flag(format);
+  if (const auto code = invocation.parse()) return *code;
+  if (format != "text" && format != "json") return unknown_format(format);
+  const auto stats = invocation.call(rpc::StatsRequest{}, "Error querying agent");
+  if (!stats) return 1;
+  print_line(format == "json" ? info_json(*stats) : info_text(*stats));
+  return 0;
+}
+
+int run_rtt(Invocation& invocation) {
+  if (const auto code = invocation.parse()) return *code;
+  std::vector<std::string> nodes = invocation.arguments();
+  if (nodes.empty() || nodes.size() > 2) {
+    return invocation.usage_error("One or two node names must be specified");
+  }
+  auto client = invocation.connect();
+  if (!client) return 1;
+  if (nodes.size() == 1) {
+    auto stats = client->call(rpc::StatsRequest{});
+    if (!stats) return fail("Error querying agent", stats.error());
+    nodes.push_back((*stats)["agent"]["name"]);
+  }
+  const auto first = fetch_coordinate(*client, nodes[0]);
+  if (!first) return 1;
+  const auto second = fetch_coordinate(*client, nodes[1]);
+  if (!second) return 1;
+  const std::chrono::duration<double, std::milli> rtt = serf::distance(*first, *second);
+  print_line(fmt::format("Estimated {} <-> {} rtt: {:.3f} ms", escaped(nodes[0]), escaped(nodes[1]),
+                         rtt.count()));
+  return 0;
+}
+
+int run_version(Invocation& invocation) {
+  if (const auto code = invocation.parse_own_flags()) return *code;
+  print_line("gossipod v" GOSSIPOD_VERSION_TEXT "\nAgent Protocol: 5 (Understands back to: 2)");
+  return 0;
+}
+
+}  // namespace gossipod::app::client

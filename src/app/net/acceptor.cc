@@ -1,0 +1,48 @@
+#include "app/net/acceptor.h"
+
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+
+#include <cerrno>
+#include <utility>
+
+namespace gossipod::app {
+
+Acceptor::Acceptor(asio::io_context& io, ListeningSocket socket, OnClient on_client,
+                   OnError on_error)
+    : socket_{std::move(socket)},
+      on_client_{std::move(on_client)},
+      on_error_{std::move(on_error)},
+      watch_{io, socket_.descriptor()},
+      pause_{io} {
+  watch_.async_wait(asio::posix::descriptor_base::wait_read, accept_later());
+}
+
+std::function<void(std::error_code)> Acceptor::accept_later() {
+  return [this, exists = std::weak_ptr{exists_}](std::error_code error) {
+    if (!error && !exists.expired()) accept();
+  };
+}
+
+void Acceptor::accept() {
+  const SocketAddress& own = socket_.address();
+  SocketAddress peer;
+  const int descriptor =
+      ::accept4(socket_.descriptor(), peer.get(), &peer.size, SOCK_CLOEXEC | SOCK_NONBLOCK);
+  if (descriptor >= 0) {
+    if (!own.is_unix()) {
+      const int on = 1;
+      ::setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
+      ::setsockopt(descriptor, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof(on));
+    }
+    on_client_(descriptor, own.is_unix() ? own : peer);
+  } else if (errno != EAGAIN && errno != EINTR && errno != ECONNABORTED) {
+    // Out of descriptors, most likely. The client still waits, so trying at once would spin.
+    on_error_(own.failure("accept", "accept4", errno));
+    pause_.expires_after(std::chrono::seconds{1});
+    return pause_.async_wait(accept_later());
+  }
+  watch_.async_wait(asio::posix::descriptor_base::wait_read, accept_later());
+}
+
+}  // namespace gossipod::app

@@ -1,0 +1,73 @@
+#include "app/net/listening_socket.h"
+
+#include <unistd.h>
+
+#include <cerrno>
+
+namespace gossipod::app {
+namespace {
+
+runtime::Fd socket_for(const SocketAddress& address) {
+  return runtime::Fd{
+      ::socket(address.storage.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
+}
+
+bool nobody_listens(const SocketAddress& address) {
+  const runtime::Fd probe = socket_for(address);
+  return ::connect(probe.get(), address.get(), address.size) != 0 && errno == ECONNREFUSED;
+}
+
+}  // namespace
+
+Result<ListeningSocket> ListeningSocket::open(std::string_view address) {
+  const auto resolved = SocketAddress::resolve(address);
+  if (!resolved) return resolved.error();
+  ListeningSocket socket{resolved->front()};
+  if (!socket.socket_) return socket.last_error("socket");
+  const auto bound = socket.address_.is_unix() ? socket.bind_unix() : socket.bind_tcp();
+  if (!bound) return bound.error();
+  if (::listen(socket.descriptor(), SOMAXCONN) != 0) return socket.last_error("listen");
+  return socket;
+}
+
+ListeningSocket::ListeningSocket(const SocketAddress& address)
+    : address_{address}, socket_{socket_for(address)} {}
+
+ListeningSocket::~ListeningSocket() {
+  struct stat now {};
+  if (!socket_ || !file_ || ::lstat(address_.path(), &now) != 0) return;
+  // The path may be somebody else's by now.
+  if (now.st_dev == file_->st_dev && now.st_ino == file_->st_ino) ::unlink(address_.path());
+}
+
+Result<void> ListeningSocket::bind_tcp() {
+  const int on = 1;
+  ::setsockopt(descriptor(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on));
+  if (::bind(descriptor(), address_.get(), address_.size) != 0) return last_error("bind");
+  if (::getsockname(descriptor(), address_.get(), &address_.size) != 0) {
+    return last_error("getsockname");
+  }
+  return {};
+}
+
+Result<void> ListeningSocket::bind_unix() {
+  struct stat file {};
+  if (::lstat(address_.path(), &file) == 0) {
+    if (!S_ISSOCK(file.st_mode)) {
+      return Error{Errc::address_in_use, "",
+                   std::string{address_.path()} + " exists and is no socket; name another path"};
+    }
+    if (nobody_listens(address_) && ::unlink(address_.path()) != 0) return last_error("unlink");
+  }
+  // Linux makes the file with the socket's rights, so it is never open to all.
+  if (::fchmod(descriptor(), 0660) != 0) return last_error("fchmod");
+  if (::bind(descriptor(), address_.get(), address_.size) != 0) return last_error("bind");
+  if (::lstat(address_.path(), &file) == 0) file_ = file;
+  return {};
+}
+
+Error ListeningSocket::last_error(std::string_view call) const {
+  return address_.failure("listen", call, errno);
+}
+
+}  // namespace gossipod::app

@@ -1,0 +1,125 @@
+#include "app/node/json_lines.h"
+
+#include <gossipod/metrics.h>
+
+#include <chrono>
+#include <string>
+
+#include "app/text/duration.h"
+#include "app/text/event_json.h"
+#include "base/key_text.h"
+
+namespace gossipod::app {
+namespace {
+
+template <class T>
+Json problem(const Result<T>& result) {
+  return result ? Json{} : Json(to_string(result.error()));
+}
+
+}  // namespace
+
+std::string JsonLines::ready(const Member& self) const {
+  Json json = json_of_kind("ready");
+  json["name"] = self.name;
+  json["addr"] = to_string(self.endpoint);
+  return json_line(json);
+}
+
+std::string JsonLines::gathered(std::size_t members) const {
+  Json json = json_of_kind("gathered");
+  json["members"] = members;
+  return json_line(json);
+}
+
+std::string JsonLines::event(const Event& event) const { return json_line(event_json(event)); }
+
+std::string JsonLines::joined(const Result<JoinReport>& report) const {
+  Json json = json_of_kind("joined");
+  json["contacted"] = report ? report->contacted() : 0;
+  json["error"] = problem(report);
+  if (report) json["seeds"] = seeds_json(*report);
+  return json_line(json);
+}
+
+std::string JsonLines::members(std::span<const Member> members) const {
+  Json list = Json::array();
+  for (const Member& member : members) {
+    Json row = Json::object();
+    set_member(row, "name", member);
+    row["state"] = to_string(member.state);
+    list.push_back(std::move(row));
+  }
+  Json json = json_of_kind("members");
+  json["list"] = std::move(list);
+  return json_line(json);
+}
+
+std::string JsonLines::sent(const Result<void>& result) const {
+  Json json = json_of_kind("sent");
+  json["error"] = problem(result);
+  return json_line(json);
+}
+
+std::string JsonLines::pinged(std::string_view node, const Result<Duration>& round_trip) const {
+  Json json = json_of_kind("pinged");
+  json["node"] = node;
+  json["us"] =
+      round_trip ? Json(std::chrono::duration<double, std::micro>(*round_trip).count()) : Json{};
+  json["error"] = problem(round_trip);
+  return json_line(json);
+}
+
+std::string JsonLines::left(const Result<void>& result) const {
+  Json json = json_of_kind("left");
+  json["error"] = problem(result);
+  return json_line(json);
+}
+
+std::string JsonLines::stats(const Stats& stats) const {
+  Json json = json_of_kind("stats");
+  for_each_metric(stats,
+                  [&](const Metric& metric) { json[std::string{metric.name}] = metric.value; });
+  json["body"] = stats.body;
+  return json_line(json);
+}
+
+std::string JsonLines::keys(std::span<const std::vector<std::uint8_t>> keys) const {
+  Json json = json_of_kind("keys");
+  json["list"] = Json::array();
+  for (const auto& key : keys) json["list"].push_back(to_base64(key));
+  return json_line(json);
+}
+
+std::string JsonLines::removed(std::string_view node, const Result<void>& result) const {
+  Json json = json_of_kind("removed");
+  json["node"] = node;
+  json["error"] = problem(result);
+  return json_line(json);
+}
+
+std::string JsonLines::trace(const Fact& fact) const {
+  Json json = json_of_kind("trace");
+  json["direction"] = fact.id == Fact::Id::message_sent ? "sent" : "received";
+  json["incarnation"] = Json{};  // of what is no claim about a member
+  for (const auto& [name, value] : fact.fields) {
+    const std::string key{name == "member" ? "node" : name};
+    if (const auto* text = std::get_if<std::string_view>(&value)) {
+      if (!text->empty()) json[key] = *text;
+    } else if (const auto* natural = std::get_if<std::uint64_t>(&value)) {
+      json[key] = key == "piggyback" ? Json(*natural != 0) : Json(*natural);
+    } else if (const auto* integer = std::get_if<std::int64_t>(&value)) {
+      json[key] = *integer;
+    }
+  }
+  return json_line(json);
+}
+
+std::string JsonLines::failed(std::string_view command, std::string_view why) const {
+  Json json = json_of_kind("error");
+  json["command"] = command;
+  json["error"] = why;
+  return json_line(json);
+}
+
+}  // namespace gossipod::app

@@ -1,0 +1,66 @@
+#include "app/node/seed_watch.h"
+
+#include <chrono>
+#include <utility>
+
+#include "app/seeds/seed_lists.h"
+
+namespace gossipod::app {
+namespace {
+
+constexpr auto pause = std::chrono::seconds{5};
+constexpr Duration join_patience = std::chrono::seconds{10};
+
+}  // namespace
+
+SeedWatch::SeedWatch(Gossipod& node, const Presenter& presenter, Output& output,
+                     std::vector<std::string> seeds)
+    : node_{node},
+      presenter_{presenter},
+      output_{output},
+      seeds_{std::move(seeds)},
+      thread_{[this] { watch(); }} {}
+
+SeedWatch::~SeedWatch() {
+  {
+    const std::lock_guard lock{mutex_};
+    stopped_ = true;
+  }
+  changed_.notify_all();
+  thread_.join();
+}
+
+void SeedWatch::wait_tried(std::chrono::seconds longest) {
+  std::unique_lock lock{mutex_};
+  changed_.wait_for(lock, longest, [this] { return tried_; });
+}
+
+bool SeedWatch::stopped() {
+  const std::lock_guard lock{mutex_};
+  return stopped_;
+}
+
+void SeedWatch::watch() {
+  const auto complain = [&](const std::string& why) {
+    output_.write(presenter_.failed("join", why));
+  };
+  SeedLists lists{seeds_, complain, [this] { return stopped() || !node_.is_running(); }};
+  bool joined = false;
+  while (!stopped()) {
+    const bool changed = lists.read(SeedLists::Time::clock::now(), node_.members().size());
+    const std::vector<std::string> seeds = lists.seeds();
+    if (!joined && !seeds.empty()) {
+      output_.write(presenter_.joined(node_.join(seeds, join_patience)));
+      joined = true;
+    } else if (joined && changed) {
+      const auto set = node_.set_seeds(seeds);
+      if (!set && set.error().code == Errc::invalid_address) complain(to_string(set.error()));
+    }
+    std::unique_lock lock{mutex_};
+    tried_ = true;
+    changed_.notify_all();
+    changed_.wait_for(lock, pause, [this] { return stopped_; });
+  }
+}
+
+}  // namespace gossipod::app

@@ -1,0 +1,1 @@
+gossipod_app_sources(commands flags.cc help_text.cc key_sources.cc)

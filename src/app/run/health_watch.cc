@@ -1,0 +1,42 @@
+#include "app/run/health_watch.h"
+
+#include <chrono>
+#include <utility>
+
+#include "app/run/health.h"
+
+namespace gossipod::app {
+
+HealthWatch::HealthWatch(Duration interval, Check check, Tell tell)
+    : interval_{interval}, check_{std::move(check)}, tell_{std::move(tell)}, thread_{[this] {
+        watch();
+      }} {}
+
+HealthWatch::~HealthWatch() {
+  {
+    const std::lock_guard lock{mutex_};
+    stopped_ = true;
+  }
+  changed_.notify_all();
+  thread_.join();
+}
+
+bool HealthWatch::stopped() {
+  const std::lock_guard lock{mutex_};
+  return stopped_;
+}
+
+void HealthWatch::watch() {
+  Health health;
+  auto begun = std::chrono::steady_clock::now();
+  for (;;) {
+    std::unique_lock lock{mutex_};
+    if (changed_.wait_until(lock, begun + interval_, [this] { return stopped_; })) return;
+    lock.unlock();
+    begun = std::chrono::steady_clock::now();
+    const Result<void> result = check_([this] { return stopped(); });
+    if (!stopped() && health.on_check(static_cast<bool>(result))) tell_(result);
+  }
+}
+
+}  // namespace gossipod::app

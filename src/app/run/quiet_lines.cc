@@ -1,0 +1,25 @@
+#include "app/run/quiet_lines.h"
+
+#include <fmt/format.h>
+
+#include "app/text/duration.h"
+
+namespace gossipod::app {
+
+std::string QuietLines::gathered(std::size_t members) const {
+  return fmt::format("gossipod: {} members are there\n", members);
+}
+
+std::string QuietLines::joined(const Result<JoinReport>& report) const {
+  return report ? "" : failed("join", to_string(report.error()));
+}
+
+std::string QuietLines::left(const Result<void>& result) const {
+  return result ? "" : failed("leave", to_string(result.error()));
+}
+
+std::string QuietLines::failed(std::string_view command, std::string_view why) const {
+  return fmt::format("gossipod: {}: {}\n", escaped(command), escaped(why));
+}
+
+}  // namespace gossipod::app

@@ -1,0 +1,33 @@
+// QuietLines: for who has something else to say than how the members are: only what goes wrong, and
+// what somebody has asked for. One line each, as the log has them.
+#pragma once
+
+#include "app/node/presenter.h"
+
+namespace gossipod::app {
+
+class QuietLines final : public Presenter {
+ public:
+  [[nodiscard]] std::string gathered(std::size_t members) const override;
+  [[nodiscard]] std::string joined(const Result<JoinReport>& report) const override;
+  [[nodiscard]] std::string left(const Result<void>& result) const override;
+  [[nodiscard]] std::string failed(std::string_view command, std::string_view why) const override;
+
+  [[nodiscard]] std::string ready(const Member&) const override { return {}; }
+  [[nodiscard]] std::string event(const Event&) const override { return {}; }
+  [[nodiscard]] std::string members(std::span<const Member>) const override { return {}; }
+  [[nodiscard]] std::string sent(const Result<void>&) const override { return {}; }
+  [[nodiscard]] std::string pinged(std::string_view, const Result<Duration>&) const override {
+    return {};
+  }
+  [[nodiscard]] std::string stats(const Stats&) const override { return {}; }
+  [[nodiscard]] std::string keys(std::span<const std::vector<std::uint8_t>>) const override {
+    return {};
+  }
+  [[nodiscard]] std::string removed(std::string_view, const Result<void>&) const override {
+    return {};
+  }
+  [[nodiscard]] std::string trace(const Fact&) const override { return {}; }
+};
+
+}  // namespace gossipod::app

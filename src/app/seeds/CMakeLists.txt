@@ -1,0 +1,1 @@
+gossipod_app_sources(common seed_lists.cc)

@@ -1,0 +1,87 @@
+#include "app/text/words.h"
+
+#include <algorithm>
+#include <charconv>
+#include <cstddef>
+#include <cstdint>
+#include <system_error>
+
+namespace gossipod::app {
+namespace {
+
+constexpr std::string_view blanks = " \t\r\n";
+constexpr std::string_view separators = ", \t\r\n";
+
+// Behind a backslash: the letter it stands for, and how long that is written. Length 0: it stands
+// for itself.
+std::pair<char, std::size_t> escape(std::string_view text) {
+  if (text.starts_with('"') || text.starts_with('\\')) return {text.front(), 1};
+  if (!text.starts_with('x') || text.size() < 3) return {'\\', 0};
+  std::uint8_t byte = 0;
+  const auto [end, problem] = std::from_chars(text.data() + 1, text.data() + 3, byte, 16);
+  if (problem != std::errc{} || end != text.data() + 3) return {'\\', 0};
+  return {static_cast<char>(byte), 3};
+}
+
+// What is in the quotes at the beginning, and what follows them at once. Nothing if there are none,
+// or if they never end: then they are letters.
+std::optional<std::pair<std::string, std::string_view>> unquoted(std::string_view text) {
+  if (!text.starts_with('"') && !text.starts_with('\'')) return std::nullopt;
+  const char quote = text.front();
+  std::string word;
+  for (std::size_t at = 1; at < text.size(); ++at) {
+    if (text[at] == quote) return std::pair{std::move(word), text.substr(at + 1)};
+    if (quote == '"' && text[at] == '\\') {
+      const auto [letter, length] = escape(text.substr(at + 1));
+      word += letter;
+      at += length;
+    } else {
+      word += text[at];
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::string_view trimmed(std::string_view text) {
+  const auto first = text.find_first_not_of(blanks);
+  if (first == std::string_view::npos) return {};
+  return text.substr(first, text.find_last_not_of(blanks) - first + 1);
+}
+
+std::pair<std::string_view, std::string_view> split_word(std::string_view text) {
+  text = trimmed(text);
+  const auto end = text.find_first_of(blanks);
+  if (end == std::string_view::npos) return {text, {}};
+  return {text.substr(0, end), trimmed(text.substr(end))};
+}
+
+std::optional<std::pair<std::string, std::string_view>> split_quoted(std::string_view text) {
+  auto found = unquoted(trimmed(text));
+  if (!found) return std::nullopt;
+  std::string_view& rest = found->second;
+  if (!rest.empty() && blanks.find(rest.front()) == std::string_view::npos) return std::nullopt;
+  rest = trimmed(rest);
+  return found;
+}
+
+std::vector<std::string> list_items(std::string_view text) {
+  std::vector<std::string> items;
+  for (;;) {
+    const auto begin = text.find_first_not_of(separators);
+    if (begin == std::string_view::npos) return items;
+    text.remove_prefix(begin);
+    std::string item;
+    if (auto quoted = unquoted(text)) {
+      item = std::move(quoted->first);
+      text = quoted->second;
+    }
+    const auto end = std::min(text.find_first_of(separators), text.size());
+    item += text.substr(0, end);
+    text.remove_prefix(end);
+    items.push_back(std::move(item));
+  }
+}
+
+}  // namespace gossipod::app

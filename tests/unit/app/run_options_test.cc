@@ -1,0 +1,112 @@
+// From what is typed behind `gossipod run` to a command and its checks, or to what is wrong.
+#include "app/run/run_options.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <chrono>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/run/health.h"
+
+namespace gossipod::app {
+namespace {
+
+using namespace std::chrono_literals;
+using Words = std::vector<std::string>;
+
+Result<RunOptions> parsed(const Words& more, const Words& command = {"--", "./server"}) {
+  std::vector<const char*> argv{"gossipod", "run", "--name=a", "--bind=127.0.0.1:7946"};
+  for (const std::string& word : more) argv.push_back(word.c_str());
+  for (const std::string& word : command) argv.push_back(word.c_str());
+  RunArguments arguments;
+  int argc = static_cast<int>(argv.size());
+  arguments.take_command(argc, argv.data());
+  CLI::App app;
+  arguments.declare(app);
+  Words words{argv.begin() + 2, argv.begin() + argc};
+  std::reverse(words.begin(), words.end());  // CLI11 takes them from the back
+  try {
+    app.parse(words);
+  } catch (const CLI::ParseError& error) {
+    return Error{Errc::protocol, {}, arguments.explain(error, error.what())};
+  }
+  return arguments.options();
+}
+
+std::string complaint(const Words& more, const Words& command = {"--", "./server"}) {
+  const auto options = parsed(more, command);
+  return options ? "nothing" : to_string(options.error());
+}
+
+TEST(RunOptions, Defaults) {
+  const auto options = parsed({});
+  ASSERT_TRUE(options);
+  EXPECT_EQ(options->node.config.name, "a");
+  EXPECT_EQ(options->command, Words{"./server"});
+  EXPECT_EQ(options->check, "");
+  EXPECT_FALSE(options->check_http);
+  EXPECT_EQ(options->check_interval, 10s);
+  EXPECT_EQ(options->check_timeout, 5s);
+}
+
+TEST(RunOptions, TheCommandIsTakenAsItIs) {
+  const Words command{"git", "log", "--name=b", "--", "", "[a,b]", "two words", "--json"};
+  Words typed = command;
+  typed.insert(typed.begin(), "--");
+  const auto options = parsed({"--label=blue"}, typed);
+  ASSERT_TRUE(options);
+  EXPECT_EQ(options->command, command);
+  EXPECT_EQ(options->node.config.name, "a");
+  EXPECT_FALSE(options->node.json);
+}
+
+TEST(RunOptions, ACommandThatIsMissingIsExplained) {
+  EXPECT_NE(complaint({}, {}).find("gossipod run --bind 127.0.0.1:7946 -- ./server"),
+            std::string::npos);
+  EXPECT_EQ(complaint({}, {"--"}), complaint({}, {}));
+  const std::string stray = complaint({"./server"}, {});
+  EXPECT_NE(stray.find("./server"), std::string::npos) << stray;
+  EXPECT_NE(stray.find("follows \"--\""), std::string::npos) << stray;
+}
+
+TEST(RunOptions, OnlyRunHasACommand) {
+  const std::vector<const char*> argv{"gossipod", "node", "--", "x"};
+  RunArguments arguments;
+  int argc = 4;
+  arguments.take_command(argc, argv.data());
+  EXPECT_EQ(argc, 4);
+}
+
+TEST(RunOptions, Checks) {
+  const auto shell =
+      parsed({"--check", "test -e /run/ok", "--check-interval=200ms", "--check-timeout", "1.5s"});
+  ASSERT_TRUE(shell);
+  EXPECT_EQ(shell->check, "test -e /run/ok");
+  EXPECT_EQ(shell->check_interval, 200ms);
+  EXPECT_EQ(shell->check_timeout, 1500ms);
+  const auto http = parsed({"--check-http", "http://127.0.0.1:8080/health?deep=1"});
+  ASSERT_TRUE(http && http->check_http);
+  EXPECT_EQ(http->check_http->path, "/health?deep=1");
+}
+
+TEST(RunOptions, TheOptionToBlameIsNamed) {
+  const std::string fits(metadata_room(), 'm');
+  EXPECT_EQ(complaint({"--check=true", "--meta=" + fits}), "nothing");
+  EXPECT_EQ(complaint({"--meta=" + std::string(512, 'm')}), "nothing");
+  for (const auto& [words, blamed] : std::vector<std::pair<Words, std::string>>{
+           {{"--check=true", "--check-http=http://127.0.0.1:1/"}, "--check"},
+           {{"--check="}, "--check"},
+           {{"--check-http=https://127.0.0.1:1/"}, "--check-http"},
+           {{"--check=true", "--check-interval=0s"}, "--check-interval"},
+           {{"--check=true", "--check-timeout=soon"}, "--check-timeout"},
+           {{"--check=true", "--meta=" + fits + "m"}, "--meta"},
+           {{"--ack-timeout=soon"}, "--ack-timeout"}}) {
+    EXPECT_NE(complaint(words).find(blamed), std::string::npos) << complaint(words);
+  }
+}
+
+}  // namespace
+}  // namespace gossipod::app
