@@ -37,6 +37,7 @@ class Gossipod(ConanFile):
         "system_dependencies": False,
     }
     implements = ["auto_shared_fpic"]
+    test_package_folder = "packaging/conan"
     exports = "include/gossipod/version.h"
     exports_sources = ("CMakeLists.txt", "LICENSE", "README.md", "CHANGELOG.md", "cmake/*",
                        "docs/Doxyfile.in", "include/*", "src/*")

@@ -3,8 +3,8 @@
 
 Asks the built COMMAND for --help, and writes from the answer
 
-* completion/: for bash, zsh and fish
-* in man/gossipod.1 the lists between `.\\" options of NAME` and `.\\" end`
+* packaging/completion/: for bash, zsh and fish
+* in packaging/man/gossipod.1 the lists between `.\\" options of NAME` and `.\\" end`
 
 With --check nothing is written; exits with 1 if something would change.
 """
@@ -279,7 +279,7 @@ def manual(program, text):
         begin, end = f'.\\" options of {name or "gossipod"}\n', '.\\" end\n'
         head, found, rest = text.partition(begin)
         if not found:
-            raise SystemExit(f"man/gossipod.1 has no place for the options of {name or 'gossipod'}")
+            raise SystemExit(f"the man page has no place for the options of {name or 'gossipod'}")
         text = head + begin + "\n".join([*manual_list(options), end]) + rest.split(end, 1)[1]
     return text
 
@@ -287,10 +287,11 @@ def manual(program, text):
 def files(command, root=ROOT):
     """Path below root -> what should stand there."""
     program = read_program(command)
-    page = root / "man/gossipod.1"
-    return {"completion/gossipod.bash": bash(program), "completion/_gossipod": zsh(program),
-            "completion/gossipod.fish": fish(program),
-            "man/gossipod.1": manual(program, page.read_text(encoding="utf-8"))}
+    page = root / "packaging/man/gossipod.1"
+    return {"packaging/completion/gossipod.bash": bash(program),
+            "packaging/completion/_gossipod": zsh(program),
+            "packaging/completion/gossipod.fish": fish(program),
+            "packaging/man/gossipod.1": manual(program, page.read_text(encoding="utf-8"))}
 
 
 def main():

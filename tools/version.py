@@ -17,9 +17,9 @@ from pathlib import Path
 HEADER = "include/gossipod/version.h"
 CHANGES = "CHANGELOG.md"
 DEBIAN = "debian/changelog"
-MANUAL = "man/gossipod.1"
+MANUAL = "packaging/man/gossipod.1"
 CONTROL = "debian/control"
-PORT = "ports/gossipod/vcpkg.json"
+PORT = "packaging/vcpkg/gossipod/vcpkg.json"
 
 UNRELEASED = re.compile(r"^## Unreleased\n(.*?)(?=^## |\Z)", re.M | re.S)
 RELEASED = re.compile(r"^## (\d+\.\d+\.\d+) - (\d{4}-\d\d-\d\d)$", re.M)

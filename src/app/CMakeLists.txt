@@ -72,11 +72,12 @@ target_link_libraries(gossipod_command PRIVATE gossipod_options gossipod_app)
 if(GOSSIPOD_INSTALL)
   install(TARGETS gossipod_command RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
   # Beside it; tools/command_files.py writes their lists of options.
-  install(FILES ${PROJECT_SOURCE_DIR}/man/gossipod.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
-  install(FILES ${PROJECT_SOURCE_DIR}/completion/gossipod.bash RENAME gossipod
+  install(FILES ${PROJECT_SOURCE_DIR}/packaging/man/gossipod.1
+    DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+  install(FILES ${PROJECT_SOURCE_DIR}/packaging/completion/gossipod.bash RENAME gossipod
     DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
-  install(FILES ${PROJECT_SOURCE_DIR}/completion/_gossipod
+  install(FILES ${PROJECT_SOURCE_DIR}/packaging/completion/_gossipod
     DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions)
-  install(FILES ${PROJECT_SOURCE_DIR}/completion/gossipod.fish
+  install(FILES ${PROJECT_SOURCE_DIR}/packaging/completion/gossipod.fish
     DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 endif()

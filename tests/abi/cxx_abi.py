@@ -82,7 +82,7 @@ def main():
     for commit in commits:
         if report := incompatibilities(build(folder, commit), current):
             print(f"{report}\nThis breaks programs linked to the release {commit}. Keep its ABI, "
-                  "or raise the soname with tools/version.py --set; see docs/promises.md.")
+                  "or raise the soname with tools/version.py --set; see docs/compatibility.md.")
             return 1
         print(f"compatible with {commit}")
     return 0

@@ -52,7 +52,7 @@ class DropIn(unittest.TestCase):
             self.assertCountEqual(json.loads(a.read("ring")), KEYS)
 
     def test_systemd_finds_no_fault_in_the_unit(self):
-        text = (TESTS.parent / "systemd/gossipod-agent.service").read_text()
+        text = (TESTS.parent / "packaging/systemd/gossipod-agent.service").read_text()
         unit = Path(self.enterContext(tempfile.TemporaryDirectory()), "gossipod-agent.service")
         unit.write_text(text.replace("ExecStart=gossipod", f'ExecStart="{OURS}"'))
         done = subprocess.run(["systemd-analyze", "verify", "--man=no", unit],

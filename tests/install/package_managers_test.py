@@ -66,7 +66,7 @@ class Vcpkg(unittest.TestCase):
     def port(self, linkage, *features):
         folder = ARGS.folder / "vcpkg" / linkage
         launcher = f"-DCMAKE_CXX_COMPILER_LAUNCHER={ARGS.launcher}".replace(";", "\\;")
-        run(ARGS.cmake, f"-DPORT_DIR={ROOT / 'ports' / 'gossipod'}", f"-DLINKAGE={linkage}",
+        run(ARGS.cmake, f"-DPORT_DIR={ROOT / 'packaging/vcpkg/gossipod'}", f"-DLINKAGE={linkage}",
             f"-DFEATURES={';'.join(features)}", f"-DFOLDER={folder}",
             f"-DOPTIONS=-DCMAKE_BUILD_TYPE=Debug;{launcher}", "-P", HERE / "vcpkg.cmake")
         return folder
@@ -91,7 +91,7 @@ class Vcpkg(unittest.TestCase):
         self.check("dynamic", "libgossipod.so", "asio", "cares", "io-uring")
 
     def test_the_version_is_ours(self):
-        port = json.loads((ROOT / "ports/gossipod/vcpkg.json").read_text(encoding="utf-8"))
+        port = json.loads((ROOT / "packaging/vcpkg/gossipod/vcpkg.json").read_text("utf-8"))
         self.assertEqual(VERSION, port["version"])
 
 

@@ -1,4 +1,4 @@
-# cmake -DPORT_DIR=<ports/gossipod> -DLINKAGE=static -DFEATURES=asio;cares -DFOLDER=<a folder>
+# cmake -DPORT_DIR=<the port> -DLINKAGE=static -DFEATURES=asio;cares -DFOLDER=<a folder>
 #       -DOPTIONS=<for cmake> -P vcpkg.cmake
 #
 # Runs the port as vcpkg does, which is not at hand: its functions stand in here, as its manual

@@ -37,14 +37,16 @@ def text(path):
 
 
 def manual_part(name):
-    part = text("man/gossipod.1").split(f'.\\" options of {name}\n', 1)[1].split('.\\" end', 1)[0]
+    page = text("packaging/man/gossipod.1")
+    part = page.split(f'.\\" options of {name}\n', 1)[1].split('.\\" end', 1)[0]
     return set(re.findall(r"^\\fB(--?[\w-]+)", part.replace("\\-", "-"), re.M))
 
 
 def completed(*words):
     script = ('source "$1"; shift; COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _gossipod; '
               'printf "%s\\n" "${COMPREPLY[@]}"')
-    return said("bash", "-c", script, "bash", ROOT / "completion/gossipod.bash", *words).split()
+    completion = ROOT / "packaging/completion/gossipod.bash"
+    return said("bash", "-c", script, "bash", completion, *words).split()
 
 
 class CommandFiles(unittest.TestCase):
@@ -62,7 +64,7 @@ class CommandFiles(unittest.TestCase):
             [ARGS.command, "node", "--json", "--name", "a", "--bind", "127.0.0.1:0"],
             input="dance\nquit\n", capture_output=True, text=True, check=True, timeout=60)
         listed = re.search(r"there are: ([^\"]*)", node.stdout).group(1)
-        manual = text("man/gossipod.1").replace("\\-", "-")
+        manual = text("packaging/man/gossipod.1").replace("\\-", "-")
         document = text("docs/command.md")
         for command in (entry.split()[0] for entry in listed.split(", ")):
             self.assertRegex(manual, rf"(?m)^(\.B |.*\\fB){command}(\\fR|$)")
@@ -81,8 +83,8 @@ class CommandFiles(unittest.TestCase):
         self.assertEqual(completed("gossipod", "members", "-format", "j"), ["json"])
 
     def test_zsh_and_fish_have_every_option(self):
-        cases = text("completion/_gossipod").split("case $words[1] in")[1]
-        fish = text("completion/gossipod.fish")
+        cases = text("packaging/completion/_gossipod").split("case $words[1] in")[1]
+        fish = text("packaging/completion/gossipod.fish")
         for name in subcommands():
             case = re.search(rf"^  {name}\)(.*?);;", cases, re.M | re.S).group(1)
             self.assertEqual(set(re.findall(r"^ +'\*?(--?[\w-]+)", case, re.M)), options(name))

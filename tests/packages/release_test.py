@@ -92,8 +92,8 @@ class Release(unittest.TestCase):
         self.refused("was released already")
 
     def test_each_place_has_to_say_the_same_version(self):
-        for name in ("CHANGELOG.md", "debian/changelog", "man/gossipod.1",
-                     "ports/gossipod/vcpkg.json"):
+        for name in ("CHANGELOG.md", "debian/changelog", "packaging/man/gossipod.1",
+                     "packaging/vcpkg/gossipod/vcpkg.json"):
             with self.subTest(name):
                 path = self.clone / name
                 text = path.read_text()

@@ -11,7 +11,8 @@ gossipod_tool_test(tidy tools/tidy.py)
 gossipod_tool_test(tidy_rules tools/tests/tidy_test.py)
 gossipod_tool_test(lint_files tools/tests/lint_test.py)
 gossipod_tool_test(format tools/format.py --check)
-add_test(NAME man_page COMMAND groff -man -ww -Tutf8 -z ${PROJECT_SOURCE_DIR}/man/gossipod.1)
+add_test(NAME man_page
+  COMMAND groff -man -ww -Tutf8 -z ${PROJECT_SOURCE_DIR}/packaging/man/gossipod.1)
 set_tests_properties(man_page PROPERTIES FAIL_REGULAR_EXPRESSION ".")
 # These depend on the version of a tool, so they belong to `make check`.
 set_tests_properties(format man_page PROPERTIES LABELS style)

@@ -16,7 +16,7 @@ endif()
 
 if(GOSSIPOD_INSTALL)
   set(GOSSIPOD_UNIT_DIR lib/systemd/system CACHE STRING "Where the unit for systemd is installed")
-  set(unit_file ${PROJECT_SOURCE_DIR}/systemd/gossipod-agent.service)
+  set(unit_file ${PROJECT_SOURCE_DIR}/packaging/systemd/gossipod-agent.service)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${unit_file})
   file(READ ${unit_file} unit)
   if(NOT GOSSIPOD_WITH_OUTLETS)

@@ -1,4 +1,5 @@
-// What clients of the outlets can make an agent hold. docs/outlets.md says what happens beyond.
+// What clients of the outlets can make an agent hold. docs/service_discovery.md says what happens
+// beyond.
 #pragma once
 
 #include <chrono>

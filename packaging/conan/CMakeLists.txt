@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
 project(test_package LANGUAGES C CXX)
 find_package(gossipod REQUIRED)
-add_executable(member ../examples/member.c)
+add_executable(member ../../examples/member.c)
 target_link_libraries(member PRIVATE gossipod::gossipod)

@@ -1,6 +1,6 @@
 # An overlay port: it builds the checkout that it lies in. In a registry vcpkg_from_github takes the
 # place of the next line.
-get_filename_component(SOURCE_PATH "${CURRENT_PORT_DIR}/../.." ABSOLUTE)
+get_filename_component(SOURCE_PATH "${CURRENT_PORT_DIR}/../../.." ABSOLUTE)
 
 vcpkg_check_features(OUT_FEATURE_OPTIONS FEATURE_OPTIONS
   FEATURES
