@@ -1,14 +1,13 @@
 #!/usr/bin/env python3
-"""doc_tables.py [--check]: writes the tables of docs/metrics.md and docs/limits.md.
+"""doc_tables.py [--check]: generates the tables of docs/metrics.md and docs/limits.md.
 
-What stands between the lines `<!-- table NAME ... -->` and `<!-- end of table -->` is made of the
-sources, where each fact stands once:
+The text between `<!-- table NAME ... -->` and `<!-- end of table -->` is generated from:
 
 * counters, gauges: the rows of src/base/metric_table.h, and the comments above them
 * facts: the comments above the enumerators of Fact::Id in include/gossipod/observer.h
 * limits: the comments above the constants of include/gossipod/limits.h
 
-With --check nothing is written; exits with 1 if a page is out of date.
+With --check, writes nothing and exits with 1 if a page is out of date.
 """
 
 import argparse
@@ -35,7 +34,7 @@ LIMIT = r"inline constexpr [\w:]+ (\w+)\s*="
 
 
 class Trouble(Exception):
-    """A source that does not have the form that is read here; says where."""
+    """A source file does not have the expected format. The message gives the location."""
 
 
 @dataclass
@@ -57,7 +56,7 @@ def paragraph(lines: list[str]) -> str:
 
 
 def blocks(text: str) -> Iterator[tuple[list[str], str]]:
-    """The source as comments and the code below each, up to the next comment or empty line."""
+    """Yields each comment with the code below it, up to the next comment or empty line."""
     comment: list[str] = []
     code: list[str] = []
     for line in [*text.split("\n"), ""]:
@@ -73,7 +72,7 @@ def blocks(text: str) -> Iterator[tuple[list[str], str]]:
 
 
 def sections(text: str, start: str) -> list[Section]:
-    """What begins with `start`, under the headings `// --- Title` that precede it."""
+    """Returns the items that match `start`, grouped by the preceding `// --- Title`."""
     found = [Section()]
     for comment, code in blocks(text):
         if comment and comment[0].startswith(" --- "):
@@ -86,7 +85,7 @@ def sections(text: str, start: str) -> list[Section]:
     return [section for section in found if section.items]
 
 
-# --- What a row says
+# --- Rows
 
 
 def metric_row(item: Item) -> list[str]:
@@ -104,7 +103,7 @@ def fact_row(item: Item) -> list[str]:
 
 
 def value_of(code: str, known: dict[str, int]) -> int:
-    """Of `inline constexpr std::size_t name = 2 + other;`."""
+    """Evaluates `inline constexpr std::size_t name = 2 + other;`."""
     text = re.sub(r"\s+", " ", code.split("=", 1)[1].split(";", 1)[0]).strip()
     text = re.sub(r"(?<=\w)'(?=\w)", "", text)
     text = re.sub(r"\b(0x[0-9a-f]+|\d+)u\b", r"\1", text)
@@ -118,13 +117,13 @@ def value_of(code: str, known: dict[str, int]) -> int:
             return known[node.id]
         if isinstance(node, ast.BinOp) and type(node.op) in operators:
             return int(operators[type(node.op)](result(node.left), result(node.right)))
-        raise Trouble(f"{LIMITS}: cannot tell the value of {text}")
+        raise Trouble(f"{LIMITS}: cannot compute the value of {text}")
 
     return result(ast.parse(text, mode="eval").body)
 
 
-def shown(value: int, unit: str) -> str:
-    """1400 bytes, 64 KiB, 1,024 streams."""
+def format_value(value: int, unit: str) -> str:
+    """Formats a value: 1,400 bytes, 64 KiB, 1,024 streams."""
     if unit == "bytes":
         for size, name in ((1 << 30, "GiB"), (1 << 20, "MiB"), (1 << 10, "KiB")):
             if value >= 64 << 10 and value % size == 0:
@@ -134,21 +133,21 @@ def shown(value: int, unit: str) -> str:
 
 def limit_row(item: Item, known: dict[str, int]) -> list[str]:
     known[item.name] = value_of(item.code, known)
-    found = re.fullmatch(r"([a-z]*): (.+?)\.?(?: ((?:Past it|Below it|From it on): .+))?",
+    found = re.fullmatch(r"([a-z]*): (.+?)\.?(?: ((?:If exceeded|If below|If reached): .+))?",
                          item.about)
     if not found:
         raise Trouble(f"{LIMITS}: {item.name}: the comment above it is not \"unit: what is "
-                      "bounded. Past it: what happens\"")
-    unit, about, past = found.groups()
-    past = re.sub(r"^Past it: ", "", (past or "").rstrip("."))
-    return [f"`{item.name}`", shown(known[item.name], unit), about, past]
+                      "limited. If exceeded: what happens\"")
+    unit, about, overflow = found.groups()
+    overflow = re.sub(r"^If exceeded: ", "", (overflow or "").rstrip("."))
+    return [f"`{item.name}`", format_value(known[item.name], unit), about, overflow]
 
 
-# --- The tables
+# --- Tables
 
 
-def without_repetition(rows: list[list[str]]) -> list[list[str]]:
-    """Without the word that begins every text of a column, as "dropped: " does."""
+def strip_common_prefixes(rows: list[list[str]]) -> list[list[str]]:
+    """Removes a prefix, such as "dropped: ", that all cells of a column share."""
     columns = []
     for column in zip(*rows, strict=True):
         same, colon, _ = commonprefix(column).partition(": ")
@@ -158,11 +157,11 @@ def without_repetition(rows: list[list[str]]) -> list[list[str]]:
 
 def table(head: list[str], rows: list[list[str]]) -> str:
     if len(rows) > 1:
-        rows = without_repetition(rows)
-        # A column that says the same of all is left out, too.
-        told = [i for i in range(len(head)) if i == 0 or len({row[i] for row in rows}) > 1]
-        head, rows = [head[i] for i in told], [[row[i] for i in told] for row in rows]
-    if not any(row[-1] for row in rows):  # nothing to say in the last column
+        rows = strip_common_prefixes(rows)
+        # Omit columns whose cells are all equal.
+        kept = [i for i in range(len(head)) if i == 0 or len({row[i] for row in rows}) > 1]
+        head, rows = [head[i] for i in kept], [[row[i] for i in kept] for row in rows]
+    if not any(row[-1] for row in rows):  # the last column is empty
         head, rows = head[:-1], [row[:-1] for row in rows]
     rule = ["---"] * len(head)
     lines = ["| " + " | ".join(row) + " |" for row in [head, rule, *rows]]
@@ -179,46 +178,48 @@ def with_headings(found: list[Section], level: int, tables: list[str]) -> str:
     return "\n".join(parts)
 
 
-def made(name: str, root: Path) -> str:
+def generate(name: str, root: Path) -> str:
     def read(path: str, start: str) -> list[Section]:
         found = sections((root / path).read_text(encoding="utf-8"), start)
         if not found:
-            raise Trouble(f"{path}: nothing in it looks like {start}")
+            raise Trouble(f"{path}: nothing matches {start}")
         return found
 
     if name == "counters":
         found = read(METRICS, COUNTER)
-        head = ["counter", "unit", "counts", "notes"]
+        head = ["counter", "unit", "description", "notes"]
         return with_headings(found, 3, [table(head, [metric_row(item) for item in section.items])
                                         for section in found])
     if name == "gauges":
         (gauges,) = read(METRICS, GAUGE)
-        return table(["gauge", "unit", "is", "notes"], [metric_row(item) for item in gauges.items])
+        head = ["gauge", "unit", "description", "notes"]
+        return table(head, [metric_row(item) for item in gauges.items])
     if name == "facts":
         (facts,) = read(FACTS, FACT)
-        return table(["fact", "level", "fields", "when"], [fact_row(item) for item in facts.items])
+        head = ["record", "level", "fields", "description"]
+        return table(head, [fact_row(item) for item in facts.items])
     if name == "limits":
         found = read(LIMITS, LIMIT)
-        head = ["limit", "value", "bounds", "past it"]
+        head = ["limit", "value", "applies to", "if exceeded"]
         known: dict[str, int] = {}
         return with_headings(found, 2, [
             table(head, [limit_row(item, known) for item in section.items]) for section in found])
-    raise Trouble(f"there is no table {name}")
+    raise Trouble(f"unknown table {name}")
 
 
-def renewed(page: str, root: Path) -> str:
+def regenerate(page: str, root: Path) -> str:
     text = (root / page).read_text(encoding="utf-8")
     begin = r"(<!-- table (\w+)[^>]*-->\n).*?(<!-- end of table -->\n)"
-    text, count = re.subn(begin, lambda m: f"{m[1]}\n{made(m[2], root)}\n{m[3]}", text,
+    text, count = re.subn(begin, lambda m: f"{m[1]}\n{generate(m[2], root)}\n{m[3]}", text,
                           flags=re.DOTALL)
     if count == 0:
-        raise Trouble(f"{page}: there is no line <!-- table NAME --> in it")
+        raise Trouble(f"{page}: no line <!-- table NAME --> found")
     return text
 
 
 def outdated(root: Path) -> dict[str, str]:
-    """The pages that have to change, with the text that they should have."""
-    pages = {page: renewed(page, root) for page in PAGES}
+    """Returns the new text of each page that is out of date."""
+    pages = {page: regenerate(page, root) for page in PAGES}
     return {page: text for page, text in pages.items()
             if text != (root / page).read_text(encoding="utf-8")}
 
@@ -230,8 +231,8 @@ def main() -> int:
     options = parser.parse_args()
     try:
         pages = outdated(options.root)
-    except Trouble as trouble:
-        sys.exit(str(trouble))
+    except Trouble as error:
+        sys.exit(str(error))
     for page, text in pages.items():
         if options.check:
             print(f"{page} is out of date: {RENEW}")

@@ -1,8 +1,7 @@
-// Every bound on what a stranger, a peer or the application can make grow. A queue without a bound
-// is an outage with a delay.
+// Limits on every resource that an untrusted sender, a peer or the application can make grow.
 //
-// The comment above a constant is its row in docs/limits.md: "unit: what is bounded, and why. Past
-// it: what happens then." `python3 tools/doc_tables.py` writes that page anew.
+// The comment above a constant is its row in docs/limits.md: "unit: what is limited. If exceeded:
+// what happens." `python3 tools/doc_tables.py` regenerates that page.
 #pragma once
 
 #include <cstddef>
@@ -10,302 +9,312 @@
 
 namespace gossipod::limits {
 
-// --- One packet
+// --- Packets
 
-// bytes: what we send, by default, headers included; memberlist's default. Past it: the rest goes
-// with the next packet.
+// bytes: default size of an outgoing packet, including headers, as in memberlist. If exceeded: the
+// remaining messages go in the next packet.
 inline constexpr std::size_t packet_bytes = 1400;
-// bytes: the least that `with_packet_bytes` takes. Below it: `invalid_config`.
+// bytes: minimum value of `with_packet_bytes`. If below: `invalid_config`.
 inline constexpr std::size_t packet_bytes_min = 512;
-// bytes: what we take; memberlist's buffer. Past it: `drop_budget`.
+// bytes: an incoming datagram, as in memberlist. If exceeded: `drop_budget`.
 inline constexpr std::size_t datagram_bytes_max = 65'536;
-// bytes: a member's name. memberlist has no limit, and can be made to gossip 64 KiB names. Past it:
-// `drop_invalid_claim`; of our own, `invalid_config`.
+// bytes: a member name. memberlist has no limit and can be made to gossip 64 KiB names. If
+// exceeded: `drop_invalid_claim`; `invalid_config` for the local name.
 inline constexpr std::size_t name_bytes_max = 255;
-// bytes: a member's metadata; memberlist's. Past it: `drop_invalid_claim`; of our own, `too_large`
-// or `invalid_config`.
+// bytes: a member's metadata, as in memberlist. If exceeded: `drop_invalid_claim`; `too_large` or
+// `invalid_config` for local metadata.
 inline constexpr std::size_t metadata_bytes_max = 512;
-// bytes: the cluster's label; its length is one byte. Past it: `invalid_config`.
+// bytes: the cluster label, whose length is encoded in one byte. If exceeded: `invalid_config`.
 inline constexpr std::size_t label_bytes_max = 255;
-// bytes: the versions in a claim, three of the protocol and three of the layer on top. Below it:
-// the versions count as unknown.
+// bytes: the version field of an alive message: three protocol and three delegate versions. If
+// below: the versions are treated as unknown.
 inline constexpr std::size_t versions_bytes = 6;
-// messages: in one compound that we send; peers before 0.2.4 misread more. Past it: the rest goes
-// with the next packet.
+// messages: parts of an outgoing compound message; memberlist before 0.2.4 misreads more. If
+// exceeded: the remaining messages go in the next packet.
 inline constexpr std::size_t compound_parts_max = 127;
-// layers: compounds and compressed messages inside each other; honest senders need 3. Past it:
-// `drop_nesting`.
+// layers: nesting depth of compound and compressed messages; legitimate senders need 3. If
+// exceeded: `drop_nesting`.
 inline constexpr std::size_t nesting_max = 8;
-// messages: in one packet, however nested; 64 KiB of empty ones are 32,767. Past it: `drop_budget`.
+// messages: total in one packet, at any depth; 64 KiB could hold 32,767 empty ones. If exceeded:
+// `drop_budget`.
 inline constexpr std::size_t packet_messages_max = 16'384;
-// bytes: decompressed, of one packet, all layers together; of honest senders it is one of 64 KiB.
-// Past it: `drop_budget`.
+// bytes: decompressed size of a packet, summed over all layers; legitimate senders use one layer of
+// up to 64 KiB. If exceeded: `drop_budget`.
 inline constexpr std::size_t packet_inflated_max = 256 << 10;
-// levels: msgpack values inside each other, in a value that we skip. Past it: `drop_malformed`,
+// levels: nesting depth of a skipped msgpack value. If exceeded: `drop_malformed`,
 // `stream_drop_malformed`.
 inline constexpr std::size_t msgpack_depth_max = 64;
-// values: skipped in one message. Past it: `drop_malformed`, `stream_drop_malformed`.
+// values: skipped msgpack values per message. If exceeded: `drop_malformed`,
+// `stream_drop_malformed`.
 inline constexpr std::size_t msgpack_items_max = 65'536;
 
-// --- Streams
+// --- Streams (TCP connections)
 //
-// Nothing is allocated because a length was announced, only because bytes arrived. One IP address
-// is an IPv4 address, or an IPv6 network of 64 bits.
+// Buffers grow as data arrives, never because of an announced length. A limit per IP address
+// applies to one IPv4 address or one IPv6 /64 network.
 
-// bytes: an encrypted frame; memberlist's. Past it: `stream_drop_limit`.
+// bytes: an encrypted frame, as in memberlist. If exceeded: `stream_drop_limit`.
 inline constexpr std::size_t stream_frame_max = 20 << 20;
-// bytes: decompressed; memberlist's. Past it: `stream_drop_limit`.
+// bytes: a decompressed message, as in memberlist. If exceeded: `stream_drop_limit`.
 inline constexpr std::size_t stream_inflated_max = 40 << 20;
-// bytes: the application's state in a push-pull; memberlist's. Past it: `stream_drop_limit`; ours
-// is left out.
+// bytes: application state in a push-pull, as in memberlist. If exceeded: `stream_drop_limit`;
+// local state is omitted.
 inline constexpr std::size_t user_state_max = 20 << 20;
-// bytes: a reliable message of the application; memberlist's. Past it: `too_large`; of others,
-// `stream_drop_limit`.
+// bytes: a reliable user message, as in memberlist. If exceeded: `too_large` when sending,
+// `stream_drop_limit` when receiving.
 inline constexpr std::size_t user_message_max = 20 << 20;
-// members: in a push-pull; memberlist's. Past it: `stream_drop_limit`.
+// members: records in a push-pull, as in memberlist. If exceeded: `stream_drop_limit`.
 inline constexpr std::size_t records_max = 1 << 20;
-// streams: opened by others and open at once. Past it: a new one takes the place of the one that
-// has kept us waiting longest, of the address that has most: `stream_drop_overload`.
+// streams: concurrent inbound connections. If exceeded: the longest-waiting connection of the
+// address with the most connections is evicted, `stream_drop_overload`.
 inline constexpr std::size_t streams_in_max = 1024;
-// streams: of them, from one IP address. Past it: as above, among its own:
-// `stream_drop_source_streams`.
+// streams: concurrent inbound connections per IP address. If exceeded: that address's
+// longest-waiting connection is evicted, `stream_drop_source_streams`.
 inline constexpr std::size_t streams_in_per_source_max = 256;
-// bytes: held by all streams of a node. Past it: `stream_drop_bytes`.
+// bytes: buffers of all connections of a node. If exceeded: `stream_drop_bytes`.
 inline constexpr std::size_t streams_buffered_max = 256 << 20;
-// bytes: held by the streams that one IP address opened: a push-pull of the greatest size, sealed
-// and compressed, while it is unpacked (20 + 20 + 40 MiB), and some. Past it:
-// `stream_drop_source_bytes`.
+// bytes: buffers of inbound connections per IP address; enough to decrypt and decompress the
+// largest push-pull (20 + 20 + 40 MiB). If exceeded: `stream_drop_source_bytes`.
 inline constexpr std::size_t streams_buffered_per_source_max = 128 << 20;
-// bytes: on their way to peers that may not read them; each answer counts once, however many get
-// it. Past it: `stream_drop_bytes`.
+// bytes: output that peers have not read yet; a reply shared by several connections counts once. If
+// exceeded: `stream_drop_bytes`.
 inline constexpr std::size_t streams_written_max = 256 << 20;
-// bytes: of them, to the streams that one IP address opened. Past it: `stream_drop_source_bytes`.
+// bytes: unread output on inbound connections per IP address. If exceeded:
+// `stream_drop_source_bytes`.
 inline constexpr std::size_t streams_written_per_source_max = 128 << 20;
-// streams: idle ones that `with_bonds` keeps to others. Past it: `invalid_config`.
+// streams: outbound idle connections (`with_bonds`). If exceeded: `invalid_config`.
 inline constexpr std::uint32_t bonds_most = 8;
-// streams: idle ones that others keep to us. Past it: theirs is closed, and they try another.
+// streams: inbound idle connections (bonds). If exceeded: the new connection is closed, and the
+// peer tries another member.
 inline constexpr std::size_t bonds_in_max = 64;
-// streams: of them, from one IP address. Past it: as above.
+// streams: inbound idle connections per IP address. If exceeded: as above.
 inline constexpr std::size_t bonds_in_per_source_max = 8;
-// streams: closed by us with something left to send, on one loop, and one more for each of its
-// nodes; each holds a descriptor. Past it: the oldest is reset, `streams_cut_off`.
+// streams: closed connections that still hold unsent data and a descriptor, per event loop, plus
+// one per node. If exceeded: the oldest is reset, `streams_cut_off`.
 inline constexpr std::size_t streams_lingering_max = 256;
-// seconds: that one of them may take. Past it: it is reset.
+// seconds: time for such a connection to send its data. If exceeded: it is reset.
 inline constexpr std::size_t lingering_seconds = 10;
 
-// --- One turn of a loop
+// --- Event-loop iterations
 //
-// A node's share of what has come. The rest waits, so that a flood of one starves nobody.
+// Each node has a quota per iteration, so that a flood on one node does not starve the others.
 
-// datagrams: taken from the socket. Past it: they wait for the next turn, `receive_stalls`.
+// datagrams: read from the socket. If exceeded: the rest wait for the next iteration,
+// `receive_stalls`.
 inline constexpr std::size_t datagrams_a_turn = 64;
-// connections: taken from the listener. Past it: they wait for the next turn.
+// connections: accepted from the listener. If exceeded: the rest wait for the next iteration.
 inline constexpr std::size_t connections_a_turn = 64;
-// bytes: read from one stream. Past it: they wait for the next turn.
+// bytes: read from one connection. If exceeded: the rest wait for the next iteration.
 inline constexpr std::size_t stream_bytes_a_turn = 256 << 10;
-// milliseconds: for all streams; a few bytes may be packed so that unpacking and believing them
-// takes long, and hundreds may have sent such. Past it: the other streams wait for the next turn.
+// milliseconds: processing time for all connections; a small compressed message can be slow to
+// decompress and merge, and hundreds can arrive at once. If exceeded: the other connections wait
+// for the next iteration.
 inline constexpr std::size_t streams_turn_milliseconds = 20;
-// turns: in a row in which no deadline is judged, because datagrams wait to be read. Past it: the
-// deadlines are judged.
+// iterations: consecutive deferrals of timers because datagrams are unread. If exceeded: the timers
+// are processed.
 inline constexpr std::uint32_t undrained_turns_max = 8;
-// turns: the same because streams wait. Past it: the deadlines are judged.
+// iterations: consecutive deferrals of timers because connections have unread data. If exceeded:
+// the timers are processed.
 inline constexpr std::uint32_t unheard_turns_max = 2;
 
-// --- The cluster
+// --- Membership and gossip
 
-// members: known at once, as many as a push-pull may announce; `with_members_max` sets it lower.
-// Past it: no new member is learned, `drop_members`.
+// members: size of the member list, equal to `records_max`; `with_members_max` lowers it. If
+// exceeded: new members are ignored, `drop_members`.
 inline constexpr std::size_t members_max = 1 << 20;
-// members: new ones that one IP address may tell of within the window: all of a large cluster, in
-// one push-pull; `with_members_per_source_max` sets it lower. Past it: `drop_source_members`.
+// members: new members that one IP address may announce per admission window, enough for a large
+// cluster in one push-pull; `with_members_per_source_max` lowers it. If exceeded:
+// `drop_source_members`.
 inline constexpr std::size_t members_per_source_max = 1 << 18;
-// seconds: that window.
+// seconds: length of the admission window.
 inline constexpr std::size_t admission_window_seconds = 60;
-// addresses: told apart within it. Past it: all others share one account.
+// addresses: sources tracked separately per window. If exceeded: all further sources share one
+// quota.
 inline constexpr std::size_t admission_sources_max = 1024;
-// names: that moved to another address, and may have to go back. Past it: no name moves,
-// `conflicts`.
+// names: recent address changes that may have to be reverted. If exceeded: further changes are
+// rejected, `conflicts`.
 inline constexpr std::size_t moved_names_max = 1024;
-// bytes: names and metadata of members, of all nodes of a loop. Past it: no new member is learned,
-// and no longer metadata of one that is alive, `drop_names`. Whoever contradicts is believed with
-// what it has: at the very most that is 0.8 KiB for each of `members_max`.
+// bytes: member names and metadata, for all nodes of an event loop. If exceeded: new members and
+// larger metadata of alive members are rejected, `drop_names`. Refutations are still accepted,
+// which adds at most 0.8 KiB for each of `members_max`.
 inline constexpr std::size_t identity_bytes_max = 512 << 20;
-// bytes: new ones of them that one IP address may tell of within the window: three push-pulls of
-// the greatest size, and less than the limit in all, so that one stranger does not use up
-// everybody's. Past it: `drop_source_names`.
+// bytes: new names and metadata that one IP address may announce per window; enough for three of
+// the largest push-pulls, but not to exhaust the total. If exceeded: `drop_source_names`.
 inline constexpr std::size_t identity_bytes_per_source_max = 128 << 20;
-// answers: that we still owe. Past it: `drop_overload`.
+// replies: queued for sending. If exceeded: `drop_overload`.
 inline constexpr std::size_t intentions_max = 65'536;
-// pings: of one datagram that are answered or passed on, since the answers go wherever it says;
-// peers put one in a datagram, memberlist's own tests three. Past it: `drop_answers`.
+// pings: answered or relayed per datagram, since the sender chooses the reply address; peers send
+// one, and memberlist's tests three. If exceeded: `drop_answers`.
 inline constexpr std::size_t answers_per_packet_max = 8;
-// pings: in flight for others. Past it: `drop_relays`.
+// pings: indirect pings in flight for other members. If exceeded: `drop_relays`.
 inline constexpr std::size_t relays_max = 4096;
-// pings: of them, asked for by one IP address. Past it: `drop_source_relays`.
+// pings: indirect pings in flight per requesting IP address. If exceeded: `drop_source_relays`.
 inline constexpr std::size_t relays_per_source_max = 1024;
-// bytes: messages of the application that wait to go out. Past it: `too_large`, or `drop_overload`.
+// bytes: outgoing user messages in the queue. If exceeded: `too_large` or `drop_overload`.
 inline constexpr std::size_t user_queue_bytes_max = 64 << 20;
-// broadcasts: told by gossip at a time, however short they are; others' at most half. Past it:
-// `too_large`; others' are not passed on, `drop_overload`.
+// broadcasts: in the gossip queue, of any size; relayed ones may use half. If exceeded: `too_large`
+// for a local broadcast; others are not relayed, `drop_overload`.
 inline constexpr std::size_t user_broadcasts_max = 16'384;
-// broadcasts: remembered by id, so that each is passed on once; none is forgotten within 30 s. Past
-// it: `drop_overload`.
+// broadcasts: IDs retained for deduplication, each for at least 30 s. If exceeded: `drop_overload`.
 inline constexpr std::size_t broadcasts_kept = 4096;
-// bytes: messages for the application that arrived in one turn, before its own queue has its say;
-// twice as much where reliable ones are among them. Past it: `user_messages_dropped`.
+// bytes: user messages received in one loop iteration, before the application's queue limit
+// applies; doubled if some are reliable. If exceeded: `user_messages_dropped`.
 inline constexpr std::size_t undelivered_bytes_max = 64 << 20;
-// members: that failed and are tried again for a day. Past it: any one makes room,
+// members: failed members that are retried for a day. If exceeded: an arbitrary one is evicted,
 // `lost_forgotten`.
 inline constexpr std::size_t lost_members_max = 1024;
-// addresses: of seeds that are tried again. Past it: the first ones stay.
+// addresses: seeds that are retried. If exceeded: the first ones are kept.
 inline constexpr std::size_t seeds_tried_max = 64;
-// incarnations: below the greatest, 2^32 - 1, at which no accusation is believed, so that whoever
-// is accused has a number for its answer.
+// incarnations: range below the maximum, 2^32 - 1, in which suspect and dead messages are rejected,
+// so that a member always has a higher number to refute with.
 inline constexpr std::uint32_t incarnation_guard = 1 << 20;
-// incarnations: below the greatest at which nobody is believed to be alive: it could not be
-// contradicted at all.
+// incarnations: range below the maximum in which alive messages are rejected, because they could
+// never be superseded.
 inline constexpr std::uint32_t incarnation_reserve = 1 << 10;
-// : the first incarnation within `incarnation_guard`. From it on: `drop_invalid_claim`.
+// : the first incarnation within `incarnation_guard`. If reached: `drop_invalid_claim`.
 inline constexpr std::uint32_t accused_below = 0xffff'ffffu - incarnation_guard;
-// : the first incarnation within `incarnation_reserve`. From it on: `drop_invalid_claim`.
+// : the first incarnation within `incarnation_reserve`. If reached: `drop_invalid_claim`.
 inline constexpr std::uint32_t alive_below = 0xffff'ffffu - incarnation_reserve;
 static_assert(accused_below < alive_below);
 
-// --- What is told to people
+// --- Logs and events
 
-// facts: of one kind that a stranger can cause, each second: nobody fills a disk. Past it:
-// `facts_suppressed`.
+// records: per second, for each log record that an untrusted peer can trigger, so that it cannot
+// fill the disk. If exceeded: `facts_suppressed`.
 inline constexpr std::uint32_t facts_per_second_max = 5;
-// bytes: of a name or text in a line of a log. Past it: the rest is cut off.
+// bytes: a name or text in a log line. If exceeded: it is truncated.
 inline constexpr std::size_t shown_bytes_max = 512;
-// events: of members that wait for the application. Past it: those of one member become one.
+// events: membership events queued for the application. If exceeded: events are coalesced per
+// member.
 inline constexpr std::size_t events_merged_above = 4096;
 
-// --- What a configuration may ask for
+// --- Configuration values
 //
-// Past each: `invalid_config`.
+// A larger value fails with `invalid_config`.
 
-// hours: any duration; no sum or product of durations overflows.
+// hours: any duration, so that sums and products of durations cannot overflow.
 inline constexpr std::int64_t duration_hours_max = 24;
-// times: either multiplier of suspicions; with more a failed member would be suspected for hours.
+// : both suspicion multipliers; with more, a failed member would stay suspect for hours.
 inline constexpr std::uint32_t suspicion_multiplier_max = 100;
-// times: the multipliers of local health, and of how often a claim is told.
+// : the local health and retransmit multipliers.
 inline constexpr std::uint32_t multiplier_max = 255;
-// members: asked, or told, at a time.
+// members: fan-out of indirect pings and of gossip.
 inline constexpr std::uint32_t fan_out_max = 1024;
-// bytes: of events that wait for the application, and of a socket's buffer.
+// bytes: the application's event queue, and a socket buffer.
 inline constexpr std::size_t queue_bytes_max = 1 << 30;
-// bytes: a packet; the longest datagram of IPv4.
+// bytes: a packet; the largest UDP payload over IPv4.
 inline constexpr std::size_t udp_payload_max = 65'507;
-// loops: of a `Host`; each has two threads.
+// loops: event loops of a `Host`, each with two threads.
 inline constexpr std::size_t host_threads_max = 256;
-// servers: for DNS.
+// servers: DNS servers.
 inline constexpr std::size_t dns_servers_max = 8;
 
-// --- The agent's RPC
+// --- Agent RPC
 
-// connections: of clients; half of the descriptors that a process usually has. Past it: the oldest
-// one without handshake or token is closed, or else the new one.
+// connections: clients; half the usual descriptor limit. If exceeded: the oldest connection that
+// has not completed the handshake and authentication is closed, or else the new one.
 inline constexpr std::size_t rpc_connections_max = 512;
-// seconds: for handshake and token, for the rest of a request that has begun, and for a client to
-// take any of the output that waits. Past it: the connection is closed.
+// seconds: timeout for the handshake and authentication, for completing a request, and for reading
+// any pending output. If exceeded: the connection is closed.
 inline constexpr std::size_t rpc_patience_seconds = 10;
-// bytes: a header or a body until handshake and token are accepted, besides the token's length.
-// Past it: the connection is closed.
+// bytes: a request header or body before authentication, plus the token's length. If exceeded: the
+// connection is closed.
 inline constexpr std::size_t rpc_greeting_bytes_max = 4096;
-// bytes: a header or a body after that. Past it: the connection is closed.
+// bytes: a request header or body after authentication. If exceeded: the connection is closed.
 inline constexpr std::size_t rpc_request_bytes_max = 2'097'152;
-// values: in a header or a body of a request. Past it: the connection is closed.
+// values: msgpack values in a request header or body. If exceeded: the connection is closed.
 inline constexpr std::size_t rpc_request_items_max = 16'384;
-// levels: values inside each other; the protocol needs 4. Past it: the connection is closed.
+// levels: msgpack nesting depth; the protocol needs 4. If exceeded: the connection is closed.
 inline constexpr std::size_t rpc_depth_max = 16;
-// bytes: records that wait for one client. Past it: the connection is closed.
+// bytes: output queued for one client. If exceeded: the connection is closed.
 inline constexpr std::size_t rpc_backlog_bytes_max = 8'388'608;
-// filters: event streams of one connection, and tags in a filter of members. Past it: an error.
+// filters: event streams per connection, and tags in a member filter. If exceeded: the request
+// fails.
 inline constexpr std::size_t rpc_filters_max = 64;
-// bytes: the filter of an event stream. Past it: an error.
+// bytes: an event stream's filter. If exceeded: the request fails.
 inline constexpr std::size_t rpc_filter_bytes_max = 4096;
-// queries: that one connection may still respond to. Past it: the oldest is forgotten.
+// queries: awaiting a response from one connection. If exceeded: the oldest is evicted.
 inline constexpr std::size_t rpc_pending_queries_max = 4096;
-// bytes: a response, as the commands take it; 100,000 members with full tags fit. Past it: the
-// command fails.
+// bytes: a response that a client command reads; enough for 100,000 members with full tags. If
+// exceeded: the command fails.
 inline constexpr std::size_t rpc_response_bytes_max = 134'217'728;
-// values: in such a response. Past it: the command fails.
+// values: msgpack values in such a response. If exceeded: the command fails.
 inline constexpr std::size_t rpc_response_items_max = 8'388'608;
 
-// --- Seeds that are host names
+// --- Seed host names
 
-// bytes: a host name; DNS's own. Past it: the seed is refused.
+// bytes: a host name, as in DNS. If exceeded: the seed is rejected.
 inline constexpr std::size_t host_name_bytes_max = 253;
-// addresses: asked of one answer, both families alternately; whoever answers for DNS could name
-// thousands. Past it: the rest is not asked.
+// addresses: contacted per DNS response, alternating between IPv4 and IPv6; a DNS server could
+// return thousands. If exceeded: the rest are ignored.
 inline constexpr std::size_t addresses_per_name_max = 32;
-// seeds: kept, and looked up again as long as we run. Past it: the first ones stay.
+// seeds: names that are re-resolved while the node runs. If exceeded: the first ones are kept.
 inline constexpr std::size_t seed_names_max = 64;
 
-// --- Serf's layer
+// --- Serf layer
 
-// bytes: a user event, whatever is configured; Serf's. Past it: `invalid_config`; of others,
-// `serf_dropped`.
+// bytes: hard limit of a user event, as in Serf. If exceeded: `invalid_config`; `serf_dropped` when
+// receiving.
 inline constexpr std::size_t serf_event_bytes_max = 9216;
-// bytes: a response to a query, by stream. Past it: `too_large`; of others, `serf_dropped`.
+// bytes: a query response sent over TCP. If exceeded: `too_large`; `serf_dropped` when receiving.
 inline constexpr std::size_t serf_response_bytes_max = 1 << 20;
-// bytes: replies to one query that wait to be fetched. Past it: `serf_dropped`.
+// bytes: unread responses to one query. If exceeded: `serf_dropped`.
 inline constexpr std::size_t serf_replies_bytes_max = 64 << 20;
-// queries: of ours that run, and of others that can be answered. Past it: `busy`; of others, the
-// oldest is over.
+// queries: running local queries, and received queries that can still be answered. If exceeded:
+// `busy`; the oldest received query expires.
 inline constexpr std::size_t serf_queries_max = 4096;
-// requests: about keys that wait, for their turn or for the disk. Past it: `busy`.
+// requests: key operations that are queued or waiting for the disk. If exceeded: `busy`.
 inline constexpr std::size_t serf_key_changes_max = 64;
-// messages: intents, queries and events that wait for gossip, each; Serf's. Past it: what was told
-// most often goes, `serf_dropped`.
+// messages: each gossip queue (intents, queries, events), as in Serf. If exceeded: the most
+// transmitted message is evicted, `serf_dropped`.
 inline constexpr std::size_t serf_queue_max = 4096;
-// members: up to so many are each sent what begins with us, beside gossip. Past it: gossip alone.
+// members: cluster size up to which a locally created message is also sent directly to every
+// member. If exceeded: only gossip is used.
 inline constexpr std::size_t serf_told_directly_max = 256;
-// ticks: of the Lamport clocks for which events and queries are remembered; Serf's. Past it: what
-// is older is `serf_dropped`; while as many events wait for gossip, one of our own is `busy`.
+// ticks: Lamport time for which events and queries are retained, as in Serf. If exceeded: older
+// messages are `serf_dropped`; while this many events await gossip, a new local event fails with
+// `busy` (backpressure).
 inline constexpr std::size_t serf_history = 512;
-// bytes: of the events that are remembered, and of the queries. Past it: the oldest count as too
-// old.
+// bytes: retained events, and retained queries. If exceeded: the oldest are treated as expired.
 inline constexpr std::size_t serf_history_bytes_max = 8 << 20;
-// ticks: that one message may be ahead of our Lamport clock. Past it: `serf_dropped`; a push-pull
-// sets the clock.
+// ticks: how far a message may be ahead of the local Lamport clock. If exceeded: `serf_dropped`; a
+// push-pull sets the clock.
 inline constexpr std::size_t serf_clock_jump_max = 1 << 30;
-// members: listed as failed or left; and unknown names of which an intent is kept. Past it: the
-// next is reaped early; an intent is `serf_dropped`.
+// members: failed or left members, and unknown names with a buffered intent. If exceeded: the next
+// member due is reaped early; an intent is `serf_dropped`.
 inline constexpr std::size_t serf_absent_max = 16'384;
-// events: in one window of coalescing. Past it: the window ends.
+// events: per coalescing window. If exceeded: the window ends early.
 inline constexpr std::size_t serf_coalesced_max = 4096;
-// entries: in all lists and maps of one message or state. Past it: `serf_dropped`.
+// entries: total in all lists and maps of one message or state. If exceeded: `serf_dropped`.
 inline constexpr std::size_t serf_items_max = 262'144;
-// bytes: a regular expression, and all filters of a query. Past it: `invalid_config`,
+// bytes: a regular expression, and all filters of a query. If exceeded: `invalid_config`,
 // `serf_dropped`.
 inline constexpr std::size_t serf_pattern_bytes_max = 4096;
-// bytes: a compiled regular expression. Past it: it matches nothing, `serf_dropped`.
+// bytes: a compiled regular expression. If exceeded: it matches nothing, `serf_dropped`.
 inline constexpr std::size_t serf_pattern_memory_max = 256 << 10;
-// bytes: a snapshot may grow to this, or to twice what it needs. Past it: it is written anew.
+// bytes: the snapshot file, or twice its compacted size if that is larger. If exceeded: the file is
+// compacted.
 inline constexpr std::size_t serf_snapshot_compacted_from = 128 << 10;
-// bytes: a snapshot that is read. Past it: `invalid_config`.
+// bytes: a snapshot file read at startup. If exceeded: `invalid_config`.
 inline constexpr std::size_t serf_snapshot_bytes_max = 64 << 20;
 
-// --- Around a packet
+// --- Packet overhead
 //
-// What label, encryption and checksum take at most. No bounds, but what the others are made of.
+// The maximum space for the label, encryption and checksum. Other limits derive from these sizes.
 
-// bytes: type, length, and the longest label.
+// bytes: type, length and the longest label.
 inline constexpr std::size_t label_overhead_max = 2 + label_bytes_max;
-// bytes: version and nonce.
+// bytes: encryption version and nonce.
 inline constexpr std::size_t seal_head = 1 + 12;
-// bytes: the longest padding, of encryption version 0, and the tag.
+// bytes: the longest padding (encryption version 0) and the authentication tag.
 inline constexpr std::size_t seal_tail = 16 + 16;
 // bytes: type and checksum.
 inline constexpr std::size_t crc_bytes = 5;
-// bytes: what a buffer needs before a packet.
+// bytes: buffer space reserved before a packet.
 inline constexpr std::size_t headroom = label_overhead_max + seal_head + crc_bytes;
-// bytes: what it needs after one.
+// bytes: buffer space reserved after a packet.
 inline constexpr std::size_t tailroom = seal_tail;
-// bytes: the longest alive claim: type, map, then Addr, Incarnation, Meta, Node, Port, Vsn.
+// bytes: the largest alive message: type, map, then Addr, Incarnation, Meta, Node, Port, Vsn.
 inline constexpr std::size_t alive_bytes_max = 2 + (5 + 17) + (12 + 5) +
                                                (5 + 3 + metadata_bytes_max) +
                                                (5 + 3 + name_bytes_max) + (5 + 3) + (4 + 7);

@@ -22,110 +22,111 @@ struct Fact {
   // Stable numbers. Their names are to_string(Id).
   //
   // The comment above each is its row in docs/metrics.md: "level: fields. When". `python3
-  // tools/doc_tables.py` writes that page anew.
+  // tools/doc_tables.py` regenerates that page.
   enum class Id : std::uint16_t {
     // trace: message (`PING`, `PING-REQ`, `ACK`, `NACK`, `USER`, or `BROADCAST` and one of `JOIN`,
     // `ALIVE`, `SUSPECT`, `CONFIRM`, `LEAVE`, `USER`), peer, member, then sequence, incarnation,
-    // bytes or id, and piggyback (1: it is not the first of its packet). A message left in a
-    // packet.
+    // bytes or id, and piggyback (1 if not the first message of its packet). A message was sent in
+    // a packet.
     message_sent = 1,
-    // trace: the same. A message came in a packet.
+    // trace: as for `message_sent`. A message was received in a packet.
     message_received = 2,
-    // warning, limited: reason, from (not with `overload`: that is owed to many), detail (if labels
-    // or keys differ: theirs and ours, but never a key). Counted by the `drop_` counter of that
-    // reason.
+    // warning, limited: reason, from (omitted for `overload`, which has no single source), detail
+    // (the local and remote settings if labels or keys differ; never a key). A packet was dropped.
+    // The `drop_` counter for the reason counts it.
     packet_dropped = 3,
-    // warning, limited: reason, from, detail (the same). Counted by the `stream_drop_` counter of
-    // that reason.
+    // warning, limited: as for `packet_dropped`. A TCP connection was dropped. The `stream_drop_`
+    // counter for the reason counts it.
     stream_dropped = 4,
-    // info: member. No sign of life in time.
+    // info: member. A probe timed out.
     probe_failed = 5,
-    // info: member, by. It may have failed.
+    // info: member, by. The member is suspected of having failed.
     suspected = 6,
-    // info: member, by. Another one agrees that it may have failed.
+    // info: member, by. Another member confirmed the suspicion.
     confirmed = 7,
-    // info: member, by. It is believed to have failed.
+    // info: member, by. The member was declared dead.
     died = 8,
-    // info: member, by. It said goodbye.
+    // info: member, by. The member left gracefully.
     member_left = 9,
-    // info: member, by (empty). It is new, or back.
+    // info: member, by (empty). The member joined or rejoined.
     joined = 10,
-    // info: member, by (empty). Its metadata changed.
+    // info: member, by (empty). The member's metadata changed.
     updated = 11,
-    // info: member, by (empty). A suspect is well.
+    // info: member, by (empty). A suspect member is alive again.
     alive_again = 12,
-    // warning, limited: incarnation, by. Somebody accused us, and we contradicted.
+    // warning, limited: incarnation, by. This node refuted a report that it had failed.
     refuted = 13,
-    // warning, limited: member, known, claimed. Two addresses for one name.
+    // warning, limited: member, known, claimed. Two addresses use the same member name.
     conflict = 14,
-    // warning, limited: peer, reason. A push-pull failed or was refused.
+    // warning, limited: peer, reason. A push-pull failed or was rejected.
     push_pull_failed = 15,
-    // warning, limited: member. Datagrams do not arrive there, streams do.
+    // warning, limited: member. The member is reachable by TCP but not by UDP.
     stream_fallback = 16,
-    // debug: score. Local health changed.
+    // debug: score. The local health score changed.
     health_changed = 17,
-    // warning, limited: lateness_ns. We were stopped, swapped or starved, or slept.
+    // warning, limited: lateness_ns. The event loop stalled: the process was stopped, swapped out
+    // or starved of CPU, or the machine was suspended.
     late_turn = 18,
-    // info, or warning: name, address, body, features, why. `features`: on io_uring, what it uses
-    // of
-    // the kernel (`single_issuer`, `multishot_receive`, `registered_files`);
-    // one
-    // that is missing is done in a slower way. `why`: the loop does not run on io_uring though it
-    // might have been chosen; a warning if this machine refuses it, for the first node of a loop.
+    // info, or warning: name, address, body, features, why. The node started. `body` is the I/O
+    // backend. `features` lists the io_uring features in use (`single_issuer`, `multishot_receive`,
+    // `registered_files`); each has a slower fallback. `why` explains why automatic selection did
+    // not choose io_uring. The first node of a loop logs a warning if the system denies io_uring.
     started = 19,
-    // info. The node ended.
+    // info. The node stopped.
     stopped = 20,
-    // debug, limited: peer, reason. The operating system refused to send a datagram.
+    // debug, limited: peer, reason. The operating system failed to send a datagram.
     send_failed = 21,
-    // warning, limited: member, reason. A claim is outside the limits, or one too many
-    // (`drop_members`, `drop_names` and theirs for one source), or the delegate vetoed it.
+    // warning, limited: member, reason. A membership update was invalid, exceeded a quota
+    // (`drop_members`, `drop_names` or their per-source variants), or was rejected by the delegate.
     claim_refused = 22,
-    // error: what. A handler of yours threw.
+    // error: what. An application handler threw an exception.
     handler_failed = 23,
-    // warning: by. We were declared dead, and are configured to leave then (`with_on_own_death`).
+    // warning: by. This node was declared dead and is leaving, as set by `with_on_own_death`.
     gave_up = 24,
-    // info: name, reason. The host name of a seed leads nowhere, or nobody could tell.
+    // info: name, reason. A seed's host name has no address, or the lookup failed.
     unresolved = 25,
-    // info, or warning: address, why. What others are told to reach us by, where all addresses are
-    // bound and none is advertised by `with_advertise`; told again when it changes. A warning: none
-    // is fit yet, and it is looked for again when the network changes.
+    // info, or warning: address, why. The node selected or changed its advertised address, because
+    // it is bound to all addresses and `with_advertise` is not set. A warning means that no address
+    // is suitable yet; the node retries when the network changes.
     address_chosen = 26,
     // warning: member (the last one that answered, if known), silence (always 1). No member has
     // answered for four probing intervals: this node is isolated, or all others have failed.
     isolated = 27,
-    // warning: why. No idle streams are kept to others (`with_bonds`), for a while: a process that
-    // dies is found by refusals then, after about 3 s.
+    // warning: why. The node temporarily keeps no idle TCP connections (`with_bonds`). Crashes are
+    // then detected by refused connections, after about 3 s.
     no_bonds = 28,
-    // warning: member, remedy. Once: that member is Serf's, and we are a plain `Gossipod`, which
-    // answers no queries, follows no change of keys, and is seen to fail when it leaves.
+    // warning: member, remedy. Logged once if the member runs Serf but this node is a plain
+    // `Gossipod`, which answers no queries, ignores key rotation, and appears as failed when it
+    // leaves.
     serf_missing = 29,
     // info: event (`member-join`, `member-leave`, `member-failed`, `member-update`, `member-reap`),
-    // member, ip, forced (1: by a force-leave). In Serf's layer, before events are coalesced.
+    // member, ip, forced (1 after a force-leave). A Serf member event, before coalescing.
     serf_member = 30,
-    // warning, limited: what, reason. Serf's layer did not take a message, or had no room for it.
+    // warning, limited: what, reason. The Serf layer rejected a message or had no space for it.
     serf_dropped = 31,
-    // error: file, reason. The snapshot or the keyring could not be written. A warning: a line of
-    // the snapshot was left out.
+    // error: file, reason. The snapshot or keyring could not be written. Logged as a warning if a
+    // snapshot line was skipped.
     serf_file = 32,
-    // info, or warning: member, address. We joined a member that the snapshot remembered; a
-    // warning, and both empty: none of them answered.
+    // info, or warning: member, address. The node rejoined through a member from the snapshot. A
+    // warning with empty fields means that none of them answered.
     serf_rejoined = 33,
-    // warning, or error: ours, votes. Somebody else has our name, and the members were asked whose
-    // it is. An error: we have lost, and stop.
+    // warning, or error: ours, votes. The cluster voted on a conflict over this node's name. An
+    // error means that this node lost the vote and shuts down.
     serf_name_vote = 34,
-    // debug: member, took_ns, direct (0: only when asked again, through others or by stream). A
-    // probe of ours got a sign of life.
+    // debug: member, took_ns, direct (0 if only a retry, an indirect ping or a TCP ping succeeded).
+    // A probe succeeded.
     probe_answered = 35,
-    // debug: member, state, by, cause, confirmations, evidence (the numbers of `MemberState`,
-    // `Cause` and `Evidence`). Each change of a state, with all that is known of why.
+    // debug: member, state, by, cause, confirmations, evidence (numeric values of `MemberState`,
+    // `Cause` and `Evidence`). A member's state changed.
     state_changed = 36,
-    // debug: member. It has been gone for long, and is no longer in `Members::everyone`.
+    // debug: member. A dead or left member was removed from `Members::everyone`.
     forgotten = 37,
-    // debug: member, status (the number of `serf::Status`; 0: it is reaped). Each change of it.
+    // debug: member, status (numeric value of `serf::Status`; 0 if reaped). A member's Serf status
+    // changed.
     serf_status = 38,
-    // debug: members. The snapshot remembers so many, and they are tried now.
+    // debug: members. The node starts to contact this number of members from the snapshot.
     serf_rejoining = 39,
-    // info: duration_ns. The isolation has ended: a member answered, or none is expected any more.
+    // info: duration_ns. The isolation ended: a member answered, or no member is expected to.
     reconnected = 40,
   };
   using Value = std::variant<std::uint64_t, std::int64_t, std::string_view>;

@@ -27,7 +27,7 @@ GOOD = {
     "include/gossipod/limits.h": """
 // --- Names
 
-// names: known. Past it: refused.
+// names: known. If exceeded: refused.
 inline constexpr std::size_t names_max = 1;
 """,
     "docs/metrics.md": """
@@ -35,7 +35,7 @@ inline constexpr std::size_t names_max = 1;
 
 ### Probes
 
-| counter | unit | counts |
+| counter | unit | description |
 | --- | --- | --- |
 | `probes` | times | probes |
 
@@ -48,7 +48,7 @@ inline constexpr std::size_t names_max = 1;
 
 ## Names
 
-| limit | value | bounds | past it |
+| limit | value | applies to | if exceeded |
 | --- | --- | --- | --- |
 | `names_max` | 1 names | known | refused |
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""tools/doc_tables.py: what it makes of each kind of source, and what it refuses."""
+"""tools/doc_tables.py: the output for each kind of source, and the errors for bad input."""
 
 import sys
 import tempfile
@@ -45,7 +45,7 @@ FACTS = """
 LIMITS = """
 // --- Names
 
-// bytes: of a name. Past it:
+// bytes: of a name. If exceeded:
 // `too_large`.
 inline constexpr std::size_t name_max = 1 << 20;
 // : twice that. It fits.
@@ -70,41 +70,45 @@ class Tables(unittest.TestCase):
         file.write_text(text, encoding="utf-8")
 
     def expect(self, name, *lines):
-        self.assertEqual("\n".join(lines) + "\n", doc_tables.made(name, self.root))
+        self.assertEqual("\n".join(lines) + "\n", doc_tables.generate(name, self.root))
 
-    def refuse(self, name, path, text, what):
+    def expect_error(self, name, path, text, what):
         self.write(path, text)
         with self.assertRaisesRegex(doc_tables.Trouble, what):
-            doc_tables.made(name, self.root)
+            doc_tables.generate(name, self.root)
 
     def test_counters(self):
         self.expect("counters", "### Probes", "", "Each is one.", "",
-                    "| counter | unit | counts | notes |", "| --- | --- | --- | --- |",
+                    "| counter | unit | description | notes |", "| --- | --- | --- | --- |",
                     "| `probes` | times | probes started | |",
                     "| `lost` | times | probes that were lost | A bad link; see `x` |",
                     "| `late` | turns | late ones | |", "", "### Drops", "",
-                    "| counter | counts |", "| --- | --- |", "| `crc` | damaged |",
+                    "| counter | description |", "| --- | --- |", "| `crc` | damaged |",
                     "| `label` | of others |")
-        self.refuse("counters", doc_tables.METRICS, METRICS.replace('"late",', '"lat",'),
-                    "late: not")
+        self.expect_error("counters", doc_tables.METRICS, METRICS.replace('"late",', '"lat",'),
+                          "late: not")
 
     def test_gauges(self):
-        self.expect("gauges", "| gauge | unit | is |", "| --- | --- | --- |",
+        self.expect("gauges", "| gauge | unit | description |", "| --- | --- | --- |",
                     "| `health` | | health |")
-        self.refuse("gauges", doc_tables.METRICS, "", "nothing in it looks like")
+        self.expect_error("gauges", doc_tables.METRICS, "", "nothing matches")
 
     def test_facts(self):
-        self.expect("facts", "| fact | level | fields | when |", "| --- | --- | --- | --- |",
+        self.expect("facts", "| record | level | fields | description |",
+                    "| --- | --- | --- | --- |",
                     "| `died` | info | by (a name. Any), who | It failed |",
                     "| `ended` | error | | It ended |")
-        self.refuse("facts", doc_tables.FACTS, FACTS + "    more = 3,\n", "more: the comment above")
+        self.expect_error("facts", doc_tables.FACTS, FACTS + "    more = 3,\n",
+                          "more: the comment above")
 
     def test_limits(self):
-        self.expect("limits", "## Names", "", "| limit | value | bounds | past it |",
+        self.expect("limits", "## Names", "", "| limit | value | applies to | if exceeded |",
                     "| --- | --- | --- | --- |", "| `name_max` | 1 MiB | of a name | `too_large` |",
                     "| `twice` | 16 | twice that. It fits | |")
-        self.refuse("limits", doc_tables.LIMITS, LIMITS.replace("0x1'0u", "size()"), "value of")
-        self.refuse("limits", doc_tables.LIMITS, LIMITS.replace("// bytes:", "//"), "name_max: the")
+        self.expect_error("limits", doc_tables.LIMITS, LIMITS.replace("0x1'0u", "size()"),
+                          "value of")
+        self.expect_error("limits", doc_tables.LIMITS, LIMITS.replace("// bytes:", "//"),
+                          "name_max: the")
 
     def test_pages(self):
         text = "# A\n<!-- table {} by x -->\nold\n<!-- end of table -->\nkept\n"
