@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 include(cmake/version.cmake)
 project(gossipod VERSION ${gossipod_version} LANGUAGES CXX
-        DESCRIPTION "Cluster membership and failure detection: SWIM, Lifeguard, memberlist's wire")
+        DESCRIPTION "Cluster membership and failure detection (SWIM), compatible with memberlist")
 
 include(cmake/systems.cmake)
 include(cmake/options.cmake)

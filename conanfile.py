@@ -1,6 +1,6 @@
-"""The recipe for Conan 2: `conan create .`
+"""The Conan 2 recipe: `conan create .`
 
-Whoever uses the package gets our own CMake files, so the targets have the same names as everywhere.
+The package ships gossipod's own CMake files, so the target names match a regular installation.
 """
 
 import re
@@ -18,7 +18,7 @@ PARTS = ("io_uring", "cares", "re2", "asio")
 
 class Gossipod(ConanFile):
     name = "gossipod"
-    description = "Cluster membership and failure detection: SWIM, Lifeguard, memberlist's wire"
+    description = "Cluster membership and failure detection (SWIM), compatible with memberlist"
     license = "MIT"
     topics = ("cluster", "membership", "failure-detection", "swim", "gossip")
 

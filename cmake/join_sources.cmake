@@ -1,7 +1,7 @@
 # cmake -DGOSSIPOD_BUILD=<folder> -P join_sources.cmake <output> <source ...>
 #
-# Writes the sources one behind the other; see quick_build.cmake. Messages of the compiler name the
-# original files and lines, seen from the folder of the build, where the compiler runs.
+# Concatenates the sources; see quick_build.cmake. Compiler diagnostics refer to the original files
+# and lines, relative to the build directory.
 set(text "")
 math(EXPR last "${CMAKE_ARGC} - 1")
 foreach(at RANGE 5 ${last})

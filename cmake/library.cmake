@@ -1,5 +1,5 @@
-# The library that users get: the objects of all layers, as an archive and as a shared object.
-# Nothing is compiled for it a second time.
+# The installed library: the objects of all layers, linked as a static and a shared library without
+# recompiling.
 get_property(objects GLOBAL PROPERTY gossipod_objects)
 get_property(links GLOBAL PROPERTY gossipod_links)
 list(REMOVE_DUPLICATES links)
@@ -21,7 +21,7 @@ foreach(kind STATIC SHARED)
   target_compile_features(${target} INTERFACE cxx_std_20)
   set_target_properties(${target} PROPERTIES
     OUTPUT_NAME gossipod LINKER_LANGUAGE CXX EXPORT_NAME ${suffix})
-  if(NOT suffix IN_LIST gossipod_kinds)  # built if somebody links it
+  if(NOT suffix IN_LIST gossipod_kinds)  # built only if a target links it
     set_target_properties(${target} PROPERTIES EXCLUDE_FROM_ALL TRUE)
   endif()
 endforeach()
@@ -29,15 +29,15 @@ list(GET gossipod_kinds 0 kind)
 add_library(gossipod::gossipod ALIAS gossipod_library_${kind})
 
 target_compile_definitions(gossipod_library_static INTERFACE GOSSIPOD_STATIC)
-# What the C++ compiler links by itself and the C compiler does not.
+# The libraries that the C++ compiler links implicitly and the C compiler does not.
 set(gossipod_cxx_runtime ${CMAKE_CXX_IMPLICIT_LINK_LIBRARIES})
 list(FILTER gossipod_cxx_runtime INCLUDE REGEX "^(stdc\\+\\+|c\\+\\+|c\\+\\+abi|m)$")
 list(REMOVE_DUPLICATES gossipod_cxx_runtime)
 foreach(library IN LISTS gossipod_cxx_runtime)
   target_link_libraries(gossipod_library_static INTERFACE $<$<LINK_LANGUAGE:C>:${library}>)
 endforeach()
-# Hidden visibility keeps our inner parts inside; the map does it for the standard library's
-# templates too, whose visibility is not ours to say.
+# Hidden visibility hides internal symbols. The version script also hides standard library
+# templates, whose visibility we cannot set.
 target_link_options(gossipod_library_shared PRIVATE -Wl,--version-script=${export_map})
 set_target_properties(gossipod_library_shared PROPERTIES
   VERSION ${PROJECT_VERSION} SOVERSION ${gossipod_abi} LINK_DEPENDS ${export_map})

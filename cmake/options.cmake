@@ -3,17 +3,17 @@
 include(GNUInstallDirs)
 
 # AUTO: if it is there; ON: or fail. cmake/parts.cmake looks.
-set(GOSSIPOD_ASIO AUTO CACHE STRING "The Asio body, and gossipod/asio.h: AUTO, ON or OFF")
-set(GOSSIPOD_IO_URING AUTO CACHE STRING "The io_uring body, by liburing: AUTO, ON or OFF")
-set(GOSSIPOD_CARES AUTO CACHE STRING "Seeds may be host names, by c-ares: AUTO, ON or OFF")
-set(GOSSIPOD_RE2 AUTO CACHE STRING "Serf's filters, by RE2: AUTO, ON or OFF")
-set(GOSSIPOD_OUTLETS AUTO CACHE STRING "The agent's HTTP and DNS, by Boost.Beast: AUTO, ON or OFF")
+set(GOSSIPOD_ASIO AUTO CACHE STRING "Asio backend and gossipod/asio.h: AUTO, ON or OFF")
+set(GOSSIPOD_IO_URING AUTO CACHE STRING "io_uring backend (liburing): AUTO, ON or OFF")
+set(GOSSIPOD_CARES AUTO CACHE STRING "Host names as seeds (c-ares): AUTO, ON or OFF")
+set(GOSSIPOD_RE2 AUTO CACHE STRING "Serf tag filters (RE2): AUTO, ON or OFF")
+set(GOSSIPOD_OUTLETS AUTO CACHE STRING "Agent HTTP and DNS (Boost.Beast): AUTO, ON or OFF")
 set_property(CACHE GOSSIPOD_ASIO GOSSIPOD_IO_URING GOSSIPOD_CARES GOSSIPOD_RE2
   GOSSIPOD_OUTLETS PROPERTY STRINGS AUTO ON OFF)
-option(GOSSIPOD_OWN_LOOP "Programs bring their own event loop: neither body is needed" OFF)
+option(GOSSIPOD_OWN_LOOP "Allow a build without an I/O backend, for a custom event loop" OFF)
 
-option(GOSSIPOD_COMMAND "The command gossipod, on Linux" ${gossipod_command_default})
-option(GOSSIPOD_INSTALL "Is part of what cmake --install installs" ${PROJECT_IS_TOP_LEVEL})
+option(GOSSIPOD_COMMAND "Build the gossipod command (Linux only)" ${gossipod_command_default})
+option(GOSSIPOD_INSTALL "Include gossipod in cmake --install" ${PROJECT_IS_TOP_LEVEL})
 option(GOSSIPOD_TESTS "Tests (need GoogleTest)" OFF)
 option(GOSSIPOD_EXAMPLES "Examples: the target examples" ${PROJECT_IS_TOP_LEVEL})
 option(GOSSIPOD_SIM "The simulator" ${GOSSIPOD_TESTS})

@@ -1,5 +1,4 @@
-# Finds the libraries that gossipod uses. One message at the end lists all that are missing, each
-# with its remedy.
+# Finds gossipod's dependencies. One message at the end lists all missing ones and how to get them.
 set(gossipod_missing "")
 
 # gossipod_need(CLI11 libcli11-dev "Without the command: -DGOSSIPOD_COMMAND=OFF" [version])
@@ -44,15 +43,15 @@ endif()
 find_package(Threads REQUIRED)
 find_package(PkgConfig QUIET)
 
-# gossipod_part(CARES <is it there> <what is missing if not, and how to get it>)
+# gossipod_part(CARES <found> <what is lost without it, and how to install it>)
 #
-# A part that a build can do without. GOSSIPOD_CARES says whether it may; GOSSIPOD_WITH_CARES is the
-# outcome.
+# Declares an optional component. GOSSIPOD_CARES is the request (AUTO, ON or OFF), and
+# GOSSIPOD_WITH_CARES is the result.
 function(gossipod_part part found remedy)
   set(with OFF)
   string(TOUPPER "${GOSSIPOD_${part}}" wanted)
   if(NOT wanted MATCHES "^(AUTO|ON|YES|TRUE|Y|1|OFF|NO|FALSE|N|0)$")
-    message(FATAL_ERROR "GOSSIPOD_${part} is \"${GOSSIPOD_${part}}\"; it can be AUTO, ON or OFF")
+    message(FATAL_ERROR "GOSSIPOD_${part} is \"${GOSSIPOD_${part}}\"; it must be AUTO, ON or OFF")
   elseif(wanted AND found)
     set(with ON)
   elseif(wanted STREQUAL "AUTO")
@@ -75,17 +74,17 @@ if(PKG_CONFIG_FOUND)
   endif()
 endif()
 gossipod_part(IO_URING "${liburing_FOUND}"
-  "pkg-config found no liburing 2.3, so there is no io_uring backend (Debian: liburing-dev)")
+  "liburing 2.3 was not found, so the io_uring backend is disabled (Debian: liburing-dev)")
 gossipod_part(CARES "${cares_FOUND}"
-  "pkg-config found no c-ares, so seeds must be IP addresses (Debian: libc-ares-dev)")
+  "c-ares was not found, so seeds must be IP addresses (Debian: libc-ares-dev)")
 gossipod_part(RE2 "${re2_FOUND}"
-  "pkg-config found no RE2, so Serf's filters match no tags (Debian: libre2-dev)")
+  "RE2 was not found, so Serf's filters match no tags (Debian: libre2-dev)")
 if(TARGET PkgConfig::re2)  # some versions ask for -std=c++11
   set_property(TARGET PkgConfig::re2 PROPERTY INTERFACE_COMPILE_OPTIONS "")
 endif()
 
-# Many machines forbid io_uring, so Asio is not left out by chance: whoever builds gossipod by
-# itself has to say so. It needs exceptions.
+# Many systems forbid io_uring, so a top-level build omits Asio only on explicit request. Asio needs
+# exceptions.
 find_path(GOSSIPOD_ASIO_INCLUDE asio/io_context.hpp)
 set(asio_found OFF)
 if(EXISTS "${GOSSIPOD_ASIO_INCLUDE}/asio/io_context.hpp")
@@ -98,7 +97,7 @@ if(GOSSIPOD_ASIO STREQUAL "AUTO")
     set(GOSSIPOD_ASIO ON)
   endif()
 endif()
-gossipod_part(ASIO ${asio_found} "Asio was not found, so there is no Asio backend (Debian: \
+gossipod_part(ASIO ${asio_found} "Asio was not found, so the Asio backend is disabled (Debian: \
 libasio-dev; elsewhere: -DGOSSIPOD_ASIO_INCLUDE=<folder>)")
 if(GOSSIPOD_WITH_ASIO)
   target_include_directories(gossipod_options SYSTEM INTERFACE ${GOSSIPOD_ASIO_INCLUDE})
@@ -108,16 +107,16 @@ set(GOSSIPOD_WITH_OUTLETS OFF)
 if(GOSSIPOD_COMMAND AND GOSSIPOD_WITH_ASIO)
   find_path(GOSSIPOD_BEAST_INCLUDE boost/beast/http/parser.hpp)
   gossipod_part(OUTLETS "${GOSSIPOD_BEAST_INCLUDE}"
-    "Boost.Beast was not found, so the agent serves no HTTP and DNS (Debian: libboost-dev)")
+    "Boost.Beast was not found, so the agent has no HTTP or DNS interface (Debian: libboost-dev)")
 endif()
 
 if(NOT gossipod_missing STREQUAL "")
-  message(FATAL_ERROR "gossipod: dependencies are missing. Install them, or name their folder with "
+  message(FATAL_ERROR "gossipod: dependencies are missing. Install them, or give their path with "
     "-DCMAKE_PREFIX_PATH=<folder>.${gossipod_missing}")
 endif()
 
 if(NOT GOSSIPOD_WITH_ASIO AND NOT GOSSIPOD_WITH_IO_URING AND NOT GOSSIPOD_OWN_LOOP)
-  message(FATAL_ERROR "gossipod: without Asio and without liburing no member can start. Install "
-    "one of them (Debian: libasio-dev; liburing-dev and pkg-config), and do not switch both off. "
-    "Programs that bring their own event loop need neither: -DGOSSIPOD_OWN_LOOP=ON")
+  message(FATAL_ERROR "gossipod: an I/O backend is required. Install and enable Asio or liburing "
+    "(Debian: libasio-dev, or liburing-dev and pkg-config). If your program provides its own "
+    "event loop, set -DGOSSIPOD_OWN_LOOP=ON")
 endif()

@@ -1,8 +1,8 @@
-# The Python package: the shared library, and its declarations for cffi, beside python/gossipod.
+# The Python package: python/gossipod, the shared library and its cffi declarations.
 #
-# pip configures with GOSSIPOD_PYTHON, and takes the install component "python". In a build with
-# tests the folder `python` can be imported as it stands.
-option(GOSSIPOD_PYTHON "The parts of the Python package: needs Python 3 with cffi" OFF)
+# pip configures with GOSSIPOD_PYTHON and installs the component "python". In a build with tests,
+# the `python` directory can be imported directly.
+option(GOSSIPOD_PYTHON "Build the Python package (needs Python 3 with cffi)" OFF)
 if(NOT GOSSIPOD_PYTHON AND (NOT GOSSIPOD_TESTS OR GOSSIPOD_SANITIZE))
   return()
 endif()
@@ -19,7 +19,7 @@ set(package ${PROJECT_BINARY_DIR}/python/gossipod)
 add_custom_command(OUTPUT ${package}/_declarations.py
   COMMAND ${python} -B ${sources}/declarations.py ${package}/_declarations.py
   DEPENDS ${sources}/declarations.py include/gossipod/c.h include/gossipod/version.h
-  COMMENT "Cutting the declarations for Python out of c.h"
+  COMMENT "Extracting the cffi declarations from c.h"
   VERBATIM)
 add_custom_command(OUTPUT ${package}/libgossipod.so
   COMMAND ${CMAKE_COMMAND} -E create_symlink $<TARGET_FILE:gossipod::shared>
@@ -30,7 +30,7 @@ add_custom_target(gossipod_python
 
 file(MAKE_DIRECTORY ${package})
 if(GOSSIPOD_PYTHON)
-  # Not as a target: its links would become copies in a wheel.
+  # Installed as a file, because a target's symlinks would become copies in a wheel.
   install(FILES $<TARGET_FILE:gossipod::shared> DESTINATION gossipod RENAME libgossipod.so
           COMPONENT python EXCLUDE_FROM_ALL)
   install(FILES ${package}/_declarations.py DESTINATION gossipod

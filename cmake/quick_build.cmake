@@ -1,8 +1,8 @@
-# What makes compiling quick; half of what a source of ours costs are headers.
+# Build-time optimisations. Headers account for half of a source file's compile time.
 #
-# All sources of a layer are compiled as one. Test sources are joined in batches and share
-# precompiled headers. With the option off, every source is compiled by itself: for clang-tidy, to
-# find missing includes, or to edit one file repeatedly.
+# Each layer is a unity build. Test sources are joined in batches and share precompiled headers.
+# With the option off, every source is compiled separately, which suits clang-tidy, finding missing
+# includes, and editing one file repeatedly.
 option(GOSSIPOD_QUICK_BUILD "Precompiled headers for tests, joined sources" ON)
 
 # gossipod_quick(target [SEPARATE]), after its options are known
@@ -14,7 +14,7 @@ function(gossipod_quick target)
   set(joined OFF)
   if(GOSSIPOD_QUICK_BUILD AND (GOSSIPOD_SANITIZE OR NOT GOSSIPOD_TESTS OR NOT quick_SEPARATE))
     set(joined ON)
-    # GCC takes the sources for headers then, and wants nothing unnamed in their types.
+    # GCC treats the sources as headers, and warns if their types use anonymous namespaces.
     target_compile_options(${target} PRIVATE
       $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   endif()
@@ -31,15 +31,15 @@ function(gossipod_quick target)
       <algorithm> <array> <atomic> <chrono> <cstdint> <cstring> <deque> <functional> <map> <memory>
       <mutex> <optional> <span> <string> <string_view> <unordered_map> <utility> <variant> <vector>)
   endif()
-  target_compile_options(${target} PRIVATE -fPIC)  # of programs too: the headers have to match
+  target_compile_options(${target} PRIVATE -fPIC)  # programs too, to match the precompiled headers
   target_precompile_headers(${target} REUSE_FROM gossipod_headers)
 endfunction()
 
 # gossipod_joined(sources name a.cc b.cc ...)
 #
-# Test sources are mostly headers and templates, so eight of them compiled as one take a third of
-# the time. Each file's unnamed namespace gets a name of its own there, so files need not know of
-# one another. A source with compile options of its own stays alone.
+# Test sources are mostly headers and templates, so joining eight of them cuts compile time to a
+# third. Each file's anonymous namespace gets a unique name, so names cannot collide. A source with
+# its own compile options is compiled separately.
 set(GOSSIPOD_JOIN_SCRIPT ${CMAKE_CURRENT_LIST_DIR}/join_sources.cmake)
 
 function(gossipod_joined result name)
@@ -70,7 +70,7 @@ function(gossipod_joined result name)
               ${output} ${batch}
       DEPENDS ${batch} ${GOSSIPOD_JOIN_SCRIPT}
       COMMENT "Joining the sources of ${name}" VERBATIM)
-    # A name of one file may hide another file's here.
+    # A name in one file may shadow a name in another.
     set_source_files_properties(${output} PROPERTIES COMPILE_OPTIONS -Wno-shadow)
     list(APPEND alone ${output})
   endforeach()

@@ -1,8 +1,8 @@
-# Reads include/gossipod/version.h: gossipod_version is what project() gets.
+# Reads include/gossipod/version.h and sets gossipod_version for project().
 #
-# gossipod_abi names what programs linked against this version may run with: until 1.0 releases that
-# differ in the last number only, from then on all with the same first one. It is in the soname, so
-# that the loader refuses others, and in the symbols' version, so that two may share a process.
+# gossipod_abi identifies ABI-compatible releases: major.minor before 1.0, and major afterwards. It
+# is part of the soname, so that the loader rejects other releases, and of the symbol version, so
+# that two ABIs can coexist in one process.
 set(version_header ${CMAKE_CURRENT_LIST_DIR}/../include/gossipod/version.h)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${version_header})
 foreach(part MAJOR MINOR PATCH)

@@ -20,7 +20,7 @@ if [ $# -lt 2 ]; then
   exit 2
 fi
 if [ "$(id -u)" != 0 ]; then
-  echo "tools/bare.sh: only root can create and enter a bare system" >&2
+  echo "tools/bare.sh: creating a bare system requires root" >&2
   exit 1
 fi
 release=$1

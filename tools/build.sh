@@ -32,7 +32,7 @@ started=$SECONDS
 if ! cmake --build --preset "$preset" --parallel "${JOBS:-$(nproc)}" "${targets[@]}" 2>&1 |
   tee "build/$preset/build.log" | progress; then
   grep -v '^\[[0-9]*/[0-9]*\]' "build/$preset/build.log" | tail -n 200 >&2 || true
-  echo "building $preset failed; the whole log is in build/$preset/build.log" >&2
+  echo "building $preset failed; the full log is in build/$preset/build.log" >&2
   exit 1
 fi
 echo "built $preset in $((SECONDS - started)) s"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# deb.sh: builds the Debian packages of this tree into build/deb. What does the work is debhelper,
-# by debian/rules, in a copy of the tree: it writes beside its sources.
+# deb.sh: builds the Debian packages into build/deb. It runs debhelper (debian/rules) in a copy of
+# the tree, because debhelper writes into the source directory.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -12,7 +12,7 @@ rm -rf "$folder"
 mkdir -p "$tree"
 tar --create --exclude-vcs --exclude='./build*' --exclude=__pycache__ . | tar --extract -C "$tree"
 
-# The build has a home of its own, in which ccache would find neither its cache nor its settings.
+# The build has its own HOME, where ccache would not find its cache or settings.
 if command -v ccache >/dev/null; then
   settings=${CCACHE_CONFIGPATH:-${XDG_CONFIG_HOME:-$HOME/.config}/ccache/ccache.conf}
   CCACHE_DIR=$(ccache -k cache_dir)
@@ -24,7 +24,7 @@ started=$SECONDS
 if ! (cd "$tree" && dpkg-buildpackage --build=binary --no-sign --jobs="${JOBS:-$(nproc)}") \
   >"$log" 2>&1; then
   tail -n 100 "$log" >&2
-  echo "building the packages failed; the whole log is in build/deb/build.log" >&2
+  echo "building the packages failed; the full log is in build/deb/build.log" >&2
   exit 1
 fi
 rm -rf "$tree"

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""format.py [--check]: clang-format for all sources, in place, or only complaining.
+"""format.py [--check]: clang-format for all sources, in place; --check only reports.
 
 Releases of clang-format differ in details, so only the one named below decides. With --check any
 other exits with 77, which ctest counts as skipped.
@@ -55,7 +55,7 @@ def differences(folder, files):
     for file in files:
         is_now, should = ((top / file).read_text(encoding="utf-8") for top in (ROOT, folder))
         yield from difflib.unified_diff(is_now.splitlines(True), should.splitlines(True), file,
-                                        "as make format would make it", n=0)
+                                        "after make format", n=0)
 
 
 if __name__ == "__main__":

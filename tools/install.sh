@@ -2,7 +2,7 @@
 # install.sh <prefix>: brings build/release up to date and installs it.
 #
 # sudo drops the variables that a build was configured with, so an existing build is not configured
-# again. Under sudo the build runs as its owner, who could not replace files of root later.
+# again. Under sudo the build runs as its owner, who could not replace root-owned files later.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -1,11 +1,10 @@
 #!/usr/bin/env python3
-"""lint.py [--list]: the linters, only on files added since the baseline commit: clang-tidy for
-C++, ruff for Python, mypy for Python that is no test, tsc for the types in JavaScript's comments.
---list says which files these are.
+"""lint.py [--list]: lints the files added since the baseline commit: clang-tidy for C++, ruff for
+Python, mypy for Python other than tests, and tsc for JSDoc types. --list prints these files.
 
-A file is new if git finds no predecessor of it in RELEASE: what was renamed, or joined from older
-files, is old. clang-tidy is slow, so a file that passed is looked at again only when it, a header
-of ours that it includes or .clang-tidy has changed. All that is made goes to build/lint.
+A file is new if git finds no predecessor for it in RELEASE. Renamed files and files merged from
+older ones are not new. clang-tidy is slow, so a file that passed is checked again only when it, a
+project header that it includes, or .clang-tidy changes. All output goes to build/lint.
 """
 
 import argparse
@@ -22,16 +21,16 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 RELEASE = "660ec10"  # the linters' baseline; it never moves, not even with a new release
-# Programs as users of that commit wrote them.
+# Programs that are kept as users of that commit wrote them.
 EXEMPT = tuple(f"tests/released/{name}" for name in (
     "examples/", "asio_test.cc", "machine_test.cc", "node_test.cc", "values_test.cc"))
-C = ("--", "-x", "c", "-std=c99", "-Iinclude")  # how a header is compiled that C includes as well
-JOINED = 16  # sources that clang-tidy looks at as one
+C = ("--", "-x", "c", "-std=c99", "-Iinclude")  # flags for a header that C code includes too
+JOINED = 16  # sources per clang-tidy run
 ROOT = Path(__file__).resolve().parent.parent
 
 
-class Unable(Exception):
-    """Something that the linters need is missing; says what, and the remedy."""
+class SetupError(Exception):
+    """A prerequisite is missing. The message names it and the remedy."""
 
 
 # --- Which files ---------------------------------------------------------------------------------
@@ -42,21 +41,21 @@ def git(root: Path, *words: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(["git", *words], cwd=root, capture_output=True, text=True,
                               check=False)
     except FileNotFoundError as error:
-        raise Unable("git is not installed; see tools/deps.sh") from error
+        raise SetupError("git is not installed; see tools/deps.sh") from error
 
 
 def new_files(root: Path, release: str = RELEASE) -> list[str]:
     inside = git(root, "rev-parse", "--git-dir")
     if inside.returncode != 0:
-        raise Unable("which files are new, only git knows, so this must run in a clone: "
-                     f"{inside.stderr.strip()}")
+        raise SetupError("git is needed to find the new files, so this must run in a clone: "
+                         f"{inside.stderr.strip()}")
     if git(root, "cat-file", "-e", f"{release}^{{commit}}").returncode != 0:
-        raise Unable(f"this clone lacks the release {release}, which tells new files from old: "
-                     "git fetch --unshallow")
-    # -l0: however many files there are, look for their predecessors.
+        raise SetupError(f"this clone lacks the baseline commit {release}; run "
+                         "git fetch --unshallow")
+    # -l0: no limit on the number of files in rename detection.
     found = git(root, "diff", "-M40%", "-l0", "--diff-filter=A", "--name-only", "-z", release)
     if found.returncode != 0:
-        raise Unable(f"git diff failed: {found.stderr.strip()}")
+        raise SetupError(f"git diff failed: {found.stderr.strip()}")
     return [name for name in found.stdout.split("\0") if name and not name.startswith(EXEMPT)]
 
 
@@ -68,13 +67,13 @@ def is_test(name: str) -> bool:
 
 
 def includes(root: Path, name: str) -> list[str]:
-    """What a file includes, as it is written there."""
+    """Returns a file's includes, as written."""
     text = (root / name).read_text(encoding="utf-8")
     return re.findall(r'^\s*#\s*include\s*[<"]([^>"]+)[>"]', text, re.M)
 
 
 def with_headers(root: Path, name: str, headers: Iterable[str]) -> list[str]:
-    """The file and the headers of ours that it reaches; rather one too many than one too few."""
+    """Returns the file and the project headers that it includes transitively; may overestimate."""
     known = list(headers)
     reached, todo = {name}, [name]
     while todo:
@@ -86,7 +85,7 @@ def with_headers(root: Path, name: str, headers: Iterable[str]) -> list[str]:
 
 
 def included(root: Path, names: list[str]) -> set[str]:
-    """The headers among `names` that a source among them includes: they are looked at with it."""
+    """Returns the headers in `names` that are checked through a source in `names`."""
     found = set()
     for source in (name for name in names if name.endswith(".cc")):
         for wanted in includes(root, source):
@@ -97,16 +96,16 @@ def included(root: Path, names: list[str]) -> set[str]:
 
 
 def joined(root: Path, names: list[str], folder: Path) -> list[list[str]]:
-    """Sources in groups that are looked at as one, for most of what clang-tidy reads are headers.
-    `folder` gets a file for each group, and says how these are compiled."""
+    """Groups sources for one clang-tidy run each, because most of its time goes to headers.
+    Writes one file per group, and their compile commands, into `folder`."""
     commands = json.loads((folder.parent / "tree" / "compile_commands.json").read_text("utf-8"))
     alike: dict[str, list[str]] = {}
-    # Only by itself a source shows that it, or a header with it, includes something twice.
+    # Duplicate includes are detected only when a source is checked separately.
     twice = {name for name in names if repeats(includes(root, name))}
     todo = {name for name in names if twice.isdisjoint(with_headers(root, name, twice))}
     for entry in commands:
         name = os.path.relpath(entry["file"], root)
-        if name in todo:  # and not again as part of another program
+        if name in todo:  # skip its entries for other targets
             todo.remove(name)
             how = re.sub(r" -o \S+ -c \S+$", "", entry["command"])
             alike.setdefault(how, []).append(name)
@@ -138,14 +137,14 @@ def clang_tidy(root: Path, names: list[str]) -> bool:
         return True
     tool = shutil.which("clang-tidy")
     if tool is None:
-        raise Unable("clang-tidy is not installed; see tools/deps.sh")
+        raise SetupError("clang-tidy is not installed; see tools/deps.sh")
     folder = root / "build" / "lint"
-    # A tree of its own, for clang-tidy cannot read precompiled headers of GCC.
+    # A separate build tree, because clang-tidy cannot read GCC's precompiled headers.
     made = subprocess.run(
         ["cmake", "--preset", "clang", "-B", str(folder / "tree"), "-DGOSSIPOD_QUICK_BUILD=OFF"],
         cwd=root, capture_output=True, text=True, check=False)
     if made.returncode != 0:
-        raise Unable(f"configuring failed:\n{made.stdout}{made.stderr}")
+        raise SetupError(f"configuring failed:\n{made.stdout}{made.stderr}")
     version = subprocess.run([tool, "--version"], capture_output=True, text=True, check=True).stdout
     rules = version + (root / ".clang-tidy").read_text(encoding="utf-8")
     headers = git(root, "ls-files", "*.h").stdout.splitlines()
@@ -181,7 +180,7 @@ def clang_tidy(root: Path, names: list[str]) -> bool:
         if passes(group, str(where / f"{number}.cc"), ours, "-p", str(where),
                   "--checks=-readability-duplicate-include"):
             return True
-        good = [alone(name) for name in group]  # which says what is wrong, and where
+        good = [alone(name) for name in group]  # reports each finding with its location
         return all(good)
 
     groups = joined(root, names, folder / "joined")
@@ -195,7 +194,7 @@ def clang_tidy(root: Path, names: list[str]) -> bool:
 
 
 def environment(root: Path) -> Path:
-    """The folder of ruff and mypy, installed as tools/requirements.txt has them."""
+    """Installs ruff and mypy from tools/requirements.txt and returns their directory."""
     wanted = root / "tools" / "requirements.txt"
     folder = root / "build" / "lint" / "venv"
     installed = folder / "requirements.txt"
@@ -203,12 +202,12 @@ def environment(root: Path) -> Path:
         try:
             venv.create(folder, clear=True, with_pip=True)
         except subprocess.CalledProcessError as error:
-            raise Unable("python3 cannot make a virtual environment; see tools/deps.sh") from error
+            raise SetupError("cannot create a Python venv; see tools/deps.sh") from error
         done = subprocess.run([folder / "bin" / "pip", "install", "--quiet", "-r", wanted],
                               capture_output=True, text=True, check=False)
         if done.returncode != 0:
-            raise Unable(f"{done.stderr}ruff and mypy come from PyPI, and pip could not install "
-                         "them: is there a network, or a mirror in PIP_INDEX_URL?")
+            raise SetupError(f"{done.stderr}ruff and mypy come from PyPI, and pip could not "
+                             "install them; check the network, or set PIP_INDEX_URL to a mirror")
         shutil.copyfile(wanted, installed)
     return folder / "bin"
 
@@ -222,7 +221,7 @@ def ruff(root: Path, names: list[str]) -> bool:
 
 def mypy(root: Path, names: list[str]) -> bool:
     good = True
-    # Conan exchanges the attributes of a recipe while it loads it, which no type describes.
+    # Conan replaces a recipe's attributes at load time, which types cannot express.
     names = [name for name in names if os.path.basename(name) != "conanfile.py"]
     for folder in sorted({os.path.dirname(name) for name in names}):  # scripts may share a name
         files = [name for name in names if os.path.dirname(name) == folder]
@@ -242,7 +241,7 @@ def tsc(root: Path, names: list[str]) -> bool:
         return True
     tool = shutil.which("tsc")
     if tool is None:
-        raise Unable("tsc is not installed; see tools/deps.sh")
+        raise SetupError("tsc is not installed; see tools/deps.sh")
     return subprocess.run([tool, "--allowJs", "--checkJs", "--strict", "--noEmit",
                            "--noUnusedLocals", "--skipLibCheck", "--target", "es2022", *names],
                           cwd=root, check=False).returncode == 0
@@ -250,7 +249,7 @@ def tsc(root: Path, names: list[str]) -> bool:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0] if __doc__ else None)
-    parser.add_argument("--list", action="store_true", help="only say which files are new")
+    parser.add_argument("--list", action="store_true", help="only list the new files")
     only_list = parser.parse_args().list
     try:
         names = new_files(ROOT)
@@ -262,7 +261,7 @@ def main() -> int:
             return 0
         results = [ruff(ROOT, scripts), mypy(ROOT, [each for each in scripts if not is_test(each)]),
                    tsc(ROOT, modules), clang_tidy(ROOT, code)]
-    except Unable as error:
+    except SetupError as error:
         print(f"lint: {error}", file=sys.stderr)
         return 1
     if all(results):

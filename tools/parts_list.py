@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
-"""parts_list.py: what gossipod is built with, and under which licences, as CycloneDX 1.5 in JSON.
+"""parts_list.py: prints gossipod's software bill of materials as CycloneDX 1.5 JSON.
 
-The parts are the libraries of tools/deps.sh that a build needs, in the versions that are installed
-here; their licences are those of Debian's copyright files. A licence that is not understood is an
-error, not a gap in the list.
+The components are the build dependencies from tools/deps.sh, in their installed versions. Licences
+come from Debian's copyright files. An unrecognised licence is an error.
 """
 
 import json
@@ -16,10 +15,10 @@ import version
 
 ROOT = Path(__file__).resolve().parent.parent
 
-# Debian's names of licences, where SPDX has others.
+# Debian licence names that differ from their SPDX identifiers.
 SPDX = {
     "Expat": "MIT",
-    "Expat with embedded exception": "MIT",  # it allows more, for compiled programs
+    "Expat with embedded exception": "MIT",  # the exception only grants more rights for binaries
     "Boost": "BSL-1.0",
     "BSD-3-clause": "BSD-3-Clause",
     "BSD-3-clause or GPL-2": "BSD-3-Clause",  # the licensee chooses
@@ -29,12 +28,12 @@ KNOWN = {*SPDX.values(), "Apache-2.0", "Zlib"}
 MIT_TEXT = "Permission is hereby granted, free of charge, to any person obtaining a copy of this"
 
 
-class Trouble(Exception):
-    """A part of which something is not known; says what."""
+class ComponentError(Exception):
+    """Required information about a component is missing."""
 
 
 def licence(text: str) -> str | None:
-    """The SPDX name of what a copyright file says of the files as a whole."""
+    """Returns the SPDX identifier of a package's overall licence."""
     for paragraph in re.split(r"\n\s*\n", text):
         fields = dict(re.findall(r"^(Files|License):((?:.*)(?:\n[ \t].*)*)", paragraph, re.M))
         if fields.get("Files", "").split() == ["*"] and "License" in fields:
@@ -48,12 +47,12 @@ def component(package: str) -> dict[str, object]:
     asked = subprocess.run(["dpkg-query", "--show", "--showformat=${Version} ${Architecture}",
                             package], capture_output=True, text=True, check=False)
     if asked.returncode != 0:
-        raise Trouble(f"{package} is not installed; see tools/deps.sh")
+        raise ComponentError(f"{package} is not installed; see tools/deps.sh")
     number, architecture = asked.stdout.split()
     path = Path("/usr/share/doc") / package / "copyright"
     found = licence(path.read_text(encoding="utf-8")) if path.is_file() else None
     if found is None:
-        raise Trouble(f"{path} names no licence that tools/parts_list.py knows")
+        raise ComponentError(f"{path} has no licence that tools/parts_list.py recognises")
     return {
         "type": "library",
         "name": package,
@@ -85,5 +84,5 @@ def parts() -> dict[str, object]:
 if __name__ == "__main__":
     try:
         print(json.dumps(parts(), indent=2))
-    except Trouble as trouble:
+    except ComponentError as trouble:
         sys.exit(f"parts_list.py: {trouble}")

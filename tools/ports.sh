@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# ports.sh [<system> ...]: does the library still compile for other systems than this one, and do
-# its tests pass there? One line for each system; without a word all of them, but for `quick`.
+# ports.sh [<system> ...]: cross-compiles the library for other systems and runs its tests where
+# possible. Prints one line per system. The default is every system except `quick`.
 #
-#   freebsd macos  compile, each source by itself; nothing is run
-#   arm64          Debian's: tests run, those with sockets too
-#   musl           another C library: tests run, those with sockets too
-#   i386           32 bits: tests of the protocol run
-#   s390x          big-endian: tests of base and wire run
-#   plain          this system, but by the ways in src/runtime/posix that macOS goes: tests run
-#   quick          freebsd and macos, each layer as one source: most mistakes show in that
+#   freebsd macos  compiles each source separately; runs nothing
+#   arm64          Debian arm64: runs the tests, including socket tests
+#   musl           another C library: runs the tests, including socket tests
+#   i386           32-bit: runs the protocol tests
+#   s390x          big-endian: runs the tests of base and wire
+#   plain          this system with the POSIX fallbacks that macOS uses: runs the tests
+#   quick          freebsd and macos as unity builds, which finds most errors
 #
-# Zig, from PyPI, compiles for all of them, and QEMU runs their programs. Debian has libraries for
-# its other machines; they are unpacked into build/ports, and not installed.
+# Zig, from PyPI, is the cross-compiler, and QEMU runs the programs. Debian's libraries for other
+# architectures are unpacked into build/ports, not installed.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD/build/ports
@@ -25,25 +25,25 @@ fail() {
 
 # --- Building ------------------------------------------------------------------------------------
 
-# begin <system> <as zig calls it> <as CMake does> [-c]: its folder, and what CMake has to know.
-# With -c nothing is linked, not even what CMake tries: Zig would build a standard library for that.
+# begin <system> <Zig target> <CMake name> [-c]: creates the work directory and toolchain settings.
+# -c disables linking, even in CMake's checks, because Zig would have to build a standard library.
 begin() {
   local venv=$root/zig-$zig_version kind zig only=${4:-}
   work=$root/$1
-  tree=$work/tree  # all that a build finds lies below its /usr
+  tree=$work/tree  # the build finds dependencies only in its /usr
   rm -rf "$tree"
   mkdir -p "$work/bin" "$tree/usr/include" "$tree/usr/lib"
   python=$venv/bin/python
   if [ ! -e "$venv/complete" ]; then
     python3 -m venv "$venv" >"$work/log" 2>&1 ||
-      fail "Python makes no virtual environment: sudo apt-get install python3-venv"
+      fail "cannot create a Python virtual environment: sudo apt-get install python3-venv"
     "$python" -m pip install -q --disable-pip-version-check "ziglang==$zig_version" \
       >"$work/log" 2>&1 ||
-      fail "PyPI gives us no ziglang $zig_version (100 MB); see $work/log"
+      fail "cannot install ziglang $zig_version (100 MB) from PyPI; see $work/log"
     touch "$venv/complete"
   fi
   zig=$("$python" -c 'import os, ziglang; print(os.path.dirname(ziglang.__file__))')/zig
-  # CMake wants compilers that are programs, without arguments.
+  # CMake requires each compiler to be one executable without arguments.
   for kind in "cc -target $2 $only" "c++ -target $2 $only" ar ranlib; do
     printf '#!/bin/sh\nexec "%s" %s "$@"\n' "$zig" "$kind" >"$work/bin/${kind%% *}"
   done
@@ -59,7 +59,7 @@ begin() {
     -DCMAKE_FIND_ROOT_PATH_MODE_PACKAGE=ONLY)
 }
 
-configure() {  # configure <sources> <folder> <more for CMake ...>
+configure() {  # configure <sources> <folder> <CMake arguments ...>
   local sources=$1 folder=$2
   shift 2
   cmake -G Ninja -S "$sources" -B "$folder" "${platform[@]}" -DCMAKE_BUILD_TYPE=Release \
@@ -70,7 +70,7 @@ build() {  # build <folder> <target ...>
   cmake --build "$1" --parallel "$jobs" --target "${@:2}" >"$work/log" 2>&1
 }
 
-# configure_ours <libcrypto> <libz> <libcares> <more for CMake ...>
+# configure_ours <libcrypto> <libz> <libcares> <CMake arguments ...>
 configure_ours() {
   local pc=$tree/usr/lib/pkgconfig
   mkdir -p "$pc"
@@ -84,7 +84,7 @@ configure_ours() {
 
 # --- Libraries -----------------------------------------------------------------------------------
 
-take_headers() {  # of this system, where they are the same for each
+take_headers() {  # copies this system's platform-independent headers
   local name
   for name in "$@"; do
     [ -e "/usr/include/$name" ] || fail "/usr/include/$name is missing: sudo tools/deps.sh test"
@@ -97,19 +97,19 @@ take_library_headers() {
   cp -r "/usr/include/$(c++ -print-multiarch)/openssl" "$tree/usr/include/"
 }
 
-# take_debian <architecture> <package ...>: unpacked, not installed. apt keeps what it knows of that
-# architecture in a folder of ours, too.
+# take_debian <architecture> <package ...>: unpacks the packages without installing them. apt keeps
+# its lists for that architecture in the work directory too.
 take_debian() {
   local state=$root/apt-$1 package
   local apt=(apt-get -q -o "Dir::State=$state" -o "Dir::State::status=$state/status"
     -o "Dir::Cache=$state/cache" -o "APT::Architecture=$1" -o "APT::Architectures=$1"
     -o APT::Sandbox::User=root -o Acquire::Retries=3)
-  command -v apt-get >/dev/null || fail "packages for $1 come from Debian, and this system is none"
+  command -v apt-get >/dev/null || fail "apt-get is required to download the packages for $1"
   rm -rf "$state/packages"
   mkdir -p "$state/lists/partial" "$state/cache/archives/partial" "$state/packages"
   touch "$state/status"
   (cd "$state/packages" && "${apt[@]}" update && "${apt[@]}" download "${@:2}") \
-    >"$work/log" 2>&1 || fail "Debian gives us no packages for $1; see $work/log"
+    >"$work/log" 2>&1 || fail "cannot download the Debian packages for $1; see $work/log"
   for package in "$state/packages"/*.deb; do dpkg-deb -x "$package" "$tree"; done
 }
 
@@ -136,7 +136,7 @@ take_googletest() {
 
 # --- The systems ---------------------------------------------------------------------------------
 
-compile() {  # compile <system> <as zig calls it> <as CMake does> <more for CMake ...>
+compile() {  # compile <system> <Zig target> <CMake name> <CMake arguments ...>
   begin "$1" "$2" "$3" -c
   take_library_headers
   take_headers asio asio.hpp
@@ -146,7 +146,7 @@ compile() {  # compile <system> <as zig calls it> <as CMake does> <more for CMak
     "${@:4}" && build "$work/build" gossipod_library_static && result=compiles
 }
 
-# run_tests <program ...>: builds and runs them, with few seeds for each story in virtual time.
+# run_tests <program ...>: builds and runs the tests, with few seeds per simulated scenario.
 run_tests() {
   local names
   names=$(IFS='|' && echo "$*")
@@ -156,7 +156,7 @@ run_tests() {
     result="$(grep -o '[0-9]* tests failed out of [0-9]*' "$work/log"): $*"
 }
 
-# emulate <architecture of Debian> <in paths> <as QEMU calls it> <more for CMake ...>
+# emulate <Debian architecture> <name in paths> <QEMU name> <CMake arguments ...>
 emulate() {
   local libraries=$tree/usr/lib/$2
   command -v "qemu-$3" >/dev/null || fail "qemu-$3 is missing: sudo apt-get install qemu-user"
@@ -203,7 +203,7 @@ run_system() {
       configure . "$work/build" -DGOSSIPOD_TESTS=ON -DGOSSIPOD_IO_URING=OFF -DGOSSIPOD_COMMAND=OFF \
         -DCMAKE_CXX_FLAGS=-DGOSSIPOD_PLAIN_POSIX && run_tests "${sockets[@]}"
       ;;
-    *) fail "no such system: $1; the first lines of this file list them" ;;
+    *) fail "unknown system: $1; see the list at the top of this script" ;;
   esac
 }
 

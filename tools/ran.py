@@ -55,7 +55,7 @@ def main() -> int:
     print("\n  ".join(["Skipped:", *skipped]) if skipped else "No test case was skipped.",
           flush=True)
     passed = {test.get("name") for test in tests if test.get("status") == "run"}
-    errors = [f"{name} did not run, and has to" for name in required if name not in passed]
+    errors = [f"{name} is required but did not run" for name in required if name not in passed]
     if skipped and os.environ.get("GOSSIPOD_SKIPS") == "fail":
         errors.append("a skipped test is a failure here (GOSSIPOD_SKIPS=fail)")
     for message in errors:

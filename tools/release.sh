@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# release.sh [--dry-run] [--tested]: makes a release of the commit that is checked out, in
-# build/dist, and tags it as last step. Nothing is published.
+# release.sh [--dry-run] [--tested]: builds a release of the current commit in build/dist, and then
+# tags the commit. It publishes nothing. The release consists of:
 #
-#   source archive    tested and built without git, so with nothing that only a clone has
-#   Debian packages   installed in a fresh Debian, used and removed
+#   source archive    built and tested without git, so it cannot depend on a clone
+#   Debian packages   installed, used and removed in a fresh Debian
 #   Python packages
-#   list of parts     with their licences, as CycloneDX
-#   SHA256SUMS        of all these
+#   bill of materials dependencies and their licences, as CycloneDX
+#   SHA256SUMS        checksums of all of these
 #
-#   --dry-run   only says whether this commit is ready for it; changes nothing
-#   --tested    the tests have passed for this commit already, so they are not run again
+#   --dry-run   only reports whether the commit is ready for release
+#   --tested    skips the tests, because they have already passed for this commit
 #
 # `tools/version.py --set 0.2.0` prepares the commit. If git has tag.gpgSign set, the tag is signed.
 set -euo pipefail
@@ -32,20 +32,20 @@ for word in "$@"; do
   esac
 done
 
-# Whether it can be released; says all that is in the way, not only the first.
+# Check that the commit can be released, and report every problem.
 ready=yes
 version=$(python3 -B tools/version.py --release) || ready=no
 if ! changed=$(git status --porcelain); then
-  echo "release.sh: a release is made of a commit, so this must run in a clone" >&2
+  echo "release.sh: must be run in a git clone" >&2
   exit 1
 fi
 if [ -n "$changed" ]; then
-  printf 'release.sh: commit these first, or take them away:\n%s\n' "$changed" >&2
+  printf 'release.sh: commit or discard these changes first:\n%s\n' "$changed" >&2
   ready=no
 fi
 tag=v$version
 if [ -n "$version" ] && git rev-parse --quiet --verify "refs/tags/$tag" >/dev/null; then
-  echo "release.sh: $tag was released already; tools/version.py --set makes a newer version" >&2
+  echo "release.sh: $tag is already released; set a newer one with tools/version.py --set" >&2
   ready=no
 fi
 if [ $ready = no ]; then exit 1; fi
@@ -61,7 +61,7 @@ mkdir -p "$work"
 archive=$(tools/source_archive.sh HEAD "$dist")
 tar --extract --file "$archive" -C "$work"
 tree=$work/gossipod-$version
-export GIT_CEILING_DIRECTORIES=$work  # git does not see there that a clone is around it
+export GIT_CEILING_DIRECTORIES=$work  # hides the enclosing clone from git
 
 if [ $tested = yes ]; then
   "$tree/tools/deb.sh"

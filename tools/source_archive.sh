@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# source_archive.sh [commit [folder]]: writes gossipod-<version>.tar.gz of that commit (HEAD) to the
-# folder (build/dist) and prints its path. The same commit gives the same bytes, in every clone and
-# whatever its owner has configured.
+# source_archive.sh [commit [folder]]: writes gossipod-<version>.tar.gz for the commit (default
+# HEAD) to the folder (default build/dist) and prints its path. The archive is reproducible: it does
+# not depend on the clone or on the user's git settings.
 set -euo pipefail
 commit=${1:-HEAD}
 folder=$(realpath -m "${2:-$(dirname "$0")/../build/dist}")
 cd "$(dirname "$0")/.."
 
 if ! git rev-parse --git-dir >/dev/null; then
-  echo "tools/source_archive.sh: an archive is made of a commit, so this must run in a clone" >&2
+  echo "tools/source_archive.sh: must be run in a git clone" >&2
   exit 1
 fi
 version=$(git show "$commit:include/gossipod/version.h" |

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""version.py [--set VERSION]: the version of gossipod, and whether all places say the same.
+"""version.py [--set VERSION]: prints gossipod's version and checks that all files agree on it.
 
-include/gossipod/version.h has it; the build reads it there. The changelogs and the manual page say
-it, too, and its day. --set writes it everywhere: what is "Unreleased" in CHANGELOG.md becomes the
-section of that version, dated today; if nothing is, the newest section has to be that version's.
-The vcpkg port has the version too, and Debian's library package is named after the soname.
+include/gossipod/version.h defines the version. The changelogs and the man page repeat it with the
+release date, the vcpkg port repeats it, and Debian's library package is named after the soname.
+--set updates all of them. The "Unreleased" section of CHANGELOG.md becomes the new version's
+section, dated today. If it is empty, the newest section must already have that version.
 """
 
 import argparse
@@ -30,15 +30,15 @@ PORT_VERSION = re.compile(r'(?<="version": ")[^"]*')
 PACKAGE_ABI = re.compile(r"(?<=libgossipod)\d[\d.]*")
 
 
-class Trouble(Exception):
-    """A file that does not say what is looked for in it, or a version that cannot be set."""
+class VersionError(Exception):
+    """A file lacks the expected content, or the version cannot be set."""
 
 
 def read(root: Path, name: str) -> str:
     try:
         return (root / name).read_text(encoding="utf-8")
     except OSError as error:
-        raise Trouble(f"{name}: {error.strerror}") from error
+        raise VersionError(f"{name}: {error.strerror}") from error
 
 
 def in_header(root: Path) -> str:
@@ -46,18 +46,18 @@ def in_header(root: Path) -> str:
     numbers = [re.search(rf"^#define GOSSIPOD_VERSION_{part} (\d+)$", text, re.M)
                for part in ("MAJOR", "MINOR", "PATCH")]
     if not all(numbers):
-        raise Trouble(f"{HEADER} does not define GOSSIPOD_VERSION_MAJOR, _MINOR and _PATCH")
+        raise VersionError(f"{HEADER} does not define GOSSIPOD_VERSION_MAJOR, _MINOR and _PATCH")
     return ".".join(number.group(1) for number in numbers if number)
 
 
 def unreleased(root: Path) -> str:
-    """What CHANGELOG.md has under that heading."""
+    """Returns the text of the "Unreleased" section of CHANGELOG.md."""
     found = UNRELEASED.search(read(root, CHANGES))
     return found.group(1).strip() if found else ""
 
 
 def disagreements(root: Path) -> list[str]:
-    """What the other places say that is not the header's version, or not the changelog's day."""
+    """Lists the files that differ from the header's version or the changelog's date."""
     version = in_header(root)
     released = RELEASED.search(read(root, CHANGES))
     if released is None:
@@ -66,12 +66,12 @@ def disagreements(root: Path) -> list[str]:
     said = [(CHANGES, released.group(1), version)]
     entry = ENTRY.match(read(root, DEBIAN))
     if entry is None:
-        raise Trouble(f"{DEBIAN} does not begin with a version of gossipod")
+        raise VersionError(f"{DEBIAN} does not start with a gossipod version")
     date = email.utils.parsedate_to_datetime(entry["date"]).date().isoformat()
     said += [(DEBIAN, entry["version"], version), (DEBIAN, date, day)]
     title = TITLE.search(read(root, MANUAL))
     if title is None:
-        raise Trouble(f"{MANUAL} has no title with a day and a version")
+        raise VersionError(f"{MANUAL} has no title with a date and a version")
     said += [(MANUAL, title.group(2), version), (MANUAL, title.group(1), day)]
     said += [(PORT, found, version) for found in PORT_VERSION.findall(read(root, PORT))]
     said += [(CONTROL, found, abi(version)) for found in PACKAGE_ABI.findall(read(root, CONTROL))]
@@ -80,26 +80,26 @@ def disagreements(root: Path) -> list[str]:
 
 
 def newest_changes(root: Path, version: str, today: str) -> tuple[str, str]:
-    """CHANGELOG.md with a dated section of that version on top, and its day."""
+    """Returns CHANGELOG.md with a dated section for the version on top, and that date."""
     text = read(root, CHANGES)
     released = RELEASED.search(text)
     newest = released.group(1) if released else "0.0.0"
     changes = unreleased(root)
     if not changes:
         if released is None or newest != version:
-            raise Trouble(f'{CHANGES} has nothing under "Unreleased", and its newest section is '
-                          f"{newest}; write down what is new in {version}")
+            raise VersionError(f'{CHANGES} has nothing under "Unreleased", and its newest section '
+                               f"is {newest}; describe the changes in {version}")
         return text, released.group(2)
     if numbers(version) <= numbers(newest):
-        raise Trouble(f'{CHANGES} has changes under "Unreleased", which need a version newer than '
-                      f"{newest}; or move them into its section")
+        raise VersionError(f'{CHANGES} has changes under "Unreleased", which need a version newer '
+                           f"than {newest}; or move them into its section")
     section = f"## Unreleased\n\n## {version} - {today}\n\n{changes}\n\n"
     return UNRELEASED.sub(lambda _: section, text, count=1), today
 
 
 def numbers(version: str) -> list[int]:
     if not re.fullmatch(r"(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}", version):
-        raise Trouble(f"{version!r} is no version; write it like 0.2.0")
+        raise VersionError(f"{version!r} is not a valid version; use a form like 0.2.0")
     return [int(each) for each in version.split(".")]
 
 
@@ -110,7 +110,7 @@ def abi(version: str) -> str:
 
 
 def write(root: Path, version: str, today: str) -> None:
-    """The version in all places; nothing is written if one of them has not the form it should."""
+    """Sets the version everywhere. Writes nothing if any file has an unexpected format."""
     parts = numbers(version)
     changes, day = newest_changes(root, version, today)
 
@@ -121,7 +121,7 @@ def write(root: Path, version: str, today: str) -> None:
     debian = read(root, DEBIAN)
     newest = ENTRY.match(debian)
     if newest is None:
-        raise Trouble(f"{DEBIAN} does not begin with a version of gossipod")
+        raise VersionError(f"{DEBIAN} does not start with a gossipod version")
     noon = datetime.datetime.fromisoformat(f"{day}T12:00:00+00:00")
     date = email.utils.format_datetime(noon)
     if newest["version"] == version:
@@ -132,7 +132,7 @@ def write(root: Path, version: str, today: str) -> None:
                   f" -- {newest['who']}  {date}\n\n") + debian
     manual = read(root, MANUAL)
     if not TITLE.search(manual):
-        raise Trouble(f"{MANUAL} has no title with a day and a version")
+        raise VersionError(f"{MANUAL} has no title with a date and a version")
     manual = TITLE.sub(f'.TH GOSSIPOD 1 "{day}" "gossipod {version}"', manual)
 
     texts = {HEADER: header, CHANGES: changes, DEBIAN: debian, MANUAL: manual,
@@ -147,20 +147,20 @@ def write(root: Path, version: str, today: str) -> None:
 def main() -> int:
     parser = argparse.ArgumentParser(description=(__doc__ or "").split("\n")[0])
     parser.add_argument("--root", type=Path, default=Path(__file__).resolve().parent.parent)
-    parser.add_argument("--set", metavar="VERSION", help="write this one everywhere")
-    parser.add_argument("--release", action="store_true", help="refuse what is not ready for one")
-    asked = parser.parse_args()
+    parser.add_argument("--set", metavar="VERSION", help="set this version in all files")
+    parser.add_argument("--release", action="store_true", help="fail if not ready for release")
+    options = parser.parse_args()
     try:
-        if asked.set:
+        if options.set:
             today = datetime.datetime.now(datetime.UTC).date()
-            write(asked.root, asked.set, today.isoformat())
-        wrong = disagreements(asked.root)
-        version = in_header(asked.root)
-        if asked.release and unreleased(asked.root):
+            write(options.root, options.set, today.isoformat())
+        wrong = disagreements(options.root)
+        version = in_header(options.root)
+        if options.release and unreleased(options.root):
             wrong.append(f'{CHANGES} has changes under "Unreleased"; move them into the section of '
-                         f"{version}, or let tools/version.py --set VERSION make a new one")
-    except Trouble as trouble:
-        wrong = [str(trouble)]
+                         f"{version}, or create a new one with tools/version.py --set VERSION")
+    except VersionError as error:
+        wrong = [str(error)]
     for each in wrong:
         print(f"version.py: {each}", file=sys.stderr)
     if wrong:

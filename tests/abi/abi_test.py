@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""abi_test.py symbols|types|renew LIBRARY: the shared library keeps the C interface that it had.
+"""abi_test.py symbols|types|renew LIBRARY: checks that the shared library keeps its C ABI.
 
-symbols  its functions are those of symbols.txt, and those that gossipod/c.h declares
-types    what they take and return, and the layout of each struct, is that of gossipod.abi
-renew    writes both files anew. Do so after adding something, in the same commit, if "types" shows
-         nothing but what you added: what exists never changes.
+symbols  the exported functions match symbols.txt and the declarations in gossipod/c.h
+types    function signatures and struct layouts match gossipod.abi
+renew    regenerates both files. Run it in the commit that extends the API, after "types" has shown
+         only your additions. Existing declarations must never change.
 
-For the types the header is compiled as C, with a body for each function: so gossipod.abi has all
-that a program in C is compiled with, and nothing that is behind it.
+For "types", the header is compiled as C with an empty body for each function. gossipod.abi thus
+contains everything that a C program compiles against, and no implementation details.
 """
 
 import re
@@ -42,7 +42,7 @@ def symbols(library):
 
 
 def compile_header(to):
-    """A shared library of nothing but what the header declares."""
+    """Builds a shared library that contains only the header's declarations."""
     header = output("cc", "-std=c99", "-E", "-P", "-x", "c", "-include", "gossipod/c.h",
                     "/dev/null", "-I", ROOT / "include")
     exported = r'(__attribute__\(\(visibility\("default"\)\)\)[^;]*);'
@@ -74,7 +74,7 @@ class Abi(unittest.TestCase):
             write_types(folder, now)
             done = run("abidiff", TYPES, now)
         self.assertEqual(0, done.returncode,
-                         f"{done.stdout}{done.stderr}\nIf nothing but additions is shown: {RENEW}")
+                         f"{done.stdout}{done.stderr}\nIf these are only additions: {RENEW}")
 
 
 def renew():

@@ -41,7 +41,7 @@ def releases(root):
 
 
 def build(folder, commit=None):
-    """Always in the same place, so that the compiler cache serves what has not changed."""
+    """Builds in a fixed directory, so that the compiler cache can reuse unchanged objects."""
     source = folder / "source"
     shutil.rmtree(source, ignore_errors=True)
     source.mkdir(parents=True)

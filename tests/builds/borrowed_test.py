@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Clang warns of a member that is kept longer than the snapshot it was found in."""
+"""Clang warns if a member reference outlives the snapshot that it came from."""
 
 import subprocess
 import sys

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""gossipod as a part of another project: built there, with that project's flags and compiler.
+"""Builds gossipod as a subproject, with the parent project's flags and compiler.
 
-Everything is kept in --folder, so that ccache knows it the next time.
+All files stay in --folder, so that ccache can reuse the objects in the next run.
 """
 
 import argparse
@@ -16,7 +16,7 @@ from project_version import VERSION
 ROOT = Path(__file__).resolve().parent.parent.parent
 HERE = Path(__file__).resolve().parent
 ARGS = argparse.Namespace()
-# All that the library is built from.
+# The library's source files.
 SOURCES = ("CMakeLists.txt", "LICENSE", "README.md", "CHANGELOG.md", "cmake", "include", "src")
 
 
@@ -36,7 +36,7 @@ def build(project, folder, *options):
 
 
 def made(folder):
-    """The libraries in a tree, by name; links to them are not counted."""
+    """Returns the names of the libraries in a tree, excluding symlinks."""
     return sorted(path.name for path in folder.rglob("lib*")
                   if path.is_file() and not path.is_symlink()
                   and (path.suffix == ".a" or ".so" in path.suffixes))
@@ -48,7 +48,7 @@ class Embedding(unittest.TestCase):
         self.folder.mkdir(parents=True, exist_ok=True)
 
     def repository(self):
-        """One with what is here now, also what is not committed yet."""
+        """Creates a repository from the working tree, including uncommitted changes."""
         folder = self.folder / "repository"
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir()
@@ -62,7 +62,7 @@ class Embedding(unittest.TestCase):
         return folder.as_uri()
 
     def test_fetched_and_installed(self):
-        """By FetchContent, static; whoever links what was installed finds gossipod there, too."""
+        """FetchContent, static. Users of the installed parent project find gossipod too."""
         tree = self.folder / "a tree"
         build("embedded", tree, f"-DGOSSIPOD_URL={self.repository()}", "-DGOSSIPOD_INSTALL=ON")
         run(tree / "consumer")
@@ -76,7 +76,7 @@ class Embedding(unittest.TestCase):
         run(self.folder / "third" / "third")
 
     def test_subdirectory_and_shared(self):
-        """By add_subdirectory, with Clang. Nothing of gossipod is installed unless asked for."""
+        """add_subdirectory, with Clang. gossipod is installed only on request."""
         tree = self.folder / "tree"
         build("embedded", tree, f"-DGOSSIPOD={ROOT}", "-DBUILD_SHARED_LIBS=ON",
               "-DCMAKE_CXX_COMPILER=clang++")

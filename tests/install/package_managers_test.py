@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""The recipe for Conan and the port for vcpkg build, and a program runs on what they hand out.
+"""The Conan recipe and the vcpkg port build, and a program runs with the resulting packages.
 
-Both without their networks: Conan takes the system's libraries, and for vcpkg's own functions
-others stand in (vcpkg.cmake). Everything is kept in --folder, so that the next time is quicker.
+Both run offline: Conan uses the system's libraries, and vcpkg.cmake mocks vcpkg's functions. All
+files stay in --folder to speed up the next run.
 """
 
 import argparse
@@ -57,8 +57,8 @@ class Conan(unittest.TestCase):
                 said = self.create("-o", "&:system_dependencies=True", "-o", f"&:shared={shared}")
                 self.assertIn(f"gossipod/{VERSION}", said)
 
-    def test_its_own_dependencies(self):
-        """Without the system's libraries they come from Conan; here there is no network."""
+    def test_dependencies_from_conan(self):
+        """Without system libraries, the recipe requests them from Conan, which fails offline."""
         self.assertIn("openssl", self.create(fails=True))
 
 
@@ -90,7 +90,7 @@ class Vcpkg(unittest.TestCase):
     def test_dynamic(self):
         self.check("dynamic", "libgossipod.so", "asio", "cares", "io-uring")
 
-    def test_the_version_is_ours(self):
+    def test_the_version_matches(self):
         port = json.loads((ROOT / "packaging/vcpkg/gossipod/vcpkg.json").read_text("utf-8"))
         self.assertEqual(VERSION, port["version"])
 

@@ -1,8 +1,8 @@
 # cmake -DPORT_DIR=<the port> -DLINKAGE=static -DFEATURES=asio;cares -DFOLDER=<a folder>
 #       -DOPTIONS=<for cmake> -P vcpkg.cmake
 #
-# Runs the port as vcpkg does, which is not at hand: its functions stand in here, as its manual
-# describes them, for one build type. What it would offer to users is in FOLDER/packages.
+# Runs the port without vcpkg, using mocks of its documented functions, for one build type. The
+# resulting package is in FOLDER/packages.
 cmake_minimum_required(VERSION 3.25)
 set(PORT gossipod)
 set(CURRENT_PORT_DIR ${PORT_DIR})

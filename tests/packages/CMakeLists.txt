@@ -1,4 +1,4 @@
-# What is handed out: the source archive, packages and releases. `make check` runs these.
+# Release artefacts: the source archive, packages and the release process. Run by `make check`.
 if(NOT GOSSIPOD_SANITIZE)
   find_package(Python3 REQUIRED COMPONENTS Interpreter)
 

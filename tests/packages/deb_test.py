@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""deb_test.py here|fresh: the Debian packages are installed, used and removed without a trace.
+"""deb_test.py here|fresh: the Debian packages can be installed, used and removed cleanly.
 
-here    in a layer above this system, which has all that they depend on
-fresh   in a Debian with nothing but a compiler: apt brings along what they depend on, and lintian
-        has no complaint
+here    in an overlay on this system, which already has all dependencies
+fresh   in a minimal Debian with only a compiler: apt installs the dependencies, and lintian must
+        report nothing
 """
 
 import re
@@ -25,7 +25,7 @@ FRESH = ("g++", "cmake", "ninja-build", "pkg-config", "lintian")
 
 
 def fresh_system(folder):
-    """A Debian of the same release as this one, for which the packages were built."""
+    """Creates a Debian system of the release that the packages were built for."""
     text = Path("/etc/os-release").read_text(encoding="utf-8")
     release = re.search(r"^VERSION_CODENAME=(\w+)$", text, re.M).group(1)
     subprocess.run(["mmdebstrap", "--variant=minbase", f"--include={','.join(FRESH)}", release,
@@ -51,7 +51,7 @@ def await_listener(port):
 
 
 class Packages(unittest.TestCase):
-    """One story: each part needs what the one before it has left."""
+    """One scenario: each step depends on the previous one."""
 
     def test_are_installed_used_and_removed(self):
         is_fresh = sys.argv[1] == "fresh"
@@ -99,14 +99,14 @@ class Packages(unittest.TestCase):
             await_listener(anna)
             command = self.root.command(f"{folder}/member", "bert", f"127.0.0.1:{bert}",
                                         f"127.0.0.1:{anna}")
-            # Its input ends at once, and so does it, after having joined.
+            # Its stdin is empty, so it exits right after joining.
             subprocess.run(command, stdin=subprocess.DEVNULL, check=True, timeout=60)
             self.assertIn("join bert\n", iter(first.stdout.readline, ""))
             first.communicate(timeout=60)
         self.assertEqual(0, first.returncode)
 
     def sources(self):
-        """The folder with the programs, as the root sees it."""
+        """Returns the programs' directory as seen from inside the root."""
         folder = self.root.path / "tmp" / "consumer"
         shutil.copytree(CONSUMER, folder, dirs_exist_ok=True)
         readme = (ROOT / "README.md").read_text(encoding="utf-8")

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""What can be released, and what not: tools/release.sh --dry-run and tools/version.py, in a clone.
+"""Release checks: tools/release.sh --dry-run and tools/version.py, in a clone.
 
-And the lists that go with a release: the parts with their licences, what Debian builds it with.
+Also checks the bill of materials and Debian's build dependencies.
 """
 
 import json
@@ -31,7 +31,7 @@ class Release(unittest.TestCase):
         cls.must("git", "clone", "-q", "--no-tags", ROOT, cls.clone, cwd=folder.name)
         cls.must("git", "config", "user.name", "somebody")
         cls.must("git", "config", "user.email", "somebody@example.org")
-        # The tools and texts as they are here, also before they are committed.
+        # Use the working tree's tools and texts, including uncommitted changes.
         changed = cls.must("git", "diff", "--name-only", "HEAD", cwd=ROOT)
         added = cls.must("git", "ls-files", "--others", "--exclude-standard", cwd=ROOT)
         for name in [*changed.splitlines(), *added.splitlines()]:
@@ -74,7 +74,7 @@ class Release(unittest.TestCase):
         section = "## Unreleased\n\n### Fixed\n\n* A fault.\n\n## "
         self.changes.write_text(self.changes.read_text().replace("## ", section, 1))
 
-    def test_a_ready_commit_is_left_as_it_is(self):
+    def test_a_dry_run_changes_nothing(self):
         before = sorted(self.clone.iterdir())
         done = self.dry_run()
         self.assertEqual(0, done.returncode, done.stderr)
@@ -83,15 +83,15 @@ class Release(unittest.TestCase):
         self.assertEqual("", self.must("git", "tag"))
         self.assertEqual(before, sorted(self.clone.iterdir()))
 
-    def test_all_that_is_in_the_way_is_said_at_once(self):
+    def test_all_problems_are_reported_together(self):
         self.must("git", "tag", f"v{self.version}")
         self.addCleanup(self.must, "git", "tag", "--delete", f"v{self.version}")
         self.add_changes()
-        self.refused("CHANGELOG.md", "--set VERSION", "commit these first")
+        self.refused("CHANGELOG.md", "--set VERSION", "commit or discard")
         self.must("git", "checkout", "-q", ".")
-        self.refused("was released already")
+        self.refused("is already released")
 
-    def test_each_place_has_to_say_the_same_version(self):
+    def test_all_files_must_have_the_same_version(self):
         for name in ("CHANGELOG.md", "debian/changelog", "packaging/man/gossipod.1",
                      "packaging/vcpkg/gossipod/vcpkg.json"):
             with self.subTest(name):
@@ -118,11 +118,11 @@ class Release(unittest.TestCase):
         self.assertEqual({str(major)}, set(re.findall(r"libgossipod([\d.]+)", control)))
         self.assertTrue((self.clone / f"debian/libgossipod{major}.install").is_file())
 
-    def test_versions_that_cannot_come_next_are_refused(self):
+    def test_invalid_next_versions_are_rejected(self):
         self.add_changes()
         before = self.must("git", "diff")
-        for word, reason in ((self.version, "need a version newer"), ("0.2", "write it like"),
-                             ("v9.0.0", "write it like")):
+        for word, reason in ((self.version, "need a version newer"), ("0.2", "use a form like"),
+                             ("v9.0.0", "use a form like")):
             done = run("tools/version.py", "--set", word, cwd=self.clone)
             self.assertEqual(1, done.returncode)
             self.assertIn(reason, done.stderr)
@@ -146,18 +146,18 @@ class Lists(unittest.TestCase):
         self.assertEqual("MIT", licences["libc-ares-dev"])
         self.assertTrue(all(part["version"] for part in parts))
 
-    def test_debian_builds_with_what_everybody_builds_with(self):
+    def test_debian_build_dependencies_match_deps_sh(self):
         control = (ROOT / "debian/control").read_text(encoding="utf-8")
         field = re.search(r"^Build-Depends:(.*(?:\n .*)*)", control, re.M).group(1)
         names = {each.split()[0] for each in field.split(",") if each.strip()}
         needed = {re.sub(r"^libboost[\d.]+", "libboost", name) for name in self.needed()}
-        # Debian takes a compiler for granted.
+        # Debian's build-essential implies a compiler.
         self.assertEqual(needed - {"g++"}, names - {"debhelper-compat"})
 
 
 if __name__ == "__main__":
     if subprocess.run(["git", "rev-parse", "--git-dir"], cwd=ROOT, capture_output=True,
                       check=False).returncode != 0:
-        print("a release is made of a commit, and this is no clone")
+        print("this test must run in a git clone")
         sys.exit(77)
     unittest.main(verbosity=2)

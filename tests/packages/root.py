@@ -1,8 +1,8 @@
-"""A Debian to install packages into, of which nothing is left, however the test ends.
+"""A disposable Debian root for installing packages. It leaves nothing behind, even on failure.
 
-The test starts itself again as the first process of new namespaces, of mounts and of processes.
-There, what is written goes to a layer in memory above a system that stays as it is. With the first
-process the others end, and with the last of them the mounts are gone.
+The test re-executes itself as PID 1 of new mount and PID namespaces. All writes go to an in-memory
+overlay, so the underlying system is unchanged. When PID 1 exits, the kernel kills the other
+processes and removes the mounts.
 """
 
 import ctypes
@@ -14,10 +14,10 @@ import sys
 from pathlib import Path
 
 INSIDE = "GOSSIPOD_PACKAGES_INSIDE"
-SKIPPED = 77  # what ctest takes for "skipped"
+SKIPPED = 77  # ctest's exit code for a skipped test
 UNSHARE = ["unshare", "--mount", "--pid", "--fork", "--kill-child=SIGKILL", "--mount-proc"]
 
-# What dpkg, apt and ldconfig write about their own work.
+# State and log files of dpkg, apt and ldconfig.
 OWN_WORK = ("etc/ld.so.cache", "var/cache", "var/lib/apt", "var/lib/dpkg", "var/log")
 DEVICES = ("full", "null", "random", "urandom", "zero")
 
@@ -36,13 +36,13 @@ def is_inside():
 
 
 def enter():
-    """Returns inside only. Outside it ends with the exit code of what happened inside."""
+    """Returns only inside the namespaces. The outer process exits with the inner exit code."""
     if is_inside():
         return
     tried = subprocess.run([*UNSHARE, "mount", "-t", "tmpfs", "none", "/tmp"], capture_output=True,
                            text=True, check=False)
     if tried.returncode != 0:
-        print(f"skipped: mounts of our own are not permitted: {tried.stderr.strip()}")
+        print(f"skipped: cannot create a mount namespace: {tried.stderr.strip()}")
         sys.exit(SKIPPED)
     inside = subprocess.Popen([*UNSHARE, sys.executable, "-B", *sys.argv],
                               env={**os.environ, INSIDE: "yes"}, stdin=subprocess.DEVNULL,
@@ -56,7 +56,7 @@ def enter():
 
 
 def _same(one, other):
-    """Whether both are the same file, or folders with the same names in them."""
+    """Whether both are identical files, or directories with the same entry names."""
     if not os.path.lexists(one) or not os.path.lexists(other):
         return False
     first, second = os.lstat(one), os.lstat(other)
@@ -71,10 +71,10 @@ def _same(one, other):
 
 
 class Root:
-    """The system in the folder `below`, with a layer above it, mounted in `folder`/root.
+    """An overlay on the system in `below`, mounted at `folder`/root.
 
-    Of the machine it sees no disks, no sockets and no temporary files, and it cannot set anything
-    in /proc.
+    It has no access to the host's disks, sockets or temporary files, and cannot change settings in
+    /proc.
     """
 
     def __init__(self, below, folder):
@@ -96,7 +96,7 @@ class Root:
                 "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "DEBIAN_FRONTEND=noninteractive", *words]
 
     def run(self, *words, timeout=300):
-        """What the command prints; it has to succeed."""
+        """Returns the command's output. The command must succeed."""
         done = subprocess.run(self.command(*words), capture_output=True, text=True, check=False,
                               timeout=timeout)
         if done.returncode != 0:
@@ -104,7 +104,7 @@ class Root:
         return done.stdout
 
     def changed(self):
-        """The paths that are not as they were below."""
+        """Returns the paths that differ from the underlying system."""
         found = []
         for folder, folders, files in os.walk(self.written):
             here = Path(folder).relative_to(self.written)

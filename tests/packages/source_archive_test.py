@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The source archive has the same bytes in every clone, and what a build needs."""
+"""The source archive is reproducible and contains everything that a build needs."""
 
 import subprocess
 import sys
@@ -26,12 +26,12 @@ class SourceArchive(unittest.TestCase):
         self.folder = Path(folder.name)
 
     def archive(self, name, *settings):
-        """Of a new clone, whose owner has these settings."""
+        """Creates the archive from a new clone with these git settings."""
         clone = self.folder / name
         run("git", "clone", "-q", ROOT, clone, cwd=self.folder)
         for setting in settings:
             run("git", "config", *setting.split("="), cwd=clone)
-        # The tool as it is here, also before it is committed.
+        # Use the working tree's script, including uncommitted changes.
         tool = clone / "tools" / "source_archive.sh"
         tool.write_bytes((ROOT / "tools" / "source_archive.sh").read_bytes())
         return Path(run("bash", tool, "HEAD", self.folder / f"{name}.made", cwd=clone))
@@ -54,6 +54,6 @@ class SourceArchive(unittest.TestCase):
 if __name__ == "__main__":
     if subprocess.run(["git", "rev-parse", "--git-dir"], cwd=ROOT, capture_output=True,
                       check=False).returncode != 0:
-        print("an archive is made of a commit, and this is no clone")
+        print("this test must run in a git clone")
         sys.exit(77)
     unittest.main(verbosity=2)

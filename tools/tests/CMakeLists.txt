@@ -1,5 +1,5 @@
-# What is about the project's own tools and needs no compiler: the house rules, the form of the
-# sources, the documents; and tests of the tools that look after them, measure or judge.
+# Checks that need no compiler (project rules, formatting, documentation), and tests of the
+# project's own tools.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 function(gossipod_tool_test name script)
@@ -29,7 +29,7 @@ gossipod_tool_test(make_install tools/tests/make_install_test.py)
 gossipod_tool_test(mutants_text tools/tests/mutations_test.py)
 gossipod_tool_test(bench_table tools/tests/bench_table_test.py)
 if(NOT GOSSIPOD_SANITIZE)
-  # How fast the runs are does not matter here, only that they run.
+  # This only checks that the benchmarks run, not how fast they are.
   gossipod_tool_test(bench_runs tools/tests/bench_runs_test.py --measure $<TARGET_FILE:measure>)
   set_tests_properties(bench_runs PROPERTIES TIMEOUT 300)
   add_dependencies(tests_tool measure)

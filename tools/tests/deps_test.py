@@ -1,4 +1,4 @@
-"""tools/deps.sh on made-up systems: the real apt in simulation mode, and a PATH without apt."""
+"""tools/deps.sh on mock systems: the real apt in simulation mode, and a PATH without apt."""
 
 import os
 import shutil

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""tools/lint.py: which files are new, and what it says where it cannot know. The linters themselves
-are not tried, for two of them come from the network."""
+"""tools/lint.py: detection of new files, and its errors. The linters themselves are not run,
+because two of them have to be downloaded."""
 
 import subprocess
 import sys
@@ -65,16 +65,16 @@ class NewFiles(unittest.TestCase):
         self.commit()
         clone = self.root / "clone"
         self.git("clone", "-q", "--depth", "1", f"file://{self.root}", str(clone))
-        with self.assertRaisesRegex(lint.Unable, "git fetch --unshallow"):
+        with self.assertRaisesRegex(lint.SetupError, "git fetch --unshallow"):
             lint.new_files(clone, release)
         self.git("fetch", "-q", "--unshallow", cwd=clone)
         self.assertEqual(["src/new.cc"], lint.new_files(clone, release))
 
     def test_need_a_repository(self):
-        with self.assertRaisesRegex(lint.Unable, "must run in a clone"):
+        with self.assertRaisesRegex(lint.SetupError, "must run in a clone"):
             lint.new_files(self.root)
 
-    def test_are_looked_at_again_when_a_header_changed_that_they_reach(self):
+    def test_are_checked_again_when_an_included_header_changes(self):
         self.write("src/a/one.cc", '#include "a/one.h"\n#include <vector>\n')
         self.write("src/a/one.h", "#include <gossipod/two.h>\n")
         self.write("include/gossipod/two.h", "")
@@ -83,17 +83,17 @@ class NewFiles(unittest.TestCase):
         self.assertEqual(["include/gossipod/two.h", "src/a/one.cc", "src/a/one.h"],
                          lint.with_headers(self.root, "src/a/one.cc", headers))
 
-    def test_headers_are_looked_at_with_a_source_that_includes_them(self):
+    def test_headers_are_checked_with_a_source_that_includes_them(self):
         self.write("src/a/one.cc", '#include "a/one.h"\n#include "same.h"\n')
         names = ["src/a/one.cc", "src/a/one.h", "src/a/other.h", "src/a/same.h", "src/b/same.h"]
         self.assertEqual({"src/a/one.h"}, lint.included(self.root, names))
 
 
 class JavaScript(unittest.TestCase):
-    def test_needs_tsc_only_if_there_is_some(self):
+    def test_needs_tsc_only_for_javascript_files(self):
         with mock.patch.dict("os.environ", PATH=""):
             self.assertTrue(lint.tsc(ROOT, []))
-            with self.assertRaisesRegex(lint.Unable, "tsc is not installed"):
+            with self.assertRaisesRegex(lint.SetupError, "tsc is not installed"):
                 lint.tsc(ROOT, ["app.js"])
 
 

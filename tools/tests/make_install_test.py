@@ -55,7 +55,7 @@ class MakeInstall(unittest.TestCase):
         self.install("~/at home")
         self.assertTrue(self.installed("at home").is_file())
 
-    def test_everybody_can_read_the_files_whatever_the_umask(self):
+    def test_files_are_world_readable_regardless_of_umask(self):
         self.install(umask=0o077)
         self.assertEqual(0o755, self.installed().parent.stat().st_mode & 0o777)
 
@@ -68,7 +68,7 @@ class MakeInstall(unittest.TestCase):
         self.assertEqual("second", self.installed().read_text())
 
     @unittest.skipUnless(os.getuid() == 0, "only root can act for another user")
-    def test_sudo_leaves_no_files_of_root_in_the_checkout(self):
+    def test_sudo_leaves_no_root_owned_files_in_the_checkout(self):
         programs = " && ".join(f'"{shutil.which(name)}" --version' for name in ("cmake", "ninja"))
         if subprocess.run(["/bin/sh", "-c", programs], user="nobody", capture_output=True,
                           check=False).returncode != 0:

@@ -42,21 +42,21 @@ class SkippedTests(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertRegex(done.stdout, rf"\ASkipped:\n  chaos_mixed.*{pattern}.*\n\Z")
 
-    def test_are_none_when_all_ran(self):
+    def test_are_none_when_all_tests_ran(self):
         done = self.ran("chaos_ours", "chaos_mixed", command=(SAMPLE, "--gtest_filter=*Passes"))
         self.assertEqual((done.returncode, done.stderr), (0, ""))
 
-    def test_fail_by_their_name(self):
+    def test_fail_if_required_by_name(self):
         self.assert_reported("no IPv6", "sh", "-c", "echo no IPv6 && exit 77")
 
-    def test_fail_when_they_are_switched_off(self):
+    def test_fail_when_they_are_disabled(self):
         self.assertEqual(self.ran(disabled="ON").returncode, 1)
 
-    def test_fail_when_they_are_not_there(self):
+    def test_fail_when_they_are_missing(self):
         done = self.ran("chaos_ours", "chaos_sandbox")
         self.assertEqual((done.returncode, done.stderr),
-                         (1, "chaos_sandbox did not run, and has to\n"))
-        self.assertEqual(self.ran("chaos").returncode, 1)  # a part of a name is none
+                         (1, "chaos_sandbox is required but did not run\n"))
+        self.assertEqual(self.ran("chaos").returncode, 1)  # a partial name does not match
 
     def test_one_googletest_case_is_found(self):
         for colour in ("no", "yes"):

@@ -1,4 +1,4 @@
-// What the embedding project offers to others: they need not know gossipod.
+// The embedding project's public API, which does not expose gossipod.
 #include <gossipod/gossipod.h>
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-# A project that uses what the embedding one has installed. -DKIND is the gossipod below it.
+# Uses the installed embedding project. -DKIND selects the static or shared gossipod library.
 cmake_minimum_required(VERSION 3.25)
 project(third LANGUAGES CXX)
 find_package(gossipod REQUIRED COMPONENTS ${KIND})
