@@ -11,9 +11,9 @@ void Valve::release(TimePoint now) {
   for (const auto& send : std::exchange(sent_, {})) send();
   is_stuck_ = nullptr;
   if (std::exchange(frozen_, false)) sink_.on_turn(now, true);
-  const std::vector<StreamId> left = std::exchange(left_, {});
+  const std::vector<StreamId> closed = std::exchange(closed_, {});
   for (const Arrived& arrived : std::exchange(arrived_, {})) {
-    if (std::ranges::find(left, arrived.stream) == left.end()) arrived.tell(now);
+    if (std::ranges::find(closed, arrived.stream) == closed.end()) arrived.deliver(now);
   }
 }
 
@@ -49,75 +49,73 @@ void Valve::finish(StreamId stream) {
 
 void Valve::close(StreamId stream) {
   if (!shut_) return link_->close(stream);
-  left_.push_back(stream);
+  closed_.push_back(stream);
   sent_.emplace_back([this, stream] { link_->close(stream); });
 }
 
 void Valve::reset(StreamId stream) {
   if (!shut_) return link_->reset(stream);
-  left_.push_back(stream);
+  closed_.push_back(stream);
   sent_.emplace_back([this, stream] { link_->reset(stream); });
 }
 
 // --- From the link
 
-void Valve::keep_for_later(StreamId stream, std::function<void(TimePoint)> tell) {
-  arrived_.push_back({stream, std::move(tell)});
+void Valve::enqueue(StreamId stream, std::function<void(TimePoint)> deliver) {
+  arrived_.push_back({stream, std::move(deliver)});
 }
 
 void Valve::on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept {
   if (!shut_) return sink_.on_packets(now, batch);
   for (const RxDatagram& datagram : batch) {
     std::vector<std::uint8_t> bytes{datagram.bytes.begin(), datagram.bytes.end()};
-    keep_for_later(
-        {}, [this, from = datagram.arrival.from, bytes = std::move(bytes)](TimePoint then) mutable {
-          RxDatagram again{{from, then}, bytes};
-          sink_.on_packets(then, {&again, 1});
-        });
+    enqueue({},
+            [this, from = datagram.arrival.from, bytes = std::move(bytes)](TimePoint then) mutable {
+              RxDatagram again{{from, then}, bytes};
+              sink_.on_packets(then, {&again, 1});
+            });
   }
 }
 
 void Valve::on_stream_accepted(TimePoint now, StreamId stream, const Endpoint& from) noexcept {
   if (!shut_) return sink_.on_stream_accepted(now, stream, from);
-  keep_for_later(stream, [this, stream, from](TimePoint then) {
-    sink_.on_stream_accepted(then, stream, from);
-  });
+  enqueue(stream,
+          [this, stream, from](TimePoint then) { sink_.on_stream_accepted(then, stream, from); });
 }
 
 void Valve::on_stream_opened(TimePoint now, StreamId stream) noexcept {
   if (!shut_) return sink_.on_stream_opened(now, stream);
-  keep_for_later(stream, [this, stream](TimePoint then) { sink_.on_stream_opened(then, stream); });
+  enqueue(stream, [this, stream](TimePoint then) { sink_.on_stream_opened(then, stream); });
 }
 
 void Valve::on_stream_bytes(TimePoint now, StreamId stream, Bytes bytes) noexcept {
   if (!shut_) return sink_.on_stream_bytes(now, stream, bytes);
   std::vector<std::uint8_t> copy{bytes.begin(), bytes.end()};
-  keep_for_later(stream, [this, stream, copy = std::move(copy)](TimePoint then) {
+  enqueue(stream, [this, stream, copy = std::move(copy)](TimePoint then) {
     sink_.on_stream_bytes(then, stream, copy);
   });
 }
 
 void Valve::on_stream_written(TimePoint now, StreamId stream) noexcept {
   if (!shut_) return sink_.on_stream_written(now, stream);
-  keep_for_later(stream, [this, stream](TimePoint then) { sink_.on_stream_written(then, stream); });
+  enqueue(stream, [this, stream](TimePoint then) { sink_.on_stream_written(then, stream); });
 }
 
 void Valve::on_stream_peer_finished(TimePoint now, StreamId stream) noexcept {
   if (!shut_) return sink_.on_stream_peer_finished(now, stream);
-  keep_for_later(stream,
-                 [this, stream](TimePoint then) { sink_.on_stream_peer_finished(then, stream); });
+  enqueue(stream, [this, stream](TimePoint then) { sink_.on_stream_peer_finished(then, stream); });
 }
 
 void Valve::on_stream_refused(TimePoint now, StreamId stream) noexcept {
   if (!shut_) return sink_.on_stream_refused(now, stream);
-  keep_for_later(stream, [this, stream](TimePoint then) { sink_.on_stream_refused(then, stream); });
+  enqueue(stream, [this, stream](TimePoint then) { sink_.on_stream_refused(then, stream); });
 }
 
 void Valve::on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept {
   if (!shut_) return sink_.on_stream_closed(now, stream, why);
   std::optional<Error> error;
   if (why != nullptr) error = *why;
-  keep_for_later(stream, [this, stream, error = std::move(error)](TimePoint then) {
+  enqueue(stream, [this, stream, error = std::move(error)](TimePoint then) {
     sink_.on_stream_closed(then, stream, error ? &*error : nullptr);
   });
 }

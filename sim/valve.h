@@ -1,8 +1,8 @@
-// Valve: between a link and its sink. While it is shut, all that the sink sends and all that comes
-// for it waits, and its timers go on: like a process whose threads are stuck before each send and
-// after each receive. Others see a host that lives: its kernel accepts their streams.
+// Valve: sits between a link and its sink and simulates a stalled process. While it is shut, all
+// outgoing and incoming traffic is queued, but timers keep running, as if the process's threads
+// blocked before each send and after each receive. Its kernel still accepts TCP connections.
 //
-// Open, it costs a call. Allocates only while it is shut. Threads: the loop's.
+// Allocates only while shut. Threads: the loop's.
 #pragma once
 
 #include <gossipod/link.h>
@@ -17,19 +17,19 @@ namespace gossipod::sim {
 
 class Valve final : public Sink, public Link {
  public:
-  // The sink outlives it. The link is attached to this valve, and so comes later.
+  // The sink must outlive the valve. The link is attached to the valve, so it is passed in later.
   explicit Valve(Sink& sink) : sink_{sink} {}
   void own(std::unique_ptr<Link> link) { link_ = std::move(link); }
 
   void shut() { shut_ = true; }
-  // The same, and once `is_stuck` holds after a turn, the sink gets no more of them. Released, it
-  // first judges what became due, and then reads what has come: like memberlist, whose timers go
-  // off while its loops are stuck.
+  // Like shut(), but also stops the sink's loop iterations once `is_stuck` returns true. After the
+  // release, the sink processes expired timers before queued input, as memberlist does, whose
+  // timers fire while its loops are blocked.
   void freeze(std::function<bool()> is_stuck) {
     shut_ = true;
     is_stuck_ = std::move(is_stuck);
   }
-  // Lets everything through at once, in order. To be followed by Loop::reschedule.
+  // Delivers all queued traffic in order. Call Loop::reschedule afterwards.
   void release(TimePoint now);
 
   // --- Link
@@ -70,9 +70,9 @@ class Valve final : public Sink, public Link {
  private:
   struct Arrived {
     StreamId stream;  // or 0
-    std::function<void(TimePoint)> tell;
+    std::function<void(TimePoint)> deliver;
   };
-  void keep_for_later(StreamId stream, std::function<void(TimePoint)> tell);
+  void enqueue(StreamId stream, std::function<void(TimePoint)> deliver);
 
   Sink& sink_;
   std::unique_ptr<Link> link_;
@@ -81,7 +81,7 @@ class Valve final : public Sink, public Link {
   std::function<bool()> is_stuck_;
   std::vector<std::function<void()>> sent_;
   std::vector<Arrived> arrived_;
-  std::vector<StreamId> left_;  // by the sink: it is told nothing more about them
+  std::vector<StreamId> closed_;  // by the sink; their queued events are discarded
 };
 
 }  // namespace gossipod::sim

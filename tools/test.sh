@@ -48,7 +48,7 @@ finish() {
     if [ $status = 0 ]; then status=1; fi
   done
   echo
-  echo "=== $((SECONDS - started)) s in all"
+  echo "=== $((SECONDS - started)) s in total"
   for stage in "${stages[@]}"; do
     if [ -n "${closing[$stage]:-}" ]; then
       echo "--- $stage"
@@ -127,7 +127,7 @@ for stage in "${stages[@]}"; do
     latest)
       tools/build.sh dev tests_interop
       tests/interop/latest.sh
-      closing[latest]="all stories with the newest memberlist and Serf passed"
+      closing[latest]="all interop tests passed with the newest memberlist and Serf"
       ;;
     seeds)
       tools/build.sh dev tests_scenario tests_theory
@@ -139,7 +139,7 @@ for stage in "${stages[@]}"; do
       # run as well: here it is about memory, not about chance.
       wait
       build_for asan
-      GTEST_FILTER="-*.Halves*MeetAgain*:*.TenChangesASecond:*.AndAfterManyChangesToo" \
+      GTEST_FILTER="-*.PartitionHeals*:*.TenChangesASecond:*.CatchesUpAfterManyMissedUpdates" \
         GOSSIPOD_SEEDS=${GOSSIPOD_SEEDS:-1} GOSSIPOD_CROWD=300 run_ctest asan asan \
         -L '^(unit|golden|scenario|conformance)$' -E '^scenario_experiments$'
       ;;
@@ -159,7 +159,7 @@ for stage in "${stages[@]}"; do
       closing[fuzz]=$(tail -n 1 build/fuzz/fuzz.log)
       ;;
     *)
-      echo "no such stage: $stage" >&2
+      echo "unknown stage: $stage" >&2
       exit 2
       ;;
   esac

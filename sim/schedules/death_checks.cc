@@ -29,7 +29,7 @@ bool comes_from_isolated_member(const Truth& truth, const History& history, cons
   });
 }
 
-// Whether somebody suspected a victim already when it crashed.
+// Whether a victim was already suspected when it crashed.
 bool has_head_start(const Truth& truth, const History& history) {
   const Crash& crash = truth.schedule().crash;
   std::map<std::pair<std::size_t, std::size_t>, const Report*> latest;  // by observer and victim

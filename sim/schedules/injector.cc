@@ -47,7 +47,7 @@ void Injector::enter(const Epoch& epoch) {
   }
 }
 
-// From scratch, because faults may overlap.
+// Rebuilds the network state from scratch, because faults may overlap.
 void Injector::set_network() {
   world_.heal();
   VirtualConditions conditions;
@@ -94,7 +94,7 @@ void Injector::apply(const Fault& fault, std::size_t subject) {
   if (fault.family == Family::address_reuse) start_and_join(truth_.schedule().members);
 }
 
-// Through a member that it can reach, if there is one.
+// Joins through a reachable member, if there is one.
 void Injector::start_and_join(std::size_t member) {
   const Epoch& epoch = truth_.at(now());
   const Members seeds = epoch.tcp[member] != 0 ? epoch.tcp[member] : epoch.running & ~only(member);

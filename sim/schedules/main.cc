@@ -63,7 +63,7 @@ std::vector<std::uint64_t> seeds_of(const Options& options) {
 int run_many(const Options& options) {
   const std::vector<std::uint64_t> seeds = seeds_of(options);
   std::atomic<std::size_t> next = 0;
-  std::mutex mutex;  // for the four below
+  std::mutex mutex;  // protects the four variables below
   Summary summary;
   std::map<Check, std::map<std::uint64_t, std::string>> violations;
   std::multimap<std::size_t, std::uint64_t, std::greater<>> false_deaths;  // seeds, by their number

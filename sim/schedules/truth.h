@@ -1,4 +1,4 @@
-// Truth: who runs and who can reach whom at each time, computed from the schedule alone.
+// Truth: which members run and can reach each other at each time, computed from the schedule alone.
 #pragma once
 
 #include <vector>

@@ -1,4 +1,4 @@
-# One program with a file for each kind of Asio, beside the copy in the library.
+# One program that links standalone Asio, Boost.Asio and the library's own copy.
 if(GOSSIPOD_WITH_ASIO)
   find_path(GOSSIPOD_BOOST_ASIO_INCLUDE boost/asio/cancellation_type.hpp)  # since Boost 1.77
   if(GOSSIPOD_BOOST_ASIO_INCLUDE)

@@ -1,4 +1,4 @@
-// Standalone Asio and Boost.Asio in one program, each with a member; they are of one cluster.
+// One node on standalone Asio and one on Boost.Asio form a cluster within one program.
 #include <gtest/gtest.h>
 
 #include <chrono>
@@ -29,7 +29,7 @@ struct AsioKinds : testing::Test {
   std::unique_ptr<Side> bert = boost_side(built(quick("bert")));
 };
 
-TEST_F(AsioKinds, AreOfOneCluster) {
+TEST_F(AsioKinds, FormOneCluster) {
   bert->join(anna->address());
   ASSERT_EQ(outcome(*bert), "ok");
   ASSERT_TRUE(turn_until([&] { return anna->members() == 2 && bert->members() == 2; }));
@@ -38,12 +38,12 @@ TEST_F(AsioKinds, AreOfOneCluster) {
   EXPECT_EQ(outcome(*anna), "ok");
   bert->send("anna", "from bert");
   EXPECT_EQ(outcome(*bert), "ok");
-  EXPECT_TRUE(turn_until([&] { return !anna->heard().empty() && !bert->heard().empty(); }));
-  EXPECT_EQ(anna->heard(), "from bert");
-  EXPECT_EQ(bert->heard(), "from anna");
+  EXPECT_TRUE(turn_until([&] { return !anna->received().empty() && !bert->received().empty(); }));
+  EXPECT_EQ(anna->received(), "from bert");
+  EXPECT_EQ(bert->received(), "from anna");
 
   for (Side* side : {anna.get(), bert.get()}) {
-    side->wait_in_vain();
+    side->wait_forever();
     anna->turn();
     bert->turn();
     EXPECT_EQ(side->done, "");

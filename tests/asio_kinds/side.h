@@ -1,4 +1,4 @@
-// A member on an io_context, seen from a file that knows no Asio.
+// A node on an io_context, behind an interface that needs no Asio headers.
 #pragma once
 
 #include <gossipod/config.h>
@@ -12,18 +12,18 @@ namespace gossipod::test {
 class Side {
  public:
   virtual ~Side() = default;
-  virtual void turn() = 0;  // a moment of its loop, and what is ready on its context
+  virtual void turn() = 0;  // runs its event loop briefly, and the context's ready handlers
   [[nodiscard]] virtual std::string address() const = 0;
   [[nodiscard]] virtual std::size_t members() const = 0;
-  [[nodiscard]] virtual std::string heard() const = 0;  // all messages, one behind the other
+  [[nodiscard]] virtual std::string received() const = 0;  // all received messages, concatenated
 
-  // Each begins an operation; its outcome is in `done`, when it is there.
+  // Each function starts an operation, which stores its result in `done`.
   virtual void join(const std::string& seed) = 0;
   virtual void send(const std::string& member, const std::string& text) = 0;
-  virtual void wait_in_vain() = 0;  // for more members than there are, until cancelled
+  virtual void wait_forever() = 0;  // waits for an unreachable member count until cancelled
   virtual void cancel() = 0;
   virtual void leave() = 0;
-  std::string done;  // "", "ok" or an error's code
+  std::string done;  // "", "ok" or an error code
 };
 
 std::unique_ptr<Side> standalone_side(const Config& config);

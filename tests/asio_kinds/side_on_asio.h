@@ -1,4 +1,4 @@
-// Side, on the Asio that the including file has chosen: the same source for both kinds.
+// Implements Side with the Asio variant that the including file selects.
 #pragma once
 
 #include <gossipod/asio.h>
@@ -26,7 +26,7 @@ class SideOnAsio final : public Side {
   }
   [[nodiscard]] std::string address() const override { return to_string(node_.local_endpoint()); }
   [[nodiscard]] std::size_t members() const override { return node_.members().size(); }
-  [[nodiscard]] std::string heard() const override { return heard_; }
+  [[nodiscard]] std::string received() const override { return received_; }
 
   void join(const std::string& seed) override {
     const std::vector<std::string> seeds{seed};
@@ -37,7 +37,7 @@ class SideOnAsio final : public Side {
     face_.async_send_reliable(
         member, text, [this](const Result<void>& sent) { tell(sent); }, patience);
   }
-  void wait_in_vain() override {
+  void wait_forever() override {
     face_.async_wait_until(
         [](const Members& members) { return members.size() == 99; },
         asio::bind_cancellation_slot(signal_.slot(),
@@ -57,7 +57,7 @@ class SideOnAsio final : public Side {
   void listen() {
     face_.async_next_event([this](const Result<Event>& event) {
       if (!event) return;
-      if (event->kind == Event::Kind::message) heard_ += event->data;
+      if (event->kind == Event::Kind::message) received_ += event->data;
       listen();
     });
   }
@@ -69,7 +69,7 @@ class SideOnAsio final : public Side {
   asio::io_context context_{1};
   std::shared_ptr<AsioLoop> loop_ = std::make_shared<AsioLoop>(context_);
   asio::cancellation_signal signal_;
-  std::string heard_;
+  std::string received_;
   Gossipod node_;
   AsioGossipod face_{node_, context_.get_executor()};
 };

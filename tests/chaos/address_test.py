@@ -1,9 +1,9 @@
-"""Which address a node tells others that is bound to all of them, on hosts as there are: with
-Docker, without IPv6, in two networks, without any yet; and what happens when it changes.
+"""The address that a node advertises when bound to all interfaces: with Docker, without IPv6, on
+two networks, before the network is up, and after an address change.
 
   address_test.py --command gossipod --peer peer
 
-Each host is a network namespace in the sandbox. Exit code 77: the kernel does not permit it here.
+Each host is a network namespace in the sandbox. Exit code 77: the kernel does not permit that.
 """
 
 import argparse
@@ -24,7 +24,7 @@ BRIDGE = "lan"
 
 
 class Host:
-    """With eth0 on the common bridge, and no address yet."""
+    """A host with eth0 on the shared bridge and no address yet."""
 
     numbers = itertools.count(1)
 
@@ -53,7 +53,7 @@ class Host:
         return self
 
     def runs_docker(self):
-        """As it comes: a bridge with the same private address everywhere, and a container."""
+        """Adds a container and Docker's bridge, which has the same address on every host."""
         self.ip("link", "add", "docker0", "type", "bridge")
         self.ip("link", "add", "veth0", "type", "veth", "peer", "name", "container")
         self.ip("link", "set", "container", "up")
@@ -74,10 +74,10 @@ class Address(unittest.TestCase):
         self.addCleanup(node.close)
         return node
 
-    def tells(self, node, address, port=PORT):
-        """By its own account."""
+    def advertises(self, node, address, port=PORT):
+        """Waits until the node's own member entry has this address."""
         until(lambda: node.members()[node.name]["addr"] == f"{address}:{port}",
-              f"{node.name} tells {address}", node)
+              f"{node.name} advertises {address}", node)
 
     def join(self, node, address):
         answer = node.ask(f"join {address}", "joined")
@@ -91,11 +91,11 @@ class Address(unittest.TestCase):
         a.wait_kind("join", node="b", addr=f"203.0.113.2:{PORT}")
         b.wait_kind("join", node="a", addr=f"203.0.113.1:{PORT}")
 
-    def test_where_only_loopback_has_ipv6_it_is_ipv4(self):
+    def test_ipv4_is_chosen_if_only_loopback_has_ipv6(self):
         self.assertEqual(self.start(Host(self).has("203.0.113.3"), "a", bind="[::]").addr,
                          f"203.0.113.3:{PORT}")
 
-    def test_a_seed_says_which_network_it_is(self):
+    def test_the_seed_selects_the_network(self):
         seed = self.start(Host(self).has("10.9.0.1", gateway=False), "seed")
         host = Host(self).has("203.0.113.4")
         host.plug("eth1")
@@ -116,13 +116,13 @@ class Address(unittest.TestCase):
     def test_the_network_comes_up_later(self):
         host = Host(self)
         node = self.start(host, "node")
-        until(lambda: "address_chosen" in node.stderr(), "it says that no address is fit", node)
+        until(lambda: "address_chosen" in node.stderr(), "it reports no suitable address", node)
         host.has("203.0.113.5")
-        self.tells(node, "203.0.113.5")
+        self.advertises(node, "203.0.113.5")
         self.assertFalse(node.seen("leave"))
 
     def test_an_address_that_changes_moves_the_member(self):
-        """As by DHCP, or a laptop in another network, among members of both kinds."""
+        """As after a DHCP or network change, in a cluster of gossipod and memberlist nodes."""
         host = Host(self).has("203.0.113.6")
         a = self.start(host, "a")
         b = self.start(Host(self).has("203.0.113.7"), "b")
@@ -139,7 +139,7 @@ class Address(unittest.TestCase):
             self.assertFalse(node.seen("conflict", since=marks[node]), node.story())
             self.assertFalse(node.seen("dead", since=marks[node]), node.story())
         self.assertNotIn("Conflicting", c.stderr())
-        self.tells(a, "203.0.113.60")
+        self.advertises(a, "203.0.113.60")
         for kind in ("leave", "dead", "conflict"):
             self.assertFalse(a.seen(kind, since=marks[a]), a.story())
 

@@ -1,5 +1,4 @@
-"""Takes over an address as soon as it is free: listens there, datagrams and streams, and says
-nothing.
+"""Binds an address for UDP and TCP as soon as it is free, and never replies.
 
   squatter.py HOST PORT
 """
@@ -23,11 +22,11 @@ def take(kind, address):
 
 def main():
     address = (sys.argv[1], int(sys.argv[2]))
-    print("waits", flush=True)
+    print("waiting", flush=True)
     streams = take(socket.SOCK_STREAM, address)
     streams.listen(64)
     datagrams = take(socket.SOCK_DGRAM, address)
-    print("has it", flush=True)
+    print("bound", flush=True)
     accepted = []
     while datagrams.fileno() >= 0:
         accepted.append(streams.accept())

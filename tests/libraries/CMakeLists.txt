@@ -1,5 +1,5 @@
-# The headers for other libraries, with those. Both are in tools/deps.sh: where one is missing, the
-# build says so. Header-only, so that nothing has to be found.
+# Tests the fmt and spdlog adapters. tools/deps.sh installs both, and the build fails if one is
+# missing. They are used header-only, so no package has to be found.
 gossipod_test(libraries
   ALONE
   USES cluster

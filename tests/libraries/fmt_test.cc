@@ -33,7 +33,7 @@ TEST(Fmt, PrintsEachTypeAsAString) {
   EXPECT_EQ(fmt::format("{}", *Prefix::parse("10.0.0.0/8")), "10.0.0.0/8");
 }
 
-TEST(Fmt, KnowsWidthAndFill) {
+TEST(Fmt, SupportsWidthAndFill) {
   EXPECT_EQ(fmt::format("[{:>8}]", MemberState::alive), "[   alive]");
   EXPECT_EQ(fmt::format("[{:*^9}]", MemberState::alive), "[**alive**]");
   EXPECT_EQ(fmt::format("[{:{}.3}]", Cause::suspicion, 5), "[sus  ]");

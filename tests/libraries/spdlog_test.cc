@@ -26,7 +26,7 @@ struct Spdlog : testing::Test {
       "gossipod", std::make_shared<spdlog::sinks::ostream_sink_mt>(out));
 };
 
-TEST_F(Spdlog, HasALineForEachFactAtItsLevel) {
+TEST_F(Spdlog, LogsEachRecordAtItsLevel) {
   SpdlogObserver observer{logger};
   EXPECT_EQ(observer.level(), Fact::Level::trace);
   for (const auto level : {Fact::Level::trace, Fact::Level::debug, Fact::Level::info,
@@ -39,7 +39,7 @@ TEST_F(Spdlog, HasALineForEachFactAtItsLevel) {
             "error|packet_dropped reason=crc\n");
 }
 
-TEST_F(Spdlog, LeavesTextAsItIs) {
+TEST_F(Spdlog, DoesNotAlterText) {
   SpdlogObserver observer{logger};
   tell(observer, Fact::Level::info, "{} {0:x} %v\nerror|forged");
   EXPECT_EQ(out.str(), "info|packet_dropped reason=\"{} {0:x} %v\\nerror|forged\"\n");
@@ -58,7 +58,7 @@ TEST_F(Spdlog, FollowsTheLevelOfTheLogger) {
   EXPECT_EQ(SpdlogObserver{logger}.level(), Fact::Level::error);
 }
 
-TEST_F(Spdlog, HearsARealNode) {
+TEST_F(Spdlog, LogsARealNode) {
   logger->set_level(spdlog::level::info);
   Parts parts;
   parts.observer = std::make_shared<SpdlogObserver>(logger);

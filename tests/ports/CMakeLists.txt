@@ -1,4 +1,4 @@
-# src/runtime/posix twice: as this system has it, and the plain way, which other systems go.
+# Builds src/runtime/posix twice: with this system's features, and with the POSIX fallbacks.
 set(runtime ../../src/runtime)
 foreach(way own plain)
   gossipod_test(unit_posix_${way}
@@ -14,7 +14,7 @@ foreach(way own plain)
 endforeach()
 target_compile_definitions(unit_posix_plain PRIVATE GOSSIPOD_PLAIN_POSIX)
 
-# Other systems: tools/ports.sh has more of them, for the night.
+# Other systems. The nightly tools/ports.sh covers more.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME tool_systems
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/systems_test.py ${CMAKE_COMMAND})

@@ -1,5 +1,5 @@
-// Debian builds OpenSSL for glibc. Of what it calls there musl lacks only these: the checked forms of
-// common functions, and contexts, which only its own coroutines use.
+// Debian builds OpenSSL for glibc. musl lacks only these of the functions that it calls: the
+// fortified variants of common functions, and ucontext, which only OpenSSL's coroutines use.
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdio.h>
@@ -50,7 +50,7 @@ void __syslog_chk(int priority, int flag, const char* format, ...) {
 
 int getcontext(void* context) {
   (void)context;
-  return -1;  // there are none, and OpenSSL goes without
+  return -1;  // unsupported; OpenSSL works without it
 }
 int setcontext(const void* context) {
   (void)context;

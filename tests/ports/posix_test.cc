@@ -1,4 +1,4 @@
-// What the functions of runtime/posix promise, whichever way this system lets them go.
+// The contracts of the functions in runtime/posix, for both native and fallback implementations.
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -42,7 +42,7 @@ void expect_our_flags(int descriptor) {
 
 Endpoint loopback() { return *Endpoint::from_ip("127.0.0.1", 0); }
 
-// Bound on loopback; what getsockname() says is where others reach it.
+// A socket bound to loopback, with its address from getsockname().
 struct Bound {
   explicit Bound(int type) : fd{new_socket(AF_INET, type)} {
     size = to_sockaddr(loopback(), AF_INET, address);
@@ -58,7 +58,7 @@ struct Bound {
 
 // --- Ready flag
 
-TEST(ReadyFlag, IsReadableWhileItIsUp) {
+TEST(ReadyFlag, IsReadableWhileSet) {
   ReadyFlag flag = ReadyFlag::open();
   expect_our_flags(flag.descriptor());
   for (int round = 0; round < 3; ++round) {
@@ -79,17 +79,17 @@ TEST(ReadyFlag, WithoutADescriptorDoesNothing) {
 
 // --- Sockets
 
-TEST(NewSocket, NeitherBlocksNorOutlivesExec) {
+TEST(NewSocket, IsNonBlockingAndCloseOnExec) {
   expect_our_flags(new_socket(AF_INET, SOCK_STREAM).get());
   expect_our_flags(new_socket(AF_INET6, SOCK_DGRAM).get());
 }
 
-TEST(NewSocket, ThatCannotBeSaysWhy) {
+TEST(NewSocket, ReportsTheError) {
   EXPECT_FALSE(new_socket(-1, SOCK_STREAM));
   EXPECT_EQ(errno, EAFNOSUPPORT);
 }
 
-TEST(AcceptOne, GivesTheConnectionAndWhoseItIs) {
+TEST(AcceptOne, ReturnsTheConnectionAndPeerAddress) {
   const Bound listener{SOCK_STREAM};
   ASSERT_EQ(::listen(listener.get(), 4), 0);
   sockaddr_storage from{};
@@ -98,7 +98,7 @@ TEST(AcceptOne, GivesTheConnectionAndWhoseItIs) {
 
   const Bound caller{SOCK_STREAM};
   static_cast<void>(::connect(caller.get(), reinterpret_cast<const sockaddr*>(&listener.address),
-                              listener.size));  // it may be under way
+                              listener.size));  // may still be in progress
   ASSERT_TRUE(readable(listener.get(), 10'000));
   const Fd accepted = accept_one(listener.get(), from);
   ASSERT_TRUE(accepted);
@@ -109,7 +109,7 @@ TEST(AcceptOne, GivesTheConnectionAndWhoseItIs) {
 // --- Batches of datagrams
 
 struct Batch : testing::Test {
-  // Texts to `receiver`, as headers that point to them.
+  // Builds message headers that send the texts to `receiver`.
   std::vector<BatchHeader> letters(const std::vector<std::string>& texts) {
     pieces.clear();
     for (const std::string& text : texts) {
@@ -124,7 +124,7 @@ struct Batch : testing::Test {
     }
     return headers;
   }
-  // What waits at the receiver, by one call with room for four.
+  // Receives up to four pending datagrams in one call.
   [[nodiscard]] std::vector<std::string> received() const {
     std::array<std::array<char, 8>, 4> buffers{};
     std::array<iovec, 4> places{};
@@ -150,7 +150,7 @@ struct Batch : testing::Test {
 
 using Texts = std::vector<std::string>;
 
-TEST_F(Batch, ArrivesInItsOrderAsMuchAsThereIsRoomFor) {
+TEST_F(Batch, ArrivesInOrderUpToCapacity) {
   const Texts texts{"a", "", "ccc", "dddddddddd", "e"};
   auto headers = letters(texts);
   ASSERT_EQ(send_messages(sender.get(), headers), 5);
@@ -159,12 +159,12 @@ TEST_F(Batch, ArrivesInItsOrderAsMuchAsThereIsRoomFor) {
   EXPECT_EQ(received(), Texts{"e"});
 }
 
-TEST_F(Batch, NothingThereIsAnError) {
+TEST_F(Batch, ReceivingFromAnEmptySocketFails) {
   EXPECT_TRUE(received().empty());
   EXPECT_TRUE(errno == EAGAIN || errno == EWOULDBLOCK);
 }
 
-TEST_F(Batch, EndsBeforeTheOneThatIsRefused) {
+TEST_F(Batch, StopsAtTheFirstRejectedDatagram) {
   const Texts texts{"a", std::string(70'000, 'b'), "c"};
   auto headers = letters(texts);
   const std::span<BatchHeader> all{headers};
@@ -175,7 +175,7 @@ TEST_F(Batch, EndsBeforeTheOneThatIsRefused) {
   EXPECT_EQ(received(), (Texts{"a", "c"}));
 }
 
-// --- When a datagram arrived
+// --- Receive timestamps
 
 Duration wall_clock() {
   timespec now{};
@@ -208,16 +208,16 @@ TEST(ArrivalStamps, LieBetweenSendingAndReceiving) {
   ASSERT_TRUE(stamp);
   const Duration at =
       std::chrono::seconds{stamp->tv_sec} + std::chrono::nanoseconds{stamp->tv_nsec};
-  constexpr Duration coarse = std::chrono::microseconds{1};  // some stamps count these
+  constexpr Duration coarse = std::chrono::microseconds{1};  // the resolution on some systems
   EXPECT_GE(at + coarse, before);
   EXPECT_LE(at, after);
 }
 
-TEST(ArrivalStamps, AreMissedWhereNobodyAskedForThem) { EXPECT_FALSE(stamp_of(msghdr{})); }
+TEST(ArrivalStamps, AreAbsentUnlessEnabled) { EXPECT_FALSE(stamp_of(msghdr{})); }
 
 // --- Fork
 
-// What it says in a child: 0 to 255.
+// Returns the result in a forked child, from 0 to 255.
 template <class Question>
 int asked_in_child(Question question) {
   const pid_t child = ::fork();
@@ -228,7 +228,7 @@ int asked_in_child(Question question) {
   return WEXITSTATUS(status);
 }
 
-TEST(WipeOnFork, LeavesNothingToTheChild) {
+TEST(WipeOnFork, ZeroesMemoryInTheChild) {
   void* const page =
       ::mmap(nullptr, 4096, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   ASSERT_NE(page, MAP_FAILED);
@@ -243,14 +243,14 @@ TEST(WipeOnFork, LeavesNothingToTheChild) {
   ::munmap(page, 4096);
 }
 
-TEST(ForkMark, KnowsTheChild) {
+TEST(ForkMark, DetectsTheChild) {
   const ForkMark mark;
   EXPECT_FALSE(mark.forked());
   EXPECT_EQ(asked_in_child([&] { return mark.forked() ? 1 : 0; }), 1);
   EXPECT_FALSE(mark.forked());
 }
 
-// --- The rest
+// --- Other functions
 
 TEST(RandomBytes, FillFromTheBeginning) {
   std::array<std::uint8_t, 1000> bytes{};
@@ -260,7 +260,7 @@ TEST(RandomBytes, FillFromTheBeginning) {
     ASSERT_GT(got, 0u);
     done += got;
   }
-  EXPECT_LT(std::ranges::count(bytes, 0), 50);  // 4 are to be expected
+  EXPECT_LT(std::ranges::count(bytes, 0), 50);  // 4 on average
 }
 
 TEST(SleepTime, IsNeverNegative) {
@@ -272,9 +272,9 @@ TEST(Routes, ThisMachineIsReachedFromItself) {
   EXPECT_EQ(source_towards(*Endpoint::from_ip("127.0.0.1", 7946)), loopback());
 }
 
-TEST(Routes, TheDefaultOneBeginsAtAnAddressOfOurs) {
+TEST(Routes, TheDefaultRouteHasALocalSourceAddress) {
   const auto source = default_source(Family::v4);
-  if (!source) return;  // there is none here
+  if (!source) return;  // no default route
   const auto own = own_addresses();
   EXPECT_NE(std::ranges::find(own, *source), own.end()) << to_string(*source);
 }

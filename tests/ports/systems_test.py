@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What configuring says on systems that have no gossipod, or not all of it."""
+"""CMake's messages on unsupported and partly supported systems."""
 
 import re
 import subprocess
@@ -20,18 +20,18 @@ def configured(system, *options):
 
 
 class Systems(unittest.TestCase):
-    def test_windows_has_none(self):
-        status, said = configured("Windows")
+    def test_windows_is_unsupported(self):
+        status, output = configured("Windows")
         self.assertNotEqual(0, status)
-        self.assertIn("does not run on Windows", said)
+        self.assertIn("does not run on Windows", output)
 
     def test_the_command_is_for_linux(self):
         for system in ("Darwin", "FreeBSD"):
-            status, said = configured(system, "-DGOSSIPOD_COMMAND=ON")
+            status, output = configured(system, "-DGOSSIPOD_COMMAND=ON")
             self.assertNotEqual(0, status)
-            self.assertIn("-DGOSSIPOD_COMMAND=OFF", said)
+            self.assertIn("-DGOSSIPOD_COMMAND=OFF", output)
 
-    def test_who_does_not_ask_for_it_gets_the_library(self):
+    def test_other_systems_build_only_the_library_by_default(self):
         for system in ("Darwin", "FreeBSD", "Linux"):
             self.assertEqual((0, ""), configured(system))
         self.assertEqual((0, ""), configured("Linux", "-DGOSSIPOD_COMMAND=ON"))

@@ -1,5 +1,5 @@
-// Where there are no keys a stranger can accuse members, in a crowd that it has made up. What the
-// accused answer is heard all the same.
+// Without encryption, an attacker can add fake members and report real ones as failed. The
+// refutations must still reach every member.
 #include <gossipod/gossipod.h>
 #include <gossipod/virtual.h>
 #include <gtest/gtest.h>
@@ -21,14 +21,14 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// Sends what it likes, and hears nothing.
-class Stranger final : public Sink {
+// Sends arbitrary messages and ignores all input.
+class Attacker final : public Sink {
  public:
-  explicit Stranger(Loop& loop)
+  explicit Attacker(Loop& loop)
       : link_{*loop.attach({.bind = *Endpoint::from_ip("10.9.9.9", 9)}, *this)} {}
 
   template <class M>
-  void say(const M& message, const Endpoint& to) {
+  void send(const M& message, const Endpoint& to) {
     std::array<std::uint8_t, 1400> bytes{};
     wire::Writer writer{bytes};
     wire::encode(writer, message);
@@ -52,9 +52,9 @@ class Stranger final : public Sink {
   std::unique_ptr<Link> link_;
 };
 
-struct Accused {
-  explicit Accused(std::uint64_t seed)
-      : loop{std::make_shared<VirtualLoop>(VirtualOptions{.seed = seed})}, stranger{*loop} {
+struct AttackedCluster {
+  explicit AttackedCluster(std::uint64_t seed)
+      : loop{std::make_shared<VirtualLoop>(VirtualOptions{.seed = seed})}, attacker{*loop} {
     for (std::size_t i = 0; i < 7; ++i) {
       const auto config = ConfigBuilder{}
                               .with_name("node-" + std::to_string(i))
@@ -71,23 +71,23 @@ struct Accused {
     }
   }
   template <class M>
-  void say_to_all(const M& message) {
-    for (const Gossipod& node : nodes) stranger.say(message, node.local_endpoint());
+  void send_to_all(const M& message) {
+    for (const Gossipod& node : nodes) attacker.send(message, node.local_endpoint());
   }
-  void make_up(std::size_t members) {
+  void add_fake_members(std::size_t members) {
     const Endpoint nowhere = *Endpoint::from_ip("10.8.8.8", 8);
     const std::array<std::uint8_t, 6> versions{1, 5, 2, 0, 0, 0};
     for (std::size_t i = 0; i < members; ++i) {
-      say_to_all(wire::Alive{.incarnation = Incarnation{1},
-                             .node = "nobody-" + std::to_string(i),
-                             .address = nowhere.address(),
-                             .port = static_cast<std::uint16_t>(i + 1),
-                             .metadata = {},
-                             .versions = versions});
+      send_to_all(wire::Alive{.incarnation = Incarnation{1},
+                              .node = "nobody-" + std::to_string(i),
+                              .address = nowhere.address(),
+                              .port = static_cast<std::uint16_t>(i + 1),
+                              .metadata = {},
+                              .versions = versions});
       loop->run_for(10ms);
     }
   }
-  [[nodiscard]] bool whole() const {
+  [[nodiscard]] bool converged() const {
     return std::ranges::all_of(nodes, [&](const Gossipod& witness) {
       const Members members = witness.members();
       return std::ranges::all_of(nodes, [&](const Gossipod& node) {
@@ -96,43 +96,43 @@ struct Accused {
       });
     });
   }
-  Duration until_whole() {
+  Duration until_converged() {
     const TimePoint begun = loop->now();
-    while (!whole() && loop->now() - begun < 10min) loop->run_for(100ms);
+    while (!converged() && loop->now() - begun < 10min) loop->run_for(100ms);
     return loop->now() - begun;
   }
   std::shared_ptr<VirtualLoop> loop;
-  Stranger stranger;
+  Attacker attacker;
   std::vector<Gossipod> nodes;
 };
 
-// How long all seven believe an accusation of one of them, among ninety members that do not exist.
-Duration until_answered(std::uint64_t seed, bool dead) {
-  Accused cluster{seed};
-  EXPECT_LT(cluster.until_whole(), 10s);
-  cluster.make_up(90);
+// Returns how long a false report about one of seven members lasts, among ninety fake members.
+Duration until_refuted(std::uint64_t seed, bool dead) {
+  AttackedCluster cluster{seed};
+  EXPECT_LT(cluster.until_converged(), 10s);
+  cluster.add_fake_members(90);
   const std::string accused = "node-" + std::to_string(seed % 7);
   const Incarnation known = cluster.nodes[0].members().find(accused)->incarnation();
   if (dead) {
-    cluster.say_to_all(wire::Dead{.incarnation = known, .node = accused, .from = "nobody"});
+    cluster.send_to_all(wire::Dead{.incarnation = known, .node = accused, .from = "nobody"});
   } else {
-    cluster.say_to_all(wire::Suspect{.incarnation = known, .node = accused, .from = "nobody"});
+    cluster.send_to_all(wire::Suspect{.incarnation = known, .node = accused, .from = "nobody"});
   }
   cluster.loop->run_for(10ms);
-  return cluster.until_whole();
+  return cluster.until_converged();
 }
 
-// Gossip goes to nobody nearly always. So each member asks the accused itself, before the earliest
-// end of a suspicion: with these timings, so many names, and for whoever has only heard of it, that
-// is after 9.9 s.
-TEST(Accusations, ASuspectIsHeardInACrowdOfNobodies) {
+// Nearly all gossip goes to fake members, so each member probes the suspect itself before the
+// suspicion can expire. With these timings and this cluster size, a suspicion that was learned by
+// gossip expires after 9.9 s at the earliest.
+TEST(Accusations, ASuspicionIsRefutedAmongFakeMembers) {
   sim::test::for_each_seed(
-      [](std::uint64_t seed) { EXPECT_LT(until_answered(seed, false), 9900ms); });
+      [](std::uint64_t seed) { EXPECT_LT(until_refuted(seed, false), 9900ms); });
 }
 
-// Who is thought dead is dialed within the reconnect interval, and the one after.
-TEST(Accusations, WhoIsThoughtDeadIsFoundInACrowdOfNobodies) {
-  sim::test::for_each_seed([](std::uint64_t seed) { EXPECT_LT(until_answered(seed, true), 60s); });
+// A member that was declared dead is contacted within two reconnect intervals.
+TEST(Accusations, AFalseDeathIsRefutedAmongFakeMembers) {
+  sim::test::for_each_seed([](std::uint64_t seed) { EXPECT_LT(until_refuted(seed, true), 60s); });
 }
 
 }  // namespace

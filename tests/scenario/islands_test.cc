@@ -1,5 +1,5 @@
-// Groups that start while the names of their seeds lead to nobody, to those of yesterday, or to
-// half of them: soon after the names are right there is one cluster.
+// Nodes start while their seed names resolve to no addresses, stale addresses or only some members.
+// They must form one cluster soon after the DNS records are correct.
 #include <gtest/gtest.h>
 
 #include <vector>
@@ -21,7 +21,7 @@ Answer members(std::initializer_list<std::size_t> list) {
   return answer;
 }
 
-TEST(Islands, OfTwoPairsMeetOnceTheirNamesLeadToAll) {
+TEST(Islands, TwoPairsMergeOnceSeedsResolveToAll) {
   for_each_seed([](std::uint64_t seed) {
     bool right = false;
     World world{seed, {.members = 4, .seeds = [&](std::size_t member) {
@@ -37,7 +37,7 @@ TEST(Islands, OfTwoPairsMeetOnceTheirNamesLeadToAll) {
   });
 }
 
-TEST(Islands, AnswersAreEmptyThenOldThenHalfThenRight) {
+TEST(Islands, AnswersAreEmptyThenStaleThenPartialThenCorrect) {
   for_each_seed([](std::uint64_t seed) {
     Answer now;
     World world{seed, {.members = 8, .seeds = [&](std::size_t) { return now; }}};
@@ -62,14 +62,14 @@ TEST(Islands, AllRestartTogetherAtNewAddresses) {
     world.run_for(1h);
     for (std::size_t i = 0; i < 4; ++i) world.kill(i);
     for (std::size_t i = 4; i < 8; ++i) world.start(i);
-    world.run_for(20s);  // nobody told the names' server yet
+    world.run_for(20s);  // the DNS records are still stale
     now = members({4, 5, 6, 7});
     EXPECT_TRUE(world.until([&] { return world.settled(); }, 10s));
   });
 }
 
-// Who stays behind hears of the others' new addresses from the names only.
-TEST(Islands, WhoIsLeftBehindFindsTheOthers) {
+// The remaining member can learn the new addresses only from the seed names.
+TEST(Islands, TheLastOldMemberFindsTheNewOnes) {
   for_each_seed([](std::uint64_t seed) {
     Answer now = members({0, 1, 2});
     World world{seed, {.members = 5, .seeds = [&](std::size_t member) {
@@ -91,8 +91,8 @@ TEST(Islands, WhoIsLeftBehindFindsTheOthers) {
   });
 }
 
-// Names that lead to members cost nothing but the asking.
-TEST(Islands, WithoutThemNobodyIsCalled) {
+// Seed names that resolve to current members cause only DNS lookups.
+TEST(Islands, AConvergedClusterMakesNoExtraPushPulls) {
   World world{1, {.members = 4, .seeds = [](std::size_t) { return members({0, 1, 2, 3}); }}};
   for (std::size_t i = 0; i < 4; ++i) world.start(i);
   ASSERT_TRUE(world.until([&] { return world.settled(); }, 10s));
@@ -104,7 +104,7 @@ TEST(Islands, WithoutThemNobodyIsCalled) {
   world.run_for(1min);
   const std::uint64_t before = compared();
   world.run_for(1h);
-  // One each 30 s, of which nine in ten are left out where all agree.
+  // One every 30 s, of which nine in ten are skipped while all digests match.
   EXPECT_NEAR(static_cast<double>(compared() - before), 4 * 12, 4);
 }
 

@@ -1,5 +1,4 @@
-// A member's address changes, as by DHCP or in another network: whatever is sent to the old one is
-// lost from then on.
+// A member's address changes, for example by DHCP. Packets to the old address are lost.
 #include <gtest/gtest.h>
 
 #include <cstddef>
@@ -17,7 +16,7 @@ using namespace std::chrono_literals;
 using Kind = swim::Event::Kind;
 
 constexpr std::size_t mover = 3;
-const Endpoint new_home = *Endpoint::from_ip("10.77.0.9", 7946);
+const Endpoint new_address = *Endpoint::from_ip("10.77.0.9", 7946);
 
 WorldOptions with(std::size_t members, std::uint32_t loss_per_thousand) {
   return {.members = members,
@@ -29,13 +28,13 @@ WorldOptions with(std::size_t members, std::uint32_t loss_per_thousand) {
           }};
 }
 
-bool all_see_it_at(World& world, const Endpoint& home) {
+bool all_see_it_at(World& world, const Endpoint& address) {
   for (std::size_t i = 0; i < world.size(); ++i) {
     const swim::Node& node = world.machine(i);
     const auto index = node.find(World::name_of(mover));
     if (!index) return false;
     const swim::MemberView view = node.member(*index);
-    if (view.state != MemberState::alive || view.identity->endpoint() != home) return false;
+    if (view.state != MemberState::alive || view.identity->endpoint() != address) return false;
   }
   return true;
 }
@@ -48,15 +47,15 @@ void move(World& world) {
   for (std::size_t i = 0; i < world.size(); ++i) {
     world.loop().cut(World::endpoint_of(i), World::endpoint_of(mover));
   }
-  world.run_for(1s);  // until it notices
-  world.move(mover, new_home);
+  world.run_for(1s);  // until it detects the change
+  world.move(mover, new_address);
 }
 
-TEST(Moving, AllFollowAndNobodyIsBlamed) {
+TEST(Moving, AllLearnTheNewAddressWithoutFalsePositives) {
   for_each_seed([](std::uint64_t seed) {
     World world{seed, with(12, 0)};
     move(world);
-    EXPECT_TRUE(world.until([&] { return all_see_it_at(world, new_home); }, 5s));
+    EXPECT_TRUE(world.until([&] { return all_see_it_at(world, new_address); }, 5s));
     world.run_for(1min);
     EXPECT_TRUE(world.settled());
     EXPECT_EQ(world.count(Kind::dead), 0u);
@@ -69,12 +68,12 @@ TEST(Moving, AllFollowAndNobodyIsBlamed) {
   });
 }
 
-// Some miss the goodbye. They hear it with a push-pull, or take the name for dead and forget it.
-TEST(Moving, InBadWeatherToo) {
+// Members that miss the leave message learn it by push-pull, or declare the name dead and reap it.
+TEST(Moving, WorksUnderPacketLoss) {
   for_each_seed([](std::uint64_t seed) {
     World world{seed, with(12, 250)};
     move(world);
-    EXPECT_TRUE(world.until([&] { return all_see_it_at(world, new_home); }, 3min));
+    EXPECT_TRUE(world.until([&] { return all_see_it_at(world, new_address); }, 3min));
   });
 }
 

@@ -1,4 +1,4 @@
-// The checks of the fault schedules, on histories that are written by hand.
+// Tests the checks of the fault schedules with fixed event histories.
 #include <gtest/gtest.h>
 
 #include <vector>
@@ -69,7 +69,7 @@ TEST(ScheduleChecks, ADeathIsFalseUnlessTheMemberWasUnreachableForTheToleratedTi
   EXPECT_EQ(false_deaths(90), 1U);
 }
 
-TEST(ScheduleChecks, AnIsolatedMemberMustKeepItsVerdictToItself) {
+TEST(ScheduleChecks, AnIsolatedMemberMustNotGossipItsVerdict) {
   Outcome outcome =
       outcome_of({{seconds{20}, 0, Kind::dead, 1, {}, 0}, {seconds{31}, 2, Kind::dead, 1, {}, 0}});
   check_false_deaths(Truth{with_m0_cut_off()}, true, outcome);

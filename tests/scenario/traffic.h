@@ -1,5 +1,4 @@
-// What the members of a world sent, together. Bytes are those of the payload, without the headers
-// of UDP, TCP and IP.
+// The total traffic that a world's members sent. Byte counts exclude UDP, TCP and IP headers.
 #pragma once
 
 #include <chrono>
@@ -21,7 +20,7 @@ struct Traffic {
   }
 };
 
-// Of those that run, since they were started.
+// Sums the counters of the running members since their start.
 inline Traffic sent(const World& world) {
   Traffic all;
   for (std::size_t i = 0; i < world.size(); ++i) {
@@ -33,7 +32,7 @@ inline Traffic sent(const World& world) {
   return all;
 }
 
-// In each second of the next so many.
+// Runs the world for `span` and returns the average traffic per second.
 inline Traffic sent_per_second(World& world, std::chrono::seconds span) {
   const Traffic before = sent(world);
   world.run_for(span);

@@ -1,3 +1,3 @@
-// As much of Boost 1.74 as is read before gossipod refuses it.
+// The part of Boost 1.74 that gossipod reads before it rejects that version.
 #pragma once
 #define BOOST_VERSION 107400

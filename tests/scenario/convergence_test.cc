@@ -1,5 +1,5 @@
-// How soon all agree where much happens at once, or somebody could not hear for a while. Each test
-// measures it with the old rules as well (Config::eager_gossip off), and prints both.
+// Convergence time after concurrent joins, network partitions and packet loss. Each test also
+// measures and prints the baseline (Config::eager_gossip off).
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -19,12 +19,12 @@ using namespace std::chrono_literals;
 
 double seconds(Duration span) { return std::chrono::duration<double>(span).count(); }
 
-// What one way to tell took, over some seeds.
+// Convergence times over several seeds.
 struct Times {
   std::vector<Duration> all;
 
   [[nodiscard]] Duration latest() const { return std::ranges::max(all); }
-  [[nodiscard]] Duration middle() const {
+  [[nodiscard]] Duration median() const {
     std::vector<Duration> sorted = all;
     std::ranges::sort(sorted);
     return sorted[sorted.size() / 2];
@@ -35,8 +35,8 @@ struct Times {
 };
 
 void print(const char* what, const char* rules, const Times& times) {
-  std::printf("%-34s %s rules: %4zu times, half after %6.3f s, latest %6.3f s, late %td\n", what,
-              rules, times.all.size(), seconds(times.middle()), seconds(times.latest()),
+  std::printf("%-34s %8s rules: %4zu times, median %6.3f s, max %6.3f s, over 2 s %td\n", what,
+              rules, times.all.size(), seconds(times.median()), seconds(times.latest()),
               times.later_than(2s));
 }
 
@@ -46,7 +46,7 @@ WorldOptions options(std::size_t members, bool eager) {
           .check_every = 10'000};
 }
 
-// How long until all see all, to the moment the last of them said so.
+// Returns the time until the last join event that makes the cluster converge.
 Duration until_settled(World& world, Duration within) {
   const TimePoint start = world.now();
   world.forget_heard();
@@ -63,7 +63,7 @@ Duration until_settled(World& world, Duration within) {
 
 // --- Joins
 
-// All within 10 ms at most, the first as seed of the others.
+// All join through the first member within 10 ms.
 Duration eight_join(std::uint64_t seed, bool eager) {
   World world{seed, options(8, eager)};
   world.start(0);
@@ -76,16 +76,17 @@ Duration eight_join(std::uint64_t seed, bool eager) {
   return world.now() - start + until_settled(world, 120s);
 }
 
-TEST(NewsTroubles, EightJoinAtOnce) {
+TEST(Convergence, EightJoinAtOnce) {
   Times with;
   Times without;
-  const std::uint64_t runs = std::max<std::uint64_t>(500, 50 * seeds());  // it is rare
+  const std::uint64_t runs =
+      std::max<std::uint64_t>(500, 50 * seeds());  // slow convergence is rare
   for (std::uint64_t seed = 1; seed <= runs; ++seed) {
     with.all.push_back(eight_join(seed, true));
     without.all.push_back(eight_join(seed, false));
   }
-  print("8 join within 10 ms", "new", with);
-  print("8 join within 10 ms", "old", without);
+  print("8 join within 10 ms", "eager", with);
+  print("8 join within 10 ms", "periodic", without);
   EXPECT_EQ(with.later_than(2s), 0);
   EXPECT_LT(with.latest(), without.latest());
 }
@@ -104,12 +105,12 @@ Crowd crowd_joins(std::uint64_t seed, bool eager) {
   world.run_for(std::max<Duration>(start + 20s - world.now(), 0s));
   const Traffic all = sent(world);
   crowd.bytes = all.bytes + all.stream_bytes;
-  std::printf("500 join at once, %s rules: all see all after %.3f s, %.1f MB in 20 s\n",
-              eager ? "new" : "old", seconds(crowd.settled), crowd.bytes / 1e6);
+  std::printf("500 join at once, %s rules: converged after %.3f s, %.1f MB in 20 s\n",
+              eager ? "eager" : "periodic", seconds(crowd.settled), crowd.bytes / 1e6);
   return crowd;
 }
 
-TEST(NewsTroubles, FiveHundredJoinAtOnce) {
+TEST(Convergence, FiveHundredJoinAtOnce) {
   for (std::uint64_t seed = 1; seed <= 1 + seeds() / 20; ++seed) {
     const Crowd with = crowd_joins(seed, true);
     const Crowd without = crowd_joins(seed, false);
@@ -118,9 +119,9 @@ TEST(NewsTroubles, FiveHundredJoinAtOnce) {
   }
 }
 
-// --- Who could not hear
+// --- Partitions and packet loss
 
-// Two halves of 50 for so long, and then until all see all.
+// Partitions the cluster into two halves of 50, and returns the convergence time after it heals.
 Duration split(std::uint64_t seed, bool eager, Duration how_long) {
   World world{seed, options(100, eager)};
   world.start_all_joined();
@@ -131,23 +132,27 @@ Duration split(std::uint64_t seed, bool eager, Duration how_long) {
   return until_settled(world, 300s);
 }
 
-void splits(const char* what, Duration how_long) {
+void expect_partition_heals(const char* what, Duration how_long) {
   Times with;
   Times without;
   for (std::uint64_t seed = 1; seed <= 1 + seeds() / 10; ++seed) {
     with.all.push_back(split(seed, true, how_long));
     without.all.push_back(split(seed, false, how_long));
   }
-  print(what, "new", with);
-  print(what, "old", without);
+  print(what, "eager", with);
+  print(what, "periodic", without);
   EXPECT_LE(with.latest(), 60s);
-  EXPECT_LT(without.latest(), 300s);  // the partition heals with the old rules too
+  EXPECT_LT(without.latest(), 300s);  // the partition heals in the baseline too
 }
 
-TEST(NewsTroubles, HalvesMeetAgainWhileTheyRemember) { splits("split in two for 20 s", 20s); }
-TEST(NewsTroubles, HalvesMeetAgainWhenAllIsForgotten) { splits("split in two for 90 s", 90s); }
+TEST(Convergence, PartitionHealsBeforeMembersAreReaped) {
+  expect_partition_heals("partition for 20 s", 20s);
+}
+TEST(Convergence, PartitionHealsAfterMembersAreReaped) {
+  expect_partition_heals("partition for 90 s", 90s);
+}
 
-// A member hears no datagrams for 4 s, while others change; then until it knows of all of them.
+// A member receives no datagrams for 4 s while others change. Measures its time to catch up.
 Times deaf(std::size_t members, std::size_t changes, bool eager, std::uint64_t rounds) {
   World world{1, options(members, eager)};
   world.start_all_joined();
@@ -177,27 +182,27 @@ Times deaf(std::size_t members, std::size_t changes, bool eager, std::uint64_t r
   return times;
 }
 
-TEST(NewsTroubles, AMemberThatWasDeafCatchesUp) {
+TEST(Convergence, CatchesUpAfterMissedUpdates) {
   const Times with = deaf(50, 5, true, 10 + seeds());
-  print("deaf for 4 s while 5 change", "new", with);
+  print("no UDP for 4 s while 5 change", "eager", with);
   const Times without = deaf(50, 5, false, 10 + seeds());
-  print("deaf for 4 s while 5 change", "old", without);
+  print("no UDP for 4 s while 5 change", "periodic", without);
   EXPECT_EQ(with.later_than(2s), 0);
-  EXPECT_LT(with.middle(), without.middle());
+  EXPECT_LT(with.median(), without.median());
 }
 
-// More changes than a member remembers for others.
-TEST(NewsTroubles, AndAfterManyChangesToo) {
+// More updates than a member retains for retransmission.
+TEST(Convergence, CatchesUpAfterManyMissedUpdates) {
   const Times with = deaf(100, 60, true, 10 + seeds() / 4);
-  print("deaf for 4 s while 60 change", "new", with);
+  print("no UDP for 4 s while 60 change", "eager", with);
   const Times without = deaf(100, 60, false, 10 + seeds() / 4);
-  print("deaf for 4 s while 60 change", "old", without);
+  print("no UDP for 4 s while 60 change", "periodic", without);
   EXPECT_EQ(with.later_than(5s), 0);
-  EXPECT_LT(with.middle(), without.middle());
+  EXPECT_LT(with.median(), without.median());
 }
 
-// Wrong news are as fast as true ones, so they must stay as rare: none in 1,200 minutes of members.
-TEST(NewsTroubles, WhileAThirdIsLostNobodyIsRemoved) {
+// False positives spread quickly too, so they must be rare: none in 1,200 member-minutes.
+TEST(Convergence, NoFalsePositivesWithAThirdOfPacketsLost) {
   World world{1, options(20, true)};
   world.start_all_joined();
   EXPECT_LT(until_settled(world, 300s), 300s);

@@ -1,5 +1,4 @@
-// What it costs that everybody hears of everything: no more than with the old rules
-// (Config::eager_gossip off), which are measured beside it.
+// The traffic of eager gossip, compared with the baseline (Config::eager_gossip off).
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -7,7 +6,7 @@
 #include <functional>
 #include <string>
 
-#include "scenario/news.h"
+#include "scenario/dissemination.h"
 #include "scenario/seeds.h"
 #include "scenario/traffic.h"
 #include "world.h"
@@ -20,40 +19,40 @@ using namespace std::chrono_literals;
 constexpr std::size_t members = 50;
 
 void print(const char* what, const Traffic& traffic) {
-  std::printf("%-44s %5.2f datagrams and %6.1f bytes a node-second, and %5.1f of streams\n", what,
+  std::printf("%-44s %5.2f datagrams and %6.1f bytes per node-second, %5.1f TCP bytes\n", what,
               traffic.datagrams, traffic.bytes, traffic.stream_bytes);
 }
 
 // --- One change, one message
 
-Reach with_rules(News news, News::Eager eager) {
-  news.eager = eager;
-  const Reach reach = reach_of(news);
-  std::printf("%s\n", line_of(news, reach).c_str());
-  return reach;
+Spread with_rules(Workload workload, Workload::Eager eager) {
+  workload.eager = eager;
+  const Spread spread = measure_spread(workload);
+  std::printf("%s\n", line_of(workload, spread).c_str());
+  return spread;
 }
 
-TEST(NewsTraffic, AChangeTakesNoMoreThanBefore) {
+TEST(DisseminationTraffic, AChangeCostsNoMoreThanTheBaseline) {
   for (const std::size_t size : {2u, 8u, 50u}) {
-    const News news{.members = size, .times = 100};
-    const Reach reach = with_rules(news, News::Eager::all);
-    const Reach before = with_rules(news, News::Eager::none);
-    EXPECT_LE(reach.datagrams, size == 50 ? 270 : before.datagrams) << size;
-    EXPECT_LE(reach.bytes, before.bytes) << size;
+    const Workload workload{.members = size, .times = 100};
+    const Spread spread = with_rules(workload, Workload::Eager::all);
+    const Spread before = with_rules(workload, Workload::Eager::none);
+    EXPECT_LE(spread.datagrams, size == 50 ? 270 : before.datagrams) << size;
+    EXPECT_LE(spread.bytes, before.bytes) << size;
   }
 }
 
-TEST(NewsTraffic, AMessageTakesLessThanBefore) {
-  const News news{.kind = News::Kind::broadcast, .members = members, .times = 100};
-  const Reach reach = with_rules(news, News::Eager::all);
-  const Reach before = with_rules(news, News::Eager::none);
-  EXPECT_LE(reach.datagrams, 210);
-  EXPECT_LE(reach.bytes, before.bytes / 2);
+TEST(DisseminationTraffic, ABroadcastCostsLessThanTheBaseline) {
+  const Workload workload{.kind = Workload::Kind::broadcast, .members = members, .times = 100};
+  const Spread spread = with_rules(workload, Workload::Eager::all);
+  const Spread before = with_rules(workload, Workload::Eager::none);
+  EXPECT_LE(spread.datagrams, 210);
+  EXPECT_LE(spread.bytes, before.bytes / 2);
 }
 
-// --- While nothing changes
+// --- Idle cluster
 
-// What each member sends in a second, when all have long met. `agree`: all see all, in the end.
+// Returns the steady-state traffic per member and second. `agree`: whether the cluster converges.
 Traffic idle(bool agree, const std::function<void(std::size_t, Config&)>& configure) {
   World world{1, {.members = members, .configure = configure, .check_every = 10'000}};
   world.start_all_joined();
@@ -62,18 +61,18 @@ Traffic idle(bool agree, const std::function<void(std::size_t, Config&)>& config
   return sent_per_second(world, 600s) * (1.0 / members);
 }
 
-TEST(NewsTraffic, IdlingTakesTwelveBytesMoreAndFewerPushPulls) {
+TEST(DisseminationTraffic, IdlingTakesTwelveBytesMoreAndFewerPushPulls) {
   const Traffic with = idle(true, [](std::size_t, Config&) {});
   const Traffic without =
       idle(true, [](std::size_t, Config& config) { config.eager_gossip = false; });
-  print("nothing changes, new rules", with);
-  print("nothing changes, old rules", without);
+  print("nothing changes, eager", with);
+  print("nothing changes, periodic", without);
   EXPECT_LE(with.bytes, without.bytes + 12);
   EXPECT_LE(with.bytes + with.stream_bytes, without.bytes + without.stream_bytes);
 }
 
-// One member can never agree with the others: they may not try for ever.
-TEST(NewsTraffic, ViewsThatDifferForGoodCostLittle) {
+// One member's view can never match the others. Repair attempts must stay bounded.
+TEST(DisseminationTraffic, PermanentlyDifferentViewsCostLittle) {
   constexpr std::size_t odd = 7;
   const Traffic agreed = idle(true, [](std::size_t, Config&) {});
   const Traffic full = idle(false, [](std::size_t member, Config& config) {
@@ -94,9 +93,9 @@ TEST(NewsTraffic, ViewsThatDifferForGoodCostLittle) {
   EXPECT_LE(refused.bytes + refused.stream_bytes, most);
 }
 
-// --- While something always changes
+// --- Continuous updates
 
-Traffic restless(bool eager, std::chrono::seconds span) {
+Traffic under_churn(bool eager, std::chrono::seconds span) {
   World world{1,
               {.members = 200,
                .configure = [&](std::size_t, Config& config) { config.eager_gossip = eager; },
@@ -111,19 +110,19 @@ Traffic restless(bool eager, std::chrono::seconds span) {
       world.run_for(100ms);
     }
   };
-  change_for(5s);  // the first ones are told at once, from what everybody has saved for that
+  change_for(5s);  // uses up the burst allowance of the rate limit
   const Traffic before = sent(world);
   change_for(span);
   return (sent(world) - before) *
          (1.0 / static_cast<double>(world.size()) / static_cast<double>(span.count()));
 }
 
-TEST(NewsTraffic, TenChangesASecond) {
+TEST(DisseminationTraffic, TenChangesASecond) {
   const auto span = std::clamp<std::chrono::seconds>(seeds() * 1s, 10s, 60s);
-  const Traffic with = restless(true, span);
-  const Traffic without = restless(false, span);
-  print("200 members, 10 changes a second, new rules", with);
-  print("200 members, 10 changes a second, old rules", without);
+  const Traffic with = under_churn(true, span);
+  const Traffic without = under_churn(false, span);
+  print("200 members, 10 changes a second, eager", with);
+  print("200 members, 10 changes a second, periodic", without);
   EXPECT_LE(with.datagrams, 1.4 * without.datagrams);
   EXPECT_LE(with.bytes, without.bytes);
 }
