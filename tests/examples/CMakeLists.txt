@@ -9,6 +9,7 @@ if(GOSSIPOD_EXAMPLES)
     add_test(NAME snippets
       COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/snippets_test.py
       --examples ${PROJECT_BINARY_DIR}/examples --compiler ${CMAKE_CXX_COMPILER}
+      --asio-include=$<$<BOOL:${GOSSIPOD_WITH_ASIO}>:${GOSSIPOD_ASIO_INCLUDE}>
       --command $<TARGET_FILE:gossipod_command>)
     set_tests_properties(snippets PROPERTIES LABELS integration TIMEOUT 180)
   endif()

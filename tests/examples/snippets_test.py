@@ -6,9 +6,11 @@
   example, or one of a few tools
 * every ```console block of an example is run, and prints what is printed there
 * the bytes that docs/wire.md shows are in the vectors of tests/golden
+* the index in README.md links to every page of the manual
 
 A block that is a whole program, or declares things only, is taken as it is. Any other is put into a
-function that has a `node`, and returns a number.
+function that has a `node`, and returns a number. Blocks that include gossipod/asio.h are compiled
+only in builds with Asio.
 """
 
 import argparse
@@ -55,6 +57,8 @@ class Snippets(unittest.TestCase):
     def test_programs_compile(self):
         includes, bodies = set(), []
         for number, (where, text) in enumerate(blocks("cpp")):
+            if "<gossipod/asio.h>" in text and not ARGS.asio_include:
+                continue
             with self.subTest(where):
                 more, body = compiled_form(where, text, number)
                 includes |= set(more)
@@ -65,13 +69,14 @@ class Snippets(unittest.TestCase):
             "gossipod/rendezvous.h", "chrono", "cstdio", "string", "vector"))
         unit = (usual + "\n".join(sorted(includes)) + "\nusing namespace std::chrono_literals;\n"
                 "#define main program\n" + "".join(bodies))
+        asio = ["-idirafter", ARGS.asio_include] if ARGS.asio_include else []
         with tempfile.TemporaryDirectory() as folder:
             file = Path(folder) / "snippets.cc"
             file.write_text(unit, encoding="utf-8")
             done = subprocess.run(
                 [ARGS.compiler, "-std=c++20", "-fsyntax-only", "-Wall", "-Wextra", *WERROR,
                  "-Wno-return-type", "-Wno-unused-function",
-                 f"-I{ROOT / 'include'}", file],
+                 f"-I{ROOT / 'include'}", *asio, file],
                 capture_output=True, text=True, check=False, timeout=120)
         self.assertEqual(0, done.returncode, done.stderr)
 
@@ -147,6 +152,12 @@ class Snippets(unittest.TestCase):
         for each in shown:
             self.assertIn(each.replace(" ", ""), golden)
 
+    def test_the_index_lists_every_page(self):
+        readme, *pages = documents()
+        index = readme.read_text(encoding="utf-8").split("\n## Manual\n")[1]
+        for page in pages:
+            self.assertIn(f"](docs/{page.name})", index)
+
     def test_no_program_is_passed_over(self):
         """Blocks of programs say what they are written in, so that they are looked at."""
         for where, text in blocks(""):
@@ -157,6 +168,7 @@ def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--examples", type=Path, required=True)
     parser.add_argument("--compiler", default="c++")
+    parser.add_argument("--asio-include", default="")
     parser.add_argument("--command", type=Path, required=True)
     parser.parse_args(namespace=ARGS)
     unittest.main(argv=["snippets_test"], verbosity=2)
