@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# wheel.sh [FOLDER]: makes the Python package: a wheel for all versions of Python 3, and a source
-# package. They go to FOLDER, by default build/python/dist, in place of older ones.
+# wheel.sh [FOLDER]: builds a wheel for all versions of Python 3 and a source distribution. They
+# replace older ones in FOLDER (default: build/python/dist).
 #
-# The wheel carries the libraries that not every Linux has, OpenSSL above all: when these mend a
-# hole, make it anew. It runs where the C library is as new as here, or newer.
+# The wheel bundles libraries such as OpenSSL, so rebuild it when they get security fixes. It
+# requires a C library at least as new as that of the build machine.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 folder=$(realpath -m "${1:-build/python/dist}")
@@ -12,15 +12,15 @@ export PATH="$tools:$PATH"
 
 made=$(mktemp -d)
 trap 'rm -rf "$made"' EXIT
-quietly() {  # the output only if it fails
+quietly() {  # prints the command's output only if it fails
   "$@" >"$made/log" 2>&1 || {
     cat "$made/log" >&2
     exit 1
   }
 }
 
-# The wheel is made from the source package, so nothing is missing there; always in the same folder,
-# for ccache.
+# Building the wheel from the source distribution proves that the latter is complete. The fixed
+# directory lets ccache reuse results.
 quietly python -m build --no-isolation --sdist --outdir "$made" .
 sources=build/python/sources
 rm -rf "$sources"
@@ -30,7 +30,7 @@ export CMAKE_BUILD_PARALLEL_LEVEL=${JOBS:-$(nproc)}
 quietly python -m build --no-isolation --wheel --outdir "$made" "$sources"
 quietly auditwheel repair --strip --wheel-dir "$made/repaired" "$made"/*.whl
 
-# With each library go its licences, as Debian has them.
+# Add Debian's licence file for each bundled library.
 quietly python -m wheel unpack --dest "$made/open" "$made"/repaired/*.whl
 wheel=$(echo "$made"/open/*)
 licences=$(echo "$wheel"/*.dist-info/licenses)

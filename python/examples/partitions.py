@@ -1,4 +1,4 @@
-"""partitions.py NAME ADDRESS [SEED]: workers that share out partitions among themselves.
+"""partitions.py NAME ADDRESS [SEED]: workers that divide partitions among themselves.
 
 In three terminals:
 
@@ -6,9 +6,9 @@ In three terminals:
     python partitions.py bert 127.0.0.1:7947 127.0.0.1:7946
     python partitions.py carl 127.0.0.1:7948 127.0.0.1:7946
 
-Then end one, by Ctrl-C or kill -9: the others take over its partitions, and no other moves. Every
-worker knows the same members and comes to the same answer, so nobody has to be asked. While a
-change spreads, for a second or so, two may work on one partition, or nobody.
+Then stop one with Ctrl-C or kill -9. The others take over its partitions, and no other partition
+moves. All workers compute the same assignment from the member list, without coordination. While a
+change spreads, for about a second, a partition may have two owners or none.
 """
 
 import asyncio

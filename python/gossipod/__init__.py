@@ -6,7 +6,7 @@
                 case gossipod.Joined(member): print(member.name, "is here")
                 case gossipod.Failed(member): print(member.name, "is gone")
 
-`gossipod.sync.Node` is the same without asyncio.
+`gossipod.sync.Node` offers the same API without asyncio.
 """
 
 from gossipod import sync

@@ -1,4 +1,4 @@
-"""What the nodes for asyncio and for threads share: all that never waits."""
+"""The non-blocking methods that the asyncio node and the synchronous node share."""
 
 import itertools
 import os
@@ -13,16 +13,16 @@ from gossipod.events import Event
 from gossipod.members import Members
 
 DEFAULT_BIND = "127.0.0.1:7946"
-GOODBYE = 10.0  # seconds; so long the end of a `with` block waits until the word is out
+LEAVE_TIMEOUT = 10.0  # seconds; how long the end of a `with` block waits for a graceful leave
 
 
 def listed(texts: Iterable[str]) -> list[str]:
-    """One text is meant as itself, not as its letters."""
+    """Treats a single string as one item, not as a sequence of characters."""
     return [texts] if isinstance(texts, str) else list(texts)
 
 
 def c_key(key: bytes | str) -> Any:
-    """A gossipod_key."""
+    """Converts a key to a gossipod_key."""
     made = ffi.new("gossipod_key*")
     if isinstance(key, str):
         error = _library.new_error()
@@ -38,7 +38,7 @@ def c_key(key: bytes | str) -> Any:
 
 
 class Done:
-    """How an operation ended that did not wait."""
+    """The result of an asynchronous operation."""
 
     def __init__(self, done: Any) -> None:
         self.tag: int = done.tag
@@ -70,7 +70,7 @@ class Core:
     ) -> None:
         self._node: Any = None
         self._stopped = False
-        self._process = 0  # that started it
+        self._process = 0  # PID of the process that started the node
         self._tags = itertools.count(1)
         self._snapshots: dict[bool, Members] = {}
         self._seeds = listed(seeds)
@@ -91,23 +91,23 @@ class Core:
         self._prepare()
 
     def _prepare(self) -> None:
-        """What the kind of node adds."""
+        """Hook for initializing a subclass."""
 
-    # --- Its life
+    # --- Lifecycle
 
     def start(self) -> None:
-        """Makes it a cluster of one. Does not wait for anybody."""
+        """Starts the node as a single-member cluster. Does not block."""
         if self._node is not None:
-            raise RuntimeError(f"{self!r} was started before: make a new one")
+            raise RuntimeError(f"{self!r} was already started: create a new node")
         node, error = ffi.new("gossipod_node**"), _library.new_error()
         check(lib.gossipod_start(self._config, ffi.NULL, node, error), error)
-        # It is freed with the last reference, so not while another thread calls it.
+        # Freed with the last reference, so never during a call from another thread.
         self._node = ffi.gc(node[0], lib.gossipod_node_free)
         self._process = os.getpid()
         self._config = None
 
     def stop(self) -> None:
-        """Ends it without a word, as a crash would; see leave(). Twice is fine."""
+        """Stops the node without notifying peers, unlike leave(). Idempotent."""
         if self._node is not None:
             lib.gossipod_stop(self._node)
             self._stopped = True
@@ -123,7 +123,7 @@ class Core:
 
     @property
     def address(self) -> str:
-        """What others are told, with the port that was bound."""
+        """The advertised address, with the port that was bound."""
         text = ffi.new("char[]", 64)
         size = lib.gossipod_local_address(self._started(), text, len(text))
         if size >= len(text):
@@ -145,7 +145,7 @@ class Core:
     # --- Members
 
     def members(self, *, everyone: bool = False) -> Members:
-        """Who is there, now: alive and suspect ones; with `everyone` dead and left ones too."""
+        """A snapshot of the alive and suspect members. `everyone` adds dead and left ones."""
         taken = lib.gossipod_members_take(self._started(), everyone)
         if not taken:
             raise MemoryError
@@ -162,12 +162,12 @@ class Core:
         return known
 
     def remove(self, member: str) -> None:
-        """Takes out, for everybody, a member that is gone for good."""
+        """Removes a permanently failed member from the whole cluster."""
         error, name = _library.new_error(), _library.encoded(member)
         check(lib.gossipod_remove(self._started(), name, len(name), error), error)
 
     def set_seeds(self, seeds: Iterable[str]) -> None:
-        """Looks for a lost cluster at these from now on, instead of those that were joined."""
+        """Replaces the seeds that the node uses to rejoin a lost cluster."""
         texts, kept = _library.c_texts("seeds", listed(seeds))
         error = _library.new_error()
         check(lib.gossipod_set_seeds(self._started(), texts, len(kept), error), error)
@@ -175,32 +175,32 @@ class Core:
     # --- Messages
 
     def send(self, member: str, data: Data) -> None:
-        """A datagram, which may get lost."""
+        """Sends a UDP datagram to a member. Delivery is best effort."""
         error, name = _library.new_error(), _library.encoded(member)
         data = _library.bytes_of("data", data)
         check(lib.gossipod_send(self._started(), name, len(name), data, len(data), error), error)
 
     def send_to(self, address: str, data: Data) -> None:
-        """The same to "ip:port", whoever is there."""
+        """Sends a UDP datagram to "ip:port", which need not be a member."""
         error, to = _library.new_error(), _library.c_text("address", address)
         data = _library.bytes_of("data", data)
         check(lib.gossipod_send_to(self._started(), to, data, len(data), error), error)
 
     def broadcast(self, data: Data) -> None:
-        """To everybody, by gossip. It has to fit into a packet: about 1,300 bytes."""
+        """Gossips a message to all members. It must fit into one packet (about 1,300 bytes)."""
         error = _library.new_error()
         data = _library.bytes_of("data", data)
         check(lib.gossipod_broadcast(self._started(), data, len(data), error), error)
 
-    # --- Keys, while it runs
+    # --- Key rotation
 
     def add_key(self, key: bytes | str) -> None:
-        """Opens messages from now on."""
+        """Adds a key that is used for decryption."""
         error = _library.new_error()
         check(lib.gossipod_add_key(self._started(), c_key(key), error), error)
 
     def use_key(self, key: bytes | str) -> None:
-        """Seals messages from now on."""
+        """Makes an installed key the primary key, which encrypts outgoing messages."""
         error = _library.new_error()
         check(lib.gossipod_use_key(self._started(), c_key(key), error), error)
 
@@ -209,7 +209,7 @@ class Core:
         check(lib.gossipod_remove_key(self._started(), c_key(key), error), error)
 
     def keys(self) -> list[bytes]:
-        """The first one seals, all open."""
+        """All installed keys, the primary key first."""
         room = 0
         while True:
             keys = ffi.new("gossipod_key[]", room)
@@ -221,7 +221,7 @@ class Core:
     # --- Counters
 
     def stats(self) -> dict[str, int]:
-        """All counters and gauges at one moment; docs/metrics.md describes them."""
+        """A snapshot of all counters and gauges; see docs/metrics.md."""
         taken = lib.gossipod_stats_take(self._started())
         if not taken:
             raise MemoryError
@@ -232,7 +232,7 @@ class Core:
         ffi.release(taken)
         return found
 
-    # --- For those who wait
+    # --- Helpers for blocking calls
 
     def _started(self) -> Any:
         if self._node is None:
@@ -240,14 +240,14 @@ class Core:
         return self._node
 
     def _own(self) -> Any:
-        """The same where something is waited for: a forked process has the parent's descriptors."""
+        """Like _started(), but also rejects a forked child, which shares the descriptors."""
         node = self._started()
         if self._process != os.getpid():
-            raise Stopped(f"{self.name} belongs to the process that forked this one: start another")
+            raise Stopped(f"{self.name} belongs to the parent process: start a new node after fork")
         return node
 
     def _over(self) -> bool:
-        """No event comes any more."""
+        """True if no more events will arrive."""
         return self._stopped or self._process != os.getpid()
 
     def _next_event(self, longest: int = 0) -> Event | None:
@@ -259,8 +259,8 @@ class Core:
         finally:
             lib.gossipod_event_free(event)
 
-    def _ended(self) -> list[Done]:
-        """The operations that ended since this was asked."""
+    def _completed(self) -> list[Done]:
+        """Returns the operations that have completed since the last call."""
         found = []
         while done := lib.gossipod_next_done(self._started()):
             found.append(Done(done))

@@ -1,4 +1,4 @@
-# What _library.py uses of the module that python/declarations.py writes.
+# Type stubs for the module that python/declarations.py generates.
 from collections.abc import Callable
 from typing import Any
 

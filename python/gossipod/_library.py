@@ -1,8 +1,8 @@
-"""The shared library, and its values as Python has them.
+"""Loads the shared library and converts between C and Python values.
 
-It stands beside this file; GOSSIPOD_LIBRARY in the environment names another one, for instance
-with debug information. Calls release the interpreter's lock, and no Python code runs on threads of
-the library: whoever waits polls its descriptors.
+The library is next to this file. The environment variable GOSSIPOD_LIBRARY selects another one,
+such as a debug build. Calls release the GIL. No Python code runs on the library's threads: callers
+wait by polling its descriptors.
 """
 
 import os
@@ -36,11 +36,11 @@ Data: TypeAlias = bytes | bytearray | memoryview
 def _load() -> Any:
     path = os.environ.get("GOSSIPOD_LIBRARY") or str(Path(__file__).with_name("libgossipod.so"))
     try:
-        # Never unloaded: at the interpreter's end threads of forgotten nodes may still run in it.
+        # Never unloaded: threads of nodes that were not stopped may still run at interpreter exit.
         library = ffi.dlopen(path, os.RTLD_NOW | os.RTLD_NODELETE)
     except OSError as error:
         raise ImportError(f"gossipod cannot load its library: {error}. Install the package with "
-                          "pip, or name the library in GOSSIPOD_LIBRARY") from error
+                          "pip, or set GOSSIPOD_LIBRARY to the library's path") from error
     if library.gossipod_version() < library.GOSSIPOD_VERSION:
         older = text_at(library.gossipod_version_text())
         raise ImportError(f"{path} is gossipod {older}, which is older than this package")
@@ -52,12 +52,12 @@ def version() -> str:
 
 
 def text_at(pointer: Any) -> str:
-    """A text of C's, up to its NUL."""
+    """Decodes a NUL-terminated C string."""
     return text(ffi.string(pointer))
 
 
-# Names may be any bytes. Those that are no UTF-8 look as names of files do, and survive the way
-# there and back.
+# Names may contain arbitrary bytes. As with file names, surrogateescape lets invalid UTF-8 survive
+# a round trip.
 def text(data: bytes) -> str:
     return data.decode("utf-8", "surrogateescape")
 
@@ -67,28 +67,28 @@ def encoded(value: str) -> bytes:
 
 
 def bytes_at(value: Any) -> bytes:
-    """A gossipod_bytes."""
+    """Copies a gossipod_bytes."""
     return bytes(ffi.buffer(value.data, value.size)) if value.size else b""
 
 
 def bytes_of(what: str, data: Data) -> bytes:
-    """What a caller gave to be sent: no text, and no number, which `bytes` would take too."""
+    """Converts a payload to bytes. Rejects str, and int, which `bytes()` would accept."""
     if isinstance(data, bytes):
         return data
     if isinstance(data, str):
-        raise TypeError(f"{what}: bytes are wanted, not a str: encode it")
+        raise TypeError(f"{what}: expected bytes, not str: encode it first")
     return bytes(memoryview(data))
 
 
 def c_text(what: str, value: str) -> bytes:
-    """For functions that read up to a NUL."""
+    """Encodes an argument that is passed as a NUL-terminated string."""
     if "\0" in value:
-        raise ValueError(f"{what}: {value!r} has a NUL in it")
+        raise ValueError(f"{what}: {value!r} contains a NUL character")
     return encoded(value)
 
 
 def c_texts(what: str, values: Iterable[str]) -> tuple[Any, list[Any]]:
-    """An array of texts, and what has to live as long as it is used."""
+    """Returns a C array of strings, and the buffers that must outlive it."""
     kept = [ffi.new("char[]", c_text(what, value)) for value in values]
     return ffi.new("char*[]", kept), kept
 
@@ -98,7 +98,7 @@ def new_error() -> Any:
 
 
 def to_exception(error: Any) -> Error:
-    """A gossipod_error."""
+    """Converts a gossipod_error."""
     return error_of(error.code, text_at(error.field), text_at(error.detail))
 
 
@@ -120,7 +120,7 @@ def to_member(member: Any) -> Member:
 
 
 def to_event(event: Any) -> Event:
-    """A gossipod_event."""
+    """Converts a gossipod_event."""
     if event.kind == lib.GOSSIPOD_EVENT_MESSAGE:
         return Message(_from(event), bytes_at(event.data), bool(event.reliable))
     member = to_member(event.member)
@@ -149,11 +149,11 @@ def to_event(event: Any) -> Event:
             return Isolated(member)
         case lib.GOSSIPOD_EVENT_RECONNECTED:
             return Reconnected(member)
-    raise NotImplementedError(f"an event of kind {event.kind}")
+    raise NotImplementedError(f"unknown event kind {event.kind}")
 
 
 def _from(event: Any) -> str:
-    return text(bytes_at(getattr(event, "from")))  # a word of Python's
+    return text(bytes_at(getattr(event, "from")))  # `from` is a Python keyword
 
 
 lib = _load()

@@ -7,12 +7,12 @@ from types import TracebackType
 from typing import Any, Self
 
 from gossipod import _library
-from gossipod._core import GOODBYE, Core, Done, listed
+from gossipod._core import LEAVE_TIMEOUT, Core, Done, listed
 from gossipod._library import Data, lib
 from gossipod.errors import Stopped
 from gossipod.events import Event
 
-EVENTS_AT_ONCE = 64  # then others on the event loop have a turn
+EVENT_BATCH = 64  # yield to other tasks after this many events
 
 
 class Node(Core):
@@ -21,16 +21,16 @@ class Node(Core):
         async with gossipod.Node("anna", bind="10.0.0.1:7946", seeds=["10.0.0.2"]) as node:
             async for event in node.events(): ...
 
-    What waits takes no time limit: use `asyncio.timeout`. A node is used once.
+    Coroutines take no timeout argument, so use `asyncio.timeout`. A node cannot be restarted.
     """
 
     def _prepare(self) -> None:
-        self._loop: asyncio.AbstractEventLoop | None = None  # of those that wait:
+        self._loop: asyncio.AbstractEventLoop | None = None  # the loop of the waiters below
         self._waiting: dict[int, asyncio.Future[Done]] = {}
         self._event_waiter: asyncio.Future[None] | None = None
 
     async def __aenter__(self) -> Self:
-        """Starts it, and joins its seeds if it has any."""
+        """Starts the node and joins its seeds, if any."""
         self.start()
         try:
             if self._seeds:
@@ -46,11 +46,11 @@ class Node(Core):
         exception: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        """Says goodbye. After an exception it goes without a word, as a crash would."""
+        """Leaves gracefully. After an exception, stops without notifying peers."""
         try:
             if kind is None or issubclass(kind, asyncio.CancelledError):
                 with contextlib.suppress(Stopped, TimeoutError):
-                    async with asyncio.timeout(GOODBYE):
+                    async with asyncio.timeout(LEAVE_TIMEOUT):
                         await self.leave()
         finally:
             self.stop()
@@ -63,43 +63,43 @@ class Node(Core):
                 waiter.get_loop().call_soon_threadsafe(_wake, waiter)
 
     async def join(self, seeds: Iterable[str]) -> int:
-        """Becomes a member of their cluster; how many of them answered."""
+        """Joins the seeds' cluster and returns the number of seeds that answered."""
         texts, kept = _library.c_texts("seeds", listed(seeds))
-        return await self._end_of(lib.gossipod_begin_join, texts, len(kept))
+        return await self._run(lib.gossipod_begin_join, texts, len(kept))
 
     async def leave(self) -> None:
-        """Says goodbye, and waits until the word is out. Twice is fine."""
-        await self._end_of(lib.gossipod_begin_leave)
+        """Leaves gracefully and waits until the leave message has been gossiped. Idempotent."""
+        await self._run(lib.gossipod_begin_leave)
 
     async def send_reliable(self, member: str, data: Data) -> None:
-        """By stream; returns when the operating system has it."""
+        """Sends a message over TCP. Returns once the operating system has accepted it."""
         name, data = _library.encoded(member), _library.bytes_of("data", data)
-        await self._end_of(lib.gossipod_begin_send_reliable, name, len(name), data, len(data))
+        await self._run(lib.gossipod_begin_send_reliable, name, len(name), data, len(data))
 
     async def set_metadata(self, metadata: Data) -> None:
-        """Changes what others know of this node, and waits until the word is out."""
+        """Sets this node's metadata and waits until the update has been gossiped."""
         metadata = _library.bytes_of("metadata", metadata)
-        await self._end_of(lib.gossipod_begin_set_metadata, metadata, len(metadata))
+        await self._run(lib.gossipod_begin_set_metadata, metadata, len(metadata))
 
     async def ping(self, member: str) -> float:
-        """The round trip to a member, in seconds."""
+        """Returns the round-trip time to a member, in seconds."""
         name = _library.encoded(member)
-        return await self._end_of(lib.gossipod_begin_ping, name, len(name)) / 1e9
+        return await self._run(lib.gossipod_begin_ping, name, len(name)) / 1e9
 
     def events(self) -> AsyncIterator[Event]:
-        """What happens, from the start on, until the node is stopped. One task may ask at a time;
-        while nobody does, events wait.
+        """Yields all events from the node's start until it stops. Only one task may wait at a time.
+        Events are queued until they are read.
         """
         return _Events(self)
 
-    async def _end_of(self, begin: Callable[..., None], *arguments: Any) -> int:
-        """Begins an operation, and waits for its end."""
+    async def _run(self, begin: Callable[..., None], *arguments: Any) -> int:
+        """Starts an operation and waits for its result."""
         node, loop = self._own(), self._running_loop()
         descriptor = lib.gossipod_done_descriptor(node)
         tag = next(self._tags)
         done: asyncio.Future[Done] = loop.create_future()
         if not self._waiting:
-            loop.add_reader(descriptor, self._take_ends)
+            loop.add_reader(descriptor, self._collect_results)
         self._waiting[tag] = done
         try:
             begin(node, *arguments, tag)
@@ -112,8 +112,8 @@ class Node(Core):
             if not self._waiting:
                 loop.remove_reader(descriptor)
 
-    def _take_ends(self) -> None:
-        for done in self._ended():
+    def _collect_results(self) -> None:
+        for done in self._completed():
             waiting = self._waiting.get(done.tag)
             if waiting is not None and not waiting.done():
                 waiting.set_result(done)
@@ -121,20 +121,20 @@ class Node(Core):
     async def _event_or_stop(self) -> None:
         node, loop = self._own(), self._running_loop()
         if self._event_waiter is not None:
-            raise RuntimeError(f"the events of {self!r} are waited for elsewhere")
+            raise RuntimeError(f"another task is already waiting for the events of {self!r}")
         descriptor = lib.gossipod_event_descriptor(node)
         waiter = self._event_waiter = loop.create_future()
         loop.add_reader(descriptor, _wake, waiter)
         try:
-            if not self._over():  # else stop() may have come too early to see the waiter
+            if not self._over():  # stop() may have run before the waiter was set
                 await waiter
         finally:
-            if self._event_waiter is waiter:  # not of a later event loop
+            if self._event_waiter is waiter:  # a later event loop may have replaced it
                 self._event_waiter = None
             loop.remove_reader(descriptor)
 
     def _running_loop(self) -> asyncio.AbstractEventLoop:
-        """Its event loop: the one that runs, unless something waits in another."""
+        """Binds the node to the running loop, unless tasks are waiting on another loop."""
         loop = asyncio.get_running_loop()
         if self._loop is not loop:
             waits = bool(self._waiting) or self._event_waiter is not None
@@ -153,10 +153,10 @@ class _Events(AsyncIterator[Event]):
 
     async def __anext__(self) -> Event:
         self._taken += 1
-        if self._taken % EVENTS_AT_ONCE == 0:
+        if self._taken % EVENT_BATCH == 0:
             await asyncio.sleep(0)
         while True:
-            over = self._node._over()  # asked first, for an event may come in between
+            over = self._node._over()  # checked first, so that no final event is missed
             if event := self._node._next_event():
                 return event
             if over:

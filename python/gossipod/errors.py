@@ -1,8 +1,8 @@
-"""What can go wrong: one class for each number of the library.
+"""Exceptions: one class for each error code of the library.
 
-Each is an `Error`, and also the built-in exception that programs already catch: a `TimedOut` is a
-`TimeoutError`, a `ConfigError` a `ValueError`. Its text says which input it was, the value, and
-what would be right.
+Each derives from `Error` and, where one fits, from a built-in exception: `TimedOut` is a
+`TimeoutError`, and `ConfigError` is a `ValueError`. The message names the input, its value and what
+is expected.
 """
 
 from enum import IntEnum
@@ -10,7 +10,7 @@ from typing import ClassVar, Self
 
 
 class Code(IntEnum):
-    """The library's numbers. They are stable: log them, compare them, store them."""
+    """The library's error codes. The values are stable, so they are safe to store and compare."""
 
     INVALID_CONFIG = 1
     INVALID_ADDRESS = 2
@@ -36,12 +36,12 @@ class Code(IntEnum):
 
 
 class Error(Exception):
-    """What the library said."""
+    """Base class of the library's errors."""
 
     code: Code
-    field: str  # which input it was, as "ack_timeout"; or empty
-    detail: str  # for people: the value, and what is wrong with it
-    _usual: ClassVar[Code] = Code.SYSTEM  # of a class's own errors
+    field: str  # the offending input, such as "ack_timeout"; may be empty
+    detail: str  # human-readable description
+    _usual: ClassVar[Code] = Code.SYSTEM  # the default code of the class
 
     def __init__(self, detail: str = "", field: str = "", code: Code | None = None) -> None:
         super().__init__(detail)
@@ -52,42 +52,42 @@ class Error(Exception):
     def __str__(self) -> str:
         return f"{self.field}: {self.detail}" if self.field else self.detail
 
-    def __reduce__(self) -> tuple[type[Self], tuple[str, str, Code]]:  # to another process
+    def __reduce__(self) -> tuple[type[Self], tuple[str, str, Code]]:  # for pickling
         return type(self), (self.detail, self.field, self.code)
 
 
 class ConfigError(Error, ValueError):
-    """An option makes no sense, or contradicts another. Nothing was started."""
+    """An option is invalid or conflicts with another. The node was not started."""
 
     _usual = Code.INVALID_CONFIG
 
 
 class InvalidAddress(Error, ValueError):
-    """Not "host", "host:port" or "[v6]:port"."""
+    """The address is not of the form "host", "host:port" or "[v6]:port"."""
 
     _usual = Code.INVALID_ADDRESS
 
 
 class AddressInUse(Error, OSError):
-    """Another program listens there. Nothing was started."""
+    """Another program is listening on the address. The node was not started."""
 
     _usual = Code.ADDRESS_IN_USE
 
 
 class NoSeedAnswered(Error, ConnectionError):
-    """The node runs on, alone, and keeps trying its seeds."""
+    """No seed answered. The node keeps running and retries its seeds."""
 
     _usual = Code.NO_SEED_ANSWERED
 
 
 class Stopped(Error):
-    """The node does not run: not yet, not any more, or not in this forked process."""
+    """The node has not started, has stopped, or was inherited through a fork."""
 
     _usual = Code.STOPPED
 
 
 class TimedOut(Error, TimeoutError):
-    """The time to wait is over; what had begun may still complete."""
+    """The timeout expired. The operation may still complete."""
 
     _usual = Code.TIMED_OUT
 
@@ -99,25 +99,25 @@ class UnknownMember(Error, LookupError):
 
 
 class TooLarge(Error, ValueError):
-    """Nothing was sent or stored."""
+    """The data exceeds a limit. Nothing was sent or stored."""
 
     _usual = Code.TOO_LARGE
 
 
 class ConnectionFailed(Error, ConnectionError):
-    """Could not connect, or the peer went away in the middle."""
+    """The connection could not be established, or closed unexpectedly."""
 
     _usual = Code.CONNECTION_FAILED
 
 
 class ProtocolError(Error, ConnectionError):
-    """The peer said something that makes no sense here."""
+    """The peer sent an invalid or unexpected message."""
 
     _usual = Code.PROTOCOL
 
 
 class PeerRefused(Error, ConnectionError):
-    """The peer said why it refused."""
+    """The peer rejected the request and gave a reason."""
 
     _usual = Code.REMOTE
 
@@ -129,43 +129,43 @@ class KeyAbsent(Error, LookupError):
 
 
 class KeyInUse(Error, ValueError):
-    """The key that seals cannot be removed: let another one seal first."""
+    """The primary key cannot be removed. Make another key primary first."""
 
     _usual = Code.KEY_IN_USE
 
 
 class Unsupported(Error):
-    """Not on this kernel, or not in this build."""
+    """The kernel or this build does not support the feature."""
 
     _usual = Code.UNSUPPORTED
 
 
 class SystemFailure(Error, OSError):
-    """The operating system refused."""
+    """A system call failed."""
 
     _usual = Code.SYSTEM
 
 
 class Unresolved(Error, ConnectionError):
-    """A host name has no address, or nobody could tell."""
+    """A host name could not be resolved."""
 
     _usual = Code.UNRESOLVED
 
 
 class PeerBusy(Error, ConnectionError):
-    """The peer cut us off unheard: it may have too much to do."""
+    """The peer closed the connection without responding. It may be overloaded."""
 
     _usual = Code.BUSY
 
 
 class NameTaken(Error):
-    """Somebody alive has our name at another address."""
+    """A live member at another address has this node's name."""
 
     _usual = Code.NAME_TAKEN
 
 
 class AlreadyLeft(Error):
-    """This node has said goodbye: start a new one to come back."""
+    """This node has left the cluster. Start a new node to rejoin."""
 
     _usual = Code.ALREADY_LEFT
 
@@ -174,6 +174,6 @@ _CLASSES: dict[Code, type[Error]] = {each._usual: each for each in Error.__subcl
 
 
 def error_of(code: int, field: str, detail: str) -> Error:
-    """The exception for what the library said."""
+    """Creates the exception for an error code."""
     known = Code(code)
     return _CLASSES.get(known, Error)(detail, field, known)

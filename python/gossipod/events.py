@@ -1,4 +1,4 @@
-"""What a node tells: classes for `match`."""
+"""Event classes, designed for `match` statements."""
 
 from dataclasses import dataclass
 from enum import IntEnum
@@ -8,48 +8,48 @@ from gossipod.members import Member
 
 
 class Cause(IntEnum):
-    """Why a node came to believe what an event tells."""
+    """What triggered an event."""
 
     UNKNOWN = 0
-    OWN_PROBE = 1  # it did not answer our own probe, directly or by others
-    CLAIM = 2  # another member said so
-    SUSPICION = 3  # it was suspected, and did not contradict in time
-    GOODBYE = 4  # it said so itself
-    REMOVAL = 5  # remove() was called here
+    OWN_PROBE = 1  # it did not answer this node's direct or indirect probes
+    CLAIM = 2  # another member reported it
+    SUSPICION = 3  # it did not refute a suspicion in time
+    GOODBYE = 4  # it left gracefully
+    REMOVAL = 5  # remove() was called on this node
 
 
 class Evidence(IntEnum):
-    """What showed a node that a member is dead."""
+    """How this node detected a failure."""
 
-    NONE = 0  # it did not find that out itself
-    SILENCE = 1  # the member did not answer, nor contradict
-    REFUSED = 2  # its host answered: nobody listens there
-    BOND_ENDED = 3  # the same, looked at because an idle stream to it had ended
+    NONE = 0  # this node did not detect it itself
+    SILENCE = 1  # the member neither answered nor refuted the suspicion
+    REFUSED = 2  # its host refused a TCP connection
+    BOND_ENDED = 3  # the same, after an idle TCP connection (bond) to it had closed
 
 
 @dataclass(frozen=True, slots=True)
 class Joined:
-    """A new member, or one that was lost is back. The first one is the node itself."""
+    """A member joined or came back. The first such event is for the node itself."""
 
     member: Member
 
 
 @dataclass(frozen=True, slots=True)
 class Left:
-    """It said goodbye, or was removed."""
+    """A member left gracefully or was removed."""
 
     member: Member
-    by: str = ""  # who said so, if known
+    by: str = ""  # the member that reported it, if known
     cause: Cause = Cause.UNKNOWN
 
 
 @dataclass(frozen=True, slots=True)
 class Failed:
-    """It is believed to be dead."""
+    """A member was declared dead."""
 
     member: Member
     by: str = ""
-    accuser: str = ""  # who was the first to suspect it, if anybody did
+    accuser: str = ""  # the first member to suspect it, if any
     cause: Cause = Cause.UNKNOWN
     confirmations: int = 0  # how many others suspected it too
     evidence: Evidence = Evidence.NONE
@@ -57,7 +57,7 @@ class Failed:
 
 @dataclass(frozen=True, slots=True)
 class Suspected:
-    """It may have failed. It still counts as a member."""
+    """A member may have failed. It still counts as a member."""
 
     member: Member
     by: str = ""
@@ -66,30 +66,30 @@ class Suspected:
 
 @dataclass(frozen=True, slots=True)
 class Recovered:
-    """A suspect that is well again."""
+    """A suspect member is alive again."""
 
     member: Member
 
 
 @dataclass(frozen=True, slots=True)
 class Updated:
-    """Its metadata or address changed."""
+    """A member's metadata or address changed."""
 
     member: Member
 
 
 @dataclass(frozen=True, slots=True)
 class Refuted:
-    """Somebody accused this node, and it contradicted."""
+    """This node refuted a report that it had failed."""
 
-    incarnation: int  # our new one
+    incarnation: int  # this node's new incarnation
     by: str = ""
     cause: Cause = Cause.UNKNOWN
 
 
 @dataclass(frozen=True, slots=True)
 class Conflict:
-    """A claim for the name of `member` came from another address."""
+    """A node at another address announced the name of `member`."""
 
     member: Member
     other: str
@@ -97,11 +97,11 @@ class Conflict:
 
 @dataclass(frozen=True, slots=True)
 class Message:
-    """What somebody sent."""
+    """An application message."""
 
-    sender: str  # the address it came from; of a broadcast, of whoever passed it on
+    sender: str  # the sender's address; for a broadcast, that of the last hop
     data: bytes
-    reliable: bool = False  # it came by stream
+    reliable: bool = False  # True if it arrived over TCP
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,7 +113,7 @@ class Isolated:
 
 @dataclass(frozen=True, slots=True)
 class Reconnected:
-    """The isolation has ended: a member answered, or none is expected to any more."""
+    """The isolation has ended: a member answered, or no other member remains."""
 
     member: Member  # this node
 

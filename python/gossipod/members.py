@@ -1,4 +1,4 @@
-"""What is known of the members of a cluster."""
+"""Members and snapshots of the member list."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 
 class State(IntEnum):
-    """What is believed of a member. A suspect still counts as one."""
+    """A member's state as this node sees it. A suspect still counts as a member."""
 
     ALIVE = 0
     SUSPECT = 1
@@ -16,7 +16,7 @@ class State(IntEnum):
 
 
 class Versions(NamedTuple):
-    """Of a protocol: the least and the most that a member can speak, and what it speaks."""
+    """The minimum, maximum and current protocol version of a member."""
 
     least: int
     most: int
@@ -25,7 +25,7 @@ class Versions(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Member:
-    """One member, as it was known at one moment."""
+    """A snapshot of one member."""
 
     name: str
     address: str  # "10.0.0.1:7946", "[::1]:7946"
@@ -33,15 +33,15 @@ class Member:
     state: State
     incarnation: int
     protocol: Versions
-    delegate: Versions  # of a layer on top, as Serf is
+    delegate: Versions  # versions of the layer on top, such as Serf
 
 
 class Members(Mapping[str, Member]):
-    """All members at one moment, by name; ourselves too. It does not change."""
+    """An immutable snapshot of the members by name, including this node."""
 
     __slots__ = ("_by_name", "epoch")
 
-    epoch: int  # grows with each change
+    epoch: int  # increases with each change
 
     def __init__(self, by_name: Mapping[str, Member], epoch: int) -> None:
         self._by_name = dict(by_name)

@@ -1,9 +1,9 @@
-"""The node for programs with threads, or with none: `gossipod.Node` without asyncio.
+"""The synchronous node: `gossipod.Node` without asyncio.
 
     with gossipod.sync.Node("anna", bind="10.0.0.1:7946", seeds=["10.0.0.2"]) as node:
         for event in node.events(): ...
 
-What waits takes `timeout`, in seconds, and raises `TimedOut`; Ctrl-C interrupts it.
+Blocking calls take a `timeout` in seconds and raise `TimedOut`. Ctrl-C interrupts them.
 """
 
 import contextlib
@@ -16,24 +16,24 @@ from types import TracebackType
 from typing import Any, Self
 
 from gossipod import _library
-from gossipod._core import GOODBYE, Core, Done, listed
+from gossipod._core import LEAVE_TIMEOUT, Core, Done, listed
 from gossipod._library import Data, lib
 from gossipod.errors import Stopped, TimedOut
 from gossipod.events import Event
 
-SLICE = 0.2  # seconds; a wait for events sees so often whether there was a signal
+SLICE = 0.2  # seconds between checks for signals while waiting for events
 
 
 class Node(Core):
-    """A member of a cluster. Any thread may call it. A node is used once."""
+    """A member of a cluster. It is thread-safe and cannot be restarted."""
 
     def _prepare(self) -> None:
         self._changed = threading.Condition()
         self._waiting: dict[int, Done | None] = {}
-        self._somebody_polls = False
+        self._polling = False
 
     def __enter__(self) -> Self:
-        """Starts it, and joins its seeds if it has any."""
+        """Starts the node and joins its seeds, if any."""
         self.start()
         try:
             if self._seeds:
@@ -49,54 +49,54 @@ class Node(Core):
         exception: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        """Says goodbye. After an exception it goes without a word, as a crash would."""
+        """Leaves gracefully. After an exception, stops without notifying peers."""
         try:
             if kind is None or issubclass(kind, KeyboardInterrupt | SystemExit):
                 with contextlib.suppress(Stopped, TimedOut):
-                    self.leave(GOODBYE)
+                    self.leave(LEAVE_TIMEOUT)
         finally:
             self.stop()
 
     def join(self, seeds: Iterable[str], timeout: float | None = None) -> int:
-        """Becomes a member of their cluster; how many of them answered."""
+        """Joins the seeds' cluster and returns the number of seeds that answered."""
         texts, kept = _library.c_texts("seeds", listed(seeds))
-        return self._end_of(timeout, lib.gossipod_begin_join, texts, len(kept))
+        return self._run(timeout, lib.gossipod_begin_join, texts, len(kept))
 
     def leave(self, timeout: float | None = None) -> None:
-        """Says goodbye, and waits until the word is out. Twice is fine."""
-        self._end_of(timeout, lib.gossipod_begin_leave)
+        """Leaves gracefully and waits until the leave message has been gossiped. Idempotent."""
+        self._run(timeout, lib.gossipod_begin_leave)
 
     def send_reliable(self, member: str, data: Data, timeout: float | None = None) -> None:
-        """By stream; returns when the operating system has it."""
+        """Sends a message over TCP. Returns once the operating system has accepted it."""
         name, data = _library.encoded(member), _library.bytes_of("data", data)
-        self._end_of(timeout, lib.gossipod_begin_send_reliable, name, len(name), data, len(data))
+        self._run(timeout, lib.gossipod_begin_send_reliable, name, len(name), data, len(data))
 
     def set_metadata(self, metadata: Data, timeout: float | None = None) -> None:
-        """Changes what others know of this node, and waits until the word is out."""
+        """Sets this node's metadata and waits until the update has been gossiped."""
         metadata = _library.bytes_of("metadata", metadata)
-        self._end_of(timeout, lib.gossipod_begin_set_metadata, metadata, len(metadata))
+        self._run(timeout, lib.gossipod_begin_set_metadata, metadata, len(metadata))
 
     def ping(self, member: str, timeout: float | None = None) -> float:
-        """The round trip to a member, in seconds."""
+        """Returns the round-trip time to a member, in seconds."""
         name = _library.encoded(member)
-        return self._end_of(timeout, lib.gossipod_begin_ping, name, len(name)) / 1e9
+        return self._run(timeout, lib.gossipod_begin_ping, name, len(name)) / 1e9
 
     def events(self, timeout: float | None = None) -> Iterator[Event]:
-        """What happens, from the start on, until the node is stopped, or until nothing has happened
-        for `timeout` seconds. While nobody asks, events wait.
+        """Yields all events from the node's start until it stops, or until no event has arrived for
+        `timeout` seconds. Events are queued until they are read.
         """
         while True:
             deadline = _Deadline(timeout)
             while True:
-                over = self._over()  # asked first, for an event may come in between
+                over = self._over()  # checked first, so that no final event is missed
                 if event := self._next_event(round(min(deadline.left(), SLICE) * 1e9)):
                     break
                 if over or deadline.left() <= 0:
                     return
             yield event
 
-    def _end_of(self, timeout: float | None, begin: Callable[..., None], *arguments: Any) -> int:
-        """Begins an operation, and waits for its end."""
+    def _run(self, timeout: float | None, begin: Callable[..., None], *arguments: Any) -> int:
+        """Starts an operation and waits for its result."""
         node = self._own()
         tag = next(self._tags)
         with self._changed:
@@ -105,17 +105,17 @@ class Node(Core):
             begin(node, *arguments, tag)
             done = self._wait(tag, _Deadline(timeout))
             if done is None:
-                raise TimedOut(f"{timeout} s went by")
+                raise TimedOut(f"timed out after {timeout} s")
             return done.result()
         except BaseException:
-            lib.gossipod_cancel(node, tag)  # unknown if it has ended
+            lib.gossipod_cancel(node, tag)  # ignored if it has completed
             raise
         finally:
             with self._changed:
                 del self._waiting[tag]
 
     def _wait(self, tag: int, deadline: "_Deadline") -> Done | None:
-        """One thread polls, and tells the others what has ended."""
+        """One thread polls and hands results to the other waiting threads."""
         polled = select.poll()
         polled.register(lib.gossipod_done_descriptor(self._own()), select.POLLIN)
         while True:
@@ -124,16 +124,16 @@ class Node(Core):
                 left = deadline.left()
                 if done is not None or left <= 0:
                     return done
-                if self._somebody_polls:
+                if self._polling:
                     self._changed.wait(None if left == math.inf else left)
                     continue
-                self._somebody_polls = True
+                self._polling = True
             try:
                 polled.poll(None if left == math.inf else math.ceil(left * 1000))
             finally:
                 with self._changed:
-                    self._somebody_polls = False
-                    for ended in self._ended():
+                    self._polling = False
+                    for ended in self._completed():
                         if ended.tag in self._waiting:
                             self._waiting[ended.tag] = ended
                     self._changed.notify_all()

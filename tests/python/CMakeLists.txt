@@ -1,11 +1,11 @@
-# The Python package, as its users get it: python/wheel.sh makes the wheel, pytest runs with that.
-# What these need from PyPI is pinned in python/requirements.txt, and goes to build/python/venv.
+# Tests the Python package as installed from the wheel that python/wheel.sh builds. The PyPI
+# dependencies are pinned in python/requirements.txt and installed into build/python/venv.
 if(GOSSIPOD_SANITIZE OR NOT TARGET gossipod_command)
   return()
 endif()
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 
-# Of all this the quick part: the package as cmake/python.cmake lays it out, and nothing from PyPI.
+# A quick smoke test of the package that cmake/python.cmake lays out. It needs nothing from PyPI.
 add_test(NAME integration_python COMMAND ${GOSSIPOD_SYSTEM_PYTHON} -B ${here}/smoke.py)
 set_tests_properties(integration_python PROPERTIES LABELS integration TIMEOUT 60
   ENVIRONMENT PYTHONPATH=${PROJECT_BINARY_DIR}/python)

@@ -1,4 +1,4 @@
-"""What the tests of the Python package share."""
+"""Shared fixtures and helpers."""
 
 import asyncio
 import itertools
@@ -23,16 +23,14 @@ _count = itertools.count()
 
 @pytest.fixture
 def options() -> dict[str, Any]:
-    """Of the members of one test: free ports, times of one machine, and a label, so that members of
-    another test that had a port before are no bother.
-    """
+    """Node options: a free port, local timing, and a label that keeps out other tests' nodes."""
     label = f"python {os.getpid()} {next(_count)}"
     return {"port": 0, "network_type": "local", "label": label}
 
 
 @pytest.fixture
-def hasty(options: dict[str, Any]) -> dict[str, Any]:
-    """The same, and who is silent for a second is dead."""
+def fast(options: dict[str, Any]) -> dict[str, Any]:
+    """Like `options`, but a silent member is declared dead within a second."""
     return {
         **options,
         "probing_interval": 0.2,
@@ -61,7 +59,7 @@ async def next_event(node: gossipod.Node) -> gossipod.Event:
 
 
 async def await_event(node: gossipod.Node, kind: type[T]) -> T:
-    """The next one of that kind; others before it are skipped."""
+    """Skips to the next event of this kind."""
     async with asyncio.timeout(PATIENCE):
         async for event in node.events():
             if isinstance(event, kind):

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# prepare.sh: makes the Python package and installs its wheel where the tests run.
+# prepare.sh: builds the Python package and installs its wheel into the test environment.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 tools=$(python/venv.sh)

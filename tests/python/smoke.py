@@ -1,5 +1,5 @@
-"""smoke.py: two members meet, with the system's Python and the library as it was built. Needs
-nothing from PyPI; the other tests here are pytest's.
+"""smoke.py: two members join, using the system Python and the library in the build tree. Unlike the
+pytest tests, it needs nothing from PyPI.
 """
 
 import asyncio

@@ -1,4 +1,4 @@
-"""The node for asyncio, with others of its kind."""
+"""Tests of the asyncio node."""
 
 import asyncio
 import gc
@@ -13,7 +13,7 @@ from gossipod import Failed, Joined, Left, Message, Updated
 Options = dict[str, Any]
 
 
-async def test_two_meet_and_part(options: Options) -> None:
+async def test_join_and_leave(options: Options) -> None:
     async with gossipod.Node("anna", **options) as anna:
         assert (await await_event(anna, Joined)).member.name == "anna"
         async with gossipod.Node("bert", seeds=[anna.address], metadata=b"b", **options) as bert:
@@ -62,7 +62,7 @@ async def test_metadata_reaches_others(options: Options) -> None:
         assert anna.members().epoch > before.epoch
 
 
-async def test_keys_change_while_it_runs(options: Options) -> None:
+async def test_key_rotation(options: Options) -> None:
     old, new = b"0" * 16, b"1" * 32
     async with gossipod.Node("anna", keys=[old], **options) as anna:
         anna.add_key(new.hex())
@@ -77,16 +77,16 @@ async def test_keys_change_while_it_runs(options: Options) -> None:
             await gossipod.Node("bert", keys=[old], seeds=[anna.address], **options).__aenter__()
 
 
-async def test_an_exception_is_a_crash(hasty: Options) -> None:
-    async with gossipod.Node("anna", **hasty) as anna:
+async def test_an_exception_is_a_crash(fast: Options) -> None:
+    async with gossipod.Node("anna", **fast) as anna:
         with pytest.raises(ZeroDivisionError):
-            async with gossipod.Node("bert", seeds=[anna.address], **hasty) as bert:
+            async with gossipod.Node("bert", seeds=[anna.address], **fast) as bert:
                 raise ZeroDivisionError
         assert not bert.running
         assert (await await_event(anna, Failed)).member.name == "bert"
 
 
-async def test_who_is_cancelled_says_goodbye(options: Options) -> None:
+async def test_cancellation_leaves_gracefully(options: Options) -> None:
     is_in = asyncio.Event()
 
     async def member(seed: str) -> None:
@@ -104,8 +104,8 @@ async def test_who_is_cancelled_says_goodbye(options: Options) -> None:
         assert (await await_event(anna, Left)).member.name == "bert"
 
 
-async def test_what_is_cancelled_leaves_nothing(options: Options) -> None:
-    """A seed that takes calls and never answers."""
+async def test_a_cancelled_call_leaks_nothing(options: Options) -> None:
+    """Uses a seed that accepts connections and never responds."""
     with socket.create_server(("127.0.0.1", 0)) as mute:
         seed = f"127.0.0.1:{mute.getsockname()[1]}"
         async with gossipod.Node("anna", **options) as anna:
@@ -115,12 +115,12 @@ async def test_what_is_cancelled_leaves_nothing(options: Options) -> None:
                         await anna.join([seed])
             task = asyncio.create_task(anna.join([seed]))
             await asyncio.sleep(0)
-            assert await anna.ping("anna") >= 0  # beside it
+            assert await anna.ping("anna") >= 0  # concurrently
             task.cancel()
             with pytest.raises(asyncio.CancelledError):
                 await task
             assert not anna._waiting
-            # Nobody waits, so nothing may keep the event loop busy.
+            # With no waiters, the descriptor must be unregistered from the loop.
             assert not asyncio.get_running_loop().remove_reader(
                 gossipod._library.lib.gossipod_done_descriptor(anna._node))
 
@@ -185,7 +185,7 @@ async def test_stop_ends_the_events(options: Options) -> None:
 
         waiting = asyncio.create_task(names())
         await until(lambda: anna._event_waiter is not None)
-        with pytest.raises(RuntimeError, match="elsewhere"):
+        with pytest.raises(RuntimeError, match="another task"):
             await anext(anna.events())
         await asyncio.to_thread(anna.stop)  # from any thread
         assert await waiting == ["anna"]
@@ -197,14 +197,14 @@ async def test_stop_ends_the_events(options: Options) -> None:
             anna.broadcast(b"x")
 
 
-async def test_a_node_is_used_once(options: Options) -> None:
+async def test_a_node_cannot_be_restarted(options: Options) -> None:
     node = gossipod.Node("anna", **options)
     with pytest.raises(gossipod.Stopped, match="not started"):
         node.members()
     node.stop()
     async with node:
         pass
-    with pytest.raises(RuntimeError, match="make a new one"):
+    with pytest.raises(RuntimeError, match="create a new node"):
         node.start()
 
 
@@ -216,7 +216,7 @@ def test_it_outlives_its_event_loop(options: Options) -> None:
     forgotten: list[Any] = [loop.create_task(next_event(anna))]
     loop.run_until_complete(asyncio.sleep(0.01))
     assert anna._event_waiter is not None
-    forgotten[0]._log_destroy_pending = False  # it was: closed in the middle of things
+    forgotten[0]._log_destroy_pending = False  # the task is abandoned on purpose
     loop.close()
 
     async def again() -> float:

@@ -1,4 +1,4 @@
-"""cffi lays structs out by its own rules; here a C compiler says what they really are."""
+"""Checks cffi's struct layouts against those of a C compiler."""
 
 import os
 import subprocess
@@ -10,7 +10,7 @@ from gossipod._library import ffi
 STRUCTS = ["bytes", "key", "error", "member", "event", "done", "metric", "handlers"]
 
 
-def test_structs_are_what_the_compiler_says(tmp_path: Path) -> None:
+def test_struct_layouts_match_the_compiler(tmp_path: Path) -> None:
     expected, lines = [], []
     for struct in (f"gossipod_{name}" for name in STRUCTS):
         expected.append(f"{struct} {ffi.sizeof(struct)}")

@@ -1,4 +1,4 @@
-"""The example that docs/python.md shows: each partition has one owner, whoever comes and goes."""
+"""The example of docs/python.md: each partition keeps one owner as workers join and leave."""
 
 import contextlib
 import re
@@ -17,7 +17,7 @@ ALL = set(range(24))
 
 
 class Worker(harness.Process):
-    """One terminal."""
+    """One worker process."""
 
     def __init__(self, name: str, seed: int | None = None) -> None:
         self.name = name
@@ -26,7 +26,7 @@ class Worker(harness.Process):
         super().__init__([sys.executable, str(PROGRAM), *words], name)
 
     def partitions(self) -> set[int]:
-        """What is left after all that it printed."""
+        """Replays the worker's output to get its current partitions."""
         mine: set[int] = set()
         for line in self.lines():
             said = re.fullmatch(rf"{self.name}, 1 of \d, (takes over|gives up)((?: \d+)+)", line)
@@ -57,8 +57,8 @@ def shared(*workers: Worker) -> None:
 
 
 def interrupted(process: harness.Process) -> int:
-    """Ctrl-C, and again if nothing comes of it: Python misses a signal that arrives right before
-    asyncio begins to wait, and notices it with whatever happens next. Returns the exit status.
+    """Sends SIGINT until the process exits, and returns its exit status. Python can miss a signal
+    that arrives just before asyncio starts waiting.
     """
     def ends() -> bool:
         process.signal(signal.SIGINT)
@@ -80,7 +80,7 @@ def test_partitions(anna: Worker) -> None:
         carl.signal(signal.SIGKILL)
         shared(anna, bert)
         for worker, share in before.items():
-            assert share < worker.partitions()  # only what was carl's has moved
+            assert share < worker.partitions()  # only carl's partitions have moved
 
         assert interrupted(bert) == 0
         assert not bert.stderr()
@@ -111,7 +111,7 @@ def test_the_manual_begins_with_a_program(anna: Worker) -> None:
         assert "KeyboardInterrupt" in emil.stderr()
 
 
-def test_without_arguments_it_says_how() -> None:
+def test_prints_usage_without_arguments() -> None:
     with closing(harness.Process([sys.executable, str(PROGRAM)], "none")) as program:
         assert program.exit_code() == 1
         assert "In three terminals:" in program.stderr()

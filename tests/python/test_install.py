@@ -1,4 +1,4 @@
-"""What users type: pip with the checkout, with a git URL, and with what python/wheel.sh made."""
+"""Installs with pip from a checkout, from a git URL and from the wheel."""
 
 import re
 import shutil
@@ -28,7 +28,7 @@ def run(*command: str | Path) -> str:
 
 @pytest.fixture
 def sources() -> Path:
-    """The source package, unpacked where it was compiled before: ccache knows its files there."""
+    """The unpacked source distribution, at the path that ccache already knows."""
     folder = ROOT / "build" / "python" / "sources"
     shutil.rmtree(folder / "build", ignore_errors=True)
     return folder
@@ -36,7 +36,7 @@ def sources() -> Path:
 
 @pytest.fixture
 def python(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Path]:
-    """Of a new environment, with nothing but pip."""
+    """The interpreter of a fresh virtual environment."""
     folder = tmp_path / "with a blank"
     run(getattr(request, "param", sys.executable), "-m", "venv", folder)
     yield folder / "bin" / "python"
@@ -44,7 +44,7 @@ def python(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Path]:
 
 
 def interpreters() -> list[str]:
-    """All that are here, and new enough."""
+    """All installed Python versions that the package supports."""
     found = [path for minor in range(11, 30) if (path := shutil.which(f"python3.{minor}"))]
     works = [path for path in found if subprocess.run([path, "-c", ""], check=False,
                                                       capture_output=True).returncode == 0]
@@ -81,7 +81,7 @@ def test_from_the_wheel(python: Path) -> None:
     assert own >= {"libcrypto", "libcares", "liburing"}, maps
 
 
-def test_what_the_wheel_holds() -> None:
+def test_wheel_contents() -> None:
     [wheel] = DIST.glob("*.whl")
     tag = re.fullmatch(r"gossipod-[\d.]+-py3-none-((?:\.?manylinux_2_(\d+)_\w+)+)\.whl", wheel.name)
     assert tag is not None, wheel.name

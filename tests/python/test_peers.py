@@ -22,7 +22,7 @@ def key() -> str:
 
 @pytest.fixture
 def others(key: str) -> Iterator[dict[str, harness.Node]]:
-    """A member of each other kind, by name."""
+    """A C++ member and a Go member, by name."""
     with ExitStack() as stack:
         started = {}
         for name, argv in (
@@ -66,7 +66,7 @@ async def test_one_cluster(key: str, others: dict[str, harness.Node]) -> None:
     command.wait_kind("leave", node="bert")
 
 
-async def test_the_command_says_goodbye(key: str, others: dict[str, harness.Node]) -> None:
+async def test_the_command_leaves_gracefully(key: str, others: dict[str, harness.Node]) -> None:
     command = others["command"]
     async with Node("anna", port=0, keys=[key], seeds=[command.addr]) as anna:
         command.signal(signal.SIGTERM)

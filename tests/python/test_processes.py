@@ -1,4 +1,4 @@
-"""Forks, thousands of nodes, and what a program leaves behind at its end."""
+"""Forking, resource leaks and interpreter shutdown."""
 
 import asyncio
 import gc
@@ -21,7 +21,7 @@ Options = dict[str, Any]
 
 
 def in_child(do: Callable[[], None]) -> None:
-    """Runs it in a fork of this process."""
+    """Runs `do` in a forked child."""
     child = os.fork()
     if child == 0:
         try:
@@ -36,7 +36,7 @@ def in_child(do: Callable[[], None]) -> None:
 
 
 def test_fork(options: Options) -> None:
-    """In the child the copy does nothing, and the child may have nodes of its own."""
+    """Inherited nodes reject calls in the child, which can start its own."""
     with (
         sync.Node("anna", **options) as anna,
         sync.Node("bert", seeds=anna.address, **options) as bert,
@@ -92,7 +92,7 @@ print("forked", flush=True)
 
 
 def test_a_crash_is_detected_while_a_multiprocessing_child_lives(options: Options) -> None:
-    """The crash shows in closed sockets, not only in silence."""
+    """The crash is detected from closed sockets, not only by a timeout."""
     program = PARENT_OF_A_WORKER.format(options=options)
     with (
         sync.Node("anna", **options) as anna,
@@ -112,7 +112,7 @@ def test_a_crash_is_detected_while_a_multiprocessing_child_lives(options: Option
 
 
 def resources() -> tuple[int, int, int]:
-    """Of this process: descriptors, threads, and resident memory in KiB."""
+    """This process's descriptor count, thread count and resident memory in KiB."""
     status = Path("/proc/self/status").read_text()
     memory = next(line for line in status.splitlines() if line.startswith("VmRSS:"))
     return (len(os.listdir("/proc/self/fd")), len(os.listdir("/proc/self/task")),
@@ -137,12 +137,12 @@ def some_with_asyncio(count: int, options: Options) -> None:
 
 
 @pytest.mark.parametrize("start_and_stop", [some, some_with_asyncio])
-def test_a_thousand_nodes_leave_nothing(
+def test_a_thousand_nodes_leak_nothing(
     options: Options, start_and_stop: Callable[[int, Options], None]
 ) -> None:
-    start_and_stop(100, options)  # what is kept for good is there now
+    start_and_stop(100, options)  # warm up one-time allocations
     before = resources()
-    gc.disable()  # no help: nothing may be in circles
+    gc.disable()  # exposes reference cycles
     try:
         start_and_stop(1000, options)
     finally:
@@ -162,7 +162,7 @@ node.start()
 
 @pytest.mark.parametrize("kind", ["Node", "sync.Node"])
 @pytest.mark.parametrize("rest", ["", "del node", "sys.exit(0)"])
-def test_a_forgotten_node_is_said_to_developers(kind: str, rest: str) -> None:
+def test_an_unstopped_node_warns_in_dev_mode(kind: str, rest: str) -> None:
     program = PROGRAM.format(kind=kind, rest=rest)
     for mode, warnings in (([], 0), (["-X", "dev"], 1)):
         done = subprocess.run([sys.executable, *mode, "-c", program], capture_output=True,
@@ -172,7 +172,7 @@ def test_a_forgotten_node_is_said_to_developers(kind: str, rest: str) -> None:
         assert warnings or not done.stderr
 
 
-def test_without_its_library_it_says_so() -> None:
+def test_a_missing_library_is_reported() -> None:
     done = subprocess.run([sys.executable, "-c", "import gossipod"], capture_output=True, text=True,
                           env={**os.environ, "GOSSIPOD_LIBRARY": "/nowhere/lib.so"}, check=False)
     assert "ImportError: gossipod cannot load its library: " in done.stderr

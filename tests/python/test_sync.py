@@ -16,7 +16,7 @@ from gossipod import Failed, Joined, Left, Message, sync
 Options = dict[str, Any]
 
 
-def test_two_meet_and_part(options: Options) -> None:
+def test_join_and_leave(options: Options) -> None:
     with sync.Node("anna", **options) as anna:
         with sync.Node("bert", seeds=[anna.address], **options) as bert:
             assert anna.ping("bert", timeout=PATIENCE) > 0
@@ -45,7 +45,7 @@ def test_a_timeout(options: Options) -> None:
 
 
 def test_many_threads(options: Options) -> None:
-    """Each gets its own answer, though one of them polls for all."""
+    """Each thread gets its own result, although only one polls."""
     with (
         sync.Node("anna", **options) as anna,
         sync.Node("bert", seeds=[anna.address], **options) as bert,
@@ -54,7 +54,7 @@ def test_many_threads(options: Options) -> None:
     ):
         until_now(lambda: len(anna.members()) == 2)
         seed = f"127.0.0.1:{mute.getsockname()[1]}"
-        slow = threads.submit(bert.join, [seed])  # it polls first, and longest
+        slow = threads.submit(bert.join, [seed])  # it polls first and longest
         sent = threads.map(lambda n: bert.send_reliable("anna", b"%d" % n), range(800))
         assert len(list(sent)) == 800
         assert not slow.done()
@@ -64,7 +64,7 @@ def test_many_threads(options: Options) -> None:
                 heard.add(int(event.data))
                 if len(heard) == 800:
                     break
-        bert.stop()  # by another thread than the one that waits
+        bert.stop()  # from a different thread than the waiter
         with pytest.raises(gossipod.Error):
             slow.result(PATIENCE)
 
@@ -86,9 +86,9 @@ def test_stop_ends_the_events(options: Options) -> None:
         assert not thread.is_alive()
 
 
-def test_an_exception_is_a_crash(hasty: Options) -> None:
-    with sync.Node("anna", **hasty) as anna:
-        with pytest.raises(ZeroDivisionError), sync.Node("bert", seeds=[anna.address], **hasty):
+def test_an_exception_is_a_crash(fast: Options) -> None:
+    with sync.Node("anna", **fast) as anna:
+        with pytest.raises(ZeroDivisionError), sync.Node("bert", seeds=[anna.address], **fast):
             raise ZeroDivisionError
         assert any(isinstance(event, Failed) for event in anna.events(timeout=PATIENCE))
 
@@ -103,7 +103,7 @@ with gossipod.sync.Node("bert", port=0, label=sys.argv[2], seeds=[sys.argv[1]]) 
 
 
 @pytest.mark.parametrize("wait", ["list(node.events())", "node.join([sys.argv[3]])"])
-def test_ctrl_c_interrupts_and_says_goodbye(options: Options, wait: str) -> None:
+def test_ctrl_c_interrupts_and_leaves_gracefully(options: Options, wait: str) -> None:
     with socket.create_server(("127.0.0.1", 0)) as mute, sync.Node("anna", **options) as anna:
         seed = f"127.0.0.1:{mute.getsockname()[1]}"
         words = [anna.address, options["label"], seed]

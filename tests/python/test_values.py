@@ -1,4 +1,4 @@
-"""What goes into the library and comes out of it: options, keys, errors, numbers."""
+"""Conversion of options, keys, errors and constants between Python and the library."""
 
 import pickle
 import re
@@ -14,18 +14,18 @@ from gossipod.members import State
 
 Options = dict[str, Any]
 HEADER = (ROOT / "include" / "gossipod" / "c.h").read_text(encoding="utf-8")
-OWN_ARGUMENTS = {"name", "bind", "metadata", "key"}  # of Node, not among its options
+OWN_ARGUMENTS = {"name", "bind", "metadata", "key"}  # explicit parameters of Node
 
 
 def constants(first: str, last: str) -> dict[str, int]:
-    """Those of one enumeration of the header."""
+    """Parses one enum of the header."""
     body = re.search(rf"enum \{{[^}}]*\b({first} = [^}}]*{last} = \d+)", HEADER)
     assert body is not None
     found = re.findall(r"GOSSIPOD_(\w+) = (\d+)", body.group(1))
     return {name: int(number) for name, number in found}
 
 
-def test_the_numbers_are_those_of_the_library() -> None:
+def test_constants_match_the_header() -> None:
     codes = constants("GOSSIPOD_INVALID_CONFIG", "GOSSIPOD_ALREADY_LEFT")
     assert {each.name: each.value for each in Code} == codes
     assert {each.name: each.value for each in State} == constants("GOSSIPOD_ALIVE", "GOSSIPOD_LEFT")
@@ -33,7 +33,7 @@ def test_the_numbers_are_those_of_the_library() -> None:
     assert {f"CAUSE_{each.name}": each.value for each in events.Cause} == causes
 
 
-def test_each_number_has_an_exception() -> None:
+def test_each_code_has_an_exception() -> None:
     for code in set(Code) - {Code.VETOED, Code.CANCELLED}:  # which Python never sees
         error = errors.error_of(code, "field", "detail")
         assert type(error) is not gossipod.Error
@@ -44,7 +44,7 @@ def test_each_number_has_an_exception() -> None:
     assert str(gossipod.TimedOut("too late")) == "too late"
 
 
-def test_each_option_of_the_library_is_one_of_python() -> None:
+def test_python_has_every_library_option() -> None:
     named = options.Options.__annotations__
     assert set(options.kinds()) - OWN_ARGUMENTS == set(named)
     types = {"text": (str, str | bytes), "number": (int,), "flag": (bool,), "time": (options.Time,)}
@@ -55,7 +55,7 @@ def test_each_option_of_the_library_is_one_of_python() -> None:
 
 @pytest.mark.parametrize("time", [0.25, timedelta(milliseconds=250), "250ms", b"250ms"])
 def test_times(time: Any) -> None:
-    """Longer than the interval, which the message shows as the library understood it."""
+    """The value exceeds the interval, so the error shows how the library parsed it."""
     with pytest.raises(gossipod.ConfigError, match=r"250") as raised:
         gossipod.Node("anna", probing_interval=0.2, indirect_ack_timeout=time)
     assert raised.value.code is Code.INVALID_CONFIG
@@ -106,12 +106,12 @@ def test_wrong_values(wrong: Options, field: str) -> None:
     assert raised.value.detail
 
 
-def test_keys_as_people_save_them(options: Options) -> None:
+def test_key_formats(options: Options) -> None:
     raw = bytes(range(16))
     for key in (raw, raw.hex(), raw.hex().upper() + "\n"):
         with sync.Node("anna", keys=[key], **options) as anna:
             assert anna.keys() == [raw]
-    with sync.Node("anna", keys=raw.hex(), **options) as anna:  # one, not its letters
+    with sync.Node("anna", keys=raw.hex(), **options) as anna:  # a single key
         assert anna.keys() == [raw]
 
 
@@ -129,7 +129,7 @@ def test_a_seed_may_be_given_alone(options: Options) -> None:
             bert.join("127.0.0.1:1\0")
 
 
-def test_errors_say_what_the_library_says(options: Options) -> None:
+def test_library_errors_become_exceptions(options: Options) -> None:
     with sync.Node("anna", **options) as anna:
         with pytest.raises(gossipod.AddressInUse, match="in use"):
             sync.Node("bert", bind=anna.address).start()
@@ -149,7 +149,7 @@ def test_errors_say_what_the_library_says(options: Options) -> None:
 
 
 def test_names_may_be_any_text(options: Options) -> None:
-    """Also such that is no UTF-8, as other programs may give."""
+    """Includes invalid UTF-8, which other programs may send."""
     names = ["Jürgen 🦀", b"caf\xe9".decode("utf-8", "surrogateescape")]
     for name in names:
         with (
@@ -160,8 +160,8 @@ def test_names_may_be_any_text(options: Options) -> None:
             assert bert.ping(name, timeout=10) > 0
 
 
-def test_a_field_for_each_of_the_library() -> None:
-    """What the header's structs hold reaches Python."""
+def test_event_fields_match_the_header() -> None:
+    """Fails if gossipod_event gains a field that Python does not convert."""
     fields = {name for name, _ in ffi.typeof("gossipod_event").fields}
     assert fields == {"struct_size", "kind", "cause", "member", "from", "data", "by", "accuser",
                       "confirmations", "reliable", "evidence"}
