@@ -12,7 +12,7 @@
 //
 // Each completes with a Result, always by the completion handler's executor (yours, if it has
 // none), never within the call. Its cancellation slot is honoured: the outcome is `cancelled` then,
-// and what had begun may still complete. The same by time: `longest`, and `timed_out`; the default
+// and the operation may still complete. The same by time: `longest`, and `timed_out`; the default
 // is to wait as long as it takes.
 //
 // With g++ 12 give names to arguments and results, as above: in an expression with co_await it
@@ -38,7 +38,7 @@
 #include <vector>
 
 #if !defined(GOSSIPOD_BOOST_ASIO) && ASIO_VERSION < 101900
-#error gossipod/asio_async.h needs Asio 1.19 or newer; gossipod/asio_loop.h does with an older one
+#error gossipod/asio_async.h needs Asio 1.19 or newer; gossipod/asio_loop.h supports older versions
 #endif
 
 namespace gossipod::inline v0 {
@@ -165,7 +165,7 @@ class AsioGossipod {
     // The time was over, nobody cancelled.
     static void say_late(Result<T>& result) {
       if (!result && result.error().code == Errc::cancelled) {
-        result = Error{Errc::timed_out, result.error().field, "it may still happen"};
+        result = Error{Errc::timed_out, result.error().field, "the operation may still complete"};
       }
       if constexpr (std::is_same_v<T, JoinReport>) {
         if (!result) return;

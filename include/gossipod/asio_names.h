@@ -1,17 +1,17 @@
-// Which Asio it is: standalone, or Boost.Asio if GOSSIPOD_BOOST_ASIO is defined before the first of
-// gossipod's headers, best for the whole target:
+// Selects standalone Asio or Boost.Asio. To use Boost.Asio, define GOSSIPOD_BOOST_ASIO before
+// including any gossipod header, preferably for the whole target:
 //
 //   target_compile_definitions(member PRIVATE GOSSIPOD_BOOST_ASIO)
 //
-// asio_loop.h and asio_async.h write asio:: and asio_error, and mean the one that was chosen. Each
-// kind has a namespace of its own, so files of both kinds may be linked into one program. The
-// library itself is the same for both.
+// In asio_loop.h and asio_async.h, asio:: and asio_error refer to the selected variant. Each
+// variant has its own namespace, so one program can link both. The compiled library is the same for
+// both.
 #pragma once
 
 #if defined(GOSSIPOD_BOOST_ASIO)
 
 #if !__has_include(<boost/version.hpp>)
-#error gossipod: GOSSIPOD_BOOST_ASIO is defined, but there is no Boost
+#error gossipod: GOSSIPOD_BOOST_ASIO is defined, but the Boost headers were not found
 #endif
 #include <boost/version.hpp>
 #if BOOST_VERSION < 107700
@@ -44,7 +44,7 @@
 #include <asio/post.hpp>
 #include <asio/steady_timer.hpp>
 #include <asio/version.hpp>
-#if ASIO_VERSION >= 101900  // asio_loop.h does without these
+#if ASIO_VERSION >= 101900  // asio_loop.h does not need these
 #include <asio/any_io_executor.hpp>
 #include <asio/associated_cancellation_slot.hpp>
 #include <asio/associated_executor.hpp>

@@ -5,7 +5,7 @@
 // sometimes within the call or on the thread that asks to stop. So be quick, do not throw, do not
 // call the node: pass it on to where you want it. Ownership: nothing here keeps the node running.
 // Time: there is none: ask `cancel` to stop when you have waited enough; the outcome is `cancelled`
-// then, and what had begun may still complete. `stopped`: the node no longer runs.
+// then, and the operation may still complete. `stopped`: the node has stopped.
 #pragma once
 
 #include <gossipod/gossipod.h>

@@ -27,7 +27,7 @@ class GOSSIPOD_EXPORT ByteAllocator {
   using value_type = std::uint8_t;
   template <class T>
   struct rebind {
-    static_assert(sizeof(T) == 1, "for bytes only");
+    static_assert(sizeof(T) == 1, "the element type must be one byte wide");
     using other = ByteAllocator;
   };
   [[nodiscard]] std::uint8_t* allocate(std::size_t size);

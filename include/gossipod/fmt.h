@@ -1,8 +1,8 @@
-// The library fmt prints gossipod's types:
+// Formatters for the fmt library:
 //
 //   fmt::print("{} is {:>8}\n", member.endpoint, member.state);
 //
-// Width, fill and precision are as for strings. The text is that of to_string(); see to_string.h.
+// Width, fill and precision work as for strings. The text comes from to_string() in to_string.h.
 #pragma once
 
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
-// std::format of gossipod's types, where the standard library has it (GCC 13, Clang 17 and newer):
+// Formatters for std::format, if the standard library provides it (GCC 13, Clang 17 or newer):
 //
 //   std::format("{} is {:>8}", member.endpoint, member.state)
 //
-// Width, fill and precision are as for strings. The text is that of to_string(); see to_string.h.
+// Width, fill and precision work as for strings. The text comes from to_string() in to_string.h.
 #pragma once
 
 #include <gossipod/to_string.h>

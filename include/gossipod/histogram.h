@@ -1,6 +1,6 @@
-// Histogram: how many times fell into each of some fixed buckets. No allocation, no lock.
+// Histogram: counts durations in fixed buckets. It is lock-free and does not allocate.
 //
-// Threads: any.
+// Threads: thread-safe.
 #pragma once
 
 #include <gossipod/assert.h>
@@ -20,7 +20,7 @@ class Histogram {
  public:
   static constexpr std::size_t bounds_max = 15;
 
-  // The upper bound of each bucket, rising. One more bucket takes all above.
+  // Takes the buckets' upper bounds in ascending order. An extra bucket counts larger values.
   Histogram(std::initializer_list<Duration> bounds) : size_{bounds.size()} {
     GOSSIPOD_ASSERT(size_ <= bounds_max && std::is_sorted(bounds.begin(), bounds.end()));
     std::copy(bounds.begin(), bounds.end(), bounds_.begin());
@@ -34,7 +34,7 @@ class Histogram {
   }
 
   [[nodiscard]] std::span<const Duration> bounds() const { return {bounds_.data(), size_}; }
-  // Of that bucket alone, from 0 to bounds().size().
+  // The count of one bucket (not cumulative). `bucket` ranges from 0 to bounds().size().
   [[nodiscard]] std::uint64_t count(std::size_t bucket) const { return counts_[bucket]; }
   [[nodiscard]] Duration sum() const { return Duration{sum_.load()}; }
 

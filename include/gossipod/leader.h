@@ -1,20 +1,21 @@
-// A leader hint: which member seems to be first, so that one does what need not be done by all.
+// Leader hint: picks one member for work that only one member needs to do.
 //
-//   auto told = node.set_metadata(gossipod::candidacy(node.members()), 5s);  // having joined
-//   const auto first = gossipod::leader_hint(node.members());
-//   if (first && first->name == "anna") ...  // it is us, as far as we know
+//   auto set = node.set_metadata(gossipod::candidacy(node.members()), 5s);  // after joining
+//   const auto leader = gossipod::leader_hint(node.members());
+//   if (leader && leader->name == "anna") ...  // this node considers itself the leader
 //
-// First is who stands for it longest. It stays first while it lives: who comes later, or back, is
-// behind it, whatever the clocks say.
+// The leader is the oldest candidate, and it stays the leader while it is alive. A member that
+// joins or rejoins later ranks behind it, regardless of clock skew.
 //
-// It is a hint, no lock. Members learn of changes within a second or so, and of a crash after some
-// seconds, and both halves of a split have a first one. Then two believe it, or nobody is there. So
-// use it to spare work that may be done twice; for what must not, ask etcd, Consul or ZooKeeper.
+// This is a hint, not a lock. Changes take about a second to spread, a crash can take several
+// seconds to detect, and each side of a network partition has its own leader. There may therefore
+// be two leaders or none. Use it to avoid duplicating work that is safe to repeat. For mutual
+// exclusion, use etcd, Consul or ZooKeeper.
 //
-// A candidate says so in its metadata, by the word "candidate=" and a number; your own metadata may
-// stand before and behind it, as text. Suspects count, as they do as members.
+// A candidate has "candidate=" and a number in its metadata. Other text may precede or follow this
+// token. Suspect members remain candidates.
 //
-// Threads, ownership: functions of values; LeaderHandler is called as any EventHandler.
+// Threads: the functions are thread-safe. LeaderHandler is called like any EventHandler.
 #pragma once
 
 #include <gossipod/event.h>
@@ -32,22 +33,22 @@
 
 namespace gossipod::inline v0 {
 
-// The word for our metadata: "candidate=1766086000123". To be asked for once, after joining, and
-// kept when the metadata changes: a new one puts us behind all others. The number is that of
-// milliseconds since 1970, or larger, if another candidate has as much.
+// Returns the token for this node's metadata, such as "candidate=1766086000123". Call it once after
+// joining and keep the token when the metadata changes, because a new token ranks last. The number
+// is the Unix time in milliseconds, raised if necessary to exceed all other candidates.
 [[nodiscard]] GOSSIPOD_EXPORT std::string candidacy(
     const Members& members,
     std::chrono::system_clock::time_point now = std::chrono::system_clock::now());
 
-// The candidate with the smallest number; of equal ones, the one whose name is less by its bytes.
-// None: nobody is a candidate.
+// Returns the candidate with the smallest number, or nullopt if there is no candidate. Ties go to
+// the bytewise smallest name.
 [[nodiscard]] GOSSIPOD_EXPORT std::optional<Member> leader_hint(const Members& members);
 
-// Tells when the first one is another than before, or when there is none any more. Give it to the
-// node as Parts::handler, one for each node; it passes all events on to yours.
+// Calls `on_change` when the leader changes or no candidate remains, and forwards all events to
+// `next`. Install one per node as Parts::handler.
 //
 //   parts.handler = std::make_shared<gossipod::LeaderHandler>(
-//       [](const std::optional<gossipod::Member>& first) { ... }, my_handler);
+//       [](const std::optional<gossipod::Member>& leader) { ... }, my_handler);
 class GOSSIPOD_EXPORT LeaderHandler final : public EventHandler {
  public:
   using Change = std::function<void(const std::optional<Member>& first)>;
@@ -60,14 +61,14 @@ class GOSSIPOD_EXPORT LeaderHandler final : public EventHandler {
     std::uint64_t number;
     Member member;
   };
-  bool note(const Event& event);  // false: it says nothing of members
+  bool note(const Event& event);  // false if the event does not concern membership
   [[nodiscard]] const Member* first() const;
-  void tell();  // if it is another one
+  void notify();  // calls on_change_ if the leader has changed
 
   Change on_change_;
   std::shared_ptr<EventHandler> next_;
   std::map<std::string, Candidate, std::less<>> candidates_;
-  std::optional<std::string> told_;
+  std::optional<std::string> notified_;
 };
 
 }  // namespace gossipod::inline v0

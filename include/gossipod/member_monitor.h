@@ -1,11 +1,11 @@
-// MemberMonitor: an observer that keeps, for each member, how our probes of it went, and since when
-// and by whose word it is in its state. A node without one pays nothing for it.
+// MemberMonitor: an optional observer that records each member's probe results and when, why and by
+// whom its state was last changed. A node without a monitor has no overhead.
 //
 //   auto monitor = std::make_shared<gossipod::MemberMonitor>();
 //   parts.observer = monitor;
 //   if (auto web = monitor->find("web-7")) ...
 //
-// Threads: any; nothing waits for a turn of the protocol. One for each node.
+// Threads: thread-safe; calls never wait for the event loop. Use one monitor per node.
 #pragma once
 
 #include <gossipod/cause.h>
@@ -31,26 +31,26 @@ struct MemberStats {
 
   MemberState state = MemberState::alive;
   WallTime since{};
-  std::string by{};  // who said so; empty while it is alive
+  std::string by{};  // the member that reported the state; empty while alive
   Cause cause = Cause::unknown;
 
-  std::optional<WallTime> probed{};      // when our last probe of it ended
-  std::optional<WallTime> answered{};    // the last one that it answered, by any way
-  std::optional<Duration> round_trip{};  // of the last one that it answered directly
-  std::uint32_t probes = 0;              // the last 32 count
-  std::uint32_t lost = 0;                // of these, not answered directly and in time
+  std::optional<WallTime> probed{};      // when this node's last probe of it ended
+  std::optional<WallTime> answered{};    // last probe answered by any path
+  std::optional<Duration> round_trip{};  // of the last probe answered directly
+  std::uint32_t probes = 0;              // number of recent probes, at most 32
+  std::uint32_t lost = 0;                // recent probes without a timely direct ack
 };
 
 class GOSSIPOD_EXPORT MemberMonitor final : public Observer {
  public:
-  // `next` gets the facts of its level; it may be null.
+  // Forwards log records to `next`, subject to its level. `next` may be null.
   explicit MemberMonitor(std::shared_ptr<Observer> next = std::make_shared<StderrObserver>());
 
-  // Of those in Members::everyone().
+  // Finds any member of Members::everyone().
   [[nodiscard]] std::optional<MemberStats> find(std::string_view member) const;
 
   [[nodiscard]] const Histogram& round_trips() const { return round_trips_; }
-  // How long suspicions lasted, by how they ended.
+  // Durations of suspicions, by outcome.
   [[nodiscard]] const Histogram& suspicions_refuted() const { return suspicions_refuted_; }
   [[nodiscard]] const Histogram& suspicions_dead() const { return suspicions_dead_; }
 
@@ -61,7 +61,7 @@ class GOSSIPOD_EXPORT MemberMonitor final : public Observer {
   struct Row {
     MemberStats stats;
     TimePoint changed;
-    std::uint32_t losses = 0;  // a bit for each probe
+    std::uint32_t losses = 0;  // one bit per probe
   };
   void on_state(const Fact& fact);
   void on_probe(const Fact& fact);

@@ -1,8 +1,8 @@
-// Metrics as Prometheus reads them, under the names that the agent has.
+// Formats metrics for Prometheus, with the same names as the agent.
 //
 //   response.body = gossipod::prometheus_text(node.stats());
 //
-// Threads: any.
+// Threads: the functions are thread-safe.
 #pragma once
 
 #include <gossipod/export.h>
@@ -17,20 +17,20 @@
 
 namespace gossipod::inline v0 {
 
-enum class MetricsFormat : std::uint8_t { text, openmetrics };  // 0.0.4, and 1.0.0
+enum class MetricsFormat : std::uint8_t { text, openmetrics };  // versions 0.0.4 and 1.0.0
 
-// The one that a request's header Accept prefers.
+// Returns the format that an HTTP Accept header prefers.
 [[nodiscard]] GOSSIPOD_EXPORT MetricsFormat metrics_format(std::string_view accept);
 [[nodiscard]] GOSSIPOD_EXPORT std::string_view content_type(MetricsFormat format);
 
 [[nodiscard]] GOSSIPOD_EXPORT std::string prometheus_text(
     const Stats& stats, MetricsFormat format = MetricsFormat::text);
 
-// The same with more in it: histograms, or metrics of your own.
+// Builds output that also includes histograms or application metrics.
 class GOSSIPOD_EXPORT PrometheusWriter {
  public:
   enum class Type : std::uint8_t { counter, gauge, histogram };
-  // Values may be any bytes.
+  // Values may contain arbitrary bytes.
   using Labels = std::initializer_list<std::pair<std::string_view, std::string_view>>;
 
   explicit PrometheusWriter(MetricsFormat format = MetricsFormat::text) : format_{format} {}
@@ -38,7 +38,7 @@ class GOSSIPOD_EXPORT PrometheusWriter {
   void add(const Stats& stats);
   void add(const MemberMonitor& monitor);
 
-  // Its samples follow. A counter's name is given without "_total".
+  // Starts a metric family for the samples that follow. Omit "_total" from a counter's name.
   void family(std::string_view name, Type type, std::string_view help);
   void sample(std::uint64_t value, Labels labels = {});
   void sample(Duration value, Labels labels = {});  // in seconds

@@ -1,23 +1,23 @@
-// Rendezvous: who is in charge of what follows from who is there. Every member computes it from the
-// members it sees, all come to the same answer, and nobody is asked. When a member comes or goes,
-// only its part moves.
+// Rendezvous hashing: assigns keys to members without coordination. Members with the same member
+// list compute the same assignment. When a member joins or leaves, only its share moves.
 //
 //   const gossipod::Rendezvous work{node.members()};
-//   work.owner("customer 17")->name();      // one member for each key
-//   work.owners("customer 17", 3);          // and two more that keep copies
-//   work.partitions(256)[17]->endpoint();   // all work in so many parts, none has much more of it
+//   work.owner("customer 17")->name();      // one owner per key
+//   work.owners("customer 17", 3);          // the owner and two replicas
+//   work.partitions(256)[17]->endpoint();   // partitions, assigned with bounded load
 //
-// It is no lock: changes reach the members within a second or so, and both halves of a split go on.
-// Until all see the same, two may be in charge of one key; docs/sharing_work.md says what to do.
+// This is not a lock. Changes take about a second to spread, and both sides of a network partition
+// keep running. Until the member lists converge, a key may have two owners; see
+// docs/sharing_work.md.
 //
-// Alive and suspect members count, so that a moment's suspicion moves nothing. A member is its
-// name: one that is restarted, or moves to another address, gets back what it had.
+// Alive and suspect members take part, so a brief suspicion moves no keys. Members are identified
+// by name, so one that restarts or changes its address gets the same keys again.
 //
-// Threads: any; it never changes. Ownership: keeps the snapshot; what it returns is borrowed from
-// it. Cost: a few nanoseconds for each key and member.
+// Threads: immutable and thread-safe. Ownership: holds the snapshot, and returned pointers refer to
+// it. Cost: a few nanoseconds per key and member.
 //
-// The definition, for other languages. It is fixed for ever. Texts are bytes, numbers have 64 bits
-// and wrap:
+// The algorithm is specified here for other languages and will never change. Strings are bytes, and
+// arithmetic is modulo 2^64:
 //
 //   fnv(text)     h = 0xcbf29ce484222325; for each byte: h = (h ^ byte) * 0x100000001b3   (FNV-1a)
 //   mix(z)        z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9
@@ -26,14 +26,15 @@
 //   score(member, key)  mix(mix(fnv(member)) + mix(fnv(key)))
 //                 score("anna", "customer 17") is 0xb69d86ff26bc2871
 //
-// The owner is the member with the highest score; of equal ones, the one whose name is less by its
-// bytes. The next owners follow in that order. A member of weight w has w places: place i, from 0,
-// has mix(fnv(member) + i * 0x9e3779b97f4a7c15) for mix(fnv(member)), and its best score counts.
+// The owner is the member with the highest score, and ties go to the bytewise smallest name.
+// Further owners follow in the same order. A member of weight w has w places (virtual nodes). Place
+// i, counted from 0, uses mix(fnv(member) + i * 0x9e3779b97f4a7c15) instead of mix(fnv(member)),
+// and the member's highest score counts.
 //
-// Partition p is the key that is p in decimal digits, "0", "1", ... They are dealt out in that
-// order, each to the first of its owners that has room. Room is for
+// The key of partition p is p in decimal: "0", "1", ... Partitions are assigned in that order, each
+// to the first of its owners that has spare capacity. A member's capacity is
 //
-//   ceil(partitions * (100 + slack) * weight / (100 * weight of all))
+//   ceil(partitions * (100 + slack) * weight / (100 * total weight))
 #pragma once
 
 #include <gossipod/export.h>
@@ -49,32 +50,30 @@ namespace gossipod::inline v0 {
 
 class GOSSIPOD_EXPORT Rendezvous {
  public:
-  // How much a member takes on, compared with the others: of twice the weight, twice as much. 0: it
-  // takes no part. Must depend on what all see alike, which is name and metadata. More than
-  // weight_max counts as that; computing takes longer with the sum of all weights.
+  // Returns a member's relative share of the keys, or 0 to exclude it. It must depend only on name
+  // and metadata, which all members agree on. Weights are capped at weight_max. Lookup time is
+  // proportional to the total weight.
   using Weigh = std::function<std::uint32_t(const MemberEntry&)>;
   static constexpr std::uint32_t weight_max = 1'000;
   static constexpr std::uint32_t slack_max = 1'000;
 
-  // Without `weigh` all have the same weight.
+  // Without `weigh`, all members have the same weight.
   explicit Rendezvous(Members members, const Weigh& weigh = nullptr);
 
-  // Who is in charge of a key. Null: nobody takes part.
+  // Returns the owner of a key, or null if no member takes part.
   [[nodiscard]] const MemberEntry* owner(std::string_view key) const GOSSIPOD_BORROWS;
 
-  // The same one, and those that would follow it, were it not there: for copies. As many as there
-  // are, if that is less.
+  // Returns the owner followed by its successors, for replication: at most `count` members.
   [[nodiscard]] std::vector<const MemberEntry*> owners(std::string_view key,
                                                        std::size_t count) const GOSSIPOD_BORROWS;
 
-  // The owner of each partition. None has more than its average part and `slack` percent of it,
-  // rounded up; more slack moves less when members come and go. Nulls: nobody takes part. The
-  // number of partitions should stay the same for ever, and be twenty times that of the members, or
-  // more.
+  // Returns the owner of each partition, or nulls if no member takes part. No member gets more than
+  // its fair share plus `slack` percent, rounded up. More slack moves fewer partitions when
+  // membership changes. Keep `count` constant, and at least twenty times the number of members.
   [[nodiscard]] std::vector<const MemberEntry*> partitions(
       std::uint32_t count, std::uint32_t slack = 25) const GOSSIPOD_BORROWS;
 
-  // Of one place of a member and a key; see above.
+  // Returns the score of one place of a member for a key, as specified above.
   [[nodiscard]] static std::uint64_t score(std::string_view member, std::string_view key,
                                            std::uint32_t place = 0);
 

@@ -1,14 +1,13 @@
-// SpdlogObserver: what the library has to tell, as lines of spdlog: one for each fact, at its
-// level.
+// SpdlogObserver: writes each log record (Fact) to spdlog as one line, at the record's level.
 //
 //   gossipod::Parts parts;
 //   parts.observer = std::make_shared<gossipod::SpdlogObserver>(spdlog::default_logger());
 //
-// The lines are those of docs/metrics.md; what others wrote in them is escaped, and is never taken
-// for a format. Needs the headers of spdlog (libspdlog-dev).
+// docs/metrics.md lists the records. Text from peers is escaped and is never used as a format
+// string. Requires the spdlog headers (libspdlog-dev).
 //
-// Threads: on_fact runs on the protocol's thread, so a logger whose sinks are slow should be
-// asynchronous; one that several nodes share, or you as well, needs sinks that end in _mt.
+// Threads: on_fact runs on the protocol thread, so use an asynchronous logger if the sinks are
+// slow. A logger shared with other nodes or with the application needs thread-safe (_mt) sinks.
 #pragma once
 
 #include <gossipod/observer.h>
@@ -24,18 +23,18 @@ namespace gossipod::inline v0 {
 
 class SpdlogObserver final : public Observer {
  public:
-  // Tells what the logger's level is now, or higher.
+  // Logs records at or above the logger's current level.
   explicit SpdlogObserver(const std::shared_ptr<spdlog::logger>& logger)
       : SpdlogObserver{logger, level_of(logger->level())} {}
-  // Puts facts together from `level` on, whatever the logger makes of them: for a logger whose
-  // level changes while the node runs.
+  // Passes records at or above `level` to the logger. Use this if the logger's level changes while
+  // the node runs.
   SpdlogObserver(std::shared_ptr<spdlog::logger> logger, Fact::Level level)
       : logger_{std::move(logger)}, level_{level} {}
 
   [[nodiscard]] Fact::Level level() const noexcept override { return level_; }
   void on_fact(const Fact& fact) noexcept override {
     const std::string line = to_string(fact);
-    // Without the level, which spdlog writes itself.
+    // Skip the level, which spdlog adds itself.
     const std::size_t start = std::min(line.find(' ') + 1, line.size());
     logger_->log(level_of(fact.level),
                  spdlog::string_view_t{line.data() + start, line.size() - start});

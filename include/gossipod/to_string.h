@@ -1,9 +1,8 @@
-// Each public type as one line of text, for logs and terminals. Those that have a name of
-// their own, as MemberState, keep it; here are the larger ones, and the list of all of them, for
-// formatters: format.h for std::format, fmt.h for the library fmt.
+// One-line text forms of public types, for logs and terminals. Enums such as MemberState declare
+// to_string() in their own headers. This header covers the larger types, and lists all printable
+// types for the formatters in format.h (std::format) and fmt.h (the fmt library).
 //
-// What others wrote, names and messages, is escaped, and cut if it is long: it stays text, on its
-// line.
+// Names and messages from peers are escaped and truncated, so the result is always one line.
 #pragma once
 
 #include <gossipod/cause.h>
@@ -32,7 +31,7 @@ namespace gossipod::inline v0 {
 template <class T, class... Types>
 concept OneOf = (std::same_as<T, Types> || ...);
 
-// What has a to_string().
+// The types that have a to_string().
 template <class T>
 concept Printable = OneOf<T, Cause, Counter, Endpoint, Errc, Error, Event, Event::Kind, Fact,
                           Fact::Id, Fact::Level, Member, MemberEntry, MemberState, Prefix>;

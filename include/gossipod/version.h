@@ -1,5 +1,5 @@
-// The version, for C and C++: `#if GOSSIPOD_VERSION >= 2003` is 0.2.3 or newer. It is written here
-// and nowhere else; the build and the packages read these three numbers.
+// The version, for C and C++. `#if GOSSIPOD_VERSION >= 2003` tests for 0.2.3 or newer. The build
+// and the packages read the three numbers below, which are defined only here.
 #pragma once
 
 #define GOSSIPOD_VERSION_MAJOR 0
@@ -9,7 +9,7 @@
 #define GOSSIPOD_VERSION \
   (GOSSIPOD_VERSION_MAJOR * 1000000 + GOSSIPOD_VERSION_MINOR * 1000 + GOSSIPOD_VERSION_PATCH)
 
-// As text: "0.2.3".
+// The version as a string, such as "0.2.3".
 #define GOSSIPOD_VERSION_TEXT               \
   GOSSIPOD_TEXT_OF_(GOSSIPOD_VERSION_MAJOR) \
   "." GOSSIPOD_TEXT_OF_(GOSSIPOD_VERSION_MINOR) "." GOSSIPOD_TEXT_OF_(GOSSIPOD_VERSION_PATCH)

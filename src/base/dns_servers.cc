@@ -21,7 +21,7 @@ Result<Endpoint> parse_one(std::string_view text) {
   const auto endpoint = Endpoint::from_ip(parsed->host, parsed->port.value_or(dns_port));
   if (!endpoint || !parsed->name.empty()) return wrong("must be an IP address");
   if (endpoint->port == 0 || endpoint->is_unspecified() || endpoint->is_group()) {
-    return wrong("nobody answers there");
+    return wrong("must be a unicast address with a nonzero port");
   }
   return *endpoint;
 }
@@ -36,11 +36,12 @@ Result<std::vector<Endpoint>> parse_dns_servers(std::string_view list) {
     servers.push_back(*server);
     if (servers.size() > limits::dns_servers_max) {
       return Error{Errc::invalid_config, "dns_servers",
-                   "must be at most " + std::to_string(limits::dns_servers_max)};
+                   "must list at most " + std::to_string(limits::dns_servers_max) + " servers"};
     }
   }
   if (servers.empty()) {
-    return Error{Errc::invalid_config, "dns_servers", quote(list) + ": names no server"};
+    return Error{Errc::invalid_config, "dns_servers",
+                 quote(list) + ": must list at least one server"};
   }
   return servers;
 }

@@ -118,7 +118,7 @@ Result<HostPort> parse_host_port(std::string_view text) {
   HostPort result;
   std::string_view rest = text;
   if (const auto slash = rest.find('/'); slash != std::string_view::npos) {
-    if (slash == 0) return bad("name", text, "nothing before the /");
+    if (slash == 0) return bad("name", text, "missing name before the /");
     result.name = rest.substr(0, slash);
     rest.remove_prefix(slash + 1);
   }
@@ -129,7 +129,7 @@ Result<HostPort> parse_host_port(std::string_view text) {
   const bool bracketed = rest.starts_with('[');
   if (bracketed) {
     const auto close = rest.find(']');
-    if (close == std::string_view::npos) return bad("host", text, "no ] after the [");
+    if (close == std::string_view::npos) return bad("host", text, "missing ] after the [");
     host = rest.substr(1, close - 1);
     const std::string_view tail = rest.substr(close + 1);
     if (tail.starts_with(':')) {
@@ -142,8 +142,9 @@ Result<HostPort> parse_host_port(std::string_view text) {
     port = rest.substr(rest.find(':') + 1);
   }
 
-  if (host.empty()) return bad("host", text, "no host");
-  if (has_blanks(host)) return bad("host", text, "blanks or control characters in the host");
+  if (host.empty()) return bad("host", text, "missing host");
+  if (has_blanks(host))
+    return bad("host", text, "the host contains whitespace or control characters");
   if (names_link_local(host)) return bad("host", text, link_local_refused);
   if (const std::string meant = bracketed ? "" : with_brackets(host); !meant.empty()) {
     const std::string why = "an IPv6 address with a port needs brackets: " + meant;
@@ -153,9 +154,10 @@ Result<HostPort> parse_host_port(std::string_view text) {
     return bad("host", text, "not an IP address");
   }
   if (host.find_first_of("[]") != std::string_view::npos) {
-    return bad("host", text, "brackets belong around the whole host");
+    return bad("host", text, "brackets must enclose the whole host");
   }
-  if (host.find('/') != std::string_view::npos) return bad("host", text, "a host has no / in it");
+  if (host.find('/') != std::string_view::npos)
+    return bad("host", text, "the host must not contain /");
   result.host = host;
   if (port) {
     result.port = parse_port(*port);

@@ -1,6 +1,5 @@
-// Link-local addresses, fe80::1%eth0: each link has its own, and the zone that says which one is
-// meant is a name on this machine. Others could not be told how to reach us there, so they are
-// refused wherever people write an address.
+// Link-local addresses (fe80::1%eth0) are rejected wherever a user enters an address. Their zone is
+// an interface name on this machine, so they cannot be advertised to other members.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -10,9 +9,9 @@
 namespace gossipod {
 
 inline constexpr const char* link_local_refused =
-    "a link-local address means something on one link only: use another one";
+    "link-local addresses are not supported: use a routable address";
 
-// With a zone or without.
+// Accepts addresses with or without a zone.
 [[nodiscard]] inline bool names_link_local(std::string_view ip) {
   const auto endpoint = Endpoint::from_ip(ip.substr(0, ip.find('%')), 0);
   return endpoint && endpoint->is_link_local();

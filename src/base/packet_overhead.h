@@ -1,4 +1,4 @@
-// PacketOverhead: how many bytes of a packet go to the envelope around it: label, seal, checksum.
+// PacketOverhead: the bytes that the label, encryption and checksum add to a packet.
 #pragma once
 
 #include <gossipod/config.h>
@@ -9,7 +9,7 @@
 
 namespace gossipod {
 
-// At most, before and after the plain packet.
+// The maximum overhead before and after the payload.
 struct PacketOverhead {
   std::size_t head = 0;
   std::size_t tail = 0;
@@ -20,7 +20,7 @@ struct PacketOverhead {
   return label.empty() ? 0 : 2 + label.size();
 }
 
-// `padded`: sealed with encryption version 0, as protocol version 1 does it.
+// `padded` selects encryption version 0, which protocol version 1 uses.
 [[nodiscard]] constexpr PacketOverhead packet_overhead(std::string_view label, bool sealed,
                                                        bool padded) {
   PacketOverhead bytes{.head = label_header_bytes(label) + limits::crc_bytes};
@@ -32,7 +32,7 @@ struct PacketOverhead {
   return bytes;
 }
 
-// With the keys that are configured; others may come later.
+// Considers only the configured keys. More may be added at runtime.
 [[nodiscard]] inline PacketOverhead packet_overhead(const Config& config) {
   return packet_overhead(config.label, !config.keys.empty() && config.verify_outgoing,
                          config.protocol_version == 1);

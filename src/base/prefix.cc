@@ -43,7 +43,9 @@ Result<Prefix> Prefix::parse(std::string_view given) {
   const bool v4 = base->is_v4();
   const unsigned most = v4 ? 32 : 128;
   const bool number = problem == std::errc{} && end == digits.data() + digits.size();
-  if (!number || bits > most) return bad(text, v4 ? "must end in 0 to 32" : "must end in 0 to 128");
+  if (!number || bits > most)
+    return bad(text,
+               v4 ? "the prefix length must be 0 to 32" : "the prefix length must be 0 to 128");
 
   Prefix prefix{.ip = {}, .bits = static_cast<std::uint8_t>(bits + (v4 ? v4_bits : 0)), .v4 = v4};
   for (std::size_t i = 0; i < prefix.ip.size(); ++i) {
@@ -51,7 +53,7 @@ Result<Prefix> Prefix::parse(std::string_view given) {
     // The bits behind the prefix are what remains when all before it are taken away.
     const std::size_t before = i * 8 >= prefix.bits ? 0 : prefix.bits - i * 8;
     const unsigned behind = before >= 8 ? 0 : 0xffu >> before;
-    if ((base->ip[i] & behind) != 0) return bad(text, "bits behind the prefix are set");
+    if ((base->ip[i] & behind) != 0) return bad(text, "host bits must be zero");
   }
   return prefix;
 }

@@ -1,4 +1,4 @@
-// Secrets: keys do not stay in memory when nobody needs them any more.
+// Helpers that erase keys from memory after use.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -10,13 +10,13 @@
 
 namespace gossipod {
 
-// Overwrites it, which no compiler leaves out because nobody reads it again.
+// Zeroes the bytes in a way that the compiler cannot optimize away.
 inline void wipe(MutableBytes secret) {
   volatile std::uint8_t* const at = secret.data();
   for (std::size_t i = 0; i < secret.size(); ++i) at[i] = 0;
 }
 
-// A copy of a key that wipes itself.
+// A copy of a key that is zeroed on destruction.
 class Secret {
  public:
   explicit Secret(Bytes key) : key_{key.begin(), key.end()} {}
@@ -29,7 +29,7 @@ class Secret {
   std::vector<std::uint8_t> key_;
 };
 
-// The same settings for somebody who needs no keys.
+// Returns a copy of the configuration without keys.
 [[nodiscard]] inline Config without_keys(const Config& config) {
   Config copy{config};
   for (std::vector<std::uint8_t>& key : copy.keys) wipe(key);

@@ -1,4 +1,4 @@
-// UTF-8 in bytes that may be anything.
+// Decodes UTF-8 from untrusted bytes.
 #pragma once
 
 #include <cstddef>
@@ -9,12 +9,12 @@
 namespace gossipod {
 
 struct Character {
-  std::size_t length = 0;  // 0: no character starts there
+  std::size_t length = 0;  // 0 if no valid character starts here
   std::uint32_t value = 0;
 };
 [[nodiscard]] Character character_at(std::string_view bytes, std::size_t at);
 
-// Each byte that is no part of a character becomes U+FFFD.
+// Replaces each invalid byte with U+FFFD.
 [[nodiscard]] std::string valid_utf8(std::string_view bytes);
 
 }  // namespace gossipod

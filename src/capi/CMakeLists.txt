@@ -1,4 +1,4 @@
-# The C interface: it meets the library as any user does, through the public headers.
+# The C API, implemented on top of the public C++ headers.
 gossipod_layer(capi
   USES cluster
   SOURCES

@@ -1,4 +1,4 @@
-// The calls that do not wait.
+// The asynchronous calls.
 #include <gossipod/assert.h>
 #include <gossipod/async.h>
 
@@ -24,9 +24,9 @@ std::int64_t number_of(const JoinReport& report) {
 }
 std::int64_t number_of(Duration round_trip) { return round_trip.count(); }
 
-// What tells an operation how it ended.
+// Returns a callback that records the operation's result.
 template <class T>
-Async::Done<T> telling(const std::shared_ptr<capi::Operation>& operation) {
+Async::Done<T> completion(const std::shared_ptr<capi::Operation>& operation) {
   return [operation](const Result<T>& result) {
     if (!result) return operation->fail(result.error());
     if constexpr (std::is_void_v<T>) {
@@ -37,9 +37,9 @@ Async::Done<T> telling(const std::shared_ptr<capi::Operation>& operation) {
   };
 }
 
-// `call` starts the operation, or says what is wrong with what was passed in. If there is no memory
-// for it, the operation says so itself when nobody holds it any more; without memory even for that,
-// the program ends: it would wait for an outcome that never comes.
+// `call` starts the operation or returns an argument error. If it runs out of memory, the
+// destructor of Operation reports the failure. If the Operation itself cannot be allocated, the
+// program terminates, because the caller would otherwise wait forever.
 template <class Call>
 void begin(gossipod_node* node, std::uint64_t tag, Call call) noexcept {
   GOSSIPOD_ASSERT(node != nullptr);
@@ -58,14 +58,14 @@ void gossipod_begin_join(gossipod_node* node, const char* const* seeds, size_t c
     const auto copies = capi::seeds_of(seeds, count);
     if (!copies) return copies.error();
     Async::join(node->running(), *copies, {.cancel = operation->cancel()},
-                telling<JoinReport>(operation));
+                completion<JoinReport>(operation));
     return {};
   });
 }
 
 void gossipod_begin_leave(gossipod_node* node, uint64_t tag) {
   begin(node, tag, [&](const auto& operation) -> Result<void> {
-    Async::leave(node->running(), operation->cancel(), telling<void>(operation));
+    Async::leave(node->running(), operation->cancel(), completion<void>(operation));
     return {};
   });
 }
@@ -78,7 +78,7 @@ void gossipod_begin_send_reliable(gossipod_node* node, const char* member, size_
     const auto message = capi::message_of(data, data_size);
     if (!message) return message.error();
     Async::send_reliable(node->running(), *name, *message, operation->cancel(),
-                         telling<void>(operation));
+                         completion<void>(operation));
     return {};
   });
 }
@@ -88,7 +88,8 @@ void gossipod_begin_set_metadata(gossipod_node* node, const void* data, size_t d
   begin(node, tag, [&](const auto& operation) -> Result<void> {
     const auto metadata = capi::metadata_of(data, data_size);
     if (!metadata) return metadata.error();
-    Async::set_metadata(node->running(), *metadata, operation->cancel(), telling<void>(operation));
+    Async::set_metadata(node->running(), *metadata, operation->cancel(),
+                        completion<void>(operation));
     return {};
   });
 }
@@ -97,7 +98,7 @@ void gossipod_begin_ping(gossipod_node* node, const char* member, size_t size, u
   begin(node, tag, [&](const auto& operation) -> Result<void> {
     const auto name = capi::member_of(member, size);
     if (!name) return name.error();
-    Async::ping(node->running(), *name, operation->cancel(), telling<Duration>(operation));
+    Async::ping(node->running(), *name, operation->cancel(), completion<Duration>(operation));
     return {};
   });
 }

@@ -1,7 +1,6 @@
-// The functions that a program brought along in gossipod_handlers, as the handler and the observer
-// of its node.
+// Adapts the callbacks in gossipod_handlers to EventHandler and Observer.
 //
-// Ownership: both share one Callbacks; with the last of them goes the program's `user`, by on_end.
+// Ownership: both adapters share one Callbacks, whose destructor calls on_end.
 #pragma once
 
 #include <gossipod/c.h>
@@ -24,7 +23,7 @@ class Callbacks {
 
   [[nodiscard]] const gossipod_handlers& given() const { return given_; }
 
-  // Events wait until the program has its node, for it may call it in the first one.
+  // Events are held back until the caller has the node handle, which on_event may use.
   void begin() noexcept {
     begun_ = true;
     begun_.notify_all();
@@ -45,7 +44,7 @@ class EventCallback final : public EventHandler {
   const std::shared_ptr<Callbacks> callbacks_;
 };
 
-// Without on_log the lines go to stderr, as without this.
+// Logs to stderr if on_log is not set.
 class LogCallback final : public Observer {
  public:
   explicit LogCallback(std::shared_ptr<Callbacks> callbacks) : callbacks_{std::move(callbacks)} {}

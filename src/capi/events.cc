@@ -16,8 +16,8 @@ struct Fetched {
   Event event;
 };
 
-// Both in one piece, which gossipod_event_free finds again. The event comes first: the view points
-// to it.
+// One allocation holds the event and its view. The event is constructed first, because the view
+// points to it.
 struct FetchedEvent final : Fetched, capi::EventView {
   explicit FetchedEvent(Event fetched) : Fetched{std::move(fetched)}, EventView{event} {}
 };

@@ -7,8 +7,7 @@
 namespace gossipod::capi {
 namespace {
 
-// Where to cut a text that is too long: before the character that does not fit any more. What is no
-// UTF-8 is cut anywhere.
+// Returns the last UTF-8 character boundary at or before `most`, or `most` for invalid UTF-8.
 std::size_t cut(std::string_view text, std::size_t most) {
   const auto inside = [&](std::size_t at) {
     return (static_cast<std::uint8_t>(text[at]) & 0xC0u) == 0x80u;

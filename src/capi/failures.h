@@ -1,6 +1,6 @@
-// Failures on their way to C: a Result or an exception becomes a status, and a text that fits.
+// Converts a Result or an exception to a C status and a gossipod_error.
 //
-// Threads: any. None of this allocates: there may be no memory left.
+// Threads: thread-safe. Nothing here allocates, so it also works when memory is exhausted.
 #pragma once
 
 #include <gossipod/c.h>
@@ -13,10 +13,10 @@
 
 namespace gossipod::capi {
 
-// Ends with a NUL, and between two characters if there is no room for all of it.
+// Copies and NUL-terminates `text`, truncating at a character boundary if necessary.
 void copy_text(std::string_view text, char* to, std::size_t room) noexcept;
 
-// Fills in `error`, if there is one, and returns the code.
+// Fills in `error` unless it is null, and returns the code.
 gossipod_status fail(gossipod_error* error, Errc code, std::string_view field,
                      std::string_view detail) noexcept;
 
@@ -26,15 +26,15 @@ gossipod_status outcome(const Result<T>& result, gossipod_error* error) noexcept
   return fail(error, result.error().code, result.error().field, result.error().detail);
 }
 
-// What `call` returns; or what `failed` makes of an exception, for none leaves this library. Built
-// without exceptions the program ends instead.
+// Returns call(), or failed(message) if it throws. In a build without exceptions, the program
+// terminates instead.
 template <class Call, class Failed>
 auto guarded(Call call, Failed failed) noexcept -> decltype(call()) {
 #if defined(__cpp_exceptions)
   try {
     return call();
   } catch (const std::bad_alloc&) {
-    return failed("no memory");
+    return failed("out of memory");
   } catch (const std::exception& problem) {
     return failed(problem.what());
   }
@@ -51,7 +51,7 @@ gossipod_status answer(gossipod_error* error, Call call) noexcept {
                  [&](const char* why) { return fail(error, Errc::system, {}, why); });
 }
 
-// For functions that have no way to say what went wrong.
+// For functions that cannot report an error. Returns a default value if `call` throws.
 template <class Call>
 auto answer_or_nothing(Call call) noexcept {
   return guarded(std::move(call), [](const char*) { return decltype(call()){}; });

@@ -1,4 +1,4 @@
-// Numbers and their names: c.h repeats what the C++ headers say, and here it is compared.
+// Checks the constants of c.h against the C++ enums, and maps them to names.
 #include <gossipod/c.h>
 #include <gossipod/cause.h>
 #include <gossipod/error.h>
@@ -75,14 +75,14 @@ static_assert(GOSSIPOD_EVIDENCE_SILENCE == number(Evidence::silence));
 static_assert(GOSSIPOD_EVIDENCE_REFUSED == number(Evidence::refused));
 static_assert(GOSSIPOD_EVIDENCE_BOND_ENDED == number(Evidence::bond_ended));
 
-// One more, so that 0 can mean "as usual".
+// Offset by one, so that 0 can select the default.
 static_assert(GOSSIPOD_LOG_TRACE == number(Fact::Level::trace) + 1);
 static_assert(GOSSIPOD_LOG_DEBUG == number(Fact::Level::debug) + 1);
 static_assert(GOSSIPOD_LOG_INFO == number(Fact::Level::info) + 1);
 static_assert(GOSSIPOD_LOG_WARNING == number(Fact::Level::warning) + 1);
 static_assert(GOSSIPOD_LOG_ERROR == number(Fact::Level::error) + 1);
 
-// "unknown" for what is no such number.
+// Returns "unknown" for an invalid value.
 template <class E>
 const char* name_of(std::int32_t value) {
   if (!std::in_range<std::underlying_type_t<E>>(value)) return "unknown";

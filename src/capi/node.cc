@@ -25,8 +25,8 @@ namespace capi = gossipod::capi;
 
 namespace {
 
-// Of a program that was compiled with an older header the struct is shorter, and of one with a
-// newer header it is longer: then what we do not know must be 0.
+// The struct's size depends on the header that the caller was compiled with. Fields unknown to this
+// library must be 0.
 Result<void> check(const gossipod_handlers& given) {
   constexpr std::size_t first_release = sizeof(gossipod_handlers);
   constexpr std::size_t sensible = 4096;
@@ -38,12 +38,12 @@ Result<void> check(const gossipod_handlers& given) {
   const auto* const bytes = reinterpret_cast<const unsigned char*>(&given);
   if (std::any_of(bytes + sizeof given, bytes + size,
                   [](unsigned char byte) { return byte != 0; })) {
-    return Error{Errc::unsupported, "handlers", "they ask for what this library is too old for"};
+    return Error{Errc::unsupported, "handlers", "uses fields that require a newer library"};
   }
   return {};
 }
 
-// From here on on_end is called, whatever happens. Null: there is no memory.
+// From here on, on_end is always called. Returns null if out of memory.
 std::shared_ptr<capi::Callbacks> callbacks_of(const gossipod_handlers& given) {
   auto* const callbacks = new (std::nothrow) capi::Callbacks{given};
   if (callbacks != nullptr) return std::shared_ptr<capi::Callbacks>{callbacks};
@@ -58,7 +58,7 @@ Result<void> start(const gossipod_config& config, const gossipod_handlers* handl
   if (handlers != nullptr) {
     if (auto checked = check(*handlers); !checked) return checked;
     callbacks = callbacks_of(*handlers);
-    if (callbacks == nullptr) return Error{Errc::system, {}, "no memory"};
+    if (callbacks == nullptr) return Error{Errc::system, {}, "out of memory"};
     if (handlers->on_event != nullptr) {
       parts.handler = std::make_shared<capi::EventCallback>(callbacks);
     }
@@ -66,7 +66,7 @@ Result<void> start(const gossipod_config& config, const gossipod_handlers* handl
   }
   const auto built = config.builder.build();
   if (!built) return built.error();
-  // Nothing may fail once the node runs: its first event waits for the end of this.
+  // Nothing may fail after the node starts, because its first event waits for callbacks->begin().
   auto made = std::make_unique<gossipod_node>();
   auto started = Gossipod::start(*built, std::move(parts));
   if (!started) return started.error();
@@ -148,7 +148,7 @@ size_t gossipod_local_address(const gossipod_node* node, char* text, size_t room
   if (room > 0) *text = '\0';
   return capi::answer_or_nothing([&]() -> std::size_t {
     const gossipod::Endpoint endpoint = node->running().local_endpoint();
-    if (endpoint.port == 0) return 0;  // a forked child has none
+    if (endpoint.port == 0) return 0;  // a forked child has no address
     const std::string address = to_string(endpoint);
     capi::copy_text(address, text, room);
     return address.size();

@@ -1,7 +1,7 @@
-// What a gossipod_node is: a Gossipod, and the operations that were begun with it.
+// gossipod_node: a Gossipod and its asynchronous operations.
 //
-// Threads: any. A call that waits does not need this any more, only what it took from it, so that
-// another thread may free the node meanwhile.
+// Threads: thread-safe. A blocked call holds its own references and does not touch this object
+// again, so another thread may free the node meanwhile.
 #pragma once
 
 #include <gossipod/c.h>
@@ -23,21 +23,21 @@ struct gossipod_node {
   [[nodiscard]] std::shared_ptr<gossipod::capi::Operations> operations() const {
     if (!forked()) return operations_;
     std::call_once(copied_,
-                   [this] { childs_operations_ = std::make_shared<gossipod::capi::Operations>(); });
-    return childs_operations_;
+                   [this] { child_operations_ = std::make_shared<gossipod::capi::Operations>(); });
+    return child_operations_;
   }
 
  private:
-  // Only such a copy does not even know itself.
+  // Only a node inherited through fork() has an empty local member.
   [[nodiscard]] bool forked() const {
     return !node_->is_running() && node_->local_member().name.empty();
   }
 
   const std::shared_ptr<gossipod::capi::Operations> operations_ =
       std::make_shared<gossipod::capi::Operations>();
-  // The child of a fork has others: the lock of its copy may never be given back, and the
-  // descriptor is the parent's as well.
+  // A forked child needs its own Operations: the inherited mutex may be locked forever, and the
+  // descriptor is shared with the parent.
   mutable std::once_flag copied_;
-  mutable std::shared_ptr<gossipod::capi::Operations> childs_operations_;
-  std::optional<gossipod::Gossipod> node_;  // goes first, and ends all operations
+  mutable std::shared_ptr<gossipod::capi::Operations> child_operations_;
+  std::optional<gossipod::Gossipod> node_;  // destroyed first, which ends all operations
 };

@@ -6,8 +6,8 @@
 
 namespace gossipod::capi {
 
-// In the child of a fork this is a copy: its lock may be taken for ever, and what is read from the
-// descriptor is gone for the parent too.
+// Does not use the mutex or the descriptor. In a forked child the mutex may be locked forever, and
+// reading the descriptor would affect the parent.
 Operations::~Operations() {
   while (first_ != nullptr) delete std::exchange(first_, first_->next);
 }
@@ -16,7 +16,7 @@ std::shared_ptr<Operation> Operations::begin(std::uint64_t tag) {
   return std::make_shared<Operation>(shared_from_this(), tag);
 }
 
-// Whoever is asked to stop tells the outcome at once, and needs the lock for it.
+// request_stop() completes the operation synchronously, so it must run without the lock.
 void Operations::cancel(std::uint64_t tag) {
   while (true) {
     std::stop_source found{std::nostopstate};
@@ -38,7 +38,7 @@ void Operations::end(Running::iterator place, std::unique_ptr<Outcome> outcome) 
   Outcome* const newest = outcome.release();
   (last_ != nullptr ? last_->next : first_) = newest;
   last_ = newest;
-  show_readiness();
+  update_readiness();
 }
 
 std::unique_ptr<Outcome> Operations::next() noexcept {
@@ -47,7 +47,7 @@ std::unique_ptr<Outcome> Operations::next() noexcept {
   if (oldest == nullptr) return nullptr;
   first_ = std::exchange(oldest->next, nullptr);
   if (first_ == nullptr) last_ = nullptr;
-  show_readiness();
+  update_readiness();
   return oldest;
 }
 
@@ -55,12 +55,12 @@ int Operations::descriptor() {
   const std::lock_guard lock{mutex_};
   if (readable_.descriptor() < 0) {
     readable_ = runtime::ReadyFlag::open();
-    show_readiness();
+    update_readiness();
   }
   return readable_.descriptor();
 }
 
-void Operations::show_readiness() noexcept { readable_.set(first_ != nullptr); }
+void Operations::update_readiness() noexcept { readable_.set(first_ != nullptr); }
 
 Operation::Operation(std::shared_ptr<Operations> operations, std::uint64_t tag)
     : operations_{std::move(operations)}, outcome_{std::make_unique<Outcome>()} {
@@ -72,7 +72,7 @@ Operation::Operation(std::shared_ptr<Operations> operations, std::uint64_t tag)
 }
 
 Operation::~Operation() {
-  if (outcome_ != nullptr) fail(Error{Errc::system, {}, "no memory"});
+  if (outcome_ != nullptr) fail(Error{Errc::system, {}, "out of memory"});
 }
 
 void Operation::succeed(std::int64_t number) noexcept {

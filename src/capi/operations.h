@@ -1,9 +1,9 @@
-// Operations that were begun and not waited for, and their outcomes, which wait to be fetched.
+// Pending asynchronous operations, and a queue of their results.
 //
-// Each operation has exactly one outcome: who holds it tells it, or lets go of it, and then there
-// was no memory for the rest. All that an outcome needs is there from the beginning.
+// Each operation has exactly one result, which is allocated in advance. An operation that is
+// destroyed without a result reports that memory ran out.
 //
-// Threads: any. Ownership: operations keep this, and nothing here keeps the node.
+// Threads: thread-safe. Ownership: each Operation keeps Operations alive; neither owns the node.
 #pragma once
 
 #include <gossipod/c.h>
@@ -20,7 +20,7 @@
 namespace gossipod::capi {
 
 struct Outcome : gossipod_done {
-  Outcome* next = nullptr;  // of those that wait
+  Outcome* next = nullptr;  // in the queue
 };
 
 class Operation;
@@ -33,19 +33,19 @@ class Operations : public std::enable_shared_from_this<Operations> {
   Operations& operator=(const Operations&) = delete;
 
   [[nodiscard]] std::shared_ptr<Operation> begin(std::uint64_t tag);
-  // All with that tag.
+  // Cancels all operations with this tag.
   void cancel(std::uint64_t tag);
 
-  // Readable while an outcome waits; made when first asked for. -1: the system has none left.
+  // Readable while a result is queued. Created on first use; -1 if descriptors are exhausted.
   [[nodiscard]] int descriptor();
-  // The oldest one, or null.
+  // Returns the oldest result, or null.
   [[nodiscard]] std::unique_ptr<Outcome> next() noexcept;
 
  private:
   friend class Operation;
   using Running = std::multimap<std::uint64_t, std::stop_source>;
   void end(Running::iterator place, std::unique_ptr<Outcome> outcome) noexcept;
-  void show_readiness() noexcept;
+  void update_readiness() noexcept;
 
   std::mutex mutex_;
   Running running_;
@@ -67,7 +67,7 @@ class Operation {
 
  private:
   const std::shared_ptr<Operations> operations_;
-  std::unique_ptr<Outcome> outcome_;  // none: told
+  std::unique_ptr<Outcome> outcome_;  // null once completed
   Operations::Running::iterator place_;
 };
 

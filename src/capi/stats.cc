@@ -19,7 +19,7 @@ gossipod_stats* gossipod_stats_take(const gossipod_node* node) {
   return capi::answer_or_nothing([&] {
     auto stats = std::make_unique<gossipod_stats>();
     for_each_metric(node->running().stats(), [&](const gossipod::Metric& metric) {
-      // Both are views of literals.
+      // Both strings are literals.
       stats->metrics.push_back({.struct_size = sizeof(gossipod_metric),
                                 .name = metric.name.data(),
                                 .unit = metric.unit.empty() ? "" : metric.unit.data(),

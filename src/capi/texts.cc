@@ -42,7 +42,7 @@ Result<std::vector<std::string>> seeds_of(const char* const* seeds, std::size_t 
   if (seeds == nullptr) return Error{Errc::invalid_address, "seeds", "the pointer is NULL"};
   for (std::size_t at = 0; at < count; ++at) {
     if (seeds[at] == nullptr) {
-      return Error{Errc::invalid_address, "seeds", "number " + std::to_string(at) + " is NULL"};
+      return Error{Errc::invalid_address, "seeds", "element " + std::to_string(at) + " is NULL"};
     }
     copies.emplace_back(seeds[at]);
   }
@@ -54,10 +54,10 @@ Result<Endpoint> endpoint_of(const char* address) {
   if (address == nullptr) return wrong("the pointer is NULL");
   const Result<HostPort> parsed = parse_host_port(address);
   if (!parsed) return parsed.error();
-  if (!parsed->name.empty()) return wrong("must not have a name/ before it");
-  if (!parsed->port) return wrong("has no port: write it as 10.0.0.1:7946");
+  if (!parsed->name.empty()) return wrong("must not have a name/ prefix");
+  if (!parsed->port) return wrong("must include a port, such as 10.0.0.1:7946");
   const auto endpoint = Endpoint::from_ip(parsed->host, *parsed->port);
-  if (!endpoint) return wrong("must be an IP address and a port, as 10.0.0.1:7946");
+  if (!endpoint) return wrong("must be an IP address and a port, such as 10.0.0.1:7946");
   return *endpoint;
 }
 

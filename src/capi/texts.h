@@ -1,4 +1,4 @@
-// Texts and bytes as C passes them: a pointer and a size, either of which may be wrong.
+// Validates the pointer and size arguments of the C API.
 #pragma once
 
 #include <gossipod/c.h>
@@ -12,7 +12,7 @@
 
 namespace gossipod::capi {
 
-// What to say of a text that is not there, or longer than such a text may be.
+// The size limit of an argument, and the errors to report.
 struct TextRule {
   const char* field;
   std::size_t most;  // bytes
@@ -20,23 +20,23 @@ struct TextRule {
   Errc too_long = Errc::too_large;
 };
 
-// Borrowed. Nothing beyond `most` is read: a wrong size is told, and no crash.
+// Returns a view of the argument. A size above `most` is an error, and the bytes are not read.
 [[nodiscard]] Result<std::string_view> text_of(const void* text, std::size_t size,
                                                const TextRule& rule);
 
-// The text of an option, which has limits of its own; a key is one, too.
+// An option value or a key. Each option checks its own limits later.
 [[nodiscard]] Result<std::string_view> option_of(const char* text, std::size_t size,
                                                  const char* option);
 
-// The name of a member, a message, and metadata: as long as these may be.
+// These check the size limit of a member name, a message and metadata.
 [[nodiscard]] Result<std::string_view> member_of(const char* name, std::size_t size);
 [[nodiscard]] Result<std::string_view> message_of(const void* data, std::size_t size);
 [[nodiscard]] Result<std::string_view> metadata_of(const void* data, std::size_t size);
 
-// invalid_address: one of them is NULL.
+// Fails with invalid_address if a seed is NULL.
 [[nodiscard]] Result<std::vector<std::string>> seeds_of(const char* const* seeds,
                                                         std::size_t count);
-// "ip:port"; invalid_address for anything else.
+// Parses "ip:port". Fails with invalid_address otherwise.
 [[nodiscard]] Result<Endpoint> endpoint_of(const char* address);
 
 [[nodiscard]] inline gossipod_bytes bytes_of(std::string_view text) {

@@ -1,4 +1,4 @@
-// Members and events as C sees them: structs that point into something of ours.
+// C structs that point into C++ members and events.
 #pragma once
 
 #include <gossipod/c.h>
@@ -9,7 +9,7 @@
 
 namespace gossipod::capi {
 
-// A gossipod_member, which points to this and to what it was made of.
+// A gossipod_member that points into this object and into the source member.
 class MemberView {
  public:
   MemberView() = default;
@@ -24,7 +24,7 @@ class MemberView {
   std::string address_;
 };
 
-// A gossipod_event, which points to this and to the Event.
+// A gossipod_event that points into this object and into the Event.
 struct EventView : gossipod_event {
   explicit EventView(const Event& event);
   EventView(const EventView&) = delete;

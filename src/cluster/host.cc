@@ -56,7 +56,7 @@ Host::~Host() = default;
 Result<Gossipod> Host::start(const Config& config, Parts parts) {
   if (auto checked = cluster::check_config(config); !checked) return checked.error();
   if (parts.loop != nullptr) {
-    return Error{Errc::invalid_config, "loop", "the node runs on the host's"};
+    return Error{Errc::invalid_config, "loop", "must not be set: the node uses the host's loop"};
   }
   return Gossipod::Impl::start(config, parts, impl_->next_loop(), false);
 }

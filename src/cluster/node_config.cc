@@ -17,7 +17,7 @@ Error bad(const char* field, std::string why) {
   return {Errc::invalid_config, field, std::move(why)};
 }
 
-// Smaller is better. Link-local addresses mean something on one link only: never.
+// Smaller is better. Link-local addresses are never advertised.
 enum class Rank { private_use, global, loopback, never };
 
 Rank rank_v4(Bytes ip) {
@@ -61,17 +61,18 @@ Result<void> check_config(const Config& config) {
     return bad("packet_bytes", "is less than " + std::to_string(limits::packet_bytes_min));
   }
   if (config.protocol_version < 1 || config.protocol_version > 5) {
-    return bad("protocol_version", "is not from 1 to 5");
+    return bad("protocol_version", "must be between 1 and 5");
   }
   for (const auto& key : config.keys) {
     if (key.size() != 16 && key.size() != 24 && key.size() != 32) {
-      return bad("key", "has neither 16, 24 nor 32 bytes");
+      return bad("key", "must be 16, 24 or 32 bytes long");
     }
   }
   const bool ordered = config.ack_timeout > Duration{0} &&
                        config.ack_timeout < config.indirect_ack_timeout &&
                        config.indirect_ack_timeout <= config.probing_interval;
-  if (!ordered) return bad("ack_timeout", "not 0 < ack < indirect ack <= probing interval");
+  if (!ordered)
+    return bad("ack_timeout", "must satisfy 0 < ack < indirect ack <= probing interval");
   return session::check_keys(config);
 }
 
@@ -87,11 +88,13 @@ Result<Config> fit_config(const Config& config, const Link& link,
     fitted.advertise = choose_advertised(link.local(), runtime::own_addresses());
     if (!fitted.advertise) {
       return bad("advertise",
-                 "must be given: bound to all addresses, and none is fit to be told to others");
+                 "must be set: the node binds to all addresses, and none can be advertised");
     }
   }
-  if (const Endpoint told = fitted.advertise.value_or(link.local()); !config.allows(told)) {
-    return bad("allowed", ip_to_string(told) + ", our own address, is in none of the networks");
+  if (const Endpoint advertised = fitted.advertise.value_or(link.local());
+      !config.allows(advertised)) {
+    return bad("allowed",
+               ip_to_string(advertised) + ", this node's address, is not in an allowed network");
   }
   return fitted;
 }

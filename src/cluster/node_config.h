@@ -1,4 +1,4 @@
-// What a node needs of its configuration before it can begin, and what it finds out by itself.
+// Validates a node's configuration and fills in the values that depend on the link.
 #pragma once
 
 #include <gossipod/config.h>
@@ -11,18 +11,16 @@
 
 namespace gossipod::cluster {
 
-// What a node cannot run without, for those who fill a Config by hand; ConfigBuilder checks much
-// more. invalid_config: the field, and why.
+// Minimal validation for a Config that was filled in by hand. ConfigBuilder checks much more.
 [[nodiscard]] Result<void> check_config(const Config& config);
 
-// As it is on this link: packets no larger than it carries, and an address that others can reach:
-// the one that was found for it, if it was looked for; see own_address.h.
+// Limits the packet size to what the link carries and sets the advertised address. `found` is the
+// address that OwnAddress chose, if any.
 [[nodiscard]] Result<Config> fit_config(const Config& config, const Link& link,
                                         const std::optional<Endpoint>& found);
 
-// One of these for a node that is bound to all addresses: of the same family as `bound`, a private
-// address if there is one, else a public one, else loopback, which is fine for a cluster on one
-// machine. With the port of `bound`.
+// Chooses the address to advertise for a wildcard bind. The result has the family and port of
+// `bound`. Private addresses are preferred, then public ones, then loopback.
 [[nodiscard]] std::optional<Endpoint> choose_advertised(const Endpoint& bound,
                                                         std::span<const Endpoint> addresses);
 

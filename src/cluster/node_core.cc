@@ -133,7 +133,7 @@ Result<void> NodeCore::attach(SharedLoop& shared, const Config& config) {
   auto link = parts_.link_factory ? parts_.link_factory(loop, options, *driver_)
                                   : loop.attach(options, *driver_);
   if (!link) return link.error();
-  if (*link == nullptr) return Error{Errc::invalid_config, "link_factory", "made no link"};
+  if (*link == nullptr) return Error{Errc::invalid_config, "link_factory", "returned no link"};
   link_ = std::move(*link);
   return {};
 }
@@ -239,7 +239,7 @@ void NodeCore::send(const PendingPointer<void>& pending, const std::string& memb
 void NodeCore::send_to(const PendingPointer<void>& pending, const Endpoint& to,
                        const std::string& data) {
   if (to.port == 0 || to.is_unspecified()) {
-    return pending->tell(Error{Errc::invalid_address, to_string(to), "leads to nobody"});
+    return pending->tell(Error{Errc::invalid_address, to_string(to), "is not a valid destination"});
   }
   operate(outcome_to(pending), &swim::Node::send, Peer{to, {}}, as_bytes(data));
 }
@@ -272,7 +272,7 @@ void NodeCore::add_key(const PendingPointer<void>& pending,
   if (loop_ != nullptr && others > 0 && session_->keys().first_cuts_off()) {
     return pending->tell(
         Error{Errc::invalid_config, "key",
-              "the cluster runs without keys, and one member with a key would be "
+              "the cluster is not encrypted, so a single member with a key would be "
               "cut off: see \"Encrypting a running cluster\" in docs/operating.md"});
   }
   change_keys(pending, &session::Keys::add, key);
@@ -290,7 +290,8 @@ void NodeCore::list_keys(const PendingPointer<std::vector<Key>>& pending) {
 
 void NodeCore::next_event(const PendingPointer<Event>& pending) {
   if (loop_ == nullptr) return pending->tell(stopped());
-  if (handled_) return pending->tell(Error{Errc::unsupported, {}, "a handler takes the events"});
+  if (handled_)
+    return pending->tell(Error{Errc::unsupported, {}, "events are delivered to a handler"});
   event_waiters_.push_back(pending);
   hand_out_events();
 }
@@ -521,7 +522,7 @@ void NodeCore::notice_serf(TimePoint now, const swim::Identity& member) {
   tell(now, Fact::Level::warning, Fact::Id::serf_missing,
        {{"member", member.name()},
         {"remedy",
-         "tags, events, queries, changes of keys and leaves need gossipod/serf.h or gossipod "
+         "tags, events, queries, key changes and leaves require gossipod/serf.h or gossipod "
          "agent"}});
 }
 

@@ -130,7 +130,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   }
 
   // --- Any thread
-  [[nodiscard]] static Error stopped() { return {Errc::stopped, {}, "the node no longer runs"}; }
+  [[nodiscard]] static Error stopped() { return {Errc::stopped, {}, "the node has stopped"}; }
   [[nodiscard]] bool handles_here() const { return handled_here_; }
   [[nodiscard]] Published& published() { return published_; }
   [[nodiscard]] EventQueue& events() { return *events_; }

@@ -10,7 +10,7 @@
 
 namespace gossipod::cluster {
 
-Surroundings Surroundings::real() {
+NetworkQueries NetworkQueries::real() {
   return {.towards = runtime::source_towards,
           .by_default =
               [](bool v4) {
@@ -30,7 +30,7 @@ void OwnAddress::begin(Loop& loop, Uses uses) {
   loop_ = &loop;
   uses_ = std::move(uses);
   settled_.emplace(loop, [this](TimePoint) {
-    watch();  // first, so that nothing changes unseen
+    watch();  // first, so that no change is missed
     look();
   });
   watch();
@@ -58,15 +58,15 @@ void OwnAddress::on_seeds(std::span<const Endpoint> all) {
   look();
 }
 
-// --- Looking again
+// --- Reacting to network changes
 
 void OwnAddress::watch() {
   watch_ = runtime::watch_network();
   if (!watch_) return;
-  // One word is enough, and the next ones are not even read.
+  // One notification is enough, so further ones are not read.
   const auto watched = loop_->watch(watch_.get(), {.read = true}, [this](Loop::Interest) {
     unwatch();
-    settled_->set(loop_->now() + settling);
+    settled_->set(loop_->now() + debounce);
   });
   if (!watched) watch_ = {};
 }
@@ -78,9 +78,9 @@ void OwnAddress::unwatch() {
 }
 
 void OwnAddress::look() {
-  again_at_ = loop_->now() + between_guesses;
+  again_at_ = loop_->now() + recheck_interval;
   Choice found = find();
-  if (!found.fits) {  // what we have told is no worse than any other
+  if (!found.fits) {  // keep the advertised address if there is no better one
     found.endpoint = choice_.endpoint;
     found.routed = choice_.routed;
   }
@@ -89,62 +89,63 @@ void OwnAddress::look() {
   if (!same) uses_.chosen(choice_);
 }
 
-// --- Choosing
+// --- Address selection
 
 OwnAddress::Choice OwnAddress::find() const {
   if (auto found = find_towards(seeds_)) return *found;
   if (uses_.members) {
     if (auto found = find_towards(uses_.members())) return *found;
   }
-  std::vector<bool> families{true};  // whether it is IPv4
+  std::vector<bool> families{true};  // true means IPv4
   if (!bound_.is_v4()) families = {false, true};
   const auto here = [&](std::optional<Endpoint> address, const char* why) {
     address->port = bound_.port;
     return Choice{.endpoint = *address, .why = why};
   };
   for (const bool v4 : families) {
-    const auto address = around_.by_default(v4);
+    const auto address = network_.by_default(v4);
     if (!fits(address)) continue;
-    Choice found = here(address, "the default route begins there");
+    Choice found = here(address, "source address of the default route");
     found.routed = true;
     return found;
   }
-  // Where others were reached from once, a bridge that is left when the cable is out is no better.
-  const auto addresses = around_.addresses();
-  const Endpoint told{choice_.endpoint.ip, 0};
-  if (choice_.routed && std::ranges::find(addresses, told) != addresses.end()) {
-    return {choice_.endpoint, "it was told, and an interface still has it", true};
+  // After a routed address was advertised, never fall back to an unrouted one, such as a local
+  // bridge that remains when the cable is unplugged.
+  const auto addresses = network_.addresses();
+  const Endpoint current{choice_.endpoint.ip, 0};
+  if (choice_.routed && std::ranges::find(addresses, current) != addresses.end()) {
+    return {choice_.endpoint, "already advertised and still assigned to an interface", true};
   }
   for (const bool v4 : families) {
     if (choice_.routed) break;
     const auto address = find_any(v4, addresses);
-    if (fits(address)) return here(address, "an interface has it, and there is no default route");
+    if (fits(address)) return here(address, "interface address; there is no default route");
   }
   const bool local = !seeds_.empty() && std::ranges::all_of(seeds_, &Endpoint::is_loopback);
-  const auto loopback = local ? around_.towards(seeds_.front()) : std::nullopt;
+  const auto loopback = local ? network_.towards(seeds_.front()) : std::nullopt;
   if (loopback) return here(loopback, "all seeds are on this machine");
   Choice none = here(Endpoint::from_ip("127.0.0.1", 0),
-                     "there is none that others could reach; with_advertise names one");
+                     "no address is reachable by other members; set one with with_advertise");
   none.fits = false;
   return none;
 }
 
 std::optional<OwnAddress::Choice> OwnAddress::find_towards(
     const std::vector<Endpoint>& others) const {
-  // Containers come and go, each with a network: what some are reached from, and know, stays.
+  // Container networks appear and disappear, so keep the current address while it reaches any peer.
   std::optional<Choice> found;
   for (const Endpoint& other : others) {
     if (bound_.is_v4() && !other.is_v4()) continue;
-    auto address = around_.towards(other);
+    auto address = network_.towards(other);
     if (!fits(address)) continue;
     address->port = bound_.port;
-    const bool told = choice_.fits && *address == choice_.endpoint;
-    if (!found || told) {
+    const bool current = choice_.fits && *address == choice_.endpoint;
+    if (!found || current) {
       found = {.endpoint = *address,
-               .why = "the way to " + to_string(other) + " begins there",
+               .why = "source address of the route to " + to_string(other),
                .routed = true};
     }
-    if (told) break;
+    if (current) break;
   }
   return found;
 }

@@ -1,16 +1,16 @@
-// OwnAddress: what others are told to reach a node by that is bound to all addresses and was not
-// given one to tell. The first of these that there is:
+// OwnAddress: chooses the advertised address of a node that binds to all addresses and has none
+// configured. In order of preference:
 //
-//   the address by which the kernel would reach a seed, or else a member
-//   that of the default route
-//   any that an interface has
-//   loopback, if all seeds are there
+//   the source address of the route to a seed, or else to a member
+//   the source address of the default route
+//   any interface address
+//   loopback, if all seeds are local
 //
-// If there is none, the node runs all the same, and says so. It is looked for again when a seed is
-// named, and when an address or a route of this machine has changed; where the sandbox does not let
-// us hear of that, when somebody could not be reached.
+// If there is none, the node logs this and keeps running. The choice is repeated when a seed is
+// added and when a local address or route changes. If a sandbox blocks change notifications, it is
+// repeated when a peer is unreachable.
 //
-// Threads: the loop's. Bounded: limits::seeds_tried_max.
+// Threads: loop thread only. Bounded: limits::seeds_tried_max.
 #pragma once
 
 #include <gossipod/config.h>
@@ -31,12 +31,12 @@
 
 namespace gossipod::cluster {
 
-// What the kernel knows of the network. Tests know another one.
-struct Surroundings {
+// Queries the kernel's network configuration. Tests substitute a fake.
+struct NetworkQueries {
   std::function<std::optional<Endpoint>(const Endpoint& to)> towards;
   std::function<std::optional<Endpoint>(bool v4)> by_default;
   std::function<std::vector<Endpoint>()> addresses;
-  [[nodiscard]] static Surroundings real();
+  [[nodiscard]] static NetworkQueries real();
 };
 
 class OwnAddress {
@@ -44,32 +44,32 @@ class OwnAddress {
   struct Choice {
     Endpoint endpoint;
     std::string why;
-    bool routed = false;  // a way to others begins there, or did
-    bool fits = true;     // false: nothing did, and others cannot reach us there
+    bool routed = false;  // is or was the source address of a route
+    bool fits = true;     // false if no usable address was found
   };
   struct Uses {
-    std::function<std::vector<Endpoint>()> members;  // that live, without us
-    std::function<void(const Choice&)> chosen;       // another one than before
+    std::function<std::vector<Endpoint>()> members;  // live members, excluding this node
+    std::function<void(const Choice&)> chosen;       // called when the choice changes
   };
 
   ~OwnAddress() { end(); }
   OwnAddress(const OwnAddress&) = delete;
   OwnAddress& operator=(const OwnAddress&) = delete;
-  explicit OwnAddress(Surroundings surroundings = Surroundings::real())
-      : around_{std::move(surroundings)} {}
+  explicit OwnAddress(NetworkQueries network = NetworkQueries::real())
+      : network_{std::move(network)} {}
 
-  // The first choice, for a node that is bound there.
+  // Makes the initial choice.
   const Choice& choose(const Config& config, const Endpoint& bound);
   [[nodiscard]] const Choice& choice() const { return choice_; }
-  // From now on it is looked for again.
+  // Starts watching for network changes.
   void begin(Loop& loop, Uses uses);
   void end();
 
-  // Somebody is about to be asked for the first time.
+  // Call before a seed is first contacted.
   void on_seed(const Endpoint& seed);
-  // These are all seeds now.
+  // Replaces the list of seeds.
   void on_seeds(std::span<const Endpoint> all);
-  // How often somebody could not be reached so far.
+  // `times` is the total number of failures to reach a peer.
   void on_failures(TimePoint now, std::uint64_t times) {
     if (times == failures_) return;
     failures_ = times;
@@ -77,9 +77,9 @@ class OwnAddress {
   }
 
  private:
-  // Changes come in crowds, and on some machines all the time.
-  static constexpr Duration settling = std::chrono::seconds{1};
-  static constexpr Duration between_guesses = std::chrono::seconds{10};
+  // Debounce: changes arrive in bursts, and on some machines continuously.
+  static constexpr Duration debounce = std::chrono::seconds{1};
+  static constexpr Duration recheck_interval = std::chrono::seconds{10};
 
   [[nodiscard]] Choice find() const;
   [[nodiscard]] std::optional<Choice> find_towards(const std::vector<Endpoint>& others) const;
@@ -89,14 +89,14 @@ class OwnAddress {
   void unwatch();
   void look();
 
-  Surroundings around_;
+  NetworkQueries network_;
   std::vector<Prefix> allowed_;
   Endpoint bound_;
   std::vector<Endpoint> seeds_;
   Choice choice_;
   Uses uses_;
-  Loop* loop_ = nullptr;  // null: it stays as it is
-  runtime::Fd watch_;     // none: nobody tells us
+  Loop* loop_ = nullptr;  // null when not watching
+  runtime::Fd watch_;     // empty if notifications are unavailable
   std::optional<runtime::Alarm> settled_;
   std::uint64_t failures_ = 0;
   TimePoint again_at_{};

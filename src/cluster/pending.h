@@ -1,8 +1,7 @@
-// Pending: a command that was given to a node and has no outcome yet. It is told one, once, by
-// whoever has it first: the node, who cancels, or who has waited long enough. Whoever gave the
-// command is called with it, or waits for it.
+// Pending: a node command that awaits its result. It is completed exactly once, by the node, by
+// cancellation or by a timeout. The caller either passes a callback or blocks in wait().
 //
-// Threads: any. The function is called without the lock.
+// Threads: thread-safe. The callback runs without the lock.
 #pragma once
 
 #include <gossipod/error.h>
@@ -22,22 +21,22 @@
 
 namespace gossipod::cluster {
 
-// No timeout is so long that adding it to the present overflows.
+// Clamps a timeout so that adding it to the current time cannot overflow.
 [[nodiscard]] inline Duration bounded(Duration timeout) {
   return std::clamp(timeout, Duration{0}, Duration{std::chrono::hours{24 * 365}});
 }
 
-// What is left of a timeout. On a loop that nobody turns but its callers that is the loop's time,
-// and whoever waits has to turn it.
+// The remaining part of a timeout. A loop that is driven by its callers supplies the clock, and the
+// waiting caller must run it.
 class TimeLeft {
  public:
   TimeLeft(Loop& loop, Duration timeout) : loop_{loop}, turned_by_caller_{loop.turned_by_caller()} {
-    if (turned_by_caller_) loop.turn(Duration{0});  // it may have stood still, and its time with it
+    if (turned_by_caller_) loop.turn(Duration{0});  // refresh the loop's clock, which may be stale
     until_ = now() + bounded(timeout);
   }
   [[nodiscard]] Duration get() const { return until_ - now(); }
   [[nodiscard]] bool turned_by_caller() const { return turned_by_caller_; }
-  // For such a loop: turns it until `done` says so or no time is left.
+  // Runs a caller-driven loop until done() is true or the timeout expires.
   template <class Done>
   void turn_until(Done done) const {
     while (!done() && get() > Duration{0}) loop_.turn(get());
@@ -59,7 +58,7 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
  public:
   using Done = std::function<void(Result<T>)>;
 
-  // Without a function somebody will wait().
+  // Without a callback, the caller must call wait().
   explicit Pending(Done done = {}) : done_{std::move(done)} {}
   virtual ~Pending() = default;
   Pending(const Pending&) = delete;
@@ -68,8 +67,8 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
   void tell(Result<T> result) {
     tell_if([&] { return std::optional{std::move(result)}; });
   }
-  // Asks for the outcome only if nobody has told one, under the lock; it may say that there is
-  // none yet. False: so it was.
+  // Calls make() under the lock unless the command is already complete. Returns false if make() has
+  // no result yet.
   template <class Make>
   bool tell_if(Make make) {
     std::unique_lock lock{mutex_};
@@ -83,19 +82,19 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
       done(*std::move(result));
     } else {
       result_ = std::move(result);
-      told_.notify_all();
+      completed_.notify_all();
     }
     return true;
   }
-  // Ends it early: timed_out, cancelled or stopped.
+  // Completes the command early with timed_out, cancelled or stopped.
   void give_up(Errc reason) {
     tell_if([&] {
       given_up_ = reason;
       return std::optional{unfinished(reason)};
     });
   }
-  // Gives up when the token says so, and then runs `after`. Once, and before anybody else knows of
-  // this object.
+  // Cancels the command when the token is triggered, then runs `after`. Call at most once, before
+  // sharing this object.
   void cancel_with(const std::stop_token& token, std::function<void()> after) {
     on_stop_.emplace(token, [weak = this->weak_from_this(), after = std::move(after)] {
       const auto self = weak.lock();
@@ -112,7 +111,7 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
   [[nodiscard]] bool given_up() const { return given_up_ != Errc{}; }
   [[nodiscard]] bool cancelled() const { return given_up_ == Errc::cancelled; }
 
-  // The outcome; it is given up if there is none in time. By one thread, once.
+  // Blocks for the result, or gives up on timeout. Call once, from one thread.
   [[nodiscard]] Result<T> wait(Loop& loop, Duration timeout) {
     if (!over()) await(TimeLeft{loop, timeout});
     give_up(Errc::timed_out);
@@ -120,26 +119,27 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
   }
 
  protected:
-  // What there is to say when it ends early. Called with the lock.
+  // The result of a command that ends early. Called with the lock held.
   [[nodiscard]] virtual Result<T> unfinished(Errc reason) {
     const bool late = reason == Errc::timed_out;
-    return Error{reason, {}, late ? "it may still happen" : "what had begun may still complete"};
+    return Error{
+        reason, {}, late ? "the operation may still complete" : "the operation may still complete"};
   }
 
  private:
   void await(const TimeLeft& left) {
     if (left.turned_by_caller()) return left.turn_until([this] { return over(); });
     std::unique_lock lock{mutex_};
-    told_.wait_for(lock, left.get(), [this] { return over_; });
+    completed_.wait_for(lock, left.get(), [this] { return over_; });
   }
 
   mutable std::mutex mutex_;
-  std::condition_variable told_;
-  Done done_;                        // none: somebody waits
-  std::optional<Result<T>> result_;  // for who waits
+  std::condition_variable completed_;
+  Done done_;                        // empty if the caller uses wait()
+  std::optional<Result<T>> result_;  // for wait()
   std::atomic<Errc> given_up_{Errc{}};
   bool over_ = false;
-  // Not touched again until the end: it may run while it is made, and on any thread.
+  // Not accessed again until destruction: it may run during its construction, on any thread.
   std::optional<std::stop_callback<std::function<void()>>> on_stop_;
 };
 

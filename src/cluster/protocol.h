@@ -1,6 +1,6 @@
-// Protocol: the machine of a node's session: SWIM alone, or with a layer on top.
+// Protocol: the state machine of a node's session, which is SWIM with an optional layer on top.
 //
-// Threads: the loop's.
+// Threads: loop thread only.
 #pragma once
 
 #include <gossipod/swim/machine.h>
@@ -16,22 +16,22 @@ namespace gossipod::cluster {
 class NodeCore;
 class SharedLoop;
 
-// Owns the node below it. Only who has a layer links its code, and the libraries that it needs.
+// A layer owns the SWIM node. The interface keeps its dependencies out of programs without one.
 class Layer {
  public:
   virtual ~Layer() = default;
-  // Core, loop and the node that is returned stay until close().
+  // The core, the loop and the returned node stay valid until close().
   virtual swim::Node& open(NodeCore& core, SharedLoop& loop, const Config& config,
                            const swim::NodeContext& context, TimePoint now) = 0;
   virtual void close() = 0;
 
-  // Takes the node's events, and does what is due. `answered`: it has just had the answer on a
-  // stream of its own.
+  // Consumes the node's events and runs due work. `answered` is true right after a response on an
+  // outgoing stream.
   virtual void settle(TimePoint now, bool answered) = 0;
   [[nodiscard]] virtual TimePoint next_deadline() const = 0;
-  // Those of the node's events that it lets pass.
+  // Returns the node's events that the layer passes through.
   virtual std::optional<swim::Event> poll_event() = 0;
-  // At the end of each turn.
+  // Called at the end of each loop iteration.
   virtual void publish() = 0;
 };
 
@@ -67,7 +67,7 @@ class Protocol {
   std::optional<swim::Transmit> poll_transmit(TimePoint now, MutableBytes out) {
     auto transmit = node_.poll_transmit(now, out);
     if (transmit || layer_ == nullptr) return transmit;
-    settle(now);  // only now: acks do not wait for it
+    settle(now);  // deferred until here, so that it does not delay acks
     return node_.poll_transmit(now, out);
   }
   std::optional<swim::StreamOrder> poll_stream() { return node_.poll_stream(); }

@@ -84,8 +84,8 @@ Result<void> Cipher::check(std::size_t key_bytes) {
       EVP_CIPHER_fetch(nullptr, algorithm(key_bytes), nullptr)};
   if (found) return {};
   return Error{Errc::unsupported, "key",
-               "OpenSSL offers no " + std::string{algorithm(key_bytes)} +
-                   " here: look at its configuration (openssl.cnf, OPENSSL_CONF) and providers"};
+               "OpenSSL does not provide " + std::string{algorithm(key_bytes)} +
+                   ": check its configuration (openssl.cnf, OPENSSL_CONF) and providers"};
 }
 
 Cipher::Cipher(Bytes key) : contexts_{std::make_unique<Contexts>()} {

@@ -34,16 +34,17 @@ Result<void> Keyring::add(Bytes key) {
 
 Result<void> Keyring::use(Bytes key) {
   const auto found = find(ciphers_, key);
-  if (found == ciphers_.end()) return failure(Errc::key_absent, "no such key in the ring");
+  if (found == ciphers_.end()) return failure(Errc::key_absent, "no such key in the keyring");
   std::rotate(ciphers_.begin(), found, found + 1);  // the others keep their order
   return {};
 }
 
 Result<void> Keyring::remove(Bytes key) {
   const auto found = find(ciphers_, key);
-  if (found == ciphers_.end()) return failure(Errc::key_absent, "no such key in the ring");
+  if (found == ciphers_.end()) return failure(Errc::key_absent, "no such key in the keyring");
   if (found == ciphers_.begin()) {
-    return failure(Errc::key_in_use, "the primary key seals; make another one primary first");
+    return failure(Errc::key_in_use,
+                   "the primary key cannot be removed; make another key primary first");
   }
   ciphers_.erase(found);
   return {};

@@ -221,7 +221,7 @@ class Driver final : public Sink {
   void keep(TimePoint now, StreamId stream) {
     if (link_->keep(stream)) return;
     link_->close(stream);
-    const Error why{Errc::system, {}, "few descriptors are left"};
+    const Error why{Errc::system, {}, "too few file descriptors are available"};
     session_->on_stream_closed(now, stream, &why);
   }
 

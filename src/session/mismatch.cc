@@ -13,11 +13,11 @@ namespace gossipod::session {
 namespace {
 
 constexpr std::uint8_t label_mark = 0xf4;
-constexpr std::size_t shown_max = 64;  // of a stranger's label
+constexpr std::size_t shown_max = 64;  // bytes shown of an untrusted label
 constexpr std::size_t sealed_min = limits::seal_head + 16;
 
-// As it is, if nobody can be misled by it.
-std::string shown(std::string_view label) {
+// Quotes the label unless it has only harmless characters.
+std::string printable_label(std::string_view label) {
   constexpr std::string_view plain =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/:@";
   const bool cut = label.size() > shown_max;
@@ -26,16 +26,16 @@ std::string shown(std::string_view label) {
   return (clear ? std::string{some} : quote(some)) + (cut ? "..." : "");
 }
 
-// Nothing: it is damaged. Empty: there is none.
+// Returns nullopt for a malformed label, and an empty view if there is no label.
 std::optional<std::string_view> label_of(Bytes start) {
   if (start.empty() || start[0] != label_mark) return std::string_view{};
   if (start.size() < 2 || start[1] == 0 || start.size() - 2 < start[1]) return std::nullopt;
   return as_text(start.subspan(2, start[1]));
 }
 
-// By its first bytes: a sealed packet begins with 0 or 1, as pings do, but after those comes a
-// msgpack map, and here a nonce.
-Sealed sealed_by(Bytes packet) {
+// Guesses from the first bytes. Encrypted packets and pings both start with 0 or 1, but a ping
+// continues with a msgpack map and an encrypted packet with a nonce.
+Sealed guess_encryption(Bytes packet) {
   if (packet.size() < sealed_min || packet[0] > 1) return Sealed::no;
   if ((packet[1] & 0xf0u) == 0x80 || packet[1] >= 0xde) return Sealed::no;
   return packet[0] == 0 ? Sealed::padded : Sealed::yes;
@@ -45,20 +45,20 @@ Sealed sealed_by(Bytes packet) {
 
 std::string label_mismatch(Bytes start, const envelope::Envelope& envelope) {
   const auto theirs = label_of(start);
-  if (!theirs) return "their label is damaged";
+  if (!theirs) return "their label is malformed";
   const std::string& ours = envelope.settings().label;
   const std::string they =
-      theirs->empty() ? "they have no label" : "their label is " + shown(*theirs);
+      theirs->empty() ? "they have no label" : "their label is " + printable_label(*theirs);
   if (envelope.settings().skip_inbound_label_check) {
-    return they + ", with_skip_inbound_label_check takes none";
+    return they + ", but with_skip_inbound_label_check requires no label";
   }
-  return they + (ours.empty() ? ", we have none" : ", ours is " + shown(ours));
+  return they + (ours.empty() ? ", we have none" : ", ours is " + printable_label(ours));
 }
 
 std::string label_doubt(const envelope::Envelope& envelope) {
   const std::string& ours = envelope.settings().label;
   if (ours.empty()) return "we have no label, they may have one";
-  return "our label is " + shown(ours) + ", theirs may differ";
+  return "our label is " + printable_label(ours) + ", theirs may differ";
 }
 
 std::string key_mismatch(Sealed sealed, const envelope::Envelope& envelope) {
@@ -68,17 +68,17 @@ std::string key_mismatch(Sealed sealed, const envelope::Envelope& envelope) {
     return "they use encryption version 0, which we refuse";
   }
   const std::size_t keys = envelope.keys();
-  if (keys == 1) return "our key does not open it";
-  return "none of our " + std::to_string(keys) + " keys opens it";
+  if (keys == 1) return "our key does not decrypt it";
+  return "none of our " + std::to_string(keys) + " keys decrypts it";
 }
 
 std::string packet_mismatch(Counter reason, Bytes packet, const envelope::Envelope& envelope) {
   if (reason == Counter::drop_label) return label_mismatch(packet, envelope);
   const std::string_view label = label_of(packet).value_or(std::string_view{});
-  const Sealed sealed = sealed_by(packet.subspan(label_header_bytes(label)));
-  // Taken for plain text, what is sealed makes no sense.
-  const bool senseless = reason == Counter::drop_malformed || reason == Counter::drop_type;
-  const bool by_keys = reason == Counter::drop_unauthentic || (senseless && sealed != Sealed::no);
+  const Sealed sealed = guess_encryption(packet.subspan(label_header_bytes(label)));
+  // An encrypted packet that is parsed as plaintext looks malformed.
+  const bool unparsable = reason == Counter::drop_malformed || reason == Counter::drop_type;
+  const bool by_keys = reason == Counter::drop_unauthentic || (unparsable && sealed != Sealed::no);
   return by_keys ? key_mismatch(sealed, envelope) : std::string{};
 }
 

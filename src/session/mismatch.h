@@ -1,7 +1,7 @@
-// Why somebody and we do not understand each other, in words for people: labels, or keys. What a
-// stranger sent of it is escaped and cut; keys are never shown, only how many there are.
+// Human-readable explanations of label and key mismatches. Untrusted text is escaped and truncated.
+// Keys are never shown, only their number.
 //
-// Threads: none. Put together only when somebody is told.
+// Threads: stateless. Call these only when the message is going to be reported.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -14,18 +14,18 @@
 
 namespace gossipod::session {
 
-// "their label is staging, ours is prod". `start`: of a packet, or of a stream that we accepted.
+// "their label is staging, ours is prod". `start` is the beginning of a packet or incoming stream.
 [[nodiscard]] std::string label_mismatch(Bytes start, const envelope::Envelope& envelope);
 
-// "our label is prod, theirs may differ": of one who hangs up on us without a word.
+// "our label is prod, theirs may differ", for a peer that closes without responding.
 [[nodiscard]] std::string label_doubt(const envelope::Envelope& envelope);
 
-// "they encrypt, we have no key", "none of our 2 keys opens it".
-enum class Sealed : std::uint8_t { no, yes, padded };  // padded: with encryption version 0
+// "they encrypt, we have no key", "none of our 2 keys decrypts it".
+enum class Sealed : std::uint8_t { no, yes, padded };  // padded: encryption version 0
 [[nodiscard]] std::string key_mismatch(Sealed sealed, const envelope::Envelope& envelope);
 
-// Why a packet was dropped for that reason, as far as it is one of these; or nothing. Only its
-// first bytes are looked at: the rest may have been overwritten when it was opened.
+// Explains a dropped packet, or returns "" if labels and keys are not the cause. Reads only the
+// first bytes, because decryption may have overwritten the rest.
 [[nodiscard]] std::string packet_mismatch(Counter reason, Bytes packet,
                                           const envelope::Envelope& envelope);
 

@@ -217,7 +217,7 @@ bool StreamInput::read_message() {
 }
 
 bool StreamInput::wait() {
-  return whole_ ? fail(Counter::stream_drop_truncated, "ended in the middle") : false;
+  return whole_ ? fail(Counter::stream_drop_truncated, "truncated message") : false;
 }
 
 bool StreamInput::fail(Counter reason, std::string_view what, bool answer, std::string detail) {

@@ -80,7 +80,7 @@ StreamNews StreamTable::replace(TimePoint now, Stream& stream, Counter reason) {
   StreamNews news{.kind = stream.known ? StreamNews::Kind::closed : StreamNews::Kind::nothing,
                   .stream = stream.id};
   if (stream.known) {
-    news.error = Error{Errc::connection_failed, {}, "its place went to a newcomer"};
+    news.error = Error{Errc::connection_failed, {}, "evicted to make room for a new connection"};
   }
   turn_away(now, stream.id, stream.peer, reason);
   erase(stream);
@@ -156,7 +156,7 @@ StreamNews StreamTable::closed(TimePoint now, StreamId id, const Error* why) {
     } else if (why != nullptr) {
       news.error = *why;
     } else if (missing) {
-      news.error = Error{Errc::connection_failed, {}, "closed in the middle"};
+      news.error = Error{Errc::connection_failed, {}, "connection closed unexpectedly"};
     }
     if (news.error && !stream->kept) reporter_.count(Counter::stream_failed);
   }
@@ -170,7 +170,7 @@ std::optional<StreamNews> StreamTable::expire(TimePoint now) {
                                 [&](const auto& entry) { return entry.second.deadline <= now; });
   GOSSIPOD_ASSERT(due != streams_.end());
   return give_up(now, due->second, Counter::stream_drop_deadline,
-                 {Errc::timed_out, {}, "no progress in time"});
+                 {Errc::timed_out, {}, "the connection made no progress before the timeout"});
 }
 
 void StreamTable::release(StreamId id) {

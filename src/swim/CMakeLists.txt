@@ -8,6 +8,6 @@ gossipod_layer(swim
           detector/last_calls.cc detector/probe_schedule.cc detector/prober.cc detector/probes.cc
           detector/responder.cc detector/suspicions.cc detector/verdicts.cc
           gossip/dissemination.cc gossip/piggyback.cc gossip/recent_broadcasts.cc
-          gossip/telling_again.cc gossip/user_messages.cc
+          gossip/retransmission.cc gossip/user_messages.cc
           sync/catch_up.cc sync/comparison.cc sync/exchanges.cc sync/push_pull.cc
           sync/recent_changes.cc sync/reconnect.cc sync/seeds.cc sync/stream_handler.cc)

@@ -1,4 +1,4 @@
-// Credit: something may happen so often in a row, and once more after each `gap`.
+// A token bucket: a rate limiter that holds up to `most` tokens and gains one every `gap`.
 #pragma once
 
 #include <gossipod/time.h>
@@ -16,18 +16,18 @@ class Credit {
     return now - since(now) >= times * gap_;
   }
   void spend(TimePoint now, std::uint32_t times = 1) { since_ = since(now) + times * gap_; }
-  // Once, if it may.
+  // Takes one token if there is one.
   [[nodiscard]] bool take(TimePoint now) {
     if (!covers(now)) return false;
     spend(now);
     return true;
   }
   void begin_empty(TimePoint now) { since_ = now; }
-  // From now on it grows at another pace.
+  // Changes the refill rate.
   void set_gap(Duration gap) { gap_ = gap; }
 
  private:
-  // It has been growing from then on.
+  // The time at which the bucket would have been empty.
   [[nodiscard]] TimePoint since(TimePoint now) const {
     return std::max(since_, now - most_ * gap_);
   }

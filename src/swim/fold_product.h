@@ -1,11 +1,11 @@
-// A product of 128 bits, folded into 64: what mixes the bits of a hash.
+// Mixes hash bits by folding a 128-bit product into 64 bits.
 #pragma once
 
 #include <cstdint>
 
 namespace gossipod::swim {
 
-// As at school, with digits of 32 bits: for where the compiler has no number of 128.
+// Long multiplication with 32-bit digits, for compilers without 128-bit integers.
 [[nodiscard]] constexpr std::uint64_t fold_product_by_halves(std::uint64_t a, std::uint64_t b) {
   constexpr std::uint64_t half = 0xffff'ffff;
   const std::uint64_t low = (a & half) * (b & half);

@@ -16,7 +16,7 @@
 #include "swim/detector/probes.h"
 #include "swim/detector/responder.h"
 #include "swim/detector/suspicions.h"
-#include "swim/detector/uptime_questions.h"
+#include "swim/detector/uptime_queries.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/user_messages.h"
 #include "swim/members/claim_checks.h"
@@ -100,7 +100,7 @@ struct Node::Parts {
   template <class Claim>
   void hear(const Endpoint& from, const Claim& claim) {
     if (dissemination.empty() || !context.config.eager_gossip) return;
-    dissemination.on_heard(from, claim, comparison.mends_soon() ? piggyback.limit() : 0);
+    dissemination.on_heard(from, claim, comparison.repairs_quickly() ? piggyback.limit() : 0);
   }
 
   // An answer: what follows is written when all of its packet has been heard.
@@ -155,7 +155,7 @@ struct Node::Parts {
       detector.challenge(now, death->who, death->incarnation);
     }
     isolation_watch.update(now);
-    if (claims.said_goodbye()) claims.let_it_spread(now, dissemination.finished());
+    if (claims.move_leave_sent()) claims.schedule_arrival(now, dissemination.finished());
     if (dissemination.finished().empty()) return;
     for (const OperationId operation : dissemination.finished()) context.done(operation);
     dissemination.finished().clear();
@@ -183,7 +183,7 @@ struct Node::Parts {
   Prober prober{context, table, reaper, probes, detector};
   Bonds bonds{context, table, comparison, detector, exchanges};
   IsolationWatch isolation_watch{context, table, reconnect, push_pull, probes, detector};
-  UptimeQuestions uptime_questions{context, table, probes};
+  UptimeQueries uptime_queries{context, table, probes};
   Responder responder{context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds};
   UserMessages user_messages{context,   table,      dissemination, transmitter,
                              exchanges, comparison, broadcast_log, recent_broadcasts};
@@ -304,7 +304,7 @@ void Node::on_deadline(TimePoint now) {
   p.prober.on_deadline(now);
   p.detector.on_deadline(now);
   p.isolation_watch.on_deadline(now);
-  p.uptime_questions.on_deadline(now);
+  p.uptime_queries.on_deadline(now);
   p.bonds.look(now);
   p.claims.on_deadline(now);
   p.reaper.on_deadline(now);
@@ -320,7 +320,7 @@ void Node::on_deadline(TimePoint now) {
 
 void Node::join(TimePoint now, OperationId operation, const Peer& seed) {
   if (parts_->context.leaving) {
-    return parts_->context.done(operation, Error{Errc::left, {}, "we have left the cluster"});
+    return parts_->context.done(operation, Error{Errc::left, {}, "this node has left the cluster"});
   }
   if (parts_->retries_seeds) parts_->seeds.on_join(now, seed.endpoint);
   parts_->push_pull.dial(now, operation, seed, true);
@@ -337,8 +337,8 @@ void Node::leave(TimePoint now, OperationId operation) { parts_->leave(now, oper
 void Node::fail(TimePoint now, OperationId operation, std::string_view by) {
   Parts& p = *parts_;
   if (by.empty() || by == p.claims.self()->name()) {
-    return p.context.done(
-        operation, Error{Errc::invalid_config, "by", "has to be a name, and another than ours"});
+    return p.context.done(operation,
+                          Error{Errc::invalid_config, "by", "must be the name of another member"});
   }
   if (!within_limits(by)) {
     return p.context.done(operation, Error{Errc::too_large, "by",
@@ -356,7 +356,8 @@ void Node::set_metadata(TimePoint now, OperationId operation, std::string_view m
                                                std::to_string(limits::metadata_bytes_max)});
   }
   if (p.context.leaving) {
-    return p.context.done(operation, Error{Errc::stopped, "metadata", "we have left"});
+    return p.context.done(operation,
+                          Error{Errc::stopped, "metadata", "this node has left the cluster"});
   }
   p.transmitter.on_input(now);
   const Endpoint endpoint = p.claims.self()->endpoint();
@@ -437,7 +438,7 @@ void Node::stop_looking_for(std::string_view name) {
 std::optional<Transmit> Node::poll_transmit(TimePoint now, MutableBytes out) {
   auto transmit = parts_->transmitter.poll(now, out);
   if (parts_->context.leaving) parts_->release_alone();
-  const bool told = !parts_->dissemination.finished().empty() || parts_->claims.said_goodbye() ||
+  const bool told = !parts_->dissemination.finished().empty() || parts_->claims.move_leave_sent() ||
                     parts_->comparison.has_partner();
   if (told) parts_->settle(now);
   return transmit;

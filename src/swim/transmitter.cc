@@ -75,7 +75,7 @@ bool Transmitter::hears_gossip(TimePoint now, MemberIndex member) const {
 template <class Lacks>
 void Transmitter::choose_who_lacks(Lacks lacks) {
   const std::uint32_t count = context_.config.gossip_nodes;
-  if (comparison_.mends_soon()) return table_.pick(count, lacks, gossip_to_);
+  if (comparison_.repairs_quickly()) return table_.pick(count, lacks, gossip_to_);
   const auto compares = [&](MemberIndex member) { return comparison_.compares(member); };
   table_.pick(
       count, [&](MemberIndex m) { return lacks(m) && compares(m); }, others_);
@@ -104,7 +104,7 @@ void Transmitter::choose_listeners(TimePoint now) {
     if (last != all.end()) {
       gossip_to_.push_back(*last);
     } else if (std::ranges::any_of(all, hears)) {  // else who comes next will be told
-      dissemination_.finish_what_all_know(comparison_.mends_soon());
+      dissemination_.finish_what_all_know(comparison_.repairs_quickly());
       if (!dissemination_.empty()) choose_who_lacks(lacks);
     }
   }

@@ -10,7 +10,7 @@ gossipod_test(capi_memory
   SOURCES memory_test.cc
   LABELS unit)
 
-# The example is C99 where it is built as one, and C++ here.
+# Also compile the C99 example as C++.
 if(GOSSIPOD_EXAMPLES)
   set(example ${PROJECT_SOURCE_DIR}/examples/member.c)
   set_source_files_properties(${example} PROPERTIES LANGUAGE CXX)

@@ -1,4 +1,4 @@
-// Events, log lines and the end, as the functions of gossipod_handlers are told of them.
+// The event, log and end callbacks of gossipod_handlers.
 #include <gossipod/c.h>
 #include <gtest/gtest.h>
 
@@ -18,7 +18,7 @@
 namespace gossipod::test {
 namespace {
 
-// A program's own state, with the node in it, as C has it.
+// Application state that holds the node, as a C program would.
 struct Program {
   gossipod_node* node = nullptr;
   std::function<void(Program&, const gossipod_event&)> then;
@@ -78,7 +78,7 @@ struct Program {
   }
 };
 
-TEST(CCallbacks, EventsComeAndTheEndIsTheLast) {
+TEST(CCallbacks, DeliversEventsAndCallsOnEndLast) {
   Program program;
   program.start("anna");
   EXPECT_EQ(gossipod_event_descriptor(program.node), -1);
@@ -90,10 +90,10 @@ TEST(CCallbacks, EventsComeAndTheEndIsTheLast) {
   EXPECT_TRUE(program.hears("message hello"));
   EXPECT_EQ(program.ends, 0);
   gossipod_node_free(program.node);
-  EXPECT_EQ(program.ends, 1);  // when this returns, `user` is the program's again
+  EXPECT_EQ(program.ends, 1);  // the caller may free `user` from here on
 }
 
-// The node is there in the very first event, though gossipod_start may not have returned yet.
+// The node handle is set before the first event, even if gossipod_start has not returned yet.
 TEST(CCallbacks, TheFirstEventMayCallTheNode) {
   for (int i = 0; i < 20; ++i) {
     Program program;
@@ -117,7 +117,7 @@ TEST(CCallbacks, AnEventMayFreeTheNode) {
       ++calls;
       gossipod_begin_ping(self.node, "nobody", GOSSIPOD_TEXT, 1);
       gossipod_node_free(self.node);
-      EXPECT_EQ(text(event.member->name), "anna");  // it lives as long as the call
+      EXPECT_EQ(text(event.member->name), "anna");  // valid until the callback returns
       const std::lock_guard lock{self.mutex};
       EXPECT_EQ(self.ends, 0);
     };
@@ -128,12 +128,12 @@ TEST(CCallbacks, AnEventMayFreeTheNode) {
   }
 }
 
-TEST(CCallbacks, TheEndComesAlsoIfNothingBegan) {
+TEST(CCallbacks, CallsOnEndIfStartFails) {
   Program program;
   const gossipod_handlers all = program.handlers();
   const Own<gossipod_config> nameless{gossipod_config_new()};
   gossipod_error error;
-  program.node = reinterpret_cast<gossipod_node*>(&program);  // whatever was there
+  program.node = reinterpret_cast<gossipod_node*>(&program);  // a garbage value
   EXPECT_EQ(gossipod_start(nameless.get(), &all, &program.node, &error), GOSSIPOD_INVALID_CONFIG);
   EXPECT_STREQ(error.field, "name");
   EXPECT_EQ(program.node, nullptr);
@@ -147,7 +147,7 @@ TEST(CCallbacks, TheEndComesAlsoIfNothingBegan) {
   EXPECT_EQ(program.ends, 2);
 }
 
-TEST(CCallbacks, LogLinesFromTheLevelThatWasAskedFor) {
+TEST(CCallbacks, FiltersLogLinesByLevel) {
   for (const int level : std::initializer_list<int>{0, GOSSIPOD_LOG_INFO, GOSSIPOD_LOG_TRACE}) {
     Program program;
     gossipod_handlers all = program.handlers();
@@ -168,7 +168,7 @@ TEST(CCallbacks, LogLinesFromTheLevelThatWasAskedFor) {
   }
 }
 
-TEST(CCallbacks, HandlersOfAnotherReleaseOrOfNone) {
+TEST(CCallbacks, ChecksTheSizeOfTheHandlersStruct) {
   const auto config = quick("anna");
   gossipod_node* node = nullptr;
   gossipod_error error;

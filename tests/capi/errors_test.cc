@@ -1,5 +1,5 @@
-// What is wrong with what was passed in is said: which input, and why. Nothing is read beyond what
-// may be there, and nothing has happened.
+// An invalid argument is reported with its name and a reason, is not read out of bounds, and has no
+// effect.
 #include <gossipod/c.h>
 #include <gtest/gtest.h>
 
@@ -15,9 +15,9 @@
 namespace gossipod::test {
 namespace {
 
-constexpr std::size_t huge = SIZE_MAX / 2;  // of a text that is not so long
+constexpr std::size_t huge = SIZE_MAX / 2;  // far beyond the real buffer
 
-TEST(CErrors, OfOptions) {
+TEST(CErrors, InvalidOptionStrings) {
   struct Row {
     const char* option;
     std::string_view text;
@@ -64,12 +64,12 @@ TEST(CErrors, OfOptions) {
         gossipod_config_set(config.get(), row.option, row.text.data(), row.text.size(), nullptr),
         GOSSIPOD_INVALID_CONFIG);
   }
-  // Nothing of it was kept.
+  // None of the invalid values was stored.
   gossipod_error error;
   EXPECT_EQ(gossipod_config_check(config.get(), &error), GOSSIPOD_OK) << said(error);
 }
 
-TEST(CErrors, OfNumbers) {
+TEST(CErrors, InvalidOptionNumbers) {
   const auto config = quick("anna");
   gossipod_error error;
   const auto refused = [&](const char* option, std::int64_t value) {
@@ -93,8 +93,8 @@ TEST(CErrors, OfNumbers) {
   EXPECT_EQ(refused(nullptr, 1), "option: the pointer is NULL");
 }
 
-// Two options that do not fit together are both taken, and told when all is said.
-TEST(CErrors, OfContradictions) {
+// Conflicting options are accepted individually and rejected by the final check.
+TEST(CErrors, ConflictingOptions) {
   const auto config = quick("anna");
   set(config.get(), "ack_timeout", "2s");
   set(config.get(), "probing_interval", "1s");
@@ -107,81 +107,84 @@ TEST(CErrors, OfContradictions) {
   EXPECT_EQ(node, nullptr);
 }
 
-TEST(CErrors, OfWhatIsNotThereOrTooLong) {
+TEST(CErrors, NullOrOversizedArguments) {
   const auto config = quick("anna");
   const auto node = started(config.get());
   gossipod_node* const at = node.get();
   gossipod_error error;
-  const auto told = [&](gossipod_status status) {
+  const auto error_text = [&](gossipod_status status) {
     EXPECT_NE(status, GOSSIPOD_OK);
     EXPECT_EQ(status, error.code);
     return said(error);
   };
   const std::string null = "the pointer is NULL";
-  EXPECT_EQ(told(gossipod_config_set(config.get(), nullptr, "x", 1, &error)),
+  EXPECT_EQ(error_text(gossipod_config_set(config.get(), nullptr, "x", 1, &error)),
             "invalid_config option: " + null);
   for (const std::size_t size : {std::size_t{1}, GOSSIPOD_TEXT}) {
-    EXPECT_EQ(told(gossipod_config_set(config.get(), "label", nullptr, size, &error)),
+    EXPECT_EQ(error_text(gossipod_config_set(config.get(), "label", nullptr, size, &error)),
               "invalid_config label: " + null);
-    EXPECT_EQ(told(gossipod_remove(at, nullptr, size, &error)), "unknown_member member: " + null);
-    EXPECT_EQ(told(gossipod_broadcast(at, nullptr, size, &error)), "invalid_config data: " + null);
+    EXPECT_EQ(error_text(gossipod_remove(at, nullptr, size, &error)),
+              "unknown_member member: " + null);
+    EXPECT_EQ(error_text(gossipod_broadcast(at, nullptr, size, &error)),
+              "invalid_config data: " + null);
   }
   EXPECT_EQ(gossipod_config_set(config.get(), "label", nullptr, 0, &error), GOSSIPOD_OK);
-  EXPECT_EQ(told(gossipod_config_set(config.get(), "label", "x", huge, &error)),
+  EXPECT_EQ(error_text(gossipod_config_set(config.get(), "label", "x", huge, &error)),
             "invalid_config label: " + std::to_string(huge) + " bytes: must be at most 20971520");
-  EXPECT_EQ(told(gossipod_config_add_key(config.get(), nullptr, &error)),
+  EXPECT_EQ(error_text(gossipod_config_add_key(config.get(), nullptr, &error)),
             "invalid_config key: " + null);
   gossipod_key key{};
   key.size = 255;
-  EXPECT_EQ(told(gossipod_config_add_key(config.get(), &key, &error)),
+  EXPECT_EQ(error_text(gossipod_config_add_key(config.get(), &key, &error)),
             "invalid_config key: 255 bytes: must be 16, 24 or 32");
-  EXPECT_EQ(told(gossipod_key_parse(nullptr, &key, &error)), "invalid_config key: " + null);
-  EXPECT_EQ(told(gossipod_key_parse("abcd", &key, &error)),
+  EXPECT_EQ(error_text(gossipod_key_parse(nullptr, &key, &error)), "invalid_config key: " + null);
+  EXPECT_EQ(error_text(gossipod_key_parse("abcd", &key, &error)),
             "invalid_config key: 2 bytes (given as hex): must be 16, 24 or 32");
   EXPECT_EQ(key.size, 255);
 
   const std::array<const char*, 2> hole{"127.0.0.1:1", nullptr};
   std::array<gossipod_status, 2> each{};
-  EXPECT_EQ(told(gossipod_join(at, nullptr, 1, 0, nullptr, &error)),
+  EXPECT_EQ(error_text(gossipod_join(at, nullptr, 1, 0, nullptr, &error)),
             "invalid_address seeds: " + null);
-  EXPECT_EQ(told(gossipod_join(at, hole.data(), 2, 0, each.data(), &error)),
-            "invalid_address seeds: number 1 is NULL");
+  EXPECT_EQ(error_text(gossipod_join(at, hole.data(), 2, 0, each.data(), &error)),
+            "invalid_address seeds: element 1 is NULL");
   EXPECT_EQ(each[0], GOSSIPOD_INVALID_ADDRESS);
-  EXPECT_EQ(told(gossipod_join(at, nullptr, 0, 0, nullptr, &error)).substr(0, 15),
+  EXPECT_EQ(error_text(gossipod_join(at, nullptr, 0, 0, nullptr, &error)).substr(0, 15),
             "invalid_address");
-  EXPECT_EQ(told(gossipod_set_seeds(at, hole.data(), 2, &error)),
-            "invalid_address seeds: number 1 is NULL");
+  EXPECT_EQ(error_text(gossipod_set_seeds(at, hole.data(), 2, &error)),
+            "invalid_address seeds: element 1 is NULL");
 
   const std::string long_name = "unknown_member member: 256 bytes: must be at most 255";
-  EXPECT_EQ(told(gossipod_send(at, "x", 256, "x", 1, &error)), long_name);
-  EXPECT_EQ(told(gossipod_send(at, "anna", 4, nullptr, 1, &error)), "invalid_config data: " + null);
-  EXPECT_EQ(told(gossipod_send(at, "anna", 4, "x", huge, &error)),
+  EXPECT_EQ(error_text(gossipod_send(at, "x", 256, "x", 1, &error)), long_name);
+  EXPECT_EQ(error_text(gossipod_send(at, "anna", 4, nullptr, 1, &error)),
+            "invalid_config data: " + null);
+  EXPECT_EQ(error_text(gossipod_send(at, "anna", 4, "x", huge, &error)),
             "too_large data: " + std::to_string(huge) + " bytes: must be at most 20971520");
-  EXPECT_EQ(told(gossipod_send_reliable(at, nullptr, 1, "x", 1, 0, &error)),
+  EXPECT_EQ(error_text(gossipod_send_reliable(at, nullptr, 1, "x", 1, 0, &error)),
             "unknown_member member: " + null);
-  EXPECT_EQ(told(gossipod_send_reliable(at, "anna", 4, "x", huge, 0, &error)).substr(0, 14),
+  EXPECT_EQ(error_text(gossipod_send_reliable(at, "anna", 4, "x", huge, 0, &error)).substr(0, 14),
             "too_large data");
-  EXPECT_EQ(told(gossipod_set_metadata(at, nullptr, 1, 0, &error)),
+  EXPECT_EQ(error_text(gossipod_set_metadata(at, nullptr, 1, 0, &error)),
             "invalid_config metadata: " + null);
-  EXPECT_EQ(told(gossipod_set_metadata(at, "x", 513, 0, &error)),
+  EXPECT_EQ(error_text(gossipod_set_metadata(at, "x", 513, 0, &error)),
             "too_large metadata: 513 bytes: must be at most 512");
-  EXPECT_EQ(told(gossipod_ping(at, "x", 256, nullptr, &error)), long_name);
+  EXPECT_EQ(error_text(gossipod_ping(at, "x", 256, nullptr, &error)), long_name);
 
   const std::vector<std::pair<const char*, std::string>> addresses{
       {nullptr, null},
-      {"127.0.0.1", "has no port: write it as 10.0.0.1:7946"},
-      {"localhost:1", "must be an IP address and a port, as 10.0.0.1:7946"},
-      {"bert/127.0.0.1:1", "must not have a name/ before it"},
+      {"127.0.0.1", "must include a port, such as 10.0.0.1:7946"},
+      {"localhost:1", "must be an IP address and a port, such as 10.0.0.1:7946"},
+      {"bert/127.0.0.1:1", "must not have a name/ prefix"},
   };
   for (const auto& [address, why] : addresses) {
-    EXPECT_EQ(told(gossipod_send_to(at, address, "x", 1, &error)),
+    EXPECT_EQ(error_text(gossipod_send_to(at, address, "x", 1, &error)),
               "invalid_address address: " + why);
   }
   EXPECT_EQ(gossipod_send_to(at, "127.0.0.1:x", "x", 1, nullptr), GOSSIPOD_INVALID_ADDRESS);
 
   for (const auto change : {gossipod_add_key, gossipod_use_key, gossipod_remove_key}) {
-    EXPECT_EQ(told(change(at, nullptr, &error)), "invalid_config key: " + null);
-    EXPECT_EQ(told(change(at, &key, &error)),
+    EXPECT_EQ(error_text(change(at, nullptr, &error)), "invalid_config key: " + null);
+    EXPECT_EQ(error_text(change(at, &key, &error)),
               "invalid_config key: 255 bytes: must be 16, 24 or 32");
   }
   const Own<gossipod_members> members{gossipod_members_take(at, 0)};
@@ -189,7 +192,7 @@ TEST(CErrors, OfWhatIsNotThereOrTooLong) {
   EXPECT_EQ(gossipod_members_find(members.get(), "anna", huge), nullptr);
 }
 
-TEST(CErrors, FreeingNothingIsFine) {
+TEST(CErrors, FreeAcceptsNull) {
   gossipod_config_free(nullptr);
   gossipod_node_free(nullptr);
   gossipod_members_free(nullptr);
@@ -206,7 +209,7 @@ TEST(CErrors, AnErrorIsWrittenOnlyOnFailure) {
   EXPECT_EQ(error.field[0], 'x');
 }
 
-TEST(CErrorsDeathTest, ANullHandleEndsTheProgram) {
+TEST(CErrorsDeathTest, ANullHandleAborts) {
   GTEST_FLAG_SET(death_test_style, "threadsafe");
   EXPECT_DEATH(gossipod_leave(nullptr, 0, nullptr), "assertion failed: node != nullptr");
   EXPECT_DEATH(gossipod_config_check(nullptr, nullptr), "assertion failed: config != nullptr");
@@ -215,11 +218,11 @@ TEST(CErrorsDeathTest, ANullHandleEndsTheProgram) {
 std::string cut(std::string_view text, std::size_t room) {
   std::string to(room + 1, '#');
   capi::copy_text(text, to.data(), room);
-  EXPECT_EQ(to[room], '#');  // nothing is written behind it
+  EXPECT_EQ(to[room], '#');  // nothing is written past the buffer
   return to.substr(0, to.find('\0'));
 }
 
-TEST(CErrors, TextsAreCutBetweenCharacters) {
+TEST(CErrors, TruncatesAtCharacterBoundaries) {
   EXPECT_EQ(cut("abc", 4), "abc");
   EXPECT_EQ(cut("abcd", 4), "abc");
   EXPECT_EQ(cut("", 1), "");
@@ -230,7 +233,7 @@ TEST(CErrors, TextsAreCutBetweenCharacters) {
   for (std::size_t most = 0; most < wanted.size(); ++most) {
     EXPECT_EQ(cut(mixed, most + 1), wanted[most]) << most;
   }
-  // No UTF-8: there are no characters to keep whole.
+  // Invalid UTF-8 is truncated at any byte.
   EXPECT_EQ(cut(std::string(9, '\x80'), 6), std::string(5, '\x80'));
 }
 

@@ -1,5 +1,5 @@
-// The child of a process that forks has copies of its parent's nodes: they do nothing and say so,
-// wait for no lock, and freeing them disturbs nobody.
+// A node inherited through fork() rejects calls, never waits for an inherited lock, and can be
+// freed without affecting the parent.
 #include <gossipod/c.h>
 #include <gtest/gtest.h>
 #include <sys/wait.h>
@@ -17,8 +17,8 @@
 namespace gossipod::test {
 namespace {
 
-// In the child the test's own machinery belongs to the parent: the number of the first check that
-// does not hold is the exit status. 0: all did.
+// GoogleTest cannot report from the child, so it exits with the number of the first failed check,
+// or with 0.
 int in_child(const std::function<int()>& check) {
   const pid_t child = ::fork();
   if (child == 0) {
@@ -57,7 +57,7 @@ int check_copy(gossipod_node* node) {
   ++check;
   if (gossipod_keys(node, nullptr, 0) != 0) return check;
   ++check;
-  if (gossipod_next_done(node) != nullptr) return check;  // the parent's are the parent's
+  if (gossipod_next_done(node) != nullptr) return check;  // results belong to the parent
   ++check;
   gossipod_begin_leave(node, 5);
   if (!readable(gossipod_done_descriptor(node), 10'000)) return check;
@@ -68,7 +68,7 @@ int check_copy(gossipod_node* node) {
   return 0;
 }
 
-TEST(CFork, TheCopyDoesNothingAndSaysSo) {
+TEST(CFork, AnInheritedNodeRejectsCalls) {
   int ends = 0;
   gossipod_handlers handlers{};
   handlers.struct_size = sizeof handlers;
@@ -80,7 +80,7 @@ TEST(CFork, TheCopyDoesNothingAndSaysSo) {
   ASSERT_TRUE(readable(ready, 60'000));
   EXPECT_EQ(in_child([&] {
               const int failed = check_copy(anna.release());
-              return failed != 0 ? failed : ends;  // that is for the parent
+              return failed != 0 ? failed : ends;  // on_end runs only in the parent
             }),
             0);
   EXPECT_TRUE(readable(ready));
@@ -92,7 +92,7 @@ TEST(CFork, TheCopyDoesNothingAndSaysSo) {
   EXPECT_EQ(ends, 1);
 }
 
-TEST(CFork, NoLockIsWaitedForThatSomebodyHadAtThatMoment) {
+TEST(CFork, TheChildDoesNotWaitForInheritedLocks) {
   const auto node = started("anna");
   std::atomic<bool> over{false};
   std::thread busy{[&] {

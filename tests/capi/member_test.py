@@ -19,7 +19,7 @@ class Member(unittest.TestCase):
         self.addCleanup(running.stop)
         return running
 
-    def test_meets_the_command(self):
+    def test_joins_the_command(self):
         command = self.started("gossipod", "node", "--name", "anna", "--bind", "127.0.0.1:0")
         address = command.wait_for(r".*?(127\.0\.0\.1:\d+).*").group(1)
         member = self.started("member", "bert", "127.0.0.1:0", address)
@@ -62,18 +62,18 @@ class Member(unittest.TestCase):
         self.assertEqual(line("reconnected")["node"], "anna")
         expect_gauge(0)
 
-    def test_says_what_is_wrong(self):
+    def test_reports_invalid_arguments(self):
         member = self.started("member", "bert", "nowhere")
         member.wait_for('bind: "nowhere": must be an IP address')
         self.assertEqual(1, member.end())
         self.assertEqual(2, self.started("member").end())
 
-    def test_goes_on_alone(self):
+    def test_keeps_running_after_a_failed_join(self):
         member = self.started("member", "bert", "127.0.0.1:0", "not a seed")
         member.wait_for("join bert")
         self.assertTrue(any("not a seed" in line for line in member.lines), member.lines)
 
-    def test_is_what_the_manual_shows(self):
+    def test_matches_the_manual(self):
         page = (ROOT / "docs" / "c.md").read_text(encoding="utf-8")
         program = (ROOT / "examples" / "member.c").read_text(encoding="utf-8")
         self.assertEqual([program], re.findall(r"^```c\n(.*?)^```", page, re.M | re.S))

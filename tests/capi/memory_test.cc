@@ -1,4 +1,5 @@
-// Without memory every call says so, or gives nothing; no exception gets out, and the node goes on.
+// On allocation failure every call returns an error or NULL, no exception escapes, and the node
+// keeps running.
 #include <gossipod/c.h>
 #include <gtest/gtest.h>
 
@@ -12,7 +13,7 @@
 
 namespace {
 
-// How many more times this thread gets memory; below 0: always.
+// Remaining successful allocations on this thread. Negative means unlimited.
 thread_local int left = -1;
 thread_local bool refused = false;
 
@@ -25,7 +26,7 @@ void* allocate(std::size_t size) noexcept {
 
 }  // namespace
 
-// Not inlined: GCC would take the pairs of them for mismatches.
+// Not inlined, because GCC would warn about mismatched allocation functions.
 [[gnu::noinline]] void* operator new(std::size_t size) {
   if (void* const memory = allocate(size)) return memory;
   throw std::bad_alloc{};
@@ -39,8 +40,7 @@ void* allocate(std::size_t size) noexcept {
 namespace gossipod::test {
 namespace {
 
-// Calls it with memory for nothing, for one thing, for two, and so on, until it has enough. True
-// from the call: it did what it should.
+// Runs `call` with 0, 1, 2, ... allocations allowed until none fails. It returns true on success.
 void starve(const char* what, const std::function<bool()>& call) {
   for (int room = 0; room < 1000; ++room) {
     refused = false;
@@ -59,7 +59,7 @@ void starve(const char* what, const std::function<gossipod_status(gossipod_error
     const gossipod_status status = call(&error);
     const int room = std::exchange(left, -1);
     if (status != GOSSIPOD_OK) {
-      EXPECT_EQ(said(error), "system : no memory") << what << " with memory for " << room;
+      EXPECT_EQ(said(error), "system : out of memory") << what << " with memory for " << room;
     }
     return status == GOSSIPOD_OK;
   });
@@ -67,7 +67,7 @@ void starve(const char* what, const std::function<gossipod_status(gossipod_error
 
 constexpr const char* long_name = "a name that is too long to be kept without an allocation";
 
-TEST(CMemory, WithoutItAConfigurationSaysSo) {
+TEST(CMemory, ConfigCallsReportAllocationFailure) {
   starve("new", [] {
     const Own<gossipod_config> config{gossipod_config_new()};
     return config != nullptr;
@@ -90,7 +90,7 @@ TEST(CMemory, WithoutItAConfigurationSaysSo) {
   });
 }
 
-TEST(CMemory, WithoutItANodeSaysSoAndGoesOn) {
+TEST(CMemory, NodeCallsReportAllocationFailureAndRecover) {
   const auto node = started(long_name);
   const auto other = started("other");
   join(other.get(), node.get());
@@ -128,8 +128,8 @@ TEST(CMemory, WithoutItANodeSaysSoAndGoesOn) {
   EXPECT_EQ(gossipod_leave(at, patience, nullptr), GOSSIPOD_OK);
 }
 
-// One outcome for each, though what was begun could not go on.
-TEST(CMemory, WithoutItOperationsEnd) {
+// Each operation has exactly one result, even if it runs out of memory.
+TEST(CMemory, OperationsCompleteAfterAllocationFailure) {
   const auto node = started("anna");
   constexpr int outcome_and_registration = 4;
   for (int room = outcome_and_registration; room < 40; ++room) {
@@ -138,13 +138,13 @@ TEST(CMemory, WithoutItOperationsEnd) {
     left = -1;
     const auto done = done_of(node.get());
     ASSERT_NE(done, nullptr);
-    EXPECT_TRUE(done->error.code == GOSSIPOD_OK || said(done->error) == "system : no memory");
+    EXPECT_TRUE(done->error.code == GOSSIPOD_OK || said(done->error) == "system : out of memory");
     EXPECT_EQ(gossipod_next_done(node.get()), nullptr);
   }
 }
 
-// Up to what the node itself begins with; undoing that needs memory.
-TEST(CMemory, WithoutItNothingStarts) {
+// Covers only the allocations before the node starts, because stopping it needs memory.
+TEST(CMemory, StartReportsAllocationFailure) {
   int ends = 0;
   gossipod_handlers handlers{};
   handlers.struct_size = sizeof handlers;
@@ -161,7 +161,7 @@ TEST(CMemory, WithoutItNothingStarts) {
     const gossipod_status status = gossipod_start(config.get(), &handlers, &node, &error);
     left = -1;
     ASSERT_EQ(status, GOSSIPOD_SYSTEM) << room;
-    EXPECT_EQ(said(error), "system : no memory");
+    EXPECT_EQ(said(error), "system : out of memory");
     EXPECT_EQ(node, nullptr);
     EXPECT_EQ(ends, room + 1);
   }

@@ -1,4 +1,4 @@
-// Members that find each other, by the calls that wait.
+// The blocking calls of the C API.
 #include <gossipod/c.h>
 #include <gtest/gtest.h>
 
@@ -42,7 +42,7 @@ TEST(CNode, AloneItIsAClusterOfOne) {
   EXPECT_EQ(gossipod_leave(node.get(), patience, nullptr), GOSSIPOD_STOPPED);
 }
 
-TEST(CNode, TheAddressIsCutAsSnprintfDoes) {
+TEST(CNode, TruncatesTheAddressLikeSnprintf) {
   const auto node = started("anna");
   const std::string whole = address(node.get());
   std::array<char, 8> some{};
@@ -51,7 +51,7 @@ TEST(CNode, TheAddressIsCutAsSnprintfDoes) {
   EXPECT_EQ(gossipod_local_address(node.get(), nullptr, 0), whole.size());
 }
 
-TEST(CNode, MembersMeetTalkAndLeave) {
+TEST(CNode, MembersJoinSendAndLeave) {
   const auto anna = started("anna");
   auto bert = started("bert");
   join(bert.get(), anna.get());
@@ -72,10 +72,10 @@ TEST(CNode, MembersMeetTalkAndLeave) {
   ASSERT_NE(message, nullptr);
   EXPECT_EQ(message->member, nullptr);
   EXPECT_EQ(text(message->data), (std::string_view{"a\0b", 3}));
-  EXPECT_EQ(text(message->from).substr(0, 10), "127.0.0.1:");  // the port is the stream's
+  EXPECT_EQ(text(message->from).substr(0, 10), "127.0.0.1:");  // with an ephemeral port
   EXPECT_EQ(message->reliable, 1);
 
-  // Datagrams on loopback arrive, where the other one is not overrun.
+  // Datagrams on loopback are not lost unless the receiver is overloaded.
   const std::string at = address(bert.get());
   EXPECT_EQ(gossipod_send(anna.get(), "bert", 4, "1", 1, &error), GOSSIPOD_OK) << said(error);
   EXPECT_EQ(gossipod_send_to(anna.get(), at.c_str(), "2", 1, &error), GOSSIPOD_OK) << said(error);
@@ -106,7 +106,7 @@ TEST(CNode, MembersMeetTalkAndLeave) {
   EXPECT_EQ(gossipod_join(bert.get(), seeds.data(), 1, patience, nullptr, nullptr),
             GOSSIPOD_ALREADY_LEFT);
 
-  // Snapshots live on, cursors stay where they are, and the dead are there if somebody asks.
+  // Snapshots stay valid, find does not move the cursor, and `everyone` includes left members.
   const Own<gossipod_members> here{gossipod_members_take(anna.get(), 0)};
   const Own<gossipod_members> everyone{gossipod_members_take(anna.get(), 1)};
   bert.reset();
@@ -127,7 +127,7 @@ TEST(CNode, MembersMeetTalkAndLeave) {
   EXPECT_EQ(gossipod_members_find(here.get(), "carl", 4), nullptr);
 }
 
-TEST(CNode, EachSeedHasItsOutcome) {
+TEST(CNode, ReportsAStatusPerSeed) {
   const auto anna = started("anna");
   const auto bert = started("bert");
   const std::string good = address(anna.get());
@@ -145,7 +145,7 @@ TEST(CNode, EachSeedHasItsOutcome) {
   EXPECT_EQ(gossipod_set_seeds(bert.get(), seeds.data(), 1, &error), GOSSIPOD_INVALID_ADDRESS);
 }
 
-TEST(CNode, WhoIsGoneForGoodIsTakenOut) {
+TEST(CNode, RemovesAFailedMember) {
   const auto anna = started("anna");
   auto bert = started("bert");
   join(bert.get(), anna.get());
@@ -159,8 +159,8 @@ TEST(CNode, WhoIsGoneForGoodIsTakenOut) {
   EXPECT_EQ(gossipod_remove(anna.get(), "carl", 4, &error), GOSSIPOD_UNKNOWN_MEMBER);
 }
 
-// Negative times do not wait, and the longest does not overflow.
-TEST(CNode, TimesOfAnyLength) {
+// Negative timeouts do not wait, and the maximum does not overflow.
+TEST(CNode, AcceptsExtremeTimeouts) {
   const auto node = started("anna");
   ASSERT_NE(event_of(node.get(), GOSSIPOD_EVENT_JOIN, "anna"), nullptr);
   for (const std::int64_t none : {INT64_MIN, std::int64_t{-1}, std::int64_t{0}}) {
@@ -180,20 +180,20 @@ TEST(CNode, TimesOfAnyLength) {
   EXPECT_EQ(gossipod_leave(node.get(), GOSSIPOD_FOREVER, nullptr), GOSSIPOD_OK);
 }
 
-TEST(CNode, WhoWaitsIsToldOfTheEnd) {
+TEST(CNode, StopUnblocksWaitingCalls) {
   auto node = started("anna");
   ASSERT_NE(event_of(node.get(), GOSSIPOD_EVENT_JOIN, "anna"), nullptr);
   std::thread event{[at = node.get()] { EXPECT_EQ(gossipod_next_event(at, patience), nullptr); }};
   std::thread members{[at = node.get()] {
     EXPECT_EQ(gossipod_wait_members(at, 2, patience, nullptr), GOSSIPOD_STOPPED);
   }};
-  std::this_thread::sleep_for(std::chrono::milliseconds{20});  // either way it has to hold
+  std::this_thread::sleep_for(std::chrono::milliseconds{20});  // the test holds for either order
   gossipod_stop(node.get());
   event.join();
   members.join();
 }
 
-TEST(CNode, KeysChangeWhileItRuns) {
+TEST(CNode, RotatesKeys) {
   gossipod_key first{};
   gossipod_key second{};
   gossipod_error error;
@@ -242,7 +242,7 @@ TEST(CNode, CountersAndGauges) {
   }
   EXPECT_EQ(gossipod_stats_next(stats.get()), nullptr);
   EXPECT_EQ(alive, 1u);
-  // Literals end with a NUL; the view of a longer text would show here.
+  // This would catch a name that is not NUL-terminated.
   for (const std::string& name : names) {
     EXPECT_EQ(name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_"), std::string::npos);
   }

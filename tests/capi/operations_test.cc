@@ -1,4 +1,4 @@
-// Operations that are begun and not waited for, and the two descriptors.
+// Asynchronous operations, and the result and event descriptors.
 #include <gossipod/c.h>
 #include <gtest/gtest.h>
 
@@ -17,7 +17,7 @@
 namespace gossipod::test {
 namespace {
 
-TEST(COperations, EachEndsOnceWithItsTag) {
+TEST(COperations, EachCompletesOnceWithItsTag) {
   const auto anna = started("anna");
   const auto bert = started("bert");
   const int ready = gossipod_done_descriptor(anna.get());
@@ -66,7 +66,7 @@ TEST(COperations, EachEndsOnceWithItsTag) {
   EXPECT_EQ(gossipod_next_done(anna.get()), nullptr);
 }
 
-TEST(COperations, WhatIsWrongWithTheInputIsAnOutcomeToo) {
+TEST(COperations, InvalidArgumentsProduceAResult) {
   const auto node = started("anna");
   gossipod_begin_join(node.get(), nullptr, 1, 1);
   gossipod_begin_join(node.get(), nullptr, 0, 2);
@@ -113,7 +113,7 @@ TEST(COperations, ManyAreCancelledByTheirTag) {
   EXPECT_EQ(done->error.code, GOSSIPOD_STOPPED) << said(done->error);
 }
 
-TEST(COperations, TheNodeMayGoWhileTheyRunOrWait) {
+TEST(COperations, TheNodeCanBeFreedWithPendingOperations) {
   const Mute mute;
   const std::string& seed = mute.address();
   const std::array<const char*, 1> seeds{seed.c_str()};
@@ -127,7 +127,7 @@ TEST(COperations, TheNodeMayGoWhileTheyRunOrWait) {
   }
 }
 
-// The descriptor says what is true, whoever fetches and however many begin.
+// The descriptor stays consistent with the queue under concurrent producers and consumers.
 TEST(COperations, ManyThreadsBeginAndFetch) {
   constexpr std::uint64_t each = 300;
   constexpr std::uint64_t threads = 3;
@@ -148,7 +148,7 @@ TEST(COperations, ManyThreadsBeginAndFetch) {
       while (fetched < threads * each) {
         if (!readable(ready, 10)) continue;
         const Own<gossipod_done> done{gossipod_next_done(node.get())};
-        if (done == nullptr) continue;  // another one was quicker
+        if (done == nullptr) continue;  // another thread took it
         ++fetched;
         const std::lock_guard lock{mutex};
         EXPECT_TRUE(tags.insert(done->tag).second);
@@ -160,7 +160,7 @@ TEST(COperations, ManyThreadsBeginAndFetch) {
   EXPECT_FALSE(readable(ready));
 }
 
-TEST(CEvents, TheDescriptorIsReadableWhileOneWaits) {
+TEST(CEvents, TheDescriptorIsReadableWhileAnEventIsQueued) {
   const auto anna = started("anna");
   const int ready = gossipod_event_descriptor(anna.get());
   ASSERT_GE(ready, 0);
@@ -175,7 +175,7 @@ TEST(CEvents, TheDescriptorIsReadableWhileOneWaits) {
   EXPECT_FALSE(readable(ready));
 }
 
-TEST(CEvents, AThousandAreFetchedByTwo) {
+TEST(CEvents, TwoThreadsFetchAThousandEvents) {
   constexpr int count = 1000;
   const auto anna = started("anna");
   const auto bert = started("bert");

@@ -1,4 +1,4 @@
-// What the tests of the C interface share: short timings on loopback, and who frees what.
+// Helpers for the C API tests: fast loopback configurations and RAII wrappers.
 #pragma once
 
 #include <gossipod/c.h>
@@ -42,7 +42,7 @@ inline void set(gossipod_config* config, const char* option, std::string_view va
       << said(error);
 }
 
-// On a free port of loopback, in a cluster that no other test gets into.
+// Uses a free loopback port and a label that keeps other tests out.
 inline Own<gossipod_config> quick(std::string_view name) {
   Own<gossipod_config> config{gossipod_config_new()};
   set(config.get(), "name", name);
@@ -81,7 +81,7 @@ inline bool readable(int descriptor, int milliseconds = 0) {
   return ::poll(&wait, 1, milliseconds) == 1;
 }
 
-// The next event of that kind about that member; the others are passed over. Null: none came.
+// Skips to the next event of this kind about this member. Returns null on timeout.
 inline Own<gossipod_event> event_of(gossipod_node* node, std::int32_t kind,
                                     std::string_view member = {}) {
   while (true) {
@@ -92,7 +92,7 @@ inline Own<gossipod_event> event_of(gossipod_node* node, std::int32_t kind,
   }
 }
 
-// The next outcome, once there is one.
+// Waits for the next result.
 inline Own<gossipod_done> done_of(gossipod_node* node) {
   EXPECT_TRUE(readable(gossipod_done_descriptor(node), 60'000));
   return Own<gossipod_done>{gossipod_next_done(node)};

@@ -1,5 +1,5 @@
-// What accept() says of a connection that broke before it was taken: nothing that anybody should
-// wait for. Here the system says it whenever a test wants it.
+// accept() errors for connections that broke in the backlog must not pause accepting. The tests
+// inject these errors.
 #include <sys/socket.h>
 
 #include <cerrno>
@@ -11,8 +11,8 @@
 namespace gossipod::test {
 namespace {
 
-std::deque<int> errors;  // of the next calls
-int every_time = 0;      // of all calls, if not 0
+std::deque<int> errors;  // for the next calls
+int every_time = 0;      // for all calls, if not 0
 std::size_t calls = 0;
 
 // Whether the next call fails, with errno.
@@ -27,8 +27,7 @@ bool fails() {
 }  // namespace
 }  // namespace gossipod::test
 
-// The linker puts the first in the place of the second, for this whole program. Which of the two
-// pairs is called depends on the system.
+// The linker's --wrap option redirects all calls. Which function is used depends on the system.
 extern "C" {
 int __wrap_accept4(int socket, sockaddr* address, socklen_t* size, int flags);
 int __real_accept4(int socket, sockaddr* address, socklen_t* size, int flags);
@@ -59,7 +58,7 @@ INSTANTIATE_TEST_SUITE_P(Bodies, AcceptErrors, testing::ValuesIn(bodies_on_socke
                          [](const auto& body) { return std::string{body.param.name}; });
 GTEST_ALLOW_UNINSTANTIATED_PARAMETERIZED_TEST(AcceptErrors);
 
-TEST_P(AcceptErrors, OfTheNetworkKeepNobodyWaiting) {
+TEST_P(AcceptErrors, NetworkErrorsDoNotPauseAccepting) {
   const auto a = node();
   const auto b = node();
   errors = {ENETDOWN,     EPROTO,     ENOPROTOOPT, EHOSTDOWN,    ENONET,
@@ -69,8 +68,8 @@ TEST_P(AcceptErrors, OfTheNetworkKeepNobodyWaiting) {
   EXPECT_EQ(b->sink.troubles[Trouble::accept_paused], 0u);
 }
 
-// Who says nothing else is asked less often, as for any other error.
-TEST_P(AcceptErrors, ThatNeverEndAreNotAskedForWithoutEnd) {
+// If these errors persist, the link backs off as for any other error.
+TEST_P(AcceptErrors, PersistentErrorsCauseBackoff) {
   const auto a = node();
   const auto b = node();
   every_time = EPROTO;

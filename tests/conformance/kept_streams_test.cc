@@ -55,7 +55,7 @@ INSTANTIATE_TEST_SUITE_P(Bodies, KeptStreams, testing::ValuesIn(bodies()),
                          [](const auto& body) { return std::string{body.param.name}; });
 
 // One test, because the end of an accepted stream is noticed only after 5 s.
-TEST_P(KeptStreams, FinAndResetAreToldApart) {
+TEST_P(KeptStreams, DistinguishesFinFromReset) {
   const auto a = ticking_node();
   const auto b = node();
   auto c = node();

@@ -1,6 +1,5 @@
-// BusySeed: a door before a node that turns the first callers away, as a member of memberlist does
-// that has too much to do: some are heard and left without an answer, some are cut off at once.
-// Everybody after them is let through.
+// BusySeed: a proxy that rejects the first connections like an overloaded memberlist node. It
+// alternates between closing without a response and resetting. Later connections are forwarded.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -20,19 +19,19 @@ namespace gossipod::test {
 
 class BusySeed {
  public:
-  BusySeed(std::uint16_t port, int busy_for) : door_{::socket(AF_INET, SOCK_STREAM, 0)} {
+  BusySeed(std::uint16_t port, int busy_for) : listener_{::socket(AF_INET, SOCK_STREAM, 0)} {
     sockaddr_in where = loopback(0);
     socklen_t size = sizeof where;
-    EXPECT_EQ(::bind(door_, reinterpret_cast<sockaddr*>(&where), size), 0);
-    EXPECT_EQ(::listen(door_, 16), 0);
-    EXPECT_EQ(::getsockname(door_, reinterpret_cast<sockaddr*>(&where), &size), 0);
+    EXPECT_EQ(::bind(listener_, reinterpret_cast<sockaddr*>(&where), size), 0);
+    EXPECT_EQ(::listen(listener_, 16), 0);
+    EXPECT_EQ(::getsockname(listener_, reinterpret_cast<sockaddr*>(&where), &size), 0);
     address_ = "127.0.0.1:" + std::to_string(ntohs(where.sin_port));
     thread_ = std::thread{[this, port, busy_for] { run(port, busy_for); }};
   }
   ~BusySeed() {
-    ::shutdown(door_, SHUT_RDWR);  // ends accept()
+    ::shutdown(listener_, SHUT_RDWR);  // ends accept()
     thread_.join();
-    ::close(door_);
+    ::close(listener_);
   }
   BusySeed(const BusySeed&) = delete;
   BusySeed& operator=(const BusySeed&) = delete;
@@ -49,7 +48,7 @@ class BusySeed {
   }
 
   void run(std::uint16_t port, int busy_for) {
-    for (int caller; (caller = ::accept(door_, nullptr, nullptr)) >= 0; ::close(caller)) {
+    for (int caller; (caller = ::accept(listener_, nullptr, nullptr)) >= 0; ::close(caller)) {
       if (turned_away_ >= busy_for) {
         pass(caller, port);
       } else if (turned_away_++ % 2 == 0) {
@@ -62,7 +61,7 @@ class BusySeed {
     }
   }
 
-  // What each of the two says goes to the other, until both have finished.
+  // Forwards in both directions until both sides have closed.
   static void pass(int caller, std::uint16_t port) {
     const int node = ::socket(AF_INET, SOCK_STREAM, 0);
     const sockaddr_in where = loopback(port);
@@ -86,7 +85,7 @@ class BusySeed {
     ::close(node);
   }
 
-  const int door_;
+  const int listener_;
   std::string address_;
   std::atomic<int> turned_away_{0};
   std::thread thread_;

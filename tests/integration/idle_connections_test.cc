@@ -1,5 +1,5 @@
-// Connections that say nothing, as many as one address may have, or as there are descriptors for:
-// whoever comes from there next gets in all the same. Behind one NAT that is everybody.
+// Idle connections that exhaust the per-address or descriptor limit must not lock out the next
+// client from that address, which may be a NAT gateway.
 #include <gossipod/limits.h>
 #include <netinet/in.h>
 #include <sys/resource.h>
@@ -39,7 +39,7 @@ class Idle {
   std::vector<int> sockets_;
 };
 
-TEST(IdleConnections, OfOneAddressLockNobodyOutThere) {
+TEST(IdleConnections, DoNotLockOutTheirSourceAddress) {
   const Gossipod a = started(built(quick("a").with_stream_timeout(patience)));
   const Idle idle{a.local_endpoint().port, limits::streams_in_per_source_max + 10};
   ASSERT_TRUE(eventually(
@@ -50,10 +50,10 @@ TEST(IdleConnections, OfOneAddressLockNobodyOutThere) {
   EXPECT_LE(a.stats().streams_open, limits::streams_in_per_source_max);
 }
 
-TEST(IdleConnections, MakeRoomWhenDescriptorsRunOut) {
+TEST(IdleConnections, AreEvictedWhenDescriptorsRunOut) {
   rlimit before{};
   ASSERT_EQ(::getrlimit(RLIMIT_NOFILE, &before), 0);
-  const rlimit few{descriptors() + 200, before.rlim_max};  // io_uring remembers it when it begins
+  const rlimit few{descriptors() + 200, before.rlim_max};  // io_uring reads it at startup
   ASSERT_EQ(::setrlimit(RLIMIT_NOFILE, &few), 0);
   const Gossipod a = started(built(quick("a").with_stream_timeout(10s)));
   Gossipod b = started(built(quick("b").with_stream_timeout(patience)));
@@ -61,7 +61,7 @@ TEST(IdleConnections, MakeRoomWhenDescriptorsRunOut) {
   ASSERT_TRUE(eventually([&] { return a.stats().streams_open == 40; }));
   std::vector<int> taken;
   for (int next = 0; next >= 0; next = ::dup(0)) taken.push_back(next);
-  ::close(taken.back());  // for whoever dials
+  ::close(taken.back());  // for the joining node
   taken.pop_back();
   const auto joined = b.join({address(a)}, 5s);
   EXPECT_TRUE(joined) << to_string(joined.error());

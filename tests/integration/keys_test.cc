@@ -1,5 +1,5 @@
-// Keys that do not fit: to the cluster as it runs, to the others', or to this system. Nobody is cut
-// off by a wrong one, and each side says what it knows.
+// Keys that do not match the running cluster, the peer or the OpenSSL setup. A wrong key does not
+// isolate a node, and both sides report the mismatch.
 #include <openssl/evp.h>
 
 #include <array>
@@ -17,7 +17,7 @@ namespace {
 const std::vector<std::uint8_t> key(32, 7);
 const std::vector<std::uint8_t> other_key(16, 8);
 
-// What was dropped, and why.
+// Collects log records.
 class Log final : public Observer {
  public:
   void on_fact(const Fact& fact) noexcept override {
@@ -38,7 +38,7 @@ class Log final : public Observer {
   std::string said_;
 };
 
-TEST(KeysAtRunTime, TheFirstOneIsRefusedWhereItWouldCutUsOff) {
+TEST(KeysAtRunTime, FirstKeyIsRejectedInAnUnencryptedCluster) {
   Gossipod a = started(built(quick("a")));
   Gossipod b = started(built(quick("b")));
   ASSERT_TRUE(b.join({address(a)}, patience));
@@ -51,15 +51,15 @@ TEST(KeysAtRunTime, TheFirstOneIsRefusedWhereItWouldCutUsOff) {
   EXPECT_TRUE(b.ping("a"));
 }
 
-TEST(KeysAtRunTime, TheFirstOneIsFineForWhoeverIsAlone) {
+TEST(KeysAtRunTime, FirstKeyIsAcceptedByASingleNode) {
   const Gossipod a = started(built(quick("a").with_key(Bytes{key})));
   Gossipod b = started(built(quick("b")));
   ASSERT_TRUE(b.add_key(key));
   EXPECT_TRUE(b.join({address(a)}, patience));
 }
 
-// The first round of the way there: all have the key, and nobody uses it yet.
-TEST(KeysAtRunTime, TheFirstOneIsFineWhereNothingHasToBeSealed) {
+// The first step of enabling encryption: all members have the key, and none uses it yet.
+TEST(KeysAtRunTime, FirstKeyIsAcceptedIfEncryptionIsNotEnforced) {
   const auto open = [](std::string_view name) {
     return built(quick(name).with_verify_incoming(false).with_verify_outgoing(false));
   };
@@ -73,7 +73,7 @@ TEST(KeysAtRunTime, TheFirstOneIsFineWhereNothingHasToBeSealed) {
   EXPECT_TRUE(sealing.join({address(a)}, patience));
 }
 
-// FIPS modules and empty configurations of OpenSSL offer less than it can do.
+// A FIPS module or an empty OpenSSL configuration may not provide AES-GCM.
 TEST(KeysAtRunTime, WithoutAesGcmIsAnError) {
   Gossipod a = started(built(quick("a")));
   const Host host = hosted();
@@ -93,11 +93,11 @@ struct Mismatch {
   const char* what;
   ConfigBuilder seed;
   ConfigBuilder joiner;
-  const char* seed_says;
-  const char* joiner_is_told;
+  const char* seed_log;
+  const char* joiner_error;
 };
 
-TEST(Mismatches, NameThemselvesOnBothSides) {
+TEST(Mismatches, AreExplainedOnBothSides) {
   const auto joiner = [] { return quick("joiner").with_stream_timeout(5s); };
   const std::array cases{
       Mismatch{"labels", quick("seed").with_label("prod"), joiner().with_label("staging"),
@@ -111,7 +111,7 @@ TEST(Mismatches, NameThemselvesOnBothSides) {
       Mismatch{"no key there", quick("seed"), joiner().with_key(Bytes{key}),
                "they encrypt, we have no key", "they do not encrypt, we do"},
       Mismatch{"keys", quick("seed").with_key(Bytes{key}), joiner().with_key(Bytes{other_key}),
-               "our key does not open it", "our key does not open it"},
+               "our key does not decrypt it", "our key does not decrypt it"},
   };
   for (const Mismatch& one : cases) {
     const auto log = std::make_shared<Log>();
@@ -119,12 +119,12 @@ TEST(Mismatches, NameThemselvesOnBothSides) {
     parts.observer = log;
     const Gossipod seed = started(built(one.seed), parts);
     Gossipod node = started(built(one.joiner));
-    // Who hangs up might only be busy, and is asked again until the time is over.
+    // A closed connection may mean a busy seed, so the join retries until the timeout.
     const auto joined = node.join({address(seed)}, 3s);
     ASSERT_FALSE(joined) << one.what;
-    const std::string told = to_string(joined.error());
-    EXPECT_NE(told.find(one.joiner_is_told), std::string::npos) << one.what << ": " << told;
-    EXPECT_TRUE(eventually([&] { return log->has(one.seed_says); }, 5s))
+    const std::string message = to_string(joined.error());
+    EXPECT_NE(message.find(one.joiner_error), std::string::npos) << one.what << ": " << message;
+    EXPECT_TRUE(eventually([&] { return log->has(one.seed_log); }, 5s))
         << one.what << ": " << log->said();
   }
 }

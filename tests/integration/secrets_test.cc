@@ -1,4 +1,4 @@
-// Keys in memory: whoever reads ours finds a key in the keyring, and nowhere once it was removed.
+// A key is in memory only in the keyring, and nowhere after it has been removed.
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -24,7 +24,7 @@ void wipe(std::vector<std::uint8_t>& bytes) {
   for (std::size_t i = 0; i < bytes.size(); ++i) at[i] = 0;
 }
 
-// A random key that is itself nowhere in memory, but while it is lent.
+// A random key that is stored masked, and exists in plain form only during lend().
 class HiddenKey {
  public:
   HiddenKey() {
@@ -39,7 +39,7 @@ class HiddenKey {
     use(Bytes{key});
     wipe(key);
   }
-  // Half of it is enough: what freed memory is used for may have overwritten the beginning.
+  // Half a key counts as a match, because reuse of freed memory may overwrite the start.
   [[nodiscard]] bool half_is_at(const std::uint8_t* bytes) const {
     const auto same = [&](std::size_t from) {
       for (std::size_t i = 0; i < half; ++i) {
@@ -57,8 +57,7 @@ class HiddenKey {
   std::array<std::uint8_t, size> masked_{};
 };
 
-// How many halves of the key are in the memory that this process can write, but for the stack of
-// the thread that lends the key.
+// Counts key halves in this process's writable memory, excluding the main thread's stack.
 std::size_t halves_in_memory(const HiddenKey& key) {
   static std::array<std::uint8_t, (64 << 10) + HiddenKey::half> window;
   const auto window_at = reinterpret_cast<std::uintptr_t>(window.data());
@@ -76,7 +75,7 @@ std::size_t halves_in_memory(const HiddenKey& key) {
     while (at < end) {
       const std::size_t wanted = std::min<std::size_t>(window.size(), end - at);
       const ssize_t size = ::pread(memory, window.data(), wanted, static_cast<off_t>(at));
-      if (size < ssize_t{HiddenKey::half}) break;  // gone, or not to be read
+      if (size < ssize_t{HiddenKey::half}) break;  // unmapped or unreadable
       const std::size_t places = static_cast<std::size_t>(size) - HiddenKey::half + 1;
       const bool untouched = window[0] == 0 && std::memcmp(window.data(), &window[1], places) == 0;
       for (std::size_t i = 0; i < places && !untouched; ++i) {

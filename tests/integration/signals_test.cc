@@ -1,4 +1,4 @@
-// Signals are the application's: none of our threads takes one that it waits for elsewhere.
+// Library threads never consume a signal that the application waits for.
 #include <poll.h>
 #include <sys/signalfd.h>
 #include <unistd.h>
@@ -20,7 +20,7 @@ constexpr std::array faults{SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGSYS};
 
 constexpr std::uint64_t bit(int signal) { return std::uint64_t{1} << (signal - 1); }
 
-// What each thread of this process blocks, but for this one, and the kernel's own.
+// The signal masks of all threads except this one and io_uring's kernel workers.
 std::vector<std::uint64_t> blocked_by_others() {
   std::vector<std::uint64_t> masks;
   for (const auto& thread : std::filesystem::directory_iterator{"/proc/self/task"}) {
@@ -36,7 +36,7 @@ std::vector<std::uint64_t> blocked_by_others() {
   return masks;
 }
 
-TEST(Signals, AreTakenByNoThreadOfOurs) {
+TEST(Signals, AreBlockedInLibraryThreads) {
   const std::size_t before = blocked_by_others().size();
   const auto handler = std::make_shared<Recorder>();
   Parts parts;
@@ -55,9 +55,9 @@ TEST(Signals, AreTakenByNoThreadOfOurs) {
     }
     for (const int fault : faults) EXPECT_EQ(masks[i] & bit(fault), 0u) << fault;
   }
-  if (testing::Test::HasFailure()) return;  // the next one would end this program
+  if (testing::Test::HasFailure()) return;  // SIGTERM would kill this program
 
-  // As a program does it that reads its signals.
+  // Receive a signal as an application with a signalfd would.
   sigset_t wanted;
   sigset_t own;
   ::sigemptyset(&wanted);
@@ -74,8 +74,8 @@ TEST(Signals, AreTakenByNoThreadOfOurs) {
   EXPECT_EQ(::pthread_sigmask(SIG_SETMASK, &own, nullptr), 0);
 }
 
-// The thread that starts a node has its own signals as before.
-TEST(Signals, OfTheCallerStayAsTheyAre) {
+// Starting a node does not change the caller's signal mask.
+TEST(Signals, TheCallersMaskIsUnchanged) {
   sigset_t before;
   sigset_t after;
   ASSERT_EQ(::pthread_sigmask(SIG_BLOCK, nullptr, &before), 0);

@@ -1,5 +1,4 @@
-// The types that the machine's parts share, and that it has in common with whoever turns it: what
-// it is given to begin with, what it wants sent, and what it tells the application.
+// Types shared by the SWIM state machine and its driver: initial context, output and events.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -23,38 +22,38 @@
 
 namespace gossipod::swim {
 
-// All that a node needs to begin and does not find in Config.
+// Everything a node needs at startup besides Config.
 struct NodeContext {
   std::uint64_t seed = 0;
-  Endpoint local;                 // what was bound; the advertised endpoint derives from it
-  bool sends_from_local = false;  // datagrams leave from `local`; see Link
-  bool keeps_streams = false;     // so they may be kept open in silence; see Link
-  Incarnation incarnation{1};     // to begin with; see Config::incarnation_from_clock
+  Endpoint local;                 // the bound address; the default advertised address
+  bool sends_from_local = false;  // datagrams are sent from `local`; see Link
+  bool keeps_streams = false;     // idle streams may be kept open; see Link
+  Incarnation incarnation{1};     // initial value; see Config::incarnation_from_clock
   std::shared_ptr<IdentityPool> pool;
   Delegate* delegate = nullptr;  // may be null; must outlive the node
   Observer* observer = nullptr;  // may be null; must outlive the node
   Counters* counters = nullptr;  // must outlive the node
-  bool retries_seeds = true;     // whom join() was given, as long as no member lives there
+  bool retries_seeds = true;     // retry each join() seed while no live member is there
 };
 
-// Ties the outcome of something asked for to the question; the caller's to choose. 0: not asked.
+// Chosen by the caller to match a result to its request. 0 means no request.
 using OperationId = std::uint64_t;
 
 struct Transmit {
   Peer to;                 // the name is borrowed until the next call
-  std::size_t bytes = 0;   // how much of the lent buffer was used
-  bool wants_crc = false;  // the receiver speaks protocol 5
+  std::size_t bytes = 0;   // bytes written to the caller's buffer
+  bool wants_crc = false;  // the receiver supports protocol version 5
 };
 
-// What the machine wants of a stream. For each stream: open (unless it came in), any number of
-// writes, then finish or reset.
+// A command for a stream (TCP connection). The sequence is open (for outgoing streams), any number
+// of writes, then finish or reset.
 struct StreamOrder {
   enum class Kind : std::uint8_t {
-    open,    // connect to `peer`; be done altogether by `deadline`
-    write,   // `bytes`: one whole message, type byte first
-    finish,  // close when written; nothing more is expected from the peer
-    keep,    // stays open in silence when written, without a deadline; its end is told
-    reset,   // gone at once
+    open,    // connect to `peer`; the whole exchange must end by `deadline`
+    write,   // `bytes` is one complete message, type byte first
+    finish,  // close after writing; no more input is expected
+    keep,    // keep open and idle after writing, without a deadline; report when it closes
+    reset,   // abort immediately
   };
   Kind kind = Kind::open;
   StreamId stream;
@@ -65,36 +64,36 @@ struct StreamOrder {
 
 struct Event {
   enum class Kind : std::uint8_t {
-    join,         // a member we did not have, or had lost
-    leave,        // it said goodbye
-    dead,         // it is believed to have failed
+    join,         // a new or returning member
+    leave,        // it left gracefully
+    dead,         // it was declared dead
     suspect,      // it may have failed
-    alive,        // a suspect that is well again
+    alive,        // a suspect member refuted the suspicion
     update,       // its metadata or address changed
-    refuted,      // somebody accused us; incarnation is our new one
+    refuted,      // this node refuted a suspicion; incarnation is its new one
     conflict,     // `who` is known, `other` claims its name
     message,      // payload, from
-    done,         // the operation is over; error says why it failed
+    done,         // the operation ended; error is set if it failed
     pong,         // the operation, an on-demand ping, was answered after `round_trip`
-    delayed,      // the operation goes on; error says what it waits for
+    delayed,      // the operation is still pending; error gives the reason
     isolated,     // no other member answers; `who` is this node
     reconnected,  // the isolation has ended; `who` is this node
   };
   Kind kind = Kind::join;
   IdentityRef who;
-  IdentityRef other;  // conflict: the claimant; suspect, dead, refuted: who said so, if known
+  IdentityRef other;  // conflict: the claimant; suspect, dead, refuted: the reporter, if known
   Incarnation incarnation;
   Cause cause = Cause::unknown;        // suspect, dead, leave, refuted
-  IdentityRef accuser;                 // dead: who began the suspicion, if there was one
-  std::uint32_t confirmations = 0;     // dead by suspicion: how many others agreed
-  Evidence evidence = Evidence::none;  // dead, as we found out ourselves
+  IdentityRef accuser;                 // dead: the first member to suspect it, if any
+  std::uint32_t confirmations = 0;     // dead by suspicion: number of confirmations
+  Evidence evidence = Evidence::none;  // dead: how this node detected the failure
   std::vector<std::uint8_t> payload;
-  Endpoint from;          // message: the address it came from
+  Endpoint from;          // message: the sender's address
   bool reliable = false;  // message
   OperationId operation = 0;
   std::optional<Error> error;
   Duration round_trip{};
-  MemberState state = MemberState::alive;  // what is believed of `who` with this event
+  MemberState state = MemberState::alive;  // the state of `who` after this event
 };
 
 }  // namespace gossipod::swim

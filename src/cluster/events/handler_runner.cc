@@ -66,7 +66,7 @@ void BasicHandlerRunner<Handler, Queue>::handle(const auto& event) {
   } catch (const std::exception& error) {
     on_failure_(error.what());
   } catch (...) {
-    on_failure_("something that is no std::exception");
+    on_failure_("an exception not derived from std::exception");
   }
 #else
   call_handler(*handler, event);

@@ -1,7 +1,7 @@
-// Mailbox: values on their way from the protocol to the application, bounded in bytes. They are
-// fetched, waited for, or told to who has asked for the next.
+// Mailbox: a queue from the protocol to the application, bounded in bytes. Consumers can poll,
+// block or register a callback.
 //
-// Threads: any.
+// Threads: thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -19,7 +19,7 @@ namespace gossipod::cluster {
 template <class T>
 class Mailbox {
  public:
-  // False: with it more than `most` bytes would wait.
+  // Returns false if the queue would exceed `most` bytes.
   [[nodiscard]] bool push(T value, std::size_t bytes, std::size_t most) {
     {
       const std::lock_guard lock{mutex_};
@@ -29,16 +29,16 @@ class Mailbox {
       values_.emplace_back(std::move(value), bytes);
       readable_.set(true);
     }
-    hand_out();
+    dispatch();
     return true;
   }
-  // Nothing comes any more; what waits can still be had.
+  // Ends the input. Queued values can still be read.
   void close() {
     {
       const std::lock_guard lock{mutex_};
       closed_ = true;
     }
-    hand_out();
+    dispatch();
   }
 
   [[nodiscard]] std::optional<T> pop() {
@@ -50,7 +50,7 @@ class Mailbox {
     readable_.set(!values_.empty());
     return value;
   }
-  // None: nothing came in time, or it is closed.
+  // Returns nullopt on timeout or if the mailbox is closed.
   [[nodiscard]] std::optional<T> pop(Loop& loop, Duration longest) {
     if (auto value = pop(); value || longest <= Duration{0}) return value;
     const auto pending = std::make_shared<Pending<T>>();
@@ -59,21 +59,21 @@ class Mailbox {
     if (!value) return std::nullopt;
     return *std::move(value);
   }
-  // stopped: it is closed, and empty.
+  // Completes `pending` with the next value, or with `stopped` if the mailbox is closed and empty.
   void tell_next(PendingPointer<T> pending) {
     {
       const std::lock_guard lock{mutex_};
       std::erase_if(waiters_, [](const auto& waiter) { return waiter->given_up(); });
       waiters_.push_back(std::move(pending));
     }
-    hand_out();
+    dispatch();
   }
 
   [[nodiscard]] std::size_t size() const {
     const std::lock_guard lock{mutex_};
     return values_.size();
   }
-  // Readable while something waits. -1: the system has none left.
+  // Readable while a value is queued. -1 if descriptors are exhausted.
   [[nodiscard]] int descriptor() {
     const std::lock_guard lock{mutex_};
     if (readable_.descriptor() < 0) readable_ = runtime::ReadyFlag::open();
@@ -82,22 +82,22 @@ class Mailbox {
   }
 
  private:
-  // A value is taken only for one who still waits, and it is told without our lock.
-  void hand_out() {
+  // Dequeues a value only for a waiter that is still pending, and completes it without the lock.
+  void dispatch() {
     std::unique_lock lock{mutex_};
     while (!waiters_.empty() && (closed_ || !values_.empty())) {
       PendingPointer<T> waiter = std::move(waiters_.front());
       waiters_.pop_front();
       const bool closed = closed_;
       lock.unlock();
-      const bool told = waiter->tell_if([&]() -> std::optional<Result<T>> {
+      const bool completed = waiter->tell_if([&]() -> std::optional<Result<T>> {
         if (auto value = pop()) return *std::move(value);
-        if (closed) return Error{Errc::stopped, {}, "the node no longer runs"};
+        if (closed) return Error{Errc::stopped, {}, "the node has stopped"};
         return std::nullopt;
       });
-      if (told) waiter = nullptr;
+      if (completed) waiter = nullptr;
       lock.lock();
-      if (!told) waiters_.push_front(std::move(waiter));
+      if (!completed) waiters_.push_front(std::move(waiter));
     }
   }
 

@@ -1,6 +1,5 @@
-// own_thread: starts each thread that the library runs. It is a guest in somebody's process:
-// signals are for threads of the application, which may read them from a signalfd, or wait for
-// them, and so block them everywhere else. Only faults of our own code stay where they happen.
+// own_thread: starts a library thread with all signals blocked except synchronous faults. Signals
+// belong to the application, whose signalfd or sigwait works only if every thread blocks them.
 #pragma once
 
 #include <pthread.h>
@@ -13,11 +12,11 @@ namespace gossipod::cluster {
 
 template <class Run>
 [[nodiscard]] std::thread own_thread(Run run) {
-  // A thread begins with the mask of the one that makes it: so there is no moment without it.
+  // A new thread inherits its creator's mask, so it never runs with signals unblocked.
   class Blocked {
    public:
     Blocked() {
-      sigset_t all;  // some systems have macros for what fills it
+      sigset_t all;  // sigfillset and sigdelset are macros on some systems
       sigfillset(&all);
       for (const int fault : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGSYS}) {
         sigdelset(&all, fault);

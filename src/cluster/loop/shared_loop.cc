@@ -30,7 +30,8 @@ Result<std::unique_ptr<Loop>> make_fast() {
 #if defined(GOSSIPOD_WITH_IO_URING)
   return runtime::make_uring_loop();
 #else
-  return Error{Errc::unsupported, "body", "io_uring: this build has no such body"};
+  return Error{Errc::unsupported, "body",
+               "io_uring: this I/O backend is not included in this build"};
 #endif
 }
 
@@ -38,7 +39,7 @@ Result<std::unique_ptr<Loop>> make_portable() {
 #if defined(GOSSIPOD_WITH_ASIO)
   return runtime::make_asio_loop();
 #else
-  return Error{Errc::unsupported, "body", "asio: this build has no such body"};
+  return Error{Errc::unsupported, "body", "asio: this I/O backend is not included in this build"};
 #endif
 }
 
@@ -58,9 +59,9 @@ Result<OwnLoop> make_own_loop(Body body) {
   if (body != Body::automatic) return first.error();
   auto second = make_portable();
   if (second) return OwnLoop{*std::move(second), first.error().detail, has_fast};
-  return Error{
-      Errc::unsupported, "body",
-      first.error().detail + "; " + second.error().detail + "; bring a loop in Parts::loop"};
+  return Error{Errc::unsupported, "body",
+               first.error().detail + "; " + second.error().detail +
+                   "; supply an event loop in Parts::loop"};
 }
 
 SharedLoop::SharedLoop(OwnLoop loop)
@@ -88,17 +89,17 @@ void SharedLoop::run() {
     const std::lock_guard lock{post_mutex_};
     ended_ = true;
   }
-  // What was posted behind the end runs as well: somebody may be waiting for it.
+  // Run tasks that were posted after the stop request, because callers may be waiting for them.
   bool drained = false;
   loop().post([&drained] { drained = true; });
   while (!drained) loop().turn(Duration{0});
-  // The system gives the ids of ended threads to new ones, and one of those may call the node.
+  // Thread ids are reused, and a new thread with this id may call the node.
   thread_id_ = std::thread::id{};
 }
 
 void SharedLoop::stop() {
   if (forked()) return;
-  GOSSIPOD_ASSERT(!on_its_thread());  // a delegate or an observer calls the node
+  GOSSIPOD_ASSERT(!on_its_thread());  // a delegate or an observer must not call the node
   std::vector<std::shared_ptr<NodeCore>> closed;
   {
     const std::lock_guard lock{thread_mutex_};
@@ -126,8 +127,8 @@ bool SharedLoop::post(std::function<void()> task) {
 Error SharedLoop::why_not() const {
   return {Errc::stopped,
           {},
-          forked() ? "this process is a fork of the one that runs the node, and cannot do it"
-                   : "the node no longer runs"};
+          forked() ? "the node belongs to the parent process and cannot be used after a fork"
+                   : "the node has stopped"};
 }
 
 std::uint64_t SharedLoop::draw_seed() { return draw(loop()); }

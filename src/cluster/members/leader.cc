@@ -16,7 +16,7 @@ bool belongs_to_a_word(char c) {
          c == '-';
 }
 
-// Metadata may be anything, also of another program.
+// Metadata is arbitrary and may come from another program.
 std::optional<std::uint64_t> number_in(std::string_view metadata) {
   for (auto at = metadata.find(word); at != std::string_view::npos;
        at = metadata.find(word, at + 1)) {
@@ -62,15 +62,15 @@ LeaderHandler::LeaderHandler(Change on_change, std::shared_ptr<EventHandler> nex
     : on_change_{std::move(on_change)}, next_{std::move(next)} {}
 
 const Member* LeaderHandler::first() const {
-  const auto least = std::ranges::min_element(  // by name, where numbers are equal
+  const auto least = std::ranges::min_element(  // ties go to the smallest name
       candidates_, {}, [](const auto& each) { return each.second.number; });
   return least == candidates_.end() ? nullptr : &least->second.member;
 }
 
 void LeaderHandler::on_event(const Event& event) {
-  const bool concerns_members = note(event);  // before others are asked, who may throw
+  const bool concerns_members = note(event);  // first, because the next handler may throw
   if (next_) next_->on_event(event);
-  if (concerns_members) tell();
+  if (concerns_members) notify();
 }
 
 bool LeaderHandler::note(const Event& event) {
@@ -94,10 +94,10 @@ bool LeaderHandler::note(const Event& event) {
   }
 }
 
-void LeaderHandler::tell() {
+void LeaderHandler::notify() {
   const Member* const now = first();
-  if (now != nullptr ? told_ == now->name : !told_) return;
-  told_ = now != nullptr ? std::optional{now->name} : std::nullopt;
+  if (now != nullptr ? notified_ == now->name : !notified_) return;
+  notified_ = now != nullptr ? std::optional{now->name} : std::nullopt;
   on_change_(now != nullptr ? std::optional{*now} : std::nullopt);
 }
 

@@ -51,7 +51,7 @@ bool Rendezvous::precedes(const Scored& a, const Scored& b) const {
   return candidates_[a.candidate].member->name() < candidates_[b.candidate].member->name();
 }
 
-// There is at least one place.
+// `places` must not be empty.
 std::size_t Rendezvous::first(const std::vector<Place>& places, std::uint64_t key) const {
   Scored best{mix(places[0].hash + key), places[0].candidate};
   for (const Place& place : places) {
@@ -70,7 +70,7 @@ std::vector<const MemberEntry*> Rendezvous::owners(std::string_view key, std::si
   const std::uint64_t hash = mix(fnv(key));
   std::vector<Scored> order;
   order.reserve(candidates_.size());
-  for (const Place& place : places_) {  // those of one member stand together
+  for (const Place& place : places_) {  // a member's places are contiguous
     const Scored next{mix(place.hash + hash), place.candidate};
     if (order.size() == place.candidate) {
       order.push_back(next);
@@ -98,7 +98,7 @@ std::vector<const MemberEntry*> Rendezvous::partitions(std::uint32_t count,
   room.reserve(candidates_.size());
   for (const Candidate& each : candidates_) room.push_back((parts * each.weight + all - 1) / all);
 
-  // Who is full is taken out, so that nobody asks it again.
+  // Members are removed from `open` when they reach their capacity.
   std::vector<Place> open = places_;
   for (std::uint32_t partition = 0; partition < count; ++partition) {
     const std::size_t owner = first(open, mix(fnv(std::to_string(partition))));

@@ -12,7 +12,7 @@
 namespace gossipod::inline v0 {
 namespace {
 
-// Metrics whose sum means something are one family, and the rest of each name is a label.
+// Metrics that can be summed form one family. The rest of each name becomes a label value.
 struct LabelledFamily {
   Metric::Kind kind;
   std::string_view prefix, name, label, help;
@@ -23,11 +23,11 @@ struct LabelledFamily {
 };
 constexpr auto labelled_families = std::to_array<LabelledFamily>({
     {Metric::Kind::counter, "drop_", "gossipod_drops", "reason",
-     "datagrams, or messages of one, that were dropped"},
+     "dropped datagrams and dropped messages within datagrams"},
     {Metric::Kind::counter, "stream_drop_", "gossipod_stream_drops", "reason",
-     "streams that were closed or reset for a fault"},
-    {Metric::Kind::counter, "claims_", "gossipod_claims", "kind", "claims about members"},
-    {Metric::Kind::gauge, "members_", "gossipod_members", "state", "members, ourselves included"},
+     "TCP connections closed or reset because of an error"},
+    {Metric::Kind::counter, "claims_", "gossipod_claims", "kind", "membership updates"},
+    {Metric::Kind::gauge, "members_", "gossipod_members", "state", "members, including this node"},
 });
 
 std::string_view help_of(const Metric& metric) {
@@ -36,7 +36,7 @@ std::string_view help_of(const Metric& metric) {
              : std::ranges::find(gauge_table, metric.name, &GaugeRow::name)->help;
 }
 
-// "1.0", "0.00025": the text of a bound makes a series, so it never varies.
+// Formats as "1.0" or "0.00025". The format must be stable, because a bound identifies a series.
 std::string decimal_seconds(Duration time) {
   constexpr std::uint64_t billion = 1'000'000'000;
   const bool negative = time < Duration{};
@@ -54,7 +54,7 @@ void append_metric_text(std::string& out, std::string_view text, bool escape_quo
   }
 }
 
-// In thousandths; nonsense is 0.
+// Parses a q value in thousandths. Returns 0 if it is invalid.
 int accept_weight(std::string_view text) {
   if (text == "1" || text.starts_with("1.")) return 1000;
   if (!text.starts_with("0.")) return 0;
@@ -105,7 +105,7 @@ void PrometheusWriter::add(const Stats& stats) {
   const auto type_of = [](Metric::Kind kind) {
     return kind == Metric::Kind::counter ? Type::counter : Type::gauge;
   };
-  family("gossipod_build_info", Type::gauge, "the version, and what drives the sockets");
+  family("gossipod_build_info", Type::gauge, "the version and the I/O backend");
   sample(1, {{"version", GOSSIPOD_VERSION_TEXT}, {"body", stats.body}});
   for (const LabelledFamily& labelled : labelled_families) {
     family(labelled.name, type_of(labelled.kind), labelled.help);
@@ -124,9 +124,9 @@ void PrometheusWriter::add(const Stats& stats) {
 
 void PrometheusWriter::add(const MemberMonitor& monitor) {
   family("gossipod_probe_round_trip_seconds", Type::histogram,
-         "round trips of our probes that were answered directly");
+         "round-trip time of probes that were answered directly");
   sample(monitor.round_trips());
-  family("gossipod_suspicion_seconds", Type::histogram, "how long suspicions lasted");
+  family("gossipod_suspicion_seconds", Type::histogram, "duration of suspicions");
   sample(monitor.suspicions_refuted(), {{"end", "refuted"}});
   sample(monitor.suspicions_dead(), {{"end", "dead"}});
 }

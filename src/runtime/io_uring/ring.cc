@@ -40,7 +40,7 @@ Error forbidden(const std::string& call, int number) {
                  std::generic_category().message(number) + ")");
 }
 
-Error too_old() { return refused("this kernel's is too old; it takes Linux 5.19"); }
+Error too_old() { return refused("the kernel is too old; Linux 5.19 or newer is required"); }
 
 // Its queues count as locked memory, of all processes of this user together.
 Error no_memory() {
@@ -48,7 +48,7 @@ Error no_memory() {
   ::getrlimit(RLIMIT_MEMLOCK, &limit);
   const std::string now =
       limit.rlim_cur == RLIM_INFINITY ? "unlimited" : std::to_string(limit.rlim_cur >> 10) + " KiB";
-  return refused("no memory for it, or above the memory lock limit (ulimit -l: " + now + ")");
+  return refused("out of memory, or above the memory lock limit (ulimit -l: " + now + ")");
 }
 
 // Some profiles say of what they forbid that there is no such call, Podman's for one. Linux has had
@@ -71,7 +71,7 @@ bool hidden_by_a_sandbox() {
 Error setup_refused(int number) {
   const std::string said = std::generic_category().message(number);
   if (number == ENOSYS && hidden_by_a_sandbox()) return forbidden("io_uring_setup", number);
-  if (number == ENOSYS) return refused("the kernel has none (" + said + ")");
+  if (number == ENOSYS) return refused("not supported by the kernel (" + said + ")");
   if (number == ENOMEM) return no_memory();
   if (number != EPERM && number != EACCES) return refused("io_uring_setup: " + said);
   std::ifstream file{"/proc/sys/kernel/io_uring_disabled"};

@@ -129,8 +129,7 @@ bool RingLink::take_datagrams(TimePoint now) {
       const ReceivedDatagrams::Item& item = received.front(waiting_);
       Duration age{};
       if (item.stamp) {
-        age =
-            believable_age(difference(loop.wall(), *item.stamp), now - std::min(last_turn(), now));
+        age = clamped_age(difference(loop.wall(), *item.stamp), now - std::min(last_turn(), now));
       }
       batch[i] = {{item.from, now - age, false}, item.bytes, item.truncated};
       buffers[i] = received.pop(waiting_);

@@ -1,5 +1,4 @@
-// The moment a datagram arrived, as the kernel notes it beside the datagram: by the wall clock, the
-// only one that each system stamps with.
+// Kernel receive timestamps of datagrams. They use the wall clock, which every system supports.
 #pragma once
 
 #include <sys/socket.h>
@@ -11,11 +10,11 @@
 
 namespace gossipod::runtime {
 
-// Room for a stamp among a message's control data, in either of its two sizes.
+// Control buffer space for a timestamp in either format.
 inline constexpr std::size_t stamp_bytes = CMSG_SPACE(sizeof(timespec));
 static_assert(stamp_bytes >= CMSG_SPACE(sizeof(timeval)));
 
-// From now on datagrams come with stamps, if the system has any.
+// Enables timestamps if the system supports them.
 void ask_for_stamps(int descriptor);
 
 [[nodiscard]] std::optional<timespec> stamp_of(const msghdr& header);

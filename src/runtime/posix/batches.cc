@@ -21,8 +21,8 @@ int send_messages(int descriptor, std::span<BatchHeader> headers) {
 
 namespace {
 
-// What goes wrong after the first one comes again with the next call. Only news of something sent
-// earlier does not, and that is lost.
+// An error after the first message is not reported, because it recurs on the next call. Only an
+// asynchronous error from an earlier send is lost.
 template <class Call>
 int one_by_one(std::span<BatchHeader> headers, Call call) {
   int done = 0;

@@ -1,4 +1,4 @@
-// Many datagrams by one call to the kernel, where it has such a call; else by one call each.
+// Batched datagram I/O, with a fallback to one system call per datagram.
 #pragma once
 
 #include <sys/socket.h>
@@ -14,11 +14,11 @@ using BatchHeader = mmsghdr;
 #else
 struct BatchHeader {
   msghdr msg_hdr;
-  unsigned msg_len;  // so many bytes have come or gone
+  unsigned msg_len;  // bytes received or sent
 };
 #endif
 
-// How many of them were done, in their order; -1 and errno if not even the first. Neither waits.
+// Non-blocking. Return the number of messages processed, or -1 and errno if the first one fails.
 [[nodiscard]] int receive_messages(int descriptor, std::span<BatchHeader> headers);
 [[nodiscard]] int send_messages(int descriptor, std::span<BatchHeader> headers);
 

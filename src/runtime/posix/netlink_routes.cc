@@ -1,4 +1,4 @@
-// The routes of Linux, asked of the kernel by netlink.
+// Route lookups on Linux, through netlink.
 #include "runtime/posix/system.h"
 
 #ifdef GOSSIPOD_HAS_NETLINK
@@ -11,7 +11,7 @@
 #include <cstdint>
 #include <cstring>
 
-#include "runtime/posix/far_away.h"
+#include "runtime/posix/remote_address.h"
 #include "runtime/sockets/routes.h"
 
 namespace gossipod::runtime {
@@ -28,7 +28,7 @@ Fd open_netlink(unsigned groups) {
   return fd;
 }
 
-// "ip route get", as a message.
+// The request that "ip route get" sends.
 struct RouteRequest {
   nlmsghdr header{};
   rtmsg route{};
@@ -38,19 +38,19 @@ struct RouteRequest {
 static_assert(offsetof(RouteRequest, route) == NLMSG_HDRLEN);
 static_assert(offsetof(RouteRequest, address) == offsetof(RouteRequest, attribute) + RTA_LENGTH(0));
 
-RouteRequest way_to(const Endpoint& to) {
+RouteRequest route_request(const Endpoint& to) {
   const Bytes address = to.address();
-  RouteRequest question;
-  question.header.nlmsg_len =
+  RouteRequest request;
+  request.header.nlmsg_len =
       static_cast<std::uint32_t>(offsetof(RouteRequest, address) + address.size());
-  question.header.nlmsg_type = RTM_GETROUTE;
-  question.header.nlmsg_flags = NLM_F_REQUEST;
-  question.route.rtm_family = to.is_v4() ? AF_INET : AF_INET6;
-  question.route.rtm_dst_len = static_cast<std::uint8_t>(8 * address.size());
-  question.attribute.rta_type = RTA_DST;
-  question.attribute.rta_len = static_cast<std::uint16_t>(RTA_LENGTH(address.size()));
-  std::ranges::copy(address, question.address.begin());
-  return question;
+  request.header.nlmsg_type = RTM_GETROUTE;
+  request.header.nlmsg_flags = NLM_F_REQUEST;
+  request.route.rtm_family = to.is_v4() ? AF_INET : AF_INET6;
+  request.route.rtm_dst_len = static_cast<std::uint8_t>(8 * address.size());
+  request.attribute.rta_type = RTA_DST;
+  request.attribute.rta_len = static_cast<std::uint16_t>(RTA_LENGTH(address.size()));
+  std::ranges::copy(address, request.address.begin());
+  return request;
 }
 
 template <class T>
@@ -60,7 +60,7 @@ T read_as(Bytes bytes) {
   return value;
 }
 
-// The address to send from, in the kernel's answer.
+// Extracts the preferred source address from the kernel's response.
 std::optional<Endpoint> source_in(Bytes answer) {
   constexpr std::size_t attributes_at = NLMSG_LENGTH(sizeof(rtmsg));
   if (answer.size() < attributes_at) return std::nullopt;
@@ -81,10 +81,10 @@ std::optional<Endpoint> source_in(Bytes answer) {
 }  // namespace
 
 std::optional<Endpoint> default_source(Family family) {
-  const RouteRequest question = way_to(far_away(family));
+  const RouteRequest request = route_request(remote_address(family));
   const Fd fd = open_netlink(0);
-  if (!fd || ::send(fd.get(), &question, question.header.nlmsg_len, 0) < 0) return std::nullopt;
-  std::array<std::uint8_t, 4096> answer{};  // it is there when send() returns
+  if (!fd || ::send(fd.get(), &request, request.header.nlmsg_len, 0) < 0) return std::nullopt;
+  std::array<std::uint8_t, 4096> answer{};  // the response is ready when send() returns
   const ssize_t size = ::recv(fd.get(), answer.data(), answer.size(), 0);
   return size > 0 ? source_in(Bytes{answer}.first(static_cast<std::size_t>(size))) : std::nullopt;
 }

@@ -6,7 +6,7 @@
 namespace gossipod::runtime {
 namespace {
 
-// Not every release of macOS knows MSG_NOSIGNAL.
+// Some macOS releases lack MSG_NOSIGNAL.
 Fd without_signals(Fd fd) {
 #ifdef SO_NOSIGPIPE
   const int on = 1;
@@ -49,7 +49,7 @@ Fd accept_one(int listener, sockaddr_storage& from) {
 void prefer_public_address(int descriptor) {
 #if defined(IPV6_ADDR_PREFERENCES)
   constexpr int option = IPV6_ADDR_PREFERENCES;
-  constexpr int value = 2;  // IPV6_PREFER_SRC_PUBLIC, which only the kernel's own header names
+  constexpr int value = 2;  // IPV6_PREFER_SRC_PUBLIC, defined only in kernel headers
 #elif defined(IPV6_PREFER_TEMPADDR)
   constexpr int option = IPV6_PREFER_TEMPADDR;
   constexpr int value = 0;

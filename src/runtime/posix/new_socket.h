@@ -1,5 +1,4 @@
-// Sockets as all of ours are: not blocking, closed on exec and on fork, and without a signal when
-// the peer is gone.
+// Creates sockets that are non-blocking, closed on exec and on fork, and never raise SIGPIPE.
 #pragma once
 
 #include <sys/socket.h>
@@ -8,13 +7,13 @@
 
 namespace gossipod::runtime {
 
-// As socket(2), with errno. Of AF_INET or AF_INET6.
+// Like socket(2), for AF_INET or AF_INET6. Sets errno on failure.
 [[nodiscard]] Fd new_socket(int family, int type);
 
-// As accept(2), with errno.
+// Like accept(2). Sets errno on failure.
 [[nodiscard]] Fd accept_one(int listener, sockaddr_storage& from);
 
-// From now on it sends from an address that stays, not from one that changes every day (RFC 5014).
+// Prefers a stable IPv6 source address to a temporary one (RFC 5014).
 void prefer_public_address(int descriptor);
 
 }  // namespace gossipod::runtime

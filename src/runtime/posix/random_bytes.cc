@@ -17,8 +17,8 @@ namespace gossipod::runtime {
 
 std::size_t random_bytes(MutableBytes out) {
 #ifdef SYS_getrandom
-  // Not getrandom(): since glibc 2.41 it keeps its next bytes in the process, where a snapshot
-  // would copy them.
+  // Avoid the getrandom() wrapper: since glibc 2.41 it keeps state in the process, which a snapshot
+  // would duplicate.
   const long got = ::syscall(SYS_getrandom, out.data(), out.size(), 0);
 #else
   const ssize_t got = ::getrandom(out.data(), out.size(), 0);
@@ -29,7 +29,7 @@ std::size_t random_bytes(MutableBytes out) {
 #else
 
 std::size_t random_bytes(MutableBytes out) {
-  constexpr std::size_t most = 256;  // or getentropy() refuses
+  constexpr std::size_t most = 256;  // the limit of getentropy()
   const std::size_t size = std::min(out.size(), most);
   return ::getentropy(out.data(), size) == 0 ? size : 0;
 }

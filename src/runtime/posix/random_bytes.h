@@ -1,4 +1,4 @@
-// Randomness of the kernel, good enough for keys and nonces.
+// Cryptographically secure random bytes from the kernel.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -7,7 +7,7 @@
 
 namespace gossipod::runtime {
 
-// How many bytes it wrote, from the first on; 0 and errno: none.
+// Returns the number of bytes written, or 0 and sets errno.
 [[nodiscard]] std::size_t random_bytes(MutableBytes out);
 
 }  // namespace gossipod::runtime

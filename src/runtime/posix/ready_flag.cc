@@ -28,7 +28,7 @@ ReadyFlag ReadyFlag::open() {
   return flag;
 }
 
-// Neither can fail: there is one number in it, or none.
+// Neither call can fail, because the descriptor holds at most one value.
 void ReadyFlag::set(bool up) {
   if (up == up_ || !end_) return;
   up_ = up;

@@ -1,7 +1,6 @@
-// ReadyFlag: a descriptor that says yes or no: it is readable while the flag is up. For the loops
-// of others, which wait for descriptors and for nothing else.
+// ReadyFlag: a descriptor that is readable while a flag is set, for external event loops.
 //
-// Threads: one at a time; waiting for the descriptor, any.
+// Threads: not thread-safe, but any thread may poll the descriptor.
 #pragma once
 
 #include "runtime/sockets/fd.h"
@@ -10,7 +9,7 @@ namespace gossipod::runtime {
 
 class ReadyFlag {
  public:
-  // The flag is down. No descriptor: the system has none left.
+  // The flag starts cleared. descriptor() is -1 if descriptors are exhausted.
   [[nodiscard]] static ReadyFlag open();
 
   [[nodiscard]] int descriptor() const { return end_.get(); }
@@ -18,7 +17,7 @@ class ReadyFlag {
 
  private:
   Fd end_;
-  Fd other_end_;  // of a pipe, where there is nothing better
+  Fd other_end_;  // write end of the pipe, without eventfd
   bool up_ = false;
 };
 

@@ -40,9 +40,10 @@ Result<void> replace_file(const std::string& path, std::string_view content, uns
       ::rename(fresh.c_str(), target.c_str()) != 0) {
     const std::string why = std::generic_category().message(errno);
     ::unlink(fresh.c_str());
-    return Error{Errc::system, path, why + "; its folder has to be there, writable, and not full"};
+    return Error{Errc::system, path,
+                 why + "; its directory must exist, be writable and have free space"};
   }
-  // The new name lasts only when the folder is on the disk.
+  // The rename is durable only after the directory is synced.
   const std::string folder = target.substr(0, target.rfind('/') + 1) + ".";
   if (const Fd entries{::open(folder.c_str(), O_RDONLY | O_CLOEXEC)}) ::fsync(entries.get());
   return {};

@@ -1,6 +1,6 @@
-// State files: whoever reads one, also after a crash, finds all of the old or all of the new.
+// Atomic file replacement: even after a crash, a reader sees either the old or the new content.
 //
-// These wait for the disk: not for the protocol's thread.
+// These functions block on disk I/O, so do not call them on the protocol thread.
 #pragma once
 
 #include <gossipod/error.h>
@@ -10,12 +10,13 @@
 
 namespace gossipod::runtime {
 
-// Writes a new file beside it, syncs and renames. A link is followed; a file that is there keeps
-// its rights, a new one gets `mode`. system: the field is the path, and nothing has changed.
+// Writes a temporary file, syncs it and renames it. Follows symbolic links. An existing file keeps
+// its permissions, and a new one gets `mode`. On failure the file is unchanged, and the error is
+// Errc::system with the path as its field.
 [[nodiscard]] Result<void> replace_file(const std::string& path, std::string_view content,
                                         unsigned mode);
 
-// False: errno says why not.
+// Returns false and sets errno on failure.
 [[nodiscard]] bool write_whole(int descriptor, std::string_view content);
 
 }  // namespace gossipod::runtime

@@ -1,5 +1,5 @@
-// For descriptors that the system makes without flags. Between the two calls another thread may
-// fork and hand such a descriptor on: that is why Linux has better ones.
+// Fallback for systems that cannot set descriptor flags at creation. It is not atomic: a concurrent
+// fork and exec can leak the descriptor.
 #pragma once
 
 #include <fcntl.h>
@@ -10,7 +10,7 @@
 
 namespace gossipod::runtime {
 
-// Not blocking, closed on exec; errno stays that of whoever made it.
+// Sets O_NONBLOCK and FD_CLOEXEC. Preserves errno if `fd` is empty.
 [[nodiscard]] inline Fd with_flags(Fd fd) {
   if (!fd) return fd;
   ::fcntl(fd.get(), F_SETFD, FD_CLOEXEC);

@@ -10,7 +10,7 @@ Duration sleep_time() {
 #ifdef GOSSIPOD_HAS_BOOTTIME
   timespec with{};
   ::clock_gettime(CLOCK_BOOTTIME, &with);
-  // Read last: what happens to us in between looks like less sleep, never like more.
+  // Read this clock last, so that a delay in between can only underestimate the suspended time.
   const Duration without = std::chrono::steady_clock::now().time_since_epoch();
   return std::chrono::seconds{with.tv_sec} + Duration{with.tv_nsec} - without;
 #else

@@ -1,12 +1,11 @@
-// How long the machine has slept since it was started, by what std::chrono::steady_clock leaves
-// out.
+// The time that the machine has been suspended since boot, which std::chrono::steady_clock omits.
 #pragma once
 
 #include <gossipod/time.h>
 
 namespace gossipod::runtime {
 
-// Zero where that clock goes on while the machine sleeps, as on macOS.
+// Returns zero where that clock includes suspended time, as on macOS.
 [[nodiscard]] Duration sleep_time();
 
 }  // namespace gossipod::runtime

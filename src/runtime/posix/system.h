@@ -1,7 +1,6 @@
-// What this system has beyond POSIX, found by its headers and their constants, not by its name.
-// Each other file of this folder is one such thing behind a function, with a plain way for where it
-// is missing; GOSSIPOD_PLAIN_POSIX takes the plain way everywhere, so that it is tested on any
-// system.
+// Detects features beyond POSIX from headers and constants instead of system names. The other files
+// in this folder each wrap one feature and provide a portable fallback. GOSSIPOD_PLAIN_POSIX
+// selects all fallbacks, so that they can be tested on any system.
 #pragma once
 
 #include <fcntl.h>
@@ -13,7 +12,7 @@
 #ifndef GOSSIPOD_PLAIN_POSIX
 
 #ifdef SOCK_NONBLOCK
-#define GOSSIPOD_HAS_SOCKET_FLAGS  // socket() and accept4() take them
+#define GOSSIPOD_HAS_SOCKET_FLAGS  // flags for socket() and accept4()
 #endif
 
 #ifdef MSG_WAITFORONE
@@ -21,9 +20,9 @@
 #endif
 
 #if defined(SO_TIMESTAMPNS)
-#define GOSSIPOD_HAS_TIMESTAMPNS  // Linux: stamps of nanoseconds, by an option of their own
+#define GOSSIPOD_HAS_TIMESTAMPNS  // Linux: nanosecond timestamps
 #elif defined(SO_TS_CLOCK)
-#define GOSSIPOD_HAS_STAMP_CLOCK  // FreeBSD: by choosing a clock
+#define GOSSIPOD_HAS_STAMP_CLOCK  // FreeBSD: selectable timestamp clock
 #endif
 
 #if __has_include(<sys/eventfd.h>)
@@ -43,7 +42,7 @@
 #endif
 
 #ifdef CLOCK_BOOTTIME
-#define GOSSIPOD_HAS_BOOTTIME  // a clock that goes on while the machine sleeps
+#define GOSSIPOD_HAS_BOOTTIME  // a clock that includes suspended time
 #endif
 
 #if __has_include(<sys/random.h>)

@@ -1,11 +1,11 @@
-// Memory that a child does not inherit.
+// Memory that a forked child does not inherit.
 #pragma once
 
 #include <cstddef>
 
 namespace gossipod::runtime {
 
-// In a child of fork() these pages, mapped by mmap(), will hold zeros. False: the system cannot.
+// Makes mmap() pages read as zeros in a forked child. Returns false if that is not supported.
 [[nodiscard]] bool wipe_on_fork(void* pages, std::size_t size);
 
 }  // namespace gossipod::runtime

@@ -11,8 +11,8 @@ namespace {
 
 using std::chrono::milliseconds;
 
-// Asked again after that, and then after twice that and so on; sooner if there is little time.
-constexpr Duration ask_again = std::chrono::seconds{2};
+// The first retry interval. It doubles with each retry, and is shorter if the timeout is short.
+constexpr Duration retry_interval = std::chrono::seconds{2};
 constexpr int tries = 4;
 
 }  // namespace
@@ -22,21 +22,21 @@ Error to_error(const std::string& host, int status) {
     case ARES_ENOTFOUND:
       return {Errc::unresolved, host, "there is no such host name"};
     case ARES_ENODATA:
-      return {Errc::unresolved, host, "the name is known, but has no address"};
+      return {Errc::unresolved, host, "the name exists but has no address"};
     case ARES_ETIMEOUT:
-      return {Errc::timed_out, host, "no DNS server said in time where that is"};
+      return {Errc::timed_out, host, "the DNS lookup timed out"};
     case ARES_ENOMEM:
-      return {Errc::system, host, "out of memory while looking it up"};
+      return {Errc::system, host, "out of memory during the DNS lookup"};
     default:
       return {Errc::unresolved, host,
-              std::string{"asked for its address: "} + ares_strerror(status)};
+              std::string{"the DNS lookup failed: "} + ares_strerror(status)};
   }
 }
 
 std::optional<Error> AresChannel::open(const char* sources) {
   std::string lookups{sources};
   const Duration pause =
-      std::clamp<Duration>(question_.timeout / tries, milliseconds{50}, ask_again);
+      std::clamp<Duration>(question_.timeout / tries, milliseconds{50}, retry_interval);
   ares_options options{};
   options.lookups = lookups.data();
   options.timeout = static_cast<int>(std::chrono::duration_cast<milliseconds>(pause).count());
@@ -64,7 +64,7 @@ void AresChannel::close() {
   }
 }
 
-// Called by c-ares, in the middle of its work: it is not called here.
+// Runs in a c-ares callback, so it must not call c-ares.
 void AresChannel::watch(int socket, Loop::Interest interest) {
   if (!interest.read && !interest.write) return loop_.unwatch(socket);
   const auto watched = loop_.watch(socket, interest, [this, socket](Loop::Interest ready) {
@@ -77,13 +77,13 @@ void AresChannel::watch(int socket, Loop::Interest interest) {
 void AresChannel::process(int readable, int writable) {
   if (channel_ == nullptr) return;
   ares_process_fd(channel_, readable, writable);
-  turned_();
+  processed_();
 }
 
 void AresChannel::wait(TimePoint longest) {
   timeval span{};
   if (ares_timeout(channel_, nullptr, &span) != nullptr) {
-    // One more, because c-ares has a clock of its own.
+    // Add a millisecond, because c-ares uses its own clock.
     const Duration until = std::chrono::seconds{span.tv_sec} +
                            std::chrono::microseconds{span.tv_usec} + milliseconds{1};
     longest = std::min(longest, loop_.now() + until);

@@ -1,6 +1,6 @@
-// AresChannel: c-ares on a loop. Its sockets are watched there, its timeouts are an alarm.
+// AresChannel: runs a c-ares channel's sockets and timeouts on a Loop.
 //
-// Threads: the loop's. Ownership: the loop outlives it; it may be destroyed by what it calls.
+// Threads: loop thread only. Ownership: the loop must outlive it. Its callback may destroy it.
 #pragma once
 
 #include <ares.h>
@@ -18,31 +18,31 @@
 
 namespace gossipod::runtime {
 
-// Why c-ares did not find `host`.
+// Converts a c-ares status to an Error.
 [[nodiscard]] Error to_error(const std::string& host, int status);
 
 class AresChannel {
  public:
-  // Called after c-ares has worked: the answers that have come are known by then.
-  using Turned = std::function<void()>;
+  // Called after c-ares has processed events and delivered any responses.
+  using Processed = std::function<void()>;
 
-  AresChannel(Loop& loop, Question question, Turned turned)
+  AresChannel(Loop& loop, Question question, Processed processed)
       : loop_{loop},
         question_{std::move(question)},
-        turned_{std::move(turned)},
+        processed_{std::move(processed)},
         alarm_{loop, [this](TimePoint) { process(ARES_SOCKET_BAD, ARES_SOCKET_BAD); }} {}
   ~AresChannel() { close(); }
   AresChannel(const AresChannel&) = delete;
   AresChannel& operator=(const AresChannel&) = delete;
 
-  // `sources`: f for the hosts file, b for DNS.
+  // `sources` is "f" for the hosts file or "b" for DNS.
   [[nodiscard]] std::optional<Error> open(const char* sources);
-  // Its sockets are unwatched on the way, its questions cancelled.
+  // Unwatches the sockets and cancels pending queries.
   void close();
   [[nodiscard]] ares_channel get() const { return channel_; }
-  // Turned again by then, at the latest.
+  // Runs c-ares again no later than the given time.
   void wait(TimePoint longest);
-  // A descriptor could not be watched.
+  // Set if a descriptor could not be watched.
   [[nodiscard]] const std::optional<Error>& failed() const { return failed_; }
 
  private:
@@ -54,7 +54,7 @@ class AresChannel {
 
   Loop& loop_;
   const Question question_;
-  const Turned turned_;
+  const Processed processed_;
   Alarm alarm_;
   ares_channel channel_ = nullptr;
   std::optional<Error> failed_;

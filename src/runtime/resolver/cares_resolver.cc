@@ -1,5 +1,5 @@
-// The resolver on c-ares, for hosts. The two families are two questions, so that a server that is
-// silent about one of them (they exist) costs a moment and not the whole answer.
+// Resolves host names with c-ares. IPv4 and IPv6 are separate queries, so that a server that
+// ignores one of them causes only a short delay.
 #include <netinet/in.h>
 #include <sys/socket.h>
 
@@ -18,7 +18,7 @@
 namespace gossipod::runtime {
 namespace {
 
-// How long an answer of the one family waits for the other's.
+// How long to wait for the second address family after the first has resolved.
 constexpr Duration other_family_timeout = std::chrono::milliseconds{300};
 
 std::optional<Endpoint> to_endpoint(const sockaddr* address, std::uint16_t port) {
@@ -53,15 +53,15 @@ class HostResolver final : public Resolver {
   }
 
  private:
-  // False: it is over, with an error.
+  // Returns false after reporting an error.
   bool open(const char* sources) {
     const auto error = channel_.open(sources);
     deadline_ = loop_.now() + question_.timeout;
-    if (error) tell(*error);
+    if (error) finish(*error);
     return !error;
   }
 
-  // True: that was it. The hosts file has the word for both families, or for none.
+  // Returns true if the lookup is complete. A hosts file entry overrides DNS for both families.
   bool find_in_hosts_file() {
     if (!open("f")) return true;
     ask(AF_UNSPEC);
@@ -70,7 +70,7 @@ class HostResolver final : public Resolver {
       status_.reset();
       return false;
     }
-    tell(addresses_.take(question_.v4_first));
+    finish(addresses_.take(question_.v4_first));
     return true;
   }
 
@@ -79,19 +79,19 @@ class HostResolver final : public Resolver {
     hints.ai_family = family;
     hints.ai_socktype = SOCK_STREAM;
     hints.ai_flags = ARES_AI_NOSORT;  // sorting opens a socket for each address
-    ++open_questions_;
+    ++pending_;
     ares_getaddrinfo(channel_.get(), question_.host.c_str(), nullptr, &hints, &on_answer, this);
   }
 
-  // Called by c-ares, in the middle of its work: nothing here calls it.
+  // Runs in a c-ares callback, so it must not call c-ares.
   static void on_answer(void* self, int status, int, ares_addrinfo* found) {
     static_cast<HostResolver*>(self)->take(status, found);
     if (found != nullptr) ares_freeaddrinfo(found);
   }
 
   void take(int status, const ares_addrinfo* found) {
-    --open_questions_;
-    // That there is none of one family says less than what went wrong with the other.
+    --pending_;
+    // "Not found" for one family is less informative than an error for the other.
     const bool weak = status == ARES_ENODATA || status == ARES_ENOTFOUND;
     if (status != ARES_SUCCESS && (!status_ || !weak)) status_ = status;
     for (auto* node = found != nullptr ? found->nodes : nullptr; node; node = node->ai_next) {
@@ -101,18 +101,18 @@ class HostResolver final : public Resolver {
   }
 
   void settle() {
-    if (channel_.failed()) return tell(*channel_.failed());
+    if (channel_.failed()) return finish(*channel_.failed());
     const TimePoint now = loop_.now();
     const bool late = now >= deadline_;
-    if (open_questions_ > 0 && !late) {
+    if (pending_ > 0 && !late) {
       if (!addresses_.empty()) deadline_ = std::min(deadline_, now + other_family_timeout);
       return channel_.wait(deadline_);
     }
-    if (!addresses_.empty()) return tell(addresses_.take(question_.v4_first));
-    tell(to_error(question_.host, late ? ARES_ETIMEOUT : status_.value_or(ARES_ENODATA)));
+    if (!addresses_.empty()) return finish(addresses_.take(question_.v4_first));
+    finish(to_error(question_.host, late ? ARES_ETIMEOUT : status_.value_or(ARES_ENODATA)));
   }
 
-  void tell(Answer answer) {
+  void finish(Answer answer) {
     channel_.close();
     if (!telling_.told()) telling_.tell_soon(loop_, std::move(answer));
   }
@@ -120,11 +120,11 @@ class HostResolver final : public Resolver {
   Loop& loop_;
   const Question question_;
   Telling telling_;
-  int open_questions_ = 0;
+  int pending_ = 0;
   AddressList addresses_;
-  std::optional<int> status_;  // of what went wrong
+  std::optional<int> status_;  // the error to report
   TimePoint deadline_ = never;
-  AresChannel channel_;  // ends first: it tells of that
+  AresChannel channel_;  // destroyed first, because that runs callbacks
 };
 
 }  // namespace

@@ -9,8 +9,8 @@ class NoResolver final : public Resolver {
  public:
   NoResolver(Loop& loop, const Question& question, Done done) : telling_{std::move(done)} {
     telling_.tell_soon(loop, Error{Errc::unsupported, question.host,
-                                   "this library was built without c-ares, so host names are not "
-                                   "looked up: give an IP address"});
+                                   "this library was built without c-ares, so host names cannot be "
+                                   "resolved: use an IP address"});
   }
 
  private:

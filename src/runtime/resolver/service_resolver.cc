@@ -18,7 +18,7 @@
 namespace gossipod::runtime {
 namespace {
 
-// How long those that are found wait for hosts that nobody knows.
+// How long to wait for the remaining hosts after the first has resolved.
 constexpr Duration others_timeout = std::chrono::seconds{1};
 
 class ServiceResolver final : public Resolver {
@@ -28,12 +28,12 @@ class ServiceResolver final : public Resolver {
         question_{question},
         deadline_{loop.now() + question.timeout},
         telling_{std::move(done)},
-        alarm_{loop, [this](TimePoint) { tell(); }},
+        alarm_{loop, [this](TimePoint) { finish(); }},
         query_{[this](int status, const auto& records) { take(status, records); }},
         channel_{loop, question, [this] { settle(); }} {
     error_ = channel_.open("b");
     if (error_) {
-      tell();
+      finish();
       return;
     }
     query_.send(channel_.get(), question_.host);
@@ -41,19 +41,19 @@ class ServiceResolver final : public Resolver {
   }
 
  private:
-  // Called by c-ares, in the middle of its work: nothing here calls it.
+  // Runs in a c-ares callback, so it must not call c-ares.
   void take(int status, const std::vector<SrvRecord>& records) {
-    if (status == ARES_EDESTRUCTION) return;  // we have given up
+    if (status == ARES_EDESTRUCTION) return;  // the query was cancelled
     answered_ = true;
     for (const SrvRecord& record : records) {
       const std::uint16_t port = question_.port != 0 ? question_.port : record.port;
-      const std::string& host = record.host;  // none, or the root: the service is not offered
+      const std::string& host = record.host;  // empty or ".": the service is not offered
       if (host.empty() || host == "." || port == 0) continue;
       if (targets_.size() < limits::addresses_per_name_max) targets_.push_back({host, port});
     }
     if (status == ARES_SUCCESS && !targets_.empty()) return;
     const bool none = status == ARES_SUCCESS || status == ARES_ENODATA || status == ARES_ENOTFOUND;
-    error_ = none ? Error{Errc::unresolved, question_.host, "DNS knows no such service (SRV)"}
+    error_ = none ? Error{Errc::unresolved, question_.host, "no SRV record was found"}
                   : to_error(question_.host, status);
   }
 
@@ -64,12 +64,12 @@ class ServiceResolver final : public Resolver {
       error_ = to_error(question_.host, ARES_ETIMEOUT);
     }
     channel_.close();
-    if (error_) return tell();
+    if (error_) return finish();
     look_up_hosts();
   }
 
   void look_up_hosts() {
-    open_questions_ = targets_.size();
+    pending_ = targets_.size();
     for (const SrvRecord& target : std::exchange(targets_, {})) {
       Question question = question_;
       question.host = target.host;
@@ -91,10 +91,10 @@ class ServiceResolver final : public Resolver {
     } else if (!error_) {
       error_ = found.error();
     }
-    if (--open_questions_ == 0) tell();
+    if (--pending_ == 0) finish();
   }
 
-  void tell() {
+  void finish() {
     alarm_.set(never);
     if (telling_.told()) return;
     telling_.tell_soon(
@@ -105,15 +105,15 @@ class ServiceResolver final : public Resolver {
   const Question question_;
   const TimePoint deadline_;
   Telling telling_;
-  Alarm alarm_;  // set once somebody is found
+  Alarm alarm_;  // set when the first host resolves
   bool answered_ = false;
   std::vector<SrvRecord> targets_;
-  std::size_t open_questions_ = 0;
+  std::size_t pending_ = 0;
   AddressList addresses_;
   std::optional<Error> error_;  // the first one
   std::vector<std::unique_ptr<Resolver>> hosts_;
   SrvQuery query_;
-  AresChannel channel_;  // ends first: it tells of that
+  AresChannel channel_;  // destroyed first, because that runs callbacks
 };
 
 }  // namespace

@@ -1,5 +1,4 @@
-// The resolver for services: first DNS says on which hosts and ports one is (records SRV), then all
-// of these hosts are looked up, each as a question of its own.
+// Resolves a service name: queries its SRV records, then resolves each target host.
 #pragma once
 
 #include <memory>
@@ -8,7 +7,7 @@
 
 namespace gossipod::runtime {
 
-// What resolve() does for a name that is a service's.
+// The implementation of resolve() for service names.
 [[nodiscard]] std::unique_ptr<Resolver> resolve_service(Loop& loop, const Question& question,
                                                         Resolver::Done done);
 

@@ -1,7 +1,7 @@
 // SrvQuery: one DNS query for SRV records. c-ares 1.28 added a record interface and deprecated the
 // functions that older versions have; this class hides the difference.
 //
-// Threads: the channel's. Ownership: it outlives the channel that it was sent on.
+// Threads: the channel's thread only. Ownership: it must outlive the channel that it was sent on.
 #pragma once
 
 #include <ares.h>

@@ -10,7 +10,7 @@ Duration difference(const timespec& later, const timespec& earlier) {
          std::chrono::nanoseconds{later.tv_nsec - earlier.tv_nsec};
 }
 
-Duration believable_age(Duration by_wall_clock, Duration since_last_turn) {
+Duration clamped_age(Duration by_wall_clock, Duration since_last_turn) {
   return std::clamp(by_wall_clock, Duration::zero(), std::max(since_last_turn, Duration::zero()));
 }
 

@@ -1,4 +1,4 @@
-// How long a datagram waited in the socket, so that a round trip does not count that.
+// Computes how long a datagram waited in the socket, to exclude that from round-trip times.
 #pragma once
 
 #include <gossipod/time.h>
@@ -7,9 +7,9 @@
 
 namespace gossipod::runtime {
 
-// How old a datagram can be, given what the wall clock says of it: that one may have been set in
-// the meantime, forwards or backwards, and must not make an ack look late, or early.
-[[nodiscard]] Duration believable_age(Duration by_wall_clock, Duration since_last_turn);
+// Clamps an age that was measured by the wall clock, which may have been stepped in either
+// direction.
+[[nodiscard]] Duration clamped_age(Duration by_wall_clock, Duration since_last_turn);
 
 [[nodiscard]] Duration difference(const timespec& later, const timespec& earlier);
 

@@ -48,7 +48,7 @@ std::span<RxDatagram> Datagrams::receive(int descriptor, TimePoint before, TimeP
     const msghdr& header = headers_[i].msg_hdr;
     const auto stamp = stamp_of(header);
     const Duration old =
-        believable_age(stamp ? difference(wall, *stamp) : Duration::zero(), now - before);
+        clamped_age(stamp ? difference(wall, *stamp) : Duration::zero(), now - before);
     received_[i].arrival = {from_sockaddr(addresses_[i]), now - old};
     received_[i].bytes = {static_cast<std::uint8_t*>(pieces_[i].iov_base),
                           static_cast<std::size_t>(headers_[i].msg_len)};

@@ -1,4 +1,4 @@
-// Fd: a descriptor with an owner.
+// Fd: owns a file descriptor.
 #pragma once
 
 #include <unistd.h>
@@ -52,7 +52,7 @@ class Fd {
 
  private:
   int descriptor_ = -1;
-  std::uint32_t generation_ = 0;  // in which it was registered with ForkGuard; 0: it was not
+  std::uint32_t generation_ = 0;  // the fork generation at registration; 0 if not registered
 };
 
 }  // namespace gossipod::runtime

@@ -24,7 +24,7 @@ std::optional<Endpoint> to_endpoint(const sockaddr* address) {
 
 }  // namespace
 
-// A datagram socket that is connected has an address, and has sent nothing.
+// Connecting a datagram socket selects a source address without sending anything.
 std::optional<Endpoint> source_towards(const Endpoint& to) {
   const int family = to.is_v4() ? AF_INET : AF_INET6;
   const Fd fd = new_socket(family, SOCK_DGRAM);
@@ -46,7 +46,7 @@ std::vector<Endpoint> own_addresses() {
   ifaddrs* first = nullptr;
   if (::getifaddrs(&first) != 0) return found;
   for (const ifaddrs* at = first; at != nullptr; at = at->ifa_next) {
-    constexpr unsigned usable = IFF_UP | IFF_RUNNING;  // not a bridge with nothing on it
+    constexpr unsigned usable = IFF_UP | IFF_RUNNING;  // excludes bridges without ports
     if ((at->ifa_flags & usable) != usable) continue;
     if (const auto endpoint = to_endpoint(at->ifa_addr)) found.push_back(*endpoint);
   }

@@ -1,7 +1,7 @@
-// Routes: by which address of ours the kernel would reach somebody, and when that may have changed.
-// All of it is asked of the kernel; nothing is sent.
+// Source address lookup and network change notification. These query the kernel and send no
+// packets.
 //
-// Threads: any.
+// Threads: thread-safe.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -13,18 +13,18 @@
 
 namespace gossipod::runtime {
 
-// Where what we send there comes from, with port 0; nothing if there is no way.
+// Returns the source address for a destination, with port 0, or nullopt if there is no route.
 [[nodiscard]] std::optional<Endpoint> source_towards(const Endpoint& to);
 
-// The same for everybody who is not nearby. Nothing: no default route, or no netlink.
 enum class Family { v4, v6 };
+// Returns the source address of the default route, or nullopt if there is none or netlink fails.
 [[nodiscard]] std::optional<Endpoint> default_source(Family family);
 
 // The addresses of this machine's interfaces that are up and connected.
 [[nodiscard]] std::vector<Endpoint> own_addresses();
 
-// Readable once an address or a route of this machine has changed since it was opened. None where
-// the sandbox has no netlink.
+// Returns a descriptor that becomes readable when a local address or route changes. It is empty if
+// a sandbox blocks netlink.
 [[nodiscard]] Fd watch_network();
 
 }  // namespace gossipod::runtime

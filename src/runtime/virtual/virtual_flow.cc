@@ -44,7 +44,7 @@ VirtualStreams::Fate VirtualStreams::route(EndRef from) {
   return conditions.is_down(receiver.endpoint) && !reaches_proxy ? Fate::dropped : Fate::passes;
 }
 
-// The middlebox answers in place of the peer, which notices nothing.
+// The middlebox responds instead of the peer, which sees nothing.
 void VirtualStreams::reject(EndRef sender) {
   const What answer = find(sender)->connected ? What::reset : What::refuse;
   travel(other(sender), {answer, sender, {}, 0, 0});

@@ -127,7 +127,7 @@ void VirtualLoop::post(std::function<void()> task) { impl_->network->post(std::m
 void VirtualLoop::reschedule(Sink& sink) { impl_->network->reschedule(sink); }
 
 Result<void> VirtualLoop::watch(int, Interest, std::function<void(Interest)>) {
-  return Error{Errc::unsupported, "watch", "no descriptor is readable in virtual time"};
+  return Error{Errc::unsupported, "watch", "descriptors cannot be watched in virtual time"};
 }
 void VirtualLoop::unwatch(int) {}
 bool VirtualLoop::can_watch() const { return false; }

@@ -32,7 +32,7 @@ void VirtualNetwork::schedule(VirtualEvent event) {
   std::push_heap(events_.begin(), events_.end(), Later{});
 }
 
-// False if nothing is due within that time.
+// Returns false if nothing is due within the timeout.
 bool VirtualNetwork::advance(Duration timeout) {
   if (pending()) return true;
   TimePoint next = deadlines_.next();
@@ -81,7 +81,7 @@ void VirtualNetwork::handle(const VirtualEvent& event) {
   }
 }
 
-// Those that were posted before. One by one, because a task may turn the loop.
+// Runs the tasks posted so far. They are dequeued one by one, because a task may run the loop.
 void VirtualNetwork::run_tasks() {
   for (std::size_t left = tasks_.size(); left > 0 && !tasks_.empty(); --left) {
     const auto task = std::move(tasks_.front());
@@ -128,13 +128,13 @@ void VirtualNetwork::drop_tasks() {
   }
 }
 
-// --- Links that wait for a turn
+// --- Links that are ready to run
 
 bool VirtualNetwork::stalled(const VirtualPort& port) const { return now_ < port.stalled_until; }
 
 void VirtualNetwork::mark_ready(LinkRef link) {
   VirtualPort& port = *links_->port(link);
-  if (port.ready || stalled(port)) return;  // a stalled one is marked when it wakes
+  if (port.ready || stalled(port)) return;  // a stalled link is marked when it wakes
   port.ready = true;
   ready_.push_back(link);
 }

@@ -1,13 +1,12 @@
-// VirtualNetwork: the time of a virtual network, and the order in which things happen in it. All
-// that happens is an event, ordered by time and, at one time, by who came first.
+// VirtualNetwork: the clock and event queue of a simulated network. Events are ordered by time,
+// then by insertion.
 //
-// An instant is handled in this order: what arrives goes into the receivers' inboxes; posted tasks
-// run; every link that has something to receive or whose deadline has come makes one turn. A link
-// that is stalled receives but makes no turns.
+// At each instant, arrivals go into the receivers' inboxes, posted tasks run, and then every link
+// with input or an expired deadline runs one iteration. A stalled link receives but does not run.
 //
-// Sinks may do anything from their calls, destroy links included; tasks may also turn the loop.
-// Threads: one. Memory of packets and events is kept and used again: once the network has seen its
-// peak it allocates nothing for datagrams.
+// Sink callbacks may do anything, including destroying links. Tasks may also run the loop.
+// Threads: not thread-safe. Packet and event memory is reused, so datagrams cause no allocation
+// after the peak.
 #pragma once
 
 #include <gossipod/link.h>
@@ -31,7 +30,7 @@ class VirtualLinks;
 class VirtualStreams;
 struct VirtualPort;
 
-// A link's place, and which of its occupants is meant.
+// A link's slot, with a generation that detects reuse.
 struct LinkRef {
   std::uint32_t slot = 0;
   std::uint32_t generation = 0;
@@ -49,7 +48,7 @@ struct EndRef {
 struct VirtualEvent {
   enum class Kind : std::uint8_t { packet, segment, retry, linger, keepalive, wake };
   TimePoint at;
-  std::uint64_t order = 0;  // given by VirtualNetwork::schedule
+  std::uint64_t order = 0;  // assigned by VirtualNetwork::schedule
   Kind kind = Kind::packet;
   std::uint32_t index = 0;  // packet, segment, connection or link
   std::uint32_t generation = 0;
@@ -77,8 +76,8 @@ class VirtualNetwork {
 
   // --- For links and streams
   void schedule(VirtualEvent event);
-  void mark_ready(LinkRef link);    // it has something to receive
-  void set_deadline(LinkRef link);  // its sink's may have changed
+  void mark_ready(LinkRef link);    // it has input
+  void set_deadline(LinkRef link);  // its sink's deadline may have changed
 
  private:
   [[nodiscard]] bool pending() const { return !tasks_.empty() || ready_head_ < ready_.size(); }

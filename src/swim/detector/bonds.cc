@@ -9,27 +9,26 @@
 
 namespace gossipod::swim {
 
-// --- Ours
+// --- Outgoing bonds
 
-bool Bonds::may_be_held(TimePoint now, MemberIndex member) const {
+bool Bonds::is_eligible(TimePoint now, MemberIndex member) const {
   const Row& row = table_[member];
   if (member == context_.self || row.state != MemberState::alive) return false;
   if (row.compares == Row::Compares::no || row.identity->versions().protocol_max < 3) return false;
   const std::string_view name = row.identity->name();
-  if (detector_.is_checking(name) || (!asks_strangers_ && !comparison_.is_ours(member)))
+  if (detector_.is_checking(name) || (!tries_unknown_ && !comparison_.is_ours(member)))
     return false;
-  return std::ranges::none_of(passed_over_, [&](const PassedOver& one) {
-    return one.until > now && one.who->name() == name;
-  });
+  return std::ranges::none_of(
+      skipped_, [&](const Skipped& one) { return one.until > now && one.who->name() == name; });
 }
 
-// A bond that failed because its process died says nothing about the next process of that name.
+// A failure that was caused by a crash does not apply to the next process of that name.
 void Bonds::forget_failures_of_the_dead(TimePoint now) {
   const auto has_died = [&](const IdentityRef& who) {
     const auto member = table_.find(who->name());
     return !member || is_gone(table_[*member].state);
   };
-  std::erase_if(passed_over_, [&](const PassedOver& one) { return has_died(one.who); });
+  std::erase_if(skipped_, [&](const Skipped& one) { return has_died(one.who); });
   if (!dropped_by_ || !has_died(dropped_by_)) return;
   dropped_by_ = {};
   drops_ = drops_allowed;
@@ -38,40 +37,40 @@ void Bonds::forget_failures_of_the_dead(TimePoint now) {
 
 void Bonds::look(TimePoint now) {
   const std::size_t count = context_.keeps_streams ? context_.config.bonds : 0;
-  const bool news = table_.epoch() != seen_epoch_ || now >= again_at_;
+  const bool changed = table_.epoch() != seen_epoch_ || now >= again_at_;
   if (count == 0 || context_.leaving) return;
   if (std::exchange(seen_passages_, table_.passages()) != table_.passages())
     forget_failures_of_the_dead(now);
   if (context_.in_a_crowd) {
-    // All are content at about the same time. Their streams are not to come all at once.
+    // All members of a mass join finish at about the same time, so jitter their connections.
     const Duration spread = opening_gap * static_cast<Duration::rep>(table_.size());
     look_at_ = now + context_.rng.below(spread);
     return;
   }
-  if (now < look_at_ || !news) return;
-  // To look at all takes a while where there are very many.
-  constexpr std::size_t looked_at_once = 4096;
-  look_at_ = now + context_.config.probing_interval * (1 + table_.size() / looked_at_once);
+  if (now < look_at_ || !changed) return;
+  // Scan large tables less often.
+  constexpr std::size_t rows_per_interval = 4096;
+  look_at_ = now + context_.config.probing_interval * (1 + table_.size() / rows_per_interval);
   seen_epoch_ = table_.epoch();
   again_at_ = never;
-  for (const PassedOver& one : passed_over_) {
+  for (const Skipped& one : skipped_) {
     if (one.until > now) again_at_ = std::min(again_at_, one.until);
   }
   const std::string_view self = table_[context_.self].identity->name();
   find_neighbours(
       table_, self, RingWay::after, count,
-      [&](MemberIndex member) { return may_be_held(now, member); }, wanted_);
+      [&](MemberIndex member) { return is_eligible(now, member); }, wanted_);
 
-  // Neither the end of a check nor the news that a member has bonds changes the table.
+  // The table's epoch does not change when a check ends or a member turns out to support bonds.
   if (detector_.is_checking()) again_at_ = std::min(again_at_, look_at_);
-  if (wanted_.size() < count) again_at_ = std::min<TimePoint>(again_at_, now + failed_for / 2);
+  if (wanted_.size() < count) again_at_ = std::min<TimePoint>(again_at_, now + failed_backoff / 2);
 
   std::erase_if(bonds_, [&](const Bond& bond) {
     const bool wanted = std::ranges::any_of(wanted_, [&](MemberIndex member) {
       const Identity& who = *table_[member].identity;
       return who.name() == bond.who->name() && who.endpoint() == bond.who->endpoint();
     });
-    // A suspect, or a member that is being checked, may be well. Then its bond is still needed.
+    // Keep the bond to a member that is suspect or being checked, because it may be healthy.
     if (wanted || detector_.is_checking(bond.who->name())) return false;
     const auto member = table_.find(bond.who->name());
     if (member && table_[*member].state == MemberState::suspect) return false;
@@ -81,13 +80,13 @@ void Bonds::look(TimePoint now) {
   open_next(now);
 }
 
-// One after another: where many start together each of them changes its mind often enough.
+// Opens one bond at a time, because neighbours change often while many members start together.
 void Bonds::open_next(TimePoint now) {
   if (std::ranges::any_of(bonds_, [](const Bond& bond) { return !bond.holds; })) return;
   for (const MemberIndex member : wanted_) {
     const IdentityRef& who = table_[member].identity;
-    if (!who || !may_be_held(now, member)) {
-      seen_epoch_ = 0;  // it has changed since it was chosen, so another one is
+    if (!who || !is_eligible(now, member)) {
+      seen_epoch_ = 0;  // it changed since it was chosen, so choose again
       continue;
     }
     const bool has = std::ranges::any_of(
@@ -103,7 +102,7 @@ void Bonds::open_next(TimePoint now) {
 
 void Bonds::on_kept(TimePoint now, StreamId stream) {
   const auto bond = std::ranges::find(bonds_, stream, &Bond::stream);
-  if (bond == bonds_.end()) return exchanges_.finish(stream);  // it is not wanted any more
+  if (bond == bonds_.end()) return exchanges_.finish(stream);  // not needed any more
   bond->holds = true;
   declined_ = 0;
   bond->since = now;
@@ -111,11 +110,11 @@ void Bonds::on_kept(TimePoint now, StreamId stream) {
   open_next(now);
 }
 
-// The next one in the ring is taken instead.
-void Bonds::pass_over(TimePoint now, IdentityRef who, Duration how_long) {
-  std::erase_if(passed_over_, [&](const PassedOver& old) { return old.until <= now; });
-  if (passed_over_.size() == passed_over_most) passed_over_.erase(passed_over_.begin());
-  passed_over_.push_back({std::move(who), now + how_long});
+// Skips a member for a while. The next member in the ring is used instead.
+void Bonds::skip(TimePoint now, IdentityRef who, Duration how_long) {
+  std::erase_if(skipped_, [&](const Skipped& old) { return old.until <= now; });
+  if (skipped_.size() == skipped_max) skipped_.erase(skipped_.begin());
+  skipped_.push_back({std::move(who), now + how_long});
   again_at_ = std::min<TimePoint>(again_at_, now + how_long);
   seen_epoch_ = 0;
 }
@@ -126,42 +125,42 @@ void Bonds::on_end(TimePoint now, const Exchange& exchange, const Error* why) {
   if (found == bonds_.end()) return;
   const Bond bond = std::move(*found);
   bonds_.erase(found);
-  if (why != nullptr && why->code == Errc::system) return on_short(now, *why);
+  if (why != nullptr && why->code == Errc::system) return on_descriptor_shortage(now, *why);
   const auto member = table_.find(bond.who->name());
   const bool dropped = bond.holds && now - bond.since < std::chrono::seconds{1};
   if (!bond.holds || dropped) {
     const bool knows_bonds = why != nullptr || (member && comparison_.is_ours(*member));
-    pass_over(now, bond.who, knows_bonds ? failed_for : declined_for);
-    // Many nodes of one process run out of descriptors together; and in a cluster of memberlist's
-    // thousands would be asked, one after another.
-    if (!refused && ++declined_ >= declined_most) look_at_ = now + failed_for;
-    asks_strangers_ = asks_strangers_ && declined_ < declined_most;
+    skip(now, bond.who, knows_bonds ? failed_backoff : declined_backoff);
+    // Back off after repeated failures: the nodes of one process run out of descriptors together,
+    // and in a memberlist cluster this node would otherwise try thousands of members in turn.
+    if (!refused && ++declined_ >= declined_max) look_at_ = now + failed_backoff;
+    tries_unknown_ = tries_unknown_ && declined_ < declined_max;
   }
   if (!bond.holds && !refused) return;
   if (!member || table_[*member].identity->endpoint() != bond.who->endpoint()) return;
   using Trigger = Detector::Trigger;
   const Trigger ended = exchange.closed_by_peer ? Trigger::bond_closed : Trigger::bond_broken;
   detector_.check(now, *member, bond.holds ? ended : Trigger::refused);
-  // Whoever has no descriptor to spare agrees, and hangs up. Nodes of one process all do.
+  // A peer that is short of descriptors accepts the bond and closes it at once.
   if (dropped) dropped_by_ = bond.who;
   if (dropped && !drops_.take(now)) {
-    look_at_ = now + short_for;
+    look_at_ = now + shortage_backoff;
     return;
   }
-  // Those behind it in the ring have lost one who would notice, and may have died with it. And it
-  // may be well: then it is held again.
+  // Rescan now: the next members in the ring have lost a bond holder and may have failed with it.
+  // If the member is healthy, its bond is reopened.
   look_at_ = now;
   seen_epoch_ = 0;
   look(now);
   again_at_ = std::min(again_at_, now + context_.config.probing_interval);
 }
 
-// Our process has no descriptors to spare.
-void Bonds::on_short(TimePoint now, const Error& why) {
-  wanted_.clear();  // or each answer would open the next one, without end
-  look_at_ = now + short_for;
+// This process is short of descriptors.
+void Bonds::on_descriptor_shortage(TimePoint now, const Error& why) {
+  wanted_.clear();  // otherwise each response would open the next bond
+  look_at_ = now + shortage_backoff;
   seen_epoch_ = 0;
-  if (std::exchange(told_short_, true)) return;
+  if (std::exchange(shortage_logged_, true)) return;
   context_.reporter.tell(now, Fact::Level::warning, Fact::Id::no_bonds,
                          {{"why", std::string_view{why.detail}}});
 }
@@ -171,7 +170,7 @@ void Bonds::leave() {
   bonds_.clear();
 }
 
-bool Bonds::stands(std::string_view name) const {
+bool Bonds::is_open(std::string_view name) const {
   return std::ranges::any_of(
       bonds_, [&](const Bond& bond) { return bond.holds && bond.who->name() == name; });
 }
@@ -180,7 +179,7 @@ std::size_t Bonds::size() const {
   return static_cast<std::size_t>(std::ranges::count(bonds_, true, &Bond::holds));
 }
 
-// --- Others'
+// --- Incoming bonds
 
 bool Bonds::accept(StreamId stream, const Endpoint& from, std::string_view holder) {
   const bool holds = context_.keeps_streams && context_.config.bonds > 0 && !context_.leaving;
@@ -200,7 +199,7 @@ void Bonds::on_accepted_end(TimePoint now, StreamId stream, const Error* why) {
   const bool closed_by_member = holder && source_of(holder->endpoint()) == found->source;
   accepted_.erase(found);
   if (closed_by_member) detector_.on_incoming_bond_closed(now, holder);
-  if (why != nullptr && why->code == Errc::system) on_short(now, *why);
+  if (why != nullptr && why->code == Errc::system) on_descriptor_shortage(now, *why);
 }
 
 }  // namespace gossipod::swim

@@ -1,14 +1,14 @@
-// Bonds: idle streams to the next members in a ring (see ring.h). The kernel ends them with the
-// process at their other end, within milliseconds, and then that member is checked; until somebody
-// happens to ping it up to a second would pass. The end itself proves nothing, and
-// neither does an open bond: it may be half-open. The link notices that by TCP keepalive.
+// Bonds: idle TCP connections to the next members in the ring (ring.h), for crash detection. When
+// the peer's process ends, its kernel closes the connection within milliseconds and the member is
+// checked, up to a second before the next probe would reach it. A closed bond alone proves nothing.
+// Neither does an open one, which may be half-open until TCP keepalive detects that.
 //
-// A bond begins as a ping by stream that asks to keep it; whoever knows that answers so, and
-// nothing more is ever said. Others answer and hang up: they are not asked again for an hour, and
-// the next member in the ring is taken instead. Idle, a bond costs only its keepalives.
+// A bond starts as a TCP ping with a flag that asks the peer to keep the connection open. A peer
+// that does not support bonds responds and closes. It is then skipped for an hour in favour of the
+// next member in the ring. An idle bond carries only keepalives.
 //
-// Threads: none. Bounded: Config::bonds, and limits::bonds_in_max for those of others. Ours: no
-// paper and no peer has it.
+// Threads: not thread-safe. Bounded: Config::bonds outgoing and limits::bonds_in_max incoming. This
+// is a gossipod extension to SWIM.
 #pragma once
 
 #include <gossipod/swim/types.h>
@@ -39,51 +39,51 @@ class Bonds {
         detector_{detector},
         exchanges_{exchanges} {}
 
-  // Members may have changed: whom to hold to now. There is a turn in each probing interval, so
-  // this needs no deadline of its own.
+  // Updates the bonds after membership changes. It needs no deadline, because the node runs at
+  // least once per probing interval.
   void look(TimePoint now);
   void leave();
 
-  // --- Ours. The member keeps the stream; or it has ended, also because it was answered only.
+  // --- Outgoing bonds. on_end() is also called if the peer responds without keeping the bond.
   void on_kept(TimePoint now, StreamId stream);
   void on_end(TimePoint now, const Exchange& exchange, const Error* why);
-  // An idle stream of ours to it is there.
-  [[nodiscard]] bool stands(std::string_view name) const;
+  // True if an outgoing bond to the member is established.
+  [[nodiscard]] bool is_open(std::string_view name) const;
   [[nodiscard]] std::size_t size() const;
 
-  // --- Others'. False: there is no room.
+  // --- Incoming bonds. accept() returns false if a limit is reached.
   [[nodiscard]] bool accept(StreamId stream, const Endpoint& from, std::string_view holder);
   void on_accepted_end(TimePoint now, StreamId stream, const Error* why);
 
  private:
-  static constexpr Duration declined_for = std::chrono::hours{1};  // by who knows no bonds
-  static constexpr Duration failed_for = std::chrono::minutes{1};  // by anybody, or no way there
-  static constexpr Duration short_for = std::chrono::minutes{10};
-  static constexpr Duration opening_gap = std::chrono::milliseconds{6};  // for each member
-  static constexpr std::size_t passed_over_most = 256;
-  static constexpr int declined_most = 3;  // in a row; then nobody is asked for a while
-  static constexpr Credit drops_allowed{2, failed_for / 2};
+  static constexpr Duration declined_backoff = std::chrono::hours{1};  // the peer has no bonds
+  static constexpr Duration failed_backoff = std::chrono::minutes{1};  // any other failure
+  static constexpr Duration shortage_backoff = std::chrono::minutes{10};
+  static constexpr Duration opening_gap = std::chrono::milliseconds{6};  // per member
+  static constexpr std::size_t skipped_max = 256;
+  static constexpr int declined_max = 3;  // consecutive failures before backing off
+  static constexpr Credit drops_allowed{2, failed_backoff / 2};
 
   struct Bond {
     IdentityRef who;
     StreamId stream;
-    TimePoint since;     // it has been there, or tried
-    bool holds = false;  // else it is being opened
+    TimePoint since;     // when it was established or attempted
+    bool holds = false;  // false while it is being opened
   };
-  struct PassedOver {
+  struct Skipped {
     IdentityRef who;
     TimePoint until;
   };
   struct Accepted {
     StreamId stream;
     Source source;
-    std::string holder;  // as it says itself
+    std::string holder;  // the name that the peer gave
   };
-  [[nodiscard]] bool may_be_held(TimePoint now, MemberIndex member) const;
+  [[nodiscard]] bool is_eligible(TimePoint now, MemberIndex member) const;
   void forget_failures_of_the_dead(TimePoint now);
   void open_next(TimePoint now);
-  void on_short(TimePoint now, const Error& why);
-  void pass_over(TimePoint now, IdentityRef who, Duration how_long);
+  void on_descriptor_shortage(TimePoint now, const Error& why);
+  void skip(TimePoint now, IdentityRef who, Duration how_long);
 
   Context& context_;
   MemberTable& table_;
@@ -92,17 +92,17 @@ class Bonds {
   Exchanges& exchanges_;
   std::vector<Bond> bonds_;
   std::vector<Accepted> accepted_;
-  std::vector<PassedOver> passed_over_;
+  std::vector<Skipped> skipped_;
   std::vector<MemberIndex> wanted_;  // scratch
   std::uint64_t seen_epoch_ = 0;     // of the table
-  std::uint64_t seen_passages_ = 0;  // the same
-  TimePoint look_at_{};              // not before
-  TimePoint again_at_ = never;       // somebody is no longer passed over
-  int declined_ = 0;                 // so many in a row kept none
-  Credit drops_ = drops_allowed;     // bonds that end as soon as they hold
-  IdentityRef dropped_by_;           // the last of them, while that is unexplained
-  bool asks_strangers_ = true;       // who may not know bonds
-  bool told_short_ = false;
+  std::uint64_t seen_passages_ = 0;  // of the table
+  TimePoint look_at_{};              // earliest time of the next scan
+  TimePoint again_at_ = never;       // forces a scan, as when a skip expires
+  int declined_ = 0;                 // consecutive failed attempts
+  Credit drops_ = drops_allowed;     // limits bonds that close right after opening
+  IdentityRef dropped_by_;           // the last peer that did so, until it is found dead
+  bool tries_unknown_ = true;        // also try members not known to support bonds
+  bool shortage_logged_ = false;
 };
 
 }  // namespace gossipod::swim

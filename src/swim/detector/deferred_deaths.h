@@ -1,9 +1,9 @@
-// DeferredDeaths: verdicts of other members that we believe only after a short delay.
+// DeferredDeaths: dead messages from other members that are applied after a short delay.
 //
 // When a network partition heals, each side still gossips the deaths that it declared on the other
-// side. The accused gets a moment to refute such a verdict before the application hears of it.
+// side. The delay lets the affected member refute such a message before the application sees it.
 //
-// Bounded: beyond the limit a verdict is believed at once.
+// Bounded: when the queue is full, dead messages are applied immediately.
 #pragma once
 
 #include <gossipod/numbers.h>
@@ -23,9 +23,9 @@ class DeferredDeaths {
  public:
   struct Death {
     IdentityRef who;
-    IdentityRef judge;
+    IdentityRef reporter;
     Incarnation incarnation;
-    TimePoint at;  // never earlier than that of one added before
+    TimePoint at;  // must be added in ascending order
     bool challenged = false;
   };
 
@@ -37,7 +37,7 @@ class DeferredDeaths {
   [[nodiscard]] bool has_room() const { return waiting_.size() < waiting_max; }
   void add(Death death) { waiting_.push_back(std::move(death)); }
 
-  // One whose accused has not been told of it yet.
+  // Returns an entry whose member has not been notified yet.
   [[nodiscard]] std::optional<Death> poll_unchallenged() {
     if (waiting_.empty() || waiting_.back().challenged) return std::nullopt;
     const auto first = std::ranges::find(waiting_, false, &Death::challenged);

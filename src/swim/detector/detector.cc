@@ -8,13 +8,13 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr std::size_t checks_max = 32;  // at a time, for weak reasons
-constexpr std::size_t cases_max = 256;  // the same
+constexpr std::size_t checks_max = 32;  // concurrent checks with weak triggers
+constexpr std::size_t cases_max = 256;  // concurrent cases with weak triggers
 constexpr std::ptrdiff_t watched_per_interval = 8;
 // A port may outlive its process by some milliseconds, so a sudden end is probed again quickly.
 constexpr Duration quick_repeat = milliseconds{50};
 constexpr Duration quick_timeout_min = milliseconds{600};
-constexpr Duration confirmation_lead = milliseconds{100};  // of the last probe, before the verdict
+constexpr Duration confirmation_lead = milliseconds{100};  // before declaring it dead
 // A firewall refuses connections too. Unless a bond was closed, refusals must last this long.
 constexpr Duration plain_refusal_time = milliseconds{2500};
 constexpr std::size_t closed_bonds_max = 8;
@@ -126,7 +126,7 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
   one->silent_since = std::min(one->silent_since, probe.started + probe.shifted);
   one->suspect_at = std::min(one->suspect_at, probe.timeout_at);
   one->witnessed = one->witnessed || nacked;
-  // A suspicion that runs already must not end later than it would with plain SWIM.
+  // An existing suspicion must not expire later than it would in plain SWIM.
   if (table_[*member].state == MemberState::suspect) {
     claims_.suspect(now, *member,
                     {.suspect_at = one->suspect_at,
@@ -193,7 +193,7 @@ void Detector::wait(Case& one, State state, TimePoint until) {
 void Detector::advance(TimePoint now, Case& one) {
   const auto member = subject(one);
   if (!member) {
-    // It has refuted the suspicion, so the refusals were a firewall's.
+    // The member refuted the suspicion, so the refusals came from a firewall.
     if (one.was_refused && member_of(*one.who)) return on_alive(now, one);
     return close(one);
   }
@@ -233,7 +233,7 @@ void Detector::on_evidence(TimePoint now, const Probe& probe) {
   if (!member) return advance(now, *one);
   one->witnessed = one->witnessed || probe.nacks() > 0;
   one->was_refused = one->was_refused || probe.refused;
-  if (probe.bond_stands && one->trigger != Trigger::bond_closed && !one->vetoed) {
+  if (probe.bond_open && one->trigger != Trigger::bond_closed && !one->vetoed) {
     context_.reporter.count(Counter::vetoes);
     one->vetoed = true;
   }
@@ -253,7 +253,7 @@ void Detector::on_timeout(TimePoint now, const Probe& probe) {
   if (one->trigger != Trigger::bond_closed && take_closed_bond(now, *one)) {
     return escalate(now, *one, Trigger::bond_closed);
   }
-  // A check that our own stall interrupted says little about the member.
+  // A check that was interrupted by a local stall is inconclusive.
   const TimePoint recent = probe.started - context_.config.probing_interval;
   if (!probe.extended && context_.isolation.answered_since(recent)) ++one->checks_while_connected;
   on_silence(now, *one, *member, probe.listens);
@@ -268,9 +268,9 @@ bool Detector::refusal_counts(TimePoint now, const Case& one, const Probe& probe
   if (one.trigger == Trigger::bond_closed) {
     return one.state == State::checking || nacked || probe.helpers.empty() || timed_out;
   }
-  if (!nacked || one.vetoed || context_.history.is_pardoned(now, one.who->name())) return false;
+  if (!nacked || one.vetoed || context_.history.is_exempt(now, one.who->name())) return false;
   if (timed_out || probe.nacks() == probe.helpers.size()) return true;
-  // Members of memberlist reply only after their ack timeout. They are not waited for.
+  // memberlist helpers reply only after their ack timeout, so do not wait for them.
   bool ours_nacked = false;
   for (const Probe::Helper& helper : probe.helpers) {
     const auto member = table_.find(helper.who->name());
@@ -281,7 +281,7 @@ bool Detector::refusal_counts(TimePoint now, const Case& one, const Probe& probe
   return ours_nacked;
 }
 
-// How long the refusals must go on, from now.
+// Returns how much longer the refusals must continue.
 Duration Detector::refusal_time(TimePoint now, const Case& one) const {
   const Duration shortest = context_.config.refused_timeout;
   if (one.trigger == Trigger::bond_closed) return shortest;
@@ -300,7 +300,7 @@ void Detector::on_refusal(TimePoint now, Case& one, MemberIndex member) {
     one.suspect_at = std::min(one.suspect_at, now + context_.config.indirect_ack_timeout);
     return wait(one, State::refused, now + std::min(time / 3, context_.config.probing_interval));
   }
-  // The accusation cannot leave at once, so neither can a refutation come at once.
+  // If the suspicion cannot be sent immediately, allow more time for the refutation.
   if (!transmitter_.can_hurry(now)) {
     one.dead_at = std::max<TimePoint>(one.dead_at, now + refusal_time_when_busy);
   }
@@ -314,7 +314,7 @@ void Detector::on_refusal(TimePoint now, Case& one, MemberIndex member) {
 Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
                           bool host_listens) const {
   // Helpers may be unable to send nacks. Then it is enough that other members keep answering.
-  // In a cluster of two only the suspect itself can be told.
+  // In a cluster of two, the suspect itself is the only member to notify.
   const bool shared = table_.size() == 2 || one.witnessed || one.checks_while_connected >= 2 ||
                       !context_.config.self_doubt;
   // A host that accepts connections is up: its process may only be paused.
@@ -337,8 +337,8 @@ Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
 void Detector::on_silence(TimePoint now, Case& one, MemberIndex member, bool host_listens) {
   claims_.suspect(now, member, finding(now, one, member, host_listens));
   if (!table_[member].local) {
-    // It is an ordinary suspect now. An ack that is on its way counts like one to a last call.
-    probes_.stop_all(*this, one.who->name(), now + last_call_validity());
+    // It is an ordinary suspect from here on. An ack in flight counts as an ack to a final probe.
+    probes_.stop_all(*this, one.who->name(), now + final_probe_validity());
     return erase(one);
   }
   wait(one, State::unreachable, now + context_.config.probing_interval);
@@ -347,9 +347,9 @@ void Detector::on_silence(TimePoint now, Case& one, MemberIndex member, bool hos
   watch(now, one);
 }
 
-// Any ack to these pings is newer than the suspicion, however long it was on its way. The more
-// members are watched, the less often each further one is pinged. But those that failed a probe of
-// the protocol period are few, and their timeouts end first.
+// Pings a locally suspected member until it answers. Any ack is newer than the suspicion, however
+// long it was delayed. The ping interval grows with the number of watched members, except for those
+// that failed a regular probe: they are few, and their timeouts expire first.
 void Detector::watch(TimePoint now, Case& one) {
   const Config& config = context_.config;
   const bool urgent = one.suspect_at != never;
@@ -368,7 +368,7 @@ std::ptrdiff_t Detector::watched() const {
   return std::ranges::count_if(cases_, [](const Case& one) { return one.watch.has_value(); });
 }
 
-// A ping is enough for most, so the next checks wait for the acks.
+// Most members recover with one ping, so postpone the next checks until the acks can arrive.
 void Detector::on_reconnected(TimePoint now) {
   for (Case& one : cases_) {
     if (one.watch) probes_.hurry(now, *one.watch, context_.config.probing_interval);
@@ -380,7 +380,7 @@ void Detector::on_alive(TimePoint now, const Case& one) {
   context_.reporter.count(Counter::checks_answered);
   if (one.was_refused) {
     context_.reporter.count(Counter::pardons);
-    context_.history.add_pardon(now, one.who, one.began);
+    context_.history.add_exemption(now, one.who, one.began);
   }
   if (one.trigger == Trigger::probe_failed) context_.losses.on_sign(now);
   const auto member = member_of(*one.who);
@@ -393,7 +393,7 @@ void Detector::declare_dead(TimePoint now, const Case& one, MemberIndex member) 
       one.trigger == Trigger::bond_closed ? Evidence::bond_ended : Evidence::refused;
   const bool witnessed = one.witnessed;
   close(one);
-  claims_.bury(now, member, evidence, witnessed);
+  claims_.conclude_dead(now, member, evidence, witnessed);
 }
 
 // --- Time
@@ -404,7 +404,7 @@ void Detector::on_deadline(TimePoint now) {
        due = std::ranges::find_if(cases_, is_due)) {
     advance(now, *due);
   }
-  make_last_calls(now);
+  send_final_probes(now);
 }
 
 TimePoint Detector::next_deadline() const {

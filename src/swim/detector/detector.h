@@ -1,13 +1,13 @@
 // Detector: the state machine of each member that may have failed. docs/failure_detection.md has
 // the diagram and the guarantees.
 //
-// Every failed probe ends in an ack or in a suspicion whose ordinary timeout counts from that
-// probe. The states here decide only whether the verdict may come sooner, and whether others are
-// told. A member has no case while it is healthy, nor while it is an ordinary suspect.
+// Every failed probe leads to an ack or to a suspicion whose ordinary timeout starts at that probe.
+// The states here decide only whether the member is declared dead sooner, and whether the suspicion
+// is gossiped. Healthy members and ordinary suspects have no case.
 //
-// detector.cc has the transitions, last_calls.cc what is done for ordinary suspects.
+// detector.cc has the transitions, and last_calls.cc the final probes of ordinary suspects.
 //
-// Threads: none. Allocates: only when a member is checked.
+// Threads: not thread-safe. Allocates only when a member is checked.
 #pragma once
 
 #include <gossipod/swim/types.h>
@@ -33,12 +33,12 @@ class Detector final : private ProbeOwner {
  public:
   // Why a member is checked, from the weakest reason to the strongest.
   enum class Trigger : std::uint8_t {
-    hearsay,       // another member suspects it
-    silence,       // nobody answers us
-    probe_failed,  // of the protocol period
-    refused,       // a connection to it was
-    bond_broken,   // by a reset or a timeout, which a middlebox may have caused
-    bond_closed,   // in order, as the kernel does when the process ends
+    peer_suspicion,  // another member suspects it
+    silence,         // no member answers this node
+    probe_failed,    // the regular probe failed
+    refused,         // its host refused a connection
+    bond_broken,     // by a reset or a timeout, which a middlebox may have caused
+    bond_closed,     // by an orderly close, as when the process ends
   };
 
   Detector(Context& context, MemberTable& table, Claims& claims, Comparison& comparison,
@@ -52,24 +52,24 @@ class Detector final : private ProbeOwner {
         probes_{probes} {}
 
   void on_probe_answered(TimePoint now, const Probe& probe);
-  // `incarnation`: the target's when the probe started.
+  // `incarnation` is the target's incarnation when the probe started.
   void on_probe_failed(TimePoint now, const Probe& probe, Incarnation incarnation);
   void check(TimePoint now, MemberIndex member, Trigger trigger);
   // A holder also closes its bond when the ring changes, so this alone is no reason for a check.
   // But if it then refuses connections and no witness is left, it is evidence that its process
   // ended.
   void on_incoming_bond_closed(TimePoint now, const IdentityRef& holder);
-  // Tells a member that it is said to be dead, so that it can refute that.
+  // Notifies a member that it was reported dead, so that it can refute the report.
   void challenge(TimePoint now, const IdentityRef& who, Incarnation incarnation);
-  // Our own isolation has ended.
+  // This node's isolation has ended.
   void on_reconnected(TimePoint now);
 
   [[nodiscard]] bool is_checking(std::string_view name) const;
   [[nodiscard]] bool is_checking() const { return !cases_.empty(); }
-  // How many more checks may begin for a weak reason.
+  // Returns how many more checks a weak trigger may start.
   [[nodiscard]] std::size_t room() const;
 
-  // Comes before Claims judges the suspicions that are over.
+  // Must run before Claims expires suspicions.
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
   void on_stall(TimePoint now, Duration stall);
@@ -79,21 +79,21 @@ class Detector final : private ProbeOwner {
     opened,       // the initial state, left within the same call
     checking,     // it is probed by all routes at once
     refused,      // its host refuses connections; it may be restarting
-    accused,      // that has lasted, and it has a moment to refute the suspicion
+    accused,      // the refusals persisted; it has a short time to refute the suspicion
     confirming,   // it is probed for the last time
     confirmed,    // it was refused again, and is dead at dead_at
-    unreachable,  // only we suspect it, for lack of a witness
+    unreachable,  // suspected only locally, because there is no witness
   };
   struct Case {
     IdentityRef who;
     Incarnation incarnation;
-    Trigger trigger = Trigger::hearsay;
+    Trigger trigger = Trigger::peer_suspicion;
     State state = State::opened;
     TimePoint began;
     TimePoint silent_since;
     TimePoint suspect_at = never;  // when plain SWIM would have suspected it
     TimePoint next_at = never;     // when this state ends, unless a probe ends it
-    TimePoint dead_at = never;     // at the earliest, by refusals
+    TimePoint dead_at = never;     // the earliest time at which refusals make it dead
     StallShift shift{};
     SequenceNumber probe{};
     std::uint8_t checks_while_connected = 0;
@@ -115,12 +115,12 @@ class Detector final : private ProbeOwner {
   [[nodiscard]] Case* find(std::string_view name);
   [[nodiscard]] Case* case_of(const Probe& probe);
   [[nodiscard]] std::optional<MemberIndex> member_of(const Identity& who) const;
-  // Nothing if the member is gone, has moved, or has spoken since.
+  // Returns nullopt if the member is gone, has moved or has a new incarnation.
   [[nodiscard]] std::optional<MemberIndex> subject(const Case& one) const;
   [[nodiscard]] std::ptrdiff_t watched() const;
-  // Null: there is nothing to find out.
+  // Returns null if the member needs no check or the limit is reached.
   Case* open(TimePoint now, MemberIndex member, Trigger trigger);
-  void close(const Case& one);  // replies to its probes count no more
+  void close(const Case& one);  // also ignores further replies to its probes
   void erase(const Case& one);
 
   void escalate(TimePoint now, Case& one, Trigger trigger);
@@ -141,9 +141,9 @@ class Detector final : private ProbeOwner {
                                 bool host_listens) const;
 
   // --- last_calls.cc
-  void make_last_calls(TimePoint now);
-  // An ack counts once and soon, or a recorded one could keep a dead member alive.
-  [[nodiscard]] Duration last_call_validity() const { return 4 * context_.config.ack_timeout; }
+  void send_final_probes(TimePoint now);
+  // An ack is valid once and briefly, so that a replayed ack cannot keep a dead member alive.
+  [[nodiscard]] Duration final_probe_validity() const { return 4 * context_.config.ack_timeout; }
   [[nodiscard]] bool verifies(TimePoint now, const Suspicions::Call& call);
   [[nodiscard]] bool calls_by_stream(const Suspicions::Call& call) const;
   [[nodiscard]] bool may_call(TimePoint now);
@@ -158,7 +158,7 @@ class Detector final : private ProbeOwner {
   std::vector<Case> cases_;
   std::vector<ClosedBond> closed_bonds_;  // the latest few
   TimePoint calls_since_ = TimePoint::min();
-  std::size_t calls_ = 0;  // since then
+  std::size_t calls_ = 0;  // since calls_since_
 };
 
 }  // namespace gossipod::swim

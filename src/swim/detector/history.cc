@@ -12,11 +12,11 @@ constexpr Duration flap_half_life = std::chrono::minutes{7};
 constexpr double factor_per_flap = 1.5;
 constexpr double flap_factor_max = 6;
 constexpr double flaps_negligible = 0.01;
-constexpr Duration pardon_time = std::chrono::minutes{10};
+constexpr Duration exemption_time = std::chrono::minutes{10};
 constexpr Duration echo_time = std::chrono::seconds{10};
-constexpr std::uint8_t questions_max = 8;
+constexpr std::uint8_t queries_max = 8;
 // When a network partition heals, every member has questions for the whole other side.
-constexpr int questions_per_retry = 32;
+constexpr int queries_per_retry = 32;
 
 constexpr auto name_in_record = [](const auto& record) { return record.who->name(); };
 
@@ -51,9 +51,9 @@ void History::add_flap(TimePoint now, const IdentityRef& who, TimePoint running_
   record.flapped_at = now;
 }
 
-void History::add_pardon(TimePoint now, const IdentityRef& who, TimePoint running_at) {
-  const bool renewed = is_pardoned(now, who->name());
-  find_or_add(who, running_at).pardoned_until = now + pardon_time;
+void History::add_exemption(TimePoint now, const IdentityRef& who, TimePoint running_at) {
+  const bool renewed = is_exempt(now, who->name());
+  find_or_add(who, running_at).exempt_until = now + exemption_time;
   if (!renewed) ask_at(who->name(), now);
 }
 
@@ -68,7 +68,7 @@ void History::on_death(std::string_view name) {
   Record* const record = find(name);
   if (record == nullptr) return;
   record->same_process = false;
-  record->pardoned_until = record->echo_until = TimePoint::min();
+  record->exempt_until = record->echo_until = TimePoint::min();
   record->ask_at = never;
 }
 
@@ -80,9 +80,9 @@ Duration History::damped(TimePoint now, std::string_view name, Duration usual) c
   return usual * static_cast<Duration::rep>(factor * thousand) / thousand;
 }
 
-bool History::is_pardoned(TimePoint now, std::string_view name) const {
+bool History::is_exempt(TimePoint now, std::string_view name) const {
   const Record* const record = find(name);
-  return record != nullptr && record->pardoned_until > now;
+  return record != nullptr && record->exempt_until > now;
 }
 
 bool History::is_echo(TimePoint now, std::string_view name, Incarnation claimed) const {
@@ -94,14 +94,14 @@ void History::ask_at(std::string_view name, TimePoint at) {
   Record* const record = find(name);
   if (record == nullptr) return;
   record->ask_at = std::min(record->ask_at, at);
-  record->questions_left = questions_max;
+  record->queries_left = queries_max;
 }
 
-IdentityRef History::poll_question(TimePoint now, Duration retry) {
+IdentityRef History::poll_query(TimePoint now, Duration retry) {
   if (next_deadline() > now) return {};
   const auto due = std::ranges::min_element(records_, {}, &Record::ask_at);
-  quiet_until_ = now + retry / questions_per_retry;
-  due->ask_at = --due->questions_left > 0 ? now + retry : never;
+  quiet_until_ = now + retry / queries_per_retry;
+  due->ask_at = --due->queries_left > 0 ? now + retry : never;
   return due->who;
 }
 
@@ -111,7 +111,7 @@ void History::on_answer(TimePoint now, std::string_view name, std::optional<Dura
   record->ask_at = never;
   record->same_process = uptime && *uptime >= now - record->running_at;
   const bool restarted = uptime && !record->same_process;
-  const bool expired = record->flaps_at(now) < flaps_negligible && record->pardoned_until <= now &&
+  const bool expired = record->flaps_at(now) < flaps_negligible && record->exempt_until <= now &&
                        record->echo_until <= now;
   if (restarted || expired) records_.erase(record);
 }

@@ -1,16 +1,16 @@
-// History: what the detector remembers about the process behind a member's name.
+// History: what the detector remembers about the process that uses a member's name.
 //
-//   flaps   It was declared dead after silence and came back. Its next suspicion lasts longer, as
-//           routers damp flapping routes (RFC 2439).
-//   pardon  Its host refused a connection, yet it answered: a firewall. Refusals alone do not
-//           count against it for a while.
-//   echo    It was dead and forgotten, and is back at the same incarnation. An old report of that
-//           death may still be on its way.
+//   flaps      It was declared dead after a timeout and came back. Its next suspicion lasts
+//              longer, as in BGP route flap damping (RFC 2439).
+//   exemption  Its host refused a connection but it answered, which indicates a firewall. It is
+//              temporarily exempt from the connection-refused rule (counted as `pardons`).
+//   echo       It was dead and forgotten, and is back at the same incarnation. A stale report
+//              of that death may still be in flight.
 //
 // None of it applies to a restarted process. So the member is asked for its uptime, and the record
 // is dropped if the process is younger. Flaps count only once it is known to be the same process.
 //
-// Bounded: the oldest record makes room.
+// Bounded: the oldest record is evicted.
 #pragma once
 
 #include <gossipod/numbers.h>
@@ -26,25 +26,25 @@ namespace gossipod::swim {
 
 class History {
  public:
-  // `running_at`: a process that started after this time is another one.
+  // A process that started after `running_at` is a different process.
   void add_flap(TimePoint now, const IdentityRef& who, TimePoint running_at);
-  void add_pardon(TimePoint now, const IdentityRef& who, TimePoint running_at);
+  void add_exemption(TimePoint now, const IdentityRef& who, TimePoint running_at);
   void add_echo(TimePoint now, const IdentityRef& who, TimePoint running_at, Incarnation died);
   void on_death(std::string_view name);
 
-  // How long the member is waited for, where others are for `usual`.
+  // Scales the timeout `usual` by the member's flap penalty.
   [[nodiscard]] Duration damped(TimePoint now, std::string_view name, Duration usual) const;
-  [[nodiscard]] bool is_pardoned(TimePoint now, std::string_view name) const;
+  [[nodiscard]] bool is_exempt(TimePoint now, std::string_view name) const;
   [[nodiscard]] bool is_echo(TimePoint now, std::string_view name, Incarnation claimed) const;
 
   // Pings to this member ask for its uptime.
   [[nodiscard]] bool has(std::string_view name) const { return find(name) != nullptr; }
-  // It may have restarted. If there is a record, it gets such a ping at that time.
+  // Schedules an uptime query for a member that has a record and may have restarted.
   void ask_at(std::string_view name, TimePoint at);
-  // Whom to ping now. Without an answer it is due again after `retry`, a few times.
-  // Questions are spaced out if there are many.
-  [[nodiscard]] IdentityRef poll_question(TimePoint now, Duration retry);
-  // No uptime: it is memberlist's, or of an older release.
+  // Returns the next member to query. An unanswered query is repeated a few times after `retry`.
+  // Queries are spaced out if there are many.
+  [[nodiscard]] IdentityRef poll_query(TimePoint now, Duration retry);
+  // `uptime` is nullopt for memberlist and for older releases.
   void on_answer(TimePoint now, std::string_view name, std::optional<Duration> uptime);
   [[nodiscard]] TimePoint next_deadline() const;
 
@@ -55,11 +55,11 @@ class History {
     bool same_process = false;
     double flaps = 0;  // at flapped_at
     TimePoint flapped_at{};
-    TimePoint pardoned_until = TimePoint::min();
+    TimePoint exempt_until = TimePoint::min();
     TimePoint echo_until = TimePoint::min();
     Incarnation died{};
     TimePoint ask_at = never;
-    std::uint8_t questions_left = 0;
+    std::uint8_t queries_left = 0;
 
     [[nodiscard]] double flaps_at(TimePoint now) const;
   };
@@ -68,7 +68,7 @@ class History {
   Record& find_or_add(const IdentityRef& who, TimePoint running_at);
 
   std::vector<Record> records_;
-  TimePoint quiet_until_ = TimePoint::min();  // no question before
+  TimePoint quiet_until_ = TimePoint::min();  // earliest time of the next query
 };
 
 }  // namespace gossipod::swim

@@ -31,7 +31,7 @@ class Isolation {
     silent_steps_ = 0;
     shift_ = StallShift{now};
   }
-  // There is nobody to expect an answer from.
+  // Call when there is no other member that could answer.
   void stop() { next_at_ = never; }
   void on_stall(TimePoint now, Duration stall) {
     if (next_at_ != never) next_at_ += shift_.add(now, stall);
@@ -52,7 +52,7 @@ class Isolation {
   [[nodiscard]] bool is_answered() const { return since_ && answered_at_ > *since_; }
 
   [[nodiscard]] bool answered_since(TimePoint then) const { return answered_at_ >= then; }
-  // Our own network worked a moment ago.
+  // True if this node's network worked recently.
   [[nodiscard]] bool is_connected(TimePoint now) const {
     return !isolated() && answered_since(now - (quiet_intervals + 1) * interval_);
   }

@@ -20,12 +20,12 @@ void IsolationWatch::update(TimePoint now) {
   if (!context_.config.self_doubt) return;
   Isolation& isolation = context_.isolation;
   if (context_.leaving) return isolation.stop();
-  // Members that failed are expected back. Those that left, or were removed, are not.
-  if (!has_others() && !reconnect_.is_looking(now)) {
+  // Failed members are expected to return, unlike those that left or were removed.
+  if (!has_others() && !reconnect_.has_recent_loss(now)) {
     if (isolation.isolated()) end(now);
     return isolation.stop();
   }
-  // While thousands join, answers are late for everybody.
+  // During a mass join, all responses are slow.
   const bool busy = context_.catching_up && !isolation.isolated();
   if (isolation.next_deadline() == never || busy) isolation.restart(now);
   if (isolation.is_answered() && has_others()) end(now);
@@ -43,7 +43,7 @@ void IsolationWatch::on_deadline(TimePoint now) {
   }
 }
 
-// First the member that answered last: in a small partition few others can.
+// Starts with the member that answered last, because few others are reachable in a small partition.
 void IsolationWatch::check_others(TimePoint now, std::size_t count) {
   const auto is_unchecked = [&](MemberIndex member) {
     const Row& row = table_[member];
@@ -62,12 +62,12 @@ void IsolationWatch::check_others(TimePoint now, std::size_t count) {
   for (const MemberIndex member : picked_) detector_.check(now, member, Detector::Trigger::silence);
 }
 
-// A lost member is back. It has answered to its name, so its address is still its own.
+// A lost member is back. It answered a ping for its name, so the address has not been reused.
 void IsolationWatch::on_ack(TimePoint now, const Probe& probe, TimePoint /*arrived*/,
                             Bytes /*payload*/) {
   const Reconnect::Lost* const lost = reconnect_.find(probe.target->name());
   if (lost == nullptr || probe.plan.accuses_at) return;
-  // Its refutation brings it back even if streams do not pass.
+  // Its refutation restores it even if TCP is blocked.
   probes_.start(now, *this, probe.target,
                 {.valid_for = probe.plan.valid_for, .accuses_at = lost->incarnation});
   if (!rejoins_.take(now)) return;
@@ -80,23 +80,23 @@ void IsolationWatch::begin(TimePoint now) {
   const std::string_view name = last ? table_[*last].identity->name() : std::string_view{};
   context_.reporter.tell(now, Fact::Level::warning, Fact::Id::isolated,
                          {{"member", name}, {"silence", std::uint64_t{1}}});
-  tell(Event::Kind::isolated);
+  emit(Event::Kind::isolated);
 }
 
 void IsolationWatch::end(TimePoint now) {
   const Duration lasted = context_.isolation.end(now);
   context_.reporter.tell(now, Fact::Level::info, Fact::Id::reconnected,
                          {{"duration_ns", std::int64_t{lasted.count()}}});
-  tell(Event::Kind::reconnected);
+  emit(Event::Kind::reconnected);
   detector_.on_reconnected(now);
-  // Members that we declared dead meanwhile must hear of that to refute it.
+  // Members that were declared dead meanwhile must learn of it in order to refute it.
   if (table_.count(MemberState::dead) == 0) return;
   if (const auto partner = table_.find(context_.isolation.answered_by())) {
     push_pull_.compare_all(now, *partner);
   }
 }
 
-void IsolationWatch::tell(Event::Kind kind) {
+void IsolationWatch::emit(Event::Kind kind) {
   const Row& self = table_[context_.self];
   Event event;
   event.kind = kind;

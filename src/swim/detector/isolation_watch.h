@@ -1,7 +1,7 @@
-// IsolationWatch: what this node does while nobody answers it (Config::self_doubt).
+// IsolationWatch: local isolation detection (Config::self_doubt).
 //
-// It has more members checked, tells the application when the isolation begins and ends, and pings
-// the members it has lost, so that it rejoins them soon after the network is back.
+// While no member answers, it checks additional members and pings lost ones, so that the node
+// rejoins soon after the network recovers. It reports the start and end of the isolation.
 #pragma once
 
 #include <gossipod/swim/types.h>
@@ -30,7 +30,7 @@ class IsolationWatch final : private ProbeOwner {
         probes_{probes},
         detector_{detector} {}
 
-  // After every input.
+  // Call after every input.
   void update(TimePoint now);
   void on_deadline(TimePoint now);
 
@@ -41,7 +41,7 @@ class IsolationWatch final : private ProbeOwner {
   void check_others(TimePoint now, std::size_t count);
   void begin(TimePoint now);
   void end(TimePoint now);
-  void tell(Event::Kind kind);
+  void emit(Event::Kind kind);
 
   Context& context_;
   MemberTable& table_;

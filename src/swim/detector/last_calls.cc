@@ -1,14 +1,15 @@
-// Last calls: a suspect is pinged again before its suspicion can end.
+// Final probes (Config::last_calls): a suspect is pinged again before its suspicion expires.
 //
-// Under packet loss a member may miss every copy of a refutation. So from shortly before the
-// earliest end of a suspicion, the suspect gets pings that carry the accusation, every second one
-// through helpers too. A few members also ask by stream. A live suspect refutes with its ack.
+// Under packet loss a member may miss every copy of a refutation. Starting shortly before the
+// earliest expiry, the suspect therefore gets pings that carry the suspicion, every second one also
+// through helpers. A few members also use TCP. A live suspect refutes with its ack.
 //
-// An ack without a refutation still proves life (memberlist refutes an accusation only once, and
-// that may have been lost). The suspicion then restarts, and we ask the suspect for its state.
-// If few members confirm, the others may know better, so now and then one of them is asked too.
+// An ack without a refutation still proves liveness (memberlist refutes a suspicion only once, and
+// that message may have been lost). The suspicion then restarts, and we request the suspect's
+// state. If few members confirm, the others may have newer state, so one of them is occasionally
+// asked too.
 //
-// For a few of the members that only heard of the suspicion, the first call is a full check.
+// A few of the members that only received the suspicion run a full check as their first probe.
 //
 // Otherwise nothing is sent if others confirm and no packet was lost lately, unless we have checked
 // the suspect ourselves and so may be the first to declare it dead.
@@ -19,38 +20,38 @@ namespace {
 
 // Enough for what a lossy network causes, and little when half of the cluster is cut off.
 constexpr std::size_t calls_per_ack_timeout = 16;
-// The fourth call is the last one before the earliest end of a suspicion, when all confirmations
-// are in. After it one call in eight asks for more, about five until the latest end.
-constexpr std::uint32_t calls_before_an_opinion = 3;
-constexpr std::uint32_t calls_per_opinion = 8;
-// So many members of the whole cluster call a suspect by stream at a time.
+// The fourth probe is the last before the earliest expiry, when all confirmations have arrived.
+// From then on one probe in eight also requests state, about five times until the latest expiry.
+constexpr std::uint32_t calls_before_sync = 3;
+constexpr std::uint32_t calls_per_sync = 8;
+// Expected number of members, cluster-wide, that probe a suspect over TCP at a time.
 constexpr std::uint32_t stream_callers = 8;
-// So many members of the whole cluster check a suspect that they only heard of.
+// Expected number of members, cluster-wide, that verify a suspicion received from a peer.
 constexpr std::uint32_t verifiers = 3;
 
-bool asks_more(const Suspicions::Call& call) {
-  return call.number % calls_per_opinion == calls_before_an_opinion;
+bool requests_state(const Suspicions::Call& call) {
+  return call.number % calls_per_sync == calls_before_sync;
 }
 
 }  // namespace
 
-void Detector::make_last_calls(TimePoint now) {
+void Detector::send_final_probes(TimePoint now) {
   while (const auto call = claims_.poll_call(now)) {
     const Row& row = table_[call->member];
-    if (row.local) continue;  // its case pings it
+    if (row.local) continue;  // its case already pings it
     if (verifies(now, *call)) {
-      check(now, call->member, Trigger::hearsay);
+      check(now, call->member, Trigger::peer_suspicion);
       continue;
     }
     if (!context_.config.last_calls) continue;
     const bool lossy = context_.losses.lossy(now);
     if (!lossy && !call->alone && !call->checked) continue;
-    if (lossy && call->doubtful && asks_more(*call)) push_pull_.ask_for_an_opinion(now);
+    if (lossy && call->doubtful && requests_state(*call)) push_pull_.ask_for_an_opinion(now);
     if (!may_call(now)) continue;
     if (call->answered || (lossy && calls_by_stream(*call))) push_pull_.ask(now, call->member);
     context_.reporter.count(Counter::last_calls);
-    ProbePlan plan{.valid_for = last_call_validity(),
-                   // Nacks show that our own network works, without which the verdict stays local.
+    ProbePlan plan{.valid_for = final_probe_validity(),
+                   // Nacks prove that our network works; otherwise the death stays local.
                    .helpers = context_.config.self_doubt ? ProbePlan::Helpers::nacking
                                                          : ProbePlan::Helpers::silent,
                    .buddy = true};
@@ -63,7 +64,7 @@ bool Detector::verifies(TimePoint now, const Suspicions::Call& call) {
   if (!context_.config.verification || call.number > 0 || call.checked || call.answered)
     return false;
   if (room() == 0 || is_checking(table_[call.member].identity->name())) return false;
-  // A suspicion from a push-pull is in our own name. Few others may have heard of it.
+  // A suspicion learned from a push-pull carries our own name, and few others may have it.
   if (call.accuser->name() == table_[context_.self].identity->name()) return true;
   const auto ours = static_cast<std::uint32_t>(comparison_.comparing(now));
   return ours <= verifiers || context_.rng.below(ours) < verifiers;
@@ -78,7 +79,7 @@ bool Detector::may_call(TimePoint now) {
 }
 
 bool Detector::calls_by_stream(const Suspicions::Call& call) const {
-  if (call.number != 1 && !asks_more(call)) return false;
+  if (call.number != 1 && !requests_state(call)) return false;
   if (!context_.config.stream_fallback || !push_pull_.is_regular()) return false;
   const auto members = table_.live();
   return context_.rng.below(static_cast<std::uint32_t>(members)) < stream_callers;

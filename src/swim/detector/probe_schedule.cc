@@ -21,7 +21,7 @@ bool ProbeSchedule::holds() const {
 
 void ProbeSchedule::refresh(TimePoint now) {
   if (table_.passages() == seen_ || now < look_at_) return;
-  // To sort all takes a while where there are many.
+  // Sort large tables less often.
   constexpr std::size_t sorted_at_once = 512;
   look_at_ = now + context_.config.probing_interval * (table_.size() / sorted_at_once);
   seen_ = table_.passages();
@@ -77,9 +77,9 @@ std::optional<MemberIndex> ProbeSchedule::next_target(TimePoint now) {
     return member;
   }
   if (size < 2) return std::nullopt;
-  // One place further back in each interval: who asks it next is the one behind us. Probes that
-  // local health has stretched skip intervals, and by the clock could hit the same member each
-  // time.
+  // Move one position back per interval, so that the next member in the ring probes this target
+  // next. Probes that local health has stretched skip intervals, and would hit the same member
+  // repeatedly if they followed the clock.
   turn_ = context_.health.score() > 0 ? turn_ + 1 : interval_at(now);
   const std::size_t first = rank_ + 2 * size - 1 - turn_ % (size - 1);
   for (std::size_t back = 0; back < size; ++back) {
@@ -105,7 +105,7 @@ void ProbeSchedule::end_round() {
 
 TimePoint ProbeSchedule::next_turn(TimePoint now) const {
   const Duration interval = context_.config.probing_interval;
-  // Our place may have changed: never two turns shortly after one another.
+  // Our rank may have changed, so keep at least half an interval between probes.
   const TimePoint earliest = now + interval / 2;
   const Duration over = (earliest.time_since_epoch() + *ahead_ - phase()) % interval;
   return over <= Duration{0} ? earliest - over : earliest + (interval - over);

@@ -1,12 +1,12 @@
-// ProbeSchedule: who asks whom, and when, so that each member is asked once in each probing
-// interval, by another one each time. Where everybody asks in an order of its own, one in three is
-// asked by nobody, and a lost host is noticed that much later.
+// ProbeSchedule: staggers probes so that each member is probed once per probing interval, each time
+// by a different member. With independent random orders, about a third of the members go unprobed
+// in an interval, which delays failure detection.
 //
-// Nothing is said for it: all find the same turns by the ring (ring.h) and the wall clock. A clock
-// that is wrong, or members who know others than we do, leave gaps: somebody is asked by two, and
-// another by none. It is never the same one: who asks still asks all others in turn.
+// The schedule needs no messages: all members derive it from the ring (ring.h) and the wall clock.
+// Clock skew or differing member lists leave gaps, where one member is probed twice and another not
+// at all. The gaps move, because each member still probes all others in turn.
 //
-// Threads: none. Ours: no paper and no peer has it.
+// Threads: not thread-safe. This is a gossipod extension to SWIM.
 #pragma once
 
 #include <gossipod/time.h>
@@ -26,20 +26,20 @@ class ProbeSchedule {
   ProbeSchedule(const Context& context, const MemberTable& table)
       : context_{context}, table_{table} {}
 
-  // The wall clock is so far ahead of `now`.
+  // `ahead` is the offset of the wall clock from the monotonic clock.
   void on_wall_clock(Duration ahead);
-  // Else everybody asks in an order of its own.
+  // False if the node must use its own shuffled order instead.
   [[nodiscard]] bool holds() const;
 
-  // Whom we ask now. One call for each turn of ours.
+  // Returns the member to probe. Call once per time slot.
   [[nodiscard]] std::optional<MemberIndex> next_target(TimePoint now);
-  // That was the last one of a round, in which all are asked.
+  // True if the last target completed a round over all members.
   [[nodiscard]] bool ends_round() const { return asked_in_round_ == 0; }
-  // Our next turn.
+  // Returns the start of this node's next time slot.
   [[nodiscard]] TimePoint next_turn(TimePoint now) const;
 
  private:
-  // Of an interval: a grid that all nodes of a loop have in common, see tick_after.
+  // Steps per interval. All nodes on a loop share this grid; see tick_after.
   static constexpr int steps = 20;
 
   void refresh(TimePoint now);
@@ -50,15 +50,14 @@ class ProbeSchedule {
 
   const Context& context_;
   const MemberTable& table_;
-  std::optional<Duration> ahead_;  // whole steps
-  std::vector<MemberIndex> ring_;  // all who are not gone
-  std::size_t rank_ = 0;           // ours in it
+  std::optional<Duration> ahead_;  // rounded to whole steps
+  std::vector<MemberIndex> ring_;  // alive and suspect members
+  std::size_t rank_ = 0;           // this node's position in ring_
   std::size_t turn_ = 0;           // of the last probe
   std::uint64_t seen_ = 0;         // of the table
-  TimePoint look_at_{};            // not before
-  // While members come and go a round may leave some out: whom we did not ask in two of them is
-  // asked first.
-  std::vector<bool> asked_;  // by place in the table
+  TimePoint look_at_{};            // earliest time of the next refresh
+  // Membership changes can make a round skip members. Those skipped in two rounds are probed first.
+  std::vector<bool> asked_;  // by table row
   std::vector<MemberIndex> left_out_;
   std::size_t asked_in_round_ = 0;
   bool second_round_ = false;

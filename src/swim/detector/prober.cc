@@ -7,7 +7,7 @@
 
 namespace gossipod::swim {
 
-// Anywhere in the interval: nodes started together do not all probe at the same time.
+// Starts at a random offset, so that nodes started together do not probe at the same time.
 void Prober::begin(TimePoint now) {
   if (running_) end(now);
   const Duration interval = context_.config.probing_interval;
@@ -30,7 +30,7 @@ std::optional<MemberIndex> Prober::next_target(TimePoint now) {
     if (schedule_.ends_round()) reaper_.reap(now);
     return schedule_.next_target(now);
   }
-  // At most one whole round; its end is also the time to forget members that are long gone.
+  // Scans at most one round. Long-dead members are reaped at the end of each round.
   for (std::size_t checked = 0; checked <= table_.size(); ++checked) {
     const auto next = table_.next_in_order();
     if (!next) {
@@ -61,7 +61,7 @@ void Prober::start(TimePoint now) {
   Duration ack_timeout = context_.health.stretch(until_helpers_are_asked());
   Duration timeout = context_.health.stretch(config.indirect_ack_timeout);
   if (context_.catching_up && config.adaptive_ack_timeout) {
-    // All members are busy with whole tables and answer late. Asking again would add to that.
+    // All members are busy with full state syncs and respond slowly. Retries would add load.
     ack_timeout = config.ack_timeout * config.health_max_multiplier;
     timeout = config.indirect_ack_timeout * config.health_max_multiplier;
   }
@@ -98,7 +98,7 @@ void Prober::on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes 
     return context_.events.push(std::move(event));
   }
   if (!is_running(probe)) return detector_.on_probe_answered(now, probe);
-  // A repeated or relayed ping looks slower than it is. Then we wait longer for a while.
+  // A repeated or relayed ping overestimates the round trip, which only lengthens the timeout.
   probes_.add_round_trip(took);
   if (probe.asked_helpers) {
     context_.losses.on_sign(now);
@@ -149,8 +149,7 @@ void Prober::judge(TimePoint now, const Probe& probe, bool refused) {
   context_.reporter.count(Counter::probes_failed);
   context_.reporter.tell(now, Fact::Level::info, Fact::Id::probe_failed,
                          {{"member", probe.target->name()}});
-  // Lifeguard: missing nacks are a sign of our own trouble. After a refusal there was no time for
-  // them.
+  // Lifeguard: missing nacks indicate a local problem. After a refusal, they had no time to arrive.
   if (!refused) {
     const auto expected = static_cast<std::size_t>(
         std::ranges::count(probe.helpers, true, &Probe::Helper::knows_nacks));

@@ -33,18 +33,18 @@ class Prober final : private ProbeOwner {
         detector_{detector},
         schedule_{context, table} {}
 
-  // Also when our address has changed: acks on their way to the old one are lost.
+  // Also call after an address change, because acks to the old address are lost.
   void begin(TimePoint now);
   void on_wall_clock(Duration ahead) { schedule_.on_wall_clock(ahead); }
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const { return running_ ? never : tick_at_; }
 
-  // Whom the running probe has asked at that address: the target, or a helper.
+  // Returns the target or helper of the running probe that has this address.
   [[nodiscard]] std::optional<MemberIndex> asked(SequenceNumber sequence, const Endpoint& at) const;
-  // Who answered a probe directly since the last call, if anybody did.
+  // Returns the member that answered a probe directly since the last call, if any.
   [[nodiscard]] IdentityRef take_answered() { return std::exchange(answered_, IdentityRef{}); }
 
-  // A ping for the application: one datagram, no consequences.
+  // Sends one ping for the application. The result does not affect failure detection.
   void ping(TimePoint now, OperationId operation, const IdentityRef& target);
 
  private:

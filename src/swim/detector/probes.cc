@@ -10,7 +10,7 @@ namespace {
 constexpr std::size_t holders_asked = 2;
 constexpr std::uint8_t first_protocol_with_stream_pings = 3;
 constexpr std::uint8_t first_protocol_with_nacks = 4;
-constexpr std::uint8_t nack_bond_stands = 2;  // wire::Nack::refused
+constexpr std::uint8_t nack_bond_open = 2;  // wire::Nack::refused
 
 bool is_valid(TimePoint now, const Probe& probe) {
   return probe.timeout_at != never || now - probe.started <= probe.plan.valid_for;
@@ -93,7 +93,7 @@ void Probes::add_round_trip(Duration sample) {
   round_trip_ = round_trip_ == Duration{0} ? sample : round_trip_ + (sample - round_trip_) / 8;
 }
 
-// --- Asking
+// --- Requests
 
 void Probes::ping(TimePoint now, const Probe& probe) {
   const std::string_view name = probe.target->name();
@@ -217,7 +217,7 @@ bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::Nack& nack
   }
   if (helper == probe->helpers.end()) return true;
   helper->nacked = true;
-  probe->bond_stands = probe->bond_stands || nack.refused == nack_bond_stands;
+  probe->bond_open = probe->bond_open || nack.refused == nack_bond_open;
   context_.isolation.on_answer(now, from);
   probe->owner->on_evidence(now, Probe{*probe});
   return true;

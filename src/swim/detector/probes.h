@@ -1,12 +1,12 @@
-// Probes: the one mechanism by which this node asks whether a member is alive (SWIM 3.1).
+// Probes: sends every liveness probe of this node (SWIM 3.1).
 //
 //   start ─────────── ping, repeated at growing intervals if the plan says so
-//   + helpers_after ─ indirect pings through other members, and a ping by stream
-//   + timeout ─────── the owner is told that no ack came
+//   + helpers_after ─ indirect pings through other members, and a TCP ping
+//   + timeout ─────── the owner is notified that no ack arrived
 //
 // A probe only collects evidence. Its owner decides what follows.
 //
-// Threads: none. Allocates: only when helpers are asked, or several probes run at once.
+// Threads: not thread-safe. Allocates only for helpers and for concurrent probes.
 #pragma once
 
 #include <gossipod/swim/types.h>
@@ -32,18 +32,18 @@ struct ProbePlan {
   enum class Helpers : std::uint8_t {
     silent,     // they only relay an ack
     nacking,    // they also report that none came
-    witnesses,  // they also try a stream, and report at once if it is refused
-    holders,    // the same, and the holders of the target's bonds are among them
+    witnesses,  // they also try TCP, and report a refused connection at once
+    holders,    // like witnesses, and they include the holders of the target's bonds
   };
-  Duration timeout{};    // 0: the owner is not told of one
+  Duration timeout{};    // 0: the owner gets no timeout callback
   Duration valid_for{};  // replies count for this long, and in any case until the timeout
   std::optional<Duration> helpers_after{};  // none: direct pings only
   Helpers helpers = Helpers::nacking;
-  bool stream = false;  // together with the helpers
-  // An ack by stream does not end the probe: the owner wants to know whether datagrams pass.
+  bool stream = false;  // also ping over TCP when the helpers are asked
+  // A TCP ack does not end the probe, because the owner wants to know whether UDP works.
   bool awaits_datagram = false;
-  bool buddy = false;                       // tell a suspect of the suspicion (Lifeguard)
-  std::optional<Incarnation> accuses_at{};  // tell it so, whatever we believe
+  bool buddy = false;                       // notify a suspect of the suspicion (Lifeguard)
+  std::optional<Incarnation> accuses_at{};  // send this suspicion regardless of local state
   // The ping is repeated after that long (0: never), then at twice the interval each time, up to
   // repeat_max (0: only once).
   Duration repeat_after{};
@@ -66,28 +66,28 @@ struct Probe {
   TimePoint helpers_at = never;
   TimePoint repeat_at = never;
   TimePoint timeout_at = never;
-  Duration shifted{};  // the timeout, by stalls of this process
+  Duration shifted{};  // how far local stalls have postponed the timeout
   bool extended = false;
   std::vector<Helper> helpers{};
   bool asks_uptime = false;
   bool asked_helpers = false;
-  bool listens = false;       // our stream was accepted
+  bool listens = false;       // the TCP connection was accepted
   bool stream_acked = false;  // with awaits_datagram
-  bool refused = false;       // our stream was
-  bool bond_stands = false;   // a helper was refused, but its bond to the target is open
+  bool refused = false;       // the TCP connection was refused
+  bool bond_open = false;     // a helper was refused, but its bond to the target is open
 
   [[nodiscard]] std::size_t nacks() const {
     return static_cast<std::size_t>(std::ranges::count(helpers, true, &Helper::nacked));
   }
 };
 
-// The calls get a copy of the probe, and may start and stop others.
+// Callbacks receive a copy of the probe, and may start and stop probes.
 class ProbeOwner {
  public:
   // The probe is over.
   virtual void on_ack(TimePoint /*now*/, const Probe& /*probe*/, TimePoint /*arrived*/,
                       Bytes /*payload*/) {}
-  // A nack came, our stream was refused, or it was answered (awaits_datagram).
+  // A nack arrived, or the TCP ping was refused or (with awaits_datagram) acknowledged.
   virtual void on_evidence(TimePoint /*now*/, const Probe& /*probe*/) {}
   virtual void on_timeout(TimePoint /*now*/, const Probe& /*probe*/) {}
 
@@ -105,17 +105,17 @@ class Probes {
 
   SequenceNumber start(TimePoint now, ProbeOwner& owner, const IdentityRef& target,
                        const ProbePlan& plan);
-  // Nothing more is sent, and there is no timeout. Replies count while they are valid.
+  // Stops sending and cancels the timeout. Replies are still accepted while they are valid.
   void stop(SequenceNumber sequence);
-  // The same for all of the owner's probes of that member. Replies count until `until` at most.
+  // Stops all of the owner's probes of a member. Replies are accepted until `until` at the latest.
   void stop_all(const ProbeOwner& owner, std::string_view name, TimePoint until);
   // Repeats the ping now, and from then on at least every `gap`.
   void hurry(TimePoint now, SequenceNumber sequence, Duration gap);
-  // No reply to the owner's probes of that member counts any more.
+  // Discards the owner's probes of a member, so that replies are ignored.
   void cancel(const ProbeOwner& owner, std::string_view name);
   [[nodiscard]] Probe* find(SequenceNumber sequence);
 
-  // --- Replies. False: no probe has that number.
+  // --- Replies. These return false if no probe has the sequence number.
   bool on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack);
   bool on_nack(TimePoint now, const Endpoint& from, const wire::Nack& nack);
   void on_stream_opened(SequenceNumber sequence);
@@ -124,10 +124,10 @@ class Probes {
 
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
-  // This process did not run until now. A step or reply that was missed gets its time, once.
+  // Handles an event-loop stall that ended now. A missed step or reply is given extra time once.
   void on_stall(TimePoint now, Duration stall);
 
-  // Smoothed as TCP does it; 0: not known yet.
+  // The round-trip time, smoothed as in TCP. 0 if there is no sample yet.
   [[nodiscard]] Duration round_trip() const { return round_trip_; }
   void add_round_trip(Duration sample);
 

@@ -148,12 +148,13 @@ void Responder::on_stream_refused(TimePoint now, SequenceNumber sequence) {
   Relay* const relay = find(sequence);
   if (relay == nullptr || relay->answered || relay->nack_at == never) return;
   relay->refused = true;
-  relay->nack_at = now + (bonds_.stands(relay->subject->name()) ? ends_with_its_port : Duration{0});
+  relay->nack_at =
+      now + (bonds_.is_open(relay->subject->name()) ? ends_with_its_port : Duration{0});
 }
 
 void Responder::say_nack(TimePoint now, const Relay& relay) {
   std::uint8_t refused = 0;
-  if (relay.refused) refused = bonds_.stands(relay.subject->name()) ? 2 : 1;
+  if (relay.refused) refused = bonds_.is_open(relay.subject->name()) ? 2 : 1;
   transmitter_.queue(now, {.kind = Intention::Kind::nack,
                            .to = relay.requester,
                            .peer = {},

@@ -1,8 +1,7 @@
-// Ring: all live members in the order of a hash of their names, the last before the first.
-// Everybody who knows the same members finds the same neighbours, without a word.
+// Ring: all live members, ordered cyclically by a hash of their names. Members with the same member
+// list compute the same neighbours without communicating.
 //
-// The order of hashes is the same for ever: two releases in one cluster would hold to different
-// neighbours otherwise.
+// The hash must never change, or different releases in one cluster would disagree on neighbours.
 #pragma once
 
 #include <cstddef>
@@ -15,15 +14,15 @@
 
 namespace gossipod::swim {
 
-// How far one member is behind another in the ring.
+// The distance from one member forward to another in the ring.
 [[nodiscard]] constexpr std::uint64_t ring_distance(std::string_view from, std::string_view to) {
   return common_hash(to) - common_hash(from);
 }
 
 enum class RingWay : std::uint8_t { after, before };
 
-// The next `count` members after that name, or before it, for which `wanted` holds, the nearest
-// first, into `out`.
+// Writes to `out` the `count` nearest members after or before `name` that satisfy `wanted`, nearest
+// first.
 template <class Wanted>
 void find_neighbours(const MemberTable& table, std::string_view name, RingWay way,
                      std::size_t count, Wanted wanted, std::vector<MemberIndex>& out) {

@@ -1,5 +1,5 @@
-// StallShift: how far a running timeout is moved because this process did not run. It is moved by
-// the longest single stall, not by their sum, so that repeated stalls cannot postpone it forever.
+// StallShift: how far a running timeout is postponed by event-loop stalls. The shift is the longest
+// single stall, not the sum, so that repeated stalls cannot postpone the timeout forever.
 #pragma once
 
 #include <gossipod/time.h>
@@ -13,8 +13,8 @@ class StallShift {
   StallShift() = default;
   explicit StallShift(TimePoint began) : began_{began} {}
 
-  // The additional shift that a stall causes which lasted until now. Only its part after the
-  // timeout began counts.
+  // Returns the additional shift for a stall that ended now. Only the part of the stall after the
+  // start of the timeout counts.
   [[nodiscard]] Duration add(TimePoint now, Duration stall) {
     const Duration more = std::max(std::min(stall, now - began_) - longest_, Duration{0});
     longest_ += more;

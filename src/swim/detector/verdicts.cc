@@ -1,7 +1,7 @@
-// Verdicts: the claims that our own failure detector makes, and which of them others are told.
+// The membership updates that the local failure detector creates, and which of them are gossiped.
 //
-// A suspicion is gossiped unless the fault may be ours. A death is gossiped only if another member
-// agrees and our own network worked a moment ago. Otherwise the belief stays local (Row::local).
+// A suspicion is gossiped unless the fault may be local. A death is gossiped only if another member
+// agrees and our network worked recently. Otherwise the state stays local (Row::local).
 #include <algorithm>
 
 #include "swim/members/claims.h"
@@ -33,10 +33,10 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
     course.low = tolerated;
     course.high = tolerated * context_.config.suspicion_max_multiplier;
     course.first_call = tolerated / 2;
-    // The dead that are still remembered cannot confirm.
+    // Dead members that are still in the table cannot confirm.
     const std::size_t live = table_.live();
     if (live - 2 < course.wanted) course.wanted = static_cast<std::uint32_t>(live - 2);
-    // However long the probes took, half of the time is left to refute.
+    // However long the probes took, leave half of the timeout for a refutation.
     start = std::min(start, std::max(finding.silent_since, now - tolerated / 2));
   }
   suspicions_.change(row.suspicion, course, start, now);
@@ -69,7 +69,7 @@ void Claims::answered(TimePoint now, MemberIndex member) {
   context_.reporter.count(Counter::suspects_answered);
 }
 
-void Claims::bury(TimePoint now, MemberIndex member, Evidence evidence, bool witnessed) {
+void Claims::conclude_dead(TimePoint now, MemberIndex member, Evidence evidence, bool witnessed) {
   const Row& row = table_[member];
   if (row.suspicion == no_slot) return;
   const Suspicions::Outcome outcome = suspicions_.outcome(row.suspicion);
@@ -78,8 +78,8 @@ void Claims::bury(TimePoint now, MemberIndex member, Evidence evidence, bool wit
             {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence, local}, 0);
 }
 
-// A verdict follows its suspicion by some time. If we hear both at once, and its judge or other
-// members were out of contact with us lately, it was probably made across a network partition.
+// A dead message normally follows its suspicion after a delay. If both arrive together, and the
+// sender or other members were recently unreachable, it probably came from across a partition.
 bool Claims::defers_death(TimePoint now, MemberIndex member, const wire::Dead& claim) {
   constexpr Duration suspicion_just_heard = std::chrono::milliseconds{100};
   const Row& row = table_[member];
@@ -92,9 +92,9 @@ bool Claims::defers_death(TimePoint now, MemberIndex member, const wire::Dead& c
     const Duration recent = from_table ? context_.config.ack_timeout : suspicion_just_heard;
     if (now - row.changed >= recent) return false;
   }
-  const auto judge = table_.find(claim.from);
-  const bool judge_is_dead = judge && table_[*judge].state == MemberState::dead;
-  if (!deferred_.has_room() || !(judge_is_dead || others_were_silent(now, member))) return false;
+  const auto sender = table_.find(claim.from);
+  const bool sender_is_dead = sender && table_[*sender].state == MemberState::dead;
+  if (!deferred_.has_room() || !(sender_is_dead || others_were_silent(now, member))) return false;
   deferred_.add(
       {row.identity, accuser(claim.from), claim.incarnation, now + context_.config.ack_timeout});
   return true;
@@ -129,18 +129,18 @@ void Claims::update_history(TimePoint now, MemberIndex member, bool unknown) {
     context_.history.add_echo(now, row.identity, lost->since, lost->incarnation);
   }
   if (!context_.history.has(name)) return;
-  // Every member asks, so in a large cluster they spread out.
+  // Every member sends this query, so add jitter in proportion to the cluster size.
   constexpr int askers_per_interval = 256;
   const Duration spread = context_.config.probing_interval *
                           static_cast<Duration::rep>(table_.size()) / askers_per_interval;
   context_.history.ask_at(name, now + context_.rng.below(spread + Duration{1}));
 }
 
-void Claims::believe_deferred_deaths(TimePoint now) {
+void Claims::apply_deferred_deaths(TimePoint now) {
   while (const auto death = deferred_.poll_due(now)) {
     const auto member = table_.find_unmoved(*death->who);
     if (!member) continue;
-    believe_death(now, *member, death->incarnation, death->judge, {Cause::claim});
+    apply_death(now, *member, death->incarnation, death->reporter, {Cause::claim});
   }
 }
 
@@ -154,7 +154,7 @@ void Claims::expire_suspicions(TimePoint now) {
         outcome.witnessed || outcome.confirmations > 0 || outcome.accuser->name() != self()->name();
     const bool connected =
         context_.isolation.answered_since(now - context_.config.probing_interval);
-    bury(now, *member, Evidence::silence, others_agree && connected);
+    conclude_dead(now, *member, Evidence::silence, others_agree && connected);
   }
 }
 

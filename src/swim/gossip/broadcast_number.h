@@ -1,9 +1,9 @@
-// The number of a broadcast, by which each member knows whether it has had it: an id of 31 bits
-// that its author draws, and a hash of what it says. The short mark on the wire has the id, and
-// each reader adds the hash; the one that our first release knows has the whole number. So both
-// name the same broadcast, and two are taken for one with a probability of 2^-63.
+// A broadcast's number, which members use for deduplication. It consists of a random 31-bit id and
+// a hash of the payload. The short wire mark carries only the id, and the receiver computes the
+// hash. The long mark, which the first release understands, carries the whole number. Both forms
+// identify the same broadcast, and two broadcasts collide with a probability of 2^-63.
 //
-// That release drew the whole number: those have no short mark.
+// The first release drew the whole number at random, so its broadcasts have no short mark.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -17,7 +17,7 @@
 
 namespace gossipod::swim {
 
-// All releases compute the same, for ever. Eight bytes at a time, the first is the lowest.
+// This hash must never change. It reads the payload in little-endian words of eight bytes.
 [[nodiscard]] constexpr std::int64_t broadcast_number(std::uint32_t id, Bytes payload) {
   std::uint64_t hash = payload.size();
   for (std::size_t at = 0; at < payload.size(); at += 8) {

@@ -350,11 +350,11 @@ bool Dissemination::lacks_something(MemberIndex member, bool closely) const {
   return false;
 }
 
-void Dissemination::finish_what_all_know(bool mends_soon) {
+void Dissemination::finish_what_all_know(bool repairs_quickly) {
   for (Tiers& tiers : tiers_) {
     for (Tier& tier : tiers) {
       std::erase_if(tier, [&](std::uint32_t slot) {
-        if (!mends_soon || is_farewell(items_[slot])) {
+        if (!repairs_quickly || is_farewell(items_[slot])) {
           items_[slot].knows = 0;
           return false;
         }
@@ -475,9 +475,9 @@ std::uint32_t Dissemination::limit_of(const Item& item, std::uint32_t claims_lim
   const bool broadcast =
       item.kind == Kind::user && item.extra != no_slot && extras_[item.extra].broadcast != 0;
   const bool death = item.kind == Kind::dead && item.rank == Rank::claim;
-  if (death && to.mends_soon) return deaths_limit(claims_limit);
+  if (death && to.repairs_quickly) return deaths_limit(claims_limit);
   if (!broadcast) return claims_limit;
-  return to.mends_soon && !item.often ? told_where_mended : claims_limit + claims_limit / 2;
+  return to.repairs_quickly && !item.often ? told_where_mended : claims_limit + claims_limit / 2;
 }
 
 Dissemination::Tier& Dissemination::tier_of(const Item& item) {

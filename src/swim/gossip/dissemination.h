@@ -43,7 +43,7 @@ struct Listener {                       // who hears a packet
   std::optional<MemberIndex> member{};  // if known: passes over what it knows
   bool compares = false;                // it has digests, and knows the short mark of a broadcast
   // All have, and soon give each other what somebody missed: broadcasts are told less often.
-  bool mends_soon = false;
+  bool repairs_quickly = false;
   // Anybody may have asked for the packet: of a queue that the member knows not all is looked at.
   bool asked_for = false;
 };
@@ -110,13 +110,13 @@ class Dissemination {
   // Nobody lacks anything, as far as packets are not lost: all is done, if what is lost is mended
   // soon. Else it goes round again, until it was told often enough; so does a farewell, for we will
   // not be there to repeat it.
-  void finish_what_all_know(bool mends_soon);
+  void finish_what_all_know(bool repairs_quickly);
   // Of recent changes those that are not queued any more. Those that are the member hears with the
   // queue, if it has missed them.
   [[nodiscard]] RecentChanges::Set not_queued(const RecentChanges& changes, RecentChanges::Set some,
                                               std::optional<MemberIndex> missed_by = std::nullopt);
   // Tells them once more, but nobody that it lives itself. How many fit.
-  std::size_t tell_again(TimePoint now, wire::PacketBuilder& packet, const RecentChanges& changes,
+  std::size_t retransmit(TimePoint now, wire::PacketBuilder& packet, const RecentChanges& changes,
                          RecentChanges::Set some, std::optional<MemberIndex> to,
                          const PacketTrace* trace);
   // Something has been queued since this was last asked.

@@ -13,12 +13,12 @@ namespace gossipod::swim {
 std::uint32_t Piggyback::limit() const {
   const std::uint32_t usual =
       retransmit_limit(context_.config.retransmit_multiplier, table_.size());
-  return context_.config.eager_gossip ? std::max(usual, told_at_least) : usual;
+  return context_.config.eager_gossip ? std::max(usual, transmissions_min) : usual;
 }
 
-Piggyback::Missed Piggyback::news_for(TimePoint now, const To& to) const {
+Piggyback::Missed Piggyback::recent_for(TimePoint now, const To& to) const {
   if (!to.member) return {};
-  // Of itself it hears as it always has.
+  // Updates about the receiver itself take the usual path.
   return {.changes = changes_.without(comparison_.remind(now, *to.member), *to.member),
           .certainly = false};
 }
@@ -27,7 +27,7 @@ void Piggyback::on_ping(TimePoint now, wire::PacketBuilder& packet, const Endpoi
   const bool reminds = comparison_.reminds(now);
   if (!reminds && !has_gossip()) return;
   const To whom{to, table_.find(to)};
-  add(now, packet, whom, reminds ? news_for(now, whom) : Missed{}, true);
+  add(now, packet, whom, reminds ? recent_for(now, whom) : Missed{}, true);
 }
 
 void Piggyback::on_answer(TimePoint now, wire::PacketBuilder& packet, const Endpoint& to,
@@ -36,7 +36,7 @@ void Piggyback::on_answer(TimePoint now, wire::PacketBuilder& packet, const Endp
   if (!theirs) return on_ping(now, packet, to);
   Missed all{.changes = comparison_.explain(now, *theirs)};
   const RecentBroadcasts::Set lacking = broadcasts_.lacking(missed);
-  if (lacking != 0 && comparison_.may_give(now)) all.broadcasts = lacking;
+  if (lacking != 0 && comparison_.may_retransmit(now)) all.broadcasts = lacking;
   if (all.changes == 0 && all.broadcasts == 0 && !has_gossip()) return;
   add(now, packet, {to, table_.find(to)}, all, true);
 }
@@ -59,20 +59,20 @@ void Piggyback::add(TimePoint now, wire::PacketBuilder& packet, const To& to, co
   const std::size_t before = packet.parts();
   const auto missed_by = missed.certainly ? to.member : std::nullopt;
   RecentChanges::Set changes = dissemination_.not_queued(changes_, missed.changes, missed_by);
-  if (context_.moving) changes = changes_.without(changes, context_.self);  // a goodbye comes first
+  if (context_.moving) changes = changes_.without(changes, context_.self);  // leave goes first
   const RecentBroadcasts::Set broadcasts = not_queued(missed.broadcasts, missed_by);
 
-  // Without ticks nobody notices that all know: so each thing is told so often, to anybody.
+  // Without gossip ticks there is no early stop, so send each update up to its limit, to anyone.
   const bool passes_over = context_.config.eager_gossip && context_.gossips();
   dissemination_.take(packet, limit(), context_.delegate, trace,
                       {.member = passes_over ? to.member : std::nullopt,
                        .compares = to.member && comparison_.compares(*to.member),
-                       .mends_soon = comparison_.mends_soon(),
+                       .repairs_quickly = comparison_.repairs_quickly(),
                        .asked_for = asked_for});
-  const std::size_t told =
-      dissemination_.tell_again(now, packet, changes_, changes, to.member, trace) +
-      give(packet, broadcasts, trace);
-  if (missed.certainly) context_.reporter.count(Counter::changes_told_again, told);
+  const std::size_t resent =
+      dissemination_.retransmit(now, packet, changes_, changes, to.member, trace) +
+      add_broadcasts(packet, broadcasts, trace);
+  if (missed.certainly) context_.reporter.count(Counter::changes_told_again, resent);
   context_.reporter.count(Counter::messages_sent, packet.parts() - before);
 }
 
@@ -81,7 +81,7 @@ RecentBroadcasts::Set Piggyback::not_queued(RecentBroadcasts::Set set,
   RecentBroadcasts::Set bit = 1;
   for (const RecentBroadcasts::Kept& one : broadcasts_.all()) {
     const bool lacking = (set & bit) != 0;
-    // Without a ticket we do not pass it on.
+    // A broadcast without a ticket is not forwarded by this node.
     if (lacking && (one.ticket.id == 0 || dissemination_.tells_who_missed(one.ticket, missed_by))) {
       set = static_cast<RecentBroadcasts::Set>(set & ~bit);
     }
@@ -90,21 +90,21 @@ RecentBroadcasts::Set Piggyback::not_queued(RecentBroadcasts::Set set,
   return set;
 }
 
-std::size_t Piggyback::give(wire::PacketBuilder& packet, RecentBroadcasts::Set set,
-                            const PacketTrace* trace) {
-  std::size_t given = 0;
+std::size_t Piggyback::add_broadcasts(wire::PacketBuilder& packet, RecentBroadcasts::Set set,
+                                      const PacketTrace* trace) {
+  std::size_t added = 0;
   for (const RecentBroadcasts::Kept& one : broadcasts_.all()) {
     const bool lacking = (set & 1) != 0;
     set = static_cast<RecentBroadcasts::Set>(set >> 1);
-    // Its mark and the message: both or neither.
+    // Add the mark and the message together or not at all.
     const bool fits = packet.parts() + 2 <= limits::compound_parts_max &&
                       packet.room() >= one.payload.size() + Dissemination::broadcast_overhead;
     if (!lacking || !fits) continue;
     add_traced(packet, mark_of(one.number, has_short_mark(one.number, one.payload)), trace);
     add_traced(packet, wire::User{.payload = one.payload}, trace);
-    ++given;
+    ++added;
   }
-  return given;
+  return added;
 }
 
 }  // namespace gossipod::swim

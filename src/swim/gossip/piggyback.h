@@ -1,8 +1,8 @@
-// Piggyback: what rides on a packet besides what it is sent for: what is queued for everybody (see
-// Dissemination), what its receiver has missed, as its digest and its ids of broadcasts show, and
-// for members that may not compare what is new.
+// Piggyback: fills the spare room of a packet with queued gossip (see Dissemination), with updates
+// and broadcasts that the receiver has missed according to its digest and broadcast ids, and with
+// recent changes for members that may not support digests.
 //
-// Threads: none.
+// Threads: not thread-safe.
 #pragma once
 
 #include <gossipod/swim/types.h>
@@ -32,54 +32,54 @@ class Piggyback {
         comparison_{comparison},
         broadcasts_{broadcasts} {}
 
-  // How often each thing is told by each member.
+  // How many times each member transmits an update.
   [[nodiscard]] std::uint32_t limit() const;
   [[nodiscard]] bool has_gossip() const { return !dissemination_.empty() || delegate_waits_; }
   // As of the last ask_delegate().
   [[nodiscard]] bool delegate_waits() const { return delegate_waits_; }
-  // True: it has news.
+  // Returns true if the delegate has new broadcasts.
   [[nodiscard]] bool ask_delegate() {
     const Delegate::Backlog backlog = context_.delegate->broadcast_backlog();
     delegate_waits_ = backlog != Delegate::Backlog::none;
     return backlog == Delegate::Backlog::news;
   }
 
-  // On gossip to a member.
+  // Fills a gossip packet.
   void on_gossip(TimePoint now, wire::PacketBuilder& packet, MemberIndex to) {
     add(now, packet, {table_[to].identity->endpoint(), to}, {});
   }
-  // On a ping of ours.
+  // Fills an outgoing ping.
   void on_ping(TimePoint now, wire::PacketBuilder& packet, const Endpoint& to);
-  // On the answer to a ping, with the digest of whoever asked.
+  // Fills an ack. `theirs` is the digest in the ping.
   void on_answer(TimePoint now, wire::PacketBuilder& packet, const Endpoint& to,
                  std::optional<std::uint32_t> theirs, const RecentBroadcasts::Difference& missed);
-  // In a packet of its own, to a member whose answer showed that it differs. Nothing, if it agrees
-  // by now.
+  // Fills a separate packet for a member whose ack showed a difference. Adds nothing if the digests
+  // agree by now.
   void on_difference(TimePoint now, wire::PacketBuilder& packet, MemberIndex to,
                      std::optional<std::uint32_t> theirs,
                      const RecentBroadcasts::Difference& missed);
 
  private:
-  // How often each thing is told by each member, however few they are.
-  static constexpr std::uint32_t told_at_least = 4;
+  // The lower bound of limit() with eager gossip, for small clusters.
+  static constexpr std::uint32_t transmissions_min = 4;
 
   struct To {
     const Endpoint& endpoint;
-    std::optional<MemberIndex> member;  // if one lives there
+    std::optional<MemberIndex> member;  // the member at that endpoint, if any
   };
   struct Missed {
     RecentChanges::Set changes = 0;
     RecentBroadcasts::Set broadcasts = 0;
-    bool certainly = true;  // what is queued is told as well, though it seems to be known
+    bool certainly = true;  // also resend queued updates that it is assumed to have
   };
   void add(TimePoint now, wire::PacketBuilder& packet, const To& to, const Missed& missed,
            bool asked_for = false);
-  [[nodiscard]] Missed news_for(TimePoint now, const To& to) const;
-  // Those that will not be told with the queue.
+  [[nodiscard]] Missed recent_for(TimePoint now, const To& to) const;
+  // Returns the broadcasts of `set` that the gossip queue will not send.
   [[nodiscard]] RecentBroadcasts::Set not_queued(RecentBroadcasts::Set set,
                                                  std::optional<MemberIndex> missed_by);
-  std::size_t give(wire::PacketBuilder& packet, RecentBroadcasts::Set set,
-                   const PacketTrace* trace);
+  std::size_t add_broadcasts(wire::PacketBuilder& packet, RecentBroadcasts::Set set,
+                             const PacketTrace* trace);
 
   Context& context_;
   MemberTable& table_;

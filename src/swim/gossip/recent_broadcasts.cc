@@ -10,17 +10,17 @@ void RecentBroadcasts::add(TimePoint now, std::int64_t number, const Disseminati
                            Bytes payload) {
   expire(now);
   while (!kept_.empty() && (kept_.size() >= most || bytes_ + payload.size() > bytes_most)) {
-    pushed_out_.push_back(kept_.front());
+    evicted_.push_back(kept_.front());
     drop_oldest();
   }
   kept_.push_back({number, now, ticket, {payload.begin(), payload.end()}});
   bytes_ += payload.size();
 }
 
-std::optional<RecentBroadcasts::Kept> RecentBroadcasts::poll_pushed_out() {
-  if (pushed_out_.empty()) return std::nullopt;
-  Kept one = std::move(pushed_out_.back());
-  pushed_out_.pop_back();
+std::optional<RecentBroadcasts::Kept> RecentBroadcasts::poll_evicted() {
+  if (evicted_.empty()) return std::nullopt;
+  Kept one = std::move(evicted_.back());
+  evicted_.pop_back();
   return one;
 }
 

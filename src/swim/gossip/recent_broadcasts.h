@@ -1,7 +1,7 @@
-// RecentBroadcasts: what users have said to everybody lately, kept for whoever missed it. Pings
-// have the ids of these; whoever is pinged sees what the other one lacks, and what it lacks itself.
+// RecentBroadcasts: keeps recent application broadcasts for members that missed them. Pings carry
+// the ids, so the receiver can see which broadcasts each side lacks.
 //
-// Threads: none. Allocates: as broadcasts come; what is kept is bounded.
+// Threads: not thread-safe. Allocates per broadcast, up to a fixed bound.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -27,29 +27,29 @@ class RecentBroadcasts {
     Dissemination::Ticket ticket;
     std::vector<std::uint8_t> payload;
   };
-  using Set = std::uint16_t;  // a bit for each, the oldest is the lowest
+  using Set = std::uint16_t;  // one bit per broadcast; bit 0 is the oldest
 
   explicit RecentBroadcasts(const BroadcastLog& log) : log_{log} {}
 
   void add(TimePoint now, std::int64_t number, const Dissemination::Ticket& ticket, Bytes payload);
-  // One that had to go before its time: whoever has missed it will not be given it.
-  [[nodiscard]] std::optional<Kept> poll_pushed_out();
+  // Returns a broadcast that was evicted early, and so cannot be resent from here.
+  [[nodiscard]] std::optional<Kept> poll_evicted();
   [[nodiscard]] const Kept* find(std::int64_t number) const;
 
-  // For a ping. Borrowed until the next call.
+  // The ids for a ping, valid until the next call.
   [[nodiscard]] Bytes ids(TimePoint now);
-  // For an answer: never empty.
+  // The ids for an ack, which are never empty.
   [[nodiscard]] Bytes ids_or_none(TimePoint now);
 
-  // What one lacks of the other's. It stays right while broadcasts come and go.
+  // The broadcasts that each side lacks. It stays valid as broadcasts are added and expire.
   struct Difference {
-    std::uint64_t first = 0;  // the one that the lowest bit stands for
+    std::uint64_t first = 0;  // sequence number of bit 0
     Set they_lack = 0;
     bool we_lack = false;
   };
-  // They have said which they know.
+  // Compares with a peer's ids.
   [[nodiscard]] Difference compare(TimePoint now, Bytes theirs);
-  // What is still kept of that.
+  // Returns the broadcasts that the peer lacks and that are still stored.
   [[nodiscard]] Set lacking(const Difference& difference) const {
     const std::uint64_t gone = dropped_ - difference.first;
     return gone < most ? static_cast<Set>(difference.they_lack >> gone) : Set{0};
@@ -67,9 +67,9 @@ class RecentBroadcasts {
 
   const BroadcastLog& log_;
   std::vector<Kept> kept_;
-  std::vector<Kept> pushed_out_;
+  std::vector<Kept> evicted_;
   std::size_t bytes_ = 0;
-  std::uint64_t dropped_ = 0;  // so many were before the first one that is kept
+  std::uint64_t dropped_ = 0;  // number of broadcasts removed so far
   std::array<std::uint8_t, most * id_bytes> ids_{};
 };
 

@@ -56,8 +56,8 @@ void UserMessages::keep(TimePoint now, std::int64_t number,
                         const std::optional<Dissemination::Ticket>& ticket, Bytes payload) {
   if (!context_.config.eager_gossip || context_.config.level == Level::basic) return;
   recent_.add(now, number, ticket.value_or(Dissemination::Ticket{}), payload);
-  while (const auto gone = recent_.poll_pushed_out()) {
-    const bool told_rarely = comparison_.mends_soon() && gone->ticket.id != 0;
+  while (const auto gone = recent_.poll_evicted()) {
+    const bool told_rarely = comparison_.repairs_quickly() && gone->ticket.id != 0;
     if (!told_rarely || dissemination_.tell_more_often(gone->ticket)) continue;
     const auto again = dissemination_.tell_user(gone->payload, limits::user_queue_bytes_max,
                                                 gone->number, Dissemination::told_where_mended);
@@ -136,8 +136,8 @@ IdentityRef UserMessages::known(const Peer& peer) const {
 
 void UserMessages::refuse(OperationId operation, std::size_t bytes, std::size_t bytes_max) {
   context_.done(operation, Error{Errc::too_large, "data",
-                                 std::to_string(bytes) + " bytes do not fit; at most " +
-                                     std::to_string(bytes_max) + " do"});
+                                 std::to_string(bytes) + " bytes; at most " +
+                                     std::to_string(bytes_max) + " fit"});
 }
 
 }  // namespace gossipod::swim

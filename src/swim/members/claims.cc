@@ -50,14 +50,14 @@ void Claims::announce(TimePoint now, IdentityRef identity, OperationId operation
   table_.set_identity(context_.self, std::move(identity));
   table_.set_incarnation(context_.self, next_of_ours(own.incarnation));
   remember(now, context_.self);
-  speak_up(operation);
+  gossip_self(operation);
   context_.reporter.count(Counter::claims_alive);
   if (!changed) return;
   note(now, Fact::Id::updated, context_.self);
   tell(Event::Kind::update, context_.self);
 }
 
-// --- It lives
+// --- Alive messages
 
 void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& claim) {
   const bool no_port = claim.port == 0 || context_.config.protocol_version < 2;
@@ -67,14 +67,15 @@ void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& cl
     return on_alive(now, from, with_port);
   }
   if (!within_limits(claim)) return refuse(now, Counter::drop_invalid_claim, claim.node, "invalid");
-  if (!allowed(claim)) return refuse(now, Counter::drop_source, claim.node, "not allowed there");
+  if (!allowed(claim))
+    return refuse(now, Counter::drop_source, claim.node, "address is not in an allowed network");
 
   const auto known = table_.find(claim.node);
   if (known == context_.self && context_.leaving) return;
   Delegate* delegate = context_.delegate;
   if (known && *known != context_.self && delegate == nullptr &&
       says_nothing_new(claim, *table_[*known].identity, table_[*known].incarnation)) {
-    return context_.reporter.count(Counter::claims_stale);  // nearly all of what we hear is this
+    return context_.reporter.count(Counter::claims_stale);  // by far the most common case
   }
   IdentityFields fields = fields_of(claim);
   if (delegate != nullptr && !delegate->accept_alive(fields)) {
@@ -84,7 +85,7 @@ void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& cl
   if (beyond_living(claim.incarnation)) {
     return refuse(now, Counter::drop_invalid_claim, claim.node, "incarnation");
   }
-  // At incarnation 0 nothing could ever be known of it: an entry, but no member.
+  // Incarnation 0 is never newer than an existing entry, so it could not become a member.
   if (claim.incarnation == Incarnation{} && (!known || is_gone(table_[*known].state))) {
     return refuse(now, Counter::drop_invalid_claim, claim.node, "incarnation 0");
   }
@@ -107,19 +108,19 @@ void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& cl
   } else if (const auto full = no_room_to_grow(now, from, row, fields)) {
     return refuse(now, *full, claim.node, reason_of(*full));
   }
-  // Without versions the claim says nothing new about them.
+  // An update without versions keeps the known ones.
   if (fields.versions == Versions{}) fields.versions = row.identity->versions();
   adopt(now, *known, context_.pool->intern(fields), claim.incarnation);
 }
 
-// A name may move only when whoever had it is gone, at once if it said so, else after a time; and
-// by a newer claim. Who restarts elsewhere begins with an old number, but whomever it joins tells
-// it as what it is remembered: it contradicts, and thereby is newer.
+// A name can move to another address only after its owner has left, or has been dead for
+// dead_reclaim_time, and only with a newer incarnation. A node that restarts elsewhere starts with
+// a low incarnation, learns its old state when it joins, and refutes it with a higher one.
 bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim,
                       const IdentityFields& fields) {
   const Row& row = table_[known];
   const Endpoint to = *Endpoint::from_address(claim.address, claim.port);
-  if (known == context_.self && is_our_past(to, claim.incarnation)) {
+  if (known == context_.self && is_former_self(to, claim.incarnation)) {
     context_.reporter.count(Counter::claims_stale);
     return false;
   }
@@ -136,7 +137,7 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
   if (!free && row.state == MemberState::dead && reclaim > Duration{0}) {
     const TimePoint at = row.changed + reclaim + Duration{1};
     if (claim.incarnation > row.incarnation) {
-      returns_.add({context_.pool->intern(fields), claim.incarnation, at});
+      deferred_rejoins_.add({context_.pool->intern(fields), claim.incarnation, at});
     }
     return false;
   }
@@ -151,7 +152,7 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
   return false;
 }
 
-// Why no further member can be learned now, if so.
+// Returns the drop counter if no further member can be admitted.
 std::optional<Counter> Claims::no_room(TimePoint now, const Endpoint& from,
                                        const IdentityFields& fields) {
   if (table_.size() >= context_.config.members_max) return Counter::drop_members;
@@ -159,8 +160,8 @@ std::optional<Counter> Claims::no_room(TimePoint now, const Endpoint& from,
   return admissions_.admit(now, from, {.members = 1, .bytes = bytes_of(fields)});
 }
 
-// Members may grow after they were let in. Suspects, and whoever comes back, are believed in any
-// case, or whoever fills our memory could keep them from contradicting.
+// Limits metadata growth after admission. Suspect and returning members are exempt, because an
+// attacker who fills the memory could otherwise block their refutations.
 std::optional<Counter> Claims::no_room_to_grow(TimePoint now, const Endpoint& from, const Row& row,
                                                const IdentityFields& fields) {
   const std::size_t before = row.identity->name().size() + row.identity->metadata().size();
@@ -196,7 +197,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   if (context_.config.level != Level::basic) {
     if (!unknown || !to_ourselves_) dissemination_.tell_alive(member, 0, unknown);
   } else if (is_gone(before)) {
-    dissemination_.greet(member);  // nobody else will tell it of us
+    dissemination_.greet(member);  // without gossip, it would not learn of this node
   }
   update_history(now, member, unknown);
   if (is_gone(before)) {
@@ -216,7 +217,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
 void Claims::forget_newcomers() {
   for (std::uint32_t place = 0; place < table_.slots(); ++place) {
     const MemberIndex member{place};
-    if (member == context_.self) continue;  // of us nobody else would tell
+    if (member == context_.self) continue;  // no other member would announce this node
     if (dissemination_.tells_of_newcomer(member)) dissemination_.forget(member);
   }
 }
@@ -227,7 +228,7 @@ void Claims::remind(MemberIndex member) {
   if (quiet && context_.config.level != Level::basic) dissemination_.tell_alive(member);
 }
 
-// --- It may have failed
+// --- Suspect messages
 
 void Claims::on_suspect(TimePoint now, const wire::Suspect& claim) {
   if (const auto member = accused(now, claim.node, claim.from, claim.incarnation)) {
@@ -235,7 +236,7 @@ void Claims::on_suspect(TimePoint now, const wire::Suspect& claim) {
   }
 }
 
-void Claims::on_hearsay(TimePoint now, const wire::Suspect& claim) {
+void Claims::on_indirect_suspect(TimePoint now, const wire::Suspect& claim) {
   const auto member = accused(now, claim.node, claim.from, claim.incarnation);
   if (!member) return;
   const Row& row = table_[*member];
@@ -248,7 +249,7 @@ void Claims::on_hearsay(TimePoint now, const wire::Suspect& claim) {
 std::optional<MemberIndex> Claims::accused(TimePoint now, std::string_view node,
                                            std::string_view from, Incarnation incarnation) {
   if (!within_limits(from)) {
-    refuse(now, Counter::drop_invalid_claim, "", "the accuser's name");
+    refuse(now, Counter::drop_invalid_claim, "", "invalid reporter name");
     return std::nullopt;
   }
   const auto member = table_.find(node);
@@ -257,8 +258,8 @@ std::optional<MemberIndex> Claims::accused(TimePoint now, std::string_view node,
     if (member == context_.self) refute_again(now);
     return std::nullopt;
   }
-  // Accusations of ourselves are answered as long as we can, also at a number that others would not
-  // believe: whoever probed us in vain accuses us at any.
+  // Refute a suspicion of this node whenever possible, even at an incarnation that would be
+  // rejected for other members: a member whose probe failed may suspect us at any incarnation.
   if (member == context_.self ? !answerable(incarnation) : beyond_accusing(incarnation)) {
     refuse(now, Counter::drop_invalid_claim, node, "incarnation");
     return std::nullopt;
@@ -287,10 +288,9 @@ void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
     if (!confirmed) return context_.reporter.count(Counter::claims_stale);
     return spread_accusation(member, MemberState::suspect, from);
   }
-  // A newer incarnation under accusation: it has answered the older one, only we did not hear it.
-  // So that suspicion was false, and its time must not count against the member: this one begins
-  // anew. But the answer may be old: if our own check has failed, that is worth the shortest
-  // timeout.
+  // A suspicion of a newer incarnation means that the member refuted the older one and we missed
+  // it. The older suspicion was false, so the timeout restarts. The refutation may be old, though,
+  // so a failed check of our own still counts and selects the shortest timeout.
   if (row.suspicion != no_slot) {
     const Suspicions::Outcome before = suspicions_.outcome(row.suspicion);
     lift_suspicion(now, member);
@@ -349,12 +349,12 @@ void Claims::report_alive_again(TimePoint now, MemberIndex member) {
   tell(Event::Kind::alive, member);
 }
 
-// Without gossip only what begins with us is ours to tell.
+// Without gossip, a node sends only the updates that it originates.
 void Claims::spread_accusation(MemberIndex member, MemberState state, const IdentityRef& from) {
   const bool ours = from->name() == self()->name();
   if (context_.config.level == Level::basic && !ours) return;
-  // Few find out themselves that somebody is dead. With one packet to five each, one in 150 would
-  // hear nothing of it.
+  // Few members detect a death themselves. With a single round to five members each, one member in
+  // 150 would miss it.
   dissemination_.hurry(state == MemberState::suspect ? 1 : 3);
   dissemination_.tell_accusation(member, state, from);
 }
@@ -369,9 +369,9 @@ void Claims::lift_suspicion(TimePoint now, MemberIndex member) {
 
 void Claims::on_deadline(TimePoint now) {
   if (arrive_at_ <= now) arrive();
-  believe_deferred_deaths(now);
+  apply_deferred_deaths(now);
   expire_suspicions(now);
-  while (const auto back = returns_.poll(now)) {
+  while (const auto back = deferred_rejoins_.poll(now)) {
     const Identity& who = *back->who;
     const Versions& v = who.versions();
     const std::array<std::uint8_t, limits::versions_bytes> versions{
@@ -387,26 +387,27 @@ void Claims::on_deadline(TimePoint now) {
   }
 }
 
-// --- It failed, or left
+// --- Dead and leave messages
 
 void Claims::on_dead(TimePoint now, const wire::Dead& claim, bool stale) {
-  const bool goodbye = claim.from == claim.node;
-  if (goodbye && !beyond_accusing(claim.incarnation)) recall(now, claim.node, claim.incarnation);
+  const bool is_leave = claim.from == claim.node;
+  if (is_leave && !beyond_accusing(claim.incarnation))
+    restore_lost(now, claim.node, claim.incarnation);
   if (const auto member = accused(now, claim.node, claim.from, claim.incarnation)) {
-    if (goodbye && table_[*member].state == MemberState::dead) {
-      return let_rest(now, *member, claim.incarnation);
+    if (is_leave && table_[*member].state == MemberState::dead) {
+      return mark_dead_as_left(now, *member, claim.incarnation);
     }
-    if (!goodbye && context_.history.is_echo(now, claim.node, claim.incarnation)) {
+    if (!is_leave && context_.history.is_echo(now, claim.node, claim.incarnation)) {
       return accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim);
     }
-    if (!goodbye && !stale && defers_death(now, *member, claim)) return;
-    believe_death(now, *member, claim.incarnation, accuser(claim.from),
-                  {.cause = goodbye ? Cause::goodbye : Cause::claim, .local = stale && !goodbye});
+    if (!is_leave && !stale && defers_death(now, *member, claim)) return;
+    apply_death(now, *member, claim.incarnation, accuser(claim.from),
+                {.cause = is_leave ? Cause::goodbye : Cause::claim, .local = stale && !is_leave});
   }
 }
 
-void Claims::believe_death(TimePoint now, MemberIndex member, Incarnation incarnation,
-                           const IdentityRef& from, Reason reason) {
+void Claims::apply_death(TimePoint now, MemberIndex member, Incarnation incarnation,
+                         const IdentityRef& from, Reason reason) {
   if (const std::uint32_t slot = table_[member].suspicion; slot != no_slot) {
     Suspicions::Outcome before = suspicions_.outcome(slot);
     reason.accuser = std::move(before.accuser);
@@ -417,33 +418,34 @@ void Claims::believe_death(TimePoint now, MemberIndex member, Incarnation incarn
 
 bool Claims::remove(TimePoint now, std::string_view name) {
   constexpr Incarnation any{std::numeric_limits<std::uint32_t>::max()};
-  recall(now, name, any);
+  restore_lost(now, name, any);
   const auto member = table_.find(name);
   if (!member || *member == context_.self) return false;
   const IdentityRef from = table_[*member].identity;
   const Incarnation incarnation = table_[*member].incarnation;
   if (table_[*member].state == MemberState::dead) {
-    let_rest(now, *member, incarnation);
+    mark_dead_as_left(now, *member, incarnation);
   } else {
     mark_dead(now, *member, incarnation, from, {Cause::removal}, 0);
   }
-  if (context_.config.level == Level::basic) {  // it begins with us, whatever the claim says
+  if (context_.config.level == Level::basic) {  // this node originates the removal
     dissemination_.tell_accusation(*member, MemberState::left, from);
   }
   return true;
 }
 
-// Whom we have forgotten, but still look for, is dead again: so that we can tell of it.
-void Claims::recall(TimePoint now, std::string_view name, Incarnation incarnation) {
+// Restores a reaped member that is still on the reconnect list as dead, so that its removal can be
+// gossiped.
+void Claims::restore_lost(TimePoint now, std::string_view name, Incarnation incarnation) {
   if (table_.find(name) || table_.size() >= context_.config.members_max) return;
   const Reconnect::Lost* lost = reconnect_.find(name);
   if (lost == nullptr || lost->incarnation > incarnation) return;
   table_.add(lost->who, {MemberState::dead, lost->incarnation}, now);
 }
 
-// One of the dead is said to have left: somebody has removed it, or it did say goodbye. So nobody
-// has to look for it, and whoever learns that passes it on once. memberlist keeps it as dead.
-void Claims::let_rest(TimePoint now, MemberIndex member, Incarnation incarnation) {
+// Changes a dead member to left, after a removal or a late leave message. Reconnect attempts stop,
+// and each node forwards the change once. memberlist keeps the member as dead.
+void Claims::mark_dead_as_left(TimePoint now, MemberIndex member, Incarnation incarnation) {
   const IdentityRef from = table_[member].identity;
   reconnect_.on_found(*from);
   table_.set_incarnation(member, incarnation);
@@ -456,10 +458,10 @@ void Claims::let_rest(TimePoint now, MemberIndex member, Incarnation incarnation
 
 void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnation,
                        const IdentityRef& given, const Reason& reason, OperationId operation) {
-  const IdentityRef from = given;  // may live in what changes below
+  const IdentityRef from = given;  // `given` may refer to state that changes below
   const Row& row = table_[member];
-  const bool said_so = from->name() == row.identity->name();
-  const MemberState gone = said_so ? MemberState::left : MemberState::dead;
+  const bool self_reported = from->name() == row.identity->name();
+  const MemberState gone = self_reported ? MemberState::left : MemberState::dead;
   if (!overrides({gone, incarnation}, row.belief())) {
     context_.reporter.count(Counter::claims_stale);
     return context_.done(operation);
@@ -469,7 +471,7 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
     return refute(now, incarnation, from->name());
   }
 
-  // Refused to all it would have been accused for less.
+  // For flap damping. A crash that shows as refused connections is suspected only briefly.
   const TimePoint suspected_at = row.changed;
   const bool was_silent = is_silent(now, member);
   lift_suspicion(now, member);
@@ -479,7 +481,7 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   if (member == context_.self) {
     dissemination_.tell_farewell(member, operation, from);
   } else {
-    if (!said_so) {
+    if (!self_reported) {
       reconnect_.on_lost(now, row.identity, incarnation);
       // Without a witness the link that flapped may be our own, unless there is no other.
       const bool flapped = was_silent && (!reason.local || table_.size() == 2);
@@ -493,15 +495,15 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   }
   context_.reporter.count(Counter::claims_dead);
   context_.reporter.count(Counter::leaves);
-  note(now, said_so ? Fact::Id::member_left : Fact::Id::died, member, from->name());
+  note(now, self_reported ? Fact::Id::member_left : Fact::Id::died, member, from->name());
   note_state(member, from->name(), reason);
-  tell(said_so ? Event::Kind::leave : Event::Kind::dead, member, from, reason);
+  tell(self_reported ? Event::Kind::leave : Event::Kind::dead, member, from, reason);
 }
 
 void Claims::leave(TimePoint now, OperationId operation, std::string_view by) {
   context_.leaving = true;
   if (is_gone(table_[context_.self].state)) {
-    // Said already: the same outcome as the first time, once it is out.
+    // Already leaving: complete when the first leave message has been gossiped.
     if (!dissemination_.wait_for(context_.self, operation)) context_.done(operation);
     return;
   }
@@ -510,13 +512,13 @@ void Claims::leave(TimePoint now, OperationId operation, std::string_view by) {
             operation);
 }
 
-// The others have given us up, and we are told to take that for granted.
+// The cluster declared this node dead, and Config::on_own_death says to leave.
 void Claims::give_up(TimePoint now, std::string_view accuser) {
   context_.reporter.tell(now, Fact::Level::warning, Fact::Id::gave_up, {{"by", accuser}});
   leave(now, 0);
 }
 
-// --- What the application and the log hear
+// --- Events and log records
 
 void Claims::note(TimePoint now, Fact::Id id, MemberIndex member, std::string_view by) {
   context_.reporter.tell(now, Fact::Level::info, id,

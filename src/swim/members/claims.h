@@ -22,9 +22,9 @@
 #include "swim/detector/suspicions.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/members/admissions.h"
+#include "swim/members/deferred_rejoins.h"
 #include "swim/members/member_table.h"
 #include "swim/members/moves.h"
-#include "swim/members/returns.h"
 #include "swim/sync/recent_changes.h"
 #include "swim/sync/reconnect.h"
 
@@ -72,14 +72,14 @@ class Claims {
   void on_suspect(TimePoint now, const wire::Suspect& claim);
   // The same from a table, which does not say who suspects: it begins a suspicion, in our name, but
   // confirms none. One accuser would be many otherwise, by as many as compared tables.
-  void on_hearsay(TimePoint now, const wire::Suspect& claim);
+  void on_indirect_suspect(TimePoint now, const wire::Suspect& claim);
   // `stale`: it waited for us during a long stall. It is believed, but not passed on.
   void on_dead(TimePoint now, const wire::Dead& claim, bool stale = false);
 
   // What we claim.
   void suspect(TimePoint now, MemberIndex member, const Finding& finding);
   // Ends a suspicion of ours early. Without a witness others are not told.
-  void bury(TimePoint now, MemberIndex member, Evidence evidence, bool witnessed);
+  void conclude_dead(TimePoint now, MemberIndex member, Evidence evidence, bool witnessed);
   // A goodbye; or, if somebody else is named who says so, that we are dead.
   void leave(TimePoint now, OperationId operation, std::string_view by = {});
   void announce(TimePoint now, IdentityRef self, OperationId operation);  // our new identity
@@ -87,10 +87,10 @@ class Claims {
   [[nodiscard]] bool remove(TimePoint now, std::string_view name);
 
   // We are reached elsewhere from now on, as this identity says: a goodbye, and when we
-  // said_goodbye(), a while in which others pass it on; these operations wait for what follows.
+  // move_leave_sent(), a while in which others pass it on; these operations wait for what follows.
   void move(TimePoint now, IdentityRef identity, OperationId operation);
-  [[nodiscard]] bool said_goodbye() const;
-  void let_it_spread(TimePoint now, std::vector<OperationId>& operations);
+  [[nodiscard]] bool move_leave_sent() const;
+  void schedule_arrival(TimePoint now, std::vector<OperationId>& operations);
   // Who we were before we moved last, and our number then.
   struct Former {
     IdentityRef who;
@@ -114,7 +114,7 @@ class Claims {
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const {
     return std::min({suspicions_.next_deadline(), deferred_.next_deadline(),
-                     returns_.next_deadline(), arrive_at_});
+                     deferred_rejoins_.next_deadline(), arrive_at_});
   }
   // The process was stopped for that long: nobody is accused for it.
   void excuse(TimePoint now, Duration lateness) {
@@ -165,7 +165,7 @@ class Claims {
   void note_end_of_silence(TimePoint now, MemberIndex member);
   [[nodiscard]] bool others_were_silent(TimePoint now, MemberIndex except) const;
   void update_history(TimePoint now, MemberIndex member, bool unknown);
-  void believe_deferred_deaths(TimePoint now);
+  void apply_deferred_deaths(TimePoint now);
   void expire_suspicions(TimePoint now);
   void lift_suspicion(TimePoint now, MemberIndex member);
   void spread_accusation(MemberIndex member, MemberState state, const IdentityRef& from);
@@ -173,20 +173,20 @@ class Claims {
   // --- It failed, or left
   void mark_dead(TimePoint now, MemberIndex member, Incarnation incarnation,
                  const IdentityRef& from, const Reason& reason, OperationId operation);
-  void believe_death(TimePoint now, MemberIndex member, Incarnation incarnation,
-                     const IdentityRef& from, Reason reason);
+  void apply_death(TimePoint now, MemberIndex member, Incarnation incarnation,
+                   const IdentityRef& from, Reason reason);
   void give_up(TimePoint now, std::string_view accuser);
-  void recall(TimePoint now, std::string_view name, Incarnation incarnation);
-  void let_rest(TimePoint now, MemberIndex member, Incarnation incarnation);
+  void restore_lost(TimePoint now, std::string_view name, Incarnation incarnation);
+  void mark_dead_as_left(TimePoint now, MemberIndex member, Incarnation incarnation);
 
   // --- Refutation: it was about ourselves
   void refute(TimePoint now, Incarnation accused, std::string_view by);
   void refute_again(TimePoint now);
   void on_alive_self(TimePoint now, const wire::Alive& claim);
   void keep_our_name(TimePoint now, Incarnation claimed);
-  void speak_up(OperationId operation = 0);  // that we live; not into our own goodbye
+  void gossip_self(OperationId operation = 0);  // that we live; not into our own goodbye
   void arrive();
-  [[nodiscard]] bool is_our_past(const Endpoint& at, Incarnation claimed) const;
+  [[nodiscard]] bool is_former_self(const Endpoint& at, Incarnation claimed) const;
 
   void remember(TimePoint now, MemberIndex member, const IdentityRef& accuser = {}) {
     changes_.add(now, member, table_.digest(), accuser);
@@ -206,7 +206,7 @@ class Claims {
   Reconnect& reconnect_;
   RecentChanges& changes_;
   Moves moves_;
-  Returns returns_;
+  DeferredRejoins deferred_rejoins_;
   Admissions admissions_;
   DeferredDeaths deferred_;
   struct Silence {

@@ -1,9 +1,9 @@
-// Moving: our address has changed. For memberlist a living name at another address is a conflict,
-// so the others are told a goodbye first, with the number that we had at the old address, and when
-// they have passed that on, that we live at the new one, with the next number. Whoever missed the
-// goodbye gets both, in that order, with the next push-pull.
+// Changes this node's address. memberlist treats a live name at another address as a conflict, so
+// the node first gossips a leave message with its old incarnation. After that has spread, it
+// announces the new address with the next incarnation. A member that missed the leave receives
+// both, in that order, with the next push-pull.
 //
-// To ourselves we never left.
+// Locally, the node stays alive throughout.
 #include <bit>
 #include <utility>
 
@@ -22,7 +22,7 @@ void Claims::move(TimePoint now, IdentityRef identity, OperationId operation) {
   table_.set_identity(context_.self, std::move(identity));
   table_.set_incarnation(context_.self, next_of_ours(own.incarnation));
   remember(now, context_.self);
-  if (!context_.moving) {  // and nobody to wait for
+  if (!context_.moving) {  // there is no other member to wait for
     for (const OperationId earlier : std::exchange(arriving_, {})) context_.done(earlier);
     context_.done(operation);
     arrive();
@@ -30,13 +30,13 @@ void Claims::move(TimePoint now, IdentityRef identity, OperationId operation) {
   tell(Event::Kind::update, context_.self);
 }
 
-bool Claims::said_goodbye() const {
+bool Claims::move_leave_sent() const {
   return context_.moving && !context_.leaving && arrive_at_ == never &&
          table_[context_.self].told == no_slot;
 }
 
-// Members keep one claim about a name, so what we say next stops the goodbye wherever it arrives.
-void Claims::let_it_spread(TimePoint now, std::vector<OperationId>& operations) {
+// Members queue one update per name, so the next alive message would stop the leave from spreading.
+void Claims::schedule_arrival(TimePoint now, std::vector<OperationId>& operations) {
   const Config& config = context_.config;
   const Duration round =
       config.gossip_interval > Duration{0} ? config.gossip_interval : config.probing_interval;
@@ -56,14 +56,14 @@ void Claims::arrive() {
   }
 }
 
-void Claims::speak_up(OperationId operation) {
+void Claims::gossip_self(OperationId operation) {
   if (!context_.moving || context_.leaving) {
     return dissemination_.tell_of_ourselves(context_.self, operation);
   }
   if (operation != 0) arriving_.push_back(operation);
 }
 
-bool Claims::is_our_past(const Endpoint& at, Incarnation claimed) const {
+bool Claims::is_former_self(const Endpoint& at, Incarnation claimed) const {
   return former_ && former_->who->endpoint() == at && claimed <= former_->number;
 }
 

@@ -21,7 +21,7 @@ void Claims::refute(TimePoint now, Incarnation accused, std::string_view by) {
   remember(now, context_.self);
   context_.worsen_health(now);
   answered_at_ = now;
-  speak_up();
+  gossip_self();
   dissemination_.hurry(1);
   context_.reporter.count(Counter::refutations);
   context_.reporter.tell_limited(
@@ -56,7 +56,7 @@ void Claims::refute_again(TimePoint now) {
   const bool telling = table_[context_.self].told != no_slot;
   if (telling || context_.leaving || now - answered_at_ < context_.config.probing_interval) return;
   answered_at_ = now;
-  speak_up();
+  gossip_self();
 }
 
 // Somebody goes by our name at another address. Where it is believed that we had left, that counts
@@ -67,7 +67,7 @@ void Claims::keep_our_name(TimePoint now, Incarnation claimed) {
   table_.set_incarnation(context_.self, next_of_ours(claimed));
   remember(now, context_.self);
   answered_at_ = now;
-  speak_up();
+  gossip_self();
   context_.reporter.count(Counter::refutations);
 }
 

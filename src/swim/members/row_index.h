@@ -1,7 +1,7 @@
-// RowIndex: rows of the member table by a hash of something in them: its name, its endpoint. Open
-// addressing, four bytes a row. It does not know what is hashed: whoever asks says how to tell.
+// RowIndex: a hash index of member table rows, by name or by endpoint. It uses open addressing with
+// four bytes per slot. The caller supplies the hash and the comparison.
 //
-// Threads: none. Allocates: when it grows; it never shrinks.
+// Threads: not thread-safe. Allocates when it grows, and never shrinks.
 #pragma once
 
 #include <gossipod/limits.h>
@@ -17,7 +17,7 @@ inline constexpr std::uint32_t no_slot = 0xffff'ffffu;
 
 class RowIndex {
  public:
-  // The row with that hash for which `is` holds; no_slot: none.
+  // Returns the row with this hash that satisfies `is`, or no_slot.
   template <class Is>
   [[nodiscard]] std::uint32_t find(std::uint32_t hash, Is is) const {
     if (slots_.empty()) return no_slot;
@@ -28,7 +28,7 @@ class RowIndex {
     return no_slot;
   }
 
-  // `hash_of` a row that is in here.
+  // `hash_of` returns the hash of an indexed row.
   template <class HashOf>
   void add(std::uint32_t hash, std::uint32_t row, HashOf hash_of) {
     if ((count_ + 1) * 4 > slots_.size() * 3) {
@@ -42,13 +42,13 @@ class RowIndex {
     ++count_;
   }
 
-  // A row that is in here.
+  // The row must be in the index.
   template <class HashOf>
   void remove(std::uint32_t hash, std::uint32_t row, HashOf hash_of) {
     const std::size_t mask = slots_.size() - 1;
     std::size_t hole = hash & mask;
     while (slots_[hole].row() != row) hole = (hole + 1) & mask;
-    // As in IdentityPool: move back whoever would no longer be found across the gap.
+    // Backward-shift deletion, as in IdentityPool.
     for (std::size_t next = (hole + 1) & mask; !slots_[next].empty(); next = (next + 1) & mask) {
       const std::size_t home = hash_of(slots_[next].row()) & mask;
       if (((next - home) & mask) >= ((next - hole) & mask)) {
@@ -60,8 +60,7 @@ class RowIndex {
     --count_;
   }
 
-  // For whoever will look for many: the first asks the memory for an entry, the second gives the
-  // row that most likely has that hash.
+  // For batched lookups: expect() prefetches the slot, and likely() returns the probable row.
   void expect(std::uint32_t hash) const { __builtin_prefetch(&slots_[hash & (slots_.size() - 1)]); }
   [[nodiscard]] std::uint32_t likely(std::uint32_t hash) const {
     return find(hash, [](std::uint32_t) { return true; });
@@ -70,7 +69,7 @@ class RowIndex {
   [[nodiscard]] std::size_t bytes() const { return slots_.capacity() * sizeof(Slot); }
 
  private:
-  // A row, and enough of the hash that others are hardly ever looked at.
+  // A row number and the high bits of its hash, which avoid most comparisons.
   class Slot {
    public:
     Slot() = default;
@@ -82,7 +81,7 @@ class RowIndex {
     [[nodiscard]] std::uint32_t row() const { return bits_ & ~tag_mask; }
 
    private:
-    // No row has the last number, so that no slot looks empty.
+    // The highest row number is unused, so that an occupied slot never equals no_slot.
     static constexpr std::uint32_t row_bits = 21;
     static constexpr std::uint32_t tag_mask = ~((1u << row_bits) - 1);
     static_assert(limits::members_max < (1u << row_bits) - 1);
@@ -96,7 +95,7 @@ class RowIndex {
     slots_[at] = slot;
   }
 
-  std::vector<Slot> slots_;  // a power of two
+  std::vector<Slot> slots_;  // the size is a power of two
   std::size_t count_ = 0;
 };
 

@@ -18,7 +18,7 @@ std::optional<std::uint32_t> Comparison::on_answer(TimePoint now, MemberIndex fr
   table_.index_endpoint(from);
   if (same) {
     agreed_until_ = now + 2 * context_.config.probing_interval;
-    puzzled_since_.reset();
+    unexplained_since_.reset();
   }
   return same ? std::nullopt : theirs;
 }
@@ -49,7 +49,7 @@ RecentChanges::Set Comparison::explain(TimePoint now, std::uint32_t theirs) {
   if (!on() || theirs == table_.digest()) return 0;
   context_.reporter.count(Counter::differences_found);
   const RecentChanges::Set set = changes_.explain(table_.digest() - theirs);
-  if (set == 0 || !may_give(now)) return 0;
+  if (set == 0 || !may_retransmit(now)) return 0;
   context_.reporter.count(Counter::differences_explained);
   return set;
 }
@@ -59,29 +59,29 @@ RecentChanges::Set Comparison::correct(TimePoint now, MemberIndex member, std::u
   context_.reporter.count(Counter::differences_found);
   if (const RecentChanges::Set set = changes_.explain(table_.digest() - theirs)) {
     context_.reporter.count(Counter::differences_explained);
-    puzzled_since_.reset();
+    unexplained_since_.reset();
     return set;
   }
-  const bool first = !puzzled_since_;
-  if (first) puzzled_since_ = now;
+  const bool first = !unexplained_since_;
+  if (first) unexplained_since_ = now;
   const bool lasts =
-      now - changes_.moved_at() >= settled || now - *puzzled_since_ >= puzzled_for_long;
+      now - changes_.moved_at() >= settled || now - *unexplained_since_ >= unexplained_timeout;
   const bool regular = context_.config.push_pull_interval > Duration{0};
-  // Whoever catches up asks anyway.
+  // A node that is catching up starts push-pulls anyway.
   const bool asks = lasts && regular && !context_.catching_up;
-  if (first || !asks) return RecentChanges::latest(told_again);
+  if (first || !asks) return RecentChanges::latest(resent_max);
   if (may_ask(now)) partner_ = member;
   return 0;  // only a push-pull could help
 }
 
-// As often as push-pulls were regular before digests made them needless, but several at once.
+// Allows bursts, but on average only the rate of periodic push-pulls.
 bool Comparison::may_ask(TimePoint now) {
   push_pulls_.set_gap(context_.config.push_pull_interval * push_pull_scale(table_.size()));
   return push_pulls_.take(now);
 }
 
 RecentChanges::Set Comparison::remind(TimePoint now, MemberIndex member) const {
-  return may_compare(member) ? 0 : changes_.since(now - young(), told_again);
+  return may_compare(member) ? 0 : changes_.since(now - recent_window(), resent_max);
 }
 
 bool Comparison::agrees(TimePoint now, MemberIndex member) const {

@@ -1,13 +1,13 @@
-// Comparison: whether others believe what we do. Pings and acks carry digests; where two differ,
-// what explains it is told again. If nothing does, it is our latest changes; and whoever finds the
-// next member to differ as well asks that one for a whole push-pull, in the long run no more often
-// than they are regular: views may differ for good, where somebody is refused or has no room.
+// Comparison: detects differences between member lists from the digests in pings and acks. If
+// recent changes explain a difference, they are retransmitted. Otherwise the latest changes are
+// sent, and if the next member differs too, the node starts anti-entropy (push-pull) with it. These
+// are limited to the rate of periodic push-pulls, because lists can differ permanently when a
+// member is rejected or a table is full.
 //
-// Members of memberlist have no digests. So they hear what is new with each packet that they get
-// anyway, for a few seconds. What we send depends on whether all compare, as far as the last few
-// show who pinged us or answered.
+// memberlist has no digests, so for a few seconds every packet to such a member carries the recent
+// changes. Whether the whole cluster supports digests is estimated from the last 16 exchanges.
 //
-// Threads: none. Allocates: nothing.
+// Threads: not thread-safe. Does not allocate.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -33,54 +33,54 @@ class Comparison {
   Comparison(Context& context, MemberTable& table, const RecentChanges& changes)
       : context_{context}, table_{table}, changes_{changes} {}
 
-  // --- What others say
-  // A ping of a member, with a digest or without.
+  // --- Input
+  // `compares` is true if the ping had a digest.
   void on_ping(MemberIndex from, bool compares) { note_partner(from, compares); }
-  // To a ping of ours, from whom we asked. Their digest, if it is another than ours.
+  // Handles an ack from the target of a ping. Returns its digest if that differs from ours.
   [[nodiscard]] std::optional<std::uint32_t> on_answer(TimePoint now, MemberIndex from,
                                                        Bytes digest);
-  // Of a broadcast, as only those send it who have digests.
+  // Only members that support digests send short broadcast marks.
   void on_short_mark(const Endpoint& from);
-  // It has agreed to keep a stream, as only those do.
+  // Only members that support digests accept bonds.
   void on_bond(MemberIndex member) {
     if (on()) table_.row(member).compares = Row::Compares::yes;
   }
 
-  // --- What we say
+  // --- Output
   [[nodiscard]] DigestField ours() const;                                       // in a ping
   [[nodiscard]] DigestField answer(std::optional<std::uint32_t> theirs) const;  // in an ack
-  // Anybody may ping, in the name of any member: so answers give only so much.
-  [[nodiscard]] bool may_give(TimePoint now) { return answers_.take(now); }
-  // What is told again: with the answer to a member whose digest is another,
+  // Rate-limits retransmissions in acks, because pings can be spoofed.
+  [[nodiscard]] bool may_retransmit(TimePoint now) { return answers_.take(now); }
+  // Returns the changes to retransmit in the ack to a ping with a different digest.
   [[nodiscard]] RecentChanges::Set explain(TimePoint now, std::uint32_t theirs);
-  // to the member that answered us so,
+  // Returns the changes to retransmit to a member whose ack had a different digest.
   [[nodiscard]] RecentChanges::Set correct(TimePoint now, MemberIndex member, std::uint32_t theirs);
-  // and to members that may not compare.
+  // Returns the changes to retransmit to a member that may not support digests.
   [[nodiscard]] RecentChanges::Set remind(TimePoint now, MemberIndex member) const;
-  // Something may have to be told again to those.
+  // True if remind() may return changes.
   [[nodiscard]] bool reminds(TimePoint now) const {
-    return on() && changes_.size() > 0 && now - changes_[0].at <= young();
+    return on() && changes_.size() > 0 && now - changes_[0].at <= recent_window();
   }
 
-  // --- What follows
+  // --- Queries
   [[nodiscard]] bool on() const {
     return context_.config.eager_gossip && context_.config.level != Level::basic;
   }
-  // It has all that this release has; or so have all that we have met of late.
+  // True if the member supports gossipod's extensions, or is unknown and all recent peers do.
   [[nodiscard]] bool is_ours(MemberIndex member) const { return may_compare(member); }
-  // How many are, counted once in a probing interval: it takes a while where there are very many.
+  // The number of such members. It is cached for a probing interval, because counting is O(n).
   [[nodiscard]] std::size_t comparing(TimePoint now);
   [[nodiscard]] bool compares(MemberIndex member) const {
     return on() && table_[member].compares == Row::Compares::yes;
   }
-  // All compare, and so often that whoever misses something shows it within a second or two: it
-  // need not be told so often.
-  [[nodiscard]] bool mends_soon() const {
+  // True if all members compare digests often enough to detect a missed update within two seconds.
+  // Updates then need fewer retransmissions.
+  [[nodiscard]] bool repairs_quickly() const {
     return partners_ == all && context_.config.probing_interval <= std::chrono::seconds{2};
   }
-  // A push-pull with the member would most likely bring nothing.
+  // True if a push-pull with the member would probably change nothing.
   [[nodiscard]] bool agrees(TimePoint now, MemberIndex member) const;
-  // With whom everything has to be compared.
+  // Returns the member with which to start a push-pull.
   [[nodiscard]] std::optional<MemberIndex> take_partner() {
     return std::exchange(partner_, std::nullopt);
   }
@@ -88,18 +88,17 @@ class Comparison {
 
  private:
   static constexpr std::uint16_t all = 0xffff;
-  static constexpr std::size_t told_again = 8;  // changes at most, where nothing explains
-  static constexpr Duration settled =
-      std::chrono::milliseconds{1500};  // nothing learned for so long
-  static constexpr Duration puzzled_for_long = std::chrono::seconds{2};  // whatever was learned
+  static constexpr std::size_t resent_max = 8;  // changes sent for an unexplained difference
+  static constexpr Duration settled = std::chrono::milliseconds{1500};      // without any change
+  static constexpr Duration unexplained_timeout = std::chrono::seconds{2};  // even with changes
 
   [[nodiscard]] bool may_compare(MemberIndex member) const {
     const Row::Compares known = table_[member].compares;
     return known == Row::Compares::yes || (known == Row::Compares::unknown && partners_ == all);
   }
   void note_partner(MemberIndex member, bool compares);
-  // Pings reach everybody within two of their intervals.
-  [[nodiscard]] Duration young() const {
+  // How long a change counts as recent: pings reach every member within two probing intervals.
+  [[nodiscard]] Duration recent_window() const {
     return std::clamp<Duration>(2 * context_.config.probing_interval, std::chrono::seconds{3},
                                 std::chrono::seconds{30});
   }
@@ -108,16 +107,15 @@ class Comparison {
   Context& context_;
   MemberTable& table_;
   const RecentChanges& changes_;
-  std::uint16_t partners_ = 0;  // a bit for each of the last: it compares
+  std::uint16_t partners_ = 0;  // one bit per recent peer: it supports digests
   TimePoint agreed_until_ = TimePoint::min();
   Credit answers_{16, std::chrono::microseconds{62'500}};
-  // Nobody has agreed since, and nothing explained a difference: it is we who have missed
-  // something.
-  std::optional<TimePoint> puzzled_since_;
+  // Start of a run of unexplained differences, which suggests that this node missed an update.
+  std::optional<TimePoint> unexplained_since_;
   Credit push_pulls_{4, Duration{0}};
   std::optional<MemberIndex> partner_;
   std::size_t comparing_ = 0;
-  TimePoint count_at_ = TimePoint::min();  // them anew
+  TimePoint count_at_ = TimePoint::min();  // when to recount comparing_
 };
 
 }  // namespace gossipod::swim

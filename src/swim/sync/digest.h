@@ -1,10 +1,9 @@
-// Digest: what a node believes of everybody, as one number of 32 bits: the sum of a part for each
-// member that lives, or is suspected. Two nodes that believe the same have the same digest; of two
-// that differ, the difference says what one has missed: see RecentChanges.
+// Digest: a 32-bit summary of the member list, computed as the sum of one hash per alive or suspect
+// member. Equal lists have equal digests, and the difference between two digests identifies the
+// missed changes; see RecentChanges.
 //
-// Metadata and address follow from the incarnation. The dead have no part, so that forgetting them
-// changes nothing. All nodes compute the same parts, for ever: another hash would need another key
-// on the wire.
+// The incarnation covers metadata and address. Dead members do not contribute, so reaping them does
+// not change the digest. The hash is part of the wire format: changing it requires a new field.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -21,7 +20,7 @@ namespace gossipod::swim {
 
 inline constexpr std::uint64_t golden_ratio = 0x9e37'79b9'7f4a'7c15u;
 
-// FNV-1a, mixed: each bit of the result depends on all of the name.
+// FNV-1a with a final mix, so that every bit depends on the whole name.
 [[nodiscard]] constexpr std::uint64_t common_hash(std::string_view name) {
   std::uint64_t hash = 0xcbf2'9ce4'8422'2325u;
   for (const char letter : name) {
@@ -30,8 +29,8 @@ inline constexpr std::uint64_t golden_ratio = 0x9e37'79b9'7f4a'7c15u;
   return (hash ^ (hash >> 31)) * golden_ratio;
 }
 
-// Mixed well, or going from one incarnation to the next would move all digests by the same amount,
-// whoever did it (splitmix64).
+// Mixed with SplitMix64. Otherwise an incarnation increment would change the digest by the same
+// amount for every member.
 [[nodiscard]] constexpr std::uint32_t digest_part(std::string_view name, Incarnation incarnation) {
   std::uint64_t x = (common_hash(name) >> 32) * golden_ratio + incarnation.value();
   x = (x ^ (x >> 30)) * 0xbf58'476d'1ce4'e5b9u;
@@ -39,7 +38,7 @@ inline constexpr std::uint64_t golden_ratio = 0x9e37'79b9'7f4a'7c15u;
   return static_cast<std::uint32_t>((x ^ (x >> 31)) >> 16);
 }
 
-// Four bytes on the wire, the highest first.
+// The big-endian wire encoding.
 [[nodiscard]] constexpr std::array<std::uint8_t, 4> to_bytes(std::uint32_t value) {
   return {static_cast<std::uint8_t>(value >> 24), static_cast<std::uint8_t>(value >> 16),
           static_cast<std::uint8_t>(value >> 8), static_cast<std::uint8_t>(value)};
@@ -49,7 +48,7 @@ inline constexpr std::uint64_t golden_ratio = 0x9e37'79b9'7f4a'7c15u;
          std::uint32_t{bytes[2]} << 8 | bytes[3];
 }
 
-// What a ping or an ack says of everybody: nothing, a digest, or that it is the same.
+// The digest field of a ping or ack: absent, a digest, or a marker that the digests are equal.
 class DigestField {
  public:
   constexpr DigestField() = default;

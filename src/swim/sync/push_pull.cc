@@ -177,13 +177,14 @@ std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& ex
     const bool lives = record->state == static_cast<std::int64_t>(MemberState::alive);
     return Doubt{{Errc::name_taken, std::string{self.name()},
                   (lives ? "the member at " : "a member that may be dead, at ") + to_string(*at) +
-                      (lives ? " has that name" : ", has that name yet")},
+                      (lives ? " has that name" : ", still has that name")},
                  !lives,
                  !lives || now - exchange.since < goodbye_longest};
   }
   if (others) return std::nullopt;
-  return Doubt{
-      {Errc::no_seed_answered, {}, ours ? "that is our own address" : "nobody is a member there"}};
+  return Doubt{{Errc::no_seed_answered,
+                {},
+                ours ? "that is this node's own address" : "the seed reported no members"}};
 }
 
 void PushPull::ask_the_busy(TimePoint now) {
@@ -310,7 +311,7 @@ void PushPull::take(TimePoint now, const Endpoint& from, const wire::Record& rec
       return claims_.on_dead(
           now, {.incarnation = record.incarnation, .node = record.name, .from = record.name});
     case static_cast<std::int64_t>(MemberState::suspect):
-      return claims_.on_hearsay(
+      return claims_.on_indirect_suspect(
           now, {.incarnation = record.incarnation, .node = record.name, .from = self});
     case static_cast<std::int64_t>(MemberState::dead):
       return claims_.on_suspect(
@@ -323,8 +324,7 @@ void PushPull::take(TimePoint now, const Endpoint& from, const wire::Record& rec
 std::optional<Error> PushPull::merge(TimePoint now, const Endpoint& from,
                                      const wire::PushPull& remote, const Exchange* ours) {
   if (const auto member = incompatible(table_[context_.self].identity->versions(), remote)) {
-    return Error{Errc::protocol, "versions",
-                 "nobody there speaks our version: " + *member + " does not"};
+    return Error{Errc::protocol, "versions", "incompatible protocol version of member " + *member};
   }
   if (remote.join() && context_.delegate != nullptr) {
     if (std::string reason = context_.delegate->refuse_merge(remote); !reason.empty()) {

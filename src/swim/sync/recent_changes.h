@@ -1,9 +1,8 @@
-// RecentChanges: what a node has learned lately, and by how much each of it moved the digest. If
-// another node's digest differs from ours by the amount of one change, or of the latest few, or of
-// any two, then it has missed just these: so a comparison of four bytes shows what to tell. Right
-// in 93 to 99 of 100 cases; what is told by mistake is true all the same.
+// RecentChanges: the latest membership changes, each with its effect on the digest. If a peer's
+// digest differs by the effect of one change, of the latest few or of any two, the peer has missed
+// those changes. This is correct in 93 to 99% of cases, and a wrong guess only resends valid state.
 //
-// Threads: none. Allocates: nothing.
+// Threads: not thread-safe. Does not allocate.
 #pragma once
 
 #include <gossipod/swim/identity.h>
@@ -17,23 +16,23 @@
 
 namespace gossipod::swim {
 
-// A death that old may have been decided in another part of a split network: as in a push-pull, the
-// accused is asked.
+// A death this old may have been declared across a network partition. As in a push-pull, it is sent
+// as a suspicion so that the member can refute it.
 inline constexpr Duration dead_for_long = std::chrono::seconds{10};
 
 class RecentChanges {
  public:
   static constexpr std::size_t kept = 32;
   struct Change {
-    IdentityRef accuser;  // suspect, dead: who said so first
+    IdentityRef accuser;  // suspect, dead: the original reporter
     TimePoint at;
     MemberIndex member;
-    std::uint32_t moved = 0;  // the digest
+    std::uint32_t moved = 0;  // the change in the digest
   };
-  // Set of them: a bit for each, the latest is the lowest.
+  // One bit per change; bit 0 is the latest.
   using Set = std::uint32_t;
 
-  // Something about the member has changed, and the digest is this now.
+  // Records a change to the member. `digest` is the new digest.
   void add(TimePoint now, MemberIndex member, std::uint32_t digest,
            const IdentityRef& accuser = {});
 
@@ -42,21 +41,21 @@ class RecentChanges {
     return changes_[(next_ - 1 - age) % kept];
   }
   [[nodiscard]] std::size_t size() const { return std::min<std::uint64_t>(next_, kept); }
-  // When the digest moved last.
+  // When the digest last changed.
   [[nodiscard]] TimePoint moved_at() const { return moved_at_; }
 
-  // What moved the digest by just that much; none: nothing does.
+  // Returns the changes whose effects sum to `difference`, or 0 if there are none.
   [[nodiscard]] Set explain(std::uint32_t difference) const;
   [[nodiscard]] static constexpr Set latest(std::size_t count) {
     return count >= kept ? ~Set{0} : (Set{1} << count) - 1;
   }
   [[nodiscard]] Set without(Set some, MemberIndex member) const;
-  // Those since then, but so many at most.
+  // Returns at most `most` of the changes since `then`.
   [[nodiscard]] Set since(TimePoint then, std::size_t most) const;
 
  private:
   std::array<Change, kept> changes_{};
-  std::uint64_t next_ = 0;  // how many there have been
+  std::uint64_t next_ = 0;  // total number of changes
   std::uint32_t digest_ = 0;
   TimePoint moved_at_{};
 };

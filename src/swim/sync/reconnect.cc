@@ -11,8 +11,7 @@ void Reconnect::begin(TimePoint now) { wake(now); }
 
 TimePoint Reconnect::next_deadline() const { return lost_.empty() ? never : next_at_; }
 
-// With nothing to try the time of the next attempt goes by unnoticed; it must not be due in the
-// past.
+// next_at_ does not advance while the list is empty, so it may be in the past.
 void Reconnect::wake(TimePoint now) {
   const Duration span = context_.config.reconnect_interval;
   if (span == Duration{0}) {
@@ -26,7 +25,7 @@ void Reconnect::on_lost(TimePoint now, const IdentityRef& who, Incarnation incar
   wake(now);
   on_found(*who);
   if (lost_.size() >= limits::lost_members_max) {
-    // Somebody has to make room: anybody, so that no pattern of losses pushes out a whole side.
+    // Evict at random, so that no pattern of failures evicts one whole side of a partition.
     lost_[context_.rng.below(static_cast<std::uint32_t>(lost_.size()))] = std::move(lost_.back());
     lost_.pop_back();
     context_.reporter.count(Counter::lost_forgotten);
@@ -47,7 +46,7 @@ const Reconnect::Lost* Reconnect::find(std::string_view name) const {
 IdentityRef Reconnect::poll(TimePoint now) {
   if (next_at_ > now) return {};
   const Duration span = context_.config.reconnect_interval;
-  // A tenth of play, so that two sides of a split do not keep missing each other in step.
+  // 10% jitter keeps the two sides of a partition out of lockstep.
   next_at_ = span == Duration{0} ? never : now + span - span / 20 + context_.rng.below(span / 10);
   if (span == Duration{0} || context_.leaving) return {};
   forget_old(now);
@@ -56,7 +55,7 @@ IdentityRef Reconnect::poll(TimePoint now) {
 
 const IdentityRef& Reconnect::next_in_turn() { return lost_[turn_++ % lost_.size()].who; }
 
-bool Reconnect::is_looking(TimePoint now) const {
+bool Reconnect::has_recent_loss(TimePoint now) const {
   return std::ranges::any_of(lost_, [&](const Lost& lost) {
     return now - lost.since <= context_.config.reconnect_timeout;
   });

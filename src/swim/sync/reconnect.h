@@ -1,16 +1,15 @@
-// Reconnect: which lost members to try again. memberlist forgets the dead, so a split that lasts
-// longer than its memory never heals; here whoever failed (and did not say goodbye) is remembered
-// for a day, and about every half minute one of them is asked whether it is back (Config:
-// reconnect_timeout, reconnect_interval). One answer is enough: both sides then know everybody, and
-// gossip tells the rest. (Serf does the same.)
+// Reconnect: chooses lost members to contact again. memberlist forgets dead members, so a long
+// network partition never heals. Like Serf, this class remembers failed members for a day and tries
+// one about every 30 seconds (Config::reconnect_timeout, reconnect_interval). One response is
+// enough: the two nodes merge their member lists, and gossip spreads the result.
 //
-// Its address may be somebody else's by now, of another cluster: whoever lives there has to answer
-// to its name first (StreamHandler::greet).
+// The address may have been reused by another cluster, so the peer must first answer a ping for the
+// member's name (StreamHandler::greet).
 //
-// Who was never tried goes first, then one at random: so that those who are gone for good do not
-// stand in the way of those who came back.
+// Untried members come first, then random ones, so that permanently failed members do not starve
+// those that have come back.
 //
-// Threads: none. Bounded: limits::lost_members_max.
+// Threads: not thread-safe. Bounded: limits::lost_members_max.
 #pragma once
 
 #include <gossipod/swim/types.h>
@@ -35,17 +34,17 @@ class Reconnect {
   };
 
   void begin(TimePoint now);
-  // A member died without a word; it is there again, or gone for good.
+  // on_lost(): a member failed. on_found(): it came back, left or was removed.
   void on_lost(TimePoint now, const IdentityRef& who, Incarnation incarnation);
   void on_found(const Identity& who);
 
-  // Whom to look for now, if it is time and there is somebody.
+  // Returns the member to contact now, or null.
   [[nodiscard]] IdentityRef poll(TimePoint now);
-  // The lost, one after another. There has to be one.
+  // Returns the lost members in round-robin order. There must be at least one.
   [[nodiscard]] const IdentityRef& next_in_turn();
-  // Somebody is lost, and not for longer than reconnect_timeout.
-  [[nodiscard]] bool is_looking(TimePoint now) const;
-  // Null: nobody of that name is looked for.
+  // True if a member was lost within the last reconnect_timeout.
+  [[nodiscard]] bool has_recent_loss(TimePoint now) const;
+  // Returns null if the member is not on the list.
   [[nodiscard]] const Lost* find(std::string_view name) const;
   [[nodiscard]] TimePoint next_deadline() const;
   [[nodiscard]] std::size_t lost() const { return lost_.size(); }

@@ -12,34 +12,34 @@ namespace {
 using std::chrono::minutes;
 using std::chrono::seconds;
 
-// Between two rounds: while alone, if the configuration does not say; after a change, and for how
-// long after it.
+// Intervals between rounds: while alone (unless configured) and after a change, and how long the
+// latter applies.
 constexpr Duration alone_interval = seconds{5};
-constexpr Duration hurried_interval = seconds{6};
-constexpr Duration hurried_time = minutes{1};
-// Between two questions to the sources, when all is well: each time longer by the factor.
-constexpr Duration ask_longest = minutes{5};
+constexpr Duration fast_interval = seconds{6};
+constexpr Duration fast_period = minutes{1};
+// Exponential backoff between queries to the seed sources while nothing changes.
+constexpr Duration ask_interval_max = minutes{5};
 constexpr int ask_growth = 3;
-// More members than these share the questions, but nobody waits longer for a turn than that.
+// Larger clusters share the queries among their members, up to a maximum interval.
 constexpr std::size_t sharing_from = 8;
-constexpr Duration shared_longest = std::chrono::hours{1};
-// So many are asked at once, and the next ones after a pause: one that answers may know the rest.
+constexpr Duration shared_interval_max = std::chrono::hours{1};
+// Seeds are tried in batches with a pause, because one response may make the rest unnecessary.
 constexpr std::size_t batch_max = 8;
 constexpr Duration batch_pause = std::chrono::milliseconds{500};
-// Longer than any answer takes; see PushPull on the busy.
-constexpr Duration answer_longest = minutes{2};
+// Longer than any join takes, including PushPull's retries of busy seeds.
+constexpr Duration join_timeout = minutes{2};
 
 }  // namespace
 
 bool Seeds::alone() const { return table_.live() <= 1; }
 
-// 0: never.
+// Returns 0 if seeds are not retried.
 Duration Seeds::interval(TimePoint now) const {
   const Duration usual = context_.config.reconnect_interval;
   const Duration retry = context_.config.join_retry;
   if (alone() && retry > Duration{0}) return usual == Duration{0} ? retry : std::min(retry, usual);
   if (alone()) return std::min(usual, alone_interval);
-  return hurried(now) ? std::min(usual, hurried_interval * share()) : usual;
+  return is_fast(now) ? std::min(usual, fast_interval * share()) : usual;
 }
 
 std::int64_t Seeds::share() const {
@@ -54,15 +54,15 @@ TimePoint Seeds::next_deadline() const {
 
 void Seeds::hurry(TimePoint now) {
   if (seeds_.empty() && !sourced_) return;
-  calm_at_ = now + hurried_time;
-  ask_interval_ = hurried_interval;
+  fast_until_ = now + fast_period;
+  ask_interval_ = fast_interval;
   const std::int64_t sharers = share();
   ask_at_ =
-      std::min(ask_at_, sharers == 1 ? now : now + context_.rng.below(hurried_interval * sharers));
+      std::min(ask_at_, sharers == 1 ? now : now + context_.rng.below(fast_interval * sharers));
   wake(now);
 }
 
-// With nothing to try a round goes by unnoticed; it must not be due in the past.
+// round_at_ does not advance while there are no seeds, so it may be in the past.
 void Seeds::wake(TimePoint now) {
   const Duration span = interval(now);
   if (span == Duration{0}) {
@@ -79,34 +79,34 @@ void Seeds::on_join(TimePoint now, const Endpoint& seed) {
     known = seeds_.insert(seeds_.end(), {.endpoint = seed});
   }
   known->named = true;
-  known->free_at = now + answer_longest;
+  known->free_at = now + join_timeout;
   hurry(now);
 }
 
 void Seeds::on_end(TimePoint now, const Endpoint& seed, bool answered) {
   const auto known = std::ranges::find(seeds_, seed, &Seed::endpoint);
   if (known == seeds_.end()) return;
-  // Where somebody answers who lives elsewhere, behind a balancer perhaps, there may be others the
-  // next time; but each answer is everything.
+  // A seed that is not a member's address, such as a load balancer, may lead to other members next
+  // time. Each response is a full state sync, though, so wait before trying it again.
   known->free_at = answered ? now + context_.config.reconnect_interval : now;
 }
 
 void Seeds::on_named(TimePoint now, std::span<const Endpoint> all) {
   std::vector<Seed> before = std::exchange(seeds_, {});
-  bool news = false;
+  bool has_new = false;
   const auto add = [&](const Endpoint& endpoint) {
     if (seeds_.size() >= limits::seeds_tried_max) return;
     if (std::ranges::find(seeds_, endpoint, &Seed::endpoint) != seeds_.end()) return;
     const auto known = std::ranges::find(before, endpoint, &Seed::endpoint);
     Seed seed = known != before.end() ? *known : Seed{.endpoint = endpoint};
     seed.named = true;
-    if (known == before.end() && !lives_at(endpoint)) seed.due = news = true;
+    if (known == before.end() && !has_member_at(endpoint)) seed.due = has_new = true;
     seeds_.push_back(seed);
   };
-  // If they are too many, those that lead to somebody we do not know.
+  // If there are too many, prefer addresses without a known member.
   for (const bool living : {false, true}) {
     for (const Endpoint& endpoint : all) {
-      if (lives_at(endpoint) == living) add(endpoint);
+      if (has_member_at(endpoint) == living) add(endpoint);
     }
   }
   for (Seed& seed : before) {
@@ -115,8 +115,8 @@ void Seeds::on_named(TimePoint now, std::span<const Endpoint> all) {
     seed.named = seed.due = false;
     seeds_.push_back(seed);
   }
-  if (!std::exchange(sourced_, true) || news) hurry(now);
-  if (news) batch_at_ = now;
+  if (!std::exchange(sourced_, true) || has_new) hurry(now);
+  if (has_new) batch_at_ = now;
 }
 
 void Seeds::watch(TimePoint now, std::size_t lost) {
@@ -126,7 +126,7 @@ void Seeds::watch(TimePoint now, std::size_t lost) {
   lost_ = lost;
 }
 
-bool Seeds::lives_at(const Endpoint& endpoint) const {
+bool Seeds::has_member_at(const Endpoint& endpoint) const {
   return std::ranges::any_of(table_.order(), [&](MemberIndex member) {
     const Row& row = table_[member];
     return !is_gone(row.state) && row.identity->endpoint() == endpoint;
@@ -134,16 +134,16 @@ bool Seeds::lives_at(const Endpoint& endpoint) const {
 }
 
 bool Seeds::is_tried(TimePoint now, const Seed& seed) const {
-  return seed.named && seed.free_at <= now && !lives_at(seed.endpoint);
+  return seed.named && seed.free_at <= now && !has_member_at(seed.endpoint);
 }
 
 void Seeds::begin_round(TimePoint now) {
   const Duration span = interval(now);
-  // A tenth of play, so that two halves do not keep missing each other in step.
+  // 10% jitter keeps the two sides of a partition out of lockstep.
   round_at_ = span == Duration{0} ? never : now + span - span / 20 + context_.rng.below(span / 10);
   if (span == Duration{0}) return;
   ask_sources(now);
-  const bool all = hurried(now);
+  const bool all = is_fast(now);
   for (std::size_t i = 0; i < seeds_.size(); ++i) {
     Seed& seed = seeds_[next_seed_++ % seeds_.size()];
     seed.due = is_tried(now, seed);
@@ -155,9 +155,9 @@ void Seeds::begin_round(TimePoint now) {
 void Seeds::ask_sources(TimePoint now) {
   if (!sourced_ || (ask_at_ > now && !alone())) return;
   asks_ = true;
-  if (!hurried(now)) ask_interval_ = std::min(ask_interval_ * ask_growth, ask_longest);
-  const Duration span = std::min(ask_interval_ * share(), shared_longest);
-  ask_at_ = now + span - span / 10;  // the round that comes then may be a little early
+  if (!is_fast(now)) ask_interval_ = std::min(ask_interval_ * ask_growth, ask_interval_max);
+  const Duration span = std::min(ask_interval_ * share(), shared_interval_max);
+  ask_at_ = now + span - span / 10;  // the next round may be slightly early
 }
 
 std::optional<Endpoint> Seeds::poll(TimePoint now) {
@@ -174,7 +174,7 @@ std::optional<Endpoint> Seeds::poll(TimePoint now) {
     seed.due = false;
     if (!is_tried(now, seed)) continue;
     ++batch_;
-    seed.free_at = now + answer_longest;
+    seed.free_at = now + join_timeout;
     return seed.endpoint;
   }
   batch_ = 0;

@@ -1,14 +1,13 @@
-// Seeds: the addresses that were named to join, when they are tried again, and when whoever named
-// them (a host's name, a list) is asked anew. Not only by whoever is alone: two halves of a group
-// that started apart are both content, and only a seed of the one leads to the other.
+// Seeds: schedules retries of seed addresses and queries to their sources (host names, lists). This
+// continues after joining: if two halves of a cluster start separately, only a seed links them.
 //
-// A seed at which a member lives costs nothing. The others are tried
-//   every few seconds while we are alone, and for a minute after something changed: we joined,
-//     somebody was lost, a new address was named;
-//   later one in turn each Config::reconnect_interval, and the sources are asked ever more seldom.
-// Who are many share the work: one who finds the others is enough.
+// Seeds that are the address of a live member are skipped. The others are tried
+// - every few seconds while the node is alone, and for a minute after a join, a lost member or a
+//   new address;
+// - otherwise one per Config::reconnect_interval, while source queries back off.
+// Members of a large cluster share this work, because one successful contact is enough.
 //
-// Threads: none. Bounded: limits::seeds_tried_max.
+// Threads: not thread-safe. Bounded: limits::seeds_tried_max.
 #pragma once
 
 #include <gossipod/swim/types.h>
@@ -28,32 +27,32 @@ class Seeds {
  public:
   Seeds(Context& context, MemberTable& table) : context_{context}, table_{table} {}
 
-  // Somebody is asked to let us join; it is over.
+  // A join through this seed has started or ended.
   void on_join(TimePoint now, const Endpoint& seed);
   void on_end(TimePoint now, const Endpoint& seed, bool answered);
-  // All that the sources name now.
+  // `all` is the sources' current list.
   void on_named(TimePoint now, std::span<const Endpoint> all);
-  // After an input, with the number of members that are looked for.
+  // Call after every input with the number of lost members.
   void watch(TimePoint now, std::size_t lost);
 
-  // With whom to compare everything now; until there is nobody.
+  // Returns the next seed to start a push-pull with. Call until it returns nullopt.
   [[nodiscard]] std::optional<Endpoint> poll(TimePoint now);
-  // True: the sources are to be asked. Once for each time.
+  // Returns true once each time the sources are due to be queried.
   [[nodiscard]] bool poll_sources();
   [[nodiscard]] TimePoint next_deadline() const;
 
  private:
   struct Seed {
     Endpoint endpoint;
-    TimePoint free_at{};  // is being asked, or has answered not long ago
-    bool named = true;    // else it was, once: no news if it is again
+    TimePoint free_at{};  // earliest time of the next attempt
+    bool named = true;    // false if the sources stopped listing it
     bool due = false;
   };
   [[nodiscard]] bool alone() const;
-  [[nodiscard]] bool hurried(TimePoint now) const { return alone() || now < calm_at_; }
+  [[nodiscard]] bool is_fast(TimePoint now) const { return alone() || now < fast_until_; }
   [[nodiscard]] Duration interval(TimePoint now) const;
   [[nodiscard]] std::int64_t share() const;
-  [[nodiscard]] bool lives_at(const Endpoint& endpoint) const;
+  [[nodiscard]] bool has_member_at(const Endpoint& endpoint) const;
   [[nodiscard]] bool is_tried(TimePoint now, const Seed& seed) const;
   void hurry(TimePoint now);
   void wake(TimePoint now);
@@ -63,16 +62,16 @@ class Seeds {
   Context& context_;
   MemberTable& table_;
   std::vector<Seed> seeds_;
-  std::size_t next_seed_ = 0;  // whose turn it is
+  std::size_t next_seed_ = 0;  // round-robin position
   TimePoint round_at_ = never;
-  TimePoint batch_at_ = never;  // when the next ones that are due may be asked
-  std::size_t batch_ = 0;       // how many were, in this one
-  TimePoint calm_at_ = TimePoint::min();
+  TimePoint batch_at_ = never;  // start of the next batch
+  std::size_t batch_ = 0;       // seeds tried in this batch
+  TimePoint fast_until_ = TimePoint::min();
 
-  bool sourced_ = false;  // there are sources to ask
+  bool sourced_ = false;  // there are sources to query
   bool asks_ = false;
   TimePoint ask_at_ = never;
-  Duration ask_interval_{};  // before it is shared
+  Duration ask_interval_{};  // before scaling by share()
 
   bool was_alone_ = true;
   std::size_t lost_ = 0;

@@ -145,7 +145,7 @@ std::optional<Error> StreamHandler::take_reply(TimePoint now, const Exchange& ex
     const auto* ack = std::get_if<wire::Ack>(&message);
     if (ack != nullptr && ack->sequence == exchange.sequence) return std::nullopt;
   }
-  return Error{Errc::protocol, {}, "the peer answered something else"};
+  return Error{Errc::protocol, {}, "the peer sent an unexpected response"};
 }
 
 void StreamHandler::on_refused(StreamId stream) {
@@ -179,7 +179,8 @@ void StreamHandler::on_closed(TimePoint now, StreamId stream, const Error* why) 
   if (exchange == nullptr) return;
   exchange->closed_by_peer = why == nullptr;
   if (why == nullptr && exchange->kind != Exchange::Kind::user) {
-    const Error early{Errc::connection_failed, {}, "the peer hung up without an answer"};
+    const Error early{
+        Errc::connection_failed, {}, "the peer closed the connection without responding"};
     return end(now, *exchange, &early);
   }
   end(now, *exchange, why);

@@ -1,5 +1,5 @@
-// std::format has our types where the standard library has std::format: GCC 12 has none, the builds
-// for other systems do.
+// The std::format formatters. GCC 12 lacks std::format, so only builds with newer compilers run
+// this.
 #include <gossipod/format.h>
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-// Every row of the table of metrics can be exported as it is.
+// Every metric has a name and a help text that are valid for export.
 #include <gossipod/metrics.h>
 #include <gtest/gtest.h>
 
@@ -27,7 +27,7 @@ TEST(Metrics, HaveNamesAndTextsThatCanBeExported) {
   for (const GaugeRow& row : gauge_table) expect_exportable(row.name, row.help);
 }
 
-TEST(Metrics, AreTheCountersAndThenTheGaugesEachOnce) {
+TEST(Metrics, ListsCountersThenGaugesWithoutDuplicates) {
   std::vector<Metric::Kind> kinds;
   std::set<std::string_view> names;
   for_each_metric(Stats{}, [&](const Metric& metric) {

@@ -1,4 +1,4 @@
-// Result as people use it who know std::expected, and what it says when they forget to look.
+// Result's std::expected interface, and its diagnostics for unchecked access.
 #include <gossipod/error.h>
 #include <gtest/gtest.h>
 
@@ -35,7 +35,7 @@ TEST(Result, MovesWhatCannotBeCopied) {
   EXPECT_EQ(Result<std::unique_ptr<int>>{refused}.value_or(nullptr), nullptr);
 }
 
-TEST(ResultDeathTest, TouchedWithoutAValueSaysTheError) {
+TEST(ResultDeathTest, AccessWithoutAValuePrintsTheError) {
   const std::string said = "10.0.0.7:7946: no answer";
   EXPECT_DEATH(static_cast<void>(*text(false)), said);
   EXPECT_DEATH(static_cast<void>(text(false).value()), said);

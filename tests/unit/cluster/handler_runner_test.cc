@@ -93,7 +93,7 @@ TEST(HandlerRunner, AThrowIsToldAndLifeGoesOn) {
   bench.join("c");
   EXPECT_EQ(bench.handler->names.size(), 3u);
   EXPECT_EQ(bench.failures,
-            (std::vector<std::string>{"no", "something that is no std::exception"}));
+            (std::vector<std::string>{"no", "an exception not derived from std::exception"}));
 }
 
 TEST(HandlerRunner, StopWaitsForTheCallThatRuns) {

@@ -23,7 +23,7 @@ std::string first_of(const std::vector<test::Person>& people) {
   return first ? first->name : "nobody";
 }
 
-TEST(LeaderHint, IsWhoStandsLongest) {
+TEST(LeaderHint, IsTheOldestCandidate) {
   EXPECT_EQ(first_of({}), "nobody");
   EXPECT_EQ(first_of({{"anna"}, {"bert", "no candidate"}}), "nobody");
   EXPECT_EQ(first_of({{"anna", "candidate=20"}, {"bert", "candidate=9"}, {"carl"}}), "bert");
@@ -35,7 +35,7 @@ TEST(LeaderHint, IsWhoStandsLongest) {
             "carl");
 }
 
-TEST(LeaderHint, ReadsTheWordAmongOthers) {
+TEST(LeaderHint, FindsTheTokenInOtherMetadata) {
   const auto reads = [](std::string metadata) {
     return first_of({{"anna", std::move(metadata)}}) == "anna";
   };
@@ -50,7 +50,7 @@ TEST(LeaderHint, ReadsTheWordAmongOthers) {
   EXPECT_FALSE(reads("candidate=18446744073709551616"));
 }
 
-TEST(LeaderHint, WhoComesLaterIsBehindWhateverItsClockSays) {
+TEST(LeaderHint, ALaterCandidateRanksLastDespiteClockSkew) {
   const Clock::time_point noon{1'000s};
   EXPECT_EQ(candidacy(Members{}, noon), "candidate=1000000");
   EXPECT_EQ(candidacy(snapshot({{"anna", "candidate=7"}}), noon), "candidate=1000000");
@@ -60,24 +60,26 @@ TEST(LeaderHint, WhoComesLaterIsBehindWhateverItsClockSays) {
   EXPECT_EQ(candidacy(snapshot({{"anna", top}}), noon), top);
 }
 
-// Three members in virtual time: each hears who is first, and all hear the same.
-TEST(LeaderHandler, TellsWhenAnotherIsFirst) {
+// Three members in virtual time agree on each leader.
+TEST(LeaderHandler, ReportsLeaderChanges) {
   struct Log final : EventHandler {
     void on_join(const Member&) override { ++joins; }
     int joins = 0;
   };
   test::Village village;
-  std::vector<std::string> told;
+  std::vector<std::string> reported;
   const auto log = std::make_shared<Log>();
   Parts parts;
   parts.handler = std::make_shared<LeaderHandler>(
-      [&](const std::optional<Member>& first) { told.push_back(first ? first->name : "nobody"); },
+      [&](const std::optional<Member>& first) {
+        reported.push_back(first ? first->name : "nobody");
+      },
       log);
   Gossipod watcher = village.start("watcher", 1, parts);
   std::optional<Gossipod> dora = village.start("dora", 2);
   Gossipod bert = village.start("bert", 3);
   const auto stand = [](Gossipod& node) {
-    ASSERT_TRUE(node.join({"10.0.0.1", "10.0.0.2"}, 5s));  // one of them is not ourselves
+    ASSERT_TRUE(node.join({"10.0.0.1", "10.0.0.2"}, 5s));  // at least one is a peer
     ASSERT_TRUE(node.set_metadata("db " + candidacy(node.members()), 5s));
   };
   const auto first_is = [](std::string_view name) {
@@ -88,19 +90,19 @@ TEST(LeaderHandler, TellsWhenAnotherIsFirst) {
   };
   stand(*dora);
   ASSERT_TRUE(watcher.wait_until(first_is("dora"), 10s));
-  stand(bert);  // less by name, but later
+  stand(bert);  // a smaller name, but a later candidacy
   stand(watcher);
   village.loop->run_for(10s);
-  EXPECT_EQ(told, (std::vector<std::string>{"dora"}));
+  EXPECT_EQ(reported, (std::vector<std::string>{"dora"}));
   EXPECT_TRUE(first_is("dora")(bert.members()));
 
   dora.reset();  // as a crash
   ASSERT_TRUE(watcher.wait_until(first_is("bert"), 60s));
   ASSERT_TRUE(bert.leave(5s));
   ASSERT_TRUE(watcher.wait_until(first_is("watcher"), 10s));
-  ASSERT_TRUE(watcher.set_metadata("db", 5s));  // stands back
+  ASSERT_TRUE(watcher.set_metadata("db", 5s));  // withdraws
   village.loop->run_for(1s);
-  EXPECT_EQ(told, (std::vector<std::string>{"dora", "bert", "watcher", "nobody"}));
+  EXPECT_EQ(reported, (std::vector<std::string>{"dora", "bert", "watcher", "nobody"}));
   EXPECT_EQ(log->joins, 3);
 }
 

@@ -1,4 +1,4 @@
-// Which address a node tells that is bound to all of them, on machines that were made up.
+// The choice of the advertised address for a wildcard bind, on simulated machines.
 #include "cluster/own_address.h"
 
 #include <gossipod/virtual.h>
@@ -21,9 +21,9 @@ Endpoint at(std::string_view ip, std::uint16_t port = 0) {
   return endpoint.value_or(Endpoint{});
 }
 
-// What the kernel of that machine would say.
+// A simulated routing table.
 struct Machine {
-  std::map<std::string, std::string> ways;  // whom it reaches from where
+  std::map<std::string, std::string> ways;  // destination -> source address
   std::string default_v4, default_v6;       // for all others
   std::vector<std::string> addresses;
 
@@ -36,7 +36,7 @@ struct Machine {
     const auto way = ways.find(ip_to_string(to));
     return way == ways.end() ? by_default(to.is_v4()) : at(way->second);
   }
-  Surroundings seen() {
+  NetworkQueries seen() {
     return {.towards = [this](const Endpoint& to) { return towards(to); },
             .by_default = [this](bool v4) { return by_default(v4); },
             .addresses =
@@ -59,7 +59,7 @@ class OwnAddressTest : public testing::Test {
     own.begin(loop, {.members = [this] { return members; },
                      .chosen = [this](const auto& choice) { changes.push_back(shown(choice)); }});
   }
-  // The kernel says nothing here, so a failure has to.
+  // There are no change notifications here, so a failure triggers the check.
   void fail() {
     loop.run_for(10s);
     own.on_failures(loop.now(), ++failures);
@@ -80,13 +80,13 @@ class OwnAddressTest : public testing::Test {
 
 using Changes = std::vector<std::string>;
 
-// Every host with Docker has that address, and it is a private one.
-TEST_F(OwnAddressTest, IsThatOfTheDefaultRouteNotOfABridge) {
+// Every Docker host has this private bridge address.
+TEST_F(OwnAddressTest, PrefersTheDefaultRouteToABridge) {
   machine = {{}, "203.0.113.7", "", {"127.0.0.1", "172.17.0.1", "203.0.113.7"}};
   EXPECT_EQ(choose("0.0.0.0"), "203.0.113.7");
 }
 
-TEST_F(OwnAddressTest, OnAllAddressesIsOfEitherFamily) {
+TEST_F(OwnAddressTest, AnIpv6WildcardAllowsEitherFamily) {
   machine = {{}, "10.0.0.5", "", {"127.0.0.1", "::1", "fe80::1", "10.0.0.5"}};
   EXPECT_EQ(choose("::"), "10.0.0.5");
   machine.default_v6 = "2001:db8::5";
@@ -94,7 +94,7 @@ TEST_F(OwnAddressTest, OnAllAddressesIsOfEitherFamily) {
   EXPECT_EQ(choose("0.0.0.0"), "10.0.0.5");
 }
 
-TEST_F(OwnAddressTest, WithoutADefaultRouteIsWhatAnInterfaceHas) {
+TEST_F(OwnAddressTest, UsesAnInterfaceAddressWithoutADefaultRoute) {
   machine = {{}, "", "", {"127.0.0.1", "::1", "fe80::1", "10.0.0.5"}};
   EXPECT_EQ(choose("0.0.0.0"), "10.0.0.5");
   EXPECT_EQ(choose("::"), "10.0.0.5");
@@ -106,7 +106,7 @@ TEST_F(OwnAddressTest, IsInTheAllowedNetworks) {
   EXPECT_EQ(choose("0.0.0.0", {"192.168.0.0/16"}), "none");
 }
 
-TEST_F(OwnAddressTest, IsWhereTheWayToASeedBegins) {
+TEST_F(OwnAddressTest, UsesTheRouteToASeed) {
   machine = {{{"10.9.0.1", "10.9.0.5"}}, "203.0.113.7", "", {}};
   choose("0.0.0.0");
   begin();
@@ -126,28 +126,28 @@ TEST_F(OwnAddressTest, IsOnLoopbackOnlyIfAllSeedsAre) {
   EXPECT_EQ(changes, (Changes{"127.0.0.1", "10.0.0.5"}));
 }
 
-TEST_F(OwnAddressTest, WhereThereIsNoneIsLookedForAgain) {
+TEST_F(OwnAddressTest, RetriesWhileThereIsNoAddress) {
   EXPECT_EQ(choose("0.0.0.0"), "none");
   begin();
   fail();
   EXPECT_EQ(changes, Changes{});
   machine.default_v4 = "10.0.0.5";
-  own.on_failures(loop.now(), ++failures);  // not at each failure
+  own.on_failures(loop.now(), ++failures);  // rate-limited
   EXPECT_EQ(changes, Changes{});
   fail();
   EXPECT_EQ(changes, Changes{"10.0.0.5"});
   machine = {};
   fail();
   EXPECT_EQ(changes, (Changes{"10.0.0.5", "none"}));
-  EXPECT_EQ(ip_to_string(own.choice().endpoint), "10.0.0.5");  // as good as any other
+  EXPECT_EQ(ip_to_string(own.choice().endpoint), "10.0.0.5");  // kept for lack of a better one
 }
 
-// A laptop with Docker: what is left when its network is gone is no address for anybody.
+// A laptop with Docker: the bridge that remains without a network must not be advertised.
 TEST_F(OwnAddressTest, StaysWhenTheNetworkIsGone) {
   machine = {{}, "192.168.1.5", "", {"192.168.1.5", "172.17.0.1"}};
   choose("0.0.0.0");
   begin();
-  machine = {{}, "", "", {"192.168.1.5", "172.17.0.1"}};  // only the default route is
+  machine = {{}, "", "", {"192.168.1.5", "172.17.0.1"}};  // only the default route is gone
   fail();
   EXPECT_EQ(changes, Changes{});
   machine = {{}, "", "", {"172.17.0.1"}};
@@ -159,8 +159,8 @@ TEST_F(OwnAddressTest, StaysWhenTheNetworkIsGone) {
   EXPECT_EQ(changes, (Changes{"none", "192.168.7.5"}));
 }
 
-// A container starts, joins us from a network of its own, and is the first member that we know.
-TEST_F(OwnAddressTest, StaysWhileAnybodyIsReachedFromIt) {
+// A container joins from its own network and is the first member in the list.
+TEST_F(OwnAddressTest, StaysWhileItReachesAnyMember) {
   machine = {{{"172.18.0.2", "172.18.0.1"}}, "10.0.0.5", "", {}};
   choose("0.0.0.0");
   begin();

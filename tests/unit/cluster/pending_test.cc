@@ -1,4 +1,4 @@
-// A command has one outcome, whoever has it first.
+// A command has exactly one result: the first.
 #include "cluster/pending.h"
 
 #include <gossipod/virtual.h>
@@ -15,34 +15,34 @@ namespace {
 using namespace std::chrono_literals;
 using cluster::Pending;
 
-TEST(Pending, IsToldOneOutcome) {
-  std::vector<int> told;
-  const auto pending =
-      std::make_shared<Pending<int>>([&](const Result<int>& result) { told.push_back(*result); });
+TEST(Pending, CompletesOnce) {
+  std::vector<int> reported;
+  const auto pending = std::make_shared<Pending<int>>(
+      [&](const Result<int>& result) { reported.push_back(*result); });
   EXPECT_FALSE(pending->tell_if([]() -> std::optional<Result<int>> { return std::nullopt; }));
   EXPECT_FALSE(pending->over());
   pending->tell(1);
   pending->tell(2);
   pending->give_up(Errc::cancelled);
-  EXPECT_EQ(told, std::vector<int>{1});
+  EXPECT_EQ(reported, std::vector<int>{1});
   EXPECT_FALSE(pending->given_up());
 }
 
 TEST(Pending, IsCancelledByAToken) {
   std::stop_source source;
-  std::optional<Errc> told;
+  std::optional<Errc> reported;
   int swept = 0;
   const auto pending = std::make_shared<Pending<void>>(
-      [&](const Result<void>& result) { told = result.error().code; });
+      [&](const Result<void>& result) { reported = result.error().code; });
   pending->cancel_with(source.get_token(), [&] { ++swept; });
-  EXPECT_FALSE(told);
+  EXPECT_FALSE(reported);
   source.request_stop();
-  EXPECT_EQ(told, Errc::cancelled);
+  EXPECT_EQ(reported, Errc::cancelled);
   EXPECT_TRUE(pending->cancelled());
   EXPECT_EQ(swept, 1);
 }
 
-TEST(Pending, IsWaitedForInTheLoopsOwnTime) {
+TEST(Pending, WaitsInVirtualTime) {
   VirtualLoop loop{VirtualOptions{}};
   const auto answered = std::make_shared<Pending<int>>();
   loop.post([&] { answered->tell(7); });
@@ -51,7 +51,7 @@ TEST(Pending, IsWaitedForInTheLoopsOwnTime) {
   const auto late = std::make_shared<Pending<int>>();
   EXPECT_EQ(late->wait(loop, 1h).error().code, Errc::timed_out);
   EXPECT_EQ(loop.now() - before, 1h);
-  late->tell(7);  // to nobody
+  late->tell(7);  // ignored
 }
 
 }  // namespace

@@ -45,8 +45,8 @@ std::uint32_t weight_in_metadata(const MemberEntry& member) {
   return member.metadata().empty() ? 1 : static_cast<std::uint32_t>(member.metadata()[0] - '0');
 }
 
-// Computed by another program, in another language, from the definition in the header.
-TEST(Rendezvous, IsTheSameOnEveryMachineForEver) {
+// The values come from an independent implementation of the specification in the header.
+TEST(Rendezvous, MatchesTheReferenceValues) {
   EXPECT_EQ(Rendezvous::score("anna", "customer 17"), 0xb69d'86ff'26bc'2871u);
   EXPECT_EQ(Rendezvous::score("bert", "customer 17"), 0x394e'43a5'7dda'd5b5u);
   EXPECT_EQ(Rendezvous::score("anna", "customer 17", 1), 0xee35'a023'2d33'53e9u);
@@ -64,7 +64,7 @@ TEST(Rendezvous, IsTheSameOnEveryMachineForEver) {
   EXPECT_EQ(initials(weighed.partitions(32)), "daaabababaaaaadaaadadabadadaadbd");
 }
 
-TEST(Rendezvous, AsksWhoCountsInWhateverOrder) {
+TEST(Rendezvous, IgnoresMemberOrderAndGoneMembers) {
   const Rendezvous one{snapshot({{"anna"}, {"bert", "", MemberState::suspect}, {"carl"}})};
   const Rendezvous other{snapshot({{"dead", "", MemberState::dead},
                                    {"carl"},
@@ -84,7 +84,7 @@ TEST(Rendezvous, AsksWhoCountsInWhateverOrder) {
   EXPECT_TRUE(one.partitions(0).empty());
 }
 
-TEST(Rendezvous, OfNobodyIsNobody) {
+TEST(Rendezvous, HasNoOwnerWithoutMembers) {
   const Rendezvous nobody{Members{}};
   EXPECT_EQ(nobody.owner("a"), nullptr);
   EXPECT_TRUE(nobody.owners("a", 3).empty());
@@ -101,7 +101,7 @@ TEST(Rendezvous, OutlivesTheSnapshotItWasMadeFrom) {
   EXPECT_EQ(second.owner("a")->metadata(), "meta");
 }
 
-// Without bound just the keys of whoever comes or goes move: to it, or from it.
+// Without a load bound, only keys of the joining or leaving member move.
 TEST(Rendezvous, KeysMoveOnlyToTheNewcomer) {
   constexpr int keys = 20'000;
   auto persons = people(10);
@@ -115,7 +115,7 @@ TEST(Rendezvous, KeysMoveOnlyToTheNewcomer) {
     if (now == ten.owner(key)->name()) continue;
     ++moves;
     EXPECT_EQ(now, "newcomer");
-    EXPECT_EQ(eleven.owners(key, 2)[1]->name(), ten.owner(key)->name());  // who had a copy
+    EXPECT_EQ(eleven.owners(key, 2)[1]->name(), ten.owner(key)->name());  // now the replica
   }
   EXPECT_NEAR(moves, keys / 11.0, keys / 110.0);
 }
@@ -133,8 +133,8 @@ TEST(Rendezvous, NoPartIsLargerThanItsBound) {
   }
 }
 
-// What has to move is the part of whoever comes or goes: 1 of n + 1. How many times that does move,
-// the mean of 20 changes, is in docs/sharing_work.md:
+// At least 1/(n + 1) of the partitions must move. docs/sharing_work.md lists the actual multiple of
+// that, averaged over 20 changes, from:
 //   unit_cluster --gtest_filter='*FewPartitionsMove' --gtest_output=xml:moves.xml
 TEST(Rendezvous, FewPartitionsMove) {
   constexpr std::size_t changes = 20;
@@ -182,8 +182,8 @@ TEST(Rendezvous, WeightsAreShares) {
             (std::map<std::string, std::uint32_t>{{"one", 100}, {"two", 200}, {"five", 500}}));
 }
 
-// The largest numbers that fit through the door.
-TEST(Rendezvous, BoundsWhatItIsGiven) {
+// The largest values of the parameter types.
+TEST(Rendezvous, ClampsWeightAndSlack) {
   const Rendezvous heavy{snapshot({{"anna"}, {"bert"}}), [](const MemberEntry& member) {
                            return member.name() == "anna" ? UINT32_MAX : 1'000u;
                          }};

@@ -22,9 +22,9 @@ struct Person {
   MemberState state = MemberState::alive;
 };
 
-// In the order given. Outlives what it was made from.
+// Keeps the given order. The result does not refer to `persons`.
 inline Members snapshot(const std::vector<Person>& persons) {
-  struct Table {  // as much of a node as a builder sees
+  struct Table {  // the part of a node that MembersBuilder uses
     std::optional<std::size_t> poll_changed_page() {
       const std::size_t pages = (rows.size() + Members::page_entries - 1) / Members::page_entries;
       if (told == pages) return std::nullopt;

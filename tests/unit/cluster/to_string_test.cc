@@ -17,7 +17,7 @@ Event event(Event::Kind kind, std::string name = "anna") {
   return event;
 }
 
-TEST(Lines, OfMembers) {
+TEST(Lines, FormatsMembers) {
   Member member = event(Event::Kind::join).member;
   EXPECT_EQ(to_string(member), "anna 10.0.0.1:7946 alive");
   member.state = MemberState::left;
@@ -28,7 +28,7 @@ TEST(Lines, OfMembers) {
   EXPECT_EQ(to_string(*members.begin()), "bert 10.0.0.1:7946 suspect");
 }
 
-TEST(Lines, OfEvents) {
+TEST(Lines, FormatsEvents) {
   EXPECT_EQ(to_string(event(Event::Kind::join)), "join anna 10.0.0.1:7946");
   EXPECT_EQ(to_string(event(Event::Kind::update, "")), "update \"\" 10.0.0.1:7946");
   Event dead = event(Event::Kind::dead);
@@ -46,7 +46,7 @@ TEST(Lines, OfEvents) {
   EXPECT_EQ(to_string(conflict), "conflict anna 10.0.0.1:7946 other=10.0.0.2:1");
 }
 
-TEST(Lines, OfMessagesAreOneEach) {
+TEST(Lines, FormatsAMessageOnOneLine) {
   Event message;
   message.kind = Event::Kind::message;
   message.from = *Endpoint::from_ip("10.0.0.1", 7946);

@@ -1,5 +1,5 @@
-// A machine that sleeps stops the clock that timers run by, but not the other members: when it
-// wakes, the loop's time has gone on, so that whoever had a deadline knows how late it is.
+// A suspended machine stops the steady clock while other members keep running. On resume the loop's
+// clock includes the suspended time, so that expired deadlines are recognized as late.
 #include <gtest/gtest.h>
 
 #include <chrono>
@@ -27,7 +27,7 @@ class Asked final : public Reactor {
 class Sleeper final : public SocketLoop {
  public:
   using SocketLoop::SocketLoop;
-  Duration asleep = 5h;  // since it was started: before the loop began
+  Duration asleep = 5h;  // suspended before the loop started
   mutable int asked = 0;
 
  private:
@@ -60,7 +60,7 @@ struct Sleep : testing::Test {
   std::shared_ptr<Turnable> turns = loop->drive(sink);
 };
 
-TEST_F(Sleep, CountsAsTimeForWhoeverHadADeadline) {
+TEST_F(Sleep, AdvancesTheLoopClock) {
   const TimePoint due = loop->now();
   wait_until(due);
   loop->asleep += 8h;
@@ -71,7 +71,7 @@ TEST_F(Sleep, CountsAsTimeForWhoeverHadADeadline) {
   EXPECT_GE(loop->now(), sink.turns[0]);
 }
 
-TEST_F(Sleep, TimersGoOnByTheClockThatSleeps) {
+TEST_F(Sleep, TimersUseTheSteadyClock) {
   wait_until(loop->now());
   loop->asleep += 8h;
   loop->on_timer();
@@ -87,7 +87,7 @@ TEST_F(Sleep, IsLookedUpOnlyWhenSomethingIsDue) {
   EXPECT_EQ(loop->asked, before);
 }
 
-TEST_F(Sleep, WithoutItThisMachinesClocksAgree) {
+TEST_F(Sleep, ClocksAgreeWithoutSuspend) {
   const auto real = std::make_shared<SocketLoop>(reactor);
   const TimePoint before = real->now();
   const auto steady = steady_clock::now();

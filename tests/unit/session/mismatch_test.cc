@@ -1,4 +1,4 @@
-// Who cannot be understood: the log says why, and never what was meant to be secret.
+// The log explains label and key mismatches without revealing secrets.
 #include <gtest/gtest.h>
 
 #include "envelope/envelope.h"
@@ -15,7 +15,7 @@ Config with(std::string_view label, std::vector<Octets> keys = {}) {
   return config;
 }
 
-// What `to` says of a ping that a node with the other configuration sends.
+// Returns what `to` logs for a ping from a node configured as `from`.
 std::string packet(const Config& from, const Config& to) {
   Bench sender{from};
   sender.entropy.draws = 0x40;
@@ -27,56 +27,60 @@ std::string packet(const Config& from, const Config& to) {
   return receiver.facts.lines.empty() ? "" : receiver.facts.lines[0];
 }
 
-std::string said(const std::string& reason, const std::string& detail) {
+std::string drop_record(const std::string& reason, const std::string& detail) {
   return "warning packet_dropped reason=" + reason + " from=10.0.0.9:5555 detail=\"" + detail +
          "\"";
 }
 
-TEST(Mismatch, OfPackets) {
+TEST(Mismatch, ExplainsDroppedPackets) {
   EXPECT_EQ(packet(with("staging"), with("prod")),
-            said("label", "their label is staging, ours is prod"));
+            drop_record("label", "their label is staging, ours is prod"));
   EXPECT_EQ(packet(with("staging"), with("")),
-            said("label", "their label is staging, we have none"));
-  EXPECT_EQ(packet(with(""), with("prod")), said("label", "they have no label, ours is prod"));
-  EXPECT_EQ(packet(with("", {key_a}), with("")), said("malformed", "they encrypt, we have no key"));
+            drop_record("label", "their label is staging, we have none"));
+  EXPECT_EQ(packet(with(""), with("prod")),
+            drop_record("label", "they have no label, ours is prod"));
+  EXPECT_EQ(packet(with("", {key_a}), with("")),
+            drop_record("malformed", "they encrypt, we have no key"));
   EXPECT_EQ(packet(with("x", {key_a}), with("x", {key_b})),
-            said("unauthentic", "our key does not open it"));
+            drop_record("unauthentic", "our key does not decrypt it"));
   EXPECT_EQ(packet(with("", {key_a}), with("", {key_b, octets_of("fedcba9876543210")})),
-            said("unauthentic", "none of our 2 keys opens it"));
-  EXPECT_EQ(packet(with(""), with("", {key_a})), said("unauthentic", "they do not encrypt, we do"));
+            drop_record("unauthentic", "none of our 2 keys decrypts it"));
+  EXPECT_EQ(packet(with(""), with("", {key_a})),
+            drop_record("unauthentic", "they do not encrypt, we do"));
   Config old = with("", {key_a});
   old.protocol_version = 1;
   Config strict = with("", {key_a});
   strict.refuse_encryption_v0 = true;
   EXPECT_EQ(packet(old, strict),
-            said("unauthentic", "they use encryption version 0, which we refuse"));
+            drop_record("unauthentic", "they use encryption version 0, which we refuse"));
   Config open = with("", {key_a});
   open.verify_incoming = false;
-  EXPECT_EQ(packet(with("", {key_b}), open), said("malformed", "our key does not open it"));
+  EXPECT_EQ(packet(with("", {key_b}), open),
+            drop_record("malformed", "our key does not decrypt it"));
   EXPECT_EQ(packet(with("x", {key_a}), with("x", {key_a})), "");
 }
 
-// A stranger chooses its label: it can neither speak for us nor fill a disk.
-TEST(Mismatch, AStrangersLabelIsEscapedAndCut) {
+// An untrusted label can neither forge log text nor fill the disk.
+TEST(Mismatch, EscapesAndTruncatesAnUntrustedLabel) {
   EXPECT_EQ(packet(with("a, ours is b\n"), with("prod")),
-            said("label", R"(their label is \"a, ours is b\\n\", ours is prod)"));
+            drop_record("label", R"(their label is \"a, ours is b\\n\", ours is prod)"));
   EXPECT_EQ(packet(with(std::string(255, 'x')), with("prod")),
-            said("label", "their label is " + std::string(64, 'x') + "..., ours is prod"));
+            drop_record("label", "their label is " + std::string(64, 'x') + "..., ours is prod"));
   Bench damaged{with("prod")};
   damaged.receive({0xf4, 9, 'x'});
-  EXPECT_EQ(damaged.facts.lines, Lines{said("label", "their label is damaged")});
+  EXPECT_EQ(damaged.facts.lines, Lines{drop_record("label", "their label is malformed")});
 }
 
-TEST(Mismatch, OfWhatOthersMake) {
+TEST(Mismatch, DoesNotExplainOtherDrops) {
   Bench b{with("")};
-  b.receive({0, 0xc1, 2, 3});  // senseless, and too short to be sealed
+  b.receive({0, 0xc1, 2, 3});  // malformed, and too short to be encrypted
   EXPECT_EQ(b.facts.lines, Lines{"warning packet_dropped reason=malformed from=10.0.0.9:5555"});
 }
 
-// Who asked and is hung up on without a word learns what is known: its own side.
-TEST(Mismatch, OfAQuestion) {
+// If the peer closes without responding, the error describes the local configuration.
+TEST(Mismatch, ExplainsFailedRequests) {
   Lines log;
-  const auto told = [&log](const Config& config, const Octets& answer) {
+  const auto error_text = [&log](const Config& config, const Octets& answer) {
     Bench b{config};
     b.script->open(1, peer);
     b.poll();
@@ -86,14 +90,16 @@ TEST(Mismatch, OfAQuestion) {
     log = b.facts.lines;
     return b.script->why;
   };
-  EXPECT_EQ(told(with("prod"), {}),
+  EXPECT_EQ(error_text(with("prod"), {}),
             "closed without an answer; our label is prod, theirs may differ");
   EXPECT_EQ(log,
             Lines{"warning stream_dropped reason=failed from=10.0.0.9:5555 "
                   "detail=\"closed without an answer; our label is prod, theirs may differ\""});
-  EXPECT_EQ(told(with(""), {}), "closed without an answer; we have no label, they may have one");
-  EXPECT_EQ(told(with(""), {0x0a}), "encryption mismatch: they encrypt, we have no key");
-  EXPECT_EQ(told(with("", {key_a}), ping(1)), "encryption mismatch: they do not encrypt, we do");
+  EXPECT_EQ(error_text(with(""), {}),
+            "closed without an answer; we have no label, they may have one");
+  EXPECT_EQ(error_text(with(""), {0x0a}), "encryption mismatch: they encrypt, we have no key");
+  EXPECT_EQ(error_text(with("", {key_a}), ping(1)),
+            "encryption mismatch: they do not encrypt, we do");
 }
 
 }  // namespace

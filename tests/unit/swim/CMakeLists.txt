@@ -7,7 +7,7 @@ gossipod_test(unit_swim
           fold_product_test.cc formulas_test.cc history_test.cc identity_test.cc joins_test.cc
           last_calls_test.cc levels_test.cc loss_watch_test.cc lost_members_test.cc
           member_table_test.cc membership_test.cc moves_test.cc moving_test.cc opinions_test.cc
-          passing_over_test.cc probe_details_test.cc probe_schedule_test.cc prober_test.cc
+          gossip_skipping_test.cc probe_details_test.cc probe_schedule_test.cc prober_test.cc
           push_pull_test.cc quirk_answers_test.cc quirk_claims_test.cc quirk_delegates_test.cc
           quirk_probe_test.cc recent_broadcasts_test.cc reconnect_test.cc ring_test.cc seeds_test.cc
           suspicions_test.cc trace_test.cc

@@ -1,4 +1,4 @@
-// Idle streams to the next two in the ring: who is held, who is not, and what their end means.
+// Bonds (idle TCP connections): which members get one, and what happens when one closes.
 #include <gossipod/limits.h>
 #include <gtest/gtest.h>
 
@@ -32,7 +32,7 @@ class BondsTest : public testing::Test {
       bench.hear_alive(std::string(1, static_cast<char>('a' + i - 1)), i, 1);
     }
   }
-  // Answers pings by stream, as members that keep the stream, or do not know that.
+  // Answers TCP pings as members that do or do not support bonds.
   void pass(Duration span, bool keeps = true) {
     for (const TimePoint end = bench.now + span; bench.now < end; bench.pass(10ms)) {
       for (const auto& packet : bench.sent()) {
@@ -78,8 +78,8 @@ class BondsTest : public testing::Test {
         held.erase(order.stream.value());
     }
   }
-  // How many are asked to keep a stream, where all hang up.
-  int asked_in_vain(Duration span) {
+  // Counts bond requests while every peer closes the connection.
+  int count_declined_requests(Duration span) {
     int count = 0;
     for (const TimePoint end = bench.now + span; bench.now < end; bench.pass(100ms)) {
       for (const StreamOrder& order : bench.streams()) {
@@ -101,7 +101,7 @@ class BondsTest : public testing::Test {
     }
     return found;
   }
-  // The next two of a to the last.
+  // The two members after "a" in the ring of "a" to `last`.
   static std::set<std::string> next_two(char last, std::string_view but = "") {
     std::map<std::uint64_t, std::string> ring;
     for (char name = 'b'; name <= last; ++name) {
@@ -120,7 +120,7 @@ class BondsTest : public testing::Test {
   MachineBench bench{holding(), nullptr, 1, nullptr, false, nullptr, true};
   std::map<std::uint32_t, Endpoint> to, held;
   int opened = 0;
-  bool hang_up = false;  // right after they have agreed
+  bool hang_up = false;  // right after accepting the bond
   const Error* hang_up_with = nullptr;
   int hung_up = 0;
 };
@@ -132,10 +132,10 @@ TEST_F(BondsTest, AreHeldToTheNextTwoInTheRing) {
   EXPECT_EQ(bonds(), 2u);
   const int before = opened;
   pass(60s);
-  EXPECT_EQ(opened, before);  // and nothing more is said
+  EXPECT_EQ(opened, before);  // no further connections
 }
 
-TEST_F(BondsTest, WhoDiesIsFollowedByTheNext) {
+TEST_F(BondsTest, ADeadPeerIsReplacedByTheNext) {
   meet(9);
   pass(5s);
   const std::string gone = *names().begin();
@@ -144,7 +144,7 @@ TEST_F(BondsTest, WhoDiesIsFollowedByTheNext) {
   EXPECT_EQ(names(), next_two('i', gone));
 }
 
-TEST_F(BondsTest, TheirEndBeginsACheck) {
+TEST_F(BondsTest, AClosedBondStartsACheck) {
   meet(9);
   pass(5s);
   const std::uint32_t stream = held.begin()->first;
@@ -152,7 +152,7 @@ TEST_F(BondsTest, TheirEndBeginsACheck) {
   EXPECT_EQ(bench.counters[Counter::checks], 0u);
   bench.node.on_stream_closed(bench.now, StreamId{stream}, nullptr);
   EXPECT_EQ(bench.counters[Counter::checks], 1u);
-  pass(3s);  // it answers: it is well, and held again
+  pass(3s);  // it answers, so the bond is reopened
   EXPECT_EQ(bench.counters[Counter::checks_answered], 1u);
   EXPECT_EQ(names(), next_two('i'));
 }
@@ -199,7 +199,7 @@ TEST_F(BondsTest, AMemberInACrashLoopIsHeldAgainAfterEachRestart) {
   }
 }
 
-TEST_F(BondsTest, WhoHasNoRoomIsAskedAgainInAMinute) {
+TEST_F(BondsTest, APeerThatDeclinesIsRetriedAfterAMinute) {
   meet(3);
   bench.let_compare(2);
   bench.let_compare(3);
@@ -210,8 +210,8 @@ TEST_F(BondsTest, WhoHasNoRoomIsAskedAgainInAMinute) {
   EXPECT_EQ(names(), next_two('c'));
 }
 
-// As many nodes of one process are, which run out of descriptors together.
-TEST_F(BondsTest, WhereAFewHaveNoRoomTheOthersAreNotAsked) {
+// This happens when the nodes of one process run out of descriptors together.
+TEST_F(BondsTest, BacksOffAfterSeveralPeersDecline) {
   meet(9);
   for (std::uint8_t i = 2; i <= 9; ++i) bench.let_compare(i);
   pass(50s, false);
@@ -220,7 +220,7 @@ TEST_F(BondsTest, WhereAFewHaveNoRoomTheOthersAreNotAsked) {
   EXPECT_EQ(names(), next_two('i'));
 }
 
-TEST_F(BondsTest, WhereAFewAgreeAndHangUpTheOthersAreNotAsked) {
+TEST_F(BondsTest, BacksOffAfterSeveralPeersCloseImmediately) {
   meet(20);
   hang_up = true;
   pass(2min);
@@ -230,23 +230,23 @@ TEST_F(BondsTest, WhereAFewAgreeAndHangUpTheOthersAreNotAsked) {
   EXPECT_EQ(names(), next_two('t'));
 }
 
-TEST_F(BondsTest, WhereOurLinkKeepsNoneTheTwoAreNotAskedInTurn) {
+TEST_F(BondsTest, BacksOffIfTheLinkCannotKeepStreams) {
   meet(9);
-  const Error few{Errc::system, {}, "few descriptors are left"};
+  const Error few{Errc::system, {}, "too few file descriptors are available"};
   hang_up = true;
   hang_up_with = &few;
   pass(2min);
   EXPECT_LE(hung_up, 2);
 }
 
-// Who is next in the ring changes with each that comes.
-TEST_F(BondsTest, AsHundredsStartNobodyIsHeldYet) {
+// Ring neighbours change with each join.
+TEST_F(BondsTest, NoneAreOpenedDuringAMassJoin) {
   for (int i = 0; i < 300; ++i) bench.hear_alive("m" + std::to_string(i), 2, 1);
-  EXPECT_EQ(asked_in_vain(10s), 0);
-  EXPECT_GT(asked_in_vain(80s), 0);
+  EXPECT_EQ(count_declined_requests(10s), 0);
+  EXPECT_GT(count_declined_requests(80s), 0);
 }
 
-TEST_F(BondsTest, AsThousandsStartALateAckCostsNoStream) {
+TEST_F(BondsTest, ALateAckOpensNoStreamDuringAMassJoin) {
   for (int i = 0; i < 1300; ++i) bench.hear_alive("m" + std::to_string(i), 2, 1);
   bench.pass(3s);
   EXPECT_EQ(bench.counters[Counter::probes], 1u);
@@ -255,14 +255,14 @@ TEST_F(BondsTest, AsThousandsStartALateAckCostsNoStream) {
   EXPECT_EQ(bench.counters[Counter::probes_failed], 1u);
 }
 
-// Else each of them would be, one a second.
-TEST_F(BondsTest, OfManyStrangersAFewAreAsked) {
+// Without the limit, the node would try one member per second.
+TEST_F(BondsTest, TriesOnlyAFewUnknownMembers) {
   for (int i = 0; i < 200; ++i) bench.hear_alive("m" + std::to_string(i), 2, 1);
-  EXPECT_EQ(asked_in_vain(5min), 3);
+  EXPECT_EQ(count_declined_requests(5min), 3);
 }
 
-// Members of memberlist are not even asked, once they are known to be.
-TEST(Bonds, WhoDoesNotKnowThemIsAskedOnceAtMost) {
+// Members that are known to run memberlist are not tried at all.
+TEST(Bonds, SkipsMembersWithoutSupport) {
   MachineBench bench{BondsTest::holding(), nullptr, 1, nullptr, false, nullptr, true};
   for (std::uint8_t i = 2; i <= 5; ++i) {
     bench.hear_alive(std::string(1, static_cast<char>('a' + i - 1)), i, 1);
@@ -276,7 +276,7 @@ TEST_F(BondsTest, WithoutDescriptorsThereAreNone) {
   meet(5);
   pass(2s);
   for (const auto& [stream, endpoint] : std::map{held}) {
-    const Error few{Errc::system, {}, "few descriptors are left"};
+    const Error few{Errc::system, {}, "too few file descriptors are available"};
     bench.node.on_stream_closed(bench.now, StreamId{stream}, &few);
   }
   held.clear();
@@ -288,8 +288,8 @@ TEST_F(BondsTest, WithoutDescriptorsThereAreNone) {
   EXPECT_EQ(names(), next_two('e'));
 }
 
-// Others hold to us: so many, and of one address so many.
-TEST_F(BondsTest, OfOthersHaveTheirBounds) {
+// Incoming bonds are limited in total and per address.
+TEST_F(BondsTest, IncomingBondsAreLimited) {
   meet(3);
   const auto ask = [&](std::uint32_t number, std::uint8_t from) {
     const StreamId stream{number | StreamId::incoming_bit};

@@ -1,4 +1,4 @@
-// Whom a machine on the bench calls by stream, when nobody answers.
+// Records the connections that a node on the bench opens when none succeeds.
 #pragma once
 
 #include <algorithm>
@@ -10,7 +10,7 @@
 
 namespace gossipod::swim::test {
 
-// No probes that would find anybody dead, no push-pulls but those that a test is about.
+// Disables probes and periodic push-pulls.
 inline Config waiting() {
   Config config = default_config();
   config.probing_interval = 24h * 365;
@@ -26,7 +26,7 @@ inline void know(MachineBench& bench, std::uint8_t count) {
   bench.streams();
 }
 
-// In that time, by the last numbers of their addresses.
+// Returns the last address byte of each peer dialled during `span`.
 inline std::vector<int> called(MachineBench& bench, Duration span) {
   std::vector<int> who;
   const Error refused{Errc::connection_failed, {}, "refused"};

@@ -1,5 +1,5 @@
-// Who has missed something shows it by its digest, and is told; who has none hears what is new a
-// few times more.
+// Digests reveal missed updates, which are then resent. Members without digests get recent changes
+// a few more times.
 #include <gtest/gtest.h>
 
 #include <functional>
@@ -11,7 +11,7 @@ namespace {
 
 using Bytes4 = std::array<std::uint8_t, 4>;
 
-std::string told(const Sent& packet) {
+std::string describe(const Sent& packet) {
   std::string text;
   for (const wire::Message& message : packet.messages) {
     if (const auto* m = std::get_if<wire::Alive>(&message)) {
@@ -27,7 +27,7 @@ std::string told(const Sent& packet) {
 
 class ComparisonTest : public testing::Test {
  protected:
-  // Knows b, c and d, and has told it to everybody.
+  // The node knows b, c and d, and its gossip queue is empty.
   void SetUp() override {
     bench.hear_alive("b", 2, 1);
     bench.hear_alive("c", 3, 1);
@@ -35,15 +35,15 @@ class ComparisonTest : public testing::Test {
     for (int i = 0; i < 20; ++i) bench.provoke();
     bench.pass(60s);
   }
-  // The ack of a ping from the member, with that digest.
+  // Returns the ack to a ping with this digest.
   std::unique_ptr<Sent> ping(Bytes digest, std::uint8_t from = 2) {
     bench.hear(wire::Ping{.sequence = SequenceNumber{7}, .digest = digest}, endpoint_of(from));
     auto all = bench.sent();
     EXPECT_EQ(all.size(), 1u);
     return std::move(all.front());
   }
-  // Until everything new has been told, to members that agree.
-  void let_it_spread() {
+  // Drains the gossip queue.
+  void drain_gossip() {
     for (int i = 0; i < 20; ++i) bench.provoke();
   }
   static Config quiet() {
@@ -54,79 +54,79 @@ class ComparisonTest : public testing::Test {
   MachineBench bench{quiet()};
 };
 
-TEST_F(ComparisonTest, WhoAgreesIsToldSoInAByte) {
+TEST_F(ComparisonTest, EqualDigestsAreAcknowledgedInOneByte) {
   const auto ack = ping(bench.digest());
   ASSERT_EQ(ack->messages.size(), 1u);
   EXPECT_EQ(ack->first<wire::Ack>()->digest.size(), 1u);
   EXPECT_EQ(bench.counters[Counter::differences_found], 0u);
 }
 
-TEST_F(ComparisonTest, WhoHasNoDigestGetsNone) {
+TEST_F(ComparisonTest, APingWithoutADigestGetsNone) {
   const auto ack = ping({});
   EXPECT_EQ(ack->first<wire::Ack>()->digest.size(), 0u);
   const Bytes4 five{1, 2, 3, 4};
-  EXPECT_EQ(ping(Bytes{five}.first(3))->first<wire::Ack>()->digest.size(), 0u);  // a length of none
+  EXPECT_EQ(ping(Bytes{five}.first(3))->first<wire::Ack>()->digest.size(), 0u);  // invalid length
 }
 
-TEST_F(ComparisonTest, TheAckTellsWhatThePingShowsToBeMissed) {
+TEST_F(ComparisonTest, TheAckCarriesMissedUpdates) {
   const Bytes4 before = bench.digest();
   bench.hear_alive("c", 3, 2, "new");
-  let_it_spread();
+  drain_gossip();
   const auto ack = ping(before);
-  EXPECT_EQ(told(*ack), "alive c/2 ");
+  EXPECT_EQ(describe(*ack), "alive c/2 ");
   const Bytes4 now = bench.digest();
   EXPECT_TRUE(std::ranges::equal(ack->first<wire::Ack>()->digest, now));
-  EXPECT_EQ(told(*ping(now)), "");
+  EXPECT_EQ(describe(*ping(now)), "");
   EXPECT_EQ(bench.counters[Counter::differences_found], 1u);
   EXPECT_EQ(bench.counters[Counter::differences_explained], 1u);
   EXPECT_EQ(bench.counters[Counter::changes_told_again], 1u);
 }
 
-TEST_F(ComparisonTest, TheDeadKeepTheirAccuserAndOldDeathsAreSuspicions) {
+TEST_F(ComparisonTest, ResentDeathsKeepTheirReporterAndOldOnesBecomeSuspicions) {
   const Bytes4 before = bench.digest();
   bench.hear_dead("c", 1, "d");
-  let_it_spread();
-  EXPECT_EQ(told(*ping(before)), "dead c by d ");
+  drain_gossip();
+  EXPECT_EQ(describe(*ping(before)), "dead c by d ");
   bench.config.gossip_to_the_dead = 1h;
   bench.now += 11s;
-  EXPECT_EQ(told(*ping(before)), "suspect c by d ");
+  EXPECT_EQ(describe(*ping(before)), "suspect c by d ");
 }
 
-TEST_F(ComparisonTest, OfAMemberTheLatestIsToldOnce) {
+TEST_F(ComparisonTest, ResendsOnlyTheLatestUpdateOfAMember) {
   const Bytes4 before = bench.digest();
   bench.hear_alive("c", 3, 2, "new");
   bench.hear_alive("c", 3, 3, "newer");
-  let_it_spread();
-  EXPECT_EQ(told(*ping(before)), "alive c/3 ");
+  drain_gossip();
+  EXPECT_EQ(describe(*ping(before)), "alive c/3 ");
 }
 
-TEST_F(ComparisonTest, WhoeverPingsDrawsFewExplanationsAndStrangersNone) {
+TEST_F(ComparisonTest, ResendsAreRateLimitedAndOnlyForMembers) {
   const Bytes4 before = bench.digest();
   bench.hear_alive("c", 3, 2, "new");
-  let_it_spread();
+  drain_gossip();
   int explained = 0;
-  for (int i = 0; i < 100; ++i) explained += told(*ping(before, 2)).empty() ? 0 : 1;
+  for (int i = 0; i < 100; ++i) explained += describe(*ping(before, 2)).empty() ? 0 : 1;
   EXPECT_EQ(explained, 16);
   bench.now += 1s;
-  EXPECT_TRUE(told(*ping(before, 99)).empty());
+  EXPECT_TRUE(describe(*ping(before, 99)).empty());
   EXPECT_EQ(ping(before, 99)->first<wire::Ack>()->digest.size(), 0u);
-  EXPECT_FALSE(told(*ping(before, 2)).empty());
+  EXPECT_FALSE(describe(*ping(before, 2)).empty());
 }
 
-TEST_F(ComparisonTest, MembersWithoutDigestsHearWhatIsNewForAWhile) {
-  ping({}, 4);  // not all compare
+TEST_F(ComparisonTest, MembersWithoutDigestsGetRecentChanges) {
+  ping({}, 4);  // a member without digests
   bench.hear_alive("c", 3, 2, "new");
-  let_it_spread();
-  EXPECT_EQ(told(*ping({}, 4)), "alive c/2 ");
-  EXPECT_EQ(told(*ping({}, 3)), "");  // that it lives it knows
-  EXPECT_EQ(told(*ping(bench.digest(), 2)), "");
+  drain_gossip();
+  EXPECT_EQ(describe(*ping({}, 4)), "alive c/2 ");
+  EXPECT_EQ(describe(*ping({}, 3)), "");  // the update is about the receiver
+  EXPECT_EQ(describe(*ping(bench.digest(), 2)), "");
   bench.now += 31s;
-  EXPECT_EQ(told(*ping({}, 4)), "");
+  EXPECT_EQ(describe(*ping({}, 4)), "");
 }
 
-// Whoever answers our own ping is told in a packet of its own, unless the rest of its answer shows
-// that it was we who had missed something.
-TEST(Comparison, AfterAnAnswerWeTellOrHaveHeard) {
+// A peer whose ack differs gets the missed updates in a separate packet, unless the rest of its
+// packet shows that this node was the one behind.
+TEST(Comparison, ResendsAfterAnAckOnlyIfThePeerIsBehind) {
   MachineBench bench;
   MachineBench other;
   const auto hear_both = [&](std::string_view name, std::uint8_t last, std::uint32_t incarnation) {
@@ -134,7 +134,7 @@ TEST(Comparison, AfterAnAnswerWeTellOrHaveHeard) {
     for (int i = 0; i < 10; ++i) bench.provoke();
     other.hear_alive(name, last, incarnation);
   };
-  // The next ping of b is answered with the digest of the other, and more behind it.
+  // Answers the next ping to b with the digest of `other`, then runs `more`.
   const auto corrected = [&](const std::function<void()>& more) {
     std::unique_ptr<Sent> asked;
     while (!asked) {
@@ -156,7 +156,7 @@ TEST(Comparison, AfterAnAnswerWeTellOrHaveHeard) {
                           wire::Ack{.sequence = question->sequence, .digest = theirs});
     more();
     std::string text;
-    for (const auto& packet : bench.sent()) text += told(*packet);
+    for (const auto& packet : bench.sent()) text += describe(*packet);
     return text;
   };
   hear_both("b", 2, 1);
@@ -169,8 +169,8 @@ TEST(Comparison, AfterAnAnswerWeTellOrHaveHeard) {
   EXPECT_EQ(corrected([] {}), "alive x/2 ");
 }
 
-// Views that differ for good, and somebody who changes each second: no more push-pulls than without
-// digests, one each 30 s, after a few at once.
+// With permanently different views and one change per second, push-pulls are limited to an initial
+// burst and the periodic rate of one per 30 s.
 TEST(Comparison, LastingDifferencesCostLittle) {
   for (const bool changes : {false, true}) {
     Config config = default_config();
@@ -191,11 +191,11 @@ TEST(Comparison, LastingDifferencesCostLittle) {
       dialled += bench.streams().size();
     }
     EXPECT_GT(dialled, 10u);
-    EXPECT_LE(dialled, 10u + 10 + 4);  // regular ones are not left out, for nobody agrees
+    EXPECT_LE(dialled, 10u + 10 + 4);  // periodic ones also run, as no digest matches
   }
 }
 
-TEST_F(ComparisonTest, OffItSaysAndReadsNothing) {
+TEST_F(ComparisonTest, DigestsAreIgnoredWhenDisabled) {
   Config config = default_config();
   config.eager_gossip = false;
   MachineBench old{config};

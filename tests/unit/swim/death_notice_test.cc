@@ -1,4 +1,4 @@
-// We are declared dead by ourselves, because what we stand for has failed.
+// Node::fail: a node declares itself dead because the service that it represents has failed.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -10,15 +10,15 @@ namespace {
 
 class DeathNotice : public testing::Test {
  protected:
-  // A machine that knows b, and has nothing left to tell.
+  // The node knows b, and its gossip queue is empty.
   void SetUp() override {
     bench.hear_alive("b", 2, 3);
     for (int i = 0; i < 20; ++i) bench.provoke();
     bench.story();
   }
 
-  // "dead a/1 by watchdog", of the next packet.
-  std::string told() {
+  // Describes the next packet, such as "dead a/1 by watchdog".
+  std::string next_updates() {
     for (const auto& packet : bench.provoke()) {
       if (const auto* dead = packet->first<wire::Dead>()) {
         return "dead " + std::string{dead->node} + "/" + std::to_string(dead->incarnation.value()) +
@@ -31,16 +31,16 @@ class DeathNotice : public testing::Test {
   MachineBench bench;
 };
 
-TEST_F(DeathNotice, IsNoGoodbye) {
+TEST_F(DeathNotice, IsNotAGracefulLeave) {
   bench.node.fail(bench.now, 5, "watchdog");
   EXPECT_EQ(bench.belief("a"), "dead/1");
   EXPECT_EQ(bench.story(), "dead a");
-  for (int i = 0; i < 4; ++i) EXPECT_EQ(told(), "dead a/1 by watchdog");
-  EXPECT_EQ(told(), "");
+  for (int i = 0; i < 4; ++i) EXPECT_EQ(next_updates(), "dead a/1 by watchdog");
+  EXPECT_EQ(next_updates(), "");
   EXPECT_EQ(bench.story(), "done");
 }
 
-TEST_F(DeathNotice, IsNotContradicted) {
+TEST_F(DeathNotice, IsNotRefuted) {
   bench.node.fail(bench.now, 0, "watchdog");
   bench.hear_dead("a", 1, "b");
   bench.hear_suspect("a", 4, "b");
@@ -51,20 +51,20 @@ TEST_F(DeathNotice, IsNotContradicted) {
   EXPECT_EQ(bench.counters[Counter::refutations], 0u);
 }
 
-TEST_F(DeathNotice, MayBeOfTheNameOfAMember) {
+TEST_F(DeathNotice, TheReporterMayBeAMember) {
   bench.node.fail(bench.now, 0, "b");
-  EXPECT_EQ(told(), "dead a/1 by b");
+  EXPECT_EQ(next_updates(), "dead a/1 by b");
 }
 
-TEST_F(DeathNotice, ASecondWordWaitsForTheFirst) {
+TEST_F(DeathNotice, ALaterLeaveWaitsForIt) {
   bench.node.fail(bench.now, 5, "watchdog");
   bench.node.leave(bench.now, 6);
   EXPECT_EQ(bench.belief("a"), "dead/1");
-  for (int i = 0; i < 4; ++i) EXPECT_EQ(told(), "dead a/1 by watchdog");
+  for (int i = 0; i < 4; ++i) EXPECT_EQ(next_updates(), "dead a/1 by watchdog");
   EXPECT_EQ(bench.story(), "dead a, done, done");
 }
 
-TEST_F(DeathNotice, NeedsAnotherNameThanOurs) {
+TEST_F(DeathNotice, RejectsAnInvalidReporter) {
   for (const std::string& by : {std::string{"a"}, std::string{}, std::string(300, 'x')}) {
     bench.node.fail(bench.now, 5, by);
     bench.collect();
@@ -76,7 +76,7 @@ TEST_F(DeathNotice, NeedsAnotherNameThanOurs) {
   }
 }
 
-TEST(DeathNoticeAlone, NeedsNobody) {
+TEST(DeathNoticeAlone, CompletesImmediately) {
   MachineBench bench;
   bench.node.fail(bench.now, 5, "watchdog");
   EXPECT_EQ(bench.story(), "join a, dead a, done");

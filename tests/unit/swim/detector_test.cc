@@ -1,4 +1,4 @@
-// Who may have failed is asked again by all ways, and what follows from the answers.
+// Confirmation probes (UDP, indirect and TCP), and the decisions that follow from them.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -13,8 +13,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// a, which has found out that b does not answer, and c, d, e, which it asks for help. All are of
-// this release.
+// Node a detects that b does not answer, with c, d and e as helpers. All run gossipod.
 class DetectorTest : public testing::Test {
  protected:
   static Config checking() {
@@ -33,7 +32,7 @@ class DetectorTest : public testing::Test {
     bench.story();
   }
 
-  // Lets time pass; the others answer what they are asked, b does not.
+  // Advances time. The helpers respond, and b does not.
   enum class Others { nack, refuse, veto, silent };
   void pass(Duration span, Others others, bool refuses_us) {
     for (const TimePoint end = bench.now + span; bench.now < end;) {
@@ -78,15 +77,15 @@ class DetectorTest : public testing::Test {
   MachineBench bench{checking()};
   int deaths_sent = 0;
   int suspicions_sent = 0;
-  std::uint8_t slow = 0;  // of memberlist, and so it says nothing yet
+  std::uint8_t slow = 0;  // a memberlist helper, which replies late
 };
 
 // No bond was closed, so a firewall may be the cause. The refusals must last for 2.5 s.
-TEST_F(DetectorTest, WhoIsRefusedToAllIsAccusedAndDeadAfterTheTimeToContradict) {
+TEST_F(DetectorTest, AMemberThatRefusesAllConnectionsIsSuspectedThenDead) {
   meet();
   find_out(Others::refuse, true);
   pass(500ms, Others::refuse, true);
-  EXPECT_EQ(bench.story(), "");  // it may be starting again
+  EXPECT_EQ(bench.story(), "");  // it may be restarting
   pass(400ms, Others::refuse, true);
   EXPECT_EQ(bench.story(), "suspect b");
   pass(1000ms, Others::refuse, true);
@@ -96,7 +95,7 @@ TEST_F(DetectorTest, WhoIsRefusedToAllIsAccusedAndDeadAfterTheTimeToContradict) 
   EXPECT_EQ(count(Counter::refusals), 1u);
 }
 
-TEST_F(DetectorTest, TheEventSaysHowItWasKnown) {
+TEST_F(DetectorTest, TheEventCarriesTheEvidence) {
   meet();
   find_out(Others::refuse, true);
   pass(2100ms, Others::refuse, true);
@@ -107,7 +106,7 @@ TEST_F(DetectorTest, TheEventSaysHowItWasKnown) {
   EXPECT_EQ(died->cause, Cause::suspicion);
 }
 
-TEST_F(DetectorTest, WhoContradictsIsNotJudgedByRefusalsForAWhile) {
+TEST_F(DetectorTest, ARefutationExemptsAMemberFromTheRefusalRule) {
   meet();
   find_out(Others::refuse, true);
   pass(1s, Others::refuse, true);
@@ -152,7 +151,7 @@ TEST_F(DetectorTest, AVerdictWithoutAWitnessIsNotGossipedAsADeath) {
 }
 
 // Without a witness, two failed checks while others answer make a suspicion public.
-TEST_F(DetectorTest, ChecksThatOurOwnStallsInterruptAccuseNobody) {
+TEST_F(DetectorTest, ChecksInterruptedByLocalStallsGossipNoSuspicion) {
   meet();
   find_out(Others::silent, false);
   for (std::uint64_t checks = 2; checks <= 4; ++checks) {
@@ -173,7 +172,7 @@ TEST_F(DetectorTest, AVerdictWithAWitnessIsGossiped) {
   EXPECT_GT(deaths_sent, 0);
 }
 
-TEST_F(DetectorTest, ASilentHostIsSuspectedByWhoHasAskedItself) {
+TEST_F(DetectorTest, ASilentHostIsSuspectedAfterACheck) {
   meet();
   find_out(Others::nack, false);
   EXPECT_EQ(bench.story(), "");
@@ -187,7 +186,7 @@ TEST_F(DetectorTest, ASilentHostIsSuspectedByWhoHasAskedItself) {
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
-TEST_F(DetectorTest, AnAnswerEndsItUnheard) {
+TEST_F(DetectorTest, AnAckEndsTheCheckWithoutAnEvent) {
   meet();
   find_out(Others::nack, false);
   for (const auto& packet : bench.sent()) {
@@ -236,7 +235,7 @@ TEST(Stalls, AnAckThatWaitedInOurSocketCounts) {
   EXPECT_EQ(bench.counters[Counter::suspects_answered], 1u);
 }
 
-TEST(Verification, TheFirstLastCallIsAFullCheck) {
+TEST(Verification, TheFirstFinalProbeIsAFullCheck) {
   for (const bool verification : {true, false}) {
     Config config = product_config();
     config.verification = verification;
@@ -252,7 +251,7 @@ TEST(Verification, TheFirstLastCallIsAFullCheck) {
   }
 }
 
-TEST_F(DetectorTest, AHelperOfMemberlistHoldsNobodyUp) {
+TEST_F(DetectorTest, AMemberlistHelperDoesNotDelayDetection) {
   slow = 5;
   meet();
   bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(slow));
@@ -272,8 +271,8 @@ TEST_F(DetectorTest, MembersOfMemberlistAreFoundByRefusalsToo) {
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
-// With nothing to gossip its tick lies in the past; what we learn by a stream is no late turn.
-TEST_F(DetectorTest, ARefusalAfterALongQuietIsNoLateTurn) {
+// With an empty gossip queue the tick lies in the past, which must not count as a stall.
+TEST_F(DetectorTest, ARefusalAfterAnIdlePeriodIsNotAStall) {
   meet();
   for (int i = 0; i < 100; ++i) {
     for (const auto& packet : bench.sent()) {

@@ -1,4 +1,4 @@
-// Digests, which all releases compute in the same way for ever, and what a difference of two says.
+// Digest values, which must never change, and how differences are explained.
 #include "swim/sync/digest.h"
 
 #include <gtest/gtest.h>
@@ -13,7 +13,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TEST(Digest, IsTheSameForEver) {
+TEST(Digest, MatchesTheReferenceValues) {
   struct Golden {
     const char* name;
     std::uint64_t hash;
@@ -61,7 +61,7 @@ class RecentChangesTest : public testing::Test {
   TimePoint now{};
 };
 
-TEST_F(RecentChangesTest, OneExplainsOrTheLatestOrAnyTwo) {
+TEST_F(RecentChangesTest, ExplainsOneChangeTheLatestChangesOrAnyTwo) {
   using Members = std::vector<std::uint32_t>;
   EXPECT_EQ(explained(5), Members{});
   for (std::uint32_t i = 0; i < 5; ++i) change(i, 1u << (4 * i));
@@ -83,7 +83,7 @@ TEST_F(RecentChangesTest, TheOldestAreForgotten) {
   EXPECT_EQ(changes.since(now - 20s, 8), RecentChanges::latest(8));
 }
 
-TEST_F(RecentChangesTest, AnyOfRealChangesIsFound) {
+TEST_F(RecentChangesTest, FindsEachOfManyRandomChanges) {
   Rng rng{3};
   for (std::uint32_t i = 0; i < 32; ++i) change(i, static_cast<std::uint32_t>(rng.next()));
   for (std::size_t age = 0; age < RecentChanges::kept; ++age) {

@@ -20,7 +20,7 @@ static_assert(fold_product_by_halves(std::uint64_t{1} << 63, 2) == 1);
 TEST(FoldProduct, ByHalvesIsTheSame) {
   Rng rng{1};
   for (int i = 0; i < 100'000; ++i) {
-    // Few bits as well as many: what is carried from one half to the other differs.
+    // Vary the magnitude to cover different carries between the halves.
     const std::uint64_t a = rng.next() >> rng.below(64);
     const std::uint64_t b = rng.next() >> rng.below(64);
     ASSERT_EQ(fold_product_by_halves(a, b), fold_product(a, b)) << a << " " << b;

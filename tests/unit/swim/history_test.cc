@@ -1,4 +1,4 @@
-// Flap penalties and pardons: how long they last, and that they belong to one process.
+// Flap penalties and exemptions: how long they last, and that they belong to one process.
 #include "swim/detector/history.h"
 
 #include <gtest/gtest.h>
@@ -50,7 +50,7 @@ TEST_F(HistoryTest, HalfIsForgottenInSevenMinutes) {
   EXPECT_EQ(timeout(), 13s);
 }
 
-TEST_F(HistoryTest, TheOldestRecordMakesRoom) {
+TEST_F(HistoryTest, TheOldestRecordIsEvicted) {
   for (int i = 0; i < 300; ++i) flap("m" + std::to_string(i));
   EXPECT_EQ(timeout(0s, "m0"), 4s);
   EXPECT_EQ(timeout(0s, "m299"), 10s);
@@ -69,27 +69,27 @@ TEST_F(HistoryTest, WithoutAnUptimeThereIsNoPenalty) {
   EXPECT_EQ(timeout(), 4s);
 }
 
-TEST_F(HistoryTest, APardonLastsTenMinutesForTheSameProcess) {
-  history.add_pardon(now, who("a"), now - 100ms);
+TEST_F(HistoryTest, AnExemptionLastsTenMinutesForTheSameProcess) {
+  history.add_exemption(now, who("a"), now - 100ms);
   history.on_answer(now, "a", 1h);
-  EXPECT_TRUE(history.is_pardoned(now + 9min, "a"));
-  EXPECT_FALSE(history.is_pardoned(now + 10min, "a"));
+  EXPECT_TRUE(history.is_exempt(now + 9min, "a"));
+  EXPECT_FALSE(history.is_exempt(now + 10min, "a"));
 }
 
-TEST_F(HistoryTest, ARestartedProcessInheritsNoPardon) {
-  history.add_pardon(now, who("a"), now - 100ms);
+TEST_F(HistoryTest, ARestartedProcessInheritsNoExemption) {
+  history.add_exemption(now, who("a"), now - 100ms);
   history.on_answer(now, "a", 50ms);
-  EXPECT_FALSE(history.is_pardoned(now, "a"));
-  history.add_pardon(now, who("b"), now - 100ms);
+  EXPECT_FALSE(history.is_exempt(now, "a"));
+  history.add_exemption(now, who("b"), now - 100ms);
   history.on_death("b");
-  EXPECT_FALSE(history.is_pardoned(now, "b"));
+  EXPECT_FALSE(history.is_exempt(now, "b"));
 }
 
-TEST_F(HistoryTest, AnUnansweredQuestionIsRepeatedEightTimes) {
-  history.add_pardon(now, who("a"), now);
+TEST_F(HistoryTest, AnUnansweredQueryIsSentEightTimes) {
+  history.add_exemption(now, who("a"), now);
   int questions = 0;
   while (history.next_deadline() != never) {
-    questions += history.poll_question(history.next_deadline(), 1s) ? 1 : 0;
+    questions += history.poll_query(history.next_deadline(), 1s) ? 1 : 0;
   }
   EXPECT_EQ(questions, 8);
 }

@@ -1,4 +1,4 @@
-// A node that nobody answers: what it tells the application, and what it keeps from other members.
+// An isolated node: the events that it reports, and the updates that it does not gossip.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 
 class IsolationTest : public testing::Test {
  protected:
-  // The others answer for a while, and then no more.
+  // The other members answer for ten seconds.
   static void meet(MachineBench& bench, std::uint8_t others) {
     for (std::uint8_t i = 2; i < 2 + others; ++i) bench.hear_alive("m" + std::to_string(i), i, 1);
     bench.live(10s);
@@ -55,7 +55,7 @@ TEST_F(IsolationTest, IsReportedWithinFourIntervalsAndWhenItEnds) {
   }
 }
 
-TEST_F(IsolationTest, TheOnlyOtherMemberIsToldOfItsSuspicion) {
+TEST_F(IsolationTest, TheOnlyOtherMemberIsNotifiedOfItsSuspicion) {
   MachineBench bench{product_config()};
   meet(bench, 1);
   bench.pass(4s);
@@ -138,7 +138,7 @@ TEST_F(IsolationTest, ALostMemberThatAnswersIsJoinedAtOnce) {
   EXPECT_EQ(bench.counters[Counter::push_pulls], before + 1);
 }
 
-TEST_F(IsolationTest, ItEndsWhenNobodyIsExpectedAnyMore) {
+TEST_F(IsolationTest, ItEndsWhenNoMemberIsExpectedToReturn) {
   MachineBench bench{product_config()};
   meet(bench, 1);
   bench.pass(10s);

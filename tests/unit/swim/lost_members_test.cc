@@ -1,5 +1,5 @@
-// Members that were lost: removed, nobody looks for them any more; and before everything is
-// compared with one, it has to be the one that lives at its old address.
+// Lost members: removal stops reconnect attempts, and a reconnect verifies the peer's name before
+// it starts a push-pull.
 #include <gtest/gtest.h>
 
 #include "unit/swim/machine_bench.h"
@@ -7,7 +7,7 @@
 namespace gossipod::swim::test {
 namespace {
 
-// b to d are known, b is dead without a word.
+// The node knows b, c and d, and b has failed.
 class LostMembersTest : public testing::Test {
  protected:
   static Config config() {
@@ -26,13 +26,13 @@ class LostMembersTest : public testing::Test {
   void drain() {
     for (int i = 0; i < 20; ++i) bench.provoke();
   }
-  // Until it is forgotten, and only looked for.
+  // Waits until b is reaped and remains only on the reconnect list.
   void forget_b() {
     calls();
     drain();
     ASSERT_EQ(bench.belief("b"), "none");
   }
-  std::size_t farewells_told() {
+  std::size_t leaves_sent() {
     std::size_t count = 0;
     for (const auto& packet : bench.provoke()) {
       const auto* dead = packet->first<wire::Dead>();
@@ -40,7 +40,7 @@ class LostMembersTest : public testing::Test {
     }
     return count;
   }
-  // The streams it opens in ten minutes; each is refused.
+  // Counts the connections opened in ten minutes, refusing each.
   std::size_t calls() {
     const Error refused{Errc::connection_failed, {}, "refused"};
     std::size_t count = 0;
@@ -71,20 +71,20 @@ class LostMembersTest : public testing::Test {
   MachineBench bench{config()};
 };
 
-TEST_F(LostMembersTest, RemovingOneOfTheDeadIsToldToAll) {
+TEST_F(LostMembersTest, RemovingADeadMemberIsGossiped) {
   bench.node.remove(bench.now, 1, "b");
   EXPECT_EQ(bench.belief("b"), "left/1");
-  EXPECT_EQ(farewells_told(), 1u);
+  EXPECT_EQ(leaves_sent(), 1u);
   EXPECT_EQ(calls(), 0u);
 }
 
-TEST_F(LostMembersTest, RemovingAForgottenOneAsWell) {
+TEST_F(LostMembersTest, RemovingAReapedMemberIsGossiped) {
   forget_b();
   bench.node.remove(bench.now, 1, "b");
   bench.collect();
   ASSERT_EQ(bench.events.size(), 1u);
   EXPECT_FALSE(bench.events[0].error);
-  EXPECT_EQ(farewells_told(), 1u);
+  EXPECT_EQ(leaves_sent(), 1u);
   EXPECT_EQ(calls(), 0u);
   bench.events.clear();
   bench.node.remove(bench.now, 2, "b");
@@ -93,25 +93,25 @@ TEST_F(LostMembersTest, RemovingAForgottenOneAsWell) {
   EXPECT_EQ(bench.events[0].error->code, Errc::unknown_member);
 }
 
-TEST_F(LostMembersTest, WhoHearsOfItStopsLookingAndPassesItOnOnce) {
+TEST_F(LostMembersTest, AReceivedRemovalStopsReconnectsAndIsForwardedOnce) {
   bench.hear_dead("b", 1, "b");
   EXPECT_EQ(bench.story(), "");
-  EXPECT_EQ(farewells_told(), 1u);
+  EXPECT_EQ(leaves_sent(), 1u);
   drain();
   bench.hear_dead("b", 1, "b");
-  EXPECT_EQ(farewells_told(), 0u);
+  EXPECT_EQ(leaves_sent(), 0u);
   EXPECT_EQ(calls(), 0u);
 }
 
-TEST_F(LostMembersTest, AlsoWhoHasForgottenIt) {
+TEST_F(LostMembersTest, AReceivedRemovalAppliesToAReapedMember) {
   forget_b();
   bench.hear_dead("b", 1, "b");
   EXPECT_EQ(bench.story(), "");
-  EXPECT_EQ(farewells_told(), 1u);
+  EXPECT_EQ(leaves_sent(), 1u);
   EXPECT_EQ(calls(), 0u);
 }
 
-TEST_F(LostMembersTest, AnOlderFarewellSaysNothing) {
+TEST_F(LostMembersTest, AStaleLeaveIsIgnored) {
   bench.hear_alive("b", 2, 5);
   bench.hear_dead("b", 5, "c");
   drain();
@@ -123,11 +123,11 @@ TEST_F(LostMembersTest, AnOlderFarewellSaysNothing) {
   EXPECT_GT(calls(), 0u);
 }
 
-TEST_F(LostMembersTest, TheOneItWasIsAskedForEverything) {
+TEST_F(LostMembersTest, AMatchingAckStartsAPushPull) {
   const StreamId greeting = called();
   const auto orders = bench.streams();
   ASSERT_EQ(orders.size(), 1u);
-  wire::Reader reader{Bytes{*orders[0].bytes}.subspan(1)};  // behind the type
+  wire::Reader reader{Bytes{*orders[0].bytes}.subspan(1)};  // after the type byte
   wire::Ping ping;
   ASSERT_TRUE(wire::decode(reader, ping));
   EXPECT_EQ(ping.node, "b");
@@ -143,7 +143,7 @@ TEST_F(LostMembersTest, TheOneItWasIsAskedForEverything) {
   EXPECT_EQ(bench.counters[Counter::push_pulls], 1u);
 }
 
-TEST_F(LostMembersTest, SomebodyElseIsNot) {
+TEST_F(LostMembersTest, AnotherNodeAtTheAddressGetsNoPushPull) {
   const StreamId greeting = called();
   bench.streams();
   bench.node.on_stream_closed(bench.now, greeting, nullptr);

@@ -1,4 +1,4 @@
-// Whether a join made us a member, and what we wait for when everybody else has gone.
+// When a join counts as successful, and when operations complete if no peers remain.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -10,7 +10,7 @@
 namespace gossipod::swim::test {
 namespace {
 
-// a is alone, at the address that ends with 1; whom an answer names lives at 20 and above.
+// Node a is alone at address 1. Members in responses have addresses from 20 up.
 class MembershipTest : public testing::Test {
  protected:
   static Config config() {
@@ -20,13 +20,13 @@ class MembershipTest : public testing::Test {
     config.gossip_interval = 200ms;
     return config;
   }
-  // The next question it asks, open.
-  StreamId question(Duration within = 10s) {
+  // Waits for the next outgoing connection and opens it.
+  StreamId next_connection(Duration within = 10s) {
     for (const TimePoint end = bench.now + within; bench.now <= end; bench.pass(50ms)) {
       for (const StreamOrder& order : bench.streams()) {
         if (order.kind != StreamOrder::Kind::open) continue;
         bench.node.on_stream_opened(bench.now, order.stream);
-        for (const StreamOrder& written : bench.streams()) said = written.bytes;
+        for (const StreamOrder& written : bench.streams()) request = written.bytes;
         return order.stream;
       }
     }
@@ -48,63 +48,63 @@ class MembershipTest : public testing::Test {
     return event && event->error ? event->error->code : Errc{};
   }
   MachineBench bench{config()};
-  SharedBytes said;
+  SharedBytes request;
 };
 
-TEST_F(MembershipTest, WhoseNameIsTakenIsNoMemberAndKnowsNobody) {
+TEST_F(MembershipTest, AJoinWithATakenNameFailsAndMergesNothing) {
   join(3);
   const TimePoint start = bench.now;
-  while (!outcome()) hear(bench, question(), encode(false, {{"b"}, {"a"}}));
+  while (!outcome()) hear(bench, next_connection(), encode(false, {{"b"}, {"a"}}));
   EXPECT_EQ(code(), Errc::name_taken);
-  EXPECT_GE(bench.now - start, 1s);  // its goodbye might have been on its way
+  EXPECT_GE(bench.now - start, 1s);  // a leave message might have been in flight
   EXPECT_LE(bench.now - start, 2s);
   EXPECT_NE(outcome()->error->detail.find("10.0.0.21:7946"), std::string::npos);
   EXPECT_EQ(bench.belief("b"), "none");
   EXPECT_EQ(bench.belief("a"), "alive/1");
 
-  // It is tried again, as any seed, until the other one has gone.
-  hear(bench, question(), encode(false, {{"b"}, {"a"}}));
+  // The seed is retried until the name is free.
+  hear(bench, next_connection(), encode(false, {{"b"}, {"a"}}));
   EXPECT_EQ(bench.belief("b"), "none");
-  hear(bench, question(), encode(false, {{"b"}}));
+  hear(bench, next_connection(), encode(false, {{"b"}}));
   EXPECT_EQ(bench.belief("b"), "alive/1");
 }
 
-TEST_F(MembershipTest, TheNameOfTheDeadIsWaitedFor) {
+TEST_F(MembershipTest, AJoinWaitsForADeadMembersName) {
   join(3);
   for (const MemberState state : {MemberState::suspect, MemberState::dead}) {
-    hear(bench, question(), encode(false, {{"b"}, {"a", state, 7}}));
+    hear(bench, next_connection(), encode(false, {{"b"}, {"a", state, 7}}));
     EXPECT_FALSE(outcome());
-    EXPECT_EQ(bench.belief("a"), "alive/8");  // or nobody could believe it
+    EXPECT_EQ(bench.belief("a"), "alive/8");  // newer than the old entry
   }
-  hear(bench, question(), encode(false, {{"b"}}));
+  hear(bench, next_connection(), encode(false, {{"b"}}));
   ASSERT_TRUE(outcome());
   EXPECT_FALSE(outcome()->error);
 }
 
-TEST_F(MembershipTest, WhoHasLeftLeavesTheNameFree) {
+TEST_F(MembershipTest, TheNameOfALeftMemberIsFree) {
   join(3);
-  hear(bench, question(), encode(false, {{"b"}, {"a", MemberState::left, 7}}));
+  hear(bench, next_connection(), encode(false, {{"b"}, {"a", MemberState::left, 7}}));
   ASSERT_TRUE(outcome());
   EXPECT_FALSE(outcome()->error);
 }
 
-TEST_F(MembershipTest, OurselvesAreNobodyToJoin) {
+TEST_F(MembershipTest, JoiningOnlyItselfFails) {
   join(3);
-  const StreamId stream = question();
-  ASSERT_NE(said, nullptr);
-  hear(bench, stream, *said);
+  const StreamId stream = next_connection();
+  ASSERT_NE(request, nullptr);
+  hear(bench, stream, *request);
   EXPECT_EQ(code(), Errc::no_seed_answered);
-  EXPECT_EQ(outcome()->error->detail, "that is our own address");
+  EXPECT_EQ(outcome()->error->detail, "that is this node's own address");
 }
 
-TEST_F(MembershipTest, WhoHasLeftIsToldSo) {
+TEST_F(MembershipTest, JoinFailsAfterLeave) {
   bench.node.leave(bench.now, 1);
   bench.events.clear();
   join(3);
   EXPECT_EQ(code(), Errc::left);
 }
 
-TEST_F(MembershipTest, AGoodbyeIsSaidOnceWhereAllSayGoodbye) {
+TEST_F(MembershipTest, ALeaveIsSentOnceIfAllMembersLeave) {
   bench.hear_alive("b", 2, 1);
   bench.hear_alive("c", 3, 1);
   for (int i = 0; i < 20; ++i) bench.provoke();
@@ -116,15 +116,15 @@ TEST_F(MembershipTest, AGoodbyeIsSaidOnceWhereAllSayGoodbye) {
   EXPECT_FALSE(outcome());
   bench.pass(200ms);
   EXPECT_TRUE(outcome());
-  std::size_t told = 0;
+  std::size_t leaves = 0;
   for (const auto& packet : bench.sent()) {
     const auto* dead = packet->first<wire::Dead>();
-    told += dead != nullptr && dead->node == "a" ? 1 : 0;
+    leaves += dead != nullptr && dead->node == "a" ? 1 : 0;
   }
-  EXPECT_EQ(told, 2u);
+  EXPECT_EQ(leaves, 2u);
 }
 
-TEST_F(MembershipTest, NobodyHasToHearOfNewMetadataWhereAllHaveGone) {
+TEST_F(MembershipTest, SetMetadataCompletesWhenNoPeersRemain) {
   bench.hear_alive("b", 2, 1);
   bench.node.set_metadata(bench.now, 1, "new");
   EXPECT_FALSE(outcome());
@@ -133,7 +133,7 @@ TEST_F(MembershipTest, NobodyHasToHearOfNewMetadataWhereAllHaveGone) {
   EXPECT_FALSE(outcome()->error);
 }
 
-TEST(ReturnsTest, TheDeadAreTakenBackElsewhereWhenTheirTimeHasCome) {
+TEST(DeferredRejoinsTest, ARejoinAtANewAddressIsAppliedAfterTheReclaimTime) {
   Config config = default_config();
   config.probing_interval = 24h * 365;
   config.dead_reclaim_time = 1s;
@@ -141,7 +141,7 @@ TEST(ReturnsTest, TheDeadAreTakenBackElsewhereWhenTheirTimeHasCome) {
   bench.hear_alive("b", 2, 3);
   bench.hear_dead("b", 3, "c");
   bench.story();
-  bench.hear_alive("b", 77, 3);  // what it begins with is not newer
+  bench.hear_alive("b", 77, 3);  // its initial incarnation is not newer
   bench.hear_alive("b", 77, 4);
   EXPECT_EQ(bench.belief("b"), "dead/3");
   bench.pass(999ms);

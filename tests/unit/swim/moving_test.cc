@@ -1,4 +1,4 @@
-// Our own address changes: what others are told, in which order, and what the application sees.
+// A change of this node's address: the order of gossiped updates, and the local events.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -13,18 +13,18 @@ namespace {
 constexpr std::uint8_t new_home = 77;
 constexpr OperationId moving = 5;
 
-// a, at 1, that knows b and c.
+// Node a is at address 1 and knows b and c.
 class MovingTest : public testing::Test {
  protected:
   void SetUp() override {
     a.hear_alive("b", 2, 1);
     a.hear_alive("c", 3, 1);
-    while (!told().empty()) {
+    while (!next_updates().empty()) {
     }
     a.story();
   }
-  // What the next packet says of a: "dead/1", "alive/2 at 77".
-  std::string told() {
+  // Describes the next packet's updates about a: "dead/1", "alive/2 at 77".
+  std::string next_updates() {
     std::string text;
     for (const auto& packet : a.provoke()) {
       if (const auto* dead = packet->first<wire::Dead>(); dead != nullptr && dead->node == "a") {
@@ -40,11 +40,11 @@ class MovingTest : public testing::Test {
     }
     return text;
   }
-  // Until nothing more is said for a while.
-  std::vector<std::string> all_told() {
+  // Collects updates until the node has been quiet for a while.
+  std::vector<std::string> all_updates() {
     std::vector<std::string> all;
     for (int quiet = 0; quiet < 2;) {
-      const std::string one = told();
+      const std::string one = next_updates();
       if (!one.empty() && (all.empty() || all.back() != one)) all.push_back(one);
       if (!one.empty()) continue;
       a.pass(spreading);
@@ -52,7 +52,7 @@ class MovingTest : public testing::Test {
     }
     return all;
   }
-  // Nobody answers here, and nobody is to be accused for that.
+  // Peers never answer here, so probes are effectively disabled.
   static Config patient() {
     Config config = default_config();
     config.gossip_interval = spreading / 3;
@@ -65,75 +65,75 @@ class MovingTest : public testing::Test {
   MachineBench a{patient()};
 };
 
-using Told = std::vector<std::string>;
+using Updates = std::vector<std::string>;
 
-TEST_F(MovingTest, OthersHearAGoodbyeAndThenWhereWeAre) {
+TEST_F(MovingTest, GossipsALeaveThenTheNewAddress) {
   a.node.move(a.now, moving, endpoint_of(new_home));
   EXPECT_EQ(a.belief("a"), "alive/2");
   EXPECT_EQ(a.story(), "update a");
-  EXPECT_EQ(all_told(), (Told{"dead/1", "alive/2 at 77"}));
+  EXPECT_EQ(all_updates(), (Updates{"dead/1", "alive/2 at 77"}));
   EXPECT_EQ(a.story(), "done");
 }
 
-TEST_F(MovingTest, NothingIsSaidTwiceOfWhatDidNotChange) {
+TEST_F(MovingTest, AnUnchangedAddressSendsNothing) {
   a.node.move(a.now, moving, endpoint_of(1));
   EXPECT_EQ(a.story(), "done");
-  EXPECT_EQ(all_told(), Told{});
+  EXPECT_EQ(all_updates(), Updates{});
 }
 
-// They keep one claim about a name: what we say next ends what they pass on.
-TEST_F(MovingTest, OthersHaveTimeToPassTheGoodbyeOn) {
+// Members queue one update per name, so the next update would stop the leave from spreading.
+TEST_F(MovingTest, WaitsForTheLeaveToSpread) {
   a.node.move(a.now, moving, endpoint_of(new_home));
-  while (!told().empty()) {
+  while (!next_updates().empty()) {
   }
   a.node.set_metadata(a.now, 6, "m2");
   a.pass(patient().gossip_interval);
-  EXPECT_EQ(told(), "");
+  EXPECT_EQ(next_updates(), "");
   a.pass(patient().gossip_interval);
-  EXPECT_EQ(told(), "alive/3 at 77");
+  EXPECT_EQ(next_updates(), "alive/3 at 77");
   EXPECT_EQ(a.story(), "update a, update a");
-  all_told();
+  all_updates();
   EXPECT_EQ(a.story(), "done, done");
 }
 
-TEST_F(MovingTest, WhatIsSaidMeanwhileWaitsForTheGoodbye) {
+TEST_F(MovingTest, OtherUpdatesWaitForTheLeave) {
   a.node.move(a.now, moving, endpoint_of(new_home));
   a.node.set_metadata(a.now, 6, "m2");
   a.hear_suspect("a", 9, "b");
-  EXPECT_EQ(all_told(), (Told{"dead/1", "alive/10 at 77"}));
+  EXPECT_EQ(all_updates(), (Updates{"dead/1", "alive/10 at 77"}));
   EXPECT_EQ(a.story(), "update a, update a, refuted a, done, done");
 }
 
-TEST_F(MovingTest, WhoMovesAgainAtOnceSaysGoodbyeToBothAddresses) {
+TEST_F(MovingTest, ASecondMoveLeavesBothAddresses) {
   a.node.move(a.now, moving, endpoint_of(78));
-  told();
+  next_updates();
   a.node.move(a.now, 6, endpoint_of(new_home));
-  EXPECT_EQ(all_told(), (Told{"dead/2", "alive/3 at 77"}));
+  EXPECT_EQ(all_updates(), (Updates{"dead/2", "alive/3 at 77"}));
   EXPECT_EQ(a.story(), "update a, update a, done, done");
 }
 
-TEST_F(MovingTest, WhoLeavesMeanwhileIsGone) {
+TEST_F(MovingTest, ALeaveDuringTheMoveIsFinal) {
   a.node.move(a.now, moving, endpoint_of(new_home));
   a.node.leave(a.now, 6);
-  EXPECT_EQ(all_told(), Told{"dead/2"});
+  EXPECT_EQ(all_updates(), Updates{"dead/2"});
   EXPECT_EQ(a.belief("a"), "left/2");
   a.node.move(a.now, 7, endpoint_of(78));
-  EXPECT_EQ(all_told(), Told{});
+  EXPECT_EQ(all_updates(), Updates{});
 }
 
-TEST_F(MovingTest, EchoesOfOurPastAreNoConflict) {
+TEST_F(MovingTest, StaleUpdatesWithTheOldAddressAreNoConflict) {
   a.node.move(a.now, moving, endpoint_of(new_home));
-  all_told();
+  all_updates();
   a.story();
   a.hear_dead("a", 1, "a");
   a.hear_alive("a", 1, 1);
   EXPECT_EQ(a.belief("a"), "alive/2");
   EXPECT_EQ(a.story(), "");
-  a.hear_alive("a", 1, 2);  // but this is somebody else
+  a.hear_alive("a", 1, 2);  // a different node
   EXPECT_EQ(a.story(), "conflict a");
 }
 
-TEST_F(MovingTest, AloneThereIsNobodyToTakeLeaveOf) {
+TEST_F(MovingTest, ASingleNodeMovesImmediately) {
   MachineBench alone;
   alone.story();
   alone.node.move(alone.now, moving, endpoint_of(new_home));
@@ -141,8 +141,8 @@ TEST_F(MovingTest, AloneThereIsNobodyToTakeLeaveOf) {
   EXPECT_EQ(alone.belief("a"), "alive/2");
 }
 
-// It missed every packet: the next push-pull says both, in the order that moves the name.
-TEST_F(MovingTest, APushPullMovesWhoeverMissedTheGoodbye) {
+// The peer missed all gossip. The next push-pull carries the leave, then the new address.
+TEST_F(MovingTest, APushPullRepairsAMissedMove) {
   Config config = default_config();
   config.name = "b";
   config.advertise = endpoint_of(2);
@@ -162,8 +162,8 @@ TEST_F(MovingTest, APushPullMovesWhoeverMissedTheGoodbye) {
   EXPECT_EQ(b.story(), "leave a, join a, join c");
 }
 
-// An ack on its way to the old address is no reason to accuse anybody.
-TEST_F(MovingTest, NobodyIsAccusedForAnAckThatWentToTheOldAddress) {
+// An ack that is sent to the old address is lost, which must not cause a suspicion.
+TEST_F(MovingTest, AnAckLostToTheOldAddressCausesNoSuspicion) {
   MachineBench quick;
   quick.hear_alive("b", 2, 1);
   while (quick.sent().empty()) quick.pass(10ms);  // b is pinged

@@ -35,12 +35,12 @@ class OldDeathsTest : public testing::Test {
   MachineBench bench{product_config()};
 };
 
-TEST_F(OldDeathsTest, AFreshOneIsPassedOn) {
+TEST_F(OldDeathsTest, AFreshOneIsForwarded) {
   bench.hear_dead("b", 1, "c");
   EXPECT_TRUE(gossips_a_death());
 }
 
-TEST_F(OldDeathsTest, OneThatWaitedInOurSocketIsNotPassedOn) {
+TEST_F(OldDeathsTest, OneThatWaitedInTheSocketIsNotForwarded) {
   bench.now += 40s;
   bench.hear_dead("b", 1, "c");
   bench.node.on_deadline(bench.now);
@@ -98,7 +98,7 @@ TEST_F(OldDeathsTest, AnotherCrashIsNoSignOfAPartition) {
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
-TEST_F(OldDeathsTest, ANewMemberIsBelieved) {
+TEST_F(OldDeathsTest, ADeathReportedByANewMemberIsApplied) {
   bench.hear_suspect("b", 1, "c");
   bench.hear_alive("b", 2, 2);
   bench.hear_alive("e", 5, 1);

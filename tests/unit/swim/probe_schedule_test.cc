@@ -1,4 +1,4 @@
-// Who asks whom, and when: all members together, each with a table of its own.
+// The probe schedule of a whole cluster, in which each member has its own table.
 #include "swim/detector/probe_schedule.h"
 
 #include <gtest/gtest.h>
@@ -60,11 +60,11 @@ class ProbeScheduleTest : public testing::Test {
       const Duration off = spread > 0s ? Duration{rng.below(spread)} - spread / 2 : Duration{0};
       members.push_back(std::make_unique<Member>(name, names, 1000h + off));
       Member& member = *members.back();
-      member.ask(TimePoint{} + 10s);  // it finds its place
+      member.ask(TimePoint{} + 10s);  // computes its rank
       member.turn = member.schedule.next_turn(TimePoint{} + 10s);
     }
   }
-  // When each is asked, until then.
+  // Returns the times at which each member is probed.
   std::map<std::string, std::vector<TimePoint>> run(TimePoint until) {
     std::map<std::string, std::vector<TimePoint>> asked;
     for (;;) {
@@ -76,7 +76,7 @@ class ProbeScheduleTest : public testing::Test {
       member.turn = member.schedule.next_turn(member.turn);
     }
   }
-  // The longest time between two questions to the same member.
+  // The longest time between two probes of the same member.
   static Duration longest_gap(const std::map<std::string, std::vector<TimePoint>>& asked) {
     Duration longest{};
     for (const auto& [name, at] : asked) {
@@ -89,19 +89,19 @@ class ProbeScheduleTest : public testing::Test {
   std::vector<std::unique_ptr<Member>> members;
 };
 
-TEST_F(ProbeScheduleTest, EachIsAskedOnceInEveryInterval) {
+TEST_F(ProbeScheduleTest, EachMemberIsProbedOncePerInterval) {
   for (const int count : {2, 3, 10, 50, 173}) {
     names.clear();
     members.clear();
     meet(count);
     const auto asked = run(TimePoint{} + 10s + 3 * count * interval);
     ASSERT_EQ(asked.size(), names.size());
-    // The one behind us asks next, up to a twentieth and its share of the interval later.
+    // The next prober's slot is later by up to one step plus its share of the interval.
     EXPECT_LE(longest_gap(asked), interval + interval / 20 + 2 * interval / count) << count;
   }
 }
 
-TEST_F(ProbeScheduleTest, EachAsksAllOthersInTurn) {
+TEST_F(ProbeScheduleTest, EachMemberProbesAllOthersInTurn) {
   meet(20);
   for (const auto& member : members) {
     std::set<std::string> asked;
@@ -114,8 +114,8 @@ TEST_F(ProbeScheduleTest, EachAsksAllOthersInTurn) {
   }
 }
 
-// A tenth of a second does not matter; more leaves gaps, but nobody is forgotten.
-TEST_F(ProbeScheduleTest, WrongClocksLeaveGapsNeverSilence) {
+// A skew of 100 ms is harmless. More leaves gaps, but every member is still probed.
+TEST_F(ProbeScheduleTest, ClockSkewLeavesOnlyBoundedGaps) {
   meet(30, 100ms);
   EXPECT_LE(longest_gap(run(TimePoint{} + 100s)), interval + 300ms);
   names.clear();
@@ -126,8 +126,8 @@ TEST_F(ProbeScheduleTest, WrongClocksLeaveGapsNeverSilence) {
   EXPECT_LE(longest_gap(asked), 12 * interval);
 }
 
-// Each change moves us to another place in the order, so chance could leave somebody out for long.
-TEST_F(ProbeScheduleTest, WhoWasLeftOutIsAskedFirst) {
+// Each membership change shifts this node's rank, which could skip a member for a long time.
+TEST_F(ProbeScheduleTest, SkippedMembersAreProbedFirst) {
   meet(30);
   Member& member = *members.front();
   std::map<std::string, int> last;
@@ -146,12 +146,12 @@ TEST_F(ProbeScheduleTest, WhoWasLeftOutIsAskedFirst) {
   EXPECT_LE(longest, 4 * 31);
 }
 
-TEST_F(ProbeScheduleTest, NobodyElseNobodyToAsk) {
+TEST_F(ProbeScheduleTest, ASingleNodeHasNoTarget) {
   meet(1);
   EXPECT_EQ(members.front()->ask(TimePoint{} + 20s), "");
 }
 
-TEST(ProbeSchedule, WithoutAClockItDoesNotHold) {
+TEST(ProbeSchedule, IsInactiveWithoutAWallClock) {
   Counters counters;
   const NodeContext given{
       .local = {}, .pool = std::make_shared<IdentityPool>(1), .counters = &counters};

@@ -1,4 +1,5 @@
-// Broadcasts where all compare: told less often, in fewer bytes, and given to whoever missed one.
+// If all members support digests, broadcasts are sent less often, with shorter marks, and are
+// resent to members that missed them.
 #include "swim/gossip/recent_broadcasts.h"
 
 #include <gtest/gtest.h>
@@ -21,7 +22,7 @@ std::string hex(Bytes bytes) {
   return text;
 }
 
-TEST(BroadcastNumber, IsTheSameForEver) {
+TEST(BroadcastNumber, MatchesTheReferenceValues) {
   EXPECT_EQ(broadcast_number(1, {}), 0x00000001'00000000);
   EXPECT_EQ(broadcast_number(0x7fffffff, as_bytes("hello")), 0x7fffffff2a43b721);
   EXPECT_EQ(broadcast_number(5, as_bytes("a message of some length")), 0x574405ef5);
@@ -36,7 +37,7 @@ TEST(BroadcastNumber, TheShortMarkHasNineBytes) {
 
 class RecentBroadcastsTest : public testing::Test {
  protected:
-  // Members 2 to 4, who all compare.
+  // Members 2 to 4 all support digests.
   void SetUp() override {
     bench.hear_alive("b", 2, 1);
     bench.hear_alive("c", 3, 1);
@@ -52,8 +53,8 @@ class RecentBroadcastsTest : public testing::Test {
     EXPECT_EQ(all.size(), 1u);
     return std::move(all.front());
   }
-  // Users' messages of a packet, each behind what its mark says: "hello/5", "hello/5 long".
-  static std::string told(const Sent& packet) {
+  // Describes a packet's broadcasts with their marks: "hello/5", "hello/5 long".
+  static std::string describe(const Sent& packet) {
     std::string text;
     std::string mark;
     for (const wire::Message& message : packet.messages) {
@@ -74,28 +75,28 @@ class RecentBroadcastsTest : public testing::Test {
   MachineBench bench;
 };
 
-TEST_F(RecentBroadcastsTest, BothMarksNameOneBroadcast) {
+TEST_F(RecentBroadcastsTest, BothMarksIdentifyTheSameBroadcast) {
   bench.story();
   hear_short("hello", 5, 2);
   bench.hear(wire::Nack{.broadcast = broadcast_number(5, as_bytes("hello"))}, endpoint_of(3));
   bench.hear(wire::User{.payload = as_bytes("hello")}, endpoint_of(3));
   EXPECT_EQ(bench.story(), "message");
-  hear_short("hallo", 5, 2);  // another one, though of the same id
+  hear_short("hallo", 5, 2);  // same id, different payload
   EXPECT_EQ(bench.story(), "message");
 }
 
-TEST_F(RecentBroadcastsTest, WhoLacksItIsGivenIt) {
+TEST_F(RecentBroadcastsTest, ResendsAMissedBroadcast) {
   hear_short("hello", 5, 2);
   const Ids known{0, 0, 0, 5};
   for (std::uint8_t i = 10; i < 14; ++i) ping(i, known);  // four times are enough
-  EXPECT_EQ(told(*ping(4, known)), "");
-  EXPECT_EQ(told(*ping(4, {})), "hello/5");
-  EXPECT_EQ(told(*ping(4, {})), "hello/5");  // it may have been lost
+  EXPECT_EQ(describe(*ping(4, known)), "");
+  EXPECT_EQ(describe(*ping(4, {})), "hello/5");
+  EXPECT_EQ(describe(*ping(4, {})), "hello/5");  // it may have been lost
   bench.now += 6s;
-  EXPECT_EQ(told(*ping(4, {})), "");
+  EXPECT_EQ(describe(*ping(4, {})), "");
 }
 
-TEST_F(RecentBroadcastsTest, WeSayWhenWeLackOne) {
+TEST_F(RecentBroadcastsTest, TheAckReportsAMissedBroadcast) {
   const Ids theirs{0, 0, 0, 5, 0, 0, 0, 6};
   EXPECT_EQ(hex(ping(2, theirs)->first<wire::Ack>()->broadcasts), "00000000");
   hear_short("hello", 5, 2);
@@ -106,7 +107,7 @@ TEST_F(RecentBroadcastsTest, WeSayWhenWeLackOne) {
   EXPECT_EQ(hex(ping(2, theirs)->first<wire::Ack>()->broadcasts), "");
 }
 
-TEST_F(RecentBroadcastsTest, ItIsGivenTheRightOneWhateverComesMeanwhile) {
+TEST_F(RecentBroadcastsTest, ResendsTheRightBroadcastAfterAnEviction) {
   Ids known;
   for (std::uint8_t i = 1; i <= 16; ++i) {
     hear_short("number " + std::to_string(i), i, 2);
@@ -116,16 +117,16 @@ TEST_F(RecentBroadcastsTest, ItIsGivenTheRightOneWhateverComesMeanwhile) {
   const auto same = bench.digest();
   bench.hear(wire::Ping{.sequence = SequenceNumber{7}, .digest = same, .broadcasts = known},
              endpoint_of(4));
-  hear_short("new", 17, 4);  // before the ack is written; the first one has to go
-  // With the queue, which has the new one, and again the one that had to go.
-  EXPECT_EQ(told(*bench.sent().front()), "new/17, number 1/1, number 6/6");
+  hear_short("new", 17, 4);  // evicts the first before the ack is written
+  // The gossip queue contributes the new broadcast and the evicted one.
+  EXPECT_EQ(describe(*bench.sent().front()), "new/17, number 1/1, number 6/6");
 }
 
-TEST_F(RecentBroadcastsTest, StrangersAreGivenNone) {
+TEST_F(RecentBroadcastsTest, DoesNotResendToNonMembers) {
   hear_short("hello", 5, 2);
   const Ids known{0, 0, 0, 5};
   for (std::uint8_t i = 10; i < 14; ++i) ping(i, known);
-  EXPECT_EQ(told(*ping(99, {})), "");
+  EXPECT_EQ(describe(*ping(99, {})), "");
 }
 
 struct LongAck : Delegate {
@@ -133,7 +134,7 @@ struct LongAck : Delegate {
   Bytes ack_payload() noexcept override { return payload; }
 };
 
-TEST(RecentBroadcasts, NoAckIsLostForThem) {
+TEST(RecentBroadcasts, IdsNeverDisplaceAnAck) {
   for (std::size_t size = 1250; size < 1400; size += 10) {
     LongAck delegate;
     delegate.payload.resize(size);
@@ -151,7 +152,7 @@ TEST(RecentBroadcasts, NoAckIsLostForThem) {
   }
 }
 
-TEST(RecentBroadcasts, NoPingIsLostForThem) {
+TEST(RecentBroadcasts, IdsNeverDisplaceAPing) {
   for (std::size_t length = 150; length < 250; length += 10) {
     Config config = default_config();
     config.packet_bytes = 512;
@@ -168,29 +169,29 @@ TEST(RecentBroadcasts, NoPingIsLostForThem) {
   }
 }
 
-// Our first release draws whole numbers, which have no short mark.
+// The first release uses fully random numbers, which have no short mark.
 TEST_F(RecentBroadcastsTest, AnOldNumberKeepsItsMark) {
   bench.hear(wire::Nack{.broadcast = 0x0000'0005'1234'5678}, endpoint_of(3));
   bench.hear(wire::User{.payload = as_bytes("hello")}, endpoint_of(3));
-  EXPECT_EQ(told(*ping(2, {})), "hello/5 long");
+  EXPECT_EQ(describe(*ping(2, {})), "hello/5 long");
 }
 
-TEST_F(RecentBroadcastsTest, MembersThatMayNotCompareGetTheLongMark) {
+TEST_F(RecentBroadcastsTest, MembersWithoutDigestsGetTheLongMark) {
   hear_short("hello", 5, 2);
-  EXPECT_EQ(told(*ping(99, Ids{0, 0, 0, 5})), "hello/5 long");  // nobody we know
+  EXPECT_EQ(describe(*ping(99, Ids{0, 0, 0, 5})), "hello/5 long");  // not a member
   bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(4));
   const auto sent = bench.sent();
   ASSERT_EQ(sent.size(), 1u);
-  EXPECT_EQ(told(*sent.front()), "hello/5 long");
+  EXPECT_EQ(describe(*sent.front()), "hello/5 long");
 }
 
-// Nobody is given what had to make room: so it is told as often as where nobody compares.
-TEST_F(RecentBroadcastsTest, InAFloodEachIsToldMoreOften) {
+// An evicted broadcast cannot be resent, so it gets the full number of transmissions.
+TEST_F(RecentBroadcastsTest, EvictedBroadcastsAreRetransmittedMoreOften) {
   Ids known;
   const auto times = [&](std::string_view what) {
     int count = 0;
     for (std::uint8_t i = 10; i < 60; ++i) {
-      count += told(*ping(i, known)).find(what) != std::string::npos ? 1 : 0;
+      count += describe(*ping(i, known)).find(what) != std::string::npos ? 1 : 0;
     }
     return count;
   };

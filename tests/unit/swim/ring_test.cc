@@ -1,4 +1,4 @@
-// The ring: everybody finds the same neighbours, in every release.
+// All members of all releases compute the same ring.
 #include "swim/detector/ring.h"
 
 #include <gtest/gtest.h>
@@ -12,8 +12,8 @@
 namespace gossipod::swim {
 namespace {
 
-// Golden: members of two releases in one cluster hold to the same neighbours only if these stay.
-TEST(Ring, HashesAreTheSameForEver) {
+// These values must not change, or releases would disagree on neighbours.
+TEST(Ring, HashesMatchTheReferenceValues) {
   EXPECT_EQ(common_hash("a"), 8828608443940147641u);
   EXPECT_EQ(common_hash("web-1"), 16634272231046977407u);
   EXPECT_EQ(common_hash("web-2"), 6060670060971252902u);
@@ -47,7 +47,7 @@ class RingTest : public testing::Test {
   std::vector<std::string> names;  // in the order of the ring
 };
 
-TEST_F(RingTest, NeighboursAreTheNearestAndTheEndsMeet) {
+TEST_F(RingTest, NeighboursAreTheNearestAndWrapAround) {
   using Names = std::vector<std::string>;
   EXPECT_EQ(neighbours(names[5], RingWay::after, 2), (Names{names[6], names[7]}));
   EXPECT_EQ(neighbours(names[5], RingWay::before, 3), (Names{names[4], names[3], names[2]}));
@@ -56,7 +56,7 @@ TEST_F(RingTest, NeighboursAreTheNearestAndTheEndsMeet) {
   EXPECT_EQ(neighbours(names[3], RingWay::after, 100).size(), 39u);
 }
 
-TEST_F(RingTest, WhoHoldsAndWhoIsHeldAgree) {
+TEST_F(RingTest, NeighbourhoodIsSymmetric) {
   for (const std::string& name : names) {
     for (const std::string& held : neighbours(name, RingWay::after, 2)) {
       const auto holders = neighbours(held, RingWay::before, 2);

@@ -1,5 +1,4 @@
-// Which of the addresses that were named to join are called again, and when their sources are
-// asked.
+// When seed addresses are retried, and when their sources are queried.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -23,7 +22,7 @@ void join(MachineBench& bench, std::initializer_list<int> seeds) {
   for (const Endpoint& seed : at(seeds)) bench.node.join(bench.now, 0, {seed, {}});
 }
 
-// How often the sources are to be asked in that time; each time they say the same.
+// Counts the source queries during `span`, answering each with the same list.
 int asked(MachineBench& bench, Duration span, std::initializer_list<int> said) {
   int times = 0;
   for (const TimePoint end = bench.now + span; bench.now < end;) {
@@ -35,7 +34,7 @@ int asked(MachineBench& bench, Duration span, std::initializer_list<int> said) {
   return times;
 }
 
-TEST(SeedsTest, AreAllCalledAgainWhileAlone) {
+TEST(SeedsTest, AreAllRetriedWhileAlone) {
   Config config = waiting();
   config.join_retry = 1s;
   MachineBench bench{config};
@@ -47,7 +46,7 @@ TEST(SeedsTest, AreAllCalledAgainWhileAlone) {
   }
 }
 
-TEST(SeedsTest, AreCalledSoonWithoutBeingToldHowOften) {
+TEST(SeedsTest, AreRetriedQuicklyByDefault) {
   MachineBench bench{waiting()};
   join(bench, {20, 21, 22});
   called(bench, 5min);
@@ -57,7 +56,7 @@ TEST(SeedsTest, AreCalledSoonWithoutBeingToldHowOften) {
   }
 }
 
-TEST(SeedsTest, AreCalledWithCompanyTooWhereNobodyIsKnown) {
+TEST(SeedsTest, ThoseWithoutAMemberAreRetriedAfterJoining) {
   MachineBench bench{waiting()};
   join(bench, {20, 2});
   called(bench, 100ms);
@@ -70,7 +69,7 @@ TEST(SeedsTest, AreCalledWithCompanyTooWhereNobodyIsKnown) {
   EXPECT_EQ(std::set(order.begin(), order.end()), std::set{20});
 }
 
-TEST(SeedsTest, AreNotCalledWhereTheyAnswerOrWhenWeLeft) {
+TEST(SeedsTest, AreNotRetriedWhenDisabledOrAfterLeave) {
   Config config = waiting();
   config.reconnect_interval = Duration{0};
   MachineBench never_again{config};
@@ -88,7 +87,7 @@ TEST(SeedsTest, AreNotCalledWhereTheyAnswerOrWhenWeLeft) {
   EXPECT_EQ(called(gone, 10min), std::vector<int>{});
 }
 
-TEST(SeedsTest, NewOnesAreCalledAtOnceAndOldOnesNoMore) {
+TEST(SeedsTest, NewOnesAreTriedAtOnceAndRemovedOnesNever) {
   MachineBench bench{waiting()};
   know(bench, 2);
   bench.node.on_seeds(bench.now, at({2, 20}));
@@ -100,7 +99,7 @@ TEST(SeedsTest, NewOnesAreCalledAtOnceAndOldOnesNoMore) {
   EXPECT_EQ(std::set(order.begin(), order.end()), std::set{21});
 }
 
-TEST(SeedsTest, ManyAreCalledAFewAtATime) {
+TEST(SeedsTest, AreTriedInBatches) {
   MachineBench bench{waiting()};
   std::vector<Endpoint> many;
   for (std::uint8_t i = 100; i < 200; ++i) many.push_back(endpoint_of(i));
@@ -111,9 +110,9 @@ TEST(SeedsTest, ManyAreCalledAFewAtATime) {
   EXPECT_GE(std::set(rest.begin(), rest.end()).size() + first, limits::seeds_tried_max);
 }
 
-// What all of this may cost when all is well: with a question and an answer for a name, 0.05
-// packets a second, even in the ten minutes after the start.
-TEST(SeedsTest, SourcesAreAskedEverMoreSeldom) {
+// The steady-state budget is 0.05 packets per second for DNS queries and responses, even in the
+// first ten minutes.
+TEST(SeedsTest, SourceQueriesBackOff) {
   MachineBench bench{waiting()};
   know(bench, 3);
   bench.node.on_seeds(bench.now, at({1, 2, 3, 4}));
@@ -122,7 +121,7 @@ TEST(SeedsTest, SourcesAreAskedEverMoreSeldom) {
   EXPECT_LE(first + asked(bench, 9min, {1, 2, 3, 4}), 15);
   EXPECT_LE(asked(bench, 1h, {1, 2, 3, 4}), 14);
   EXPECT_GE(asked(bench, 1h, {1, 2, 3, 4}), 10);
-  // Until somebody is lost, or all are.
+  // Queries speed up again when a member is lost or the node is alone.
   bench.hear_dead("b", 1, "c");
   EXPECT_GE(asked(bench, 1min, {1, 3, 4}), 9);
   bench.hear_dead("c", 1, "c");
@@ -131,7 +130,7 @@ TEST(SeedsTest, SourcesAreAskedEverMoreSeldom) {
   EXPECT_GE(asked(bench, 10min, {1}), 110);
 }
 
-TEST(SeedsTest, ManyMembersShareTheQuestions) {
+TEST(SeedsTest, LargeClustersShareSourceQueries) {
   MachineBench bench{waiting()};
   for (std::uint8_t i = 2; i < 102; ++i) bench.hear_alive("n" + std::to_string(i), i, 1);
   bench.node.on_seeds(bench.now, at({1, 2}));

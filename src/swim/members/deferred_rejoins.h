@@ -1,8 +1,8 @@
-// Returns: the dead who say that they are back at another address, before their name may move
-// (Config::dead_reclaim_time). What they say is kept until then, and heard once more: nobody may
-// say it again for a long time.
+// DeferredRejoins: alive messages from dead members at a new address that arrive before
+// Config::dead_reclaim_time has passed. They are applied when it has, because they may not be
+// gossiped again for a long time.
 //
-// Threads: none. Bounded: limits::moved_names_max; whoever comes then has to say it again.
+// Threads: not thread-safe. Bounded: messages beyond limits::moved_names_max are dropped.
 #pragma once
 
 #include <gossipod/limits.h>
@@ -17,18 +17,18 @@
 
 namespace gossipod::swim {
 
-class Returns {
+class DeferredRejoins {
  public:
-  struct Return {
+  struct Rejoin {
     IdentityRef who;
     Incarnation incarnation;
     TimePoint at;
   };
 
-  // The newest claim of a name counts.
-  void add(Return next) {
+  // Keeps the highest incarnation per name.
+  void add(Rejoin next) {
     const auto known = std::ranges::find_if(
-        waiting_, [&](const Return& other) { return other.who->name() == next.who->name(); });
+        waiting_, [&](const Rejoin& other) { return other.who->name() == next.who->name(); });
     if (known != waiting_.end()) {
       if (next.incarnation > known->incarnation) *known = std::move(next);
     } else if (waiting_.size() < limits::moved_names_max) {
@@ -36,22 +36,22 @@ class Returns {
     }
   }
 
-  [[nodiscard]] std::optional<Return> poll(TimePoint now) {
-    const auto due = std::ranges::min_element(waiting_, {}, &Return::at);
+  [[nodiscard]] std::optional<Rejoin> poll(TimePoint now) {
+    const auto due = std::ranges::min_element(waiting_, {}, &Rejoin::at);
     if (due == waiting_.end() || due->at > now) return std::nullopt;
-    Return next = std::move(*due);
+    Rejoin next = std::move(*due);
     waiting_.erase(due);
     return next;
   }
 
   [[nodiscard]] TimePoint next_deadline() const {
     TimePoint next = never;
-    for (const Return& waiting : waiting_) next = std::min(next, waiting.at);
+    for (const Rejoin& waiting : waiting_) next = std::min(next, waiting.at);
     return next;
   }
 
  private:
-  std::vector<Return> waiting_;
+  std::vector<Rejoin> waiting_;
 };
 
 }  // namespace gossipod::swim

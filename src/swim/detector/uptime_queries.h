@@ -1,4 +1,4 @@
-// UptimeQuestions: pings that only ask a member for its uptime, when History wants to know whether
+// UptimeQueries: pings that only ask a member for its uptime, when History wants to know whether
 // it is still the same process. Probes adds the question and passes the answer on.
 #pragma once
 
@@ -8,14 +8,14 @@
 
 namespace gossipod::swim {
 
-class UptimeQuestions final : private ProbeOwner {
+class UptimeQueries final : private ProbeOwner {
  public:
-  UptimeQuestions(Context& context, const MemberTable& table, Probes& probes)
+  UptimeQueries(Context& context, const MemberTable& table, Probes& probes)
       : context_{context}, table_{table}, probes_{probes} {}
 
   void on_deadline(TimePoint now) {
     const Config& config = context_.config;
-    while (const IdentityRef who = context_.history.poll_question(now, config.probing_interval)) {
+    while (const IdentityRef who = context_.history.poll_query(now, config.probing_interval)) {
       const auto member = table_.find(who->name());
       if (!member || is_gone(table_[*member].state)) continue;
       probes_.start(now, *this, table_[*member].identity, {.valid_for = 2 * config.ack_timeout});

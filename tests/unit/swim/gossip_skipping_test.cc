@@ -1,4 +1,4 @@
-// Who knows something is not told it; when all know it, it is over, and whoever waits hears so.
+// Gossip skips members that already have an update, and completes when all members have it.
 #include <gtest/gtest.h>
 
 #include <map>
@@ -17,7 +17,7 @@ Config gossiping(Duration interval = 200ms) {
 }
 
 // How often each member was sent something about `name`.
-std::map<Endpoint, int> told_of(const Packets& packets, std::string_view name) {
+std::map<Endpoint, int> sends_about(const Packets& packets, std::string_view name) {
   std::map<Endpoint, int> times;
   for (const auto& packet : packets) {
     for (const wire::Message& message : packet->messages) {
@@ -37,26 +37,27 @@ wire::Alive alive(std::string_view name, const Endpoint& endpoint, std::uint32_t
           .versions = versions};
 }
 
-TEST(PassingOver, EachIsToldOnceAndNotWhoSaidIt) {
+TEST(GossipSkipping, SendsOncePerMemberAndSkipsSenders) {
   MachineBench bench{gossiping()};
   for (std::uint8_t i = 2; i < 6; ++i) bench.hear_alive("m" + std::to_string(i), i, 1);
   bench.live(20s);
   const Endpoint endpoint = endpoint_of(2);
   bench.hear(alive("m2", endpoint, 2), endpoint_of(3));
   bench.hear(alive("m2", endpoint, 2), endpoint_of(5));
-  EXPECT_EQ(told_of(bench.live(5s), "m2"),
+  EXPECT_EQ(sends_about(bench.live(5s), "m2"),
             (std::map<Endpoint, int>{{endpoint_of(2), 1}, {endpoint_of(4), 1}}));
   EXPECT_EQ(bench.queued(), 0u);
 }
 
-// Nobody notices what they have missed: so each is told so often as ever, one after another.
-TEST(PassingOver, WhereSomeDoNotCompareAllAreToldAgain) {
+// Members without digests cannot detect a missed update, so it gets the full number of
+// transmissions.
+TEST(GossipSkipping, RetransmitsFullyIfSomeMembersLackDigests) {
   MachineBench bench{gossiping()};
   for (std::uint8_t i = 2; i < 5; ++i) bench.hear_alive("m" + std::to_string(i), i, 1);
   bench.live(40s, false);
   bench.hear_alive("new", 9, 1);
-  const auto told = told_of(bench.live(200ms, false), "new");
-  EXPECT_GE(told.size(), 3u);
+  const auto sends = sends_about(bench.live(200ms, false), "new");
+  EXPECT_GE(sends.size(), 3u);
   bench.live(5s, false);
   bench.node.broadcast(bench.now, 0, as_bytes("hello"));
   int times = 0;
@@ -66,7 +67,7 @@ TEST(PassingOver, WhereSomeDoNotCompareAllAreToldAgain) {
   EXPECT_EQ(times, 6);
 }
 
-// What waits for being told does not wait for members that know already.
+// An operation that waits for gossip does not wait for members that already have the update.
 struct Case {
   const char* name;
   Duration interval;
@@ -74,9 +75,9 @@ struct Case {
   bool compares;
   int broadcasts;  // queued before
 };
-class PassingOverEnds : public testing::TestWithParam<Case> {};
+class GossipSkippingEnds : public testing::TestWithParam<Case> {};
 
-TEST_P(PassingOverEnds, AndWhoWaitsHearsSo) {
+TEST_P(GossipSkippingEnds, AndCompletesTheOperation) {
   Delegate delegate;
   MachineBench bench{gossiping(GetParam().interval), GetParam().delegate ? &delegate : nullptr};
   bench.hear_alive("b", 2, 1);
@@ -101,7 +102,7 @@ TEST_P(PassingOverEnds, AndWhoWaitsHearsSo) {
 }
 
 INSTANTIATE_TEST_SUITE_P(
-    Cases, PassingOverEnds,
+    Cases, GossipSkippingEnds,
     testing::Values(Case{"AmongTwo", 200ms, false, true, 0},
                     Case{"WithADelegate", 200ms, true, true, 0},
                     Case{"WithoutTicks", 0ms, false, true, 0},
@@ -111,8 +112,8 @@ INSTANTIATE_TEST_SUITE_P(
                     Case{"BehindALongQueueWithADelegate", 200ms, true, true, 20}),
     [](const auto& info) { return info.param.name; });
 
-// Of a long queue nobody is expected to know all.
-TEST(PassingOver, EndsWhenAllKnowALongQueue) {
+// Gossip also ends early if the queue is long.
+TEST(GossipSkipping, EndsWhenAllKnowALongQueue) {
   MachineBench bench{gossiping()};
   for (std::uint8_t i = 2; i < 42; ++i) bench.hear_alive("m" + std::to_string(i), i, 1);
   bench.live(20s);
@@ -127,7 +128,7 @@ TEST(PassingOver, EndsWhenAllKnowALongQueue) {
 }
 
 // A container that restarts under another name at the same address.
-TEST(PassingOver, AnOldNameAtTheSameAddressHoldsNobodyUp) {
+TEST(GossipSkipping, AnOldNameAtTheSameAddressDelaysNothing) {
   MachineBench bench{gossiping()};
   bench.hear_alive("old", 2, 1);
   bench.hear_alive("b", 2, 1);
@@ -140,7 +141,7 @@ TEST(PassingOver, AnOldNameAtTheSameAddressHoldsNobodyUp) {
   EXPECT_EQ(bench.story(), "update a, done");
 }
 
-TEST(PassingOver, AFarewellIsToldAsOftenAsEver) {
+TEST(GossipSkipping, ALeaveIsRetransmittedFully) {
   MachineBench bench{gossiping()};
   bench.hear_alive("b", 2, 1);
   bench.live(20s);

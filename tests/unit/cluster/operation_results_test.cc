@@ -1,4 +1,4 @@
-// join, leave, remove and set_metadata say what is true, to whoever asks: in virtual time.
+// The results of join, leave, remove and set_metadata, in virtual time.
 #include <gossipod/async.h>
 #include <gtest/gtest.h>
 
@@ -19,7 +19,7 @@ using namespace std::chrono_literals;
 using test::Village;
 using Kind = Event::Kind;
 
-class Truth : public testing::Test {
+class OperationResults : public testing::Test {
  protected:
   [[nodiscard]] Gossipod start(std::string_view name, int last,
                                Duration reclaim = Duration{0}) const {
@@ -37,8 +37,8 @@ class Truth : public testing::Test {
     return *std::move(node);
   }
   [[nodiscard]] TimePoint now() const { return village.loop->now(); }
-  // Nobody new is called in half an hour, and nobody in vain.
-  void expect_peace(const std::vector<const Gossipod*>& nodes) {
+  // Expects no failed push-pull for half an hour.
+  void expect_no_reconnects(const std::vector<const Gossipod*>& nodes) {
     std::vector<std::uint64_t> before;
     before.reserve(nodes.size());
     for (const Gossipod* node : nodes) before.push_back(failed(*node));
@@ -57,7 +57,7 @@ class Truth : public testing::Test {
   Village village;
 };
 
-TEST_F(Truth, WhoseNameIsTakenHasNotJoined) {
+TEST_F(OperationResults, JoinFailsIfTheNameIsTaken) {
   Gossipod a = start("a", 1);
   Gossipod first = start("x", 2);
   ASSERT_TRUE(first.join({"10.0.0.1"}, 5s));
@@ -75,7 +75,7 @@ TEST_F(Truth, WhoseNameIsTakenHasNotJoined) {
   EXPECT_TRUE(second.wait_until([](const Members& all) { return all.size() == 2; }, 10s));
 }
 
-TEST_F(Truth, WhoHasLeftCannotJoin) {
+TEST_F(OperationResults, JoinFailsAfterLeave) {
   const Gossipod a = start("a", 1);
   Gossipod b = start("b", 2);
   ASSERT_TRUE(b.join({"10.0.0.1"}, 5s));
@@ -83,7 +83,7 @@ TEST_F(Truth, WhoHasLeftCannotJoin) {
   EXPECT_EQ(b.join({"10.0.0.1"}, 5s).error().code, Errc::left);
 }
 
-TEST_F(Truth, OurOwnAddressIsNobodyToJoin) {
+TEST_F(OperationResults, JoiningOnlyItselfFails) {
   Gossipod a = start("a", 1);
   const auto alone = a.join({"10.0.0.1"}, 5s);
   ASSERT_FALSE(alone);
@@ -95,7 +95,7 @@ TEST_F(Truth, OurOwnAddressIsNobodyToJoin) {
   EXPECT_TRUE(joined->seeds[0].error);
 }
 
-TEST_F(Truth, EverySeedsReasonIsTold) {
+TEST_F(OperationResults, ReportsTheErrorOfEverySeed) {
   Gossipod a = start("a", 1);
   const auto joined = a.join({"10.0.0.7", "10.0.0.8:1", "10.0.0.7", "a..b"}, 5s);
   ASSERT_FALSE(joined);
@@ -105,7 +105,7 @@ TEST_F(Truth, EverySeedsReasonIsTold) {
             "a..b: an empty part in the host name");
 }
 
-TEST_F(Truth, OneSilentSeedDoesNotKeepTheOthersWaiting) {
+TEST_F(OperationResults, OneSilentSeedDoesNotKeepTheOthersWaiting) {
   Gossipod a = start("a", 1);
   const Gossipod b = start("b", 2);
   const Gossipod silent = start("silent", 3);
@@ -117,12 +117,12 @@ TEST_F(Truth, OneSilentSeedDoesNotKeepTheOthersWaiting) {
   EXPECT_EQ(joined->contacted(), 1u);
   ASSERT_TRUE(joined->seeds[0].error);
   EXPECT_EQ(joined->seeds[0].error->code, Errc::timed_out);
-  // It is asked in the background.
+  // The silent seed is retried in the background.
   village.loop->heal_all();
   EXPECT_TRUE(a.wait_until(sees("silent", MemberState::alive), 10s));
 }
 
-TEST_F(Truth, WhoStopTogetherNeedNoEars) {
+TEST_F(OperationResults, SimultaneousLeavesCompleteQuickly) {
   for (const int count : {2, 3, 5}) {
     std::vector<Gossipod> nodes;
     for (int i = 0; i < count; ++i) {
@@ -145,12 +145,12 @@ TEST_F(Truth, WhoStopTogetherNeedNoEars) {
   }
 }
 
-TEST_F(Truth, RemovingTheForgottenEndsTheSearchOfAll) {
+TEST_F(OperationResults, RemovingAReapedMemberStopsAllReconnects) {
   Gossipod a = start("a", 1);
   Gossipod b = start("b", 2);
   Gossipod c = start("c", 3);
   Gossipod gone = start("gone", 4);
-  // Not through the one that will be gone: a seed is tried for good.
+  // Do not join through `gone`, because seeds are retried forever.
   for (Gossipod* node : {&b, &c, &gone}) ASSERT_TRUE(node->join({"10.0.0.1"}, 5s));
   village.loop->run_for(10s);
   village.loop->kill(gone.local_endpoint());
@@ -158,14 +158,14 @@ TEST_F(Truth, RemovingTheForgottenEndsTheSearchOfAll) {
   ASSERT_EQ(a.members().find("gone"), nullptr);
   const std::uint64_t before = failed(b);
   village.loop->run_for(10min);
-  ASSERT_GT(failed(b), before);  // it is looked for
+  ASSERT_GT(failed(b), before);  // reconnects are being attempted
   ASSERT_TRUE(a.remove("gone"));
   village.loop->run_for(10s);
-  expect_peace({&a, &b, &c});
+  expect_no_reconnects({&a, &b, &c});
   EXPECT_EQ(a.remove("gone").error().code, Errc::unknown_member);
 }
 
-TEST_F(Truth, WhoCrashedIsTakenBackElsewhereWhenItsNameIsFree) {
+TEST_F(OperationResults, ACrashedMemberRejoinsAtANewAddressAfterTheReclaimTime) {
   Gossipod a = start("a", 1, 1s);
   Gossipod b = start("b", 2, 1s);
   Gossipod c = start("c", 3, 1s);
@@ -186,7 +186,7 @@ TEST_F(Truth, WhoCrashedIsTakenBackElsewhereWhenItsNameIsFree) {
 }
 
 // blue-2 crashes, and its address goes to a member of green.
-TEST_F(Truth, AnotherClusterAtALostMembersAddressStaysAnother) {
+TEST_F(OperationResults, DoesNotMergeWithAClusterThatReusesAnAddress) {
   Gossipod blue = start("blue-1", 1);
   std::optional<Gossipod> lost = start("blue-2", 2);
   ASSERT_TRUE(lost->join({"10.0.0.1"}, 5s));

@@ -1,6 +1,6 @@
-// Telling again: what somebody has missed, though it is no longer told to anybody. It is what we
-// believe of the member now, in the name of who said so first: in our own, a death that one half of
-// a split network decided would look like the verdict of the other.
+// Retransmission of updates that a peer has missed and that have left the gossip queue. It sends
+// the member's current state under the name of the original reporter. Under this node's name, a
+// death declared on one side of a partition would appear to come from the other side.
 #include <bit>
 
 #include "swim/gossip/dissemination.h"
@@ -24,16 +24,16 @@ RecentChanges::Set Dissemination::not_queued(const RecentChanges& changes, Recen
   return left;
 }
 
-std::size_t Dissemination::tell_again(TimePoint now, wire::PacketBuilder& packet,
+std::size_t Dissemination::retransmit(TimePoint now, wire::PacketBuilder& packet,
                                       const RecentChanges& changes, RecentChanges::Set some,
                                       std::optional<MemberIndex> to, const PacketTrace* trace) {
-  std::size_t told = 0;
+  std::size_t added = 0;
   for (RecentChanges::Set left = some; left != 0; left &= left - 1) {
     const auto age = static_cast<std::size_t>(std::countr_zero(left));
     const MemberIndex about = changes[age].member;
     std::size_t latest = 0;
     while (changes[latest].member != about) ++latest;
-    if (latest != age && (some >> latest & 1) != 0) continue;  // told already
+    if (latest != age && (some >> latest & 1) != 0) continue;  // already sent
     const Row& row = table_[about];
     Item item{.ref = row.identity, .about = about.value(), .incarnation = row.incarnation};
     const MemberState state = row.shared_state();
@@ -46,9 +46,9 @@ std::size_t Dissemination::tell_again(TimePoint now, wire::PacketBuilder& packet
     } else if (about == to) {
       continue;
     }
-    told += add_to(packet, item, trace) ? 1 : 0;
+    added += add_to(packet, item, trace) ? 1 : 0;
   }
-  return told;
+  return added;
 }
 
 }  // namespace gossipod::swim
