@@ -122,7 +122,7 @@ int main() {
     if (auto told = sensor->broadcast(reading); !told) return gossipod::report(told.error());
   }
   if (!display->await(reading, 30s)) {
-    std::puts("the last reading has not come");
+    std::puts("the last reading did not arrive");
     return 1;
   }
   std::printf("the wall shows %s\n", reading.c_str());

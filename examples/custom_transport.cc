@@ -95,7 +95,7 @@ class MemoryLink final : public Link {
       if (caller == nullptr) return;
       const auto found = network->links.find(to);
       if (found == network->links.end()) {
-        return caller->closed(*pipe, 0, Error{Errc::connection_failed, "", "nobody there"});
+        return caller->closed(*pipe, 0, Error{Errc::connection_failed, "", "connection refused"});
       }
       ++network->streams;
       found->second->accept(pipe, caller->local_);

@@ -1,6 +1,6 @@
-// own_machine: a layer of your own on top of membership. It owns a swim::Node, sees all that the
-// node is told and all that it wants, and is a machine itself: so a session turns it like any
-// other. This one counts what others say; two members of the kind meet on one loop.
+// own_machine: a custom protocol layer on top of membership. It wraps a swim::Node, sees all of the
+// node's input and output, and satisfies swim::Machine itself, so a session can drive it. This
+// layer counts received messages. Two members that use it run on one event loop.
 #include <cstdint>
 #include <cstdio>
 #include <optional>
@@ -58,7 +58,7 @@ int main() {
   bert.ask([&](CountingMachine& machine, TimePoint now) {
     machine.node().join(now, 1, {anna.local(), {}});
   });
-  // The join is one message on a stream each way; then they ping each other.
+  // The join exchanges one TCP message in each direction. After that, the members ping each other.
   const auto met = [&] { return anna.machine().heard() > 1 && bert.machine().heard() > 1; };
   while (!met() && steady_clock::now() < until) reactor.turn(engine);
   if (met()) std::puts("both have heard the other");

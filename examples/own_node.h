@@ -1,7 +1,7 @@
-// OwnNode: one member on a loop of your own, for any machine: its session, its link, and the order
-// of a turn. It prints who joins and leaves.
+// OwnNode: runs one member on a custom event loop, for any state machine. It owns the session and
+// the link, drives each loop iteration, and prints joins and leaves.
 //
-// Threads: one.
+// Threads: not thread-safe.
 #pragma once
 
 #include <gossipod/limits.h>
@@ -40,7 +40,7 @@ class OwnNode final : public Sink {
     session_.emplace(config, around, Machine{config, node, engine_.now()});
     return {};
   }
-  // Between turns; whatever is asked for is done in the next one, which is due now.
+  // Call between loop iterations. The request is processed in the next one, which starts at once.
   template <class Ask>
   void ask(Ask ask) {
     ask(session_->machine(), engine_.now());
@@ -73,7 +73,8 @@ class OwnNode final : public Sink {
   void on_stream_closed(TimePoint now, StreamId id, const Error* why) noexcept override {
     session_->on_stream_closed(now, id, why);
   }
-  // While datagrams wait nothing is judged: what saves an accused member may be among them.
+  // Timeouts are handled only after the socket is drained: a queued datagram may refute a
+  // suspicion.
   void on_turn(TimePoint now, bool drained) noexcept override {
     due_ = false;
     if (drained && session_->next_deadline() <= now) session_->on_deadline(now);
@@ -81,16 +82,16 @@ class OwnNode final : public Sink {
     while (more) {
       while (const auto packet = session_->poll_packet(now, frame_)) link_->send({&*packet, 1});
       more = false;
-      for (; auto order = session_->poll_link(now); more = true) carry_out(*order);
+      for (; auto order = session_->poll_link(now); more = true) execute(*order);
     }
-    while (const auto event = session_->poll_event()) tell(*event);
+    while (const auto event = session_->poll_event()) print_event(*event);
   }
   [[nodiscard]] TimePoint next_deadline() const noexcept override {
     return due_ ? TimePoint{} : session_ ? session_->next_deadline() : never;
   }
 
  private:
-  void carry_out(session::LinkOrder& order) {
+  void execute(session::LinkOrder& order) {
     using Kind = session::LinkOrder::Kind;
     if (order.kind == Kind::open) link_->open(order.stream, order.peer);
     if (order.kind == Kind::write) link_->write(order.stream, std::move(order.bytes));
@@ -100,7 +101,7 @@ class OwnNode final : public Sink {
     if (order.kind == Kind::pause) link_->pause(order.stream, true);
     if (order.kind == Kind::resume) link_->pause(order.stream, false);
   }
-  void tell(const swim::Event& event) {
+  void print_event(const swim::Event& event) {
     using Kind = swim::Event::Kind;
     if (event.kind == Kind::done) over_ = event.operation;
     if (event.error) report(*event.error);
@@ -113,7 +114,7 @@ class OwnNode final : public Sink {
   runtime::SocketEngine& engine_;
   std::string name_;
   Counters counters_;
-  std::vector<std::uint8_t> frame_;  // where each packet is written
+  std::vector<std::uint8_t> frame_;  // buffer for outgoing packets
   std::unique_ptr<Link> link_;
   std::optional<session::Session<Machine>> session_;
   bool due_ = false;

@@ -45,7 +45,7 @@ inline std::optional<Flags> parse_flags(int count, char** arguments, Flags flags
       return std::nullopt;
     }
     if (!value.empty()) continue;
-    std::fprintf(stderr, "%s: %s wants a value\n", arguments[0], arguments[i]);
+    std::fprintf(stderr, "%s: %s needs a value\n", arguments[0], arguments[i]);
     return std::nullopt;
   }
   return flags;
