@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""demo_page.py COMMAND: twelve agents on loopback among which things go wrong, until Ctrl-C."""
+"""demo_page.py COMMAND: runs twelve agents on loopback and injects faults until Ctrl-C."""
 
 import argparse
 import base64
@@ -17,17 +17,17 @@ from pathlib import Path
 
 NAMES = [f"{role}-{number + 1}" for role, count in (("web", 7), ("db", 3), ("cache", 2))
          for number in range(count)]
-ENDINGS = {signal.SIGINT, signal.SIGTERM, signal.SIGHUP}
+STOP_SIGNALS = {signal.SIGINT, signal.SIGTERM, signal.SIGHUP}
 
 
 def pause(seconds: float) -> None:
-    """Signals are taken only here, so that none comes between starting an agent and noting it."""
-    if signal.sigtimedwait(ENDINGS, seconds):
+    """Signals are handled only here, so none arrives between starting and recording an agent."""
+    if signal.sigtimedwait(STOP_SIGNALS, seconds):
         sys.exit(0)
 
 
 def free_ports() -> Iterator[int]:
-    """Below those that the kernel hands out, so that an agent finds its own free on its return."""
+    """Yields ports below the ephemeral range, so that a restarted agent finds its port free."""
     for port in range(7400, 7900):
         try:
             with (socket.create_server(("127.0.0.1", port)),
@@ -48,12 +48,12 @@ class Agent:
         self.process: subprocess.Popen[bytes] | None = None
 
     def start(self) -> str:
-        """Gives its HTTP address."""
+        """Returns the agent's HTTP address."""
         self.kill()
         with self.log.open("wb") as log:
             self.process = subprocess.Popen(
                 self.argv, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
-                preexec_fn=lambda: signal.pthread_sigmask(signal.SIG_UNBLOCK, ENDINGS))
+                preexec_fn=lambda: signal.pthread_sigmask(signal.SIG_UNBLOCK, STOP_SIGNALS))
         while not (found := re.search(r"(?s)HTTP addr: '(.+?)'.*Log data", self.log.read_text())):
             pause(0.02)
             if self.process.poll() is not None:
@@ -70,32 +70,32 @@ class Agent:
             self.process.wait()
 
 
-def troubles(agents: list[Agent]) -> Iterator[str]:
-    """Causes one after the other, and says which."""
+def faults(agents: list[Agent]) -> Iterator[str]:
+    """Injects one fault per iteration and yields its description."""
     victims = itertools.cycle(reversed(agents))
     while True:
         killed, stopped, leaving = itertools.islice(victims, 3)
         killed.kill()
         yield f"{killed.name} is killed"
         stopped.send(signal.SIGSTOP)
-        yield f"{stopped.name} is stopped"
+        yield f"{stopped.name} is paused"
         leaving.send(signal.SIGINT)
         yield f"{leaving.name} leaves"
         stopped.send(signal.SIGCONT)
-        yield f"{stopped.name} runs again"
+        yield f"{stopped.name} resumes"
         for agent in (leaving, killed):
             agent.start()
-            yield f"{agent.name} returns"
+            yield f"{agent.name} restarts"
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("command", type=Path, help="the program gossipod")
-    parser.add_argument("--seconds", type=float, default=10, help="between troubles; default: 10")
+    parser.add_argument("command", type=Path, help="the gossipod executable")
+    parser.add_argument("--seconds", type=float, default=10, help="fault interval (default: 10)")
     options = parser.parse_args()
     if not options.command.is_file():
-        parser.error(f"{options.command} is not there; make build")
-    signal.pthread_sigmask(signal.SIG_BLOCK, ENDINGS)
+        parser.error(f"{options.command} does not exist; run make build")
+    signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS)
     with contextlib.ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="gossipod_demo_")))
         token, token_file = secrets.token_hex(8), folder / "token"
@@ -114,10 +114,10 @@ def main() -> None:
             if name == NAMES[0]:
                 shared += ["-join", f"127.0.0.1:{port}"]
         print(f"Open   http://{pages[0]}/ui/\nToken  {token}  (for Test now, Ping and keys)\n"
-              "Ctrl-C ends all agents.\n", flush=True)
+              "Press Ctrl-C to stop all agents.\n", flush=True)
         pause(options.seconds / 2)
-        for trouble in troubles(agents[1:]):
-            print(trouble, flush=True)
+        for fault in faults(agents[1:]):
+            print(fault, flush=True)
             pause(options.seconds)
 
 

@@ -1,4 +1,4 @@
-# The agent's DNS server: without sockets, as a process, and asked by stock programs.
+# Tests of the DNS server: without sockets, as a process, and with third-party clients.
 if(NOT TARGET gossipod_command OR NOT GOSSIPOD_WITH_OUTLETS)
   return()
 endif()
@@ -12,5 +12,5 @@ if(GOSSIPOD_WITH_CARES)
 endif()
 gossipod_test(unit_dns USES app LABELS unit SOURCES ${sources} LINKS ${links})
 gossipod_agent_test(interop_dns interop dns_test.py)
-# Many processes at once would starve the members of other tests.
+# This starts many processes, which would starve other tests of CPU.
 set_tests_properties(interop_dns PROPERTIES RUN_SERIAL ON)

@@ -1,4 +1,4 @@
-"""HAProxy and nginx take their servers from DNS while members and the agent come and go."""
+"""HAProxy and nginx discover servers through DNS while members and the agent restart."""
 
 import contextlib
 import re
@@ -34,7 +34,7 @@ class WebServer(contextlib.AbstractContextManager):
                     link.sendall(response.encode())
 
     def __exit__(self, *_):
-        self.listener.shutdown(socket.SHUT_RDWR)  # resets the connections that wait
+        self.listener.shutdown(socket.SHUT_RDWR)  # resets pending connections
         self.thread.join()
         self.listener.close()
 
@@ -68,7 +68,7 @@ def ask_haproxy(command):
 
 
 def haproxy_servers():
-    """Address and port of those that DNS has filled in."""
+    """Returns the address and port of each server that was resolved through DNS."""
     rows = [line.split() for line in ask_haproxy("show servers state web").splitlines()[2:] if line]
     address, state, port = 4, 6, 18
     unresolved = 0x20
@@ -108,7 +108,7 @@ class Balancers(DnsCase):
             }}"""))
 
     def wait_for_traffic(self, load, hosts):
-        """Until 60 new requests in a row went to all of these, and to no other."""
+        """Waits until 60 new consecutive requests have gone to exactly these hosts."""
         enough = len(load.results) + 60
         self.wait_for(lambda: len(load.results) >= enough and
                       {body for _, body in load.results[-60:]} == hosts, f"answers of {hosts}")
@@ -127,7 +127,7 @@ class Balancers(DnsCase):
                 servers[host].close()
                 members[host].stop(SIGKILL)
                 self.wait_for(lambda host=host: not is_listed(host), f"{host} to go")
-                # From here on only DNS keeps requests away from it.
+                # From here on, only DNS keeps requests away from this host.
                 servers[host].enter_context(WebServer(host))
                 self.wait_for_traffic(load, set(members) - {host})
                 members[host].start()
@@ -169,6 +169,6 @@ class Balancers(DnsCase):
         kept_through("valid")
         self.assertNotIn("maintenance", self.log()[logged:])
 
-        # Stand-ins pass no news on, so the agent is told directly.
+        # Stand-ins do not gossip, so the failure is sent directly to the agent.
         self.enterContext(StandIns(agent)).fail("web-1007")
         self.wait_for(lambda: haproxy_servers() == servers - {("127.0.0.1", 1007)}, "one to go")

@@ -1,4 +1,4 @@
-"""Names, codes and sizes, as dig reads them."""
+"""Names, response codes and sizes, checked with dig."""
 
 from agents import wait_until
 from dns_case import DOMAIN, PORT, SERVICE, DnsCase, dig, output_of, snippet
@@ -17,7 +17,7 @@ class Dig(DnsCase):
             self.assertEqual("+noedns" not in transport, "OPT PSEUDOSECTION" in reply.text)
 
     def test_the_first_example(self):
-        start, ask = snippet("Members by DNS").splitlines()
+        start, ask = snippet("DNS interface").splitlines()
         self.agent("web-7", *start.split()[4:])
         self.assertEqual(f"0 1 8080 web-7.node.{DOMAIN}.\n", output_of(*ask.split()))
 

@@ -21,7 +21,7 @@ CLONE_NEWNET = 0x40000000
 
 
 def snippet(heading):
-    """The first block of code below that heading of the manual."""
+    """Returns the first code block below this heading in the manual."""
     manual = (TESTS.parent / "docs/dns.md").read_text()
     return re.search(rf"^#+ {heading}\n.*?^```\w+\n(.*?)^```", manual, re.M | re.S)[1]
 
@@ -32,7 +32,7 @@ def output_of(*command):
 
 
 def fetch(port, path="/"):
-    """Status and body; None and the error if there is no answer."""
+    """Returns (status, body), or (None, error) if there is no response."""
     try:
         with closing(http.client.HTTPConnection("127.0.0.1", port, PATIENCE)) as connection:
             connection.request("GET", path)
@@ -43,7 +43,7 @@ def fetch(port, path="/"):
 
 
 class Reply:
-    """What dig printed. A record is [name, ttl, class, type, data]."""
+    """Parsed dig output. A record is [name, ttl, class, type, data]."""
 
     def __init__(self, text):
         assert not re.search("malformed|bad packet|extra bytes|mismatch", text), text
@@ -68,7 +68,7 @@ def dig(question, server="127.0.0.1", port=PORT):
 
 class DnsCase(unittest.TestCase):
     def setUp(self):
-        # This moves the calling thread only, and what it starts.
+        # This affects only the calling thread and its children.
         self.assertEqual(0, ctypes.CDLL(None).unshare(CLONE_NEWNET))
         subprocess.run(["ip", "-batch", "-"], text=True, check=True, input="""
             link set lo up
@@ -84,7 +84,7 @@ class DnsCase(unittest.TestCase):
         return self.agent(name, "-dns-addr", PORT, *flags, address=address, **options)
 
     def web_member(self, number, name=None):
-        """It has joined server(), and is served."""
+        """Starts a member, joins it to server() and waits until DNS serves it."""
         host = f"10.0.0.{number}"
         agent = self.agent(name or f"web-{number}", "-tag=role=web", "-tag=port=8080",
                            "-join=10.0.0.1", address=f"{host}:7946")
@@ -92,7 +92,7 @@ class DnsCase(unittest.TestCase):
         return agent
 
     def crowd(self, count, *flags):
-        """An agent with stand-ins: web-N serves on the port N, from 1000 on."""
+        """Starts an agent with stand-ins. web-N serves on port N, starting at 1000."""
         agent = self.enterContext(HttpAgent("seed", LONG_TIMEOUTS, *flags))
         crowd = self.enterContext(StandIns(agent))
         crowd.join({f"web-{port}": {"role": "web", "port": str(port)}
@@ -107,7 +107,7 @@ class DnsCase(unittest.TestCase):
         self.addCleanup(process.kill)
 
     def log(self):
-        """Of all that was launched."""
+        """Returns the output of all launched programs."""
         return (self.folder / "log").read_text()
 
     def wait_for(self, condition, what):

@@ -1,4 +1,4 @@
-"""Agents that serve DNS, asked by dig, by hand, and by the programs of docs/dns.md."""
+"""Tests the DNS server with dig, raw sockets and the programs in docs/dns.md."""
 
 import os
 import sys

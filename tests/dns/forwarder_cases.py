@@ -1,4 +1,4 @@
-"""Resolvers that forward the domain, and programs that ask through them."""
+"""Forwarding resolvers, and programs that query through them."""
 
 import json
 
@@ -43,7 +43,7 @@ class Forwarders(DnsCase):
         self.check_forwarding()
 
     def test_unbound(self):
-        # Strict minimisation gives up at the first name on the way that does not exist.
+        # Strict QNAME minimization stops at the first intermediate name that does not exist.
         self.launch("unbound", "-d", "-c", self.file("unbound.conf", f"""
             server:
               username: ""

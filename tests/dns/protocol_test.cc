@@ -1,4 +1,4 @@
-// The bytes of answers, their size, and what is not answered.
+// The encoding and size of responses, and packets that get no response.
 #include "fixture.h"
 
 namespace gossipod::app::agent::dns {
@@ -32,7 +32,7 @@ TEST_F(DnsProtocol, ANegativeAnswerLastsFiveSecondsAtMost) {
             "\0\0\0\1\0\0\x0e\x10\0\0\x02\x58\0\1\x51\x80\0\0\0\5"s);
 }
 
-TEST_F(DnsProtocol, ResponsesAndFragmentsOfHeadersGetNothing) {
+TEST_F(DnsProtocol, ResponsesAndPartialHeadersAreIgnored) {
   EXPECT_EQ(send(ask("node")), "");
   const std::string whole = query_for("gossipod.internal", DnsType::a, 512);
   for (std::size_t size = 0; size < whole.size(); ++size)
@@ -60,7 +60,7 @@ TEST_F(DnsProtocol, MalformedQueries) {
     EXPECT_EQ(summary(send(packet)).substr(0, 7), "FORMERR") << what;
 }
 
-TEST_F(DnsProtocol, OnlyWholeLabelsMakeOurDomain) {
+TEST_F(DnsProtocol, TheDomainMatchesOnlyWholeLabels) {
   EXPECT_EQ(summary(send(query_for("xgossipod.internal", DnsType::a))), "REFUSED 0/0/0");
   EXPECT_EQ(summary(send("id\0\0\0\1\0\0\0\0\0\0\21gossipod.internal\0\0\1\0\1"s)),
             "REFUSED 0/0/0");
@@ -80,7 +80,7 @@ TEST_F(DnsProtocol, SizeFollowsTransportAndClient) {
   EXPECT_EQ(responder.counters().cut, 2U);
 }
 
-TEST_F(DnsProtocol, GlueGoesFirst) {
+TEST_F(DnsProtocol, GlueIsDroppedFirst) {
   put_many(8);
   EXPECT_EQ(summary(ask("web.service", DnsType::srv)), "NOERROR 8/0/3");
   put_many(10);

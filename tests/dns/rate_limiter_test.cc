@@ -33,14 +33,14 @@ TEST_F(DnsRate, ANetworkSharesItsLimit) {
   EXPECT_EQ(admit("fd00:0:0:100::1"), Verdict::answer);
 }
 
-TEST_F(DnsRate, LoopbackIsFree) {
+TEST_F(DnsRate, LoopbackIsExempt) {
   for (const char* address : {"127.0.0.1", "::1"}) {
     use_up(address);
     EXPECT_EQ(admit(address), Verdict::answer);
   }
 }
 
-TEST_F(DnsRate, TheNetworkSilentLongestIsForgotten) {
+TEST_F(DnsRate, TheLeastRecentlySeenNetworkIsEvicted) {
   use_up("192.168.0.1");
   use_up("192.168.1.1");
   EXPECT_EQ(admit("192.168.0.1"), Verdict::truncate);

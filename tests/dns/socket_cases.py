@@ -1,4 +1,4 @@
-"""Where the server listens, whom it answers, and clients that are slow or many."""
+"""Listening addresses, access control, slow clients and the connection limit."""
 
 import contextlib
 import socket
@@ -21,7 +21,7 @@ def framed(message):
 
 
 def answers_until_closed(link):
-    """Their ids."""
+    """Returns the ids of the answers."""
     ids = []
     with link.makefile("rb") as stream, contextlib.suppress(ConnectionResetError):
         while size := stream.read(2):
@@ -30,7 +30,7 @@ def answers_until_closed(link):
 
 
 def open_clients():
-    """The ports of the clients whose connection the server holds."""
+    """Returns the client ports of the server's open connections."""
     listed = output_of("ss", "-Htn", "state", "established", f"sport = :{PORT}")
     return {int(line.rpartition(":")[2]) for line in listed.splitlines()}
 
@@ -63,7 +63,7 @@ class Sockets(DnsCase):
             self.assertEqual(1, agent.wait())
             self.assertRegex(agent.output(), rf"{key}: .*{why}.*config\.json")
 
-    def test_a_wildcard_answers_from_the_address_asked(self):
+    def test_a_wildcard_answers_from_the_queried_address(self):
         agent = self.agent("a", "-dns-addr=0.0.0.0:0", "-dns-addr=[::]:53",
                            "-dns-allow=10.0.0.0/24", "-dns-allow=fd00::/64")
         chosen = agent.wait_for_line(r"DNS addr: '0.0.0.0:(\d+)")[1]
@@ -101,7 +101,7 @@ class Sockets(DnsCase):
         self.assertEqual(([1] * 100, 0), (answers[:100], answers[-1]))
         self.assertEqual(["127.0.0.1"], dig(f"ns.{DOMAIN} -b 10.0.1.5 +tcp").data)
 
-    def test_what_is_no_query_gets_no_answer(self):
+    def test_non_queries_get_no_answer(self):
         self.server()
         datagrams = self.connect(kind=socket.SOCK_DGRAM)
         for message in (b"", query()[:11], b"\0\1\x80" + query()[3:]):
@@ -119,7 +119,7 @@ class Sockets(DnsCase):
             link.sendall(framed(query().ljust(size, b"\0")) + framed(b""))
             self.assertEqual(answered, answers_until_closed(link))
 
-    def test_queries_in_pieces_and_in_a_row(self):
+    def test_fragmented_and_pipelined_queries(self):
         self.server()
         link = self.connect()
         link.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
@@ -131,8 +131,8 @@ class Sockets(DnsCase):
 
     def test_clients_that_stall_are_closed(self):
         self.crowd(200, "-dns-addr", PORT)
-        silent, slow, deaf = self.connect(), self.connect(), self.connect()
-        deaf.sendall(framed(query(1, SERVICE, SRV)) * 600)
+        silent, slow, unread = self.connect(), self.connect(), self.connect()
+        unread.sendall(framed(query(1, SERVICE, SRV)) * 600)
         slow.sendall(struct.pack("!H", 4096))
         self.assertEqual("NOERROR", dig(f"{SERVICE} +tcp").status)
 
@@ -146,15 +146,15 @@ class Sockets(DnsCase):
         wait_until(slow_is_closed, "the end of a client that sends single bytes")
         self.assertEqual([], answers_until_closed(silent))
         wait_until(lambda: not open_clients(), "the end of a client that does not read")
-        self.assertLess(len(answers_until_closed(deaf)), 600)
+        self.assertLess(len(answers_until_closed(unread)), 600)
 
-    def test_too_many_connections_close_strangers_then_the_oldest(self):
+    def test_the_connection_limit_evicts_disallowed_clients_then_the_oldest(self):
         self.server()
 
-        def newest_stay():  # tried again if the machine stalls for the idle time
+        def newest_stay():  # retried in case the machine stalls for the idle timeout
             links = [self.connect() for _ in range(100)]
-            stranger = self.connect("10.0.1.5")
-            self.assertEqual([], answers_until_closed(stranger))
+            disallowed = self.connect("10.0.1.5")
+            self.assertEqual([], answers_until_closed(disallowed))
             return open_clients() == {link.getsockname()[1] for link in links[-64:]}
 
         self.assertTrue(any(newest_stay() for _ in range(3)))

@@ -1,4 +1,4 @@
-// Which members a name gives, as c-ares reads the answers.
+// The members that each name resolves to, parsed with c-ares.
 #define CARES_NO_DEPRECATED  // version 1.18 has no other parsers
 #include <ares.h>
 #include <gossipod/bytes.h>
@@ -43,7 +43,7 @@ Texts services(const std::string& response) {
   return found;
 }
 
-// '|' parts the strings of one record.
+// '|' separates the strings of one record.
 Texts texts(const std::string& response) {
   ares_txt_ext* first = nullptr;
   parse_with(ares_parse_txt_reply_ext, response, &first);

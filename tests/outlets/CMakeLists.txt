@@ -1,4 +1,4 @@
-# The agent's HTTP side, from the outside.
+# Black-box tests of the agent's HTTP interface.
 if(NOT COMMAND gossipod_agent_test OR NOT GOSSIPOD_WITH_OUTLETS)
   return()
 endif()
@@ -6,5 +6,5 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 gossipod_agent_test(integration_http integration http_test.py)
 gossipod_agent_test(interop_http interop stock_test.py)
-# Many processes at once would starve the members of other tests.
+# These start many processes, which would starve other tests of CPU.
 set_tests_properties(integration_http interop_http PROPERTIES RUN_SERIAL ON)

@@ -1,4 +1,4 @@
-"""Who may do what, and what a foreign page in a browser may not."""
+"""Access control, including protection against cross-site requests."""
 
 import socket
 
@@ -18,7 +18,7 @@ MISSING, WRONG, FOREIGN = "401 token_missing", "401 token_wrong", "403 foreign_o
 
 class AccessCase(HttpCase):
     def check(self, agent, rows, network="127.0.2"):
-        """Each row comes from an address of its own, so that wrong tokens do not add up."""
+        """Sends each row from its own address, so that wrong tokens do not hit the rate limit."""
         for number, (parts, headers, wanted) in enumerate(rows, 2):
             with self.subTest():
                 response = agent.call_tcp(*parts, headers=headers, source=f"{network}.{number}")
@@ -48,7 +48,7 @@ class Access(AccessCase):
             (WRITE, {"Cookie": f"token={TOKEN}"}, MISSING),
             (("PATCH", f"/v1/self/tags?access_token={TOKEN}", {}), {}, MISSING)])
 
-    def test_a_read_token_locks_reads_and_opens_no_write(self):
+    def test_a_read_token_protects_reads_and_allows_no_write(self):
         a = self.agent("a", *WITH_TOKEN, *WITH_READ_TOKEN)
         self.check(a, [
             *((("GET", path), {}, "200") for path in ("/livez", "/healthz", "/readyz", "/ui/")),
@@ -63,14 +63,14 @@ class Access(AccessCase):
         self.check(self.agent("b", *WITH_READ_TOKEN), [
             (READ, bearer(""), "401"), (WRITE, bearer(READ_TOKEN), "403 read_only")])
 
-    def test_the_mode_of_the_unix_socket_is_its_only_lock(self):
+    def test_the_unix_socket_is_protected_only_by_its_mode(self):
         a = self.agent("a", *WITH_TOKEN, *WITH_READ_TOKEN)
         self.assertEqual(a.unix.stat().st_mode & 0o777, 0o660)
         odd = {"Host": "other.example", "Origin": "null", "Content-Type": "text/plain"}
         for parts in (HEALTH, READ, WRITE):
             self.assertEqual(a.call(*parts, headers=odd).outcome(), "200")
 
-    def test_guessing_is_slowed_for_that_address(self):
+    def test_wrong_tokens_are_rate_limited_per_address(self):
         a = self.agent("a", *WITH_TOKEN)
 
         def guesses():
@@ -78,7 +78,7 @@ class Access(AccessCase):
                 client.send(request(*WRITE, bearer("x" * 16)) * 6 + request(*WRITE, bearer(TOKEN)))
                 return [client.response().outcome() for _ in range(7)]
         self.assertEqual(guesses()[:5], [WRONG] * 5)
-        # The right token too, or the answer would tell which guess it was.
+        # The correct token is rejected too, or the response would reveal a correct guess.
         wait_until(lambda: guesses()[5:] == ["429 too_often"] * 2, "a refusal")
         self.check(a, [(WRITE, bearer(TOKEN), "200")])
         self.wait_for_equal(lambda: a.call_tcp(*WRITE, bearer(TOKEN)).outcome(), "200")
@@ -113,7 +113,7 @@ class Access(AccessCase):
         self.check(self.agent("a", *WITH_TOKEN), [
             (parts, own | headers, wanted) for headers, wanted in rows for parts in (READ, WRITE)])
 
-    def test_no_form_can_write_and_no_preflight_passes(self):
+    def test_form_posts_and_cors_preflights_are_rejected(self):
         a = self.agent("a", *WITH_TOKEN)
         self.check(a, [
             *((WRITE, {"Content-Type": kind, **bearer(TOKEN)}, "200")

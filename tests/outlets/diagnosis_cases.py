@@ -1,4 +1,4 @@
-"""Why a member is gone, and who reaches whom."""
+"""`explain` and `reach`."""
 
 import json
 import signal
@@ -10,22 +10,22 @@ from rpc_wire import Connection
 from stand_ins import StandIns
 
 
-def picture(result):
-    """A row for each who answered: + reached, x not reached, . itself or unknown."""
+def matrix(result):
+    """Returns a row per responder: + reachable, x unreachable, . self or unknown."""
     order = sorted(range(len(result["members"])), key=result["members"].__getitem__)
     return {row["from"]: "".join({None: ".", 0: "x"}.get(row["us"][at], "+") for at in order)
             for row in result["rows"]}
 
 
 def wait_for_reach(agent, names, wanted):
-    """Tests again where a loaded machine has lost a ping."""
+    """Repeats the test, because a loaded machine may lose a ping."""
     results = []
 
     def tested():
         response = agent.call("POST", "/v1/reach", {"members": list(names)})
         if response.status != 429:
             results.append(response.json())
-        return results and picture(results[-1]) == wanted
+        return results and matrix(results[-1]) == wanted
     wait_until(tested, lambda: f"{wanted} in {results}", 120)
     return results[-1]
 
@@ -59,7 +59,7 @@ class Explain(HttpCase):
         with Agent("a") as a, Agent("b", "-join", a.address) as b:
             a.wait_for_status("b")
             b.stop(signal.SIGKILL)
-            wait_until(lambda: "the process is gone" in a.ask("explain", "b").stdout,
+            wait_until(lambda: "the process is down" in a.ask("explain", "b").stdout,
                        lambda: "the cause in " + a.ask("explain", "b").stdout)
             unknown = a.ask("explain", "web-9", check=False)
             self.assertEqual(unknown.returncode, 1)
@@ -67,7 +67,7 @@ class Explain(HttpCase):
 
 
 class Reach(HttpCase):
-    def test_all_reach_all_and_no_script_or_stream_sees_the_query(self):
+    def test_full_connectivity_and_the_query_is_hidden_from_handlers_and_streams(self):
         script = ("-event-handler", "query=echo $SERF_QUERY_NAME >> asked")
         a = self.agent("a", *script)
         b = self.agent("b", "-join", a.address, *script)
@@ -82,7 +82,7 @@ class Reach(HttpCase):
         for each in (a, b):
             self.wait_for_equal(lambda each=each: each.read("asked"), "later\n")
 
-    def test_rows_come_as_a_stream_and_trouble_is_chosen_first(self):
+    def test_rows_are_streamed_and_failing_members_are_selected_first(self):
         a = self.agent("a")
         others = self.stand_ins(a, {f"m{number}": {} for number in range(10, 60)})
         others.suspect("m57", by="m58")
@@ -93,7 +93,7 @@ class Reach(HttpCase):
         self.assertEqual(len(start.data["members"]), 32)
         self.assertLessEqual({"m57", "m58", "m59"}, set(start.data["members"]))
         self.assert_has(done.data, members=start.data["members"], rows=[row.data for row in rows])
-        self.assertCountEqual([*picture(done.data), *done.data["silent"]], done.data["members"])
+        self.assertCountEqual([*matrix(done.data), *done.data["silent"]], done.data["members"])
 
     def test_long_names_make_a_smaller_test(self):
         a = self.agent("a")
@@ -104,20 +104,20 @@ class Reach(HttpCase):
         self.assertIn("a", chosen)
         self.assertEqual(len(chosen), 4)
 
-    def test_the_command_exits_with_0_if_all_is_well(self):
-        def passes():  # a new agent each time: one test in 10 s is allowed
+    def test_the_command_exits_with_0_if_no_link_is_broken(self):
+        def passes():  # uses a new agent each time, since only one test is allowed every 10 s
             with HttpAgent("a") as a, StandIns(a) as others:
                 others.join({"b": {}})
                 done = a.ask("reach", "-format=json", check=False)
-            return (done.returncode, picture(json.loads(done.stdout))) == (0, {"a": ".+"})
+            return (done.returncode, matrix(json.loads(done.stdout))) == (0, {"a": ".+"})
         wait_until(passes, "a test without a lost ping")
 
-    def test_the_command_exits_with_1_and_says_who_is_not_reached(self):
+    def test_the_command_exits_with_1_and_names_the_unreachable_member(self):
         a = self.agent("a")
         b = self.agent("b", "-join", a.address)
         a.wait_for_member("b")
         b.stop(signal.SIGKILL)
         done = wait_until(
-            lambda: "b is reached by nobody" in (run := a.ask("reach", check=False)).stdout and run,
+            lambda: "b is unreachable" in (run := a.ask("reach", check=False)).stdout and run,
             "the finding")
         self.assertEqual(done.returncode, 1)

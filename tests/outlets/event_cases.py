@@ -1,4 +1,4 @@
-"""The stream of events."""
+"""The event stream."""
 
 import signal
 
@@ -15,19 +15,19 @@ class Events(HttpCase):
         return self.enterContext(self.a.events(*parts))
 
     def flood(self, readers, count, size):
-        """In steps that the kernel holds, so that none is lost. Returns the events."""
+        """Sends batches that fit the socket buffer, so that none is lost. Returns the events."""
         events, step = [], 50_000 // (size + 1000)
         for start in range(0, count, step):
             names = [str(number) for number in range(start, min(count, start + step))]
             for name in names:
                 self.others.user_event(name, b"x" * size)
             for reader in readers:
-                heard = [reader.next() for _ in names]
-                self.assertEqual([event.data["name"] for event in heard], names)
-            events += heard
+                received = [reader.next() for _ in names]
+                self.assertEqual([event.data["name"] for event in received], names)
+            events += received
         return events
 
-    def test_a_life_is_told_in_order(self):
+    def test_lifecycle_events_arrive_in_order(self):
         start = self.a.get("/v1/members")["event"]
         self.others.join({"b": {}})
         stream, chosen = self.follow(f"?after={start}"), self.follow("?kind=dead&kind=reap")
@@ -62,10 +62,10 @@ class Events(HttpCase):
         self.assert_has(stream.next_of("conflict").data, node="witness",
                         other=f"127.0.0.2:{self.others.port}")
 
-    def test_a_client_goes_on_where_it_was(self):
+    def test_a_client_resumes_after_its_last_event(self):
         events = self.flood([self.follow()], 5, 1)
         self.assertEqual(self.follow(f"?after={events[1].id}").next(), events[2])
-        # A browser comes back with the old URL and the new header.
+        # A browser reconnects with the old URL and the new header.
         for query in ("", f"?after={events[0].id}"):
             self.assertEqual(self.follow(query, {"Last-Event-ID": events[2].id}).next(), events[3])
         self.assertEqual(self.follow("?after=0&kind=user").next(), events[0])
@@ -82,31 +82,31 @@ class Events(HttpCase):
         self.others.user_event("new")
         self.assert_has(stream.next().data, name="new")
 
-    def forgets(self, count, size, kept):
+    def check_eviction(self, count, size, kept):
         events = self.flood([self.follow("?kind=user")], count, size)
         self.assertEqual(self.follow(f"?after={events[0].id}").next().kind, "reset")
         late = self.follow(f"?kind=user&after={events[-kept - 1].id}")
         self.assertTrue([late.next() for _ in range(kept)] == events[-kept:])
 
-    def test_4096_events_are_remembered(self):
-        self.forgets(4100, 1, kept=4090)
+    def test_4096_events_are_retained(self):
+        self.check_eviction(4100, 1, kept=4090)
 
-    def test_two_mebibytes_are_remembered(self):
-        self.forgets(270, 8000, kept=240)
+    def test_two_mebibytes_are_retained(self):
+        self.check_eviction(270, 8000, kept=240)
 
-    def test_of_64_streams_a_stopped_one_is_closed_and_none_loses_an_event(self):
+    def test_a_stalled_stream_among_64_is_closed_and_no_event_is_lost(self):
         stopped, *readers = (self.follow("?kind=user") for _ in range(64))
         self.assertEqual(self.a.call("GET", "/v1/events").outcome(), "503 too_many_streams")
         events = self.flood(readers, 120, 8000)
-        heard = list(stopped)
-        self.assertLess(len(heard), len(events))
-        back = self.follow(f"?kind=user&after={heard[-1].id}")
-        self.assertTrue(heard + [back.next() for _ in events[len(heard):]] == events)
+        received = list(stopped)
+        self.assertLess(len(received), len(events))
+        resumed = self.follow(f"?kind=user&after={received[-1].id}")
+        self.assertTrue(received + [resumed.next() for _ in events[len(received):]] == events)
 
         def status():
             with Client(self.a.unix) as client:
                 client.send(request("GET", "/v1/events"))
                 return client.head().status
         self.assertEqual(status(), 503)
-        back.close()
+        resumed.close()
         self.wait_for_equal(status, 200)

@@ -1,4 +1,4 @@
-"""Liveness, readiness, and an agent that hears nobody."""
+"""Liveness, readiness, and the blind state of an isolated agent."""
 
 import contextlib
 import json
@@ -27,8 +27,8 @@ class Health(HttpCase):
         others.fail("c")
         self.assertEqual(a.call("GET", "/readyz").status, 503)
 
-    def test_who_leaves_is_live_but_not_ready(self):
-        def answers():  # None if the goodbye was over before we could ask
+    def test_a_leaving_agent_is_live_but_not_ready(self):
+        def answers():  # None if the leave finished before the requests
             a = self.agent("a")
             self.stand_ins(a, {"b": {}})
             a.signal(signal.SIGTERM)
@@ -39,7 +39,7 @@ class Health(HttpCase):
                          (b"not ready: leaving\n", 200, "409 leaving"))
 
 
-class BlindnessCase(HttpCase):
+class BlindStateCase(HttpCase):
     def assert_blind(self, agent):
         ready = agent.call("GET", "/readyz")
         self.assertEqual((ready.status, ready.body), (503, b"not ready: blind\n"))
@@ -50,13 +50,13 @@ class BlindnessCase(HttpCase):
         self.assertEqual(samples(scrape(agent))["gossipod_blind"], 1)
         self.assertEqual(agent.call("GET", "/livez").status, 200)
 
-    def assert_sees(self, agent):
+    def assert_not_blind(self, agent):
         for path in ("/readyz", "/sd/prometheus"):
             self.assertEqual(agent.call("GET", path).status, 200)
         self.assertEqual(samples(scrape(agent))["gossipod_blind"], 0)
 
 
-class Blindness(BlindnessCase):
+class BlindState(BlindStateCase):
     def test_until_a_seed_answers(self):
         seed = free_address()
         a = self.agent("a", "-retry-join", seed, "-retry-interval=1s", "-sd-file=t.json",
@@ -66,55 +66,55 @@ class Blindness(BlindnessCase):
         self.assertEqual(a.read("t.json"), '["old"]')
         self.agent("b", address=seed)
         a.wait_for_member("b")
-        self.assert_sees(a)
+        self.assert_not_blind(a)
         self.wait_for_equal(lambda: len(json.loads(a.read("t.json"))), 2)
 
-    def test_until_somebody_comes_if_the_snapshot_has_members(self):
+    def test_until_a_peer_joins_if_the_snapshot_has_members(self):
         a = self.agent("a", "-snapshot=snap", files={"snap": f"alive: b {free_address()}\n"})
         self.assert_blind(a)
         self.stand_ins(a, {"c": {}})
-        self.assert_sees(a)
+        self.assert_not_blind(a)
 
     def test_not_if_it_was_alone_before(self):
         own = free_address()
-        self.assert_sees(self.agent("a", "-snapshot=snap", address=own,
+        self.assert_not_blind(self.agent("a", "-snapshot=snap", address=own,
                                     files={"snap": f"alive: a {own}\n"}))
 
-    def test_when_three_have_failed_until_one_is_back(self):
+    def test_when_three_have_failed_until_one_rejoins(self):
         a = self.agent("a")
         others = self.stand_ins(a, THREE)
         for name in THREE:
-            self.assert_sees(a)
+            self.assert_not_blind(a)
             others.fail(name)
         self.assert_blind(a)
         others.join({"c": {}})
-        self.assert_sees(a)
+        self.assert_not_blind(a)
 
     def test_not_when_two_have_failed(self):
         a = self.agent("a")
         others = self.stand_ins(a, {"b": {}, "c": {}})
         others.fail("b")
         others.fail("c")
-        self.assert_sees(a)
+        self.assert_not_blind(a)
 
-    def test_not_when_all_said_goodbye(self):
+    def test_not_when_all_left_gracefully(self):
         a = self.agent("a")
         others = self.stand_ins(a, THREE)
         for name in THREE:
             others.leave(name)
-        self.assert_sees(a)
+        self.assert_not_blind(a)
 
-    def test_blind_max_ends_both_kinds(self):
+    def test_blind_max_applies_at_startup_and_after_failures(self):
         a = self.agent("a", "-retry-join", free_address(), "-blind-max=300ms", "-sd-file=t.json")
         wait_until(lambda: a.read("t.json"), "the targets")
-        self.assert_sees(a)
+        self.assert_not_blind(a)
         others = self.stand_ins(a, THREE)
         for name in THREE:
             others.fail(name)
         a.wait_for_answer("/readyz")
 
 
-class Isolation(BlindnessCase):
+class Isolation(BlindStateCase):
     profile = "lan"
 
     def cluster(self, names):
@@ -156,7 +156,7 @@ class Isolation(BlindnessCase):
 
     def test_is_not_blind_without_two_peers(self):
         with self.isolate("bc") as a:
-            self.assert_sees(a)
+            self.assert_not_blind(a)
 
     def survivor_of(self, names):
         a, others = self.cluster(names)
@@ -167,7 +167,7 @@ class Isolation(BlindnessCase):
         a.wait_for_answer("/readyz", 503)
         return a
 
-    def test_sees_again_after_all_failed_members_are_removed(self):
+    def test_recovers_after_all_failed_members_are_removed(self):
         a = self.survivor_of("bcd")
         for name in "bcd":
             a.ask("force-leave", name)

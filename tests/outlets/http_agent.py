@@ -22,7 +22,7 @@ def bearer(token):
 
 class HttpAgent(Agent):
     def __init__(self, name, *flags, http="127.0.0.1:0", files=None, **named):
-        # Stand-ins read no compressed packets.
+        # Stand-ins cannot read compressed packets.
         super().__init__(name, "-http-addr", http, "-http-addr", "unix:http.sock",
                          "-disable-compression", *flags,
                          files={"token": TOKEN, "read-token": READ_TOKEN, **(files or {})}, **named)
@@ -40,7 +40,7 @@ class HttpAgent(Agent):
             self.tcp = (host, int(port))
 
     def call(self, *parts, **named):
-        """By the Unix socket, where all is allowed."""
+        """Uses the Unix socket, which needs no token."""
         with Client(self.unix) as client:
             return client.call(*parts, **named)
 
@@ -71,7 +71,7 @@ class HttpAgent(Agent):
 
 class HttpCase(unittest.TestCase):
     maxDiff = None
-    profile = "wan"  # a test that is held up for seconds gets no stand-in suspected
+    profile = "wan"  # long timeouts, so that a stalled test does not get a stand-in suspected
 
     def agent(self, name, *flags, **named):
         return self.enterContext(HttpAgent(name, "-profile", self.profile, *flags, **named))

@@ -1,4 +1,4 @@
-"""http_test.py [PART OF A NAME]: the agent's HTTP side, asked by a client of our own."""
+"""http_test.py [PART OF A NAME]: tests the agent's HTTP interface with a hand-written client."""
 
 import sys
 
@@ -8,7 +8,7 @@ import neighbours  # noqa: F401
 from access_cases import Access
 from diagnosis_cases import Explain, Reach
 from event_cases import Events
-from health_cases import Blindness, Health, Isolation
+from health_cases import BlindState, Health, Isolation
 from metric_cases import Metrics
 from protocol_cases import Protocol
 from resource_cases import Reads, Writes
@@ -18,5 +18,5 @@ from target_cases import Targets
 from text_cases import OddText
 
 if __name__ == "__main__":
-    sys.exit(run([Writes, Reach, Explain, Targets, Isolation, Blindness, Health, OddText, Metrics,
+    sys.exit(run([Writes, Reach, Explain, Targets, Isolation, BlindState, Health, OddText, Metrics,
                   Events, Start, Reads, Access, Protocol], 6, *sys.argv[1:]))

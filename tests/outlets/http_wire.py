@@ -1,4 +1,4 @@
-"""HTTP by hand, so that tests see and choose every byte."""
+"""A minimal HTTP client that gives tests control over every byte."""
 
 import json
 import socket
@@ -8,7 +8,7 @@ from agents import PATIENCE
 
 
 def request(method, path, body=None, headers=None, version="1.1"):
-    """A body that is not bytes goes as JSON. A header that is None is left out, a list repeats."""
+    """Encodes a non-bytes body as JSON. A None header is omitted, and a list is repeated."""
     fields = {"Host": "localhost"}
     if method not in ("GET", "HEAD", "OPTIONS"):
         fields["Content-Type"] = "application/json"
@@ -23,7 +23,7 @@ def request(method, path, body=None, headers=None, version="1.1"):
 
 
 def strict_json(data):
-    """Refuses what Python alone would let pass: surrogates, NaN, a key that comes twice."""
+    """Rejects what Python would accept: surrogates, NaN and duplicate keys."""
     def unique(pairs):
         assert len(dict(pairs)) == len(pairs), pairs
         return dict(pairs)
@@ -42,7 +42,7 @@ class Response:
         return strict_json(self.body)
 
     def outcome(self):
-        """As "200" or "404 unknown_path". An error must have the form of RFC 9457."""
+        """Returns "200" or "404 unknown_path". Checks that errors follow RFC 9457."""
         if self.status < 400:
             return str(self.status)
         assert self.headers["content-type"] == "application/problem+json", self
@@ -55,7 +55,7 @@ class Response:
 
 
 class Client:
-    """One connection, to (host, port) or to the path of a socket."""
+    """One connection, to (host, port) or to a Unix socket path."""
 
     def __init__(self, address, source=None):
         if isinstance(address, tuple):
@@ -82,7 +82,7 @@ class Client:
     def line(self):
         line = self.file.readline()
         if not line.endswith(b"\n"):
-            raise EOFError("the agent has closed")
+            raise EOFError("the agent closed the connection")
         return line.decode().rstrip("\r\n")
 
     def head(self):
@@ -102,7 +102,7 @@ class Client:
         return self.head() if method == "HEAD" else self.response()
 
     def rest(self):
-        """What comes until the agent closes."""
+        """Reads until the agent closes the connection."""
         try:
             return self.file.read()
         except ConnectionResetError:
@@ -121,7 +121,7 @@ class Event:
 
 
 class Stream(Client):
-    """Server-sent events. It is subscribed once it is made."""
+    """Server-sent events. The subscription is active when the constructor returns."""
 
     def __init__(self, address, *parts, **named):
         super().__init__(address)
@@ -130,7 +130,7 @@ class Stream(Client):
         assert self.opening.headers["content-type"].startswith("text/event-stream"), self.opening
 
     def __iter__(self):
-        """Until the agent closes."""
+        """Yields events until the agent closes the connection."""
         try:
             while True:
                 yield self.next()
@@ -138,7 +138,7 @@ class Stream(Client):
             return
 
     def next(self):
-        for _ in range(6):  # comments come every 15 s, so the socket never times out
+        for _ in range(6):  # keep-alive comments arrive every 15 s, so the socket never times out
             pairs = [line.split(": ", 1) for line in iter(self.line, "") if line[0] != ":"]
             fields = dict(pairs)
             assert len(fields) == len(pairs), pairs
@@ -146,7 +146,7 @@ class Stream(Client):
             if "data" in fields:
                 data = strict_json(fields["data"].encode())
                 return Event(fields.get("id"), fields["event"], data)
-        raise AssertionError("waited in vain for an event")
+        raise AssertionError("timed out waiting for an event")
 
     def next_of(self, kind):
         while (event := self.next()).kind != kind:

@@ -1,4 +1,4 @@
-"""Clients that behave badly, for the tests and for bench/outlets.py."""
+"""Misbehaving clients, for the tests and for bench/outlets.py."""
 
 import contextlib
 import resource
@@ -9,14 +9,14 @@ from agents import PATIENCE
 from http_wire import request
 
 CHUNKED = request("POST", "/v1/join", None, {"Transfer-Encoding": "chunked"})
-# How each begins, and what it goes on with for ever.
+# Pairs of an initial request fragment and the bytes that are repeated forever.
 ENDLESS = [(b"GET /", b"x"), (b"GET / HTTP/1.1\r\n", b"X: y\r\n"), (CHUNKED, b"1\r\n \r\n"),
            (CHUNKED + b"1;", b"x"), (CHUNKED + b"0\r\n", b"X: y\r\n"),
            (request("POST", "/v1/join", None, {"Content-Length": 65536}) + b" " * 60000, b" ")]
 
 
 class Crowd:
-    """Connections that stay until the agent closes them."""
+    """Connections that stay open until the agent closes them."""
 
     def __init__(self, address):
         most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]

@@ -1,4 +1,4 @@
-"""/metrics: the choice of a format, its grammar, and the names."""
+"""/metrics: content negotiation, syntax and metric names."""
 
 import re
 
@@ -25,7 +25,7 @@ def scrape(agent, accept=None):
 
 def samples(text):
     pairs = [line.rsplit(" ", 1) for line in text.splitlines() if not line.startswith("#")]
-    assert len(dict(pairs)) == len(pairs), "a series comes twice"
+    assert len(dict(pairs)) == len(pairs), "duplicate series"
     return {series: float(value) for series, value in pairs}
 
 
@@ -45,7 +45,7 @@ class Metrics(HttpCase):
                 self.assertEqual((got.status, got.headers["content-type"]), (200, wanted), accept)
                 self.assertEqual(got.body.endswith(b"\n# EOF\n"), wanted == OPEN_TYPE)
 
-    def test_families_are_whole_in_both_formats(self):
+    def test_families_are_well_formed_in_both_formats(self):
         a = self.agent("a")
         for accept, total in ((None, ""), (OPEN, "_total")):
             text = scrape(a, accept).removesuffix("# EOF\n")
@@ -86,7 +86,7 @@ class Metrics(HttpCase):
         self.assertGreater(len(named), 10)
         self.assertLessEqual(named, set(re.findall(r"# TYPE (\w+)", text)))
 
-    def test_what_happens_is_counted_and_names_stay_out(self):
+    def test_events_are_counted_and_labels_contain_no_names(self):
         a = self.agent("a", "-event-handler", "user=true")
         others = self.stand_ins(a, {"secret-1": {}, "secret-2": {}})
         self.enterContext(a.events())

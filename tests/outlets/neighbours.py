@@ -1,4 +1,4 @@
-"""Importing this lets Python find the helpers in the folders beside this one."""
+"""Adds the sibling test directories to the import path."""
 
 import sys
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""What needs a network of our own: clients from elsewhere, IPv6, and a link that is cut."""
+"""Tests that need a network namespace: remote clients, IPv6 and a broken link."""
 
 import signal
 import subprocess
@@ -9,29 +9,29 @@ from diagnosis_cases import wait_for_reach
 from http_agent import READ_TOKEN, TOKEN, WITH_READ_TOKEN, WITH_TOKEN, HttpCase, bearer
 from start_cases import StartCase
 
-ELSEWHERE = "10.9.0"
+REMOTE = "10.9.0"
 
 
-class Elsewhere(AccessCase, StartCase):
+class RemoteClients(AccessCase, StartCase):
     def test_reads_need_a_token(self):
         a = self.agent("a", *WITH_TOKEN, http="0.0.0.0:0")
-        a.tcp = (f"{ELSEWHERE}.1", a.tcp[1])
+        a.tcp = (f"{REMOTE}.1", a.tcp[1])
         self.check(a, [
             (HEALTH, {}, "200"), (("GET", "/ui/"), {}, "200"),
             *((parts, {}, MISSING) for parts in [*READS, ("GET", "/v1/events"), WRITE]),
             (READ, {"X-Forwarded-For": "127.0.0.1", "Host": "127.0.0.1"}, MISSING),
             (READ, bearer(""), "401"), (READ, bearer(READ_TOKEN), WRONG),
-            (READ, bearer(TOKEN), "200"), (WRITE, bearer(TOKEN), "200")], ELSEWHERE)
+            (READ, bearer(TOKEN), "200"), (WRITE, bearer(TOKEN), "200")], REMOTE)
         a.tcp = ("127.0.0.1", a.tcp[1])
         self.check(a, [(READ, {}, "200")])
 
     def test_a_read_token_alone_allows_no_write(self):
-        self.check(self.agent("a", *WITH_READ_TOKEN, http=f"{ELSEWHERE}.1:0"), [
+        self.check(self.agent("a", *WITH_READ_TOKEN, http=f"{REMOTE}.1:0"), [
             (READ, {}, MISSING), (READ, bearer(READ_TOKEN), "200"),
-            (WRITE, bearer(READ_TOKEN), "403 read_only")], ELSEWHERE)
+            (WRITE, bearer(READ_TOKEN), "403 read_only")], REMOTE)
 
     def test_no_start_without_a_token(self):
-        for address in ("0.0.0.0:0", "[::]:0", f"{ELSEWHERE}.1:0"):
+        for address in ("0.0.0.0:0", "[::]:0", f"{REMOTE}.1:0"):
             self.refused(["-http-addr", address], "http_addr")
 
     def test_ipv6(self):

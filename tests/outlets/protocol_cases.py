@@ -1,4 +1,4 @@
-"""HTTP itself, as clients of all ages speak it."""
+"""HTTP/1.0 and HTTP/1.1 protocol handling."""
 
 import socket
 
@@ -42,7 +42,7 @@ class Protocol(HttpCase):
         client = self.sent(request("HEAD", "/v1/events", None, {"Connection": "close"}))
         self.assertEqual((client.head().status, client.file.read(1)), (200, b""))
 
-    def test_connections_end_when_the_client_says_so(self):
+    def test_connections_honor_close_and_keep_alive(self):
         for version, headers in (("1.0", {"Host": None}), ("1.1", {"Connection": "close"})):
             client = self.sent(request("GET", "/v1/self", None, headers, version) * 2)
             self.assertEqual(client.response().json()["name"], "a")
@@ -51,7 +51,7 @@ class Protocol(HttpCase):
         for _ in range(2):
             self.assertEqual(client.response().headers["connection"], "keep-alive")
 
-    def test_bodies_in_chunks_and_after_a_continue(self):
+    def test_chunked_bodies_and_100_continue(self):
         client = self.sent(chunked(b'{"set":', b'{"x":"1"}}'))
         self.assertEqual(client.response().json()["tags"]["x"], "1")
         client.send(patch(None, {"Expect": "100-continue", "Content-Length": 2}))
@@ -81,7 +81,7 @@ class Protocol(HttpCase):
                 client = self.sent(data + request("GET", "/livez", None, {"Connection": "close"}))
                 self.assertEqual((client.response().status, client.rest()), (400, b""), data)
 
-    def test_the_root_leads_to_the_page(self):
+    def test_the_root_redirects_to_the_page(self):
         moved = self.a.call_tcp("GET", "/")
         self.assertEqual(moved.status // 100, 3)
         self.assertIn(moved.headers["location"], ("/ui/", "ui/"))

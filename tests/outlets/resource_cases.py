@@ -1,4 +1,4 @@
-"""The JSON interface: each resource, and each error."""
+"""The JSON API: every resource and every error."""
 
 import base64
 import hashlib
@@ -41,7 +41,7 @@ class Reads(HttpCase):
             listed = a.get("/v1/members?" + query)["members"]
             self.assertEqual([member["name"] for member in listed], list(names), query)
 
-    def test_members_come_in_pages(self):
+    def test_members_are_paginated(self):
         a = self.agent("a")
         names = [f"m{number:04}" for number in range(1100)]
         self.stand_ins(a, dict.fromkeys(names, b""))
@@ -51,7 +51,7 @@ class Reads(HttpCase):
         self.assertEqual([each["name"] for each in first["members"] + last["members"]],
                          ["a", *names])
 
-    def test_a_member_shows_our_probes(self):
+    def test_a_member_includes_probe_statistics(self):
         a = self.agent("a")
         others = self.stand_ins(a, {"b": {"role": "web"}})
         wait_until(lambda: a.get("/v1/members/b")["rtt_us"], "an answer to a probe")
@@ -138,7 +138,7 @@ class Writes(HttpCase):
     def test_messages_and_user_events_arrive(self):
         a, b = self.pair()
         stream = self.enterContext(b.events("?kind=message&kind=user"))
-        for path, sent, heard in (
+        for path, sent, expected in (
                 ("messages", {"to": "b", "data": "é"}, {"data": "é", "reliable": False}),
                 ("messages", {"to": "b", "data_base64": "/wA=", "reliable": True},
                  {"data_hex": "ff00", "reliable": True}),
@@ -146,7 +146,7 @@ class Writes(HttpCase):
                 ("user-events", {"name": "y", "coalesce": False}, {"name": "y", "payload": ""}),
                 ("messages", {"data": "to all"}, {"data": "to all"})):
             self.assertEqual(a.call("POST", "/v1/" + path, sent).json(202), {})
-            self.assert_has(stream.next().data, **heard)
+            self.assert_has(stream.next().data, **expected)
 
     def test_tags(self):
         a, b = self.pair("-tag", "old=1", "-tag", "kept=1")
@@ -155,7 +155,7 @@ class Writes(HttpCase):
         self.assertEqual(changed.json(), {"tags": wanted})
         b.wait_for_member("a", tags=wanted)
 
-    def test_a_removal_is_told_to_all(self):
+    def test_a_removal_reaches_all_members(self):
         a, b = self.pair()
         c = self.agent("c", "-join", a.address, "-join", b.address)
         for each in (a, b):

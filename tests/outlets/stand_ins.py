@@ -1,4 +1,4 @@
-"""Any number of members on one port. They answer pings, and their fate is what a test says."""
+"""Simulated members that share one port. They answer pings and change state on command."""
 
 import contextlib
 import io
@@ -57,19 +57,19 @@ class StandIns:
 
     def _answer(self):
         packet, sender = self.packets.recvfrom(65536)
-        for rest in packet.split(lies.packed("SeqNo"))[1:]:  # pings, direct or not
+        for rest in packet.split(lies.packed("SeqNo"))[1:]:  # direct and indirect pings
             number = read_value(io.BytesIO(rest))[0]
             self.packets.sendto(lies.message(lies.ACK, SeqNo=number), sender)
 
-    def _say(self, kind, **fields):
+    def _send(self, kind, **fields):
         self.packets.sendto(lies.message(kind, **fields), self.target)
 
-    def _say_as_serf(self, kind, **fields):
+    def _send_serf(self, kind, **fields):
         message = lies.message(kind, LTime=next(self.clock), **fields)
         self.packets.sendto(bytes([lies.USER]) + message, self.target)
 
     def join(self, members):
-        """Tags, or raw metadata, by name. It also changes tags, refutes and revives."""
+        """Takes tags or raw metadata by member name. Also updates, refutes and rejoins."""
         incarnation = next(self.clock)
         records = b"".join(
             lies.record(name, HOST, self.port, 0, incarnation, SERF_VERSIONS, metadata(tags))
@@ -82,29 +82,29 @@ class StandIns:
             self.agent.wait_for_member(name, incarnation=incarnation)
 
     def suspect(self, name, by):
-        self._say(lies.SUSPECT, Incarnation=next(self.clock), Node=name, From=by)
+        self._send(lies.SUSPECT, Incarnation=next(self.clock), Node=name, From=by)
         return self.agent.wait_for_member(name, "suspect")
 
     def fail(self, name, by="witness"):
-        self._say(lies.DEAD, Incarnation=next(self.clock), Node=name, From=by)
+        self._send(lies.DEAD, Incarnation=next(self.clock), Node=name, From=by)
         return self.agent.wait_for_member(name, "dead")
 
     def begin_to_leave(self, name):
-        self._say_as_serf(LEAVE_INTENT, Node=name, Prune=False)
+        self._send_serf(LEAVE_INTENT, Node=name, Prune=False)
         self.agent.wait_for_member(name, leaving=True)
 
     def leave(self, name):
         self.begin_to_leave(name)
-        self._say(lies.DEAD, Incarnation=next(self.clock), Node=name, From=name)
+        self._send(lies.DEAD, Incarnation=next(self.clock), Node=name, From=name)
         return self.agent.wait_for_member(name, "left")
 
     def accuse_the_agent(self, by):
         incarnation = self.agent.wait_for_member(self.agent.name)["incarnation"]
-        self._say(lies.SUSPECT, Incarnation=incarnation, Node=self.agent.name, From=by)
+        self._send(lies.SUSPECT, Incarnation=incarnation, Node=self.agent.name, From=by)
 
     def claim_elsewhere(self, name, host):
         claim = lies.member(name, host, self.port, next(self.clock))
-        self._say(lies.ALIVE, **{**claim, "Vsn": SERF_VERSIONS})
+        self._send(lies.ALIVE, **{**claim, "Vsn": SERF_VERSIONS})
 
     def user_event(self, name, payload=b""):
-        self._say_as_serf(USER_EVENT, Name=name, Payload=payload, CC=False)
+        self._send_serf(USER_EVENT, Name=name, Payload=payload, CC=False)

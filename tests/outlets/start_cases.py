@@ -1,4 +1,4 @@
-"""Settings of the outlets: what is opened, what is refused, and the tag `gossipod`."""
+"""Service discovery settings: opened ports, invalid values and the `gossipod` tag."""
 
 import contextlib
 import json
@@ -35,10 +35,11 @@ class StartCase(HttpCase):
 
 
 class Start(StartCase):
-    def test_who_locks_the_rpc_is_told_that_http_is_open(self):
-        self.agent("a", config={"rpc_auth": "secret"}).wait_for_line("rpc_auth does not guard HTTP")
+    def test_rpc_auth_without_a_read_token_logs_a_warning(self):
+        a = self.agent("a", config={"rpc_auth": "secret"})
+        a.wait_for_line("rpc_auth does not protect HTTP")
 
-    def test_nothing_is_opened_or_tagged_unasked(self):
+    def test_nothing_is_opened_or_tagged_by_default(self):
         with Agent("a") as a:
             self.wait_for_equal(lambda: bound_ports(a),
                                 {int(address.split(":")[1]) for address in (a.address, a.rpc)})
@@ -72,7 +73,7 @@ class Start(StartCase):
                         TOKEN + "\0"):
             self.refused(["-http-token-file=f"], "http_token_file", content)
 
-    def test_token_files_as_people_save_them(self):
+    def test_token_files_with_whitespace_and_byte_order_marks(self):
         for token, form, encoding in (
                 ("x" * 16, "{}\n", "utf-8"), ("a+/=" * 64, "{}\r\n", "utf-8"),
                 (TOKEN, "\n {}\t \n\n", "utf-8"), (TOKEN, "\ufeff{}", "utf-8"),
@@ -81,7 +82,7 @@ class Start(StartCase):
             with HttpAgent("a", *WITH_TOKEN, files=files) as a:
                 self.assertEqual(a.call_tcp(*WRITE, bearer(token)).outcome(), "200", files)
 
-    def test_our_tag_outlasts_changes_and_stays_out_of_the_file(self):
+    def test_the_version_tag_survives_changes_and_is_not_saved(self):
         a = self.agent("a", "-tags-file=tags")
         version = a.get("/v1/self")["version"]
         a.ask("tags", "-delete", "gossipod", check=False)
@@ -91,7 +92,7 @@ class Start(StartCase):
         a.wait_for_member("a", tags={"gossipod": version, "x": "1", "y": "2"})
         self.assertEqual(json.loads(a.read("tags")), {"x": "1", "y": "2"})
 
-    def test_our_tag_outlasts_a_reload(self):
+    def test_the_version_tag_survives_a_reload(self):
         a = self.agent("a", config={"tags": {"x": "1"}})
         a.write("config.json", {"tags": {"y": "2"}, "sd_port": 1})
         a.signal(signal.SIGHUP)

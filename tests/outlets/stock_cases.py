@@ -1,4 +1,4 @@
-"""Prometheus, promtool, HAProxy and curl, configured by the snippets of the manual."""
+"""Prometheus, promtool, HAProxy and curl, configured with the snippets in the manual."""
 
 import contextlib
 import csv
@@ -17,7 +17,7 @@ from http_wire import Client
 from metric_cases import MANUAL, OPEN, OPEN_TYPE, TEXT_TYPE, samples, scrape
 from text_cases import ODD, shown
 
-USUAL = "127.0.0.1:7374"
+MANUAL_ADDRESS = "127.0.0.1:7374"
 
 
 def snippet(word, changes):
@@ -36,7 +36,7 @@ def output_of(*command):
 
 
 class Relay(http.server.BaseHTTPRequestHandler):
-    """Passes scrapes on with `server.changes` to their headers: Prometheus 2 has no choice."""
+    """Proxies scrapes and applies `server.changes`, as Prometheus 2 cannot override Accept."""
 
     def do_GET(self):
         answer = self.server.agent.call_tcp("GET", self.path, None,
@@ -81,7 +81,7 @@ class Prometheus(StockCase):
 
     def discover(self, agent):
         self.start_prometheus(
-            snippet("http_sd", {USUAL: agent.http, "15s": "1s"}),
+            snippet("http_sd", {MANUAL_ADDRESS: agent.http, "15s": "1s"}),
             snippet("file_sd", {"/var/lib/prometheus/gossipod": agent.folder}))
 
     def wait_for_targets(self, **health):
@@ -99,12 +99,12 @@ class Prometheus(StockCase):
         self.addCleanup(relay.shutdown)
         relay.agent.write("copy", READ_TOKEN + "\n")
         self.start_prometheus(snippet("static_configs", {
-            USUAL: f"127.0.0.1:{relay.server_port}",
+            MANUAL_ADDRESS: f"127.0.0.1:{relay.server_port}",
             "/etc/prometheus/gossipod.token": relay.agent.folder / "copy"}))
 
         def series(kind):
             wait_until(lambda: relay.types.count(kind) > 2, lambda: f"{kind} in {relay.types}")
-            # One query, so that all is of one scrape.
+            # A single query, so that all series come from the same scrape.
             found = wait_until(lambda: self.query(
                 '{__name__=~"gossipod_.*|process_.*"} and on() up == 1'), "a good scrape")
             return [each["metric"] for each in found]
@@ -138,14 +138,14 @@ class Prometheus(StockCase):
             each.signal(signal.SIGKILL)
         a.wait_for_answer("/sd/prometheus", 503)
         a.stop(signal.SIGKILL)
-        a.start()  # now it knows nobody
-        # Prometheus applies a new list within 5 s, and asks once a second.
+        a.start()  # it restarts without any known members
+        # Prometheus refreshes once a second and applies a new list within 5 s.
         enough = failures() + 7
         wait_until(lambda: failures() >= enough, "refreshes that fail")
         self.assertRegex(scrape(a), r'route="/sd/prometheus",code="503"} [1-9]')
         self.wait_for_targets(b="down", c="down", d="down")
 
-    def test_odd_names_and_tags_spoil_no_list(self):
+    def test_unusual_names_and_tags_keep_the_list_valid(self):
         a = self.agent("a", "-sd-file=targets.json")
         port = str(a.tcp[1])
         self.stand_ins(a, {text: {"role": "web", "zone": text, "metrics_port": port, text[:9]: ""}
@@ -159,8 +159,8 @@ class Tools(StockCase):
         a, folder = self.agent("a", "-dns-addr=127.0.0.1:0"), self.folder()
         text = scrape(a, OPEN)
         self.assertEqual(output_of("bash", "-o", "pipefail", "-c",
-                                   snippet("promtool", {USUAL: a.http})), "")
-        # Only its import reads OpenMetrics, and that wants a time for each sample.
+                                   snippet("promtool", {MANUAL_ADDRESS: a.http})), "")
+        # Only the import command parses OpenMetrics, and it needs a timestamp on each sample.
         (folder / "in").write_text(re.sub(r"(?m)^\w.*", r"\g<0> 1700000000", text))
         blocks = output_of("promtool", "tsdb", "create-blocks-from", "openmetrics", folder / "in",
                            folder / "out")

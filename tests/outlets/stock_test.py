@@ -1,4 +1,4 @@
-"""stock_test.py [PART OF A NAME]: stock programs and bad clients, in a network of their own."""
+"""stock_test.py [PART OF A NAME]: third-party and misbehaving clients, in a network namespace."""
 
 import os
 import subprocess
@@ -9,7 +9,7 @@ import neighbours  # noqa: F401
 # isort: split
 import sandbox
 from load_cases import Load
-from network_cases import ELSEWHERE, Elsewhere, Links
+from network_cases import REMOTE, Links, RemoteClients
 from runner import run
 from stock_cases import Prometheus, Tools
 
@@ -17,5 +17,5 @@ if __name__ == "__main__":
     os.environ["PATH"] += ":/usr/sbin"
     os.environ["no_proxy"] = "*"
     sandbox.enter()
-    subprocess.run(["ip", "addr", "add", f"{ELSEWHERE}.1/24", "dev", "lo"], check=True)
-    sys.exit(run([Prometheus, Links, Tools, Elsewhere, Load], 7, *sys.argv[1:]))
+    subprocess.run(["ip", "addr", "add", f"{REMOTE}.1/24", "dev", "lo"], check=True)
+    sys.exit(run([Prometheus, Links, Tools, RemoteClients, Load], 7, *sys.argv[1:]))

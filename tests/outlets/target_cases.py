@@ -1,4 +1,4 @@
-"""Targets for Prometheus, by HTTP and in a file."""
+"""Prometheus targets, over HTTP and in a file."""
 
 import json
 import shutil
@@ -38,7 +38,7 @@ class Targets(HttpCase):
             self.assertEqual(ports(response.json()), wanted)
             self.assertEqual(response.headers.get("x-gossipod-left-out", "0"), left_out)
 
-    def test_the_dead_stay_and_who_leaves_goes(self):
+    def test_dead_members_stay_and_leaving_members_are_removed(self):
         a = self.agent("a", "-sd-port=1", "-sd-file=t.json")
         others = self.stand_ins(a, {name: {"role": "web", "id": name} for name in "bcde"})
         others.fail("c")
@@ -51,7 +51,7 @@ class Targets(HttpCase):
         wait_until(lambda: json.loads(a.read("t.json") or "0") == a.get("/sd/prometheus"),
                    "the same in the file")
 
-    def test_the_file_needs_no_http_is_replaced_whole_and_outlasts_the_agent(self):
+    def test_the_file_needs_no_http_is_replaced_atomically_and_survives_exit(self):
         with Agent("a", "-sd-file=sd/t.json", "-sd-port=1", files={"sd/t.json": "[]"}) as a:
             path = a.folder / "sd/t.json"
 
@@ -66,7 +66,7 @@ class Targets(HttpCase):
             self.assertIn("b:1", written())
             self.assertEqual(list(path.parent.iterdir()), [path])
 
-    def test_a_failed_write_is_logged_and_tried_again(self):
+    def test_a_failed_write_is_logged_and_retried(self):
         a = self.agent("a", "-sd-file=sd/t.json", "-sd-port=1", files={"sd/t.json": ""})
         wait_until(lambda: a.read("sd/t.json"), "the targets")
         shutil.move(a.folder / "sd", a.folder / "away")

@@ -1,4 +1,4 @@
-"""Names and tags are strangers' text in every format."""
+"""Every output format escapes names and tags as untrusted text."""
 
 import json
 
@@ -24,8 +24,8 @@ class OddText(HttpCase):
 
     def test_members_and_events(self):
         wanted = {shown(text): {"v": shown(text)} for text in ODD}
-        told = [self.stream.next_of("join").data["member"] for _ in ODD]
-        for members in (told, self.a.get("/v1/members")["members"]):
+        streamed = [self.stream.next_of("join").data["member"] for _ in ODD]
+        for members in (streamed, self.a.get("/v1/members")["members"]):
             self.assertEqual({each["name"]: each["tags"] for each in members
                               if each["name"] != "a"}, wanted)
         for text in ODD:
@@ -52,7 +52,7 @@ class OddText(HttpCase):
         path = self.a.folder / "t.json"
         self.wait_for_equal(lambda: path.exists() and strict_json(path.read_bytes()), groups)
 
-    def test_commands_leave_the_terminal_alone(self):
+    def test_commands_escape_terminal_control_characters(self):
         for text in ODD:
             self.others.join({"b": {}})
             self.assertEqual(self.others.fail("b", by=text)["by"], shown(text))

@@ -12,7 +12,7 @@ TOKEN = "the-token-that-writes"
 READ_TOKEN = "the-token-that-reads"
 KEY = "MDEyMzQ1Njc4OWFiY2RlZg=="
 
-# The least contrast between any text and the colour behind it.
+# Returns the lowest contrast ratio between any text and its background.
 CONTRAST = """
 const light = (colour) => colour.match(/[\\d.]+/g).slice(0, 3).map((c) => c / 255)
   .map((c) => c <= 0.04045 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4)
@@ -45,12 +45,12 @@ class WithAgents(PageCase):
     def expect_verdict(self, pattern):
         def found():
             [verdict] = self.browser.texts("#verdict")
-            if "slow itself" in verdict:  # true on a busy machine; a new page counts anew
+            if "is degraded" in verdict:  # happens on a busy machine; reloading resets it
                 self.browser.driver.refresh()
             return re.search(pattern, verdict)
         self.browser.until(found, pattern)
 
-    def test_who_is_gone_who_said_so_and_which_link_is_broken(self):
+    def test_shows_a_failed_member_its_accuser_and_a_broken_link(self):
         agents = {}
         names = ["web-1", "web-2", "web-3", "web-4", "db-1", "db-2", "cache-1", "cache-2"]
         for number, name in enumerate(names, 1):
@@ -60,20 +60,20 @@ class WithAgents(PageCase):
         page = self.watch(agents["web-1"].url, refused="404|429|504")
         page.open(agents["web-1"].url)
         for agent in agents.values():
-            page.until(lambda agent=agent: len(agent.members()) == 8, "all to know all")
-        self.expect_verdict("All 8 members are well")
+            page.until(lambda agent=agent: len(agent.members()) == 8, "convergence")
+        self.expect_verdict("All 8 members are healthy")
         if self.options.picture:
             page.until(lambda: "–" not in page.texts(".member .number"), "all round trips")
 
         agents["web-3"].stop(SIGKILL)
-        self.expect_verdict(r"1 failed in the last 10 minutes: web-3 \(accused first by \w+-\d")
+        self.expect_verdict(r"1 failed in the last 10 minutes: web-3 \(suspected by \w+-\d")
         page.expect("#event-list", "web-3 failed")
         page.activate("#token-open")
         page.enter_token(TOKEN)
         page.activate("#keys-check")
 
         def link_is_broken():
-            page.activate("#reach-test")  # again if an agent was too slow to answer
+            page.activate("#reach-test")  # repeated if an agent responded too slowly
             page.expect("#reach-test", "Test now")
             return (page.texts("[title^='web-2 to db-1:']") == ["x"]
                     and page.texts("[title^='web-2 to db-2:'][class^=step]"))
@@ -90,13 +90,13 @@ class WithAgents(PageCase):
 
         page.activate(".member button[title=web-3]")
         page.expect("#details li", "joined")
-        self.check_looks()
+        self.check_appearance()
         page.type("#remove-name", "web-")
         self.assertIsNotNone(page.attribute("#remove", "disabled"))
         page.press("3", Keys.TAB, Keys.ENTER)
         page.until(lambda: "web-3" not in page.texts(NAMES), "web-3 to go")
 
-    def check_looks(self):
+    def check_appearance(self):
         page = self.browser
         self.addCleanup(page.look)
         for width, colours in itertools.product((1400, 800, 400), ("light", "dark")):
@@ -127,17 +127,17 @@ class WithAgents(PageCase):
         def answers():
             page.activate("#ping")
             page.expect("#action-result", ".")
-            return "Answered in" in page.texts("#action-result")[0]
+            return "Responded in" in page.texts("#action-result")[0]
         page.until(answers, "an answer to a ping")
         self.assertIsNone(page.run("return document.querySelector('main :is(img, script)')"))
         self.assertNotIn("\u202e", page.run("return document.body.outerHTML"))
 
-    def test_freezes_with_its_agent_and_returns_with_it(self):
+    def test_goes_stale_when_the_agent_stops_and_recovers_when_it_restarts(self):
         agent = self.start("only")
         page = self.watch(agent.url, refused="net::ERR_")
         page.open(agent.url)
         agent.stop(SIGKILL)
-        self.expect_verdict(r"Frozen at \d\d:\d\d:\d\d, trying again")
+        self.expect_verdict(r"No response since \d\d:\d\d:\d\d\. Retrying")
         page.expect(NAMES, ["only"])
         agent.flags += ["-tag", "life=second"]
         agent.start()
@@ -150,7 +150,7 @@ class WithAgents(PageCase):
         agent = self.start("locked", "-http-read-token-file", "read")
         page = self.watch(agent.url, refused="401")
         page.driver.get(agent.url)
-        page.expect("#verdict", "only with a token")
+        page.expect("#verdict", "A token is required")
         page.enter_token("a-token-that-is-wrong")
         page.expect("#token-reason", "did not accept")
         page.enter_token(READ_TOKEN)

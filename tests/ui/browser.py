@@ -1,4 +1,4 @@
-"""Debian's Chromium, used as a person would. Start it in a network namespace: see sandbox.py."""
+"""Drives Debian's Chromium like a user. Start it in a network namespace (see sandbox.py)."""
 
 import base64
 import json
@@ -56,17 +56,17 @@ class Browser:
         self.until(lambda: self.texts(NAMES), "members")
 
     def until(self, condition, what):
-        # Each question costs three processes their time, so there are few.
+        # Polls slowly, because each check costs CPU time in three processes.
         return wait_until(lambda: condition() or time.sleep(0.08),
                           lambda: f"{what} in:\n{self.run('return document.body.innerText')}")
 
     def texts(self, selector):
-        """Of the elements that are displayed."""
+        """Returns the texts of the visible elements."""
         return self.run("return [...document.querySelectorAll(arguments[0])]"
                         ".filter(e => e.checkVisibility()).map(e => e.textContent)", selector)
 
     def expect(self, selector, wanted):
-        """Waits for a part of some element's text, or for the list of all texts."""
+        """Waits for a substring of any element's text, or for the exact list of texts."""
         def found():
             texts = self.texts(selector)
             return texts == wanted if isinstance(wanted, list) else any(wanted in t for t in texts)
@@ -108,12 +108,12 @@ class Browser:
         Path(file).write_bytes(base64.b64decode(shot["data"]))
 
     def errors(self):
-        """Of the console, since the last call."""
+        """Returns the console errors since the last call."""
         return [line["message"] for line in self.driver.get_log("browser")
                 if line["level"] in ("WARNING", "SEVERE")]
 
     def requests(self):
-        """The URLs that pages asked for since the last call."""
+        """Returns the URLs requested since the last call."""
         log = [json.loads(line["message"])["message"]
                for line in self.driver.get_log("performance")]
         return [entry["params"]["request"]["url"] for entry in log

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""tools/demo_page.py, in a network of its own."""
+"""Tests tools/demo_page.py in a network namespace."""
 
 import json
 import os
@@ -46,10 +46,10 @@ class Demo(unittest.TestCase):
         os.killpg(self.demo.pid, signal.SIGINT)
         self.assert_nothing_is_left()
 
-    def test_makes_trouble_round_after_round_until_sigterm(self):
+    def test_injects_faults_repeatedly_until_sigterm(self):
         self.start(seconds=0.2)
-        for trouble in ("killed", "stopped", "leaves", "again", "returns", "killed", "stopped"):
-            self.assertTrue(any(trouble in line for line in self.demo.stdout), trouble)
+        for fault in ("killed", "paused", "leaves", "resumes", "restarts", "killed", "paused"):
+            self.assertTrue(any(fault in line for line in self.demo.stdout), fault)
         self.demo.terminate()
         self.assert_nothing_is_left()
 

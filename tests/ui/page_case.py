@@ -1,4 +1,4 @@
-"""What all cases of the page share: one browser, and what must hold after each."""
+"""The base class of the page tests: a shared browser, and checks that run after each test."""
 
 import sys
 import unittest
@@ -20,8 +20,8 @@ class PageCase(unittest.TestCase):
     options = None
 
     def watch(self, root, refused=None):
-        """Checks at the end that the page asked only below `root`, and that the console has no
-        errors but failed requests that match `refused`. Call it after starting the servers."""
+        """Checks at the end that the page requested only URLs below `root`, and that the only
+        console errors are failed requests matching `refused`. Call after starting the servers."""
         def check():
             errors = self.browser.errors()
             self.browser.driver.get("about:blank")

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The status page in Chromium, in a network of its own. Further arguments are unittest's."""
+"""Tests the status page in Chromium, in a network namespace. Other arguments go to unittest."""
 
 import argparse
 import contextlib
@@ -27,11 +27,11 @@ class Files(unittest.TestCase):
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--screenshots", type=Path, default=ROOT / "build/dev/tests/ui")
-    parser.add_argument("--picture", type=Path, help="write the README's picture; needs pngquant")
+    parser.add_argument("--picture", type=Path, help="save the manual's image; needs pngquant")
     PageCase.options, rest = parser.parse_known_args()
     PageCase.options.screenshots.mkdir(parents=True, exist_ok=True)
     os.environ["PATH"] += ":/usr/sbin"
     sandbox.enter()
-    os.umask(0o077)  # for the files of tokens
+    os.umask(0o077)  # for the token files
     with contextlib.closing(Browser()) as PageCase.browser:
         unittest.main(argv=[sys.argv[0], *rest])

@@ -1,6 +1,6 @@
-"""A server that tells the page of any cluster that a test makes up.
+"""A fake API server that presents a test-defined cluster to the page.
 
-The page's files come from a real agent. All is served below a path, as behind a proxy.
+The page's files come from a real agent. Everything is served under a prefix, as behind a proxy.
 """
 
 import contextlib
@@ -26,7 +26,7 @@ def member(number):
 
 
 class StandIn(ThreadingHTTPServer):
-    """Its clock, about["t"], stands still until it is set."""
+    """Its clock, about["t"], changes only when a test sets it."""
 
     request_queue_size = 64
 

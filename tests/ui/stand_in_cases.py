@@ -1,4 +1,4 @@
-"""The page with made-up clusters: large ones, and troubles that real agents have only by chance."""
+"""The page with fake clusters: large ones, and conditions that are hard to cause in real agents."""
 
 from browser import NAMES, Keys
 from page_case import PageAgent, PageCase
@@ -23,10 +23,10 @@ class WithStandIn(PageCase):
     def test_each_verdict_outranks_the_one_before(self):
         server, page = self.serve(12)
         page.open(server.url)
-        page.expect("#viewer", ["seen by web-1 (10.0.0.1:7946), label prod"])
-        page.expect("#announcement", ["All 12 members are well."])
+        page.expect("#viewer", ["view from web-1 (10.0.0.1:7946), label prod"])
+        page.expect("#announcement", ["All 12 members are healthy."])
         server.emit("dead", "web-12", t=START - 601)
-        page.expect("#verdict", "All 11 members are well; 1 failed earlier.")
+        page.expect("#verdict", "All 11 members are healthy; 1 failed earlier.")
         server.emit("update", "web-2", tags={"gossipod": "1.1.0"})
         page.expect("#verdict", "2 versions are running: 1.0.0 on 10, 1.1.0 on 1.")
         server.keys["keys"] = [{"id": "3fa8", "members": 11, "primary": 9, "missing": ["web-3"]}]
@@ -34,18 +34,18 @@ class WithStandIn(PageCase):
         page.expect("#verdict", "A key is missing on web-3.")
         page.expect("#keys", "Key 3fa8 is on 11 of 12, primary on 9. Missing on web-3.")
         server.emit("conflict", "web-4", other="10.9.9.9:7946")
-        page.expect("#verdict", "Two addresses claim one name: web-4.")
+        page.expect("#verdict", "Name conflict: web-4.")
         for name in webs(5, 6, 7, 8, 9):
             server.emit("suspect", name)
         page.expect("#verdict", "5 suspected now: web-5, web-6, web-7 and 2 more.")
         server.emit("dead", "web-7", accuser="web-3", by="web-2", confirmations=2)
-        page.expect("#verdict",
-                    "1 failed in the last 10 minutes: web-7 (accused first by web-3, 2 agreed).")
+        page.expect("#verdict", "1 failed in the last 10 minutes: "
+                                "web-7 (suspected by web-3, confirmed by 2 more).")
         page.expect("#agent-facts", "(50.0%)")
         server.stats = {**server.stats, "late_turns": 2}
-        page.expect("#verdict", "This agent is slow itself: 2 late turns in the last minute.")
+        page.expect("#verdict", "This agent is degraded: 2 event-loop stalls in the last minute.")
         server.about["blind"] = True
-        page.expect("#verdict", "This agent hears nobody")
+        page.expect("#verdict", "This agent is isolated")
 
     def test_an_unhealthy_agent(self):
         server, page = self.serve(3)
@@ -53,7 +53,7 @@ class WithStandIn(PageCase):
         server.members["web-3"]["rtt_us"] = None
         page.open(server.url)
         page.expect("#symptoms b", ["health_score", "drop_label", "drop_empty", "drop_type"])
-        page.expect("#verdict", "All 3 members are well.")
+        page.expect("#verdict", "All 3 members are healthy.")
         server.stats["drop_label"] += 5
         server.about["t"] += 60
         server.members["web-2"]["rtt_us"] = 7000
@@ -93,8 +93,8 @@ class WithStandIn(PageCase):
             server.emit("suspect", "web-3", t=START - ago)
             server.emit("alive", "web-3", t=START - ago)
         page.open(server.url)
-        lines = ["web-3 suspected and well again, 3 times in 2 min",
-                 "web-5 failed, accused by web-2"]
+        lines = ["web-3 suspected and recovered, 3 times in 2 min",
+                 "web-5 failed, suspected by web-2"]
         page.expect(EVENTS, lines)
         page.click("#bars [title='13:55: 1 failed, 0 other']")
         page.expect(EVENTS, lines[1:])
@@ -104,7 +104,7 @@ class WithStandIn(PageCase):
             server.emit("update", "web-2", t=START + 1 + number // 50)
         for kind in ["update"] * 79 + ["reap"]:
             server.emit(kind, "web-2", t=START + 20)
-        page.expect(EVENTS, ["Over 50 events a second: 30 only counted"]
+        page.expect(EVENTS, ["Over 50 events per second: 30 not shown"]
                     + ["web-2 was updated"] * 499)
         page.expect(NAMES, webs(5, 1, 3, 4))
 
@@ -146,7 +146,7 @@ class WithStandIn(PageCase):
         page.press(Keys.ESCAPE)
         page.expect("#member-count", ["5,000"])
 
-    def test_whom_reach_tests_and_how_it_is_drawn(self):
+    def test_reachability_selection_and_rendering(self):
         server, page = self.serve(200)
         server.emit("dead", "web-150", accuser="web-77")
         server.reach = {"members": ["a", "b", "c"], "findings": ["Made up."], "rows": [

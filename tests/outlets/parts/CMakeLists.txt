@@ -1,4 +1,4 @@
-# The outlets' parts without processes, and what the library has for them.
+# In-process tests of the service discovery components and their library support.
 if(NOT GOSSIPOD_WITH_OUTLETS)
   return()
 endif()

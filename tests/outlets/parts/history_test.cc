@@ -1,11 +1,11 @@
-// What the outlets remember: directory, recorder, explanations, blindness, the log of events.
+// Tests of the directory, recorder, explanations, isolation guard and event log.
 #include <gtest/gtest.h>
 
 #include <deque>
 
 #include "../../serf/virtual_fleet.h"
-#include "app/agent/catalog/blindness.h"
 #include "app/agent/catalog/event_log.h"
+#include "app/agent/catalog/isolation_guard.h"
 #include "app/agent/catalog/limits.h"
 #include "app/agent/catalog/member_json.h"
 #include "app/agent/catalog/tracker.h"
@@ -19,7 +19,7 @@ using namespace std::chrono_literals;
 using testing::IsNotSubstring;
 using testing::IsSubstring;
 
-// n1 has a tracker, which hears of things only when it is told to catch up.
+// n1 has a tracker that receives notices and events only in catch_up().
 class Tracking : public serf::test::VirtualFleet {
  protected:
   struct Waiting : EventHandler {
@@ -35,7 +35,7 @@ class Tracking : public serf::test::VirtualFleet {
     parts.handler = nullptr;
   }
   void catch_up(std::size_t events = SIZE_MAX) {
-    for (Notice& notice : inbox->take()) {
+    for (Notice& notice : notices->take()) {
       tracker.on_notice(std::move(notice));
     }
     for (; events > 0 && !waiting->events.empty(); --events) {
@@ -56,8 +56,8 @@ class Tracking : public serf::test::VirtualFleet {
     }
   }
 
-  std::shared_ptr<Inbox> inbox = std::make_shared<Inbox>(facts, [] {});
-  std::shared_ptr<MemberMonitor> monitor = std::make_shared<MemberMonitor>(inbox);
+  std::shared_ptr<NoticeQueue> notices = std::make_shared<NoticeQueue>(facts, [] {});
+  std::shared_ptr<MemberMonitor> monitor = std::make_shared<MemberMonitor>(notices);
   std::shared_ptr<Waiting> waiting = std::make_shared<Waiting>();
   Directory directory;
   Recorder recorder;
@@ -86,7 +86,7 @@ TEST_F(Tracking, TheDirectoryEqualsSerfsListHoweverEventsLag) {
     for (const serf::Member& member : members) {
       const MemberRecord& ours = directory.members().at(member.name);
       const auto status = ours.leaving                      ? serf::Status::leaving
-                          : ours.lives()                    ? serf::Status::alive
+                          : ours.is_live()                  ? serf::Status::alive
                           : ours.state == MemberState::dead ? serf::Status::failed
                                                             : serf::Status::left;
       ASSERT_EQ(status, member.status) << member.name << " in round " << round;
@@ -95,7 +95,7 @@ TEST_F(Tracking, TheDirectoryEqualsSerfsListHoweverEventsLag) {
   }
 }
 
-TEST_F(Tracking, TheLastSignOfLifeStaysAsLongAsTheMemberIsListed) {
+TEST_F(Tracking, TheLastResponseIsKeptAsLongAsTheMemberIsListed) {
   start(2);
   join(2);
   pass(5s);
@@ -108,7 +108,7 @@ TEST_F(Tracking, TheLastSignOfLifeStaysAsLongAsTheMemberIsListed) {
   EXPECT_TRUE(member_json(directory.members().at("n2"), *monitor)["answered"].is_number());
 }
 
-TEST_F(Tracking, WhoIsPrunedBeforeItsDeathIsKnownHasLeft) {
+TEST_F(Tracking, AMemberPrunedBeforeItIsDeclaredDeadIsReportedAsLeft) {
   start(2);
   join(2);
   pass(5s);
@@ -122,7 +122,7 @@ TEST_F(Tracking, WhoIsPrunedBeforeItsDeathIsKnownHasLeft) {
   EXPECT_EQ(directory.find("n2"), nullptr);
 }
 
-TEST(FlightRecorder, StaysWithinItsLimitsAndOneMemberCrowdsOutNoOther) {
+TEST(HistoryRecorder, StaysWithinItsLimitsAndOneMemberCannotEvictOthers) {
   Recorder recorder;
   recorder.add("quiet", {});
   for (std::uint32_t i = 0; i < 50'000; ++i) recorder.add("flapping", {.confirmations = i});
@@ -135,50 +135,51 @@ TEST(FlightRecorder, StaysWithinItsLimitsAndOneMemberCrowdsOutNoOther) {
   EXPECT_EQ(recorder.history("49999").size(), 1U);
 }
 
-TEST(Explanation, TellsOfTheLastIncidentOnly) {
+TEST(Explanation, DescribesOnlyTheLastIncident) {
   using Kind = Step::Kind;
   const WallTime t{24h};
   MemberRecord member;
   member.name = "web-7";
   std::vector<Step> steps{{Kind::suspect, t - 1h, "old"}, {Kind::alive, t - 1h + 20ms}};
-  const auto said = [&](MemberState state, PortState port = PortState::unknown) {
+  const auto text = [&](MemberState state, PortState port = PortState::unknown) {
     member.state = state;
     member.since = steps.back().at;
     return explanation(member, steps, {}, port);
   };
-  EXPECT_PRED_FORMAT2(IsSubstring, "it contradicted after 20 ms.", said(MemberState::alive));
+  EXPECT_PRED_FORMAT2(IsSubstring, ", refuted after 20 ms.", text(MemberState::alive));
 
   steps.insert(steps.end(), {{Kind::probe_failed, t},
                              {Kind::suspect, t + 1s, "web-3", Cause::own_probe},
                              {Kind::confirmed, t + 2s, "web-9"},
                              {Kind::confirmed, t + 2s, "db-1"}});
-  EXPECT_PRED_FORMAT2(IsSubstring, "agreed. Its port does not answer now",
-                      said(MemberState::suspect, PortState::silent));
+  EXPECT_PRED_FORMAT2(IsSubstring, "db-1. Its port does not respond",
+                      text(MemberState::suspect, PortState::silent));
   steps.push_back({Kind::dead, t + 4100ms, "web-3", Cause::suspicion, Evidence::refused});
-  const std::string dead = said(MemberState::dead, PortState::refused);
-  EXPECT_PRED_FORMAT2(IsSubstring, ": accused by web-3 after a failed probe at ", dead);
+  const std::string dead = text(MemberState::dead, PortState::refused);
+  EXPECT_PRED_FORMAT2(IsSubstring, ": first suspected by web-3 after a failed probe at ", dead);
   EXPECT_PRED_FORMAT2(IsSubstring,
-                      ", web-9 and db-1 agreed, no answer for 4.1 s, declared failed by web-3; "
-                      "refused connections at its port: the process is gone, its host lives. It "
-                      "was suspected 2 times",
+                      ", confirmed by web-9 and db-1, no response for 4.1 s, declared failed by "
+                      "web-3; its port refused connections: the process is down, but its host is "
+                      "up. It was suspected 2 times",
                       dead);
-  EXPECT_PRED_FORMAT2(IsNotSubstring, "unwell", dead);
+  EXPECT_PRED_FORMAT2(IsNotSubstring, "degraded", dead);
   steps.back().late_turns = 2;
   steps.push_back({Kind::join, t + 5min});
-  EXPECT_PRED_FORMAT2(IsSubstring, ", after 5 min. Before that: accused", said(MemberState::alive));
-  EXPECT_PRED_FORMAT2(IsSubstring, "This agent was unwell itself", said(MemberState::alive));
+  EXPECT_PRED_FORMAT2(IsSubstring, ", after 5 min. Previously: first suspected",
+                      text(MemberState::alive));
+  EXPECT_PRED_FORMAT2(IsSubstring, "This agent was degraded", text(MemberState::alive));
   steps.push_back({Kind::leave, t + 1h, "web-7", Cause::goodbye});
-  EXPECT_PRED_FORMAT2(IsSubstring, ": it said goodbye.", said(MemberState::left));
+  EXPECT_PRED_FORMAT2(IsSubstring, ": it announced a graceful leave.", text(MemberState::left));
 }
 
-TEST(Blind, WhenThreeOrMoreAreLostWithoutAGoodbye) {
-  const Blindness::Time t;
-  const auto after = [&](std::size_t alive, std::size_t lost, bool goodbye) {
-    Blindness blindness{10min};
-    blindness.on_members(t, alive, 0, false);
-    blindness.on_members(t, 0, lost, goodbye);
-    EXPECT_FALSE(blindness.until(t + 10min));
-    return blindness.until(t + 9min).has_value();
+TEST(Blind, WhenThreeOrMorePeersFail) {
+  const IsolationGuard::Time t;
+  const auto after = [&](std::size_t alive, std::size_t lost, bool graceful_leave) {
+    IsolationGuard guard{10min};
+    guard.on_members(t, alive, 0, false);
+    guard.on_members(t, 0, lost, graceful_leave);
+    EXPECT_FALSE(guard.until(t + 10min));
+    return guard.until(t + 9min).has_value();
   };
   EXPECT_TRUE(after(3, 3, false));
   EXPECT_FALSE(after(2, 5, false));
@@ -186,31 +187,31 @@ TEST(Blind, WhenThreeOrMoreAreLostWithoutAGoodbye) {
   EXPECT_FALSE(after(5, 4, true));
 }
 
-TEST(Blind, UntilAllWhoWereLostAreRemoved) {
-  const Blindness::Time t;
-  Blindness blindness{10min};
-  blindness.on_members(t, 3, 0, false);
-  blindness.on_isolated(t);
-  blindness.on_members(t, 0, 1, true);
-  EXPECT_TRUE(blindness.until(t));
-  blindness.on_members(t, 0, 0, true);
-  EXPECT_FALSE(blindness.until(t));
+TEST(Blind, UntilAllFailedMembersAreRemoved) {
+  const IsolationGuard::Time t;
+  IsolationGuard guard{10min};
+  guard.on_members(t, 3, 0, false);
+  guard.on_isolated(t);
+  guard.on_members(t, 0, 1, true);
+  EXPECT_TRUE(guard.until(t));
+  guard.on_members(t, 0, 0, true);
+  EXPECT_FALSE(guard.until(t));
 }
 
-TEST(Blind, FromTheMomentOfBeingCutOffUntilSomebodyAnswers) {
-  const Blindness::Time t;
-  Blindness blindness{10min};
-  blindness.on_members(t, 3, 0, false);
-  blindness.on_members(t, 2, 1, false);
-  blindness.on_isolated(t);
-  blindness.on_isolated(t + 1min);
-  blindness.on_members(t + 2min, 1, 2, false);
-  EXPECT_EQ(blindness.until(t + 2min), t + 10min);
-  blindness.on_reconnected();
-  EXPECT_FALSE(blindness.until(t + 2min));
+TEST(Blind, FromIsolationUntilReconnection) {
+  const IsolationGuard::Time t;
+  IsolationGuard guard{10min};
+  guard.on_members(t, 3, 0, false);
+  guard.on_members(t, 2, 1, false);
+  guard.on_isolated(t);
+  guard.on_isolated(t + 1min);
+  guard.on_members(t + 2min, 1, 2, false);
+  EXPECT_EQ(guard.until(t + 2min), t + 10min);
+  guard.on_reconnected();
+  EXPECT_FALSE(guard.until(t + 2min));
 }
 
-TEST(EventStream, WhoIsOvertakenStartsAnewButNotForEventsOfOtherKinds) {
+TEST(EventStream, ALaggingReaderIsResetOnlyForSelectedKinds) {
   Histogram delays{1s};
   EventLog log{"p", delays};
   const auto all = log.follow({}), deaths = log.follow({.kinds = {"dead"}});

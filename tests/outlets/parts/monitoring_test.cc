@@ -1,4 +1,4 @@
-// MemberMonitor in virtual time, and Prometheus' text byte for byte.
+// MemberMonitor in virtual time, and the exact bytes of the Prometheus text formats.
 #include <gossipod/prometheus.h>
 #include <gtest/gtest.h>
 
@@ -40,7 +40,7 @@ TEST_F(Monitoring, ABrokenLinkShowsAsLostProbesOfThatMemberAlone) {
   EXPECT_EQ(facts->count[Fact::Id::probe_answered], 0);  // below the next observer's level
 }
 
-TEST_F(Monitoring, ADeathHasItsAuthorAndIsForgottenWithTheMember) {
+TEST_F(Monitoring, AFailureRecordsItsReporterAndExpiresWithTheMember) {
   loop->set_group(at(1), 1);
   pass(20s);
   const MemberStats dead = monitor->find("n1").value();
@@ -54,7 +54,7 @@ TEST_F(Monitoring, ADeathHasItsAuthorAndIsForgottenWithTheMember) {
   EXPECT_FALSE(monitor->find("n1"));
 }
 
-TEST(PrometheusText, StrangersTextAndBucketsInBothFormats) {
+TEST(PrometheusText, UntrustedTextAndBucketsInBothFormats) {
   using namespace std::string_literals;
   const auto written = [](MetricsFormat format) {
     Histogram times{250us, 1s};

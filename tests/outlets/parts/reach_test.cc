@@ -1,4 +1,4 @@
-// Rows of the test of reach on the wire, and tables in words.
+// The reachability test's wire format and findings.
 #include <gtest/gtest.h>
 
 #include "app/agent/diagnostics/reach_table.h"
@@ -8,7 +8,7 @@ namespace {
 
 using Sentences = std::vector<std::string>;
 
-// a and b are in zone 1, c and d in zone 2. An empty row: no agent of ours that lives.
+// a and b are in zone 1, c and d in zone 2. An empty row is a member that is not a live agent.
 ReachTable table_of(const Sentences& rows) {
   ReachTable table;
   for (const std::string& cells : rows) {
@@ -32,16 +32,16 @@ TEST(ReachRows, GoldenBytes) {
   EXPECT_FALSE(decode_row(bytes, 4));
 }
 
-TEST(ReachFindings, EachBrokenLinkIsToldOnce) {
+TEST(ReachFindings, EachBrokenLinkIsReportedOnce) {
   const std::vector<std::pair<Sentences, Sentences>> cases{
-      {{".+x", "+.x", ""}, {"c is reached by nobody"}},
-      {{".+x", "+.+", "x+."}, {"a and c do not reach each other"}},
-      {{".++", "+.+", "x+."}, {"a reaches c, but not the other way"}},
-      {{".xx", "+.+", "++."}, {"a reaches nobody"}},
-      {{".+x", "+.+", ""}, {"c is not reached by a"}},
-      {{".+xx", "+.xx", "xx.+", "xx+."}, {"zone 1 and zone 2 are apart"}},
+      {{".+x", "+.x", ""}, {"c is unreachable"}},
+      {{".+x", "+.+", "x+."}, {"a and c cannot reach each other"}},
+      {{".++", "+.+", "x+."}, {"a can reach c, but the reverse direction fails"}},
+      {{".xx", "+.+", "++."}, {"a cannot reach any member"}},
+      {{".+x", "+.+", ""}, {"c is unreachable from a"}},
+      {{".+xx", "+.xx", "xx.+", "xx+."}, {"zone 1 and zone 2 are partitioned"}},
       {{".+xx", "+.xx", "", ""},
-       {"c and d are reached by nobody", "zone 2 is down, or apart from the rest"}},
+       {"c and d are unreachable", "zone 2 is down or partitioned from the rest"}},
   };
   for (const auto& [rows, findings] : cases) {
     EXPECT_EQ(table_of(rows).findings(), findings);
@@ -52,7 +52,7 @@ TEST(ReachFindings, EachBrokenLinkIsToldOnce) {
   EXPECT_FALSE(table_of({""}).ok());
 }
 
-TEST(ReachFindings, AShortenedTestKeepsSomebodyToDoIt) {
+TEST(ReachFindings, AShortenedTestKeepsAResponder) {
   ReachTable table = table_of({"", "", "", "+++."});
   table.shorten();
   table.shorten();

@@ -1,4 +1,4 @@
-// Requests in pieces of any size, and their queries.
+// Incremental parsing of HTTP requests, and query decoding.
 #include <gtest/gtest.h>
 
 #include "app/agent/http/request_parser.h"
@@ -32,7 +32,7 @@ TEST(HttpRequests, AreTheSameHoweverTheyArrive) {
   }
 }
 
-TEST(HttpRequests, WithoutEndOrOfUnclearLengthAreRefused) {
+TEST(HttpRequests, AreRejectedIfOversizedOrOfAmbiguousLength) {
   const std::string post = "POST / HTTP/1.1\r\n", endless(20'000, 'a');
   const std::string chunked = post + "Transfer-Encoding: chunked\r\n\r\n";
   std::string fields;

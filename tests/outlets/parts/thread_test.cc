@@ -1,4 +1,4 @@
-// The outlets go on answering while the protocol's thread hangs, and /livez says that it does.
+// HTTP keeps responding while the protocol thread hangs, and /livez reports the hang.
 #include <gtest/gtest.h>
 #include <sys/socket.h>
 
@@ -15,14 +15,14 @@ namespace {
 
 using namespace std::chrono_literals;
 
-struct Brake : Observer {
+struct Blocker : Observer {
   void on_fact(const Fact&) noexcept override {
     while (on) std::this_thread::sleep_for(10ms);
   }
   std::atomic<bool> on = false;
 };
 
-// Reading needs nothing of the agent.
+// Read requests never call the backend.
 struct NoAgent : rpc::Backend {
   using Names = std::vector<std::string>;
   void join(Names, serf::Replay, SerfAsync::Done<JoinReport>) override { FAIL(); }
@@ -46,7 +46,7 @@ std::string status_of(const std::string& address, const std::string& path) {
   return {&line[9], 3};
 }
 
-bool turns_to(const std::string& address, const std::string& status) {
+bool becomes(const std::string& address, const std::string& status) {
   for (int tries = 0; tries < 600; ++tries) {
     if (status_of(address, "/livez") == status) return true;
     std::this_thread::sleep_for(100ms);
@@ -54,28 +54,28 @@ bool turns_to(const std::string& address, const std::string& status) {
   return false;
 }
 
-TEST(OutletsThread, AnswersWhileTheProtocolHangs) {
+TEST(DiscoveryThread, RespondsWhileTheProtocolHangs) {
   asio::io_context io;
   Log log;
   NoAgent backend;
   Settings settings;
   settings.http_addr = {"0"};
-  const auto brake = std::make_shared<Brake>();
+  const auto blocker = std::make_shared<Blocker>();
   Parts parts;
-  parts.observer = brake;
+  parts.observer = blocker;
   Outlets outlets{io, log, settings, parts};
   const Config config = *ConfigBuilder{}.with_name("a").with_addr("127.0.0.1").with_port(0).build();
   Serf node = *Serf::start(config, {}, nullptr, parts);
   const std::string address = outlets.start(node, config, backend)->front().second;
   EXPECT_EQ(status_of(address, "/livez"), "200");
 
-  brake->on = true;
-  SerfAsync::set_tags(node, {{"a", "b"}}, {}, [](const auto&) {});  // gives a fact
-  EXPECT_TRUE(turns_to(address, "503"));
+  blocker->on = true;
+  SerfAsync::set_tags(node, {{"a", "b"}}, {}, [](const auto&) {});  // emits a log record
+  EXPECT_TRUE(becomes(address, "503"));
   for (const char* path : {"/metrics", "/v1/members", "/v1/self", "/sd/prometheus", "/ui/"})
     EXPECT_EQ(status_of(address, path), "200") << path;
-  brake->on = false;
-  EXPECT_TRUE(turns_to(address, "200"));
+  blocker->on = false;
+  EXPECT_TRUE(becomes(address, "200"));
   node.stop();
   outlets.stop();
 }

@@ -14,24 +14,26 @@ Body::Body(std::string_view bytes) {
   if (json && json->kind == JsonValue::Kind::object) {
     object_ = *std::move(json);
   } else {
-    fault_ = http::problem(400, "bad_json", json ? "send an object" : json.error().detail);
+    error_ = http::problem(400, "bad_json",
+                           json ? "the body must be a JSON object" : json.error().detail);
   }
 }
 
-void Body::must_be(std::string_view name, std::string_view right) {
-  if (fault_) return;
-  fault_ = http::problem(422, "bad_value", fmt::format("{} must be {}", name, right), name);
+void Body::must_be(std::string_view name, std::string_view expected) {
+  if (error_) return;
+  error_ = http::problem(422, "bad_value", fmt::format("{} must be {}", name, expected), name);
 }
 
-// Lists and objects hold strings.
-const JsonValue* Body::find(std::string_view name, JsonValue::Kind kind, std::string_view right) {
+// The items of a list or object must be strings.
+const JsonValue* Body::find(std::string_view name, JsonValue::Kind kind,
+                            std::string_view expected) {
   known_.push_back(name);
   if (std::ranges::count(object_.items, name, &JsonValue::key) > 1) must_be(name, "given once");
   const auto found = std::ranges::find(object_.items, name, &JsonValue::key);
   if (found == object_.items.end() || found->kind == JsonValue::Kind::null) return nullptr;
   const auto is_string = [](const JsonValue& item) { return item.kind == JsonValue::Kind::string; };
   if (found->kind == kind && std::ranges::all_of(found->items, is_string)) return &*found;
-  must_be(name, right);
+  must_be(name, expected);
   return nullptr;
 }
 
@@ -42,7 +44,7 @@ std::optional<std::string> Body::text(std::string_view name) {
 
 std::string Body::required_text(std::string_view name) {
   std::string value = text(name).value_or("");
-  if (value.empty()) must_be(name, "a string that is not empty");
+  if (value.empty()) must_be(name, "a non-empty string");
   return value;
 }
 
@@ -51,7 +53,7 @@ std::string Body::bytes(std::string_view name, std::string_view base64_name) {
   if (!encoded) return plain.value_or("");
   const auto decoded = from_base64(*encoded);
   if (decoded && !plain) return std::string{as_text(*decoded)};
-  must_be(base64_name, fmt::format("base64, and come without {}", name));
+  must_be(base64_name, fmt::format("valid base64 and cannot be combined with {}", name));
   return {};
 }
 
@@ -80,11 +82,11 @@ std::optional<http::Response> Body::fault() const {
   for (const JsonValue& item : object_.items) {
     if (std::ranges::count(known_, std::string_view{item.key}) > 0) continue;
     return http::problem(422, "bad_value",
-                         known_.empty() ? "this request has no fields"
-                                        : fmt::format("the fields are {}", fmt::join(known_, ", ")),
+                         known_.empty() ? "this request takes no fields"
+                                        : fmt::format("valid fields: {}", fmt::join(known_, ", ")),
                          item.key);
   }
-  return fault_;
+  return error_;
 }
 
 }  // namespace gossipod::app::agent::api

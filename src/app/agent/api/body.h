@@ -1,5 +1,5 @@
-// Body: the JSON object of a request. Its fields are asked for one by one; the first fault is kept,
-// and a field that nobody asked for is one.
+// Body: reads the fields of a JSON request body one by one and remembers the first error. A field
+// that is never read counts as an error.
 #pragma once
 
 #include <optional>
@@ -14,27 +14,27 @@ namespace gossipod::app::agent::api {
 
 class Body {
  public:
-  explicit Body(std::string_view bytes);  // none are {}
+  explicit Body(std::string_view bytes);  // an empty body means {}
 
-  // `name` is a literal. A null is absent.
+  // `name` must be a string literal. A null value counts as absent.
   std::optional<std::string> text(std::string_view name);
   std::string required_text(std::string_view name);
-  // As text in `name`, or in `base64_name`.
+  // Reads plain text from `name` or base64 from `base64_name`.
   std::string bytes(std::string_view name, std::string_view base64_name);
   bool flag(std::string_view name);
   std::vector<std::string> texts(std::string_view name);
   serf::Tags tags(std::string_view name);
 
-  void must_be(std::string_view name, std::string_view right);
-  // After all fields. None: it is in order.
+  void must_be(std::string_view name, std::string_view expected);
+  // Call after reading all fields. Returns the error response, or nullopt if the body is valid.
   [[nodiscard]] std::optional<http::Response> fault() const;
 
  private:
-  const JsonValue* find(std::string_view name, JsonValue::Kind kind, std::string_view right);
+  const JsonValue* find(std::string_view name, JsonValue::Kind kind, std::string_view expected);
 
   JsonValue object_;
   std::vector<std::string_view> known_;
-  std::optional<http::Response> fault_;
+  std::optional<http::Response> error_;
 };
 
 }  // namespace gossipod::app::agent::api

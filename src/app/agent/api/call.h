@@ -1,4 +1,4 @@
-// Call: a request that has been let in, and the functions that answer one.
+// Call: a request that has passed access control, and the request handlers.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 #include "app/agent/catalog/context.h"
 #include "app/agent/catalog/event_log.h"
 #include "app/agent/diagnostics/explainer.h"
-#include "app/agent/diagnostics/reach.h"
+#include "app/agent/diagnostics/reach_tester.h"
 #include "app/agent/dns/server.h"
 #include "app/agent/http/connection.h"
 #include "app/net/on_io.h"
@@ -19,26 +19,26 @@ namespace gossipod::app::agent::api {
 struct Resources {
   EventLog& events;
   Explainer& explainer;
-  Reach& reach;
+  ReachTester& reach;
   const dns::Server& dns;
   std::map<std::pair<std::string_view, int>, std::uint64_t> requests{};  // by route and status
-  std::chrono::steady_clock::time_point last_turn = std::chrono::steady_clock::now();
+  std::chrono::steady_clock::time_point last_loop_response = std::chrono::steady_clock::now();
 };
 
 struct Call {
   Context& context;
   Resources& resources;
-  const http::Request& request;  // until the function returns
-  std::string name;              // the end of the path, decoded, where the route has one
+  const http::Request& request;  // valid until the handler returns
+  std::string name;              // the decoded path parameter, if the route has one
   http::Pairs query;
   http::Reply reply;
 };
 
 [[nodiscard]] http::Response problem_of(const Error& error);
-// With members as the agent lists them: SWIM forgets the dead within a minute, Serf after a day.
+// Takes member counts from the directory: SWIM drops dead members in a minute, Serf after a day.
 [[nodiscard]] Stats current_stats(const Context& context);
 
-// An outcome of the library, on our thread: an error is answered, a value goes to `then`.
+// Returns a callback that, on the discovery thread, sends an error response or calls `then`.
 template <class T>
 SerfAsync::Done<T> unless_failed(Context& context, const http::Reply& reply,
                                  std::function<void(const Result<T>&)> then) {

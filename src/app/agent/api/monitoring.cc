@@ -1,4 +1,4 @@
-// /metrics, and the checks of health.
+// /metrics and the health checks.
 #include <fmt/format.h>
 #include <gossipod/prometheus.h>
 #include <sys/resource.h>
@@ -19,14 +19,14 @@ using MetricType = PrometheusWriter::Type;
 void add_process(PrometheusWriter& writer, WallTime started) {
   timespec used{};
   ::clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used);
-  writer.family("process_cpu_seconds", MetricType::counter, "processor time, user and system");
+  writer.family("process_cpu_seconds", MetricType::counter, "user and system CPU time");
   writer.sample(std::chrono::seconds{used.tv_sec} + Duration{used.tv_nsec});
-  writer.family("process_start_time_seconds", MetricType::gauge, "the start, since the epoch");
+  writer.family("process_start_time_seconds", MetricType::gauge, "start time as Unix time");
   writer.sample(Duration{started.time_since_epoch()});
 
   rlimit descriptors{};
   ::getrlimit(RLIMIT_NOFILE, &descriptors);
-  writer.family("process_max_fds", MetricType::gauge, "descriptors that may be open");
+  writer.family("process_max_fds", MetricType::gauge, "maximum open file descriptors");
   writer.sample(descriptors.rlim_cur);
 
   if (std::uint64_t size = 0, pages = 0; std::ifstream{"/proc/self/statm"} >> size >> pages) {
@@ -39,42 +39,42 @@ void add_process(PrometheusWriter& writer, WallTime started) {
        entry.increment(error))
     ++open;
   if (open > 0) {
-    writer.family("process_open_fds", MetricType::gauge, "descriptors that are open");
-    writer.sample(open - 1);  // one is the listing's
+    writer.family("process_open_fds", MetricType::gauge, "open file descriptors");
+    writer.sample(open - 1);  // excludes the directory iterator's own
   }
 }
 
-void add_outlets(PrometheusWriter& writer, const Context& context, const Resources& resources) {
+void add_discovery(PrometheusWriter& writer, const Context& context, const Resources& resources) {
   writer.family("gossipod_event_delay_seconds", MetricType::histogram,
-                "from the turn that gave an event to its hand-over");
+                "time from an event to its delivery");
   writer.sample(context.delays.handler, {{"to", "handler"}});
   writer.sample(context.delays.rpc, {{"to", "rpc"}});
   writer.sample(context.delays.http, {{"to", "http"}});
   writer.family("gossipod_blind", MetricType::gauge,
-                "1: this agent hears nobody, though it should");
+                "1 while this agent expects peers but can reach none");
   writer.sample(context.directory.blind() ? 1U : 0U);
-  writer.family("gossipod_http_requests", MetricType::counter, "requests that were answered");
+  writer.family("gossipod_http_requests", MetricType::counter, "HTTP requests answered");
   for (const auto& [key, count] : resources.requests)
     writer.sample(count, {{"route", key.first}, {"code", std::to_string(key.second)}});
-  writer.family("gossipod_dns_queries", MetricType::counter, "questions, by what became of them");
+  writer.family("gossipod_dns_queries", MetricType::counter, "DNS queries by type and result");
   resources.dns.for_each_count(
       [&](std::string_view type, std::string_view rcode, std::uint64_t count) {
         writer.sample(count, {{"type", type}, {"rcode", rcode}});
       });
-  writer.family("gossipod_dns_cut", MetricType::counter, "answers that did not fit even by TCP");
+  writer.family("gossipod_dns_cut", MetricType::counter, "DNS answers truncated over TCP");
   writer.sample(resources.dns.answers_cut());
 }
 
 struct Check {
   std::string_view name;
-  bool good;
-  std::string complaint;
+  bool passed;
+  std::string reason;
 };
 
 Check loop_check(const Call& call) {
-  const auto silence = std::chrono::steady_clock::now() - call.resources.last_turn;
-  return {"loop", silence <= std::chrono::seconds{10},
-          fmt::format("loop silent for {} s", silence / std::chrono::seconds{1})};
+  const auto stall = std::chrono::steady_clock::now() - call.resources.last_loop_response;
+  return {"loop", stall <= std::chrono::seconds{10},
+          fmt::format("loop stalled for {} s", stall / std::chrono::seconds{1})};
 }
 
 void answer_checks(const Call& call, std::string_view failure,
@@ -82,12 +82,12 @@ void answer_checks(const Call& call, std::string_view failure,
   std::string text;
   if (std::ranges::any_of(call.query, [](auto& each) { return each.first == "verbose"; })) {
     for (const Check& check : checks)
-      text += check.good ? fmt::format("[+]{} ok\n", check.name) : "[-]" + check.complaint + "\n";
+      text += check.passed ? fmt::format("[+]{} ok\n", check.name) : "[-]" + check.reason + "\n";
   }
-  const auto* const failed = std::ranges::find(checks, false, &Check::good);
-  const bool good = failed == checks.end();
-  text += good ? "ok\n" : fmt::format("{}: {}\n", failure, failed->complaint);
-  call.reply({good ? 200 : 503, "text/plain; charset=utf-8", std::move(text)});
+  const auto* const failed = std::ranges::find(checks, false, &Check::passed);
+  const bool passed = failed == checks.end();
+  text += passed ? "ok\n" : fmt::format("{}: {}\n", failure, failed->reason);
+  call.reply({passed ? 200 : 503, "text/plain; charset=utf-8", std::move(text)});
 }
 
 }  // namespace
@@ -98,7 +98,7 @@ void get_metrics(const Call& call) {
   PrometheusWriter writer{format};
   writer.add(current_stats(context));
   writer.add(context.monitor);
-  add_outlets(writer, context, call.resources);
+  add_discovery(writer, context, call.resources);
   add_process(writer, context.started);
   call.reply({200, content_type(format), writer.text()});
 }
@@ -112,19 +112,19 @@ Stats current_stats(const Context& context) {
   return stats;
 }
 
-// Never by other members: else a split would restart all of them.
+// Must not depend on other members, or a network partition would restart every agent.
 void get_live(const Call& call) { answer_checks(call, "not live", {loop_check(call)}); }
 
 void get_ready(const Call& call) {
   const Context& context = call.context;
-  const std::size_t living = context.directory.living();
+  const std::size_t live = context.directory.live_count();
   const std::int64_t wanted = context.settings.ready_members;
   answer_checks(call, "not ready",
                 {loop_check(call),
                  {"leaving", !context.leaving, "leaving"},
                  {"blind", !context.directory.blind(), "blind"},
-                 {"members", std::cmp_greater_equal(living, wanted),
-                  fmt::format("members {} of {}", living, wanted)}});
+                 {"members", std::cmp_greater_equal(live, wanted),
+                  fmt::format("members {} of {}", live, wanted)}});
 }
 
 }  // namespace gossipod::app::agent::api

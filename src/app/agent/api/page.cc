@@ -1,4 +1,4 @@
-// The files of the status page, which CMake puts into the program.
+// Serves the status page files, which CMake embeds in the executable.
 #include <algorithm>
 #include <array>
 
@@ -16,13 +16,13 @@ constexpr auto page_files = std::to_array<PageFile>({
 
 }  // namespace
 
-// Relative, for a proxy may have put a path before ours.
+// The redirect is relative because a proxy may add a path prefix.
 void get_root(const Call& call) { call.reply(http::Response{302}.with("Location", "ui/")); }
 
 void get_page(const Call& call) {
   const std::string_view name = call.name.empty() ? std::string_view{"index.html"} : call.name;
   const auto* const file = std::ranges::find(page_files, name, &PageFile::name);
-  if (file == page_files.end()) return call.reply(http::problem(404, "unknown_path", "try /ui/"));
+  if (file == page_files.end()) return call.reply(http::problem(404, "unknown_path", "not found"));
   call.reply(http::Response{200, file->content_type, std::string{file->content}}.with(
       "Content-Security-Policy",
       "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "

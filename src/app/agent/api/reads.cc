@@ -1,4 +1,4 @@
-// What may be read: ourselves, members, events, targets.
+// Read-only routes: this agent, members, events and Prometheus targets.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <gossipod/metrics.h>
@@ -20,14 +20,14 @@ constexpr auto event_kinds = std::to_array<std::string_view>(
     {"join", "leave", "dead", "suspect", "alive", "update", "refuted", "conflict", "message",
      "isolated", "reconnected", "leaving", "reap", "user", "reset"});
 
-// All that queries can say; the router has seen to it that the names fit the path.
+// The query parameters of all routes. The router has already rejected those a route does not take.
 struct Parameters {
   MemberFilter filter;
   EventLog::Selection events;
   std::size_t limit = client_limits::members_per_page;
   std::optional<std::uint16_t> port;
 
-  // What the value should have been; empty: it is taken.
+  // Returns "" if the value is valid, or else a description of the valid values.
   std::string take(const std::string& name, const std::string& value) {
     const auto number = http::parse_number(value);
     if (name == "state") {
@@ -55,7 +55,7 @@ struct Parameters {
         return fmt::format("one of {}", fmt::join(event_kinds, ", "));
       if (std::ranges::count(events.kinds, value) == 0) events.kinds.push_back(value);
     } else if (name == "last") {
-      if (!number) return "a whole number";
+      if (!number) return "a non-negative integer";
       events.last = *number;
     } else if (name == "after") {
       events.after = value;
@@ -64,20 +64,21 @@ struct Parameters {
   }
 };
 
-// None: it has been answered. An empty value is none.
+// Sends an error response and returns nullopt if a value is invalid. Ignores empty values.
 std::optional<Parameters> parameters_of(const Call& call) {
   Parameters parameters;
   for (const auto& [name, value] : call.query) {
-    const std::string right = value.empty() ? "" : parameters.take(name, value);
-    if (right.empty()) continue;
-    call.reply(http::problem(400, "bad_query", fmt::format("{} must be {}", name, right), name));
+    const std::string expected = value.empty() ? "" : parameters.take(name, value);
+    if (expected.empty()) continue;
+    call.reply(http::problem(400, "bad_query", fmt::format("{} must be {}", name, expected), name));
     return std::nullopt;
   }
   return parameters;
 }
 
 http::Response blind_problem() {
-  return http::problem(503, "blind", "this agent hears nobody; keep your list, or ask another one");
+  return http::problem(503, "blind",
+                       "this agent is isolated; keep the last list or query another agent");
 }
 
 }  // namespace
@@ -125,7 +126,7 @@ void get_members(const Call& call) {
   Json next;
   for (auto at = all.upper_bound(parameters->events.after.value_or("")); at != all.end(); ++at) {
     if (!parameters->filter.matches(at->second)) continue;
-    // JSON cannot say a name that is not UTF-8, so no page ends with one.
+    // `next` cannot represent a name that is not UTF-8, so a page never ends with one.
     if (count >= parameters->limit && is_utf8(last)) {
       next = last;
       break;
@@ -156,7 +157,7 @@ void get_events(const Call& call) {
   const auto stream = call.resources.events.follow(std::move(parameters->events));
   call.reply(stream ? http::stream_response(stream, "retry: 2000\n\n")
                     : http::problem(503, "too_many_streams",
-                                    fmt::format("{} streams are open; close one",
+                                    fmt::format("the limit of {} event streams has been reached",
                                                 client_limits::event_streams)));
 }
 

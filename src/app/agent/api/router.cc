@@ -18,11 +18,11 @@ using http::Right;
 
 struct Route {
   std::string_view method;
-  std::string_view pattern;  // "{...}" takes the rest of the path
+  std::string_view pattern;  // "{...}" matches the rest of the path
   Right right;
   int success;
   void (*answer)(const Call&);
-  std::string_view parameters{};  // of its query; "*": any
+  std::string_view parameters{};  // allowed query parameters; "*" allows any
 
   [[nodiscard]] std::string_view prefix() const { return pattern.substr(0, pattern.find('{')); }
   [[nodiscard]] bool matches(std::string_view path) const {
@@ -74,7 +74,8 @@ std::optional<http::Response> refuse_query(const Route& route, const http::Pairs
   for (const auto& [name, value] : query) {
     if (std::ranges::count(known, std::string_view{name}) > 0) continue;
     return problem(400, "bad_query",
-                   fmt::format("this path takes {}", known.empty() ? "no query" : route.parameters),
+                   known.empty() ? "this path takes no parameters"
+                                 : fmt::format("valid parameters: {}", route.parameters),
                    name);
   }
   return std::nullopt;
@@ -106,7 +107,7 @@ http::Response problem_of(const Error& error) {
   }
 }
 
-Router::Router(Context& context, EventLog& events, Explainer& explainer, Reach& reach,
+Router::Router(Context& context, EventLog& events, Explainer& explainer, ReachTester& reach,
                const dns::Server& dns)
     : Server{context.io,
              [&context](const Error& error) {
@@ -123,7 +124,7 @@ Result<std::vector<std::string>> Router::start() {
   auto access = http::Access::load(settings);
   if (!access) return access.error();
   access_ = *std::move(access);
-  std::set<std::string> seen;  // the unit and a config file may name the same
+  std::set<std::string> seen;  // the systemd unit and a config file may repeat an address
   for (const std::string& given : settings.http_addr) {
     const std::string address = loopback_by_default(given);
     if (!seen.insert(address).second) continue;
@@ -134,7 +135,7 @@ Result<std::vector<std::string>> Router::start() {
   }
   if (!settings.rpc_auth.empty() && settings.http_read_token_file.empty()) {
     context_.warn(
-        "agent.http: rpc_auth does not guard HTTP; without http_read_token_file each local user "
+        "agent.http: rpc_auth does not protect HTTP; without http_read_token_file, any local user "
         "can read members and events on loopback");
   }
   for (const Route& route : routes) resources_.requests[{route.pattern, route.success}] = 0;
@@ -150,19 +151,19 @@ Result<std::string> Router::open(const std::string& address) {
     if (::chmod(own.path(), 0660) != 0) return own.failure("listen", "chmod", errno);
   } else if (!own.endpoint()->is_loopback() && !access_.has_token()) {
     return Error{Errc::invalid_config, "",
-                 address + " is beyond loopback; set http_token_file or http_read_token_file"};
+                 address + " is not loopback; set http_token_file or http_read_token_file"};
   }
   listen(*std::move(socket));
   return own.text();
 }
 
-// A loop with nothing to do does not turn, so it is asked to.
+// An idle event loop does not run, so this posts a request to check that it still responds.
 void Router::watch_loop() {
   Async::wait_until(
       context_.node.node(), [](const Members&) { return true; }, {},
-      on_io<Members>(context_.io, [this](const Result<Members>& turned) {
-        if (!turned) return;
-        resources_.last_turn = std::chrono::steady_clock::now();
+      on_io<Members>(context_.io, [this](const Result<Members>& response) {
+        if (!response) return;
+        resources_.last_loop_response = std::chrono::steady_clock::now();
         call_after(loop_timer_, std::chrono::seconds{2}, [this] { watch_loop(); });
       }));
 }
@@ -191,7 +192,7 @@ void Router::on_request(const http::Request& request, const http::Reply& send) {
     const std::string allowed = allowed_methods(pattern);
     return reply((request.method == "OPTIONS"
                       ? http::Response{204}
-                      : problem(405, "method", "this path takes " + allowed))
+                      : problem(405, "method", "allowed methods: " + allowed))
                      .with("Allow", allowed));
   }
   if (auto refusal = access_.refuse_caller(request, route->right, std::chrono::steady_clock::now()))
@@ -200,10 +201,10 @@ void Router::on_request(const http::Request& request, const http::Reply& send) {
   auto name = http::percent_decoded(path.substr(route->prefix().size()));
   auto query = http::parse_query(request.query());
   if (!name || !query)
-    return reply(problem(400, "bad_query", "two hex digits follow each %; a % itself is %25"));
+    return reply(problem(400, "bad_query", "invalid percent-encoding; write a literal % as %25"));
   if (auto refusal = refuse_query(*route, *query)) return reply(*std::move(refusal));
   if (route->right == Right::write && context_.leaving)
-    return reply(problem(409, "leaving", "this agent is leaving; ask another one"));
+    return reply(problem(409, "leaving", "this agent is leaving; use another agent"));
   route->answer({context_, resources_, request, *std::move(name), *std::move(query), reply});
 }
 

@@ -1,4 +1,4 @@
-// Router: the HTTP server of the agent. It knows the paths, and what each asks of its callers.
+// Router: the agent's HTTP server. It matches routes and applies their access control.
 #pragma once
 
 #include <asio/steady_timer.hpp>
@@ -13,11 +13,11 @@ namespace gossipod::app::agent::api {
 
 class Router final : private http::Server {
  public:
-  // Borrows all.
-  Router(Context& context, EventLog& events, Explainer& explainer, Reach& reach,
+  // Borrows all arguments.
+  Router(Context& context, EventLog& events, Explainer& explainer, ReachTester& reach,
          const dns::Server& dns);
 
-  // Says what was bound. An error names the key.
+  // Returns the bound addresses. Errors name the offending config key.
   Result<std::vector<std::string>> start();
 
  private:

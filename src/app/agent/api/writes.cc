@@ -1,4 +1,4 @@
-// What needs the token, but for keys.
+// Routes that need write access. The key routes are in keys.cc.
 #include <gossipod/async.h>
 
 #include "app/agent/api/body.h"
@@ -15,7 +15,7 @@ SerfAsync::Done<void> answer_with(const Call& call, const http::Response& respon
                              [reply = call.reply, response](const auto&) { reply(response); });
 }
 
-// The rows of a test, as they come.
+// Streams the rows of a reachability test as they arrive.
 class ReachStream final : public http::Stream {
  public:
   void add(std::string_view kind, const Json& data) {
@@ -41,7 +41,8 @@ void delete_member(const Call& call) {
   if (call.context.directory.find(call.name) == nullptr)
     return call.reply(problem_of(unknown_member(call.name)));
   if (call.name == call.context.config.name)
-    return call.reply(http::problem(422, "bad_value", "that is this agent; use POST /v1/leave"));
+    return call.reply(
+        http::problem(422, "bad_value", "this agent cannot remove itself; use POST /v1/leave"));
   call.context.on_agent([&log = call.context.log, name = call.name] {
     log.info("agent.http: Force leaving node: " + name);
   });
@@ -53,7 +54,7 @@ void post_join(const Call& call) {
   Body body{call.request.body};
   const auto seeds = body.texts("seeds");
   const auto replay = body.flag("replay") ? serf::Replay::yes : serf::Replay::no;
-  if (seeds.empty()) body.must_be("seeds", R"(a list of addresses, as ["10.0.0.2:7946"])");
+  if (seeds.empty()) body.must_be("seeds", R"(a list of addresses, such as ["10.0.0.2:7946"])");
   if (const auto fault = body.fault()) return call.reply(*fault);
   const auto done = unless_failed<JoinReport>(
       call.context, call.reply, [reply = call.reply](const Result<JoinReport>& report) {
@@ -72,8 +73,9 @@ void post_message(const Call& call) {
   const std::string data = body.bytes("data", "data_base64");
   const bool reliable = body.flag("reliable");
   if (data.empty() || as_bytes(data)[0] < serf::message_types)
-    body.must_be("data", "given, and not begin with a byte below 10: such messages are Serf's");
-  if (reliable && !to) body.must_be("to", "given for a reliable message");
+    body.must_be("data",
+                 "non-empty and start with a byte of at least 10; Serf reserves lower ones");
+  if (reliable && !to) body.must_be("to", "set for a reliable message");
   if (const auto fault = body.fault()) return call.reply(*fault);
   const Gossipod& node = call.context.node.node();
   const auto done = answer_with(call, accepted());
@@ -94,7 +96,7 @@ void patch_tags(const Call& call) {
   Body body{call.request.body};
   const serf::Tags set = body.tags("set");
   const auto remove = body.texts("delete");
-  if (set.contains("")) body.must_be("set", "an object whose keys are not empty");
+  if (set.contains("")) body.must_be("set", "an object with non-empty keys");
   if (const auto fault = body.fault()) return call.reply(*fault);
   Context& context = call.context;
   const auto done =
@@ -128,14 +130,14 @@ void post_reach(const Call& call) {
   const bool streams =
       call.request.header("accept").value_or("").find("text/event-stream") != std::string::npos;
   const auto stream = streams ? std::make_shared<ReachStream>() : nullptr;
-  Reach& reach = call.resources.reach;
-  Reach::Listener listener;
+  ReachTester& reach = call.resources.reach;
+  ReachTester::Listener listener;
   listener.on_done = [&reach, stream, reply = call.reply](const Result<ReachTable>& table) {
     if (table && stream) return stream->add("done", reach_json(*table));
     if (table) return reply(http::json_response(reach_json(*table)));
     if (table.error().code != Errc::busy) return reply(problem_of(table.error()));
     reply(http::problem(429, "too_often", table.error().detail)
-              .with("Retry-After", std::to_string(reach.pause().count())));
+              .with("Retry-After", std::to_string(reach.retry_after().count())));
   };
   if (stream) {
     listener.on_start = [stream, reply = call.reply](const ReachTable& table) {

@@ -3,5 +3,5 @@ if(NOT GOSSIPOD_WITH_OUTLETS)
   return()
 endif()
 gossipod_app_sources(catalog
-  directory.cc event_log.cc feed.cc inbox.cc member_json.cc outlets.cc target_file.cc targets.cc
-  tracker.cc)
+  directory.cc dispatcher.cc event_log.cc member_json.cc notice_queue.cc outlets.cc target_file.cc
+  targets.cc tracker.cc)

@@ -1,4 +1,4 @@
-// Outlets in a build without them: whatever asks for one is refused.
+// Used in builds without service discovery. Any attempt to enable or call it returns an error.
 #include "app/agent/catalog/outlets.h"
 
 namespace gossipod::app::agent {
@@ -6,7 +6,7 @@ namespace {
 
 Error not_built() {
   return {Errc::unsupported, "",
-          "this agent was built without outlets; build it with -DGOSSIPOD_OUTLETS=ON"};
+          "this agent was built without service discovery; rebuild with -DGOSSIPOD_OUTLETS=ON"};
 }
 
 }  // namespace
@@ -22,12 +22,12 @@ Outlets::~Outlets() = default;
 serf::Tags Outlets::tags(const Settings&) { return {}; }
 
 Result<Outlets::Addresses> Outlets::start(const Serf&, const Config&, rpc::Backend&) {
-  const std::string key = first_outlet(state_->settings);
+  const std::string key = first_interface(state_->settings);
   if (key.empty()) return Addresses{};
   return state_->settings.complaint(key, "Invalid " + key + ": " + not_built().detail);
 }
 
-// NOLINTBEGIN(readability-convert-member-functions-to-static): the header is both builds'
+// NOLINTBEGIN(readability-convert-member-functions-to-static): both builds share the header
 void Outlets::stop() {}
 void Outlets::on_joined() {}
 void Outlets::on_leaving() {}

@@ -1,6 +1,6 @@
-// Context: what all parts of the outlets share.
+// Context: state shared by all service discovery interfaces.
 //
-// Threads: that of `io`. Calls of the node that wait, the backend and the log are for `agent_io`'s.
+// Threads: use on `io`'s thread. Blocking node calls, the backend and the log need `agent_io`'s.
 #pragma once
 
 #include <gossipod/member_monitor.h>
@@ -53,7 +53,7 @@ struct Context {
 };
 
 [[nodiscard]] inline Error unknown_member(const std::string& name) {
-  return {Errc::unknown_member, "", "no member is called \"" + name + "\""};
+  return {Errc::unknown_member, "", "unknown member \"" + name + "\""};
 }
 
 }  // namespace gossipod::app::agent

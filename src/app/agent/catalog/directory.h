@@ -1,5 +1,5 @@
-// Directory: the members as the outlets tell of them. It is their own copy, so that no request
-// waits for the protocol.
+// Directory: the member list that service discovery serves. It is a separate copy, so that requests
+// never wait for the protocol thread.
 #pragma once
 
 #include <gossipod/cause.h>
@@ -22,19 +22,19 @@ using WallTime = std::chrono::system_clock::time_point;
 
 struct MemberRecord : Member {
   bool leaving = false;
-  WallTime since{};  // in this state
+  WallTime since{};  // when it entered this state
   std::string by{};
   std::string accuser{};
   Cause cause = Cause::unknown;
   std::uint32_t confirmations = 0;
-  // Of one that is gone: the monitor forgets it long before we do.
+  // Set for dead and departed members, which the monitor drops long before the directory does.
   std::shared_ptr<const MemberStats> last_probes{};
 
-  [[nodiscard]] bool lives() const {
+  [[nodiscard]] bool is_live() const {
     return state == MemberState::alive || state == MemberState::suspect;
   }
-  // A suspect is served, or addresses would flap.
-  [[nodiscard]] bool is_served() const { return lives() && !leaving; }
+  // Suspects are served, so that addresses do not flap.
+  [[nodiscard]] bool is_served() const { return is_live() && !leaving; }
   [[nodiscard]] serf::Tags tags() const { return serf::tags_of(metadata); }
 };
 
@@ -45,21 +45,21 @@ class Directory {
   void put(MemberRecord member);
   void erase(std::string_view name);
 
-  // The dead and those who left too. A record stays at its address until it is erased.
+  // Includes dead and departed members. References stay valid until the record is erased.
   [[nodiscard]] const Members& members() const { return members_; }
   [[nodiscard]] const MemberRecord* find(std::string_view name) const;
   [[nodiscard]] std::size_t count(MemberState state) const {
     return counts_[static_cast<std::size_t>(state)];
   }
-  [[nodiscard]] std::size_t living() const {
+  [[nodiscard]] std::size_t live_count() const {
     return count(MemberState::alive) + count(MemberState::suspect);
   }
-  // Grows with each change.
+  // Increases with every change.
   [[nodiscard]] std::uint64_t epoch() const { return epoch_; }
-  // Grows when who is served changes, or the address or tags of one of those.
+  // Increases when the set of served members, or the address or tags of one of them, changes.
   [[nodiscard]] std::uint64_t served_epoch() const { return served_epoch_; }
 
-  // We hear nobody, so the members are not to be believed.
+  // True while the member list is unreliable. See IsolationGuard.
   [[nodiscard]] bool blind() const { return blind_; }
   void set_blind(bool blind) { blind_ = blind; }
 
@@ -71,7 +71,7 @@ class Directory {
   bool blind_ = false;
 };
 
-// Digits only, from 1 to 65535.
+// Accepts only digits, with a value from 1 to 65535.
 [[nodiscard]] std::optional<std::uint16_t> parse_port(std::string_view text);
 
 }  // namespace gossipod::app::agent

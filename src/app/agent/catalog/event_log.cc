@@ -58,7 +58,7 @@ class EventLog::Reader final : public http::Stream {
   EventLog& log_;
   std::vector<std::string> kinds_;
   std::uint64_t next_;
-  std::uint64_t first_live_;  // what is replayed is neither late nor unread
+  std::uint64_t first_live_;  // replayed events are excluded from delays and from unread_
   std::size_t unread_ = 0;
 };
 
@@ -80,7 +80,7 @@ void EventLog::add(const Json& event, Time happened) {
   }
 }
 
-// Less than first(): the reader is told to start anew.
+// A result below first() makes the reader receive a "reset" event.
 std::uint64_t EventLog::start_of(const Selection& selection) const {
   if (!selection.after) return end_;
   std::string_view rest = *selection.after;

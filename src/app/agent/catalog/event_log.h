@@ -1,5 +1,5 @@
-// EventLog: the last events, ready to be sent as text/event-stream, and who follows them. All
-// streams read the same bytes, so a slow one holds no memory.
+// EventLog: recent events, encoded as text/event-stream, and their subscribers. All streams read
+// from the same buffer, so a slow subscriber uses no extra memory.
 #pragma once
 
 #include <gossipod/histogram.h>
@@ -23,18 +23,18 @@ class EventLog {
   using Time = std::chrono::steady_clock::time_point;
 
   struct Selection {
-    std::vector<std::string> kinds{};    // none: all
-    std::optional<std::string> after{};  // an id, or "0" for all that is kept; none: from now on
-    std::uint64_t last = UINT64_MAX;     // with "0": so many at most
+    std::vector<std::string> kinds{};    // empty selects all kinds
+    std::optional<std::string> after{};  // an id, "0" for all retained, or unset for new
+    std::uint64_t last = UINT64_MAX;     // maximum number to replay with "0"
   };
 
-  // `process` begins each id. `delays`, which is borrowed, gets the time until an event is sent.
+  // `process` is the prefix of event ids. `delays` is borrowed and records delivery latency.
   EventLog(std::string process, Histogram& delays)
       : process_{std::move(process)}, delays_{delays} {}
 
   void add(const Json& event, Time happened);
   [[nodiscard]] std::string last_id() const { return id(end_ - 1); }
-  // Null: there are too many. It must not be read after this is destroyed.
+  // Returns null at the stream limit. The stream must not be read after the log is destroyed.
   [[nodiscard]] std::shared_ptr<http::Stream> follow(Selection selection);
 
  private:
@@ -56,7 +56,7 @@ class EventLog {
   std::vector<std::weak_ptr<Reader>> readers_;
 };
 
-// One event of a stream, without an id.
+// Encodes one server-sent event without an id.
 [[nodiscard]] std::string stream_event(std::string_view kind, const Json& data);
 
 }  // namespace gossipod::app::agent

@@ -1,5 +1,5 @@
-// What clients of the outlets can make an agent hold. docs/service_discovery.md says what happens
-// beyond.
+// Resource limits for HTTP and DNS clients. docs/service_discovery.md and docs/dns.md describe what
+// happens when one is exceeded.
 #pragma once
 
 #include <chrono>
@@ -13,7 +13,7 @@ inline constexpr std::size_t http_connections = 256;
 inline constexpr std::size_t header_bytes = 8 * kib;
 inline constexpr std::size_t header_lines = 100;
 inline constexpr std::size_t body_bytes = 64 * kib;
-inline constexpr std::size_t unsent_response_bytes = 16 * kib * kib;  // of all connections
+inline constexpr std::size_t unsent_response_bytes = 16 * kib * kib;  // total for all connections
 inline constexpr std::chrono::seconds request_time{10};
 inline constexpr std::chrono::seconds idle_time{60};
 inline constexpr std::size_t members_per_page = 1000;
@@ -24,7 +24,7 @@ inline constexpr std::size_t token_bytes_max = 256;
 inline constexpr std::size_t event_streams = 64;
 inline constexpr std::size_t unread_stream_bytes = 256 * kib;
 inline constexpr std::size_t events = 4096;
-inline constexpr std::size_t message_bytes = 32 * kib;  // of a longer one, size and hash are told
+inline constexpr std::size_t message_bytes = 32 * kib;  // longer ones are reported by size and hash
 inline constexpr std::size_t event_bytes = 2 * kib * kib;
 
 inline constexpr std::size_t recorder_bytes = 2 * kib * kib;
@@ -36,7 +36,7 @@ inline constexpr std::chrono::seconds reach_interval{10};
 
 inline constexpr std::size_t dns_connections = 64;
 inline constexpr std::chrono::seconds dns_idle_time{10};
-inline constexpr std::size_t dns_answers_per_second = 100;  // by UDP, for each network
+inline constexpr std::size_t dns_answers_per_second = 100;  // over UDP, per client network
 inline constexpr std::size_t dns_networks = 4096;
 
 }  // namespace gossipod::app::agent::client_limits

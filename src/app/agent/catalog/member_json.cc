@@ -38,7 +38,7 @@ Json member_json(const MemberRecord& member, const MemberMonitor& monitor) {
   const MemberStats probes =
       monitor.find(member.name).value_or(member.last_probes ? *member.last_probes : MemberStats{});
   Json json = Json::object();
-  json.get_ref<Json::object_t&>().reserve(24);  // to grow it copies all that it has
+  json.get_ref<Json::object_t&>().reserve(24);  // growing would copy every field
   json["name"] = member.name;
   set_bytes(json, "name", member.name);
   json["addr"] = to_string(member.endpoint);

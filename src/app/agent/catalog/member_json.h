@@ -1,4 +1,4 @@
-// Members and their histories in the JSON interface.
+// JSON encoding of members and their histories.
 #pragma once
 
 #include <gossipod/member_monitor.h>

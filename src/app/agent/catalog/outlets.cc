@@ -9,36 +9,36 @@
 #include <thread>
 
 #include "app/agent/api/router.h"
-#include "app/agent/catalog/feed.h"
+#include "app/agent/catalog/dispatcher.h"
 #include "app/agent/diagnostics/explainer.h"
-#include "app/agent/diagnostics/reach.h"
+#include "app/agent/diagnostics/reach_tester.h"
 #include "app/agent/dns/server.h"
 
 namespace gossipod::app::agent {
 namespace {
 
 Result<void> check_numbers(const Settings& settings) {
-  const auto refusal = [&](const std::string& key, std::string_view right) {
-    return settings.complaint(key, fmt::format("Invalid {}: it must be {}", key, right));
+  const auto invalid = [&](const std::string& key, std::string_view range) {
+    return settings.complaint(key, fmt::format("Invalid {}: must be {}", key, range));
   };
   if (settings.sd_port < 0 || settings.sd_port > UINT16_MAX)
-    return refusal("sd_port", "from 1 to 65535");
-  if (settings.ready_members < 1) return refusal("ready_members", "1 or more");
+    return invalid("sd_port", "from 1 to 65535");
+  if (settings.ready_members < 1) return invalid("ready_members", "at least 1");
   if (settings.blind_max < Duration{} || settings.blind_max > std::chrono::hours{24})
-    return refusal("blind_max", "from 0s to 24h");
+    return invalid("blind_max", "from 0s to 24h");
   return {};
 }
 
-// In microseconds: a restart takes less than a second.
+// Uses microseconds because a restart can take less than a second.
 std::string process_id(WallTime started) {
   return fmt::format("{:x}", started.time_since_epoch() / std::chrono::microseconds{1});
 }
 
-// What runs on the thread.
+// The objects that run on the discovery thread.
 struct Services {
-  Services(Context& context, Inbox& inbox)
+  Services(Context& context, NoticeQueue& notices)
       : events{process_id(context.started), context.delays.http},
-        feed{context, inbox, events},
+        dispatcher{context, notices, events},
         explainer{context},
         reach{context},
         dns{context.io, context.directory,
@@ -59,9 +59,9 @@ struct Services {
   }
 
   EventLog events;
-  Feed feed;
+  Dispatcher dispatcher;
   Explainer explainer;
-  Reach reach;
+  ReachTester reach;
   dns::Server dns;
   api::Router router;
 };
@@ -69,21 +69,21 @@ struct Services {
 }  // namespace
 
 struct Outlets::State final : EventHandler {
-  State(asio::io_context& agents, Log& lines, const Settings& chosen)
-      : agent_io{agents}, log{lines}, settings{chosen} {}
+  State(asio::io_context& main_io, Log& main_log, const Settings& all_settings)
+      : agent_io{main_io}, log{main_log}, settings{all_settings} {}
 
-  void on_event(const Event& event) override { services->feed.on_event(event, turn_ended); }
+  void on_event(const Event& event) override { services->dispatcher.on_event(event, event_time); }
   void post(std::function<void()> call) { asio::post(io, std::move(call)); }
 
   asio::io_context& agent_io;
   Log& log;
   const Settings& settings;
   asio::io_context io{1};
-  std::shared_ptr<Inbox> inbox;
+  std::shared_ptr<NoticeQueue> notices;
   std::shared_ptr<MemberMonitor> monitor;
   std::unique_ptr<Context> context;
   std::optional<Services> services;
-  EventLog::Time turn_ended;
+  EventLog::Time event_time;
   std::atomic<std::size_t> waiting_events = 0;
   std::thread thread;
 };
@@ -91,14 +91,14 @@ struct Outlets::State final : EventHandler {
 Outlets::Outlets(asio::io_context& io, Log& log, const Settings& settings, Parts& parts)
     : state_{std::make_unique<State>(io, log, settings)} {
   State& s = *state_;
-  s.inbox = std::make_shared<Inbox>(parts.observer,
-                                    [&s] { s.post([&s] { s.services->feed.take_notices(); }); });
-  s.monitor = std::make_shared<MemberMonitor>(s.inbox);
+  s.notices = std::make_shared<NoticeQueue>(
+      parts.observer, [&s] { s.post([&s] { s.services->dispatcher.take_notices(); }); });
+  s.monitor = std::make_shared<MemberMonitor>(s.notices);
   parts.observer = s.monitor;
   parts.handler = std::shared_ptr<EventHandler>{&s, [](EventHandler*) {}};
   parts.executor = [&s](std::function<void()> task) {
     s.post([&s, task = std::move(task), now = std::chrono::steady_clock::now()] {
-      s.turn_ended = now;
+      s.event_time = now;
       task();
     });
   };
@@ -107,7 +107,7 @@ Outlets::Outlets(asio::io_context& io, Log& log, const Settings& settings, Parts
 Outlets::~Outlets() { stop(); }
 
 serf::Tags Outlets::tags(const Settings& settings) {
-  if (first_outlet(settings).empty()) return {};
+  if (first_interface(settings).empty()) return {};
   return {{std::string{version_tag}, GOSSIPOD_VERSION_TEXT}};
 }
 
@@ -117,10 +117,10 @@ Result<Outlets::Addresses> Outlets::start(const Serf& node, const Config& config
   // NOLINTNEXTLINE(modernize-make-unique): an aggregate
   s.context.reset(
       new Context{s.io, s.agent_io, s.settings, config, node, *s.monitor, backend, s.log});
-  auto addresses = s.services.emplace(*s.context, *s.inbox).listen(s.settings);
-  // Also after an error: a node that stops waits until its events are taken.
+  auto addresses = s.services.emplace(*s.context, *s.notices).listen(s.settings);
+  // Start the thread even after an error: a stopping node waits until its events are consumed.
   s.thread = std::thread{[&s] {
-    ::pthread_setname_np(::pthread_self(), "outlets");
+    ::pthread_setname_np(::pthread_self(), "discovery");
     const auto work = asio::make_work_guard(s.io);
     s.io.run();
   }};
@@ -130,13 +130,13 @@ Result<Outlets::Addresses> Outlets::start(const Serf& node, const Config& config
 void Outlets::stop() {
   State& s = *state_;
   if (!s.thread.joinable()) return;
-  s.post([&s] { s.io.stop(); });  // behind the last answers
+  s.post([&s] { s.io.stop(); });  // after the responses already queued
   s.thread.join();
   s.services.reset();
 }
 
 void Outlets::on_joined() {
-  state_->post([&s = *state_] { s.services->feed.on_joined(); });
+  state_->post([&s = *state_] { s.services->dispatcher.on_joined(); });
 }
 
 void Outlets::on_leaving() { state_->context->leaving = true; }
@@ -144,23 +144,23 @@ void Outlets::on_leaving() { state_->context->leaving = true; }
 bool Outlets::take(const serf::Event& event) {
   constexpr std::size_t waiting_max = 4096;
   State& s = *state_;
-  const bool ours = event.kind == serf::Event::Kind::query && event.name == reach_query &&
-                    !first_outlet(s.settings).empty();
+  const bool is_reach = event.kind == serf::Event::Kind::query && event.name == reach_query &&
+                        !first_interface(s.settings).empty();
   const bool streamed = event.kind == serf::Event::Kind::user && !s.settings.http_addr.empty();
-  if ((ours || streamed) && s.waiting_events < waiting_max) {
+  if ((is_reach || streamed) && s.waiting_events < waiting_max) {
     ++s.waiting_events;
-    s.post([&s, event, ours] {
+    s.post([&s, event, is_reach] {
       --s.waiting_events;
-      ours ? s.services->reach.on_query(event) : s.services->feed.on_user_event(event);
+      is_reach ? s.services->reach.on_query(event) : s.services->dispatcher.on_user_event(event);
     });
   }
-  return ours;
+  return is_reach;
 }
 
 void Outlets::on_handed_over(const serf::Event& event, Receiver to) {
   EventDelays& delays = state_->context->delays;
   (to == Receiver::handler ? delays.handler : delays.rpc)
-      .observe(std::chrono::steady_clock::now() - state_->inbox->steady_time(event.at));
+      .observe(std::chrono::steady_clock::now() - state_->notices->steady_time(event.at));
 }
 
 void Outlets::explain(const std::string& member, const SerfAsync::Done<std::string>& done) {

@@ -1,7 +1,7 @@
-// Outlets: all that an agent tells besides the gossip and the RPC, on one thread of their own. The
-// flight recorder always runs; no port is opened and no file written unless the settings ask.
+// Outlets: the agent's HTTP, DNS and target file interfaces, which share one thread. Member history
+// is always recorded; ports are opened and files written only if the settings enable them.
 //
-// Threads: the agent's.
+// Threads: call from the agent's thread.
 #pragma once
 
 #include <gossipod/serf.h>
@@ -20,30 +20,30 @@ namespace gossipod::app::agent {
 
 class Outlets {
  public:
-  using Addresses = std::vector<std::pair<std::string, std::string>>;  // "HTTP addr", and which
+  using Addresses = std::vector<std::pair<std::string, std::string>>;  // (label, address)
   enum class Receiver : std::uint8_t { handler, rpc };
 
-  // Borrows all. Outlives the node, which is started with `parts` as they are afterwards.
+  // Borrows all arguments and must outlive the node. Start the node with the modified `parts`.
   Outlets(asio::io_context& io, Log& log, const Settings& settings, Parts& parts);
   ~Outlets();
   Outlets(const Outlets&) = delete;
   Outlets& operator=(const Outlets&) = delete;
 
-  // What the agent carries besides the operator's tags.
+  // Tags that the agent advertises in addition to the configured ones.
   [[nodiscard]] static serf::Tags tags(const Settings& settings);
 
-  // Borrows all three until stop(). An error names the key.
+  // Borrows all arguments until stop(). Errors name the offending config key.
   Result<Addresses> start(const Serf& node, const Config& config, rpc::Backend& backend);
-  // Closes the ports. After the node has stopped; safe to call twice.
+  // Closes the ports. Call after the node has stopped. Idempotent.
   void stop();
 
   void on_joined();
   void on_leaving();
-  // True: it was meant for the outlets alone.
+  // Returns true if the event is internal and must not reach event handlers or RPC streams.
   bool take(const serf::Event& event);
   void on_handed_over(const serf::Event& event, Receiver to);
 
-  // As JSON. `done` is called on any thread.
+  // The results are JSON. `done` may be called on any thread.
   void explain(const std::string& member, const SerfAsync::Done<std::string>& done);
   void reach(const std::vector<std::string>& members, const SerfAsync::Done<std::string>& done);
 
@@ -52,8 +52,8 @@ class Outlets {
   std::unique_ptr<State> state_;
 };
 
-// The key of the first outlet that is asked for; empty if none is.
-[[nodiscard]] inline std::string first_outlet(const Settings& settings) {
+// Returns the config key of the first enabled interface, or "" if none is enabled.
+[[nodiscard]] inline std::string first_interface(const Settings& settings) {
   if (!settings.http_addr.empty()) return "http_addr";
   if (!settings.dns_addr.empty()) return "dns_addr";
   return settings.sd_file.empty() ? "" : "sd_file";

@@ -14,20 +14,20 @@ namespace gossipod::app::agent {
 Result<void> TargetFile::check(const Settings& settings) {
   const std::string& path = settings.sd_file;
   if (path.empty()) return {};
-  const auto refusal = [&](std::string_view why) {
+  const auto invalid = [&](std::string_view why) {
     return settings.complaint("sd_file", fmt::format("Invalid sd_file '{}': {}", path, why));
   };
-  if (!path.ends_with(".json")) return refusal("Prometheus needs a name that ends in .json");
+  if (!path.ends_with(".json")) return invalid("Prometheus requires a name that ends in .json");
   const std::string folder = path.substr(0, path.rfind('/') + 1) + ".";
   if (::access(folder.c_str(), W_OK | X_OK) != 0)
-    return refusal("its folder has to be there, and writable");
-  std::error_code absent;
-  const auto status = std::filesystem::status(path, absent);
-  if (exists(status) && !is_regular_file(status)) return refusal("it is not a regular file");
+    return invalid("its directory must exist and be writable");
+  std::error_code ignored;
+  const auto status = std::filesystem::status(path, ignored);
+  if (exists(status) && !is_regular_file(status)) return invalid("not a regular file");
   return {};
 }
 
-// The wait comes first: members that are lost together make us blind before the file is touched.
+// Waits before writing, so that a mass failure makes the agent blind before the file changes.
 void TargetFile::on_change() {
   if (context_.settings.sd_file.empty()) return;
   changed_ = true;
@@ -42,7 +42,7 @@ void TargetFile::write() {
   const std::size_t hash = std::hash<std::string>{}(json);
   if (std::exchange(written_, hash) == hash) return;
   busy_ = true;
-  // No answer waits for the disk.
+  // Write on the agent's thread, so that HTTP and DNS responses never wait for the disk.
   context_.on_agent([&path = context_.settings.sd_file, json = std::move(json),
                      done = on_io<void>(context_.io, [this](const auto& how) {
                        on_written(how);

@@ -1,5 +1,5 @@
-// TargetFile: keeps sd_file. It is replaced as a whole, once a second at most, never while we are
-// blind or leaving, and stays when the agent ends.
+// TargetFile: maintains sd_file. The file is replaced atomically, at most once a second, and never
+// while the agent is blind or leaving. It is not removed at exit.
 #pragma once
 
 #include <asio/steady_timer.hpp>
@@ -24,9 +24,9 @@ class TargetFile {
   Context& context_;
   asio::steady_timer timer_;
   bool changed_ = false;
-  bool busy_ = false;  // it waits, or writes
+  bool busy_ = false;  // a write is scheduled or in progress
   bool failing_ = false;
-  std::optional<std::size_t> written_;  // a hash
+  std::optional<std::size_t> written_;  // hash of the last content
 };
 
 }  // namespace gossipod::app::agent

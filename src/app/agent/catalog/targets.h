@@ -1,4 +1,4 @@
-// Members as targets for Prometheus, in the JSON of its http_sd and file_sd.
+// Encodes members as Prometheus targets for http_sd and file_sd.
 #pragma once
 
 #include <cstdint>
@@ -11,8 +11,8 @@
 namespace gossipod::app::agent {
 
 struct MemberFilter {
-  std::vector<MemberState> states{};                        // one of these; none: any
-  std::vector<std::string> names{};                         // the same
+  std::vector<MemberState> states{};                        // any of these; empty matches all
+  std::vector<std::string> names{};                         // any of these; empty matches all
   std::vector<std::pair<std::string, std::string>> tags{};  // all of these
 
   [[nodiscard]] bool matches(const MemberRecord& member) const;
@@ -20,11 +20,11 @@ struct MemberFilter {
 
 struct Targets {
   std::string json;
-  std::size_t left_out = 0;  // for want of a port
+  std::size_t left_out = 0;  // members without a usable port
 };
 
-// Without states the dead are targets too, so that `up == 0` can raise an alarm. `port` is for
-// those without a tag metrics_port; it may be 0.
+// Dead members are included by default, so that alerts on `up == 0` fire. `port` applies to members
+// without a metrics_port tag and may be 0.
 [[nodiscard]] Targets targets(const Directory& directory, const MemberFilter& filter,
                               std::uint16_t port);
 

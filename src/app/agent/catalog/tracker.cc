@@ -25,8 +25,8 @@ void Tracker::on_notice(Notice notice) {
     statuses_[notice.member] = notice.status;
     if (notice.status == serf::Status::none) statuses_.erase(notice.member);
     apply_status(notice.member);
-  } else if (notice.step.cause == Cause::removal && known != nullptr && !known->lives()) {
-    if (known->state == MemberState::dead) mark_removed(*known);  // SWIM has no event for that
+  } else if (notice.step.cause == Cause::removal && known != nullptr && !known->is_live()) {
+    if (known->state == MemberState::dead) mark_removed(*known);  // SWIM emits no event here
   } else {
     record(notice.id == Fact::Id::refuted ? self_ : notice.member, std::move(notice.step));
     if (notice.id != Fact::Id::confirmed || known == nullptr ||
@@ -49,7 +49,7 @@ void Tracker::on_event(Event event) {
 
   const serf::Status status = status_of(name);
   const auto now = std::chrono::system_clock::now();
-  // It said that it would leave, or was told to.
+  // A member that announced a leave, or was forced to leave, is reported as left and not as dead.
   const bool pruned = status == serf::Status::none && known != nullptr && known->leaving;
   if (event.kind == Kind::dead && (status == serf::Status::left || pruned)) {
     event.kind = Kind::leave;
@@ -64,16 +64,16 @@ void Tracker::on_event(Event event) {
     record(name, {.kind = Step::Kind::update, .at = now});
   } else {
     static_cast<Member&>(member) = event.member;
-    const bool accused = event.kind == Kind::suspect || event.kind == Kind::dead;
+    const bool suspected = event.kind == Kind::suspect || event.kind == Kind::dead;
     member.since = now;
     member.by = event.by;
     member.cause = event.cause;
-    member.confirmations = accused ? std::max(event.confirmations, confirmations(name)) : 0;
-    if (!accused || !event.accuser.empty()) member.accuser = event.accuser;
+    member.confirmations = suspected ? std::max(event.confirmations, confirmations(name)) : 0;
+    if (!suspected || !event.accuser.empty()) member.accuser = event.accuser;
     if (event.kind == Kind::suspect) member.accuser = event.by;
     if (status == serf::Status::leaving) member.leaving = true;
-    if (status == serf::Status::alive || !member.lives()) member.leaving = false;
-    const auto probes = member.lives() ? std::nullopt : monitor_.find(name);
+    if (status == serf::Status::alive || !member.is_live()) member.leaving = false;
+    const auto probes = member.is_live() ? std::nullopt : monitor_.find(name);
     member.last_probes = probes ? std::make_shared<MemberStats>(*probes) : nullptr;
   }
   directory_.put(std::move(member));
@@ -91,14 +91,14 @@ void Tracker::apply_status(const std::string& name) {
   const MemberRecord* known = directory_.find(name);
   if (known == nullptr) return;
   const Status status = status_of(name);
-  if (known->lives() && status == (known->leaving ? Status::alive : Status::leaving)) {
+  if (known->is_live() && status == (known->leaving ? Status::alive : Status::leaving)) {
     MemberRecord member = *known;
     member.leaving = !member.leaving;
     directory_.put(std::move(member));
     on_change_(known->leaving ? "leaving" : "update", *known);
   } else if (known->state == MemberState::dead && status == Status::left) {
     mark_removed(*known);
-  } else if (!known->lives() && status == Status::none) {
+  } else if (!known->is_live() && status == Status::none) {
     const MemberRecord member = *known;
     directory_.erase(name);
     on_change_("reap", member);
@@ -123,7 +123,7 @@ void Tracker::record(const std::string& name, Step step) {
   recorder_.add(name, std::move(step));
 }
 
-// A death that another one declares does not say how many had agreed.
+// Counts from the history, because a dead message from a peer has no confirmation count.
 std::uint32_t Tracker::confirmations(std::string_view name) const {
   std::uint32_t count = 0;
   for (const Step& step : recorder_.history(name)) {

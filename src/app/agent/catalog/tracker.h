@@ -1,8 +1,8 @@
-// Tracker: keeps the directory and the recorder in step with the node.
+// Tracker: keeps the directory and the recorder in sync with the node.
 //
-// SWIM's events say who a member is and how it is; none is lost, but they may lag. Notices say what
-// only Serf's layer knows (leaving, forced out, reaped), and fill the recorder. Those of a turn
-// must be given before its events.
+// SWIM events give each member's identity and state; they may lag but are never lost. Notices add
+// the Serf status (leaving, forced out, reaped) and fill the recorder. Pass the notices of an
+// event-loop iteration before its events.
 #pragma once
 
 #include <gossipod/event.h>
@@ -12,18 +12,18 @@
 #include <map>
 #include <string>
 
-#include "app/agent/catalog/inbox.h"
+#include "app/agent/catalog/notice_queue.h"
 
 namespace gossipod::app::agent {
 
 class Tracker {
  public:
-  // For changes that are no events of SWIM. `kind` is that of the stream.
+  // Reports changes that have no SWIM event. `kind` is the event kind in the HTTP stream.
   using OnChange = std::function<void(std::string_view kind, const MemberRecord&)>;
-  // With the member after it; null if the event is about none.
+  // Receives the updated member, or null if the event does not concern a known member.
   using OnEvent = std::function<void(const Event&, const MemberRecord*)>;
 
-  // Borrows all three.
+  // Borrows the three references.
   Tracker(std::string self, const MemberMonitor& monitor, Directory& directory, Recorder& recorder,
           OnEvent on_event, OnChange on_change);
 

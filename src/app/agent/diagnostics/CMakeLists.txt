@@ -1,1 +1,1 @@
-gossipod_app_sources(catalog explainer.cc explanation.cc reach.cc reach_table.cc recorder.cc)
+gossipod_app_sources(catalog explainer.cc explanation.cc reach_tester.cc reach_table.cc recorder.cc)

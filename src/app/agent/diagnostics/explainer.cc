@@ -24,12 +24,11 @@ PortState port_state(int error) {
 void Explainer::explain(const std::string& name, const SerfAsync::Done<Json>& done) {
   const MemberRecord* member = context_.directory.find(name);
   if (member == nullptr) return done(unknown_member(name));
-  const auto go_on = [this, name, done](PortState port) {
+  const auto finish = [this, name, done](PortState port) {
     estimate(name, [=, this](std::optional<Duration> time) { done(report(name, port, time)); });
   };
-  const bool in_trouble =
-      member->state == MemberState::suspect || member->state == MemberState::dead;
-  in_trouble ? try_port(member->endpoint, go_on) : go_on(PortState::unknown);
+  const bool failing = member->state == MemberState::suspect || member->state == MemberState::dead;
+  failing ? try_port(member->endpoint, finish) : finish(PortState::unknown);
 }
 
 void Explainer::try_port(const Endpoint& endpoint, const std::function<void(PortState)>& done) {
@@ -37,7 +36,7 @@ void Explainer::try_port(const Endpoint& endpoint, const std::function<void(Port
     second_ends_ = now + std::chrono::seconds{1};
     ports_tried_ = 0;
   }
-  const auto addresses = SocketAddress::resolve(to_string(endpoint));  // numbers: no wait
+  const auto addresses = SocketAddress::resolve(to_string(endpoint));  // numeric, never blocks
   if (!addresses || ++ports_tried_ > client_limits::ports_tried_per_second)
     return done(PortState::unknown);
   const SocketAddress& address = addresses->front();
@@ -66,25 +65,25 @@ void Explainer::estimate(const std::string& name,
   constexpr std::size_t estimates_max = 32;
   if (estimates_ == estimates_max) return done(std::nullopt);
   ++estimates_;
-  const auto back = on_io<Duration>(context_.io, [this, done](const Result<Duration>& time) {
+  const auto callback = on_io<Duration>(context_.io, [this, done](const Result<Duration>& time) {
     --estimates_;
     done(time ? std::optional{*time} : std::nullopt);
   });
-  context_.on_agent([&node = context_.node, name, back] { back(node.rtt(name)); });
+  context_.on_agent([&node = context_.node, name, callback] { callback(node.rtt(name)); });
 }
 
 Result<Json> Explainer::report(const std::string& name, PortState port,
                                std::optional<Duration> estimate) const {
   const MemberRecord* member = context_.directory.find(name);
   if (member == nullptr) return unknown_member(name);
-  if (member->state == MemberState::alive) port = PortState::unknown;  // it came back meanwhile
+  if (member->state == MemberState::alive) port = PortState::unknown;  // it has recovered
   const std::vector<Step> history = context_.recorder.history(name);
   std::string text =
       explanation(*member, history, context_.monitor.find(name).value_or(MemberStats{}), port);
   if (context_.directory.blind())
-    text += " This agent hears nobody: doubt its view, not the cluster.";
+    text += " This agent is isolated, so its view of the cluster is unreliable.";
   Json json = member_json(*member, context_.monitor);
-  // It rises without an event if we never heard the accusation.
+  // The incarnation increases without an event if this agent never received the suspicion.
   const Members current = context_.node.node().members();
   if (const MemberEntry* entry = current.find(name))
     json["incarnation"] = entry->incarnation().value();

@@ -1,5 +1,5 @@
-// Explainer: all that is known of one member. Only who declares a death has seen its evidence, so
-// the port of a member in trouble is tried anew.
+// Explainer: builds the report for `gossipod explain`. Only the node that declares a member dead
+// has the evidence, so the explainer connects to the port of a suspected or failed member itself.
 #pragma once
 
 #include <chrono>
@@ -17,7 +17,7 @@ class Explainer {
  public:
   explicit Explainer(Context& context) : context_{context} {}
 
-  // unknown_member.
+  // Errors: unknown_member.
   void explain(const std::string& name, const SerfAsync::Done<Json>& done);
 
  private:
@@ -28,8 +28,8 @@ class Explainer {
 
   Context& context_;
   std::chrono::steady_clock::time_point second_ends_;
-  std::size_t ports_tried_ = 0;  // in this second
-  std::size_t estimates_ = 0;    // under way
+  std::size_t ports_tried_ = 0;  // in the current second
+  std::size_t estimates_ = 0;    // in progress
 };
 
 }  // namespace gossipod::app::agent

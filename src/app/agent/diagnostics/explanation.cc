@@ -13,7 +13,7 @@ namespace {
 
 using StepKind = Step::Kind;
 
-constexpr const char* process_gone = "the process is gone, its host lives";
+constexpr const char* process_gone = "the process is down, but its host is up";
 
 std::string time_of_day(WallTime time) {
   const std::time_t seconds = std::chrono::system_clock::to_time_t(time);
@@ -30,20 +30,21 @@ std::string death_text(const Step& step) {
   std::string declared = "declared failed by " + step.by;
   if (step.evidence == Evidence::none) return declared;
   if (step.evidence == Evidence::silence)
-    return declared + "; it neither answered nor contradicted";
-  return fmt::format("{}; {}refused connections at its port: {}", declared,
-                     step.evidence == Evidence::bond_ended ? "a kept connection ended, then " : "",
-                     process_gone);
+    return declared + "; it did not respond or refute the suspicion";
+  return fmt::format(
+      "{}; {}its port refused connections: {}", declared,
+      step.evidence == Evidence::bond_ended ? "an idle TCP connection closed, then " : "",
+      process_gone);
 }
 
-// The last trouble of a member, from its first sign to the member's return.
+// A member's most recent incident, from the first symptom to its recovery.
 struct Incident {
-  const Step* failed_probe = nullptr;  // of ours, before the accusation
-  const Step* accusation = nullptr;
-  std::vector<std::string> agreed;
+  const Step* failed_probe = nullptr;  // this agent's probe, before the suspicion
+  const Step* suspicion = nullptr;
+  std::vector<std::string> confirmed_by;
   const Step* death = nullptr;
   const Step* leave = nullptr;
-  const Step* back = nullptr;
+  const Step* recovery = nullptr;
 };
 
 Incident last_incident(std::span<const Step> history) {
@@ -51,18 +52,19 @@ Incident last_incident(std::span<const Step> history) {
   const Step* failed_probe = nullptr;
   for (const Step& step : history) {
     const bool gone = step.kind == StepKind::dead || step.kind == StepKind::leave;
-    if (step.kind == StepKind::suspect || (gone && incident.back != nullptr)) incident = {};
+    if (step.kind == StepKind::suspect || (gone && incident.recovery != nullptr)) incident = {};
     if (step.kind == StepKind::suspect) {
-      incident.accusation = &step;
+      incident.suspicion = &step;
       if (step.cause == Cause::own_probe) incident.failed_probe = failed_probe;
     } else if (step.kind == StepKind::probe_failed) {
       failed_probe = &step;
     } else if (step.kind == StepKind::confirmed) {
-      if (std::ranges::count(incident.agreed, step.by) == 0) incident.agreed.push_back(step.by);
+      if (std::ranges::count(incident.confirmed_by, step.by) == 0)
+        incident.confirmed_by.push_back(step.by);
     } else if (gone) {
       (step.kind == StepKind::dead ? incident.death : incident.leave) = &step;
     } else if (step.kind == StepKind::join || step.kind == StepKind::alive) {
-      incident.back = &step;
+      incident.recovery = &step;
       failed_probe = nullptr;
     }
   }
@@ -71,19 +73,20 @@ Incident last_incident(std::span<const Step> history) {
 
 std::string incident_text(const Incident& incident) {
   std::vector<std::string> clauses;
-  if (const Step* accusation = incident.accusation) {
+  if (const Step* suspicion = incident.suspicion) {
     const bool probed = incident.failed_probe != nullptr &&
-                        accusation->at - incident.failed_probe->at < std::chrono::seconds{30};
-    const WallTime began = probed ? incident.failed_probe->at : accusation->at;
-    clauses.push_back(fmt::format("accused by {} {}at {}", accusation->by,
+                        suspicion->at - incident.failed_probe->at < std::chrono::seconds{30};
+    const WallTime began = probed ? incident.failed_probe->at : suspicion->at;
+    clauses.push_back(fmt::format("first suspected by {} {}at {}", suspicion->by,
                                   probed ? "after a failed probe " : "", time_of_day(began)));
-    if (!incident.agreed.empty()) clauses.push_back(listed(incident.agreed) + " agreed");
+    if (!incident.confirmed_by.empty())
+      clauses.push_back("confirmed by " + listed(incident.confirmed_by));
     if (incident.death != nullptr) {
-      // A refused connection is not waited for.
+      // After a refused connection there is no waiting time worth reporting.
       if (incident.death->at - began > std::chrono::milliseconds{500})
-        clauses.push_back("no answer for " + time_between(began, incident.death->at));
-    } else if (incident.back != nullptr && incident.leave == nullptr) {
-      clauses.push_back("it contradicted after " + time_between(began, incident.back->at));
+        clauses.push_back("no response for " + time_between(began, incident.death->at));
+    } else if (incident.recovery != nullptr && incident.leave == nullptr) {
+      clauses.push_back("refuted after " + time_between(began, incident.recovery->at));
     }
   }
   if (incident.death != nullptr) clauses.push_back(death_text(*incident.death));
@@ -96,29 +99,29 @@ std::string state_sentence(const MemberRecord& member, const Incident& incident)
                             local_time(" %Z", std::chrono::system_clock::to_time_t(member.since));
   std::string why = incident_text(incident);
   if (member.state != MemberState::alive) {
-    if (why.empty() && !member.by.empty()) why = member.by + " said so";  // its steps are forgotten
-    const char* verb = member.state == MemberState::suspect ? "is suspected since"
+    if (why.empty() && !member.by.empty()) why = "reported by " + member.by;  // history was evicted
+    const char* verb = member.state == MemberState::suspect ? "has been suspected since"
                        : member.state == MemberState::dead  ? "failed at"
                                                             : "left at";
     return fmt::format("{} {} {}{}{}.", member.name, verb, since, why.empty() ? "" : ": ", why);
   }
-  if (why.empty()) return fmt::format("{} is alive, and known here since {}.", member.name, since);
+  if (why.empty())
+    return fmt::format("{} is alive. This agent has known it since {}.", member.name, since);
   const Step* gone = incident.death != nullptr ? incident.death : incident.leave;
-  if (gone == nullptr)
-    return fmt::format("{} is well again since {}: {}.", member.name, since, why);
-  return fmt::format("{} is back since {}, after {}. Before that: {}.", member.name, since,
+  if (gone == nullptr) return fmt::format("{} recovered at {}: {}.", member.name, since, why);
+  return fmt::format("{} rejoined at {}, after {}. Previously: {}.", member.name, since,
                      time_between(gone->at, member.since), why);
 }
 
 std::string port_sentence(PortState port) {
   switch (port) {
     case PortState::open:
-      return " Its port accepts connections now: the process is stopped, starved or cut off from "
-             "others, or another one has the port.";
+      return " Its port accepts connections: the process is paused, overloaded or partitioned from "
+             "its peers, or another process is using the port.";
     case PortState::refused:
-      return fmt::format(" A connection to its port was refused just now: {}.", process_gone);
+      return fmt::format(" Its port refuses connections: {}.", process_gone);
     case PortState::silent:
-      return " Its port does not answer now: its host is down, or the way there.";
+      return " Its port does not respond: the host is down or unreachable.";
     default:
       return {};
   }
@@ -139,23 +142,24 @@ std::string step_text(const Step& step) {
     case StepKind::join:
       return "joined";
     case StepKind::leave:
-      return step.cause == Cause::removal ? "was removed" : "said goodbye";
+      return step.cause == Cause::removal ? "was removed" : "announced a graceful leave";
     case StepKind::dead:
       return death_text(step);
     case StepKind::suspect:
-      return "accused by " + step.by + (step.cause == Cause::own_probe ? " (this agent)" : "");
+      return "suspected by " + step.by + (step.cause == Cause::own_probe ? " (this agent)" : "");
     case StepKind::alive:
-      return "contradicted, and is well again";
+      return "refuted the suspicion and is alive again";
     case StepKind::update:
       return "changed its tags or address";
     case StepKind::refuted:
-      return step.by.empty() ? "contradicted an old claim" : "contradicted " + step.by;
+      return step.by.empty() ? "refuted a stale membership update"
+                             : "refuted a suspicion from " + step.by;
     case StepKind::conflict:
-      return "its name is also claimed at " + step.by;
+      return "name conflict with the node at " + step.by;
     case StepKind::probe_failed:
-      return "did not answer a probe of this agent";
+      return "did not answer a probe from this agent";
     case StepKind::confirmed:
-      return step.by + " agreed";
+      return "suspicion confirmed by " + step.by;
   }
   return {};
 }
@@ -170,7 +174,7 @@ std::string explanation(const MemberRecord& member, std::span<const Step> histor
   const auto refuted =
       std::ranges::find(history.rbegin(), history.rend(), StepKind::refuted, &Step::kind);
   if (refuted != history.rend() && !refuted->by.empty()) {
-    text += fmt::format(" It was accused by {}, and contradicted at {}.", refuted->by,
+    text += fmt::format(" It refuted a suspicion from {} at {}.", refuted->by,
                         time_of_day(refuted->at));
   }
   if (member.leaving) text += " It is leaving.";
@@ -178,16 +182,17 @@ std::string explanation(const MemberRecord& member, std::span<const Step> histor
     text +=
         fmt::format(" It was suspected {} times since {}.", times, time_of_day(history.front().at));
   }
-  if (member.lives() && probes.lost > 0) {
-    text += fmt::format(" {} of this agent's last {} probes got no direct answer.", probes.lost,
+  if (member.is_live() && probes.lost > 0) {
+    text += fmt::format(" {} of this agent's last {} probes got no direct response.", probes.lost,
                         probes.probes);
   }
-  for (const Step* step : {incident.accusation, incident.death}) {
+  for (const Step* step : {incident.suspicion, incident.death}) {
     if (step == nullptr || (step->health_score <= 2 && step->late_turns == 0)) continue;
-    return text + fmt::format(
-                      " This agent was unwell itself then (health score {}, late turns {}): "
-                      "ask another one too.",
-                      step->health_score, step->late_turns);
+    return text +
+           fmt::format(
+               " This agent was degraded at the time (health score {}, event-loop stalls {}); "
+               "compare with another agent.",
+               step->health_score, step->late_turns);
   }
   return text;
 }

@@ -1,4 +1,4 @@
-// Why a member is suspected, failed or back, in words.
+// Describes in prose why a member is suspected, has failed or has recovered.
 #pragma once
 
 #include <gossipod/member_monitor.h>
@@ -11,10 +11,10 @@
 
 namespace gossipod::app::agent {
 
-// What became of a connection to a member's port just now.
+// The result of a connection attempt to a member's port.
 enum class PortState : std::uint8_t { unknown, open, refused, silent };
 
-// A clause, without the time and the member's name.
+// Returns a clause without the time or the member's name.
 [[nodiscard]] std::string step_text(const Step& step);
 
 [[nodiscard]] std::string explanation(const MemberRecord& member, std::span<const Step> history,

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::chrono::microseconds cell_unit{20};
 
-// Tells of each broken link once, by the widest finding that covers it.
+// Reports each broken link once, in the most general finding that covers it.
 class Findings {
  public:
   explicit Findings(const ReachTable& table) : members_{table.members}, all_(members_.size()) {
@@ -31,13 +31,14 @@ class Findings {
     for (const std::size_t member : all_) {
       for (const auto& [tag, value] : members_[member].tags) by_tag[tag][value].push_back(member);
     }
-    const Group unreached = find_lone_members();
+    const Group unreached = find_isolated_members();
     for (const auto& [tag, groups] : by_tag) {
-      find_split(tag, groups);
-      // No rows come from the far side of a whole split.
+      find_partition(tag, groups);
+      // In a full partition, no rows arrive from the other side.
       for (const auto& [value, group] : groups) {
         if (group.size() > 1 && group == unreached && group != all_)
-          sentences_.push_back(fmt::format("{} {} is down, or apart from the rest", tag, value));
+          sentences_.push_back(
+              fmt::format("{} {} is down or partitioned from the rest", tag, value));
       }
     }
     for (const std::size_t member : all_) find_single_links(member);
@@ -59,7 +60,7 @@ class Findings {
     return found;
   }
 
-  void mark_told(const Group& from, const Group& to) {
+  void mark_reported(const Group& from, const Group& to) {
     for (const std::size_t a : from) {
       for (const std::size_t b : to) {
         if (!members_[a].row.empty()) members_[a].row[b] = not_tried;
@@ -67,31 +68,32 @@ class Findings {
     }
   }
 
-  // Returns those that nobody reaches.
-  Group find_lone_members() {
+  // Returns the members that no other member can reach.
+  Group find_isolated_members() {
     Group unreached, unreaching;
     for (const std::size_t member : all_) {
       if (count(all_, {member}).all_broken()) unreached.push_back(member);
     }
-    mark_told(all_, unreached);
+    mark_reported(all_, unreached);
     for (const std::size_t member : all_) {
       if (count({member}, all_).all_broken()) unreaching.push_back(member);
     }
-    mark_told(unreaching, all_);
-    say(unreached, "is reached by nobody", "are reached by nobody");
-    say(unreaching, "reaches nobody", "reach nobody");
+    mark_reported(unreaching, all_);
+    report(unreached, "is unreachable", "are unreachable");
+    report(unreaching, "cannot reach any member", "cannot reach any member");
     return unreached;
   }
 
-  void find_split(const std::string& tag, const std::map<std::string, Group>& groups) {
+  void find_partition(const std::string& tag, const std::map<std::string, Group>& groups) {
     for (auto a = groups.begin(); a != groups.end(); ++a) {
       for (auto b = std::next(a); b != groups.end(); ++b) {
         if (a->second.size() < 2 || b->second.size() < 2) continue;
         const Count there = count(a->second, b->second), back = count(b->second, a->second);
         if (there.reached + back.reached > 0 || there.broken + back.broken < 2) continue;
-        sentences_.push_back(fmt::format("{0} {1} and {0} {2} are apart", tag, a->first, b->first));
-        mark_told(a->second, b->second);
-        mark_told(b->second, a->second);
+        sentences_.push_back(
+            fmt::format("{0} {1} and {0} {2} are partitioned", tag, a->first, b->first));
+        mark_reported(a->second, b->second);
+        mark_reported(b->second, a->second);
       }
     }
   }
@@ -103,17 +105,17 @@ class Findings {
       const Count back = count({to}, {from});
       (back.broken > 0 ? both_ways : back.reached > 0 ? one_way : untested_back).push_back(to);
     }
-    mark_told(both_ways, {from});
+    mark_reported(both_ways, {from});
     const std::string& name = members_[from].name;
     if (both_ways.size() == 1) {
       sentences_.push_back(
-          fmt::format("{} and {} do not reach each other", name, names(both_ways)));
+          fmt::format("{} and {} cannot reach each other", name, names(both_ways)));
     } else if (!both_ways.empty()) {
-      sentences_.push_back(fmt::format("{} is cut off from {}", name, names(both_ways)));
+      sentences_.push_back(fmt::format("{} is partitioned from {}", name, names(both_ways)));
     }
-    const std::string but = name + ", but not the other way";
-    say(one_way, "reaches " + but, "reach " + but);
-    say(untested_back, "is not reached by " + name, "are not reached by " + name);
+    const std::string but = name + ", but the reverse direction fails";
+    report(one_way, "can reach " + but, "can reach " + but);
+    report(untested_back, "is unreachable from " + name, "are unreachable from " + name);
   }
 
   [[nodiscard]] std::string names(const Group& group) const {
@@ -122,9 +124,9 @@ class Findings {
     return listed(found);
   }
 
-  void say(const Group& group, const std::string& of_one, const std::string& of_many) {
+  void report(const Group& group, const std::string& singular, const std::string& plural) {
     if (group.empty()) return;
-    sentences_.push_back(names(group) + " " + (group.size() == 1 ? of_one : of_many));
+    sentences_.push_back(names(group) + " " + (group.size() == 1 ? singular : plural));
   }
 
   std::vector<ReachTable::Entry> members_;
@@ -189,13 +191,13 @@ std::vector<std::string> ReachTable::findings() const {
     if (member.should_answer && member.row.empty()) silent.push_back(member.name);
   }
   if (!silent.empty()) {
-    sentences.push_back(listed(silent) + " did not answer the test");
+    sentences.push_back(listed(silent) + " did not respond to the test");
   } else if (links.reached + links.broken == 0) {
     sentences.emplace_back(
-        "Nothing was tested: it takes two members, one of them a gossipod agent with http_addr");
+        "Nothing was tested: a test needs two members, including a gossipod agent with http_addr");
   }
   if (links.broken == 0 && links.reached > 0)
-    sentences.push_back(fmt::format("No link is broken, of {} tested", links.reached));
+    sentences.push_back(fmt::format("No broken links ({} tested)", links.reached));
   return sentences;
 }
 

@@ -1,4 +1,4 @@
-// ReachTable: who reached whom in one test, and what that means in words.
+// ReachTable: the result of one reachability test, and the findings derived from it.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +12,10 @@
 
 namespace gossipod::app::agent {
 
-// Agents with outlets have it, and only they take part in a test. Its value is their version.
+// Agents with service discovery advertise their version in this tag. Only they respond to a test.
 inline constexpr std::string_view version_tag = "gossipod";
 
-// A cell is a round trip in units of 20 us, or one of these two.
+// A cell is a round-trip time in units of 20 us, or one of the two constants below.
 using ReachRow = std::vector<std::uint16_t>;
 inline constexpr std::uint16_t not_reached = 0;
 inline constexpr std::uint16_t not_tried = 65535;
@@ -29,14 +29,14 @@ struct ReachTable {
     std::string name{};
     serf::Tags tags{};
     bool should_answer = false;
-    ReachRow row{};  // empty: it did not
+    ReachRow row{};  // empty if it did not respond
   };
   std::vector<Entry> members;
 
-  // By the last of those who answer, or of those who do not, whichever are more.
+  // Removes the last responder or the last non-responder, from whichever group is larger.
   void shorten();
 
-  // Links were tested, none is broken, and all answered who should.
+  // True if links were tested, none is broken, and every expected member responded.
   [[nodiscard]] bool ok() const;
   [[nodiscard]] bool complete() const;
   [[nodiscard]] std::vector<std::string> names() const;

@@ -8,7 +8,7 @@
 namespace gossipod::app::agent {
 namespace {
 
-// With what the containers and the allocator add.
+// These estimates include container and allocator overhead.
 std::size_t step_bytes(const Step& step) { return sizeof(Step) + 64 + step.by.size(); }
 std::size_t name_bytes(const std::string& name) { return 144 + name.size(); }
 

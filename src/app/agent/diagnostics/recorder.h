@@ -1,5 +1,4 @@
-// Recorder: the flight recorder. The last steps of each member, within
-// client_limits::recorder_bytes.
+// Recorder: keeps the recent history of each member, within client_limits::recorder_bytes.
 #pragma once
 
 #include <cstdint>
@@ -28,21 +27,21 @@ struct Step {
   };
   Kind kind = Kind::join;
   WallTime at{};
-  std::string by{};  // of a conflict: the other address
+  std::string by{};  // for a conflict, the other address
   Cause cause = Cause::unknown;
   Evidence evidence = Evidence::none;
   std::uint32_t confirmations = 0;
-  // How we were ourselves.
+  // This agent's own health at the time.
   std::uint32_t health_score = 0;
-  std::uint32_t late_turns = 0;  // in the minute before
+  std::uint32_t late_turns = 0;  // event-loop stalls in the preceding minute
 };
 [[nodiscard]] const char* kind_name(Step::Kind kind);
 
 class Recorder {
  public:
-  // Beyond the limits the oldest step goes: of this member, or of all.
+  // At a limit, evicts this member's oldest step or the oldest step overall.
   void add(const std::string& member, Step step);
-  [[nodiscard]] std::vector<Step> history(std::string_view member) const;  // the oldest first
+  [[nodiscard]] std::vector<Step> history(std::string_view member) const;  // oldest first
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
 
  private:

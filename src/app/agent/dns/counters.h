@@ -51,10 +51,10 @@ class Counters {
       {Rcode::notimp, "NOTIMP"},
       {Rcode::badvers, "BADVERS"},
   });
-  // The rest are for queries that we did not understand, so their type is "other".
+  // The remaining codes are for queries that could not be parsed, so their type is "other".
   static constexpr std::size_t typed_rcodes = 4;
 
-  // The last if `key` is not there.
+  // Returns the last index if `key` is not found.
   template <class Table, class Key>
   static std::size_t index_of(const Table& table, Key key) {
     std::size_t index = 0;

@@ -98,7 +98,7 @@ void MemberIndex::add(const MemberRecord& member) {
   const std::string target = full_name(named ? node : address_name(host.endpoint));
   host.target = dns_name(target);
   if (!named && warned_.insert(member.name).second) {
-    warn_(fmt::format("The name {} {}; that member is served as {}", gossipod::quote(member.name),
+    warn_(fmt::format("The name {} {}; the member is served as {}", gossipod::quote(member.name),
                       host.shadowed ? "differs from another only in case" : "is not valid in DNS",
                       target));
   }

@@ -1,6 +1,6 @@
-// MemberIndex: the served members under each of their names.
+// MemberIndex: maps DNS names to the members that are served.
 //
-// Names are in lower case and relative to the domain, as "web.service". Those of reverse lookups
+// Names are lowercase and relative to the domain, such as "web.service". Names for reverse lookups
 // end with a dot.
 #pragma once
 
@@ -26,8 +26,8 @@ struct Host {
   Endpoint endpoint;
   std::string metadata;
   std::optional<std::uint16_t> service_port{};
-  std::string target{};   // encoded: a full name that leads to its address and no other
-  bool shadowed = false;  // another member holds its name, spelled in another case
+  std::string target{};   // an encoded full name that resolves only to this host
+  bool shadowed = false;  // another member has the same name apart from case
 };
 
 // The hosts under one name.
@@ -36,7 +36,7 @@ class HostGroup {
   void add(const Host& host);
   void remove(const Host& host);
   [[nodiscard]] bool empty() const { return hosts_.empty(); }
-  // One for each distinct record of that type. The caller may reorder them.
+  // Returns one host for each distinct record of this type. The caller may reorder them.
   [[nodiscard]] std::span<const Host*> with_record(DnsType type);
 
  private:
@@ -66,7 +66,7 @@ class MemberIndex {
   Warn warn_;
   std::uint64_t epoch_ = 0;
   Hosts hosts_;
-  // By the name spelled backwards, so that all below a name are adjacent.
+  // Keyed by the reversed name, so that all subdomains of a name are adjacent.
   std::map<std::string, HostGroup> groups_;
   std::set<std::string> warned_;
 };

@@ -1,4 +1,4 @@
-// Domain names as text.
+// Helpers for domain names in text form.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -13,7 +13,7 @@ inline constexpr std::size_t name_length_max = 253;
 
 // Labels of 1 to 63 letters, digits, - and _.
 [[nodiscard]] bool is_valid_name(std::string_view name);
-// "a.b" of "a.b.c" under "c". Empty for `parent` itself; none for a name elsewhere.
+// Returns "a.b" for "a.b.c" under "c", "" for `parent` itself, and nullopt outside `parent`.
 [[nodiscard]] std::optional<std::string_view> relative_name(std::string_view name,
                                                             std::string_view parent);
 // "0a000007.addr"

@@ -13,13 +13,13 @@ Result<Options> Options::from(const Settings& settings) {
   using namespace std::chrono_literals;
   std::string domain = lower_case(settings.dns_domain);
   if (domain.ends_with('.')) domain.pop_back();
-  // Every member needs a name, at least that of its IPv6 address.
+  // Leave room for the fallback name that is derived from an IPv6 address.
   const std::size_t longest = name_length_max - address_name(Endpoint{}).size() - 1;
   if (!is_valid_name(domain) || domain.size() > longest) {
-    return invalid_setting(
-        settings, "dns_domain",
-        fmt::format("{} must have labels of 1 to 63 letters, digits, - or _, and at most {} bytes",
-                    gossipod::quote(settings.dns_domain), longest));
+    return invalid_setting(settings, "dns_domain",
+                           fmt::format("{} must consist of labels of 1 to 63 letters, digits, - or "
+                                       "_, and be at most {} bytes long",
+                                       gossipod::quote(settings.dns_domain), longest));
   }
   const Duration ttl = settings.dns_ttl;
   if (ttl < 0s || ttl > 60s || ttl % 1s != 0s)

@@ -1,4 +1,4 @@
-// Options: the dns_* settings that shape answers, checked.
+// Options: the validated dns_* settings.
 #pragma once
 
 #include <gossipod/error.h>
@@ -17,13 +17,13 @@ struct Options {
   std::uint16_t ttl_seconds = 0;
   std::string service_tag;
   std::string port_tag;
-  std::vector<Prefix> allowed{};  // none: loopback
+  std::vector<Prefix> allowed{};  // empty allows only loopback
 
   static Result<Options> from(const Settings& settings);
   [[nodiscard]] bool allows(const Endpoint& client) const;
 };
 
-// "Invalid KEY: WHY", and where the key was set.
+// Returns "Invalid KEY: WHY", followed by where the key was set.
 [[nodiscard]] Error invalid_setting(const Settings& settings, const std::string& key,
                                     const std::string& why);
 

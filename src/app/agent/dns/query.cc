@@ -9,7 +9,7 @@
 namespace gossipod::app::agent::dns {
 namespace {
 
-// Takes no compression pointers, since answers repeat the question and point into it.
+// Rejects compression pointers, because responses copy the question and point into it.
 std::string read_question_name(DnsReader& in) {
   std::string name;
   while (const std::size_t length = in.number(1)) {
@@ -20,7 +20,7 @@ std::string read_question_name(DnsReader& in) {
   return lower_case(name);
 }
 
-// Skips all but OPT.
+// Skips every record except OPT.
 void read_record(DnsReader& in, bool additional, Query& query) {
   const bool at_root = in.name().empty();
   const auto type = static_cast<DnsType>(in.number(2));
@@ -44,7 +44,7 @@ std::optional<Query> decode_query(std::string_view packet) {
   const std::uint32_t answers = in.number(2);
   const std::uint32_t first_additional = answers + in.number(2);
   const std::uint32_t records = first_additional + in.number(2);
-  // Two servers that answered responses could go on for ever.
+  // Never answer a response: two servers could otherwise loop forever.
   if (in.failed || (query.flags & dns_response) != 0) return std::nullopt;
 
   for (std::uint32_t i = 0; i < questions && !in.failed; ++i) {

@@ -1,4 +1,4 @@
-// Query: what a client asks, decoded.
+// Query: a decoded DNS query.
 #pragma once
 
 #include <cstdint>
@@ -28,14 +28,14 @@ struct Query {
   std::uint32_t id = 0;
   std::uint32_t flags = 0;
   Rcode error = Rcode::noerror;  // formerr, notimp, badvers
-  std::string_view question;     // as sent; empty unless there is exactly one, well formed
+  std::string_view question;     // raw bytes; empty unless exactly one is well formed
   std::string name;              // in lower case; a dot within a label becomes '?'
   DnsType type{};
-  bool internet = false;                   // its class
-  std::optional<std::uint32_t> edns_size;  // what the client takes by UDP
+  bool internet = false;                   // the class is IN
+  std::optional<std::uint32_t> edns_size;  // the client's maximum UDP payload
 };
 
-// Borrows `packet`. None: it must not be answered.
+// Borrows `packet`. Returns nullopt if the packet must not be answered.
 [[nodiscard]] std::optional<Query> decode_query(std::string_view packet);
 
 }  // namespace gossipod::app::agent::dns

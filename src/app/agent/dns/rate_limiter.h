@@ -1,4 +1,4 @@
-// RateLimiter: bounds what forged questions by UDP can make us send to one network.
+// RateLimiter: limits UDP responses per network, to prevent amplification with spoofed queries.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -14,7 +14,7 @@ using Clock = std::chrono::steady_clock;
 
 class RateLimiter {
  public:
-  // After an empty answer with TC a real client comes by TCP.
+  // A legitimate client retries over TCP after an empty response with the TC flag.
   enum class Verdict : std::uint8_t { answer, truncate, drop };
 
   Verdict admit(const Endpoint& client, Clock::time_point now);
@@ -28,7 +28,7 @@ class RateLimiter {
 
   Window& window_of(const Endpoint& network, Clock::time_point now);
 
-  std::list<Window> windows_;  // the least recently used first
+  std::list<Window> windows_;  // least recently used first
   std::map<Endpoint, std::list<Window>::iterator> by_network_;
 };
 

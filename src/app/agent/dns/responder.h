@@ -1,4 +1,4 @@
-// Responder: the server without its sockets. It decides who is answered, and with how many bytes.
+// Responder: the DNS server without sockets. It applies access control, rate and size limits.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -15,7 +15,7 @@ namespace gossipod::app::agent::dns {
 
 struct Client {
   Endpoint remote;
-  Endpoint local;  // the address it asks
+  Endpoint local;  // the address the query was sent to
   bool tcp = false;
 };
 
@@ -26,7 +26,7 @@ class Responder {
   Responder(const Responder&) = delete;
   Responder& operator=(const Responder&) = delete;
 
-  // Empty: send nothing.
+  // An empty result means that nothing is sent.
   [[nodiscard]] std::string respond(std::string_view packet, const Client& client,
                                     Clock::time_point now);
   [[nodiscard]] bool allows(const Client& client) const { return options_.allows(client.remote); }

@@ -36,7 +36,7 @@ std::string Response::finish(Rcode rcode, bool truncated) && {
   auto [answers, authorities, additionals] = counts_;
   if (query_.edns_size) {
     bytes_ += '\0';
-    // It holds the upper bits of the code.
+    // The OPT record holds the upper bits of the response code.
     bytes_ +=
         dns_numbers({static_cast<std::size_t>(DnsType::opt), udp_size_edns, code >> 4 << 8, 0, 0});
     ++additionals;

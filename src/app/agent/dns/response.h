@@ -1,4 +1,4 @@
-// Response: the answer to a query, written record by record up to a size.
+// Response: builds a DNS response record by record, up to a size limit.
 #pragma once
 
 #include <array>
@@ -11,7 +11,7 @@
 namespace gossipod::app::agent::dns {
 
 inline constexpr std::size_t udp_size_plain = 512;
-inline constexpr std::size_t udp_size_edns = 1232;  // no path fragments it
+inline constexpr std::size_t udp_size_edns = 1232;  // avoids IP fragmentation
 inline constexpr std::size_t udp_size_loopback = 8192;
 inline constexpr std::size_t tcp_size = 65535;
 
@@ -22,11 +22,11 @@ class Response {
   // Borrows `query`. `size_max` is at least 512.
   Response(const Query& query, std::size_t size_max);
 
-  // Sections come in their order. `owner` is encoded. False, and nothing added, if it does not fit.
+  // Add sections in order, with `owner` encoded. Returns false if the record does not fit.
   bool add(Section section, std::string_view owner, DnsType type, std::uint16_t ttl,
            std::string_view data);
   [[nodiscard]] std::size_t size() const { return bytes_.size(); }
-  // A record did not fit, other than an additional one (RFC 2181, 9).
+  // True if an answer or authority record did not fit (RFC 2181, section 9).
   [[nodiscard]] bool incomplete() const { return incomplete_; }
   [[nodiscard]] std::string finish(Rcode rcode, bool truncated) &&;
 
@@ -39,7 +39,7 @@ class Response {
 };
 
 inline constexpr std::size_t pointer_offset_max = 0x3FFF;
-// Stands for the name at `offset` of the message.
+// Returns a compression pointer to the name at `offset` in the message.
 [[nodiscard]] std::string name_pointer(std::size_t offset);
 
 }  // namespace gossipod::app::agent::dns

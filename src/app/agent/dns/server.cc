@@ -65,11 +65,11 @@ Result<std::vector<std::string>> Server::start(const Settings& settings) {
     if (!endpoint) return invalid_setting(settings, "dns_addr", escaped(endpoint.error().detail));
     if (!endpoint->is_loopback() && settings.dns_allow.empty()) {
       return invalid_setting(settings, "dns_addr",
-                             text + " is not loopback; set dns_allow to the networks that may ask");
+                             text + " is not loopback; set dns_allow to the client networks");
     }
     const auto address = state->listen(*endpoint);
     if (!address)
-      return settings.complaint("dns_addr", "Cannot serve dns_addr: " + address.error().detail);
+      return settings.complaint("dns_addr", "Cannot listen on dns_addr: " + address.error().detail);
     bound.push_back(*address);
   }
   state_ = std::move(state);

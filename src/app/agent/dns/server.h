@@ -1,7 +1,7 @@
-// Server: members by DNS, on UDP and TCP.
+// Server: serves members through DNS, over UDP and TCP.
 //
-// Threads: made before the io_context runs and destroyed after it has stopped; else the
-// io_context's, which is one.
+// Threads: construct before the io_context runs and destroy after it has stopped. Otherwise use
+// only on the io_context's single thread.
 #pragma once
 
 #include <gossipod/error.h>
@@ -25,18 +25,18 @@ class Server {
   using VisitCount =
       std::function<void(std::string_view type, std::string_view rcode, std::uint64_t count)>;
 
-  // Borrows both.
+  // Borrows `io` and `directory`.
   Server(asio::io_context& io, const Directory& directory, Warn warn);
   ~Server();
   Server(const Server&) = delete;
   Server& operator=(const Server&) = delete;
 
-  // Says what was bound. An error names the key.
+  // Returns the bound addresses. Errors name the offending config key.
   Result<std::vector<std::string>> start(const Settings& settings);
 
-  // Always the same pairs, those at 0 too.
+  // Always visits the same (type, rcode) pairs, including those with a count of 0.
   void for_each_count(const VisitCount& visit) const;
-  // Answers that did not fit even by TCP.
+  // The number of answers that were too large even for TCP.
   [[nodiscard]] std::uint64_t answers_cut() const;
 
  private:
@@ -45,7 +45,7 @@ class Server {
   asio::io_context& io_;
   const Directory& directory_;
   Warn warn_;
-  std::unique_ptr<State> state_;  // once started
+  std::unique_ptr<State> state_;  // null until start()
 };
 
 }  // namespace gossipod::app::agent::dns

@@ -13,7 +13,7 @@
 
 namespace gossipod::app::agent::dns {
 
-// Reads the next query only when the last answer is written, so it holds one message at most.
+// Reads the next query only after writing the last answer, so it buffers at most one message.
 class TcpServer::Connection : public std::enable_shared_from_this<Connection> {
  public:
   using Socket = asio::generic::stream_protocol::socket;
@@ -21,7 +21,7 @@ class TcpServer::Connection : public std::enable_shared_from_this<Connection> {
   Connection(TcpServer& server, Socket socket, const Client& client)
       : server_{server}, socket_{std::move(socket)}, deadline_{server.io_}, client_{client} {}
 
-  // One deadline covers a query and its answer. Single bytes do not extend it.
+  // One deadline covers a query and its answer. Partial reads do not extend it.
   void read_length() {
     deadline_.expires_after(client_limits::dns_idle_time);
     deadline_.async_wait([self = shared_from_this()](const asio::error_code& error) {
@@ -38,7 +38,7 @@ class TcpServer::Connection : public std::enable_shared_from_this<Connection> {
     std::erase(server_.connections_, shared_from_this());
   }
 
-  // The lowest makes room: clients that we refuse anyway, then the one idle longest.
+  // Eviction order, lowest first: clients outside dns_allow, then the longest idle.
   [[nodiscard]] std::pair<bool, Clock::time_point> rank() const {
     return {server_.responder_.allows(client_), deadline_.expiry()};
   }
@@ -87,7 +87,7 @@ TcpServer::~TcpServer() {
 }
 
 void TcpServer::listen(ListeningSocket socket) {
-  // Connections inherit it. The kernel would else hold megabytes for one that does not read.
+  // Connections inherit this. Otherwise the kernel buffers megabytes for a client that never reads.
   const int send_buffer_size = tcp_size;
   ::setsockopt(socket.descriptor(), SOL_SOCKET, SO_SNDBUF, &send_buffer_size, sizeof(int));
   acceptors_.emplace_back(

@@ -1,4 +1,4 @@
-// TcpServer: DNS over TCP (RFC 7766), with one limit on connections for all addresses.
+// TcpServer: DNS over TCP (RFC 7766). All listening addresses share one connection limit.
 #pragma once
 
 #include <asio/io_context.hpp>
@@ -13,7 +13,7 @@ namespace gossipod::app::agent::dns {
 
 class TcpServer {
  public:
-  // Borrows the first two.
+  // Borrows `io` and `responder`.
   TcpServer(asio::io_context& io, Responder& responder, Warn warn);
   ~TcpServer();
 

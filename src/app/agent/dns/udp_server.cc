@@ -13,13 +13,13 @@
 namespace gossipod::app::agent::dns {
 namespace {
 
-// Then the other outlets get their turn.
-constexpr int datagrams_per_turn = 32;
-// Holds a burst while they have it. The kernel may grant less.
+// After this many, the thread serves the other interfaces.
+constexpr int datagrams_per_batch = 32;
+// Absorbs a burst while the thread is busy. The kernel may grant less.
 constexpr int receive_buffer_size = 1 << 20;
 
-// Gives the address that was asked, and leaves `control` fit for sending from it. Routes choose
-// the interface, for the way back may be another.
+// Returns the query's destination address and prepares `control` to send from it. The routing table
+// chooses the interface, because the return path may differ.
 Endpoint prepare_source(cmsghdr& control) {
   if (control.cmsg_level == IPPROTO_IP) {
     in_pktinfo info{};
@@ -66,7 +66,7 @@ void UdpServer::await_queries() {
   watch_.async_wait(asio::posix::descriptor_base::wait_read, [this](const asio::error_code& error) {
     if (error) return;
     const Clock::time_point now = Clock::now();
-    for (int i = 0; i < datagrams_per_turn; ++i) {
+    for (int i = 0; i < datagrams_per_batch; ++i) {
       if (!answer_one(now)) break;
     }
     await_queries();
@@ -94,7 +94,7 @@ bool UdpServer::answer_one(Clock::time_point now) {
   std::string response =
       responder_.respond({packet.data(), static_cast<std::size_t>(size)}, client, now);
   data = {response.data(), response.size()};
-  // If sending fails the client asks again.
+  // If sending fails, the client retries.
   if (!response.empty()) ::sendmsg(socket_.get(), &message, 0);
   return true;
 }

@@ -1,4 +1,4 @@
-// UdpServer: answers the datagrams of one socket, each from the address it was sent to.
+// UdpServer: answers the queries on one socket, each from the address it was sent to.
 #pragma once
 
 #include <gossipod/error.h>
@@ -16,13 +16,13 @@ class UdpServer {
  public:
   static Result<runtime::Fd> bind(const SocketAddress& address);
 
-  // Borrows the first two. `socket` is from bind().
+  // Borrows `io` and `responder`. `socket` comes from bind().
   UdpServer(asio::io_context& io, Responder& responder, runtime::Fd socket);
   ~UdpServer();
 
  private:
   void await_queries();
-  // False if none was waiting.
+  // Returns false if no datagram was waiting.
   bool answer_one(Clock::time_point now);
 
   Responder& responder_;

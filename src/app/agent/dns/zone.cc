@@ -16,7 +16,7 @@ DnsType address_type(const Endpoint& endpoint) {
   return endpoint.is_v4() ? DnsType::a : DnsType::aaaa;
 }
 
-// These exist without any member. Resolvers ask for them on their way down.
+// These names exist even without members. Resolvers query them for QNAME minimization.
 bool is_fixed_name(std::string_view name) {
   const auto key = relative_name(name, "tag");
   return name.empty() || name == "ns" || name == "node" || name == "addr" || name == "service" ||
@@ -69,7 +69,7 @@ class Zone::Lookup {
     return exists ? Rcode::noerror : Rcode::nxdomain;
   }
 
-  // Without SOA: the zone is not ours.
+  // Adds no SOA record, because this server does not own the reverse zones.
   Rcode reverse() {
     const std::string name = query_.name + '.';
     HostGroup* const group = zone_.index_.find(name);
@@ -114,7 +114,7 @@ class Zone::Lookup {
       add_glue(offset <= pointer_offset_max ? name_pointer(offset) : host->target, host->endpoint);
   }
 
-  // Shuffles only as far as records fit, so the size of the group costs nothing.
+  // Shuffles only as many records as fit, so the cost does not depend on the size of the group.
   template <class Add>
   void add_shuffled(HostGroup& group, Add add) {
     const std::span<const Host*> hosts = group.with_record(query_.type);
@@ -161,7 +161,7 @@ class Zone::Lookup {
   const Query& query_;
   Response& response_;
   std::string asked_name_ = name_pointer(header_size);
-  bool has_answer_ = false;  // even one that did not fit
+  bool has_answer_ = false;  // true even if the answer did not fit
 };
 
 Zone::Zone(const Directory& directory, const Options& options, std::uint32_t seed, Warn warn)

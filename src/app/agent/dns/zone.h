@@ -1,4 +1,4 @@
-// Zone: which records a name has.
+// Zone: looks up the records of a name.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -15,10 +15,10 @@ namespace gossipod::app::agent::dns {
 
 class Zone {
  public:
-  // Borrows the first two. `seed` is for the order of records.
+  // Borrows `directory` and `options`. `seed` determines the order of records.
   Zone(const Directory& directory, const Options& options, std::uint32_t seed, Warn warn);
 
-  // `query` has no error, and was sent to `local`.
+  // `query` must be valid. `local` is the address it was sent to.
   Rcode answer(const Query& query, const Endpoint& local, Response& response);
 
  private:

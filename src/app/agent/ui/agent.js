@@ -1,29 +1,29 @@
-// How the agent itself is doing, and who has which key.
+// The agent's own health, and the key check.
 import {describe} from './api.js';
 import {byId, el, fill, say} from './dom.js';
 import {bold, clock, count, duration, facts, few, sign} from './format.js';
 
-const SEALS_MAX = 2 ** 31;
-const SLOW = 'This machine has too little CPU, swaps, or loses packets. ' +
-  'Doubt its view, not the others’.';
+const KEY_USES_MAX = 2 ** 31;
+const SLOW = 'This host is short of CPU, is swapping or is losing packets. ' +
+  'Its view of the cluster may be wrong.';
 
-// As in docs/operating.md.
+// Mirrors the troubleshooting table in docs/operating.md.
 /** @type {Record<string, string>} */
 const ADVICE = {
   health_score: SLOW,
   late_turns: SLOW,
-  probe_fallbacks: 'UDP is blocked or lossy: open the port for UDP, both ways.',
-  refutations: 'Others fail to reach this member: look at the network to this machine.',
+  probe_fallbacks: 'UDP is blocked or lossy. Open the UDP port in both directions.',
+  refutations: 'Other members cannot reach this one. Check the network path to this host.',
   suspicions_degraded:
-    'Members are declared dead though few agree: a split, or an overloaded cluster.',
+    'Members are declared dead with few confirmations. Check for a network partition or overload.',
 };
 
 /** @param {string} name */
 function dropAdvice(name) {
-  if (/label|unauthentic/.test(name)) return 'Label or keys differ, or a stranger tries.';
-  if (/malformed|nesting|budget/.test(name)) return 'Not a member: nobody honest sends that.';
-  if (/unexpected/.test(name)) return 'Answers came after their timeout.';
-  return 'A few say nothing. If it grows steadily, the log has the sender.';
+  if (/label|unauthentic/.test(name)) return 'The sender has a different label or key.';
+  if (/malformed|nesting|budget/.test(name)) return 'Invalid traffic from a non-member.';
+  if (/unexpected/.test(name)) return 'Responses arrived after their timeout.';
+  return 'Occasional drops are normal. If they continue, find the sender in the log.';
 }
 
 export class AgentPanel {
@@ -46,15 +46,15 @@ export class AgentPanel {
     const symptoms = [...Object.keys(ADVICE), ...drops].filter((name) => stats[name])
       .map((name) => this.#symptom(name));
     fill(byId('symptoms'), ...symptoms.length ? symptoms
-      : [el('li', {}, sign('alive'), 'Healthy, never late, nothing dropped.')]);
-    const seals = stats.primary_key_seals;
-    const share = `${count(seals)} of 2³¹ (${(100 * seals / SEALS_MAX).toFixed(1)}%)`;
+      : [el('li', {}, sign('alive'), 'Healthy: no stalls and no dropped packets.')]);
+    const uses = stats.primary_key_seals;
+    const share = `${count(uses)} of 2³¹ (${(100 * uses / KEY_USES_MAX).toFixed(1)}%)`;
     fill(byId('agent-facts'), ...facts({
       version: `${self.version} on ${self.body}`,
-      'running for': duration(self.t - self.started),
+      uptime: duration(self.t - self.started),
       encryption: self.encrypted ? 'on' : 'off',
-      'seals under the key':
-        self.encrypted ? share + (seals >= SEALS_MAX ? ': change the key' : '') : '',
+      'encryptions with this key':
+        self.encrypted ? share + (uses >= KEY_USES_MAX ? ': rotate the key' : '') : '',
     }));
     byId('keys-check').hidden = !self.encrypted;
   }
@@ -75,7 +75,7 @@ export class AgentPanel {
     const {api, cluster, token} = this.page;
     /** @param {Node[]} lines */
     const show = (...lines) => fill(byId('keys'), ...lines.map((line) => el('li', {}, line)));
-    show(say`Asking all members…`);
+    show(say`Querying all members…`);
     try {
       /** @type {import('./api.js').Keys} */
       const answer = await token.authorized(() => api.json('keys'));
@@ -84,10 +84,10 @@ export class AgentPanel {
         say`Key ${bold(id)} is on ${count(members)} of ${count(nodes)}`,
         `, primary on ${count(primary)}.`,
         missing.length ? say` Missing on ${few(missing, bold, 20)}.` : ''));
-      if (silent.length) lines.push(say`No answer from ${few(silent, bold, 20)}.`);
+      if (silent.length) lines.push(say`No response from ${few(silent, bold, 20)}.`);
       const failures = Object.entries(errors);
       if (failures.length) lines.push(few(failures, ([name, text]) => say`${bold(name)}: ${text}`));
-      show(...lines, el('span', {class: 'muted'}, `Asked at ${clock(cluster.now())}.`));
+      show(...lines, el('span', {class: 'muted'}, `Checked at ${clock(cluster.now())}.`));
       this.page.draw();
     } catch (error) {
       show(say`The check failed: ${describe(error)}.`);

@@ -1,4 +1,4 @@
-// The agent's JSON interface. Addresses are relative, so that a proxy may put a path before them.
+// Client for the agent's JSON API. URLs are relative, so that a proxy may add a path prefix.
 
 /**
  * @typedef {'alive' | 'suspect' | 'dead' | 'left'} State
@@ -7,7 +7,7 @@
  *   since: ?number, by: ?string, accuser: ?string, confirmations: ?number, rtt_us: ?number,
  *   answered: ?number, lost: ?number, probes: ?number}} Member
  * @typedef {Member & {estimated_rtt_us: ?number, explanation: string,
- *   history: {t: number, kind: string, text: string}[]}} Story
+ *   history: {t: number, kind: string, text: string}[]}} Report
  * @typedef {{members: Member[], next: ?string, event: string}} MemberPage
  * @typedef {{name: string, addr: string, version: string, body: string, health_score: number,
  *   blind: boolean, label: ?string, t: number, started: number, writable: boolean,
@@ -22,7 +22,7 @@
 
 const TIMEOUT_MS = 30000;
 
-// TypeScript 4.8 does not know timeout().
+// TypeScript 4.8 has no type for AbortSignal.timeout().
 /** @returns {AbortSignal} */
 export const deadline = () => /** @type {any} */ (AbortSignal).timeout(TIMEOUT_MS);
 
@@ -39,11 +39,11 @@ export const needsToken = (error) => error instanceof Problem && error.status ==
 
 /** @param {unknown} error */
 export const describe = (error) =>
-  error instanceof Problem ? error.message : 'the agent did not answer';
+  error instanceof Problem ? error.message : 'the agent did not respond';
 
 /** @param {string} name */
 export function memberPath(name) {
-  if (/^\.\.?$/.test(name)) throw new Problem(400, 'a browser cannot put this name into a URL');
+  if (/^\.\.?$/.test(name)) throw new Problem(400, 'this name cannot be used in a URL');
   return `members/${encodeURIComponent(name)}`;
 }
 
@@ -57,7 +57,7 @@ export class Api {
   }
 
   /**
-   * Server-sent events. EventSource could not send the token.
+   * Reads server-sent events. EventSource is not used because it cannot send the token.
    * @param {string} path @param {Options} options
    * @returns {AsyncGenerator<{id: string, event: string, data: any}>}
    */

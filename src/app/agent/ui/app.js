@@ -1,4 +1,4 @@
-// Joins the parts of the status page, and decides when they are drawn.
+// Connects the components of the status page and schedules rendering.
 import {AgentPanel} from './agent.js';
 import {Api} from './api.js';
 import {Cluster} from './cluster.js';
@@ -13,7 +13,7 @@ import {View} from './view.js';
 
 const TICK_MS = 1000;
 const DRAW_MS = 250;
-const BUSY_EVENTS = 4;  // After so many in one drawing, the next ones wait for the tick.
+const BUSY_EVENTS = 4;  // After this many in one render, further events wait for the next tick.
 
 export class Page {
   #timer = 0;
@@ -61,7 +61,7 @@ export class Page {
 
   draw() {
     if (document.hidden) {
-      document.title = 'gossipod';  // A verdict would go stale.
+      document.title = 'gossipod';  // A status symbol would go stale.
       return;
     }
     this.#drawn = performance.now();
@@ -70,7 +70,7 @@ export class Page {
     this.#drawIn(TICK_MS);
     document.body.classList.toggle('loaded', this.cluster.members.size > 0);
     document.body.classList.toggle('frozen', this.feed.frozen);
-    // The table measures, so it comes before anything changes the layout.
+    // The table reads the layout, so it is drawn before anything changes the layout.
     for (const part of [this.table, this.summary, this.events, this.reach, this.agent]) part.draw();
   }
 
@@ -87,7 +87,7 @@ export class Page {
 
   async #refresh() {
     this.table.details?.refresh();
-    await this.feed.refreshFigures([...this.table.namesInView, ...this.reach.namesInView]);
+    await this.feed.refreshProbeStats([...this.table.namesInView, ...this.reach.namesInView]);
     await this.reach.refresh();
   }
 

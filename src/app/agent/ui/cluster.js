@@ -1,16 +1,16 @@
-// What the page knows of the cluster.
+// The page's model of the cluster.
 
 /** @typedef {import('./api.js').Member} Member */
 /** @typedef {ReturnType<typeof toEntry>} Entry */
 
 const RECENT_SECONDS = 600;
 
-// A key by which digits sort as numbers.
+// A sort key that orders digit sequences numerically.
 /** @param {string} text */
 export const natural = (text) =>
   text.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(20, '0'));
 
-// A member, with what sorting and filtering need ready.
+// Precomputes a member's sort and filter keys.
 /** @param {Member} member */
 function toEntry(member) {
   const pairs = Object.entries(member.tags ?? {}).map(([key, value]) => `${key}=${value}`);
@@ -31,13 +31,13 @@ export class Cluster {
   /** @type {?import('./api.js').Self} */ self = null;
   /** @type {?import('./api.js').Keys} */ keys = null;
   /** @type {Map<string, Entry>} */ members = new Map();
-  /** Grows when members change. */ revision = 0;
+  /** Increases when members change. */ revision = 0;
   /** @type {import('./api.js').Stats[]} */ #samples = [];
   /** @type {Map<string, number>} */ #conflicts = new Map();
   #clockOffset = 0;
-  #census = {revision: -1, ...this.#count()};
+  #totals = {revision: -1, ...this.#count()};
 
-  /** By the agent's clock: the browser's may differ. */
+  /** Uses the agent's clock, since the browser's may differ. */
   now() { return Date.now() / 1000 + this.#clockOffset; }
 
   /** @param {import('./api.js').Self} self */
@@ -49,15 +49,15 @@ export class Cluster {
 
   /** @param {Member[]} members */
   setMembers(members) {
-    // What is nearly in order is quick to sort for each drawing.
+    // Presorting makes the sort in each render fast.
     const entries = members.map(toEntry).sort((a, b) => (a.nameKey < b.nameKey ? -1 : 1));
     this.members = new Map(entries.map((entry) => [entry.name, entry]));
     this.revision++;
   }
 
-  // Takes no state from them: an event may have overtaken the answer.
+  // Does not copy the state, because an event may be newer than the response.
   /** @param {Member[]} members */
-  setFigures(members) {
+  setProbeStats(members) {
     for (const {name, rtt_us, answered, confirmations, state} of members) {
       const entry = this.members.get(name);
       if (entry?.state === state) Object.assign(entry, {rtt_us, answered, confirmations});
@@ -75,7 +75,7 @@ export class Cluster {
     this.revision++;
   }
 
-  // Keeps a good minute of them.
+  // Keeps just over a minute of samples.
   /** @param {import('./api.js').Stats} sample */
   addStats(sample) {
     this.#samples = [...this.#samples.filter(({t}) => sample.t - t < 66), sample];
@@ -103,17 +103,17 @@ export class Cluster {
   /** Newest first. */
   get recentlyFailed() {
     const from = this.now() - RECENT_SECONDS;
-    return this.census.dead.filter(({since}) => (since ?? 0) > from)
+    return this.totals.dead.filter(({since}) => (since ?? 0) > from)
       .sort((a, b) => (b.since ?? 0) - (a.since ?? 0));
   }
 
   get lackingKeys() { return [...new Set(this.keys?.keys.flatMap((key) => key.missing))]; }
 
-  /** Members by state, and the versions of the living, commonest first. */
-  get census() {
+  /** Members by state, and the versions of live members, most common first. */
+  get totals() {
     const {revision} = this;
-    if (this.#census.revision !== revision) this.#census = {revision, ...this.#count()};
-    return this.#census;
+    if (this.#totals.revision !== revision) this.#totals = {revision, ...this.#count()};
+    return this.#totals;
   }
 
   #count() {

@@ -1,24 +1,24 @@
-// An opened row: a member's story, and what can be done to it.
+// An expanded row: the member's history and the available actions.
 import {describe, memberPath} from './api.js';
-import {el, fill, foreign, printable, say, set} from './dom.js';
+import {el, fill, untrusted, printable, say, set} from './dom.js';
 import {clock, duration, facts, millis, timestamp} from './format.js';
 
 export class Details {
-  #history = el('div', {}, 'Asking…');
+  #history = el('div', {}, 'Loading…');
   #facts = el('dl', {class: 'facts'});
   #result = el('span', {id: 'action-result', role: 'status'});
   #actions = el('div', {class: 'actions'});
   element = el('tr', {id: 'details'},
-    el('td', {}, el('div', {class: 'story'}, this.#history, this.#facts), this.#actions));
+    el('td', {}, el('div', {class: 'report'}, this.#history, this.#facts), this.#actions));
   /** @type {?import('./cluster.js').Entry} */ #member = null;
-  /** @type {?import('./api.js').Story} */ #story = null;
+  /** @type {?import('./api.js').Report} */ #report = null;
   #requests = 0;
 
   /** @param {import('./app.js').Page} page @param {string} name */
   constructor(page, name) {
     this.page = page;
     this.name = name;
-    const hint = 'Type its name to remove it';
+    const hint = 'Type the name to confirm';
     const ping = el('button', {id: 'ping'}, 'Ping');
     const typed = el('input',
       {id: 'remove-name', placeholder: hint, 'aria-label': hint, size: '24', autocomplete: 'off'});
@@ -26,11 +26,11 @@ export class Details {
     typed.oninput = () => { remove.disabled = typed.value !== printable(name); };
     ping.onclick = () => this.#act(async () => {
       const {us} = await page.api.json('pings', {method: 'POST', body: {to: name}});
-      return `Answered in ${millis(us)} ms.`;
+      return `Responded in ${millis(us)} ms.`;
     });
     remove.onclick = () => this.#act(async () => {
       await page.api.json(`${memberPath(name)}?prune=true`, {method: 'DELETE'});
-      return 'Removed, unless it lives and contradicts.';
+      return 'Removed. A member that is still running will rejoin.';
     });
     this.#actions.append(ping, typed, remove, this.#result);
   }
@@ -44,12 +44,12 @@ export class Details {
     }
     set(this.element.cells[0], 'colspan', columns);
     this.#actions.hidden = !api.token || !cluster.self?.writable;
-    const {answered, lost, probes, incarnation} = this.#story ?? member;
+    const {answered, lost, probes, incarnation} = this.#report ?? member;
     fill(this.#facts, ...facts({
       name: member.name,
       address: member.addr,
       version: member.version,
-      'last sign of life': answered
+      'last response': answered
         ? `${clock(answered)}, ${duration(cluster.now() - answered)} ago` : 'no probe answered',
       'probes lost': probes ? `${lost} of the last ${probes}` : 'not probed yet',
       incarnation: String(incarnation),
@@ -60,21 +60,21 @@ export class Details {
   async refresh() {
     const request = ++this.#requests;
     try {
-      /** @type {import('./api.js').Story} */
-      const story = await this.page.api.json(memberPath(this.name));
+      /** @type {import('./api.js').Report} */
+      const report = await this.page.api.json(memberPath(this.name));
       if (request !== this.#requests) return;
-      this.#story = story;
-      const steps = story.history.map(({t, text}) => el('li', {}, timestamp(t), foreign(text)));
-      fill(this.#history, el('p', {}, foreign(story.explanation)),
+      this.#report = report;
+      const steps = report.history.map(({t, text}) => el('li', {}, timestamp(t), untrusted(text)));
+      fill(this.#history, el('p', {}, untrusted(report.explanation)),
         el('ol', {'aria-label': 'History, newest first'}, ...steps.reverse()));
       this.page.draw();
       if (request === 1) this.#reveal();
     } catch (error) {
-      if (!this.#story) fill(this.#history, say`No history: ${describe(error)}.`);
+      if (!this.#report) fill(this.#history, say`Cannot load the history: ${describe(error)}.`);
     }
   }
 
-  /** As much as fits below the member's own row. */
+  /** Scrolls the details into view, keeping the member's row visible. */
   #reveal() {
     this.element.scrollIntoView({block: 'nearest'});
     this.element.previousElementSibling?.scrollIntoView({block: 'nearest'});
@@ -82,7 +82,7 @@ export class Details {
 
   /** @param {() => Promise<string>} action */
   async #act(action) {
-    fill(this.#result, 'Asking…');
+    fill(this.#result, 'Waiting…');
     fill(this.#result, await this.page.token.authorized(action)
       .catch((error) => say`Failed: ${describe(error)}.`));
   }

@@ -1,4 +1,4 @@
-// Making and updating elements. Text enters the page here, and never as markup.
+// DOM helpers. All text enters the page through them and is never parsed as markup.
 
 /** @typedef {Node | string} Child */
 
@@ -16,29 +16,29 @@ export function el(tag, attributes = {}, ...children) {
   return element;
 }
 
-// Spells out control and direction characters.
+// Escapes control and bidirectional characters.
 /** @param {string} text */
 export const printable = (text) => text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu,
   (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
 
-// Text that a member chose.
+// Wraps untrusted text, such as member names and tags.
 /** @param {string} text */
-export function foreign(text) {
+export function untrusted(text) {
   const element = el('bdi');
   element.textContent = printable(text);
   return element;
 }
 
 /**
- * A template tag for sentences. Strings that are put in count as foreign.
+ * A template tag for sentences. Interpolated strings are treated as untrusted.
  * @param {TemplateStringsArray} texts @param {(Child | number)[]} values
  */
 export function say(texts, ...values) {
   return el('span', {}, texts[0], ...values.flatMap((value, i) =>
-    [value instanceof Node ? value : foreign(String(value)), texts[i + 1]]));
+    [value instanceof Node ? value : untrusted(String(value)), texts[i + 1]]));
 }
 
-// Leaves equal content alone: a selection stays.
+// Keeps unchanged nodes, so that a text selection survives.
 /** @param {Element} parent @param {Child[]} parts */
 export function fill(parent, ...parts) {
   const wanted = [...el('div', {}, ...parts).childNodes];
@@ -52,13 +52,13 @@ export function set(element, name, value) {
   if (element.getAttribute(name) !== String(value)) element.setAttribute(name, String(value));
 }
 
-// Makes these the children, and keeps the focus.
+// Replaces the children and preserves the focus.
 /** @param {Element} parent @param {Node[]} nodes */
 export function arrange(parent, nodes) {
   const focused = document.activeElement;
   const places = new Map(nodes.filter((node) => node.parentNode).map((node, i) => [node, i]));
   for (const child of [...parent.children]) if (!places.has(child)) child.remove();
-  // A child that goes far down is taken out. Else all that it passes would be laid out anew.
+  // Detach a child that moves far down, or every child it passes would be laid out again.
   [...parent.children].forEach((child, i) => (places.get(child) ?? 0) > i + 8 && child.remove());
   let next = parent.firstChild;
   for (const node of nodes) {
@@ -71,7 +71,7 @@ export function arrange(parent, nodes) {
 }
 
 /**
- * Lets arrows move the focus in a grid that is one stop for Tab.
+ * Lets arrow keys move the focus within a grid that is a single tab stop.
  * @param {HTMLElement} parent @param {string} selector @param {() => number} width
  */
 export function moveByArrows(parent, selector, width) {

@@ -1,9 +1,9 @@
-// The list of events, and the strip that counts them by minute.
+// The event list and its per-minute bar chart.
 import {arrange, byId, el, fill, moveByArrows, say, set} from './dom.js';
 import {bold, clock, count, duration, sign, timestamp} from './format.js';
 
 /**
- * A line stands for `times` events, from `first` to `t`. Its kind may also be flap or flood.
+ * A line represents `times` events, from `first` to `t`. Its kind may also be flap or flood.
  * @typedef {import('./api.js').ClusterEvent} ClusterEvent
  * @typedef {ClusterEvent & {first: number, times: number, element?: HTMLElement}} Line
  */
@@ -26,26 +26,27 @@ function sentence(line) {
   const by = accuser ? say` by ${accuser}` : '';
   switch (line.kind) {
     case 'join': return ['alive', say`${who} joined`];
-    case 'alive': return ['alive', say`${who} is well again`];
+    case 'alive': return ['alive', say`${who} recovered`];
     case 'update': return ['alive', say`${who} was updated`];
     case 'suspect': return ['suspect', say`${who} suspected${by}`];
-    case 'dead': return ['dead', by ? say`${who} failed, accused${by}` : say`${who} failed`];
+    case 'dead': return ['dead', by ? say`${who} failed, suspected${by}` : say`${who} failed`];
     case 'leaving': return ['left', say`${who} is leaving`];
     case 'leave': return ['left', say`${who} left`];
-    case 'reap': return ['left', say`${who} is forgotten`];
-    case 'conflict': return ['suspect', say`${line.other ?? 'Another'} also claims to be ${who}`];
-    case 'refuted': return ['suspect', say`This agent was accused${by}, and contradicted`];
-    case 'isolated': return ['dead', say`This agent is isolated: no other member answers`];
+    case 'reap': return ['left', say`${who} was removed from the list`];
+    case 'conflict':
+      return ['suspect', say`Name conflict: ${who} is also used by ${line.other ?? 'a node'}`];
+    case 'refuted': return ['suspect', say`This agent refuted a suspicion${by}`];
+    case 'isolated': return ['dead', say`This agent is isolated: no other member responds`];
     case 'reconnected': return ['alive', say`This agent is no longer isolated`];
     case 'user': return ['left', say`User event ${bold(line.name ?? '')}`];
     case 'message': return ['left', say`Message from ${line.from ?? 'a member'}`];
     case 'flap': {
       const often = `, ${line.times} times in ${duration(line.t - line.first)}`;
-      return ['suspect', say`${who} suspected and well again${line.times > 1 ? often : ''}`];
+      return ['suspect', say`${who} suspected and recovered${line.times > 1 ? often : ''}`];
     }
     case 'flood':
       return ['suspect',
-        say`Over ${LINES_PER_SECOND} events a second: ${count(line.times)} only counted`];
+        say`Over ${LINES_PER_SECOND} events per second: ${count(line.times)} not shown`];
     default: return ['left', say`${who} ${line.kind}`];
   }
 }
@@ -113,7 +114,7 @@ export class EventList {
     arrange(byId('event-list'), lines.map((line) => line.element ??= toElement(line)));
     byId('no-events').hidden = lines.length > 0;
     byId('all-minutes').hidden = chosen === null;
-    if (chosen !== null) fill(byId('all-minutes'), `Only ${minuteText(chosen)}. Show all`);
+    if (chosen !== null) fill(byId('all-minutes'), `Showing ${minuteText(chosen)}. Show all`);
     this.#drawBars(now - MINUTES + 1);
   }
 
@@ -129,7 +130,7 @@ export class EventList {
   }
 
   /**
-   * Merges the member's previous line into this one, if it is of that kind. Gives its `times`.
+   * Merges the member's previous line into this one if it has that kind. Returns its `times`.
    * @param {Line} line @param {string} kind
    */
   #absorb(line, kind) {

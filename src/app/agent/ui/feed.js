@@ -1,4 +1,4 @@
-// Keeps the cluster up to date by one stream and a slow poll. A hidden tab asks for nothing.
+// Updates the model from an event stream and a slow poll. A hidden tab sends no requests.
 import {needsToken} from './api.js';
 
 /**
@@ -22,9 +22,9 @@ function parseId(id) {
 }
 
 export class Feed {
-  /** Reading needs a token that we lack. */ locked = false;
+  /** True if reading requires a missing token. */ locked = false;
   #session = new AbortController();
-  #heard = performance.now();
+  #lastResponse = performance.now();
   #lastId = '';
 
   /**
@@ -38,24 +38,24 @@ export class Feed {
     document.addEventListener('visibilitychange', () => this.start());
   }
 
-  get frozen() { return performance.now() - this.#heard > FROZEN_MS; }
+  get frozen() { return performance.now() - this.#lastResponse > FROZEN_MS; }
 
   start() {
-    this.#heard = performance.now();
+    this.#lastResponse = performance.now();
     this.locked = false;
     this.#connect();
   }
 
-  // Probes cause no events, so their figures are asked for.
+  // Probes produce no events, so their statistics are polled.
   /** @param {string[]} names */
-  async refreshFigures(names) {
+  async refreshProbeStats(names) {
     const terms = [...new Set(names)].map((name) => `name=${encodeURIComponent(name)}`);
     while (terms.length) {
       let query = terms.pop() ?? '';
       while (terms.length && query.length < QUERY_BYTES) query += `&${terms.pop()}`;
       /** @type {?MemberPage} */
       const page = await this.api.json(`members?${query}`).catch(() => null);
-      if (page) this.cluster.setFigures(page.members);
+      if (page) this.cluster.setProbeStats(page.members);
     }
   }
 
@@ -78,18 +78,18 @@ export class Feed {
     if (session === this.#session && !this.locked) this.#connect();
   }
 
-  // Returns when another process answers.
+  // Returns when the agent has restarted.
   /** @param {AbortSignal} signal */
   async #poll(signal) {
     const {api, cluster} = this;
     const started = cluster.self?.started;
-    for (let turn = 0; cluster.self?.started === started; turn++) {
-      if (turn % POLLS_PER_STATS === 0) cluster.addStats(await api.json('stats'));
-      if (turn % POLLS_PER_REFRESH === 1) this.listener.refresh();
+    for (let tick = 0; cluster.self?.started === started; tick++) {
+      if (tick % POLLS_PER_STATS === 0) cluster.addStats(await api.json('stats'));
+      if (tick % POLLS_PER_REFRESH === 1) this.listener.refresh();
       await pause();
       if (signal.aborted) return;
       cluster.setSelf(await api.json('self'));
-      this.#heard = performance.now();
+      this.#lastResponse = performance.now();
     }
   }
 
@@ -104,12 +104,12 @@ export class Feed {
       this.cluster.apply(data, number <= known.number);
       known.number = Math.max(known.number, number);
       this.#lastId = id;
-      this.#heard = performance.now();
+      this.#lastResponse = performance.now();
       this.listener.event(data);
     }
   }
 
-  // Gives the last event that all pages include.
+  // Returns the id of the last event that every page reflects.
   /** @param {AbortSignal} signal */
   async #load(signal) {
     /** @type {MemberPage} */
@@ -120,7 +120,7 @@ export class Feed {
       members.push(...page.members);
     }
     this.cluster.setMembers(members);
-    this.#heard = performance.now();
+    this.#lastResponse = performance.now();
     this.listener.changed();
     return parseId(event);
   }

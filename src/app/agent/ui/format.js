@@ -1,5 +1,5 @@
-// How states, times, numbers and lists are written.
-import {el, foreign} from './dom.js';
+// Formatting of states, times, numbers and lists.
+import {el, untrusted} from './dom.js';
 
 /** @typedef {import('./api.js').State} State */
 
@@ -12,7 +12,7 @@ export const sign = (state) =>
   el('span', {class: `sign ${state}`, 'aria-hidden': 'true'}, SIGNS[state]);
 
 /** @param {string} text */
-export const bold = (text) => el('b', {}, foreign(text));
+export const bold = (text) => el('b', {}, untrusted(text));
 
 /** @param {number} value */
 export const count = (value) => NUMBER.format(value);
@@ -50,4 +50,4 @@ export function few(items, show, most = 3) {
 // The content of a description list.
 /** @param {Record<string, string>} values */
 export const facts = (values) => Object.entries(values).flatMap(([name, value]) =>
-  value ? [el('dt', {}, name), el('dd', {}, foreign(value))] : []);
+  value ? [el('dt', {}, name), el('dd', {}, untrusted(value))] : []);

@@ -1,6 +1,6 @@
-// The table of members. Of a long one only the rows in view exist, and a margin.
+// The member table. A long table renders only the visible rows plus a margin.
 import {Details} from './details.js';
-import {arrange, byId, el, fill, foreign, printable, set} from './dom.js';
+import {arrange, byId, el, fill, untrusted, printable, set} from './dom.js';
 import {STATE_WORDS, bold, count, duration, exactTime, millis, sign} from './format.js';
 
 /** @typedef {import('./cluster.js').Entry} Entry */
@@ -32,12 +32,12 @@ class Row {
         member.leaving && member.state === 'alive' ? 'leaving' : STATE_WORDS[member.state]);
       const texts = [member.addr, member.tagText, member.version || '–', member.accusedBy];
       [address, tags, version, by].forEach((cell, i) => {
-        fill(cell, foreign(texts[i]));
+        fill(cell, untrusted(texts[i]));
         cell.title = printable(texts[i]);
       });
       since.title = member.since ? exactTime(member.since) : '';
     }
-    const trip = own ? 'itself' : member.rtt_us && !gone ? `${millis(member.rtt_us)} ms` : '–';
+    const trip = own ? 'self' : member.rtt_us && !gone ? `${millis(member.rtt_us)} ms` : '–';
     const age = member.since ? duration(now - member.since) : '–';
     if (rtt.textContent !== trip) rtt.textContent = trip;
     if (since.textContent !== age) since.textContent = age;
@@ -53,7 +53,7 @@ export class MemberTable {
   #heads = [...byId('member-table').querySelectorAll('th')];
   #spacers = [0, 1].map(() => el('tr', {'aria-hidden': 'true'}, el('td')));
   #detailsPx = 0;
-  /** The row at which Tab stops. */ #current = '';
+  /** The row that is the tab stop. */ #current = '';
 
   /** @param {import('./app.js').Page} page */
   constructor(page) {

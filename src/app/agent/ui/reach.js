@@ -1,7 +1,7 @@
-// Who reaches whom: the test on demand, and before it our own probes.
+// The reachability matrix. Until a test is run, it shows this agent's own probe results.
 import {deadline, describe, memberPath} from './api.js';
 import {natural} from './cluster.js';
-import {byId, el, fill, foreign, moveByArrows, printable, say, set} from './dom.js';
+import {byId, el, fill, untrusted, moveByArrows, printable, say, set} from './dom.js';
 import {clock, duration, millis} from './format.js';
 
 /**
@@ -24,13 +24,13 @@ function median(figures) {
 /** @param {?number} us @param {number} usual @returns {Cell} */
 function toCell(us, usual, mark = '') {
   if (us === null) return ['·', 'muted', 'not measured'];
-  if (us === 0) return ['x', 'broken', 'not reached'];
+  if (us === 0) return ['x', 'broken', 'unreachable'];
   const text = mark + millis(us);
   return [text, `step${RATIOS.findIndex((ratio) => us <= ratio * usual)}`, `${text} ms`];
 }
 
 export class Reach {
-  // Those of our own row.
+  // The members in this agent's own row.
   /** @type {string[]} */ namesInView = [];
   /** @type {Map<string, {t: number, us: ?number}>} */ #estimates = new Map();
   #table = /** @type {HTMLTableElement} */ (byId('reach-table'));
@@ -62,12 +62,12 @@ export class Reach {
       : rtt_us ? toCell(rtt_us, usual) : toCell(this.#estimates.get(name)?.us || null, usual, '~'));
     const ages = members.map(/** @returns {Cell} */ ({answered}) =>
       [answered ? duration(cluster.now() - answered) : '', 'muted', '']);
-    this.#drawTable('Not tested yet. This agent’s own round trips in ms; ~ is an estimate.' +
-      (self.writable ? '' : ' A test needs an agent with http_token_file.'),
+    this.#drawTable('Not tested yet. Round-trip times from this agent in ms; ~ is an estimate.' +
+      (self.writable ? '' : ' Set http_token_file to enable tests.'),
     names, [self.name, 'age'], [figures, ages]);
   }
 
-  /** Fetches estimates for those whom we have not probed. */
+  /** Fetches estimates for members that this agent has not probed. */
   async refresh() {
     const {api, cluster} = this.page;
     for (const [name, {t}] of this.#estimates) {
@@ -82,7 +82,7 @@ export class Reach {
       try {
         estimate.us = (await api.json(memberPath(name))).estimated_rtt_us;
       } catch {
-        return;  // The cell stays without a figure.
+        return;  // The cell stays empty.
       }
     }
   }
@@ -91,8 +91,8 @@ export class Reach {
     const chosen = this.#choice.value;
     const keys = new Set(this.page.view.members.flatMap(({tags}) => Object.keys(tags ?? {})));
     const offered = new Set([...[...keys].sort().slice(0, TAG_CHOICES), chosen].filter(Boolean));
-    fill(this.#choice, new Option('troubled, then as filtered', ''),
-      ...[...offered].map((key) => new Option(`one for each ${printable(key)}`, key)));
+    fill(this.#choice, new Option('failing first, then filtered', ''),
+      ...[...offered].map((key) => new Option(`one per ${printable(key)}`, key)));
     this.#choice.value = chosen;
   }
 
@@ -105,16 +105,16 @@ export class Reach {
       for (const member of view.members) {
         const value = member.tags?.[tag];
         if (typeof value !== 'string' || member.state !== 'alive' || member.name_hex) continue;
-        // Only members with a version answer a test.
+        // Only members with a version tag respond to a test.
         if (!byValue.get(value)?.version) byValue.set(value, member);
       }
       return [...byValue.values()].slice(0, MEMBERS).map(({name}) => name);
     }
-    // An accuser follows its accused, so that a list that is cut short has some who answer.
-    const troubled = [...cluster.census.suspect, ...cluster.recentlyFailed].slice(0, MEMBERS)
+    // Each accuser follows the member it suspected, so that a truncated list still has responders.
+    const failing = [...cluster.totals.suspect, ...cluster.recentlyFailed].slice(0, MEMBERS)
       .flatMap((member) => [member, cluster.members.get(member.accusedBy) ?? member]);
     const shown = view.members.filter(({state}) => state === 'alive').slice(0, MEMBERS);
-    return [...new Set([...troubled, ...shown, ...view.members.slice(0, MEMBERS)])]
+    return [...new Set([...failing, ...shown, ...view.members.slice(0, MEMBERS)])]
       .filter(({name_hex}) => !name_hex).slice(0, MEMBERS).map(({name}) => name);
   }
 
@@ -154,18 +154,18 @@ export class Reach {
       return {name, index, row, broken: links.filter((us) => us === 0).length};
     }).sort((a, b) => b.broken - a.broken || (natural(a.name) < natural(b.name) ? -1 : 1));
     /** @type {Cell} */
-    const missing = findings ? ['?', 'silent', 'did not answer'] : ['', '', 'no answer yet'];
+    const missing = findings ? ['?', 'silent', 'no response'] : ['', '', 'waiting'];
     const cells = order.map((from) => order.map((to) =>
       from.row || from === to ? toCell(from.row?.[to.index] ?? null, usual) : missing));
     const names = order.map(({name}) => name);
     this.#drawTable(`Tested at ${clock(this.page.cluster.now())}. Row to column, in ms.`,
       names, names, cells);
-    fill(byId('findings'), ...(findings ?? []).map((text) => el('li', {}, foreign(text))));
+    fill(byId('findings'), ...(findings ?? []).map((text) => el('li', {}, untrusted(text))));
     byId('legend').hidden = false;
   }
 
   /**
-   * Cells stay while the size does, and so does the focus.
+   * Reuses the cells while the size is unchanged, which preserves the focus.
    * @param {string} caption @param {string[]} columns @param {string[]} rows
    * @param {Cell[][]} cells
    */
@@ -183,7 +183,7 @@ export class Reach {
     [...columns, ...rows].forEach((name, i) => {
       if (heads[i].title === printable(name)) return;
       heads[i].title = printable(name);
-      fill(heads[i], foreign(name));
+      fill(heads[i], untrusted(name));
     });
     table.classList.toggle('own', !this.#tested);
     fill(table.createCaption(), caption);

@@ -1,4 +1,4 @@
-// The top of the page: header, verdict and tiles.
+// The top of the page: header, status line and tiles.
 import {byId, el, fill, printable, say, set} from './dom.js';
 import {SIGNS, STATE_WORDS, bold, clock, count, few, sign} from './format.js';
 
@@ -8,40 +8,40 @@ import {SIGNS, STATE_WORDS, bold, clock, count, few, sign} from './format.js';
 const ANNOUNCE_MS = 10000;
 
 /** @param {import('./cluster.js').Entry} member */
-function accusation({name, accusedBy, confirmations}) {
+function suspicion({name, accusedBy, confirmations}) {
   if (!accusedBy) return bold(name);
-  const agreed = confirmations ? `, ${confirmations} agreed` : '';
-  const why = el('span', {class: 'muted'}, say`(accused first by ${accusedBy}${agreed})`);
+  const confirmed = confirmations ? `, confirmed by ${confirmations} more` : '';
+  const why = el('span', {class: 'muted'}, say`(suspected by ${accusedBy}${confirmed})`);
   return say`${bold(name)} ${why}`;
 }
 
-// The first that holds.
+// Returns the most important status that applies.
 /** @param {Page} page @returns {?[State, Node]} */
 function verdict({cluster, feed}) {
   const {self, conflicts, lackingKeys, recentlyFailed: failed} = cluster;
-  const {alive, suspect, dead, versions} = cluster.census;
-  if (feed.locked) return ['left', say`This agent shows its members only with a token.`];
+  const {alive, suspect, dead, versions} = cluster.totals;
+  if (feed.locked) return ['left', say`A token is required to view the members.`];
   if (feed.frozen) {
-    return ['dead', self ? say`Frozen at ${clock(self.t)}, trying again.`
-      : say`The agent does not answer, trying again.`];
+    return ['dead', self ? say`No response since ${clock(self.t)}. Retrying.`
+      : say`The agent is not responding. Retrying.`];
   }
-  if (self?.blind) return ['dead', say`This agent hears nobody: doubt its view, not the cluster.`];
+  if (self?.blind) return ['dead', say`This agent is isolated, so its view is unreliable.`];
   if (!cluster.members.size) return null;
   const late = cluster.growth('late_turns');
   if (late || cluster.unhealthy) {
-    const why = late ? `${late} late ${late === 1 ? 'turn' : 'turns'} in the last minute`
+    const why = late ? `${late} event-loop ${late === 1 ? 'stall' : 'stalls'} in the last minute`
       : 'its health score has been above 2 for a minute';
-    return ['suspect', say`This agent is slow itself: ${why}.`];
+    return ['suspect', say`This agent is degraded: ${why}.`];
   }
   if (failed.length) {
     return ['dead',
-      say`${count(failed.length)} failed in the last 10 minutes: ${few(failed, accusation)}.`];
+      say`${count(failed.length)} failed in the last 10 minutes: ${few(failed, suspicion)}.`];
   }
   if (suspect.length) {
-    return ['suspect', say`${count(suspect.length)} suspected now: ${few(suspect, accusation)}.`];
+    return ['suspect', say`${count(suspect.length)} suspected now: ${few(suspect, suspicion)}.`];
   }
   if (conflicts.length) {
-    return ['suspect', say`Two addresses claim one name: ${few(conflicts, bold)}.`];
+    return ['suspect', say`Name conflict: ${few(conflicts, bold)}.`];
   }
   if (lackingKeys.length) return ['suspect', say`A key is missing on ${few(lackingKeys, bold)}.`];
   if (versions.length > 1) {
@@ -49,8 +49,8 @@ function verdict({cluster, feed}) {
     return ['suspect', say`${versions.length} versions are running: ${list}.`];
   }
   const earlier = dead.length ? `; ${count(dead.length)} failed earlier` : '';
-  return ['alive', alive.length === 1 ? say`This agent is well, and alone${earlier}.`
-    : say`All ${count(alive.length)} members are well${earlier}.`];
+  return ['alive', alive.length === 1 ? say`This agent is healthy and has no peers${earlier}.`
+    : say`All ${count(alive.length)} members are healthy${earlier}.`];
 }
 
 export class Summary {
@@ -70,9 +70,9 @@ export class Summary {
     fill(byId('token-open'), api.token ? 'Token set' : 'Token');
     byId('token-open').hidden = !feed.locked && !self?.writable;
     if (!self) return;
-    fill(byId('viewer'), say`seen by ${bold(self.name)} (${self.addr})`,
+    fill(byId('viewer'), say`view from ${bold(self.name)} (${self.addr})`,
       self.label ? say`, label ${self.label}` : '');
-    if (feed.frozen) fill(byId('pulse'), 'frozen ', sign('dead'), clock(self.t));
+    if (feed.frozen) fill(byId('pulse'), 'stale ', sign('dead'), clock(self.t));
     else fill(byId('pulse'), 'live ', sign('alive'), clock(cluster.now()));
   }
 
@@ -83,7 +83,7 @@ export class Summary {
     fill(byId('verdict'), sign(state), sentence);
     const title = `${SIGNS[state]} gossipod ${printable(this.page.cluster.self?.name ?? '')}`;
     if (document.title !== title) document.title = title;
-    // Screen readers get a copy that changes seldom enough to be heard out.
+    // Screen readers get a copy that changes rarely enough to be read to the end.
     const spoken = byId('announcement');
     if (spoken.textContent === sentence.textContent) return;
     if (performance.now() - this.#announced < ANNOUNCE_MS) return;
@@ -92,19 +92,19 @@ export class Summary {
   }
 
   #drawTiles() {
-    const {census, self, keys, lackingKeys, members} = this.page.cluster;
+    const {totals, self, keys, lackingKeys, members} = this.page.cluster;
     byId('tiles').hidden = !members.size;
     for (const state of /** @type {State[]} */ (Object.keys(STATE_WORDS))) {
-      const {length} = census[state];
+      const {length} = totals[state];
       const mark = sign(state);
       mark.classList.remove(state);
       this.#drawTile(state, length ? state : 'muted',
         say`${mark}${bold(count(length))} ${STATE_WORDS[state]}`, `state:${state}`);
     }
-    const {length} = census.versions;
+    const {length} = totals.versions;
     this.#drawTile('versions', length > 1 ? 'suspect' : 'muted',
       say`${bold(count(length))} ${length === 1 ? 'version' : 'versions'}`,
-      `${length > 1 ? '-' : ''}version:${census.versions[0]?.[0] ?? ''}`);
+      `${length > 1 ? '-' : ''}version:${totals.versions[0]?.[0] ?? ''}`);
     const health = self?.health_score ?? 0;
     this.#drawTile('health', health > 2 ? 'suspect' : 'muted', say`health ${bold(count(health))}`);
     const ring = !self?.encrypted ? 'off' : !keys ? '?'

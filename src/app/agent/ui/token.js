@@ -1,4 +1,4 @@
-// Asks for the token.
+// The token dialog.
 import {needsToken} from './api.js';
 import {byId, fill} from './dom.js';
 
@@ -9,7 +9,7 @@ export class TokenDialog {
   constructor(api, entered) {
     this.api = api;
     const input = /** @type {HTMLInputElement} */ (byId('token'));
-    byId('token-open').onclick = () => this.ask('Tests and changes need the agent’s token.');
+    byId('token-open').onclick = () => this.ask('Tests and changes require the agent’s token.');
     byId('token-cancel').onclick = () => this.#dialog.close();
     byId('token-form').onsubmit = (event) => {
       event.preventDefault();
@@ -34,11 +34,11 @@ export class TokenDialog {
 
   askAfterRefusal() {
     return this.ask(this.api.token ? 'The agent did not accept that token.'
-      : 'The agent asks for its token.');
+      : 'The agent requires a token.');
   }
 
   /**
-   * Tries first, for a proxy may supply the token.
+   * Tries the request before prompting, because a proxy may supply the token.
    * @template T @param {() => Promise<T>} request
    */
   async authorized(request) {

@@ -1,14 +1,14 @@
-// Which members are shown, and in which order. Both live in the URL's fragment.
+// The member filter and sort order, both stored in the URL fragment.
 import {natural} from './cluster.js';
 import {STATE_WORDS} from './format.js';
 
 /** @typedef {import('./cluster.js').Entry} Entry */
 
-const TROUBLE = {suspect: 0, dead: 1, alive: 2, left: 3};
+const STATE_ORDER = {suspect: 0, dead: 1, alive: 2, left: 3};
 
 /** @type {Record<string, (member: Entry) => string | number>} */
 const SORT_KEYS = {
-  state: (member) => TROUBLE[member.state],
+  state: (member) => STATE_ORDER[member.state],
   name: (member) => member.nameKey,
   address: (member) => natural(member.addr),
   tags: (member) => natural(member.tagText),

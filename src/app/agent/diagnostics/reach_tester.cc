@@ -1,4 +1,4 @@
-#include "app/agent/diagnostics/reach.h"
+#include "app/agent/diagnostics/reach_tester.h"
 
 #include <fmt/format.h>
 #include <gossipod/async.h>
@@ -12,11 +12,11 @@
 
 namespace gossipod::app::agent {
 
-std::chrono::seconds Reach::pause() const {
+std::chrono::seconds ReachTester::retry_after() const {
   return std::chrono::ceil<std::chrono::seconds>(next_test_ - std::chrono::steady_clock::now());
 }
 
-std::vector<std::string> Reach::default_names() const {
+std::vector<std::string> ReachTester::default_names() const {
   std::vector<std::string> names;
   const auto add = [&](const std::string& name, std::size_t most = client_limits::reach_members) {
     if (names.size() < most && std::ranges::count(names, name) == 0 &&
@@ -24,30 +24,30 @@ std::vector<std::string> Reach::default_names() const {
       names.push_back(name);
   };
   const WallTime recent = std::chrono::system_clock::now() - std::chrono::minutes{10};
-  // Half of the places at most, so that somebody is left to do the test.
+  // Use at most half of the slots, so that healthy members remain to run the test.
   for (const MemberState state : {MemberState::suspect, MemberState::dead}) {
     for (const auto& [name, member] : context_.directory.members()) {
-      if (member.state == state && (member.lives() || member.since > recent))
+      if (member.state == state && (member.is_live() || member.since > recent))
         add(name, client_limits::reach_members / 2);
     }
   }
-  const std::vector<std::string> in_trouble = names;
+  const std::vector<std::string> failing = names;
   add(context_.config.name);
-  for (const std::string& name : in_trouble) {
+  for (const std::string& name : failing) {
     const MemberRecord& member = *context_.directory.find(name);
     add(member.accuser.empty() ? member.by : member.accuser);
   }
   for (const auto& [name, member] : context_.directory.members()) {
-    if (member.lives()) add(name);
+    if (member.is_live()) add(name);
   }
   return names;
 }
 
-void Reach::test(std::vector<std::string> names, Listener listener) {
+void ReachTester::test(std::vector<std::string> names, Listener listener) {
   if (names.size() > client_limits::reach_members) {
     return listener.on_done(
         Error{Errc::too_large, "members",
-              fmt::format("name {} members at most", client_limits::reach_members)});
+              fmt::format("at most {} members can be tested", client_limits::reach_members)});
   }
   if (names.empty()) names = default_names();
   ReachTable table;
@@ -56,19 +56,19 @@ void Reach::test(std::vector<std::string> names, Listener listener) {
     if (member == nullptr) return listener.on_done(unknown_member(name));
     if (std::ranges::count(table.members, name, &ReachTable::Entry::name) > 0) continue;
     const serf::Tags tags = member->tags();
-    table.members.push_back({name, tags, member->lives() && tags.contains(version_tag)});
+    table.members.push_back({name, tags, member->is_live() && tags.contains(version_tag)});
   }
-  if (const auto left = pause().count(); left > 0) {
+  if (const auto left = retry_after().count(); left > 0) {
     return listener.on_done(Error{Errc::busy, "",
-                                  fmt::format("there is one test in {} s; try again in {} s",
+                                  fmt::format("only one test is allowed every {} s; retry in {} s",
                                               client_limits::reach_interval.count(), left)});
   }
   next_test_ = std::chrono::steady_clock::now() + client_limits::reach_interval;
   ask(std::make_shared<Test>(Test{std::move(table), std::move(listener)}));
 }
 
-void Reach::ask(const std::shared_ptr<Test>& test) {
-  // Relays, for the broken link may be the one to us.
+void ReachTester::ask(const std::shared_ptr<Test>& test) {
+  // Responses are relayed because the link to this agent may be the broken one.
   const serf::QueryOptions options{.nodes = test->table.names(),
                                    .tags = {{std::string{version_tag}, ".+"}},
                                    .relay_factor = 2,
@@ -87,7 +87,7 @@ void Reach::ask(const std::shared_ptr<Test>& test) {
                    on_io<Serf::Query>(context_.io, asked));
 }
 
-void Reach::collect(const std::shared_ptr<Test>& test, const Serf::Query& query) {
+void ReachTester::collect(const std::shared_ptr<Test>& test, const Serf::Query& query) {
   using Next = std::optional<serf::Reply>;
   if (test->table.complete()) return test->listener.on_done(test->table);
   const auto take = [this, test, query](const Result<Next>& next) {
@@ -105,12 +105,12 @@ void Reach::collect(const std::shared_ptr<Test>& test, const Serf::Query& query)
   SerfAsync::next_reply(query, {}, on_io<Next>(context_.io, take));
 }
 
-void Reach::on_query(const serf::Event& query) {
+void ReachTester::on_query(const serf::Event& query) {
   const Time now = std::chrono::steady_clock::now();
   if (now < next_answer_ || query.nodes.empty() ||
       query.nodes.size() > client_limits::reach_members)
     return;
-  // The next query may travel faster than this one did.
+  // Allow a second of slack: the next query may arrive with less delay than this one.
   next_answer_ = now + client_limits::reach_interval - std::chrono::seconds{1};
   if (query.from != context_.config.name) next_test_ = now + client_limits::reach_interval;
 
@@ -121,25 +121,25 @@ void Reach::on_query(const serf::Event& query) {
     asio::steady_timer timer;
   };
   const auto pings = std::make_shared<Pings>(context_.io);
-  const auto one_less = [this, pings, id = query.query] {
+  const auto finish_one = [this, pings, id = query.query] {
     if (--pings->waiting > 0) return;
     SerfAsync::respond(context_.node, id, encode_row(pings->row), {}, [](const auto&) {});
   };
-  std::stop_source give_up;
+  std::stop_source cancel;
   pings->row.assign(query.nodes.size(), not_tried);
   for (std::size_t at = 0; at < query.nodes.size(); ++at) {
     const MemberRecord* member = context_.directory.find(query.nodes[at]);
     if (member == nullptr || member->name == context_.config.name) continue;
     ++pings->waiting;
-    Async::ping_at(context_.node.node(), member->name, member->endpoint, give_up.get_token(),
+    Async::ping_at(context_.node.node(), member->name, member->endpoint, cancel.get_token(),
                    on_io<Duration>(context_.io, [=](const Result<Duration>& time) {
                      pings->row[at] = time ? reach_cell(*time) : not_reached;
-                     one_less();
+                     finish_one();
                    }));
   }
   call_after(pings->timer, std::chrono::milliseconds{500},
-             [give_up]() mutable { give_up.request_stop(); });
-  one_less();
+             [cancel]() mutable { cancel.request_stop(); });
+  finish_one();
 }
 
 }  // namespace gossipod::app::agent

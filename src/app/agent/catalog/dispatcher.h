@@ -1,20 +1,20 @@
-// Feed: what happens in the node, passed on to the directory, the event log and the target file.
+// Dispatcher: forwards the node's events to the directory, the event log and the target file.
 #pragma once
 
 #include <asio/steady_timer.hpp>
 
-#include "app/agent/catalog/blindness.h"
 #include "app/agent/catalog/context.h"
 #include "app/agent/catalog/event_log.h"
+#include "app/agent/catalog/isolation_guard.h"
 #include "app/agent/catalog/target_file.h"
 #include "app/agent/catalog/tracker.h"
 
 namespace gossipod::app::agent {
 
-class Feed {
+class Dispatcher {
  public:
-  // Borrows all three.
-  Feed(Context& context, Inbox& inbox, EventLog& events);
+  // Borrows all arguments.
+  Dispatcher(Context& context, NoticeQueue& notices, EventLog& events);
 
   void take_notices();
   void on_event(const Event& event, EventLog::Time happened);
@@ -24,18 +24,18 @@ class Feed {
  private:
   void publish(const Event& event, const MemberRecord* member);
   void publish(std::string_view kind, const MemberRecord& member);
-  void count_members(bool goodbye);
-  void follow_blindness();
+  void count_members(bool graceful_leave);
+  void update_blind_state();
 
   Context& context_;
-  Inbox& inbox_;
+  NoticeQueue& notices_;
   EventLog& events_;
   Tracker tracker_;
   TargetFile target_file_;
-  Blindness blindness_;
+  IsolationGuard guard_;
   asio::steady_timer blind_timer_;
-  bool may_be_alone_ = false;  // one seed, which may be ourselves
-  EventLog::Time happened_;    // of the event in hand
+  bool may_be_alone_ = false;  // the only seed may be this agent itself
+  EventLog::Time happened_;    // time of the event being processed
 };
 
 }  // namespace gossipod::app::agent

@@ -1,4 +1,4 @@
-#include "app/agent/catalog/inbox.h"
+#include "app/agent/catalog/notice_queue.h"
 
 #include <algorithm>
 #include <optional>
@@ -34,7 +34,7 @@ std::optional<Step::Kind> step_of(const Fact& fact) {
   return state == MemberState::dead ? Step::Kind::dead : Step::Kind::leave;
 }
 
-// Of those that are no steps.
+// Log records that are needed although they are not history steps.
 bool is_wanted(const Fact& fact) {
   return fact.id == Fact::Id::serf_status || fact.id == Fact::Id::serf_rejoining ||
          fact.id == Fact::Id::late_turn;
@@ -42,20 +42,22 @@ bool is_wanted(const Fact& fact) {
 
 }  // namespace
 
-std::vector<Notice> Inbox::take() {
+std::vector<Notice> NoticeQueue::take() {
   const std::lock_guard lock{mutex_};
   return std::exchange(waiting_, {});
 }
 
-std::chrono::steady_clock::time_point Inbox::steady_time(TimePoint time) const {
+std::chrono::steady_clock::time_point NoticeQueue::steady_time(TimePoint time) const {
   return std::chrono::steady_clock::time_point{time.time_since_epoch() + clock_offset_.load()};
 }
 
-Fact::Level Inbox::level() const noexcept { return std::min(next_->level(), Fact::Level::debug); }
+Fact::Level NoticeQueue::level() const noexcept {
+  return std::min(next_->level(), Fact::Level::debug);
+}
 
-void Inbox::on_fact(const Fact& fact) noexcept {
+void NoticeQueue::on_fact(const Fact& fact) noexcept {
   next_->on_fact(fact);
-  // A fact is never early, so the least difference is the truest.
+  // A record arrives after its timestamp, so the smallest difference is the best estimate.
   const Duration offset =
       std::chrono::steady_clock::now().time_since_epoch() - fact.at.time_since_epoch();
   if (offset < clock_offset_.load()) clock_offset_ = offset;

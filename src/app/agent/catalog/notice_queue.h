@@ -1,6 +1,6 @@
-// Inbox: the facts that the outlets need, on their way from the protocol's thread to theirs.
+// NoticeQueue: passes selected log records from the protocol thread to the discovery thread.
 //
-// Threads: any. The lock is held for one push, or one swap.
+// Threads: any. The lock is held only for one push or one swap.
 #pragma once
 
 #include <gossipod/observer.h>
@@ -24,14 +24,14 @@ struct Notice {
   serf::Status status{};
 };
 
-class Inbox final : public Observer {
+class NoticeQueue final : public Observer {
  public:
-  // `next` gets all facts, from debug on. `wake` is called when the first notice waits.
-  Inbox(std::shared_ptr<Observer> next, std::function<void()> wake)
+  // Forwards every record to `next`. Calls `wake` when the queue becomes non-empty.
+  NoticeQueue(std::shared_ptr<Observer> next, std::function<void()> wake)
       : next_{std::move(next)}, wake_{std::move(wake)} {}
 
   [[nodiscard]] std::vector<Notice> take();
-  // A time of the protocol, by our clock.
+  // Converts a protocol timestamp to the steady clock.
   [[nodiscard]] std::chrono::steady_clock::time_point steady_time(TimePoint time) const;
 
   [[nodiscard]] Fact::Level level() const noexcept override;

@@ -1,5 +1,5 @@
-// Reach: the test of who reaches whom. One query of Serf's names up to 32 members; each of them
-// that is an agent of ours pings the others, and responds with its row.
+// ReachTester: runs the reachability test. A Serf query names up to 32 members. Each gossipod agent
+// among them pings the others and responds with its row of round-trip times.
 #pragma once
 
 #include <chrono>
@@ -15,21 +15,21 @@ namespace gossipod::app::agent {
 
 inline constexpr std::string_view reach_query = "gossipod-reach";
 
-class Reach {
+class ReachTester {
  public:
   struct Listener {
-    // An error comes before on_start or never: unknown_member, too_large, busy.
+    // Errors (unknown_member, too_large, busy) are only reported before on_start.
     SerfAsync::Done<ReachTable> on_done{};
     std::function<void(const ReachTable&)> on_start = [](const auto&) {};
     std::function<void(const ReachTable::Entry&)> on_row = [](const auto&) {};
   };
 
-  explicit Reach(Context& context) : context_{context} {}
+  explicit ReachTester(Context& context) : context_{context} {}
 
-  // No names: those in trouble, ourselves, the accusers, then others.
+  // Without names, selects suspected and failed members, this agent, their accusers, then others.
   void test(std::vector<std::string> names, Listener listener);
-  // Until the next test may begin.
-  [[nodiscard]] std::chrono::seconds pause() const;
+  // Time until the next test is allowed.
+  [[nodiscard]] std::chrono::seconds retry_after() const;
   void on_query(const serf::Event& query);
 
  private:

@@ -1,0 +1,67 @@
+// IsolationGuard: decides when the agent is "blind": it expects peers but can reach none. Clients
+// then get errors, because they keep their last member list on an error but accept an empty one.
+#pragma once
+
+#include <gossipod/time.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <optional>
+#include <utility>
+
+namespace gossipod::app::agent {
+
+class IsolationGuard {
+ public:
+  using Time = std::chrono::steady_clock::time_point;
+
+  explicit IsolationGuard(Duration timeout) : timeout_{timeout} {}
+
+  // Call at startup if there are seeds, or members in the snapshot.
+  void expect_peers(Time now) { until_ = now + timeout_; }
+  // The only seed may be this agent itself.
+  void on_seed_answered() {
+    if (peak_alive_ == 0) until_.reset();
+  }
+  // The counts exclude this agent. `alive` includes suspects, and `lost` counts dead members.
+  void on_members(Time now, std::size_t alive, std::size_t lost, bool graceful_leave) {
+    peak_alive_ = std::max(peak_alive_, alive);
+    const bool none_expected = peak_alive_ > 0 && alive == 0 && lost == 0;
+    if (alive > alive_ || none_expected) {
+      isolated_ = false;
+      until_.reset();
+    } else if (alive == 0 && alive_ > 0 && peak_alive_ >= min_peers && lost >= min_peers &&
+               !graceful_leave && !isolated_) {
+      until_ = now + timeout_;
+    }
+    alive_ = alive;
+    lost_ = lost;
+  }
+
+  // An isolated node declares its peers dead one by one, so every intermediate list would be wrong.
+  void on_isolated(Time now) {
+    const bool many = alive_ > 0 && std::min(peak_alive_, alive_ + lost_) >= min_peers;
+    if (many && !std::exchange(isolated_, true)) until_ = now + timeout_;
+  }
+  void on_reconnected() {
+    if (std::exchange(isolated_, false) && alive_ > 0) until_.reset();
+  }
+
+  // When the blind state expires, or nullopt if the agent is not blind.
+  [[nodiscard]] std::optional<Time> until(Time now) const {
+    return until_ > now ? until_ : std::nullopt;
+  }
+
+ private:
+  static constexpr std::size_t min_peers = 3;  // unlikely to fail together by chance
+
+  Duration timeout_;
+  std::size_t alive_ = 0;
+  std::size_t lost_ = 0;
+  std::size_t peak_alive_ = 0;
+  bool isolated_ = false;
+  std::optional<Time> until_;
+};
+
+}  // namespace gossipod::app::agent
