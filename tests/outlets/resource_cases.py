@@ -118,12 +118,12 @@ class Writes(HttpCase):
         return a, b
 
     def test_join(self):
-        a, b, nobody = self.agent("a"), self.agent("b"), free_address()
-        self.assertEqual(a.call("POST", "/v1/join", {"seeds": [nobody]}).outcome(), "504 no_answer")
-        joined = a.call("POST", "/v1/join", {"seeds": [nobody, b.address]}).json()
+        a, b, unused = self.agent("a"), self.agent("b"), free_address()
+        self.assertEqual(a.call("POST", "/v1/join", {"seeds": [unused]}).outcome(), "504 no_answer")
+        joined = a.call("POST", "/v1/join", {"seeds": [unused, b.address]}).json()
         self.assertEqual(joined["contacted"], 1)
         self.assertEqual({seed["address"]: bool(seed["error"]) for seed in joined["seeds"]},
-                         {nobody: True, b.address: False})
+                         {unused: True, b.address: False})
         b.wait_for_member("a")
 
     def test_pings(self):

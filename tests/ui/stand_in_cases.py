@@ -41,7 +41,7 @@ class WithStandIn(PageCase):
         server.emit("dead", "web-7", accuser="web-3", by="web-2", confirmations=2)
         page.expect("#verdict", "1 failed in the last 10 minutes: "
                                 "web-7 (suspected by web-3, confirmed by 2 more).")
-        page.expect("#agent-facts", "(50.0%)")
+        page.expect("#agent-props", "(50.0%)")
         server.stats = {**server.stats, "late_turns": 2}
         page.expect("#verdict", "This agent is degraded: 2 event-loop stalls in the last minute.")
         server.about["blind"] = True

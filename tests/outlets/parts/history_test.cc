@@ -84,13 +84,13 @@ TEST_F(Tracking, TheDirectoryEqualsSerfsListHoweverEventsLag) {
     const auto members = n(1).members();
     ASSERT_EQ(directory.members().size(), members.size()) << round;
     for (const serf::Member& member : members) {
-      const MemberRecord& ours = directory.members().at(member.name);
-      const auto status = ours.leaving                      ? serf::Status::leaving
-                          : ours.is_live()                  ? serf::Status::alive
-                          : ours.state == MemberState::dead ? serf::Status::failed
-                                                            : serf::Status::left;
+      const MemberRecord& record = directory.members().at(member.name);
+      const auto status = record.leaving                      ? serf::Status::leaving
+                          : record.is_live()                  ? serf::Status::alive
+                          : record.state == MemberState::dead ? serf::Status::failed
+                                                              : serf::Status::left;
       ASSERT_EQ(status, member.status) << member.name << " in round " << round;
-      ASSERT_EQ(ours.tags(), member.tags);
+      ASSERT_EQ(record.tags(), member.tags);
     }
   }
 }

@@ -169,10 +169,10 @@ Zone::Zone(const Directory& directory, const Options& options, std::uint32_t see
 
 Rcode Zone::answer(const Query& query, const Endpoint& local, Response& response) {
   const auto name = relative_name(query.name, options_.domain);
-  const bool ours =
+  const bool in_zone =
       name || relative_name(query.name, "in-addr.arpa") || relative_name(query.name, "ip6.arpa");
   const bool transfer = query.type == DnsType::axfr || query.type == DnsType::ixfr;
-  if (!ours || !query.internet || transfer) return Rcode::refused;
+  if (!in_zone || !query.internet || transfer) return Rcode::refused;
   if (directory_.blind()) return Rcode::servfail;
   index_.update(directory_);
   Lookup lookup{*this, query, response};

@@ -1,7 +1,7 @@
 // The agent's own health, and the key check.
 import {describe} from './api.js';
 import {byId, el, fill, say} from './dom.js';
-import {bold, clock, count, duration, facts, few, sign} from './format.js';
+import {bold, clock, count, duration, props, few, sign} from './format.js';
 
 const KEY_USES_MAX = 2 ** 31;
 const SLOW = 'This host is short of CPU, is swapping or is losing packets. ' +
@@ -49,7 +49,7 @@ export class AgentPanel {
       : [el('li', {}, sign('alive'), 'Healthy: no stalls and no dropped packets.')]);
     const uses = stats.primary_key_seals;
     const share = `${count(uses)} of 2³¹ (${(100 * uses / KEY_USES_MAX).toFixed(1)}%)`;
-    fill(byId('agent-facts'), ...facts({
+    fill(byId('agent-props'), ...props({
       version: `${self.version} on ${self.body}`,
       uptime: duration(self.t - self.started),
       encryption: self.encrypted ? 'on' : 'off',

@@ -16,11 +16,11 @@ function toEntry(member) {
   const pairs = Object.entries(member.tags ?? {}).map(([key, value]) => `${key}=${value}`);
   const tagText = pairs.filter((pair) => !pair.startsWith('gossipod=')).join(' ') ||
     member.meta || member.meta_hex || '';
-  const accused = member.state === 'suspect' || member.state === 'dead';
+  const failing = member.state === 'suspect' || member.state === 'dead';
   return {
     pairs, tagText,
     version: member.tags?.gossipod ?? '',
-    accusedBy: (accused && (member.accuser || member.by)) || '',
+    suspectedBy: (failing && (member.accuser || member.by)) || '',
     nameKey: natural(member.name),
     searchText: `${member.name} ${member.addr} ${tagText}`.toLowerCase(),
     ...member,

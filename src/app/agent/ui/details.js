@@ -1,15 +1,15 @@
 // An expanded row: the member's history and the available actions.
 import {describe, memberPath} from './api.js';
 import {el, fill, untrusted, printable, say, set} from './dom.js';
-import {clock, duration, facts, millis, timestamp} from './format.js';
+import {clock, duration, props, millis, timestamp} from './format.js';
 
 export class Details {
   #history = el('div', {}, 'Loading…');
-  #facts = el('dl', {class: 'facts'});
+  #props = el('dl', {class: 'props'});
   #result = el('span', {id: 'action-result', role: 'status'});
   #actions = el('div', {class: 'actions'});
   element = el('tr', {id: 'details'},
-    el('td', {}, el('div', {class: 'report'}, this.#history, this.#facts), this.#actions));
+    el('td', {}, el('div', {class: 'report'}, this.#history, this.#props), this.#actions));
   /** @type {?import('./cluster.js').Entry} */ #member = null;
   /** @type {?import('./api.js').Report} */ #report = null;
   #requests = 0;
@@ -45,7 +45,7 @@ export class Details {
     set(this.element.cells[0], 'colspan', columns);
     this.#actions.hidden = !api.token || !cluster.self?.writable;
     const {answered, lost, probes, incarnation} = this.#report ?? member;
-    fill(this.#facts, ...facts({
+    fill(this.#props, ...props({
       name: member.name,
       address: member.addr,
       version: member.version,

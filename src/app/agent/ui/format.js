@@ -49,5 +49,5 @@ export function few(items, show, most = 3) {
 
 // The content of a description list.
 /** @param {Record<string, string>} values */
-export const facts = (values) => Object.entries(values).flatMap(([name, value]) =>
+export const props = (values) => Object.entries(values).flatMap(([name, value]) =>
   value ? [el('dt', {}, name), el('dd', {}, untrusted(value))] : []);

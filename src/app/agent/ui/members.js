@@ -30,7 +30,7 @@ class Row {
       this.element.dataset.state = state.className = member.state;
       fill(state, sign(member.state),
         member.leaving && member.state === 'alive' ? 'leaving' : STATE_WORDS[member.state]);
-      const texts = [member.addr, member.tagText, member.version || '–', member.accusedBy];
+      const texts = [member.addr, member.tagText, member.version || '–', member.suspectedBy];
       [address, tags, version, by].forEach((cell, i) => {
         fill(cell, untrusted(texts[i]));
         cell.title = printable(texts[i]);

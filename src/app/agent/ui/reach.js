@@ -112,7 +112,7 @@ export class Reach {
     }
     // Each accuser follows the member it suspected, so that a truncated list still has responders.
     const failing = [...cluster.totals.suspect, ...cluster.recentlyFailed].slice(0, MEMBERS)
-      .flatMap((member) => [member, cluster.members.get(member.accusedBy) ?? member]);
+      .flatMap((member) => [member, cluster.members.get(member.suspectedBy) ?? member]);
     const shown = view.members.filter(({state}) => state === 'alive').slice(0, MEMBERS);
     return [...new Set([...failing, ...shown, ...view.members.slice(0, MEMBERS)])]
       .filter(({name_hex}) => !name_hex).slice(0, MEMBERS).map(({name}) => name);

@@ -8,10 +8,10 @@ import {SIGNS, STATE_WORDS, bold, clock, count, few, sign} from './format.js';
 const ANNOUNCE_MS = 10000;
 
 /** @param {import('./cluster.js').Entry} member */
-function suspicion({name, accusedBy, confirmations}) {
-  if (!accusedBy) return bold(name);
+function suspicion({name, suspectedBy, confirmations}) {
+  if (!suspectedBy) return bold(name);
   const confirmed = confirmations ? `, confirmed by ${confirmations} more` : '';
-  const why = el('span', {class: 'muted'}, say`(suspected by ${accusedBy}${confirmed})`);
+  const why = el('span', {class: 'muted'}, say`(suspected by ${suspectedBy}${confirmed})`);
   return say`${bold(name)} ${why}`;
 }
 

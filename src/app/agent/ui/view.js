@@ -15,7 +15,7 @@ const SORT_KEYS = {
   version: (member) => natural(member.version),
   rtt: (member) => member.rtt_us ?? -1,
   since: (member) => -(member.since ?? 0),
-  by: (member) => natural(member.accusedBy) || '\uffff',
+  by: (member) => natural(member.suspectedBy) || '\uffff',
 };
 
 /** @param {string | number} a @param {string | number} b */
@@ -34,7 +34,7 @@ function parseWord(word) {
     case 'version':
       return ({version}) => version === value || version.startsWith(`${value}.`);
     case 'by':
-      return ({accusedBy}) => accusedBy === value;
+      return ({suspectedBy}) => suspectedBy === value;
     default:
       return ({searchText}) => searchText.includes(lower);
   }
