@@ -127,10 +127,10 @@ TEST(HistoryRecorder, StaysWithinItsLimitsAndOneMemberCannotEvictOthers) {
   recorder.add("quiet", {});
   for (std::uint32_t i = 0; i < 50'000; ++i) recorder.add("flapping", {.confirmations = i});
   EXPECT_EQ(recorder.history("quiet").size(), 1U);
-  EXPECT_EQ(recorder.history("flapping").size(), limits::steps_per_member);
+  EXPECT_EQ(recorder.history("flapping").size(), client_limits::steps_per_member);
   EXPECT_EQ(recorder.history("flapping").back().confirmations, 49'999U);
   for (int i = 0; i < 50'000; ++i) recorder.add(std::to_string(i), {.by = std::string(255, 'x')});
-  EXPECT_LE(recorder.bytes(), limits::recorder_bytes);
+  EXPECT_LE(recorder.bytes(), client_limits::recorder_bytes);
   EXPECT_TRUE(recorder.history("quiet").empty());
   EXPECT_EQ(recorder.history("49999").size(), 1U);
 }
@@ -215,7 +215,7 @@ TEST(EventStream, ALaggingReaderIsResetOnlyForSelectedKinds) {
   Histogram delays{1s};
   EventLog log{"p", delays};
   const auto all = log.follow({}), deaths = log.follow({.kinds = {"dead"}});
-  for (std::size_t i = 0; i <= limits::events; ++i) log.add({{"kind", "user"}}, {});
+  for (std::size_t i = 0; i <= client_limits::events; ++i) log.add({{"kind", "user"}}, {});
   log.add({{"kind", "dead"}, {"node", "\n\ndata: \xff"}}, {});
   EXPECT_TRUE(all->read().starts_with("id: p-4098\nevent: reset\n"));
   EXPECT_EQ(deaths->read(),
