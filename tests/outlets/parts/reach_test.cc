@@ -40,8 +40,7 @@ TEST(ReachFindings, EachBrokenLinkIsReportedOnce) {
       {{".xx", "+.+", "++."}, {"a cannot reach any member"}},
       {{".+x", "+.+", ""}, {"c is unreachable from a"}},
       {{".+xx", "+.xx", "xx.+", "xx+."}, {"zone 1 and zone 2 are partitioned"}},
-      {{".+xx", "+.xx", "", ""},
-       {"c and d are unreachable", "zone 2 is down or partitioned from the rest"}},
+      {{".+xx", "+.xx", "", ""}, {"c and d are unreachable", "zone 2 is down or partitioned"}},
   };
   for (const auto& [rows, findings] : cases) {
     EXPECT_EQ(table_of(rows).findings(), findings);

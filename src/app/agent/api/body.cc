@@ -14,26 +14,24 @@ Body::Body(std::string_view bytes) {
   if (json && json->kind == JsonValue::Kind::object) {
     object_ = *std::move(json);
   } else {
-    error_ = http::problem(400, "bad_json",
-                           json ? "the body must be a JSON object" : json.error().detail);
+    error_ = http::problem(400, "bad_json", json ? "expected an object" : json.error().detail);
   }
 }
 
-void Body::must_be(std::string_view name, std::string_view expected) {
+void Body::must_be(std::string_view name, std::string_view what) {
   if (error_) return;
-  error_ = http::problem(422, "bad_value", fmt::format("{} must be {}", name, expected), name);
+  error_ = http::problem(422, "bad_value", fmt::format("{} must be {}", name, what), name);
 }
 
 // The items of a list or object must be strings.
-const JsonValue* Body::find(std::string_view name, JsonValue::Kind kind,
-                            std::string_view expected) {
+const JsonValue* Body::find(std::string_view name, JsonValue::Kind kind, std::string_view what) {
   known_.push_back(name);
   if (std::ranges::count(object_.items, name, &JsonValue::key) > 1) must_be(name, "given once");
   const auto found = std::ranges::find(object_.items, name, &JsonValue::key);
   if (found == object_.items.end() || found->kind == JsonValue::Kind::null) return nullptr;
   const auto is_string = [](const JsonValue& item) { return item.kind == JsonValue::Kind::string; };
   if (found->kind == kind && std::ranges::all_of(found->items, is_string)) return &*found;
-  must_be(name, expected);
+  must_be(name, what);
   return nullptr;
 }
 

@@ -25,12 +25,12 @@ class Body {
   std::vector<std::string> texts(std::string_view name);
   serf::Tags tags(std::string_view name);
 
-  void must_be(std::string_view name, std::string_view expected);
+  void must_be(std::string_view name, std::string_view what);
   // Call after reading all fields. Returns the error response, or nullopt if the body is valid.
   [[nodiscard]] std::optional<http::Response> fault() const;
 
  private:
-  const JsonValue* find(std::string_view name, JsonValue::Kind kind, std::string_view expected);
+  const JsonValue* find(std::string_view name, JsonValue::Kind kind, std::string_view what);
 
   JsonValue object_;
   std::vector<std::string_view> known_;

@@ -77,8 +77,7 @@ std::optional<Parameters> parameters_of(const Call& call) {
 }
 
 http::Response blind_problem() {
-  return http::problem(503, "blind",
-                       "this agent is isolated; keep the last list or query another agent");
+  return http::problem(503, "blind", "this agent is isolated; query another agent");
 }
 
 }  // namespace

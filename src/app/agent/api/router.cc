@@ -74,7 +74,7 @@ std::optional<http::Response> refuse_query(const Route& route, const http::Pairs
   for (const auto& [name, value] : query) {
     if (std::ranges::count(known, std::string_view{name}) > 0) continue;
     return problem(400, "bad_query",
-                   known.empty() ? "this path takes no parameters"
+                   known.empty() ? "no query is allowed"
                                  : fmt::format("valid parameters: {}", route.parameters),
                    name);
   }

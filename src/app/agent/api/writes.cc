@@ -41,8 +41,7 @@ void delete_member(const Call& call) {
   if (call.context.directory.find(call.name) == nullptr)
     return call.reply(problem_of(unknown_member(call.name)));
   if (call.name == call.context.config.name)
-    return call.reply(
-        http::problem(422, "bad_value", "this agent cannot remove itself; use POST /v1/leave"));
+    return call.reply(http::problem(422, "bad_value", "use POST /v1/leave for this agent"));
   call.context.on_agent([&log = call.context.log, name = call.name] {
     log.info("agent.http: Force leaving node: " + name);
   });
@@ -73,8 +72,7 @@ void post_message(const Call& call) {
   const std::string data = body.bytes("data", "data_base64");
   const bool reliable = body.flag("reliable");
   if (data.empty() || as_bytes(data)[0] < serf::message_types)
-    body.must_be("data",
-                 "non-empty and start with a byte of at least 10; Serf reserves lower ones");
+    body.must_be("data", "non-empty, with a first byte of at least 10 (Serf reserves 0-9)");
   if (reliable && !to) body.must_be("to", "set for a reliable message");
   if (const auto fault = body.fault()) return call.reply(*fault);
   const Gossipod& node = call.context.node.node();

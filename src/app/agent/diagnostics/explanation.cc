@@ -31,17 +31,16 @@ std::string death_text(const Step& step) {
   if (step.evidence == Evidence::none) return declared;
   if (step.evidence == Evidence::silence)
     return declared + "; it did not respond or refute the suspicion";
-  return fmt::format(
-      "{}; {}its port refused connections: {}", declared,
-      step.evidence == Evidence::bond_ended ? "an idle TCP connection closed, then " : "",
-      process_gone);
+  return fmt::format("{}; {}its port refused connections: {}", declared,
+                     step.evidence == Evidence::bond_ended ? "a TCP connection closed, then " : "",
+                     process_gone);
 }
 
 // A member's most recent incident, from the first symptom to its recovery.
 struct Incident {
   const Step* failed_probe = nullptr;  // this agent's probe, before the suspicion
   const Step* suspicion = nullptr;
-  std::vector<std::string> confirmed_by;
+  std::vector<std::string> peers;  // those that confirmed the suspicion
   const Step* death = nullptr;
   const Step* leave = nullptr;
   const Step* recovery = nullptr;
@@ -59,8 +58,7 @@ Incident last_incident(std::span<const Step> history) {
     } else if (step.kind == StepKind::probe_failed) {
       failed_probe = &step;
     } else if (step.kind == StepKind::confirmed) {
-      if (std::ranges::count(incident.confirmed_by, step.by) == 0)
-        incident.confirmed_by.push_back(step.by);
+      if (std::ranges::count(incident.peers, step.by) == 0) incident.peers.push_back(step.by);
     } else if (gone) {
       (step.kind == StepKind::dead ? incident.death : incident.leave) = &step;
     } else if (step.kind == StepKind::join || step.kind == StepKind::alive) {
@@ -79,8 +77,7 @@ std::string incident_text(const Incident& incident) {
     const WallTime began = probed ? incident.failed_probe->at : suspicion->at;
     clauses.push_back(fmt::format("first suspected by {} {}at {}", suspicion->by,
                                   probed ? "after a failed probe " : "", time_of_day(began)));
-    if (!incident.confirmed_by.empty())
-      clauses.push_back("confirmed by " + listed(incident.confirmed_by));
+    if (!incident.peers.empty()) clauses.push_back("confirmed by " + listed(incident.peers));
     if (incident.death != nullptr) {
       // After a refused connection there is no waiting time worth reporting.
       if (incident.death->at - began > std::chrono::milliseconds{500})
@@ -105,8 +102,7 @@ std::string state_sentence(const MemberRecord& member, const Incident& incident)
                                                             : "left at";
     return fmt::format("{} {} {}{}{}.", member.name, verb, since, why.empty() ? "" : ": ", why);
   }
-  if (why.empty())
-    return fmt::format("{} is alive. This agent has known it since {}.", member.name, since);
+  if (why.empty()) return fmt::format("{} is alive (known since {}).", member.name, since);
   const Step* gone = incident.death != nullptr ? incident.death : incident.leave;
   if (gone == nullptr) return fmt::format("{} recovered at {}: {}.", member.name, since, why);
   return fmt::format("{} rejoined at {}, after {}. Previously: {}.", member.name, since,
@@ -152,8 +148,7 @@ std::string step_text(const Step& step) {
     case StepKind::update:
       return "changed its tags or address";
     case StepKind::refuted:
-      return step.by.empty() ? "refuted a stale membership update"
-                             : "refuted a suspicion from " + step.by;
+      return step.by.empty() ? "refuted a stale update" : "refuted a suspicion from " + step.by;
     case StepKind::conflict:
       return "name conflict with the node at " + step.by;
     case StepKind::probe_failed:
@@ -188,11 +183,10 @@ std::string explanation(const MemberRecord& member, std::span<const Step> histor
   }
   for (const Step* step : {incident.suspicion, incident.death}) {
     if (step == nullptr || (step->health_score <= 2 && step->late_turns == 0)) continue;
-    return text +
-           fmt::format(
-               " This agent was degraded at the time (health score {}, event-loop stalls {}); "
-               "compare with another agent.",
-               step->health_score, step->late_turns);
+    return text + fmt::format(
+                      " This agent was degraded (health score {}, event-loop stalls {}); "
+                      "compare with another agent.",
+                      step->health_score, step->late_turns);
   }
   return text;
 }

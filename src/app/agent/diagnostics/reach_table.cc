@@ -37,8 +37,7 @@ class Findings {
       // In a full partition, no rows arrive from the other side.
       for (const auto& [value, group] : groups) {
         if (group.size() > 1 && group == unreached && group != all_)
-          sentences_.push_back(
-              fmt::format("{} {} is down or partitioned from the rest", tag, value));
+          sentences_.push_back(fmt::format("{} {} is down or partitioned", tag, value));
       }
     }
     for (const std::size_t member : all_) find_single_links(member);
