@@ -64,12 +64,15 @@ demo-page: build  ## serve the status page of twelve agents with injected failur
 bench:  ## benchmark against Go memberlist and write docs/performance.md (1 hour on 2 cores)
 	@tools/deps.sh bench
 	@tools/build.sh bench
-	@python3 bench/run.py --write docs/performance.md
+	@python3 bench/run.py --json build/bench/run.json --write docs/performance.md
 
 experiments:  ## simulate failures and write docs/experiments.md (45 minutes on 2 cores)
-	@tools/deps.sh test
+	@tools/deps.sh plots
+	@python3 -B bench/plot.py
 	@tools/build.sh experiments experiments
-	@build/experiments/bin/experiments --keep build/experiments/runs.json --write docs/experiments.md
+	@build/experiments/bin/experiments --keep build/experiments/runs.json \
+	  --plots build/experiments/plots.json --write docs/experiments.md
+	@python3 -B bench/plot.py build/experiments/plots.json
 
 schedules:  ## check the failure detector with 100,000 fault schedules (10 minutes on 2 cores)
 	@tools/deps.sh test
