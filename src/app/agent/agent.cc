@@ -15,9 +15,7 @@
 namespace gossipod::app::agent {
 namespace {
 
-constexpr int events_per_turn = 64;
-// timeout(1), wrappers and supervisors signal twice.
-constexpr std::chrono::seconds same_stop_wish{1};
+constexpr int events_per_iteration = 64;
 constexpr std::array<std::string_view, 5> reloaded_keys{"log_level", "event_handlers",
                                                         "script_timeout", "tags", "role"};
 
@@ -47,11 +45,11 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, const CommandLine
       telemetry_{io, [this] { return readings(); }},
       scripts_{io, log, script_hooks()},
       watchdog_{io, node},
-      signals_{io, [this](int number) { on_signal(number); }},
+      pending_signals_{io, fcntl(signals_.descriptor(), F_DUPFD_CLOEXEC, 0)},
       events_{io, fcntl(node.event_descriptor(), F_DUPFD_CLOEXEC, 0)},
       drain_timer_{io} {}
 
-// --- The start
+// --- Startup
 
 Result<int> Agent::run() {
   const auto addresses = outlets_.start(node_, setup_.config, *this);
@@ -65,6 +63,7 @@ Result<int> Agent::run() {
   if (!rpc_address) return rpc_address.error();
   print_banner(*rpc_address, *addresses);
   scripts_.configure(settings_);
+  watch_signals();
   watch_events();
   start_joining();
   io_.run();
@@ -85,14 +84,14 @@ Result<void> Agent::start_log() {
 
 Result<std::string> Agent::start_rpc() {
   server_.emplace(io_, node_, static_cast<rpc::Backend&>(*this), log_, settings_.rpc_auth);
-  const auto refusal = [&](const std::string& key, const Error& error) {
+  const auto listen_error = [&](const std::string& key, const Error& error) {
     return settings_.complaint(key, "Error starting RPC listener: " + to_string(error));
   };
   auto address = server_->listen(settings_.rpc_addr);
-  if (!address) return refusal("rpc_addr", address.error());
+  if (!address) return listen_error("rpc_addr", address.error());
   if (!settings_.rpc_socket.empty()) {
     const auto socket = server_->listen("unix:" + settings_.rpc_socket);
-    if (!socket) return refusal("rpc_socket", socket.error());
+    if (!socket) return listen_error("rpc_socket", socket.error());
   }
   console_.say("Starting Serf agent RPC...");
   return address;
@@ -122,7 +121,7 @@ void Agent::print_banner(const std::string& rpc_address, const Outlets::Addresse
 }
 
 void Agent::start_joining() {
-  if (settings_.start_join.empty()) return keep_joining();
+  if (settings_.start_join.empty()) return start_retry_join();
   console_.say(fmt::format("Joining cluster...(replay: {})", settings_.replay_on_join));
   joiner_.join(settings_.start_join, [this](const Result<JoinReport>& report) {
     if (phase_ != Phase::running) return;
@@ -133,11 +132,11 @@ void Agent::start_joining() {
     console_.detail(
         fmt::format("Join completed. Synced with {} initial agents", report->contacted()));
     become_ready();
-    keep_joining();
+    start_retry_join();
   });
 }
 
-void Agent::keep_joining() {
+void Agent::start_retry_join() {
   console_.release_log();
   if (settings_.retry_join.empty()) return become_ready();
   if (!ready_) tell_service_manager("STATUS=Joining");
@@ -154,7 +153,7 @@ void Agent::become_ready() {
 void Agent::watch_events() {
   events_.async_wait(asio::posix::descriptor_base::wait_read, [this](std::error_code error) {
     if (error || phase_ >= Phase::draining) return;
-    int left = events_per_turn;
+    int left = events_per_iteration;
     while (left > 0 && take_event()) --left;
     if (!node_.is_running()) return drain();
     watch_events();
@@ -206,7 +205,7 @@ std::vector<Reading> Agent::readings() const {
   return all;
 }
 
-// --- For clients
+// --- RPC backend
 
 void Agent::join(std::vector<std::string> seeds, serf::Replay replay,
                  SerfAsync::Done<JoinReport> done) {
@@ -250,6 +249,16 @@ std::map<std::string, std::string> Agent::event_handlers() const {
 
 // --- Signals
 
+void Agent::watch_signals() {
+  pending_signals_.async_wait(asio::posix::descriptor_base::wait_read,
+                              [this](std::error_code error) {
+                                if (error) return;
+                                if (const auto signal = signals_.next())
+                                  on_signal(static_cast<int>(signal->ssi_signo));
+                                watch_signals();
+                              });
+}
+
 void Agent::on_signal(int number) {
   switch (number) {
     case SIGCHLD:
@@ -271,9 +280,7 @@ void Agent::on_signal(int number) {
 }
 
 void Agent::on_stop_signal(bool graceful) {
-  const auto now = std::chrono::steady_clock::now();
-  if (!first_stop_signal_) first_stop_signal_ = now;
-  if (!graceful || now > *first_stop_signal_ + same_stop_wish) return finish(1);
+  if (stop_requests_.on_signal() == StopRequests::Kind::force || !graceful) return finish(1);
   if (phase_ != Phase::running) return;
   console_.say("Gracefully shutting down agent...");
   leave([this](const Result<void>& left) {
@@ -306,7 +313,7 @@ void Agent::reload() {
                                : "READY=1\nSTATUS=Running; the last reload failed");
 }
 
-// Only what has changed in the files, so that what clients have set stays.
+// Applies only the tags that changed in the files, so tags set by clients are preserved.
 void Agent::reload_tags(const serf::Tags& tags) {
   if (tags == configured_tags_) return;
   TagKeeper::Change change{tags};
@@ -326,7 +333,7 @@ void Agent::reload_tags(const serf::Tags& tags) {
   tags_.change(std::move(change));
 }
 
-// --- The end
+// --- Shutdown
 
 void Agent::begin_stopping() {
   if (phase_ != Phase::running) return;
@@ -344,26 +351,26 @@ void Agent::stop_node() {
   node_.stop();
 }
 
-// The snapshot counts each event that the node took as done, so its scripts still run.
+// The snapshot records every accepted event as processed, so pending handlers must still run.
 void Agent::drain() {
   if (phase_ >= Phase::draining) return;
   stop_node();
   phase_ = Phase::draining;
   while (take_event()) continue;
   if (scripts_.idle()) return finish(0);
-  server_.reset();  // a successor may want the ports
+  server_.reset();  // a new agent may need the ports
   outlets_.stop();
   call_after(drain_timer_, settings_.script_stop_timeout, [this] { finish(0); });
 }
 
 void Agent::finish(int exit_code) {
-  if (phase_ == Phase::over) return;
+  if (phase_ == Phase::finished) return;
   if (phase_ < Phase::draining) stop_node();
-  phase_ = Phase::over;
+  phase_ = Phase::finished;
   exit_code_ = exit_code;
   scripts_.abandon();
   telemetry_.flush();
-  asio::post(io_, [this] {  // behind the node's last lines
+  asio::post(io_, [this] {  // after the node's last log lines
     log_.info("agent: shutdown complete");
     io_.stop();
   });

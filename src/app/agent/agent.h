@@ -1,6 +1,6 @@
-// Agent: a running node with all that surrounds it, from the banner to the exit code.
+// Agent: runs a Serf node and its supporting services, from the banner to the exit code.
 //
-// Threads: the io_context's; the protocol and the outlets have their own.
+// Threads: the io_context's. The protocol and the HTTP and DNS interfaces have their own.
 #pragma once
 
 #include <gossipod/serf.h>
@@ -8,7 +8,6 @@
 #include <asio/io_context.hpp>
 #include <asio/posix/stream_descriptor.hpp>
 #include <asio/steady_timer.hpp>
-#include <chrono>
 #include <optional>
 
 #include "app/agent/catalog/outlets.h"
@@ -28,7 +27,7 @@ namespace gossipod::app::agent {
 
 class Agent final : private rpc::Backend {
  public:
-  // Borrows all. The io_context must not run after this is destroyed.
+  // Borrows all arguments. The io_context must not run after this object is destroyed.
   Agent(asio::io_context& io, Console& console, Log& log, const CommandLine& command_line,
         const Settings& settings, const NodeSetup& setup, Serf& node, Outlets& outlets);
   ~Agent() override {
@@ -36,11 +35,11 @@ class Agent final : private rpc::Backend {
     outlets_.stop();
   }
 
-  // The exit code, or why it could not start.
+  // Returns the exit code, or the error that prevented startup.
   Result<int> run();
 
  private:
-  enum class Phase : std::uint8_t { running, leaving, draining, over };
+  enum class Phase : std::uint8_t { running, leaving, draining, finished };
 
   void join(std::vector<std::string> seeds, serf::Replay replay,
             SerfAsync::Done<JoinReport> done) override;
@@ -58,7 +57,7 @@ class Agent final : private rpc::Backend {
   Result<std::string> start_rpc();
   void print_banner(const std::string& rpc_address, const Outlets::Addresses& others);
   void start_joining();
-  void keep_joining();
+  void start_retry_join();
   void become_ready();
 
   void watch_events();
@@ -66,6 +65,7 @@ class Agent final : private rpc::Backend {
   Scripts::Hooks script_hooks();
   [[nodiscard]] std::vector<Reading> readings() const;
 
+  void watch_signals();
   void on_signal(int number);
   void on_stop_signal(bool graceful);
   void reload();
@@ -80,7 +80,7 @@ class Agent final : private rpc::Backend {
   Console& console_;
   Log& log_;
   const CommandLine& command_line_;
-  const Settings& settings_;  // as at the start
+  const Settings& settings_;  // the values at startup
   const NodeSetup& setup_;
   Serf& node_;
   Outlets& outlets_;
@@ -90,7 +90,7 @@ class Agent final : private rpc::Backend {
   Phase phase_ = Phase::running;
   bool ready_ = false;
   int exit_code_ = 0;
-  std::optional<std::chrono::steady_clock::time_point> first_stop_signal_;
+  StopRequests stop_requests_;
 
   Log::Subscription log_output_;
   TagKeeper tags_;
@@ -99,7 +99,8 @@ class Agent final : private rpc::Backend {
   Telemetry telemetry_;
   Scripts scripts_;
   Watchdog watchdog_;
-  Signals signals_;
+  Signals signals_{Signals::Set::daemon};
+  asio::posix::stream_descriptor pending_signals_;
   asio::posix::stream_descriptor events_;
   asio::steady_timer drain_timer_;
   std::optional<rpc::Server> server_;

@@ -19,13 +19,13 @@ void TagKeeper::change(Change change) {
   constexpr std::size_t changes_max = 256;
   if (changes_.size() == changes_max) {
     return on_io(io_,
-                 std::move(change.done))(Error{Errc::busy, "", "too many changes of tags wait"});
+                 std::move(change.done))(Error{Errc::busy, "", "too many pending tag changes"});
   }
   changes_.push_back(std::move(change));
-  if (changes_.size() == 1) begin_first();
+  if (changes_.size() == 1) start_change();
 }
 
-void TagKeeper::begin_first() {
+void TagKeeper::start_change() {
   serf::Tags next = tags_;
   for (const std::string& name : changes_.front().remove) next.erase(name);
   for (const auto& [name, value] : changes_.front().set) next[name] = value;
@@ -33,21 +33,21 @@ void TagKeeper::begin_first() {
 
   const auto done = on_io<void>(io_, [this, before = tags_](const Result<void>& result) {
     const bool refused = !result && result.error().code == Errc::too_large;
-    const auto restored = refused ? keep(before) : Result<void>{};
-    end_first(restored ? result : restored);
+    const auto restored = refused ? store(before) : Result<void>{};
+    finish_change(restored ? result : restored);
   });
-  if (const auto kept = keep(next); !kept) return done(kept);
+  if (const auto stored = store(next); !stored) return done(stored);
   SerfAsync::set_tags(node_, next, {}, done);
 }
 
-void TagKeeper::end_first(const Result<void>& result) {
+void TagKeeper::finish_change(const Result<void>& result) {
   const auto done = std::move(changes_.front().done);
   changes_.pop_front();
-  if (!changes_.empty()) begin_first();
+  if (!changes_.empty()) start_change();
   done(result);
 }
 
-Result<void> TagKeeper::keep(const serf::Tags& tags) {
+Result<void> TagKeeper::store(const serf::Tags& tags) {
   serf::Tags stored = tags;
   for (const auto& [name, value] : fixed_) stored.erase(name);
   if (const auto written = file_.empty() ? Result<void>{} : write_tags_file(file_, stored);

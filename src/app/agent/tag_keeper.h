@@ -1,4 +1,4 @@
-// TagKeeper: changes our tags one change at a time, in the tags file first.
+// TagKeeper: serializes tag changes, and writes each to the tags file before gossiping it.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -16,20 +16,20 @@ class TagKeeper {
  public:
   struct Change {
     serf::Tags set{};
-    std::vector<std::string> remove{};  // first
+    std::vector<std::string> remove{};  // applied before `set`
     SerfAsync::Done<void> done{};
   };
 
-  // `file` may be empty. The `fixed` ones of `tags` outlast each change, and are in no file.
+  // `file` may be empty. The `fixed` tags cannot be changed and are not written to it.
   TagKeeper(asio::io_context& io, Serf& node, serf::Tags tags, serf::Tags fixed, std::string file);
 
   [[nodiscard]] const serf::Tags& tags() const { return tags_; }
   void change(Change change);
 
  private:
-  void begin_first();
-  void end_first(const Result<void>& result);
-  Result<void> keep(const serf::Tags& tags);
+  void start_change();
+  void finish_change(const Result<void>& result);
+  Result<void> store(const serf::Tags& tags);
 
   asio::io_context& io_;
   Serf& node_;

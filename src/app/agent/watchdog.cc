@@ -16,13 +16,13 @@ Watchdog::Watchdog(asio::io_context& io, const Serf& node) : node_{node}, timer_
   const char* pid = std::getenv("WATCHDOG_PID");
   if (time == nullptr || (pid != nullptr && pid != std::to_string(getpid()))) return;
   const std::chrono::microseconds half{std::strtoll(time, nullptr, 10) / 2};
-  if (half.count() > 0) beat(std::min<std::chrono::microseconds>(half, std::chrono::hours{1}));
+  if (half.count() > 0) notify(std::min<std::chrono::microseconds>(half, std::chrono::hours{1}));
 }
 
-void Watchdog::beat(Duration interval) {
-  // This waits for a turn of the protocol. A node that has stopped has no members.
+void Watchdog::notify(Duration interval) {
+  // stats() waits for the protocol thread. A stopped node reports no members.
   if (node_.stats().members > 0) tell_service_manager("WATCHDOG=1");
-  call_after(timer_, interval, [this, interval] { beat(interval); });
+  call_after(timer_, interval, [this, interval] { notify(interval); });
 }
 
 }  // namespace gossipod::app::agent

@@ -1,4 +1,4 @@
-// Watchdog: tells systemd that we live, as long as the protocol's thread answers.
+// Watchdog: sends keep-alive notifications to systemd while the protocol thread is responsive.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -15,7 +15,7 @@ class Watchdog {
   Watchdog(asio::io_context& io, const Serf& node);
 
  private:
-  void beat(Duration interval);
+  void notify(Duration interval);
 
   const Serf& node_;
   asio::steady_timer timer_;

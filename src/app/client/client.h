@@ -1,16 +1,18 @@
-// Client: a connection to an agent. Its calls block.
+// Client: a blocking RPC connection to an agent.
 #pragma once
 
 #include <gossipod/error.h>
 #include <gossipod/limits.h>
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "app/agent/rpc/messages.h"
 #include "app/agent/rpc/value_buffer.h"
+#include "app/os/signals.h"
 #include "runtime/sockets/fd.h"
 
 namespace gossipod::app::client {
@@ -19,13 +21,14 @@ namespace rpc = agent::rpc;
 
 class Client {
  public:
-  // With the handshake, and the token unless it is empty.
+  // Connects, performs the handshake, and authenticates unless `token` is empty.
   static Result<Client> connect(std::string_view address, const std::string& token);
 
-  // From now on SIGINT does not end the process, but a wait for the agent: `cancelled`.
-  void catch_interrupt();
+  // Makes SIGINT cancel a wait for the agent (Errc::cancelled) instead of killing the process.
+  void catch_interrupt() { interrupt_.emplace(Signals::Set::interrupt); }
 
-  // While no stream is open. remote: the agent's error; `response` may still say more.
+  // Requires that no stream is open. Errc::remote is the agent's error; `response` may have
+  // details.
   template <class Request>
   Result<void> call(const Request& request, typename Request::Response& response) {
     if (const auto seq = send(request); !seq) return seq.error();
@@ -46,7 +49,7 @@ class Client {
     return response;
   }
 
-  // Says its Seq.
+  // Returns the request's sequence number.
   template <class Request>
   Result<std::uint64_t> send(const Request& request) {
     const rpc::RequestHeader header{std::string{Request::command}, ++seq_};
@@ -63,7 +66,7 @@ class Client {
     return value;
   }
 
-  // Of the query that was called last. None: it is done.
+  // Returns the next reply to the latest query, or nullopt when the query has finished.
   Result<std::optional<rpc::QueryRecord>> next_reply();
 
  private:
@@ -73,10 +76,10 @@ class Client {
   Result<Bytes> next_value();
 
   runtime::Fd socket_;
-  runtime::Fd interrupt_;
+  std::optional<Signals> interrupt_;
   rpc::ValueBuffer values_{limits::rpc_response_items_max};
   std::uint64_t seq_ = 0;
-  bool admitted_ = false;  // then the agent may take its time
+  bool connected_ = false;  // after the handshake, reads have no timeout
 };
 
 }  // namespace gossipod::app::client

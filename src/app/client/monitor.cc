@@ -1,7 +1,5 @@
-// `gossipod monitor`: an agent's log, and its events in Go's notation, as Serf prints them.
+// `gossipod monitor`: streams an agent's log and events. Events use Go syntax, as in Serf.
 #include <fmt/format.h>
-
-#include <cstdio>
 
 #include "app/client/invocation.h"
 #include "app/text/text.h"
@@ -74,10 +72,10 @@ Result<void> show_record(Client& client) {
   return {};
 }
 
-// Says why it ended.
+// Prints records until an error occurs, and returns that error.
 Error follow(Client& client, std::uint64_t monitor_seq) {
-  bool answered = false;  // events may come before the answer to "monitor"
-  while (std::ferror(stdout) == 0) {
+  bool answered = false;  // events may arrive before the response to "monitor"
+  while (true) {
     const auto header = client.receive<rpc::ResponseHeader>();
     if (!header) return header.error();
     if (!header->error.empty()) return {Errc::remote, "", header->error};
@@ -87,7 +85,6 @@ Error follow(Client& client, std::uint64_t monitor_seq) {
         is_log ? show_record<rpc::LogRecord>(client) : show_record<rpc::EventRecord>(client);
     if (!shown) return shown.error();
   }
-  return {Errc::cancelled, "", "nobody reads the output"};
 }
 
 }  // namespace
@@ -95,7 +92,7 @@ Error follow(Client& client, std::uint64_t monitor_seq) {
 int run_monitor(Invocation& invocation) {
   rpc::MonitorRequest request{"INFO"};
   invocation.flags().add("log-level {trace,debug,info,warn,err}",
-                         "The least level to show; default: info", request.level);
+                         "Minimum log level to show; default: info", request.level);
   if (const auto code = invocation.parse()) return *code;
   auto client = invocation.connect();
   if (!client) return 1;

@@ -1,17 +1,18 @@
 #include "app/client/output.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
-#include <cstdio>
 
+#include "app/os/output.h"
 #include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app::client {
 namespace {
 
-void write_escaped_line(std::FILE* stream, std::string_view text) {
+bool write_escaped_line(int descriptor, std::string_view text) {
   std::string line;
   while (true) {
     const std::size_t end = text.find_first_of("\n\t");
@@ -20,9 +21,7 @@ void write_escaped_line(std::FILE* stream, std::string_view text) {
     line += text[end];
     text.remove_prefix(end + 1);
   }
-  line += '\n';
-  std::fwrite(line.data(), 1, line.size(), stream);
-  std::fflush(stream);
+  return write_all(descriptor, line + '\n');
 }
 
 std::size_t code_points(std::string_view text) {
@@ -32,10 +31,12 @@ std::size_t code_points(std::string_view text) {
 
 }  // namespace
 
-void print_line(std::string_view text) { write_escaped_line(stdout, text); }
+void print_line(std::string_view text) {
+  if (!write_escaped_line(STDOUT_FILENO, text)) _exit(fail("Error writing the output"));
+}
 
 int fail(std::string_view text) {
-  write_escaped_line(stderr, text);
+  write_escaped_line(STDERR_FILENO, text);
   return 1;
 }
 

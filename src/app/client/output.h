@@ -1,5 +1,5 @@
-// What the commands print. All of it passes here, where control characters are escaped but for
-// line ends and tabs; text that must stay within its line is escaped() by the caller as well.
+// Output of the client commands. Control characters other than newline and tab are escaped here.
+// Callers apply escaped() to text that must stay on one line.
 #pragma once
 
 #include <gossipod/error.h>
@@ -12,14 +12,14 @@
 
 namespace gossipod::app::client {
 
-// To stdout, with a line end, at once.
+// Writes a line to stdout. If that fails, the process exits with 1.
 void print_line(std::string_view text);
-// The same to stderr. The exit code: 1.
+// These write a line to stderr and return the exit code 1.
 int fail(std::string_view text);
 int fail(std::string_view what, const Error& error);
 int unknown_format(std::string_view format);
 
-// Cells are escaped, trimmed, and padded to the widest of their column.
+// Cells are escaped, trimmed, and padded to the width of their column.
 using Row = std::vector<std::string>;
 [[nodiscard]] std::string columns(std::vector<Row> rows);
 

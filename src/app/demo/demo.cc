@@ -10,8 +10,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
-#include <cstdlib>
 #include <filesystem>
 #include <functional>
 #include <map>
@@ -22,6 +20,7 @@
 #include "app/demo/demo_cluster.h"
 #include "app/demo/demo_guest.h"
 #include "app/node/people_lines.h"
+#include "app/os/output.h"
 #include "app/text/duration.h"
 
 namespace gossipod::app {
@@ -64,35 +63,38 @@ std::vector<Member> members_from(const nlohmann::json& line) {
   return members;
 }
 
+bool succeeded(const Node* node) {
+  const auto exit = node->process.exited();
+  return exit && exit->code() == 0;
+}
+
 class Demo {
  public:
   explicit Demo(const DemoOptions& options)
       : self_{fs::read_symlink("/proc/self/exe")},
         guest_{find_guest(options.guest, self_)},
-        coloured_{isatty(STDOUT_FILENO) == 1 && std::getenv("NO_COLOR") == nullptr} {}
+        coloured_{supports_colour(STDOUT_FILENO)} {}
 
   int run() {
-    ::signal(SIGPIPE, SIG_IGN);  // a child that is gone is found by its deadline
-    fmt::print("A cluster of real processes on loopback, probing every 400 ms.\n\n");
+    output_.write("Running a cluster of real processes on loopback, probing every 400 ms.\n\n");
     const bool all = start() && join() && invite() && change_metadata() && pause_and_resume() &&
                      hold_bonds() && kill_one() && one_leaves() && show_members() &&
                      everybody_leaves() && show_agents();
     if (cluster_.interrupted()) {
-      fmt::print("\nInterrupted; all processes are ended.\n");
+      output_.write("\nInterrupted; stopping all processes.\n");
       return 130;
     }
     if (!all) return 1;
-    fmt::print("\nAll of this happened and was checked, in {:.1f} s.\n", seconds());
-    return 0;
+    output_.write(fmt::format("\nAll steps completed and were verified in {:.1f} s.\n", seconds()));
+    return output_.exit_code();
   }
 
  private:
   [[nodiscard]] double seconds() const {
     return std::chrono::duration<double>(std::chrono::steady_clock::now() - begun_).count();
   }
-  void say(std::string_view text) const {
-    fmt::print("{:5.1f} s  {}\n", seconds(), text);
-    std::fflush(stdout);
+  void say(std::string_view text) {
+    output_.write(fmt::format("{:5.1f} s  {}\n", seconds(), text));
   }
 
   // One step: what is done was said; now wait for what must follow.
@@ -102,11 +104,12 @@ class Demo {
       return true;
     }
     if (cluster_.interrupted()) return false;
-    say(fmt::format("  \u2717 this did not happen within {} s: {}", stage_patience.count(), what));
+    say(fmt::format("  \u2717 timed out after {} s waiting until {}", stage_patience.count(),
+                    what));
     for (Node& node : cluster_.nodes()) {
-      fmt::print("--- {}{}\n", node.name, node.process.exit_code() ? ", which has ended" : "");
-      for (const auto& line : node.said) fmt::print("{}\n", line.dump());
-      fmt::print("{}{}", node.text, node.process.complaints());
+      output_.write(fmt::format("--- {}{}\n", node.name, node.process.exited() ? " (exited)" : ""));
+      for (const auto& line : node.said) output_.write(line.dump() + "\n");
+      output_.write(node.text + node.process.error_tail());
     }
     return false;
   }
@@ -138,7 +141,7 @@ class Demo {
   }
 
   bool start() {
-    say("five nodes start, each a process of its own");
+    say("five nodes start, each in its own process");
     for (int i = 1; i <= members_at_first; ++i) {
       const std::string name = fmt::format("node-{}", i);
       std::vector<std::string> argv{self_, "node", "--json", "--name", name};
@@ -155,7 +158,7 @@ class Demo {
       ours_.push_back(node);
       in_the_end_[name] = MemberState::alive;
     }
-    return expect("all of them listen", [this] {
+    return expect("all five are listening", [this] {
       return std::all_of(ours_.begin(), ours_.end(),
                          [](const Node* node) { return node->has_said("ready"); });
     });
@@ -165,7 +168,7 @@ class Demo {
     seed_ = (*ours_.front()->last("ready"))["addr"];
     say(fmt::format("the others join node-1 at {}", seed_));
     for (Node* node : others(ours_.front())) node->process.write_line("join " + seed_);
-    return expect("each of the five knows all five", [this] {
+    return expect("every node lists all five members", [this] {
       return std::all_of(ours_.begin(), ours_.end(),
                          [this](const Node* node) { return all_others_said(*node, "join"); });
     });
@@ -173,21 +176,21 @@ class Demo {
 
   bool invite() {
     if (!guest_) {
-      say("no Go program on memberlist and no serf is here; the five stay among themselves");
+      say("no memberlist peer or serf binary found; skipping the interoperability step");
       return true;
     }
-    say(guest_->serf ? "a Serf agent joins" : "a Go program on HashiCorp's memberlist joins");
+    say(guest_->serf ? "a Serf agent joins" : "a Go program built on HashiCorp memberlist joins");
     Node* guest = add("guest", guest_->command_line(seed_));
     in_the_end_["guest"] = MemberState::alive;
     return guest != nullptr &&
-           expect("all five know it", [&] { return all_others_said(*guest, "join"); });
+           expect("all five list it as a member", [&] { return all_others_said(*guest, "join"); });
   }
 
   bool change_metadata() {
     Node& node = *ours_[1];
     say("node-2 changes its metadata");
-    node.process.write_line("meta changed on the way");
-    return expect("everybody knows", [&] { return all_others_said(node, "update"); });
+    node.process.write_line("meta changed at runtime");
+    return expect("all others receive the update", [&] { return all_others_said(node, "update"); });
   }
 
   bool pause_and_resume() {
@@ -197,16 +200,16 @@ class Demo {
     if (!expect("all others suspect it", [&] { return all_others_said(node, "suspect"); })) {
       return false;
     }
-    say("node-4 goes on (SIGCONT)");
+    say("node-4 resumes (SIGCONT)");
     node.process.signal(SIGCONT);
-    return expect("it hears of it and contradicts", [&] { return node.has_said("refuted"); }) &&
-           expect("all others believe it", [&] { return all_others_said(node, "alive"); });
+    return expect("it refutes the suspicion", [&] { return node.has_said("refuted"); }) &&
+           expect("all others mark it alive", [&] { return all_others_said(node, "alive"); });
   }
 
   // Members find their neighbours within their first intervals.
   bool hold_bonds() {
     auto ask_at = std::chrono::steady_clock::now();
-    return expect("each holds idle streams to two others", [&] {
+    return expect("each node has two idle TCP connections for crash detection", [&] {
       if (const auto now = std::chrono::steady_clock::now(); now >= ask_at) {
         for (Node* node : ours_) node->process.write_line("stats");
         ask_at = now + 100ms;
@@ -222,7 +225,7 @@ class Demo {
     Node& node = *ours_[4];
     say("node-5 is killed (SIGKILL)");
     node.process.signal(SIGKILL);
-    if (!expect("all others know that it is dead", [&] { return all_others_said(node, "dead"); })) {
+    if (!expect("all others declare it dead", [&] { return all_others_said(node, "dead"); })) {
       return false;
     }
     remove(&node, MemberState::dead);
@@ -231,10 +234,10 @@ class Demo {
 
   bool one_leaves() {
     Node& node = *ours_[2];
-    say("node-3 leaves in good order");
+    say("node-3 leaves gracefully");
     node.process.write_line("quit");
-    if (!expect("all others know that it left", [&] { return all_others_said(node, "leave"); }) ||
-        !expect("its process ended", [&] { return node.process.exit_code() == 0; })) {
+    if (!expect("all others mark it as left", [&] { return all_others_said(node, "leave"); }) ||
+        !expect("its process exits", [&] { return succeeded(&node); })) {
       return false;
     }
     remove(&node, MemberState::left);
@@ -253,7 +256,7 @@ class Demo {
     Node& node = *ours_.front();
     std::vector<Member> members;
     auto ask_at = std::chrono::steady_clock::now();
-    const bool right = expect("this is what node-1 believes in the end:", [&] {
+    const bool right = expect("node-1 has the expected member list:", [&] {
       if (const auto* answer = node.last("members")) members = members_from(*answer);
       if (as_it_must_be(members)) return true;
       if (const auto now = std::chrono::steady_clock::now(); now >= ask_at) {
@@ -262,19 +265,18 @@ class Demo {
       }
       return false;
     });
-    if (!members.empty()) fmt::print("\n{}\n", members_table(members, coloured_));
+    if (!members.empty()) output_.write("\n" + members_table(members, coloured_) + "\n");
     return right;
   }
 
   bool everybody_leaves() {
-    say("everybody leaves");
+    say("all nodes leave");
     for (Node& node : cluster_.nodes()) node.process.signal(SIGINT);
-    return expect("no process is left", [this] {
+    return expect("all processes have exited", [this] {
       for (Node& node : cluster_.nodes()) {
-        if (!node.process.exit_code()) return false;
+        if (!node.process.exited()) return false;
       }
-      return std::all_of(ours_.begin(), ours_.end(),
-                         [](Node* node) { return node->process.exit_code() == 0; });
+      return std::ranges::all_of(ours_, succeeded);
     });
   }
 
@@ -303,7 +305,7 @@ class Demo {
 
   bool show_agents() {
     if (!with_agent) return true;
-    say("three agents start, as Serf's would, each with a script for queries");
+    say("three Serf-compatible agents start, each with a query handler");
     const auto has = [](const Node& node, const std::string& text) {
       return node.text.find(text) != std::string::npos;
     };
@@ -316,9 +318,9 @@ class Demo {
       if (agent == nullptr || !expect(name + " is a member", runs)) return false;
     }
     return ask(*agents_[0], {"event", "-coalesce=false", "deploy", "v42"},
-               "all three have the event",
+               "all three receive the event",
                [&](const Node&, const Node& agent) { return has(agent, "user-event: deploy"); }) &&
-           ask(*agents_[2], {"query", "version"}, "all three answer: v42",
+           ask(*agents_[2], {"query", "version"}, "all three respond with v42",
                [&](const Node& client, const Node& agent) {
                  return has(client, agent.name + "': v42");
                });
@@ -328,6 +330,7 @@ class Demo {
   const std::optional<Guest> guest_;
   const bool coloured_;
   const std::chrono::steady_clock::time_point begun_ = std::chrono::steady_clock::now();
+  Output output_{STDOUT_FILENO};
   std::string seed_;
   DemoCluster cluster_;
   std::vector<Node*> ours_;  // that still take part
@@ -338,10 +341,14 @@ class Demo {
 }  // namespace
 
 void declare(CLI::App& app, DemoOptions& options) {
-  app.add_option("--guest", options.guest, "A program on memberlist that takes part")
+  app.add_option("--guest", options.guest,
+                 "A memberlist program or serf binary to add to the cluster")
       ->check(CLI::ExistingFile);
 }
 
-int run_demo(const DemoOptions& options) { return Demo{options}.run(); }
+int run_demo(const DemoOptions& options) {
+  reserve_standard_streams();
+  return Demo{options}.run();
+}
 
 }  // namespace gossipod::app

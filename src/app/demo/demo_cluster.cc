@@ -1,12 +1,10 @@
 #include "app/demo/demo_cluster.h"
 
 #include <poll.h>
-#include <unistd.h>
 
 #include <algorithm>
+#include <system_error>
 #include <utility>
-
-#include "app/os/signal_watch.h"
 
 namespace gossipod::app {
 
@@ -22,19 +20,13 @@ const nlohmann::json* DemoCluster::Node::last(std::string_view kind) const {
   return found == said.rend() ? nullptr : &*found;
 }
 
-DemoCluster::DemoCluster() {
-  block_stop_signals();
-  signals_ = open_stop_signals();
-}
-
-DemoCluster::~DemoCluster() { close(signals_); }
-
-Result<DemoCluster::Node*> DemoCluster::start(std::string name,
-                                              const std::vector<std::string>& argv) {
-  auto process = ChildProcess::spawn(argv);
-  if (!process) return process.error();
-  nodes_.push_back(Node{std::move(name), std::move(*process)});
-  return &nodes_.back();
+Result<DemoCluster::Node*> DemoCluster::start(std::string name, std::vector<std::string> argv) {
+  Node& node = nodes_.emplace_back();
+  node.name = std::move(name);
+  const int error = node.process.start(std::move(argv), {.input = std::nullopt});
+  if (error == 0) return &node;
+  nodes_.pop_back();
+  return Error{Errc::system, "", std::generic_category().message(error)};
 }
 
 bool DemoCluster::wait(const std::function<bool()>& true_now, std::chrono::milliseconds longest) {
@@ -51,8 +43,8 @@ bool DemoCluster::wait(const std::function<bool()>& true_now, std::chrono::milli
 
 void DemoCluster::read_for(std::chrono::milliseconds longest) {
   std::vector<pollfd> polled;
-  for (const Node& node : nodes_) polled.push_back({node.process.output(), POLLIN, 0});
-  polled.push_back({signals_, POLLIN, 0});
+  for (Node& node : nodes_) polled.push_back({node.process.output().get(), POLLIN, 0});
+  polled.push_back({signals_.descriptor(), POLLIN, 0});
   if (poll(polled.data(), polled.size(), static_cast<int>(longest.count())) <= 0) return;
   if (polled.back().revents != 0) interrupted_ = true;
   for (std::size_t i = 0; i < nodes_.size(); ++i) {
@@ -61,8 +53,10 @@ void DemoCluster::read_for(std::chrono::milliseconds longest) {
 }
 
 void DemoCluster::take_lines(Node& node) {
-  node.process.read_available();
-  while (const auto line = node.process.next_line()) {
+  std::string bytes;
+  if (!read_available(node.process.output().get(), bytes)) node.process.output() = {};
+  node.lines.add(bytes);
+  while (const auto line = node.lines.next()) {
     nlohmann::json object = nlohmann::json::parse(*line, nullptr, false);
     if (object.is_object() && object.contains("kind")) {
       node.said.push_back(std::move(object));

@@ -13,7 +13,9 @@
 #include <string_view>
 #include <vector>
 
-#include "app/os/child_process.h"
+#include "app/os/line_buffer.h"
+#include "app/os/process.h"
+#include "app/os/signals.h"
 
 namespace gossipod::app {
 
@@ -21,20 +23,16 @@ class DemoCluster {
  public:
   struct Node {
     std::string name;
-    ChildProcess process;
+    Process process;
+    LineBuffer lines{1 << 20};
     std::vector<nlohmann::json> said{};  // objects with a "kind"
     std::string text{};                  // the other lines
     [[nodiscard]] bool has_said(std::string_view kind, std::string_view about = {}) const;
     [[nodiscard]] const nlohmann::json* last(std::string_view kind) const;
   };
 
-  DemoCluster();
-  ~DemoCluster();
-  DemoCluster(const DemoCluster&) = delete;
-  DemoCluster& operator=(const DemoCluster&) = delete;
-
   // References stay good. What the program said before is not forgotten by the next one.
-  [[nodiscard]] Result<Node*> start(std::string name, const std::vector<std::string>& argv);
+  [[nodiscard]] Result<Node*> start(std::string name, std::vector<std::string> argv);
   [[nodiscard]] std::deque<Node>& nodes() { return nodes_; }
 
   // Reads what the processes say until it is true. False: it took too long, or Ctrl-C.
@@ -45,7 +43,7 @@ class DemoCluster {
   void read_for(std::chrono::milliseconds longest);
   void take_lines(Node& node);
   std::deque<Node> nodes_;
-  int signals_;
+  Signals signals_{Signals::Set::stop};
   bool interrupted_ = false;
 };
 

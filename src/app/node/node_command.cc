@@ -1,29 +1,28 @@
 #include "app/node/node_command.h"
 
 #include <poll.h>
-#include <signal.h>
 #include <sys/eventfd.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
-#include <cstdint>
-#include <cstdlib>
+#include <cerrno>
 #include <memory>
 #include <optional>
+#include <thread>
 #include <utility>
 
-#include "app/node/gathering.h"
 #include "app/node/json_lines.h"
 #include "app/node/node_console.h"
 #include "app/node/node_start.h"
 #include "app/node/people_lines.h"
+#include "app/node/readiness.h"
 #include "app/node/seed_watch.h"
 #include "app/node/trace_observer.h"
-#include "app/os/aside.h"
+#include "app/os/background_jobs.h"
 #include "app/os/line_buffer.h"
 #include "app/os/output.h"
-#include "app/os/signal_watch.h"
+#include "app/os/signals.h"
 #include "app/seeds/seed_lists.h"
 
 namespace gossipod::app {
@@ -35,17 +34,11 @@ constexpr std::size_t command_bytes_max = 1 << 20;
 class Bell {
  public:
   Bell() : descriptor_{eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)} {}
-  ~Bell() { close(descriptor_); }
-  Bell(const Bell&) = delete;
-  Bell& operator=(const Bell&) = delete;
-  void ring() const {
-    const std::uint64_t one = 1;
-    [[maybe_unused]] const ssize_t written = write(descriptor_, &one, sizeof one);
-  }
-  [[nodiscard]] int descriptor() const { return descriptor_; }
+  void ring() const { eventfd_write(descriptor(), 1); }
+  [[nodiscard]] int descriptor() const { return descriptor_.get(); }
 
  private:
-  int descriptor_;
+  runtime::Fd descriptor_;
 };
 
 class EventPrinter final : public EventHandler {
@@ -65,8 +58,7 @@ class EventPrinter final : public EventHandler {
 
 std::unique_ptr<Presenter> make_presenter(bool json) {
   if (json) return std::make_unique<JsonLines>();
-  const bool terminal = isatty(STDOUT_FILENO) == 1 && std::getenv("NO_COLOR") == nullptr;
-  return std::make_unique<PeopleLines>(terminal);
+  return std::make_unique<PeopleLines>(supports_colour(STDOUT_FILENO));
 }
 
 enum class End { quit, asked };
@@ -83,15 +75,15 @@ End obey_input(NodeConsole& console, const Bell& end) {
     if (polled[0].revents != 0 || (polled[2].revents & (POLLERR | POLLHUP)) != 0) {
       return End::asked;
     }
-    if (polled[2].revents != 0) polled[2].fd = -1;  // never was open
     if (polled[1].revents == 0) continue;
     const ssize_t count = read(STDIN_FILENO, bytes.data(), bytes.size());
+    if (count < 0 && (errno == EAGAIN || errno == EINTR)) continue;
     const std::size_t dropped = lines.dropped();
     if (count > 0) lines.add({bytes.data(), static_cast<std::size_t>(count)});
     while (const auto line = lines.next()) {
       if (!console.obey(*line)) return End::quit;
     }
-    if (lines.dropped() != dropped) console.fail("", "a line of more than 1 MiB was not read");
+    if (lines.dropped() != dropped) console.fail("", "ignored a line longer than 1 MiB");
     if (count <= 0) {
       if (const auto line = lines.rest(); line && !console.obey(*line)) return End::quit;
       polled[1].fd = -1;  // poll skips it
@@ -102,8 +94,8 @@ End obey_input(NodeConsole& console, const Bell& end) {
 }  // namespace
 
 int run_node(const NodeOptions& options, Parts brought) {
-  signal(SIGPIPE, SIG_IGN);
-  block_stop_signals();
+  reserve_standard_streams();
+  Signals::block(Signals::Set::stop);
   take_all_descriptors();
   const std::unique_ptr<Presenter> presenter = make_presenter(options.json);
   Output output{STDOUT_FILENO};
@@ -111,28 +103,30 @@ int run_node(const NodeOptions& options, Parts brought) {
 
   Parts parts = std::move(brought);  // ends before what its handler and observer borrow
   parts.handler = std::make_shared<EventPrinter>(*presenter, output, end);
-  if (options.trace) {
-    parts.observer = std::make_shared<TraceObserver>(options.log, *presenter, output);
-  } else {
-    parts.observer = std::make_shared<StderrObserver>(options.log);
-  }
-  auto started = start_patiently(options.config, parts);
-  if (!started) return report(started.error());
+  parts.observer = std::make_shared<TraceObserver>(options.log, *presenter, output, options.trace);
+  auto started = start_node(options.config, parts);
+  if (!started) return print_error(to_string(started.error()));
   Gossipod node = std::move(*started);
-  Aside aside;
-  NodeConsole console{node, *presenter, output, &aside};
-  std::optional<Gathering> gathering;
+  BackgroundJobs jobs;
+  NodeConsole console{node, *presenter, output, &jobs};
+  std::optional<Readiness> readiness;
   std::optional<SeedWatch> seeds;  // if some are in lists
 
+  StopRequests requests;
+  std::thread leaving;  // separate from the signal thread, which must still see a second signal
   {
-    // A command may be waiting for something on the main thread: stopping the node ends its wait.
-    const SignalWatch watch{[&] {
-      console.leave();
-      node.stop();
-      end.ring();
+    const SignalThread signals{[&](const signalfd_siginfo& signal) {
+      const auto request = requests.on_signal();
+      if (request == StopRequests::Kind::force) _exit(128 + static_cast<int>(signal.ssi_signo));
+      if (request != StopRequests::Kind::first) return;
+      leaving = std::thread{[&] {
+        console.leave();
+        node.stop();  // also cancels a command that blocks the main thread
+        end.ring();
+      }};
     }};
     console.print_ready();
-    gathering.emplace(node, options.wait_for, *presenter, output);
+    readiness.emplace(node, options.wait_for, *presenter, output);
     if (std::ranges::any_of(options.seeds, &SeedLists::is_list)) {
       seeds.emplace(node, *presenter, output, options.seeds);
     } else if (!options.seeds.empty()) {
@@ -140,8 +134,9 @@ int run_node(const NodeOptions& options, Parts brought) {
     }
     if (obey_input(console, end) == End::asked && node.is_running()) console.leave();
   }
+  if (leaving.joinable()) leaving.join();
   node.stop();
-  return 0;
+  return output.exit_code();
 }
 
 }  // namespace gossipod::app

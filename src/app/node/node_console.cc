@@ -25,8 +25,8 @@ void NodeConsole::join(std::vector<std::string> seeds) {
                seeds = std::move(seeds)] {
     output.write(presenter.joined(node.join(seeds, patience)));
   };
-  if (aside_ != nullptr) {
-    aside_->run(std::move(work));
+  if (jobs_ != nullptr) {
+    jobs_->run(std::move(work));
   } else {
     work();
   }
@@ -71,9 +71,10 @@ void NodeConsole::send_size(std::string_view arguments) {
   std::size_t size = 0;
   const auto [end, problem] = std::from_chars(digits.data(), digits.data() + digits.size(), size);
   if (problem != std::errc{} || end != digits.data() + digits.size()) {
-    return fail("send-size", "NODE BYTES are wanted, BYTES being a number");
+    return fail("send-size", "expected NODE BYTES, where BYTES is a number");
   }
-  if (size > limits::user_message_max) return fail("send-size", "that is too large");
+  if (size > limits::user_message_max)
+    return fail("send-size", "BYTES exceeds the message size limit");
   const std::string data(size, '\0');
   output_.write(presenter_.sent(node_.send_reliable(member, data, patience)));
 }
@@ -152,7 +153,7 @@ bool NodeConsole::obey(std::string_view line) {
   } else {
     // A key by itself is not repeated.
     fail(parse_key(command) ? "" : command,
-         "no such command; there are: members, join ADDR..., send NODE TEXT, send-reliable NODE "
+         "no such command; use one of: members, join ADDR..., send NODE TEXT, send-reliable NODE "
          "TEXT, send-size NODE BYTES, broadcast TEXT, meta TEXT, ping NODE, remove NODE, keys, "
          "key-add KEY, key-use KEY, key-remove KEY, stats, leave, quit");
   }

@@ -11,17 +11,18 @@
 #include <vector>
 
 #include "app/node/presenter.h"
-#include "app/os/aside.h"
+#include "app/os/background_jobs.h"
 #include "app/os/output.h"
 
 namespace gossipod::app {
 
 class NodeConsole {
  public:
-  // Everything is borrowed. Without `aside` joins hold the next commands, as they must where the
-  // caller turns the node's loop.
-  NodeConsole(Gossipod& node, const Presenter& presenter, Output& output, Aside* aside = nullptr)
-      : node_{node}, presenter_{presenter}, output_{output}, aside_{aside} {}
+  // Borrows all arguments. Without `jobs` a join blocks later commands, which is required if the
+  // caller runs the node's event loop.
+  NodeConsole(Gossipod& node, const Presenter& presenter, Output& output,
+              BackgroundJobs* jobs = nullptr)
+      : node_{node}, presenter_{presenter}, output_{output}, jobs_{jobs} {}
 
   // False: it was `quit`, and the others have been told.
   bool obey(std::string_view line);
@@ -53,7 +54,7 @@ class NodeConsole {
   Gossipod& node_;
   const Presenter& presenter_;
   Output& output_;
-  Aside* aside_;
+  BackgroundJobs* jobs_;
 };
 
 }  // namespace gossipod::app

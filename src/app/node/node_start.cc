@@ -6,7 +6,7 @@
 
 namespace gossipod::app {
 
-Result<Gossipod> start_patiently(const Config& config, const Parts& parts) {
+Result<Gossipod> start_node(const Config& config, const Parts& parts) {
   return start_patiently([&] { return Gossipod::start(config, parts); });
 }
 
@@ -14,7 +14,7 @@ void take_all_descriptors() {
   rlimit limit{};
   if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
   limit.rlim_cur = limit.rlim_max;
-  setrlimit(RLIMIT_NOFILE, &limit);  // if not, we have what we had
+  setrlimit(RLIMIT_NOFILE, &limit);  // on failure the old limit stays
 }
 
 }  // namespace gossipod::app

@@ -1,15 +1,15 @@
-// What each process that is a member does at its beginning.
+// Startup steps shared by the commands that run a node.
 #pragma once
 
 #include <gossipod/gossipod.h>
 
 namespace gossipod::app {
 
-// Waits a moment for its port: see app/net/start_retry.h.
-[[nodiscard]] Result<Gossipod> start_patiently(const Config& config, const Parts& parts);
+// Retries briefly if the port is in use; see app/net/start_retry.h.
+[[nodiscard]] Result<Gossipod> start_node(const Config& config, const Parts& parts);
 
-// Each connection takes one. Whoever starts us often has a soft limit of 1,024 for programs that
-// use select(2), and means the hard one for all others.
+// Raises the soft descriptor limit to the hard limit. Each connection needs a descriptor, and the
+// common soft limit of 1,024 exists only for programs that use select(2).
 void take_all_descriptors();
 
 }  // namespace gossipod::app

@@ -139,21 +139,21 @@ std::string PeopleLines::gathered(std::size_t members) const {
 std::string PeopleLines::event(const Event& event) const {
   const std::string who = fmt::format("{}  {}", padded(escaped(event.member.name), name_width),
                                       padded(to_string(event.member.endpoint), address_width));
-  const std::string by =
-      event.by.empty() ? "" : fmt::format("  according to {}", escaped(event.by));
+  const std::string by = event.by.empty() ? "" : fmt::format("  reported by {}", escaped(event.by));
   std::string rest;
   switch (event.kind) {
     case Event::Kind::message:
       rest = shown_message(event);
       break;
     case Event::Kind::refuted:
-      rest = fmt::format("we are alive, incarnation {}{}", event.member.incarnation.value(), by);
+      rest =
+          fmt::format("this node is alive, incarnation {}{}", event.member.incarnation.value(), by);
       break;
     case Event::Kind::conflict:
       rest = fmt::format("{}  also claimed by {}", who, to_string(event.other));
       break;
     case Event::Kind::isolated:
-      rest = "no other member answers: this node is cut off, or all others have failed";
+      rest = "no other member responds: this node is partitioned, or all others have failed";
       break;
     case Event::Kind::reconnected:
       rest = "this node is no longer isolated";
@@ -170,7 +170,7 @@ std::string PeopleLines::joined(const Result<JoinReport>& report) const {
   if (!report) return problem("join", report.error());
   std::string text =
       news("joined", good,
-           fmt::format("{} of {} seeds answered", report->contacted(), report->seeds.size()));
+           fmt::format("{} of {} seeds responded", report->contacted(), report->seeds.size()));
   for (const JoinReport::Seed& seed : report->seeds) {
     if (seed.error) text += problem(escaped(seed.address), *seed.error);
   }
@@ -192,16 +192,17 @@ std::string PeopleLines::pinged(std::string_view node, const Result<Duration>& r
 }
 
 std::string PeopleLines::left(const Result<void>& result) const {
-  return result ? news("left", calm, "the others know") : problem("leave", result.error());
+  return result ? news("left", calm, "the cluster has been notified")
+                : problem("leave", result.error());
 }
 
 std::string PeopleLines::stats(const Stats& stats) const {
   std::string text = fmt::format(
-      "health {} (0 is well), {} waiting to be told, {} streams, transport {}\n"
+      "health score {} (0 is healthy), {} queued broadcasts, {} TCP connections, I/O backend {}\n"
       "members: {} alive, {} suspect, {} dead, {} left\n",
       stats.health_score, stats.queue_length, stats.streams_open, stats.body, stats.members_alive,
       stats.members_suspect, stats.members_dead, stats.members_left);
-  if (stats.isolated != 0) text += "isolated: no other member answers\n";
+  if (stats.isolated != 0) text += "isolated: no other member responds\n";
   for_each_metric(stats, [&](const Metric& metric) {
     if (metric.kind != Metric::Kind::counter || metric.value == 0) return;
     text += fmt::format("{:<26} {:>12}\n", metric.name, metric.value);
@@ -210,10 +211,10 @@ std::string PeopleLines::stats(const Stats& stats) const {
 }
 
 std::string PeopleLines::keys(std::span<const std::vector<std::uint8_t>> keys) const {
-  if (keys.empty()) return "no keys: nothing is encrypted\n";
+  if (keys.empty()) return "no keys: encryption is disabled\n";
   std::string text;
   for (const auto& key : keys) {
-    text += fmt::format("{}{}\n", to_base64(key), text.empty() ? "  (seals)" : "");
+    text += fmt::format("{}{}\n", to_base64(key), text.empty() ? "  (primary)" : "");
   }
   return text;
 }

@@ -2,52 +2,25 @@
 
 #include <fmt/format.h>
 
-#include <utility>
-
 namespace gossipod::app {
 
-TraceObserver::TraceObserver(Fact::Level log, const Presenter& presenter, Output& output)
-    : log_{log}, presenter_{presenter}, output_{output}, thread_{[this] { write(); }} {}
-
-TraceObserver::~TraceObserver() {
-  {
-    const std::lock_guard lock{mutex_};
-    ending_ = true;
-  }
-  changed_.notify_one();
-  thread_.join();
-}
+TraceObserver::TraceObserver(Fact::Level log, const Presenter& presenter, Output& output,
+                             bool trace)
+    : log_{log},
+      trace_{trace},
+      presenter_{presenter},
+      queue_{[&output](std::string_view lines) { output.write(lines); },
+             {waiting_bytes_max, std::nullopt, [&presenter](std::size_t count) {
+                return presenter.failed(
+                    "trace",
+                    fmt::format("{} messages are not shown: the reader is too slow", count));
+              }}} {}
 
 void TraceObserver::on_fact(const Fact& fact) noexcept {
-  if (fact.id != Fact::Id::message_sent && fact.id != Fact::Id::message_received) {
-    return log_.on_fact(fact);
-  }
-  const std::string lines = presenter_.trace(fact);
-  {
-    const std::lock_guard lock{mutex_};
-    if (waiting_.size() + lines.size() > waiting_bytes_max) {
-      ++lost_;
-    } else {
-      waiting_ += lines;
-    }
-  }
-  changed_.notify_one();
-}
-
-void TraceObserver::write() {
-  std::unique_lock lock{mutex_};
-  for (;;) {
-    changed_.wait(lock, [this] { return ending_ || !waiting_.empty(); });
-    if (waiting_.empty()) return;
-    std::string lines = std::exchange(waiting_, {});
-    const std::uint64_t lost = std::exchange(lost_, 0);
-    lock.unlock();
-    if (lost != 0) {
-      lines += presenter_.failed(
-          "trace", fmt::format("{} messages are not shown: they came faster than read", lost));
-    }
-    output_.write(lines);
-    lock.lock();
+  if (trace_ && (fact.id == Fact::Id::message_sent || fact.id == Fact::Id::message_received)) {
+    queue_.write(presenter_.trace(fact));
+  } else if (fact.level >= log_) {
+    print_error(to_string(fact));
   }
 }
 

@@ -1,18 +1,12 @@
-// TraceObserver: --trace. Prints the facts about messages; what is left is logged as ever.
+// TraceObserver: writes log records to stderr and, with --trace, each protocol message to `output`.
 //
-// Threads: facts come on the protocol's, which must not wait for whoever reads our output; so lines
-// wait for a thread of ours. Bounded: of what nobody reads in time only the number is kept, and
-// told.
+// Threads: called on the protocol thread. Trace lines are buffered so that a slow reader does not
+// block it; lines that exceed the buffer are dropped and their number is reported.
 #pragma once
 
 #include <gossipod/observer.h>
 
-#include <condition_variable>
 #include <cstddef>
-#include <cstdint>
-#include <mutex>
-#include <string>
-#include <thread>
 
 #include "app/node/presenter.h"
 #include "app/os/output.h"
@@ -23,27 +17,19 @@ class TraceObserver final : public Observer {
  public:
   static constexpr std::size_t waiting_bytes_max = 4 << 20;
 
-  // Presenter and output are borrowed.
-  TraceObserver(Fact::Level log, const Presenter& presenter, Output& output);
-  ~TraceObserver() override;  // when all that waits is written
-  TraceObserver(const TraceObserver&) = delete;
-  TraceObserver& operator=(const TraceObserver&) = delete;
+  // Borrows `presenter` and `output`. The destructor waits until the buffer is written.
+  TraceObserver(Fact::Level log, const Presenter& presenter, Output& output, bool trace = true);
 
-  [[nodiscard]] Fact::Level level() const noexcept override { return Fact::Level::trace; }
+  [[nodiscard]] Fact::Level level() const noexcept override {
+    return trace_ ? Fact::Level::trace : log_;
+  }
   void on_fact(const Fact& fact) noexcept override;
 
  private:
-  void write();
-
-  StderrObserver log_;
+  Fact::Level log_;
+  bool trace_;
   const Presenter& presenter_;
-  Output& output_;
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  std::string waiting_;
-  std::uint64_t lost_ = 0;
-  bool ending_ = false;
-  std::thread thread_;  // the last member: it uses all others
+  OutputQueue queue_;
 };
 
 }  // namespace gossipod::app

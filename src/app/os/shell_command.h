@@ -1,6 +1,6 @@
-// A shell command of the user's: what it prints, or why it failed. It never outlives its time.
+// Runs a user's shell command with a timeout and captures its output.
 //
-// Threads: waits on the caller's, which must live longer.
+// Threads: any. The call blocks.
 #pragma once
 
 #include <gossipod/error.h>
@@ -13,13 +13,13 @@
 namespace gossipod::app {
 
 struct ShellBounds {
-  Duration longest{};
-  std::size_t bytes_max = 0;        // of what it prints: at the first byte beyond it is ended
-  std::function<bool()> stopped{};  // asked now and then: true ends it
+  Duration longest{};               // the timeout
+  std::size_t bytes_max = 0;        // more output kills the command; the result is then longer
+  std::function<bool()> stopped{};  // polled; true kills the command
 };
 
-// What it has printed, with an empty stdin. system: it could not be started, did not end with 0, or
-// not in time.
+// Returns the command's stdout; its stdin is empty. Errc::system: it could not be started, exited
+// with a non-zero status, timed out or was stopped.
 [[nodiscard]] Result<std::string> run_in_shell(const std::string& command,
                                                const ShellBounds& bounds);
 

@@ -1,45 +1,80 @@
 #include "app/os/signals.h"
 
-#include <sys/signalfd.h>
-#include <unistd.h>
+#include <poll.h>
+#include <sys/eventfd.h>
 
+#include <array>
 #include <csignal>
 #include <utility>
 
 namespace gossipod::app {
 namespace {
 
-sigset_t heeded_signals() {
-  sigset_t set;
-  sigemptyset(&set);
-  for (const int number : {SIGINT, SIGTERM, SIGHUP, SIGUSR1, SIGCHLD}) sigaddset(&set, number);
-  return set;
+sigset_t signals_in(Signals::Set set) {
+  sigset_t signals;
+  sigemptyset(&signals);
+  sigaddset(&signals, SIGINT);
+  if (set == Signals::Set::interrupt) return signals;
+  sigaddset(&signals, SIGTERM);
+  // A blocked signal is delivered to a signalfd even if it is ignored.
+  struct sigaction hangup {};
+  sigaction(SIGHUP, nullptr, &hangup);
+  if (hangup.sa_handler != SIG_IGN) sigaddset(&signals, SIGHUP);
+  if (set == Signals::Set::stop) return signals;
+  for (const int number : {SIGHUP, SIGUSR1, SIGCHLD}) sigaddset(&signals, number);
+  return signals;
+}
+
+void change_mask(int how, Signals::Set set) {
+  sigset_t signals = signals_in(set);
+  if (set != Signals::Set::interrupt) sigaddset(&signals, SIGPIPE);
+  pthread_sigmask(how, &signals, nullptr);
 }
 
 }  // namespace
 
-void Signals::block() {
-  std::signal(SIGPIPE, SIG_IGN);
-  std::signal(SIGCHLD, SIG_DFL);  // if it were ignored, scripts would leave no exit status
-  const sigset_t set = heeded_signals();
-  pthread_sigmask(SIG_BLOCK, &set, nullptr);
+void Signals::block(Set set) { change_mask(SIG_BLOCK, set); }
+void Signals::unblock(Set set) { change_mask(SIG_UNBLOCK, set); }
+
+void Signals::reset_all() {
+  for (int number = 1; number < NSIG; ++number) std::signal(number, SIG_DFL);
+  sigset_t none;
+  sigemptyset(&none);
+  pthread_sigmask(SIG_SETMASK, &none, nullptr);
 }
 
-Signals::Signals(asio::io_context& io, std::function<void(int)> handler)
-    : descriptor_{io}, handler_{std::move(handler)} {
-  const sigset_t set = heeded_signals();
-  descriptor_.assign(signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK));
-  wait();
+Signals::Signals(Set set) {
+  const sigset_t signals = signals_in(set);
+  descriptor_ = runtime::Fd{signalfd(-1, &signals, SFD_CLOEXEC | SFD_NONBLOCK)};
+  if (descriptor_) block(set);
 }
 
-void Signals::wait() {
-  descriptor_.async_wait(asio::posix::descriptor_base::wait_read, [this](std::error_code error) {
-    if (error) return;
-    signalfd_siginfo info{};
-    if (::read(descriptor_.native_handle(), &info, sizeof info) > 0)
-      handler_(static_cast<int>(info.ssi_signo));
-    wait();
-  });
+std::optional<signalfd_siginfo> Signals::next() const {
+  signalfd_siginfo info{};
+  if (read(descriptor(), &info, sizeof info) <= 0) return std::nullopt;
+  return info;
+}
+
+SignalThread::SignalThread(std::function<void(const signalfd_siginfo&)> handler)
+    : stop_{eventfd(0, EFD_CLOEXEC)} {
+  thread_ = std::thread{[this, handler = std::move(handler)] {
+    std::array<pollfd, 2> polled{{{signals_.descriptor(), POLLIN, 0}, {stop_.get(), POLLIN, 0}}};
+    while (poll(polled.data(), polled.size(), -1) < 0 || polled[1].revents == 0) {
+      if (const auto info = signals_.next()) handler(*info);
+    }
+  }};
+}
+
+SignalThread::~SignalThread() {
+  eventfd_write(stop_.get(), 1);
+  thread_.join();
+}
+
+StopRequests::Kind StopRequests::on_signal() {
+  const auto now = std::chrono::steady_clock::now();
+  if (first_) return now - *first_ > std::chrono::seconds{1} ? Kind::force : Kind::duplicate;
+  first_ = now;
+  return Kind::first;
 }
 
 }  // namespace gossipod::app

@@ -1,25 +1,62 @@
-// Signals: those that the agent heeds, as calls on the io_context's thread.
+// Signal handling. Signals are blocked and read from a signalfd, so they never interrupt a thread.
 #pragma once
 
-#include <asio/io_context.hpp>
-#include <asio/posix/stream_descriptor.hpp>
+#include <sys/signalfd.h>
+
+#include <chrono>
 #include <functional>
+#include <optional>
+#include <thread>
+
+#include "runtime/sockets/fd.h"
 
 namespace gossipod::app {
 
 class Signals {
  public:
-  // Before any thread starts, so that they come here and interrupt nobody.
-  static void block();
+  enum class Set {
+    interrupt,  // SIGINT
+    stop,       // SIGINT, SIGTERM, and SIGHUP unless it is ignored, as under nohup(1)
+    daemon,     // SIGINT, SIGTERM, SIGHUP, SIGUSR1 and SIGCHLD
+  };
 
-  // SIGINT, SIGTERM, SIGHUP, SIGUSR1 and SIGCHLD.
-  Signals(asio::io_context& io, std::function<void(int)> handler);
+  // Call before any thread starts. `stop` and `daemon` also block SIGPIPE, so that writing to a
+  // closed pipe fails with EPIPE.
+  static void block(Set set = Set::daemon);
+  // For a child before exec: reverts block(), or restores the defaults of all signals.
+  static void unblock(Set set);
+  static void reset_all();
+
+  explicit Signals(Set set);  // calls block(), unless the process is out of descriptors
+  // Readable while a signal is pending.
+  [[nodiscard]] int descriptor() const { return descriptor_.get(); }
+  [[nodiscard]] std::optional<signalfd_siginfo> next() const;  // does not block
 
  private:
-  void wait();
+  runtime::Fd descriptor_;
+};
 
-  asio::posix::stream_descriptor descriptor_;
-  std::function<void(int)> handler_;
+// Calls `handler` on a dedicated thread for each signal of Set::stop.
+class SignalThread {
+ public:
+  explicit SignalThread(std::function<void(const signalfd_siginfo&)> handler);
+  ~SignalThread();
+
+ private:
+  Signals signals_{Signals::Set::stop};
+  runtime::Fd stop_;  // an eventfd
+  std::thread thread_;
+};
+
+// The first stop signal requests a graceful shutdown, and a later one an immediate exit. Signals
+// within one second count as one, because timeout(1), wrappers and supervisors signal twice.
+class StopRequests {
+ public:
+  enum class Kind { first, duplicate, force };
+  Kind on_signal();
+
+ private:
+  std::optional<std::chrono::steady_clock::time_point> first_;
 };
 
 }  // namespace gossipod::app

@@ -11,9 +11,9 @@ constexpr std::string_view tag = "health=failing";
 
 }  // namespace
 
-bool Health::on_check(bool well) {
+bool Health::on_check(bool passed) {
   const bool before = failing();
-  failures_ = well ? 0 : std::min(failures_ + 1, failures_wanted);
+  failures_ = passed ? 0 : std::min(failures_ + 1, failure_threshold);
   return failing() != before;
 }
 

@@ -1,8 +1,7 @@
-// Health: what is made of single checks, and how others are told of it.
+// Health: derives a service's health from individual checks, and encodes it in the metadata.
 //
-// One check may fail for many reasons, so three in a row are wanted before anybody hears of it; one
-// that succeeds is proof. In the metadata a service that fails has the tag health=failing behind
-// what the user wrote there; one that is well has nothing, so that it looks like all others.
+// Three consecutive failures mark the service as failing, and one success clears that. A failing
+// service has the tag health=failing after the user's metadata; a healthy one has no tag.
 #pragma once
 
 #include <cstddef>
@@ -13,20 +12,20 @@ namespace gossipod::app {
 
 class Health {
  public:
-  static constexpr int failures_wanted = 3;
+  static constexpr int failure_threshold = 3;
 
-  // True: by this check it has changed.
-  bool on_check(bool well);
-  [[nodiscard]] bool failing() const { return failures_ >= failures_wanted; }
+  // Returns true if this check changed failing().
+  bool on_check(bool passed);
+  [[nodiscard]] bool failing() const { return failures_ >= failure_threshold; }
 
  private:
-  int failures_ = 0;  // in a row
+  int failures_ = 0;  // consecutive
 };
 
-// What a user may write, if there has to be room for the tag.
+// The maximum size of user metadata that leaves room for the tag.
 [[nodiscard]] std::size_t metadata_room();
 
-// Separated as the user separates: by a comma if there is one, else by a blank.
+// Appends the tag after a comma if the metadata contains one, otherwise after a space.
 [[nodiscard]] std::string failing_metadata(std::string_view metadata);
 
 }  // namespace gossipod::app

@@ -7,10 +7,11 @@
 
 namespace gossipod::app {
 
-HealthWatch::HealthWatch(Duration interval, Check check, Tell tell)
-    : interval_{interval}, check_{std::move(check)}, tell_{std::move(tell)}, thread_{[this] {
-        watch();
-      }} {}
+HealthWatch::HealthWatch(Duration interval, Check check, OnChange on_change)
+    : interval_{interval},
+      check_{std::move(check)},
+      on_change_{std::move(on_change)},
+      thread_{[this] { watch(); }} {}
 
 HealthWatch::~HealthWatch() {
   {
@@ -28,14 +29,14 @@ bool HealthWatch::stopped() {
 
 void HealthWatch::watch() {
   Health health;
-  auto begun = std::chrono::steady_clock::now();
+  auto started = std::chrono::steady_clock::now();
   for (;;) {
     std::unique_lock lock{mutex_};
-    if (changed_.wait_until(lock, begun + interval_, [this] { return stopped_; })) return;
+    if (changed_.wait_until(lock, started + interval_, [this] { return stopped_; })) return;
     lock.unlock();
-    begun = std::chrono::steady_clock::now();
+    started = std::chrono::steady_clock::now();
     const Result<void> result = check_([this] { return stopped(); });
-    if (!stopped() && health.on_check(static_cast<bool>(result))) tell_(result);
+    if (!stopped() && health.on_check(static_cast<bool>(result))) on_change_(result);
   }
 }
 

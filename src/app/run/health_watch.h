@@ -1,6 +1,6 @@
-// HealthWatch: checks again and again whether the service is well, and says so when that changes.
+// HealthWatch: checks a service periodically and reports changes of its health.
 //
-// Threads: one of its own, on which both functions are called. Its end does not wait for a check.
+// Threads: both callbacks run on its own thread. The destructor cancels a running check.
 #pragma once
 
 #include <gossipod/error.h>
@@ -16,13 +16,13 @@ namespace gossipod::app {
 class HealthWatch {
  public:
   using Stopped = std::function<bool()>;
-  // One check. It gives up when it is stopped.
+  // Runs one check, and aborts it when `stopped` returns true.
   using Check = std::function<Result<void>(const Stopped& stopped)>;
-  // An error: the service is failing, and that is what the last check said.
-  using Tell = std::function<void(const Result<void>& health)>;
+  // Receives the last check's error if the service is failing.
+  using OnChange = std::function<void(const Result<void>& health)>;
 
-  // The first check comes after one interval: a service takes a moment to start.
-  HealthWatch(Duration interval, Check check, Tell tell);
+  // The first check runs after one interval, which gives the service time to start.
+  HealthWatch(Duration interval, Check check, OnChange on_change);
   ~HealthWatch();
   HealthWatch(const HealthWatch&) = delete;
   HealthWatch& operator=(const HealthWatch&) = delete;
@@ -33,11 +33,11 @@ class HealthWatch {
 
   const Duration interval_;
   const Check check_;
-  const Tell tell_;
+  const OnChange on_change_;
   std::mutex mutex_;
   std::condition_variable changed_;
   bool stopped_ = false;
-  std::thread thread_;  // the last member: it uses all others
+  std::thread thread_;  // last, because it uses the other members
 };
 
 }  // namespace gossipod::app

@@ -7,7 +7,7 @@
 namespace gossipod::app {
 
 std::string QuietLines::gathered(std::size_t members) const {
-  return fmt::format("gossipod: {} members are there\n", members);
+  return fmt::format("gossipod: the cluster has {} members\n", members);
 }
 
 std::string QuietLines::joined(const Result<JoinReport>& report) const {

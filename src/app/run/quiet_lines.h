@@ -1,5 +1,5 @@
-// QuietLines: for who has something else to say than how the members are: only what goes wrong, and
-// what somebody has asked for. One line each, as the log has them.
+// QuietLines: the default output of `gossipod run`. It prints only errors and the result of
+// --wait-for, one line each in the format of the log.
 #pragma once
 
 #include "app/node/presenter.h"

@@ -4,25 +4,26 @@
 
 #include <cerrno>
 #include <chrono>
+#include <condition_variable>
 #include <csignal>
-#include <cstdlib>
 #include <cstring>
 #include <memory>
+#include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
-#include "app/node/gathering.h"
 #include "app/node/json_lines.h"
 #include "app/node/node_start.h"
 #include "app/node/people_lines.h"
+#include "app/node/readiness.h"
 #include "app/node/seed_watch.h"
 #include "app/node/trace_observer.h"
 #include "app/os/output.h"
-#include "app/os/service_process.h"
+#include "app/os/process.h"
 #include "app/os/shell_command.h"
-#include "app/os/signal_relay.h"
-#include "app/os/signal_watch.h"
+#include "app/os/signals.h"
 #include "app/run/health.h"
 #include "app/run/health_watch.h"
 #include "app/run/quiet_lines.h"
@@ -30,9 +31,9 @@
 namespace gossipod::app {
 namespace {
 
-constexpr auto accuser = "gossipod run";  // who tells of the death
-constexpr Duration goodbye_patience = std::chrono::seconds{5};
-constexpr std::chrono::seconds seeds_patience{2};
+constexpr auto reporter = "gossipod run";  // the name under which a failure is announced
+constexpr Duration leave_timeout = std::chrono::seconds{5};
+constexpr std::chrono::seconds first_join_timeout{2};
 
 class ServiceEvents final : public EventHandler {
  public:
@@ -45,27 +46,25 @@ class ServiceEvents final : public EventHandler {
   Output& output_;
 };
 
-// stdout is the service's. So the lines of `gossipod node` are for stderr, and only for who wants
-// them.
-bool shows_lines(const NodeOptions& options) { return options.json || options.trace; }
+// The service owns stdout, so the output of `gossipod node` goes to stderr, and only on request.
+bool is_verbose(const NodeOptions& options) { return options.json || options.trace; }
 
 std::unique_ptr<Presenter> make_quiet_presenter(const NodeOptions& options) {
-  if (!shows_lines(options)) return std::make_unique<QuietLines>();
+  if (!is_verbose(options)) return std::make_unique<QuietLines>();
   if (options.json) return std::make_unique<JsonLines>();
-  const bool coloured = isatty(STDERR_FILENO) == 1 && std::getenv("NO_COLOR") == nullptr;
-  return std::make_unique<PeopleLines>(coloured);
+  return std::make_unique<PeopleLines>(supports_colour(STDERR_FILENO));
 }
 
-int explain(const std::string& command, int problem) {
-  constexpr int not_found = 127;  // a shell's codes
+int report_start_failure(const std::string& command, int error) {
+  constexpr int not_found = 127;  // the exit codes of a shell
   constexpr int not_executable = 126;
-  std::string why = std::strerror(problem);
-  if (problem == ENOENT) {
-    const bool there = access(command.c_str(), F_OK) == 0;
-    why = there ? "what its first line names is not there" : "there is no such command";
+  std::string reason = std::strerror(error);
+  if (error == ENOENT) {
+    const bool exists = access(command.c_str(), F_OK) == 0;
+    reason = exists ? "the interpreter in the script's #! line was not found" : "command not found";
   }
-  report({Errc::system, command, why});
-  return problem == ENOENT ? not_found : not_executable;
+  print_error(to_string(Error{Errc::system, command, reason}));
+  return error == ENOENT ? not_found : not_executable;
 }
 
 Result<void> check(const RunOptions& options, const HealthWatch::Stopped& stopped) {
@@ -75,52 +74,78 @@ Result<void> check(const RunOptions& options, const HealthWatch::Stopped& stoppe
   return done ? Result<void>{} : done.error();
 }
 
-// Some catch the signal and exit with the same code that it would have given them.
-bool was_asked_for(int exit_code, SignalRelay& relay) {
-  const int signal = exit_code - killed;
-  return (signal == SIGTERM || signal == SIGINT) && relay.has_passed(signal);
-}
+// Forwards stop signals to the service.
+class SignalRelay {
+ public:
+  explicit SignalRelay(const Process& service)
+      : thread_{[this, &service](const signalfd_siginfo& signal) { forward(service, signal); }} {}
 
-// The member of a running service.
+  // True if a forwarded signal explains the exit code; some services catch the signal and exit
+  // with its code. Waits briefly, because a signal sent to a whole group may reach us last.
+  bool explains(int exit_code) {
+    const int signal = exit_code - Process::Exit::signal_base;
+    if (signal != SIGTERM && signal != SIGINT) return false;
+    std::unique_lock lock{mutex_};
+    return changed_.wait_for(lock, std::chrono::milliseconds{300},
+                             [&] { return received_.contains(signal); });
+  }
+
+ private:
+  void forward(const Process& service, const signalfd_siginfo& signal) {
+    const int number = static_cast<int>(signal.ssi_signo);
+    // The kernel delivers terminal signals to the whole foreground process group itself.
+    if (signal.ssi_code != SI_KERNEL || getpgid(service.pid()) != getpgrp()) service.signal(number);
+    const std::lock_guard lock{mutex_};
+    received_.insert(number);
+    changed_.notify_all();
+  }
+
+  std::mutex mutex_;
+  std::condition_variable changed_;
+  std::set<int> received_;
+  SignalThread thread_;  // last, because it uses the other members
+};
+
+// The cluster member that represents a running service.
 class Membership {
  public:
   Membership(Gossipod node, const RunOptions& options, const Presenter& presenter, Output& output)
       : node_{std::move(node)}, options_{options}, presenter_{presenter}, output_{output} {
     const NodeOptions& given = options_.node;
     output_.write(presenter_.ready(node_.local_member()));
-    if (given.wait_for > 0) gathering_.emplace(node_, given.wait_for, presenter_, output_);
+    if (given.wait_for > 0) readiness_.emplace(node_, given.wait_for, presenter_, output_);
     if (!given.seeds.empty()) seeds_.emplace(node_, presenter_, output_, given.seeds);
     if (options_.check.empty() && !options_.check_http) return;
     health_.emplace(
         options_.check_interval,
         [this](const HealthWatch::Stopped& stopped) { return check(options_, stopped); },
-        [this](const Result<void>& health) { tell(health); });
+        [this](const Result<void>& health) { publish(health); });
   }
-  ~Membership() { node_.stop(); }  // ends what the others wait for
+  ~Membership() { node_.stop(); }  // unblocks the members' threads
   Membership(const Membership&) = delete;
   Membership& operator=(const Membership&) = delete;
 
-  // Waits until the others know.
-  void end(bool well) {
+  // Blocks until the leave or the failure has been gossiped.
+  void end(bool graceful) {
     health_.reset();
-    // Whoever is just taking us in would not hear it, and believe that we are there.
-    if (seeds_) seeds_->wait_tried(seeds_patience);
-    const bool namesake = options_.node.config.name == accuser;
+    // A seed that is still processing our join would miss the message and list us as alive.
+    if (seeds_) seeds_->wait_tried(first_join_timeout);
+    const bool same_name = options_.node.config.name == reporter;
     output_.write(
-        presenter_.left(well ? node_.leave(goodbye_patience)
-                             : node_.fail(namesake ? "gossipod" : accuser, goodbye_patience)));
+        presenter_.left(graceful ? node_.leave(leave_timeout)
+                                 : node_.fail(same_name ? "gossipod" : reporter, leave_timeout)));
   }
 
  private:
-  void tell(const Result<void>& health) {
+  void publish(const Result<void>& health) {
     const std::string& metadata = options_.node.config.metadata;
     if (!health) {
       const std::string why = to_string(health.error());
-      output_.write(presenter_.failed("check", why + "; the others see health=failing"));
-    } else if (!shows_lines(options_.node)) {  // else there is one
-      output_.write("gossipod: check: all is well again\n");
+      output_.write(presenter_.failed("check", why + "; advertising health=failing"));
+    } else if (!is_verbose(options_.node)) {  // verbose output shows the update event
+      output_.write("gossipod: check: the service is healthy again\n");
     }
-    // Without waiting until all have heard, for the service may end meanwhile: no outcome yet.
+    // Do not wait for dissemination, because the service may exit in the meantime.
     const auto text = health ? metadata : failing_metadata(metadata);
     static_cast<void>(node_.set_metadata(text, Duration{0}));
   }
@@ -129,40 +154,35 @@ class Membership {
   const RunOptions& options_;
   const Presenter& presenter_;
   Output& output_;
-  std::optional<Gathering> gathering_;
-  std::optional<SeedWatch> seeds_;  // some may be in lists
+  std::optional<Readiness> readiness_;
+  std::optional<SeedWatch> seeds_;
   std::optional<HealthWatch> health_;
 };
 
 }  // namespace
 
 int run_service(const RunOptions& options) {
-  block_stop_signals();
+  reserve_standard_streams();
+  Signals::block(Signals::Set::stop);
   const std::unique_ptr<Presenter> presenter = make_quiet_presenter(options.node);
   Output output{STDERR_FILENO};
   Parts parts;
   parts.handler = std::make_shared<ServiceEvents>(*presenter, output);
-  if (options.node.trace) {
-    parts.observer = std::make_shared<TraceObserver>(options.node.log, *presenter, output);
-  } else {
-    parts.observer = std::make_shared<StderrObserver>(options.node.log);
-  }
-  auto node = start_patiently(options.node.config, parts);
-  if (!node) return report(node.error());
+  parts.observer =
+      std::make_shared<TraceObserver>(options.node.log, *presenter, output, options.node.trace);
+  auto node = start_node(options.node.config, parts);
+  if (!node) return print_error(to_string(node.error()));
 
-  // Before we change what it would inherit.
-  const ServiceProcess service = start_service(options.command);
-  if (service.problem != 0) return explain(options.command.front(), service.problem);
-  signal(SIGPIPE, SIG_IGN);
-  take_all_descriptors();
+  Process service;
+  const int error =
+      service.start(options.command, {.inherit = true, .parent_death_signal = SIGTERM});
+  if (error != 0) return report_start_failure(options.command.front(), error);
+  take_all_descriptors();  // only now, so that the service inherits the original limit
 
   Membership membership{*std::move(node), options, *presenter, output};
-  std::optional<SignalRelay> relay{service.pid};
-  const int exit_code = wait_for_end(service);
-  const bool well = exit_code == 0 || was_asked_for(exit_code, *relay);
-  relay.reset();
-  reap(service);
-  membership.end(well);
+  SignalRelay relay{service};
+  const int exit_code = service.exited(true)->code();
+  membership.end(exit_code == 0 || relay.explains(exit_code));
   return exit_code;
 }
 

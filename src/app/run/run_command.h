@@ -1,15 +1,15 @@
-// `gossipod run`: starts a service, is its member, and tells the others how it ended: 0 is a
-// goodbye, and so is an end that was asked for; anything else is a death.
+// `gossipod run`: starts a service and runs a cluster member for it. If the service exits with 0
+// or on request, the member leaves gracefully; any other exit is announced as a failure.
 //
-// Threads: the service is waited for on the caller's; signals, joins and checks have one each.
+// Threads: the caller waits for the service; signals, joins and health checks each have a thread.
 #pragma once
 
 #include "app/run/run_options.h"
 
 namespace gossipod::app {
 
-// The exit code of the process: the service's; 127 if there is no such command, 126 if it cannot be
-// executed, 1 if there could be no member.
+// Returns the service's exit code, 127 if the command is not found, 126 if it cannot be executed,
+// or 1 if the node cannot start.
 [[nodiscard]] int run_service(const RunOptions& options);
 
 }  // namespace gossipod::app

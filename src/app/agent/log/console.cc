@@ -12,7 +12,7 @@
 namespace gossipod::app::agent {
 namespace {
 
-// The variable is inherited, so it names the stream that it means.
+// The variable may be inherited, so compare the stream it identifies with stdout.
 bool stdout_is_journal() {
   const char* stream = std::getenv("JOURNAL_STREAM");
   struct stat status {};
@@ -20,17 +20,23 @@ bool stdout_is_journal() {
          fmt::format("{}:{}", status.st_dev, status.st_ino) == stream;
 }
 
-}  // namespace
-
-Console::Console() : journal_{stdout_is_journal()}, out_{STDOUT_FILENO} {}
-
-void Console::say(std::string_view text) { put("==> " + escaped(text) + "\n"); }
-
-void Console::error(std::string_view text) {
-  put((journal_ ? "<3>==> " : "==> ") + escaped(text) + "\n");
+std::string dropped_lines(std::size_t count) {
+  return fmt::format("==> {} lines were dropped: stdout is not read fast enough\n", count);
 }
 
-void Console::detail(std::string_view text) { put("    " + escaped(text) + "\n"); }
+}  // namespace
+
+Console::Console()
+    : journal_{stdout_is_journal()},
+      out_{OutputQueue::to(STDOUT_FILENO), {.drop_notice = dropped_lines}} {}
+
+void Console::say(std::string_view text) { out_.write("==> " + escaped(text) + "\n"); }
+
+void Console::error(std::string_view text) {
+  out_.write((journal_ ? "<3>==> " : "==> ") + escaped(text) + "\n");
+}
+
+void Console::detail(std::string_view text) { out_.write("    " + escaped(text) + "\n"); }
 
 void Console::log(const Log::Line& line) {
   constexpr std::array priorities{7, 7, 6, 4, 3};
@@ -38,21 +44,15 @@ void Console::log(const Log::Line& line) {
       journal_ ? fmt::format("<{}>[{}] {}\n", priorities.at(static_cast<std::size_t>(line.level)),
                              level_name(line.level), line.message())
                : "    " + line.text + "\n";
-  if (!held_) return put(text);
+  if (!held_) return out_.write(text);
   *held_ += text;
-  if (held_->size() > Writer::waiting_bytes_max / 2) release_log();
+  if (held_->size() > OutputQueue::Options{}.buffer_bytes / 2) release_log();
 }
 
 void Console::release_log() {
   if (!held_) return;
-  put("\n==> Log data will now stream in as it occurs:\n\n" + *held_);
+  out_.write("\n==> Log data will now stream in as it occurs:\n\n" + *held_);
   held_.reset();
-}
-
-void Console::put(const std::string& lines) {
-  const std::string gap =
-      lost_ > 0 ? fmt::format("==> {} lines were lost: stdout was not read\n", lost_) : "";
-  lost_ = out_.write(gap + lines) ? 0 : lost_ + 1;
 }
 
 }  // namespace gossipod::app::agent

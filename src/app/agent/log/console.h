@@ -1,15 +1,14 @@
-// Console: stdout as Serf's agent writes it; in systemd's journal with each line's level.
+// Console: writes stdout in the format of Serf's agent. Lines for the systemd journal get a level.
 //
 // Threads: the io_context's.
 #pragma once
 
-#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "app/agent/log/log.h"
-#include "app/os/writer.h"
+#include "app/os/output.h"
 
 namespace gossipod::app::agent {
 
@@ -18,19 +17,16 @@ class Console {
   Console();
 
   void say(std::string_view text);     // "==> text"
-  void error(std::string_view text);   // the same, but for its level
+  void error(std::string_view text);   // the same at error level
   void detail(std::string_view text);  // indented
-  // Held back until release_log(), so that the banner stays in one piece.
+  // Buffered until release_log(), so that log lines do not interrupt the banner.
   void log(const Log::Line& line);
   void release_log();
 
  private:
-  void put(const std::string& lines);
-
   bool journal_;
   std::optional<std::string> held_{std::in_place};
-  std::size_t lost_ = 0;
-  Writer out_;
+  OutputQueue out_;
 };
 
 }  // namespace gossipod::app::agent

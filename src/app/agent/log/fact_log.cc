@@ -10,7 +10,7 @@
 namespace gossipod::app::agent {
 namespace {
 
-constexpr std::size_t waiting_facts_max = 1 << 16;  // a join tells of all members in one turn
+constexpr std::size_t pending_max = 1 << 16;  // a join logs all members at once
 
 std::string member_message(const Fact& fact) {
   const std::string_view event = fact.text("event");
@@ -22,7 +22,7 @@ std::string member_message(const Fact& fact) {
                      with_ip ? fmt::format(" {}", fact.text("ip")) : "");
 }
 
-std::string fact_message(const Fact& fact) {
+std::string record_message(const Fact& fact) {
   if (fact.id == Fact::Id::serf_member) return member_message(fact);
   if (fact.id == Fact::Id::serf_rejoined) {
     if (fact.level != Fact::Level::info) return "serf: Failed to re-join any previously known node";
@@ -34,15 +34,15 @@ std::string fact_message(const Fact& fact) {
   return (text.starts_with("serf_") ? "serf: " : "memberlist: ") + text;
 }
 
-Log::Level fact_level(const Fact& fact) {
+Log::Level record_level(const Fact& fact) {
   switch (fact.id) {
-    case Fact::Id::started:  // other lines say these
+    case Fact::Id::started:  // the agent logs these itself
     case Fact::Id::stopped:
     case Fact::Id::joined:
     case Fact::Id::updated:
     case Fact::Id::member_left:
       return Log::Level::debug;
-    case Fact::Id::probe_answered:  // for programs
+    case Fact::Id::probe_answered:  // meant for programs, not for operators
     case Fact::Id::state_changed:
     case Fact::Id::serf_status:
       return Log::Level::trace;
@@ -54,17 +54,17 @@ Log::Level fact_level(const Fact& fact) {
 }  // namespace
 
 void FactLog::on_fact(const Fact& fact) noexcept {
-  if (!trace_ && fact_level(fact) == Log::Level::trace) return;
-  if (waiting_ >= waiting_facts_max) {
-    ++lost_;
+  if (!trace_ && record_level(fact) == Log::Level::trace) return;
+  if (pending_ >= pending_max) {
+    ++dropped_;
     return;
   }
-  ++waiting_;
-  asio::post(io_, [this, level = fact_level(fact), message = fact_message(fact)] {
-    --waiting_;
+  ++pending_;
+  asio::post(io_, [this, level = record_level(fact), message = record_message(fact)] {
+    --pending_;
     log_.write(level, message);
-    if (const std::size_t lost = lost_.exchange(0))
-      log_.warn(fmt::format("agent: {} lines were lost", lost));
+    if (const std::size_t dropped = dropped_.exchange(0))
+      log_.warn(fmt::format("agent: {} lines were dropped", dropped));
   });
 }
 

@@ -1,6 +1,6 @@
-// FactLog: the library's facts as lines of the log, in Serf's words where tools look for them.
+// FactLog: turns the library's log records into log lines, with Serf's text where tools need it.
 //
-// Threads: told on the protocol's, writes on the io_context's.
+// Threads: called on the protocol thread; writes on the io_context's.
 #pragma once
 
 #include <gossipod/observer.h>
@@ -15,7 +15,7 @@ namespace gossipod::app::agent {
 
 class FactLog final : public Observer {
  public:
-  // `trace`: each message of the protocol too.
+  // `trace` also logs every protocol message.
   FactLog(asio::io_context& io, Log& log, bool trace) : io_{io}, log_{log}, trace_{trace} {}
 
   [[nodiscard]] Fact::Level level() const noexcept override {
@@ -27,8 +27,8 @@ class FactLog final : public Observer {
   asio::io_context& io_;
   Log& log_;
   bool trace_;
-  std::atomic<std::size_t> waiting_ = 0;
-  std::atomic<std::size_t> lost_ = 0;
+  std::atomic<std::size_t> pending_ = 0;
+  std::atomic<std::size_t> dropped_ = 0;
 };
 
 }  // namespace gossipod::app::agent

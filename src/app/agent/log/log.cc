@@ -28,17 +28,17 @@ void Log::write(Level level, std::string_view message) {
   const auto subscribers = subscribers_;  // listeners may change the list
   for (const auto& weak : subscribers) {
     const auto subscriber = weak.lock();
-    if (subscriber && level >= subscriber->least) subscriber->listener(line);
+    if (subscriber && level >= subscriber->minimum) subscriber->listener(line);
   }
 }
 
-Log::Subscription Log::subscribe(Level least, Listener listener) {
+Log::Subscription Log::subscribe(Level minimum, Listener listener) {
   const auto kept = kept_;  // the listener may write
   for (const Line& line : kept) {
-    if (line.level >= least) listener(line);
+    if (line.level >= minimum) listener(line);
   }
   std::erase_if(subscribers_, [](const auto& weak) { return weak.expired(); });
-  auto subscriber = std::make_shared<Subscriber>(Subscriber{least, std::move(listener)});
+  auto subscriber = std::make_shared<Subscriber>(Subscriber{minimum, std::move(listener)});
   subscribers_.push_back(subscriber);
   return subscriber;
 }

@@ -1,4 +1,4 @@
-// Log: the agent's lines in Serf's form, the last of them kept, and who listens to them.
+// Log: formats log lines as Serf does, retains the most recent ones and passes them to listeners.
 //
 // Threads: the io_context's.
 #pragma once
@@ -21,30 +21,30 @@ class Log {
 
   struct Line {
     Level level = Level::info;
-    std::string text;  // "2026/01/02 15:04:05 [INFO] agent: joined: 1 nodes", without a line end
+    std::string text;  // "2026/01/02 15:04:05 [INFO] agent: joined: 1 nodes", no newline
     [[nodiscard]] std::string_view message() const;  // "agent: joined: 1 nodes"
   };
 
-  // May write to the log, and end subscriptions.
+  // A listener may write to the log and cancel subscriptions.
   using Listener = std::function<void(const Line&)>;
-  // The listener is called while this is held. It may outlive the log.
+  // The listener is called as long as this handle exists. The handle may outlive the log.
   using Subscription = std::shared_ptr<void>;
 
   static constexpr std::size_t lines_kept = 512;
 
-  // "component: text". Control characters are escaped here, so strangers may be quoted as they are.
+  // `message` is "component: text". Control characters are escaped, so untrusted text is safe.
   void write(Level level, std::string_view message);
   void debug(std::string_view message) { write(Level::debug, message); }
   void info(std::string_view message) { write(Level::info, message); }
   void warn(std::string_view message) { write(Level::warn, message); }
   void error(std::string_view message) { write(Level::error, message); }
 
-  // Of `least` and above: the kept lines before this returns, then each new one.
-  [[nodiscard]] Subscription subscribe(Level least, Listener listener);
+  // Delivers lines of level `minimum` and above: first the retained ones, then each new one.
+  [[nodiscard]] Subscription subscribe(Level minimum, Listener listener);
 
  private:
   struct Subscriber {
-    Level least;
+    Level minimum;
     Listener listener;
   };
 
@@ -52,7 +52,7 @@ class Log {
   std::vector<std::weak_ptr<Subscriber>> subscribers_;
 };
 
-// TRACE, DEBUG, INFO, WARN, ERR; read in any case.
+// TRACE, DEBUG, INFO, WARN, ERR; parsing is case-insensitive.
 [[nodiscard]] const char* level_name(Log::Level level);
 [[nodiscard]] std::optional<Log::Level> parse_level(std::string_view name);
 

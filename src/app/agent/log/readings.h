@@ -1,4 +1,4 @@
-// The counters and gauges of a node, under Serf's names where it has one.
+// The counters and gauges of a node, with Serf's metric names where they exist.
 #pragma once
 
 #include <gossipod/serf.h>
@@ -13,7 +13,7 @@ struct Reading {
   enum class Kind : char { counter = 'C', gauge = 'G', sample = 'S' };
   std::string name;
   Kind kind;
-  std::uint64_t value;  // of a counter: since the start
+  std::uint64_t value;  // counters are totals since startup
 };
 
 [[nodiscard]] std::vector<Reading> readings_of(const Serf& node);

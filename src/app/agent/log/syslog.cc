@@ -9,13 +9,13 @@
 #include <system_error>
 
 #include "app/net/local_socket.h"
-#include "app/os/writer.h"
+#include "app/os/output.h"
 #include "app/text/text.h"
 
 namespace gossipod::app::agent {
 namespace {
 
-// By their numbers.
+// Indexed by facility number.
 constexpr std::array<std::string_view, 24> syslog_facilities{
     "KERN",   "USER",   "MAIL",     "DAEMON", "AUTH",   "SYSLOG", "LPR",    "NEWS",
     "UUCP",   "CRON",   "AUTHPRIV", "FTP",    "",       "",       "",       "",
@@ -30,7 +30,7 @@ Result<Log::Listener> open_syslog(const Settings& settings) {
     return settings.complaint(
         "syslog_facility",
         fmt::format(
-            "Syslog setup failed: invalid syslog facility: {}; write one like DAEMON or LOCAL0",
+            "Syslog setup failed: invalid syslog facility: {}; use a name such as DAEMON or LOCAL0",
             settings.syslog_facility));
   }
   const auto open = [path = settings.syslog_socket] {
@@ -45,10 +45,11 @@ Result<Log::Listener> open_syslog(const Settings& settings) {
                     std::generic_category().message(errno)));
   }
   const auto facility = found - syslog_facilities.begin();
-  return Log::Listener{[facility, writer = std::make_shared<Writer>(open)](const Log::Line& line) {
+  const auto queue = std::make_shared<OutputQueue>(OutputQueue::reopening(open));
+  return Log::Listener{[facility, queue](const Log::Line& line) {
     const int severity = 7 - static_cast<int>(line.level);  // from debug to err
-    writer->write(fmt::format("<{}>{} serf[{}]: {}\n", facility * 8 + severity,
-                              local_time("%b %e %T"), getpid(), line.message()));
+    queue->write(fmt::format("<{}>{} serf[{}]: {}\n", facility * 8 + severity,
+                             local_time("%b %e %T"), getpid(), line.message()));
   }};
 }
 

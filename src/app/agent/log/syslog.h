@@ -1,4 +1,4 @@
-// The log for syslog, with Serf's tag and severities. Not by syslog(3), which waits for the daemon.
+// Sends the log to syslog with Serf's tag and severities. Avoids syslog(3), which can block.
 #pragma once
 
 #include "app/agent/config/settings.h"

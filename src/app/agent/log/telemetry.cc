@@ -14,9 +14,9 @@
 namespace gossipod::app::agent {
 namespace {
 
-constexpr std::chrono::seconds flush_interval{10};  // statsd's own
+constexpr std::chrono::seconds flush_interval{10};  // statsd's default
 constexpr std::size_t batch_bytes_max = 1400;
-// Strangers choose the names of events.
+// Event names come from untrusted peers, so their number and length are limited.
 constexpr std::size_t counted_names_max = 256;
 constexpr std::size_t counted_name_bytes_max = 128;
 
@@ -33,7 +33,10 @@ runtime::Fd connect_sink(const std::string& address, int type) {
 }  // namespace
 
 Telemetry::Telemetry(asio::io_context& io, std::function<std::vector<Reading>()> read)
-    : read_{std::move(read)}, timer_{io}, host_{host_name()}, stderr_{STDERR_FILENO} {}
+    : read_{std::move(read)},
+      timer_{io},
+      host_{host_name()},
+      stderr_{OutputQueue::to(STDERR_FILENO)} {}
 
 Result<void> Telemetry::start(const Settings& settings) {
   const auto add = [&](const std::string& key, const std::string& address,
@@ -42,19 +45,19 @@ Result<void> Telemetry::start(const Settings& settings) {
     const auto parts = parse_host_port(address.starts_with(':') ? "0.0.0.0" + address : address);
     if (!parts || !parts->port)
       return settings.complaint(key,
-                                fmt::format("Invalid {}: '{}'; write host:port", key, address));
-    sinks_.emplace_back([address, type] { return connect_sink(address, type); });
+                                fmt::format("Invalid {}: '{}'; expected host:port", key, address));
+    sinks_.emplace_back(OutputQueue::reopening([=] { return connect_sink(address, type); }));
     return {};
   };
   if (auto added = add("statsd_addr", settings.statsd_addr, SOCK_DGRAM); !added) return added;
   if (auto added = add("statsite_addr", settings.statsite_addr, SOCK_STREAM); !added) return added;
-  if (!sinks_.empty()) keep_flushing();
+  if (!sinks_.empty()) flush_periodically();
   return {};
 }
 
-void Telemetry::keep_flushing() {
+void Telemetry::flush_periodically() {
   flush();
-  call_after(timer_, flush_interval, [this] { keep_flushing(); });
+  call_after(timer_, flush_interval, [this] { flush_periodically(); });
 }
 
 void Telemetry::flush() {
@@ -117,7 +120,7 @@ void Telemetry::add_line(std::string name, double value, std::string_view unit) 
 }
 
 void Telemetry::send_batch() {
-  for (Writer& sink : sinks_) sink.write(batch_);
+  for (OutputQueue& sink : sinks_) sink.write(batch_);
   batch_.clear();
 }
 

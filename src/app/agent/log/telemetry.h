@@ -1,4 +1,4 @@
-// Telemetry: metrics for statsd and statsite, and on stderr when they are asked for.
+// Telemetry: sends metrics to statsd and statsite, and dumps them to stderr on request.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -12,7 +12,7 @@
 
 #include "app/agent/config/settings.h"
 #include "app/agent/log/readings.h"
-#include "app/os/writer.h"
+#include "app/os/output.h"
 
 namespace gossipod::app::agent {
 
@@ -20,9 +20,9 @@ class Telemetry {
  public:
   Telemetry(asio::io_context& io, std::function<std::vector<Reading>()> read);
 
-  // Without an address in the settings no timer runs.
+  // Starts the flush timer only if the settings name a sink.
   Result<void> start(const Settings& settings);
-  // Sends what has happened since the last time.
+  // Sends the changes since the previous flush.
   void flush();
   void dump();
 
@@ -35,7 +35,7 @@ class Telemetry {
     double milliseconds = 0;
   };
 
-  void keep_flushing();
+  void flush_periodically();
   [[nodiscard]] std::vector<Reading> readings() const;
   void add_line(std::string name, double value, std::string_view unit);
   void send_batch();
@@ -43,8 +43,8 @@ class Telemetry {
   std::function<std::vector<Reading>()> read_;
   asio::steady_timer timer_;
   std::string host_;
-  std::list<Writer> sinks_;
-  Writer stderr_;
+  std::list<OutputQueue> sinks_;
+  OutputQueue stderr_;
   std::string batch_;
   std::map<std::string, std::uint64_t> by_name_;  // events and queries
   std::map<std::string, Runs> runs_;              // by command

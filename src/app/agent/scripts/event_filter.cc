@@ -7,7 +7,7 @@ namespace gossipod::app::agent {
 namespace {
 
 // In the order of serf::Event::Kind.
-constexpr std::array<std::string_view, 7> filter_words{
+constexpr std::array<std::string_view, 7> event_names{
     "member-join", "member-leave", "member-failed", "member-update",
     "member-reap", "user",         "query"};
 
@@ -20,14 +20,14 @@ EventFilter parse_event_filter(std::string_view word) {
 }  // namespace
 
 bool EventFilter::valid() const {
-  return event == "*" || std::count(filter_words.begin(), filter_words.end(), event) > 0;
+  return event == "*" || std::count(event_names.begin(), event_names.end(), event) > 0;
 }
 
 bool EventFilter::matches(const serf::Event& candidate) const {
   const auto kind = static_cast<std::size_t>(candidate.kind);
-  if (kind >= filter_words.size()) return false;  // Serf has no such event
+  if (kind >= event_names.size()) return false;  // Serf has no such event
   return event == "*" ||
-         (event == filter_words.at(kind) && (name.empty() || name == candidate.name));
+         (event == event_names.at(kind) && (name.empty() || name == candidate.name));
 }
 
 std::vector<EventFilter> parse_event_filters(std::string_view list) {

@@ -20,7 +20,7 @@ std::string role_of(const serf::Member& member) {
 
 std::string tag_variable(std::string_view tag) {
   std::string name = upper_case(tag);
-  std::erase_if(name, [](unsigned char byte) { return (byte & 0xC0) == 0x80; });  // one _ a letter
+  std::erase_if(name, [](unsigned char byte) { return (byte & 0xC0) == 0x80; });  // UTF-8 tails
   std::ranges::replace_if(
       name, [](unsigned char byte) { return std::isalnum(byte) == 0; }, '_');
   return "SERF_TAG_" + name;
@@ -53,27 +53,27 @@ std::vector<EventScript> parse_event_scripts(std::span<const std::string> handle
 }
 
 std::vector<std::string> script_environment(const serf::Event& event, const serf::Member& self) {
-  std::map<std::string, std::string, std::less<>> ours{{"SERF_EVENT", to_string(event.kind)},
-                                                       {"SERF_SELF_NAME", self.name},
-                                                       {"SERF_SELF_ROLE", role_of(self)}};
-  for (const auto& [tag, value] : self.tags) ours[tag_variable(tag)] = value;
+  std::map<std::string, std::string, std::less<>> added{{"SERF_EVENT", to_string(event.kind)},
+                                                        {"SERF_SELF_NAME", self.name},
+                                                        {"SERF_SELF_ROLE", role_of(self)}};
+  for (const auto& [tag, value] : self.tags) added[tag_variable(tag)] = value;
   if (event.kind == serf::Event::Kind::user) {
-    ours["SERF_USER_EVENT"] = event.name;
-    ours["SERF_USER_LTIME"] = std::to_string(event.ltime);
+    added["SERF_USER_EVENT"] = event.name;
+    added["SERF_USER_LTIME"] = std::to_string(event.ltime);
   } else if (event.kind == serf::Event::Kind::query) {
-    ours["SERF_QUERY_NAME"] = event.name;
-    ours["SERF_QUERY_LTIME"] = std::to_string(event.ltime);
+    added["SERF_QUERY_NAME"] = event.name;
+    added["SERF_QUERY_LTIME"] = std::to_string(event.ltime);
   }
 
   std::vector<std::string> all;
   for (char** entry = environ; *entry != nullptr; ++entry) {
     const std::string_view pair = *entry;
     const std::string_view name = pair.substr(0, pair.find('='));
-    const bool for_us_only =
+    const bool agent_only =
         name == "NOTIFY_SOCKET" || name == "WATCHDOG_USEC" || name == "WATCHDOG_PID";
-    if (!for_us_only && !ours.contains(name)) all.emplace_back(pair);
+    if (!agent_only && !added.contains(name)) all.emplace_back(pair);
   }
-  for (const auto& [name, value] : ours) all.push_back(fmt::format("{}={}", name, value));
+  for (const auto& [name, value] : added) all.push_back(fmt::format("{}={}", name, value));
   return all;
 }
 

@@ -1,4 +1,4 @@
-// EventScript: a shell command for some events, and what it is given for one of them.
+// EventScript: an event handler's filter and shell command, and the input it receives.
 #pragma once
 
 #include <span>
@@ -14,10 +14,10 @@ struct EventScript {
   std::string command;
 };
 
-// Each is "command" or "filters=command", and gives a script for each filter.
+// Parses handlers of the form "command" or "filters=command" into one script per filter.
 [[nodiscard]] std::vector<EventScript> parse_event_scripts(std::span<const std::string> handlers);
 
-// Ours, and the SERF_ variables: each "NAME=value".
+// The agent's environment plus the SERF_ variables, as "NAME=value".
 [[nodiscard]] std::vector<std::string> script_environment(const serf::Event& event,
                                                           const serf::Member& self);
 [[nodiscard]] std::string script_input(const serf::Event& event);

@@ -1,5 +1,5 @@
-// Scripts: runs the event handlers. Each command has a queue, so it sees its events in order and
-// one at a time, and delays no other command.
+// Scripts: runs the event handlers. Each command has its own queue, so it receives its events in
+// order, one at a time, and does not delay other commands.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -28,26 +28,26 @@ class Scripts {
 
   Scripts(asio::io_context& io, Log& log, Hooks hooks);
 
-  // For the events to come; those that wait keep their scripts.
+  // Applies to future events. Queued events keep their scripts.
   void configure(const Settings& settings);
   [[nodiscard]] const std::vector<EventScript>& configured() const { return scripts_; }
 
   void on_event(const serf::Event& event);
-  void reap();  // after a SIGCHLD
+  void reap();  // call after SIGCHLD
   [[nodiscard]] bool idle() const { return queues_.empty(); }
-  // Kills what runs and drops what waits, with a line for each command.
+  // Kills running scripts and drops queued events, logging one line per command.
   void abandon();
 
  private:
   class Queue;
-  void forget_idle();
+  void remove_idle_queues();
 
   asio::io_context& io_;
   Log& log_;
   Hooks hooks_;
   std::vector<EventScript> scripts_;
   Duration timeout_{};
-  std::map<std::string, std::shared_ptr<Queue>> queues_;  // by command, while it has work
+  std::map<std::string, std::shared_ptr<Queue>> queues_;  // non-empty queues, by command
 };
 
 }  // namespace gossipod::app::agent

@@ -1,0 +1,178 @@
+#include "app/os/process.h"
+
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdlib>
+#include <filesystem>
+
+#include "app/os/output.h"
+#include "app/os/signals.h"
+
+namespace gossipod::app {
+namespace {
+
+using runtime::Fd;
+
+// Everything the child needs, prepared by the parent because the child must not allocate.
+struct Launch {
+  const Process::Options& options;
+  std::vector<char*> argv{}, environment{};
+  std::array<Fd, 3> streams{};
+  std::vector<int> open_descriptors{};
+  Fd report{};  // receives the errno of a failed exec; a successful exec closes it
+  pid_t parent = getpid();
+  void (*inherited_sigchld)(int) = SIG_DFL;
+};
+
+bool open_pipe(Fd& reader, Fd& writer) {
+  std::array<int, 2> ends{};
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) return false;
+  reader = Fd{ends[0]};
+  writer = Fd{ends[1]};
+  return true;
+}
+
+// Unlike a pipe, a memory file never blocks its writer.
+bool open_memory_file(Fd& file, std::string_view content) {
+  file = Fd{memfd_create("gossipod", MFD_CLOEXEC)};
+  return file && write_all(file.get(), content) && lseek(file.get(), 0, SEEK_SET) == 0;
+}
+
+bool duplicate(const Fd& from, Fd& to) {
+  to = Fd{fcntl(from.get(), F_DUPFD_CLOEXEC, 0)};
+  return static_cast<bool>(to);
+}
+
+std::vector<char*> c_strings(std::vector<std::string>& texts) {
+  std::vector<char*> pointers(texts.size() + 1);
+  std::ranges::transform(texts, pointers.begin(), [](std::string& text) { return text.data(); });
+  return pointers;
+}
+
+// Asio's sockets are not close-on-exec, and a daemon started by a script must not keep our ports.
+std::vector<int> open_descriptors() {
+  std::vector<int> all;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry{"/proc/self/fd", error}, end; entry != end;
+       entry.increment(error)) {
+    all.push_back(std::atoi(entry->path().filename().c_str()));
+  }
+  return all;
+}
+
+// Runs in the child, which shares our memory until exec: system calls only.
+[[noreturn]] void exec_child(const Launch& launch) {
+  prctl(PR_SET_PDEATHSIG, launch.options.parent_death_signal);
+  if (getppid() != launch.parent) _exit(1);
+  char* const* const environment = launch.environment.empty() ? environ : launch.environment.data();
+  if (launch.options.inherit) {
+    std::signal(SIGCHLD, launch.inherited_sigchld);
+    Signals::unblock(Signals::Set::stop);
+    execvpe(launch.argv[0], launch.argv.data(), environment);
+  } else {
+    setpgid(0, 0);
+    Signals::reset_all();
+    for (const int descriptor : launch.open_descriptors) fcntl(descriptor, F_SETFD, FD_CLOEXEC);
+    int standard = STDIN_FILENO;
+    for (const Fd& stream : launch.streams) dup2(stream.get(), standard++);
+    execve(launch.argv[0], launch.argv.data(), environment);
+  }
+  const int error = errno;
+  [[maybe_unused]] const ssize_t written = write(launch.report.get(), &error, sizeof error);
+  _exit(1);
+}
+
+// fork() would stall the protocol thread while it copies the page tables, and posix_spawn() cannot
+// set a parent-death signal.
+[[gnu::noinline]] pid_t spawn_child(const Launch& launch) {
+  const pid_t pid = vfork();
+  if (pid == 0) exec_child(launch);
+  return pid;
+}
+
+}  // namespace
+
+int Process::start(std::vector<std::string> argv, Options options) {
+  Launch launch{.options = options, .argv = c_strings(argv)};
+  if (options.environment) launch.environment = c_strings(*options.environment);
+  Fd report;
+  if (!options.inherit) {
+    auto& [in, out, errors] = launch.streams;
+    const bool opened =
+        (options.input ? open_memory_file(in, *options.input) : open_pipe(in, input_)) &&
+        open_pipe(output_, out) && (options.merge_stderr || open_memory_file(errors_, "")) &&
+        duplicate(options.merge_stderr ? out : errors_, errors);
+    if (!opened) return errno;
+    fcntl(output_.get(), F_SETFL, O_NONBLOCK);
+    launch.open_descriptors = open_descriptors();
+  }
+  if (!open_pipe(report, launch.report)) return errno;
+  // While SIGCHLD is ignored, which a process can inherit, the kernel discards exit statuses.
+  launch.inherited_sigchld = std::signal(SIGCHLD, SIG_DFL);
+  may_outlive_us_ = options.parent_death_signal == 0;
+  pid_ = spawn_child(launch);
+  if (pid_ < 0) return errno;
+
+  launch.report = {};
+  int error = 0;
+  while (read(report.get(), &error, sizeof error) < 0 && errno == EINTR) continue;
+  if (error != 0) static_cast<void>(exited(true));
+  return error;
+}
+
+Process::~Process() {
+  if (pid_ < 0) return;
+  if (!exited()) {
+    signal_group(SIGKILL);
+    signal(SIGKILL);  // it may have left its group
+  }
+  while (waitpid(pid_, nullptr, may_outlive_us_ ? WNOHANG : 0) < 0 && errno == EINTR) continue;
+}
+
+void Process::signal(int number) const {
+  if (pid_ > 0) kill(pid_, number);
+}
+
+void Process::signal_group(int number) const {
+  if (pid_ > 0) kill(-pid_, number);
+}
+
+std::optional<Process::Exit> Process::exited(bool wait) const {
+  siginfo_t info{};
+  const int flags = WEXITED | WNOWAIT | (wait ? 0 : WNOHANG);
+  while (waitid(P_PID, static_cast<id_t>(pid_), &info, flags) != 0 && errno == EINTR) continue;
+  if (info.si_pid == 0) return std::nullopt;
+  return Exit{info.si_code != CLD_EXITED, info.si_status};
+}
+
+void Process::write_line(std::string_view line) const {
+  write_all(input_.get(), std::string{line} + "\n");
+}
+
+std::string Process::error_tail() const {
+  constexpr off_t bytes_max = 2000;
+  const off_t from = std::max<off_t>(0, lseek(errors_.get(), 0, SEEK_END) - bytes_max);
+  std::string text(bytes_max, '\0');
+  const ssize_t count = pread(errors_.get(), text.data(), text.size(), from);
+  text.resize(static_cast<std::size_t>(std::max<ssize_t>(0, count)));
+  return text;
+}
+
+bool read_available(int pipe, std::string& text) {
+  std::array<char, 16384> bytes;
+  for (const std::size_t limit = text.size() + (1 << 20); text.size() < limit;) {
+    const ssize_t count = read(pipe, bytes.data(), bytes.size());
+    if (count <= 0) return count < 0 && errno == EAGAIN;
+    text.append(bytes.data(), static_cast<std::size_t>(count));
+  }
+  return true;
+}
+
+}  // namespace gossipod::app

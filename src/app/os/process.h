@@ -1,0 +1,65 @@
+// Process: starts, signals and reaps one child process. Only the destructor reaps, and only this
+// pid, so a signal cannot reach a reused pid and children of different threads do not interfere.
+//
+// Threads: signal() and pid() may be called from any thread. The thread that calls start() must
+// outlive the child, because its exit triggers `parent_death_signal`.
+#pragma once
+
+#include <sys/types.h>
+
+#include <csignal>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "runtime/sockets/fd.h"
+
+namespace gossipod::app {
+
+class Process {
+ public:
+  struct Options {
+    // True: the program is looked up in PATH and inherits our descriptors, process group and
+    // signal settings, as if it had been started in our place. False: it gets its own process
+    // group, default signal settings, and only the three streams described below.
+    bool inherit = false;
+    std::optional<std::string_view> input = "";  // all of stdin; nullopt: a pipe for write_line()
+    bool merge_stderr = false;                   // into output() instead of error_tail()
+    std::optional<std::vector<std::string>> environment{};  // nullopt: ours
+    int parent_death_signal = SIGKILL;                      // 0: the child may outlive us
+  };
+  struct Exit {
+    static constexpr int signal_base = 128;
+    bool signalled = false;
+    int number = 0;  // the exit status or the signal
+    [[nodiscard]] int code() const { return signalled ? signal_base + number : number; }
+  };
+
+  Process() = default;
+  ~Process();  // kills the process group if the child is still running
+  Process(const Process&) = delete;
+  Process& operator=(const Process&) = delete;
+
+  // Call once, before any other method. Returns 0 or an errno value.
+  [[nodiscard]] int start(std::vector<std::string> argv, Options options);
+  [[nodiscard]] pid_t pid() const { return pid_; }
+  void signal(int number) const;
+  void signal_group(int number) const;
+  // Returns nullopt while the child is running, unless `wait` is set.
+  [[nodiscard]] std::optional<Exit> exited(bool wait = false) const;
+
+  void write_line(std::string_view line) const;
+  [[nodiscard]] runtime::Fd& output() { return output_; }  // its stdout; see read_available()
+  [[nodiscard]] std::string error_tail() const;            // the end of its stderr
+
+ private:
+  pid_t pid_ = -1;
+  bool may_outlive_us_ = false;
+  runtime::Fd input_, output_, errors_;
+};
+
+// Appends up to 1 MiB from a non-blocking pipe to `text`. Returns false at end of file.
+bool read_available(int pipe, std::string& text);
+
+}  // namespace gossipod::app
