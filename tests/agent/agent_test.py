@@ -1,4 +1,4 @@
-"""agent_test.py [PART OF A NAME]: our agent among its own kind. The cases run side by side."""
+"""agent_test.py [PART OF A NAME]: tests clusters of gossipod agents. Cases run in parallel."""
 
 import sys
 

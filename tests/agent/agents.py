@@ -1,4 +1,4 @@
-"""Agents for tests: ours or Serf's, on loopback, each with a folder of its own.
+"""Agents for tests: gossipod's or Serf's, on loopback, each in its own directory.
 
     with Agent("a") as a, Agent("b", "-join", a.address, program=SERF):
         a.wait_for_line("EventMemberJoin: b")
@@ -22,16 +22,16 @@ from steady_ports import steady_port  # noqa: E402
 
 OURS = os.path.abspath(os.environ.get("GOSSIPOD_COMMAND", TESTS.parent / "build/dev/bin/gossipod"))
 SERF = shutil.which("serf") or "serf"
-PATIENCE = 60  # seconds; only a failing test waits so long
+PATIENCE = 60  # seconds; only a failing test waits this long
 READY = "Log data will now stream in"
 
 
 def wait_until(condition, what, patience=PATIENCE):
-    """The first true value of condition(). `what` is a text, or a function that gives one."""
+    """Returns the first true value of condition(). `what` is a string or returns one."""
     end = time.monotonic() + patience
     while not (value := condition()):
         if time.monotonic() > end:
-            raise AssertionError(f"waited in vain for {what() if callable(what) else what}")
+            raise AssertionError(f"timed out waiting for {what() if callable(what) else what}")
         time.sleep(0.02)
     return value
 
@@ -41,8 +41,8 @@ def free_address():
 
 
 class Agent:
-    """Runs in `folder`, from its creation. `config` becomes config.json there; `files` are others,
-    by name. `prefix` is a command that runs it. With ready=False nothing is waited for.
+    """Starts on construction and runs in `folder`. `config` is written to config.json, and `files`
+    maps more file names to contents. `prefix` is a wrapper command. ready=False does not wait.
     """
 
     def __init__(self, name, *flags, program=OURS, config=None, files=None, address=None, rpc=None,
@@ -76,7 +76,7 @@ class Agent:
         self.close()
 
     def start(self, ready=True):
-        """Also anew after its end, with `program` and `flags` as they are then, and a new log."""
+        """Starts or restarts the agent with the current `program` and `flags`, and a new log."""
         with open(self.folder / "output", "wb") as output:
             self.process = subprocess.Popen(
                 [*self.prefix, self.program, "agent", "-node", self.name, "-bind", self.address,
@@ -86,7 +86,7 @@ class Agent:
             self.wait_for_line(READY)
 
     def write(self, file, content):
-        """Bytes and texts as they are, all else as JSON."""
+        """Writes bytes and strings unchanged, and anything else as JSON."""
         if not isinstance(content, (bytes, str)):
             content = json.dumps(content)
         path = self.folder / file
@@ -94,7 +94,7 @@ class Agent:
         path.write_bytes(content.encode() if isinstance(content, str) else content)
 
     def read(self, file):
-        """Empty if there is none yet."""
+        """Returns "" if the file does not exist."""
         path = self.folder / file
         return path.read_text(errors="replace") if path.exists() else ""
 
@@ -112,7 +112,7 @@ class Agent:
         return wait_until(found, lambda: f"{pattern!r} from {self.name}:\n{self.output()}")[0]
 
     def ask(self, command, *words, program=None, check=True):
-        """Runs a client command against it: that of its own program, unless another is named."""
+        """Runs a client command against it, by default with the agent's own program."""
         done = subprocess.run(
             [*self.prefix, program or self.program, command, f"-rpc-addr={self.rpc}", *words],
             cwd=self.folder, env=self.env, capture_output=True, text=True, errors="replace",
@@ -121,7 +121,7 @@ class Agent:
         return done
 
     def members(self):
-        """By name, as `members -format=json` has them."""
+        """Returns the output of `members -format=json`, keyed by name."""
         listed = json.loads(self.ask("members", "-format=json").stdout)["members"]
         return {member["name"]: member for member in listed}
 
@@ -133,7 +133,7 @@ class Agent:
         self.process.send_signal(number)
 
     def wait(self):
-        """Its exit code."""
+        """Returns the exit code."""
         return self.process.wait(PATIENCE)
 
     def stop(self, number=SIGINT):
@@ -141,7 +141,7 @@ class Agent:
         return self.wait()
 
     def close(self):
-        """Kills it, and removes its folder. Fails if a sanitizer has complained."""
+        """Kills the agent and removes its folder. Fails if a sanitizer reported an error."""
         if self.process:
             self.process.kill()
             self.process.wait()

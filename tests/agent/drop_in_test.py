@@ -1,4 +1,4 @@
-"""Our agent beside Debian's `serf agent`, and its unit before systemd's own checker."""
+"""Compares the agent with Debian's `serf agent`, and checks its unit with systemd-analyze."""
 
 import json
 import subprocess
@@ -13,7 +13,7 @@ from runner import run
 
 
 class DropIn(unittest.TestCase):
-    def test_one_config_gives_the_same_banner_and_feeds_scripts_alike(self):
+    def test_one_config_gives_the_same_banner_and_script_input(self):
         address, rpc = free_address(), free_address()
         config = {
             "node_name": "x", "role": "web", "tags": {}, "tags_file": "", "bind": address,
@@ -35,7 +35,7 @@ class DropIn(unittest.TestCase):
                 return a.output().split(READY)[0], wait_until(lambda: a.read("seen"), "the script")
         self.assertEqual(shown(SERF), shown(OURS))
 
-    def test_state_files_go_from_serf_to_us_and_back(self):
+    def test_state_files_are_interchangeable_with_serf(self):
         kept = ["-keyring-file=ring", "-tags-file=tags", "-snapshot=snap", "-rejoin"]
         with (Agent("seed", "-encrypt", KEYS[0], program=SERF) as seed,
               Agent("a", *kept, program=SERF, files={"ring": KEYS[:1]}) as a):
@@ -51,7 +51,7 @@ class DropIn(unittest.TestCase):
             self.assertEqual(a.members()["a"]["tags"], {"t1": "<é>", "t2": "<é>"})
             self.assertCountEqual(json.loads(a.read("ring")), KEYS)
 
-    def test_systemd_finds_no_fault_in_the_unit(self):
+    def test_systemd_accepts_the_unit(self):
         text = (TESTS.parent / "packaging/systemd/gossipod-agent.service").read_text()
         unit = Path(self.enterContext(tempfile.TemporaryDirectory()), "gossipod-agent.service")
         unit.write_text(text.replace("ExecStart=gossipod", f'ExecStart="{OURS}"'))

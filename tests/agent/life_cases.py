@@ -1,4 +1,4 @@
-"""An agent's start, joins, reloads and end."""
+"""Agent startup, joins, reloads and shutdown."""
 
 import signal
 import unittest
@@ -17,7 +17,7 @@ class Life(unittest.TestCase):
             self.assertNotIn("[INFO]", banner)
             self.assertIn(f"[INFO] agent: joining: [{a.address}] replay: false\n", log)
 
-    def ends(self, number, config, code, seen):
+    def check_exit(self, number, config, code, seen):
         with Agent("a") as a, Agent("b", "-join", a.address, config=config) as b:
             a.wait_for_status("b")
             self.assertEqual(b.stop(number), code)
@@ -25,25 +25,25 @@ class Life(unittest.TestCase):
             self.assertIn("agent: shutdown complete", b.output())
 
     def test_sigterm_leaves(self):
-        self.ends(signal.SIGTERM, {}, 0, "EventMemberLeave")
+        self.check_exit(signal.SIGTERM, {}, 0, "EventMemberLeave")
 
     def test_sigint_leaves(self):
-        self.ends(signal.SIGINT, {}, 0, "EventMemberLeave")
+        self.check_exit(signal.SIGINT, {}, 0, "EventMemberLeave")
 
-    def test_sigterm_fails_if_told_to(self):
-        self.ends(signal.SIGTERM, {"leave_on_terminate": False}, 1, "EventMemberFailed")
+    def test_sigterm_skips_the_leave_if_configured(self):
+        self.check_exit(signal.SIGTERM, {"leave_on_terminate": False}, 1, "EventMemberFailed")
 
-    def test_sigint_fails_if_told_to(self):
-        self.ends(signal.SIGINT, {"skip_leave_on_interrupt": True}, 1, "EventMemberFailed")
+    def test_sigint_skips_the_leave_if_configured(self):
+        self.check_exit(signal.SIGINT, {"skip_leave_on_interrupt": True}, 1, "EventMemberFailed")
 
-    def test_a_leave_by_the_unix_socket_and_a_signal_are_one_end(self):
+    def test_an_rpc_leave_and_a_signal_shut_down_once(self):
         with Agent("a", "-rpc-socket", "rpc.sock") as a:
             a.ask("leave", "-rpc-addr=unix:rpc.sock")
             self.assertEqual(a.stop(), 0)
             self.assertEqual(a.output().count("shutdown complete"), 1)
             self.assertFalse((a.folder / "rpc.sock").exists())
 
-    def test_who_loses_its_name_ends(self):
+    def test_the_loser_of_a_name_conflict_exits(self):
         with (Agent("a") as a, Agent("b", "-join", a.address) as b,
               Agent("c", "-join", b.address), Agent("a", "-retry-join", b.address) as twin):
             twin.wait_for_line(f"Join failed: .*{a.address} has that name")
@@ -52,12 +52,12 @@ class Life(unittest.TestCase):
             self.assertEqual(twin.wait(), 0)
             self.assertIsNone(a.process.poll())
 
-    def test_a_failed_start_join_ends_it(self):
-        with Agent("a", "-join", nobody := free_address(), ready=False) as a:
+    def test_a_failed_start_join_exits(self):
+        with Agent("a", "-join", unused := free_address(), ready=False) as a:
             self.assertEqual(a.wait(), 1)
-            self.assertIn(f"==> Failed to join {nobody}", a.output())
+            self.assertIn(f"==> Failed to join {unused}", a.output())
 
-    def test_the_first_of_a_list_joins_itself(self):
+    def test_an_agent_can_be_its_own_seed(self):
         for others in ([], ["-join", free_address()]):
             own = free_address()
             with Agent("a", *others, "-join", own, address=own) as a:
@@ -83,7 +83,7 @@ class Life(unittest.TestCase):
             with Agent("b", "-join", a.address, "-replay") as b:
                 b.wait_for_line("user-event: past")
                 wait_until(lambda: all("event_queue = 0" in each.ask("info").stdout
-                                       for each in (a, b)), "the end of its gossip")
+                                       for each in (a, b)), "empty event queues")
                 with Agent("c", "-join", a.address) as c:
                     a.ask("event", "-coalesce=false", "new")
                     c.wait_for_line("user-event: new")
@@ -104,16 +104,16 @@ class Life(unittest.TestCase):
         with Agent("a", config={"tags": {"same": "1", "changed": "1", "gone": "1"}}) as a:
             a.ask("tags", "-set", "same=client", "-set", "own=client")
             a.write("config.json", {"tags": {"same": "1", "changed": "2"}, "log_level": "debug",
-                                    "event_handlers": ["user=echo anew"], "profile": "wan"})
+                                    "event_handlers": ["user=echo reloaded"], "profile": "wan"})
             a.signal(signal.SIGHUP)
             wanted = {"same": "client", "own": "client", "changed": "2"}
             wait_until(lambda: a.members()["a"]["tags"] == wanted, "the new tags")
             a.wait_for_line("the new 'profile' needs a restart")
-            self.assertIn("echo anew", a.ask("info").stdout)
+            self.assertIn("echo reloaded", a.ask("info").stdout)
 
             a.write("config.json", '{"log_level": "err", "tags": ')
             a.signal(signal.SIGHUP)
             a.wait_for_line("==> Failed to reload configs")
             a.ask("event", "-coalesce=false", "x")
-            a.wait_for_line(r"\[DEBUG\] agent: Event 'user' script output: anew$")
+            a.wait_for_line(r"\[DEBUG\] agent: Event 'user' script output: reloaded$")
             self.assertEqual(a.members()["a"]["tags"], wanted)

@@ -1,17 +1,29 @@
-"""What an agent tells others: stdout, syslog, statsd and systemd."""
+"""The agent's output to stdout, syslog, statsd and systemd."""
 
 import os
 import re
 import signal
 import socket
+import sys
 import unittest
 import uuid
 
 from agents import PATIENCE, Agent, free_address, wait_until
 
+# Runs its arguments with a full non-blocking FIFO as stdout.
+FULL_PIPE = """
+import contextlib, os, sys
+os.mkfifo("pipe")
+os.dup2(os.open("pipe", os.O_RDWR | os.O_NONBLOCK), 1)
+with contextlib.suppress(BlockingIOError):
+    while True:
+        os.write(1, bytes(4096))
+os.execv(sys.argv[1], sys.argv[1:])
+"""
+
 
 def heard(connection, pattern):
-    """All that comes until the pattern has."""
+    """Returns everything received until the pattern matches."""
     connection.settimeout(PATIENCE)
     text = ""
 
@@ -30,12 +42,12 @@ class Output(unittest.TestCase):
         mock.bind("\0" + name)
         return mock, "@" + name
 
-    def test_a_stranger_forges_no_line(self):
+    def test_an_event_name_cannot_forge_a_log_line(self):
         with Agent("a") as a:
             a.ask("event", "-coalesce=false", "x\n==> \x1b[2J")
             a.wait_for_line(re.escape(r"user-event: x\x0a==> \x1b[2J"))
 
-    def test_stdout_that_nobody_reads_holds_nothing_up(self):
+    def test_a_blocked_stdout_does_not_block_the_agent(self):
         blocked = ["sh", "-c", 'mkfifo pipe; exec "$@" 1<> pipe', "sh"]
         loud = ",".join(["member-join"] * 100) + "=head -c 8000 /dev/zero; echo >> runs; false"
         with Agent("a", "-event-handler", loud, prefix=blocked, ready=False) as a:
@@ -45,6 +57,14 @@ class Output(unittest.TestCase):
                 a.wait_for_status("b")
                 self.assertEqual(a.stop(), 0)
                 b.wait_for_status("a", "left")
+
+    def test_a_full_non_blocking_stdout_loses_nothing(self):
+        full = [sys.executable, "-c", FULL_PIPE]
+        with Agent("a", "-event-handler", "echo > ran", prefix=full, ready=False) as a:
+            wait_until(lambda: a.read("ran"), "the handler")
+            with open(a.folder / "pipe", "rb") as pipe:
+                a.signal(signal.SIGTERM)
+                self.assertRegex(pipe.read(), rb"(?s)Starting Serf agent\.\.\..*shutdown complete")
 
     def test_syslog_gets_the_level_and_above(self):
         mock, name = self.mock_service()
@@ -63,7 +83,7 @@ class Output(unittest.TestCase):
         with Agent("a", env={"JOURNAL_STREAM": "1:1"}) as a:
             a.wait_for_line(r"^    \d.* Serf agent starting$")
 
-    def test_systemd_is_told_each_state(self):
+    def test_systemd_is_notified_of_each_state(self):
         mock, name = self.mock_service()
         late = free_address()
         env = {"NOTIFY_SOCKET": name, "WATCHDOG_USEC": "400000"}

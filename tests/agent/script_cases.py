@@ -8,7 +8,7 @@ from pathlib import Path
 
 from agents import Agent, wait_until
 
-# Also ends when the agent's folder is removed.
+# Waits for the file "gate", or until the agent's folder is removed.
 GATE = "while [ ! -e gate ] && [ -e output ]; do sleep 0.05; done"
 
 
@@ -49,6 +49,12 @@ class Scripts(unittest.TestCase):
                      "SERF_TAG_ROLE=w\tb", "SERF_TAG_BAD_T_G=x", "INHERITED=yes"])
                 self.assertEqual(a.read(f"{kind}.in"), given)
 
+    def test_inherited_signal_settings_do_not_affect_scripts(self):
+        with Agent("a", "-event-handler", "kill -USR2 $$",
+                   prefix=["env", "--ignore-signal", "--block-signal"]) as a:
+            a.wait_for_line(f"Error invoking script .*: signal {signal.SIGUSR2:d}$")
+            self.assertEqual(a.stop(), 0)
+
     def test_only_success_with_output_is_a_response(self):
         with with_scripts("query=echo no; exit 3", "query=true", "query=cat; echo b >&2") as a:
             def responses():
@@ -76,7 +82,7 @@ class Scripts(unittest.TestCase):
             self.assertEqual(a.stop(), 0)
             self.assertEqual(a.read("seen"), "v1\n")
 
-    def test_a_stop_does_not_wait_for_ever(self):
+    def test_shutdown_kills_scripts_after_the_timeout(self):
         with with_scripts(f"user=echo $$ > pid; {GATE}", script_stop_timeout="1ms") as a:
             send(a, "1", "2")
             pid = written(a, "pid")
@@ -84,13 +90,13 @@ class Scripts(unittest.TestCase):
             self.assertIn("killed with 2 events unfinished", a.output())
             wait_until(lambda: has_ended(pid), "the script's end")
 
-    def test_a_later_signal_ends_it_at_once(self):
+    def test_a_later_signal_exits_immediately(self):
         with with_scripts(f"user={GATE}", script_stop_timeout="1h") as a:
             send(a, "1")
             wait_until(lambda: a.signal(signal.SIGINT) or a.process.poll() is not None, "its end")
             self.assertEqual(a.wait(), 1)
 
-    def test_the_time_limit_ends_the_whole_group(self):
+    def test_the_timeout_kills_the_process_group(self):
         with with_scripts(f"user=trap '' TERM; ({GATE}) & echo $! > pid; wait",
                           script_timeout="1s") as a:
             runs = 0
@@ -99,7 +105,7 @@ class Scripts(unittest.TestCase):
                 a.wait_for_line("Error invoking script .*time limit", runs := runs + 1)
             wait_until(lambda: has_ended(a.read("pid")), "the end of the script's child")
 
-    def test_a_daemon_of_a_script_lives_on_without_our_sockets(self):
+    def test_a_daemon_outlives_its_script_and_inherits_no_sockets(self):
         with with_scripts(f"user=({GATE}; echo late; echo > lived) & echo $! > pid",
                           log_level="debug") as a:
             send(a, "1")
@@ -109,13 +115,13 @@ class Scripts(unittest.TestCase):
             a.write("gate", "")
             written(a, "lived")
 
-    def test_of_much_output_the_end_is_kept(self):
+    def test_long_output_is_truncated_to_its_tail(self):
         with with_scripts("user=seq 200000", log_level="debug") as a:
             send(a, "1")
             a.wait_for_line("truncated to 8192 bytes")
             a.wait_for_line("script output: .*200000$")
 
-    def test_a_full_queue_drops_and_says_so(self):
+    def test_a_full_queue_drops_events_and_logs_it(self):
         with with_scripts(",".join(["user"] * 4100) + f"={GATE}") as a:
             send(a, "1")
             a.wait_for_line("is 4096 events behind")

@@ -1,4 +1,4 @@
-"""The command as a guest of its host: signals, descriptors, and whoever reads its output."""
+"""How the command handles signals, descriptor limits and readers of its output."""
 
 import contextlib
 import resource
@@ -13,39 +13,39 @@ from steady_ports import reserved
 
 
 class Host(CommandStory):
-    def test_all_descriptors_that_it_may_have(self):
+    def test_the_descriptor_limit_is_raised(self):
         hard = min(resource.getrlimit(resource.RLIMIT_NOFILE)[1], 4096)
         node = self.node("a", through=["prlimit", f"--nofile=256:{hard}"])
         with open(f"/proc/{node.pid()}/limits", encoding="ascii") as limits:
             files = next(line for line in limits if line.startswith("Max open files"))
         self.assertEqual(files.split()[3:5], [str(hard)] * 2)
 
-    def test_nobody_reads_and_there_is_nothing_to_say(self):
+    def test_an_idle_node_exits_when_stdout_is_closed(self):
         child = subprocess.Popen(
             [self.command, "node", "--json", "--name", "a", "--bind", "127.0.0.1:0"],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
-        self.addCleanup(end, child)
+        self.addCleanup(terminate, child)
         self.assertIn(b"ready", child.stdout.readline() + child.stdout.readline())
         child.stdout.close()
         self.assertEqual(child.wait(PATIENCE), 0)
 
-    def test_nobody_reads_any_more(self):
+    def test_the_node_leaves_when_stdout_is_closed(self):
         first = self.node("first")
         child = subprocess.Popen(
             [self.command, "node", "--json", "--name", "child", "--bind", reserved(),
              "--profile", "local", "--join", first.addr],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
-        self.addCleanup(end, child)
+        self.addCleanup(terminate, child)
         while b'"kind":"joined"' not in child.stdout.readline():
             self.assertIsNone(child.poll())
         child.stdout.close()
-        first.write("meta something to tell")
+        first.write("meta changed")
         first.wait_kind("leave", node="child")
         self.assertEqual(child.wait(PATIENCE), 0)
 
 
 class Signals(CommandStory):
-    def test_a_signal_leaves_in_good_order(self):
+    def test_a_signal_leaves_gracefully(self):
         for number in (signal.SIGINT, signal.SIGTERM):
             first, second = self.pair()
             second.signal(number)
@@ -53,8 +53,8 @@ class Signals(CommandStory):
             first.wait_kind("leave", node="second")
             self.assertEqual(first.seen("dead"), [])
 
-    def test_a_signal_cuts_a_long_wait_short(self):
-        with socket.socket() as silent:  # connects, and never says a word
+    def test_a_signal_cancels_a_blocking_command(self):
+        with socket.socket() as silent:  # accepts connections but never responds
             silent.bind(("127.0.0.1", 0))
             silent.listen()
             first, second = self.pair()
@@ -64,25 +64,25 @@ class Signals(CommandStory):
             first.wait_kind("leave", node="second")
             self.assertEqual(second.exit_code(), 0)
 
-    def test_a_hangup_leaves_in_good_order(self):
+    def test_a_hangup_leaves_gracefully(self):
         first, second = self.pair()
         second.signal(signal.SIGHUP)
         self.assertEqual(second.exit_code(), 0)
         first.wait_kind("leave", node="second")
 
-    def test_a_hangup_that_is_ignored(self):
+    def test_an_ignored_hangup_stays_ignored(self):
         node = self.node("a", through=["nohup"])
         node.signal(signal.SIGHUP)
-        until(lambda: not pending(node.pid(), signal.SIGHUP), "the signal is taken", node)
+        until(lambda: not pending(node.pid(), signal.SIGHUP), "the signal is consumed", node)
         node.members()
         self.assertEqual(node.seen("left"), [])
 
     def stuck(self):
-        """Nobody reads what it says, so that it hangs in the middle of saying it."""
+        """Returns a node that is blocked writing to a full pipe."""
         child = subprocess.Popen(
             [self.command, "node", "--json", "--name", "a", "--bind", "127.0.0.1:0"],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
-        self.addCleanup(end, child)
+        self.addCleanup(terminate, child)
         self.assertIn(b"kind", child.stdout.readline())
         child.stdin.write(b"stats\n" * 200)
         child.stdin.flush()
@@ -90,24 +90,24 @@ class Signals(CommandStory):
         return child
 
     def signal_twice(self, child, number):
-        """How long that took at most."""
-        begun = time.monotonic()
+        """Returns an upper bound for the time between the two signals."""
+        started = time.monotonic()
         for _ in range(2):
             child.send_signal(number)
-            # Signals of one kind do not queue: each must be taken before the next.
-            until(lambda: not pending(child.pid, number), "the signal is taken", pause=0.001)
-        return time.monotonic() - begun
+            # Signals of one kind do not queue: each must be consumed before the next.
+            until(lambda: not pending(child.pid, number), "the signal is consumed", pause=0.001)
+        return time.monotonic() - started
 
-    def test_two_signals_at_once_are_one_wish(self):
+    def test_two_quick_signals_count_as_one(self):
         for number in (signal.SIGINT, signal.SIGTERM):
             while True:
                 child = self.stuck()
                 if self.signal_twice(child, number) < 1:
-                    break  # else the machine was too slow to tell
-            self.assertTrue(b'"kind":"left"' in child.stdout.read(), "it said goodbye")
+                    break  # otherwise the machine was too slow; retry
+            self.assertTrue(b'"kind":"left"' in child.stdout.read(), "it left gracefully")
             self.assertEqual(child.wait(PATIENCE), 0)
 
-    def test_a_later_signal_stops_at_once(self):
+    def test_a_later_signal_exits_immediately(self):
         for number in (signal.SIGINT, signal.SIGTERM):
             child = self.stuck()
 
@@ -118,7 +118,7 @@ class Signals(CommandStory):
             self.assertEqual(child.returncode, 128 + number)
 
 
-def end(child):
+def terminate(child):
     child.kill()
     child.wait()
     child.stdout.close()
@@ -127,7 +127,7 @@ def end(child):
 
 
 def waits_for_pipe(pid):
-    """Whether the main thread hangs in writing to a full pipe."""
+    """Whether the main thread is blocked writing to a full pipe."""
     with open(f"/proc/{pid}/wchan", encoding="ascii") as wchan:
         name = wchan.read()
     with open(f"/proc/{pid}/syscall", encoding="ascii") as call:

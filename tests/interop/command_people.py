@@ -82,8 +82,8 @@ class Demo(CommandStory):
         demo = self.process("demo", *(["--guest", guest] if guest else []))
         self.assertEqual(demo.exit_code(60), 0, demo.story())
         told = "\n".join(demo.lines())
-        self.assertIn("All of this happened", told)
-        self.assertIn("all three answer: v42", told)
+        self.assertIn("All steps completed", told)
+        self.assertIn("all three respond with v42", told)
         for name, state in (("node-1", "alive"), ("node-2", "alive"), ("node-3", "left"),
                             ("node-4", "alive"), ("node-5", "dead")):
             self.assertRegex(told, rf"(?m)^{name} +127\.0\.0\.1:\d+ +{state}")
@@ -94,7 +94,7 @@ class Demo(CommandStory):
     def test_an_interrupt_ends_everybody(self):
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGKILL):
             demo = self.process("demo")
-            demo.wait(lambda line: "each of the five knows all five" in line, "the cluster")
+            demo.wait(lambda line: "every node lists all five members" in line, "the cluster")
             children = children_of(demo.pid())
             self.assertGreaterEqual(len(children), 5)
             demo.signal(number)

@@ -16,6 +16,7 @@ import tempfile
 import runner
 import story
 from command_host import Host, Signals
+from command_inherited import InheritedSignals, InheritedStreams
 from command_people import Demo, People
 from command_story import CommandStory
 from command_trace import Trace
@@ -305,8 +306,8 @@ def main():
     CommandStory.command = story.executable(options.command)
     Demo.serf = options.serf or None
     Demo.guest = options.guest and story.executable(options.guest)
-    return runner.run([CommandLine, Commands, Host, Signals, People, Trace, Demo], options.workers,
-                      options.only)
+    return runner.run([CommandLine, Commands, Host, Signals, People, Trace, Demo,
+                       InheritedSignals, InheritedStreams], options.workers, options.only)
 
 
 if __name__ == "__main__":

@@ -1,8 +1,8 @@
-"""`gossipod run`: a service and its member, as other members see them: ours, memberlist's, Serf's.
+"""`gossipod run`: a service and its member, as seen by gossipod, memberlist and Serf nodes.
 
   run_test.py --command gossipod [--peer PEER --serf serf]
 
-With peers only these are asked.
+With --peer and --serf, only the interoperability cases run.
 """
 
 import argparse
@@ -25,25 +25,25 @@ from steady_ports import reserved, steady_port
 SLEEP = "exec sleep 1000"
 
 
-class RunStory(CommandStory):
+class RunCase(CommandStory):
     def run_service(self, seed, script, *arguments, name="service", bind="127.0.0.1:0", through=()):
-        """A shell script as the service. It says "up" when it is ready for what comes."""
+        """Runs a shell script as the service. Scripts print "up" when they are ready."""
         process = Process([*through, self.command, "run", "--name", name, "--bind", reserved(bind),
                            "--profile", "local", "--join", seed.addr, *arguments, "--",
                            "/bin/sh", "-c", script], name)
         self.addCleanup(process.close)
         return process
 
-    def met(self, script, *arguments, **more):
-        """A witness, and a service that it has met."""
-        witness = self.node("witness")
-        service = self.run_service(witness, script, *arguments, **more)
-        witness.wait_kind("join", node="service")
-        return witness, service
+    def joined(self, script, *arguments, **more):
+        """Returns an observer node and a service that has joined it."""
+        watcher = self.node("watcher")
+        service = self.run_service(watcher, script, *arguments, **more)
+        watcher.wait_kind("join", node="service")
+        return watcher, service
 
 
 def trapping(name, action):
-    """Runs until a line comes. A shell about to `read` can miss a signal; one that waits cannot."""
+    """Runs until stdin has a line. It uses `wait`, because `read` can miss a signal."""
     return f"trap '{action}' {name}; exec 3<&0; (echo up; read x <&3) & until wait; do :; done"
 
 
@@ -51,133 +51,133 @@ def is_up(line):
     return line.startswith("up")
 
 
-class Ends(RunStory):
-    def test_success_is_a_goodbye(self):
-        witness, service = self.met("read line; exit 0")
+class Exits(RunCase):
+    def test_success_is_a_graceful_leave(self):
+        watcher, service = self.joined("read line; exit 0")
         service.write("end")
-        witness.wait_kind("leave", node="service", by="service")
+        watcher.wait_kind("leave", node="service", by="service")
         self.assertEqual(service.exit_code(), 0)
-        self.assertEqual(witness.seen("dead"), [])
+        self.assertEqual(watcher.seen("dead"), [])
         self.assertEqual(service.stderr(), "")
 
-    def test_anything_else_is_a_death_that_all_hear_at_once(self):
-        witness, service = self.met("read line; exit 3")
+    def test_a_failure_is_announced_immediately(self):
+        watcher, service = self.joined("read line; exit 3")
         service.write("end")
-        witness.wait_kind("dead", node="service", by="gossipod run")
+        watcher.wait_kind("dead", node="service", by="gossipod run")
         self.assertEqual(service.exit_code(), 3)
-        self.assertEqual(witness.seen("leave") + witness.seen("suspect"), [])
-        self.assertEqual(witness.members()["service"]["state"], "dead")
+        self.assertEqual(watcher.seen("leave") + watcher.seen("suspect"), [])
+        self.assertEqual(watcher.members()["service"]["state"], "dead")
 
-    def test_who_ends_at_once_is_heard_too(self):
-        witness = self.node("witness")
+    def test_an_immediate_exit_is_announced(self):
+        watcher = self.node("watcher")
         for code, kind in ((0, "leave"), (1, "dead")):
             name = f"short {code}"
-            service = self.run_service(witness, f"exit {code}", name=name)
-            witness.wait_kind(kind, node=name)
+            service = self.run_service(watcher, f"exit {code}", name=name)
+            watcher.wait_kind(kind, node=name)
             self.assertEqual(service.exit_code(), code)
-        self.assertEqual(witness.seen("suspect"), [])
+        self.assertEqual(watcher.seen("suspect"), [])
 
-    def test_killed_by_somebody(self):
-        witness = self.node("witness")
+    def test_an_external_kill_is_a_failure(self):
+        watcher = self.node("watcher")
         for number in (signal.SIGKILL, signal.SIGTERM):
             name = number.name
-            service = self.run_service(witness, f"echo up $$; {SLEEP}", name=name)
+            service = self.run_service(watcher, f"echo up $$; {SLEEP}", name=name)
             pid = int(service.wait(is_up, "up").split()[1])
-            witness.wait_kind("join", node=name)
+            watcher.wait_kind("join", node=name)
             os.kill(pid, number)
-            witness.wait_kind("dead", node=name)
+            watcher.wait_kind("dead", node=name)
             self.assertEqual(service.exit_code(), 128 + number)
 
-    def test_a_service_of_our_own_name_dies_too(self):
-        witness = self.node("witness")
-        self.run_service(witness, "exit 1", name="gossipod run")
-        witness.wait_kind("dead", node="gossipod run", by="gossipod")
+    def test_a_member_named_like_the_reporter_can_fail(self):
+        watcher = self.node("watcher")
+        self.run_service(watcher, "exit 1", name="gossipod run")
+        watcher.wait_kind("dead", node="gossipod run", by="gossipod")
 
-    def test_it_comes_back_after_its_death(self):
+    def test_it_rejoins_after_a_failure(self):
         bind = reserved()
-        witness, service = self.met("read line; exit 3", bind=bind)
+        watcher, service = self.joined("read line; exit 3", bind=bind)
         service.write("end")
-        witness.wait_kind("dead", node="service")
+        watcher.wait_kind("dead", node="service")
         service.exit_code()
-        since = witness.mark()
-        self.run_service(witness, SLEEP, bind=bind)
-        witness.wait_kind("join", since=since, node="service")
+        since = watcher.mark()
+        self.run_service(watcher, SLEEP, bind=bind)
+        watcher.wait_kind("join", since=since, node="service")
 
-    def test_nobody_is_there(self):
+    def test_it_runs_without_a_cluster(self):
         with contextlib.closing(Process([self.command, "run", "--bind", "127.0.0.1:0", "--", "sh",
                                          "-c", "exit 4"], "alone")) as alone:
             self.assertEqual(alone.exit_code(), 4)
 
 
-class Signals(RunStory):
-    def test_the_service_is_asked_to_stop(self):
+class Signals(RunCase):
+    def test_stop_signals_are_forwarded(self):
         for number in (signal.SIGTERM, signal.SIGINT):
-            witness, service = self.met(f"echo up; {SLEEP}")
+            watcher, service = self.joined(f"echo up; {SLEEP}")
             service.wait(is_up, "up")
             service.signal(number)
-            witness.wait_kind("leave", node="service")
+            watcher.wait_kind("leave", node="service")
             self.assertEqual(service.exit_code(), 128 + number)
-            self.assertEqual(witness.seen("dead"), [])
+            self.assertEqual(watcher.seen("dead"), [])
 
-    def test_how_it_stops_is_its_own_affair(self):
+    def test_the_exit_code_after_a_signal_decides(self):
         for code, kind in ((0, "leave"), (128 + signal.SIGTERM, "leave"), (5, "dead")):
-            witness, service = self.met(trapping("TERM", f"kill $!; exit {code}"))
+            watcher, service = self.joined(trapping("TERM", f"kill $!; exit {code}"))
             service.wait(is_up, "up")
             service.signal(signal.SIGTERM)
-            witness.wait_kind(kind, node="service")
+            watcher.wait_kind(kind, node="service")
             self.assertEqual(service.exit_code(), code)
 
-    def test_a_hangup_may_mean_something_else(self):
-        witness, service = self.met(trapping("HUP", "echo again"))
+    def test_a_handled_hangup_keeps_the_member_alive(self):
+        watcher, service = self.joined(trapping("HUP", "echo again"))
         service.wait(is_up, "up")
         for _ in range(2):
             since = service.mark()
             service.signal(signal.SIGHUP)
             service.wait(lambda line: line == "again", "the trap", since)
-        self.assertEqual(witness.members()["service"]["state"], "alive")
+        self.assertEqual(watcher.members()["service"]["state"], "alive")
         service.write("end")
         self.assertEqual(service.exit_code(), 0)
 
-    def test_what_is_typed_comes_once(self):
+    def test_a_terminal_signal_is_delivered_once(self):
         ours, terminal = os.openpty()
         self.addCleanup(os.close, ours)
-        witness = self.node("witness")
+        watcher = self.node("watcher")
         script = trapping("INT", "echo typed")
         service = subprocess.Popen(
             ["setsid", "--ctty", self.command, "run", "--name=service", f"--bind={reserved()}",
-             "--profile=local", "--join", witness.addr, "--", "sh", "-c", script],
+             "--profile=local", "--join", watcher.addr, "--", "sh", "-c", script],
             stdin=terminal, stdout=terminal, stderr=terminal)
         os.close(terminal)
         self.addCleanup(service.wait)
         self.addCleanup(service.kill)
-        said = b""
+        output = b""
         for awaited, typed in ((b"up", b"\x03"), (b"typed", b"end\n"), (b"end", b"")):
-            while awaited not in said:
-                said += os.read(ours, 4096)
+            while awaited not in output:
+                output += os.read(ours, 4096)
             os.write(ours, typed)
         self.assertEqual(service.wait(PATIENCE), 0)
-        self.assertEqual(said.count(b"typed"), 1, said)
-        witness.wait_kind("leave", node="service")
+        self.assertEqual(output.count(b"typed"), 1, output)
+        watcher.wait_kind("leave", node="service")
 
     def test_a_whole_group_is_stopped(self):
-        # As systemd does: the service may be the first to hear of it.
-        witness, service = self.met(f"echo up $$; {SLEEP}")
+        # As systemd does: the service may receive the signal first.
+        watcher, service = self.joined(f"echo up $$; {SLEEP}")
         pid = int(service.wait(is_up, "up").split()[1])
         os.kill(pid, signal.SIGTERM)
         service.signal(signal.SIGTERM)
-        witness.wait_kind("leave", node="service")
+        watcher.wait_kind("leave", node="service")
         self.assertEqual(service.exit_code(), 128 + signal.SIGTERM)
 
-    def test_the_service_does_not_outlive_us(self):
-        witness, service = self.met(f"echo up $$; {SLEEP}")
+    def test_the_service_stops_when_run_is_killed(self):
+        watcher, service = self.joined(f"echo up $$; {SLEEP}")
         pid = int(service.wait(is_up, "up").split()[1])
         service.kill()
-        until(lambda: not alive(pid), "the service ends", witness)
-        witness.wait_kind("dead", node="service")
+        until(lambda: not alive(pid), "the service ends", watcher)
+        watcher.wait_kind("dead", node="service")
 
 
-class Service(RunStory):
-    def test_it_has_our_streams_and_arguments(self):
+class Service(RunCase):
+    def test_it_inherits_streams_and_arguments(self):
         seed = self.node("seed")
         done = subprocess.run(
             [self.command, "run", f"--bind={reserved()}", "--profile=local", "--name=service",
@@ -187,7 +187,7 @@ class Service(RunStory):
         self.assertEqual((done.returncode, done.stdout, done.stderr),
                          (0, "grüße\n", "--name two  words\n"))
 
-    def test_it_inherits_what_we_inherited(self):
+    def test_it_inherits_limits_and_signal_settings(self):
         script = "ulimit -Sn; grep -E 'Sig(Blk|Ign)' /proc/self/status; echo ${GOSSIPOD_KEY-none}"
         plain = subprocess.run(["prlimit", "--nofile=256:1024", "sh", "-c", script],
                                capture_output=True, text=True, timeout=PATIENCE, check=True)
@@ -197,7 +197,7 @@ class Service(RunStory):
             capture_output=True, text=True, timeout=PATIENCE, check=True)
         self.assertEqual(ours.stdout, plain.stdout)
 
-    def test_lines_for_who_wants_them(self):
+    def test_json_output_goes_to_stderr(self):
         seed = self.node("seed")
         service = self.run_service(seed, "read line", "--json", "--wait-for=2")
         until(lambda: '"kind":"gathered"' in service.stderr(), "gathered", service)
@@ -207,7 +207,7 @@ class Service(RunStory):
             self.assertIn(f'"kind":"{kind}"', service.stderr())
         self.assertEqual(service.lines(), [])
 
-    def test_what_cannot_be_started(self):
+    def test_a_command_that_cannot_be_started(self):
         with tempfile.NamedTemporaryFile("w", suffix=".txt") as text:
             for command, code in (("no-such-command", 127), ("/no/such/command", 127),
                                   (text.name, 126), ("/", 126)):
@@ -224,7 +224,7 @@ class Service(RunStory):
             os.chmod(script, 0o755)
             answer = self.run_command("run", "--bind", "127.0.0.1:0", "--", script)
             self.assertEqual(answer.returncode, 127, answer)
-            self.assertIn("first line", answer.stderr)
+            self.assertIn("#! line", answer.stderr)
 
     def test_a_command_that_is_missing(self):
         for arguments in ((), ("--bind", "127.0.0.1:0"), ("--bind", "127.0.0.1:0", "--")):
@@ -233,20 +233,20 @@ class Service(RunStory):
             self.assertIn("command to start is missing", answer.stderr)
             self.assertIn("-- ./server", answer.stderr)
 
-    def test_without_a_member_there_is_no_service(self):
+    def test_the_service_does_not_start_if_the_node_cannot(self):
         taken = self.node("taken")
         answer = self.run_command("run", "--bind", taken.addr, "--", "echo", "started")
         self.assertEqual((answer.returncode, answer.stdout), (1, ""), answer)
         self.assertIn("use", answer.stderr)
 
 
-class Answers(http.server.BaseHTTPRequestHandler):
-    """Answers with the code that the server has at the moment."""
+class StatusHandler(http.server.BaseHTTPRequestHandler):
+    """Responds with the server's current status code."""
 
     def do_GET(self):
-        self.server.asked.append((self.path, self.headers["Host"]))
+        self.server.requests.append((self.path, self.headers["Host"]))
         self.send_response(self.server.code)
-        self.send_header("Location", "/well")
+        self.send_header("Location", "/healthy")
         self.end_headers()
         self.wfile.write(b"x" * 100_000)
 
@@ -254,48 +254,49 @@ class Answers(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class Checks(RunStory):
+class Checks(RunCase):
     OFTEN = ("--check-interval", "50ms")
 
-    def test_a_command_says_how_it_is(self):
+    def test_a_check_command_sets_the_health(self):
         with tempfile.TemporaryDirectory() as folder:
             bad = os.path.join(folder, "is bad")
-            witness, service = self.met(
+            watcher, service = self.joined(
                 SLEEP, "--meta", "role=web", *self.OFTEN, "--check",
                 f"echo checked; test ! -e '{bad}' || {{ echo no disk >&2; exit 2; }}")
-            self.assertEqual(witness.members()["service"]["meta"], "role=web")
+            self.assertEqual(watcher.members()["service"]["meta"], "role=web")
             for _ in range(2):
-                since = witness.mark()
+                since = watcher.mark()
                 with open(bad, "w", encoding="ascii"):
-                    witness.wait_kind("update", since=since, meta="role=web health=failing")
+                    watcher.wait_kind("update", since=since, meta="role=web health=failing")
                 os.unlink(bad)
-                witness.wait_kind("update", since=since, meta="role=web")
-            self.assertEqual(witness.members()["service"]["state"], "alive")
-        self.assertEqual(witness.seen("suspect") + witness.seen("dead"), [])
-        self.assertIn("gossipod: check: ended with 2: no disk; the others see", service.stderr())
-        self.assertIn("gossipod: check: all is well again\n", service.stderr())
+                watcher.wait_kind("update", since=since, meta="role=web")
+            self.assertEqual(watcher.members()["service"]["state"], "alive")
+        self.assertEqual(watcher.seen("suspect") + watcher.seen("dead"), [])
+        self.assertIn("gossipod: check: exited with status 2: no disk; advertising health=failing",
+                      service.stderr())
+        self.assertIn("gossipod: check: the service is healthy again\n", service.stderr())
         self.assertEqual(service.lines(), [])
 
     def test_a_command_that_hangs(self):
-        witness, service = self.met(SLEEP, *self.OFTEN, "--check", "exec sleep 1000",
-                                    "--check-timeout=100ms")
-        witness.wait_kind("update", node="service", meta="health=failing")
-        self.assertIn("has not ended after 0.1 s", service.stderr())
+        watcher, service = self.joined(SLEEP, *self.OFTEN, "--check", "exec sleep 1000",
+                                       "--check-timeout=100ms")
+        watcher.wait_kind("update", node="service", meta="health=failing")
+        self.assertIn("timed out after 0.1 s", service.stderr())
 
-    def test_a_check_does_not_hold_the_end(self):
+    def test_a_running_check_does_not_delay_the_exit(self):
         with tempfile.TemporaryDirectory() as folder:
-            begun = os.path.join(folder, "begun")
-            witness, service = self.met("read line", *self.OFTEN, "--check-timeout=1000s",
-                                        "--check", f": > '{begun}'; exec sleep 1000")
-            until(lambda: os.path.exists(begun), "a check", service)
+            started = os.path.join(folder, "started")
+            watcher, service = self.joined("read line", *self.OFTEN, "--check-timeout=1000s",
+                                           "--check", f": > '{started}'; exec sleep 1000")
+            until(lambda: os.path.exists(started), "a check", service)
             service.write("end")
-            witness.wait_kind("leave", node="service")
+            watcher.wait_kind("leave", node="service")
             self.assertEqual(service.exit_code(), 0)
 
     def server(self):
-        server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Answers)
+        server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), StatusHandler)
         server.code = 200
-        server.asked = []
+        server.requests = []
         thread = threading.Thread(target=server.serve_forever, args=(0.05,))
         thread.start()
         self.addCleanup(server.server_close)
@@ -303,55 +304,57 @@ class Checks(RunStory):
         self.addCleanup(server.shutdown)
         return server
 
-    def test_http_says_how_it_is(self):
+    def test_an_http_check_sets_the_health(self):
         server = self.server()
         host = f"127.0.0.1:{server.server_port}"
-        witness, service = self.met(SLEEP, *self.OFTEN, "--check-http", f"http://{host}/health?a=b")
+        watcher, service = self.joined(SLEEP, *self.OFTEN, "--check-http",
+                                       f"http://{host}/health?a=b")
         for code in (503, 302, 404):
-            since = witness.mark()
+            since = watcher.mark()
             server.code = code
-            witness.wait_kind("update", since=since, meta="health=failing")
+            watcher.wait_kind("update", since=since, meta="health=failing")
             server.code = 204 if code == 302 else 200
-            witness.wait_kind("update", since=since, meta="")
+            watcher.wait_kind("update", since=since, meta="")
             self.assertIn(f"gossipod: check: answered {code};", service.stderr())
-        self.assertEqual(set(server.asked), {("/health?a=b", host)})  # no redirect was followed
+        self.assertEqual(set(server.requests), {("/health?a=b", host)})  # no redirect was followed
 
-    def test_nobody_answers_http(self):
+    def test_a_refused_http_check_fails(self):
         port = steady_port()
-        witness, service = self.met(SLEEP, *self.OFTEN, "--check-http", f"http://127.0.0.1:{port}")
-        witness.wait_kind("update", node="service", meta="health=failing")
+        watcher, service = self.joined(SLEEP, *self.OFTEN, "--check-http",
+                                       f"http://127.0.0.1:{port}")
+        watcher.wait_kind("update", node="service", meta="health=failing")
         self.assertIn("Connection refused", service.stderr())
 
 
-class Peers(RunStory):
+class Peers(RunCase):
     peer = None
     serf = None
 
-    def witness(self):
-        peer = story.Kind([self.peer], labels=False).start("witness")
+    def watcher(self):
+        peer = story.Kind([self.peer], labels=False).start("watcher")
         self.addCleanup(peer.close)
         return peer
 
-    def test_memberlist_sees_a_death(self):
-        witness = self.witness()
-        service = self.run_service(witness, "read line; exit 3")
-        witness.wait_kind("join", node="service")
+    def test_memberlist_sees_a_failure(self):
+        watcher = self.watcher()
+        service = self.run_service(watcher, "read line; exit 3")
+        watcher.wait_kind("join", node="service")
         service.write("end")
-        witness.wait_kind("dead", node="service")
+        watcher.wait_kind("dead", node="service")
         self.assertEqual(service.exit_code(), 3)
-        self.assertEqual(witness.seen("leave"), [])
-        self.assertNotIn("Suspect service", witness.stderr())  # else probes had to find out
+        self.assertEqual(watcher.seen("leave"), [])
+        self.assertNotIn("Suspect service", watcher.stderr())  # not detected by probing
 
-    def test_memberlist_sees_a_goodbye(self):
-        witness = self.witness()
-        service = self.run_service(witness, "read line")
-        witness.wait_kind("join", node="service")
+    def test_memberlist_sees_a_graceful_leave(self):
+        watcher = self.watcher()
+        service = self.run_service(watcher, "read line")
+        watcher.wait_kind("join", node="service")
         service.write("end")
-        witness.wait_kind("leave", node="service")
+        watcher.wait_kind("leave", node="service")
         self.assertEqual(service.exit_code(), 0)
-        self.assertEqual(witness.seen("dead"), [])
+        self.assertEqual(watcher.seen("dead"), [])
 
-    def test_serf_sees_a_death(self):
+    def test_serf_sees_a_failure(self):
         agent = Agent(self.serf, "agent")
         self.addCleanup(agent.close)
         service = self.run_service(agent, "read line; exit 3", "--delegate-protocol=2:5:5")
@@ -370,8 +373,8 @@ def main():
     parser.add_argument("--workers", type=int, default=6)
     parser.add_argument("--only", help="tests whose name contains this")
     options = parser.parse_args()
-    RunStory.command = story.executable(options.command)
-    cases = [Ends, Signals, Service, Checks]
+    RunCase.command = story.executable(options.command)
+    cases = [Exits, Signals, Service, Checks]
     if options.peer or options.serf:
         Peers.peer, Peers.serf = story.executable(options.peer), story.executable(options.serf)
         cases = [Peers]

@@ -3,5 +3,5 @@ if(GOSSIPOD_COMMAND)
   gossipod_test(unit_app USES app LABELS unit threads
     SOURCES health_test.cc http_check_test.cc json_lines_test.cc key_sources_test.cc
             line_buffer_test.cc node_options_test.cc people_lines_test.cc run_options_test.cc
-            seed_lists_test.cc text_test.cc trace_observer_test.cc words_test.cc)
+            seed_lists_test.cc text_test.cc os_test.cc trace_observer_test.cc words_test.cc)
 endif()

@@ -1,4 +1,4 @@
-// What checks make of a service, and what others read of it.
+// How check results change the health of a service, and how it appears in the metadata.
 #include "app/run/health.h"
 
 #include <gossipod/limits.h>
@@ -10,12 +10,12 @@
 namespace gossipod::app {
 namespace {
 
-TEST(Health, ThreeFailuresInARowAreWantedAndOneSuccess) {
+TEST(Health, FailsAfterThreeConsecutiveFailuresAndRecoversAfterOneSuccess) {
   Health health;
   EXPECT_FALSE(health.on_check(true));
   EXPECT_FALSE(health.on_check(false));
   EXPECT_FALSE(health.on_check(false));
-  EXPECT_FALSE(health.on_check(true));  // so they begin anew
+  EXPECT_FALSE(health.on_check(true));  // resets the count
   EXPECT_FALSE(health.on_check(false));
   EXPECT_FALSE(health.on_check(false));
   EXPECT_FALSE(health.failing());
@@ -26,7 +26,7 @@ TEST(Health, ThreeFailuresInARowAreWantedAndOneSuccess) {
   EXPECT_FALSE(health.failing());
 }
 
-TEST(Health, IsATagBehindWhatTheUserWrote) {
+TEST(Health, TagIsAppendedToTheMetadata) {
   EXPECT_EQ(failing_metadata(""), "health=failing");
   EXPECT_EQ(failing_metadata("web"), "web health=failing");
   EXPECT_EQ(failing_metadata("role=web,zone=b"), "role=web,zone=b,health=failing");

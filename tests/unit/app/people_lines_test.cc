@@ -59,14 +59,15 @@ TEST(PeopleLines, NewsStandInColumns) {
   Event event = event_of(Event::Kind::suspect, "longer");
   event.by = "c";
   EXPECT_EQ(rest_of(lines.event(event)),
-            "suspect   longer            10.0.0.1:7946          \"role\"  according to c\n");
+            "suspect   longer            10.0.0.1:7946          \"role\"  reported by c\n");
   EXPECT_EQ(rest_of(lines.removed("b", {})), "removed   b\n");
 }
 
 TEST(PeopleLines, Isolation) {
   const PeopleLines lines{false};
   EXPECT_EQ(rest_of(lines.event(event_of(Event::Kind::isolated))),
-            "isolated  no other member answers: this node is cut off, or all others have failed\n");
+            "isolated  no other member responds: "
+            "this node is partitioned, or all others have failed\n");
   EXPECT_EQ(rest_of(lines.event(event_of(Event::Kind::reconnected))),
             "reconnected  this node is no longer isolated\n");
   Stats stats;

@@ -1,0 +1,47 @@
+// Child processes and buffered output.
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <future>
+#include <string>
+
+#include "app/os/output.h"
+#include "app/os/process.h"
+#include "app/os/shell_command.h"
+
+namespace gossipod::app {
+namespace {
+
+TEST(Process, ChildrenOfDifferentThreadsKeepTheirOwnStatusAndOutput) {
+  Process finished;
+  ASSERT_EQ(finished.start({"/bin/sh", "-c", "exit 7"}, {}), 0);
+  const auto run_many = [](const std::string& word) {
+    for (int i = 0; i < 20; ++i) {
+      const auto text = run_in_shell("echo " + word, {std::chrono::minutes{1}, 100});
+      EXPECT_EQ(text ? *text : to_string(text.error()), word + "\n");
+    }
+  };
+  auto other = std::async(std::launch::async, run_many, "a");
+  run_many("b");
+  other.get();
+  EXPECT_EQ(finished.exited(true)->code(), 7);
+}
+
+TEST(OutputQueue, ReportsDroppedWritesWhereTheyAreMissing) {
+  std::string written;
+  std::promise<void> reader_ready;
+  const std::shared_future<void> ready = reader_ready.get_future();
+  {
+    OutputQueue queue{[&](std::string_view text) {
+                        ready.wait();
+                        written += text;
+                      },
+                      {4, std::nullopt, [](std::size_t count) { return std::to_string(count); }}};
+    for (const char* text : {"too long", "aa", "bbb", "ccc", "d"}) queue.write(text);
+    reader_ready.set_value();
+  }
+  EXPECT_EQ(written, "1aa2d");
+}
+
+}  // namespace
+}  // namespace gossipod::app
