@@ -25,12 +25,13 @@ std::string to_string(const Error& error) {
 }
 
 void value_absent(const Error& error) noexcept {
-  write_line_to_stderr("gossipod: a result was used though it is an error: " + to_string(error));
+  write_line_to_stderr("gossipod: accessed the value of a Result that holds an error: " +
+                       to_string(error));
   std::abort();
 }
 
 void error_absent() noexcept {
-  write_line_to_stderr("gossipod: an error was asked for where there is none");
+  write_line_to_stderr("gossipod: accessed the error of a Result that holds a value");
   std::abort();
 }
 

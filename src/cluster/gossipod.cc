@@ -139,7 +139,7 @@ Result<Members> Gossipod::wait_until(const std::function<bool(const Members&)>& 
     };
     auto next = impl->call(left.get(), &NodeCore::wait_until, changed);
     if (!next && next.error().code == Errc::timed_out) {
-      return Error{Errc::timed_out, {}, "the members are not as they should be"};
+      return Error{Errc::timed_out, {}, "timed out waiting for the membership condition"};
     }
     if (!next) return next.error();
     members = *std::move(next);

@@ -10,22 +10,18 @@
 namespace gossipod::cluster {
 namespace {
 
-const char* words(Errc reason) {
+const char* unfinished_text(Errc reason) {
   switch (reason) {
     case Errc::timed_out:
-      return "did not answer in time";
+      return "timed out";
     case Errc::cancelled:
-      return "had not answered when the join was cancelled";
+      return "the join was cancelled before the seed responded";
     default:
-      return "had not answered when the node stopped";
+      return "the node stopped before the seed responded";
   }
 }
 
-Error our_own(const Seed& seed) {
-  return {Errc::no_seed_answered, seed.address, "leads to nobody but ourselves"};
-}
-
-// What went wrong, without the seed's address, which stands before it.
+// The error's text without its leading address.
 std::string reason(const Seed& seed, const Error& error) {
   std::string text = to_string(error);
   const std::string endpoint = seed.place ? to_string(seed.place->endpoint) : std::string{};
@@ -46,7 +42,7 @@ Join::Join(std::vector<Seed> seeds, const JoinOptions& options, Done done)
     Row& row = rows_.emplace_back(Row{std::move(seed), 0, false, std::nullopt, std::nullopt});
     if (row.seed.place) {
       const Place& place = *row.seed.place;
-      row.questions = 1;
+      row.attempts = 1;
       waiting_.push_back(
           {rows_.size() - 1, place.host.empty() ? std::optional{place.endpoint} : std::nullopt});
     } else {
@@ -54,19 +50,19 @@ Join::Join(std::vector<Seed> seeds, const JoinOptions& options, Done done)
     }
   }
   if (at_once_ == 0) {
-    tell(Error{Errc::invalid_config, "at_once", "0: nobody would be asked"});
+    tell(Error{Errc::invalid_config, "at_once", "must be greater than zero"});
   } else if (rows_.empty()) {
-    tell(Error{Errc::invalid_address, "seeds", "none given"});
+    tell(Error{Errc::invalid_address, "seeds", "at least one is required"});
   } else if (waiting_.empty()) {
     tell(all_errors(Errc::invalid_address));
   }
 }
 
-// One question of this seed has its answer.
+// Records the result of one attempt.
 void Join::Row::settle(std::optional<Error> what) {
-  if (questions > 0) --questions;
-  if (known) return;
-  known = !what || questions == 0;
+  if (attempts > 0) --attempts;
+  if (settled) return;
+  settled = !what || attempts == 0;
   if (!what) {
     error.reset();
   } else if (!error || what->code == Errc::name_taken) {
@@ -77,9 +73,9 @@ void Join::Row::settle(std::optional<Error> what) {
 }
 
 void Join::Row::give_up(Errc code, std::string text) {
-  if (known) return;
-  known = true;
-  // Asked often enough, and answered each time: that is the truth, and not that time is over.
+  if (settled) return;
+  settled = true;
+  // Every retry reported a name conflict, which is more informative than the timeout.
   if (delayed && delayed->code == Errc::name_taken && code == Errc::timed_out) {
     error = delayed;
     return;
@@ -92,13 +88,13 @@ void Join::Row::give_up(Errc code, std::string text) {
 
 void Join::start(NodeCore& core) {
   for (const Row& row : rows_) core.remember(row.seed);
-  ask_more(core);
+  start_attempts(core);
 }
 
-// The answers keep this object, and come while the node is there.
-void Join::ask_more(NodeCore& core) {
-  if (asking_) return;  // an answer came at once
-  asking_ = true;
+// The callbacks keep this object alive, and run only while the node exists.
+void Join::start_attempts(NodeCore& core) {
+  if (starting_) return;  // re-entered by a synchronous result
+  starting_ = true;
   while (!given_up() && !waiting_.empty() && running_ < at_once_) {
     const auto [index, where] = waiting_.front();
     waiting_.pop_front();
@@ -109,12 +105,12 @@ void Join::ask_more(NodeCore& core) {
     }
     const Seed& seed = rows_[index].seed;
     if (core.is_own(*where)) {
-      answered(core, index, our_own(seed));
+      on_own_address(core, index);
       continue;
     }
     const auto self = shared_from_this();
     const auto done = [this, self, &core, row = index](const auto& result) {
-      answered(core, row, result ? std::nullopt : std::optional{result.error()});
+      on_result(core, row, result ? std::nullopt : std::optional{result.error()});
     };
     const auto delayed = [this, self, row = index](const Error& why) {
       tell_if([&]() -> std::optional<Result<JoinReport>> {
@@ -124,69 +120,83 @@ void Join::ask_more(NodeCore& core) {
     };
     core.operate({done, delayed}, &swim::Node::join, Peer{*where, seed.name});
   }
-  asking_ = false;
+  starting_ = false;
 }
 
 void Join::look_up(NodeCore& core, std::size_t index) {
   const auto self = shared_from_this();
   const auto done = [this, self, &core, index](const Result<std::vector<Endpoint>>& found) {
-    if (!found) return answered(core, index, found.error());
-    // A name may stand for the whole group, so for us too.
+    if (!found) return on_result(core, index, found.error());
+    // A name may resolve to the whole cluster, including this node.
     std::vector<Endpoint> others = *found;
     std::erase_if(others, [&](const Endpoint& endpoint) { return core.is_own(endpoint); });
-    if (others.empty()) return answered(core, index, our_own(rows_[index].seed));
+    if (others.empty()) return on_own_address(core, index);
     for (const Endpoint& endpoint : others) waiting_.push_back({index, endpoint});
-    rows_[index].questions += others.size() - 1;  // the lookup was one
+    rows_[index].attempts += others.size() - 1;  // the lookup counted as one
     --running_;
-    ask_more(core);
+    start_attempts(core);
   };
   core.look_up(
       *rows_[index].seed.place, [this, self] { return !given_up(); }, done);
 }
 
-void Join::answered(NodeCore& core, std::size_t index, std::optional<Error> error) {
-  --running_;
-  if (error && error->code == Errc::stopped) give_up(Errc::stopped);
-  const bool met = !error;
-  const bool over = tell_if([&]() -> std::optional<Result<JoinReport>> {
-    rows_[index].settle(std::move(error));
-    if (!std::ranges::all_of(rows_, &Row::known)) return std::nullopt;
-    return outcome();
+void Join::on_own_address(NodeCore& core, std::size_t index) {
+  Row& row = rows_[index];
+  tell_if([&]() -> std::optional<Result<JoinReport>> {
+    row.is_self = true;
+    return std::nullopt;
   });
-  if (met && !over) wait_for_others(core);
-  ask_more(core);
+  on_result(core, index,
+            Error{Errc::no_seed_answered, row.seed.address, "resolves only to this node"});
 }
 
-// We are a member: those who say nothing need not keep whoever waits for that.
+void Join::on_result(NodeCore& core, std::size_t index, std::optional<Error> error) {
+  --running_;
+  if (error && error->code == Errc::stopped) give_up(Errc::stopped);
+  const bool succeeded = !error;
+  const bool over = tell_if([&]() -> std::optional<Result<JoinReport>> {
+    rows_[index].settle(std::move(error));
+    if (!std::ranges::all_of(rows_, &Row::settled)) return std::nullopt;
+    return outcome();
+  });
+  if (succeeded && !over) wait_for_others(core);
+  start_attempts(core);
+}
+
+// The node has joined, so silent seeds may delay the caller only by the grace period.
 void Join::wait_for_others(NodeCore& core) {
-  core.call_in(grace_, [this, self = shared_from_this(), seen = ++met_] {
-    if (seen != met_) return;  // somebody else has answered meanwhile
+  core.call_in(grace_, [this, self = shared_from_this(), seen = ++successes_] {
+    if (seen != successes_) return;  // a later response restarted the grace period
     tell_if([&] {
-      for (Row& row : rows_) row.give_up(Errc::timed_out, "has not answered yet");
+      for (Row& row : rows_) row.give_up(Errc::timed_out, "no response yet");
       return std::optional{outcome()};
     });
   });
 }
 
 Result<JoinReport> Join::unfinished(Errc reason) {
-  for (Row& row : rows_) row.give_up(reason, words(reason));
+  for (Row& row : rows_) row.give_up(reason, unfinished_text(reason));
   return outcome();
 }
 
-// An answer is more than all that went wrong beside it.
+// One contacted seed makes the join a success, regardless of the other seeds' errors.
 Result<JoinReport> Join::outcome() const {
   JoinReport report;
-  for (const Row& row : rows_) report.seeds.push_back({row.seed.address, row.error});
-  if (report.contacted() > 0) return report;
+  for (const Row& row : rows_) {
+    const bool accepted_self = row.is_self && row.seed.may_be_self;
+    report.seeds.push_back({row.seed.address, accepted_self ? std::nullopt : row.error});
+  }
+  if (std::ranges::any_of(rows_, [](const Row& row) { return !row.error; })) return report;
   for (const Errc ended : {Errc::stopped, Errc::cancelled, Errc::left, Errc::name_taken}) {
     for (const Row& row : rows_) {
       if (row.error->code == ended) return *row.error;
     }
   }
+  if (report.contacted() > 0) return report;  // only this node, through "+self"
   return all_errors(Errc::no_seed_answered);
 }
 
-// "the first: why; the second: why", each once.
+// "first seed: reason; second seed: reason", without duplicates.
 Error Join::all_errors(Errc code) const {
   Error all{code, rows_.front().seed.address, {}};
   for (auto row = rows_.begin(); row != rows_.end(); ++row) {

@@ -1,12 +1,11 @@
-// Join: one call of join(): all seeds, a bounded number of them at a time, and what became of each.
+// Join: one call of join(). Contacts all seeds with bounded concurrency and records each result.
 //
-// A seed that is a host's name is looked up, and then all its addresses are asked: two halves of a
-// group that starts could otherwise each find itself and be content. The first one that answers
-// answers for the seed; those that are left then are asked in the background. So are seeds that say
-// nothing for a while after another has answered: we are a member by then.
+// Every address of a host name is contacted; otherwise two halves of a starting cluster could each
+// find only themselves. A seed succeeds as soon as one of its addresses responds. Its remaining
+// addresses, and seeds still silent after the grace period, are contacted in the background.
 //
-// Threads: start() on the loop's; the rest as for Pending. Given up, it asks no more, and the
-// outcome is what there is so far.
+// Threads: start() runs on the event loop; otherwise as for Pending. After a timeout or a
+// cancellation it starts no further attempts and reports the results so far.
 #pragma once
 
 #include <gossipod/join.h>
@@ -26,42 +25,44 @@ class NodeCore;
 
 class Join final : public Pending<JoinReport> {
  public:
-  // Over at once if it makes no sense: no seed leads anywhere, or none may be asked.
+  // Fails immediately if no seed is valid or options.at_once is 0.
   Join(std::vector<Seed> seeds, const JoinOptions& options, Done done = {});
   void start(NodeCore& core);
 
  private:
   struct Row {
     Seed seed;                     // never changes
-    std::size_t questions = 0;     // waiting or running; the loop's
-    bool known = false;            // what became of it
-    std::optional<Error> error;    // of its addresses, until it is known; then that, or none
-    std::optional<Error> delayed;  // why it is asked again
+    std::size_t attempts = 0;      // queued or running; event loop only
+    bool settled = false;          // the result is final
+    std::optional<Error> error;    // accumulates over the seed's addresses until settled
+    std::optional<Error> delayed;  // why an attempt is being retried
+    bool is_self = false;          // resolves only to this node
     void settle(std::optional<Error> what);
     void give_up(Errc code, std::string text);
   };
-  // An address that is to be asked; or, none known yet, a host that is to be looked up.
-  struct Question {
+  // An address to contact or, if `where` is empty, a host name to resolve.
+  struct Attempt {
     std::size_t row = 0;
     std::optional<Endpoint> where;
   };
 
-  void ask_more(NodeCore& core);
+  void start_attempts(NodeCore& core);
   void look_up(NodeCore& core, std::size_t index);
-  void answered(NodeCore& core, std::size_t index, std::optional<Error> error);
+  void on_result(NodeCore& core, std::size_t index, std::optional<Error> error);
+  void on_own_address(NodeCore& core, std::size_t index);
   [[nodiscard]] Result<JoinReport> unfinished(Errc reason) override;
   [[nodiscard]] Result<JoinReport> outcome() const;
   [[nodiscard]] Error all_errors(Errc code) const;
   void wait_for_others(NodeCore& core);
 
-  std::vector<Row> rows_;  // as Pending's outcome: with its lock
+  std::vector<Row> rows_;  // guarded by Pending's lock
   const std::size_t at_once_;
   const Duration grace_;
-  // The loop's.
-  std::deque<Question> waiting_;
+  // Event loop only.
+  std::deque<Attempt> waiting_;
   std::size_t running_ = 0;
-  std::size_t met_ = 0;  // questions that were answered
-  bool asking_ = false;
+  std::size_t successes_ = 0;
+  bool starting_ = false;
 };
 
 }  // namespace gossipod::cluster

@@ -15,9 +15,8 @@ void Lookups::add(const Place& place, std::function<bool()> wanted, Done done, b
   if (loop_ == nullptr) return done(Error{Errc::stopped, place.host, "the node no longer runs"});
   if (!loop_->can_watch()) {
     return done(Error{Errc::unsupported, place.host,
-                      "host names are not looked up on this loop, which cannot wait for an answer "
-                      "(" +
-                          std::string{loop_->body()} + "): give an IP address"});
+                      "this I/O backend (" + std::string{loop_->body()} +
+                          ") cannot resolve host names; use an IP address"});
   }
   const std::uint64_t number = ++last_;
   runtime::Question question = question_;

@@ -11,7 +11,7 @@ constexpr std::size_t at_once = 8;
 
 }  // namespace
 
-// True: a name that is new.
+// Returns true if it added a host name.
 bool SeedSources::keep(const Seed& seed) {
   if (!seed.place || sources_.size() >= limits::seed_names_max) return false;
   const auto same = [&](const auto& source) { return source->place == *seed.place; };
@@ -23,9 +23,9 @@ bool SeedSources::keep(const Seed& seed) {
   return is_name;
 }
 
-// The join that brought it looks it up itself; the machine has to know that there is a name.
+// The join resolves the name itself; the state machine only needs to learn that a name exists.
 void SeedSources::add(const Seed& seed) {
-  if (keep(seed)) tell();
+  if (keep(seed)) publish();
 }
 
 void SeedSources::replace(const std::vector<Seed>& seeds) {
@@ -36,20 +36,20 @@ void SeedSources::replace(const std::vector<Seed>& seeds) {
     const auto known = std::ranges::find_if(before, same);
     if (known != before.end()) source = *known;
   }
-  tell();
+  publish();
   ask();
 }
 
 void SeedSources::ask() {
   for (const auto& source : sources_) {
-    if (source->asked || source->place.host.empty()) continue;
-    source->asked = true;
+    if (source->resolving || source->place.host.empty()) continue;
+    source->resolving = true;
     waiting_.push_back(source);
   }
-  ask_more();
+  start_lookups();
 }
 
-void SeedSources::ask_more() {
+void SeedSources::start_lookups() {
   while (!waiting_.empty() && running_ < at_once) {
     const auto source = waiting_.back().lock();
     waiting_.pop_back();
@@ -57,22 +57,22 @@ void SeedSources::ask_more() {
     ++running_;
     look_up_(source->place, [this, weak = std::weak_ptr{source}](const auto& found) {
       --running_;
-      if (const auto asked = weak.lock()) {
-        asked->asked = false;
-        if (found) asked->found = *found;
-        tell();
+      if (const auto live = weak.lock()) {
+        live->resolving = false;
+        if (found) live->found = *found;
+        publish();
       }
-      ask_more();
+      start_lookups();
     });
   }
 }
 
-void SeedSources::tell() const {
+void SeedSources::publish() const {
   std::vector<Endpoint> all;
   for (const auto& source : sources_) {
     all.insert(all.end(), source->found.begin(), source->found.end());
   }
-  tell_(all);
+  publish_(all);
 }
 
 }  // namespace gossipod::cluster

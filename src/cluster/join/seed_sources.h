@@ -1,9 +1,8 @@
-// SeedSources: all that join() was given, kept whatever came of it. Names may lead elsewhere
-// tomorrow, so they are looked up whenever the machine asks where its seeds are
-// (swim/sync/seeds.h), and it tries what is new to it. Who did not answer this time led where he
-// did before.
+// SeedSources: every seed passed to join(), whether or not it responded. DNS records change, so
+// names are resolved again whenever the state machine requests its seeds (swim/sync/seeds.h). A
+// name whose lookup fails keeps its previous addresses.
 //
-// Threads: the loop's. Bounded: limits::seed_names_max; the first ones stay.
+// Threads: the event loop. Bounded: keeps the first limits::seed_names_max seeds.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -21,18 +20,18 @@ namespace gossipod::cluster {
 class SeedSources {
  public:
   using Done = runtime::Resolver::Done;
-  // `done` is called on a later turn, or never.
+  // `done` is called in a later event-loop iteration, or never.
   using LookUp = std::function<void(const Place&, Done done)>;
-  // Where all of them lead.
-  using Tell = std::function<void(const std::vector<Endpoint>&)>;
+  // Receives the addresses of all seeds.
+  using Publish = std::function<void(const std::vector<Endpoint>&)>;
 
-  SeedSources(LookUp look_up, Tell tell) : look_up_{std::move(look_up)}, tell_{std::move(tell)} {}
+  SeedSources(LookUp look_up, Publish publish)
+      : look_up_{std::move(look_up)}, publish_{std::move(publish)} {}
 
-  // Keeps those that make sense, once each.
+  // Ignores invalid and duplicate seeds.
   void add(const Seed& seed);
-  // Those instead of all before.
   void replace(const std::vector<Seed>& seeds);
-  // It is time to look them up.
+  // Resolves all names again.
   void ask();
   void clear() { sources_.clear(); }
 
@@ -40,15 +39,15 @@ class SeedSources {
   struct Source {
     Place place;
     std::vector<Endpoint> found;
-    bool asked = false;  // and has not answered
+    bool resolving = false;
   };
   bool keep(const Seed& seed);
-  void ask_more();
-  void tell() const;
+  void start_lookups();
+  void publish() const;
 
   const LookUp look_up_;
-  const Tell tell_;
-  std::vector<std::shared_ptr<Source>> sources_;  // a lookup may outlast one
+  const Publish publish_;
+  std::vector<std::shared_ptr<Source>> sources_;  // a lookup may outlive its source
   std::vector<std::weak_ptr<Source>> waiting_;
   std::size_t running_ = 0;
 };

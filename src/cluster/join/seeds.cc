@@ -19,7 +19,7 @@ bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
 const char* flaw(std::string_view host) {
   constexpr std::size_t label_bytes_max = 63;  // DNS's
   if (host.ends_with('.')) host.remove_suffix(1);
-  if (host.size() > limits::host_name_bytes_max) return "longer than a host name can be";
+  if (host.size() > limits::host_name_bytes_max) return "the host name is too long";
   std::string_view last;
   for (std::string_view rest = host;;) {
     const std::size_t dot = rest.find('.');
@@ -28,7 +28,7 @@ const char* flaw(std::string_view host) {
     if (last.size() > label_bytes_max) return "a part of the host name is longer than 63 bytes";
     const bool fine = std::ranges::all_of(
         last, [](char c) { return is_letter(c) || is_digit(c) || c == '-' || c == '_'; });
-    if (!fine) return "host names are made of letters, digits, - and _";
+    if (!fine) return "a host name may contain only letters, digits, - and _";
     if (dot == std::string_view::npos) break;
     rest.remove_prefix(dot + 1);
   }
@@ -58,9 +58,9 @@ Result<Place> find_place(HostPort parsed, std::string_view address, std::uint16_
     return Error{Errc::invalid_address, std::string{address}, why};
   };
   const runtime::NameOf kind = take_kind(parsed.host);
-  if (parsed.port == 0) return wrong("port 0 is nobody's");
+  if (parsed.port == 0) return wrong("the port must not be 0");
   if (kind != runtime::NameOf::host) {
-    if (Endpoint::from_ip(parsed.host, 0)) return wrong("an address has no services in DNS");
+    if (Endpoint::from_ip(parsed.host, 0)) return wrong("an SRV lookup needs a DNS name");
     if (const char* why = flaw(parsed.host)) return wrong(why);
     Place place{parsed.host, {}, kind};
     place.endpoint.port = parsed.port.value_or(0);
@@ -70,7 +70,7 @@ Result<Place> find_place(HostPort parsed, std::string_view address, std::uint16_
   // By definition, wherever we run and whatever can be looked up there.
   const std::string host = parsed.host == "localhost" ? "127.0.0.1" : parsed.host;
   if (const auto endpoint = Endpoint::from_ip(host, at)) {
-    if (endpoint->is_unspecified() || endpoint->is_group()) return wrong("names no single host");
+    if (endpoint->is_unspecified() || endpoint->is_group()) return wrong("not a unicast address");
     return Place{{}, *endpoint, kind};
   }
   if (const char* why = flaw(host)) return wrong(why);
@@ -82,10 +82,13 @@ Result<Place> find_place(HostPort parsed, std::string_view address, std::uint16_
 }  // namespace
 
 Seed parse_seed(std::string_view address, std::uint16_t default_port) {
+  constexpr std::string_view self_suffix = "+self";
+  const bool may_be_self = address.ends_with(self_suffix);
+  if (may_be_self) address.remove_suffix(self_suffix.size());
   auto parsed = parse_host_port(address);
   if (!parsed) return {std::string{address}, {}, parsed.error()};
   auto place = find_place(*parsed, address, default_port);
-  return {std::string{address}, std::move(parsed->name), std::move(place)};
+  return {std::string{address}, std::move(parsed->name), std::move(place), may_be_self};
 }
 
 }  // namespace gossipod::cluster

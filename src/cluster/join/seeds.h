@@ -3,7 +3,7 @@
 //   host:port, dns+host:port          a host
 //   dnssrv+_name._proto.domain        a service, see runtime::NameOf
 //   dnssrvnoa+_name._proto.domain     the same, by host
-// as Thanos, Mimir and Loki write them.
+// as Thanos, Mimir and Loki write them. Any of these may end in "+self", see JoinReport.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -28,6 +28,7 @@ struct Seed {
   std::string address;  // as given
   std::string name;     // the member expected there; may be empty
   Result<Place> place;
+  bool may_be_self = false;
 };
 
 // invalid_address: neither "[name/]host", "[name/]host:port" nor "[name/][v6]:port", the host
