@@ -1,5 +1,5 @@
-"""A real DNS server, Debian's dnsmasq, on loopback with a port of its own. What it says stands in a
-hosts file that the test changes. It asks nobody else, and ends with the test.
+"""A dnsmasq server on a private loopback port. It serves a hosts file that the test changes,
+forwards no queries, and exits with the test.
 """
 
 import os
@@ -15,14 +15,14 @@ from steady_ports import steady_port
 
 
 class NamesServer(Process):
-    def __init__(self, *services):
-        """Services are "_name._proto.domain,host,port", as dnsmasq writes them."""
+    def __init__(self, *services, port=None):
+        """Services are "_name._proto.domain,host,port", in dnsmasq's syntax."""
         program = shutil.which("dnsmasq") or "/usr/sbin/dnsmasq"
         self._folder = tempfile.TemporaryDirectory(prefix="gossipod_names.")
         folder = pathlib.Path(self._folder.name)
         self._hosts = folder / "hosts"
         self._hosts.touch()
-        self.port = steady_port()
+        self.port = port or steady_port()
         self.addr = f"127.0.0.1:{self.port}"
         lines = ["no-resolv", "no-hosts", "no-poll", "bind-interfaces", "log-queries",
                  "local=/test/", "listen-address=127.0.0.1", f"port={self.port}", "pid-file=",
@@ -33,17 +33,17 @@ class NamesServer(Process):
         super().__init__([program, f"--conf-file={configuration}", "--keep-in-foreground",
                           "--log-facility=-"], "dnsmasq")
         with self.closed_on_failure():
-            until(lambda: " read " in self.stderr(), "names were not read", self)
+            until(lambda: " read " in self.stderr(), "dnsmasq to read its hosts file", self)
 
-    def say(self, names):
-        """From now on: name -> addresses."""
+    def set_hosts(self, names):
+        """Replaces all address records. `names` maps a name to its addresses."""
         reads = self.stderr().count(" read ")
         text = "".join(f"{ip} {name}\n" for name, ips in names.items() for ip in ips)
         self._hosts.write_text(text, encoding="ascii")
         self.signal(signal.SIGHUP)
-        until(lambda: self.stderr().count(" read ") > reads, "names were not read", self)
+        until(lambda: self.stderr().count(" read ") > reads, "dnsmasq to read its hosts file", self)
 
-    def asked(self):
+    def query_count(self):
         return len(re.findall(r" query\[\w+\] ", self.stderr()))
 
     def close(self):

@@ -1,4 +1,4 @@
-"""Members that find each other by DNS, while what it says is empty, old, half, and then right.
+"""Members find each other through DNS records that are empty, stale, partial, and then correct.
 
   names_test.py --command gossipod
 """
@@ -13,7 +13,7 @@ from harness import until
 from names_server import NamesServer
 from steady_ports import steady_port
 
-SOON = 10.0  # seconds after the names are right
+CONVERGENCE_TIMEOUT = 10.0  # seconds to converge once the records are correct
 
 
 class Names(CommandStory):
@@ -23,60 +23,60 @@ class Names(CommandStory):
         return server
 
     def members(self, server, port, lasts, seed):
-        """One at each 127.0.0.`last`; `server` may be another one for each."""
+        """Starts a member at each 127.0.0.`last`. `server` may be a list, one per member."""
         servers = server if isinstance(server, list) else [server] * len(lasts)
         return [self.node(f"n{last}", "--profile", "lan", "--dns-servers", names.addr,
                           "--join", seed, bind=f"127.0.0.{last}:{port}")
                 for last, names in zip(lasts, servers, strict=True)]
 
-    def are_one(self, nodes, patience=SOON):
+    def wait_for_convergence(self, nodes, patience=CONVERGENCE_TIMEOUT):
         names = {node.name for node in nodes}
 
-        def all_know_all():
+        def converged():
             return all({name for name, row in node.members().items()
                         if row["state"] == "alive"} == names for node in nodes)
-        until(all_know_all, "one cluster", *nodes, patience=patience)
+        until(converged, "one cluster", *nodes, patience=patience)
 
-    def wait_for_questions(self, *servers, count=4):
-        """The members have heard what is said now."""
+    def wait_for_queries(self, *servers, count=4):
+        """Waits until the members have queried the current records."""
         for server in servers:
-            before = server.asked()
-            until(lambda server=server, before=before: server.asked() >= before + count,
-                  "nobody asks", server)
+            before = server.query_count()
+            until(lambda server=server, goal=before + count: server.query_count() >= goal,
+                  "DNS queries", server)
 
-    def test_two_halves_become_one(self):
+    def test_two_partitions_merge(self):
         port = steady_port()
         seed = f"dns+group.test:{port}"
         views = [self.server(), self.server()]
         nodes = self.members([views[0], views[0], views[1], views[1]], port, (2, 3, 4, 5), seed)
-        self.wait_for_questions(*views)  # empty
+        self.wait_for_queries(*views)  # empty
         for view in views:
-            view.say({"group.test": ["127.0.0.8", "127.0.0.9"]})  # of yesterday
-        self.wait_for_questions(*views)
-        views[0].say({"group.test": ["127.0.0.2", "127.0.0.3"]})
-        views[1].say({"group.test": ["127.0.0.4", "127.0.0.5"]})
-        self.are_one(nodes[:2])
-        self.are_one(nodes[2:])
+            view.set_hosts({"group.test": ["127.0.0.8", "127.0.0.9"]})  # stale
+        self.wait_for_queries(*views)
+        views[0].set_hosts({"group.test": ["127.0.0.2", "127.0.0.3"]})
+        views[1].set_hosts({"group.test": ["127.0.0.4", "127.0.0.5"]})
+        self.wait_for_convergence(nodes[:2])
+        self.wait_for_convergence(nodes[2:])
         for view in views:
-            view.say({"group.test": [f"127.0.0.{last}" for last in (2, 3, 4, 5)]})
-        self.are_one(nodes)
+            view.set_hosts({"group.test": [f"127.0.0.{last}" for last in (2, 3, 4, 5)]})
+        self.wait_for_convergence(nodes)
 
     def test_all_restart_with_new_addresses(self):
         port = steady_port()
         services = [f"_gossip._tcp.test,pod-{i}.test,{port}" for i in range(4)]
         server = self.server(*services)
 
-        def say(lasts):
-            server.say({f"pod-{i}.test": [f"127.0.0.{last}"] for i, last in enumerate(lasts)})
-        say((2, 3, 4, 5))
+        def publish(lasts):
+            server.set_hosts({f"pod-{i}.test": [f"127.0.0.{last}"] for i, last in enumerate(lasts)})
+        publish((2, 3, 4, 5))
         nodes = self.members(server, port, (2, 3, 4, 5), "dnssrv+_gossip._tcp.test")
-        self.are_one(nodes)
+        self.wait_for_convergence(nodes)
         for node in nodes:
             node.kill()
         nodes = self.members(server, port, (6, 7, 8, 9), "dnssrvnoa+_gossip._tcp.test")
-        self.wait_for_questions(server, count=40)
-        say((6, 7, 8, 9))
-        self.are_one(nodes)
+        self.wait_for_queries(server, count=40)
+        publish((6, 7, 8, 9))
+        self.wait_for_convergence(nodes)
 
 
 def main():

@@ -3,54 +3,71 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "app/net/on_io.h"
+#include "app/seeds/seed_lists.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent {
-namespace {
-
-// The library has no code for it. Its text is "seed: why; seed: why".
-bool is_ourselves(const std::string& seed, const Error& error) {
-  const std::string words = fmt::format("; {}: leads to nobody but ourselves", seed);
-  return error.code == Errc::no_seed_answered &&
-         ("; " + to_string(error)).find(words) != std::string::npos;
-}
-
-Result<JoinReport> counting_ourselves(const std::vector<std::string>& seeds,
-                                      const Result<JoinReport>& result) {
-  JoinReport report = result.value_or(JoinReport{});
-  if (!result) {
-    for (const std::string& seed : seeds) report.seeds.push_back({seed, result.error()});
-  }
-  for (JoinReport::Seed& seed : report.seeds) {
-    if (seed.error && is_ourselves(seed.address, *seed.error)) seed.error.reset();
-  }
-  if (report.contacted() == 0) return result;
-  return report;
-}
-
-}  // namespace
 
 void Joiner::join(const std::vector<std::string>& seeds, serf::Replay replay,
                   SerfAsync::Done<JoinReport> done) {
-  log_.info(fmt::format("agent: joining: [{}] replay: {}", fmt::join(seeds, " "),
-                        replay == serf::Replay::yes));
-  const auto tell = [this, seeds, done = std::move(done)](const Result<JoinReport>& result) {
-    const auto report = counting_ourselves(seeds, result);
-    if (report) {
-      log_.info(fmt::format("agent: joined: {} nodes", report->contacted()));
-    } else {
-      log_.warn("agent: error joining: " + to_string(report.error()));
-    }
-    done(report);
-  };
-  SerfAsync::join(node_, seeds, {}, replay, on_io<JoinReport>(io_, tell));
+  std::vector<std::string> split = split_seed_lists(seeds);
+  const auto list = std::ranges::find_if(split, &SeedLists::is_list);
+  if (list == split.end()) return contact(std::move(split), replay, done);
+  const Error refusal{Errc::invalid_address, *list,
+                      "file: and exec: seeds are allowed only in start_join and retry_join"};
+  asio::post(io_, [this, done = std::move(done), refusal] { log_and_call(done, refusal); });
 }
 
 void Joiner::join(const std::vector<std::string>& seeds, SerfAsync::Done<JoinReport> done) {
-  join(seeds, settings_.replay_on_join ? serf::Replay::yes : serf::Replay::no, std::move(done));
+  std::vector<std::string> split = split_seed_lists(seeds);
+  if (std::ranges::none_of(split, &SeedLists::is_list)) {
+    return contact(std::move(split), configured_replay(), done);
+  }
+  const auto on_read = [this, done = std::move(done)](const Result<SeedReader::Outcome>& read) {
+    if (stopped_) return;
+    if (read->seeds.empty()) {
+      const std::string why = read->errors.empty() ? "the file: and exec: lists contain no seeds"
+                                                   : fmt::to_string(fmt::join(read->errors, "; "));
+      return log_and_call(done, Error{Errc::no_seed_answered, {}, why});
+    }
+    for (const std::string& error : read->errors) log_.warn("agent: error reading seeds: " + error);
+    contact(read->seeds, configured_replay(), done);
+  };
+  reader_.emplace(std::move(split), on_io<SeedReader::Outcome>(io_, on_read));
+}
+
+void Joiner::contact(std::vector<std::string> seeds, serf::Replay replay,
+                     const SerfAsync::Done<JoinReport>& done) {
+  log_.info(fmt::format("agent: joining: [{}] replay: {}", fmt::join(seeds, " "),
+                        replay == serf::Replay::yes));
+  for (std::string& seed : seeds) {
+    if (!seed.ends_with("+self")) seed += "+self";
+  }
+  const auto on_joined = [this, done](const auto& report) { log_and_call(done, report); };
+  SerfAsync::join(node_, seeds, {}, replay, on_io<JoinReport>(io_, on_joined));
+}
+
+void Joiner::log_and_call(const SerfAsync::Done<JoinReport>& done,
+                          const Result<JoinReport>& report) {
+  if (report) {
+    log_.info(fmt::format("agent: joined: {} nodes", report->contacted()));
+  } else {
+    log_.warn("agent: error joining: " + to_string(report.error()));
+  }
+  done(report);
+}
+
+serf::Replay Joiner::configured_replay() const {
+  return settings_.replay_on_join ? serf::Replay::yes : serf::Replay::no;
+}
+
+void Joiner::stop_retrying() {
+  stopped_ = true;
+  if (reader_) reader_->cancel();
 }
 
 void Joiner::retry(const std::function<void(bool)>& done) {

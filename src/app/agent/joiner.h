@@ -1,4 +1,6 @@
-// Joiner: joins as Serf's agent counts and logs them, once or until it works.
+// Joiner: joins a cluster, once or with retries, and counts and logs the result like Serf's agent.
+// A seed may be a list. One that resolves to this agent counts as contacted, so that all hosts can
+// share the same seeds.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -9,30 +11,37 @@
 #include <asio/steady_timer.hpp>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "app/agent/config/settings.h"
 #include "app/agent/log/log.h"
+#include "app/seeds/seed_reader.h"
 
 namespace gossipod::app::agent {
 
 class Joiner {
  public:
-  // Borrows all four.
+  // Borrows its arguments.
   Joiner(asio::io_context& io, Serf& node, Log& log, const Settings& settings)
       : io_{io}, node_{node}, log_{log}, settings_{settings}, timer_{io} {}
 
-  // A seed that is ourselves has answered: all hosts may have the same list.
+  // For seeds from clients and mDNS: rejects file: and exec: with invalid_address.
   void join(const std::vector<std::string>& seeds, serf::Replay replay,
             SerfAsync::Done<JoinReport> done);
-  // The same with the configured replay.
+  // Only for seeds from the agent's own settings: reads file: seeds and runs exec: seeds.
   void join(const std::vector<std::string>& seeds, SerfAsync::Done<JoinReport> done);
-  // Those of retry_join. `done` is not called after stop_retrying().
+  // Joins retry_join, reading its lists again each time. stop_retrying() suppresses `done`.
   void retry(const std::function<void(bool joined)>& done);
-  void stop_retrying() { stopped_ = true; }
+  void stop_retrying();
+  [[nodiscard]] serf::Replay configured_replay() const;
 
  private:
+  void contact(std::vector<std::string> seeds, serf::Replay replay,
+               const SerfAsync::Done<JoinReport>& done);
+  void log_and_call(const SerfAsync::Done<JoinReport>& done, const Result<JoinReport>& report);
+
   asio::io_context& io_;
   Serf& node_;
   Log& log_;
@@ -40,6 +49,7 @@ class Joiner {
   asio::steady_timer timer_;
   std::int64_t attempts_ = 0;
   bool stopped_ = false;
+  std::optional<SeedReader> reader_;
 };
 
 }  // namespace gossipod::app::agent

@@ -8,8 +8,8 @@
 namespace gossipod::app {
 namespace {
 
-constexpr auto pause = std::chrono::seconds{5};
-constexpr Duration join_patience = std::chrono::seconds{10};
+constexpr auto seed_poll_interval = std::chrono::seconds{5};
+constexpr Duration seed_join_timeout = std::chrono::seconds{10};
 
 }  // namespace
 
@@ -30,9 +30,9 @@ SeedWatch::~SeedWatch() {
   thread_.join();
 }
 
-void SeedWatch::wait_tried(std::chrono::seconds longest) {
+void SeedWatch::wait_tried(std::chrono::seconds timeout) {
   std::unique_lock lock{mutex_};
-  changed_.wait_for(lock, longest, [this] { return tried_; });
+  changed_.wait_for(lock, timeout, [this] { return tried_; });
 }
 
 bool SeedWatch::stopped() {
@@ -41,25 +41,25 @@ bool SeedWatch::stopped() {
 }
 
 void SeedWatch::watch() {
-  const auto complain = [&](const std::string& why) {
+  const auto report_error = [&](const std::string& why) {
     output_.write(presenter_.failed("join", why));
   };
-  SeedLists lists{seeds_, complain, [this] { return stopped() || !node_.is_running(); }};
+  SeedLists lists{seeds_, report_error, [this] { return stopped() || !node_.is_running(); }};
   bool joined = false;
   while (!stopped()) {
     const bool changed = lists.read(SeedLists::Time::clock::now(), node_.members().size());
     const std::vector<std::string> seeds = lists.seeds();
     if (!joined && !seeds.empty()) {
-      output_.write(presenter_.joined(node_.join(seeds, join_patience)));
+      output_.write(presenter_.joined(node_.join(seeds, seed_join_timeout)));
       joined = true;
     } else if (joined && changed) {
       const auto set = node_.set_seeds(seeds);
-      if (!set && set.error().code == Errc::invalid_address) complain(to_string(set.error()));
+      if (!set && set.error().code == Errc::invalid_address) report_error(to_string(set.error()));
     }
     std::unique_lock lock{mutex_};
     tried_ = true;
     changed_.notify_all();
-    changed_.wait_for(lock, pause, [this] { return stopped_; });
+    changed_.wait_for(lock, seed_poll_interval, [this] { return stopped_; });
   }
 }
 

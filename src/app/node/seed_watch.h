@@ -1,7 +1,7 @@
-// SeedWatch: joins through seeds of which some are in lists, and tells the node when the lists have
-// changed. On a thread of its own, because a command may take its time.
+// SeedWatch: joins through seeds that may include file: and exec: lists, and updates the node's
+// seeds when a list changes. Runs on its own thread because a command may be slow.
 //
-// Ownership: everything is borrowed. Whoever destroys it has stopped the node, or waits for a join.
+// Ownership: borrows its arguments. Stop the node first, or the destructor may wait for a join.
 #pragma once
 
 #include <gossipod/gossipod.h>
@@ -26,8 +26,8 @@ class SeedWatch {
   SeedWatch(const SeedWatch&) = delete;
   SeedWatch& operator=(const SeedWatch&) = delete;
 
-  // Until the first join has an outcome, or there was nobody to join.
-  void wait_tried(std::chrono::seconds longest);
+  // Blocks until the first join has finished or the lists turned out to be empty.
+  void wait_tried(std::chrono::seconds timeout);
 
  private:
   void watch();
@@ -41,7 +41,7 @@ class SeedWatch {
   std::condition_variable changed_;
   bool stopped_ = false;
   bool tried_ = false;
-  std::thread thread_;  // the last member: it uses all others
+  std::thread thread_;  // declared last because it uses the other members
 };
 
 }  // namespace gossipod::app

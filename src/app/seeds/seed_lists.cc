@@ -1,6 +1,7 @@
 #include "app/seeds/seed_lists.h"
 
 #include <fcntl.h>
+#include <gossipod/endpoint.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -11,6 +12,7 @@
 
 #include "app/os/shell_command.h"
 #include "app/text/words.h"
+#include "runtime/sockets/fd.h"
 
 namespace gossipod::app {
 namespace {
@@ -19,14 +21,14 @@ using std::chrono::minutes;
 using std::chrono::seconds;
 
 constexpr std::size_t list_bytes_max = std::size_t{64} * 1024;
-constexpr auto command_longest = seconds{10};
-constexpr auto command_usual = minutes{5};
-constexpr auto command_after_failure = seconds{30};
-constexpr auto hurried_time = minutes{1};
+constexpr auto seed_command_timeout = seconds{10};
+constexpr auto command_interval = minutes{5};
+constexpr auto command_retry_interval = seconds{30};
+constexpr auto fast_polling_time = minutes{1};
 
 Error error(std::string why) { return {Errc::system, {}, std::move(why)}; }
 Error system_error() { return error(std::strerror(errno)); }
-Error too_long() { return error("longer than " + std::to_string(list_bytes_max / 1024) + " KiB"); }
+Error too_long() { return error("larger than " + std::to_string(list_bytes_max / 1024) + " KiB"); }
 
 std::string version_of(const struct stat& found) {
   std::string version;
@@ -39,53 +41,78 @@ std::string version_of(const struct stat& found) {
   return version;
 }
 
-// What is new since `version`, which is brought up to date.
+// Returns nullopt if the file still matches `version`; otherwise updates `version`.
 std::optional<Result<std::string>> read_file(const std::string& path, std::string& version) {
-  // A pipe without a writer would be waited for.
-  const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-  if (file < 0) return system_error();
-  const auto read_all = [&]() -> std::optional<Result<std::string>> {
-    struct stat found {};
-    if (fstat(file, &found) != 0) return system_error();
-    if (!S_ISREG(found.st_mode)) return error("is no file with lines");
-    std::string now = version_of(found);
-    if (now == version) return std::nullopt;
-    std::string text(list_bytes_max + 1, '\0');
-    const ssize_t count = pread(file, text.data(), text.size(), 0);
-    if (count < 0) return system_error();
-    version = std::move(now);
-    text.resize(static_cast<std::size_t>(count));
-    if (text.size() > list_bytes_max) return too_long();
-    return text;
-  };
-  auto result = read_all();
-  close(file);
-  return result;
+  // Without O_NONBLOCK, opening a FIFO would block until it has a writer.
+  const runtime::Fd file{open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)};
+  struct stat found {};
+  if (!file || fstat(file.get(), &found) != 0) return system_error();
+  if (!S_ISREG(found.st_mode)) return error("not a regular file");
+  std::string now = version_of(found);
+  if (now == version) return std::nullopt;
+  std::string text(list_bytes_max + 1, '\0');
+  const ssize_t count = pread(file.get(), text.data(), text.size(), 0);
+  if (count < 0) return system_error();
+  version = std::move(now);
+  text.resize(static_cast<std::size_t>(count));
+  if (text.size() > list_bytes_max) return too_long();
+  return text;
 }
 
 }  // namespace
 
+std::vector<std::string> split_seed_list(std::string_view list) {
+  std::vector<std::string> seeds;
+  while (!list.empty()) {
+    list.remove_prefix(std::min(list.find_first_not_of(", \t\r\n"), list.size()));
+    const bool is_command = list.starts_with(SeedLists::exec_prefix);
+    const std::size_t end =
+        is_command ? list.size() : std::min(list.find_first_of(",\r\n"), list.size());
+    const std::string_view part = trimmed(list.substr(0, end));
+    list.remove_prefix(std::min(end + 1, list.size()));
+    if (SeedLists::is_list(part) || parse_host_port(part)) {
+      seeds.emplace_back(part);
+    } else {
+      for (std::string& item : list_items(part)) seeds.push_back(std::move(item));
+    }
+  }
+  if (seeds.empty()) seeds.emplace_back();
+  return seeds;
+}
+
+std::vector<std::string> split_seed_lists(const std::vector<std::string>& lists) {
+  std::vector<std::string> seeds;
+  for (const std::string& list : lists) {
+    for (const std::string& seed : split_seed_list(list)) {
+      const auto parts = parse_host_port(seed);
+      const bool is_host = SeedLists::is_list(seed) && parts && parts->name.empty();
+      seeds.push_back(is_host ? "dns+" + seed : seed);
+    }
+  }
+  return seeds;
+}
+
 std::vector<std::string> parse_list(std::string_view text) {
   constexpr std::string_view mark = "\xef\xbb\xbf";
   if (text.starts_with(mark)) text.remove_prefix(mark.size());
-  std::vector<std::string> seeds;
+  std::vector<std::string> lines;
   while (!text.empty()) {
     const std::size_t end = std::min(text.find('\n'), text.size());
     std::string_view line = text.substr(0, end);
     text.remove_prefix(std::min(end + 1, text.size()));
     line = line.substr(0, line.find('#'));
     line = trimmed(line);
-    if (!line.empty()) seeds.emplace_back(line);
+    if (!line.empty()) lines.emplace_back(line);
   }
-  return seeds;
+  return split_seed_lists(lines);
 }
 
 bool SeedLists::is_list(std::string_view seed) {
   return seed.starts_with(file_prefix) || seed.starts_with(exec_prefix);
 }
 
-SeedLists::SeedLists(const std::vector<std::string>& given, Complain complain, Stopped stopped)
-    : complain_{std::move(complain)}, stopped_{std::move(stopped)} {
+SeedLists::SeedLists(const std::vector<std::string>& given, OnError on_error, Stopped stopped)
+    : on_error_{std::move(on_error)}, stopped_{std::move(stopped)} {
   for (const std::string& seed : given) {
     Source& source = sources_.emplace_back();
     source.given = seed;
@@ -94,24 +121,24 @@ SeedLists::SeedLists(const std::vector<std::string>& given, Complain complain, S
 }
 
 bool SeedLists::read(Time now, std::size_t members) {
-  if (members < std::exchange(members_, members)) calm_at_ = now + hurried_time;
-  hurried_ = members <= 1 || now < calm_at_;
+  if (members < std::exchange(members_, members)) fast_polling_until_ = now + fast_polling_time;
+  fast_polling_ = members <= 1 || now < fast_polling_until_;
   bool changed = false;
   for (Source& source : sources_) {
     if (!is_list(source.given)) continue;
     auto text = read(source, now);
     if (!text) continue;
-    const std::string complaint = *text ? "" : source.given + ": " + (*text).error().detail;
-    if (complaint != std::exchange(source.complaint, complaint) && !complaint.empty()) {
-      complain_(complaint);
+    auto seeds = *text ? parse_list(**text) : source.seeds;
+    std::string problem = *text ? "" : (*text).error().detail;
+    if (std::erase_if(seeds, &is_list) > 0) problem = "ignored a nested file: or exec: seed";
+    if (problem != std::exchange(source.last_error, problem) && !problem.empty()) {
+      on_error_(source.given + ": " + problem);
     }
-    if (!*text) continue;
-    auto seeds = parse_list(**text);
     if (seeds == source.seeds) continue;
     source.seeds = std::move(seeds);
     changed = true;
   }
-  if (changed) calm_at_ = now + hurried_time;
+  if (changed) fast_polling_until_ = now + fast_polling_time;
   return changed;
 }
 
@@ -120,15 +147,15 @@ std::optional<Result<std::string>> SeedLists::read(Source& source, Time now) con
   if (text.starts_with(file_prefix)) {
     return read_file(source.given.substr(file_prefix.size()), source.version);
   }
-  if (source.next && now < *source.next && !hurried_) return std::nullopt;
+  if (source.next && now < *source.next && !fast_polling_) return std::nullopt;
   auto output = run(source.given.substr(exec_prefix.size()));
-  source.next = now + (output ? seconds{command_usual} : command_after_failure);
+  source.next = now + (output ? seconds{command_interval} : command_retry_interval);
   return output;
 }
 
 Result<std::string> SeedLists::run(const std::string& command) const {
   auto text = run_in_shell(
-      command, {.longest = command_longest, .bytes_max = list_bytes_max, .stopped = stopped_});
+      command, {.longest = seed_command_timeout, .bytes_max = list_bytes_max, .stopped = stopped_});
   if (text && text->size() > list_bytes_max) return too_long();
   return text;
 }

@@ -1,13 +1,12 @@
-// SeedLists: seeds of the command that are kept elsewhere, `file:PATH` and `exec:COMMAND`, beside
-// those that the library knows. A list has one seed a line; blank lines, `#` and what follows it,
-// Windows' line ends and a byte order mark are passed over.
+// SeedLists: expands `file:PATH` and `exec:COMMAND` into seeds that the library accepts. Blank
+// lines, `#` comments, CRLF line endings and a byte order mark are ignored. A list cannot refer to
+// another file or command.
 //
-// A file is looked at each time, and read when it has changed. A command is run every few minutes;
-// each time while nobody else is known, and for a minute after members were lost or a list has
-// changed. What cannot be read is told, and again when the reason changes; the list stays as it
-// was.
+// A file is read again when it has changed. A command runs every few minutes, but on every read()
+// while the node is alone and for a minute after a member was lost or a list changed. If a list
+// cannot be read, it keeps its previous seeds; each distinct error is reported once.
 //
-// Threads: one. Bounded: a list's bytes, a command's time.
+// Threads: one. Bounded: the size of a list and the run time of a command.
 #pragma once
 
 #include <gossipod/error.h>
@@ -22,23 +21,29 @@
 
 namespace gossipod::app {
 
-// The seeds of one list.
+// Splits an option's value at commas, line ends, and blanks that are not part of a member name
+// ("blue 2/10.0.0.1:7946" is one seed). `exec:` takes the rest of the value. An empty value yields
+// one empty seed, which join() rejects.
+[[nodiscard]] std::vector<std::string> split_seed_list(std::string_view list);
+// Splits each value, and treats "file:7946" and "exec:7946" as a host and a port.
+[[nodiscard]] std::vector<std::string> split_seed_lists(const std::vector<std::string>& lists);
+
+// The seeds in the text of a file or the output of a command.
 [[nodiscard]] std::vector<std::string> parse_list(std::string_view text);
 
 class SeedLists {
  public:
   using Time = std::chrono::steady_clock::time_point;
-  using Complain = std::function<void(const std::string& why)>;
-  using Stopped = std::function<bool()>;  // asked while a command runs
+  using OnError = std::function<void(const std::string& why)>;
+  using Stopped = std::function<bool()>;  // polled while a command runs
 
   static constexpr std::string_view file_prefix = "file:";
   static constexpr std::string_view exec_prefix = "exec:";
-  // True: that is a list, and no seed.
   [[nodiscard]] static bool is_list(std::string_view seed);
 
-  SeedLists(const std::vector<std::string>& given, Complain complain, Stopped stopped);
+  SeedLists(const std::vector<std::string>& given, OnError on_error, Stopped stopped);
 
-  // Reads what is due. True: the seeds are others than before.
+  // Reads the lists that are due. Returns true if the seeds changed.
   bool read(Time now, std::size_t members);
   [[nodiscard]] std::vector<std::string> seeds() const;
 
@@ -46,20 +51,20 @@ class SeedLists {
   struct Source {
     std::string given;
     std::vector<std::string> seeds;
-    std::string version;       // of the file that was read
-    std::optional<Time> next;  // of a command
-    std::string complaint;     // the last one
+    std::string version;       // identifies the file contents last read
+    std::optional<Time> next;  // when the command runs next
+    std::string last_error;
   };
-  // Nothing: it need not be read.
+  // Returns nullopt if the source is unchanged or not due.
   [[nodiscard]] std::optional<Result<std::string>> read(Source& source, Time now) const;
   [[nodiscard]] Result<std::string> run(const std::string& command) const;
 
-  const Complain complain_;
+  const OnError on_error_;
   const Stopped stopped_;
   std::vector<Source> sources_;
   std::size_t members_ = 0;
-  bool hurried_ = true;
-  Time calm_at_{};
+  bool fast_polling_ = true;
+  Time fast_polling_until_{};
 };
 
 }  // namespace gossipod::app

@@ -1,5 +1,6 @@
 #include "app/agent/mdns/discovery.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <netinet/in.h>
 
@@ -17,14 +18,14 @@ namespace gossipod::app::agent {
 namespace {
 
 constexpr std::uint16_t mdns_port = 5353;
-constexpr std::size_t mdns_packet_bytes_max = 9000;  // RFC 6762, 17
-constexpr std::size_t found_per_question_max = 64;   // one of them tells of all others
-constexpr std::chrono::seconds mdns_first_pause{1};  // doubles
-constexpr std::chrono::seconds mdns_longest_pause{60};
-constexpr std::chrono::seconds mdns_answer_time{5};
-constexpr std::chrono::milliseconds mdns_gathering{100};
+constexpr std::size_t mdns_packet_bytes_max = 9000;     // RFC 6762, 17
+constexpr std::size_t found_per_query_max = 64;         // any one of them knows the other members
+constexpr std::chrono::seconds mdns_first_interval{1};  // doubles after each query
+constexpr std::chrono::seconds mdns_max_interval{60};
+constexpr std::chrono::seconds mdns_response_timeout{5};
+constexpr std::chrono::milliseconds mdns_batch_delay{100};
 
-// Asio names an IPv4 interface by an address, which it need not have.
+// Asio selects an IPv4 interface by address, but the interface may not have one.
 void set_ipv4_multicast(asio::ip::udp::socket& socket, int option, const asio::ip::address& group,
                         unsigned interface) {
   ip_mreqn request{};
@@ -40,9 +41,8 @@ void set_ipv4_multicast(asio::ip::udp::socket& socket, int option, const asio::i
 Result<void> Discovery::start(const Settings& settings) {
   if (settings.discover.size() > MdnsService::cluster_bytes_max) {
     return settings.complaint(
-        "discover",
-        fmt::format("Error starting mDNS listener: the cluster's name may have {} bytes",
-                    MdnsService::cluster_bytes_max));
+        "discover", fmt::format("Error starting mDNS listener: the cluster name exceeds {} bytes",
+                                MdnsService::cluster_bytes_max));
   }
   const std::string& name =
       settings.mdns_interface.empty() ? settings.interface : settings.mdns_interface;
@@ -58,7 +58,7 @@ Result<void> Discovery::start(const Settings& settings) {
     return settings.complaint(
         "discover",
         fmt::format(
-            "Error starting mDNS listener: {}; name an interface with multicast by -mdns-iface",
+            "Error starting mDNS listener: {}; select a multicast interface with -mdns-iface",
             error.message()));
   }
   service_ = {settings.discover, settings.node_name, host_name()};
@@ -66,7 +66,7 @@ Result<void> Discovery::start(const Settings& settings) {
     receive(family.responder, &Discovery::on_query);
     receive(family.querier, &Discovery::on_response);
   }
-  ask(mdns_first_pause);
+  send_query(mdns_first_interval);
   return {};
 }
 
@@ -86,12 +86,14 @@ std::error_code Discovery::open(const char* group, unsigned interface) {
           asio::ip::multicast::join_group{all.address().to_v6(), interface});
       family.querier.set_option(asio::ip::multicast::outbound_interface{interface});
     }
-    family.responder.non_blocking(true);
-    family.querier.non_blocking(true);
+    for (Udp::socket* socket : {&family.responder, &family.querier}) {
+      socket->non_blocking(true);
+      fcntl(socket->native_handle(), F_SETFD, FD_CLOEXEC);
+    }
     families_.push_back(std::move(family));
     return {};
   } catch (const std::system_error& error) {
-    log_.info(fmt::format("agent.mdns: Not listening to {}: {}", group, error.code().message()));
+    log_.info(fmt::format("agent.mdns: Not listening on {}: {}", group, error.code().message()));
     return error.code();
   }
 }
@@ -109,30 +111,31 @@ void Discovery::receive(Udp::socket& socket, Receiver receiver) {
 }
 
 void Discovery::on_query(Udp::socket& socket, const Udp::endpoint& from, const DnsMessage& query) {
-  // Nobody beyond the link gets answers. For IPv4 the socket is bound to the group.
+  // Answer only link-local queries. For IPv4, binding to the group address ensures this.
   if (from.address().is_v6() && !from.address().to_v6().is_link_local()) return;
   const auto answer = service_.answer(query, node_.node().local_endpoint());
-  std::error_code lost;  // they ask again
-  if (answer) socket.send_to(asio::buffer(encode_dns(*answer)), from, 0, lost);
+  std::error_code ignored;  // the querier retries
+  if (answer) socket.send_to(asio::buffer(encode_dns(*answer)), from, 0, ignored);
 }
 
 void Discovery::on_response(Udp::socket&, const Udp::endpoint& from, const DnsMessage& response) {
-  if (from.port() != mdns_port || std::chrono::steady_clock::now() > asked_ + mdns_answer_time)
+  if (from.port() != mdns_port ||
+      std::chrono::steady_clock::now() > queried_at_ + mdns_response_timeout)
     return;
   for (const Endpoint& agent : service_.agents_in(response)) {
-    if (room_ == 0 || !known_.insert(agent).second) continue;
-    --room_;
-    if (found_.empty()) call_after(join_timer_, mdns_gathering, [this] { join_found(); });
+    if (quota_ == 0 || !known_.insert(agent).second) continue;
+    --quota_;
+    if (found_.empty()) call_after(join_timer_, mdns_batch_delay, [this] { join_found(); });
     found_.push_back(to_string(agent));
   }
 }
 
-void Discovery::ask(Duration pause) {
+void Discovery::send_query(Duration interval) {
   if (stopped_) return;
   known_ = {node_.node().local_endpoint()};
   for (const Member member : node_.node().members()) known_.insert(member.endpoint);
-  room_ = found_per_question_max;
-  asked_ = std::chrono::steady_clock::now();
+  quota_ = found_per_query_max;
+  queried_at_ = std::chrono::steady_clock::now();
 
   std::error_code error;
   std::size_t sent = 0;
@@ -141,16 +144,17 @@ void Discovery::ask(Duration pause) {
                                    error);
   }
   if (sent == 0) log_.error("agent.mdns: Failed to poll for new hosts: " + error.message());
-  call_after(ask_timer_, pause,
-             [this, pause] { ask(std::min<Duration>(2 * pause, mdns_longest_pause)); });
+  call_after(query_timer_, interval,
+             [this, interval] { send_query(std::min<Duration>(2 * interval, mdns_max_interval)); });
 }
 
 void Discovery::join_found() {
   if (stopped_) return;
-  joiner_.join(std::exchange(found_, {}), [this](const Result<JoinReport>& report) {
+  const auto done = [this](const Result<JoinReport>& report) {
     if (report) return log_.info(fmt::format("agent.mdns: Joined {} hosts", report->contacted()));
     log_.error("agent.mdns: Failed to join: " + to_string(report.error()));
-  });
+  };
+  joiner_.join(std::exchange(found_, {}), joiner_.configured_replay(), done);
 }
 
 }  // namespace gossipod::app::agent

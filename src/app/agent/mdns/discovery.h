@@ -1,4 +1,4 @@
-// Discovery: answers by mDNS, asks now and then, and joins those who are no live members.
+// Discovery: answers and periodically sends mDNS queries, and joins the non-members it finds.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -20,11 +20,11 @@ namespace gossipod::app::agent {
 
 class Discovery {
  public:
-  // Borrows all four.
+  // Borrows its arguments.
   Discovery(asio::io_context& io, Serf& node, Joiner& joiner, Log& log)
-      : io_{io}, node_{node}, joiner_{joiner}, log_{log}, ask_timer_{io}, join_timer_{io} {}
+      : io_{io}, node_{node}, joiner_{joiner}, log_{log}, query_timer_{io}, join_timer_{io} {}
 
-  // One of IPv4 and IPv6 is enough.
+  // Succeeds if at least one of IPv4 and IPv6 is available.
   Result<void> start(const Settings& settings);
   void stop() { stopped_ = true; }
 
@@ -33,7 +33,7 @@ class Discovery {
   struct Family {
     Udp::endpoint group;
     Udp::socket responder;
-    Udp::socket querier;  // Serf answers to the port that asked
+    Udp::socket querier;  // Serf replies to the query's source port
   };
   using Receiver = void (Discovery::*)(Udp::socket&, const Udp::endpoint&, const DnsMessage&);
 
@@ -41,7 +41,7 @@ class Discovery {
   void receive(Udp::socket& socket, Receiver receiver);
   void on_query(Udp::socket& socket, const Udp::endpoint& from, const DnsMessage& query);
   void on_response(Udp::socket& socket, const Udp::endpoint& from, const DnsMessage& response);
-  void ask(Duration pause);
+  void send_query(Duration interval);
   void join_found();
 
   asio::io_context& io_;
@@ -50,11 +50,11 @@ class Discovery {
   Log& log_;
   MdnsService service_;
   std::list<Family> families_;
-  asio::steady_timer ask_timer_;
+  asio::steady_timer query_timer_;
   asio::steady_timer join_timer_;
-  std::chrono::steady_clock::time_point asked_;
-  std::set<Endpoint> known_;  // members, and who was found since the last question
-  std::size_t room_ = 0;      // for more of the latter
+  std::chrono::steady_clock::time_point queried_at_;
+  std::set<Endpoint> known_;  // members, and agents found since the last query
+  std::size_t quota_ = 0;     // how many more agents this query may add
   std::vector<std::string> found_;
   bool stopped_ = false;
 };

@@ -1,4 +1,4 @@
-// DNS messages (RFC 1035), as far as Serf's discovery uses them.
+// The subset of DNS messages (RFC 1035) that Serf's discovery uses.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,7 @@ namespace gossipod::app::agent {
 struct DnsRecord {
   std::string name{};
   DnsType type{};
-  std::string data{};      // ptr, srv: a name; else the bytes; nothing in a question
+  std::string data{};      // a name for ptr and srv, otherwise raw bytes; empty in a question
   std::uint16_t port = 0;  // srv
 };
 
@@ -22,10 +22,10 @@ struct DnsMessage {
   std::uint16_t id = 0;
   bool response = false;
   std::vector<DnsRecord> questions{};
-  std::vector<DnsRecord> records{};  // of all sections, but for those withdrawn by a TTL of 0
+  std::vector<DnsRecord> records{};  // from all sections, except those with a TTL of 0
 };
 
-// None: malformed, truncated, an error, or no plain query or response.
+// Returns nullopt for a malformed or truncated packet, an error response or a nonzero opcode.
 [[nodiscard]] std::optional<DnsMessage> decode_dns(std::string_view packet);
 [[nodiscard]] std::string encode_dns(const DnsMessage& message);
 

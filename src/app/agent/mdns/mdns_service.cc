@@ -26,7 +26,7 @@ std::optional<DnsMessage> MdnsService::answer(const DnsMessage& query, const End
     return wanted;
   };
   const std::string service = service_name(cluster);
-  const std::string instance = node.substr(0, 128) + "." + service;  // a name has 255 bytes
+  const std::string instance = node.substr(0, 128) + "." + service;  // 255 bytes at most
   const std::string text = "Serf '" + cluster + "' cluster";
   const Bytes ip = ours.address();
 

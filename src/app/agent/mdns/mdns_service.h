@@ -1,6 +1,6 @@
-// MdnsService: what the agents of a cluster ask and answer by mDNS. No sockets.
+// MdnsService: builds and interprets the mDNS messages of a cluster's agents. Does no I/O.
 //
-// Names are compared with their case: to Serf "Prod" and "prod" are two clusters.
+// Names are case-sensitive because Serf treats "Prod" and "prod" as different clusters.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -14,7 +14,7 @@
 namespace gossipod::app::agent {
 
 struct MdnsService {
-  // So that its label has 63 bytes at most.
+  // Keeps the service's DNS label within 63 bytes.
   static constexpr std::size_t cluster_bytes_max = 57;
 
   std::string cluster;
@@ -22,7 +22,7 @@ struct MdnsService {
   std::string host;
 
   [[nodiscard]] DnsMessage question() const;
-  // Each record once, however often it is asked for. None: it is not about us.
+  // Includes each requested record once. Returns nullopt if the query is not for this agent.
   [[nodiscard]] std::optional<DnsMessage> answer(const DnsMessage& query,
                                                  const Endpoint& ours) const;
   [[nodiscard]] std::vector<Endpoint> agents_in(const DnsMessage& response) const;
