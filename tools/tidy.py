@@ -81,7 +81,7 @@ THIRD_PARTY = {
     "liburing": ("src/runtime/io_uring/",),
     "asio": ("src/runtime/reactor/", "src/app/", "include/gossipod/asio", "examples/", "tests/"),
     "boost/": ("src/app/agent/http/request_parser.cc", "include/gossipod/asio_names.h",
-               "tests/"),
+               "src/app/net/http_status.cc", "tests/"),
     "page_files.inc": ("src/app/agent/api/page.cc",),  # CMake writes it
     "CLI/": ("src/app/", "sim/"),
     "fmt/": ("src/app/", "sim/", "include/gossipod/fmt.h", "tests/"),

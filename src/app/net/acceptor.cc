@@ -14,13 +14,13 @@ Acceptor::Acceptor(asio::io_context& io, ListeningSocket socket, OnClient on_cli
       on_client_{std::move(on_client)},
       on_error_{std::move(on_error)},
       watch_{io, socket_.descriptor()},
-      pause_{io} {
-  watch_.async_wait(asio::posix::descriptor_base::wait_read, accept_later());
+      backoff_{io} {
+  watch_.async_wait(asio::posix::descriptor_base::wait_read, accept_handler());
 }
 
-std::function<void(std::error_code)> Acceptor::accept_later() {
-  return [this, exists = std::weak_ptr{exists_}](std::error_code error) {
-    if (!error && !exists.expired()) accept();
+std::function<void(std::error_code)> Acceptor::accept_handler() {
+  return [this, alive = std::weak_ptr{alive_}](std::error_code error) {
+    if (!error && !alive.expired()) accept();
   };
 }
 
@@ -37,12 +37,12 @@ void Acceptor::accept() {
     }
     on_client_(descriptor, own.is_unix() ? own : peer);
   } else if (errno != EAGAIN && errno != EINTR && errno != ECONNABORTED) {
-    // Out of descriptors, most likely. The client still waits, so trying at once would spin.
+    // Probably out of descriptors. The connection stays queued, so retrying now would spin.
     on_error_(own.failure("accept", "accept4", errno));
-    pause_.expires_after(std::chrono::seconds{1});
-    return pause_.async_wait(accept_later());
+    backoff_.expires_after(std::chrono::seconds{1});
+    return backoff_.async_wait(accept_handler());
   }
-  watch_.async_wait(asio::posix::descriptor_base::wait_read, accept_later());
+  watch_.async_wait(asio::posix::descriptor_base::wait_read, accept_handler());
 }
 
 }  // namespace gossipod::app

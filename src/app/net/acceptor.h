@@ -1,5 +1,5 @@
-// Acceptor: takes the connections that come to a listening socket. It is not Asio's, whose sockets
-// scripts would inherit.
+// Acceptor: accepts connections on a listening socket. Asio's acceptor is not used because its
+// sockets lack close-on-exec, so scripts would inherit them.
 //
 // Threads: the io_context's.
 #pragma once
@@ -16,7 +16,7 @@ namespace gossipod::app {
 
 class Acceptor {
  public:
-  // The descriptor does not block, and is the callee's. The peer of a Unix socket is our address.
+  // The callee owns the non-blocking descriptor. For a Unix socket, `peer` is the local address.
   using OnClient = std::function<void(int descriptor, const SocketAddress& peer)>;
   using OnError = std::function<void(const Error&)>;
 
@@ -26,15 +26,15 @@ class Acceptor {
   Acceptor& operator=(const Acceptor&) = delete;
 
  private:
-  std::function<void(std::error_code)> accept_later();
+  std::function<void(std::error_code)> accept_handler();
   void accept();
 
   ListeningSocket socket_;
   OnClient on_client_;
   OnError on_error_;
   asio::posix::stream_descriptor watch_;
-  asio::steady_timer pause_;
-  std::shared_ptr<bool> exists_ = std::make_shared<bool>();
+  asio::steady_timer backoff_;
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>();
 };
 
 }  // namespace gossipod::app

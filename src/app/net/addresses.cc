@@ -33,7 +33,7 @@ Result<Endpoint> resolve(const std::string& address, std::uint16_t default_port)
   const auto parts = parse_host_port(address.rfind(':') == 0 ? "0.0.0.0" + address : address);
   if (!parts) return parts.error();
   if (!parts->name.empty())
-    return Error{Errc::invalid_address, address, "write host:port, without a /"};
+    return Error{Errc::invalid_address, address, "expected host:port, without a /"};
   const std::uint16_t port = parts->port.value_or(default_port);
   auto best = Endpoint::from_ip(parts->host, port);
   if (best) return *best;
@@ -54,9 +54,10 @@ Result<Endpoint> resolve(const std::string& address, std::uint16_t default_port)
 Result<Interface> find_interface(const std::string& name) {
   Interface found{if_nametoindex(name.c_str())};
   if (found.index == 0)
-    return Error{Errc::invalid_config, name, "no such network interface; see ip link"};
+    return Error{Errc::invalid_config, name, "no such network interface (see ip link)"};
   ifaddrs* list = nullptr;
-  if (getifaddrs(&list) != 0) return Error{Errc::system, name, "its addresses cannot be listed"};
+  if (getifaddrs(&list) != 0)
+    return Error{Errc::system, name, "cannot list the interface's addresses"};
   for (const ifaddrs* entry = list; entry != nullptr; entry = entry->ifa_next) {
     const auto address = endpoint_at(entry->ifa_addr, 0);
     if (address && name == entry->ifa_name) found.addresses.push_back(*address);

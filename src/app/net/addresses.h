@@ -1,5 +1,4 @@
-// What the system knows of names and interfaces. These wait: for the start, or a thread of their
-// own.
+// Host name and network interface lookups. They block: call them at startup or on a worker thread.
 #pragma once
 
 #include <gossipod/endpoint.h>

@@ -1,4 +1,4 @@
-// Numbers and names as DNS writes them (RFC 1035). As text, names have no dot at their end.
+// The DNS wire format of numbers and names (RFC 1035). Names in text form have no trailing dot.
 #pragma once
 
 #include <cstdint>
@@ -33,7 +33,7 @@ inline constexpr unsigned dns_response = 0x8000;
 inline constexpr unsigned dns_authoritative = 0x0400;
 inline constexpr unsigned dns_internet = 1;
 
-// Beyond the end it gives zeros, and has failed.
+// Reading past the end returns zeros and sets `failed`.
 struct DnsReader {
   std::string_view take(std::size_t count) {
     failed = failed || at + count > packet.size();
@@ -48,12 +48,12 @@ struct DnsReader {
 
   std::string name() {
     std::string text;
-    std::size_t behind = 0;
+    std::size_t resume_at = 0;
     int pointers = 0;
     while (const std::size_t length = number(1)) {
       if (length >= 0xC0) {
         const std::size_t target = (length & 0x3F) << 8 | number(1);
-        if (pointers++ == 0) behind = at;
+        if (pointers++ == 0) resume_at = at;
         at = target;
       } else {
         if (!text.empty()) text += '.';
@@ -62,7 +62,7 @@ struct DnsReader {
       }
       failed = failed || pointers > dns_pointers_max || text.size() > dns_name_bytes_max;
     }
-    if (pointers > 0) at = behind;
+    if (pointers > 0) at = resume_at;
     return text;
   }
 
@@ -71,7 +71,7 @@ struct DnsReader {
   bool failed = false;
 };
 
-// 16 bits each.
+// Encodes each number in 16 bits.
 inline std::string dns_numbers(std::initializer_list<std::size_t> numbers) {
   std::string out;
   for (const std::size_t number : numbers) {
@@ -81,7 +81,7 @@ inline std::string dns_numbers(std::initializer_list<std::size_t> numbers) {
   return out;
 }
 
-// Not compressed. Labels are cut at 63 bytes.
+// Encodes without compression. Labels are truncated to 63 bytes.
 inline std::string dns_name(std::string_view name) {
   std::string out;
   while (!name.empty()) {

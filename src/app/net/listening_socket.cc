@@ -7,13 +7,8 @@
 namespace gossipod::app {
 namespace {
 
-runtime::Fd socket_for(const SocketAddress& address) {
-  return runtime::Fd{
-      ::socket(address.storage.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
-}
-
-bool nobody_listens(const SocketAddress& address) {
-  const runtime::Fd probe = socket_for(address);
+bool is_stale(const SocketAddress& address) {
+  const runtime::Fd probe = address.open_stream();
   return ::connect(probe.get(), address.get(), address.size) != 0 && errno == ECONNREFUSED;
 }
 
@@ -31,12 +26,12 @@ Result<ListeningSocket> ListeningSocket::open(std::string_view address) {
 }
 
 ListeningSocket::ListeningSocket(const SocketAddress& address)
-    : address_{address}, socket_{socket_for(address)} {}
+    : address_{address}, socket_{address.open_stream()} {}
 
 ListeningSocket::~ListeningSocket() {
   struct stat now {};
   if (!socket_ || !file_ || ::lstat(address_.path(), &now) != 0) return;
-  // The path may be somebody else's by now.
+  // Another process may have replaced the file.
   if (now.st_dev == file_->st_dev && now.st_ino == file_->st_ino) ::unlink(address_.path());
 }
 
@@ -55,11 +50,11 @@ Result<void> ListeningSocket::bind_unix() {
   if (::lstat(address_.path(), &file) == 0) {
     if (!S_ISSOCK(file.st_mode)) {
       return Error{Errc::address_in_use, "",
-                   std::string{address_.path()} + " exists and is no socket; name another path"};
+                   std::string{address_.path()} + " exists and is not a socket"};
     }
-    if (nobody_listens(address_) && ::unlink(address_.path()) != 0) return last_error("unlink");
+    if (is_stale(address_) && ::unlink(address_.path()) != 0) return last_error("unlink");
   }
-  // Linux makes the file with the socket's rights, so it is never open to all.
+  // Linux creates the file with the socket's mode, so it is never world-accessible.
   if (::fchmod(descriptor(), 0660) != 0) return last_error("fchmod");
   if (::bind(descriptor(), address_.get(), address_.size) != 0) return last_error("bind");
   if (::lstat(address_.path(), &file) == 0) file_ = file;

@@ -1,7 +1,7 @@
-// ListeningSocket: a bound socket, and for a Unix socket its file, which goes with it.
+// ListeningSocket: a bound socket. For a Unix socket it also creates and removes the socket file.
 //
-// The file has the rights 0660 less the umask. One that nobody listens at is replaced; a live
-// socket, or a file of another kind, never is.
+// The file has mode 0660 minus the umask. A stale socket file is replaced; a socket in use or any
+// other kind of file is not.
 #pragma once
 
 #include <gossipod/error.h>
@@ -21,7 +21,7 @@ class ListeningSocket {
   ListeningSocket(ListeningSocket&&) = default;
   ~ListeningSocket();
 
-  [[nodiscard]] int descriptor() const { return socket_.get(); }  // does not block
+  [[nodiscard]] int descriptor() const { return socket_.get(); }  // non-blocking
   [[nodiscard]] const SocketAddress& address() const { return address_; }
 
  private:

@@ -1,4 +1,4 @@
-// Unix sockets of the system's services: syslog's, and the service manager's.
+// Unix socket clients for system services: syslog and the service manager.
 #pragma once
 
 #include <string_view>
@@ -7,10 +7,10 @@
 
 namespace gossipod::app {
 
-// @ stands for the zero byte of an abstract one. None: errno says why.
+// A leading @ denotes an abstract socket. On failure, returns an empty Fd and sets errno.
 [[nodiscard]] runtime::Fd connect_local(std::string_view path, int type);
 
-// sd_notify(3), if whoever started us has asked for it.
+// Like sd_notify(3). Does nothing unless NOTIFY_SOCKET is set.
 void tell_service_manager(std::string_view state);
 
 }  // namespace gossipod::app

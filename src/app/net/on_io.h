@@ -1,4 +1,4 @@
-// Outcomes and timers as calls on the io_context's thread.
+// Helpers that run completion callbacks and timers on the io_context's thread.
 #pragma once
 
 #include <gossipod/serf.h>
@@ -11,7 +11,7 @@
 
 namespace gossipod::app {
 
-// For the library, which tells outcomes on any thread. `done` is also destroyed on ours.
+// Wraps `done` so that any thread can complete it. It runs and is destroyed on `io`'s thread.
 template <class T>
 SerfAsync::Done<T> on_io(asio::io_context& io, SerfAsync::Done<T> done) {
   return [&io, held = std::make_shared<SerfAsync::Done<T>>(std::move(done))](Result<T> result) {
@@ -20,7 +20,7 @@ SerfAsync::Done<T> on_io(asio::io_context& io, SerfAsync::Done<T> done) {
   };
 }
 
-// Instead of what the timer waited for.
+// Replaces any pending wait on `timer`.
 inline void call_after(asio::steady_timer& timer, Duration time, std::function<void()> call) {
   timer.expires_after(time);
   timer.async_wait([call = std::move(call)](std::error_code cancelled) {

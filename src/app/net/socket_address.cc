@@ -30,10 +30,10 @@ bool is_port(std::string_view text) {
 Result<std::vector<SocketAddress>> resolve_unix(std::string_view text) {
   const std::string_view path = text.substr(unix_scheme.size());
   sockaddr_un raw{};
-  // A zero byte would name an abstract socket, which has no rights to protect it.
+  // A zero byte would name an abstract socket, which has no file permissions.
   if (path.empty() || path.size() >= sizeof(raw.sun_path) || path.find('\0') != std::string::npos) {
-    return bad_address(text,
-                       fmt::format("a socket's path has 1 to {} bytes", sizeof(raw.sun_path) - 1));
+    return bad_address(
+        text, fmt::format("a socket path must be 1 to {} bytes long", sizeof(raw.sun_path) - 1));
   }
   raw.sun_family = AF_UNIX;
   path.copy(raw.sun_path, path.size());
@@ -51,7 +51,7 @@ std::string loopback_by_default(const std::string& address) {
 
 Result<std::vector<SocketAddress>> SocketAddress::resolve(std::string_view text) {
   if (text.starts_with(unix_scheme)) return resolve_unix(text);
-  if (text.starts_with('/')) return bad_address(text, "a socket is written unix:PATH");
+  if (text.starts_with('/')) return bad_address(text, "write a Unix socket as unix:PATH");
   const std::size_t colon = text.rfind(':');
   if (colon == std::string::npos || text.ends_with(']')) {
     return bad_address(text, "missing port in address");

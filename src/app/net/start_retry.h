@@ -1,5 +1,5 @@
-// The kernel closes the sockets of a ring a moment after the process that had it: who is restarted
-// at once after being killed finds its port taken by itself.
+// The kernel closes io_uring sockets shortly after their process exits, so a process that is killed
+// and restarted immediately can find its port still in use.
 #pragma once
 
 #include <gossipod/error.h>
@@ -9,7 +9,7 @@
 
 namespace gossipod::app {
 
-// What `start` gives, asked for a second while that is address_in_use.
+// Returns the result of `start`, retrying for up to one second while it is address_in_use.
 template <class Start>
 auto start_patiently(const Start& start) {
   constexpr auto pause = std::chrono::milliseconds{50};

@@ -1,7 +1,7 @@
-// Asks a service of this machine by HTTP whether it is well: one GET, and the code of the answer.
+// The HTTP health check of `gossipod run`: one GET request, judged by its status code.
 //
-// Only addresses of the loopback, which need no names looked up and no certificates; a redirect is
-// not followed. Threads: waits on the caller's.
+// Only loopback addresses are supported, so neither DNS nor TLS is needed. Redirects are not
+// followed. Threads: blocks the caller.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -9,6 +9,7 @@
 #include <gossipod/time.h>
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -16,15 +17,16 @@ namespace gossipod::app {
 
 struct HttpTarget {
   Endpoint endpoint;
-  std::string host;  // for the header of that name
-  std::string path;  // with the query
+  std::string host;                    // the Host header
+  std::string path;                    // including the query
+  std::optional<Endpoint> fallback{};  // [::1] for localhost
 };
 
-// "http://127.0.0.1:8080/health"; for anything else invalid_config with `field`.
+// Parses a URL such as "http://127.0.0.1:8080/health". Fails with invalid_config for `field`.
 [[nodiscard]] Result<HttpTarget> parse_http_url(std::string_view url, std::string_view field);
 
-// Success: it answered 2xx in time. `stopped` is asked now and then; true ends the wait.
-[[nodiscard]] Result<void> check_http(const HttpTarget& target, Duration longest,
+// Succeeds on a final 2xx status within `timeout`. Polls `stopped` and gives up if it is true.
+[[nodiscard]] Result<void> check_http(const HttpTarget& target, Duration timeout,
                                       const std::function<bool()>& stopped);
 
 }  // namespace gossipod::app

@@ -1,37 +1,97 @@
-// Which URLs are understood. tests/interop/run_test.py asks real servers.
+// URL parsing and status handling. tests/interop/run_test.py covers the whole command.
 #include "app/run/http_check.h"
 
 #include <gtest/gtest.h>
+#include <poll.h>
+#include <sys/socket.h>
 
+#include <array>
+#include <chrono>
 #include <string>
 #include <string_view>
+#include <thread>
+
+#include "app/net/socket_address.h"
 
 namespace gossipod::app {
 namespace {
 
-// "127.0.0.1:8080 as localhost:8080 /health", or what is wrong.
+// "127.0.0.1:8080 as localhost:8080 /health", or the error.
 std::string read(std::string_view url) {
   const auto target = parse_http_url(url, "--check-http");
   if (!target) return to_string(target.error());
   return to_string(target->endpoint) + " as " + target->host + " " + target->path;
 }
 
-TEST(HttpCheck, UrlsOfThisMachine) {
+TEST(HttpCheck, AcceptsLoopbackUrls) {
   EXPECT_EQ(read("http://127.0.0.1:8080/health"), "127.0.0.1:8080 as 127.0.0.1:8080 /health");
   EXPECT_EQ(read("http://localhost:8080/a/b?c=/d#e"), "127.0.0.1:8080 as localhost:8080 /a/b?c=/d");
   EXPECT_EQ(read("http://[::1]:80"), "[::1]:80 as [::1]:80 /");
   EXPECT_EQ(read("http://127.0.0.2?x"), "127.0.0.2:80 as 127.0.0.2 /?x");
 }
 
-TEST(HttpCheck, NoOtherUrls) {
+TEST(HttpCheck, RejectsOtherUrls) {
   for (const std::string_view url :
        {"", "127.0.0.1:80/", "https://127.0.0.1/", "HTTP://127.0.0.1/", "http://", "http:///path",
         "http://10.0.0.1/", "http://example.com/", "http://0.0.0.0:80/", "http://127.0.0.1:0/",
         "http://127.0.0.1:99999/", "http://me@127.0.0.1/", "http://node/127.0.0.1:1/",
         "http://127.0.0.1/a b", "http://127.0.0.1/\r\nX: y"}) {
-    const std::string said = read(url);
-    EXPECT_TRUE(said.starts_with("--check-http: ")) << url << ": " << said;
+    const std::string result = read(url);
+    EXPECT_TRUE(result.starts_with("--check-http: ")) << url << ": " << result;
   }
+}
+
+// Serves `response` on the loopback address `ip`, and returns the result of checking `host`.
+std::string check_server(std::string_view response, const std::string& ip = "127.0.0.1",
+                         const std::string& host = "127.0.0.1") {
+  SocketAddress address = SocketAddress::resolve(ip + ":0")->front();
+  const runtime::Fd server = address.open_stream();
+  if (bind(server.get(), address.get(), address.size) != 0 || listen(server.get(), 1) != 0 ||
+      getsockname(server.get(), address.get(), &address.size) != 0)
+    return "cannot listen";
+  const std::string port = std::to_string(address.endpoint()->port);
+  // Bound without listening, so that this port refuses IPv4 and belongs to no other program.
+  const SocketAddress v4 = SocketAddress::resolve("127.0.0.1:" + port)->front();
+  const runtime::Fd refusing = v4.open_stream();
+  if (ip != "127.0.0.1" && bind(refusing.get(), v4.get(), v4.size) != 0)
+    return check_server(response, ip, host);
+
+  const std::jthread serve{[&](const std::stop_token& stop) {
+    for (pollfd wait{server.get(), POLLIN, 0}; poll(&wait, 1, 20) <= 0;) {
+      if (stop.stop_requested()) return;
+    }
+    const runtime::Fd client{accept(server.get(), nullptr, nullptr)};
+    std::array<char, 1024> request{};
+    recv(client.get(), request.data(), request.size(), 0);
+    send(client.get(), response.data(), response.size(), MSG_NOSIGNAL);
+  }};
+  const auto result = check_http(*parse_http_url("http://" + host + ":" + port, ""),
+                                 std::chrono::seconds{30}, [] { return false; });
+  return result ? "ok" : to_string(result.error());
+}
+
+TEST(HttpCheck, SkipsInterimResponses) {
+  const std::string hints = "HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n";
+  EXPECT_EQ(check_server(hints + "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok"), "ok");
+  EXPECT_EQ(check_server("HTTP/1.1 100 Continue\r\n\r\n" + hints + "HTTP/1.1 503 Busy\r\n\r\n"),
+            "answered 503");
+  EXPECT_EQ(check_server("HTTP/1.1 102 Processing\n\nHTTP/1.1 204 No Content\n\n"), "ok");
+  EXPECT_EQ(check_server(hints), "the response has no final HTTP status");
+}
+
+TEST(HttpCheck, TheStatusLineIsSufficient) {
+  for (const char* response : {"HTTP/1.1 200 OK\n\nok\n", "HTTP/1.0 200\r\n\r\n", "HTTP/1.1 200 OK",
+                               "HTTP/1.1 200 OK\r\nnot a header\r\n\r\n"})
+    EXPECT_EQ(check_server(response), "ok") << response;
+  for (const char* response : {"", "SSH-2.0-OpenSSH\r\n", "HTTP/1.1 20", "HTTP/1.1 2xx OK\r\n\r\n"})
+    EXPECT_EQ(check_server(response), "the response has no final HTTP status") << response;
+}
+
+TEST(HttpCheck, LocalhostTriesBothAddressFamilies) {
+  constexpr std::string_view response = "HTTP/1.1 200 OK\r\n\r\n";
+  EXPECT_EQ(check_server(response, "127.0.0.1", "localhost"), "ok");
+  EXPECT_EQ(check_server(response, "[::1]", "localhost"), "ok");
+  EXPECT_EQ(check_server(response, "[::1]", "127.0.0.1"), "Connection refused");
 }
 
 }  // namespace
