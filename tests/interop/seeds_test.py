@@ -1,4 +1,4 @@
-"""Seeds that the command finds in files and asks other programs for, and waiting for members.
+"""file: and exec: seeds of `gossipod node`, and --wait-for.
 
   seeds_test.py --command gossipod
 """
@@ -25,14 +25,14 @@ class Seeds(CommandStory):
 
     def test_a_file_is_read_again_when_it_changes(self):
         seed, other = self.node("seed"), self.node("other")
-        self.list.write_bytes(b"\xef\xbb\xbf# nobody yet\r\n\r\n")
+        self.list.write_bytes(b"\xef\xbb\xbf# empty so far\r\n\r\n")
         node = self.node("node", "--join", f"file:{self.list}")
         self.list.write_text(f"{seed.addr}  # the first\n", encoding="ascii")
         node.wait_kind("join", node="seed")
         self.list.write_text(f"{seed.addr}\n{other.addr}\n", encoding="ascii")
         node.wait_kind("join", node="other")
 
-    def test_a_command_that_fails_is_told_and_tried_again(self):
+    def test_a_failing_command_is_reported_and_retried(self):
         seed = self.node("seed")
         node = self.node("node", "--join", f"exec:grep : {self.list} | sort, >&2; cat {self.list}")
         error = node.wait_kind("error", command="join")["error"]
@@ -41,14 +41,14 @@ class Seeds(CommandStory):
         node.wait_kind("join", node="seed")
         self.assertEqual(len(node.seen("error")), 1, node.story())
 
-    def test_nothing_waits_for_a_command_that_hangs(self):
+    def test_a_hanging_command_blocks_nothing(self):
         seed = self.node("seed")
         node = self.node("node", "--join", "exec:sleep 1000 | cat")
         self.assertEqual(node.join(seed)["contacted"], 1)
         node.write("quit")
         self.assertEqual(node.exit_code(PATIENCE / 3), 0)
 
-    def test_ready_at_so_many_members(self):
+    def test_ready_once_enough_members_have_joined(self):
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
             manager.bind(str(self.folder / "manager"))
             manager.settimeout(PATIENCE)
@@ -62,9 +62,9 @@ class Seeds(CommandStory):
             self.node("third", "--join", node.addr)
             self.assertEqual(node.wait_kind("gathered")["members"], 3)
             self.assertEqual(manager.recv(100), b"READY=1")
-        impatient = self.node("impatient", "--wait-for", "2")
-        impatient.write("quit")
-        self.assertEqual(impatient.exit_code(), 0)
+        interrupted = self.node("interrupted", "--wait-for", "2")
+        interrupted.write("quit")
+        self.assertEqual(interrupted.exit_code(), 0)
 
 
 def main():

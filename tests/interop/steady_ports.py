@@ -1,4 +1,4 @@
-"""Ports for nodes that go and come back, or that cannot say which one they got."""
+"""Reserved ports for nodes that restart or cannot report an ephemeral port."""
 
 import fcntl
 import os
@@ -8,15 +8,15 @@ import threading
 
 
 class Ports:
-    """Ports that no other test takes, in this process or another, as long as this process lives: a
-    byte of a file of this user's is locked for each.
+    """Reserves ports across test processes until this process exits, by locking one byte per port
+    in a per-user file.
     """
 
     def __init__(self) -> None:
         path = os.path.join(tempfile.gettempdir(), f"gossipod_test_ports.{os.getuid()}")
-        self._file = open(path, "ab")  # noqa: SIM115 - it is open as long as the locks shall hold
+        self._file = open(path, "ab")  # noqa: SIM115 - closing it would release the locks
         self._mutex = threading.Lock()
-        self._taken: set[int] = set()  # locks of files do not hold within a process
+        self._taken: set[int] = set()  # file locks do not exclude other threads
 
     def take(self, port: int) -> bool:
         with self._mutex:
@@ -36,7 +36,7 @@ _ports = Ports()
 def steady_port() -> int:
     """A port that is free on all addresses.
 
-    It lies below those that the system hands out by itself, so that nobody gets it meanwhile.
+    It is below the ephemeral range, so the kernel does not assign it to another socket.
     """
     in_use = ports_in_use()
     for _ in range(1000):
@@ -57,14 +57,14 @@ def reserved(address: str = "127.0.0.1:0") -> str:
 
 
 def ports_in_use() -> set[int]:
-    """As the kernel lists them. A socket that tried a port would keep it for longer than we mean:
-    a process that another thread starts just then has a copy of it, until its program begins.
+    """Reads the kernel's socket tables. Probing with a socket could keep the port busy, because a
+    child that another thread forks holds a copy of the socket until it calls exec.
     """
     ports: set[int] = set()
     for table in ("tcp", "tcp6", "udp", "udp6"):
         try:
             with open(f"/proc/net/{table}") as lines:
-                next(lines)  # the heading
+                next(lines)  # the header line
                 ports.update(int(line.split()[1].rpartition(":")[2], 16) for line in lines)
         except FileNotFoundError:
             pass  # a system without IPv6

@@ -1,4 +1,4 @@
-"""A port that a test is given is free, and stays so until its node takes it."""
+"""A reserved port is free and stays free until the test's node binds it."""
 
 import contextlib
 import random
@@ -11,23 +11,23 @@ import story
 
 
 class SteadyPorts(unittest.TestCase):
-    def test_what_others_use_is_not_given(self):
+    def test_ports_in_use_are_skipped(self):
         for family, host in ((socket.AF_INET, "127.0.0.2"), (socket.AF_INET6, "::1")):
             for kind in (socket.SOCK_STREAM, socket.SOCK_DGRAM):
                 with self.subTest(family=family, kind=kind), socket.socket(family, kind) as other:
                     other.bind((host, 0))
                     if kind == socket.SOCK_STREAM:
                         other.listen()
-                    self.refuses(other.getsockname()[1])
+                    self.assert_skipped(other.getsockname()[1])
 
-    def refuses(self, used):
+    def assert_skipped(self, used):
         offered = iter([used, used])
         others = random.randrange
         with mock.patch("random.randrange", lambda *span: next(offered, None) or others(*span)):
             self.assertNotEqual(steady_ports.steady_port(), used)
         self.assertEqual(list(offered), [])
 
-    def test_none_is_given_twice(self):
+    def test_no_port_is_returned_twice(self):
         given = [steady_ports.steady_port() for _ in range(100)]
         self.assertEqual(len(set(given)), len(given))
 
@@ -36,13 +36,13 @@ class SteadyPorts(unittest.TestCase):
             steady_ports.steady_port()
 
     def test_a_member_gets_a_port_that_no_other_test_can_reuse(self):
-        # A stand-in for a node: it reports the value of --bind as its address.
+        # A fake node that reports the value of --bind as its address.
         kind = story.Kind(["sh", "-c", """echo '{"kind": "ready", "addr": "'"$5"'"}'""", "sh"], [])
         for host, bind in (("127.0.0.1", story.LOOPBACK), ("[::1]", story.LOOPBACK6)):
             with contextlib.closing(kind.start("a", bind)) as node:
                 port = int(node.addr.removeprefix(f"{host}:"))
                 self.assertNotEqual(0, port)
-                self.refuses(port)
+                self.assert_skipped(port)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Our commands: against our agent, and against one that says what a test has written down."""
+"""The client commands, against a gossipod agent and against a scripted fake agent."""
 
 import json
 import os
@@ -15,7 +15,7 @@ CONTROL = r"[\x00-\x08\x0b-\x1f\x7f-\x9f]"
 
 
 class Commands(Case):
-    def assert_says(self, agent, line, text):
+    def assert_prints(self, agent, line, text):
         self.assertEqual(agent.ask(*line.split()).stdout, text + "\n")
 
     def assert_fails(self, agent, line, text):
@@ -35,7 +35,7 @@ class Commands(Case):
                 "join " + free_address(): "Error joining the cluster: ",
                 "keys": "Usage: gossipod keys",
                 "keys -list -use k": "Only one of -install, -use, -remove, or -list allowed",
-                "keys -list -force": "-force goes only with -use",
+                "keys -list -force": "-force requires -use",
                 "keys -list": "failed:  a  Keyring is empty (encryption not enabled)\n\n"
                               "Failed to gather member keys: 1/1 nodes reported failure",
                 "keys -install " + KEY: "failed:  a  No keyring to modify",
@@ -55,13 +55,20 @@ class Commands(Case):
                 "tags -set a=" + "x" * 600: "Error setting tags: Encoded length"}.items():
             self.assert_fails(agent, line, text)
 
+    def test_help_shows_defaults(self):
+        for command, flag, default in (("event", "coalesce", "true"), ("info", "format", "text"),
+                                       ("query", "relay-factor", "0"),
+                                       ("join", "rpc-addr", "127.0.0.1:7373")):
+            text = subprocess.check_output([OURS, command, "-help"], text=True)
+            self.assertRegex(text, rf"-{flag}\s[^(]*\(default:[^)]*\s{default}\)")
+
     def test_address_and_token_come_from_flags_or_the_environment(self):
         agent = self.agent("a", config={"rpc_auth": "secret"})
-        refused, nobody = "Error connecting to Serf agent: ", free_address()
+        refused, unused = "Error connecting to Serf agent: ", free_address()
         self.assert_fails(agent, "members", "Error retrieving members: Authentication required")
         self.assert_fails(agent, "info -rpc-auth=x", refused + "Invalid authentication token")
-        self.assert_fails(agent, f"info -rpc-addr={nobody}",
-                          refused + f"dial tcp {nobody}: connect: connection refused")
+        self.assert_fails(agent, f"info -rpc-addr={unused}",
+                          refused + f"dial tcp {unused}: connect: connection refused")
         self.assert_fails(agent, "info -rpc-addr=host", refused + "address host: missing port")
         env = {**os.environ, "SERF_RPC_AUTH": "secret",
                "SERF_RPC_ADDR": agent.rpc.replace("127.0.0.1", "localhost")}
@@ -69,30 +76,30 @@ class Commands(Case):
 
     def test_join_tags_members_rtt_leave(self):
         a, b = self.agent("a"), self.agent("b\u00e4r", "-tag", "old=1")
-        self.assert_says(b, "join " + a.address,
+        self.assert_prints(b, "join " + a.address,
                          "Successfully joined cluster by contacting 1 nodes.")
-        self.assert_says(b, "tags -set z=<|> -set role=db -delete old",
+        self.assert_prints(b, "tags -set z=<|> -set role=db -delete old",
                          "Successfully updated agent tags")
         row = f"{b.name}  {b.address}  alive  role=db,z=<|>"
-        self.assert_says(b, "members", f"a    {a.address}  alive  \n{row}")
-        self.assert_says(b, "members -name a", f"a  {a.address}  alive")
-        self.assert_says(b, "members -detailed -role d.",
+        self.assert_prints(b, "members", f"a    {a.address}  alive  \n{row}")
+        self.assert_prints(b, "members -name a", f"a  {a.address}  alive")
+        self.assert_prints(b, "members -detailed -role d.",
                          row + "  Protocol Version: 5  Available Protocol Range: [2, 5]")
-        self.assert_says(b, "members -tag role=web", "")
-        self.assert_says(b, "members -status left -format json", '{\n  "members": null\n}')
+        self.assert_prints(b, "members -tag role=web", "")
+        self.assert_prints(b, "members -status left -format json", '{\n  "members": null\n}')
         self.assertIn('\n    "z": "\\u003c|\\u003e"\n', b.ask("info", "-format=json").stdout)
         self.assertIn("\nruntime:\n\tarch = ", b.ask("info").stdout)
         estimate = wait_until(lambda: b.ask("rtt", "a", check=False).stdout, "a coordinate")
         self.assertRegex(estimate, rf"^Estimated a <-> {b.name} rtt: \d+\.\d{{3}} ms\n$")
         self.assertIn("Estimated a <-> a rtt", b.ask("rtt", "a", "a").stdout)
-        self.assert_says(b, "leave", "Graceful leave complete")
+        self.assert_prints(b, "leave", "Graceful leave complete")
         self.assertEqual(b.wait(), 0)
 
     def test_keys(self):
         agent = self.agent("a", "-encrypt", KEY)
         self.assert_fails(agent, "keys -use " + NEW_KEY, "failed:  a  ")
         for _ in range(2):
-            self.assert_says(agent, "keys -install " + NEW_KEY,
+            self.assert_prints(agent, "keys -install " + NEW_KEY,
                              "==> Installing key on all members...\n"
                              "==> Successfully installed key!")
         agent.ask("keys", "-use", NEW_KEY)
@@ -106,9 +113,9 @@ class Commands(Case):
     def test_query(self):
         agent = self.agent("a", "-tag", "role=web", "-event-handler", "query:echo=cat")
         for left_out in ("-node=b", "-tag=role=db"):
-            self.assert_says(agent, f"query {left_out} -timeout=200ms -format=json echo",
+            self.assert_prints(agent, f"query {left_out} -timeout=200ms -format=json echo",
                              '{\n  "Acks": null,\n  "Responses": {}\n}')
-        self.assert_says(agent, "query -no-ack -timeout=200ms q",
+        self.assert_prints(agent, "query -no-ack -timeout=200ms q",
                          "Query 'q' dispatched\nTotal Responses: 0")
         query = self.background(agent, "query", "-timeout=1h", "-node=a", "-tag=role=we",
                                 "echo", "hi")
@@ -126,7 +133,7 @@ class Commands(Case):
         first, second = self.background(agent, "monitor"), self.background(agent, "monitor")
         for monitor in (first, second):
             monitor.wait_for("Accepted client")
-        self.assert_says(agent, "event -coalesce=false go hi",
+        self.assert_prints(agent, "event -coalesce=false go hi",
                          "Event 'go' dispatched! Coalescing enabled: false")
         first.wait_for('Event Info:\n\tEvent: "user"\n\tName: "go"\n'
                        '\tPayload: []byte{0x68, 0x69}\n')
@@ -152,7 +159,7 @@ def replies(seq, *bodies):
 
 class OddAgents(Case):
     def run_against(self, line, values):
-        """Exit code and output, if the agent greets and then says `values`; None: it is mute."""
+        """Returns exit code and output. The agent sends a handshake and `values`, or nothing."""
         command, *words = line.split()
         with socket.create_server(("127.0.0.1", 0)) as server:
             server.settimeout(PATIENCE)
@@ -167,11 +174,11 @@ class OddAgents(Case):
                 output = process.communicate(timeout=PATIENCE)[0]
         return process.returncode, output.decode()
 
-    def test_a_mute_agent_is_given_up(self):
+    def test_a_silent_agent_times_out(self):
         self.assertEqual(self.run_against("info", None),
                          (1, "Error connecting to Serf agent: i/o timeout\n"))
 
-    def test_answers_that_are_cut_short_or_senseless(self):
+    def test_truncated_and_malformed_responses(self):
         self.assertEqual(self.run_against("info", [{"Seq": 2}]),
                          (1, "Error querying agent: client closed\n"))
         self.assertEqual(self.run_against("info", records(2, 7)),

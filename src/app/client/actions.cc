@@ -1,4 +1,4 @@
-// The commands that have the agent do one thing: event, force-leave, join, leave, tags.
+// Commands that send one request to the agent: event, force-leave, join, leave, tags.
 #include <fmt/format.h>
 
 #include "app/client/invocation.h"
@@ -8,7 +8,7 @@ namespace gossipod::app::client {
 int run_event(Invocation& invocation) {
   rpc::EventRequest request{.coalesce = true};
   invocation.flags().add("coalesce",
-                         "Of several with one name the last suffices; on, unless =false",
+                         "Let members deliver only the latest event of this name (default: true)",
                          request.coalesce);
   if (const auto code = invocation.parse()) return *code;
   const auto& arguments = invocation.arguments();
@@ -27,7 +27,7 @@ int run_event(Invocation& invocation) {
 
 int run_force_leave(Invocation& invocation) {
   rpc::ForceLeaveRequest request;
-  invocation.flags().add("prune", "Remove it from the list of members as well", request.prune);
+  invocation.flags().add("prune", "Also remove the node from the member list", request.prune);
   if (const auto code = invocation.parse()) return *code;
   if (invocation.arguments().size() != 1) {
     return invocation.usage_error("A node name must be specified to force leave.");
@@ -38,7 +38,7 @@ int run_force_leave(Invocation& invocation) {
 
 int run_join(Invocation& invocation) {
   rpc::JoinRequest request;
-  invocation.flags().add("replay", "Run the cluster's past events too", request.replay);
+  invocation.flags().add("replay", "Replay the cluster's past user events", request.replay);
   if (const auto code = invocation.parse()) return *code;
   request.seeds = invocation.arguments();
   if (request.seeds.empty()) {
@@ -53,9 +53,9 @@ int run_join(Invocation& invocation) {
 
 int run_leave(Invocation& invocation) {
   if (const auto code = invocation.parse()) return *code;
-  // Serf ignores them, and so stops the wrong agent.
+  // Serf ignores arguments, so `leave NODE` would stop the wrong agent.
   if (!invocation.arguments().empty()) {
-    return invocation.usage_error("leave takes no arguments; for another member see force-leave.");
+    return invocation.usage_error("leave takes no arguments; use force-leave for another member.");
   }
   if (!invocation.call(rpc::LeaveRequest{}, "Error leaving")) return 1;
   print_line("Graceful leave complete");

@@ -1,4 +1,4 @@
-// The commands that talk to a running agent, ours or Serf's: `gossipod members` and its kin.
+// The client commands, such as `gossipod members`. They work with gossipod and Serf agents.
 #pragma once
 
 #include <optional>
@@ -17,7 +17,7 @@ struct Summary {
 // For `gossipod --help`.
 [[nodiscard]] std::vector<Summary> summaries();
 
-// `words`: without the program's name. The exit code; none if they begin with no such command.
+// `words` excludes the program name. Returns the exit code, or nullopt for an unknown command.
 [[nodiscard]] std::optional<int> run(std::span<const std::string> words);
 
 }  // namespace gossipod::app::client

@@ -1,4 +1,4 @@
-// explain and reach: what only our own agent answers.
+// explain and reach, which only gossipod agents support.
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
@@ -11,7 +11,7 @@ namespace {
 
 using Report = nlohmann::json;
 
-// `to_text` may throw what the JSON library throws, and so may `exit_code`.
+// `to_text` and `exit_code` may throw the JSON library's exceptions.
 template <class Request>
 int show_report(const Invocation& invocation, const std::string& format, const Request& request,
                 std::string (*to_text)(const Report&), int (*exit_code)(const Report&)) {
@@ -19,15 +19,16 @@ int show_report(const Invocation& invocation, const std::string& format, const R
   auto client = invocation.connect();
   if (!client) return 1;
   const auto response = client->call(request);
+  // Serf's RPC protocol has no error codes; this text is part of the protocol.
   if (!response && response.error().detail == rpc::unsupported_command)
-    return fail("This agent does not know the command; ask a gossipod agent");
+    return fail("This agent does not support the command; it requires a gossipod agent");
   if (!response) return fail("Error querying agent", response.error());
   try {
     const Report report = Report::parse(response->json);
     print_line(format == "json" ? report.dump(2, ' ', true) : to_text(report));
     return exit_code(report);
   } catch (const Report::exception&) {
-    return fail("Error querying agent: its answer makes no sense");
+    return fail("Error querying agent: malformed response");
   }
 }
 
@@ -60,7 +61,7 @@ std::string reach_text(const Report& test) {
     cells.resize(2 + members.size(), "?");
   }
   return text + "\n" + columns(std::move(table)) +
-         "\n\nx not reached, ? did not answer, . itself or unknown to it";
+         "\n\nx unreachable, ? no response, . same or unknown member";
 }
 
 }  // namespace

@@ -23,13 +23,14 @@ Invocation::Invocation(Flags flags, std::span<const std::string> words)
 
 void Invocation::add_format_flag(std::string& format) {
   format = "text";
-  flags_.add("format {text,json}", "Form of the output; default: text", format);
+  flags_.add("format {text,json}", "Output format (default: text)", format);
 }
 
 std::optional<int> Invocation::parse() {
   flags_.add("rpc-addr ADDRESS",
-             "HOST:PORT or unix:PATH; default: $SERF_RPC_ADDR, or 127.0.0.1:7373", address_);
-  flags_.add("rpc-auth TOKEN", "The agent's rpc_auth; default: $SERF_RPC_AUTH", token_);
+             "Agent's HOST:PORT or unix:PATH (default: $SERF_RPC_ADDR or 127.0.0.1:7373)",
+             address_);
+  flags_.add("rpc-auth TOKEN", "Agent's rpc_auth token (default: $SERF_RPC_AUTH)", token_);
   return parse_own_flags();
 }
 
@@ -44,8 +45,8 @@ std::optional<int> Invocation::parse_own_flags() {
   return std::nullopt;
 }
 
-int Invocation::usage_error(std::string_view complaint) const {
-  return fail(trimmed(std::string{complaint} + "\n\n" + flags_.help()));
+int Invocation::usage_error(std::string_view message) const {
+  return fail(trimmed(std::string{message} + "\n\n" + flags_.help()));
 }
 
 std::optional<Client> Invocation::connect() const {

@@ -1,4 +1,4 @@
-// Invocation: one run of a command: its flags and arguments, and the way to the agent.
+// Invocation: the flags, arguments and agent connection of one client command.
 #pragma once
 
 #include <optional>
@@ -15,22 +15,22 @@ namespace gossipod::app::client {
 
 class Invocation {
  public:
-  // `words`: behind the command's name; borrowed.
+  // Borrows `words`, the arguments after the command name.
   Invocation(Flags flags, std::span<const std::string> words);
 
   [[nodiscard]] Flags& flags() { return flags_; }
   void add_format_flag(std::string& format);
-  // Adds -rpc-addr and -rpc-auth. An exit code, if that was all: help, or a complaint.
+  // Adds -rpc-addr and -rpc-auth, then parses. Returns an exit code after help or a usage error.
   [[nodiscard]] std::optional<int> parse();
-  // The same for a command that needs no agent.
+  // Like parse(), for a command that does not contact an agent.
   [[nodiscard]] std::optional<int> parse_own_flags();
   [[nodiscard]] const std::vector<std::string>& arguments() const { return arguments_; }
-  // Prints it, and the help. The exit code.
-  [[nodiscard]] int usage_error(std::string_view complaint) const;
+  // Prints the message and the help, and returns the exit code.
+  [[nodiscard]] int usage_error(std::string_view message) const;
 
-  // None: why has been printed.
+  // On failure, prints the error and returns nullopt.
   [[nodiscard]] std::optional<Client> connect() const;
-  // Connects for one request. None: why has been printed, behind `failure`.
+  // Sends one request. On failure, prints `failure` and the error, and returns nullopt.
   template <class Request>
   [[nodiscard]] std::optional<typename Request::Response> call(const Request& request,
                                                                std::string_view failure) const {

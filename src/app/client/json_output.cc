@@ -11,7 +11,7 @@ namespace {
 
 using OrderedJson = nlohmann::ordered_json;
 
-// Escapes what Go does besides JSON's own, and the control characters that both let pass.
+// Also escapes the characters that Go's encoder escapes, and DEL and the C1 control characters.
 std::string dump_as_go(const OrderedJson& value) {
   const std::string plain = value.dump(2, ' ', false, OrderedJson::error_handler_t::replace);
   const auto byte = [&](std::size_t at) { return static_cast<unsigned char>(plain[at]); };
@@ -35,7 +35,7 @@ std::string dump_as_go(const OrderedJson& value) {
 }  // namespace
 
 std::string members_json(const std::vector<rpc::MemberRecord>& members) {
-  OrderedJson list;  // null, if there are none
+  OrderedJson list;  // stays null without members
   for (const rpc::MemberRecord& member : members) {
     list.push_back({{"name", member.name},
                     {"addr", address_text(member)},

@@ -1,4 +1,4 @@
-// `-format json`, character for character as Serf prints it.
+// The output of `-format json`, byte for byte the same as Serf's.
 #pragma once
 
 #include <map>

@@ -7,7 +7,7 @@ namespace gossipod::app::client {
 namespace {
 
 struct KeyTexts {
-  std::string_view begun;
+  std::string_view started;
   std::string_view done;
   std::string_view failed;
 };
@@ -30,7 +30,7 @@ void report_messages(const char* label, const rpc::KeyResponse& response) {
 
 template <class Request>
 int run_key_request(Client& client, const Request& request, const KeyTexts& texts) {
-  print_line(fmt::format("==> {}", texts.begun));
+  print_line(fmt::format("==> {}", texts.started));
   rpc::KeyResponse response;
   const auto outcome = client.call(request, response);
   report_messages(outcome ? "warning:" : "failed:", response);
@@ -48,16 +48,16 @@ int run_keys(Invocation& invocation) {
   std::string install, use, remove;
   bool list = false, force = false;
   Flags& flags = invocation.flags();
-  flags.add("install KEY", "Give all members a key, in base64", install);
-  flags.add("use KEY", "Make it the primary key, with which they encrypt", use);
-  flags.add("force", "With -use: even if that cuts off members who lack the key", force);
-  flags.add("remove KEY", "Take a key from all members", remove);
-  flags.add("list", "Show the keys, and how many members have each", list);
+  flags.add("install KEY", "Install a base64-encoded key on all members", install);
+  flags.add("use KEY", "Make a key the primary key, which encrypts messages", use);
+  flags.add("force", "With -use: proceed even if some members lack the key", force);
+  flags.add("remove KEY", "Remove a key from all members", remove);
+  flags.add("list", "List the keys and how many members have each", list);
   if (const auto code = invocation.parse()) return *code;
   const int actions = !install.empty() + !use.empty() + !remove.empty() + list;
   if (actions == 0) return invocation.usage_error("");
   if (actions > 1) return fail("Only one of -install, -use, -remove, or -list allowed");
-  if (force && use.empty()) return fail("-force goes only with -use");
+  if (force && use.empty()) return fail("-force requires -use");
 
   auto client = invocation.connect();
   if (!client) return 1;

@@ -50,11 +50,13 @@ int run_query(Invocation& invocation) {
   std::int64_t relay_factor = 0;
   std::string format;
   Flags& flags = invocation.flags();
-  flags.add("node NAME", "Ask only this member; repeatable", nodes);
-  flags.add("tag KEY=REGEX", "Ask only those in whose tag it is found; repeatable", pairs);
-  flags.add("timeout TIME", "How long to wait; default: by the size of the cluster", timeout);
-  flags.add("no-ack", "Members do not say that they were asked", no_ack);
-  flags.add("relay-factor N", "Replies come through so many other members as well", relay_factor);
+  flags.add("node NAME", "Query only this member; repeatable (default: all)", nodes);
+  flags.add("tag KEY=REGEX", "Query only members whose tag contains a match; repeatable", pairs);
+  flags.add("timeout TIME", "Time to wait for responses (default: scales with cluster size)",
+            timeout);
+  flags.add("no-ack", "Do not request acknowledgements", no_ack);
+  flags.add("relay-factor N", "Also relay each response through N other members (default: 0)",
+            relay_factor);
   invocation.add_format_flag(format);
   if (const auto code = invocation.parse()) return *code;
   const auto tags = parse_tags(pairs);

@@ -1,4 +1,4 @@
-// `gossipod reachability`: who acks a query, compared with who is believed to live.
+// `gossipod reachability`: compares the members that acknowledge a query with the live members.
 #include <fmt/format.h>
 
 #include <chrono>
@@ -14,14 +14,14 @@ using NameSet = std::set<std::string>;
 
 constexpr std::string_view troubleshooting = R"(
 Troubleshooting tips:
-* Can every member reach the address that each other one advertises?
-* Does each advertised address lead to the one that is bound?
+* Can every member reach every other member's advertised address?
+* Does each advertised address route to the member's bind address?
 * Is there NAT between members?
-* Do firewalls let the port through, for both UDP and TCP?
-* Does a switch or a router drop packets?)";
+* Do firewalls allow both UDP and TCP on the gossip port?
+* Is a switch or router dropping packets?)";
 
-// A line for each of `these` that is none of `those`.
-std::string lines_of_others(const NameSet& these, const NameSet& those) {
+// Returns one line for each name that is in `these` but not in `those`.
+std::string difference_lines(const NameSet& these, const NameSet& those) {
   std::string lines;
   for (const std::string& name : these) {
     if (!those.contains(name)) lines += fmt::format("\t{}\n", escaped(name));
@@ -34,13 +34,13 @@ bool report_differences(const NameSet& live, const NameSet& acked) {
     print_line("Successfully contacted all live nodes");
     return false;
   }
-  if (const std::string extra = lines_of_others(acked, live); !extra.empty()) {
+  if (const std::string extra = difference_lines(acked, live); !extra.empty()) {
     print_line("Received more acks than live nodes! Acks from non-live nodes:\n" + extra +
-               "These may have been taken for failed by mistake.");
+               "These nodes may have been marked as failed incorrectly (false positives).");
   }
-  if (const std::string missing = lines_of_others(live, acked); !missing.empty()) {
+  if (const std::string missing = difference_lines(live, acked); !missing.empty()) {
     print_line("Received less acks than live nodes! Missing acks from:\n" + missing +
-               "Packets to or from these may get lost.");
+               "There may be packet loss to or from these nodes.");
   }
   print_line(troubleshooting);
   return true;
@@ -71,7 +71,7 @@ int await_acks(Client& client, const NameSet& live, bool verbose) {
     print_line(
         fmt::format("Query time: {:.2f} sec, time to last response: {:.2f} sec", elapsed(), last));
   }
-  if (duplicates) print_line("Each member needs a name of its own.");
+  if (duplicates) print_line("Member names must be unique.");
   return report_differences(live, acked) || duplicates ? 1 : 0;
 }
 
@@ -79,7 +79,7 @@ int await_acks(Client& client, const NameSet& live, bool verbose) {
 
 int run_reachability(Invocation& invocation) {
   bool verbose = false;
-  invocation.flags().add("verbose", "Show each ack, and the times", verbose);
+  invocation.flags().add("verbose", "Show each acknowledgement and the timing", verbose);
   if (const auto code = invocation.parse()) return *code;
   auto client = invocation.connect();
   if (!client) return 1;

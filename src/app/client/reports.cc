@@ -1,4 +1,4 @@
-// The commands that show what is known: members, info, rtt, version.
+// Read-only commands: members, info, rtt, version.
 #include <fmt/format.h>
 #include <gossipod/serf/coordinate.h>
 #include <gossipod/version.h>
@@ -40,7 +40,7 @@ std::string info_text(const rpc::StatsResponse& stats) {
   return std::string{trimmed(text)};
 }
 
-// None: why has been printed.
+// On failure, prints the error and returns nullopt.
 std::optional<serf::Coordinate> fetch_coordinate(Client& client, const std::string& node) {
   const auto response = client.call(rpc::CoordinateRequest{node});
   if (!response) {
@@ -48,14 +48,14 @@ std::optional<serf::Coordinate> fetch_coordinate(Client& client, const std::stri
     return std::nullopt;
   }
   const rpc::CoordinateRecord& record = response->coordinate;
-  serf::Coordinate place{
+  serf::Coordinate coordinate{
       .error = record.error, .adjustment = record.adjustment, .height = record.height};
-  if (!response->known || !record.vec || record.vec->size() != place.vec.size()) {
+  if (!response->known || !record.vec || record.vec->size() != coordinate.vec.size()) {
     fail(fmt::format("Could not find a coordinate for node \"{}\"", escaped(node)));
     return std::nullopt;
   }
-  std::ranges::copy(*record.vec, place.vec.begin());
-  return place;
+  std::ranges::copy(*record.vec, coordinate.vec.begin());
+  return coordinate;
 }
 
 }  // namespace
@@ -66,11 +66,13 @@ int run_members(Invocation& invocation) {
   std::string format, role;
   std::vector<std::string> pairs;
   Flags& flags = invocation.flags();
-  flags.add("detailed", "Show the versions of the protocol too", detailed);
-  flags.add("name REGEX", "Only those whose whole name matches", request.name);
-  flags.add("status REGEX", "Only the alive, leaving, left or failed", request.status);
-  flags.add("tag KEY=REGEX", "Only those whose whole tag matches; repeatable", pairs);
-  flags.add("role REGEX", "The old way to write -tag role=REGEX", role);
+  flags.add("detailed", "Also show protocol versions", detailed);
+  flags.add("name REGEX", "Show only members whose whole name matches (default: all)",
+            request.name);
+  flags.add("status REGEX", "Filter by status: alive, leaving, left or failed (default: all)",
+            request.status);
+  flags.add("tag KEY=REGEX", "Show only members whose whole tag value matches; repeatable", pairs);
+  flags.add("role REGEX", "Deprecated form of -tag role=REGEX", role);
   invocation.add_format_flag(format);
   if (const auto code = invocation.parse()) return *code;
   if (format != "text" && format != "json") return unknown_format(format);

@@ -25,20 +25,20 @@ Result<std::string> read_token(const Settings& settings, const std::string& key,
   if (!bytes) return refusal(bytes.error().detail);
   if (struct stat file{};
       ::stat(path.c_str(), &file) != 0 || (file.st_mode & (S_IROTH | S_IWOTH)) != 0)
-    return refusal(fmt::format("others can read or write '{}'; use chmod 600", path));
+    return refusal(fmt::format("'{}' is readable or writable by other users; use chmod 600", path));
   std::string token{trimmed(plain_text(*bytes))};
   if (token.size() < client_limits::token_bytes_min ||
       token.size() > client_limits::token_bytes_max ||
       !std::ranges::all_of(token, [](char c) { return c > ' ' && c <= '~'; })) {
     return refusal(
-        fmt::format("'{}' must hold one word of {} to {} ASCII characters; "
-                    "gossipod keygen prints one",
+        fmt::format("'{}' must contain one token of {} to {} ASCII characters; "
+                    "generate one with gossipod keygen",
                     path, client_limits::token_bytes_min, client_limits::token_bytes_max));
   }
   return token;
 }
 
-// Without the port and a last dot, in lower case. Empty: it is no host.
+// Returns the host in lower case without port and trailing dot, or "" if it is invalid.
 std::string bare_host(std::string_view text) {
   const std::size_t colon = text.rfind(':');
   if (colon != std::string_view::npos && !text.ends_with(']')) {
@@ -52,7 +52,7 @@ std::string bare_host(std::string_view text) {
   return host;
 }
 
-// The scheme is not ours to know: a proxy may speak TLS.
+// Accepts both schemes because a proxy may terminate TLS.
 bool is_same_origin(const std::string& origin, const std::string& host) {
   return origin == "http://" + host || origin == "https://" + host ||
          origin + ":80" == "http://" + host || origin + ":443" == "https://" + host;
@@ -62,7 +62,7 @@ Response unauthorized(std::string_view code, std::string_view detail) {
   return problem(401, code, detail).with("WWW-Authenticate", "Bearer");
 }
 
-// One host has a whole /64.
+// An IPv6 host usually controls a whole /64, so that counts as one source.
 Endpoint source_of(Endpoint peer) {
   peer.port = 0;
   if (!peer.is_v4()) std::fill(peer.ip.begin() + 8, peer.ip.end(), 0);
@@ -85,13 +85,14 @@ Result<Access> Access::load(const Settings& settings) {
     if (access.hosts_.emplace_back(bare_host(host)).empty()) {
       return settings.complaint(
           "http_hosts",
-          fmt::format("Invalid http_hosts: '{}' is no name, as status.example.com", host));
+          fmt::format("Invalid http_hosts: '{}' is not a host name such as status.example.com",
+                      host));
     }
   }
   return access;
 }
 
-// A foreign name can be made to point here; an address cannot.
+// DNS rebinding can point any name at this host, so only IP addresses and known names pass.
 bool Access::is_own_host(std::string_view header) const {
   const std::string host = bare_host(header);
   return !host.empty() && (Endpoint::from_ip(host, 0) || std::ranges::count(hosts_, host) > 0);
@@ -102,16 +103,16 @@ std::optional<Response> Access::refuse_origin(const Request& request, Right righ
   const auto host = request.header("host");
   if (right != Right::health) {
     if (host ? host->find(',') != std::string::npos : !request.is_1_0)
-      return problem(400, "host", "send one header Host");
+      return problem(400, "host", "send exactly one Host header");
     if (host && !is_own_host(*host))
-      return problem(421, "host", "call this agent by its address, or add the name to http_hosts");
+      return problem(421, "host", "use the agent's IP address, or add this name to http_hosts");
   }
   const auto origin = request.header("origin");
   const std::string site = request.header("sec-fetch-site").value_or("none");
   if ((origin && !(host && is_same_origin(lower_case(*origin), lower_case(*host)))) ||
       (site != "none" && site != "same-origin")) {
     return problem(403, "foreign_origin",
-                   "other sites may not call this agent; type its address into the address bar");
+                   "cross-site requests are not allowed; open the agent's address directly");
   }
   return std::nullopt;
 }
@@ -119,15 +120,16 @@ std::optional<Response> Access::refuse_origin(const Request& request, Right righ
 std::optional<Response> Access::refuse_caller(const Request& request, Right right, Time now) {
   if (!request.peer || right < Right::read) return std::nullopt;
   if (right == Right::read) {
-    const bool free = request.peer->is_loopback() && read_token_.empty();
-    return free ? std::nullopt : refuse_token(request, right, now);
+    const bool open = request.peer->is_loopback() && read_token_.empty();
+    return open ? std::nullopt : refuse_token(request, right, now);
   }
   const std::string type = lower_case(request.header("content-type").value_or(""));
-  const bool only_asks = request.method == "GET" || request.method == "HEAD";
-  if (!only_asks && trimmed(std::string_view{type}.substr(0, type.find(';'))) != "application/json")
-    return problem(415, "not_json", "a write needs the header Content-Type: application/json");
+  const bool safe_method = request.method == "GET" || request.method == "HEAD";
+  if (!safe_method &&
+      trimmed(std::string_view{type}.substr(0, type.find(';'))) != "application/json")
+    return problem(415, "not_json", "writes require Content-Type: application/json");
   if (token_.empty())
-    return problem(403, "read_only", "set http_token_file, or write by the Unix socket");
+    return problem(403, "read_only", "writes require http_token_file or the Unix socket");
   return refuse_token(request, right, now);
 }
 
@@ -141,18 +143,18 @@ std::optional<Response> Access::refuse_token(const Request& request, Right right
   if (now >= second_ends_) wrong_tokens_.clear();
   const Endpoint source = source_of(*request.peer);
   const auto known = wrong_tokens_.find(source);
-  // The right one too, or guessing could go on.
+  // The rate limit also rejects the correct token; otherwise it would not slow down guessing.
   if (known != wrong_tokens_.end() ? known->second >= client_limits::wrong_tokens_per_second
                                    : wrong_tokens_.size() >= sources_max)
-    return problem(429, "too_often", "too many wrong tokens; wait a second")
+    return problem(429, "too_often", "too many invalid tokens; retry in one second")
         .with("Retry-After", "1");
 
   const bool writes = is_same_token(given, token_), reads = is_same_token(given, read_token_);
   if (writes || (reads && right == Right::read)) return std::nullopt;
-  if (reads) return unauthorized("token_wrong", "a write needs the token of http_token_file");
+  if (reads) return unauthorized("token_wrong", "writes require the token from http_token_file");
   if (wrong_tokens_.empty()) second_ends_ = now + std::chrono::seconds{1};
   ++wrong_tokens_[source];
-  return unauthorized("token_wrong", "send the token that this agent was started with");
+  return unauthorized("token_wrong", "invalid token; send the one from the agent's token file");
 }
 
 }  // namespace gossipod::app::agent::http

@@ -1,4 +1,4 @@
-// Access: who may read and write, and that no foreign page comes in through an operator's browser.
+// Access: HTTP access control, including protection from cross-site requests and DNS rebinding.
 #pragma once
 
 #include <chrono>
@@ -13,19 +13,19 @@
 
 namespace gossipod::app::agent::http {
 
-// `page`: its files hold no data, and a browser cannot send a token for them.
+// `page` needs no token: its static files hold no data, and a browser cannot send one for them.
 enum class Right : std::uint8_t { health, page, read, write };
 
 class Access {
  public:
   using Time = std::chrono::steady_clock::time_point;
 
-  // Reads the token files. An error names the key, and never shows a token.
+  // Reads the token files. Errors name the setting and never include a token.
   static Result<Access> load(const Settings& settings);
 
   [[nodiscard]] bool has_token() const { return !token_.empty() || !read_token_.empty(); }
 
-  // None: it may. The first comes before routing.
+  // Both return nullopt if the request is allowed. refuse_origin() runs before routing.
   [[nodiscard]] std::optional<Response> refuse_origin(const Request& request, Right right) const;
   [[nodiscard]] std::optional<Response> refuse_caller(const Request& request, Right right,
                                                       Time now);
@@ -38,7 +38,7 @@ class Access {
   std::string read_token_;
   std::vector<std::string> hosts_{"localhost"};
   Time second_ends_;
-  std::map<Endpoint, std::size_t> wrong_tokens_;  // in this second
+  std::map<Endpoint, std::size_t> wrong_tokens_;  // per source, in the current second
 };
 
 }  // namespace gossipod::app::agent::http

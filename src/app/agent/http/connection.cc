@@ -15,9 +15,9 @@ namespace {
 
 using Wait = asio::posix::descriptor_base::wait_type;
 
-constexpr std::chrono::seconds answer_time{120};  // a join may try many seeds
+constexpr std::chrono::seconds response_timeout{120};  // a join may try many seeds
 constexpr std::chrono::seconds linger_time{2};
-constexpr std::chrono::seconds comment_interval{15};
+constexpr std::chrono::seconds heartbeat_interval{15};
 
 }  // namespace
 
@@ -27,25 +27,25 @@ Connection::Connection(asio::posix::stream_descriptor socket, std::optional<Endp
 
 void Connection::start() {
   parser_.emplace();
-  in(client_limits::request_time, &Connection::close);
+  set_timer(client_limits::request_time, &Connection::close);
   read();
 }
 
-std::function<void(std::error_code)> Connection::then(Action action) {
+std::function<void(std::error_code)> Connection::handler_for(Action action) {
   return [weak = weak_from_this(), action](std::error_code cancelled) {
     const auto self = weak.lock();
     if (self && !cancelled && self->phase_ != Phase::closed) (*self.*action)();
   };
 }
 
-// After the other clients have had their turn.
-void Connection::soon(Action action) {
-  asio::post(socket_.get_executor(), [call = then(action)] { call({}); });
+// Runs `action` after the handlers already queued, so that one client cannot starve the others.
+void Connection::defer(Action action) {
+  asio::post(socket_.get_executor(), [call = handler_for(action)] { call({}); });
 }
 
-void Connection::in(std::chrono::seconds time, Action action) {
+void Connection::set_timer(std::chrono::seconds time, Action action) {
   timer_.expires_after(time);
-  timer_.async_wait(then(action));
+  timer_.async_wait(handler_for(action));
 }
 
 void Connection::close() {
@@ -55,7 +55,7 @@ void Connection::close() {
 
 // --- Requests
 
-// False: the client is gone.
+// Returns false if the client has disconnected.
 bool Connection::receive() {
   std::array<char, client_limits::header_bytes> buffer{};
   const ssize_t count = ::recv(socket_.native_handle(), buffer.data(), buffer.size(), 0);
@@ -69,30 +69,30 @@ void Connection::read() { receive() ? parse() : close(); }
 void Connection::parse() {
   using Status = RequestParser::Status;
   if (!parser_) {
-    input_.erase(0, input_.find_first_not_of("\r\n"));  // some clients end a body with a line end
-    if (input_.empty()) return socket_.async_wait(Wait::wait_read, then(&Connection::read));
+    input_.erase(0, input_.find_first_not_of("\r\n"));  // some clients send CRLF after a body
+    if (input_.empty()) return socket_.async_wait(Wait::wait_read, handler_for(&Connection::read));
     parser_.emplace();
-    in(client_limits::request_time, &Connection::close);
+    set_timer(client_limits::request_time, &Connection::close);
   }
   switch (parser_->parse(input_)) {
     case Status::more_after_continue: {
-      constexpr std::string_view go_on = "HTTP/1.1 100 Continue\r\n\r\n";
-      if (::send(socket_.native_handle(), go_on.data(), go_on.size(), MSG_NOSIGNAL) !=
-          std::ssize(go_on))
+      constexpr std::string_view interim = "HTTP/1.1 100 Continue\r\n\r\n";
+      if (::send(socket_.native_handle(), interim.data(), interim.size(), MSG_NOSIGNAL) !=
+          std::ssize(interim))
         return close();
       [[fallthrough]];
     }
     case Status::more:
-      return socket_.async_wait(Wait::wait_read, then(&Connection::read));
+      return socket_.async_wait(Wait::wait_read, handler_for(&Connection::read));
     case Status::malformed:
       return refuse(problem(400, "bad_request", "send HTTP/1.0 or HTTP/1.1, without TLS"));
     case Status::header_too_large:
       return refuse(problem(431, "header",
-                            fmt::format("a header may have {} bytes in {} lines",
+                            fmt::format("the header exceeds {} bytes or {} lines",
                                         client_limits::header_bytes, client_limits::header_lines)));
     case Status::body_too_large:
-      return refuse(
-          problem(413, "body", fmt::format("a body may have {} bytes", client_limits::body_bytes)));
+      return refuse(problem(413, "body",
+                            fmt::format("the body exceeds {} bytes", client_limits::body_bytes)));
     case Status::done:
       break;
   }
@@ -102,7 +102,7 @@ void Connection::parse() {
   keep_alive_ = request.keep_alive;
   head_only_ = request.method == "HEAD";
   phase_ = Phase::answering;
-  in(answer_time, &Connection::close);
+  set_timer(response_timeout, &Connection::close);
   owner_.on_request(request, [weak = weak_from_this()](Response response) {
     const auto self = weak.lock();
     if (self && self->phase_ == Phase::answering) self->respond(std::move(response));
@@ -127,12 +127,12 @@ void Connection::respond(Response response) {
     output_ += response.body;
     stream_ = std::move(response.stream);
   }
-  stream_ ? begin_stream() : in(client_limits::idle_time, &Connection::close);
+  stream_ ? begin_stream() : set_timer(client_limits::idle_time, &Connection::close);
   write();
 }
 
 void Connection::write() {
-  woken_ = false;
+  write_posted_ = false;
   if (stalled_) {
     if (stream_ && stream_->unread() > client_limits::unread_stream_bytes) close();
     return;
@@ -150,7 +150,7 @@ void Connection::write() {
   }
   if (errno != EAGAIN && errno != EINTR) return close();
   stalled_ = true;
-  socket_.async_wait(Wait::wait_write, then(&Connection::on_writable));
+  socket_.async_wait(Wait::wait_write, handler_for(&Connection::on_writable));
   owner_.on_stalled(*this);
 }
 
@@ -164,12 +164,12 @@ void Connection::end_response() {
     if (stream_->ended()) close();
   } else if (keep_alive_) {
     phase_ = Phase::reading;
-    in(client_limits::idle_time, &Connection::close);
-    soon(&Connection::parse);
+    set_timer(client_limits::idle_time, &Connection::close);
+    defer(&Connection::parse);
   } else {
-    // To close with unread bytes would reset the connection, and lose the answer.
+    // Closing with unread input would reset the connection and lose the response.
     ::shutdown(socket_.native_handle(), SHUT_WR);
-    in(linger_time, &Connection::close);
+    set_timer(linger_time, &Connection::close);
     discard();
   }
 }
@@ -177,27 +177,27 @@ void Connection::end_response() {
 void Connection::discard() {
   if (!receive()) return close();
   input_.clear();
-  socket_.async_wait(Wait::wait_read, then(&Connection::discard));
+  socket_.async_wait(Wait::wait_read, handler_for(&Connection::discard));
 }
 
 // --- Streams
 
 void Connection::begin_stream() {
-  // Else the kernel would keep megabytes for a client that does not read.
+  // Otherwise the kernel would buffer megabytes for a client that does not read.
   const int buffer = client_limits::unread_stream_bytes / 2;
   ::setsockopt(socket_.native_handle(), SOL_SOCKET, SO_SNDBUF, &buffer, sizeof(buffer));
-  stream_->wake = [call = then(&Connection::on_stream_news)] { call({}); };
-  in(comment_interval, &Connection::keep_awake);
-  soon(&Connection::discard);
+  stream_->wake = [call = handler_for(&Connection::on_stream_data)] { call({}); };
+  set_timer(heartbeat_interval, &Connection::send_heartbeat);
+  defer(&Connection::discard);
 }
 
-void Connection::on_stream_news() {
-  if (!std::exchange(woken_, true)) soon(&Connection::write);
+void Connection::on_stream_data() {
+  if (!std::exchange(write_posted_, true)) defer(&Connection::write);
 }
 
-// For proxies, which close what is silent.
-void Connection::keep_awake() {
-  in(comment_interval, &Connection::keep_awake);
+// Proxies close idle connections.
+void Connection::send_heartbeat() {
+  set_timer(heartbeat_interval, &Connection::send_heartbeat);
   if (!stalled_) output_ += ":\n\n";
   write();
 }

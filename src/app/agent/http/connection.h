@@ -1,7 +1,6 @@
-// Connection: one client. A request is read, answered and written before the next is looked at, and
-// each step has its deadline.
+// Connection: one HTTP client. Requests are handled one at a time, with a deadline for each step.
 //
-// Ownership: the server's alone; to destroy it closes the socket.
+// Ownership: owned only by the server; destroying it closes the socket.
 #pragma once
 
 #include <asio/posix/stream_descriptor.hpp>
@@ -16,7 +15,7 @@
 
 namespace gossipod::app::agent::http {
 
-// Called once, at once or later. The client may be gone by then.
+// Call once, immediately or later. The client may have disconnected by handler_for.
 using Reply = std::function<void(Response)>;
 
 class Connection : public std::enable_shared_from_this<Connection> {
@@ -26,14 +25,14 @@ class Connection : public std::enable_shared_from_this<Connection> {
     virtual ~Owner() = default;
     virtual void on_request(const Request& request, const Reply& reply) = 0;
     virtual void on_unreadable(int status) = 0;
-    virtual void on_stalled(const Connection& connection) = 0;  // it holds unsent bytes
+    virtual void on_stalled(const Connection& connection) = 0;  // it has unsent bytes
     virtual void on_closed(const Connection& connection) = 0;
   };
 
   Connection(asio::posix::stream_descriptor socket, std::optional<Endpoint> peer, Owner& owner);
   void start();
 
-  // It streams, or we owe it an answer.
+  // True while streaming or waiting for the handler's response.
   [[nodiscard]] bool is_busy() const { return stream_ != nullptr || phase_ == Phase::answering; }
   [[nodiscard]] std::chrono::steady_clock::time_point last_served() const { return last_served_; }
   [[nodiscard]] std::size_t output_bytes() const { return output_.size(); }
@@ -42,9 +41,9 @@ class Connection : public std::enable_shared_from_this<Connection> {
   enum class Phase : std::uint8_t { reading, answering, writing, closed };
   using Action = void (Connection::*)();
 
-  std::function<void(std::error_code)> then(Action action);
-  void soon(Action action);
-  void in(std::chrono::seconds time, Action action);
+  std::function<void(std::error_code)> handler_for(Action action);
+  void defer(Action action);
+  void set_timer(std::chrono::seconds time, Action action);
   bool receive();
   void read();
   void parse();
@@ -54,8 +53,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void on_writable();
   void end_response();
   void begin_stream();
-  void on_stream_news();
-  void keep_awake();
+  void on_stream_data();
+  void send_heartbeat();
   void discard();
   void close();
 
@@ -67,14 +66,14 @@ class Connection : public std::enable_shared_from_this<Connection> {
   std::chrono::steady_clock::time_point last_served_ = std::chrono::steady_clock::now();
 
   std::string input_;
-  std::optional<RequestParser> parser_;  // none: between requests
+  std::optional<RequestParser> parser_;  // empty between requests
   bool keep_alive_ = false;
   bool head_only_ = false;
 
   std::string output_;
   std::size_t sent_ = 0;
-  bool stalled_ = false;  // the socket is full
-  bool woken_ = false;    // a write is posted
+  bool stalled_ = false;  // the send buffer is full
+  bool write_posted_ = false;
   std::shared_ptr<Stream> stream_;
 };
 

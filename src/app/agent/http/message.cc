@@ -36,7 +36,7 @@ Response json_response(const Json& json, int status) {
 }
 
 Response stream_response(std::shared_ptr<Stream> stream, std::string first) {
-  // Else nginx would hold it back.
+  // Without this header, nginx buffers the stream.
   return {
       200, "text/event-stream", std::move(first), {{"X-Accel-Buffering", "no"}}, std::move(stream)};
 }

@@ -1,4 +1,4 @@
-// Requests and responses of HTTP/1.1, as values.
+// Value types for HTTP/1.1 requests and responses.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -25,28 +25,28 @@ struct Request {
   std::string body{};
   bool is_1_0 = false;
   bool keep_alive = false;
-  std::optional<Endpoint> peer{};  // none: it came by a Unix socket
+  std::optional<Endpoint> peer{};  // empty for a Unix socket
 
   [[nodiscard]] std::string_view path() const;  // not decoded
   [[nodiscard]] std::string_view query() const;
-  // Several of one name are joined by commas.
+  // Repeated headers are joined with commas.
   [[nodiscard]] std::optional<std::string> header(std::string_view name) const;
 };
 
-// The body of a text/event-stream, read as fast as the client takes it.
+// The body of a text/event-stream, read at the pace of the client (backpressure).
 class Stream {
  public:
   virtual ~Stream() = default;
-  virtual std::string read() = 0;  // whole events; empty: none now
+  virtual std::string read() = 0;  // complete events, or "" if there are none
   [[nodiscard]] virtual std::size_t unread() const = 0;
   [[nodiscard]] virtual bool ended() const = 0;
 
-  std::function<void()> wake = [] {};  // the stream calls it when there is more
+  std::function<void()> wake = [] {};  // called by the stream when it has new data
 };
 
 struct Response {
   int status = 200;
-  std::string_view content_type{};  // a literal
+  std::string_view content_type{};  // must be a string literal
   std::string body{};
   Pairs headers{};
   std::shared_ptr<Stream> stream{};  // follows the body
@@ -56,17 +56,17 @@ struct Response {
 
 [[nodiscard]] Response json_response(const Json& json, int status = 200);
 [[nodiscard]] Response stream_response(std::shared_ptr<Stream> stream, std::string first);
-// RFC 9457. `detail` says what would be right.
+// An RFC 9457 error response. `detail` should explain how to fix the request.
 [[nodiscard]] Response problem(int status, std::string_view code, std::string_view detail,
                                std::string_view field = {});
 
 // The status line and the headers.
 [[nodiscard]] std::string response_head(const Response& response, bool keep_alive);
 
-// None: a % without two hex digits.
+// Both return nullopt if a % is not followed by two hex digits.
 [[nodiscard]] std::optional<std::string> percent_decoded(std::string_view text);
 [[nodiscard]] std::optional<Pairs> parse_query(std::string_view query);
-// Digits only.
+// Accepts only digits.
 [[nodiscard]] std::optional<std::uint64_t> parse_number(std::string_view text, int base = 10);
 
 }  // namespace gossipod::app::agent::http

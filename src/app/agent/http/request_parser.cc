@@ -67,7 +67,7 @@ RequestParser::Status RequestParser::parse(std::string& input) {
   if (!beast_->is_header_done())
     return header_bytes_ + input.size() > client_limits::header_bytes ? Status::header_too_large
                                                                       : Status::more;
-  // Beast would take the body of another coding for the next request.
+  // With any other transfer coding, Beast would parse the body as the next request.
   if (lower_case(request().header("transfer-encoding").value_or("chunked")) != "chunked")
     return Status::malformed;
   request().keep_alive = beast_->keep_alive();
@@ -75,7 +75,7 @@ RequestParser::Status RequestParser::parse(std::string& input) {
     request_.body += std::exchange(beast_->get().body(), {});
     return Status::done;
   }
-  // It has no limit for the lines between chunks, and for trailers.
+  // Beast does not limit the size of chunk headers and trailers.
   if (input.size() > client_limits::header_bytes) return Status::body_too_large;
   const bool waits = !had_header && !request().is_1_0 &&
                      lower_case(request().header("expect").value_or("")) == "100-continue";

@@ -1,5 +1,5 @@
-// RequestParser: one request out of a connection's bytes, within the limits. Boost.Beast does the
-// parsing; the sockets stay those of the Asio that the rest of the agent runs on.
+// RequestParser: parses one request incrementally and enforces the size limits. Boost.Beast only
+// parses; socket I/O uses the same standalone Asio as the rest of the agent.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ class RequestParser {
  public:
   enum class Status : std::uint8_t {
     more,
-    more_after_continue,  // once: the client waits for "100 Continue"
+    more_after_continue,  // returned once if the client expects "100 Continue"
     done,
     malformed,
     header_too_large,
@@ -27,7 +27,7 @@ class RequestParser {
   RequestParser(const RequestParser&) = delete;
   RequestParser& operator=(const RequestParser&) = delete;
 
-  // Takes what it can off the front; the rest is given again, with more behind it.
+  // Consumes a prefix of `input`. Append new data to the remainder and call again.
   Status parse(std::string& input);
   [[nodiscard]] Request& request();
 

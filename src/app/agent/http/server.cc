@@ -29,7 +29,7 @@ void Server::on_client(int descriptor, const SocketAddress& peer) {
       return std::pair{each->is_busy(), each->last_served()};
     }));
   }
-  // No peer means the Unix socket, which may write: an unknown one is a stranger.
+  // An empty peer means the Unix socket and grants writes, so an unknown peer needs a value.
   const auto from =
       peer.is_unix() ? std::nullopt : std::optional{peer.endpoint().value_or(Endpoint{})};
   const auto connection =
@@ -41,14 +41,14 @@ void Server::on_client(int descriptor, const SocketAddress& peer) {
 void Server::on_stalled(const Connection& connection) {
   std::size_t bytes = 0;
   for (const auto& each : connections_) bytes += each->output_bytes();
-  const auto stays = [&](const std::shared_ptr<Connection>& each) {
+  const auto exempt = [&](const std::shared_ptr<Connection>& each) {
     return each.get() == &connection || each->is_busy() || each->output_bytes() == 0;
   };
   while (bytes > client_limits::unsent_response_bytes) {
     const auto oldest = std::ranges::min_element(connections_, {}, [&](const auto& each) {
-      return std::pair{stays(each), each->last_served()};
+      return std::pair{exempt(each), each->last_served()};
     });
-    if (stays(*oldest)) return;
+    if (exempt(*oldest)) return;
     bytes -= (*oldest)->output_bytes();
     connections_.erase(oldest);
   }

@@ -1,4 +1,4 @@
-// Server: listens, and keeps the connections and their unsent bytes within the limits.
+// Server: accepts HTTP connections and limits their number and their unsent bytes.
 #pragma once
 
 #include <list>
@@ -11,7 +11,7 @@
 
 namespace gossipod::app::agent::http {
 
-// Whoever derives from it answers the requests.
+// A derived class handles the requests.
 class Server : private Connection::Owner {
  public:
   Server(asio::io_context& io, Acceptor::OnError on_error)
