@@ -66,8 +66,8 @@ PUBLIC_LAYER = {
 PUBLIC_ONLY = {
     "src/capi": ["capi/", "runtime/posix/ready_flag.h"],
     "src/app": ["app/", "base/key_text.h", "base/text.h", "base/utf8.h",
-                "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/reader.h",
-                "wire/value_scanner.h", "wire/writer.h"],
+                "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/struct_codec.h",
+                "wire/value_scanner.h"],
     "sim": ["sim/", "runtime/virtual/", "runtime/driver.h", "runtime/turn_buffers.h"],
     "examples": [],
 }

@@ -30,7 +30,8 @@ Tags decode_tags(Bytes metadata) {
     return {{"role", std::string{as_text(metadata)}}};
   }
   TagMap map;
-  Decoder{metadata.subspan(1)}.get(map);
+  wire::Reader in{metadata.subspan(1)};
+  wire::Decoder<dialect>{in}.read(map.value);
   Tags tags;
   for (const auto& [key, value] : items(map.value)) tags[std::string{key}] = value;
   return tags;

@@ -13,6 +13,8 @@
 #include <utility>
 #include <vector>
 
+#include "wire/struct_codec.h"
+
 namespace gossipod::serf {
 
 template <class T>
@@ -20,46 +22,38 @@ using List = std::optional<std::vector<T>>;
 template <class T>
 using Map = List<std::pair<std::string_view, T>>;
 
-template <class Pointer>
-constexpr auto field(std::string_view name, Pointer member) {
-  return std::pair{name, member};
-}
+using wire::field;
 
 struct LeaveIntent {
   static constexpr std::uint8_t type = 0;
   LamportTime ltime = 0;
   std::string_view node{};
   bool prune = false;
-  static constexpr auto fields() {
-    using M = LeaveIntent;
-    return std::tuple{field("LTime", &M::ltime), field("Node", &M::node),
-                      field("Prune", &M::prune)};
-  }
+  using M = LeaveIntent;
+  static constexpr std::tuple fields{field("LTime", &M::ltime), field("Node", &M::node),
+                                     field("Prune", &M::prune)};
 };
 
 struct JoinIntent {
   static constexpr std::uint8_t type = 1;
   LamportTime ltime = 0;
   std::string_view node{};
-  static constexpr auto fields() {
-    return std::tuple{field("LTime", &JoinIntent::ltime), field("Node", &JoinIntent::node)};
-  }
+  static constexpr std::tuple fields{field("LTime", &JoinIntent::ltime),
+                                     field("Node", &JoinIntent::node)};
 };
 
 struct PastEvent {
   std::string_view name{};
   Bytes payload{};
-  static constexpr auto fields() {
-    return std::tuple{field("Name", &PastEvent::name), field("Payload", &PastEvent::payload)};
-  }
+  static constexpr std::tuple fields{field("Name", &PastEvent::name),
+                                     field("Payload", &PastEvent::payload)};
 };
 
 struct EventSlot {
   LamportTime ltime = 0;
   List<PastEvent> events{};
-  static constexpr auto fields() {
-    return std::tuple{field("Events", &EventSlot::events), field("LTime", &EventSlot::ltime)};
-  }
+  static constexpr std::tuple fields{field("Events", &EventSlot::events),
+                                     field("LTime", &EventSlot::ltime)};
 };
 
 // Rides on a push-pull.
@@ -71,12 +65,11 @@ struct State {
   Map<LamportTime> status_times{};
   List<std::string_view> left{};
   List<std::optional<EventSlot>> events{};
-  static constexpr auto fields() {
-    using M = State;
-    return std::tuple{field("EventLTime", &M::event_time), field("Events", &M::events),
-                      field("LTime", &M::member_time),     field("LeftMembers", &M::left),
-                      field("QueryLTime", &M::query_time), field("StatusLTimes", &M::status_times)};
-  }
+  using M = State;
+  static constexpr std::tuple fields{
+      field("EventLTime", &M::event_time), field("Events", &M::events),
+      field("LTime", &M::member_time),     field("LeftMembers", &M::left),
+      field("QueryLTime", &M::query_time), field("StatusLTimes", &M::status_times)};
 };
 
 struct UserEvent {
@@ -85,11 +78,9 @@ struct UserEvent {
   std::string_view name{};
   Bytes payload{};
   bool coalesce = false;
-  static constexpr auto fields() {
-    using M = UserEvent;
-    return std::tuple{field("CC", &M::coalesce), field("LTime", &M::ltime), field("Name", &M::name),
-                      field("Payload", &M::payload)};
-  }
+  using M = UserEvent;
+  static constexpr std::tuple fields{field("CC", &M::coalesce), field("LTime", &M::ltime),
+                                     field("Name", &M::name), field("Payload", &M::payload)};
 };
 
 struct Query {
@@ -106,20 +97,18 @@ struct Query {
   std::int64_t timeout_ns = 0;
   std::string_view name{};
   Bytes payload{};
-  static constexpr auto fields() {
-    using M = Query;
-    return std::tuple{field("Addr", &M::address),
-                      field("Filters", &M::filters),
-                      field("Flags", &M::flags),
-                      field("ID", &M::id),
-                      field("LTime", &M::ltime),
-                      field("Name", &M::name),
-                      field("Payload", &M::payload),
-                      field("Port", &M::port),
-                      field("RelayFactor", &M::relay_factor),
-                      field("SourceNode", &M::source),
-                      field("Timeout", &M::timeout_ns)};
-  }
+  using M = Query;
+  static constexpr std::tuple fields{field("Addr", &M::address),
+                                     field("Filters", &M::filters),
+                                     field("Flags", &M::flags),
+                                     field("ID", &M::id),
+                                     field("LTime", &M::ltime),
+                                     field("Name", &M::name),
+                                     field("Payload", &M::payload),
+                                     field("Port", &M::port),
+                                     field("RelayFactor", &M::relay_factor),
+                                     field("SourceNode", &M::source),
+                                     field("Timeout", &M::timeout_ns)};
 };
 
 // Filters have types of their own. A message with `value` is just that, and no map.
@@ -132,9 +121,8 @@ struct TagFilter {
   static constexpr std::uint8_t type = 1;
   std::string_view tag{};
   std::string_view expression{};
-  static constexpr auto fields() {
-    return std::tuple{field("Expr", &TagFilter::expression), field("Tag", &TagFilter::tag)};
-  }
+  static constexpr std::tuple fields{field("Expr", &TagFilter::expression),
+                                     field("Tag", &TagFilter::tag)};
 };
 
 struct QueryResponse {
@@ -145,11 +133,10 @@ struct QueryResponse {
   std::string_view from{};
   std::uint32_t flags = 0;
   Bytes payload{};
-  static constexpr auto fields() {
-    using M = QueryResponse;
-    return std::tuple{field("Flags", &M::flags), field("From", &M::from), field("ID", &M::id),
-                      field("LTime", &M::ltime), field("Payload", &M::payload)};
-  }
+  using M = QueryResponse;
+  static constexpr std::tuple fields{field("Flags", &M::flags), field("From", &M::from),
+                                     field("ID", &M::id), field("LTime", &M::ltime),
+                                     field("Payload", &M::payload)};
 };
 
 struct MemberRecord {
@@ -160,20 +147,18 @@ struct MemberRecord {
   std::int64_t status = 0;
   std::uint8_t protocol_min = 0, protocol_max = 0, protocol_current = 0;
   std::uint8_t delegate_min = 0, delegate_max = 0, delegate_current = 0;
-  static constexpr auto fields() {
-    using M = MemberRecord;
-    return std::tuple{field("Addr", &M::address),
-                      field("DelegateCur", &M::delegate_current),
-                      field("DelegateMax", &M::delegate_max),
-                      field("DelegateMin", &M::delegate_min),
-                      field("Name", &M::name),
-                      field("Port", &M::port),
-                      field("ProtocolCur", &M::protocol_current),
-                      field("ProtocolMax", &M::protocol_max),
-                      field("ProtocolMin", &M::protocol_min),
-                      field("Status", &M::status),
-                      field("Tags", &M::tags)};
-  }
+  using M = MemberRecord;
+  static constexpr std::tuple fields{field("Addr", &M::address),
+                                     field("DelegateCur", &M::delegate_current),
+                                     field("DelegateMax", &M::delegate_max),
+                                     field("DelegateMin", &M::delegate_min),
+                                     field("Name", &M::name),
+                                     field("Port", &M::port),
+                                     field("ProtocolCur", &M::protocol_current),
+                                     field("ProtocolMax", &M::protocol_max),
+                                     field("ProtocolMin", &M::protocol_min),
+                                     field("Status", &M::status),
+                                     field("Tags", &M::tags)};
 };
 
 struct ConflictResponse {
@@ -184,7 +169,7 @@ struct ConflictResponse {
 struct KeyRequest {
   static constexpr std::uint8_t type = 7;
   Bytes key{};
-  static constexpr auto fields() { return std::make_tuple(field("Key", &KeyRequest::key)); }
+  static constexpr std::tuple fields{field("Key", &KeyRequest::key)};
 };
 
 struct KeyResponse {
@@ -193,21 +178,18 @@ struct KeyResponse {
   std::string_view message{};
   List<std::string_view> keys{};  // base64
   std::string_view primary{};
-  static constexpr auto fields() {
-    using M = KeyResponse;
-    return std::tuple{field("Keys", &M::keys), field("Message", &M::message),
-                      field("PrimaryKey", &M::primary), field("Result", &M::result)};
-  }
+  using M = KeyResponse;
+  static constexpr std::tuple fields{field("Keys", &M::keys), field("Message", &M::message),
+                                     field("PrimaryKey", &M::primary), field("Result", &M::result)};
 };
 
 struct UdpAddress {
   Bytes ip{};
   std::int64_t port = 0;
   std::string_view zone{};
-  static constexpr auto fields() {
-    using M = UdpAddress;
-    return std::tuple{field("IP", &M::ip), field("Port", &M::port), field("Zone", &M::zone)};
-  }
+  using M = UdpAddress;
+  static constexpr std::tuple fields{field("IP", &M::ip), field("Port", &M::port),
+                                     field("Zone", &M::zone)};
 };
 
 struct Relay {
@@ -215,9 +197,8 @@ struct Relay {
   UdpAddress to{};
   std::string_view name{};
   Bytes rest{};  // behind the map: a whole message
-  static constexpr auto fields() {
-    return std::tuple{field("DestAddr", &Relay::to), field("DestName", &Relay::name)};
-  }
+  static constexpr std::tuple fields{field("DestAddr", &Relay::to),
+                                     field("DestName", &Relay::name)};
 };
 
 // Rides on an ack.
@@ -225,11 +206,9 @@ struct AckPayload {
   static constexpr std::uint8_t type = 1;
   List<double> vec{};
   double error = 0, adjustment = 0, height = 0;
-  static constexpr auto fields() {
-    using M = AckPayload;
-    return std::tuple{field("Adjustment", &M::adjustment), field("Error", &M::error),
-                      field("Height", &M::height), field("Vec", &M::vec)};
-  }
+  using M = AckPayload;
+  static constexpr std::tuple fields{field("Adjustment", &M::adjustment), field("Error", &M::error),
+                                     field("Height", &M::height), field("Vec", &M::vec)};
 };
 
 // A member's metadata.

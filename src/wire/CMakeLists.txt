@@ -1,4 +1,3 @@
 gossipod_layer(wire
   USES base
-  SOURCES codec.cc lzw.cc packet_builder.cc reader.cc stream_reader.cc
-    value_scanner.cc walk.cc writer.cc)
+  SOURCES codec.cc lzw.cc packet_builder.cc reader.cc stream_reader.cc value_scanner.cc walk.cc)

@@ -1,162 +1,101 @@
-// Layout says, for each message that is one msgpack map, which keys it has and which member each
-// one fills: in the order of the wire, and in the positional order of the array form. The codec is
-// generated from these tables at compile time.
+// The fields of each memberlist message that is a msgpack map, in the order of its array form.
+// Extensions are the fields that only gossipod sends.
 #pragma once
 
-#include <gossipod/wire/message.h>
-
-#include <array>
-#include <cstddef>
-#include <cstdint>
-#include <tuple>
-
 #include "wire/codec.h"
+#include "wire/struct_codec.h"
 
 namespace gossipod::wire {
 
-// A key as it is encoded: its head, then its letters.
-template <std::size_t size>
-using Key = std::array<std::uint8_t, size>;
-
-template <class Message, class Value, std::size_t size>
-struct Field {
-  Key<size> key;
-  Value Message::*member;
-  bool optional;  // left out when empty or zero
-
-  [[nodiscard]] constexpr Bytes name() const { return Bytes{key}.subspan(1); }
-};
-
-template <std::size_t size, class Message, class Value>
-constexpr auto field(const char (&name)[size], Value Message::*member, bool optional = false) {
-  static_assert(size <= 32, "keys are short strings");
-  Key<size> key{static_cast<std::uint8_t>(0xa0 | (size - 1))};
-  for (std::size_t i = 0; i + 1 < size; ++i) key[i + 1] = static_cast<std::uint8_t>(name[i]);
-  return Field<Message, Value, size>{key, member, optional};
-}
-
-template <class Message>
-struct Layout;
-
-// `positions`: which of `fields` is the first of the array form, which the second, ... Who sends
-// that form knows nothing of our own fields.
 template <>
-struct Layout<Ping> {
-  static constexpr std::tuple fields{field("D", &Ping::digest, true),
-                                     field("H", &Ping::broadcasts, true),
-                                     field("Keep", &Ping::keep, true),
-                                     field("Node", &Ping::node),
-                                     field("SeqNo", &Ping::sequence),
-                                     field("SourceAddr", &Ping::source_address, true),
-                                     field("SourceNode", &Ping::source_node, true),
-                                     field("SourcePort", &Ping::source_port, true),
-                                     field("Uptime", &Ping::uptime, true)};
-  static constexpr std::array<std::size_t, 5> positions{4, 3, 5, 7, 6};
-};
+inline constexpr auto fields_of<Ping> =
+    std::tuple{field("SeqNo", &Ping::sequence),
+               field("Node", &Ping::node),
+               field("SourceAddr", &Ping::source_address, Presence::omit_zero),
+               field("SourcePort", &Ping::source_port, Presence::omit_zero),
+               field("SourceNode", &Ping::source_node, Presence::omit_zero),
+               field("D", &Ping::digest, Presence::extension),
+               field("H", &Ping::broadcasts, Presence::extension),
+               field("Keep", &Ping::keep, Presence::extension),
+               field("Uptime", &Ping::uptime, Presence::extension)};
 
 template <>
-struct Layout<IndirectPing> {
-  static constexpr std::tuple fields{field("D", &IndirectPing::digest, true),
-                                     field("Nack", &IndirectPing::nack),
-                                     field("Node", &IndirectPing::node),
-                                     field("Port", &IndirectPing::port),
-                                     field("Refusal", &IndirectPing::refusal, true),
-                                     field("SeqNo", &IndirectPing::sequence),
-                                     field("SourceAddr", &IndirectPing::source_address, true),
-                                     field("SourceNode", &IndirectPing::source_node, true),
-                                     field("SourcePort", &IndirectPing::source_port, true),
-                                     field("Target", &IndirectPing::target)};
-  static constexpr std::array<std::size_t, 8> positions{5, 9, 3, 2, 1, 6, 8, 7};
-};
+inline constexpr auto fields_of<IndirectPing> =
+    std::tuple{field("SeqNo", &IndirectPing::sequence),
+               field("Target", &IndirectPing::target),
+               field("Port", &IndirectPing::port),
+               field("Node", &IndirectPing::node),
+               field("Nack", &IndirectPing::nack),
+               field("SourceAddr", &IndirectPing::source_address, Presence::omit_zero),
+               field("SourcePort", &IndirectPing::source_port, Presence::omit_zero),
+               field("SourceNode", &IndirectPing::source_node, Presence::omit_zero),
+               field("D", &IndirectPing::digest, Presence::extension),
+               field("Refusal", &IndirectPing::refusal, Presence::extension)};
 
 template <>
-struct Layout<Ack> {
-  static constexpr std::tuple fields{
-      field("D", &Ack::digest, true),  field("H", &Ack::broadcasts, true),
-      field("Keep", &Ack::keep, true), field("Payload", &Ack::payload),
-      field("SeqNo", &Ack::sequence),  field("Uptime", &Ack::uptime, true)};
-  static constexpr std::array<std::size_t, 2> positions{4, 3};
-};
+inline constexpr auto fields_of<Ack> =
+    std::tuple{field("SeqNo", &Ack::sequence),
+               field("Payload", &Ack::payload),
+               field("D", &Ack::digest, Presence::extension),
+               field("H", &Ack::broadcasts, Presence::extension),
+               field("Keep", &Ack::keep, Presence::extension),
+               field("Uptime", &Ack::uptime, Presence::extension)};
 
 template <>
-struct Layout<Nack> {
-  static constexpr std::tuple fields{
-      field("B", &Nack::broadcast_id, true), field("Broadcast", &Nack::broadcast, true),
-      field("D", &Nack::digest, true), field("Refused", &Nack::refused, true),
-      field("SeqNo", &Nack::sequence)};
-  static constexpr std::array<std::size_t, 2> positions{4, 1};
-};
+inline constexpr auto fields_of<Nack> = std::tuple{
+    field("SeqNo", &Nack::sequence), field("Broadcast", &Nack::broadcast, Presence::omit_zero),
+    field("B", &Nack::broadcast_id, Presence::extension),
+    field("D", &Nack::digest, Presence::extension),
+    field("Refused", &Nack::refused, Presence::extension)};
 
 // A nack that is none, and so has no sequence number.
 struct BroadcastMark {
   std::int64_t id = 0;
 };
 template <>
-struct Layout<BroadcastMark> {
-  static constexpr std::tuple fields{field("B", &BroadcastMark::id)};
-  static constexpr std::array<std::size_t, 1> positions{0};
-};
+inline constexpr auto fields_of<BroadcastMark> = std::tuple{field("B", &BroadcastMark::id)};
 
 template <>
-struct Layout<Suspect> {
-  static constexpr std::tuple fields{field("From", &Suspect::from),
-                                     field("Incarnation", &Suspect::incarnation),
-                                     field("Node", &Suspect::node)};
-  static constexpr std::array<std::size_t, 3> positions{1, 2, 0};
-};
+inline constexpr auto fields_of<Suspect> =
+    std::tuple{field("Incarnation", &Suspect::incarnation), field("Node", &Suspect::node),
+               field("From", &Suspect::from)};
 
 template <>
-struct Layout<Alive> {
-  static constexpr std::tuple fields{
-      field("Addr", &Alive::address),  field("Incarnation", &Alive::incarnation),
-      field("Meta", &Alive::metadata), field("Node", &Alive::node),
-      field("Port", &Alive::port),     field("Vsn", &Alive::versions)};
-  static constexpr std::array<std::size_t, 6> positions{1, 3, 0, 4, 2, 5};
-};
+inline constexpr auto fields_of<Alive> = std::tuple{field("Incarnation", &Alive::incarnation),
+                                                    field("Node", &Alive::node),
+                                                    field("Addr", &Alive::address),
+                                                    field("Port", &Alive::port),
+                                                    field("Meta", &Alive::metadata),
+                                                    field("Vsn", &Alive::versions)};
 
 template <>
-struct Layout<Dead> {
-  static constexpr std::tuple fields{field("From", &Dead::from),
-                                     field("Incarnation", &Dead::incarnation),
-                                     field("Node", &Dead::node)};
-  static constexpr std::array<std::size_t, 3> positions{1, 2, 0};
-};
+inline constexpr auto fields_of<Dead> =
+    std::tuple{field("Incarnation", &Dead::incarnation), field("Node", &Dead::node),
+               field("From", &Dead::from)};
 
 template <>
-struct Layout<ErrorReply> {
-  static constexpr std::tuple fields{field("Error", &ErrorReply::text)};
-  static constexpr std::array<std::size_t, 1> positions{0};
-};
+inline constexpr auto fields_of<ErrorReply> = std::tuple{field("Error", &ErrorReply::text)};
 
 template <>
-struct Layout<Compressed> {
-  static constexpr std::tuple fields{field("Algo", &Compressed::algorithm),
-                                     field("Buf", &Compressed::packed)};
-  static constexpr std::array<std::size_t, 2> positions{0, 1};
-};
+inline constexpr auto fields_of<Compressed> =
+    std::tuple{field("Algo", &Compressed::algorithm), field("Buf", &Compressed::packed)};
 
 template <>
-struct Layout<PushPullHeader> {
-  static constexpr std::tuple fields{field("Join", &PushPullHeader::join),
-                                     field("Nodes", &PushPullHeader::nodes),
-                                     field("UserStateLen", &PushPullHeader::user_state_length)};
-  static constexpr std::array<std::size_t, 3> positions{1, 2, 0};
-};
+inline constexpr auto fields_of<PushPullHeader> =
+    std::tuple{field("Nodes", &PushPullHeader::nodes),
+               field("UserStateLen", &PushPullHeader::user_state_length),
+               field("Join", &PushPullHeader::join)};
 
 template <>
-struct Layout<Record> {
-  static constexpr std::tuple fields{
-      field("Addr", &Record::address),  field("Incarnation", &Record::incarnation),
-      field("Meta", &Record::metadata), field("Name", &Record::name),
-      field("Port", &Record::port),     field("State", &Record::state),
-      field("Vsn", &Record::versions)};
-  static constexpr std::array<std::size_t, 7> positions{3, 0, 4, 2, 1, 5, 6};
-};
+inline constexpr auto fields_of<Record> = std::tuple{field("Name", &Record::name),
+                                                     field("Addr", &Record::address),
+                                                     field("Port", &Record::port),
+                                                     field("Meta", &Record::metadata),
+                                                     field("Incarnation", &Record::incarnation),
+                                                     field("State", &Record::state),
+                                                     field("Vsn", &Record::versions)};
 
 template <>
-struct Layout<UserHeader> {
-  static constexpr std::tuple fields{field("UserMsgLen", &UserHeader::length)};
-  static constexpr std::array<std::size_t, 1> positions{0};
-};
+inline constexpr auto fields_of<UserHeader> = std::tuple{field("UserMsgLen", &UserHeader::length)};
 
 }  // namespace gossipod::wire

@@ -2,6 +2,8 @@
 
 #include <gossipod/limits.h>
 
+#include <bit>
+
 #include "wire/value_scanner.h"
 
 namespace gossipod::wire {
@@ -92,6 +94,12 @@ std::int64_t Reader::other_signed() {
     default:
       return fail_malformed();
   }
+}
+
+double Reader::floating() {
+  if (at_ == end_ || (*at_ != 0xca && *at_ != 0xcb)) return static_cast<double>(signed_integer());
+  if (*at_++ == 0xcb) return std::bit_cast<double>(get(8));
+  return std::bit_cast<float>(static_cast<std::uint32_t>(get(4)));
 }
 
 bool Reader::boolean() {

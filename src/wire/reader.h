@@ -58,6 +58,7 @@ class Reader {
     if (at_ != end_ && *at_ <= 0x7f) return *at_++;
     return other_signed();
   }
+  double floating();         // float32, float64 or any integer form
   bool boolean();            // true, false, 0, 1, nil
   std::string_view text() {  // any string or bin form; nil is empty
     return as_text(blob());
@@ -75,6 +76,9 @@ class Reader {
   }
   std::string_view key();  // a map's key: text, neither nil nor empty
   void skip();             // one value of any kind, bounded in depth and in number
+  // Consumes the next value if it is nil.
+  [[nodiscard]] bool nil() { return literal(std::array<std::uint8_t, 1>{0xc0}); }
+  void reject() { fail_malformed(); }  // for a well-formed value that the caller cannot accept
 
   [[nodiscard]] bool ok() const { return ok_; }
   [[nodiscard]] bool incomplete() const { return incomplete_; }  // not ok: it was cut short

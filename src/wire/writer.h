@@ -4,6 +4,7 @@
 
 #include <gossipod/bytes.h>
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -23,7 +24,9 @@ class Writer {
     }
     return *this;
   }
-  Writer& map(std::uint8_t entries) { return put<1>(0x80u | entries); }  // at most 15
+  Writer& map(std::size_t size) { return size < 16 ? put<1>(0x80u | size) : length(0xde, size); }
+  Writer& array(std::size_t size) { return size < 16 ? put<1>(0x90u | size) : length(0xdc, size); }
+  Writer& nil() { return put<1>(0xc0); }
   Writer& boolean(bool value) { return put<1>(value ? 0xc3u : 0xc2u); }
   Writer& unsigned_integer(std::uint64_t value) {  // always the shortest form
     if (value < 0x80) return put<1>(value);
@@ -32,27 +35,49 @@ class Writer {
     if (value <= 0xffff'ffff) return put<4>(0xce, value);
     return put<8>(0xcf, value);
   }
-  Writer& signed_integer(std::int64_t value);  // as go-msgpack v2 writes Go's int
+  Writer& signed_integer(std::int64_t value) {  // as go-msgpack v2 writes Go's int
+    const auto bits = static_cast<std::uint64_t>(value);
+    if (value >= -32 && value < 128) return put<1>(bits);
+    // Positive numbers use the signed forms too, and those from 128 up do not fit int8.
+    if (value >= INT8_MIN && value < 0) return put<1>(0xd0, bits);
+    if (value >= INT16_MIN && value <= INT16_MAX) return put<2>(0xd1, bits);
+    if (value >= INT32_MIN && value <= INT32_MAX) return put<4>(0xd2, bits);
+    return put<8>(0xd3, bits);
+  }
+  Writer& floating(double value) { return put<8>(0xcb, std::bit_cast<std::uint64_t>(value)); }
   Writer& text(std::string_view text) { return string(as_bytes(text)); }
   Writer& blob(Bytes bytes) {  // null data(): nil
-    return bytes.data() == nullptr ? put<1>(0xc0) : string(bytes);
+    return bytes.data() == nullptr ? nil() : string(bytes);
+  }
+  // The forms of the current msgpack specification, which only Serf's RPC uses.
+  Writer& str(std::string_view value) {
+    if (value.size() < 32 || value.size() > 0xff) return text(value);
+    return put<1>(0xd9, value.size()).raw(as_bytes(value));
+  }
+  Writer& bin(Bytes data) {
+    return (data.size() <= 0xff ? put<1>(0xc4, data.size()) : length(0xc5, data.size())).raw(data);
   }
 
-  [[nodiscard]] bool ok() const { return ok_; }
+  [[nodiscard]] bool ok() const { return missing_ == 0; }
   [[nodiscard]] std::size_t size() const { return static_cast<std::size_t>(at_ - begin_); }
+  // The buffer size that all calls so far require, including those that did not fit.
+  [[nodiscard]] std::size_t needed() const { return size() + missing_; }
 
  private:
   // Old raws only: v0.2.x rejects str8 and bin.
   Writer& string(Bytes bytes) {
     if (bytes.size() < 32) return put<1>(0xa0u | bytes.size()).raw(bytes);
-    if (bytes.size() <= 0xffff) return put<2>(0xda, bytes.size()).raw(bytes);
-    return put<4>(0xdb, bytes.size()).raw(bytes);
+    return length(0xda, bytes.size()).raw(bytes);
+  }
+  // Writes a length in its 16-bit form, or in the 32-bit form, whose tag is the next one.
+  Writer& length(std::uint8_t tag16, std::size_t size) {
+    return size <= 0xffff ? put<2>(tag16, size) : put<4>(++tag16, size);
   }
   // Where to write that much. Once there is too little room there is none, for anything.
   std::uint8_t* claim(std::size_t size) {
     std::uint8_t* to = at_;
     if (static_cast<std::size_t>(end_ - to) < size) {
-      ok_ = false;
+      missing_ += size;
       end_ = to;
       return nullptr;
     }
@@ -82,7 +107,7 @@ class Writer {
   std::uint8_t* begin_;
   std::uint8_t* at_;
   std::uint8_t* end_;
-  bool ok_ = true;
+  std::size_t missing_ = 0;
 };
 
 }  // namespace gossipod::wire

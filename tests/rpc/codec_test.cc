@@ -108,6 +108,13 @@ TEST(RpcCodec, OtherFormsAreTakenAndOtherKindsAreNot) {
   EXPECT_EQ(rewritten<std::uint64_t>(golden::unhex("ff")), "undecodable");
 }
 
+TEST(RpcCodec, ReadsArrayFormInDeclarationOrderAndSkipsEmptyKeys) {
+  EXPECT_EQ(rewritten<ResponseHeader>(golden::unhex("9307a178c3")), encode(ResponseHeader{7, "x"}));
+  EXPECT_EQ(rewritten<ResponseHeader>(golden::unhex("9107")), encode(ResponseHeader{7}));
+  EXPECT_EQ(rewritten<ResponseHeader>(golden::unhex("82a001a353657107")),
+            encode(ResponseHeader{7}));
+}
+
 TEST(RpcCodec, AValueMayHaveTheLimitAndNoMore) {
   ValueBuffer values{1};
   values.append(encode(std::string(9, 'x'), std::string(10, 'x')));

@@ -22,15 +22,15 @@ void expect_fields(const T& ours, const Json& theirs) {
     EXPECT_EQ(ours, as_text(golden::bytes(theirs)));
   } else if constexpr (std::is_same_v<T, Bytes>) {
     expect_fields(as_text(ours), theirs);
-  } else if constexpr (HasFields<T>) {
-    std::apply([&](auto... one) { (expect_fields(ours.*one.second, theirs.at(one.first)), ...); },
-               T::fields());
-  } else if constexpr (IsOneValue<T>) {
+  } else if constexpr (requires { T::fields; }) {
+    std::apply([&](auto... one) { (expect_fields(ours.*one.member, theirs.at(one.name)), ...); },
+               T::fields);
+  } else if constexpr (requires { T::type; }) {
     expect_fields(ours.value, theirs);
   } else if constexpr (requires { ours.has_value(); }) {
     ASSERT_EQ(ours.has_value(), !theirs.is_null());
     if (ours) expect_fields(*ours, theirs);
-  } else if constexpr (IsMapEntry<typename T::value_type>) {
+  } else if constexpr (requires { ours.front().second; }) {
     ASSERT_EQ(ours.size(), theirs.size());
     for (const auto& [key, value] : ours) expect_fields(value, theirs.at(key));
   } else if (theirs.is_object()) {  // a ring, of which the used slots are listed
@@ -104,6 +104,15 @@ TEST(SerfWire, UnknownKeysNilAndHugeLengths) {
   State state;
   state.events.emplace(limits::serf_items_max + 1);
   EXPECT_FALSE(decode<State>(as_bytes(encode(state))));
+}
+
+// Unlike the RPC, Serf's gossip has no array form and does not confuse empty arrays and maps.
+TEST(SerfWire, RejectsContainersOfTheWrongKindAndSkipsEmptyKeys) {
+  EXPECT_FALSE(decode<JoinIntent>(golden::unhex("019205a161")));
+  EXPECT_FALSE(decode<JoinIntent>(golden::unhex("0190")));
+  EXPECT_FALSE(decode<NodeFilter>(golden::unhex("0080")));
+  EXPECT_FALSE(decode<TagMap>(golden::unhex("ff90")));
+  EXPECT_TRUE(decode<JoinIntent>(golden::unhex("0182a001c001")));
 }
 
 TEST(SerfWire, MergesAndOddMessagesMoveTheClocksAsSerfs) {

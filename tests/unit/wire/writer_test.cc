@@ -102,5 +102,14 @@ TEST(Writer, WhatFollowsAFailureIsNotWritten) {
   EXPECT_EQ(room, octets("01 00"));
 }
 
+TEST(Writer, NeededIncludesWhatDidNotFit) {
+  std::array<std::uint8_t, 4> room{};
+  Writer out{room};
+  EXPECT_EQ(out.text("ab").needed(), 3u);
+  EXPECT_EQ(out.unsigned_integer(0x100).nil().needed(), 7u);
+  EXPECT_EQ(out.size(), 3u);
+  EXPECT_FALSE(out.ok());
+}
+
 }  // namespace
 }  // namespace gossipod::wire

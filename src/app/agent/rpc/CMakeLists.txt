@@ -1,2 +1,2 @@
 gossipod_app_sources(agent
-  codec.cc connection.cc records.cc request_reader.cc server.cc session.cc value_buffer.cc)
+  connection.cc records.cc request_reader.cc server.cc session.cc value_buffer.cc)

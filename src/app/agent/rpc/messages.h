@@ -29,19 +29,15 @@ using KeyCounts = std::map<std::string, std::int64_t>;
 struct RequestHeader {
   std::string command{};
   std::uint64_t seq = 0;
-  static void fields(auto& self, auto visit) {
-    visit("Command", self.command);
-    visit("Seq", self.seq);
-  }
+  static constexpr std::tuple fields{field("Command", &RequestHeader::command),
+                                     field("Seq", &RequestHeader::seq)};
 };
 
 struct ResponseHeader {
   std::uint64_t seq = 0;
   std::string error{};
-  static void fields(auto& self, auto visit) {
-    visit("Seq", self.seq);
-    visit("Error", self.error);
-  }
+  static constexpr std::tuple fields{field("Seq", &ResponseHeader::seq),
+                                     field("Error", &ResponseHeader::error)};
 };
 
 // --- Responses and records
@@ -58,29 +54,28 @@ struct MemberRecord {
   std::uint8_t delegate_min = 0;
   std::uint8_t delegate_max = 0;
   std::uint8_t delegate_current = 0;
-  static void fields(auto& self, auto visit) {
-    visit("Name", self.name);
-    visit("Addr", self.address);
-    visit("Port", self.port);
-    visit("Tags", self.tags);
-    visit("Status", self.status);
-    visit("ProtocolMin", self.protocol_min);
-    visit("ProtocolMax", self.protocol_max);
-    visit("ProtocolCur", self.protocol_current);
-    visit("DelegateMin", self.delegate_min);
-    visit("DelegateMax", self.delegate_max);
-    visit("DelegateCur", self.delegate_current);
-  }
+  using M = MemberRecord;
+  static constexpr std::tuple fields{field("Name", &M::name),
+                                     field("Addr", &M::address),
+                                     field("Port", &M::port),
+                                     field("Tags", &M::tags),
+                                     field("Status", &M::status),
+                                     field("ProtocolMin", &M::protocol_min),
+                                     field("ProtocolMax", &M::protocol_max),
+                                     field("ProtocolCur", &M::protocol_current),
+                                     field("DelegateMin", &M::delegate_min),
+                                     field("DelegateMax", &M::delegate_max),
+                                     field("DelegateCur", &M::delegate_current)};
 };
 
 struct MembersResponse {
   std::vector<MemberRecord> members{};
-  static void fields(auto& self, auto visit) { visit("Members", self.members); }
+  static constexpr std::tuple fields{field("Members", &MembersResponse::members)};
 };
 
 struct JoinResponse {
   std::int64_t contacted = 0;
-  static void fields(auto& self, auto visit) { visit("Num", self.contacted); }
+  static constexpr std::tuple fields{field("Num", &JoinResponse::contacted)};
 };
 
 struct KeyResponse {
@@ -90,14 +85,11 @@ struct KeyResponse {
   std::int64_t errors = 0;
   std::int64_t responses = 0;
   Omittable<KeyCounts> primary_keys{};  // not in Serf
-  static void fields(auto& self, auto visit) {
-    visit("Messages", self.messages);
-    visit("Keys", self.keys);
-    visit("NumNodes", self.nodes);
-    visit("NumErr", self.errors);
-    visit("NumResp", self.responses);
-    visit("PrimaryKeys", self.primary_keys);
-  }
+  using M = KeyResponse;
+  static constexpr std::tuple fields{
+      field("Messages", &M::messages), field("Keys", &M::keys),
+      field("NumNodes", &M::nodes),    field("NumErr", &M::errors),
+      field("NumResp", &M::responses), field("PrimaryKeys", &M::primary_keys)};
 };
 
 using StatsResponse = std::map<std::string, std::map<std::string, std::string>>;
@@ -107,21 +99,17 @@ struct CoordinateRecord {
   double error = 0;
   double adjustment = 0;
   double height = 0;
-  static void fields(auto& self, auto visit) {
-    visit("Vec", self.vec);
-    visit("Error", self.error);
-    visit("Adjustment", self.adjustment);
-    visit("Height", self.height);
-  }
+  using M = CoordinateRecord;
+  static constexpr std::tuple fields{field("Vec", &M::vec), field("Error", &M::error),
+                                     field("Adjustment", &M::adjustment),
+                                     field("Height", &M::height)};
 };
 
 struct CoordinateResponse {
   CoordinateRecord coordinate{};
   bool known = false;
-  static void fields(auto& self, auto visit) {
-    visit("Coord", self.coordinate);
-    visit("Ok", self.known);
-  }
+  static constexpr std::tuple fields{field("Coord", &CoordinateResponse::coordinate),
+                                     field("Ok", &CoordinateResponse::known)};
 };
 
 struct EventRecord {
@@ -132,31 +120,25 @@ struct EventRecord {
   Omittable<std::string> name{};                   // user, query
   Omittable<Blob> payload{};                       // user, query
   Omittable<bool> coalesce{};                      // user
-  static void fields(auto& self, auto visit) {
-    visit("Event", self.event);
-    visit("Members", self.members);
-    visit("ID", self.id);
-    visit("LTime", self.ltime);
-    visit("Name", self.name);
-    visit("Payload", self.payload);
-    visit("Coalesce", self.coalesce);
-  }
+  using M = EventRecord;
+  static constexpr std::tuple fields{
+      field("Event", &M::event),      field("Members", &M::members), field("ID", &M::id),
+      field("LTime", &M::ltime),      field("Name", &M::name),       field("Payload", &M::payload),
+      field("Coalesce", &M::coalesce)};
 };
 
 struct LogRecord {
   std::string line{};
-  static void fields(auto& self, auto visit) { visit("Log", self.line); }
+  static constexpr std::tuple fields{field("Log", &LogRecord::line)};
 };
 
 struct QueryRecord {
   std::string type{};  // "ack", "response", and at last "done"
   std::string from{};
   Blob payload{};
-  static void fields(auto& self, auto visit) {
-    visit("Type", self.type);
-    visit("From", self.from);
-    visit("Payload", self.payload);
-  }
+  using M = QueryRecord;
+  static constexpr std::tuple fields{field("Type", &M::type), field("From", &M::from),
+                                     field("Payload", &M::payload)};
 };
 
 // --- Requests
@@ -165,14 +147,14 @@ struct HandshakeRequest {
   static constexpr std::string_view command = "handshake";
   using Response = NoBody;
   std::int64_t version = 0;
-  static void fields(auto& self, auto visit) { visit("Version", self.version); }
+  static constexpr std::tuple fields{field("Version", &HandshakeRequest::version)};
 };
 
 struct AuthRequest {
   static constexpr std::string_view command = "auth";
   using Response = NoBody;
   std::string token{};
-  static void fields(auto& self, auto visit) { visit("AuthKey", self.token); }
+  static constexpr std::tuple fields{field("AuthKey", &AuthRequest::token)};
 };
 
 struct EventRequest {
@@ -181,11 +163,9 @@ struct EventRequest {
   std::string name{};
   Blob payload{};
   bool coalesce = false;
-  static void fields(auto& self, auto visit) {
-    visit("Name", self.name);
-    visit("Payload", self.payload);
-    visit("Coalesce", self.coalesce);
-  }
+  using M = EventRequest;
+  static constexpr std::tuple fields{field("Name", &M::name), field("Payload", &M::payload),
+                                     field("Coalesce", &M::coalesce)};
 };
 
 struct ForceLeaveRequest {
@@ -193,10 +173,8 @@ struct ForceLeaveRequest {
   using Response = NoBody;
   std::string node{};
   bool prune = false;
-  static void fields(auto& self, auto visit) {
-    visit("Node", self.node);
-    visit("Prune", self.prune);
-  }
+  static constexpr std::tuple fields{field("Node", &ForceLeaveRequest::node),
+                                     field("Prune", &ForceLeaveRequest::prune)};
 };
 
 struct JoinRequest {
@@ -204,10 +182,8 @@ struct JoinRequest {
   using Response = JoinResponse;
   Strings seeds{};
   bool replay = false;
-  static void fields(auto& self, auto visit) {
-    visit("Existing", self.seeds);
-    visit("Replay", self.replay);
-  }
+  static constexpr std::tuple fields{field("Existing", &JoinRequest::seeds),
+                                     field("Replay", &JoinRequest::replay)};
 };
 
 struct MembersRequest : NoBody {
@@ -221,11 +197,9 @@ struct FilteredMembersRequest {
   serf::Tags tags{};
   std::string status{};
   std::string name{};
-  static void fields(auto& self, auto visit) {
-    visit("Tags", self.tags);
-    visit("Status", self.status);
-    visit("Name", self.name);
-  }
+  using M = FilteredMembersRequest;
+  static constexpr std::tuple fields{field("Tags", &M::tags), field("Status", &M::status),
+                                     field("Name", &M::name)};
 };
 
 struct TagsRequest {
@@ -233,31 +207,29 @@ struct TagsRequest {
   using Response = NoBody;
   serf::Tags set{};
   std::optional<Strings> remove{};
-  static void fields(auto& self, auto visit) {
-    visit("Tags", self.set);
-    visit("DeleteTags", self.remove);
-  }
+  static constexpr std::tuple fields{field("Tags", &TagsRequest::set),
+                                     field("DeleteTags", &TagsRequest::remove)};
 };
 
 struct StreamRequest {
   static constexpr std::string_view command = "stream";
   using Response = NoBody;
   std::string filter{};
-  static void fields(auto& self, auto visit) { visit("Type", self.filter); }
+  static constexpr std::tuple fields{field("Type", &StreamRequest::filter)};
 };
 
 struct MonitorRequest {
   static constexpr std::string_view command = "monitor";
   using Response = NoBody;
   std::string level{};
-  static void fields(auto& self, auto visit) { visit("LogLevel", self.level); }
+  static constexpr std::tuple fields{field("LogLevel", &MonitorRequest::level)};
 };
 
 struct StopRequest {
   static constexpr std::string_view command = "stop";
   using Response = NoBody;
   std::uint64_t seq = 0;
-  static void fields(auto& self, auto visit) { visit("Stop", self.seq); }
+  static constexpr std::tuple fields{field("Stop", &StopRequest::seq)};
 };
 
 struct LeaveRequest : NoBody {
@@ -275,15 +247,12 @@ struct QueryRequest {
   std::int64_t timeout_ns = 0;
   std::string name{};
   Blob payload{};
-  static void fields(auto& self, auto visit) {
-    visit("FilterNodes", self.nodes);
-    visit("FilterTags", self.tags);
-    visit("RequestAck", self.acks);
-    visit("RelayFactor", self.relay_factor);
-    visit("Timeout", self.timeout_ns);
-    visit("Name", self.name);
-    visit("Payload", self.payload);
-  }
+  using M = QueryRequest;
+  static constexpr std::tuple fields{
+      field("FilterNodes", &M::nodes),  field("FilterTags", &M::tags),
+      field("RequestAck", &M::acks),    field("RelayFactor", &M::relay_factor),
+      field("Timeout", &M::timeout_ns), field("Name", &M::name),
+      field("Payload", &M::payload)};
 };
 
 struct RespondRequest {
@@ -291,17 +260,15 @@ struct RespondRequest {
   using Response = NoBody;
   std::uint64_t id = 0;
   Blob payload{};
-  static void fields(auto& self, auto visit) {
-    visit("ID", self.id);
-    visit("Payload", self.payload);
-  }
+  static constexpr std::tuple fields{field("ID", &RespondRequest::id),
+                                     field("Payload", &RespondRequest::payload)};
 };
 
 struct InstallKeyRequest {
   static constexpr std::string_view command = "install-key";
   using Response = KeyResponse;
   std::string key{};
-  static void fields(auto& self, auto visit) { visit("Key", self.key); }
+  static constexpr std::tuple fields{field("Key", &InstallKeyRequest::key)};
 };
 
 struct UseKeyRequest {
@@ -309,17 +276,15 @@ struct UseKeyRequest {
   using Response = KeyResponse;
   std::string key{};
   Omittable<bool> force{};  // not in Serf
-  static void fields(auto& self, auto visit) {
-    visit("Key", self.key);
-    visit("Force", self.force);
-  }
+  static constexpr std::tuple fields{field("Key", &UseKeyRequest::key),
+                                     field("Force", &UseKeyRequest::force)};
 };
 
 struct RemoveKeyRequest {
   static constexpr std::string_view command = "remove-key";
   using Response = KeyResponse;
   std::string key{};
-  static void fields(auto& self, auto visit) { visit("Key", self.key); }
+  static constexpr std::tuple fields{field("Key", &RemoveKeyRequest::key)};
 };
 
 struct ListKeysRequest : NoBody {
@@ -336,27 +301,27 @@ struct CoordinateRequest {
   static constexpr std::string_view command = "get-coordinate";
   using Response = CoordinateResponse;
   std::string node{};
-  static void fields(auto& self, auto visit) { visit("Node", self.node); }
+  static constexpr std::tuple fields{field("Node", &CoordinateRequest::node)};
 };
 
 // Two of our own. They are answered with what the JSON interface has.
 struct JsonResponse {
   std::string json{};
-  static void fields(auto& self, auto visit) { visit("JSON", self.json); }
+  static constexpr std::tuple fields{field("JSON", &JsonResponse::json)};
 };
 
 struct ExplainRequest {
   static constexpr std::string_view command = "gossipod-explain";
   using Response = JsonResponse;
   std::string node{};
-  static void fields(auto& self, auto visit) { visit("Node", self.node); }
+  static constexpr std::tuple fields{field("Node", &ExplainRequest::node)};
 };
 
 struct ReachRequest {
   static constexpr std::string_view command = "gossipod-reach";
   using Response = JsonResponse;
   Strings nodes{};
-  static void fields(auto& self, auto visit) { visit("Nodes", self.nodes); }
+  static constexpr std::tuple fields{field("Nodes", &ReachRequest::nodes)};
 };
 
 // Whether it has a body nobody knows, so nothing behind it can be read.
