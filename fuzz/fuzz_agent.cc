@@ -1,5 +1,5 @@
-// What the agent reads beside RPC: the same bytes as a config file, a keyring, a tags file, and a
-// packet of mDNS. Each refusal names its line, and what we write we can read.
+// Parses the input as a config file, a keyring, a tags file and an mDNS packet. Every file error
+// must name its line, and everything that is encoded must decode again.
 #include <gossipod/assert.h>
 #include <gossipod/bytes.h>
 
@@ -15,21 +15,21 @@ using namespace gossipod::app;
 using namespace gossipod::app::agent;
 
 template <class T>
-bool taken(const Result<T>& result) {
+bool accepted(const Result<T>& result) {
   GOSSIPOD_ASSERT(result || result.error().detail.starts_with("Error decoding 'f': line "));
   return result.has_value();
 }
 
 void read_as_files(std::string_view bytes) {
   const auto json = parse_json(bytes, "f");
-  if (!taken(json)) return;
+  if (!accepted(json)) return;
   Settings settings;
-  if (taken(merge_config(settings, *json, "f"))) {
+  if (accepted(merge_config(settings, *json, "f"))) {
     GOSSIPOD_ASSERT(parse_event_scripts(settings.event_handlers).size() >=
                     settings.event_handlers.size());
   }
-  if (const auto keys = keyring_of(*json, "f"); taken(keys)) GOSSIPOD_ASSERT(!keys->empty());
-  if (const auto tags = tags_of(*json, "f"); taken(tags)) {
+  if (const auto keys = keyring_of(*json, "f"); accepted(keys)) GOSSIPOD_ASSERT(!keys->empty());
+  if (const auto tags = tags_of(*json, "f"); accepted(tags)) {
     GOSSIPOD_ASSERT(*tags_of(*parse_json(json_text(*tags), "f"), "f") == *tags);
   }
 }

@@ -1,5 +1,5 @@
-// A packet for the DNS server. Each answer is well formed, fits its transport, and is not answered
-// in turn. The same bytes are also a member's name and tags.
+// Sends the input to the DNS server, and also uses it as a member's name and tags. Every response
+// must be well formed, fit its transport, and not trigger a response itself.
 #include <gossipod/assert.h>
 #include <gossipod/bytes.h>
 

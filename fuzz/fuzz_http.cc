@@ -1,5 +1,5 @@
-// What the agent reads by HTTP: the same bytes as a request in pieces, a query, a header Accept and
-// a JSON body. Nothing grows beyond the limits, and each refusal is valid JSON.
+// Parses the input as a fragmented HTTP request, a query string, an Accept header and a JSON body.
+// Buffers must stay within their limits, and every error response must be valid JSON.
 #include <gossipod/assert.h>
 #include <gossipod/bytes.h>
 #include <gossipod/prometheus.h>

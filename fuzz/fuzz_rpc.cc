@@ -1,5 +1,5 @@
-// The bytes of an RPC connection. As requests they mean the same however they are cut into pieces,
-// and again when they are written anew; so does whatever a command takes of them as a response.
+// Parses the input as RPC requests and responses. Requests must not depend on how the input is
+// fragmented, and both must survive an encode and decode round trip.
 #include <gossipod/assert.h>
 
 #include "app/agent/rpc/request_reader.h"

@@ -1,5 +1,5 @@
-// Serf's layer: begins with any snapshot, then takes any messages, states, tags and coordinates
-// while members come and go. What it writes, it has to be able to read.
+// Starts the Serf layer from an arbitrary snapshot, then feeds it messages, states, tags and
+// coordinates while members join and leave. It must be able to parse everything it writes.
 #include <gossipod/assert.h>
 
 #include "../tests/serf/lone_machine.h"
@@ -19,8 +19,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       snapshot};
   serf::Machine& machine = lone.machine;
   const auto ignore = [](const auto&) {};
-  std::optional<serf::QueryResponse> expected;  // by our last query
-  lone.meet("n2", 2);
+  std::optional<serf::QueryResponse> expected;  // the response that matches the last local query
+  lone.mark_alive("n2", 2);
   for (std::uint32_t step = 1; !input.empty(); ++step) {
     const std::uint8_t what = input.byte();
     const std::uint8_t number = what >> 4U;
@@ -31,10 +31,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         lone.merge(bytes);
         break;
       case 2:
-        lone.meet(name, number, step, bytes);
+        lone.mark_alive(name, number, step, bytes);
         break;
       case 3:
-        lone.bury(name, number < 8 ? name : "other", step);
+        lone.mark_dead(name, number < 8 ? name : "other", step);
         break;
       case 4:
         machine.delegate().ping_complete(*machine.node().member(MemberIndex{1}).identity,
@@ -51,20 +51,23 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                            std::make_shared<const Secret>(bytes), ignore);
         break;
       case 8:
-        if (expected) lone.hear(serf::QueryResponse{expected->ltime, expected->id, name, 0, bytes});
+        if (expected)
+          lone.receive(serf::QueryResponse{expected->ltime, expected->id, name, 0, bytes});
         break;
       case 9:
         lone.pass(number * number * 2s);
         break;
       default:
-        lone.hear_bytes(bytes);
+        lone.receive_bytes(bytes);
     }
     for (const auto& order : machine.keys().take_orders()) machine.keys().answer(order.query, {});
     while (const auto event = machine.poll_event())
       static_cast<void>(machine.respond(event->query, event->payload));
     machine.delegate().begin_packet();
-    for (Bytes told; !(told = machine.delegate().next_broadcast(limits::packet_bytes)).empty();) {
-      if (const auto query = serf::decode<serf::Query>(told)) expected = {query->ltime, query->id};
+    for (Bytes broadcast;
+         !(broadcast = machine.delegate().next_broadcast(limits::packet_bytes)).empty();) {
+      if (const auto query = serf::decode<serf::Query>(broadcast))
+        expected = {query->ltime, query->id};
     }
     lone.sent(0);
     lone.pass(1ms);

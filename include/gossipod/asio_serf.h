@@ -1,5 +1,5 @@
-// AsioSerf: the calls of a Serf that wait, as Asio's asynchronous operations. All that
-// gossipod/asio_async.h says holds here.
+// AsioSerf: Serf's blocking calls as Asio asynchronous operations. The rules in
+// gossipod/asio_async.h apply. The comment on each operation gives its completion signature.
 //
 //   const gossipod::AsioSerf on{node, context.get_executor()};
 //   auto query = co_await on.async_query(name, payload, options, asio::use_awaitable);
@@ -39,7 +39,7 @@ class AsioSerf {
         },
         std::forward<Token>(token), options.cancel);
   }
-  // void(Result<void>), as the next four.
+  // void(Result<void>), also for the next four operations.
   template <class Token>
   auto async_leave(Token&& token, Duration longest = forever) const {
     return call<void>(longest, std::forward<Token>(token), SerfAsync::leave);
@@ -70,7 +70,7 @@ class AsioSerf {
     return call<Serf::Query>(forever, std::forward<Token>(token), SerfAsync::query, std::move(name),
                              std::move(payload), std::move(options));
   }
-  // void(Result<std::optional<serf::Reply>>). None: there are no more.
+  // void(Result<std::optional<serf::Reply>>), with nullopt after the last reply.
   template <class Token>
   auto async_next_reply(const Serf::Query& query, Token&& token) const {
     return below_.initiate<std::optional<serf::Reply>>(

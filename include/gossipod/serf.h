@@ -1,5 +1,5 @@
-// Serf: a whole member of a Serf cluster, with tags, events, queries, coordinates and keys that
-// change everywhere.
+// Serf: a full member of a Serf cluster, with tags, user events, queries, network coordinates and
+// cluster-wide key rotation.
 //
 //   auto node = gossipod::Serf::start(*config, {.tags = {{"role", "web"}}});
 //   auto joined = node->join("10.0.0.2", 5s);
@@ -24,17 +24,18 @@
 
 namespace gossipod::serf {
 
-// Called as an EventHandler is: outside of the protocol, one event at a time.
+// Receives events one at a time, outside the protocol code, like an EventHandler.
 class Handler {
  public:
   virtual ~Handler() = default;
   virtual void on_event(const Event& event) = 0;
 };
 
-// Whether a joiner is told the user events from before it came.
+// Whether a joining node receives the user events that were sent before it joined.
 enum class Replay : std::uint8_t { no, yes };
 
-// Typed metadata lives in a tag: `tags["role"] = role.encode()`. None: no such tag, or no T.
+// Decodes typed metadata that was stored in a tag, as in `tags["role"] = role.encode()`. Returns
+// nullopt if the tag is missing or is not a valid T.
 template <NodeMetadata T>
 [[nodiscard]] std::optional<T> metadata_of(const Member& member, std::string_view tag) {
   const auto found = member.tags.find(tag);
@@ -45,16 +46,16 @@ template <NodeMetadata T>
 
 namespace gossipod::inline v0 {
 
-// Threads, ownership, time, stop() and forks: as for Gossipod. The details of errors are Serf's
-// texts, where it has one.
+// Thread safety, ownership, timeouts, stop() and fork behaviour are the same as for Gossipod. Error
+// details use Serf's text where Serf has the same error.
 class GOSSIPOD_EXPORT Serf {
   class Impl;
 
  public:
-  // A query of ours. Copies share its replies; it may outlive the node.
+  // A query that this node started. Copies share its replies. It may outlive the node.
   class GOSSIPOD_EXPORT Query {
    public:
-    // Waits for the next reply. None: its time is over, or the node has stopped.
+    // Blocks until the next reply. Returns nullopt once the query times out or the node stops.
     [[nodiscard]] std::optional<serf::Reply> next();
 
    private:
@@ -65,10 +66,11 @@ class GOSSIPOD_EXPORT Serf {
     std::shared_ptr<State> state_;
   };
 
-  // As Gossipod::start; members that the snapshot remembers are joined in the background. Without a
-  // handler fetch events with next_event(). Parts::handler is told what SWIM sees, suspects too; of
-  // Parts::delegate only the two vetoes are asked; Parts::user_broadcasts must be absent.
-  // invalid_config or system with the field "snapshot": the detail has file, line and remedy.
+  // Starts a node like Gossipod::start, and rejoins the members in the snapshot in the background.
+  // Without a handler, fetch events with next_event(). Parts::handler receives the SWIM-level
+  // events, including suspicions. Only accept_alive() and refuse_merge() of Parts::delegate are
+  // called. Parts::user_broadcasts must not be set. A bad snapshot yields invalid_config or system
+  // with the field "snapshot"; the detail names the file, the line and the remedy.
   [[nodiscard]] static Result<Serf> start(const Config& config, const serf::Options& options = {},
                                           std::shared_ptr<serf::Handler> handler = nullptr,
                                           const Parts& parts = {});
@@ -76,48 +78,54 @@ class GOSSIPOD_EXPORT Serf {
   Serf& operator=(Serf&& other) noexcept;
   ~Serf();
 
-  // As Gossipod::join; but seeds are tried again only with Config::join_retry.
+  // Like Gossipod::join, except that seeds are retried only if Config::join_retry is set.
   Result<JoinReport> join(std::string_view seed, Duration longest,
                           serf::Replay replay = serf::Replay::no);
   Result<JoinReport> join(std::span<const std::string> seeds, const JoinOptions& options,
                           serf::Replay replay = serf::Replay::no);
-  // Others see us leave, not fail. Ends by itself within twice Options::broadcast_timeout and the
-  // delay. Safe to call twice.
+  // Leaves gracefully, so that other members report a leave and not a failure. Takes at most twice
+  // Options::broadcast_timeout plus Options::leave_propagate_delay. Safe to call twice.
   Result<void> leave(Duration longest);
-  // A failed member has left, for everybody; with `prune` it is forgotten at once. One that lives
-  // contradicts, and stays. timed_out.
+  // Marks a failed member as left on all members. With `prune` it is also removed at once. A live
+  // member refutes this and stays in the cluster. Errors: timed_out.
   Result<void> force_leave(std::string_view member, bool prune = false);
-  // Without a word. Files are written when it returns.
+  // Stops without notifying peers. The snapshot and keyring files are written before it returns.
   void stop();
   [[nodiscard]] bool is_running() const;
-  // As Gossipod::isolated. Parts::handler receives the changes; serf::Event has no kind for them.
+  // Like Gossipod::isolated. Changes go to Parts::handler only; serf::Event has no kind for them.
   [[nodiscard]] bool isolated() const;
 
-  // Copies, between two turns; empty once it has stopped.
-  [[nodiscard]] std::vector<serf::Member> members() const;  // by name; the failed and left too
+  // These return copies taken between two event-loop iterations, or empty values after stop().
+  [[nodiscard]] std::vector<serf::Member> members() const;  // sorted; includes failed and left
   [[nodiscard]] serf::Member local_member() const;
   [[nodiscard]] serf::Stats stats() const;
-  // None: we have not probed it yet.
+  // Returns nullopt if this node has not probed the member yet.
   [[nodiscard]] std::optional<serf::Coordinate> coordinate(std::string_view member) const;
-  // Estimated; without `other` to ourselves. unknown_member: there is no coordinate of it.
+  // The estimated round-trip time between `member` and `other`, or this node if `other` is empty.
+  // Errors: unknown_member if a coordinate is missing.
   [[nodiscard]] Result<Duration> rtt(std::string_view member, std::string_view other = {}) const;
-  // The member of SWIM below, for its counters, suspects and keys.
+  // The underlying SWIM node, for access to its counters, suspects and keys.
   [[nodiscard]] const Gossipod& node() const;
 
-  // Replaces all, and waits until the word is out. too_large: nothing was changed. timed_out.
+  // Replaces all tags and blocks until the update has been gossiped. Errors: too_large (the tags
+  // are unchanged), timed_out.
   Result<void> set_tags(const serf::Tags& tags);
-  // To everybody, once each, ourselves too. too_large. busy: too many wait to be told.
+  // Sends a user event that every member, including this one, delivers once. Errors: too_large,
+  // busy (the gossip queue is full).
   Result<void> event(std::string_view name, std::string_view payload, bool coalesce = false);
-  // Asks everybody, ourselves too, and returns at once. too_large, busy. invalid_config: the name
-  // begins with "_serf_", and is not "_serf_ping" without a payload.
+  // Sends a query to all members, including this one, and returns without waiting. Errors:
+  // too_large, busy, invalid_config (names starting with "_serf_" are reserved, except for
+  // "_serf_ping" without a payload).
   Result<Query> query(std::string_view name, std::string_view payload,
                       const serf::QueryOptions& options = {});
-  // Once for each query. too_large. timed_out: its time is over, or it has been answered.
+  // Responds to a query, at most once. Errors: too_large, timed_out (the deadline has passed or a
+  // response was already sent).
   Result<void> respond(serf::QueryId query, std::string_view payload);
-  // At all members; ends when all have answered, or with a query's time. See KeyReport::error.
+  // Runs a keyring operation on all members. Blocks until all have responded or the default query
+  // timeout expires. KeyReport::error reports partial failures.
   Result<serf::KeyReport> keys(serf::KeyAction action, Bytes key = {});
 
-  // As Gossipod's. Of those that wait, Config::event_queue_bytes are kept.
+  // Like the same functions of Gossipod. Config::event_queue_bytes limits the event buffer.
   [[nodiscard]] std::optional<serf::Event> next_event(Duration longest = {});
   [[nodiscard]] int event_descriptor() const;
 
@@ -127,7 +135,7 @@ class GOSSIPOD_EXPORT Serf {
   std::shared_ptr<Impl> impl_;
 };
 
-// The calls of Serf that wait, as calls that do not. All that gossipod/async.h says holds here.
+// Non-blocking versions of Serf's blocking calls. The rules in gossipod/async.h apply.
 class GOSSIPOD_EXPORT SerfAsync {
  public:
   template <class T>
@@ -145,7 +153,7 @@ class GOSSIPOD_EXPORT SerfAsync {
   static void query(const Serf& node, std::string_view name, std::string_view payload,
                     const serf::QueryOptions& options, const std::stop_token& cancel,
                     Done<Serf::Query> done);
-  // None: there are no more.
+  // Completes with nullopt after the last reply.
   static void next_reply(const Serf::Query& query, const std::stop_token& cancel,
                          Done<std::optional<serf::Reply>> done);
   static void respond(const Serf& node, serf::QueryId query, std::string_view payload,

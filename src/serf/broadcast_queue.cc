@@ -4,10 +4,10 @@
 
 namespace gossipod::serf {
 
-bool BroadcastQueue::add(std::string message, std::function<void()> on_told) {
+bool BroadcastQueue::add(std::string message, std::function<void()> on_sent) {
   const bool full = size() >= limits::serf_queue_max;
   if (full) waiting_.erase(std::prev(waiting_.end()));
-  waiting_[{0, ++added_}] = {std::move(message), std::move(on_told)};
+  waiting_[{0, ++added_}] = {std::move(message), std::move(on_sent)};
   return !full;
 }
 
@@ -18,16 +18,16 @@ Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare) {
     waiting_.erase(std::prev(waiting_.end()));
   }
   auto at = waiting_.begin();
-  for (std::size_t seen = 0; at != waiting_.end() && seen < looked_at_most; ++at, ++seen) {
+  for (std::size_t seen = 0; at != waiting_.end() && seen < scan_max; ++at, ++seen) {
     if (at->first.first >= limit && !spare) break;
     if (at->second.message.size() > room) continue;
     auto taken = waiting_.extract(at);
     Item& item = taken.mapped();
-    given_ = item.message;
-    const std::uint32_t told = ++taken.key().first;
-    if (told >= limit && item.on_told) std::exchange(item.on_told, nullptr)();
-    if (told < limit + (is_short() ? more_when_short : 0)) in_packet_.insert(std::move(taken));
-    return as_bytes(given_);
+    current_ = item.message;
+    const std::uint32_t transmits = ++taken.key().first;
+    if (transmits >= limit && item.on_sent) std::exchange(item.on_sent, nullptr)();
+    if (transmits < limit + (is_short() ? extra_transmits : 0)) in_packet_.insert(std::move(taken));
+    return as_bytes(current_);
   }
   return {};
 }

@@ -1,5 +1,5 @@
-// BroadcastQueue: messages that are each told so many times, the least told first, and of these
-// the oldest. Nothing replaces anything.
+// BroadcastQueue: gossips each message a limited number of times. The message with the fewest
+// transmissions goes first, then the oldest. Messages never invalidate each other.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -14,35 +14,35 @@ namespace gossipod::serf {
 
 class BroadcastQueue {
  public:
-  // `on_told` is called in the middle of next(), when it was told `limit` times. False: the queue
-  // was full, and what was told most often has gone.
-  bool add(std::string message, std::function<void()> on_told = {});
+  // next() calls `on_sent` at the `limit`th transmission. Returns false if the queue was full and
+  // the most transmitted message was evicted.
+  bool add(std::string message, std::function<void()> on_sent = {});
 
   void begin_packet();
-  // One that fits and is not in this packet yet, or nil. Good until the next call. `spare`: nobody
-  // else wants the room, so also one that was told `limit` times.
+  // Returns a message that fits and is not yet in this packet, or nil. Valid until the next call.
+  // With `spare` (the room is otherwise unused), messages past `limit` also qualify.
   [[nodiscard]] Bytes next(std::size_t room, std::uint32_t limit, bool spare);
 
   [[nodiscard]] std::size_t size() const { return waiting_.size() + in_packet_.size(); }
-  // Packets have room to spare.
-  [[nodiscard]] bool is_short() const { return size() <= few; }
+  // True if the queue is short enough that packets have spare room.
+  [[nodiscard]] bool is_short() const { return size() <= short_size_max; }
 
  private:
-  static constexpr std::size_t few = 16;
-  // By Serf's limit one message in a hundred misses one of 30 members. Each more telling makes
-  // that three times rarer.
-  static constexpr std::uint32_t more_when_short = 5;
-  static constexpr std::size_t looked_at_most = 64;  // for one that fits
+  static constexpr std::size_t short_size_max = 16;
+  // With Serf's retransmit limit, 1 % of messages miss one of 30 members. Each extra transmission
+  // divides that rate by three.
+  static constexpr std::uint32_t extra_transmits = 5;
+  static constexpr std::size_t scan_max = 64;  // messages examined to find one that fits
 
   struct Item {
     std::string message;
-    std::function<void()> on_told;
+    std::function<void()> on_sent;
   };
-  using Items = std::map<std::pair<std::uint32_t, std::uint64_t>, Item>;  // by tellings, then age
+  using Items = std::map<std::pair<std::uint32_t, std::uint64_t>, Item>;  // by transmits, age
 
   Items waiting_;
   Items in_packet_;
-  std::string given_;
+  std::string current_;
   std::uint64_t added_ = 0;
 };
 

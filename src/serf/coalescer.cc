@@ -36,7 +36,7 @@ void Coalescer::add(TimePoint now, Event event) {
 
 void Coalescer::add_member(Event::Kind kind, Member member) {
   const auto [at, first] = members_.try_emplace(member.name);
-  // New tags do not hide that it has come.
+  // A tag update must not hide a pending join.
   const bool joins = !first && at->second.first == Event::Kind::member_join;
   if (joins && kind == Event::Kind::member_update) kind = Event::Kind::member_join;
   at->second = {kind, std::move(member)};
@@ -46,19 +46,19 @@ void Coalescer::flush_members() {
   std::map<Event::Kind, std::vector<Member>> by_kind;
   for (auto& [name, latest] : std::exchange(members_, {})) {
     auto& [kind, member] = latest;
-    const auto before = told_.find(name);
-    if (before != told_.end() && before->second.first == kind &&
+    const auto before = emitted_.find(name);
+    if (before != emitted_.end() && before->second.first == kind &&
         kind != Event::Kind::member_update) {
-      // Gone and back within the window: that is news only if it is not as it was.
+      // The member left and returned within the window. Report it only if it has changed.
       const Member& old = before->second.second;
       const bool same = old.tags == member.tags && old.endpoint == member.endpoint;
       if (same || kind != Event::Kind::member_join) continue;
       kind = Event::Kind::member_update;
     }
     if (kind == Event::Kind::member_reap) {
-      told_.erase(name);
+      emitted_.erase(name);
     } else {
-      told_[name] = latest;
+      emitted_[name] = latest;
     }
     by_kind[kind].push_back(std::move(member));
   }

@@ -1,5 +1,5 @@
-// Coalescer: events on their way out. Those of members, and user events that allow it, may wait a
-// while, so that a script runs once for many.
+// Coalescer: the outgoing event queue. It can delay and merge member events, and user events that
+// allow it, so that a handler script runs once for many events.
 #pragma once
 
 #include <gossipod/serf/types.h>
@@ -18,7 +18,7 @@ class Coalescer {
   Coalescer(Coalescing members, Coalescing users) : member_window_{members}, user_window_{users} {}
 
   void add(TimePoint now, Event event);
-  // With `never`, all that waits.
+  // Passing `never` flushes all buffered events.
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
   [[nodiscard]] std::optional<Event> poll();
@@ -29,7 +29,7 @@ class Coalescer {
     TimePoint opened{};
     TimePoint ends = never;
     std::size_t events = 0;
-    // False: nothing waits here.
+    // Returns false if coalescing is disabled.
     bool extend(TimePoint now);
     bool closes(TimePoint now);
   };
@@ -40,7 +40,7 @@ class Coalescer {
   Window member_window_;
   Window user_window_;
   std::map<std::string, std::pair<Event::Kind, Member>> members_;
-  std::map<std::string, std::pair<Event::Kind, Member>> told_;  // last, until it is reaped
+  std::map<std::string, std::pair<Event::Kind, Member>> emitted_;  // last event, until reaped
   std::map<std::string, std::vector<Event>> users_;
   std::deque<Event> ready_;
 };

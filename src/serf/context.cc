@@ -13,7 +13,7 @@
 namespace gossipod::serf {
 namespace {
 
-constexpr std::size_t compound_overhead = 5;  // its header, a length, and the type "user"
+constexpr std::size_t compound_overhead = 5;  // header, one length, and the type byte "user"
 
 }  // namespace
 
@@ -67,20 +67,20 @@ bool Context::on_outcome(const swim::Event& event) {
   return true;
 }
 
-void Context::pass_on(BroadcastQueue& queue, Bytes message, Done told) {
-  if (message.size() > message_bytes_max) return;  // it would wait for ever
-  std::function<void()> on_told;
-  if (told) {  // not while the node writes a packet
-    on_told = [this, told = std::move(told)] { call_in({}, [told] { told({}); }); };
+void Context::enqueue(BroadcastQueue& queue, Bytes message, Done done) {
+  if (message.size() > message_bytes_max) return;  // it would never fit in a packet
+  std::function<void()> on_sent;
+  if (done) {  // deferred, because next() runs while the node writes a packet
+    on_sent = [this, done = std::move(done)] { call_in({}, [done] { done({}); }); };
   }
-  if (!queue.add(std::string{as_text(message)}, std::move(on_told))) {
-    drop("gossip", "the queue is full");
+  if (!queue.add(std::string{as_text(message)}, std::move(on_sent))) {
+    drop("gossip", "the broadcast queue is full");
   }
-  news = news || queue.is_short();
+  has_new_broadcast = has_new_broadcast || queue.is_short();
 }
 
-void Context::originate(BroadcastQueue& queue, const std::string& message, Done told) {
-  pass_on(queue, as_bytes(message), std::move(told));
+void Context::originate(BroadcastQueue& queue, const std::string& message, Done done) {
+  enqueue(queue, as_bytes(message), std::move(done));
   if (message.size() > message_bytes_max || !config.eager_gossip || !queue.is_short() ||
       live_members() > limits::serf_told_directly_max) {
     return;

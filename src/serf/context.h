@@ -1,4 +1,4 @@
-// Context: what the parts of Serf's layer share: the node below, the time, and the ways out.
+// Context: the state that all parts of the Serf layer share: the SWIM node, timers and outputs.
 #pragma once
 
 #include <gossipod/serf/types.h>
@@ -18,7 +18,7 @@
 
 namespace gossipod::serf {
 
-// Called once at most, in the middle of things.
+// A completion callback. It is called at most once, from inside the state machine.
 using Done = std::function<void(const Result<void>&)>;
 
 class Context {
@@ -26,37 +26,37 @@ class Context {
   Context(const Config& configuration, Options chosen, const swim::NodeContext& given,
           TimePoint start);
 
-  // --- Time
+  // --- Timers
   void call_in(Duration span, std::function<void()> what);
-  // Calls `done` with what it is told, or with that text after Options::broadcast_timeout.
+  // Wraps `done` so that it fails with the text `late` after Options::broadcast_timeout.
   [[nodiscard]] Done within_timeout(Done done, const char* late);
-  // False: nothing was due.
+  // Runs one expired timer. Returns false if there is none.
   bool call_next();
   [[nodiscard]] TimePoint next_deadline() const;
 
-  // --- Operations of the node, which whoever turns it never hears of
+  // --- Operations on the SWIM node that are hidden from the machine's driver
   [[nodiscard]] swim::OperationId operation(Done done);
-  // False: that is about none of ours.
+  // Returns false if the event does not belong to one of these operations.
   bool on_outcome(const swim::Event& event);
 
   // --- Gossip
-  void pass_on(BroadcastQueue& queue, Bytes message, Done told = {});
-  // What begins with us. A small cluster also gets it directly, so that nobody is missed.
-  void originate(BroadcastQueue& queue, const std::string& message, Done told = {});
+  void enqueue(BroadcastQueue& queue, Bytes message, Done done = {});
+  // Gossips a local message. Small clusters also get it directly, so that no member misses it.
+  void originate(BroadcastQueue& queue, const std::string& message, Done done = {});
   [[nodiscard]] std::size_t live_members() const;
-  // Those that live, but for ourselves.
+  // All live members except this node.
   [[nodiscard]] std::vector<const swim::Identity*> others() const;
   [[nodiscard]] const Endpoint& endpoint() const;
 
-  // --- What the application, the log and the snapshot hear
-  void tell(Event event) { events.add(now, std::move(event)); }
+  // --- Output to the application, the log and the snapshot
+  void emit(Event event) { events.add(now, std::move(event)); }
   void drop(std::string_view what, std::string_view reason);
   void record(std::string_view name, const Endpoint& at, Status status);
   void record(Snapshot::Clock clock, LamportTime used);
 
   const Config config;  // without keys
   const Options options;
-  const std::size_t message_bytes_max;  // that a packet can carry beside others
+  const std::size_t message_bytes_max;  // the largest that fits in a compound packet
   TimePoint now;
   swim::Node node;
   Rng rng;
@@ -65,8 +65,8 @@ class Context {
   Coalescer events;
   BroadcastQueue intent_queue, query_queue, event_queue;
   std::string snapshot_lines;
-  bool news = false;     // something was queued since the node asked
-  bool leaving = false;  // for good
+  bool has_new_broadcast = false;  // queued since the node last polled
+  bool leaving = false;            // never reset
 
  private:
   static constexpr swim::OperationId first_operation = 1ULL << 63U;

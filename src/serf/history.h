@@ -1,5 +1,5 @@
-// History: the events or queries of the last Lamport times, so that each is taken once. Whatever
-// is older than what is remembered is not taken at all.
+// History: deduplicates the events or queries of the most recent Lamport times. Anything older than
+// this window is rejected.
 #pragma once
 
 #include <gossipod/serf/types.h>
@@ -19,10 +19,10 @@ class History {
   using Slots = std::map<LamportTime, std::set<Item>>;
   enum class Seen : std::uint8_t { first, before, too_old };
 
-  // `clock` has witnessed `ltime`.
+  // `clock` must already have witnessed `ltime`.
   [[nodiscard]] Seen add(LamportTime clock, LamportTime ltime, std::string_view name,
                          std::string_view payload);
-  // What is older counts as seen.
+  // Treats everything before `ltime` as already seen.
   void skip_to(LamportTime ltime);
   [[nodiscard]] const Slots& slots() const { return slots_; }
 

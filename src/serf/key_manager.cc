@@ -12,16 +12,16 @@
 namespace gossipod::serf {
 namespace {
 
-// By KeyAction.
+// Indexed by KeyAction.
 constexpr std::array<std::string_view, 5> key_queries{
     "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
 
-std::string some_names(const std::map<std::string, std::string>& messages) {
-  constexpr std::size_t shown_most = 10;
+std::string first_names(const std::map<std::string, std::string>& messages) {
+  constexpr std::size_t shown_max = 10;
   std::string names;
   std::size_t shown = 0;
   for (const auto& [name, message] : messages) {
-    if (shown == shown_most) return names + " and more";
+    if (shown == shown_max) return names + " and more";
     names += (shown++ == 0 ? "" : ", ") + name;
   }
   return names;
@@ -29,18 +29,18 @@ std::string some_names(const std::map<std::string, std::string>& messages) {
 
 }  // namespace
 
-// One query. `use` begins with a list, and goes on as `force_use` if all have the key.
+// The state of one query. `use` first lists the keys, then runs `force_use` if all have the key.
 struct KeyManager::Round {
   KeyReport report;
   std::set<std::string> silent, answered;
-  bool over = false;
+  bool finished = false;
 };
 
 void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done) {
   if (jobs_.size() >= limits::serf_key_changes_max) {
-    return done(Error{Errc::busy, {}, "too many changes of keys wait"});
+    return done(Error{Errc::busy, {}, "too many keyring operations are queued"});
   }
-  // Without keys nobody can be cut off.
+  // Without encryption, a key change cannot disconnect any member.
   if (action == KeyAction::use && !context_.stats.encrypted) action = KeyAction::force_use;
   jobs_.push_back({action, std::move(key), std::move(done)});
   if (jobs_.size() == 1) begin();
@@ -55,7 +55,7 @@ void KeyManager::begin() {
   const KeyRequest request{action == KeyAction::list ? as_bytes("") : job.key->bytes()};
   const auto asked = queries_.ask(key_queries[static_cast<std::size_t>(action)], encode(request),
                                   {}, [this, round](const std::optional<Reply>& reply) {
-                                    if (round->over) return;
+                                    if (round->finished) return;
                                     if (reply && !reply->ack) count(*round, *reply);
                                     if (!reply || round->silent.empty()) end(*round);
                                   });
@@ -66,30 +66,31 @@ void KeyManager::count(Round& round, const Reply& reply) const {
   KeyReport& report = round.report;
   round.silent.erase(reply.from);
   round.answered.insert(reply.from);
-  KeyResponse said = decode<KeyResponse>(as_bytes(reply.payload))
-                         .value_or(KeyResponse{.message = "Failed to decode key query response"});
-  if (const Job& job = jobs_.front(); job.action == KeyAction::use && said.result) {
+  KeyResponse response =
+      decode<KeyResponse>(as_bytes(reply.payload))
+          .value_or(KeyResponse{.message = "Failed to decode key query response"});
+  if (const Job& job = jobs_.front(); job.action == KeyAction::use && response.result) {
     const std::string key = to_base64(job.key->bytes());
-    const bool has = std::ranges::count(items(said.keys), std::string_view{key}) > 0;
-    // Serf cuts long lists, and says so.
+    const bool has = std::ranges::count(items(response.keys), std::string_view{key}) > 0;
+    // Serf truncates long key lists and reports that in the message.
     const std::string_view why =
-        said.message.empty() ? "requested key is not in the keyring" : said.message;
-    said = {.result = has, .message = has ? "" : why};
+        response.message.empty() ? "requested key is not in the keyring" : response.message;
+    response = {.result = has, .message = has ? "" : why};
   }
-  report.errors += said.result ? 0 : 1;
-  if (!said.result || !said.message.empty()) report.messages[reply.from] = said.message;
-  for (const std::string_view key : items(said.keys)) {
+  report.errors += response.result ? 0 : 1;
+  if (!response.result || !response.message.empty()) report.messages[reply.from] = response.message;
+  for (const std::string_view key : items(response.keys)) {
     ++report.keys[std::string{key}];
     auto& holders = report.holders[std::string{key}];
     if (holders.empty() || holders.back() != reply.from) holders.push_back(reply.from);
   }
-  if (!said.primary.empty()) ++report.primary_keys[std::string{said.primary}];
+  if (!response.primary.empty()) ++report.primary_keys[std::string{response.primary}];
 }
 
 void KeyManager::end(Round& round) {
-  round.over = true;
+  round.finished = true;
   KeyReport& report = round.report;
-  // Who has come meanwhile needs the key too, who has left does not.
+  // Members that joined during the query need the key too. Members that left do not.
   for (const swim::Identity* other : context_.others()) round.silent.emplace(other->name());
   report.nodes = report.responses = round.answered.size();
   for (const std::string& name : round.silent) {
@@ -114,8 +115,9 @@ void KeyManager::end(Round& round) {
     }
     report.error->code = Errc::key_absent;
     if (report.errors < report.nodes) {
-      report.error->detail += "; nothing was changed, for it would cut off " +
-                              some_names(report.messages) + ": install the key first, or force it";
+      report.error->detail += "; the primary key was not changed because that would cut off " +
+                              first_names(report.messages) +
+                              ": install the key first, or force the change";
     }
   }
   finish(std::move(report));
@@ -135,7 +137,7 @@ bool KeyManager::take(const Event& query) {
   const auto request = lists ? KeyRequest{} : decode<KeyRequest>(as_bytes(query.payload));
   const auto refuse = [&](const char* why) { answer(query.query, Error{Errc::remote, {}, why}); };
   if (!request) {
-    context_.drop("key request", "it is malformed");
+    context_.drop("key request", "malformed payload");
     refuse("");
   } else if (!context_.stats.encrypted) {
     refuse(lists ? "Keyring is empty (encryption not enabled)"

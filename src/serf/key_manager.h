@@ -1,5 +1,5 @@
-// KeyManager: changes the keys of all members by queries, one change after another; and hands what
-// others ask of our keys to whoever has them.
+// KeyManager: runs cluster-wide keyring operations as queries, one at a time. It turns incoming key
+// queries into KeyOrders for the owner of the local keyring.
 #pragma once
 
 #include <deque>
@@ -30,10 +30,10 @@ class KeyManager {
 
   void run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done);
 
-  // False: it is not about keys.
+  // Returns false if this is not a key query.
   bool take(const Event& query);
   [[nodiscard]] std::vector<KeyOrder> take_orders() { return std::exchange(orders_, {}); }
-  // What came of an order. `keys`: for a list; base64, the primary first.
+  // Reports the result of an order. For a list, `keys` holds the base64 keys, primary first.
   void answer(QueryId query, const Result<void>& outcome, std::span<const std::string> keys = {});
 
  private:
@@ -51,7 +51,7 @@ class KeyManager {
 
   Context& context_;
   Queries& queries_;
-  std::deque<Job> jobs_;  // the first one runs
+  std::deque<Job> jobs_;  // the first one is running
   std::vector<KeyOrder> orders_;
 };
 

@@ -19,7 +19,7 @@ bool is_valid_name(std::string_view name) {
   return name.size() <= 128 && name.find_first_not_of(allowed) == std::string_view::npos;
 }
 
-swim::NodeContext below(swim::NodeContext given, swim::Delegate* layer) {
+swim::NodeContext with_delegate(swim::NodeContext given, swim::Delegate* layer) {
   given.delegate = layer;
   return given;
 }
@@ -42,11 +42,11 @@ Result<Config> configure(Config config, const Options& options) {
   }
   if (options.validate_node_names && !is_valid_name(config.name)) {
     return bad("name",
-               "Node name contains invalid characters, or too many: up to 128 letters, digits, "
-               "dashes and dots");
+               "Node name contains invalid characters or is too long: use up to 128 letters, "
+               "digits, dashes and dots");
   }
   if (config.level == Level::basic || config.gossip_interval <= Duration{0}) {
-    return bad("gossip_interval", "Serf's messages travel by gossip, which is off");
+    return bad("gossip_interval", "Serf requires gossip, which is disabled");
   }
   constexpr Duration century = std::chrono::hours{24 * 36'525};
   for (const auto& [name, span] : {std::pair{"broadcast_timeout", options.broadcast_timeout},
@@ -57,7 +57,7 @@ Result<Config> configure(Config config, const Options& options) {
                                    {"member_coalescing", options.member_coalescing.quiescent},
                                    {"user_coalescing", options.user_coalescing.period},
                                    {"user_coalescing", options.user_coalescing.quiescent}}) {
-    if (span < Duration{0} || span > century) return bad(name, "must be from 0 to 100 years");
+    if (span < Duration{0} || span > century) return bad(name, "must be between 0 and 100 years");
   }
   auto metadata = encode_tags(options.tags, options.protocol);
   if (!metadata) return bad("tags", metadata.error().detail);
@@ -71,7 +71,7 @@ Result<Config> configure(Config config, const Options& options) {
 Machine::Machine(const Config& config, const Options& options, const Snapshot& snapshot,
                  const swim::NodeContext& given, TimePoint now)
     : vetoes_{given.delegate},
-      context_{config, options, below(given, this), now},
+      context_{config, options, with_delegate(given, this), now},
       roster_{context_, vivaldi_, snapshot.member_time},
       events_{context_, snapshot.event_time},
       queries_{context_, roster_, snapshot.query_time,
@@ -81,13 +81,13 @@ Machine::Machine(const Config& config, const Options& options, const Snapshot& s
   rejoin_.begin(snapshot);
 }
 
-// --- What happened
+// --- Inputs
 
 void Machine::settle(TimePoint now, bool answered) {
   context_.now = now;
   do {
     while (auto event = node().poll_event()) on_node_event(*std::move(event));
-    // After the members that came with it.
+    // Merge Serf's state only after the membership updates of the same push-pull.
     for (const auto& [state, join] : std::exchange(remote_states_, {}))
       merge(as_bytes(state), join && answered);
   } while (context_.call_next());
@@ -133,7 +133,7 @@ std::optional<swim::Event> Machine::poll_node_event() {
   return event;
 }
 
-// False: it is no M. News is passed on as it came, with the fields that we do not know.
+// Returns false if the message is not an M. New messages are forwarded with unknown fields intact.
 template <class M, class Part>
 bool Machine::offer(Bytes message, Part& part, BroadcastQueue* queue) {
   const auto decoded = decode<M>(message);
@@ -141,7 +141,7 @@ bool Machine::offer(Bytes message, Part& part, BroadcastQueue* queue) {
   if constexpr (std::is_void_v<decltype(part.take(*decoded))>) {
     part.take(*decoded);
   } else if (part.take(*decoded)) {
-    context_.pass_on(*queue, message);
+    context_.enqueue(*queue, message);
   }
   return true;
 }
@@ -150,7 +150,7 @@ void Machine::on_message(Bytes message) {
   if (message.empty()) return;
   ++context_.stats.messages_received;
   context_.stats.messages_received_bytes += message.size();
-  // Gossip may overtake the answer to our first join, which says what is old. The rest comes again.
+  // Gossip can overtake the first join reply, which defines the old events. New ones arrive again.
   const auto skips_old = [](const Joining& one) { return !one.replay && one.running(); };
   if (message[0] == UserEvent::type && !merged_ && std::ranges::any_of(joins_, skips_old)) return;
   const bool taken = offer<UserEvent>(message, events_, &context_.event_queue) ||
@@ -158,19 +158,19 @@ void Machine::on_message(Bytes message) {
                      offer<JoinIntent>(message, roster_, &context_.intent_queue) ||
                      offer<LeaveIntent>(message, roster_, &context_.intent_queue) ||
                      offer<QueryResponse>(message, queries_) || offer<Relay>(message, queries_);
-  if (!taken) context_.drop("message", "it is malformed, or of an unknown type");
+  if (!taken) context_.drop("message", "malformed, or unknown message type");
 }
 
 void Machine::on_query(Event query) {
-  if (!query.name.starts_with(internal_prefix)) return context_.tell(std::move(query));
+  if (!query.name.starts_with(internal_prefix)) return context_.emit(std::move(query));
   if (query.name == ping_query || keys_.take(query) || vote_.take(query)) return;
-  context_.drop("query", "it is an internal one that we do not know");
+  context_.drop("query", "unknown internal query");
 }
 
 void Machine::merge(Bytes remote, bool we_join) {
   const auto state = decode<State>(remote);
-  if (!state) return context_.drop("state", "it is malformed, or not Serf's");
-  std::optional<bool> replay;  // none: nobody has asked for this join
+  if (!state) return context_.drop("state", "malformed, or not sent by a Serf node");
+  std::optional<bool> replay;  // empty if the application did not request this join
   if (we_join) {
     replay = std::exchange(retry_replays_, std::nullopt);
     for (const Joining& one : joins_) {
@@ -194,16 +194,16 @@ Result<void> Machine::begin_join(bool replay, std::function<bool()> running) {
   return {};
 }
 
-// The intent first: Serf's members take a goodbye without one for a failure.
+// Send the intent first, because Serf agents treat a SWIM leave without one as a failure.
 void Machine::leave(Done done) {
   if (left_) return done({});
   wait_for_leave_.push_back(std::move(done));
   if (std::exchange(context_.leaving, true)) return;
   context_.snapshot_lines += Snapshot::leave_line;
-  roster_.announce_leave(context_.config.name, false, [this](const auto&) { say_goodbye(); });
+  roster_.announce_leave(context_.config.name, false, [this](const auto&) { leave_swim(); });
 }
 
-void Machine::say_goodbye() {
+void Machine::leave_swim() {
   const auto linger = [this](const Result<void>&) {
     const Duration delay =
         context_.live_members() > 0 ? context_.options.leave_propagate_delay : Duration{0};
@@ -217,7 +217,7 @@ void Machine::say_goodbye() {
 
 void Machine::force_leave(const std::string& member, bool prune, Done done) {
   if (member.size() > limits::name_bytes_max) {
-    return done(Error{Errc::unknown_member, "member", "no name is that long"});
+    return done(Error{Errc::unknown_member, "member", "the name is too long"});
   }
   roster_.announce_leave(member, prune, std::move(done));
 }
@@ -237,7 +237,7 @@ Result<void> Machine::query(std::string_view name, std::string_view payload,
   return queries_.ask(name, payload, options, std::move(on_reply));
 }
 
-// --- What the node asks
+// --- Delegate callbacks
 
 bool Machine::accept_alive(const swim::IdentityFields& claimed) noexcept {
   if (context_.options.validate_node_names && !is_valid_name(claimed.name)) return false;
@@ -296,11 +296,11 @@ Bytes Machine::next_broadcast(std::size_t room) noexcept {
 }
 
 swim::Delegate::Backlog Machine::broadcast_backlog() noexcept {
-  if (std::exchange(context_.news, false)) return Backlog::news;
+  if (std::exchange(context_.has_new_broadcast, false)) return Backlog::news;
   return std::ranges::any_of(queues(), &BroadcastQueue::size) ? Backlog::some : Backlog::none;
 }
 
-// --- Looking in
+// --- Inspection
 
 std::optional<Coordinate> Machine::coordinate(std::string_view member) const {
   if (!context_.options.coordinates) return std::nullopt;

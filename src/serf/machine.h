@@ -1,9 +1,9 @@
-// Machine: Serf's layer. It owns a swim::Node and is its delegate; like that it has no I/O, clock
-// or thread.
+// Machine: the state machine of the Serf layer. It owns a swim::Node and is its delegate. Like the
+// node, it has no I/O, clock or thread.
 //
-// Whoever turns it gives inputs to node() and polls packets and streams there. It calls settle()
-// before it polls, around messages of streams, and before a command: commands happen at that time.
-// Then it carries out keys().take_orders() and writes take_snapshot_lines().
+// The driver feeds inputs to node() and polls it for packets and streams. It calls settle() before
+// polling, around stream messages, and before each command, which runs at that time. Afterwards it
+// executes keys().take_orders() and writes take_snapshot_lines().
 #pragma once
 
 #include <deque>
@@ -25,25 +25,25 @@
 
 namespace gossipod::serf {
 
-// The configuration of the node below. invalid_config: which option makes no sense.
+// Validates the options and returns the configuration of the SWIM node. Errors: invalid_config.
 [[nodiscard]] Result<Config> configure(Config config, const Options& options);
 
 class Machine final : private swim::Delegate {
  public:
-  // `config` comes from configure(). Of `given.delegate` the vetoes are asked.
+  // `config` comes from configure(). Only the two veto hooks of `given.delegate` are called.
   Machine(const Config& config, const Options& options, const Snapshot& snapshot,
           const swim::NodeContext& given, TimePoint now);
   Machine(const Machine&) = delete;
   Machine& operator=(const Machine&) = delete;
 
   [[nodiscard]] swim::Node& node() { return context_.node; }
-  // Takes what the node has to tell, and does what is due. `answered`: it has just had the answer
-  // on a stream of its own.
+  // Processes the node's events and expired timers. `answered` is true if the node has just
+  // received the reply on an outgoing stream.
   void settle(TimePoint now, bool answered = false);
-  [[nodiscard]] TimePoint next_deadline() const;  // beside the node's
+  [[nodiscard]] TimePoint next_deadline() const;  // excludes the node's own deadlines
 
   // --- Commands
-  // The node is about to join somebody, as long as `running` says so.
+  // Registers a join, which counts as in progress while `running` returns true.
   Result<void> begin_join(bool replay, std::function<bool()> running);
   void leave(Done done);
   void force_leave(const std::string& member, bool prune, Done done);
@@ -57,22 +57,22 @@ class Machine final : private swim::Delegate {
     return queries_.respond(query, payload);
   }
   [[nodiscard]] KeyManager& keys() { return keys_; }
-  // Before the end: no event waits to be coalesced.
+  // Releases all events that are buffered for coalescing. Call it before shutdown.
   void flush() { context_.events.on_deadline(never); }
-  // There was no room for what came out.
-  void on_overflow(std::string_view what) { context_.drop(what, "too much waits to be fetched"); }
-  // Messages that are not Serf's become events of the node, instead of being dropped.
+  // Reports that an output was dropped because its queue was full.
+  void on_overflow(std::string_view what) { context_.drop(what, "the queue is full"); }
+  // Delivers non-Serf messages as node events instead of dropping them.
   void pass_other_messages() { passes_other_messages_ = true; }
 
   // --- Outputs
   [[nodiscard]] std::optional<Event> poll_event() { return context_.events.poll(); }
-  // The node's events, but for user messages and the outcomes of our own operations.
+  // The node's events, except Serf's messages and the outcomes of internal operations.
   [[nodiscard]] std::optional<swim::Event> poll_node_event();
   [[nodiscard]] std::string take_snapshot_lines() {
     return std::exchange(context_.snapshot_lines, {});
   }
 
-  // --- Looking in
+  // --- Inspection
   [[nodiscard]] const Roster& roster() const { return roster_; }
   [[nodiscard]] std::optional<Coordinate> coordinate(std::string_view member) const;
   [[nodiscard]] Stats stats() const;
@@ -101,7 +101,7 @@ class Machine final : private swim::Delegate {
   bool offer(Bytes message, Part& part, BroadcastQueue* queue = nullptr);
   void on_query(Event query);
   void merge(Bytes remote, bool we_join);
-  void say_goodbye();
+  void leave_swim();
   [[nodiscard]] std::array<BroadcastQueue*, 3> queues();
 
   swim::Delegate* const vetoes_;  // may be null
@@ -115,14 +115,14 @@ class Machine final : private swim::Delegate {
   Rejoin rejoin_{context_, roster_};
 
   std::deque<swim::Event> node_events_;
-  std::vector<std::pair<std::string, bool>> remote_states_;  // and whether of a join
+  std::vector<std::pair<std::string, bool>> remote_states_;  // state, and its join flag
   std::vector<Joining> joins_;
-  std::optional<bool> retry_replays_;  // Config::join_retry goes on when a join is over
+  std::optional<bool> retry_replays_;  // Config::join_retry continues after a join call ends
   std::vector<Done> wait_for_leave_;
   bool passes_other_messages_ = false;
-  bool merged_ = false;  // any state, ever
+  bool merged_ = false;  // true once any remote state was merged
   bool left_ = false;
-  std::string state_, ack_;  // lent to the node
+  std::string state_, ack_;  // buffers that the node borrows
 };
 
 }  // namespace gossipod::serf

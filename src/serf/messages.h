@@ -1,5 +1,5 @@
-// Serf's messages: a byte for the type, then msgpack. Each lists its fields in the order of the
-// wire, for codec.h. Texts and bytes are borrowed; an absent list is nil.
+// Serf's messages: a type byte followed by msgpack (see codec.h). Strings and bytes are borrowed.
+// An absent list is encoded as nil.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -56,7 +56,7 @@ struct EventSlot {
                                      field("LTime", &EventSlot::ltime)};
 };
 
-// Rides on a push-pull.
+// Sent as the user state of a push-pull.
 struct State {
   static constexpr std::uint8_t type = 2;
   LamportTime member_time = 0;
@@ -111,7 +111,7 @@ struct Query {
                                      field("Timeout", &M::timeout_ns)};
 };
 
-// Filters have types of their own. A message with `value` is just that, and no map.
+// Filters have their own type numbers. A message with `value` is encoded as that value, not a map.
 struct NodeFilter {
   static constexpr std::uint8_t type = 0;
   List<std::string_view> value{};
@@ -163,7 +163,7 @@ struct MemberRecord {
 
 struct ConflictResponse {
   static constexpr std::uint8_t type = 6;
-  std::optional<MemberRecord> value{};  // none: that name is not known
+  std::optional<MemberRecord> value{};  // empty if the name is unknown
 };
 
 struct KeyRequest {
@@ -196,12 +196,12 @@ struct Relay {
   static constexpr std::uint8_t type = 9;
   UdpAddress to{};
   std::string_view name{};
-  Bytes rest{};  // behind the map: a whole message
+  Bytes rest{};  // the complete message that follows the map
   static constexpr std::tuple fields{field("DestAddr", &Relay::to),
                                      field("DestName", &Relay::name)};
 };
 
-// Rides on an ack.
+// Sent as the payload of an ack.
 struct AckPayload {
   static constexpr std::uint8_t type = 1;
   List<double> vec{};
@@ -218,12 +218,12 @@ struct TagMap {
 };
 
 [[nodiscard]] Map<std::string_view> borrow(const Tags& tags);
-// too_large
+// Errors: too_large.
 [[nodiscard]] Result<std::string> encode_tags(const Tags& tags, std::uint8_t protocol);
-// What is no map is the tag "role"; of a broken map, what could be read.
+// Metadata that is not a map becomes the tag "role". A malformed map yields its readable entries.
 [[nodiscard]] Tags decode_tags(Bytes metadata);
 
-// Nil if it is empty.
+// An empty payload is encoded as nil.
 [[nodiscard]] inline Bytes payload_of(std::string_view text) {
   return text.empty() ? Bytes{} : as_bytes(text);
 }

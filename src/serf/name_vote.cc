@@ -11,7 +11,7 @@ constexpr std::string_view conflict_query = "_serf_conflict";
 
 void NameVote::begin() {
   if (running_ || context_.leaving || !context_.options.resolve_name_conflicts) return;
-  votes_ = for_us_ = 0;
+  votes_ = own_votes_ = 0;
   const auto on_reply = [this](const std::optional<Reply>& reply) {
     reply ? count(*reply) : end();
   };
@@ -22,17 +22,17 @@ void NameVote::count(const Reply& reply) {
   const auto vote = decode<ConflictResponse>(as_bytes(reply.payload));
   if (!vote || !vote->value || roster_.find(reply.from) == nullptr) return;
   const MemberRecord& known = *vote->value;
-  if (known.status > static_cast<std::int64_t>(Status::leaving)) return;  // it may be our past
+  if (known.status > static_cast<std::int64_t>(Status::leaving)) return;  // may be our earlier run
   ++votes_;
-  for_us_ += Endpoint::from_address(known.address, known.port) == context_.endpoint() ? 1 : 0;
+  own_votes_ += Endpoint::from_address(known.address, known.port) == context_.endpoint() ? 1 : 0;
 }
 
 void NameVote::end() {
   running_ = false;
-  const bool lost = 2 * for_us_ < votes_;
+  const bool lost = 2 * own_votes_ < votes_;
   context_.reporter.tell(context_.now, lost ? Fact::Level::error : Fact::Level::warning,
-                         Fact::Id::serf_name_vote, {{"ours", for_us_}, {"votes", votes_}});
-  if (lost) context_.tell({.kind = Event::Kind::name_lost});
+                         Fact::Id::serf_name_vote, {{"ours", own_votes_}, {"votes", votes_}});
+  if (lost) context_.emit({.kind = Event::Kind::name_lost});
 }
 
 bool NameVote::take(const Event& query) {

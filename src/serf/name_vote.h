@@ -1,5 +1,5 @@
-// NameVote: when somebody else has our name, all are asked at which address they know it. We give
-// up only if more say the other than us: where nobody can tell, Serf's two would both stop.
+// NameVote: resolves a name conflict by asking all members which address has the name. This node
+// stops only if the other gets more votes. (In Serf, both nodes stop if nobody can vote.)
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ class NameVote {
       : context_{context}, roster_{roster}, queries_{queries} {}
 
   void begin();
-  // False: it is no vote of another's.
+  // Answers a conflict query. Returns false for any other query.
   bool take(const Event& query);
 
  private:
@@ -28,7 +28,7 @@ class NameVote {
   Queries& queries_;
   bool running_ = false;
   std::uint64_t votes_ = 0;
-  std::uint64_t for_us_ = 0;
+  std::uint64_t own_votes_ = 0;
 };
 
 }  // namespace gossipod::serf

@@ -50,19 +50,19 @@ Queries::Queries(Context& context, const Roster& roster, LamportTime remembered,
   history_.skip_to(clock_.time());
 }
 
-// --- Ours
+// --- Outgoing queries
 
 Result<void> Queries::ask(std::string_view name, std::string_view payload,
                           const QueryOptions& options, OnReply on_reply) {
   if (context_.options.protocol < 4) return Error{Errc::unsupported, {}, "Feature not supported"};
-  if (ours_.size() >= limits::serf_queries_max) {
-    return Error{Errc::busy, {}, "too many queries are running; ask fewer, or with less time"};
+  if (outgoing_.size() >= limits::serf_queries_max) {
+    return Error{Errc::busy, {}, "too many running queries; send fewer or lower the timeout"};
   }
   const std::size_t members = std::max<std::size_t>(context_.live_members(), 1);
   const Duration timeout =
       options.timeout == Duration{0}
           ? context_.config.gossip_interval * swim::retransmit_limit(timeout_multiplier, members)
-          : std::clamp(options.timeout, Duration{0}, longest_timeout);
+          : std::clamp(options.timeout, Duration{0}, max_timeout);
   const Endpoint here = context_.endpoint();
   Query query{.ltime = clock_.time(),
               .id = static_cast<std::uint32_t>(context_.rng.next() >> 33U),
@@ -82,9 +82,9 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
   if (message.size() > limit) return exceeds_limit("query", limit);
   if (has_large_filters(query)) return exceeds_limit("filter", limits::serf_pattern_bytes_max);
 
-  ours_[query.ltime] = {query.id, std::move(on_reply)};
+  outgoing_[query.ltime] = {query.id, std::move(on_reply)};
   context_.call_in(timeout, [this, ltime = query.ltime] {
-    ours_.extract(ltime).mapped().on_reply(std::nullopt);
+    outgoing_.extract(ltime).mapped().on_reply(std::nullopt);
   });
   take(query);
   context_.originate(context_.query_queue, message);
@@ -92,21 +92,21 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
 }
 
 void Queries::take(const QueryResponse& response) {
-  const auto found = ours_.find(response.ltime);
-  if (found == ours_.end() || found->second.id != response.id) {
+  const auto found = outgoing_.find(response.ltime);
+  if (found == outgoing_.end() || found->second.id != response.id) {
     return context_.drop("response", "no such query is running");
   }
-  Ours& query = found->second;
-  constexpr std::size_t newcomers = 256;  // that we do not know yet
+  Outgoing& query = found->second;
+  constexpr std::size_t newcomers = 256;  // allowance for members that are not known yet
   if (response.from.empty() || response.from.size() > limits::name_bytes_max ||
       response.payload.size() > limits::serf_response_bytes_max ||
       (roster_.find(response.from) == nullptr &&
-       query.heard.size() >= 2 * (roster_.size() + newcomers))) {
-    return context_.drop("response", "it is too large, or of no member");
+       query.replied.size() >= 2 * (roster_.size() + newcomers))) {
+    return context_.drop("response", "too large, or not from a member");
   }
   const bool ack = (response.flags & QueryResponse::is_ack) != 0;
   Stats& stats = context_.stats;
-  if (!query.heard.emplace(response.from, ack).second) {
+  if (!query.replied.emplace(response.from, ack).second) {
     ++(ack ? stats.query_duplicate_acks : stats.query_duplicate_responses);
     return;
   }
@@ -114,30 +114,30 @@ void Queries::take(const QueryResponse& response) {
   query.on_reply(Reply{std::string{response.from}, ack, std::string{as_text(response.payload)}});
 }
 
-// --- Others'
+// --- Incoming queries
 
 bool Queries::take(const Query& query) {
   const auto endpoint = Endpoint::from_address(query.address, query.port);
   if (!endpoint || query.source.size() > limits::name_bytes_max || has_large_filters(query) ||
       !clock_.witness(query.ltime)) {
-    context_.drop("query", "its source, its filters or its time cannot be");
+    context_.drop("query", "invalid source, filters or Lamport time");
     return false;
   }
   const auto seen = history_.add(clock_.time(), query.ltime, std::to_string(query.id), {});
-  if (seen == History::Seen::too_old) context_.drop("query", "it is too old");
+  if (seen == History::Seen::too_old) context_.drop("query", "too old");
   if (seen != History::Seen::first) return false;
   ++context_.stats.queries;
   context_.record(Snapshot::Clock::query, query.ltime);
 
   if (std::ranges::all_of(items(query.filters), [&](Bytes filter) { return passes(filter); })) {
-    const Duration timeout = std::clamp(Duration{query.timeout_ns}, Duration{0}, longest_timeout);
-    const auto is_over = [&](const auto& one) { return one.second.deadline < context_.now; };
-    if (theirs_.size() >= limits::serf_queries_max) std::erase_if(theirs_, is_over);
-    while (!theirs_.empty() &&
-           (theirs_.size() >= limits::serf_queries_max || is_over(*theirs_.begin()))) {
-      theirs_.erase(theirs_.begin());
+    const Duration timeout = std::clamp(Duration{query.timeout_ns}, Duration{0}, max_timeout);
+    const auto is_expired = [&](const auto& one) { return one.second.deadline < context_.now; };
+    if (incoming_.size() >= limits::serf_queries_max) std::erase_if(incoming_, is_expired);
+    while (!incoming_.empty() &&
+           (incoming_.size() >= limits::serf_queries_max || is_expired(*incoming_.begin()))) {
+      incoming_.erase(incoming_.begin());
     }
-    Theirs& open = theirs_[++last_id_];
+    Incoming& open = incoming_[++last_id_];
     open = {query.ltime, query.id,           std::string{query.source},
             *endpoint,   query.relay_factor, context_.now + timeout};
     if ((query.flags & Query::wants_ack) != 0) {
@@ -161,7 +161,7 @@ bool Queries::passes(Bytes filter) {
   }
   const auto wanted = decode<TagFilter>(filter);
   const auto pattern = wanted ? Pattern::compile(wanted->expression)
-                              : Result<Pattern>{Error{Errc::protocol, {}, "it is malformed"}};
+                              : Result<Pattern>{Error{Errc::protocol, {}, "malformed filter"}};
   if (!pattern) {
     context_.drop("filter", pattern.error().detail);
     return false;
@@ -172,8 +172,8 @@ bool Queries::passes(Bytes filter) {
 }
 
 Result<void> Queries::respond(QueryId query, std::string_view payload) {
-  const auto found = theirs_.find(query);
-  if (found == theirs_.end() || found->second.deadline < context_.now) {
+  const auto found = incoming_.find(query);
+  if (found == incoming_.end() || found->second.deadline < context_.now) {
     return Error{Errc::timed_out, {}, "response is past the deadline"};
   }
   if (found->second.answered) return Error{Errc::timed_out, {}, "response already sent"};
@@ -185,7 +185,7 @@ Result<void> Queries::respond(QueryId query, std::string_view payload) {
   return sent;
 }
 
-Result<void> Queries::reply(const Theirs& query, std::uint32_t flags, std::string_view payload) {
+Result<void> Queries::reply(const Incoming& query, std::uint32_t flags, std::string_view payload) {
   const std::string message = encode(
       QueryResponse{query.ltime, query.id, context_.config.name, flags, payload_of(payload)});
   const Peer to{query.endpoint, query.source};
@@ -200,7 +200,7 @@ Result<void> Queries::reply(const Theirs& query, std::uint32_t flags, std::strin
     });
     context_.node.send_reliable(context_.now, sent, to, as_bytes(message));
   } else {
-    if (!may_send_to(to)) return Error{Errc::unknown_member, query.source, "is no member"};
+    if (!may_send_to(to)) return Error{Errc::unknown_member, query.source, "is not a member"};
     context_.node.send(context_.now, 0, to, as_bytes(message));
     if (query.relay_factor > 0 && is_member(to)) relay(query, as_bytes(message));
   }
@@ -209,7 +209,7 @@ Result<void> Queries::reply(const Theirs& query, std::uint32_t flags, std::strin
 
 // --- Relays
 
-void Queries::relay(const Theirs& query, Bytes response) {
+void Queries::relay(const Incoming& query, Bytes response) {
   const std::string message =
       encode(Relay{{query.endpoint.address(), query.endpoint.port}, query.source, response});
   std::vector<const swim::Identity*> relays = context_.others();
@@ -227,7 +227,7 @@ void Queries::take(const Relay& relay) {
   const auto to = Endpoint::from_address(relay.to.ip, static_cast<std::uint16_t>(relay.to.port));
   const auto response = decode<QueryResponse>(relay.rest);
   if (!to || to->port != relay.to.port || !response) {
-    return context_.drop("relay", "it is no response, or to no address");
+    return context_.drop("relay", "not a query response, or invalid destination");
   }
   if (*to == context_.endpoint()) return take(*response);
   if (may_send_to({*to, relay.name})) {
@@ -243,11 +243,11 @@ bool Queries::is_member(const Peer& peer) const {
 bool Queries::may_send_to(const Peer& peer) {
   if (is_member(peer)) return true;
   const Endpoint& to = peer.endpoint;
-  const bool may = to.port != 0 && !to.is_group() && !to.is_unspecified() &&
-                   context_.config.allows(to) && !context_.config.answer_members_only &&
-                   to_strangers_.take(context_.now);
-  if (!may) context_.drop("response", "it is for no member");
-  return may;
+  const bool allowed = to.port != 0 && !to.is_group() && !to.is_unspecified() &&
+                       context_.config.allows(to) && !context_.config.answer_members_only &&
+                       non_member_budget_.take(context_.now);
+  if (!allowed) context_.drop("response", "the destination is not a member");
+  return allowed;
 }
 
 }  // namespace gossipod::serf

@@ -1,4 +1,4 @@
-// Queries: questions to all by gossip, and their answers straight to whoever asked.
+// Queries: gossips queries to all members and sends the replies directly to the originator.
 #pragma once
 
 #include <functional>
@@ -18,16 +18,16 @@
 
 namespace gossipod::serf {
 
-// Names of queries that members answer by themselves begin so.
+// The name prefix of queries that members answer without involving the application.
 inline constexpr std::string_view internal_prefix = "_serf_";
 inline constexpr std::string_view ping_query = "_serf_ping";
 
 class Queries {
  public:
-  // Told each reply, and none when the time is over. Never within ask() or respond().
+  // Called for each reply, then with nullopt at the timeout. Never called from ask() or respond().
   using OnReply = std::function<void(std::optional<Reply>)>;
 
-  // `on_query` is told those that are meant for us.
+  // `on_query` receives the queries whose filters match this node.
   Queries(Context& context, const Roster& roster, LamportTime remembered,
           std::function<void(Event)> on_query);
 
@@ -35,7 +35,7 @@ class Queries {
                    OnReply on_reply);
   Result<void> respond(QueryId query, std::string_view payload);
 
-  // True: it is to be passed on.
+  // Returns true if the query should be gossiped further.
   bool take(const Query& query);
   void take(const QueryResponse& response);
   void take(const Relay& relay);
@@ -45,14 +45,14 @@ class Queries {
 
  private:
   static constexpr std::uint32_t timeout_multiplier = 16;
-  static constexpr Duration longest_timeout = std::chrono::hours{24};
+  static constexpr Duration max_timeout = std::chrono::hours{24};
 
-  struct Ours {
+  struct Outgoing {
     std::uint32_t id = 0;
     OnReply on_reply;
-    std::set<std::pair<std::string, bool>> heard{};  // from whom, and whether an ack
+    std::set<std::pair<std::string, bool>> replied{};  // sender, and whether it was an ack
   };
-  struct Theirs {
+  struct Incoming {
     LamportTime ltime = 0;
     std::uint32_t id = 0;
     std::string source;
@@ -63,8 +63,8 @@ class Queries {
   };
 
   [[nodiscard]] bool passes(Bytes filter);
-  Result<void> reply(const Theirs& query, std::uint32_t flags, std::string_view payload);
-  void relay(const Theirs& query, Bytes response);
+  Result<void> reply(const Incoming& query, std::uint32_t flags, std::string_view payload);
+  void relay(const Incoming& query, Bytes response);
   [[nodiscard]] bool is_member(const Peer& peer) const;
   [[nodiscard]] bool may_send_to(const Peer& peer);
 
@@ -73,11 +73,11 @@ class Queries {
   std::function<void(Event)> on_query_;
   LamportClock clock_;
   History history_;
-  std::map<LamportTime, Ours> ours_;
-  std::map<QueryId, Theirs> theirs_;
+  std::map<LamportTime, Outgoing> outgoing_;
+  std::map<QueryId, Incoming> incoming_;
   QueryId last_id_ = 0;
-  // A newcomer may ask before we know of it; but nobody can have us flood a third party.
-  swim::Credit to_strangers_{32, std::chrono::milliseconds{250}};
+  // Replies to non-members (such as new nodes) are rate limited to prevent reflection attacks.
+  swim::Credit non_member_budget_{32, std::chrono::milliseconds{250}};
 };
 
 }  // namespace gossipod::serf

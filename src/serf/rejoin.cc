@@ -34,7 +34,7 @@ void Rejoin::try_next() {
   const auto join = context_.operation(
       [this, &next](const Result<void>& outcome) { on_outcome(next, outcome.has_value()); });
   context_.node.join(context_.now, join, {next.endpoint, next.name});
-  context_.call_in(patience, [this, tried = tried_] {
+  context_.call_in(attempt_delay, [this, tried = tried_] {
     if (tried == tried_) try_next();
   });
 }

@@ -1,5 +1,5 @@
-// Rejoin: after a start, joins the members that the snapshot remembers until one answers, those
-// that lived first. Whom we do not meet that way is looked for like any failed member.
+// Rejoin: after a restart, tries the members in the snapshot, live ones first, until a join
+// succeeds. Those that are still missing then get the same reconnect attempts as failed members.
 #pragma once
 
 #include <cstddef>
@@ -19,7 +19,8 @@ class Rejoin {
   void begin(const Snapshot& snapshot);
 
  private:
-  static constexpr Duration patience = std::chrono::milliseconds{500};  // then the next one too
+  static constexpr Duration attempt_delay =
+      std::chrono::milliseconds{500};  // until the next attempt
   struct Candidate {
     std::string name;
     Endpoint endpoint;

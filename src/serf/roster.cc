@@ -9,14 +9,14 @@
 namespace gossipod::serf {
 namespace {
 
-bool is_there(Status status) { return status == Status::alive || status == Status::leaving; }
+bool is_present(Status status) { return status == Status::alive || status == Status::leaving; }
 
 void describe(Member& member, const swim::Identity& who) {
   member = {std::string{who.name()}, who.endpoint(), decode_tags(who.metadata()), member.status,
             who.versions()};
 }
 
-void tell_status(Context& context, std::string_view member, Status status) {
+void log_status(Context& context, std::string_view member, Status status) {
   context.reporter.tell(context.now, Fact::Level::debug, Fact::Id::serf_status,
                         {{"member", member}, {"status", static_cast<std::uint64_t>(status)}});
 }
@@ -28,7 +28,7 @@ Roster::Roster(Context& context, Vivaldi& vivaldi, LamportTime remembered)
   clock_.advance_to(remembered + 1);
 }
 
-// --- What SWIM says
+// --- SWIM events
 
 void Roster::on_join(const swim::Identity& who) {
   Row& row = rows_[std::string{who.name()}];
@@ -41,7 +41,7 @@ void Roster::on_join(const swim::Identity& who) {
   set_status(row, early && early.mapped().leave ? Status::leaving : Status::alive);
   ++context_.stats.member_joins;
   context_.record(who.name(), who.endpoint(), Status::alive);
-  tell(Event::Kind::member_join, row.member);
+  emit(Event::Kind::member_join, row.member);
 }
 
 void Roster::on_update(const swim::Identity& who) {
@@ -52,19 +52,19 @@ void Roster::on_update(const swim::Identity& who) {
   }
   describe(row->member, who);
   ++context_.stats.member_updates;
-  tell(Event::Kind::member_update, row->member);
+  emit(Event::Kind::member_update, row->member);
 }
 
-void Roster::on_gone(const swim::Identity& who, bool said_goodbye) {
+void Roster::on_gone(const swim::Identity& who, bool left_gracefully) {
   Row* const row = row_of(who.name());
-  if (row == nullptr || !is_there(row->member.status)) return;
-  // Its goodbye counts, though its intent may not have come yet.
-  const bool left = said_goodbye || row->member.status == Status::leaving;
+  if (row == nullptr || !is_present(row->member.status)) return;
+  // A SWIM leave counts as graceful even if the leave intent has not arrived yet.
+  const bool left = left_gracefully || row->member.status == Status::leaving;
   const Prune prune = row->prune;
   row->gone_at = context_.now;
   set_status(*row, left ? Status::left : Status::failed);
   ++(left ? context_.stats.member_leaves : context_.stats.member_failures);
-  tell(left ? Event::Kind::member_leave : Event::Kind::member_failed, row->member);
+  emit(left ? Event::Kind::member_leave : Event::Kind::member_failed, row->member);
   if (prune == Prune::here) erase(*row, true);
   if (prune == Prune::everywhere) announce_leave(std::string{who.name()}, true, [](const auto&) {});
 }
@@ -73,7 +73,7 @@ void Roster::on_gone(const swim::Identity& who, bool said_goodbye) {
 
 bool Roster::witness(LamportTime ltime) {
   if (!clock_.witness(ltime)) {
-    context_.drop("intent", "its time is far ahead");
+    context_.drop("intent", "Lamport time too far ahead");
     return false;
   }
   context_.record(Snapshot::Clock::member, clock_.time() - 1);
@@ -84,12 +84,12 @@ bool Roster::keep_early(std::string_view name, LamportTime ltime, bool leave) {
   if (const auto known = early_.find(name); known != early_.end()) {
     if (ltime <= known->second.ltime) return false;
   } else if (name.size() > limits::name_bytes_max || early_.size() >= limits::serf_absent_max) {
-    context_.drop("intent", "no room for another unknown name");
+    context_.drop("intent", "name too long, or too many intents for unknown members");
     return false;
   }
   early_[std::string{name}] = {ltime, leave, context_.now};
-  sweep_at_ = std::min(sweep_at_, context_.now + intents_kept);
-  if (leave) context_.node.stop_looking_for(name);  // the snapshot may have had it
+  sweep_at_ = std::min(sweep_at_, context_.now + intent_lifetime);
+  if (leave) context_.node.stop_looking_for(name);  // it may be in the snapshot
   return true;
 }
 
@@ -109,7 +109,7 @@ bool Roster::take(const LeaveIntent& intent) {
   if (row == nullptr) return keep_early(intent.node, intent.ltime, true);
   const bool ours = intent.node == context_.config.name;
   if (ours && !context_.leaving) {
-    // Also of the time of our own join: whoever heard this first ignores that.
+    // Refute equal times too: a member that received this leave first ignores our earlier join.
     if (intent.ltime >= row->ltime) announce_join();
     return false;
   }
@@ -118,7 +118,7 @@ bool Roster::take(const LeaveIntent& intent) {
   if (row->member.status == Status::alive) set_status(*row, Status::leaving);
   if (row->member.status == Status::failed) {
     set_status(*row, Status::left);
-    tell(Event::Kind::member_leave, row->member, true);
+    emit(Event::Kind::member_leave, row->member, true);
   }
   if (!intent.prune || ours) return true;
   if (row->member.status == Status::leaving) {
@@ -138,12 +138,12 @@ void Roster::announce_join() {
 
 void Roster::announce_leave(const std::string& name, bool prune, Done done) {
   Row* const row = row_of(name);
-  // Serf's members would forget one that lives for good, whatever it says: so that waits.
-  const bool lives = row != nullptr && is_there(row->member.status);
-  const LeaveIntent intent{clock_.time(), name, prune && !lives};
-  const bool news = take(intent);
-  if (prune && lives && name != context_.config.name) row->prune = Prune::everywhere;
-  if (!news || context_.others().empty()) return done({});
+  // Serf agents would remove a live member permanently despite its refutation, so defer the prune.
+  const bool present = row != nullptr && is_present(row->member.status);
+  const LeaveIntent intent{clock_.time(), name, prune && !present};
+  const bool is_new = take(intent);
+  if (prune && present && name != context_.config.name) row->prune = Prune::everywhere;
+  if (!is_new || context_.others().empty()) return done({});
   context_.originate(
       context_.intent_queue, encode(intent),
       context_.within_timeout(std::move(done), "timed out broadcasting node removal"));
@@ -156,8 +156,8 @@ void Roster::write(State& state) const {
   state.status_times.emplace().reserve(rows_.size());
   state.left.emplace();
   for (const auto& [name, row] : rows_) {
-    // The other takes these for joins. It would ignore the leave of the same time, and see a
-    // failure.
+    // The peer treats these as join intents. Given the exact time, it would ignore the leave intent
+    // and report a failure.
     const bool hidden = row.member.status == Status::leaving && row.ltime > 0;
     state.status_times->emplace_back(name, hidden ? row.ltime - 1 : row.ltime);
     if (row.member.status == Status::left) state.left->emplace_back(name);
@@ -168,26 +168,26 @@ void Roster::merge(const State& state) {
   clock_.advance_to(state.member_time);
   std::map<std::string_view, LamportTime> left;
   for (const std::string_view name : items(state.left)) left[name] = 0;
-  bool misjudged = false;
+  bool missed_intent = false;
   for (const auto& [name, ltime] : items(state.status_times)) {
     if (const auto found = left.find(name); found != left.end()) {
       found->second = ltime;
     } else if (take(JoinIntent{ltime, name}) && name == context_.config.name) {
-      misjudged = true;  // an intent about us that we never heard: it may have been a force-leave
+      missed_intent = true;  // an unseen intent about this node, possibly a force-leave
     }
   }
   for (const auto& [name, ltime] : left) {
-    // Each would add one to the other's time without end, and overtake the member's return.
+    // Skip known leaves, or peers would increment the time forever and override a later rejoin.
     const Member* const known = find(name);
     if (known == nullptr || known->status != Status::left) take(LeaveIntent{ltime + 1, name});
   }
-  if (misjudged) announce_join();
-  remind_the_leaving();
+  if (missed_intent) announce_join();
+  resend_leave_intents();
 }
 
-// Whoever does not mean to leave may not have heard of it, and then contradicts.
-void Roster::remind_the_leaving() {
-  std::size_t left = reminded_at_once;
+// A member that is marked as leaving may have missed the force-leave. Resend it so it can refute.
+void Roster::resend_leave_intents() {
+  std::size_t left = resends_max;
   for (const auto& [name, row] : rows_) {
     if (row.member.status != Status::leaving || name == context_.config.name) continue;
     context_.node.send(context_.now, 0, {row.member.endpoint, name},
@@ -202,9 +202,9 @@ void Roster::set_status(Row& row, Status status) {
   const std::string& name = row.member.name;
   gone_.erase({std::exchange(row.reap_at, never), name});
   row.member.status = status;
-  tell_status(context_, name, status);
+  log_status(context_, name, status);
   row.prune = Prune::no;
-  if (is_there(status) || name == context_.config.name) return;
+  if (is_present(status) || name == context_.config.name) return;
   const bool failed = status == Status::failed;
   row.reap_at = row.gone_at +
                 (failed ? context_.config.reconnect_timeout : context_.options.tombstone_timeout);
@@ -216,9 +216,9 @@ void Roster::set_status(Row& row, Status status) {
 void Roster::erase(Row& row, bool forced) {
   const std::string name = row.member.name;
   if (row.member.status == Status::failed) context_.record(name, {}, Status::none);
-  tell(Event::Kind::member_reap, row.member, forced);
+  emit(Event::Kind::member_reap, row.member, forced);
   gone_.erase({row.reap_at, name});
-  tell_status(context_, name, Status::none);
+  log_status(context_, name, Status::none);
   vivaldi_.forget(name);
   rows_.erase(name);
 }
@@ -230,24 +230,24 @@ void Roster::reap() {
   }
   if (sweep_at_ > context_.now) return;
   std::erase_if(early_,
-                [&](const auto& one) { return one.second.at + intents_kept <= context_.now; });
-  sweep_at_ = early_.empty() ? never : context_.now + intents_kept / 20;
+                [&](const auto& one) { return one.second.at + intent_lifetime <= context_.now; });
+  sweep_at_ = early_.empty() ? never : context_.now + intent_lifetime / 20;
 }
 
 TimePoint Roster::next_deadline() const {
   return std::min(sweep_at_, gone_.empty() ? never : gone_.begin()->first);
 }
 
-// --- Looking in
+// --- Events and inspection
 
-void Roster::tell(Event::Kind kind, const Member& member, bool forced) {
+void Roster::emit(Event::Kind kind, const Member& member, bool forced) {
   const std::string ip = ip_to_string(member.endpoint);
   context_.reporter.tell(context_.now, Fact::Level::info, Fact::Id::serf_member,
                          {{"event", to_string(kind)},
                           {"member", member.name},
                           {"ip", ip},
                           {"forced", std::uint64_t{forced}}});
-  context_.tell({.kind = kind, .members = {member}});
+  context_.emit({.kind = kind, .members = {member}});
 }
 
 Roster::Row* Roster::row_of(std::string_view name) {

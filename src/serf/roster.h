@@ -1,5 +1,5 @@
-// Roster: the members as Serf sees them. SWIM says who is there; intents, ordered by a Lamport
-// clock, say who meant to come or go. The failed and the left are listed until they are reaped.
+// Roster: Serf's member list. SWIM reports liveness. Intents, ordered by a Lamport clock, report
+// deliberate joins and leaves. Failed and left members stay listed until they are reaped.
 #pragma once
 
 #include <map>
@@ -20,16 +20,16 @@ class Roster {
  public:
   Roster(Context& context, Vivaldi& vivaldi, LamportTime remembered);
 
-  // --- What SWIM says
+  // --- SWIM events
   void on_join(const swim::Identity& who);
   void on_update(const swim::Identity& who);
-  void on_gone(const swim::Identity& who, bool said_goodbye);
+  void on_gone(const swim::Identity& who, bool left_gracefully);
 
-  // --- Intents. True: it is news
+  // --- Intents. take() returns true if the intent is new.
   bool take(const JoinIntent& intent);
   bool take(const LeaveIntent& intent);
   void announce_join();
-  // Of ourselves, or forced. Done when it is told.
+  // Announces this node's leave or a force-leave. Calls `done` once it has been gossiped.
   void announce_leave(const std::string& name, bool prune, Done done);
 
   void write(State& state) const;
@@ -45,11 +45,11 @@ class Roster {
   void fill(Stats& stats) const;
 
  private:
-  static constexpr Duration intents_kept = std::chrono::minutes{5};
-  static constexpr std::size_t reminded_at_once = 16;
+  static constexpr Duration intent_lifetime = std::chrono::minutes{5};
+  static constexpr std::size_t resends_max = 16;
   static constexpr Duration flap_window = std::chrono::minutes{1};
 
-  // Of one that still lives: what is to happen if it goes without contradicting.
+  // A pending prune of a live member. It applies if the member goes down without refuting it.
   enum class Prune : std::uint8_t { no, here, everywhere };
   struct Row {
     Member member;
@@ -67,18 +67,18 @@ class Roster {
   [[nodiscard]] Row* row_of(std::string_view name);
   [[nodiscard]] bool witness(LamportTime ltime);
   bool keep_early(std::string_view name, LamportTime ltime, bool leave);
-  void remind_the_leaving();
+  void resend_leave_intents();
   void set_status(Row& row, Status status);
   void erase(Row& row, bool forced);
-  void tell(Event::Kind kind, const Member& member, bool forced = false);
+  void emit(Event::Kind kind, const Member& member, bool forced = false);
 
   Context& context_;
   Vivaldi& vivaldi_;
   LamportClock clock_;
   std::map<std::string, Row, std::less<>> rows_;
   std::set<std::pair<TimePoint, std::string>> gone_;       // by reap_at
-  std::map<std::string, EarlyIntent, std::less<>> early_;  // of names that are not known yet
-  TimePoint sweep_at_ = never;                             // of these
+  std::map<std::string, EarlyIntent, std::less<>> early_;  // for members not known yet
+  TimePoint sweep_at_ = never;                             // next expiry check of early_
 };
 
 }  // namespace gossipod::serf

@@ -12,9 +12,10 @@
 namespace gossipod::serf {
 namespace {
 
-constexpr std::string_view alive_word = "alive: ", gone_word = "not-alive: ",
-                           failed_word = "# failed: ", old_word = "coordinate: ";
-constexpr std::array<std::string_view, 3> clock_words{"clock: ", "event-clock: ", "query-clock: "};
+constexpr std::string_view alive_prefix = "alive: ", gone_prefix = "not-alive: ",
+                           failed_prefix = "# failed: ", obsolete_prefix = "coordinate: ";
+constexpr std::array<std::string_view, 3> clock_prefixes{
+    "clock: ", "event-clock: ", "query-clock: "};
 
 bool strip(std::string_view& text, std::string_view start) {
   if (!text.starts_with(start)) return false;
@@ -24,12 +25,12 @@ bool strip(std::string_view& text, std::string_view start) {
 
 bool read_member(Snapshot& snapshot, std::string_view text, bool failed) {
   while (text.ends_with(' ') || text.ends_with('\t')) text.remove_suffix(1);
-  const std::size_t blank = text.rfind(' ');  // names may have blanks
-  if (blank == 0 || blank > limits::name_bytes_max) return false;
-  const auto address = parse_host_port(text.substr(blank + 1));
+  const std::size_t space = text.rfind(' ');  // names may contain spaces
+  if (space == 0 || space > limits::name_bytes_max) return false;
+  const auto address = parse_host_port(text.substr(space + 1));
   if (!address || !address->port) return false;
   const auto endpoint = Endpoint::from_ip(address->host, *address->port);
-  if (endpoint) snapshot.members[std::string{text.substr(0, blank)}] = {*endpoint, failed};
+  if (endpoint) snapshot.members[std::string{text.substr(0, space)}] = {*endpoint, failed};
   return endpoint.has_value();
 }
 
@@ -44,28 +45,30 @@ bool read_time(LamportTime& time, std::string_view text) {
 }
 
 bool read_line(Snapshot& snapshot, std::string_view line) {
-  if (strip(line, alive_word)) return read_member(snapshot, line, false);
-  if (strip(line, failed_word)) return read_member(snapshot, line, true);
-  if (strip(line, clock_words[0])) return read_time(snapshot.member_time, line);
-  if (strip(line, clock_words[1])) return read_time(snapshot.event_time, line);
-  if (strip(line, clock_words[2])) return read_time(snapshot.query_time, line);
-  if (strip(line, gone_word)) {
-    // Blanks at the end are the name's, or an editor's.
+  if (strip(line, alive_prefix)) return read_member(snapshot, line, false);
+  if (strip(line, failed_prefix)) return read_member(snapshot, line, true);
+  if (strip(line, clock_prefixes[0])) return read_time(snapshot.member_time, line);
+  if (strip(line, clock_prefixes[1])) return read_time(snapshot.event_time, line);
+  if (strip(line, clock_prefixes[2])) return read_time(snapshot.query_time, line);
+  if (strip(line, gone_prefix)) {
+    // Trailing spaces may be part of the name, or may have been added by an editor.
     if (snapshot.members.erase(std::string{line}) == 0) {
       snapshot.members.erase(std::string{trimmed(line)});
     }
     return true;
   }
-  if (trimmed(line) != trimmed(Snapshot::leave_line)) return line.starts_with(old_word);
+  if (trimmed(line) != trimmed(Snapshot::leave_line)) return line.starts_with(obsolete_prefix);
   if (!snapshot.rejoin_after_leave) snapshot = {};
   return true;
 }
 
-bool begins_a_line(std::string_view tail) {
-  const std::array words{alive_word,     gone_word,      failed_word,    old_word,
-                         clock_words[0], clock_words[1], clock_words[2], Snapshot::leave_line};
-  return std::ranges::any_of(
-      words, [&](std::string_view word) { return word.starts_with(tail.substr(0, word.size())); });
+bool is_truncated_line(std::string_view tail) {
+  const std::array prefixes{alive_prefix,      gone_prefix,         failed_prefix,
+                            obsolete_prefix,   clock_prefixes[0],   clock_prefixes[1],
+                            clock_prefixes[2], Snapshot::leave_line};
+  return std::ranges::any_of(prefixes, [&](std::string_view prefix) {
+    return prefix.starts_with(tail.substr(0, prefix.size()));
+  });
 }
 
 }  // namespace
@@ -90,9 +93,9 @@ Snapshot::Replayed Snapshot::replay(std::string_view lines) {
     }
   }
   replayed.bytes = all - lines.size();
-  // After a power cut a file may end in zeros.
+  // After a power failure, a file may end in zero bytes.
   replayed.torn =
-      !lines.empty() && begins_a_line(lines.substr(0, lines.find_last_not_of('\0') + 1));
+      !lines.empty() && is_truncated_line(lines.substr(0, lines.find_last_not_of('\0') + 1));
   if (!replayed.torn && !trimmed(lines).empty()) skip();
   return replayed;
 }
@@ -109,14 +112,14 @@ std::string Snapshot::text() const {
 std::string Snapshot::line(std::string_view name, const Endpoint& at, Status status) {
   if (name.empty() || name.find_first_of("\r\n") != std::string_view::npos) return {};
   const std::string place = std::string{name} + ' ' + to_string(at) + '\n';
-  if (status == Status::alive) return std::string{alive_word} + place;
-  std::string gone = std::string{gone_word} + std::string{name} + '\n';
-  if (status == Status::failed) gone += std::string{failed_word} + place;
+  if (status == Status::alive) return std::string{alive_prefix} + place;
+  std::string gone = std::string{gone_prefix} + std::string{name} + '\n';
+  if (status == Status::failed) gone += std::string{failed_prefix} + place;
   return gone;
 }
 
 std::string Snapshot::line(Clock clock, LamportTime used) {
-  return std::string{clock_words[static_cast<std::size_t>(clock)]} + std::to_string(used) + '\n';
+  return std::string{clock_prefixes[static_cast<std::size_t>(clock)]} + std::to_string(used) + '\n';
 }
 
 }  // namespace gossipod::serf

@@ -1,5 +1,5 @@
-// Snapshot: what a member remembers over a restart, and the lines that say it. Later lines
-// override earlier ones. The format is Serf's, for which our "# failed:" is a comment.
+// Snapshot: the state that survives a restart, and its line format. Later lines override earlier
+// ones. The format is Serf's, plus "# failed:" lines, which Serf treats as comments.
 #pragma once
 
 #include <gossipod/serf/types.h>
@@ -18,25 +18,25 @@ struct Snapshot {
     bool failed = false;
   };
   struct Replayed {
-    std::size_t bytes = 0;  // of whole lines
+    std::size_t bytes = 0;  // in complete lines
     std::size_t understood = 0;
     std::size_t skipped = 0;
-    std::size_t first_skipped = 0;  // its number, from 1
-    bool torn = false;              // it ends in the middle of a line of ours
+    std::size_t first_skipped = 0;  // line number, starting at 1
+    bool torn = false;              // the input ends in a truncated snapshot line
   };
 
   Replayed replay(std::string_view lines);
-  // The same in as few lines as can be.
+  // The current state in compacted form.
   [[nodiscard]] std::string text() const;
 
-  // Empty, if the name would break the line.
+  // Returns an empty string if the name is empty or contains a line break.
   [[nodiscard]] static std::string line(std::string_view name, const Endpoint& at, Status status);
   [[nodiscard]] static std::string line(Clock clock, LamportTime used);
   static constexpr std::string_view leave_line = "leave\n";
 
   bool rejoin_after_leave = false;
   std::map<std::string, Known> members{};
-  LamportTime member_time = 0, event_time = 0, query_time = 0;  // the last that were used
+  LamportTime member_time = 0, event_time = 0, query_time = 0;  // the last values used
 };
 
 }  // namespace gossipod::serf

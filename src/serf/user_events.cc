@@ -24,9 +24,9 @@ Result<void> UserEvents::send(std::string_view name, std::string_view payload, b
   const UserEvent event{clock_.time(), name, payload_of(payload), coalesce};
   const std::string message = encode(event);
   if (message.size() > limit) return exceeds("encoded user event", "after encoding");
-  // With more, the first would be too old for the others when they are told. Alone, none leaves.
+  // A longer queue would deliver events that peers reject as too old. A lone node sends nothing.
   if (context_.event_queue.size() >= limits::serf_history && context_.live_members() > 1) {
-    return Error{Errc::busy, {}, "too many events wait to be told; send fewer"};
+    return Error{Errc::busy, {}, "too many events are queued for gossip; lower the event rate"};
   }
   take(event);
   context_.originate(context_.event_queue, message);
@@ -35,21 +35,21 @@ Result<void> UserEvents::send(std::string_view name, std::string_view payload, b
 
 bool UserEvents::take(const UserEvent& event) {
   const History::Seen seen = deliver(event);
-  if (seen == History::Seen::too_old) context_.drop("event", "it is too old");
+  if (seen == History::Seen::too_old) context_.drop("event", "too old");
   return seen == History::Seen::first;
 }
 
 History::Seen UserEvents::deliver(const UserEvent& event) {
   const bool large = event.name.size() + event.payload.size() > limits::serf_event_bytes_max;
   if (large || !clock_.witness(event.ltime)) {
-    context_.drop("event", large ? "it is too large" : "its time is far ahead");
+    context_.drop("event", large ? "too large" : "Lamport time too far ahead");
     return History::Seen::before;
   }
   const auto seen = history_.add(clock_.time(), event.ltime, event.name, as_text(event.payload));
   if (seen != History::Seen::first) return seen;
   ++context_.stats.events;
   context_.record(Snapshot::Clock::event, event.ltime);
-  context_.tell({.kind = Event::Kind::user,
+  context_.emit({.kind = Event::Kind::user,
                  .name = std::string{event.name},
                  .payload = std::string{as_text(event.payload)},
                  .ltime = event.ltime,
@@ -57,7 +57,7 @@ History::Seen UserEvents::deliver(const UserEvent& event) {
   return seen;
 }
 
-// Also for the next start, which would be told all that we skip now.
+// Also recorded in the snapshot, so that the skipped events are not delivered after a restart.
 void UserEvents::skip_to(LamportTime ltime) {
   if (ltime == 0 || ltime > clock_.time()) return;
   history_.skip_to(ltime);
@@ -78,7 +78,7 @@ void UserEvents::write(State& state) const {
 void UserEvents::merge(const State& state, bool skip_old) {
   clock_.advance_to(state.event_time);
   if (skip_old) skip_to(state.event_time);
-  std::multimap<LamportTime, const EventSlot*> in_order;  // Serf's are a ring
+  std::multimap<LamportTime, const EventSlot*> in_order;  // Serf sends its ring buffer unsorted
   for (const auto& slot : items(state.events)) {
     if (slot) in_order.emplace(slot->ltime, &*slot);
   }

@@ -1,5 +1,5 @@
-// UserEvents: each is told to the application once. The latest ride on every push-pull, so whoever
-// gossip has missed gets them later.
+// UserEvents: delivers each user event to the application once. Every push-pull carries the most
+// recent events, so a member that missed the gossip receives them later.
 #pragma once
 
 #include <string_view>
@@ -16,7 +16,7 @@ class UserEvents {
   UserEvents(Context& context, LamportTime remembered);
 
   Result<void> send(std::string_view name, std::string_view payload, bool coalesce);
-  // True: it is news.
+  // Returns true if the event is new.
   bool take(const UserEvent& event);
 
   void write(State& state) const;

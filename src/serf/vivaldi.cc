@@ -12,12 +12,12 @@ namespace {
 
 using Vector = decltype(Coordinate::vec);
 
-constexpr Coordinate origin;  // has the largest error and the least height
+constexpr Coordinate origin;  // has the maximum error and the minimum height
 constexpr double error_gain = 0.25;
 constexpr double position_gain = 0.25;
 constexpr double gravity_radius = 150;
 constexpr double nearly_zero = 1e-6;
-constexpr Duration longest_round_trip = std::chrono::seconds{10};
+constexpr Duration max_round_trip = std::chrono::seconds{10};
 
 double norm(const Vector& v) {
   return std::sqrt(std::inner_product(v.begin(), v.end(), v.begin(), 0.0));
@@ -35,7 +35,7 @@ double raw_distance(const Coordinate& a, const Coordinate& b) {
 
 double in_seconds(Duration span) { return std::chrono::duration<double>{span}.count(); }
 
-// Nothing on earth is a day away; not a number is not less either.
+// Rejects values of a day or more. NaN also fails the comparison.
 bool is_valid(const Coordinate& c) {
   const auto near = [](double value) { return std::abs(value) < 86'400; };
   return std::ranges::all_of(c.vec, near) && near(c.error) && near(c.adjustment) && near(c.height);
@@ -59,11 +59,11 @@ double Vivaldi::Other::median_with(double round_trip) {
 
 void Vivaldi::push(double force, const Coordinate& from) {
   Vector direction = difference(own_, from);
-  if (const double apart = norm(direction); apart > nearly_zero) {
+  if (const double separation = norm(direction); separation > nearly_zero) {
     own_.height =
-        std::max(origin.height, (own_.height + from.height) * force / apart + own_.height);
+        std::max(origin.height, (own_.height + from.height) * force / separation + own_.height);
   }
-  while (norm(direction) <= nearly_zero) {  // at the same place: anywhere
+  while (norm(direction) <= nearly_zero) {  // same position: pick a random direction
     for (double& part : direction) part = static_cast<double>(rng_.next() >> 11U) * 0x1p-53 - 0.5;
   }
   const double scale = 1 / norm(direction);
@@ -71,17 +71,17 @@ void Vivaldi::push(double force, const Coordinate& from) {
 }
 
 bool Vivaldi::update(std::string_view member, const Coordinate& other, Duration round_trip) {
-  if (!is_valid(other) || round_trip < Duration{0} || round_trip > longest_round_trip) return false;
+  if (!is_valid(other) || round_trip < Duration{0} || round_trip > max_round_trip) return false;
   Other& known = others_[std::string{member}];
   known.coordinate = other;
   const double median = known.median_with(in_seconds(round_trip));
 
   const double measured = std::max(median, nearly_zero);
   const double expected = in_seconds(distance(own_, other));
-  const double wrong = std::abs(expected - measured) / measured;
+  const double relative_error = std::abs(expected - measured) / measured;
   const double weight = own_.error / std::max(own_.error + other.error, nearly_zero);
-  own_.error =
-      std::min(origin.error, error_gain * weight * wrong + own_.error * (1 - error_gain * weight));
+  own_.error = std::min(
+      origin.error, error_gain * weight * relative_error + own_.error * (1 - error_gain * weight));
   push(position_gain * weight * (measured - expected), other);
 
   residuals_[updates_++ % residuals_.size()] = median - raw_distance(own_, other);
@@ -110,10 +110,10 @@ std::string encode_coordinate(const Coordinate& coordinate) {
 }
 
 std::optional<Coordinate> decode_coordinate(Bytes payload) {
-  const auto said = decode<AckPayload>(payload);
-  if (!said || items(said->vec).size() != origin.vec.size()) return std::nullopt;
-  Coordinate coordinate{{}, said->error, said->adjustment, said->height};
-  std::ranges::copy(*said->vec, coordinate.vec.begin());
+  const auto decoded = decode<AckPayload>(payload);
+  if (!decoded || items(decoded->vec).size() != origin.vec.size()) return std::nullopt;
+  Coordinate coordinate{{}, decoded->error, decoded->adjustment, decoded->height};
+  std::ranges::copy(*decoded->vec, coordinate.vec.begin());
   return coordinate;
 }
 

@@ -1,6 +1,5 @@
-// Vivaldi: moves our coordinate with each round trip, as if on a spring to the other member, and
-// remembers where the others said they were. The constants and the order of steps are Serf's, for
-// all members share one space.
+// Vivaldi: updates the local coordinate from round-trip times with a spring model, and caches the
+// peers' coordinates. Constants and steps must match Serf's, because all members share one space.
 #pragma once
 
 #include <gossipod/serf/coordinate.h>
@@ -21,7 +20,7 @@ class Vivaldi {
  public:
   explicit Vivaldi(Rng& rng, const Coordinate& start = {}) : rng_{rng}, own_{start} {}
 
-  // False, and nothing has changed: the coordinate or the round trip cannot be.
+  // Returns false, and changes nothing, if the coordinate or the round-trip time is invalid.
   [[nodiscard]] bool update(std::string_view member, const Coordinate& other, Duration round_trip);
   void forget(const std::string& member) { others_.erase(member); }
 
@@ -46,7 +45,7 @@ class Vivaldi {
   std::uint64_t resets_ = 0;
 };
 
-// As an ack carries it. None: of another version, or with other dimensions.
+// The ack payload format. Decoding returns nullopt for another version or dimension count.
 [[nodiscard]] std::string encode_coordinate(const Coordinate& coordinate);
 [[nodiscard]] std::optional<Coordinate> decode_coordinate(Bytes payload);
 

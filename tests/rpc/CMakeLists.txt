@@ -1,4 +1,4 @@
-# The agent's RPC and the commands that speak it. tests/interop/latest.sh runs the client libraries.
+# The agent's RPC and its client commands. tests/interop/latest.sh runs the client libraries.
 if(NOT TARGET gossipod_command OR NOT GOSSIPOD_WITH_ASIO)
   return()
 endif()

@@ -1,7 +1,7 @@
-"""client_libraries_test.py GO_CLIENT SERF: clients that others wrote, against our agent, and
-against Serf's, to show that what is expected here is what Serf does.
+"""client_libraries_test.py GO_CLIENT SERF: runs third-party clients against our agent, and against
+Serf's to confirm that the expectations match Serf's behaviour.
 
-Needs requirements.txt, and go_client built; tests/interop/latest.sh does both.
+Install requirements.txt and build go_client first. tests/interop/latest.sh does both.
 """
 
 import subprocess

@@ -1,5 +1,5 @@
-// The codec against what Serf's agent and client were recorded to say, and at the edges of its
-// forms.
+// Checks the RPC codec against traffic recorded from Serf's agent and client, and at the boundaries
+// of the msgpack forms.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -30,7 +30,7 @@ std::string rewritten_response(const golden::Json& described, Bytes bytes) {
   return rewritten<StatsResponse>(bytes);
 }
 
-TEST(RpcVectors, RequestsOfTheStockClientAreReadByteByByteAndWrittenTheSame) {
+TEST(RpcVectors, SerfClientRequestsRoundTripWhenFedByteByByte) {
   const auto file = golden::load("serf_rpc.json");
   int checked = 0;
   for (const auto& one : file["cases"]) {
@@ -56,7 +56,7 @@ TEST(RpcVectors, RequestsOfTheStockClientAreReadByteByByteAndWrittenTheSame) {
   EXPECT_EQ(checked, 40);
 }
 
-TEST(RpcVectors, ResponsesAreReadAndWrittenTheSame) {
+TEST(RpcVectors, ResponsesRoundTrip) {
   const auto file = golden::load("serf_rpc.json");
   ASSERT_EQ(file["cases"].size(), 56U);
   for (const auto& one : file["cases"]) {
@@ -96,7 +96,7 @@ TEST(RpcCodec, LengthsTakeTheShortestForm) {
   expect_head(map, "de0010");
 }
 
-TEST(RpcCodec, OtherFormsAreTakenAndOtherKindsAreNot) {
+TEST(RpcCodec, AcceptsAlternativeFormsAndRejectsWrongTypes) {
   EXPECT_EQ(rewritten<double>(golden::unhex("ca3fc00000")), encode(1.5));
   EXPECT_EQ(rewritten<double>(golden::unhex("02")), encode(2.0));
   EXPECT_EQ(rewritten<KeyCounts>(golden::unhex("90")), encode(KeyCounts{}));
@@ -115,7 +115,7 @@ TEST(RpcCodec, ReadsArrayFormInDeclarationOrderAndSkipsEmptyKeys) {
             encode(ResponseHeader{7}));
 }
 
-TEST(RpcCodec, AValueMayHaveTheLimitAndNoMore) {
+TEST(RpcCodec, SizeLimitIsInclusive) {
   ValueBuffer values{1};
   values.append(encode(std::string(9, 'x'), std::string(10, 'x')));
   EXPECT_EQ(values.next(10).value().size(), 10U);

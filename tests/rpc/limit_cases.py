@@ -1,4 +1,4 @@
-"""Each limit of the RPC port, and that the agent serves others all the same."""
+"""Checks each limit of the RPC port, and that the agent keeps serving other clients."""
 
 import contextlib
 import re
@@ -13,30 +13,30 @@ LIMITS = {name: int(value.replace("'", "")) for name, value in re.findall(
 
 
 class Limits(Case):
-    def assert_cut_off(self, agent, client, why, sent=b""):
+    def assert_closed(self, agent, client, why, sent=b""):
         port = client.socket.getsockname()[1]
         with contextlib.suppress(ConnectionError):
             client.socket.sendall(sent)
         agent.wait_for_line(rf"Closed client 127.0.0.1:{port}: .*{why}")
         client.rest()
 
-    def test_time(self):
+    def test_timeouts(self):
         agent = self.agent("a", config={"rpc_auth": "secret"})
-        idle, halting, tokenless = (self.connect(agent) for _ in range(3))
+        idle, slow, tokenless = (self.connect(agent) for _ in range(3))
         silent = self.connect(agent, handshake=False)
-        for client in (idle, halting):
+        for client in (idle, slow):
             client.call("auth", AuthKey="secret")
-        halting.socket.sendall(request("event", 9) + b"\xdb\0\1\0\0")
+        slow.socket.sendall(request("event", 9) + b"\xdb\0\1\0\0")
 
-        def both_are_gone():  # to keep talking buys no time
-            for client, more in ((halting, b"x"), (tokenless, request("stats", 9))):
+        def all_are_closed():  # sending more data does not extend the timeout
+            for client, more in ((slow, b"x"), (tokenless, request("stats", 9))):
                 with contextlib.suppress(ConnectionError):
                     client.socket.sendall(more)
             return agent.output().count("Closed client") >= 3
-        wait_until(both_are_gone, agent.output)
-        self.assert_cut_off(agent, silent, "no handshake")
-        self.assert_cut_off(agent, tokenless, "no token")
-        self.assert_cut_off(agent, halting, "not completed")
+        wait_until(all_are_closed, agent.output)
+        self.assert_closed(agent, silent, "timed out waiting for the handshake")
+        self.assert_closed(agent, tokenless, "timed out waiting for .*authentication")
+        self.assert_closed(agent, slow, "timed out reading a request")
         self.assertEqual(idle.call("stats")["agent"], {"name": "a"})
 
     def test_size(self):
@@ -44,22 +44,22 @@ class Limits(Case):
         agent = self.agent("a", config={"rpc_auth": token})
         huge, small = b"\xdb\xff\xff\xff\xff", LIMITS["greeting_bytes"] + len(token)
         for handshake in (False, True):
-            self.assert_cut_off(agent, self.connect(agent, handshake), f"more than {small} bytes",
+            self.assert_closed(agent, self.connect(agent, handshake), f"larger than {small} bytes",
                                 huge + bytes(small))
         client, most = self.connect(agent), LIMITS["request_bytes"]
         client.call("auth", AuthKey=token)
         client.call("stop", Unknown=bytes(most - len(pack({"Unknown": b""}))))
-        self.assert_cut_off(agent, client, f"more than {most} bytes", huge + bytes(most))
+        self.assert_closed(agent, client, f"larger than {most} bytes", huge + bytes(most))
 
     def test_nesting_number_and_kind_of_values(self):
         agent = self.agent("a")
         for why, sent in (
                 ("too deep", b"\x91" * (LIMITS["depth"] + 1)),
                 ("too many values", b"\xdd\xff\xff\xff\xff" + bytes(LIMITS["request_items"])),
-                ("no header", b"GET / HTTP/1.1\r\n\r\n"),
-                ("does not fit", request("query", 2, RelayFactor=256)),
-                ("does not fit", request("join", 2, Existing=7))):
-            self.assert_cut_off(agent, self.connect(agent), why, sent)
+                ("invalid request header", b"GET / HTTP/1.1\r\n\r\n"),
+                ("invalid request body", request("query", 2, RelayFactor=256)),
+                ("invalid request body", request("join", 2, Existing=7))):
+            self.assert_closed(agent, self.connect(agent), why, sent)
         self.assertEqual(list(agent.members()), ["a"])
 
     def test_streams_and_filters(self):
@@ -75,31 +75,31 @@ class Limits(Case):
     def test_connections(self):
         agent = self.agent("a")
         admitted = [self.connect(agent) for _ in range(LIMITS["connections"] - 1)]
-        stranger = self.connect(agent, handshake=False)
+        unauthenticated = self.connect(agent, handshake=False)
         admitted.append(self.connect(agent))
-        self.assertEqual(stranger.rest(), b"")
+        self.assertEqual(unauthenticated.rest(), b"")
         self.assertEqual(self.connect(agent, handshake=False).rest(), b"")
         agent.wait_for_line("Refused client .*too many connections")
         self.assertEqual(admitted[0].call("stats")["agent"], {"name": "a"})
         admitted[0].close()
-        wait_until(lambda: agent.ask("info", check=False).returncode == 0, "room for one more")
+        wait_until(lambda: agent.ask("info", check=False).returncode == 0, "a free slot")
 
-    def test_a_client_that_asks_and_does_not_read(self):
+    def test_a_client_that_does_not_read_responses(self):
         agent = self.agent("a")
         echoed = request("monitor", 2, LogLevel="X" * 1_000_000)  # the error names the level
-        self.assert_cut_off(agent, self.connect(agent), "does not read", echoed * 50)
+        self.assert_closed(agent, self.connect(agent), "timed out writing", echoed * 50)
         self.assertEqual(list(agent.members()), ["a"])
 
     def test_a_client_that_streams_and_does_not_read(self):
         agent = self.agent("a", config={"user_event_size_limit": 9216})
-        deaf, reader = self.connect(agent), self.connect(agent)
+        stalled, reader = self.connect(agent), self.connect(agent)
         for _ in range(LIMITS["filters"]):
-            deaf.call("stream", Type="user")
+            stalled.call("stream", Type="user")
         stream = reader.call("stream", Type="user")
-        for number in range(80):  # 46 MB for the deaf one
+        for number in range(80):  # 46 MB for the client that does not read
             reader.call("event", Name=str(number), Payload=bytes(9000))
             self.assertEqual(reader.record(stream)["Name"], str(number))
-        self.assert_cut_off(agent, deaf, "reads too slowly")
+        self.assert_closed(agent, stalled, "reads too slowly")
 
 
 class NoDescriptors(Case):

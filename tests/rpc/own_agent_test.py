@@ -1,4 +1,4 @@
-"""own_agent_test.py [PART OF A NAME]: all that needs only our agent, side by side."""
+"""own_agent_test.py [PART OF A NAME]: runs the tests that need no Serf agent, in parallel."""
 
 import resource
 import sys
@@ -16,7 +16,7 @@ if __name__ == "__main__":
     most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     cases = [Limits, Vectors, OddAgents, Requests, Commands, UnixSocket]
-    # UBSan checks a virtual call by means of a pipe, and blames the call if it gets none.
+    # UBSan needs a pipe to check a virtual call, and reports an error if it cannot open one.
     if b"__ubsan_handle_dynamic_type" not in Path(OURS).read_bytes():
         cases.append(NoDescriptors)
     sys.exit(runner.run(cases, 16, *sys.argv[1:]))

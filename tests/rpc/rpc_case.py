@@ -1,4 +1,4 @@
-"""What the tests of this folder share: agents, connections and commands that end with the test."""
+"""Shared fixtures: agents, connections and commands that are cleaned up after each test."""
 
 import base64
 import subprocess
@@ -14,7 +14,7 @@ HOUR_NS = 3600 * 10**9
 
 
 class Background:
-    """A command that runs beside the test."""
+    """A command that runs in the background."""
 
     def __init__(self, words, path):
         self.path = path

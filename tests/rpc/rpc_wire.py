@@ -1,4 +1,4 @@
-"""Serf's RPC by hand, so that tests see and choose every byte."""
+"""A minimal client for Serf's RPC that gives tests control over every byte."""
 
 import socket
 import struct
@@ -15,7 +15,7 @@ ANSWERED_WITH_BODY = {"join", "members", "members-filtered", "install-key", "use
 
 
 def pack(value):
-    """In the longest forms, which Serf's own client never writes."""
+    """Encodes in the longest forms, which Serf's own client never writes."""
     match value:
         case None | True | False:
             return bytes(tag for tag, constant in CONSTANTS.items() if constant is value)
@@ -32,7 +32,7 @@ def pack(value):
 
 
 def unpack(take):
-    """One value; take(n) gives its next n bytes."""
+    """Decodes one value. take(n) returns the next n bytes."""
     tag = take(1)[0]
     if tag < 0x80:
         return tag
@@ -55,13 +55,13 @@ def unpack(take):
 
 
 def read_value(file):
-    """The next value, and its bytes."""
+    """Returns the next value and its raw bytes."""
     raw = bytearray()
 
     def take(size):
         part = file.read(size)
         if len(part) < size:
-            raise EOFError("the other side has closed")
+            raise EOFError("the peer closed the connection")
         raw.extend(part)
         return part
     return unpack(take), bytes(raw)
@@ -77,7 +77,7 @@ class Connection:
         self.socket = socket.create_connection((host, int(port)), PATIENCE)
         self.file = self.socket.makefile("rb")
         self.seq = 0
-        self.records = []  # (seq, record), as they came
+        self.records = []  # (seq, record), in order of arrival
         if handshake:
             self.call("handshake", Version=1)
 
@@ -99,7 +99,7 @@ class Connection:
         self.socket.sendall(request(command, self.seq, **body))
 
     def attempt(self, command, **body):
-        """The error and the body of the answer."""
+        """Returns the error and the body of the response."""
         self.send(command, **body)
         while (header := self.read())["Seq"] != self.seq:
             self.records.append((header["Seq"], self.read()))
@@ -110,20 +110,20 @@ class Connection:
         return self.attempt(command, **body)[0]
 
     def call(self, command, **body):
-        """The body of the answer; without one, the Seq."""
+        """Returns the response body, or the Seq if there is none."""
         error, answer = self.attempt(command, **body)
         assert not error, (command, error, answer)
         return answer or self.seq
 
     def record(self, seq):
-        """The next one of that stream."""
+        """Returns the next record of that stream."""
         while not (found := [entry for entry in self.records if entry[0] == seq]):
             self.records.append((self.read()["Seq"], self.read()))
         self.records.remove(found[0])
         return found[0][1]
 
     def rest(self):
-        """What comes until the agent closes."""
+        """Reads until the agent closes the connection."""
         try:
             return self.file.read()
         except ConnectionResetError:

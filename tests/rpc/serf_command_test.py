@@ -1,6 +1,6 @@
-"""serf_command_test.py [SERF]: the same command lines four times, by Serf's command and ours,
-against Serf's agents and ours. Output and exit codes equal those of Serf with Serf, but for what
-varies from run to run, and for DIFFERENCES, which docs/rpc.md lists.
+"""serf_command_test.py [SERF]: runs the same command lines with all four combinations of Serf's and
+our client and agent. Output and exit codes must match those of Serf's client with Serf's agent,
+except for values that vary between runs and for DIFFERENCES, which docs/rpc.md lists.
 """
 
 import re
@@ -22,8 +22,8 @@ VARYING = [
     (r"127\.0\.0\.1:\d+", "ADDRESS"),
     (r'("port": |"Port":)\w+', r"\1PORT"),
     (r"\d+\.\d+ (ms|sec)", "TIME"),
-    (r'(health_score( = |": "))\d+', r"\1SCORE"),  # a late turn raises it
-    # By how a member was learned its IPv4 address has 4 bytes or 16.
+    (r'(health_score( = |": "))\d+', r"\1SCORE"),  # an event-loop stall raises it
+    # An IPv4 address has 4 or 16 bytes, depending on how the member was discovered.
     (r"(0x0, ){10}0xff, 0xff, ", ""),
 ]
 DIFFERENCES = [
@@ -34,7 +34,7 @@ DIFFERENCES = [
     (r"(Error retrieving members: )(client closed|Failed to compile regex: .*)", r"\1BAD REGEX"),
     (r"R(emoving the primary|equested key)", r"r\1"),  # 0.9.4, not 0.11.0
 ]
-# Lines whose order is that of Go's maps, or of arrival.
+# Lines whose order depends on Go's map iteration or on arrival.
 UNORDERED = r"(?m)(^(\t?Ack from|Response from|failed:|\S+  \[\d/|\w+  ADDRESS|\t[A-Z]\w+: ).*\n)+"
 
 
@@ -44,8 +44,8 @@ def normalized(text):
     return re.sub(UNORDERED, lambda run: "".join(sorted(run[0].splitlines(True))), text)
 
 
-class Story:
-    """One of the four runs."""
+class Scenario:
+    """One combination of client and agent."""
 
     def __init__(self, case, command, agent):
         self.case, self.command, self.program = case, command, agent
@@ -64,7 +64,7 @@ class Story:
         self.transcript += f"$ {normalized(line)[:70]} -> {code}\n{normalized(output)}\n"
 
     def run(self, agent, line, until=""):
-        """Again until its output has `until`: on a slow machine replies may be late."""
+        """Retries until the output contains `until`, because a slow machine delays replies."""
         command, *words = line.split()
 
         def attempt():
@@ -73,13 +73,13 @@ class Story:
                                   text=True, timeout=PATIENCE)
             return until in done.stdout and done
         done = wait_until(attempt, f"{until!r} from {self.command} {line} at {self.program}")
-        # Go's client may log that its connection ends.
+        # Go's client may log that its connection was closed.
         output = re.sub(r"(?m)^.*\[ERR\] agent.client: .*\n", "", done.stdout)
         self.note(line, done.returncode, output)
 
 
-def mistakes(story):
-    agent = story.agent("a")
+def mistakes(scenario):
+    agent = scenario.agent("a")
     for line in ("event", "event a b c", "event -coalesce=maybe a", "event a " + "x" * 600,
                  "event a " + "x" * 500, "force-leave", "force-leave a b", "info -format=xml",
                  "info -x", "info -format", "info -h", "info -rpc-auth=x",
@@ -90,69 +90,69 @@ def mistakes(story):
                  "query -timeout=abc q", "query -relay-factor=256 q", "query -format=xml q",
                  "query _serf_x", "query q " + "x" * 1100, "rtt", "rtt a b c", "rtt nobody", "tags",
                  "tags -set foo", "tags -set a=" + "x" * 600):
-        story.run(agent, line)
+        scenario.run(agent, line)
 
 
-def info_and_token(story):
-    agent = story.agent("a", "-tag", "x=<&>", "-event-handler", "user:deploy=true",
+def info_and_token(scenario):
+    agent = scenario.agent("a", "-tag", "x=<&>", "-event-handler", "user:deploy=true",
                         "-event-handler", "member-join=true", config={"rpc_auth": "secret"})
     for line in ("info", "info -rpc-auth=wrong", "info -rpc-auth=secret",
                  "info -rpc-auth=secret -format=json", "reachability"):
-        story.run(agent, line)
+        scenario.run(agent, line)
 
 
-def members(story):
-    a, b = story.agent("a", "-tag", "role=web"), story.agent("b", "-tag", "role=db")
+def members(scenario):
+    a, b = scenario.agent("a", "-tag", "role=web"), scenario.agent("b", "-tag", "role=db")
     for line in ("join " + b.address, f"join -replay {b.address} {free_address()}", "members",
                  "members -detailed", "members -name a -format json", "members -tag role=d.",
                  "members -role web", "members -status left", "members -status left -format json",
                  "tags -set x=<&>\u00e4 -delete role", "members -name a",
                  "members -name a -format json", "tags -delete x", "members -name a",
                  "members -name a -format json", "event deploy", "event -coalesce=false deploy v1"):
-        story.run(a, line)
-    story.run(a, "rtt b", until="Estimated")
-    story.run(a, "rtt a b")
-    story.run(b, "leave")
-    story.note("its agent", b.wait(), "")
-    story.run(a, "members -name b", until="left")
+        scenario.run(a, line)
+    scenario.run(a, "rtt b", until="Estimated")
+    scenario.run(a, "rtt a b")
+    scenario.run(b, "leave")
+    scenario.note("its agent", b.wait(), "")
+    scenario.run(a, "members -name b", until="left")
 
 
-def force_leave(story):
-    a, b = story.pair()
+def force_leave(scenario):
+    a, b = scenario.pair()
     b.stop(signal.SIGKILL)
-    story.run(a, "members", until="failed")
-    story.run(a, "force-leave b")
-    story.run(a, "members", until="left")
-    story.run(a, "force-leave -prune b")
-    wait_until(lambda: "b" not in a.members(), "b to be forgotten")
-    story.run(a, "members")
+    scenario.run(a, "members", until="failed")
+    scenario.run(a, "force-leave b")
+    scenario.run(a, "members", until="left")
+    scenario.run(a, "force-leave -prune b")
+    wait_until(lambda: "b" not in a.members(), "b to be pruned")
+    scenario.run(a, "members")
 
 
-def queries(story):
-    a, _ = story.pair("-event-handler", "query:echo=cat")
-    story.run(a, "query -timeout=1s echo hi", until="Total Acks: 2\nTotal Responses: 2")
-    story.run(a, "query -timeout=1s -no-ack -tag role=db echo hi", until="Responses: 1")
-    story.run(a, "query -timeout=1s -node b -relay-factor 1 -format json echo <hi>", until="hi")
-    story.run(a, "query -timeout=100ms -node nobody -format json echo")
-    story.run(a, "reachability -verbose", until="Successfully")
+def queries(scenario):
+    a, _ = scenario.pair("-event-handler", "query:echo=cat")
+    scenario.run(a, "query -timeout=1s echo hi", until="Total Acks: 2\nTotal Responses: 2")
+    scenario.run(a, "query -timeout=1s -no-ack -tag role=db echo hi", until="Responses: 1")
+    scenario.run(a, "query -timeout=1s -node b -relay-factor 1 -format json echo <hi>", until="hi")
+    scenario.run(a, "query -timeout=100ms -node nobody -format json echo")
+    scenario.run(a, "reachability -verbose", until="Successfully")
 
 
-def keys(story):
-    a, _ = story.pair("-encrypt", KEY)
-    story.run(a, "keys -use " + NEW_KEY, until="2/2")
+def keys(scenario):
+    a, _ = scenario.pair("-encrypt", KEY)
+    scenario.run(a, "keys -use " + NEW_KEY, until="2/2")
     for line in ("-install " + NEW_KEY, "-use " + NEW_KEY):
-        story.run(a, "keys " + line, until="Successfully")
+        scenario.run(a, "keys " + line, until="Successfully")
     for line in ("-list", "-remove " + NEW_KEY, "-install AAAA"):
-        story.run(a, "keys " + line, until="2/2")
-    story.run(a, "keys -remove " + KEY, until="Successfully")
-    story.run(a, "keys -list", until="2/2")
+        scenario.run(a, "keys " + line, until="2/2")
+    scenario.run(a, "keys -remove " + KEY, until="Successfully")
+    scenario.run(a, "keys -list", until="2/2")
 
 
-def monitor(story):
-    agent = story.agent("a")
+def monitor(scenario):
+    agent = scenario.agent("a")
     agent.wait_for_line("Received event: member-join")
-    story.run(agent, "monitor -log-level=loud")
-    running = story.case.background(agent, "monitor", program=story.command)
+    scenario.run(agent, "monitor -log-level=loud")
+    running = scenario.case.background(agent, "monitor", program=scenario.command)
     running.wait_for("[INFO] agent: Serf agent starting")
     for line, shown in (("event -coalesce=false deploy v1", '"user"'),
                         ("query -timeout=1s load", '"query"'), ("tags -set a=1", "\tMembers: ")):
@@ -160,19 +160,19 @@ def monitor(story):
         running.wait_for(shown)
     agent.stop(signal.SIGKILL)
     code = running.process.wait(PATIENCE)
-    story.note("monitor", code, re.sub(r"(?m)^\d{4}/.*\n", "", running.output()))
+    scenario.note("monitor", code, re.sub(r"(?m)^\d{4}/.*\n", "", running.output()))
 
 
 class SameOutput(Case):
-    def compare(self, tell):
-        stories = [Story(self, command, agent)
+    def compare(self, steps):
+        scenarios = [Scenario(self, command, agent)
                    for command in (SERF, OURS) for agent in (SERF, OURS)]
-        with ThreadPoolExecutor(len(stories)) as pool:
-            list(pool.map(tell, stories))
-        for story in stories[1:]:
+        with ThreadPoolExecutor(len(scenarios)) as pool:
+            list(pool.map(steps, scenarios))
+        for scenario in scenarios[1:]:
             with self.subTest():
-                self.assertEqual(stories[0].transcript, story.transcript,
-                                 f"command {story.command}, agent {story.program}")
+                self.assertEqual(scenarios[0].transcript, scenario.transcript,
+                                 f"command {scenario.command}, agent {scenario.program}")
 
     def test_mistakes(self):
         self.compare(mistakes)

@@ -1,4 +1,4 @@
-"""What requests do, beyond the recorded ones; and the Unix socket."""
+"""Request behaviour that the recorded cases do not cover, and the Unix socket."""
 
 import os
 import signal
@@ -38,9 +38,9 @@ class Requests(Case):
         self.assertEqual(a.ask("force-leave", "b").stdout, "")
         a.wait_for_status("b", "left")
         a.ask("force-leave", "-prune", "b")
-        wait_until(lambda: list(a.members()) == ["a"], "b to be forgotten")
+        wait_until(lambda: list(a.members()) == ["a"], "b to be pruned")
         a.ask("force-leave", "typo")
-        a.wait_for_line(r"\[WARN\] .*no member is known here by the name typo")
+        a.wait_for_line(r"\[WARN\] .*no known member is named typo")
 
     def test_each_stream_has_its_own_events_in_order_until_it_is_stopped(self):
         client = self.connect(self.agent("a"))
@@ -58,7 +58,7 @@ class Requests(Case):
         self.assertEqual(client.record(some)["Payload"], b"\0\xff")
         self.assertEqual(client.records, [])
 
-    def test_a_monitor_has_old_lines_then_new_ones_of_its_level(self):
+    def test_a_monitor_sends_old_then_new_lines_at_its_level(self):
         agent = self.agent("a", "-log-level=err")
         verbose, terse = self.connect(agent), self.connect(agent)
         debug = verbose.call("monitor", LogLevel="debug")
@@ -73,7 +73,7 @@ class Requests(Case):
         self.assertRegex(lines(verbose, debug), r"(?s)Accepted client: 127.0.0.1:.*\[DEBUG\].* big")
         self.assertNotRegex(lines(terse, warn), r"\[(DEBUG|INFO)\]")
 
-    def test_a_query_is_answered_once_by_the_connection_that_was_told(self):
+    def test_only_the_connection_that_received_a_query_can_respond_once(self):
         a = self.agent("a")
         b = self.agent("b", "-join", a.address)
         a.wait_for_status("b")
@@ -97,7 +97,7 @@ class Requests(Case):
         client.call("respond", ID=client.record(stream)["ID"], Payload=b"x")
         self.assertEqual(client.record(endless)["Payload"], b"x")
 
-    def test_only_the_whole_token_admits(self):
+    def test_only_the_exact_token_authenticates(self):
         client = self.connect(self.agent("a", config={"rpc_auth": "secret"}))
         for wrong in ("", "secre", "secreT", "secretsecret", "secret\0"):
             self.assertEqual(client.error("auth", AuthKey=wrong), "Invalid authentication token")
@@ -105,7 +105,7 @@ class Requests(Case):
         client.call("auth", AuthKey="secret")
         self.assertEqual(client.call("stats")["tags"], {})
 
-    def test_a_slow_request_holds_up_its_own_connection_only(self):
+    def test_a_slow_request_blocks_only_its_own_connection(self):
         agent = self.agent("a")
         slow = self.connect(agent)
         with socket.create_server(("127.0.0.1", 0)) as mute:
@@ -118,7 +118,7 @@ class Requests(Case):
         self.assertEqual([slow.read().get("Seq") for _ in range(3)], [7, None, 8])
         self.assertEqual(slow.rest(), b"")
 
-    def test_clients_that_vanish_leave_nothing_behind(self):
+    def test_disconnected_clients_leak_no_descriptors(self):
         agent = self.agent("a")
         stays = self.connect(agent)
         descriptors = f"/proc/{agent.process.pid}/fd"
@@ -134,7 +134,7 @@ class Requests(Case):
         stays.close()
         self.assertEqual(agent.wait(), 0)
 
-    def test_after_leave_the_client_has_a_second_to_hang_up_first(self):
+    def test_after_leave_the_client_has_a_second_to_disconnect_first(self):
         agent = self.agent("a")
         client, start = self.connect(agent), time.monotonic()
         client.call("leave")
@@ -166,7 +166,7 @@ class UnixSocket(Case):
         self.assertEqual(agent.wait(), 1)
         self.assertIn(why, agent.output())
 
-    def test_it_is_never_open_to_all_and_goes_with_the_agent(self):
+    def test_socket_is_not_world_accessible_and_is_removed_on_exit(self):
         for umask, mode in (("000", 0o660), ("077", 0o600)):
             agent = self.agent("a", rpc=self.rpc,
                                prefix=["sh", "-c", f'umask {umask}; exec "$@"', "sh"])
@@ -175,7 +175,7 @@ class UnixSocket(Case):
             self.assertEqual(agent.wait(), 0)
             self.assertFalse(self.path.exists())
 
-    def test_a_stale_one_is_replaced_and_a_live_one_is_not(self):
+    def test_a_stale_socket_is_replaced_and_a_live_one_is_not(self):
         first = self.agent("a", rpc=self.rpc)
         self.assert_refused("address already in use")
         self.assertEqual(list(first.members()), ["a"])
@@ -183,7 +183,7 @@ class UnixSocket(Case):
         self.assertTrue(self.path.is_socket())
         self.assertEqual(list(self.agent("b", rpc=self.rpc).members()), ["b"])
 
-    def test_another_file_stays(self):
+    def test_a_regular_file_is_not_removed(self):
         agent = self.agent("a", rpc=self.rpc)
         self.path.unlink()
         self.path.write_text("precious")
@@ -191,6 +191,6 @@ class UnixSocket(Case):
         self.assert_refused("is no socket")
         self.assertEqual(self.path.read_text(), "precious")
 
-    def test_a_long_path_is_not_cut(self):
+    def test_a_long_path_is_rejected(self):
         self.rpc += "x" * 108
         self.assert_refused("1 to 107 bytes")

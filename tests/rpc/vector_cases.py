@@ -1,6 +1,6 @@
-"""The recorded requests, sent to our agent: it answers with the recorded bytes.
+"""Sends the recorded requests to our agent and expects the recorded response bytes.
 
-Only ports are put in. A case that differs has a method here, which says how.
+Only the ports are substituted. Each case that differs has a method that explains how.
 """
 
 import io
@@ -70,7 +70,7 @@ class Vectors(Case):
             client.socket.shutdown(socket.SHUT_WR)
         self.assertEqual(client.rest(), b"")
 
-    # --- What differs from run to run, in Serf too
+    # --- Responses that vary between runs, in Serf too
 
     def check_shape(self, client, sent, recorded):
         header, (body, _) = self.exchange(client, sent, 2)
@@ -79,13 +79,13 @@ class Vectors(Case):
     check_stats = check_get_coordinate = check_shape
 
     def check_auth_good(self, client, sent, recorded):
-        """Members come by name; and n2 may not know the last tags of n1 yet."""
+        """Members are sorted by name, and n2 may not have n1's latest tags yet."""
         *headers, (body, _) = self.exchange(client, sent, 4)
         self.assertEqual(headers, recorded[:3])
         self.assertEqual([member["Name"] for member in body["Members"]], ["n1", "n2"])
 
     def check_stream_start(self, client, sent, recorded):
-        """In the recording all earlier events were out by now."""
+        """In the recording, all earlier events had been delivered at this point."""
         self.first.wait_for_line("Received event: user-event: foo", 2)
         self.first.wait_for_line("Received event: member-update")
         self.check(client, sent, recorded)
@@ -94,7 +94,7 @@ class Vectors(Case):
         self.assertCountEqual(self.exchange(client, sent, 3), recorded)
 
     def check_query(self, client, sent, recorded):
-        """With 4 s instead of 0.5, for slow machines. Each use-key took a query more."""
+        """Uses 4 s instead of 0.5 s for slow machines. Each use-key costs us an extra query."""
         sent = sent.replace(b"\xd2" + (5 * 10**8).to_bytes(4, "big"),
                             b"\xce" + (4 * 10**9).to_bytes(4, "big"))
         respond = sent.rindex(b"\x82\xa7Command")
@@ -111,7 +111,7 @@ class Vectors(Case):
         self.check(client, sent, recorded)
 
     def check_monitor(self, client, sent, recorded):
-        """The lines are our own. They are passed over until the monitor is stopped."""
+        """Our log lines differ. They are skipped until the monitor is stopped."""
         *headers, (record, _) = self.exchange(client, sent, 3)
         self.assertEqual(headers, recorded[:2])
         self.assertRegex(record["Log"], r"^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d \[(WARN|ERR)\] ")
@@ -124,10 +124,10 @@ class Vectors(Case):
 
     check_monitor_twice = check_stop_monitor = check_behind_log_lines
 
-    # --- What differs on purpose
+    # --- Intentional differences
 
     def check_join_failed(self, client, _, recorded):
-        """The reason is in our words."""
+        """The error text differs from Serf's."""
         nobody = free_address()
         (header, _), body = self.exchange(client, request("join", 4, Existing=[nobody]), 2)
         self.assertIn(nobody, header["Error"])
@@ -138,11 +138,11 @@ class Vectors(Case):
                          [recorded[0][0], {**recorded[1][0], "PrimaryKeys": {FLAGS[-1]: 2}}])
 
     def check_bad_regex(self, client, sent, _):
-        """Serf hangs up without a word."""
-        greeted, header, body = self.values(client, sent, 3)
+        """Serf closes the connection without a response."""
+        handshake, header, body = self.values(client, sent, 3)
         self.assertRegex(header["Error"], "^Failed to compile regex: .")
-        self.assertEqual((greeted, body), (OK, {"Members": []}))
+        self.assertEqual((handshake, body), (OK, {"Members": []}))
 
     def check_auth_missing(self, client, sent, recorded):
-        """Serf takes the body for another request, and answers twice."""
+        """Serf parses the body as another request and responds twice."""
         self.check(client, sent, recorded[:-1])

@@ -1,4 +1,4 @@
-// Coordinates; wire_test.cc has the steps that Serf was seen to take.
+// Network coordinates. wire_test.cc compares the individual steps with a trace recorded from Serf.
 #include <gtest/gtest.h>
 
 #include <cmath>
@@ -21,7 +21,7 @@ TEST_F(SerfCoordinates, DistanceAddsHeightsAndAdjustments) {
   EXPECT_EQ(distance(a, b), 7s);
 }
 
-TEST_F(SerfCoordinates, WhatCannotBeChangesNothing) {
+TEST_F(SerfCoordinates, InvalidSamplesAreIgnored) {
   Rng rng{1};
   Vivaldi vivaldi{rng};
   for (const double bad : {std::nan(""), HUGE_VAL, 1e300}) {
@@ -40,7 +40,7 @@ TEST_F(SerfCoordinates, WhatCannotBeChangesNothing) {
   EXPECT_EQ(poisoned.own(), Coordinate{});
 }
 
-TEST_F(SerfCoordinates, OneSlowRoundTripIsNotBelieved) {
+TEST_F(SerfCoordinates, OneOutlierIsFilteredOut) {
   const auto after = [](Duration third, bool forgotten) {
     Rng rng{1};
     Vivaldi vivaldi{rng};
@@ -53,7 +53,7 @@ TEST_F(SerfCoordinates, OneSlowRoundTripIsNotBelieved) {
   EXPECT_GT(after(1900ms, true), after(207ms, true));
 }
 
-// Of all pairs, relative, after each has measured 1,000 times. `truth` is in milliseconds.
+// The mean relative error of all pairs after 1,000 samples per node. `truth` is in milliseconds.
 double mean_error(int count, const std::function<double(int, int)>& truth) {
   Rng rng{1};
   std::map<int, Vivaldi> all;
@@ -73,7 +73,7 @@ double mean_error(int count, const std::function<double(int, int)>& truth) {
   return 2 * sum / (count * (count - 1));
 }
 
-TEST_F(SerfCoordinates, FindALineAGridAndTwoSites) {
+TEST_F(SerfCoordinates, ConvergeOnALineAGridAndTwoSites) {
   EXPECT_LT(mean_error(10, [](int i, int j) { return 10 * std::abs(i - j); }), 0.005);
   EXPECT_LT(mean_error(25,
                        [](int i, int j) {
@@ -84,7 +84,7 @@ TEST_F(SerfCoordinates, FindALineAGridAndTwoSites) {
   EXPECT_LT(mean_error(10, [](int i, int j) { return i / 5 == j / 5 ? 1 : 11; }), 0.0054);
 }
 
-TEST_F(SerfCoordinates, MembersLearnTheirRoundTripsAndForgetTheReaped) {
+TEST_F(SerfCoordinates, AreLearnedFromProbesAndRemovedOnReap) {
   loop->set_conditions({.latency_min = 10ms, .latency_max = 10ms});
   start_cluster(3);
   options.coordinates = false;

@@ -1,4 +1,4 @@
-// User events, the queues that they wait in, and coalescing.
+// User events, broadcast queues and coalescing.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -10,35 +10,35 @@ namespace {
 
 using SerfEvents = VirtualFleet;
 
-TEST_F(SerfEvents, ReachEverybodyAtOnceAndOnce) {
+TEST_F(SerfEvents, ReachAllMembersImmediatelyAndExactlyOnce) {
   start_cluster(12);
   pass(100s);
   for (const std::string payload : {"v1", "v2"}) {
     EXPECT_TRUE(n(5).event("deploy", payload));
     pass(2ms);
-    for (int i = 1; i <= 12; ++i) EXPECT_EQ(told(i), Texts{"user deploy " + payload});
+    for (int i = 1; i <= 12; ++i) EXPECT_EQ(events_of(i), Texts{"user deploy " + payload});
   }
   pass(2min);
-  for (int i = 1; i <= 12; ++i) EXPECT_EQ(told(i), Texts{});
+  for (int i = 1; i <= 12; ++i) EXPECT_EQ(events_of(i), Texts{});
   EXPECT_EQ(facts->count[Fact::Id::late_turn], 0);
 }
 
-TEST_F(SerfEvents, ArePassedOnAtOnce) {
+TEST_F(SerfEvents, AreForwardedImmediately) {
   start_cluster(4);
   loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 4).endpoint);
   EXPECT_TRUE(n(1).event("deploy", ""));
   pass(3ms);
-  EXPECT_EQ(told(4), Texts{"user deploy"});
+  EXPECT_EQ(events_of(4), Texts{"user deploy"});
 }
 
 TEST_F(SerfEvents, AnIdleMemberDoesNotWakeToGossip) {
   start_cluster(2);
-  int turns = 0;
-  for (const TimePoint end = loop->now() + 10s; loop->now() < end; ++turns) loop->turn(1s);
-  EXPECT_LE(turns, 2 * 10 * 3 + 5);  // to ping, to answer, to hear the answer
+  int iterations = 0;
+  for (const TimePoint end = loop->now() + 10s; loop->now() < end; ++iterations) loop->turn(1s);
+  EXPECT_LE(iterations, 2 * 10 * 3 + 5);  // send a ping, answer one, receive the ack
 }
 
-TEST_F(SerfEvents, NoneIsLostOrDoubledWherePacketsAre) {
+TEST_F(SerfEvents, SurvivePacketLossAndDuplication) {
   start_cluster(10);
   loop->set_conditions({.loss_per_thousand = 250, .duplicate_per_thousand = 100});
   Texts sent;
@@ -49,13 +49,13 @@ TEST_F(SerfEvents, NoneIsLostOrDoubledWherePacketsAre) {
   }
   pass(2min);
   for (int i = 1; i <= 10; ++i) {
-    Texts got = told(i);
+    Texts got = events_of(i);
     std::ranges::sort(got);
     EXPECT_EQ(got, sent);
   }
 }
 
-TEST_F(SerfEvents, OfABurstAllThatAreTakenArrive) {
+TEST_F(SerfEvents, AllAcceptedEventsOfABurstArrive) {
   start_cluster(5);
   std::uint64_t taken = 0;
   for (int i = 0; i < 2000; ++i) taken += n(1).event("e", std::string(400, 'x')) ? 1 : 0;
@@ -64,17 +64,17 @@ TEST_F(SerfEvents, OfABurstAllThatAreTakenArrive) {
   for (int i = 2; i <= 5; ++i) EXPECT_EQ(n(i).stats().events, taken);
 }
 
-TEST_F(SerfEvents, AreOutWhenWeAreToldSo) {
+TEST_F(SerfEvents, AreSentBeforeTheCallbackRuns) {
   start_cluster(2);
   const auto before = loop->tally().sent;
-  auto when_told = before;
+  auto at_completion = before;
   SerfAsync::event(n(1), "bye", "", false, {},
-                   [&](const auto&) { when_told = loop->tally().sent; });
+                   [&](const auto&) { at_completion = loop->tally().sent; });
   pass(1ms);
-  EXPECT_GT(when_told, before);
+  EXPECT_GT(at_completion, before);
 }
 
-TEST_F(SerfEvents, DoNotWaitForQueriesThatWereToldOftenEnough) {
+TEST_F(SerfEvents, TakePriorityOverQueriesPastTheRetransmitLimit) {
   LoneMachine lone;
   EXPECT_TRUE(lone.machine.query("q", "", {}, [](const auto&) {}) &&
               lone.machine.event("e", "", false));
@@ -86,7 +86,7 @@ TEST_F(SerfEvents, DoNotWaitForQueriesThatWereToldOftenEnough) {
   EXPECT_EQ(types, "44443333");
 }
 
-TEST_F(SerfEvents, AJoinThatIsRetriedSkipsOldOnesThoughOthersJoinedUs) {
+TEST_F(SerfEvents, RetriedJoinSkipsOldEventsEvenAfterAnIncomingJoin) {
   start(3);
   config.with_join_retry(5s);
   EXPECT_FALSE(start(2).join(address(1), 1s));
@@ -97,7 +97,7 @@ TEST_F(SerfEvents, AJoinThatIsRetriedSkipsOldOnesThoughOthersJoinedUs) {
   EXPECT_EQ(n(2).stats().events, 0U);
 }
 
-TEST_F(SerfEvents, HaveALimitAndLargeOnesTravelByPushPull) {
+TEST_F(SerfEvents, SizeIsLimitedAndLargeEventsSpreadByPushPull) {
   start(1);
   EXPECT_EQ(n(1).event("e", std::string(512, 'x')).error().detail,
             "user event exceeds configured limit of 512 bytes before encoding");
@@ -109,11 +109,11 @@ TEST_F(SerfEvents, HaveALimitAndLargeOnesTravelByPushPull) {
   for (std::size_t size = 1300; size < 1400; ++size)
     EXPECT_TRUE(n(1).event("e", std::string(size, 'x')));
   pass(2min);
-  EXPECT_EQ(told(2).size(), 100U);
+  EXPECT_EQ(events_of(2).size(), 100U);
   EXPECT_EQ(n(1).stats().event_queue + n(2).stats().event_queue, 0U);
 }
 
-TEST_F(SerfEvents, AJoinerIsToldOldOnesIfItWants) {
+TEST_F(SerfEvents, OldEventsAreReplayedOnRequest) {
   EXPECT_TRUE(start(1).event("old", ""));
   start(2);
   start(3);
@@ -128,42 +128,42 @@ TEST_F(SerfEvents, AJoinerIsToldOldOnesIfItWants) {
 TEST_F(SerfEvents, OldGossipDoesNotOvertakeAJoin) {
   LoneMachine lone;
   EXPECT_TRUE(lone.machine.begin_join(false, [] { return true; }));
-  EXPECT_FALSE(lone.hear(UserEvent{7, "old"}));
+  EXPECT_FALSE(lone.receive(UserEvent{7, "old"}));
   lone.machine.delegate().merge_remote_state(as_bytes(encode(State{.event_time = 8})), true);
   lone.machine.settle(lone.now, true);
-  EXPECT_FALSE(lone.hear(UserEvent{7, "old"}));
-  EXPECT_TRUE(lone.hear(UserEvent{8, "new"}));
+  EXPECT_FALSE(lone.receive(UserEvent{7, "old"}));
+  EXPECT_TRUE(lone.receive(UserEvent{8, "new"}));
 }
 
-TEST_F(SerfEvents, WhoFetchesNoneHoldsNobodyUp) {
+TEST_F(SerfEvents, SlowConsumerDoesNotBlockTheNode) {
   config.with_event_queue_bytes(64 << 10);
   start_cluster(2);
   for (int i = 0; i < 3000; ++i, pass(50ms)) ASSERT_TRUE(n(1).event("e", ""));
   n(2).stop();
   pass(5s);
   EXPECT_GT(n(1).stats().dropped, 2000U);
-  EXPECT_EQ(told(1).back(), "member-failed n2");
+  EXPECT_EQ(events_of(1).back(), "member-failed n2");
 }
 
-TEST_F(SerfEvents, EachIsTakenOnceAndOldOnesNever) {
+TEST_F(SerfEvents, DuplicatesAndOldEventsAreRejected) {
   LoneMachine lone;
   for (const bool first : {true, false}) {
-    EXPECT_EQ(lone.hear(UserEvent{1000, "a", as_bytes("1")}), first);
-    EXPECT_EQ(lone.hear(UserEvent{1000, "a", as_bytes("2")}), first);
-    EXPECT_EQ(lone.hear(UserEvent{1000, "b", as_bytes("1")}), first);
+    EXPECT_EQ(lone.receive(UserEvent{1000, "a", as_bytes("1")}), first);
+    EXPECT_EQ(lone.receive(UserEvent{1000, "a", as_bytes("2")}), first);
+    EXPECT_EQ(lone.receive(UserEvent{1000, "b", as_bytes("1")}), first);
   }
-  EXPECT_TRUE(lone.hear(UserEvent{1001 - 512, "a"}));
-  EXPECT_FALSE(lone.hear(UserEvent{1000 - 512, "a"}));
+  EXPECT_TRUE(lone.receive(UserEvent{1001 - 512, "a"}));
+  EXPECT_FALSE(lone.receive(UserEvent{1000 - 512, "a"}));
   const std::string large(9000, 'x');
-  for (int i = 0; i < 2000; ++i) lone.hear(UserEvent{1000, std::to_string(i), as_bytes(large)});
+  for (int i = 0; i < 2000; ++i) lone.receive(UserEvent{1000, std::to_string(i), as_bytes(large)});
   EXPECT_LT(lone.machine.delegate().local_state(false).size(), limits::serf_history_bytes_max);
-  EXPECT_TRUE(lone.hear(UserEvent{1001, "a"}));
+  EXPECT_TRUE(lone.receive(UserEvent{1001, "a"}));
 }
 
-TEST_F(SerfEvents, AQueueSaysWhenSomethingIsTold) {
+TEST_F(SerfEvents, QueueCallsBackAtTheRetransmitLimit) {
   BroadcastQueue queue;
-  int told_after = 0, packets = 0;
-  queue.add("long", [&] { told_after += packets; });
+  int sent_after = 0, packets = 0;
+  queue.add("long", [&] { sent_after += packets; });
   queue.add("s");
   for (packets = 1; queue.size() > 0; ++packets) {
     queue.begin_packet();
@@ -171,7 +171,7 @@ TEST_F(SerfEvents, AQueueSaysWhenSomethingIsTold) {
     ASSERT_EQ(as_text(queue.next(9, 4, true)), "long");
     ASSERT_TRUE(queue.next(9, 4, true).empty());
   }
-  EXPECT_EQ(told_after, 4);
+  EXPECT_EQ(sent_after, 4);
 }
 
 class SerfCoalescing : public VirtualFleet {
@@ -197,7 +197,7 @@ class SerfCoalescing : public VirtualFleet {
   Coalescer coalescer{{3s, 1s}, {3s, 1s}};
 };
 
-TEST_F(SerfCoalescing, EndsWhenItIsQuietOrThePeriodIsOver) {
+TEST_F(SerfCoalescing, FlushesWhenQuiescentOrAfterThePeriod) {
   for (const char* who : {"a", "b", "c"}) {
     member(Event::Kind::member_join, who);
     EXPECT_EQ(after(900ms), Texts{});
@@ -210,7 +210,7 @@ TEST_F(SerfCoalescing, EndsWhenItIsQuietOrThePeriodIsOver) {
   EXPECT_EQ(after(1s), Texts{"member-join e"});
 }
 
-TEST_F(SerfCoalescing, OfEachMemberTheLatestIsToldOnce) {
+TEST_F(SerfCoalescing, DeliversTheLatestEventPerMemberOnce) {
   member(Event::Kind::member_join, "a");
   member(Event::Kind::member_leave, "a");
   member(Event::Kind::member_leave, "b");
@@ -231,7 +231,7 @@ TEST_F(SerfCoalescing, OfEachMemberTheLatestIsToldOnce) {
   EXPECT_EQ(after(1s), Texts{"member-join e"});
 }
 
-TEST_F(SerfCoalescing, OfEachNameTheNewestAreTold) {
+TEST_F(SerfCoalescing, DeliversTheNewestUserEventsPerName) {
   user("a", "1", 1);
   user("a", "2", 3);
   user("a", "3", 3);
@@ -240,13 +240,13 @@ TEST_F(SerfCoalescing, OfEachNameTheNewestAreTold) {
   EXPECT_EQ(after(1s), (Texts{"user b 5", "user a 2", "user a 3"}));
 }
 
-TEST_F(SerfCoalescing, WhatWaitsIsToldAtTheEnd) {
+TEST_F(SerfCoalescing, FlushesOnStop) {
   options.user_coalescing = {3s, 1s};
   start_cluster(1);
   EXPECT_TRUE(n(1).event("deploy", "", true));
-  EXPECT_EQ(told(1), Texts{});
+  EXPECT_EQ(events_of(1), Texts{});
   n(1).stop();
-  EXPECT_EQ(told(1), Texts{"user deploy"});
+  EXPECT_EQ(events_of(1), Texts{"user deploy"});
 }
 
 }  // namespace

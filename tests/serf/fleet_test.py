@@ -1,9 +1,9 @@
-"""A fleet of Serf's agents becomes ours, host by host, and Serf's again: under a steady load of
-events and queries, and with two rotations of the key by `serf keys`.
+"""A rolling upgrade from Serf to gossipod and back, host by host, under a steady load of events
+and queries, with two key rotations by `serf keys`.
 
-A host is owed whatever is sent while it is a member. Half of the load begins at one more agent, of
-ours, and half at any host. Serf's gossip misses a member now and then: so of queries that begin at
-one of its agents a hundredth of the answers may lack, and is printed.
+A host must receive everything that is sent while it is a member. Half of the load originates at an
+extra gossipod agent and half at random hosts. Serf's gossip occasionally misses a member, so 1 % of
+the responses to queries from Serf agents may be missing. The count is printed.
 """
 
 import argparse
@@ -32,34 +32,34 @@ CONFIG = {
     "snapshot_path": "snapshot",
     "event_handlers": ["user=cat >> events", "query=echo here", "member-failed=cat >> failed"],
 }
-PUSH_PULLS = 150  # seconds, for an event that gossip has missed
+PUSH_PULLS = 150  # seconds to wait for anti-entropy to deliver an event that gossip missed
 
 
 class Load:
-    """Two events and two queries a second, or as many as are answered."""
+    """Sends two events and two queries per second, or fewer if responses are slow."""
 
     def __init__(self, console, hosts):
         self.console = console
         self.members = list(hosts)
-        self.owed = collections.defaultdict(set)
+        self.expected = collections.defaultdict(set)
         self.counts = collections.Counter()
         self.locks = {self.event: threading.Lock(), self.query: threading.Lock()}
-        self.over = threading.Event()
+        self.finished = threading.Event()
 
     def run(self, send):
-        chance = random.Random(1)
+        rng = random.Random(1)
         number = 0
-        while not self.over.wait(0.5):
+        while not self.finished.wait(0.5):
             number += 1
             with self.locks[send]:
                 members = list(self.members)
-                send(self.console if number % 2 else chance.choice(members), members, str(number))
+                send(self.console if number % 2 else rng.choice(members), members, str(number))
 
     def event(self, origin, members, number):
         origin.ask("event", "-coalesce=false", "tick", number, program=SERF)
         self.counts["events"] += 1
         for host in members:
-            self.owed[host.name].add(number)
+            self.expected[host.name].add(number)
 
     def query(self, origin, members, _):
         silent = {host.name for host in members}
@@ -70,19 +70,19 @@ class Load:
             query.kill()
         kind = "ours" if origin.program == OURS else "Serf's"
         self.counts["queries"] += 1
-        self.counts[f"answers owed to {kind}"] += len(members)
-        self.counts[f"answers lacking to {kind}"] += len(silent)
+        self.counts[f"responses due to {kind}"] += len(members)
+        self.counts[f"responses missing to {kind}"] += len(silent)
 
     def wait_for_events(self, host):
-        def lacking():
-            return self.owed[host.name] - set(host.read("events").split())
-        wait_until(lambda: not lacking(), lambda: f"{lacking()} at {host.name}", PUSH_PULLS)
+        def missing():
+            return self.expected[host.name] - set(host.read("events").split())
+        wait_until(lambda: not missing(), lambda: f"{missing()} at {host.name}", PUSH_PULLS)
 
     @contextlib.contextmanager
     def without(self, host):
         self.members.remove(host)
         for lock in self.locks.values():
-            with lock:  # what was begun with it is over
+            with lock:  # wait for sends in progress that still include the host
                 pass
         self.wait_for_events(host)
         yield
@@ -98,7 +98,7 @@ class Fleet(unittest.TestCase):
         for action, key in (("-install", new), ("-use", new), ("-remove", old)):
             done = at.ask("keys", action, key, program=SERF, check=False)
             if at.program == SERF and "nodes reported success" in done.stdout:
-                print("said again, for Serf's gossip missed somebody:", action)
+                print("retrying because Serf's gossip missed a member:", action)
                 done = at.ask("keys", action, key, program=SERF, check=False)
             self.assertEqual(0, done.returncode, done.stdout)
 
@@ -113,7 +113,7 @@ class Fleet(unittest.TestCase):
         host.start()
         console.wait_for_status(host.name)
 
-    def test_replaced_one_by_one_and_back(self):
+    def test_rolling_upgrade_and_rollback(self):
         console = self.agent("console")
         hosts = [self.agent(f"host-{number}", "-join", console.address, program=SERF)
                  for number in range(ARGS.hosts)]
@@ -127,14 +127,14 @@ class Fleet(unittest.TestCase):
             try:
                 for rotation, program in enumerate((OURS, SERF)):
                     for number, host in enumerate(hosts):
-                        if number == len(hosts) // 2:  # once at Serf's agent, once at ours
-                            for other in hosts:  # it waits only for the members that it knows
+                        if number == len(hosts) // 2:  # once on a Serf agent, once on gossipod
+                            for other in hosts:  # a key change waits only for known members
                                 host.wait_for_status(other.name)
                             self.rotate(host, KEYS[rotation], KEYS[rotation + 1])
                         with load.without(host):
                             self.replace(host, program, console)
             finally:
-                load.over.set()
+                load.finished.set()
         for sender in senders:
             sender.result()
 
@@ -151,9 +151,9 @@ class Fleet(unittest.TestCase):
               *(f"{name} {count};" for name, count in sorted(counts.items())),
               f"failures in logs, before coalescing {self.logged}")
         self.assertGreater(min(counts["events"], counts["queries"]), len(hosts))
-        self.assertEqual(0, counts["answers lacking to ours"])
-        self.assertLessEqual(counts["answers lacking to Serf's"],
-                             1 + counts["answers owed to Serf's"] // 100)
+        self.assertEqual(0, counts["responses missing to ours"])
+        self.assertLessEqual(counts["responses missing to Serf's"],
+                             1 + counts["responses due to Serf's"] // 100)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-// A folder for the files of one test.
+// A temporary directory for one test.
 #pragma once
 
 #include <gtest/gtest.h>

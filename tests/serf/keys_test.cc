@@ -1,4 +1,4 @@
-// Keys of a whole cluster.
+// Cluster-wide keyring operations.
 #include <gtest/gtest.h>
 
 #include "base/key_text.h"
@@ -17,7 +17,7 @@ class SerfKeys : public VirtualFleet {
     return bytes;
   }
   static std::string text(int number) { return to_base64(key(number)); }
-  // The error, if there is one.
+  // Returns the error text, or an empty string on success.
   std::string run(KeyAction action, int number = 0) {
     report = *n(1).keys(action, key(number));
     return report.error ? report.error->detail : "";
@@ -25,7 +25,7 @@ class SerfKeys : public VirtualFleet {
   KeyReport report;
 };
 
-TEST_F(SerfKeys, RotateEverywhereAndInTheFile) {
+TEST_F(SerfKeys, RotationUpdatesAllMembersAndTheKeyringFile) {
   const Folder folder;
   start_cluster(2);
   options.keyring_path = folder / "keyring";
@@ -46,11 +46,11 @@ TEST_F(SerfKeys, RotateEverywhereAndInTheFile) {
   EXPECT_EQ(file(), "[\n  \"" + text(1) + "\"\n]");
   EXPECT_LT(loop->now() - begun, 20ms);
   pass(1min);
-  EXPECT_EQ(told(2), Texts{"member-join n3"});
+  EXPECT_EQ(events_of(2), Texts{"member-join n3"});
   EXPECT_EQ(n(2).node().keys(), std::vector<std::vector<std::uint8_t>>{key(1)});
 }
 
-TEST_F(SerfKeys, WhoWouldBeCutOffIsNamed) {
+TEST_F(SerfKeys, UseNamesTheMembersThatLackTheKey) {
   start(2);
   config.with_key(key(1));
   start(1);
@@ -61,7 +61,7 @@ TEST_F(SerfKeys, WhoWouldBeCutOffIsNamed) {
   EXPECT_EQ(n(1).node().keys().front(), key(1));
 }
 
-TEST_F(SerfKeys, FailuresSayWhoAndWhy) {
+TEST_F(SerfKeys, FailuresNameTheMemberAndTheReason) {
   const Folder folder;
   options.keyring_path = folder / "absent/keyring";
   start_cluster(2);
@@ -77,7 +77,7 @@ TEST_F(SerfKeys, FailuresSayWhoAndWhy) {
   loop->cut_datagrams(seen(1, 2).endpoint, seen(1, 1).endpoint);
   EXPECT_EQ(run(KeyAction::list), "1/2 nodes reported success");
   EXPECT_EQ(report.messages["n2"], "no response");
-  n(2).stop();  // it is dead before the time is over
+  n(2).stop();  // it is declared dead before the query times out
   EXPECT_EQ(run(KeyAction::list), "1/2 nodes reported success");
   config = {};
   start(1);
@@ -85,7 +85,7 @@ TEST_F(SerfKeys, FailuresSayWhoAndWhy) {
   EXPECT_EQ(report.messages["n1"], "No keyring to modify (encryption not enabled)");
 }
 
-TEST_F(SerfKeys, ALongListIsWhole) {
+TEST_F(SerfKeys, LongKeyListIsNotTruncated) {
   for (int i = 1; i < 50; ++i) config.with_key(key(i));
   start_cluster(2);
   EXPECT_EQ(run(KeyAction::list), "");

@@ -1,4 +1,4 @@
-// One machine of Serf's layer, "n1" at 10.0.0.1, that is told things directly.
+// A single Serf state machine, "n1" at 10.0.0.1, that receives its inputs directly from the test.
 #pragma once
 
 #include <array>
@@ -27,39 +27,39 @@ class LoneMachine {
     return *Endpoint::from_address(std::array<std::uint8_t, 4>{10, 0, 0, last}, 7946);
   }
 
-  void hear_below(const wire::Message& message) {
+  void receive_swim(const wire::Message& message) {
     machine.node().on_message(now, {at(9), now}, message);
     machine.settle(now);
   }
-  void hear_bytes(Bytes message) { hear_below(wire::User{message}); }
-  // True: it is passed on.
+  void receive_bytes(Bytes message) { receive_swim(wire::User{message}); }
+  // Returns true if the message was queued for gossip.
   template <class M>
-  bool hear(const M& message) {
+  bool receive(const M& message) {
     const auto before = queued();
-    hear_bytes(as_bytes(encode(message)));
+    receive_bytes(as_bytes(encode(message)));
     return queued() > before;
   }
-  void meet(std::string_view name, std::uint8_t last, std::uint32_t incarnation = 1,
-            Bytes metadata = {}) {
+  void mark_alive(std::string_view name, std::uint8_t last, std::uint32_t incarnation = 1,
+                  Bytes metadata = {}) {
     constexpr std::array<std::uint8_t, 6> versions{1, 5, 2, 2, 5, 5};
-    hear_below(wire::Alive{.incarnation = Incarnation{incarnation},
-                           .node = name,
-                           .address = at(last).address(),
-                           .port = 7946,
-                           .metadata = metadata,
-                           .versions = versions});
+    receive_swim(wire::Alive{.incarnation = Incarnation{incarnation},
+                             .node = name,
+                             .address = at(last).address(),
+                             .port = 7946,
+                             .metadata = metadata,
+                             .versions = versions});
   }
-  void bury(std::string_view name, std::string_view by, std::uint32_t incarnation = 1) {
-    hear_below(wire::Dead{.incarnation = Incarnation{incarnation}, .node = name, .from = by});
+  void mark_dead(std::string_view name, std::string_view by, std::uint32_t incarnation = 1) {
+    receive_swim(wire::Dead{.incarnation = Incarnation{incarnation}, .node = name, .from = by});
   }
   void merge(Bytes state) {
     machine.delegate().merge_remote_state(state, false);
     machine.settle(now);
   }
-  // For the layer alone: nobody is probed.
+  // Advances only the Serf layer's clock, so no probes are sent.
   void pass(Duration span) { machine.settle(now += span); }
 
-  // Borrowed until the next call.
+  // Valid until the next call.
   State state() { return decode<State>(machine.delegate().local_state(false)).value(); }
   LamportTime time_of(std::string_view name) {
     const State all = state();
@@ -76,7 +76,7 @@ class LoneMachine {
     const Stats stats = machine.stats();
     return stats.intent_queue + stats.event_queue + stats.query_queue;
   }
-  // To whom a message of that type goes in a datagram of its own.
+  // The destinations of all messages of this type that were sent in their own datagram.
   std::vector<Endpoint> sent(std::uint8_t type) {
     std::vector<Endpoint> to;
     std::array<std::uint8_t, limits::packet_bytes> out{};

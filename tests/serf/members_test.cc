@@ -1,4 +1,4 @@
-// Who is a member, with which tags, and how it comes and goes.
+// Membership: tags, joins, leaves and failures.
 #include <gtest/gtest.h>
 
 #include "lone_machine.h"
@@ -9,7 +9,7 @@ namespace {
 
 using SerfMembers = VirtualFleet;
 
-TEST(SerfIntents, AClockNeverGoesBackNorOverflows) {
+TEST(SerfIntents, ClockIsMonotonicAndDoesNotOverflow) {
   LamportClock clock;
   EXPECT_EQ(clock.time(), 1U);
   for (const LamportTime used : {41U, 41U, 30U}) {
@@ -22,79 +22,79 @@ TEST(SerfIntents, AClockNeverGoesBackNorOverflows) {
   EXPECT_TRUE(clock.witness(1ULL << 63U));
 }
 
-TEST(SerfIntents, EarlyOnesWaitForTheirMember) {
+TEST(SerfIntents, BufferedUntilTheMemberJoins) {
   LoneMachine lone;
   for (const char* name : {"a", "b", "c"}) {
-    EXPECT_TRUE(lone.hear(JoinIntent{5, name}));
-    EXPECT_FALSE(lone.hear(JoinIntent{5, name}));
+    EXPECT_TRUE(lone.receive(JoinIntent{5, name}));
+    EXPECT_FALSE(lone.receive(JoinIntent{5, name}));
   }
-  EXPECT_FALSE(lone.hear(LeaveIntent{4, "a"}));
-  EXPECT_TRUE(lone.hear(LeaveIntent{6, "b"}));
-  EXPECT_FALSE(lone.hear(LeaveIntent{6, "b"}));
-  lone.meet("a", 2);
-  lone.meet("b", 3);
+  EXPECT_FALSE(lone.receive(LeaveIntent{4, "a"}));
+  EXPECT_TRUE(lone.receive(LeaveIntent{6, "b"}));
+  EXPECT_FALSE(lone.receive(LeaveIntent{6, "b"}));
+  lone.mark_alive("a", 2);
+  lone.mark_alive("b", 3);
   lone.pass(6min);
-  lone.meet("c", 4);
+  lone.mark_alive("c", 4);
   EXPECT_EQ(lone.status_of("a"), Status::alive);
   EXPECT_EQ(lone.time_of("a"), 5U);
   EXPECT_EQ(lone.status_of("b"), Status::leaving);
-  EXPECT_FALSE(lone.hear(JoinIntent{6, "b"}));
+  EXPECT_FALSE(lone.receive(JoinIntent{6, "b"}));
   EXPECT_EQ(lone.time_of("c"), 0U);
 }
 
-TEST(SerfIntents, OnlyNewerOnesCount) {
+TEST(SerfIntents, StaleIntentsAreIgnored) {
   LoneMachine lone;
-  lone.meet("a", 2);
-  EXPECT_TRUE(lone.hear(JoinIntent{12, "a"}));
-  EXPECT_FALSE(lone.hear(LeaveIntent{12, "a"}));
-  EXPECT_TRUE(lone.hear(LeaveIntent{14, "a"}));
+  lone.mark_alive("a", 2);
+  EXPECT_TRUE(lone.receive(JoinIntent{12, "a"}));
+  EXPECT_FALSE(lone.receive(LeaveIntent{12, "a"}));
+  EXPECT_TRUE(lone.receive(LeaveIntent{14, "a"}));
   EXPECT_EQ(lone.status_of("a"), Status::leaving);
   EXPECT_EQ(lone.machine.stats().member_time, 15U);
-  EXPECT_EQ(lone.time_of("a"), 13U);  // or the other would never take the leave
-  EXPECT_TRUE(lone.hear(JoinIntent{15, "a"}));
+  EXPECT_EQ(lone.time_of("a"), 13U);  // otherwise a peer would ignore the leave intent
+  EXPECT_TRUE(lone.receive(JoinIntent{15, "a"}));
   EXPECT_EQ(lone.status_of("a"), Status::alive);
 }
 
-TEST(SerfIntents, AGoodbyeWithoutOneIsALeaveAndNoneGoesRoundForEver) {
+TEST(SerfIntents, SwimLeaveIsGracefulAndIntentsDoNotLoop) {
   LoneMachine lone;
-  lone.meet("a", 2);
-  lone.bury("a", "a");
+  lone.mark_alive("a", 2);
+  lone.mark_dead("a", "a");
   EXPECT_EQ(lone.status_of("a"), Status::left);
-  EXPECT_TRUE(lone.hear(LeaveIntent{3, "a"}));
-  EXPECT_TRUE(lone.hear(LeaveIntent{5, "a"}));
-  EXPECT_FALSE(lone.hear(LeaveIntent{3, "a"}) || lone.hear(LeaveIntent{5, "a"}));
+  EXPECT_TRUE(lone.receive(LeaveIntent{3, "a"}));
+  EXPECT_TRUE(lone.receive(LeaveIntent{5, "a"}));
+  EXPECT_FALSE(lone.receive(LeaveIntent{3, "a"}) || lone.receive(LeaveIntent{5, "a"}));
   const State state = lone.state();
   EXPECT_EQ(*state.left, std::vector<std::string_view>{"a"});
   EXPECT_EQ(std::tuple(state.member_time, state.event_time, state.query_time), std::tuple(6, 1, 1));
 }
 
-TEST(SerfIntents, WhoIsPrunedWhileLeavingGoesWhenItHasLeft) {
+TEST(SerfIntents, PruneOfALeavingMemberIsDeferred) {
   LoneMachine lone;
-  lone.meet("a", 2);
-  lone.hear(LeaveIntent{3, "a", true});
+  lone.mark_alive("a", 2);
+  lone.receive(LeaveIntent{3, "a", true});
   EXPECT_EQ(lone.status_of("a"), Status::leaving);
-  lone.bury("a", "b");
+  lone.mark_dead("a", "b");
   EXPECT_EQ(lone.status_of("a"), Status::none);
 }
 
-TEST(SerfIntents, AForceLeaveThatWeMissedIsContradictedAfterAPushPull) {
+TEST(SerfIntents, MissedForceLeaveIsRefutedAfterAPushPull) {
   LoneMachine lone;
   State state{.member_time = 8};
   state.status_times.emplace().emplace_back("n1", 7);
   lone.merge(as_bytes(encode(state)));
   EXPECT_EQ(lone.time_of("n1"), 8U);
   EXPECT_EQ(lone.queued(), 1U);
-  for (int i = 0; i < 2; ++i) lone.hear(LeaveIntent{8, "n1"});
+  for (int i = 0; i < 2; ++i) lone.receive(LeaveIntent{8, "n1"});
   EXPECT_EQ(lone.time_of("n1"), 9U);
 }
 
-TEST(SerfIntents, StrangersDoNotMakeUsGrow) {
+TEST(SerfIntents, IntentsForUnknownMembersAreBounded) {
   LoneMachine lone;
   for (std::size_t i = 0; i < limits::serf_absent_max; ++i)
-    lone.hear(JoinIntent{1, std::to_string(i)});
+    lone.receive(JoinIntent{1, std::to_string(i)});
   EXPECT_EQ(lone.queued(), limits::serf_queue_max);
-  lone.hear(JoinIntent{1, "one more"});
-  lone.meet("one more", 2);
+  lone.receive(JoinIntent{1, "one more"});
+  lone.mark_alive("one more", 2);
   EXPECT_EQ(lone.time_of("one more"), 0U);
 }
 
@@ -128,19 +128,19 @@ TEST_F(SerfMembers, JoinAndSeeEachOthersTags) {
   start(2);
   join(2);
   pass(1s);
-  EXPECT_EQ(told(1), (Texts{"member-join n1", "member-join n2"}));
+  EXPECT_EQ(events_of(1), (Texts{"member-join n1", "member-join n2"}));
   EXPECT_EQ(n(1).stats().member_time, 2U);
   EXPECT_EQ(seen(2, 1).tags, options.tags);
   EXPECT_EQ(seen(1, 2).tags, (Tags{{"role", "web"}}));
   EXPECT_TRUE(n(1).set_tags({{"role", Role{"db"}.encode()}}));
-  EXPECT_EQ(told(2).back(), "member-update n1");
+  EXPECT_EQ(events_of(2).back(), "member-update n1");
   EXPECT_EQ(metadata_of<Role>(seen(2, 1), "role")->name, "db");
   EXPECT_FALSE(metadata_of<Role>(seen(2, 1), "dc"));
   EXPECT_EQ(n(1).set_tags({{"k", std::string(600, 'x')}}).error().code, Errc::too_large);
   EXPECT_EQ(n(1).local_member().tags, seen(2, 1).tags);
 }
 
-TEST_F(SerfMembers, TheFailedAndTheLeftAreReapedInTheirTime) {
+TEST_F(SerfMembers, FailedAndLeftMembersAreReapedAfterTheirTimeouts) {
   config.with_reconnect_timeout(1min);
   options.tombstone_timeout = 2min;
   start_cluster(3);
@@ -148,15 +148,15 @@ TEST_F(SerfMembers, TheFailedAndTheLeftAreReapedInTheirTime) {
   pass(1s);
   EXPECT_TRUE(n(3).leave(20s));
   pass(50s);
-  EXPECT_EQ(told(1), (Texts{"member-failed n2", "member-leave n3"}));
+  EXPECT_EQ(events_of(1), (Texts{"member-failed n2", "member-leave n3"}));
   pass(1min);
-  EXPECT_EQ(told(1), Texts{"member-reap n2"});
+  EXPECT_EQ(events_of(1), Texts{"member-reap n2"});
   pass(1min);
-  EXPECT_EQ(told(1), Texts{"member-reap n3"});
+  EXPECT_EQ(events_of(1), Texts{"member-reap n3"});
   EXPECT_EQ(n(1).members().size(), 1U);
 }
 
-TEST_F(SerfMembers, LeaveAndComeBackAsAnother) {
+TEST_F(SerfMembers, LeaveAndRejoinWithNewTags) {
   start_cluster(3);
   for (const char* role : {"web", "db"}) {
     EXPECT_TRUE(n(1).leave(20s) && n(1).leave(1s));
@@ -168,29 +168,29 @@ TEST_F(SerfMembers, LeaveAndComeBackAsAnother) {
     pass(5s);
     options.tags = {{"role", role}};
     start(1);
-    pass(10min);  // it was their seed, and is left alone
+    pass(10min);  // it was their seed, but they must not reconnect to it
     EXPECT_EQ(n(1).members().size(), 1U);
     join(1, 2);
     pass(2min);
-    EXPECT_EQ(told(3), (Texts{"member-leave n1", "member-join n1"}));
+    EXPECT_EQ(events_of(3), (Texts{"member-leave n1", "member-join n1"}));
     EXPECT_EQ(seen(3, 1).status, Status::alive);
     EXPECT_EQ(seen(3, 1).tags, options.tags);
     EXPECT_EQ(n(3).stats().intent_queue, 0U);
   }
 }
 
-TEST_F(SerfMembers, WhoRestartsIsFoundAgain) {
+TEST_F(SerfMembers, RestartedMemberIsReconnected) {
   start_cluster(2);
   n(2).stop();
   pass(2min);
   start(2);
   pass(40s);
-  EXPECT_EQ(told(1), (Texts{"member-failed n2", "member-join n2"}));
+  EXPECT_EQ(events_of(1), (Texts{"member-failed n2", "member-join n2"}));
   options = {.tags = {{"a", "b"}}, .protocol = 4};
   start(2);
   join(2);
   pass(5s);
-  EXPECT_EQ(told(1), Texts{"member-update n2"});
+  EXPECT_EQ(events_of(1), Texts{"member-update n2"});
   EXPECT_EQ(seen(1, 2).versions.delegate_current, 4);
 }
 
@@ -200,20 +200,20 @@ TEST_F(SerfMembers, ForceLeaveAndPrune) {
   n(3).stop();
   n(4).stop();
   pass(1min);
-  told(2);
+  events_of(2);
   EXPECT_TRUE(n(1).force_leave("n3"));
   EXPECT_EQ(seen(2, 3).status, Status::left);
   EXPECT_TRUE(n(1).force_leave("n3", true) && n(1).force_leave("n4", true));
-  n(5).stop();  // nobody knows yet
+  n(5).stop();  // the failure is not detected yet
   EXPECT_TRUE(n(1).force_leave("n5", true));
   start(3);
   pass(5min);
-  EXPECT_EQ(told(2), (Texts{"member-leave n3", "member-reap n3", "member-leave n4",
-                            "member-reap n4", "member-leave n5", "member-reap n5"}));
+  EXPECT_EQ(events_of(2), (Texts{"member-leave n3", "member-reap n3", "member-leave n4",
+                                 "member-reap n4", "member-leave n5", "member-reap n5"}));
   EXPECT_EQ(n(1).members().size(), 2U);
 }
 
-TEST_F(SerfMembers, WhoLivesContradictsAForceLeave) {
+TEST_F(SerfMembers, LiveMemberRefutesAForceLeave) {
   start_cluster(3);
   for (const bool prune : {false, true}) {
     EXPECT_TRUE(n(1).force_leave("n3", prune) && n(3).force_leave("n3", prune));
@@ -222,10 +222,10 @@ TEST_F(SerfMembers, WhoLivesContradictsAForceLeave) {
   }
   n(3).stop();
   pass(5s);
-  EXPECT_EQ(told(1), Texts{"member-failed n3"});
+  EXPECT_EQ(events_of(1), Texts{"member-failed n3"});
 }
 
-TEST_F(SerfMembers, WhoMissedAForceLeaveIsReminded) {
+TEST_F(SerfMembers, MissedForceLeaveIsResent) {
   start_cluster(3);
   for (const int i : {1, 2}) loop->cut_datagrams(seen(1, i).endpoint, seen(1, 3).endpoint);
   EXPECT_TRUE(n(1).force_leave("n3"));
@@ -236,15 +236,15 @@ TEST_F(SerfMembers, WhoMissedAForceLeaveIsReminded) {
   EXPECT_EQ(seen(2, 3).status, Status::alive);
 }
 
-TEST_F(SerfMembers, ANewcomerDoesNotGetATakenName) {
-  start_cluster(1);  // nobody can vote
+TEST_F(SerfMembers, JoinWithADuplicateNameFails) {
+  start_cluster(1);  // there are no voters
   EXPECT_EQ(start(2, "n1").join(address(1), 20s).error().code, Errc::name_taken);
   pass(1min);
   EXPECT_GT(facts->count[Fact::Id::serf_name_vote], 0);
   EXPECT_TRUE(n(1).is_running());
 }
 
-TEST_F(SerfMembers, WhenTwoClustersMeetTheMajorityKeepsTheName) {
+TEST_F(SerfMembers, MajorityWinsANameConflictWhenClustersMerge) {
   start_cluster(4);
   start(5, "n1");
   start(6);
@@ -253,10 +253,10 @@ TEST_F(SerfMembers, WhenTwoClustersMeetTheMajorityKeepsTheName) {
   pass(5min);
   EXPECT_TRUE(n(1).is_running());
   EXPECT_FALSE(n(5).is_running());
-  EXPECT_EQ(told(5).back(), "name-lost");
+  EXPECT_EQ(events_of(5).back(), "name-lost");
 }
 
-TEST_F(SerfMembers, VetoesAndRulesForNames) {
+TEST_F(SerfMembers, VetoesAndNameValidation) {
   struct Veto : swim::Delegate {
     std::string refuse_merge(const wire::PushPull&) noexcept override {
       return std::to_string(++asked);
@@ -276,7 +276,7 @@ TEST_F(SerfMembers, VetoesAndRulesForNames) {
   EXPECT_EQ(veto->asked, 2);
 }
 
-TEST_F(SerfMembers, APlainMemberSaysOnceWhatItLacks) {
+TEST_F(SerfMembers, NodeWithoutSerfLayerLogsThatOnce) {
   start_cluster(3);
   auto plain = Gossipod::start(
       *config.with_name("n9").with_addr(address(9)).with_delegate_versions(2, 5, 5).build(), parts);

@@ -1,4 +1,4 @@
-"""What only a live agent of Serf's can show of our layer."""
+"""Interoperability tests of the Serf layer that need a running Serf agent."""
 
 import json
 import signal
@@ -14,14 +14,14 @@ class Peers(unittest.TestCase):
     def agent(self, *arguments, **named):
         return self.enterContext(Agent(*arguments, **named))
 
-    def test_each_opens_the_snapshot_of_the_other(self):
+    def test_snapshots_are_compatible_in_both_directions(self):
         seed = self.agent("the seed")
         host = self.agent("host", "-snapshot=snapshot", "-event-handler=user=cat >> events",
                           config={"leave_on_terminate": False})
         host.ask("join", seed.address)
         with Agent("lost", "-join", host.address):
             host.wait_for_status("lost")
-        wait_until(lambda: "# failed: lost" in host.read("snapshot"), "the failed in the snapshot")
+        wait_until(lambda: "# failed: lost" in host.read("snapshot"), "the failed member's line")
         sent = ""
         for number, program in enumerate((SERF, OURS, SERF)):
             host.stop(signal.SIGTERM)
@@ -43,23 +43,23 @@ class Peers(unittest.TestCase):
             for key in json.loads(files["keyring"]):
                 self.assertIn(key, host.ask("keys", "-list").stdout)
 
-    def test_serf_takes_relays_coordinates_and_large_answers(self):
+    def test_serf_accepts_relays_coordinates_and_large_responses(self):
         theirs = self.agent("theirs", program=SERF)
         self.agent("relay", "-join", theirs.address, program=SERF)
         self.agent("ours", "-join", theirs.address, "-tag", "role=web",
                    "-event-handler=query=printf %05000d 7")
 
-        def answered():  # unless Serf's gossip misses us
-            said = json.loads(theirs.ask("query", "-format=json", "-timeout=1s", "-tag=role=^w",
+        def answered():  # retried, because Serf's gossip may miss our agent
+            result = json.loads(theirs.ask("query", "-format=json", "-timeout=1s", "-tag=role=^w",
                                          "-relay-factor=1", "q").stdout)
-            return said == {"Acks": ["ours"], "Responses": {"ours": "7".zfill(5000)}}
+            return result == {"Acks": ["ours"], "Responses": {"ours": "7".zfill(5000)}}
         wait_until(answered, "the answer")
         wait_until(lambda: theirs.ask("rtt", "ours", check=False).returncode == 0, "a coordinate")
 
-    def test_a_force_leave_by_serf_is_contradicted(self):
+    def test_a_force_leave_by_serf_is_refuted(self):
         theirs = self.agent("theirs", program=SERF)
         self.agent("ours", "-join", theirs.address)
-        self.agent("third", "-join", theirs.address)  # or Serf tells nobody, until a push-pull
+        self.agent("third", "-join", theirs.address)  # or Serf gossips nothing until a push-pull
         theirs.wait_for_status("third")
         theirs.ask("force-leave", "ours")
         theirs.wait_for_status("ours")

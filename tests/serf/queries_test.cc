@@ -1,4 +1,4 @@
-// Queries: who is asked, and how answers come back.
+// Queries: filters, responses and relays.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -11,7 +11,7 @@ namespace {
 
 class SerfQueries : public VirtualFleet {
  protected:
-  // "n1" for an ack, "n1=payload"; sorted.
+  // The sorted replies: "n1" for an ack, "n1=payload" for a response.
   static Texts replies(Result<Serf::Query> query) {
     Texts all;
     while (const auto reply = query->next())
@@ -47,7 +47,7 @@ TEST_F(SerfQueries, AreAcknowledgedAndAnsweredOnce) {
   EXPECT_EQ(n(1).respond(asked(1), "").error().detail, "response is past the deadline");
 }
 
-TEST_F(SerfQueries, FiltersChooseWhoIsAsked) {
+TEST_F(SerfQueries, FiltersSelectTheRecipients) {
   start_cluster(3);
   EXPECT_TRUE(n(2).set_tags({{"role", "webserver"}, {"dc", "east"}}) &&
               n(3).set_tags({{"role", "web"}}));
@@ -61,7 +61,7 @@ TEST_F(SerfQueries, FiltersChooseWhoIsAsked) {
   EXPECT_EQ(who({}, {{"role", "("}}), Texts{});
 }
 
-TEST_F(SerfQueries, RelaysBringAnswersRoundABrokenWay) {
+TEST_F(SerfQueries, RelaysBypassABrokenLink) {
   start_cluster(4);
   loop->cut_datagrams(n2, seen(1, 1).endpoint);
   const auto query = n(1).query("q", "", {.nodes = {"n2"}, .acks = true, .relay_factor = 5});
@@ -73,13 +73,13 @@ TEST_F(SerfQueries, RelaysBringAnswersRoundABrokenWay) {
 
 TEST_F(SerfQueries, RelaysAreDifferentLiveMembers) {
   LoneMachine lone;
-  for (std::uint8_t i = 2; i <= 7; ++i) lone.meet(name(i), i);
-  lone.bury("n7", "n2");
+  for (std::uint8_t i = 2; i <= 7; ++i) lone.mark_alive(name(i), i);
+  lone.mark_dead("n7", "n2");
   std::set<Endpoint> ever;
   for (std::uint32_t id = 0; id < 20; ++id) {
     Query query = from_n2(1, id);
     query.relay_factor = 2;
-    lone.hear(query);
+    lone.receive(query);
     const auto relays = lone.sent(Relay::type);
     ASSERT_EQ(relays.size(), 2U);
     EXPECT_NE(relays[0], relays[1]);
@@ -88,7 +88,7 @@ TEST_F(SerfQueries, RelaysAreDifferentLiveMembers) {
   EXPECT_EQ(ever.size(), 4U);
 }
 
-TEST_F(SerfQueries, LargeAnswersGoByStream) {
+TEST_F(SerfQueries, LargeResponsesUseTcp) {
   start_cluster(2);
   const std::string large(limits::serf_response_bytes_max, 'x');
   const auto query = n(1).query("q", "");
@@ -98,13 +98,13 @@ TEST_F(SerfQueries, LargeAnswersGoByStream) {
   EXPECT_TRUE(replies(query) == Texts{"n2=" + large});
 }
 
-TEST_F(SerfQueries, WhatCannotBeAskedIsRefused) {
+TEST_F(SerfQueries, InvalidQueriesAreRejected) {
   const std::string large(1100, 'x');
   EXPECT_EQ(start(1).query("q", large).error().detail, "query exceeds limit of 1024 bytes");
   EXPECT_FALSE(n(1).query("_serf_use-key", "") || n(1).query("_serf_ping", "x"));
   options.query_size_limit = 4096;
   EXPECT_TRUE(start(1).query("q", large));
-  EXPECT_EQ(n(1).query("q", large + large).error().code, Errc::too_large);  // fits no packet
+  EXPECT_EQ(n(1).query("q", large + large).error().code, Errc::too_large);  // exceeds a packet
   options.query_size_limit = 8000;
   config.with_packet_bytes(8000);
   EXPECT_EQ(start(1).query("q", "", {.nodes = Texts(4, large)}).error().code, Errc::too_large);
@@ -112,10 +112,10 @@ TEST_F(SerfQueries, WhatCannotBeAskedIsRefused) {
   EXPECT_EQ(start(1).query("q", "").error().detail, "Feature not supported");
 }
 
-TEST_F(SerfQueries, InternalOnesReachNoApplication) {
+TEST_F(SerfQueries, InternalQueriesAreHiddenFromTheApplication) {
   start_cluster(2);
   EXPECT_EQ(replies(n(1).query("_serf_ping", "", {.acks = true})), (Texts{"n1", "n2"}));
-  EXPECT_EQ(told(2), Texts{});
+  EXPECT_EQ(events_of(2), Texts{});
   LoneMachine lone;
   Query query = from_n2(1, 0);
   query.flags = 0;
@@ -123,7 +123,7 @@ TEST_F(SerfQueries, InternalOnesReachNoApplication) {
     ++query.id;
     query.name = internal;
     query.payload = payload_of(payload);
-    lone.hear(query);
+    lone.receive(query);
     return lone.sent(QueryResponse::type).size();
   };
   EXPECT_EQ(answers("_serf_conflict", "n1") + answers("_serf_other", ""), 0U);
@@ -134,36 +134,37 @@ TEST_F(SerfQueries, InternalOnesReachNoApplication) {
   EXPECT_TRUE(lone.machine.keys().take_orders().empty());
 }
 
-TEST_F(SerfQueries, EachIsTakenOnceAndPassedOnUnlessItSaysNo) {
+TEST_F(SerfQueries, AreDeduplicatedAndForwardedUnlessNoBroadcastIsSet) {
   LoneMachine lone;
-  EXPECT_TRUE(lone.hear(from_n2(1000, 1)) && lone.hear(from_n2(1000, 2)));
-  EXPECT_FALSE(lone.hear(from_n2(1000, 1)) || lone.hear(from_n2(1, 3)));
+  EXPECT_TRUE(lone.receive(from_n2(1000, 1)) && lone.receive(from_n2(1000, 2)));
+  EXPECT_FALSE(lone.receive(from_n2(1000, 1)) || lone.receive(from_n2(1, 3)));
   Query query = from_n2(1000, 4);
   query.flags = 3;
-  EXPECT_FALSE(lone.hear(query));
+  EXPECT_FALSE(lone.receive(query));
   EXPECT_EQ(lone.sent(QueryResponse::type).size(), 3U);
   query = from_n2(1000, 5);
   query.filters.emplace(1);
-  EXPECT_TRUE(lone.hear(query));
+  EXPECT_TRUE(lone.receive(query));
   EXPECT_TRUE(lone.sent(QueryResponse::type).empty());
 }
 
-TEST_F(SerfQueries, ALongOneOutlastsManyShortOnes) {
+TEST_F(SerfQueries, LongQueryIsNotEvictedByExpiredOnes) {
   LoneMachine lone;
   EXPECT_TRUE(lone.machine.query("q", "", {.timeout = 1h}, [](const auto&) {}));
-  for (LamportTime ltime = 2; ltime < 5000; ++ltime, lone.pass(100ms)) lone.hear(from_n2(ltime, 1));
+  for (LamportTime ltime = 2; ltime < 5000; ++ltime, lone.pass(100ms))
+    lone.receive(from_n2(ltime, 1));
   EXPECT_TRUE(lone.machine.respond(1, ""));
 }
 
-TEST_F(SerfQueries, NobodyHasUsFloodAThirdParty) {
+TEST_F(SerfQueries, RepliesToNonMembersAreRateLimited) {
   LoneMachine lone;
   const auto relay = [&](const auto& inner) {
-    lone.hear(Relay{{n2.address(), n2.port}, "n2", as_bytes(encode(inner))});
+    lone.receive(Relay{{n2.address(), n2.port}, "n2", as_bytes(encode(inner))});
   };
   relay(UserEvent{1, "e"});
   EXPECT_TRUE(lone.sent(UserEvent::type).empty());
   for (std::uint32_t id = 0; id < 200; ++id) {
-    lone.hear(from_n2(1, id));
+    lone.receive(from_n2(1, id));
     relay(QueryResponse{});
   }
   EXPECT_EQ(lone.sent(QueryResponse::type).size(), 32U);

@@ -1,4 +1,4 @@
-// What a member remembers over a restart.
+// The snapshot: state that survives a restart.
 #include <gtest/gtest.h>
 
 #include "folder.h"
@@ -10,7 +10,7 @@ namespace {
 
 class SerfSnapshot : public VirtualFleet {
  protected:
-  // n3 has the snapshot.
+  // Only n3 writes a snapshot.
   void start_three() {
     start_cluster(2);
     EXPECT_TRUE(n(1).event("before", ""));
@@ -29,7 +29,7 @@ class SerfSnapshot : public VirtualFleet {
   const std::string released = read_file(GOSSIPOD_RELEASED "/snapshot.1");
 };
 
-TEST_F(SerfSnapshot, TheFileOfTheFirstFormatOpens) {
+TEST_F(SerfSnapshot, ReadsTheFirstReleasedFormat) {
   write_file(path, released);
   const Snapshot snapshot = on_disk();
   EXPECT_EQ(snapshot.members.size(), 3U);
@@ -40,7 +40,7 @@ TEST_F(SerfSnapshot, TheFileOfTheFirstFormatOpens) {
   EXPECT_EQ(std::tuple(stats.member_time, stats.event_time, stats.query_time), std::tuple(6, 3, 2));
 }
 
-TEST_F(SerfSnapshot, ALeaveForgetsEverythingUnlessWeAreToRejoin) {
+TEST_F(SerfSnapshot, LeaveClearsTheStateUnlessRejoinIsSet) {
   const std::string lines =
       "alive: d 127.0.0.1:17949\nalive: a 127.0.0.1:17946\nnot-alive: a\nclock: 7\nevent-clock: "
       "9\nquery-clock: 14\nleave\nclock: 8\n";
@@ -51,7 +51,7 @@ TEST_F(SerfSnapshot, ALeaveForgetsEverythingUnlessWeAreToRejoin) {
   EXPECT_EQ(keeps.text(), "alive: d 127.0.0.1:17949\nclock: 8\nevent-clock: 9\nquery-clock: 14\n");
 }
 
-TEST_F(SerfSnapshot, AfterACrashWeJoinAndAreToldWhatWeMissed) {
+TEST_F(SerfSnapshot, RejoinsAfterACrashAndReceivesMissedEvents) {
   start_three();
   for (int round = 0; round < 2; ++round) {
     n(3).stop();
@@ -64,7 +64,7 @@ TEST_F(SerfSnapshot, AfterACrashWeJoinAndAreToldWhatWeMissed) {
   }
 }
 
-TEST_F(SerfSnapshot, AfterALeaveWeJoinOnlyIfWeAreTo) {
+TEST_F(SerfSnapshot, RejoinsAfterALeaveOnlyIfConfigured) {
   for (const bool rejoin : {false, true}) {
     nodes.clear();
     options = {.rejoin_after_leave = rejoin};
@@ -76,7 +76,7 @@ TEST_F(SerfSnapshot, AfterALeaveWeJoinOnlyIfWeAreTo) {
   }
 }
 
-TEST_F(SerfSnapshot, TheFailedAreLookedForAfterARestartUntilTheirTimeIsOver) {
+TEST_F(SerfSnapshot, FailedMembersAreRetriedAfterARestartUntilTheTimeout) {
   config.with_reconnect_timeout(10min);
   start_three();
   n(1).stop();
@@ -102,7 +102,7 @@ TEST_F(SerfSnapshot, IsCompacted) {
   EXPECT_TRUE(on_disk().members.contains("n1"));
 }
 
-TEST_F(SerfSnapshot, GrowsWhereItCannotBeReplaced) {
+TEST_F(SerfSnapshot, KeepsAppendingIfCompactionFails) {
   std::string large = "clock: 18446744073709551615\n";
   while (large.size() <= limits::serf_snapshot_compacted_from) large += large;
   write_file(path, large);
@@ -113,7 +113,7 @@ TEST_F(SerfSnapshot, GrowsWhereItCannotBeReplaced) {
   EXPECT_EQ(facts->count[Fact::Id::serf_file], 1);
 }
 
-TEST_F(SerfSnapshot, TornAnywhereItLosesItsLastLine) {
+TEST_F(SerfSnapshot, TruncationLosesOnlyTheLastLine) {
   options.snapshot_path = path;
   for (std::size_t cut = 0; cut <= released.size(); ++cut) {
     const std::string torn = released.substr(0, cut);
@@ -124,7 +124,7 @@ TEST_F(SerfSnapshot, TornAnywhereItLosesItsLastLine) {
   }
 }
 
-TEST_F(SerfSnapshot, WhatEditorsAndSerfLeaveInItDoesNoHarm) {
+TEST_F(SerfSnapshot, ToleratesEditorArtifactsAndObsoleteLines) {
   std::string edited = "\xef\xbb\xbf# mine\r\n\r\ncoordinate: {}\r\nclock: 7alive: x\r\n";
   for (const char c : released) edited += c == '\n' ? " \r\n" : std::string(1, c);
   Snapshot clean, odd;
@@ -134,7 +134,7 @@ TEST_F(SerfSnapshot, WhatEditorsAndSerfLeaveInItDoesNoHarm) {
   EXPECT_EQ(Snapshot::line("x\nleave", {}, Status::alive), "");
 }
 
-TEST_F(SerfSnapshot, AnotherFileIsNotTouched) {
+TEST_F(SerfSnapshot, UnrelatedFileIsNotModified) {
   options.snapshot_path = path;
   for (const std::string other : {"{\n  \"a\": 1\n}\n", "[\"key\"]",
                                   "\xff\xfe"

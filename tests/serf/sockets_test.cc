@@ -1,4 +1,4 @@
-// Serf's face on real sockets: threads, files, handlers, callbacks and coroutines.
+// The Serf API on real sockets: threads, files, handlers, callbacks and coroutines.
 #include <gtest/gtest.h>
 
 #include <gossipod/asio.h>
@@ -59,7 +59,7 @@ TEST(SerfSockets, ManyThreadsAHandlerAndFiles) {
   EXPECT_NE(read_file(folder / "k").find("MDEyMzQ1Njc4OWFiY2RlZg=="), std::string::npos);
 }
 
-TEST(SerfSockets, WhoWaitsIsToldOfACancelAndOfTheEnd) {
+TEST(SerfSockets, PendingCallsCompleteOnCancelAndOnStop) {
   std::optional<Serf> node{*Serf::start(keyed("a"))};
   pollfd readable{node->event_descriptor(), POLLIN, 0};
   EXPECT_EQ(::poll(&readable, 1, 0), 1);
@@ -80,9 +80,9 @@ TEST(SerfSockets, WhoWaitsIsToldOfACancelAndOfTheEnd) {
 
 #if defined(ASIO_HAS_CO_AWAIT)  // not with clang 14 and libstdc++
 
-// Everything has a name: see gossipod/asio_async.h.
-asio::awaitable<void> whole_life(const AsioSerf& a, const AsioSerf& b,
-                                 std::vector<std::string> seeds) {
+// All arguments are named variables, not temporaries: see gossipod/asio_async.h.
+asio::awaitable<void> full_lifecycle(const AsioSerf& a, const AsioSerf& b,
+                                     std::vector<std::string> seeds) {
   using asio::use_awaitable;
   const JoinOptions join_options;
   const QueryOptions query_options{.timeout = patience};
@@ -114,7 +114,7 @@ TEST(SerfSockets, CoroutinesWithoutAThread) {
   const Serf a = *Serf::start(keyed("a"), {}, nullptr, parts);
   const Serf b = *Serf::start(keyed("b"), {.leave_propagate_delay = 50ms}, nullptr, parts);
   const AsioSerf on_a{a, context.get_executor()}, on_b{b, context.get_executor()};
-  asio::co_spawn(context, whole_life(on_a, on_b, {address_of(a)}),
+  asio::co_spawn(context, full_lifecycle(on_a, on_b, {address_of(a)}),
                  [&](const auto&) { context.stop(); });
   context.run();
   EXPECT_EQ(a.members().at(1).status, Status::left);

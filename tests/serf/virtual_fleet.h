@@ -1,4 +1,4 @@
-// Whole members of a Serf cluster in virtual time: "n1" at 10.0.0.1, and so on.
+// A cluster of complete Serf nodes in virtual time: "n1" at 10.0.0.1, and so on.
 #pragma once
 
 #include <gossipod/serf.h>
@@ -33,7 +33,7 @@ class VirtualFleet : public testing::Test {
     auto built = config.with_name(called.empty() ? name(i) : called).with_addr(address(i)).build();
     return Serf::start(*built, options, handler, parts);
   }
-  // Instead of who was there.
+  // Replaces the node that was at this address, if any.
   Serf& start(int i, const std::string& called = {}) {
     nodes.erase(i);
     return nodes.emplace(i, *try_start(i, called)).first->second;
@@ -47,13 +47,13 @@ class VirtualFleet : public testing::Test {
       if (i > 1) join(i);
     }
     pass(10s);
-    for (int i = 1; i <= count; ++i) told(i);
+    for (int i = 1; i <= count; ++i) events_of(i);
   }
   Serf& n(int i) { return nodes.at(i); }
   void pass(Duration span) { loop->run_for(span); }
 
-  // "member-join n2", "user deploy v1": since the last call.
-  Texts told(int i) {
+  // The events since the last call, such as "member-join n2" or "user deploy v1".
+  Texts events_of(int i) {
     Texts all;
     while (const auto event = n(i).next_event()) all.push_back(text_of(*event));
     return all;
@@ -64,16 +64,16 @@ class VirtualFleet : public testing::Test {
     for (const auto& part : {event.name, event.payload}) text += part.empty() ? "" : " " + part;
     return text;
   }
-  Member seen(int by, int whom) {
+  Member seen(int by, int subject) {
     for (const Member& member : n(by).members()) {
-      if (member.name == name(whom)) return member;
+      if (member.name == name(subject)) return member;
     }
     return {};
   }
 
   std::shared_ptr<VirtualLoop> loop = std::make_shared<VirtualLoop>();
   std::shared_ptr<Facts> facts = std::make_shared<Facts>();
-  // Of those that start next.
+  // Settings for the nodes that are started next.
   ConfigBuilder config;
   Options options;
   std::shared_ptr<Handler> handler;

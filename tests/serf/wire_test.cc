@@ -1,4 +1,4 @@
-// Serf's bytes, as they were recorded.
+// Checks the codec and the clocks against messages recorded from Serf.
 #include <gtest/gtest.h>
 
 #include "golden/vectors.h"
@@ -33,7 +33,7 @@ void expect_fields(const T& ours, const Json& theirs) {
   } else if constexpr (requires { ours.front().second; }) {
     ASSERT_EQ(ours.size(), theirs.size());
     for (const auto& [key, value] : ours) expect_fields(value, theirs.at(key));
-  } else if (theirs.is_object()) {  // a ring, of which the used slots are listed
+  } else if (theirs.is_object()) {  // a ring buffer; the vector lists only the used slots
     ASSERT_EQ(ours.size(), theirs["slots"].get<std::size_t>());
     for (const Json& used : theirs["used"])
       expect_fields(ours[used["LTime"].get<std::size_t>()], used);
@@ -87,7 +87,7 @@ TEST(SerfWire, EachMessageIsReadAndWrittenByteForByte) {
   }
 }
 
-TEST(SerfWire, OddTagsAreWhatSerfMakesOfThem) {
+TEST(SerfWire, MalformedTagsDecodeAsInSerf) {
   for (const Json& one : recorded("tag_decoding")) {
     const Tags expected = one["tags"].is_null() ? Tags{} : one["tags"].get<Tags>();
     EXPECT_EQ(decode_tags(golden::octets(one)), expected) << one["hex"];
@@ -115,7 +115,7 @@ TEST(SerfWire, RejectsContainersOfTheWrongKindAndSkipsEmptyKeys) {
   EXPECT_TRUE(decode<JoinIntent>(golden::unhex("0182a001c001")));
 }
 
-TEST(SerfWire, MergesAndOddMessagesMoveTheClocksAsSerfs) {
+TEST(SerfWire, MergesAndMalformedMessagesAdvanceClocksAsInSerf) {
   LoneMachine lone;
   const auto clocks = [&] {
     const Stats now = lone.machine.stats();
@@ -128,12 +128,12 @@ TEST(SerfWire, MergesAndOddMessagesMoveTheClocksAsSerfs) {
                               {"query", one["query_clock"]}}));
   }
   EXPECT_EQ(lone.state().events->at(0)->ltime, 45U);
-  EXPECT_FALSE(lone.hear(JoinIntent{20, "test"}));
-  EXPECT_FALSE(lone.hear(LeaveIntent{16, "foo"}));
+  EXPECT_FALSE(lone.receive(JoinIntent{20, "test"}));
+  EXPECT_FALSE(lone.receive(LeaveIntent{16, "foo"}));
   lone.merge({});
   lone.merge(as_bytes(encode(JoinIntent{1000, "x"})));
 
-  // Serf contradicts a moment later than it was recorded; and it believes any time.
+  // Serf refutes just after the recording was taken, and it accepts any Lamport time.
   const std::map<std::string, std::array<int, 3>> otherwise{{"leave-self", {72, 50, 100}},
                                                             {"event-2^63", {72, 50, 205}},
                                                             {"event-after", {72, 61, 205}},
@@ -142,7 +142,7 @@ TEST(SerfWire, MergesAndOddMessagesMoveTheClocksAsSerfs) {
   for (const Json& one : recorded("hostile")) {
     SCOPED_TRACE(one["name"].get<std::string>());
     const auto dropped = lone.machine.stats().dropped;
-    lone.hear_bytes(golden::octets(one));
+    lone.receive_bytes(golden::octets(one));
     if (const auto ours = otherwise.find(one["name"]); ours != otherwise.end()) {
       const auto& times = ours->second;
       EXPECT_EQ(clocks(), (Json{{"member", times[0]}, {"event", times[1]}, {"query", times[2]}}));
@@ -153,7 +153,7 @@ TEST(SerfWire, MergesAndOddMessagesMoveTheClocksAsSerfs) {
   }
 }
 
-TEST(SerfWire, CoordinatesMoveAsSerfs) {
+TEST(SerfWire, CoordinateUpdatesMatchSerf) {
   const auto read = [](const Json& c) {
     return Coordinate{c["Vec"], c["Error"], c["Adjustment"], c["Height"]};
   };

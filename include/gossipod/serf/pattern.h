@@ -1,4 +1,4 @@
-// Pattern: a regular expression as Serf's filters have them: RE2's syntax, and linear time.
+// Pattern: a regular expression for Serf's filters. It uses RE2 syntax and matches in linear time.
 #pragma once
 
 #include <gossipod/error.h>
@@ -11,9 +11,9 @@ namespace gossipod::serf {
 
 class GOSSIPOD_EXPORT Pattern {
  public:
-  // invalid_config: the detail says what is wrong with it. unsupported: built without RE2.
+  // Errors: invalid_config (the detail explains why), unsupported (built without RE2).
   [[nodiscard]] static Result<Pattern> compile(std::string_view expression);
-  // Anywhere, unless it has ^ and $.
+  // Matches anywhere in `text`, unless the expression is anchored with ^ and $.
   [[nodiscard]] bool found_in(std::string_view text) const;
 
  private:

@@ -1,4 +1,4 @@
-// The values of Serf's layer: members with tags, events, queries, keys, and what can be set.
+// The value types of the Serf layer: members, tags, events, queries, keys, options and statistics.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -21,12 +21,12 @@ namespace gossipod::serf {
 
 using LamportTime = std::uint64_t;
 
-// Encoded, all tags of a member have limits::metadata_bytes_max.
+// The encoded tags of a member must fit in limits::metadata_bytes_max.
 using Tags = std::map<std::string, std::string, std::less<>>;
-// The tags in a member's metadata, as SWIM below has it. Other metadata is the tag "role".
+// Decodes tags from SWIM-level metadata. Metadata that is not a tag map becomes the tag "role".
 [[nodiscard]] GOSSIPOD_EXPORT Tags tags_of(std::string_view metadata);
 
-// The numbers are on the wire. A suspect is alive.
+// The numeric values are part of the wire format. A suspected member counts as alive.
 enum class Status : std::uint8_t { none = 0, alive = 1, leaving = 2, left = 3, failed = 4 };
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Status status);
 
@@ -38,110 +38,112 @@ struct Member {
   Versions versions{};
 };
 
-// A message of SWIM below is Serf's if its first byte is less. Parts::handler gets the others.
+// A SWIM user message belongs to Serf if its first byte is less than this value. Other messages go
+// to Parts::handler.
 inline constexpr std::uint8_t message_types = 10;
 
-// Names a query that was asked of us, to respond to it.
+// Identifies a received query, for Serf::respond().
 using QueryId = std::uint64_t;
 
 struct Event {
   enum class Kind : std::uint8_t {
-    member_join = 0,    // we ourselves are the first
-    member_leave = 1,   // by its own word, or forced
-    member_failed = 2,  // without a word
+    member_join = 0,    // the first event is the local node's own join
+    member_leave = 1,   // graceful leave or force-leave
+    member_failed = 2,  // declared dead without having left
     member_update = 3,  // its tags changed
-    member_reap = 4,    // it is forgotten
+    member_reap = 4,    // removed from the member list
     user = 5,
     query = 6,
-    name_lost = 7,  // most members know somebody else by our name: the node stops
+    name_lost = 7,  // this node lost a name conflict vote and stops
   };
   Kind kind = Kind::member_join;
-  std::vector<Member> members{};     // one, unless they are coalesced
+  std::vector<Member> members{};     // one member, or several if coalesced
   std::string name{};                // user, query
-  std::string payload{};             // user, query: any bytes
+  std::string payload{};             // user, query: arbitrary bytes
   LamportTime ltime = 0;             // user, query
   bool coalesce = false;             // user
   QueryId query = 0;                 // query
-  std::string from{};                // query: who asks
-  Duration timeout{};                // query: how long it could be answered when it came
-  std::vector<std::string> nodes{};  // query: whom it names; none: all
-  TimePoint at{};                    // when it could first be fetched, by the clock of Fact::at
+  std::string from{};                // query: the sender's name
+  Duration timeout{};                // query: the time to respond, from its arrival
+  std::vector<std::string> nodes{};  // query: its node filter; empty means all
+  TimePoint at{};                    // when it was queued, on the clock of Fact::at
 };
-// Serf's words: "member-join", "user".
+// Serf's name for the event kind, such as "member-join" or "user".
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Event::Kind kind);
 
 struct QueryOptions {
-  std::vector<std::string> nodes{};  // only these; none: all
-  Tags tags{};                       // only members in whose tags each of these patterns is found
-  bool acks = false;                 // each says that it was asked
-  std::uint8_t relay_factor = 0;     // replies come through so many others as well
-  Duration timeout{};                // 0: by the size of the cluster; 3.2 s for up to 9 members
+  std::vector<std::string> nodes{};  // only these members; empty means all
+  Tags tags{};                       // only members whose tags match all of these patterns
+  bool acks = false;                 // request an acknowledgement from each recipient
+  std::uint8_t relay_factor = 0;     // also relay each reply through this many members
+  Duration timeout{};                // 0 scales with cluster size: 3.2 s up to 9 members
 };
 
 struct Reply {
   std::string from{};
-  bool ack = false;  // not a response
+  bool ack = false;  // an acknowledgement, not a response
   std::string payload{};
 };
 
 enum class KeyAction : std::uint8_t {
   install,
-  use,        // refused unless each live member says that it has the key
-  force_use,  // whoever lacks it is cut off
+  use,        // makes the key primary, only if every live member confirms that it has the key
+  force_use,  // skips that check; members without the key lose contact with the cluster
   remove,
   list,
 };
 
-// What the members said to a KeyAction.
+// The members' responses to a KeyAction.
 struct KeyReport {
-  std::size_t nodes = 0;  // that live
+  std::size_t nodes = 0;  // live members
   std::size_t responses = 0;
   std::size_t errors = 0;
-  std::map<std::string, std::string> messages{};              // by member
-  std::map<std::string, std::size_t> keys{};                  // list: base64, and how many have it
-  std::map<std::string, std::size_t> primary_keys{};          // list: how many seal with it
-  std::map<std::string, std::vector<std::string>> holders{};  // list: who has it
-  std::vector<std::string> silent{};                          // who did not respond
-  std::optional<Error> error{};                               // none: all have done it
+  std::map<std::string, std::string> messages{};              // by member name
+  std::map<std::string, std::size_t> keys{};                  // list: member count by base64 key
+  std::map<std::string, std::size_t> primary_keys{};          // list: the same for primary keys
+  std::map<std::string, std::vector<std::string>> holders{};  // list: member names by key
+  std::vector<std::string> silent{};                          // members that did not respond
+  std::optional<Error> error{};                               // empty if all members succeeded
 };
 
-// Events wait until none has come for `quiescent`, `period` at most; of each member, or of each
-// name, the newest is told. 0: each at once.
+// Events are buffered until none has arrived for `quiescent`, but no longer than `period`. Only the
+// newest event for each member or event name is delivered. Zero disables coalescing.
 struct Coalescing {
   Duration period{};
   Duration quiescent{};
 };
 
-// Beside Config, whose reconnect_timeout also says how long the failed are listed. Its metadata
-// and delegate versions are this layer's to set.
+// Options in addition to Config. Config::reconnect_timeout also sets how long failed members stay
+// listed. The Serf layer overwrites the metadata and the delegate versions of Config.
 struct Options {
   Tags tags{};
-  std::uint8_t protocol = 5;  // Serf's: 2 has only the tag "role", 3 no queries
-  // The longest wait until a leave, a force-leave or new tags are told.
+  std::uint8_t protocol = 5;  // Serf protocol: 2 supports only the tag "role"; queries need 4
+  // Timeout for gossiping a leave, a force-leave or new tags.
   Duration broadcast_timeout = std::chrono::seconds{5};
-  // After a goodbye we answer those who have not heard it yet, for so long.
+  // How long the node keeps answering probes after a graceful leave, while the leave propagates.
   Duration leave_propagate_delay = std::chrono::seconds{1};
-  Duration tombstone_timeout = std::chrono::hours{24};  // those who left are listed for so long
-  // Bytes, encoded. Events may have 9,216; what fits no packet travels by push-pulls.
+  Duration tombstone_timeout = std::chrono::hours{24};  // how long left members stay listed
+  // Encoded sizes in bytes. The event limit can be raised to 9,216. Events that do not fit in a
+  // packet spread only through anti-entropy (push-pull).
   std::size_t user_event_size_limit = 512;
   std::size_t query_size_limit = 1024;
-  // Larger responses go by stream, up to limits::serf_response_bytes_max.
+  // Larger responses are sent over TCP, up to limits::serf_response_bytes_max.
   std::size_t query_response_size_limit = 1024;
   Coalescing member_coalescing{};
   Coalescing user_coalescing{};
   bool coordinates = true;
   bool resolve_name_conflicts = true;
-  bool validate_node_names = false;  // up to 128 of A-Z a-z 0-9 - . and no others are members
-  // Remembers members and clocks: a new start joins again, and is not told events twice.
+  bool validate_node_names = false;  // admit only names of up to 128 of A-Z a-z 0-9 - .
+  // Persists members and Lamport clocks, so that a restarted node rejoins and skips old events.
   std::string snapshot_path{};
   bool rejoin_after_leave = false;
-  // Written when the cluster changes keys: a JSON list, base64, the primary first. Not read.
+  // Written when the keyring changes, but never read: a JSON list of base64 keys, primary first.
   std::string keyring_path{};
 };
 
 struct Stats {
-  // --- Now
-  std::uint64_t members = 0;  // the next two as well
+  // --- Gauges
+  std::uint64_t members = 0;  // includes failed and left members
   std::uint64_t failed = 0;
   std::uint64_t left = 0;
   LamportTime member_time = 0;
@@ -152,12 +154,12 @@ struct Stats {
   std::uint64_t query_queue = 0;
   bool encrypted = false;
 
-  // --- Since the start
+  // --- Counters since the start
   std::uint64_t member_joins = 0;
   std::uint64_t member_leaves = 0;
   std::uint64_t member_failures = 0;
   std::uint64_t member_updates = 0;
-  std::uint64_t member_flaps = 0;  // back within a minute of a failure
+  std::uint64_t member_flaps = 0;  // rejoins within a minute of a failure
   std::uint64_t events = 0;
   std::uint64_t queries = 0;
   std::uint64_t query_acks = 0;
@@ -168,7 +170,7 @@ struct Stats {
   std::uint64_t messages_received_bytes = 0;
   std::uint64_t messages_sent = 0;  // by gossip
   std::uint64_t messages_sent_bytes = 0;
-  std::uint64_t dropped = 0;  // see the log line serf_dropped
+  std::uint64_t dropped = 0;  // see the log record serf_dropped
   std::uint64_t coordinates_rejected = 0;
   std::uint64_t coordinate_resets = 0;
 };

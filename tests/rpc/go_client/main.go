@@ -1,4 +1,4 @@
-// Every request of hashicorp/serf's RPC client, against the agent "a", which is to join "b".
+// Sends every request of hashicorp/serf's RPC client to the agent "a", which joins "b".
 //
 //	go_client RPC_OF_A ADDRESS_OF_B KEY NEW_KEY
 package main

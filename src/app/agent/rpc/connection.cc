@@ -13,15 +13,15 @@ constexpr auto no_deadline = asio::steady_timer::time_point::max();
 
 }  // namespace
 
-Connection::Connection(Socket socket, std::size_t greeting_bytes_max)
+Connection::Connection(Socket socket, std::size_t preauth_bytes_max)
     : socket_{std::move(socket)},
       read_deadline_{socket_.get_executor()},
       write_deadline_{socket_.get_executor()},
-      greeting_bytes_max_{greeting_bytes_max} {}
+      preauth_bytes_max_{preauth_bytes_max} {}
 
 void Connection::start(std::weak_ptr<Handler> handler) {
   handler_ = std::move(handler);
-  set_deadline(read_deadline_, "no handshake or no token in time");
+  set_deadline(read_deadline_, "timed out waiting for the handshake or authentication");
   read();
 }
 
@@ -31,13 +31,13 @@ void Connection::admit() {
 }
 
 void Connection::answer(std::string_view bytes) {
-  answer_owed_ = false;
+  awaiting_answer_ = false;
   send(bytes);
 }
 
 void Connection::send(std::string_view bytes) {
   if (!socket_.is_open() || finishing_) return;
-  if (queued_.size() > limits::rpc_backlog_bytes_max) return close("it reads too slowly");
+  if (queued_.size() > limits::rpc_backlog_bytes_max) return close("the client reads too slowly");
   if (!writing_.empty()) {
     queued_ += bytes;
     return;
@@ -51,33 +51,33 @@ void Connection::finish() {
   if (writing_.empty()) close();
 }
 
-void Connection::close(std::string fault) {
+void Connection::close(std::string reason) {
   if (!socket_.is_open()) return;
   asio::error_code ignored;
   socket_.close(ignored);
   read_deadline_.cancel();
   write_deadline_.cancel();
-  asio::post(socket_.get_executor(), [weak = handler_, fault = std::move(fault)] {
-    if (const auto handler = weak.lock()) handler->on_closed(fault);
+  asio::post(socket_.get_executor(), [weak = handler_, reason = std::move(reason)] {
+    if (const auto handler = weak.lock()) handler->on_closed(reason);
   });
 }
 
 void Connection::advance() {
-  if (!socket_.is_open() || finishing_ || answer_owed_ || !queued_.empty()) return;
+  if (!socket_.is_open() || finishing_ || awaiting_answer_ || !queued_.empty()) return;
   const auto request =
-      requests_.next(admitted_ ? limits::rpc_request_bytes_max : greeting_bytes_max_);
+      requests_.next(admitted_ ? limits::rpc_request_bytes_max : preauth_bytes_max_);
   if (!request) return close(request.error().detail);
   if (!*request) return read();
   if (admitted_) read_deadline_.expires_at(no_deadline);
-  answer_owed_ = true;
+  awaiting_answer_ = true;
   if (const auto handler = handler_.lock()) handler->on_request(**request);
 }
 
-// Waits without a buffer, so that a silent client costs none.
+// Waits for readability without a buffer, so that idle clients use no buffer memory.
 void Connection::read() {
   if (std::exchange(reading_, true)) return;
   if (!requests_.empty() && read_deadline_.expiry() == no_deadline) {
-    set_deadline(read_deadline_, "a request was not completed in time");
+    set_deadline(read_deadline_, "timed out reading a request");
   }
   socket_.async_wait(Socket::wait_read, [self = shared_from_this()](const asio::error_code& error) {
     error ? self->close() : self->on_readable();
@@ -95,7 +95,7 @@ void Connection::on_readable() {
 }
 
 void Connection::write() {
-  set_deadline(write_deadline_, "it does not read");
+  set_deadline(write_deadline_, "timed out writing to the client");
   socket_.async_write_some(
       asio::buffer(writing_) + written_,
       [self = shared_from_this()](const asio::error_code& error, std::size_t size) {
@@ -108,7 +108,7 @@ void Connection::on_written(std::size_t size) {
   written_ += size;
   if (written_ < writing_.size()) return write();
   written_ = 0;
-  std::exchange(queued_, {}).swap(writing_);  // frees what was written
+  std::exchange(queued_, {}).swap(writing_);  // frees the written data
   if (!writing_.empty()) {
     write();
   } else if (finishing_) {
@@ -119,11 +119,11 @@ void Connection::on_written(std::size_t size) {
   advance();
 }
 
-void Connection::set_deadline(asio::steady_timer& timer, const char* fault) {
+void Connection::set_deadline(asio::steady_timer& timer, const char* reason) {
   timer.expires_after(std::chrono::seconds{limits::rpc_patience_seconds});
-  timer.async_wait([self = shared_from_this(), &timer, fault](const asio::error_code& error) {
-    // It may have been set anew after it had run out.
-    if (!error && timer.expiry() <= std::chrono::steady_clock::now()) self->close(fault);
+  timer.async_wait([self = shared_from_this(), &timer, reason](const asio::error_code& error) {
+    // The timer may have been reset after it expired.
+    if (!error && timer.expiry() <= std::chrono::steady_clock::now()) self->close(reason);
   });
 }
 

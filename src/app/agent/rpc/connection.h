@@ -1,7 +1,7 @@
-// Connection: one client's socket, and the limits on its bytes and its time.
+// Connection: one RPC client's socket, with its size limits and timeouts.
 //
-// Requests are handed out one at a time, and none while output waits its turn: so whoever asks
-// without reading fills only the kernel's buffers. Threads: the io_context's.
+// Requests are dispatched one at a time, and not while output is queued. This backpressure means
+// that a client that never reads fills only the kernel's buffers. Runs on the io_context's thread.
 #pragma once
 
 #include <asio/generic/stream_protocol.hpp>
@@ -18,29 +18,29 @@ class Connection : public std::enable_shared_from_this<Connection> {
  public:
   using Socket = asio::generic::stream_protocol::socket;
 
-  // Never called from within a call to the connection.
+  // Callbacks are never invoked from within a call to the connection.
   class Handler {
    public:
     virtual ~Handler() = default;
-    // The next one comes after answer().
+    // The next request is dispatched only after answer().
     virtual void on_request(const Request& request) = 0;
-    // `fault`: what the client did wrong, or empty.
-    virtual void on_closed(const std::string& fault) = 0;
+    // `reason` describes the client's error, or is empty for a normal close.
+    virtual void on_closed(const std::string& reason) = 0;
   };
 
-  // `socket` does not block. Until admit(), values may have `greeting_bytes_max`.
-  Connection(Socket socket, std::size_t greeting_bytes_max);
+  // `socket` must be non-blocking. Until admit(), each value is limited to `preauth_bytes_max`.
+  Connection(Socket socket, std::size_t preauth_bytes_max);
 
   void start(std::weak_ptr<Handler> handler);
   void admit();
   [[nodiscard]] bool admitted() const { return admitted_; }
 
   void answer(std::string_view bytes);
-  // Besides the answers.
+  // Sends a stream record, which does not complete the current request.
   void send(std::string_view bytes);
-  // Closes when all is written.
+  // Closes the connection after all output is written.
   void finish();
-  void close(std::string fault = {});
+  void close(std::string reason = {});
 
  private:
   void advance();
@@ -48,20 +48,20 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void on_readable();
   void write();
   void on_written(std::size_t size);
-  void set_deadline(asio::steady_timer& timer, const char* fault);
+  void set_deadline(asio::steady_timer& timer, const char* reason);
 
   Socket socket_;
   asio::steady_timer read_deadline_;
   asio::steady_timer write_deadline_;
   std::weak_ptr<Handler> handler_;
   RequestReader requests_;
-  std::size_t greeting_bytes_max_;
+  std::size_t preauth_bytes_max_;
   std::string writing_;
   std::size_t written_ = 0;
-  std::string queued_;  // behind writing_
+  std::string queued_;  // output that follows writing_
   bool admitted_ = false;
   bool reading_ = false;
-  bool answer_owed_ = false;
+  bool awaiting_answer_ = false;
   bool finishing_ = false;
 };
 

@@ -1,5 +1,5 @@
-// The messages of Serf's RPC. Each request and each response is a header, and a body if its command
-// has one; the records of a stream are further responses to the request that began it.
+// The messages of Serf's RPC. A request or response is a header, followed by a body if the command
+// has one. The records of a stream are additional responses to the request that started it.
 #pragma once
 
 #include <gossipod/serf/types.h>
@@ -18,7 +18,7 @@ namespace gossipod::app::agent::rpc {
 
 inline constexpr std::int64_t protocol_version = 1;
 
-// After these errors no body follows; after all others it does.
+// These errors have no response body. All other errors have one if the command does.
 inline constexpr std::string_view handshake_required = "Handshake required";
 inline constexpr std::string_view auth_required = "Authentication required";
 inline constexpr std::string_view unsupported_command = "Unsupported command";
@@ -133,7 +133,7 @@ struct LogRecord {
 };
 
 struct QueryRecord {
-  std::string type{};  // "ack", "response", and at last "done"
+  std::string type{};  // "ack", "response", or "done" for the last record
   std::string from{};
   Blob payload{};
   using M = QueryRecord;
@@ -304,7 +304,7 @@ struct CoordinateRequest {
   static constexpr std::tuple fields{field("Node", &CoordinateRequest::node)};
 };
 
-// Two of our own. They are answered with what the JSON interface has.
+// The next two commands are gossipod extensions. They return the same JSON as the HTTP interface.
 struct JsonResponse {
   std::string json{};
   static constexpr std::tuple fields{field("JSON", &JsonResponse::json)};
@@ -324,7 +324,7 @@ struct ReachRequest {
   static constexpr std::tuple fields{field("Nodes", &ReachRequest::nodes)};
 };
 
-// Whether it has a body nobody knows, so nothing behind it can be read.
+// An unknown command may or may not have a body, so the rest of the stream cannot be parsed.
 struct UnknownRequest : NoBody {};
 
 using RequestBody =

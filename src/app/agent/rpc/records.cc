@@ -67,7 +67,7 @@ Result<MembersResponse> members_response(const std::vector<serf::Member>& member
   }
   MembersResponse response{member_records(members)};
   for (const MemberCondition& condition : conditions_of(filter)) {
-    // Without a group, as in Serf: "a|b" is "^a" or "b$".
+    // As in Serf, the anchors are added without a group: "a|b" means "^a" or "b$".
     const auto pattern = serf::Pattern::compile("^" + condition.expression + "$");
     if (!pattern) {
       return Error{Errc::invalid_config, "", "Failed to compile regex: " + pattern.error().detail};
@@ -91,12 +91,12 @@ KeyResponse key_response(serf::KeyAction action, const serf::KeyReport& report) 
   return response;
 }
 
-CoordinateResponse coordinate_response(const std::optional<serf::Coordinate>& place) {
-  if (!place) return {};
-  return {.coordinate = {.vec = std::vector(place->vec.begin(), place->vec.end()),
-                         .error = place->error,
-                         .adjustment = place->adjustment,
-                         .height = place->height},
+CoordinateResponse coordinate_response(const std::optional<serf::Coordinate>& coordinate) {
+  if (!coordinate) return {};
+  return {.coordinate = {.vec = std::vector(coordinate->vec.begin(), coordinate->vec.end()),
+                         .error = coordinate->error,
+                         .adjustment = coordinate->adjustment,
+                         .height = coordinate->height},
           .known = true};
 }
 
@@ -108,7 +108,7 @@ StatsResponse stats_response(const Serf& node, std::map<std::string, std::string
   groups["agent"]["name"] = self.name;
   groups["event_handlers"] = std::move(event_handlers);
   groups["tags"].insert(self.tags.begin(), self.tags.end());
-  // Go's keys stay, for the tools that read them.
+  // The keys of the Go runtime are kept for tools that read them.
   groups["runtime"] = {{"arch", go_architecture()},
                        {"cpu_count", processors},
                        {"goroutines", "0"},

@@ -1,4 +1,4 @@
-// What the node knows, as the RPC says it.
+// Converts the node's state to RPC responses and stream records.
 #pragma once
 
 #include <gossipod/serf.h>
@@ -7,14 +7,15 @@
 
 namespace gossipod::app::agent::rpc {
 
-// invalid_config: an expression is none.
+// Errors: invalid_config if a filter is not a valid regular expression.
 [[nodiscard]] Result<MembersResponse> members_response(const std::vector<serf::Member>& members,
                                                        const FilteredMembersRequest& filter);
 [[nodiscard]] KeyResponse key_response(serf::KeyAction action, const serf::KeyReport& report);
-[[nodiscard]] CoordinateResponse coordinate_response(const std::optional<serf::Coordinate>& place);
+[[nodiscard]] CoordinateResponse coordinate_response(
+    const std::optional<serf::Coordinate>& coordinate);
 [[nodiscard]] StatsResponse stats_response(const Serf& node,
                                            std::map<std::string, std::string> event_handlers);
-// Without the ID of a query, which is the connection's.
+// Leaves out the ID of a query, because each connection assigns its own.
 [[nodiscard]] EventRecord event_record(const serf::Event& event);
 
 }  // namespace gossipod::app::agent::rpc

@@ -1,4 +1,4 @@
-// RequestReader makes requests of the bytes that a client sends.
+// RequestReader parses a client's byte stream into requests.
 #pragma once
 
 #include <gossipod/error.h>
@@ -15,15 +15,15 @@ namespace gossipod::app::agent::rpc {
 class RequestReader {
  public:
   void append(std::string_view bytes) { values_.append(bytes); }
-  // None while more is needed. Header and body may have `bytes_max` each. After an error, or an
-  // UnknownRequest, nothing more makes sense.
+  // Returns nullopt if more input is needed. Header and body are each limited to `bytes_max`. The
+  // stream cannot be parsed any further after an error or an UnknownRequest.
   Result<std::optional<Request>> next(std::size_t bytes_max);
-  // No part of a request is held.
-  [[nodiscard]] bool empty() const { return !begun_ && values_.empty(); }
+  // True if no partial request is buffered.
+  [[nodiscard]] bool empty() const { return !pending_ && values_.empty(); }
 
  private:
   ValueBuffer values_{limits::rpc_request_items_max};
-  std::optional<Request> begun_;  // its header has been read
+  std::optional<Request> pending_;  // a request whose header has been read
 };
 
 }  // namespace gossipod::app::agent::rpc

@@ -15,11 +15,11 @@ struct Server::State {
   explicit State(Session::Context shared) : context{std::move(shared)} {}
 
   void begin_session(int descriptor, const SocketAddress& peer);
-  bool make_room();
+  bool evict_if_full();
 
   Session::Context context;
   std::list<Acceptor> acceptors;
-  std::vector<std::shared_ptr<Session>> sessions;  // the oldest first
+  std::vector<std::shared_ptr<Session>> sessions;  // oldest first
 };
 
 void Server::State::begin_session(int descriptor, const SocketAddress& peer) {
@@ -31,7 +31,7 @@ void Server::State::begin_session(int descriptor, const SocketAddress& peer) {
   } else {
     socket.non_blocking(true, error);
   }
-  if (error || !make_room()) {
+  if (error || !evict_if_full()) {
     return context.log.warn("agent.ipc: Refused client " + peer.text() + ": " +
                             (error ? error.message() : "too many connections"));
   }
@@ -43,12 +43,12 @@ void Server::State::begin_session(int descriptor, const SocketAddress& peer) {
   connection->start(sessions.back());
 }
 
-// Strangers who only connect cannot lock the operator out: the oldest of them goes.
-bool Server::State::make_room() {
+// Evicts the oldest unauthenticated session, so that such clients cannot lock out the operator.
+bool Server::State::evict_if_full() {
   if (sessions.size() < limits::rpc_connections_max) return true;
-  const auto stranger = std::ranges::find_if_not(sessions, &Session::admitted);
-  if (stranger == sessions.end()) return false;
-  sessions.erase(stranger);
+  const auto oldest = std::ranges::find_if_not(sessions, &Session::admitted);
+  if (oldest == sessions.end()) return false;
+  sessions.erase(oldest);
   return true;
 }
 
@@ -69,8 +69,8 @@ Result<std::string> Server::listen(std::string_view address) {
   const SocketAddress bound = socket->address();
   const auto endpoint = bound.endpoint();
   if (endpoint && !endpoint->is_loopback() && state_->context.auth_token.empty()) {
-    state_->context.log.warn("agent.ipc: Whoever reaches " + bound.text() +
-                             " can read the keys and command the cluster; set rpc_auth");
+    state_->context.log.warn("agent.ipc: Anyone who can connect to " + bound.text() +
+                             " can read the keys and control the cluster; set rpc_auth");
   }
   state_->acceptors.emplace_back(
       state_->context.io, *std::move(socket),
@@ -84,7 +84,7 @@ Result<std::string> Server::listen(std::string_view address) {
 }
 
 void Server::on_event(const serf::Event& event) {
-  if (event.kind == serf::Event::Kind::name_lost) return;  // clients know no such event
+  if (event.kind == serf::Event::Kind::name_lost) return;  // not part of the RPC protocol
   for (const auto& session : state_->sessions) session->on_event(event);
 }
 

@@ -1,6 +1,6 @@
-// Server: Serf's RPC, on TCP and on Unix sockets.
+// Server: serves Serf's RPC protocol on TCP and Unix sockets.
 //
-// Threads: the io_context's, which is one. Stop the node before the io_context is destroyed.
+// Runs on the io_context's single thread. Stop the node before destroying the io_context.
 #pragma once
 
 #include <gossipod/serf.h>
@@ -17,24 +17,24 @@
 
 namespace gossipod::app::agent::rpc {
 
-// What only the agent can do. `done` is called once, on the io_context's thread.
+// The operations that the agent implements. `done` is called once, on the io_context's thread.
 class Backend {
  public:
   virtual ~Backend() = default;
   virtual void join(std::vector<std::string> seeds, serf::Replay replay,
                     SerfAsync::Done<JoinReport> done) = 0;
-  // Removes, then sets; keeps the tags file.
+  // Removes tags, then sets tags, and updates the tags file.
   virtual void change_tags(serf::Tags set, std::vector<std::string> remove,
                            SerfAsync::Done<void> done) = 0;
   virtual void leave(SerfAsync::Done<void> done) = 0;
-  // A client has asked to leave, and has had its answer or is gone.
+  // Called after a client that requested a leave has received its response or disconnected.
   virtual void shut_down() = 0;
-  // As JSON; `done` is called on any thread.
+  // These two return JSON and may call `done` on any thread.
   virtual void explain(const std::string& member, const SerfAsync::Done<std::string>& done) = 0;
   virtual void reach(const std::vector<std::string>& members,
                      const SerfAsync::Done<std::string>& done) = 0;
   virtual void on_streamed(const serf::Event& event) = 0;
-  // "member-join:" or "user:deploy", and the command.
+  // Maps each filter, such as "member-join:" or "user:deploy", to its command.
   [[nodiscard]] virtual std::map<std::string, std::string> event_handlers() const = 0;
 };
 
@@ -45,15 +45,15 @@ class Server {
     std::uint64_t commands = 0;
   };
 
-  // Borrows all four.
+  // The four references must outlive the server.
   Server(asio::io_context& io, Serf& node, Backend& backend, Log& log, std::string auth_token);
-  ~Server();  // closes everything, and removes its Unix sockets
+  ~Server();  // closes all connections and removes its Unix sockets
   Server(const Server&) = delete;
   Server& operator=(const Server&) = delete;
 
-  // "host:port" or "unix:PATH", as often as needed; says what was bound.
+  // Adds a listener on "host:port" or "unix:PATH" and returns the bound address.
   Result<std::string> listen(std::string_view address);
-  // For the clients that stream events.
+  // Forwards an event to the clients that stream events.
   void on_event(const serf::Event& event);
   [[nodiscard]] Counts counts() const;
 

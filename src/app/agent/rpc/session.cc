@@ -13,12 +13,12 @@
 namespace gossipod::app::agent::rpc {
 namespace {
 
-// Never empty, which would mean success.
+// Never returns an empty string, because clients read that as success.
 std::string error_text(const Error& error) {
   return error.detail.empty() ? gossipod::to_string(error.code) : error.detail;
 }
 
-std::string base64_complaint(std::string_view text) {
+std::string base64_error(std::string_view text) {
   std::size_t at =
       text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/");
   if (at == std::string_view::npos) at = text.size() / 4 * 4;
@@ -63,12 +63,12 @@ SerfAsync::Done<void> Session::answer_outcome(const char* action) {
   });
 }
 
-// --- Admission
+// --- Handshake and authentication
 
 void Session::on_request(const Request& request) {
   seq_ = request.seq;
   const bool is_handshake = std::holds_alternative<HandshakeRequest>(request.body);
-  if (!greeted_ && !is_handshake) {
+  if (!handshake_done_ && !is_handshake) {
     answer(handshake_required);
     return connection_->finish();
   }
@@ -79,10 +79,10 @@ void Session::on_request(const Request& request) {
   std::visit([this](const auto& body) { this->handle(body); }, request.body);
 }
 
-void Session::on_closed(const std::string& fault) {
-  if (!fault.empty()) context_.log.warn("agent.ipc: Closed client " + peer_ + ": " + fault);
+void Session::on_closed(const std::string& reason) {
+  if (!reason.empty()) context_.log.warn("agent.ipc: Closed client " + peer_ + ": " + reason);
   context_.on_ended(*this);
-  if (last_wait_) context_.backend.shut_down();
+  if (shutdown_timer_) context_.backend.shut_down();
 }
 
 void Session::handle(const UnknownRequest&) {
@@ -92,7 +92,7 @@ void Session::handle(const UnknownRequest&) {
 
 void Session::handle(const HandshakeRequest& request) {
   if (request.version != protocol_version) return answer("Unsupported IPC version");
-  if (std::exchange(greeted_, true)) return answer("Handshake already performed");
+  if (std::exchange(handshake_done_, true)) return answer("Handshake already performed");
   if (context_.auth_token.empty()) connection_->admit();
   answer();
 }
@@ -132,15 +132,15 @@ void Session::handle(const LeaveRequest&) {
         const auto self = weak.lock();
         if (!self) return backend.shut_down();
         self->answer(left ? "" : error_text(left.error()));
-        self->await_hang_up();
+        self->await_disconnect();
       });
 }
 
-// If the answer and the end of the connection come together, Go's client may report the end.
-void Session::await_hang_up() {
-  if (last_wait_) return;
-  last_wait_.emplace(context_.io, std::chrono::seconds{1});
-  last_wait_->async_wait([connection = connection_](const auto&) { connection->close(); });
+// Go's client may report an error if the response and the EOF arrive together, so it closes first.
+void Session::await_disconnect() {
+  if (shutdown_timer_) return;
+  shutdown_timer_.emplace(context_.io, std::chrono::seconds{1});
+  shutdown_timer_->async_wait([connection = connection_](const auto&) { connection->close(); });
 }
 
 void Session::handle(const ForceLeaveRequest& request) {
@@ -149,7 +149,7 @@ void Session::handle(const ForceLeaveRequest& request) {
       request.node);
   const auto members = context_.node.members();
   if (std::ranges::find(members, request.node, &serf::Member::name) == members.end()) {
-    context_.log.warn("agent: no member is known here by the name " + request.node);
+    context_.log.warn("agent: no known member is named " + request.node);
   }
   SerfAsync::force_leave(context_.node, request.node, request.prune, {},
                          answer_outcome("remove node"));
@@ -255,7 +255,7 @@ void Session::forward_replies(std::uint64_t seq, const Serf::Query& query) {
   auto done = resume<Next>([this, seq, query](const Result<Next>& next) {
     if (!next || !*next) return send_record(seq, QueryRecord{.type = "done"});
     const serf::Reply& reply = **next;
-    // Clients take a reply without a name for the end.
+    // Clients treat a reply without a sender as the end of the query.
     if (!reply.from.empty()) {
       send_record(seq, QueryRecord{reply.ack ? "ack" : "response", reply.from, {reply.payload}});
     }
@@ -281,7 +281,7 @@ void Session::handle(const RespondRequest& request) {
     return answer("No pending queries matching ID");
   }
   auto done = resume<void>([this](const Result<void>& sent) {
-    // Serf says "key query" of every query.
+    // Serf uses the words "key query" for every query.
     answer(sent ? "" : "failed to respond to key query: " + error_text(sent.error()));
   });
   SerfAsync::respond(context_.node, pending->second.query, request.payload.bytes, {},
@@ -314,7 +314,7 @@ void Session::handle(const ListKeysRequest&) {
 void Session::run_key_action(serf::KeyAction action, std::string base64) {
   std::erase_if(base64, [](char c) { return c == '\r' || c == '\n'; });  // as Go's decoder does
   const auto key = from_base64(base64);
-  if (!key) return answer(base64_complaint(base64), KeyResponse{});
+  if (!key) return answer(base64_error(base64), KeyResponse{});
   auto done = resume<serf::KeyReport>([this, action](const Result<serf::KeyReport>& report) {
     if (!report) return answer(error_text(report.error()), KeyResponse{});
     answer(report->error ? error_text(*report->error) : "", key_response(action, *report));

@@ -1,7 +1,7 @@
-// Session: what one client's requests do, and the streams that it has begun.
+// Session: executes one client's requests and owns its streams.
 //
-// Threads: the io_context's. What the node tells later is posted there, and dropped if the session
-// is gone by then.
+// Runs on the io_context's thread. The node's callbacks are posted to that thread, and dropped if
+// the session has ended.
 #pragma once
 
 #include <gossipod/serf.h>
@@ -24,7 +24,7 @@ namespace gossipod::app::agent::rpc {
 
 class Session final : public Connection::Handler, public std::enable_shared_from_this<Session> {
  public:
-  // The server's, and the same for all its sessions.
+  // Owned by the server and shared by all sessions.
   struct Context {
     asio::io_context& io;
     Serf& node;
@@ -49,7 +49,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   };
 
   void on_request(const Request& request) override;
-  void on_closed(const std::string& fault) override;
+  void on_closed(const std::string& reason) override;
 
   void handle(const UnknownRequest& request);
   void handle(const HandshakeRequest& request);
@@ -76,7 +76,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   void handle(const ReachRequest& request);
   SerfAsync::Done<std::string> answer_json();
 
-  void await_hang_up();
+  void await_disconnect();
   void run_key_action(serf::KeyAction action, std::string base64);
   void forward_replies(std::uint64_t seq, const Serf::Query& query);
   std::uint64_t remember_query(const serf::Event& query);
@@ -85,22 +85,22 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   void answer(std::string_view error = {}, const Body& body = {});
   template <class Record>
   void send_record(std::uint64_t seq, const Record& record);
-  // A callback for any thread that runs `then` on ours, while this session lives.
+  // Returns a thread-safe callback that runs `then` on the io_context if the session still exists.
   template <class T>
   SerfAsync::Done<T> resume(std::function<void(const Result<T>&)> then);
-  // Answers with the outcome, and logs a failure.
+  // Returns a callback that responds with the outcome and logs failures.
   SerfAsync::Done<void> answer_outcome(const char* action);
 
   Context& context_;
   std::shared_ptr<Connection> connection_;
   std::string peer_;
-  std::uint64_t seq_ = 0;  // of the request at hand
-  bool greeted_ = false;
-  std::optional<asio::steady_timer> last_wait_;  // after "leave": the agent ends with this session
+  std::uint64_t seq_ = 0;  // of the current request
+  bool handshake_done_ = false;
+  std::optional<asio::steady_timer> shutdown_timer_;  // set by "leave", which ends the agent
   std::map<std::uint64_t, std::vector<EventFilter>> streams_;  // by Seq
   Log::Subscription monitor_;
   std::uint64_t monitor_seq_ = 0;
-  std::map<std::uint64_t, PendingQuery> pending_queries_;  // by the ID that the client was told
+  std::map<std::uint64_t, PendingQuery> pending_queries_;  // by the ID sent to the client
   std::uint64_t last_query_id_ = 0;
   std::stop_source ended_;
 };

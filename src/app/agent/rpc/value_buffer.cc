@@ -13,7 +13,7 @@ Result<Bytes> ValueBuffer::next(std::size_t bytes_max) {
   const Bytes rest = as_bytes(std::string_view{bytes_}.substr(taken_, bytes_max));
   const Status status = scanner_.scan(rest);
   if (status == Status::malformed) {
-    return Error{Errc::protocol, "", "no MessagePack, or too deep, or too many values"};
+    return Error{Errc::protocol, "", "invalid MessagePack, nesting too deep or too many values"};
   }
   if (status == Status::whole) {
     const Bytes value = rest.first(scanner_.size());
@@ -22,8 +22,7 @@ Result<Bytes> ValueBuffer::next(std::size_t bytes_max) {
     return value;
   }
   if (rest.size() == bytes_max) {
-    return Error{Errc::too_large, "",
-                 "a value of more than " + std::to_string(bytes_max) + " bytes"};
+    return Error{Errc::too_large, "", "value larger than " + std::to_string(bytes_max) + " bytes"};
   }
   if (taken_ > 0) {
     bytes_.erase(0, std::exchange(taken_, 0));

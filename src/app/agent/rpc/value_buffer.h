@@ -1,4 +1,4 @@
-// ValueBuffer cuts a stream of bytes into whole MessagePack values.
+// ValueBuffer splits a byte stream into complete MessagePack values.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -17,7 +17,7 @@ class ValueBuffer {
   explicit ValueBuffer(std::size_t items_max);
 
   void append(std::string_view bytes) { bytes_ += bytes; }
-  // Borrowed until the next call; empty while more is needed. protocol, too_large: for good.
+  // Valid until the next call; empty if more input is needed. Fatal errors: protocol, too_large.
   Result<Bytes> next(std::size_t bytes_max);
   [[nodiscard]] bool empty() const { return taken_ == bytes_.size(); }
 
