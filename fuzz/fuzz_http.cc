@@ -34,11 +34,11 @@ void read_as_request(std::string_view bytes, std::size_t piece) {
   std::string input;
   Status status = Status::more;
   for (std::size_t at = 0; at < bytes.size() && status < Status::done; at += piece) {
-    GOSSIPOD_ASSERT(input.size() <= limits::header_bytes);
+    GOSSIPOD_ASSERT(input.size() <= client_limits::header_bytes);
     status = parser.parse(input.append(bytes.substr(at, piece)));
   }
   http::Request& request = parser.request();
-  GOSSIPOD_ASSERT(request.body.size() <= limits::body_bytes);
+  GOSSIPOD_ASSERT(request.body.size() <= client_limits::body_bytes);
   if (status != Status::done) return;
   read_as_values(request.query());
   read_as_values(request.body);
@@ -53,7 +53,7 @@ void read_as_request(std::string_view bytes, std::size_t piece) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string_view bytes = gossipod::as_text({data, size});
   read_as_values(bytes);
-  read_as_request(bytes, limits::header_bytes);
+  read_as_request(bytes, client_limits::header_bytes);
   read_as_request(bytes, 1 + size % 13);
   return 0;
 }

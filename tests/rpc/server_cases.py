@@ -188,7 +188,7 @@ class UnixSocket(Case):
         self.path.unlink()
         self.path.write_text("precious")
         agent.stop()
-        self.assert_refused("is no socket")
+        self.assert_refused("is not a socket")
         self.assertEqual(self.path.read_text(), "precious")
 
     def test_a_long_path_is_rejected(self):

@@ -70,8 +70,8 @@ class Load:
             query.kill()
         kind = "ours" if origin.program == OURS else "Serf's"
         self.counts["queries"] += 1
-        self.counts[f"responses due to {kind}"] += len(members)
-        self.counts[f"responses missing to {kind}"] += len(silent)
+        self.counts[f"responses expected at {kind}"] += len(members)
+        self.counts[f"responses missing at {kind}"] += len(silent)
 
     def wait_for_events(self, host):
         def missing():
@@ -151,9 +151,9 @@ class Fleet(unittest.TestCase):
               *(f"{name} {count};" for name, count in sorted(counts.items())),
               f"failures in logs, before coalescing {self.logged}")
         self.assertGreater(min(counts["events"], counts["queries"]), len(hosts))
-        self.assertEqual(0, counts["responses missing to ours"])
-        self.assertLessEqual(counts["responses missing to Serf's"],
-                             1 + counts["responses due to Serf's"] // 100)
+        self.assertEqual(0, counts["responses missing at ours"])
+        self.assertLessEqual(counts["responses missing at Serf's"],
+                             1 + counts["responses expected at Serf's"] // 100)
 
 
 if __name__ == "__main__":
