@@ -9,6 +9,7 @@
 namespace {
 
 using namespace gossipod;
+using namespace gossipod::app;
 using namespace gossipod::app::agent;
 
 void add_member(Directory& directory, std::string_view name, const char* ip,
