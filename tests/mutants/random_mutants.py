@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""random_mutants.py --build DIR [--count N] [--seed S]: random faults in the merge rule, in
-suspicion and in the prober, and whether the tests notice.
+"""random_mutants.py --build DIR [--count N] [--seed S]: injects random faults into the merge rule
+and the failure detector, and reports whether the tests detect them.
 
 A fault is one of mutations.py, in a copy outside of the source tree. What is compiled from that
 file, or includes it, is compiled anew with the copy's folder first among the includes, by the line
@@ -33,13 +33,18 @@ sys.path.insert(0, str(Path(__file__).resolve().parent))
 import mutations  # noqa: E402
 
 ROOT = Path(__file__).resolve().parent.parent.parent
-# What is damaged: files of src/swim, and from which words on if not from the first.
+# The files of src/swim to mutate, by group. A file with a marker is mutated only from there on.
 GROUPS = {
-    "rule": {"merge_rule.h": "", "claims.cc": "", "refutation.cc": "",
-             "claim_checks.cc": "", "moves.h": ""},
-    "suspicion": {"suspicions.h": "", "suspicions.cc": "", "last_calls.cc": "", "loss_watch.h": "",
+    "rule": {"members/merge_rule.h": "", "members/claims.cc": "", "members/refutation.cc": "",
+             "members/claim_checks.cc": "", "members/moves.h": ""},
+    "suspicion": {"detector/suspicions.h": "", "detector/suspicions.cc": "",
+                  "detector/last_calls.cc": "", "detector/loss_watch.h": "",
                   "formulas.h": "// The shortest suspicion"},
-    "prober": {"prober.h": "", "prober.cc": "", "local_health.h": ""},
+    "prober": {"detector/prober.h": "", "detector/prober.cc": "", "detector/local_health.h": ""},
+    "detector": {"detector/detector.cc": "", "detector/probes.cc": "", "detector/verdicts.cc": "",
+                 "detector/history.cc": ""},
+    "reachability": {"detector/bonds.cc": "", "detector/isolation.h": "",
+                     "detector/isolation_watch.h": "", "detector/isolation_watch.cc": ""},
 }
 # The tests, by stage, and what they find in their environment.
 STAGES = [
@@ -218,19 +223,26 @@ def candidates(group, seed):
     return [Mutant(f"{group}-{i + 1}", *one) for i, one in enumerate(drawn)]
 
 
+def shares(count):
+    """Divides `count` faults evenly among the groups."""
+    each, extra = divmod(count, len(GROUPS))
+    return {group: each + (i < extra) for i, group in enumerate(GROUPS)}
+
+
 def draw(options, build, scratch):
     """Judges as many of each group as are wanted, and prints each as it is done."""
     patience = Patience(build)
     waiting, judged, redrawn = {}, [], 0
-    share = {group: options.count // 3 + (i < options.count % 3) for i, group in enumerate(GROUPS)}
+    share = shares(options.count)
     pools = {group: iter(candidates(group, options.seed)) for group in GROUPS}
     with ThreadPoolExecutor(options.jobs) as pool:
         def submit(mutant):
             waiting[pool.submit(judge, mutant, build, patience, scratch,
                                 STAGES[:options.stages])] = mutant
-        for group, number in share.items():
-            for _ in range(number):
-                submit(next(pools[group]))
+        for position in range(max(share.values())):  # so that a partial run covers every group
+            for group, number in share.items():
+                if position < number:
+                    submit(next(pools[group]))
         while waiting:
             for done in wait(waiting, return_when=FIRST_COMPLETED).done:
                 mutant = waiting.pop(done)
