@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""agent.py [--seconds N] COMMAND: what idle agents cost, ours and Serf's in one cluster.
+"""Measures the idle CPU time and memory of gossipod agents and Serf agents in one cluster.
 
-Three of each, with every part on, in namespaces of their own. Exits with 1 if one of ours is over
-the budget.
+Runs three of each, with all features enabled, in private namespaces. Exits with 1 if a gossipod
+agent exceeds the budget.
 """
 
 import argparse
@@ -19,12 +19,12 @@ import threading
 import time
 from pathlib import Path
 
-EACH = 3
+AGENTS_PER_KIND = 3
 SETTLING_SECONDS = 20
 BUDGET_MIB = 12
 BUDGET_MS = 0.5
 INSIDE = "GOSSIPOD_BENCH_INSIDE"
-# A network with multicast, and a /dev whose log is ours.
+# Sets up a network with multicast, and a private /dev for the syslog socket.
 PREPARE = """ip link set lo up; ip link add eth0 type veth peer name eth1
 ip addr add 10.9.0.1/24 dev eth0; ip link set eth0 up; ip link set eth1 up
 ip route add default dev eth0
@@ -35,7 +35,7 @@ mount --rbind /mnt /dev; exec "$@"
 
 
 def start_sinks() -> None:
-    """Stands in for statsite, statsd, syslog and systemd."""
+    """Starts sockets that discard the traffic for statsite, statsd, syslog and systemd."""
     statsite = socket.create_server(("127.0.0.1", 8125))
     sinks = [statsite, socket.socket(type=socket.SOCK_DGRAM)]
     sinks[-1].bind(("127.0.0.1", 8125))
@@ -43,14 +43,14 @@ def start_sinks() -> None:
         sinks.append(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM))
         sinks[-1].bind(path)
 
-    def swallow() -> None:
+    def discard() -> None:
         while True:
             for ready in select.select(sinks, [], [])[0]:
                 if ready is statsite:
                     sinks.append(statsite.accept()[0])
                 elif not ready.recv(65536) and ready.type == socket.SOCK_STREAM:
                     sinks.remove(ready)
-    threading.Thread(target=swallow, daemon=True).start()
+    threading.Thread(target=discard, daemon=True).start()
 
 
 def start_agent(stack: contextlib.ExitStack, program: str, number: int, key: str) -> int:
@@ -69,7 +69,7 @@ def start_agent(stack: contextlib.ExitStack, program: str, number: int, key: str
     return agent.pid
 
 
-def processor_ms(pid: int) -> float:
+def cpu_ms(pid: int) -> float:
     threads = Path(f"/proc/{pid}/task").glob("*/schedstat")
     return sum(int(thread.read_text().split()[0]) for thread in threads) / 1e6
 
@@ -78,28 +78,30 @@ def resident_mib(pid: int) -> float:
     return int(Path(f"/proc/{pid}/smaps_rollup").read_text().split("Rss:")[1].split()[0]) / 1024
 
 
-def spread(values: list[float]) -> str:
+def median_and_range(values: list[float]) -> str:
     return f"{statistics.median(values):.2f} ({min(values):.2f} to {max(values):.2f})"
 
 
-def measure(ours: str, seconds: float) -> bool:
+def measure(command: str, seconds: float) -> bool:
     start_sinks()
-    key = subprocess.check_output([ours, "keygen"], text=True).strip()
+    key = subprocess.check_output([command, "keygen"], text=True).strip()
     with contextlib.ExitStack() as stack:
-        pids = [start_agent(stack, program, number, key)
-                for number, program in enumerate([ours] * EACH + ["serf"] * EACH)]
+        programs = [command] * AGENTS_PER_KIND + ["serf"] * AGENTS_PER_KIND
+        pids = [start_agent(stack, program, number, key) for number, program in enumerate(programs)]
         time.sleep(SETTLING_SECONDS)
-        before = {pid: processor_ms(pid) for pid in pids}
+        before = {pid: cpu_ms(pid) for pid in pids}
         time.sleep(seconds)
-        used = [(processor_ms(pid) - before[pid]) / seconds for pid in pids]
-        alive = subprocess.check_output([ours, "members", "-status=alive"], text=True)
+        used = [(cpu_ms(pid) - before[pid]) / seconds for pid in pids]
+        alive = subprocess.check_output([command, "members", "-status=alive"], text=True)
         if len(alive.splitlines()) != len(pids):
-            sys.exit(f"the cluster is not whole:\n{alive}")
+            sys.exit(f"not all members are alive:\n{alive}")
         memory = [resident_mib(pid) for pid in pids]
-    print("| agent | resident, MiB | processor, ms/s |\n| --- | --- | --- |")
-    print(f"| `gossipod agent` | {spread(memory[:EACH])} | {spread(used[:EACH])} |")
-    print(f"| `serf agent` | {spread(memory[EACH:])} | {spread(used[EACH:])} |")
-    return max(memory[:EACH]) <= BUDGET_MIB and max(used[:EACH]) <= BUDGET_MS
+    print("| agent | resident, MiB | CPU, ms/s |\n| --- | --- | --- |")
+    gossipod, serf = slice(AGENTS_PER_KIND), slice(AGENTS_PER_KIND, None)
+    for name, kind in (("gossipod", gossipod), ("serf", serf)):
+        print(f"| `{name} agent` | {median_and_range(memory[kind])} | "
+              f"{median_and_range(used[kind])} |")
+    return max(memory[gossipod]) <= BUDGET_MIB and max(used[gossipod]) <= BUDGET_MS
 
 
 def main() -> int:

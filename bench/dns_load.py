@@ -1,4 +1,4 @@
-"""Sends DNS questions to an agent at a steady rate, and counts the answers.
+"""Sends DNS queries to an agent at a steady rate, and counts the answers.
 
     python3 bench/dns_load.py 127.0.0.1:7953 web.service.gossipod.internal
 """
@@ -9,18 +9,18 @@ import socket
 import struct
 import time
 
-BURST = 64  # few enough for a receive buffer of the default size
+BURST = 64  # fits into a receive buffer of the default size
 LAST_ANSWER_SECONDS = 0.2
 
 
-def question(name: str) -> bytes:
-    """For the A records of `name`, without EDNS."""
+def query(name: str) -> bytes:
+    """Encodes a query for the A records of `name`, without EDNS."""
     labels = b"".join(bytes([len(label)]) + label for label in name.encode().split(b".") if label)
     return struct.pack("!6H", 1, 0, 1, 0, 0, 0) + labels + struct.pack("!B2H", 0, 1, 1)
 
 
 def drain(client: socket.socket) -> int:
-    """How many answers were waiting."""
+    """Discards the pending answers and returns their number."""
     count = 0
     try:
         while True:
@@ -31,9 +31,9 @@ def drain(client: socket.socket) -> int:
 
 
 def flood(address: str, name: str, seconds: float, rate: int = 50_000) -> tuple[int, int]:
-    """Questions sent to HOST:PORT by UDP, and answers. A slow machine sends fewer than `rate`."""
+    """Counts the UDP queries sent and answered. A slow machine may not reach `rate`."""
     host, _, port = address.rpartition(":")
-    packet = question(name)
+    packet = query(name)
     sent = answered = 0
     family = socket.AF_INET6 if ":" in host else socket.AF_INET
     with socket.socket(family, socket.SOCK_DGRAM) as client:
@@ -58,7 +58,7 @@ def main() -> None:
     parser.add_argument("address", help="HOST:PORT")
     parser.add_argument("name")
     parser.add_argument("--seconds", type=float, default=5)
-    parser.add_argument("--rate", type=int, default=50_000, help="questions a second")
+    parser.add_argument("--rate", type=int, default=50_000, help="queries per second")
     options = parser.parse_args()
     sent, answered = flood(options.address, options.name, options.seconds, options.rate)
     print(f"{sent} sent, {answered} answered in {options.seconds:g} s")

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""outlets.py [--seconds N] COMMAND: what the outlets cost, idle, with many members and under load.
+"""Measures the cost of the HTTP, DNS and file interfaces: idle, in large clusters and under load.
 
-Prints one table after about three minutes. All is on loopback. Figures with brackets are the
-median and the range.
+Takes about three minutes on loopback, and prints one table. Results are medians, with the range in
+parentheses.
 """
 
 import argparse
@@ -18,8 +18,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import dns_load
-
-from agent import EACH, processor_ms, resident_mib, spread
+from agent import AGENTS_PER_KIND, cpu_ms, median_and_range, resident_mib
 
 sys.path.append(str(Path(__file__).resolve().parent.parent / "tests/outlets"))
 import neighbours  # type: ignore[import-not-found]  # noqa: F401
@@ -32,9 +31,9 @@ from loads import ENDLESS, Crowd  # type: ignore[import-not-found]
 from metric_cases import samples, scrape  # type: ignore[import-not-found]
 from stand_ins import StandIns  # type: ignore[import-not-found]
 
-EVERYTHING = (*WITH_TOKEN, "-dns-addr=127.0.0.1:0", "-sd-file=targets.json", "-sd-port=9100",
-              "-tag=role=web")
-# What an open status page asks for, and every how many seconds.
+ALL_FLAGS = (*WITH_TOKEN, "-dns-addr=127.0.0.1:0", "-sd-file=targets.json", "-sd-port=9100",
+             "-tag=role=web")
+# The paths that an open status page polls, and their intervals in seconds.
 POLLS = {"/v1/self": 2, "/v1/stats": 4, "/v1/members": 10}
 SETTLING_SECONDS = 10
 REQUESTS = 30
@@ -60,9 +59,9 @@ def keep_page_open(agent: HttpAgent, closed: threading.Event) -> None:
 def idle(program: str, seconds: float) -> None:
     with contextlib.ExitStack() as stack:
         bare = [stack.enter_context(Agent(f"bare-{n}", "-disable-compression", program=program))
-                for n in range(EACH)]
-        full = [stack.enter_context(HttpAgent(f"full-{n}", *EVERYTHING, program=program))
-                for n in range(EACH)]
+                for n in range(AGENTS_PER_KIND)]
+        full = [stack.enter_context(HttpAgent(f"full-{n}", *ALL_FLAGS, program=program))
+                for n in range(AGENTS_PER_KIND)]
         bare[0].ask("join", *(agent.address for agent in bare + full))
         closed = threading.Event()
         for agent in full:
@@ -71,12 +70,13 @@ def idle(program: str, seconds: float) -> None:
             stack.callback(page.join)
         stack.callback(closed.set)
         time.sleep(SETTLING_SECONDS)
-        before = {agent: processor_ms(agent.process.pid) for agent in bare + full}
+        before = {agent: cpu_ms(agent.process.pid) for agent in bare + full}
         time.sleep(seconds)
-        for name, agents in (("idle, bare", bare), ("idle, all outlets and an open page", full)):
-            used = [(processor_ms(agent.process.pid) - before[agent]) / seconds for agent in agents]
-            row(name, "processor, ms/s", spread(used),
-                spread([resident_mib(agent.process.pid) for agent in agents]))
+        cases = {"idle, no interfaces": bare, "idle, all interfaces, page open": full}
+        for name, agents in cases.items():
+            used = [(cpu_ms(agent.process.pid) - before[agent]) / seconds for agent in agents]
+            row(name, "CPU, ms/s", median_and_range(used),
+                median_and_range([resident_mib(agent.process.pid) for agent in agents]))
 
 
 def request_ms(client: Client, path: str) -> float:
@@ -87,17 +87,17 @@ def request_ms(client: Client, path: str) -> float:
 
 
 def large(program: str, count: int) -> None:
-    with HttpAgent("a", *EVERYTHING, program=program) as agent, StandIns(agent) as others:
+    with HttpAgent("a", *ALL_FLAGS, program=program) as agent, StandIns(agent) as others:
         others.join({f"web-{n:04}": {"role": "web", "zone": f"z{n % 3}", "port": "8080"}
                      for n in range(1, count)})
         time.sleep(SETTLING_SECONDS / 2)
         with Client(agent.tcp) as client:
             for path in ("/metrics", "/v1/members?limit=1000", "/sd/prometheus"):
                 times = [request_ms(client, path) for _ in range(REQUESTS)]
-                row(f"{count:,} members", f"`{path}`, ms", spread(times),
+                row(f"{count:,} members", f"`{path}`, ms", median_and_range(times),
                     f"{resident_mib(agent.process.pid):.1f}")
         if len(agent.get("/sd/prometheus?state=alive")) != count:
-            sys.exit("the cluster is not whole")
+            sys.exit("not all members are alive")
 
 
 def slow_clients(agent: HttpAgent, seconds: float) -> str:
@@ -125,29 +125,29 @@ def streams(agent: HttpAgent, seconds: float) -> str:
         _stopped, *readers = (
             stack.enter_context(Stream(agent.tcp, "GET", "/v1/events?kind=user")).socket
             for _ in range(64))
-        total, sent, heard, start = int(seconds * EVENTS_PER_SECOND), 0, 0, time.monotonic()
+        total, sent, received, start = int(seconds * EVENTS_PER_SECOND), 0, 0, time.monotonic()
         while (elapsed := time.monotonic() - start) < seconds + 0.5:
             while sent < min(total, elapsed * EVENTS_PER_SECOND):
                 others.user_event("tick", "!")
                 sent += 1
             for reader in select.select(readers, [], [], 0)[0]:
-                heard += reader.recv(65536).count(b"!")
+                received += reader.recv(65536).count(b"!")
             time.sleep(0.002)
         return (f"64 streams, {EVENTS_PER_SECOND:,} events/s; one stopped, the others lost "
-                f"{sent * len(readers) - heard}")
+                f"{sent * len(readers) - received}")
 
 
 def dns(agent: HttpAgent, seconds: float) -> str:
     address = agent.wait_for_line("DNS addr: '(.*?)'")[1]
     sent, answered = dns_load.flood(address, "web.service.gossipod.internal", seconds)
-    return f"{sent / seconds:,.0f} DNS questions/s, {answered / sent:.1%} answered"
+    return f"{sent / seconds:,.0f} DNS queries/s, {answered / sent:.1%} answered"
 
 
-def round_trips(peer: HttpAgent, goes_on: Callable[[], bool]) -> str:
-    """Of pings, which the protocol's thread answers as it does probes."""
+def round_trips(peer: HttpAgent, should_continue: Callable[[], bool]) -> str:
+    """Measures ping round trips. The protocol thread answers pings in the same way as probes."""
     times, lost = [], 0
     with Client(peer.unix) as client:
-        while goes_on():
+        while should_continue():
             response = client.call("POST", "/v1/pings", {"to": "a"})
             if response.status == 200:
                 times.append(response.json()["us"] / 1000)
@@ -159,7 +159,7 @@ def round_trips(peer: HttpAgent, goes_on: Callable[[], bool]) -> str:
 
 
 def loaded(program: str, load: Callable[[HttpAgent, float], str], seconds: float) -> None:
-    with (HttpAgent("a", *EVERYTHING, program=program) as agent,
+    with (HttpAgent("a", *ALL_FLAGS, program=program) as agent,
           HttpAgent("peer", "-join", agent.address, program=program) as peer):
         peer.wait_for_member("a")
         end = time.monotonic() + seconds
@@ -171,17 +171,18 @@ def loaded(program: str, load: Callable[[HttpAgent, float], str], seconds: float
         during = round_trips(peer, clients.is_alive)
         if clients.exitcode != 0:
             sys.exit(f"{load.__name__} failed")
-        late = samples(scrape(agent))["gossipod_late_turns_total"]
+        stalls = samples(scrape(agent))["gossipod_late_turns_total"]
         peak = Path(f"/proc/{agent.process.pid}/status").read_text().split("VmHWM:")[1].split()[0]
         row(report.get(), "a peer's round trip, median / 99th percentile, ms",
-            f"{before} before, {during} during; {late:.0f} late turns",
-            f"{int(peak) / 1024:.1f} at most")
+            f"{before} before, {during} during; {stalls:.0f} event-loop stalls",
+            f"{int(peak) / 1024:.1f} peak")
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("command", type=os.path.abspath, help="build/release/bin/gossipod")
-    parser.add_argument("--seconds", type=float, default=60, help="idle; a load takes a sixth")
+    parser.add_argument("--seconds", type=float, default=60,
+                        help="idle time; each load runs for 1/6 of it")
     args = parser.parse_args()
     row("case", "measured", "result", "resident, MiB")
     row(*["---"] * 4)

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""page.py COMMAND: how quick the status page is in Chromium, and what it costs the agent."""
+"""Measures the status page's response times in Chromium, and its CPU cost to the agent."""
 
 import argparse
 import contextlib
@@ -29,7 +29,7 @@ addEventListener('keydown', (event) => { window.measured = painted(event.timeSta
 
 
 def cpu_seconds(program: str) -> float:
-    """Of the processes with that name in our namespace."""
+    """Returns the total CPU time of the processes with that name in this PID namespace."""
     total = 0.0
     for process in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):
@@ -60,16 +60,16 @@ def measure_page(page: Any, server: Any, seconds: int) -> None:
           f"core at {EVENTS_PER_SECOND} events/s; goals: {GOALS[size]}", flush=True)
 
 
-def measure_agent(what: str, program: str, seconds: int) -> None:
+def measure_agent(label: str, program: str, seconds: int) -> None:
     before = cpu_seconds(program)
     time.sleep(seconds)
-    print(f"idle agent {what}: {(cpu_seconds(program) - before) * 1000 / seconds:.2f} ms/s")
+    print(f"idle agent {label}: {(cpu_seconds(program) - before) * 1000 / seconds:.2f} ms/s")
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("command", type=Path, help="the program gossipod")
-    parser.add_argument("--seconds", type=int, default=20, help="for each figure of CPU")
+    parser.add_argument("command", type=Path, help="path of the gossipod command")
+    parser.add_argument("--seconds", type=int, default=20, help="length of each CPU measurement")
     options = parser.parse_args()
     os.environ["GOSSIPOD_COMMAND"] = str(options.command)  # read when the harness is imported
     sys.path += [str(TESTS / "ui"), str(TESTS / "chaos")]

@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
-"""run.py [--filter REGEX] [--runs N] [--quick] [--json FILE] [--write FILE] [--only JOBS --earlier
-FILE]: measures ours beside Go memberlist and prints one table, then the benchmarks of single parts.
+"""Benchmarks gossipod against Go memberlist, then runs the microbenchmarks.
 
-Figures without the machine, the versions and the commit they belong to are rumours, so these stand
-above them. bench/README.md says what each row means. Progress goes to stderr.
+Prints the results with the machine and the versions that produced them. Progress goes to stderr.
+bench/README.md defines each row.
 """
 
 import argparse
@@ -18,13 +17,13 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 
 # Only now, for not a byte of them is to lie beside the sources.
-from compare import about, load, micro, rows, runner, table  # noqa: E402
+from compare import about, load, micro, record, rows, runner, summary, table  # noqa: E402
 
 ROOT = Path(__file__).resolve().parent.parent
 GO_NEEDED = (1, 25)
 # What would tune theirs, which is measured as it is by default.
 GO_KNOBS = ("GOGC", "GOMEMLIMIT", "GOMAXPROCS", "GODEBUG")
-RUNS_MIN = 5  # of a page
+PLOT = [sys.executable, "-B", str(ROOT / "bench" / "plot.py")]
 
 
 def build_theirs(folder):
@@ -39,35 +38,71 @@ def build_theirs(folder):
     if done.returncode == 0:
         return ""
     runner.say(done.stderr)
-    return "does not build here"
+    return "build failed"
 
 
 def options():
     parser = argparse.ArgumentParser(description=__doc__.split("\n\n")[0])
-    parser.add_argument("--build", type=Path, default=ROOT / "build" / "bench")
-    parser.add_argument("--filter", default="", help="only rows and benchmarks that match")
-    parser.add_argument("--runs", type=int, default=5)
-    parser.add_argument("--quick", action="store_true", help="small and once: does it all work?")
-    parser.add_argument("--no-parts", action="store_true", help="not the benchmarks of parts")
-    parser.add_argument("--json", type=Path, help="every figure of every run")
-    parser.add_argument("--write", type=Path, help="the page, docs/performance.md")
-    parser.add_argument("--only", metavar="JOBS", help="these, as in view,keyed: the other figures "
-                        "are those of --earlier")
-    parser.add_argument("--earlier", type=Path, help="what --json wrote on this machine")
+    parser.add_argument("--build", type=Path, default=ROOT / "build" / "bench",
+                        help="the build folder (default: build/bench)")
+    parser.add_argument("--filter", default="", metavar="REGEX",
+                        help="measure only the rows and microbenchmarks that match")
+    parser.add_argument("--runs", type=int, default=record.RUNS_MIN,
+                        help="runs per job (default: %(default)s)")
+    parser.add_argument("--quick", action="store_true",
+                        help="smoke test: run each job once, with small clusters")
+    parser.add_argument("--no-parts", action="store_true", help="skip the microbenchmarks")
+    parser.add_argument("--json", type=Path, metavar="FILE", help="save the results of every run")
+    parser.add_argument("--write", type=Path, metavar="PAGE",
+                        help="write the Markdown page, and its plots to plots/ next to it")
+    parser.add_argument("--from-json", type=Path, metavar="FILE",
+                        help="measure nothing; write the page from the results that --json saved")
+    parser.add_argument("--only", metavar="JOBS", help="measure only these jobs, such as "
+                        "view,keyed, and take the other results from --earlier")
+    parser.add_argument("--earlier", type=Path, metavar="FILE",
+                        help="results that --json saved on this machine")
     args = parser.parse_args()
     if bool(args.only) != bool(args.earlier):
-        parser.error("--only and --earlier belong together")
-    if args.write and (args.quick or args.filter or args.runs < RUNS_MIN):
-        parser.error(f"--write is for the whole of it, {RUNS_MIN} runs at least: not with --quick, "
-                     "--filter or fewer --runs")
+        parser.error("--only and --earlier must be used together")
+    if args.from_json and (args.json or not args.write):
+        parser.error("--from-json requires --write, and cannot be combined with --json")
+    if args.write and (args.quick or args.filter or args.only or args.runs < record.RUNS_MIN):
+        parser.error("--write requires one complete run: it cannot be combined with --quick, "
+                     f"--filter, --only or fewer than {record.RUNS_MIN} --runs")
     return args
 
 
-def main():
-    args = options()
-    folder = args.build / "bench" / "bin"
+def read(path):
+    try:
+        return record.read(path)
+    except ValueError as error:
+        sys.exit(f"cannot use {path}: {error}")
+
+
+def plot(*words, data=""):
+    if subprocess.run([*PLOT, *words], input=data, text=True, check=False).returncode != 0:
+        sys.exit("bench/plot.py failed")
+
+
+def write_page(run, path):
+    try:
+        record.check_complete(run)
+    except ValueError as error:
+        sys.exit(f"cannot write {path} from this run: {error}")
+    jobs, sections = rows.chosen(re.compile(""))
+    results = run["results"]
+    remarks = (ROOT / "bench" / "remarks.md").read_text(encoding="utf-8")
+    page = table.page(run["about"], run["runs"], sections, results, remarks, jobs, run["warning"],
+                      summary.markdown(results))
+    plot("-", "--folder", str(path.parent / "plots"), data=json.dumps(summary.plot_data(results)))
+    path.write_text(page, encoding="utf-8")
+
+
+def measure(args):
+    """Measures, prints the results, and returns their record."""
+    folder = args.build.resolve() / "bench" / "bin"  # go build runs in another folder
     if not (folder / "measure").exists():
-        sys.exit(f"nothing is built in {folder}; see make bench")
+        sys.exit(f"{folder} does not contain the benchmarks; run make bench")
     for knob in GO_KNOBS:
         os.environ.pop(knob, None)
     absent = build_theirs(folder)
@@ -78,37 +113,52 @@ def main():
     if machine.warning():
         runner.say(machine.warning())
 
-    earlier = json.loads(args.earlier.read_text(encoding="utf-8")) if args.earlier else {}
-    if earlier and earlier["machine"] != facts["machine"]:
+    earlier = read(args.earlier) if args.earlier else {}
+    if earlier and earlier["about"]["machine"] != facts["machine"]:
         sys.exit(f"{args.earlier} was measured on another machine")
     results = dict(earlier.get("results", {}))
+    if earlier:
+        wanted = [job for job in wanted if job.key in args.only.split(",")]
+    reused = sorted(results.keys() - {job.key for job in wanted})
     with tempfile.TemporaryDirectory() as scratch:
         runs_them = runner.Runner(folder, scratch, runs, args.quick, absent)
         runs_them.prepare()
         for job in wanted:
-            if earlier and job.key not in args.only.split(","):
-                continue
             runner.say(f"measuring {job.key}: {job.words}")
             results[job.key] = runs_them.measure(job)
+    facts["load"], warning = machine.text(), machine.warning()
 
-    for key, value in {**facts, "load": machine.text()}.items():
+    def save(parts):
+        run = record.create(facts, warning, results, runs=runs, quick=args.quick, reused=reused,
+                            parts=parts)
+        if args.json:
+            record.write(run, args.json)
+        return run
+
+    run = save(earlier.get("parts"))  # a failing microbenchmark must not lose the comparison
+    for key, value in facts.items():
         print(f"{key + ':':<12}{value}")
-    print(f"{'figures:':<12}median of {runs} (least .. most); ratios: times better, below 1 behind")
+    if reused:
+        print(f"{'reused:':<12}{', '.join(reused)}, from {args.earlier}")
+    print(f"{'figures:':<12}median of {runs} (minimum .. maximum); a ratio above 1 favors gossipod")
     if sections:
         print("\n".join(table.as_text(sections, results)))
         print("\n" + "\n".join(table.notes(results)), flush=True)
-    parts, details = ([], earlier.get("parts", {})) if args.quick or args.no_parts else \
-        micro.lines(folder, args.filter, runner.say)
-    print("\n" + "\n".join(parts))
-    facts["load"], warning = machine.text(), machine.warning()
+    if not args.quick and not args.no_parts:
+        lines, parts = micro.lines(folder, args.filter, runner.say)
+        print("\n" + "\n".join(lines))
+        run = save(parts)
     print(warning)
-    if args.json:
-        args.json.write_text(json.dumps({**facts, "results": results, "parts": details}, indent=1),
-                             encoding="utf-8")
+    return run
+
+
+def main():
+    args = options()
+    if args.write and not args.from_json:
+        plot()  # install matplotlib first, so that a failure does not come after an hour
+    run = read(args.from_json) if args.from_json else measure(args)
     if args.write:
-        remarks = (ROOT / "bench" / "remarks.md").read_text(encoding="utf-8")
-        page = table.page(facts, runs, sections, results, remarks, wanted, warning)
-        args.write.write_text(page, encoding="utf-8")
+        write_page(run, args.write)
 
 
 if __name__ == "__main__":

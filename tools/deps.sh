@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# deps.sh [--list] [build|deb|demo|test|check|bare|ports|bench|all]: installs the packages of that
-# group that are missing, and prints nothing if none is. It never removes a package. Without apt it
-# installs nothing, and fails with a list if something that the build needs is missing.
+# deps.sh [--list] [build|deb|demo|test|check|bare|ports|bench|plots|all]: installs the packages of
+# that group that are missing, and prints nothing if none is. It never removes a package. Without
+# apt it installs nothing, and fails with a list if something that the build needs is missing.
 #
 #   --list    prints the group's package names on this system
 #   --conda   prints the group's package names on conda-forge
@@ -78,10 +78,11 @@ ports qemu-user           qemu-aarch64 -              runs programs of other arc
 bench pngquant            pngquant     -              compresses the picture of the status page
 bench libbenchmark-dev    -            benchmark      Google Benchmark
 bench openssl             openssl      -              "openssl speed", for comparison
-bench python3>=3.11       python3      -              bench/run.py
 bench golang-go           go           -              builds bench/peer
-bench ca-certificates     -            -              Go modules use TLS
 bench strace              strace       -              counts system calls
+plots python3>=3.11       python3      -              bench/plot.py and bench/run.py
+plots python3-venv        -            -              its matplotlib, from PyPI
+plots ca-certificates     -            -              PyPI and Go modules use TLS
 LIST
 }
 
@@ -250,13 +251,14 @@ esac
 group=${1:-all}
 case $group in
   build | bare) groups=$group ;;
-  deb | demo | test | bench) groups="build|$group" ;;
+  deb | demo | test | plots) groups="build|$group" ;;
+  bench) groups="build|bench|plots" ;;
   check) groups="build|deb|docs|test|check|bare" ;;
   docs | ports) groups="build|test|$group" ;;
   all) groups=".*" ;;
   *)
     echo "usage: tools/deps.sh [--list|--conda]" \
-      "[build|deb|demo|docs|test|check|bare|ports|bench|all]" >&2
+      "[build|deb|demo|docs|test|check|bare|ports|bench|plots|all]" >&2
     exit 2
     ;;
 esac

@@ -92,8 +92,8 @@ def newest():
 
 def memberlist(program):
     versions = theirs(program)
-    return (f"{versions.get('memberlist', 'not built')}, built with "
-            f"{versions.get('go', 'no Go')}; newest known: {newest() or 'unknown, nobody to ask'}")
+    built = f"{versions['memberlist']}, built with {versions['go']}" if versions else "not built"
+    return f"{built}; latest release: {newest() or 'unknown'}"
 
 
 def about(build, program):

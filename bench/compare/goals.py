@@ -55,12 +55,12 @@ def words(goal, cells):
         return (f"{plain(goal.most)}" if both else
                 f"{plain(goal.most)} io_uring, {plain(goal.asio_most)} Asio")
     if goal.above is not None:
-        return f"{100 * goal.above:.0f} % more"
+        return f"memberlist + {100 * goal.above:.0f} %"
     if goal.times is not None:
-        return f"{plain(goal.times)} times better"
+        return f"ratio of at least {plain(goal.times)}"
     asio, uring = cells["asio"].median, cells["io_uring"].median
-    text = f"Asio {plain(goal.beside)} times io_uring"
-    return f"{text} (is {number(asio / uring)})" if asio is not None and uring else text
+    text = f"Asio ≤ {plain(goal.beside)} × io_uring"
+    return f"{text} (measured: {number(asio / uring)})" if asio is not None and uring else text
 
 
 def plain(value):

@@ -33,13 +33,13 @@ JOBS = [
         "cluster --nodes 50 --at-once 50", timeout=60),
     *(Job(key, f"cluster --nodes {nodes} --loops 2 --at-once 100 --idle 5 --kill 1 --patience 150",
           "cluster --nodes 100 --at-once 50 --idle 1 --kill 1 --loops 2", timeout=400, runs=1,
-          columns=(ASIO, URING), absent="not tried")
+          columns=(ASIO, URING), absent="not measured")
       for key, nodes in (("thousands", 5000), ("two_thousand", 2000))),
     Job("load", "load --nodes 50", "load --nodes 5", kind="crowd"),
     Job("view", "view --members 10000 --idle 10 --exchanges 10",
         "view --members 500 --idle 1 --exchanges 3 --every 300", kind="crowd"),
     Job("datagrams", "bare --members 10000 --idle 10", "bare --members 300 --idle 2", kind="crowd",
-        columns=(ASIO,), absent="not a cluster"),
+        columns=(ASIO,), absent="n/a"),
     Job("events",
         "cluster --nodes 50 --apart 0.02 --idle 8 --changes 10 --broadcasts 10 --joins 4 --kill 5",
         "cluster --nodes 10 --apart 0.1 --idle 2 --changes 2 --broadcasts 2 --joins 1 --kill 2",
@@ -63,6 +63,6 @@ JOBS = [
     Job("reliable", "reliable --messages 30", "reliable --messages 5"),
     Job("bare", "reliable --messages 100 --compress 0", "reliable --messages 5 --compress 0"),
     Job("decode", "decode --packet {packet}", "decode --packet {packet} --seconds 0.1",
-        columns=(THEIRS, ASIO), absent="the same"),
-    Job("seal", "seal", "seal --seconds 0.1", columns=(THEIRS, ASIO), absent="the same"),
+        columns=(THEIRS, ASIO), absent="same as Asio"),
+    Job("seal", "seal", "seal --seconds 0.1", columns=(THEIRS, ASIO), absent="same as Asio"),
 ]

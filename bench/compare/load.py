@@ -43,14 +43,14 @@ class Load:
 
     def text(self):
         others, stolen = self.meanwhile()
-        return (f"{self.before:.2f} cores busy before; meanwhile {others:.2f} cores for others, "
-                f"{stolen:.2f} for other machines on this one")
+        return (f"{self.before:.2f} cores busy before the run; during it, {others:.2f} cores used "
+                f"by other processes and {stolen:.2f} by the hypervisor")
 
     def warning(self):
         """What stands above the page if others had much of the machine, or ''."""
         others = max(self.meanwhile())
         if self.before <= BUSY_BEFORE and others <= BUSY_MEANWHILE:
             return ""
-        return (f"THE MACHINE WAS BUSY WITH OTHER THINGS: {self.before:.2f} cores before, "
-                f"{others:.2f} while this was measured. All times are worse than they are on a "
-                "machine of its own, and ratios may be wrong. Measure again.")
+        return (f"THE MACHINE WAS NOT IDLE: other work used {self.before:.2f} cores before the run "
+                f"and {others:.2f} during it. Times are inflated and ratios may be wrong. Repeat "
+                "the run on an idle machine.")

@@ -89,10 +89,10 @@ def beside_openssl(rows):
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     match = re.search(r"^AES-256-GCM\s+([0-9.]+)k$", done.stdout, re.M | re.I)
     if not match:
-        yield f"\n{' '.join(command)} gave no figure: {done.stderr.strip()[-200:]}"
+        yield f"\n{' '.join(command)} printed no result: {done.stderr.strip()[-200:]}"
         return
     bare = float(match.group(1)) * 1000
-    yield f"\nAES-256-GCM, bare, by {' '.join(command)}: {number(bare)} bytes/s"
+    yield f"\nAES-256-GCM alone, measured by {' '.join(command)}: {number(bare)} bytes/s"
     for what, row in ours.items():
         speed = median(row["counters"]["bytes_per_second"])
         yield f"  {what}: {number(speed)} bytes/s, {speed / bare:.2f} times that"

@@ -87,7 +87,7 @@ class Runner:
                     return self.plain(command + crowd.words(), job.timeout)
             return self.plain(command, job.timeout)
         except subprocess.TimeoutExpired:
-            return {"failed": f"not within {job.timeout:.0f} s", "hopeless": True}
+            return {"failed": f"timed out after {job.timeout:.0f} s", "hopeless": True}
         except (OSError, ValueError) as error:
             return {"failed": str(error)}
 
@@ -128,5 +128,5 @@ def hopeless(results):
     """Whether another run is not worth its time: there is none, or two took long and failed."""
     if any("absent" in result for result in results):
         return True
-    return sum("hopeless" in result or "not all see all" in result.get("failed", "")
+    return sum("hopeless" in result or "did not converge" in result.get("failed", "")
                for result in results) >= 2

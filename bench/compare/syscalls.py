@@ -45,11 +45,11 @@ def watch(pid, nodes, seconds):
             strace = subprocess.Popen(["strace", "-c", "-f", "-p", str(pid), "-o", out.name],
                                       stderr=subprocess.PIPE, text=True)
         except OSError:
-            return {"absent": "there is no strace here"}
+            return {"absent": "strace is not installed"}
         said = strace.stderr.readline()
         if "attached" not in said:
             strace.wait()
-            return {"absent": f"strace does not work here: {said.strip()}"}
+            return {"absent": f"strace cannot attach: {said.strip()}"}
         begin = time.monotonic()
         time.sleep(seconds)
         strace.send_signal(signal.SIGINT)

@@ -5,8 +5,8 @@ from compare.figures import Cell, advantage, advantage_text
 from compare.jobs import ASIO, COLUMNS, THEIRS, URING
 
 EVEN = 0.995  # a ratio that prints as 1.00 is no defeat
-HEADS = ("", "unit", "Go memberlist", "ours, Asio", "ours, io_uring", "Asio", "io_uring", "goal",
-         "")
+HEADS = ("", "unit", "Go memberlist", "gossipod, Asio", "gossipod, io_uring", "Asio", "io_uring",
+         "goal", "")
 
 
 def line(row, results):
@@ -48,48 +48,60 @@ def as_text(sections, results):
 def as_markdown(sections, results):
     for title, rows in sections:
         yield f"\n## {title}\n"
-        yield "| | memberlist | Asio | io_uring | times better | goal |"
+        yield "| | memberlist | gossipod, Asio | gossipod, io_uring | Ratio | Goal |"
         yield "| --- | ---: | ---: | ---: | ---: | --- |"
         for row in rows:
             name, unit, *figures, asio, uring, goal, _ = line(row, results)
-            cells = [f"{name}, {unit}" if unit and unit not in name.split() else name,
+            cells = [f"{name} ({unit})" if unit else name,
                      *(figure.replace(" .. ", "–") for figure in figures),
                      asio if asio == uring else f"{asio}, {uring}".strip(", "), goal]
             yield "| " + " | ".join(cell.replace("|", "/") for cell in cells) + " |"
 
 
 def notes(results):
-    """What runs said beside figures: system calls by name, why joins failed, whole reasons."""
-    for column in COLUMNS:
-        for job, columns in results.items():
-            for result in columns[column][:1]:
-                for key in ("calls", "join_failure", "failed"):
-                    if key in result:
-                        yield f"{job}, {column}: {result[key]}"
+    """The reasons of all failed runs, and the most frequent system calls of the first run."""
+    for job, columns in results.items():
+        for column in COLUMNS:
+            runs = columns[column]
+            texts = [run["calls"] for run in runs[:1] if "calls" in run]
+            texts += [run[key] for run in runs for key in ("join_failure", "failed") if key in run]
+            for text in dict.fromkeys(texts):
+                yield f"{job}, {column}: {text}"
 
 
 PAGE = """\
 # Performance
 
-Written by `make bench`; do not edit it, but its last part, \
-[bench/remarks.md](../bench/remarks.md). How each row is measured is in
-[bench/README.md](../bench/README.md), and what is run for it in `bench/compare/jobs.py`.
+gossipod's two I/O backends, Asio and io_uring, compared with HashiCorp's Go memberlist on real
+sockets.
+{warning}
+{summary}
+
+## Method
+
+`make bench` generates this page from a single benchmark run; do not edit it. The last section comes
+from [bench/remarks.md](../bench/remarks.md). [bench/README.md](../bench/README.md) defines each
+measurement.
 
 {about}
-{warning}
-Medians of {runs} runs, each in a process of its own{fewer}, with the least and the most. \
-"Times better" is for Asio and io_uring: below 1
-gossipod is behind. A goal is a maximum, in the unit of its row or beside memberlist's figure.
+
+Each cell is the median of {runs} runs in separate processes, with the range in parentheses.{fewer}
+The ratio is gossipod's advantage over memberlist, for Asio and then io_uring; below 1, memberlist
+is better. A goal is an upper limit, in the row's unit or relative to another column.
 {tables}
 
 {remarks}"""
 
-def page(about, runs, sections, results, remarks, jobs=(), warning=""):
+
+def page(about, runs, sections, results, remarks, jobs=(), warning="", opening=""):
     facts = "\n".join(f"* {key}: {value}" for key, value in about.items() if key != "commit")
     tables = "\n".join(as_markdown(sections, results))
     said = "\n".join(f"* {note}" for note in notes(results))
     if said:
-        tables += f"\n\nWhat the runs said beside figures:\n\n{said}"
-    few = ", ".join(f"{job.key}: {job.runs}" for job in jobs if 0 < job.runs < runs)
+        tables += ("\n\n## Notes from the runs\n\nThe reasons for failed runs, and the most "
+                   "frequent system calls per node per second, by job in\n"
+                   f"`bench/compare/jobs.py`:\n\n{said}")
+    few = ", ".join(f"`{job.key}` ({job.runs})" for job in jobs if 0 < job.runs < runs)
     return PAGE.format(about=facts, warning=f"\n**{warning}**\n" if warning else "", runs=runs,
-                       fewer=f" ({few})" if few else "", tables=tables, remarks=remarks)
+                       fewer=f"\nThese jobs have fewer runs: {few}." if few else "", tables=tables,
+                       remarks=remarks, summary=opening)

@@ -67,7 +67,7 @@ void run_bare(const Options& options) {
   }
   const double used = processor_seconds() - cpu;
   close(socket);
-  if (static_cast<double>(heard) < window) give_up("failed", "the crowd does not answer");
+  if (static_cast<double>(heard) < window) give_up("failed", "the load generator does not answer");
   Figures figures;
   figures.set("bare_ms", 1000 * used / window);
   figures.print();

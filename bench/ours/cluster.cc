@@ -138,7 +138,7 @@ std::string Cluster::who_misses_whom() const {
     least = std::min(least, seen);
   }
   return std::to_string(short_sighted) + " of " + std::to_string(looking) +
-         " do not, one sees only " + std::to_string(least);
+         " lack members, smallest list: " + std::to_string(least);
 }
 
 bool Cluster::wait_until_all_is_told() {

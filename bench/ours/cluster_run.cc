@@ -113,7 +113,7 @@ void ClusterRun::start() {
   for (double& seconds : joins.seconds) seconds *= 1000;
   figures_.spread("join_ms", joins.seconds);
   if (!cluster_.wait_for_all_to_see_all()) {
-    end("not all see all, " + cluster_.who_misses_whom() + "; " + std::to_string(joins.failed) +
+    end("did not converge, " + cluster_.who_misses_whom() + "; " + std::to_string(joins.failed) +
         " joins failed");
   }
   figures_.set("all_s", seconds_since(joining));
@@ -127,7 +127,7 @@ void ClusterRun::end(const std::string& reason) {
 }
 
 void ClusterRun::settle() {
-  if (!cluster_.wait_until_all_is_told()) end("some queue is never empty");
+  if (!cluster_.wait_until_all_is_told()) end("a gossip queue never drained");
 }
 
 // Nothing queued, and no stream opened for a while: bonds are looked for once a second.
@@ -166,7 +166,7 @@ void ClusterRun::idle() {
   // A ping and an ack per node and interval, of which a window may see one more than it is long.
   // Beyond that somebody was suspected, as happens where the machine has other work: such figures
   // are not of idle nodes, and costs above such idling would be nonsense.
-  if (rate_.packets > 2 * (window + 1) / window + 1) end("never idle");
+  if (rate_.packets > 2 * (window + 1) / window + 1) end("traffic never became idle");
   figures_.set("idle_cpu_ms", 1000 * used / node_seconds);
   if (spent.packets > 0) figures_.set("idle_packet_us", 1e6 * used / spent.packets);
   figures_.set("idle_cores", used / seconds);
@@ -177,7 +177,7 @@ void ClusterRun::idle() {
   figures_.set("idle_accusations", cluster_.sum(Counter::claims_suspect) - accusations);
   figures_.set("resident_kib", (resident_kib() - before_kib_) / static_cast<double>(nodes_));
   figures_.set("resident_gib", resident_kib() / (1 << 20));
-  if (!cluster_.wait_for_all_to_see_all()) end("somebody was lost while idle");
+  if (!cluster_.wait_for_all_to_see_all()) end("a member was removed while idle");
 }
 
 void ClusterRun::changes() {
@@ -193,7 +193,7 @@ void ClusterRun::changes() {
     const auto told = cluster_.node(author).set_metadata(metadata, cluster_.patience());
     if (!told) end(to_string(told.error()));
     const auto delays = cluster_.watch().wait(nodes_ - 1, cluster_.patience());
-    if (delays.size() < nodes_ - 1) end("a change did not reach all");
+    if (delays.size() < nodes_ - 1) end("a change missed a member");
     for (const double delay : delays) all.push_back(1000 * delay);
     settle();
   }
@@ -214,7 +214,7 @@ void ClusterRun::broadcasts() {
     const auto queued = cluster_.node(author).broadcast(data);
     if (!queued) end(to_string(queued.error()));
     const auto delays = cluster_.watch().wait(nodes_ - 1, cluster_.patience());
-    if (delays.size() < nodes_ - 1) end("a broadcast did not reach all");
+    if (delays.size() < nodes_ - 1) end("a broadcast missed a member");
     for (const double delay : delays) all.push_back(1000 * delay);
     settle();
   }
@@ -236,7 +236,7 @@ void ClusterRun::joins() {
     const Joins one = cluster_.join(cluster_.size() - 1, cluster_.size(), 1);
     if (one.failed > 0) end(one.why);
     joined.push_back(1000 * one.seconds.front());
-    if (!cluster_.wait_for_all_to_see_all()) end("a join was not seen by all");
+    if (!cluster_.wait_for_all_to_see_all()) end("a join missed a member");
     seen.push_back(1000 * seconds_since(begin));
     settle();
   }
@@ -272,7 +272,7 @@ void ClusterRun::kill() {
     cluster_.kill(victim);
     const auto delays = cluster_.watch().wait(others, cluster_.patience());
     if (delays.size() < others) {
-      end("only " + std::to_string(delays.size()) + " noticed a death");
+      end("only " + std::to_string(delays.size()) + " members detected a crash");
     }
     first += delays.front();
     all += delays.back();

@@ -101,7 +101,7 @@ void run_decode(const Options& options) {
       metadata += alive->metadata.size() + alive->node.size();
     }
   });
-  if (claims != claims_in_packet || metadata == 0) give_up("failed", "the packet is not whole");
+  if (claims != claims_in_packet || metadata == 0) give_up("failed", "the packet is incomplete");
   figures.set("claims", static_cast<double>(claims));
   figures.print();
 }
@@ -124,7 +124,7 @@ void run_seal(const Options& options) {
   std::size_t opened = 0;
   time_it(figures, "open", seconds,
           [&] { opened = cipher.open(Bytes{frame}.first(sealed), {}, {}, plain).value_or(0); });
-  if (opened != bytes) give_up("failed", "what was sealed does not open");
+  if (opened != bytes) give_up("failed", "decryption failed");
   figures.set("sealed_bytes", static_cast<double>(sealed));
   figures.print();
 }

@@ -11,7 +11,7 @@ namespace gossipod::bench {
 Control::Control(std::uint16_t port) : socket_{socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)} {
   const sockaddr_in address = socket_address(INADDR_LOOPBACK, port);
   if (connect(socket_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
-    give_up("failed", "there is no crowd");
+    give_up("failed", "cannot reach the load generator");
   }
 }
 
@@ -22,7 +22,7 @@ void Control::ask(const std::string& what, const Endpoint& node) {
   char answer[3]{};
   if (send(socket_, line.data(), line.size(), MSG_NOSIGNAL) < 0 ||
       recv(socket_, answer, sizeof answer, MSG_WAITALL) != 3 || answer[0] != 'o') {
-    give_up("failed", "the crowd could not " + what);
+    give_up("failed", "the load generator could not " + what);
   }
 }
 

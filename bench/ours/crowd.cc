@@ -75,7 +75,7 @@ std::vector<std::uint8_t> state_of(std::size_t members, std::uint16_t port) {
   }
   std::vector<std::uint8_t> packed;
   if (!writer.ok() || !wire::lzw_pack(Bytes{plain}.first(writer.size()), packed)) {
-    give_up("failed", "the crowd's state does not fit");
+    give_up("failed", "the simulated member list is too large");
   }
   const wire::Compressed message{.packed = packed};
   std::vector<std::uint8_t> out(encoded_size(message));
@@ -191,7 +191,8 @@ Crowd::Crowd(std::size_t members, std::uint16_t port) : members_{members} {
     datagrams_ = bound(SOCK_DGRAM, port);
     if (datagrams_ >= 0) listener_ = bound(SOCK_STREAM, port_of(datagrams_));
   }
-  if (listener_ < 0 || listen(listener_, 128) != 0) give_up("failed", "the crowd cannot bind");
+  if (listener_ < 0 || listen(listener_, 128) != 0)
+    give_up("failed", "the load generator cannot bind");
   port_ = port_of(datagrams_);
   state_ = state_of(members, port_);
   threads_.emplace_back([this] { answer_datagrams(); });

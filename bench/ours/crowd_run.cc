@@ -66,7 +66,7 @@ void run_crowd(const Options& options) {
   if (bind(listener, reinterpret_cast<const sockaddr*>(&address), size) != 0 ||
       listen(listener, 8) != 0 ||
       getsockname(listener, reinterpret_cast<sockaddr*>(&address), &size) != 0) {
-    give_up("failed", "the crowd cannot listen for commands");
+    give_up("failed", "the load generator cannot listen for commands");
   }
   Figures figures;
   figures.set("port", crowd.port());

@@ -17,7 +17,7 @@ void run_load(const Options& options) {
   const Joins joins = cluster.join(1, nodes, 1);
   if (joins.failed > 0) give_up("failed", joins.why);
   if (!cluster.wait_for_all_to_see_all() || !cluster.wait_until_all_is_told()) {
-    give_up("failed", "not all see all");
+    give_up("failed", "did not converge");
   }
   Control control{static_cast<std::uint16_t>(options.count("crowd", 0))};
   for (std::size_t i = 1; i < nodes; ++i) control.ask("aim", cluster.node(i).local_endpoint());

@@ -49,7 +49,8 @@ void run_view(const Options& options) {
   };
   compare();
   const auto whole = [&](const Members& all) { return all.size() == members + 1; };
-  if (!node->wait_until(whole, patience)) give_up("failed", "it does not know all of the crowd");
+  if (!node->wait_until(whole, patience))
+    give_up("failed", "the node did not learn all simulated members");
   // Who joined so many asks once more, up to half a minute later; the window is without
   // push-pulls.
   const auto asked = [&] { return node->stats()[Counter::push_pulls] >= 2; };

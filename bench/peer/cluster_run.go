@@ -62,7 +62,7 @@ func (r *clusterRun) start() {
 	}
 	r.figures.spread("join_ms", times(1000, all.seconds))
 	if !r.cluster.waitForAllToSeeAll() {
-		r.figures.giveUp("not all see all, %d joins failed", all.failed)
+		r.figures.giveUp("did not converge, %d joins failed", all.failed)
 	}
 	r.figures["all_s"] = time.Since(joining).Seconds()
 	r.figures["total_s"] = time.Since(begin).Seconds()
@@ -78,7 +78,7 @@ func times(factor float64, values []float64) []float64 {
 
 func (r *clusterRun) settle() {
 	if !r.cluster.waitUntilAllIsTold() {
-		r.figures.giveUp("some queue is never empty")
+		r.figures.giveUp("a gossip queue never drained")
 	}
 }
 
@@ -116,7 +116,7 @@ func (r *clusterRun) idle() {
 	// Beyond that somebody was suspected, as happens where the machine has other work: such figures
 	// are not of idle nodes, and costs above such idling would be nonsense.
 	if r.idlePackets > 2*(window+1)/window+1 {
-		r.figures.giveUp("never idle")
+		r.figures.giveUp("traffic never became idle")
 	}
 	r.figures["idle_cpu_ms"] = 1000 * used / nodeSeconds
 	if spent.packets > 0 {
@@ -129,7 +129,7 @@ func (r *clusterRun) idle() {
 	r.figures["resident_kib"] = (residentKiB() - r.beforeKiB) / float64(r.nodes)
 	r.figures["resident_gib"] = residentKiB() / (1 << 20)
 	if !r.cluster.waitForAllToSeeAll() {
-		r.figures.giveUp("somebody was lost while idle")
+		r.figures.giveUp("a member was removed while idle")
 	}
 }
 
@@ -168,7 +168,7 @@ func (r *clusterRun) spreading(name string, kind kind, text string, do func(node
 		do(author, what)
 		heard := r.cluster.watch.wait(r.options.patience())
 		if len(heard) < r.nodes-1 {
-			r.figures.giveUp("a %s did not reach all", name)
+			r.figures.giveUp("a %s missed a member", name)
 		}
 		delays = append(delays, times(1000, heard)...)
 		r.settle()
@@ -215,7 +215,7 @@ func (r *clusterRun) joins() {
 		}
 		joined = append(joined, 1000*one.seconds[0])
 		if !r.cluster.waitForAllToSeeAll() {
-			r.figures.giveUp("a join was not seen by all")
+			r.figures.giveUp("a join missed a member")
 		}
 		seen = append(seen, 1000*time.Since(begin).Seconds())
 		r.settle()
@@ -251,7 +251,7 @@ func (r *clusterRun) kill() {
 		r.cluster.kill(victim)
 		delays := r.cluster.watch.wait(r.options.patience())
 		if len(delays) < others {
-			r.figures.giveUp("only %d noticed a death", len(delays))
+			r.figures.giveUp("only %d members detected a crash", len(delays))
 		}
 		first += delays[0]
 		all += delays[len(delays)-1]

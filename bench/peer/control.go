@@ -16,7 +16,7 @@ type control struct {
 func newControl(o options, f figures) control {
 	connection, err := net.Dial("tcp", fmt.Sprintf("127.0.0.1:%d", o.count("crowd", 0)))
 	if err != nil {
-		f.giveUp("there is no crowd: %v", err)
+		f.giveUp("cannot reach the load generator: %v", err)
 	}
 	return control{f, connection, bufio.NewScanner(connection)}
 }
@@ -24,6 +24,6 @@ func newControl(o options, f figures) control {
 func (c control) ask(what, node string) {
 	fmt.Fprintf(c.connection, "%s %s\n", what, node)
 	if !c.answers.Scan() || c.answers.Text() != "ok" {
-		c.figures.giveUp("the crowd could not %s", what)
+		c.figures.giveUp("the load generator could not %s", what)
 	}
 }

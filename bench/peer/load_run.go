@@ -14,7 +14,7 @@ func runLoad(o options) {
 		f.giveUp("%s", joined.why)
 	}
 	if !c.waitForAllToSeeAll() || !c.waitUntilAllIsTold() {
-		f.giveUp("not all see all")
+		f.giveUp("did not converge")
 	}
 	control := newControl(o, f)
 	for _, node := range c.nodes[1:] {

@@ -25,7 +25,7 @@ func runView(o options) {
 	compare()
 	for until := time.Now().Add(o.patience()); node.NumMembers() != members+1; {
 		if time.Now().After(until) {
-			f.giveUp("it does not know all of the crowd")
+			f.giveUp("the node did not learn all simulated members")
 		}
 		time.Sleep(10 * time.Millisecond)
 	}

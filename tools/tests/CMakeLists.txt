@@ -28,6 +28,10 @@ gossipod_tool_test(deps tools/tests/deps_test.py)
 gossipod_tool_test(make_install tools/tests/make_install_test.py)
 gossipod_tool_test(mutants_text tools/tests/mutations_test.py)
 gossipod_tool_test(bench_table tools/tests/bench_table_test.py)
+gossipod_tool_test(bench_record tools/tests/bench_page_test.py Records Summary)
+# This one installs matplotlib from PyPI.
+gossipod_tool_test(bench_plots tools/tests/bench_page_test.py Plots)
+set_tests_properties(bench_plots PROPERTIES LABELS nightly TIMEOUT 600)
 if(NOT GOSSIPOD_SANITIZE)
   # This only checks that the benchmarks run, not how fast they are.
   gossipod_tool_test(bench_runs tools/tests/bench_runs_test.py --measure $<TARGET_FILE:measure>)

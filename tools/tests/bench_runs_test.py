@@ -124,7 +124,7 @@ class Runs(unittest.TestCase):
         result = syscalls.counted(command, 3, 60)  # each probes each second, if it gets its turn
         if "absent" in result:
             self.assertTrue(re.search("strace", result["absent"]), result)
-            self.assertTrue(result["absent"] != "there is no strace here" or
+            self.assertTrue(result["absent"] != "strace is not installed" or
                             shutil.which("strace") is None)
         else:
             self.assertGreater(result.get("idle_calls", 0), 0, result)

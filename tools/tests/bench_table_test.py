@@ -72,8 +72,8 @@ class Table(unittest.TestCase):
         for part in ("Part", "some time", "some speed", "not in this build"):
             self.assertIn(part, text)
             self.assertIn(part, page)
-        for part in ("* machine: one", "**BUSY**", "Medians of 5 runs", "b, asio: some", "(b: 1)",
-                     "| some time, s | 4.00 | 1.00 | 8.00 | 4.00, 0.50 | 2; missed: io_uring |",
+        for part in ("* machine: one", "**BUSY**", "median of 5 runs", "b, asio: some", "`b` (1)",
+                     "| some time (s) | 4.00 | 1.00 | 8.00 | 4.00, 0.50 | 2; missed: io_uring |",
                      "## Where we are not ahead"):
             self.assertIn(part, page)
         self.assertNotIn("1234567", page)
@@ -106,18 +106,19 @@ class Goals(unittest.TestCase):
 
     def test_beside_memberlist(self):
         self.assertEqual(self.judged(goals.Goal(above=0.05), [100], [105], [106]),
-                         "5 % more; missed: io_uring")
+                         "memberlist + 5 %; missed: io_uring")
         self.assertEqual(self.judged(goals.Goal(times=10), [100], [10], [11]),
-                         "10 times better; missed: io_uring")
+                         "ratio of at least 10; missed: io_uring")
         self.assertEqual(self.judged(goals.Goal(times=10), [1], [10], [9], more=True),
-                         "10 times better; missed: io_uring")
-        self.assertEqual(self.judged(goals.Goal(above=0.05), [], [105], [106]), "5 % more")
+                         "ratio of at least 10; missed: io_uring")
+        self.assertEqual(self.judged(goals.Goal(above=0.05), [], [105], [106]),
+                         "memberlist + 5 %")
 
     def test_asio_beside_io_uring(self):
         self.assertEqual(self.judged(goals.Goal(beside=1.5), [9], [1.5], [1]),
-                         "Asio 1.5 times io_uring (is 1.50)")
+                         "Asio ≤ 1.5 × io_uring (measured: 1.50)")
         self.assertEqual(self.judged(goals.Goal(beside=1.5), [9], [1.6], [1]),
-                         "Asio 1.5 times io_uring (is 1.60); missed: Asio")
+                         "Asio ≤ 1.5 × io_uring (measured: 1.60); missed: Asio")
 
     def test_what_fails_misses_and_what_is_absent_does_not(self):
         cells = {**self.cells([1], [1], [1]), "asio": figures.Cell([{"failed": "why"}], "x"),
@@ -134,12 +135,13 @@ class Busy(unittest.TestCase):
             self.assertEqual(bool(machine.warning()), warns, (before, meanwhile))
 
     def test_a_page_is_of_all_rows_and_enough_runs(self):
-        for words in (["--filter", "decode"], ["--runs", "4"], ["--quick"]):
+        for words in (["--filter", "decode"], ["--runs", "4"], ["--quick"],
+                      ["--only", "view", "--earlier", "earlier.json"]):
             done = subprocess.run([sys.executable, "-B", ROOT / "bench" / "run.py", "--write",
                                    "/dev/null", *words], capture_output=True, text=True,
                                   check=False)
             self.assertEqual(done.returncode, 2, words)
-            self.assertIn("--write is for the whole of it", done.stderr)
+            self.assertIn("--write requires one complete run", done.stderr)
 
 
 class Jobs(unittest.TestCase):
