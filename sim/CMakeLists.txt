@@ -6,10 +6,10 @@ target_link_libraries(gossipod_sim PUBLIC gossipod_runtime PRIVATE gossipod_opti
 
 # What the detector can do, as numbers: docs/experiments.md.
 add_library(gossipod_experiments STATIC
-  experiments/catalogue.cc experiments/deaths.cc experiments/document.cc experiments/kept_runs.cc
-  experiments/lifeguard.cc
-  experiments/measures.cc experiments/outcome.cc experiments/pool.cc experiments/results.cc
-  experiments/stage.cc experiments/strike.cc experiments/text.cc experiments/troubles.cc)
+  experiments/catalogue.cc experiments/detection.cc experiments/document.cc experiments/failure.cc
+  experiments/false_positives.cc experiments/lifeguard.cc experiments/measures.cc
+  experiments/outcome.cc experiments/pool.cc experiments/results.cc experiments/run_cache.cc
+  experiments/summary.cc experiments/testbed.cc experiments/text.cc)
 gossipod_quick(gossipod_experiments)
 # Its local names would hide those of the other files.
 set_source_files_properties(experiments/lifeguard.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -4,82 +4,81 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "deaths.h"
+#include "detection.h"
+#include "failure.h"
+#include "false_positives.h"
 #include "lifeguard.h"
 #include "measures.h"
-#include "stage.h"
-#include "strike.h"
-#include "troubles.h"
+#include "testbed.h"
 
 namespace gossipod::sim::experiments {
 namespace {
 
-Outcome lost_host_under_loss(const Way& way, std::uint64_t seed) {
-  Stage stage{seed, 20, way};
-  stage.world().set_weather({.loss_per_thousand = 250});
+Outcome lost_host_under_loss(const Variant& variant, std::uint64_t seed) {
+  Testbed testbed{seed, 20, variant};
+  testbed.world().set_weather({.loss_per_thousand = 250});
   Outcome outcome;
-  stage.watch(
+  testbed.watch(
       std::chrono::minutes{5}, [](std::size_t) { return true; }, outcome);
-  strike(stage, {.victims = stage.choose(1), .death = Death::host}, outcome);
+  inject(testbed, {.victims = testbed.choose(1), .kind = FailureKind::host}, outcome);
   return outcome;
 }
 
-// Without the ping by TCP, lost datagrams lead to suspicions.
-Outcome loss_without_streams(const Way& way, std::uint64_t seed) {
-  Stage stage{seed, 20, way};
-  for (std::size_t from = 0; from < stage.size(); ++from) {
-    for (std::size_t to = 0; to < stage.size(); ++to) {
-      stage.world().loop().cut_streams(World::endpoint_of(from), World::endpoint_of(to));
+// With TCP blocked there is no fallback ping, so lost datagrams cause suspicions.
+Outcome loss_without_streams(const Variant& variant, std::uint64_t seed) {
+  Testbed testbed{seed, 20, variant};
+  for (std::size_t from = 0; from < testbed.size(); ++from) {
+    for (std::size_t to = 0; to < testbed.size(); ++to) {
+      testbed.world().loop().cut_streams(World::endpoint_of(from), World::endpoint_of(to));
     }
   }
-  stage.world().set_weather({.loss_per_thousand = 500});
+  testbed.world().set_weather({.loss_per_thousand = 500});
   Outcome outcome;
-  stage.watch(
+  testbed.watch(
       std::chrono::minutes{5}, [](std::size_t) { return true; }, outcome);
   return outcome;
 }
 
-// What each rule is good for: the others stay on.
+// Disables one rule at a time to show its effect.
 Experiment without() {
   Experiment experiment{
       "without",
-      "Each rule of the detector off in turn: a process is killed; a host is lost; "
-      "a quarter of all packets is lost for 5 minutes, and then a host; "
-      "half of all datagrams are lost and TCP is blocked; 2 of 20 members are cut off for 10 s in "
-      "every 20 s; and the part of `interval` in which most is removed, packets waiting.",
+      "Effect of each rule",
+      "Each row disables one rule of the failure detector. The columns are six scenarios: a "
+      "process crash; a host failure; 25 % packet loss for 5 minutes, followed by a host "
+      "failure; 50 % datagram loss with TCP blocked; 2 of 20 members disconnected for 10 s in "
+      "every 20 s; and the part of the Lifeguard interval experiment that causes the most false"
+      " positives, with packets delayed.",
       {},
       true};
-  std::vector<Way> ways = each_rule_off();
-  ways.insert(ways.begin(), ours());
-  ways.push_back(memberlists());
+  std::vector<Variant> variants = ablations();
+  variants.insert(variants.begin(), gossipod_defaults());
+  variants.push_back(memberlist_rules());
   const auto add = [&](Scenario scenario, std::size_t seeds, std::size_t quick) {
-    for (const Way& way : ways) scenario.ways.push_back({way, seeds, quick});
+    for (const Variant& variant : variants) scenario.variants.push_back({variant, seeds, quick});
     experiment.scenarios.push_back(std::move(scenario));
   };
-  const auto deaths = [](bool hosts) {
-    return
-        [hosts](const Way& way, std::uint64_t seed) { return one_by_one(way, seed, 50, 1, hosts); };
+  const auto failures = [](bool hosts) {
+    return [hosts](const Variant& variant, std::uint64_t seed) {
+      return sequential_failures(variant, seed, 50, 1, hosts);
+    };
   };
-  add({"50 members, killed", {}, deaths(false), 0.2, {all_know({})}}, 100, 10);
-  add({"50 members, host lost", {}, deaths(true), 0.2, {all_know({})}}, 100, 10);
-  add({"20 members, 25 % loss", {}, lost_host_under_loss, 0.2, {wrongs({}), all_know({})}}, 30, 3);
-  add({"20 members, 50 % loss, no TCP", {}, loss_without_streams, 0.5, {wrongs({})}}, 6, 1);
-  add({"20 members, 2 flapping",
+  add({"50 members, killed", {}, failures(false), 0.2, {detection_time({})}, "50 members, crash"},
+      100, 10);
+  add({"50 members, host lost", {}, failures(true), 0.2, {detection_time({})}}, 100, 10);
+  add({"20 members, 25 % loss",
        {},
-       flapping_minutes,
+       lost_host_under_loss,
        0.2,
-       {changes_of_the_faulty(),
-        {"removed, of the others", {in_a_run("removed", &Outcome::removed)}, {}, {}}}},
-      6, 2);
-  add({"`interval`",
-       {},
-       hot_interval,
-       25,
-       {{"FP and FP− of a run",
-         {in_a_run("FP", &Outcome::removed), in_a_run("FP−", &Outcome::removed_by_well)},
-         {},
-         {}}}},
-      2, 0);
+       {false_events({}), detection_time({})}},
+      30, 3);
+  add({"20 members, 50 % loss, no TCP", {}, loss_without_streams, 0.5, {false_events({})}}, 6, 1);
+  const Figure removed{"False positives", {per_run("dead", &Outcome::removed)}};
+  add({"20 members, 2 flapping", {}, run_flapping, 0.2, {state_changes({}), removed}}, 6, 2);
+  const Figure fp_per_run{
+      "False positives",
+      {per_run("FP", &Outcome::removed), per_run("FP−", &Outcome::removed_by_healthy)}};
+  add({"`interval`", {}, run_worst_interval, 25, {fp_per_run}, "Lifeguard interval"}, 2, 0);
   return experiment;
 }
 

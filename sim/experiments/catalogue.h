@@ -1,4 +1,4 @@
-// All experiments, in the order of the document.
+// All experiments, in the order in which docs/experiments.md shows them.
 #pragma once
 
 #include <vector>

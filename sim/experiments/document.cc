@@ -2,61 +2,84 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
+#include <utility>
 
+#include "summary.h"
 #include "text.h"
 
 namespace gossipod::sim::experiments {
 namespace {
 
-using Cells = std::vector<std::string>;
+// A table with more result columns than this is split.
+constexpr std::size_t result_columns_max = 8;
 
-std::string line_of(const Cells& cells) {
-  std::string line = "|";
-  for (const std::string& cell : cells) line += " " + cell + " |";
-  return line + "\n";
+// --- Goals
+
+std::optional<double> limit_of(const Row& row, const Figure& figure, const Measure& measure) {
+  const Column& baseline = row.columns.front();
+  const bool is_compared = figure.limited_by_baseline && &measure == figure.measures.data();
+  if (is_compared && !baseline.by_seed.empty()) return measure.of(baseline.all);
+  return measure.limit;
 }
 
-std::string head_of(const Cells& cells) {
-  std::string line = line_of(cells) + "| --- |";
-  for (std::size_t i = 1; i < cells.size(); ++i) line += " ---: |";
-  return line + "\n";
-}
-
-std::optional<double> most_of(const Row& row, const Figure& figure, const Measure& measure) {
-  const Column& first = row.columns.front();
-  const bool is_compared = figure.no_later && &measure == figure.measures.data();
-  if (is_compared && !first.by_seed.empty()) return measure.of(first.all);
-  return measure.most;
-}
-
-bool misses(const Row& row, const Figure& figure, const Measure& measure) {
-  const auto most = most_of(row, figure, measure);
-  const Outcome& outcome = row.columns.back().all;
-  if (!most || outcome.runs == 0) return false;
-  const double value = measure.of(outcome);
-  return std::isnan(value) || value > *most;
+bool misses(const Column& column, const Measure& measure, double limit) {
+  if (column.by_seed.empty()) return false;
+  const double value = measure.of(column.all);
+  return std::isnan(value) || value > limit;
 }
 
 std::string goal_of(const Row& row, const Figure& figure) {
   std::string text;
   for (const Measure& measure : figure.measures) {
-    const auto most = most_of(row, figure, measure);
-    if (!most || row.columns.back().by_seed.empty()) continue;
+    const auto limit = limit_of(row, figure, measure);
+    if (!limit || row.columns.back().by_seed.empty()) continue;
     if (!text.empty()) text += ", ";
-    text += measure.name + " " + text_of(*most);
-    if (misses(row, figure, measure)) text += " **missed**";
+    if (figure.measures.size() > 1) text += measure.name + " ";
+    text += (*limit > 0 ? "≤ " : "= ") + text_of(*limit);
+    if (misses(row.columns.back(), measure, *limit)) text += " **missed**";
   }
   return text;
 }
 
-bool any_text(const Table& table, std::string Figure::*text) {
+std::size_t worst_run(const Measure& measure, const Column& column) {
+  const auto worst = std::ranges::max_element(column.by_seed, {}, measure.of);
+  return static_cast<std::size_t>(worst - column.by_seed.begin());
+}
+
+// One table row for each goal that was missed.
+std::string missed_goals(const Table& table, std::uint64_t first_seed) {
+  std::string text;
+  if (table.experiment->variants_are_rows) return text;
   for (const Row& row : table.rows) {
-    const auto has = [text](const Figure& figure) { return !(figure.*text).empty(); };
-    if (std::ranges::any_of(row.scenario->figures, has)) return true;
+    const Column& column = row.columns.back();
+    for (const Figure& figure : row.scenario->figures) {
+      for (const Measure& measure : figure.measures) {
+        const auto limit = limit_of(row, figure, measure);
+        if (!limit || !misses(column, measure, *limit)) continue;
+        text += table_row({table.experiment->title + ": " + row.scenario->label(),
+                           figure.title + (figure.measures.size() > 1 ? ": " + measure.name : ""),
+                           text_of(measure.of(column.all)), text_of(*limit),
+                           std::to_string(first_seed + worst_run(measure, column))});
+      }
+    }
   }
-  return false;
+  return text;
+}
+
+// --- Tables
+
+// "Detection time, s: median / p99 / max"
+std::string heading_of(const Figure& figure) {
+  std::string text = figure.title;
+  if (figure.measures.size() == 1) return text;
+  for (const Measure& measure : figure.measures) {
+    text += (&measure == figure.measures.data() ? ": " : " / ") + measure.name;
+  }
+  return text;
 }
 
 std::string runs_of(const Row& row) {
@@ -69,129 +92,171 @@ std::string runs_of(const Row& row) {
 }
 
 std::string cell_of(const Figure& figure, const Column& column) {
-  if (column.by_seed.empty()) return {};
-  std::string text = text_of(figure, column.all);
-  if (figure.scaled_to == 0 || figure.scaled_to == column.all.runs) return text;
-  return text + " (estimate from " + text_of(static_cast<double>(column.all.runs)) + " runs)";
+  return column.by_seed.empty() ? "" : text_of(figure, column.all);
 }
 
-// One line for each figure, one column for each way.
-std::string with_ways_beside(const Table& table) {
-  const bool published = any_text(table, &Figure::published);
-  const bool modelled = any_text(table, &Figure::modelled);
-  Cells head{""};
-  if (published) head.emplace_back("published");
-  if (modelled) head.emplace_back("modelled");
-  head.insert(head.end(), {"memberlist's way", "gossipod", "at most", "runs"});
-  std::string text = head_of(head);
+// One column of a Markdown table, with a cell for each row of results.
+struct TextColumn {
+  std::string heading;
+  std::string subheading;
+  Cells cells;
+};
+
+// The columns for the figure at `index` in each scenario. Empty columns are omitted.
+std::vector<TextColumn> columns_of(const Table& table, std::size_t index) {
+  std::vector<TextColumn> columns;
+  const auto add = [&](const std::string& subheading, const auto& cell) {
+    TextColumn column{{}, "*" + subheading + "*", Cells(table.rows.size())};
+    for (std::size_t i = 0; i < table.rows.size(); ++i) {
+      const std::vector<Figure>& figures = table.rows[i].scenario->figures;
+      if (index >= figures.size()) continue;
+      column.cells[i] = cell(table.rows[i], figures[index]);
+      if (columns.empty()) column.heading = heading_of(figures[index]);
+    }
+    if (!std::ranges::all_of(column.cells, &std::string::empty)) columns.push_back(column);
+  };
+  add("published", [](const Row&, const Figure& figure) { return figure.published; });
+  add("memberlist",
+      [](const Row& row, const Figure& figure) { return cell_of(figure, row.columns.front()); });
+  add("gossipod",
+      [](const Row& row, const Figure& figure) { return cell_of(figure, row.columns.back()); });
+  add("goal", goal_of);
+  return columns;
+}
+
+// The sentence that replaces the figure at `index`, if it has one and all its values are 0.
+std::string zero_sentence(const Table& table, std::size_t index) {
+  std::string sentence;
   for (const Row& row : table.rows) {
+    if (index >= row.scenario->figures.size()) continue;
+    const Figure& figure = row.scenario->figures[index];
+    sentence = figure.if_zero;
+    for (const Column& column : row.columns) {
+      for (const Measure& measure : figure.measures) {
+        if (misses(column, measure, 0)) return {};
+      }
+    }
+  }
+  return sentence;
+}
+
+std::string markdown_of(const Table& table, const std::vector<TextColumn>& columns) {
+  Cells headings{"Scenario"};
+  Cells subheadings{""};
+  for (const TextColumn& column : columns) {
+    headings.push_back(column.heading);
+    subheadings.push_back(column.subheading);
+  }
+  headings.emplace_back("Runs");
+  subheadings.emplace_back();
+  std::string text = "\n" + table_head(headings) + table_row(subheadings);
+  for (std::size_t i = 0; i < table.rows.size(); ++i) {
+    Cells cells{table.rows[i].scenario->label()};
+    for (const TextColumn& column : columns) cells.push_back(column.cells[i]);
+    if (std::all_of(cells.begin() + 1, cells.end(), std::mem_fn(&std::string::empty))) continue;
+    cells.push_back(runs_of(table.rows[i]));
+    text += table_row(cells);
+  }
+  return text;
+}
+
+// One row per scenario, and a group of columns per figure.
+std::string by_scenario(const Table& table) {
+  std::size_t figures = 0;
+  for (const Row& row : table.rows) figures = std::max(figures, row.scenario->figures.size());
+  std::string text;
+  std::string sentences;
+  std::vector<TextColumn> columns;
+  for (std::size_t index = 0; index < figures; ++index) {
+    if (const std::string sentence = zero_sentence(table, index); !sentence.empty()) {
+      sentences += "\n" + sentence + "\n";
+      continue;
+    }
+    const std::vector<TextColumn> group = columns_of(table, index);
+    if (columns.size() + group.size() > result_columns_max) {
+      text += markdown_of(table, std::exchange(columns, {}));
+    }
+    columns.insert(columns.end(), group.begin(), group.end());
+  }
+  return text + markdown_of(table, columns) + sentences;
+}
+
+// One row per variant, and a group of columns per scenario.
+std::string by_variant(const Table& table) {
+  Cells headings{"Variant"};
+  Cells subheadings{""};
+  for (const Row& row : table.rows) {
+    const std::string runs = text_of(static_cast<double>(row.columns.front().by_seed.size()));
     for (const Figure& figure : row.scenario->figures) {
       const bool is_first = &figure == row.scenario->figures.data();
-      std::string what = figure.what + ": ";
-      for (const Measure& measure : figure.measures) {
-        if (&measure != figure.measures.data()) what += " / ";
-        what += measure.name;
-      }
-      if (figure.measures.size() == 1) what = figure.what;
-      Cells cells{row.scenario->what + "; " + what};
-      if (published) cells.push_back(figure.published);
-      if (modelled) cells.push_back(figure.modelled);
-      for (const Column& column : row.columns) {
-        cells.push_back(cell_of(figure, column));
-      }
-      cells.push_back(goal_of(row, figure));
-      cells.push_back(is_first ? runs_of(row) : "");
-      text += line_of(cells);
+      headings.push_back(is_first ? row.scenario->label() + " (" + runs + " runs)" : "");
+      subheadings.push_back("*" + heading_of(figure) + "*");
     }
   }
-  return text;
-}
-
-// One line for each way, one column for each figure.
-std::string with_ways_below(const Table& table) {
-  Cells head{""};
-  for (const Row& row : table.rows) {
-    for (const Figure& figure : row.scenario->figures) {
-      head.push_back(row.scenario->what + ": " + figure.what);
-    }
-    head.emplace_back("runs");
-  }
-  std::string text = head_of(head);
-  if (table.rows.empty()) return text;
-  for (std::size_t way = 0; way < table.rows.front().columns.size(); ++way) {
-    Cells cells{table.rows.front().scenario->ways[way].way.name};
+  std::string text = "\n" + table_head(headings) + table_row(subheadings);
+  for (std::size_t i = 0; i < table.rows.front().columns.size(); ++i) {
+    Cells cells{table.rows.front().scenario->variants[i].variant.label()};
     for (const Row& row : table.rows) {
-      const Column& column = row.columns[way];
       for (const Figure& figure : row.scenario->figures) {
-        cells.push_back(text_of(figure, column.all));
+        cells.push_back(cell_of(figure, row.columns[i]));
       }
-      cells.push_back(text_of(static_cast<double>(column.by_seed.size())));
     }
-    text += line_of(cells);
+    text += table_row(cells);
   }
   return text;
 }
 
-std::uint64_t worst_seed(const Measure& measure, const Column& column) {
-  std::uint64_t worst = 0;
-  std::optional<double> most;
-  for (std::size_t i = 0; i < column.by_seed.size(); ++i) {
-    const double value = measure.of(column.by_seed[i]);
-    if (most && !(value > *most)) continue;
-    most = value;
-    worst = i;
-  }
-  return worst;
+std::string method_of(const RunOptions& options, const std::string& command) {
+  return "\n## Method\n\n"
+         "This page is generated by `" +
+         command +
+         "`; do not edit it. `make experiments` regenerates it in up to 45 minutes on two "
+         "cores.\n\n"
+         "Members use the `lan` profile, and a datagram takes 0.2 to 1 ms. The simulation does not "
+         "model CPU time. "
+         "Runs are deterministic, with consecutive seeds from " +
+         std::to_string(options.first) +
+         ". To repeat one: "
+         "`build/experiments/bin/experiments --only crash --row 50 --first 7 --seeds 1 --each`.\n\n"
+         "| Term | Meaning |\n| --- | --- |\n"
+         "| Detection time | Time from a failure until the last surviving member declares it. |\n"
+         "| First detection | Time from a failure until the first member declares it. |\n"
+         "| Datagrams per failure | Median for the whole cluster, in addition to idle traffic. |\n"
+         "| False positives | Dead and suspect events about healthy members, summed over all "
+         "members, per run. |\n"
+         "| State changes | Dead and join events that one healthy member sees about one faulty "
+         "member in 10 minutes. |\n"
+         "| Published | The result in the paper that defines the experiment. |\n"
+         "| Goal | The project's target for gossipod. |\n"
+         "| Runs | The number of runs for memberlist and for gossipod. With few runs, p99 equals "
+         "the maximum. |\n";
 }
 
 }  // namespace
 
-std::vector<std::string> missed_by(const Table& table, std::uint64_t first_seed) {
-  std::vector<std::string> missed;
-  for (const Row& row : table.rows) {
-    const Column& column = row.columns.back();
-    for (const Figure& figure : row.scenario->figures) {
-      for (const Measure& measure : figure.measures) {
-        if (table.experiment->ways_are_rows || !misses(row, figure, measure)) continue;
-        const std::uint64_t seed = first_seed + worst_seed(measure, column);
-        missed.push_back("`" + table.experiment->name + "`, " + row.scenario->what + ": " +
-                         figure.what + ", " + measure.name + ", is " +
-                         text_of(measure.of(column.all)) + " instead of " + text_of(*measure.most) +
-                         "; worst with seed " + std::to_string(seed));
-      }
-    }
-  }
-  return missed;
-}
-
-std::string document_of(const std::vector<Table>& tables, const Wanted& wanted,
-                        const std::string& command) {
+std::string document_of(const std::vector<Table>& tables, const RunOptions& options,
+                        const std::string& command, bool with_plots) {
   std::string text =
       "# Experiments\n\n"
-      "Whole clusters in virtual time, with the code that runs in production. Written by `" +
-      command +
-      "`; do not edit it. `make experiments` writes all of it, in up to 45 minutes on two "
-      "cores.\n\n"
-      "* **memberlist's way**: our code with all rules off that memberlist does not have.\n"
-      "* **published**: by the authors of a paper; **modelled**: by a prototype, before this was "
-      "built.\n"
-      "* **estimate from N runs**: the total of N runs, scaled to the number that the paper has.\n"
-      "* **at most**: the goal of gossipod's column.\n"
-      "* **runs**: of both columns, with the seeds from " +
-      std::to_string(wanted.first) +
-      " on. The same seed gives the same run: `experiments --only crash --row 50 --first 7 --seeds "
-      "1 --each`.\n"
-      "* A datagram takes 0.2 to 1 ms. Timings are those of `lan`.\n\n";
-  std::vector<std::string> missed;
-  for (const Table& table : tables) {
-    for (std::string& each : missed_by(table, wanted.first)) missed.push_back(std::move(each));
-  }
-  text += missed.empty() ? "No goal is missed.\n" : "Missed goals:\n\n";
-  for (const std::string& each : missed) text += "* " + each + "\n";
+      "These experiments run gossipod's production code as whole clusters in virtual time. "
+      "\"memberlist\" on this page is the same code with every rule disabled that memberlist does "
+      "not have. "
+      "[Performance](performance.md) compares gossipod with the Go library itself, on real "
+      "sockets.\n";
+  text += summary_of(tables, with_plots);
+  text += method_of(options, command);
+  std::string missed;
+  for (const Table& table : tables) missed += missed_goals(table, options.first);
+  text += "\n## Missed goals\n\n";
+  text += missed.empty()
+              ? "None.\n"
+              : table_head({"Scenario", "Figure", "Result", "Goal", "Worst seed"}) + missed;
   for (const Table& table : tables) {
     if (table.rows.empty()) continue;
-    text += "\n## " + table.experiment->name + "\n\n" + table.experiment->about + "\n\n";
-    text += table.experiment->ways_are_rows ? with_ways_below(table) : with_ways_beside(table);
+    const Experiment& experiment = *table.experiment;
+    text += "\n## " + experiment.title + "\n\n" + experiment.about;
+    text += " (`--only " + experiment.name + "`)\n";
+    text += experiment.variants_are_rows ? by_variant(table) : by_scenario(table);
   }
   return text;
 }

@@ -1,7 +1,6 @@
-// Document: the tables as Markdown, with every goal that was missed.
+// Formats the results as the Markdown page docs/experiments.md.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -9,11 +8,8 @@
 
 namespace gossipod::sim::experiments {
 
-// `command`: what was typed.
-[[nodiscard]] std::string document_of(const std::vector<Table>& tables, const Wanted& wanted,
-                                      const std::string& command);
-
-// Each goal that was missed, with the seed that missed it most.
-[[nodiscard]] std::vector<std::string> missed_by(const Table& table, std::uint64_t first_seed);
+// `command` is the command line that produced the tables. `with_plots` adds links to the plots.
+[[nodiscard]] std::string document_of(const std::vector<Table>& tables, const RunOptions& options,
+                                      const std::string& command, bool with_plots);
 
 }  // namespace gossipod::sim::experiments

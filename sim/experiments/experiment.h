@@ -1,5 +1,5 @@
-// Experiment: what is tried, in which ways and how often, and which figures come of it. One
-// experiment is one table of docs/experiments.md.
+// The description of an experiment: its scenarios, the variants that it compares, and the figures
+// that it reports. Each experiment is one section of docs/experiments.md.
 #pragma once
 
 #include <cstddef>
@@ -14,44 +14,47 @@
 
 namespace gossipod::sim::experiments {
 
-// One number, and how large it may be at most for the last way.
+// One number, and its upper limit for the last variant.
 struct Measure {
   std::string name;
   std::function<double(const Outcome&)> of;
-  std::optional<double> most;
+  std::optional<double> limit;
 };
 
-// One row of the table: a few numbers that belong together.
+// Related numbers that share a table cell.
 struct Figure {
-  std::string what;
+  std::string title;
   std::vector<Measure> measures;
-  std::string published;  // by others, if anybody has
-  std::string modelled;   // by a prototype, or by theory
-  // Its totals are scaled from the runs that were made to this many. 0: they are not.
-  std::uint64_t scaled_to = 0;
-  bool no_later = false;  // the first number is to be no larger than that of the first way
+  std::string published{};           // the corresponding result in a paper, if any
+  bool limited_by_baseline = false;  // the first measure must not exceed that of the first variant
+  std::string if_zero{};             // a sentence that replaces the columns if all values are 0
 };
 
 struct Runs {
-  Way way;
-  std::size_t seeds = 0;  // 0: not tried this way
-  std::size_t quick = 0;  // seeds of the short form
+  Variant variant;
+  std::size_t seeds = 0;  // 0: this variant is not run
+  std::size_t quick = 0;  // seeds with --quick
 };
 
 struct Scenario {
-  std::string what;
-  std::vector<Runs> ways;
-  // Same way, same seed: same outcome.
-  std::function<Outcome(const Way&, std::uint64_t seed)> run;
-  double seconds = 1;  // about what one run takes on one core
+  std::string key;  // identifies its runs in the cache
+  std::vector<Runs> variants;
+  // Deterministic for a given variant and seed.
+  std::function<Outcome(const Variant&, std::uint64_t seed)> run;
+  double seconds = 1;  // approximate CPU time of one run
   std::vector<Figure> figures;
+  std::string title{};      // empty: the key
+  std::size_t members = 0;  // set where the summary plots against cluster size
+
+  [[nodiscard]] const std::string& label() const { return title.empty() ? key : title; }
 };
 
 struct Experiment {
-  std::string name;
-  std::string about;  // a few sentences for the document
+  std::string name;  // for --only
+  std::string title;
+  std::string about;
   std::vector<Scenario> scenarios;
-  bool ways_are_rows = false;  // else they are columns
+  bool variants_are_rows = false;  // otherwise they are columns
 };
 
 }  // namespace gossipod::sim::experiments

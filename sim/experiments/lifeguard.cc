@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "measures.h"
-#include "stage.h"
+#include "testbed.h"
 
 namespace gossipod::sim::experiments {
 namespace {
@@ -22,7 +22,9 @@ constexpr std::array<int, 6> anomalies_ms{128, 512, 2048, 8192, 16'384, 32'768};
 constexpr std::array<int, 8> pauses_ms{1, 4, 16, 64, 256, 1024, 4096, 16'384};
 constexpr std::size_t grid = blocked_at_once.size() * anomalies_ms.size() * pauses_ms.size();
 constexpr std::uint64_t runs_published = 4320;  // ten times the grid
-constexpr Duration whole = seconds{120};
+constexpr Duration run_length = seconds{120};
+constexpr const char* packets_delayed = "Lifeguard, packets delayed";
+constexpr const char* process_paused = "Lifeguard, process paused";
 
 enum class Block : std::uint8_t { loops, packets, process };
 
@@ -33,9 +35,9 @@ struct Anomaly {
   Block block = Block::loops;
 };
 
-// Any part of the seeds is spread over the grid, and as many as it has points visit each once.
+// Any range of seeds samples the grid evenly, and `grid` consecutive seeds visit each point once.
 Anomaly point_of_grid(std::uint64_t seed, Block block) {
-  constexpr std::uint64_t stride = 211;  // has no divisor in common with the grid
+  constexpr std::uint64_t stride = 211;  // coprime with `grid`
   std::size_t point = seed * stride % grid;
   Anomaly anomaly{.block = block};
   anomaly.blocked = blocked_at_once[point % blocked_at_once.size()];
@@ -66,68 +68,68 @@ void end(World& world, const std::vector<std::size_t>& chosen, const Anomaly& an
   for (const std::size_t member : chosen) world.release(member);
 }
 
-// Again and again for two minutes, and once more.
-Outcome again_and_again(const Way& way, std::uint64_t seed, const Anomaly& anomaly) {
-  Stage stage{seed, members, way, seconds{15}};
-  World& world = stage.world();
-  const auto chosen = stage.choose(anomaly.blocked);
-  const auto is_well = all_but(members, chosen);
-  const auto everybody = [](std::size_t) { return true; };
-  const Stage::Traffic before = stage.sent_by(everybody);
+// Repeats the anomaly for two minutes, and then once more.
+Outcome block_repeatedly(const Variant& variant, std::uint64_t seed, const Anomaly& anomaly) {
+  Testbed testbed{seed, members, variant, seconds{15}};
+  World& world = testbed.world();
+  const auto chosen = testbed.choose(anomaly.blocked);
+  const auto is_healthy = all_but(members, chosen);
+  const auto all_members = [](std::size_t) { return true; };
+  const Testbed::Traffic before = testbed.sent_by(all_members);
   const TimePoint since = world.now();
   Outcome outcome;
   for (bool last = false; !last;) {
-    last = world.now() - since >= whole;
+    last = world.now() - since >= run_length;
     begin(world, chosen, anomaly);
     world.run_for(anomaly.length);
     end(world, chosen, anomaly);
     if (!last) world.run_for(anomaly.pause);
-    stage.count_told(is_well, outcome);
+    testbed.count_events(is_healthy, outcome);
   }
-  const Stage::Traffic after = stage.sent_by(everybody);
+  const Testbed::Traffic after = testbed.sent_by(all_members);
   outcome.packets = after.packets - before.packets;
   outcome.bytes = after.bytes - before.bytes;
-  outcome.removed_beside[anomaly.blocked] += outcome.removed;
+  outcome.removed_by_blocked[anomaly.blocked] += outcome.removed;
   return outcome;
 }
 
-// When the others are told of each blocked member, as of a death.
-Outcome once(const Way& way, std::uint64_t seed, const Anomaly& anomaly) {
-  Stage stage{seed, members, way, seconds{15}};
-  World& world = stage.world();
-  const auto chosen = stage.choose(anomaly.blocked);
-  const auto is_well = all_but(members, chosen);
+// Applies the anomaly once, and measures when each blocked member is declared dead.
+Outcome block_once(const Variant& variant, std::uint64_t seed, const Anomaly& anomaly) {
+  Testbed testbed{seed, members, variant, seconds{15}};
+  World& world = testbed.world();
+  const auto chosen = testbed.choose(anomaly.blocked);
+  const auto is_healthy = all_but(members, chosen);
   const TimePoint since = world.now();
   begin(world, chosen, anomaly);
   world.run_for(anomaly.length);
   end(world, chosen, anomaly);
-  world.until([&] { return world.settled(); }, whole - anomaly.length);
+  world.until([&] { return world.settled(); }, run_length - anomaly.length);
 
-  struct Told {
+  struct Detections {
     TimePoint first = never;
-    std::vector<TimePoint> well = std::vector<TimePoint>(members, never);
+    std::vector<TimePoint> healthy = std::vector<TimePoint>(members, never);
   };
-  std::vector<Told> told(members);
+  std::vector<Detections> detections(members);
   for (const Heard& heard : world.heard()) {
-    const std::size_t about = Stage::member_called(heard.about);
-    if (heard.kind != swim::Event::Kind::dead || is_well(about) || about == heard.by) continue;
-    told[about].first = std::min(told[about].first, heard.at);
-    if (is_well(heard.by)) {
-      told[about].well[heard.by] = std::min(told[about].well[heard.by], heard.at);
+    const std::size_t about = Testbed::index_of(heard.about);
+    if (heard.kind != swim::Event::Kind::dead || is_healthy(about) || about == heard.by) continue;
+    detections[about].first = std::min(detections[about].first, heard.at);
+    if (is_healthy(heard.by)) {
+      detections[about].healthy[heard.by] = std::min(detections[about].healthy[heard.by], heard.at);
     }
   }
   Outcome outcome;
   for (const std::size_t member : chosen) {
-    const Told& one = told[member];
+    const Detections& one = detections[member];
     if (one.first == never) continue;
     outcome.first.push_back(seconds_of(one.first - since));
     TimePoint last = since;
     for (std::size_t by = 0; by < members; ++by) {
-      if (is_well(by)) last = std::max(last, one.well[by]);
+      if (is_healthy(by)) last = std::max(last, one.healthy[by]);
     }
     if (last != never) outcome.all.push_back(seconds_of(last - since));
   }
-  stage.count_told(is_well, outcome);
+  testbed.count_events(is_healthy, outcome);
   return outcome;
 }
 
@@ -140,8 +142,8 @@ struct Parts {
   bool buddy = false;
 };
 
-Way lifeguard(const Parts& parts) {
-  return with(memberlists(), [parts](Config& config) {
+Variant lifeguard(const Parts& parts) {
+  return with(memberlist_rules(), [parts](Config& config) {
     config.suspicion_multiplier = parts.alpha;
     config.suspicion_max_multiplier = parts.beta;
     if (!parts.probe) config.health_max_multiplier = 1;
@@ -154,7 +156,6 @@ struct Configuration {
   std::string name;
   Parts parts;
   std::string removed, messages, first, all;  // published
-  std::string removed_model, first_model, all_model;
 };
 
 std::vector<Configuration> configurations() {
@@ -163,49 +164,34 @@ std::vector<Configuration> configurations() {
            "339,002 / 1,326",
            "435.3 / 149.2",
            "12.44 / 16.96 / 19.40",
-           "12.90 / 16.93 / 20.17",
-           "430,700 / 2,360",
-           "12.36 / 16.22",
-           "12.78 / 16.31"},
+           "12.90 / 16.93 / 20.17"},
           {"LHA-Probe",
            {.probe = true},
            "229,574 / 436",
            "428.6 / 134.3",
            "12.42 / 17.75 / 20.10",
-           "12.90 / 17.98 / 20.56",
-           "377,400 / 730",
-           "12.39 / 16.83",
-           "12.80 / 16.96"},
+           "12.90 / 17.98 / 20.56"},
           {"LHA-Suspicion",
            {.beta = 6},
            "10,174 / 89",
            "484.6 / 158.9",
            "12.42 / 17.47 / 25.41",
-           "12.89 / 17.33 / 23.80",
-           "10,950 / 57",
-           "12.40 / 16.47",
-           "12.82 / 16.55"},
+           "12.89 / 17.33 / 23.80"},
           {"Buddy System",
            {.buddy = true},
            "318,935 / 591",
            "435.6 / 147.7",
            "12.45 / 17.12 / 19.16",
-           "12.92 / 17.18 / 19.81",
-           "426,600 / 967",
-           "12.37 / 16.59",
-           "12.79 / 16.63"},
+           "12.92 / 17.18 / 19.81"},
           {"Lifeguard",
            {.beta = 6, .probe = true, .buddy = true},
            "5,193 / 25",
            "481.4 / 146.1",
            "12.45 / 17.90 / 21.20",
-           "12.91 / 18.05 / 21.68",
-           "10,490 / 13",
-           "12.39 / 16.72",
-           "12.78 / 16.79"}};
+           "12.91 / 18.05 / 21.68"}};
 }
 
-// Table VII: the median of first detections, in seconds.
+// Table VII of the paper: median time to first detection, in seconds.
 struct Multipliers {
   std::uint32_t alpha;
   std::uint32_t beta;
@@ -225,85 +211,83 @@ std::string text_of(const Multipliers& both) {
   return "α " + std::to_string(both.alpha) + ", β " + std::to_string(both.beta);
 }
 
-Way lifeguard(const Multipliers& both) {
+Variant lifeguard(const Multipliers& both) {
   return lifeguard({.alpha = both.alpha, .beta = both.beta, .probe = true, .buddy = true});
 }
 
 // --- Figures
 
-double in_all(std::uint64_t count, const Outcome& outcome) {
+double scaled_to_paper(std::uint64_t count, const Outcome& outcome) {
   return static_cast<double>(count) * static_cast<double>(runs_published) /
          static_cast<double>(outcome.runs);
 }
 
-Figure false_positives(std::string published, std::string modelled) {
+Figure false_positives(std::string published) {
   return {
-      "removed in all",
-      {{"FP", [](const Outcome& outcome) { return in_all(outcome.removed, outcome); }, 50},
-       {"FP−", [](const Outcome& outcome) { return in_all(outcome.removed_by_well, outcome); }, 5}},
-      std::move(published),
-      std::move(modelled),
-      runs_published};
+      "False positives, estimated",
+      {{"FP", [](const Outcome& outcome) { return scaled_to_paper(outcome.removed, outcome); }, 50},
+       {"FP−",
+        [](const Outcome& outcome) { return scaled_to_paper(outcome.removed_by_healthy, outcome); },
+        5}},
+      std::move(published)};
 }
 
 Figure sent(std::string published) {
-  return {"sent in all",
-          {{"millions of datagrams",
-            [](const Outcome& outcome) { return in_all(outcome.packets, outcome) / 1e6; },
+  return {"Traffic, estimated",
+          {{"million datagrams",
+            [](const Outcome& outcome) { return scaled_to_paper(outcome.packets, outcome) / 1e6; },
             {}},
            {"GiB",
             [](const Outcome& outcome) {
-              return in_all(outcome.bytes, outcome) / static_cast<double>(1 << 30);
+              return scaled_to_paper(outcome.bytes, outcome) / static_cast<double>(1 << 30);
             },
             146.1}},
-          std::move(published),
-          {},
-          runs_published};
+          std::move(published)};
 }
 
 Figure by_blocked(std::string published) {
-  Figure figure{"FP by members blocked", {}, std::move(published), {}, runs_published};
+  Figure figure{"FP by C, estimated", {}, std::move(published)};
   for (const std::size_t blocked : {8u, 16u, 24u, 32u}) {
     figure.measures.push_back({std::to_string(blocked),
                                [blocked](const Outcome& outcome) {
-                                 const auto found = outcome.removed_beside.find(blocked);
-                                 const bool any = found != outcome.removed_beside.end();
-                                 return in_all(any ? found->second : 0, outcome);
+                                 const auto found = outcome.removed_by_blocked.find(blocked);
+                                 const bool any = found != outcome.removed_by_blocked.end();
+                                 return scaled_to_paper(any ? found->second : 0, outcome);
                                },
                                {}});
   }
   return figure;
 }
 
-Figure latency(std::string what, std::vector<double> Outcome::*samples,
-               std::optional<double> median, std::string published, std::string modelled) {
-  const auto share = [samples](double of_all) {
-    return [=](const Outcome& outcome) { return quantile(outcome.*samples, of_all); };
+Figure latency(std::string title, std::vector<double> Outcome::*samples,
+               std::optional<double> median, std::string published) {
+  const auto share = [samples](double fraction) {
+    return [=](const Outcome& outcome) { return quantile(outcome.*samples, fraction); };
   };
-  return {std::move(what),
-          {{"median", share(0.5), median}, {"99 %", share(0.99), {}}, {"99.9 %", share(0.999), {}}},
-          std::move(published),
-          std::move(modelled)};
+  return {std::move(title),
+          {{"median", share(0.5), median}, {"p99", share(0.99), {}}, {"p99.9", share(0.999), {}}},
+          std::move(published)};
 }
 
 }  // namespace
 
-Outcome hot_interval(const Way& way, std::uint64_t seed) {
-  std::size_t point = seed * 5 % hot_runs;
+Outcome run_worst_interval(const Variant& variant, std::uint64_t seed) {
+  std::size_t point = seed * 5 % worst_interval_points;
   Anomaly anomaly{.block = Block::packets};
   anomaly.blocked = point % 2 == 0 ? 16 : 32;
   point /= 2;
   anomaly.length = milliseconds{anomalies_ms[2 + point % 4]};
   anomaly.pause = milliseconds{pauses_ms[point / 4]};
-  return again_and_again(way, seed, anomaly);
+  return block_repeatedly(variant, seed, anomaly);
 }
 
 namespace {
 
-// Ours are only run in some of the rows.
-std::vector<Runs> beside_ours(Way theirs, std::size_t seeds, std::size_t ours_seeds,
-                              std::size_t quick) {
-  return {{std::move(theirs), seeds, quick}, {ours(), ours_seeds, ours_seeds > 0 ? quick : 0}};
+// gossipod runs only in the scenarios where `gossipod_seeds` is not 0.
+std::vector<Runs> with_gossipod(Variant baseline, std::size_t seeds, std::size_t gossipod_seeds,
+                                std::size_t quick) {
+  return {{std::move(baseline), seeds, quick},
+          {gossipod_defaults(), gossipod_seeds, gossipod_seeds > 0 ? quick : 0}};
 }
 
 }  // namespace
@@ -311,80 +295,89 @@ std::vector<Runs> beside_ours(Way theirs, std::size_t seeds, std::size_t ours_se
 Experiment interval() {
   Experiment experiment{
       "interval",
-      "Lifeguard's experiment: C of 128 members are blocked for D, free for I, and so on for two "
-      "minutes; C from 1 to 32, D from 0.1 to 33 s, I from 1 ms to 16 s. FP is how often a member "
-      "was told that one had failed that was never blocked, FP− how often that was a member never "
-      "blocked itself; both, and what is sent, scaled to the paper's 4,320 runs: ten of each of "
-      "the "
-      "432 points of its grid. Our column of the Lifeguard row visits each point once. Blocked is, "
-      "as in the paper, each "
-      "loop at its next send or receive; where packets wait, timers go on, and so each interval "
-      "has a probe that fails.",
+      "Lifeguard interval experiment",
+      "From the Lifeguard paper (Dadgar, Phillips and Currey, arXiv 1707.00788). For two "
+      "minutes, C of 128 members are alternately blocked for a time D and released for a time "
+      "I. C ranges from 1 to 32, D from 0.1 to 33 s, and I from 1 ms to 16 s. As in the paper, "
+      "a blocked member stops at its next send or receive. With packets delayed, its timers "
+      "keep running instead, so a probe fails in every interval. Each row names the paper's "
+      "configuration that the memberlist column uses; gossipod uses its defaults.\n\nFP counts "
+      "dead events about members that were never blocked. FP− counts those reported by members "
+      "that were never blocked themselves. All totals are estimates, scaled from the runs shown"
+      " to the paper's 4,320 (ten for each of 432 parameter combinations). In the Lifeguard "
+      "row, gossipod runs each combination once.",
       {}};
-  const auto add = [&](std::string what, Way theirs, std::size_t seeds, std::size_t ours_seeds,
-                       std::size_t quick, Block block, std::vector<Figure> figures) {
-    experiment.scenarios.push_back({std::move(what),
-                                    beside_ours(std::move(theirs), seeds, ours_seeds, quick),
-                                    [block](const Way& way, std::uint64_t seed) {
-                                      return again_and_again(way, seed, point_of_grid(seed, block));
-                                    },
-                                    3, std::move(figures)});
+  const auto add = [&](std::string name, Variant baseline, std::size_t seeds,
+                       std::size_t gossipod_seeds, std::size_t quick, Block block,
+                       std::vector<Figure> figures) {
+    experiment.scenarios.push_back(
+        {std::move(name), with_gossipod(std::move(baseline), seeds, gossipod_seeds, quick),
+         [block](const Variant& variant, std::uint64_t seed) {
+           return block_repeatedly(variant, seed, point_of_grid(seed, block));
+         },
+         3, std::move(figures)});
   };
   for (const Configuration& each : configurations()) {
     const bool is_last = each.name == "Lifeguard";
     const bool is_first = each.name == "SWIM";
-    std::vector<Figure> figures{false_positives(each.removed, each.removed_model),
-                                sent(each.messages)};
+    std::vector<Figure> figures{false_positives(each.removed), sent(each.messages)};
     if (is_first) figures.push_back(by_blocked("11,290 / 34,510 / 58,970 / 81,680"));
     if (is_last) figures.push_back(by_blocked("110 / 573 / 842 / 1,197"));
     add(each.name, lifeguard(each.parts), is_first || is_last ? grid / 12 : grid / 16,
         is_last ? grid : 0, 4, Block::loops, std::move(figures));
   }
-  const Way last = lifeguard(table.back());
+  const Variant last = lifeguard(table.back());
   add("Lifeguard, packets wait", last, grid / 16, grid / 8, 4, Block::packets,
-      {false_positives({}, {}), sent({})});
+      {false_positives({}), sent({})});
+  experiment.scenarios.back().title = packets_delayed;
   add("Lifeguard, the process stands still", last, grid / 24, grid / 24, 4, Block::process,
-      {false_positives({}, {}), sent({})});
+      {false_positives({}), sent({})});
+  experiment.scenarios.back().title = process_paused;
   return experiment;
 }
 
 Experiment threshold() {
   Experiment experiment{
       "threshold",
-      "Lifeguard's other experiment: C of 128 members are blocked once, for 8, 16 or 33 s; the "
-      "shorter times of the paper show nothing. Goals are the medians of the paper with α 4.",
+      "Lifeguard threshold experiment",
+      "From the same paper. C of 128 members are blocked once, for 8, 16 or 33 s; the paper's "
+      "shorter durations cause no detections. Detection time covers the members that were not "
+      "blocked. The goals are the paper's medians for α = 4, where α and β are the multipliers "
+      "of the minimum and maximum suspicion timeout.",
       {}};
   constexpr std::size_t points = 3 * blocked_at_once.size();
-  const auto add = [&](std::string what, Way theirs, std::size_t seeds, std::size_t ours_seeds,
-                       std::size_t quick, Block block, std::vector<Figure> figures) {
+  const auto add = [&](std::string name, Variant baseline, std::size_t seeds,
+                       std::size_t gossipod_seeds, std::size_t quick, Block block,
+                       std::vector<Figure> figures) {
     experiment.scenarios.push_back(
-        {std::move(what), beside_ours(std::move(theirs), seeds, ours_seeds, quick),
-         [block](const Way& way, std::uint64_t seed) {
-           const std::size_t point = seed * 7 % points;  // any part of them is spread
+        {std::move(name), with_gossipod(std::move(baseline), seeds, gossipod_seeds, quick),
+         [block](const Variant& variant, std::uint64_t seed) {
+           const std::size_t point = seed * 7 % points;  // samples the points evenly
            Anomaly anomaly{.block = block};
            anomaly.blocked = blocked_at_once[point % blocked_at_once.size()];
            anomaly.length = milliseconds{anomalies_ms[3 + point / blocked_at_once.size()]};
-           return once(way, seed, anomaly);
+           return block_once(variant, seed, anomaly);
          },
          2, std::move(figures)});
   };
   const auto latencies = [](const Configuration& each) {
-    return std::vector<Figure>{
-        latency("the first knows, s", &Outcome::first, 10.34, each.first, each.first_model),
-        latency("all that are well know, s", &Outcome::all, 10.89, each.all, each.all_model)};
+    return std::vector<Figure>{latency("First detection, s", &Outcome::first, 10.34, each.first),
+                               latency("Detection time, s", &Outcome::all, 10.89, each.all)};
   };
   for (const Configuration& each : configurations()) {
     const bool is_last = each.name == "Lifeguard";
     add(each.name, lifeguard(each.parts), points, is_last ? 2 * points : 0, 6, Block::loops,
         latencies(each));
   }
-  const Way last = lifeguard(table.back());
+  const Variant last = lifeguard(table.back());
   add("Lifeguard, packets wait", last, points, points, 6, Block::packets, latencies({}));
+  experiment.scenarios.back().title = packets_delayed;
   add("Lifeguard, the process stands still", last, points, points, 6, Block::process,
       latencies({}));
+  experiment.scenarios.back().title = process_paused;
   for (const Multipliers& each : table) {
     add("Lifeguard, " + text_of(each), lifeguard(each), points / 3, 0, 0, Block::loops,
-        {latency("the first knows, s", &Outcome::first, {}, each.first, {})});
+        {latency("First detection, s", &Outcome::first, {}, each.first)});
   }
   return experiment;
 }

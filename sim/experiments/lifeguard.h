@@ -1,12 +1,12 @@
-// The experiments of the paper on Lifeguard (Dadgar, Phillips, Currey, arXiv 1707.00788): C of 128
-// members are blocked for a time D, once (threshold), or again and again with pauses I (interval).
+// The experiments of the Lifeguard paper (Dadgar, Phillips, Currey, arXiv 1707.00788). C of 128
+// members are blocked for a time D, either once (threshold) or repeatedly with pauses I (interval).
 //
-// Three ways to block:
-//   loops    all loops of the member are stuck at a send or receive, as the paper has it: one probe
-//            fails, and suspicions end before what contradicts them is read
-//   packets  what it sends and what comes for it waits, while all its timers go on: each interval
-//            has a probe that fails
-//   process  it stands still as a whole
+// A member can be blocked in three ways:
+//   loops    As in the paper, each of its loops blocks at a send or receive. One probe fails, and
+//            suspicions expire before their refutations are read.
+//   packets  Its packets are delayed in both directions while its timers keep running, so a probe
+//            fails in every interval.
+//   process  The whole process is paused.
 #pragma once
 
 #include <cstddef>
@@ -19,9 +19,9 @@ namespace gossipod::sim::experiments {
 [[nodiscard]] Experiment interval();
 [[nodiscard]] Experiment threshold();
 
-// The part of the grid of `interval` where members are removed: many blocked for long, short
-// pauses.
-inline constexpr std::size_t hot_runs = 48;
-[[nodiscard]] Outcome hot_interval(const Way& way, std::uint64_t seed);
+// The part of the `interval` grid that causes false positives: many members blocked for a long
+// time, with short pauses.
+inline constexpr std::size_t worst_interval_points = 48;
+[[nodiscard]] Outcome run_worst_interval(const Variant& variant, std::uint64_t seed);
 
 }  // namespace gossipod::sim::experiments

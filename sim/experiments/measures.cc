@@ -8,10 +8,12 @@ namespace {
 
 using Samples = std::vector<double> Outcome::*;
 
-Measure share(std::string name, Samples samples, double of_all, std::optional<double> most) {
-  return {std::move(name),
-          [samples, of_all](const Outcome& outcome) { return quantile(outcome.*samples, of_all); },
-          most};
+Measure percentile(std::string name, Samples samples, double fraction,
+                   std::optional<double> limit) {
+  return {
+      std::move(name),
+      [samples, fraction](const Outcome& outcome) { return quantile(outcome.*samples, fraction); },
+      limit};
 }
 
 double per_member_second(std::uint64_t count, const Outcome& outcome) {
@@ -20,50 +22,49 @@ double per_member_second(std::uint64_t count, const Outcome& outcome) {
 
 }  // namespace
 
-Figure all_know(TimeGoals goals, std::string published, std::string modelled) {
-  return {"all others know, s",
-          {share("median", &Outcome::all, 0.5, goals.median),
-           share("99 %", &Outcome::all, 0.99, goals.nearly_all),
-           share("longest", &Outcome::all, 1, goals.most)},
-          std::move(published),
-          std::move(modelled)};
+Figure detection_time(TimeGoals goals) {
+  return {"Detection time, s",
+          {percentile("median", &Outcome::all, 0.5, goals.median),
+           percentile("p99", &Outcome::all, 0.99, goals.p99),
+           percentile("max", &Outcome::all, 1, goals.max)}};
 }
 
-Figure first_knows() {
-  return {"the first knows, s",
-          {share("median", &Outcome::first, 0.5, {}), share("99 %", &Outcome::first, 0.99, {})},
-          {},
-          {}};
+Figure first_detection() {
+  return {"First detection, s",
+          {percentile("median", &Outcome::first, 0.5, {}),
+           percentile("p99", &Outcome::first, 0.99, {})}};
 }
 
-Figure datagrams_of_a_death(std::string modelled) {
-  return {"datagrams for a death",
-          {share("median", &Outcome::datagrams, 0.5, {})},
-          {},
-          std::move(modelled)};
+Figure datagrams_per_failure() {
+  return {"Datagrams per failure", {percentile("median", &Outcome::datagrams, 0.5, {})}};
 }
 
-Measure in_a_run(std::string name, std::uint64_t Outcome::*count, std::optional<double> most) {
+Measure per_run(std::string name, std::uint64_t Outcome::*count, std::optional<double> limit) {
   return {std::move(name),
           [count](const Outcome& outcome) {
             return static_cast<double>(outcome.*count) / static_cast<double>(outcome.runs);
           },
-          most};
+          limit};
 }
 
-Figure mistakes() {
-  return {"mistakes",
-          {in_a_run("not told", &Outcome::untold, 0), in_a_run("removed", &Outcome::removed, 0)},
-          {},
-          {}};
+Figure detection_errors() {
+  return {.title = "Errors per run",
+          .measures = {per_run("undetected", &Outcome::undetected, 0),
+                       per_run("false positives", &Outcome::removed, 0)},
+          .if_zero = "In every run, all members detected every failure, with no false positives."};
 }
 
-Figure wrongs(std::optional<double> removed_most) {
+Figure false_events(std::optional<double> removed_limit) {
   return {
-      "told of members that are well",
-      {in_a_run("dead", &Outcome::removed, removed_most), in_a_run("suspect", &Outcome::suspected)},
-      {},
-      {}};
+      "False positives",
+      {per_run("dead", &Outcome::removed, removed_limit), per_run("suspect", &Outcome::suspected)}};
+}
+
+Figure state_changes(std::optional<double> limit) {
+  const auto in_ten_minutes = [](const Outcome& outcome) {
+    return static_cast<double>(outcome.changes) / outcome.watched * 600;
+  };
+  return {"State changes", {{"changes", in_ten_minutes, limit}}};
 }
 
 Figure traffic() {
@@ -73,7 +74,7 @@ Figure traffic() {
   const auto bytes = [](const Outcome& outcome) {
     return per_member_second(outcome.bytes, outcome);
   };
-  return {"a member sends in a second", {{"datagrams", packets, {}}, {"bytes", bytes, {}}}, {}, {}};
+  return {"Sent per member per second", {{"datagrams", packets, {}}, {"bytes", bytes, {}}}};
 }
 
 }  // namespace gossipod::sim::experiments

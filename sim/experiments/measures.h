@@ -1,4 +1,4 @@
-// The numbers that several experiments show.
+// Figures that several experiments share.
 #pragma once
 
 #include <cstdint>
@@ -10,22 +10,23 @@
 namespace gossipod::sim::experiments {
 
 struct TimeGoals {
-  std::optional<double> median{}, nearly_all{}, most{};  // seconds
+  std::optional<double> median{}, p99{}, max{};  // seconds
 };
 
-// Median, 99 % and the longest time.
-[[nodiscard]] Figure all_know(TimeGoals goals, std::string published = {},
-                              std::string modelled = {});
-[[nodiscard]] Figure first_knows();
-[[nodiscard]] Figure datagrams_of_a_death(std::string modelled = {});
-// Members never told of a death, and others removed; in a run, none is wanted.
-[[nodiscard]] Figure mistakes();
+// Time until the last surviving member detects a failure: median, 99th percentile and maximum.
+[[nodiscard]] Figure detection_time(TimeGoals goals);
+[[nodiscard]] Figure first_detection();
+[[nodiscard]] Figure datagrams_per_failure();
+// Undetected failures and false positives per run. The goal for both is 0.
+[[nodiscard]] Figure detection_errors();
 
-// A count, for one run.
-[[nodiscard]] Measure in_a_run(std::string name, std::uint64_t Outcome::*count,
-                               std::optional<double> most = {});
-// How often a member was told, in a run, that one had failed that was well, or might have.
-[[nodiscard]] Figure wrongs(std::optional<double> removed_most = 0);
+// The mean of a counter per run.
+[[nodiscard]] Measure per_run(std::string name, std::uint64_t Outcome::*count,
+                              std::optional<double> limit = {});
+// Dead and suspect events about healthy members, per run.
+[[nodiscard]] Figure false_events(std::optional<double> removed_limit = 0);
+// Dead and join events that one healthy member sees about one faulty member in 10 minutes.
+[[nodiscard]] Figure state_changes(std::optional<double> limit);
 [[nodiscard]] Figure traffic();
 
 }  // namespace gossipod::sim::experiments

@@ -12,24 +12,25 @@ void Outcome::add(const Outcome& other) {
   append(first, other.first);
   append(all, other.all);
   append(datagrams, other.datagrams);
-  untold += other.untold;
+  undetected += other.undetected;
   removed += other.removed;
-  removed_by_well += other.removed_by_well;
+  removed_by_healthy += other.removed_by_healthy;
   suspected += other.suspected;
-  for (const auto& [blocked, count] : other.removed_beside) removed_beside[blocked] += count;
+  for (const auto& [blocked, count] : other.removed_by_blocked)
+    removed_by_blocked[blocked] += count;
   changes += other.changes;
   watched += other.watched;
   left_dead += other.left_dead;
-  members_least = std::min(members_least, other.members_least);
+  members_min = std::min(members_min, other.members_min);
   packets += other.packets;
   bytes += other.bytes;
   member_seconds += other.member_seconds;
 }
 
-double quantile(std::vector<double> samples, double share) {
+double quantile(std::vector<double> samples, double fraction) {
   if (samples.empty()) return std::numeric_limits<double>::quiet_NaN();
   std::ranges::sort(samples);
-  const auto at = static_cast<std::size_t>(share * static_cast<double>(samples.size()));
+  const auto at = static_cast<std::size_t>(fraction * static_cast<double>(samples.size()));
   return samples[std::min(at, samples.size() - 1)];
 }
 

@@ -1,4 +1,4 @@
-// Outcome: what one run showed, or many together.
+// The measurements of one run, or the sum of several.
 #pragma once
 
 #include <cstddef>
@@ -12,34 +12,34 @@ namespace gossipod::sim::experiments {
 struct Outcome {
   std::uint64_t runs = 0;
 
-  // --- Of each death that all others were told of
-  std::vector<double> first;      // seconds until the first other member was told
-  std::vector<double> all;        // until the last was
-  std::vector<double> datagrams;  // sent for it, beyond those of an idle cluster
-  std::uint64_t untold = 0;       // how often a member was not told of a death at all
+  // --- One sample per failure
+  std::vector<double> first;      // seconds until the first member detected it
+  std::vector<double> all;        // seconds until the last did, if all did
+  std::vector<double> datagrams;  // sent in addition to idle traffic
+  std::uint64_t undetected = 0;   // (member, failure) pairs that were never detected
 
-  // --- Of members that were well: how often a member was told
-  std::uint64_t removed = 0;          // that one had failed
-  std::uint64_t removed_by_well = 0;  // the same, where the member told was well too
-  std::uint64_t suspected = 0;        // that one may have failed
-  // `removed`, by how many members were blocked at once.
-  std::map<std::size_t, std::uint64_t> removed_beside;
+  // --- Events about healthy members
+  std::uint64_t removed = 0;             // dead events
+  std::uint64_t removed_by_healthy = 0;  // those that a healthy member reported
+  std::uint64_t suspected = 0;           // suspect events
+  // `removed`, by the number of members that were blocked at once.
+  std::map<std::size_t, std::uint64_t> removed_by_blocked;
 
-  // --- Of members that were not, but had not died: told by those that were well
-  std::uint64_t changes = 0;    // that it failed, or is back
-  double watched = 0;           // pairs of both kinds, times seconds
-  std::uint64_t left_dead = 0;  // said goodbye, and was told dead
-  double members_least = std::numeric_limits<double>::infinity();  // in the view of one
+  // --- Events that healthy members reported about faulty members
+  std::uint64_t changes = 0;    // dead and join events
+  double watched = 0;           // (healthy, faulty) pairs times seconds observed
+  std::uint64_t left_dead = 0;  // dead events after a graceful leave
+  double members_min = std::numeric_limits<double>::infinity();  // in one member's view
 
-  // --- All that was sent
+  // --- Traffic
   std::uint64_t packets = 0;
-  std::uint64_t bytes = 0;  // of datagrams and streams
+  std::uint64_t bytes = 0;  // UDP and TCP
   double member_seconds = 0;
 
   void add(const Outcome& other);
 };
 
-// The sample below which that share of them lies; NaN without any.
-[[nodiscard]] double quantile(std::vector<double> samples, double share);
+// The given quantile (0 to 1) of the samples, or NaN if there are none.
+[[nodiscard]] double quantile(std::vector<double> samples, double fraction);
 
 }  // namespace gossipod::sim::experiments

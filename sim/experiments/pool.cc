@@ -36,20 +36,20 @@ class Pool {
     const std::lock_guard lock{mutex_};
     done_ += job.seconds;
     const Clock::time_point now = Clock::now();
-    if (now - told_ < std::chrono::seconds{10}) return;
-    told_ = now;
-    const double gone = std::chrono::duration<double, std::ratio<60>>(now - began_).count();
-    std::fprintf(stderr, "experiments: %.0f %%, %.1f minutes gone, about %.1f left\n",
-                 100 * done_ / total_, gone, gone * (total_ - done_) / done_);
+    if (now - reported_ < std::chrono::seconds{10}) return;
+    reported_ = now;
+    const double elapsed = std::chrono::duration<double, std::ratio<60>>(now - began_).count();
+    std::fprintf(stderr, "experiments: %.0f %%, %.1f minutes elapsed, about %.1f left\n",
+                 100 * done_ / total_, elapsed, elapsed * (total_ - done_) / done_);
   }
 
   std::vector<Job> jobs_;
-  std::mutex mutex_;  // for all below
+  std::mutex mutex_;  // guards the members below
   std::size_t next_ = 0;
   double done_ = 0;
   double total_ = 0;
   Clock::time_point began_ = Clock::now();
-  Clock::time_point told_ = began_;
+  Clock::time_point reported_ = began_;
 };
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Runs jobs on several cores, the longest first, and says on stderr how far it is.
+// Runs jobs on several threads, longest first, and reports progress on stderr.
 #pragma once
 
 #include <functional>
@@ -7,8 +7,8 @@
 namespace gossipod::sim::experiments {
 
 struct Job {
-  double seconds = 1;         // about what it takes; only the ratios matter
-  std::function<void()> run;  // touches nothing that another job touches
+  double seconds = 1;         // estimated duration; only the ratios matter
+  std::function<void()> run;  // must not share state with other jobs
 };
 
 void run_all(std::vector<Job> jobs, unsigned threads);

@@ -1,4 +1,4 @@
-// Results: runs what an experiment asks for, and keeps what each run gave.
+// Runs the selected experiments and collects the outcome of each run.
 #pragma once
 
 #include <cstddef>
@@ -10,14 +10,14 @@
 
 namespace gossipod::sim::experiments {
 
-struct Wanted {
-  std::string row;          // only scenarios whose text has this in it
-  std::size_t seeds = 0;    // of each row; 0: as many as the experiment asks for
+struct RunOptions {
+  std::string row;          // run only scenarios whose label contains this
+  std::size_t seeds = 0;    // per scenario; 0: the scenario's default
   std::uint64_t first = 1;  // seed
   bool quick = false;
-  bool tell_each = false;  // on stderr, what each run begins with and gives
+  bool verbose = false;  // print the start and result of each run to stderr
   unsigned threads = 1;
-  std::string keep;  // a file for what each run gave: see kept_runs.h
+  std::string cache_file;  // the cache file; see run_cache.h
 };
 
 struct Column {
@@ -26,16 +26,16 @@ struct Column {
 };
 struct Row {
   const Scenario* scenario;
-  std::vector<Column> columns;  // by way
+  std::vector<Column> columns;  // one per variant
 };
 struct Table {
   const Experiment* experiment;
   std::vector<Row> rows;
 };
 
-// One table for each; the experiments must outlive them. Scenarios that are not wanted are left
-// out.
+// Returns one table per experiment, without the scenarios that were not selected. The experiments
+// must outlive the tables.
 [[nodiscard]] std::vector<Table> results_of(const std::vector<Experiment>& experiments,
-                                            const Wanted& wanted);
+                                            const RunOptions& options);
 
 }  // namespace gossipod::sim::experiments

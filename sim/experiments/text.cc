@@ -34,4 +34,16 @@ std::string text_of(const Figure& figure, const Outcome& outcome) {
   return text;
 }
 
+std::string table_row(const Cells& cells) {
+  std::string line = "|";
+  for (const std::string& cell : cells) line += " " + cell + " |";
+  return line + "\n";
+}
+
+std::string table_head(const Cells& cells) {
+  std::string line = table_row(cells) + "| --- |";
+  for (std::size_t i = 1; i < cells.size(); ++i) line += " ---: |";
+  return line + "\n";
+}
+
 }  // namespace gossipod::sim::experiments

@@ -5,7 +5,7 @@
 namespace gossipod::sim::experiments {
 namespace {
 
-Way without(std::string rule, void (*off)(Config&)) {
+Variant without(std::string rule, void (*off)(Config&)) {
   return {"without " + std::move(rule), [off](std::size_t, Config& config) { off(config); }};
 }
 
@@ -17,21 +17,22 @@ void be_memberlist(Config& config) {
   config.last_calls = false;
 }
 
-Way memberlists() {
-  return {"memberlist's way", [](std::size_t, Config& config) { be_memberlist(config); }};
+Variant memberlist_rules() {
+  return {"memberlist's way", [](std::size_t, Config& config) { be_memberlist(config); },
+          "memberlist"};
 }
 
-Way ours() {
+Variant gossipod_defaults() {
   return {"gossipod", [](std::size_t, Config&) {}};
 }
 
-Way half_and_half() {
+Variant mixed_rules() {
   return {"half of each", [](std::size_t member, Config& config) {
             if (member % 2 == 1) be_memberlist(config);
           }};
 }
 
-std::vector<Way> each_rule_off() {
+std::vector<Variant> ablations() {
   return {
       without("`adaptive_ack_timeout`",
               [](Config& config) { config.adaptive_ack_timeout = false; }),
@@ -49,13 +50,13 @@ std::vector<Way> each_rule_off() {
   };
 }
 
-Way with(Way way, std::function<void(Config&)> change) {
-  way.configure = [before = std::move(way.configure), change = std::move(change)](
-                      std::size_t member, Config& config) {
+Variant with(Variant variant, std::function<void(Config&)> change) {
+  variant.configure = [before = std::move(variant.configure), change = std::move(change)](
+                          std::size_t member, Config& config) {
     before(member, config);
     change(config);
   };
-  return way;
+  return variant;
 }
 
 }  // namespace gossipod::sim::experiments

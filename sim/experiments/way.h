@@ -1,4 +1,4 @@
-// Way: how the members of a cluster are configured: the two that are compared, and variations.
+// Variant: a configuration of all members of a cluster. Experiments compare variants.
 #pragma once
 
 #include <gossipod/config.h>
@@ -10,23 +10,25 @@
 
 namespace gossipod::sim::experiments {
 
-struct Way {
-  std::string name;
+struct Variant {
+  std::string key;  // identifies its runs in the cache
   std::function<void(std::size_t member, Config&)> configure;
+  std::string title{};  // empty: the key
+
+  [[nodiscard]] const std::string& label() const { return title.empty() ? key : title; }
 };
 
-// Switches off all rules that memberlist does not have.
+// Disables every rule that memberlist does not have.
 void be_memberlist(Config& config);
 
-// Our code with all rules off that memberlist does not have.
-[[nodiscard]] Way memberlists();
-[[nodiscard]] Way ours();
-// Members with even numbers are ours, the others memberlist's.
-[[nodiscard]] Way half_and_half();
-// Ours without one rule, for each of them.
-[[nodiscard]] std::vector<Way> each_rule_off();
+[[nodiscard]] Variant memberlist_rules();
+[[nodiscard]] Variant gossipod_defaults();
+// Even-numbered members use gossipod's defaults, and the others use memberlist's rules.
+[[nodiscard]] Variant mixed_rules();
+// One variant per rule, with only that rule disabled.
+[[nodiscard]] std::vector<Variant> ablations();
 
-// That way, and then that change to each member.
-[[nodiscard]] Way with(Way way, std::function<void(Config&)> change);
+// Returns `variant` with `change` also applied to each member.
+[[nodiscard]] Variant with(Variant variant, std::function<void(Config&)> change);
 
 }  // namespace gossipod::sim::experiments

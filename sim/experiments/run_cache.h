@@ -1,7 +1,7 @@
-// KeptRuns: a file with what each run gave, so that hours of them can be broken off and go on
-// later. What another build has written does not count.
+// RunCache stores the outcome of each run in a file, so that an interrupted session can resume.
+// Outcomes written by a different build are discarded.
 //
-// Threads: any.
+// Thread-safe.
 #pragma once
 
 #include <fstream>
@@ -14,16 +14,17 @@
 
 namespace gossipod::sim::experiments {
 
-class KeptRuns {
+class RunCache {
  public:
-  // Reads the file, and begins it anew if it is another build's. No name: nothing is kept.
-  explicit KeptRuns(const std::string& file);
+  // Loads the file, or truncates it if a different build wrote it. An empty name disables the
+  // cache.
+  explicit RunCache(const std::string& file);
 
   [[nodiscard]] std::optional<Outcome> find(const std::string& run) const;
   void add(const std::string& run, const Outcome& outcome);
 
  private:
-  std::map<std::string, Outcome> runs_;  // read at the beginning
+  std::map<std::string, Outcome> runs_;  // loaded by the constructor
   std::mutex mutex_;
   std::ofstream out_;
 };
