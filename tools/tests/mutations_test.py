@@ -10,6 +10,7 @@ from pathlib import Path
 PROJECT = Path(__file__).resolve().parent.parent.parent
 sys.path.insert(0, str(PROJECT / "tests" / "mutants"))
 import mutations  # noqa: E402
+import random_mutants  # noqa: E402
 
 
 class Mutations(unittest.TestCase):
@@ -98,6 +99,19 @@ class FaultsByHand(unittest.TestCase):
             for old, new in fault["replace"]:
                 self.assertEqual(text.count(old), 1, f"{name}: {old}")
                 text = text.replace(old, new)
+
+
+class RandomMutants(unittest.TestCase):
+    def test_every_named_file_and_marker_exists_and_yields_faults(self):
+        for group, files in random_mutants.GROUPS.items():
+            mutated = {mutant.file for mutant in random_mutants.candidates(group, 1)}
+            self.assertEqual(mutated, set(files), group)
+
+    def test_the_faults_are_divided_among_all_groups(self):
+        for count in (1, 50, 52):
+            shares = random_mutants.shares(count).values()
+            self.assertEqual(sum(shares), count)
+            self.assertLessEqual(max(shares) - min(shares), 1)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,147 @@
+// Boundaries and bookkeeping of the failure detector that whole-cluster tests do not observe.
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "swim/detector/suspicions.h"
+#include "unit/swim/machine_bench.h"
+
+namespace gossipod::swim::test {
+namespace {
+
+using namespace std::chrono_literals;
+
+Config detector_config() {
+  Config config = product_config();
+  config.push_pull_interval = Duration{0};
+  config.verification = false;
+  config.adaptive_ack_timeout = false;
+  return config;
+}
+
+// Adds the gossipod members b, c, d and e at the addresses 2 to 5.
+void add_members(MachineBench& bench) {
+  for (std::uint8_t i = 2; i <= 5; ++i) {
+    bench.hear_alive(std::string(1, static_cast<char>('a' + i - 1)), i, 1);
+    bench.let_compare(i);
+  }
+  bench.streams();
+  bench.story();
+}
+
+// Advances 1 ms. All members but b acknowledge pings and answer indirect pings with a nack. Returns
+// the sequence number if b was pinged.
+std::optional<SequenceNumber> step_with_b_silent(MachineBench& bench) {
+  bench.pass(1ms);
+  std::optional<SequenceNumber> pinged;
+  for (const auto& packet : bench.sent()) {
+    const auto digest = bench.digest();
+    if (const auto* request = packet->first<wire::IndirectPing>()) {
+      bench.hear(wire::Nack{.sequence = request->sequence, .digest = digest}, packet->to);
+    } else if (const auto* ping = packet->first<wire::Ping>(); ping == nullptr) {
+      continue;
+    } else if (packet->to == endpoint_of(2)) {
+      pinged = ping->sequence;
+    } else {
+      bench.hear(wire::Ack{.sequence = ping->sequence, .digest = digest}, packet->to);
+    }
+  }
+  return pinged;
+}
+
+SequenceNumber wait_for_ping_to_b(MachineBench& bench) {
+  for (int i = 0; i < 20'000; ++i) {
+    if (const auto sequence = step_with_b_silent(bench)) return *sequence;
+  }
+  ADD_FAILURE() << "b was never pinged";
+  return {};
+}
+
+TEST(DetectorDetails, ARestartedSuspicionIsShiftedByANewStall) {
+  IdentityPool pool{1};
+  const auto accuser = pool.intern({.name = "a", .address = {}, .metadata = {}, .versions = {}});
+  const Suspicions::Course course{.low = 2s, .high = 2s};
+  const TimePoint start{1h};
+  Suspicions suspicions;
+  const std::uint32_t slot = suspicions.begin(MemberIndex{1}, accuser, course, start);
+  suspicions.delay(500ms, start + 1s, Duration{0});
+  ASSERT_EQ(suspicions.next_deadline(), start + 2500ms);
+
+  suspicions.begin_anew(slot, course, start + 1s);
+  suspicions.delay(300ms, start + 2s, Duration{0});
+  EXPECT_EQ(suspicions.next_deadline(), start + 3300ms);
+}
+
+TEST(DetectorDetails, AStallDuringAProbeDoesNotCountTowardsTheWitnessTimeout) {
+  constexpr Duration stall = 1500ms;
+  Config config = detector_config();
+  config.witness_timeout = 6s;  // more than twice as long as the probes take
+  config.suspicion_multiplier = 8;
+  MachineBench bench{config};
+  add_members(bench);
+  wait_for_ping_to_b(bench);
+  // The probe would have waited for the ack timeout in any case.
+  const TimePoint silent_since = bench.now + stall - config.ack_timeout;
+  bench.now += stall;
+  bench.node.on_deadline(bench.now);
+  for (int i = 0; i < 30'000 && bench.belief("b") != "dead/1"; ++i) {
+    step_with_b_silent(bench);
+    if (bench.belief("b") != "suspect/1") continue;
+    bench.hear_suspect("b", 1, "c");
+    bench.hear_suspect("b", 1, "d");
+  }
+  ASSERT_EQ(bench.belief("b"), "dead/1");
+  EXPECT_GE(bench.now - silent_since, config.witness_timeout - 1ms);
+}
+
+TEST(DetectorDetails, ATcpAckEndsAStretchedProbeAfterItsNormalTimeoutAndImprovesHealth) {
+  Config config = default_config();
+  config.early_verdict = true;
+  MachineBench bench{config};
+  const auto health = [&] {
+    Stats stats;
+    bench.node.fill(stats);
+    return stats.health_score;
+  };
+  bench.hear_alive("b", 2, 1);
+  wait_for_ping_to_b(bench);
+  const SequenceNumber sequence = wait_for_ping_to_b(bench);
+  ASSERT_EQ(health(), 1u);  // the first probe failed, so this one may take twice as long
+  bench.streams();
+
+  // The stretched ack timeout, after which the TCP ping starts, equals the normal probe timeout.
+  ASSERT_EQ(2 * config.ack_timeout, config.indirect_ack_timeout);
+  while (bench.orders.empty()) bench.pass(bench.node.next_deadline() - bench.now);
+  const StreamId stream = bench.streams().at(0).stream;
+  bench.node.on_stream_opened(bench.now, stream);
+  bench.node.on_stream_message(bench.now, stream, endpoint_of(2), wire::Ack{.sequence = sequence});
+  EXPECT_EQ(bench.counters[Counter::probe_fallbacks], 1u);
+  EXPECT_EQ(health(), 0u);
+}
+
+TEST(DetectorDetails, AVerificationReplacesTheFirstFinalProbe) {
+  Config config = detector_config();
+  config.verification = true;
+  MachineBench bench{config};
+  for (std::uint8_t i = 2; i <= 20; ++i) bench.hear_alive("m" + std::to_string(i), i, 1);
+  bench.hear_suspect("m2", 1, "m3");
+  for (int i = 0; i < 1000 && bench.counters[Counter::checks] == 0; ++i) bench.live(10ms, false);
+  ASSERT_EQ(bench.counters[Counter::checks], 1u);
+  EXPECT_EQ(bench.counters[Counter::last_calls], 0u);
+}
+
+TEST(DetectorDetails, TheBasicLevelDoesNotForwardADeadMessage) {
+  Config config = default_config();
+  config.level = Level::basic;
+  MachineBench bench{config};
+  add_members(bench);
+  bench.sent();
+  bench.hear_dead("b", 1, "c");
+  ASSERT_EQ(bench.belief("b"), "dead/1");
+  EXPECT_TRUE(bench.sent().empty());
+}
+
+}  // namespace
+}  // namespace gossipod::swim::test
