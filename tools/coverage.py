@@ -1,12 +1,11 @@
 #!/usr/bin/env python3
-"""coverage.py: which lines of the layers without I/O the tests reach.
+"""Measures the line coverage of the layers that do no I/O.
 
-Builds the preset "coverage", runs the tests of those layers one after another, and prints what
-share of each layer's lines was run, and every line that was not. Counted are src/LAYER and the
-public headers of the layer. Exits with 1 if a layer is below 95 %. docs/testing.md says why what
-is left is left.
+Builds the "coverage" preset, runs the tests of those layers, and prints each layer's coverage and
+its uncovered lines. A layer consists of src/LAYER and its public headers. Exits with 1 if a layer
+is below 95 %. docs/testing.md explains the uncovered lines.
 
-  --report   only what the last run wrote, nothing built or run
+  --report   print the results of the last run, without building or running anything
 """
 
 import argparse
@@ -91,9 +90,9 @@ def report(lines):
         missed[layer] += [f"{file}:{number}: {source[number - 1].strip()}"
                           for number, count in sorted(lines[file].items()) if count == 0]
     for layer in LAYERS:
-        print(f"\n--- {layer}: not run")
-        print("\n".join(missed[layer]) or "nothing")
-    print("\n| layer | lines | not run | covered |\n| --- | ---: | ---: | ---: |")
+        print(f"\n--- {layer}: uncovered lines")
+        print("\n".join(missed[layer]) or "none")
+    print("\n| layer | lines | uncovered | covered |\n| --- | ---: | ---: | ---: |")
     good = True
     for layer in LAYERS:
         share = 100.0 * (1 - len(missed[layer]) / total[layer])

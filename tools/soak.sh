@@ -54,15 +54,15 @@ python3 -B tests/chaos/soak.py --command "$build/bin/gossipod" --peer "$build/in
   --runs "${SOAK_CHAOS_RUNS:-10}" | tee -a "$figures"
 
 virtual=$build/soak_scenario_chaos.log
-wait "$chaos" || give_up "bad networks in virtual time with $chaos_seeds seeds" "$virtual"
-figure "bad networks in virtual time" \
+wait "$chaos" || give_up "faulty networks in virtual time with $chaos_seeds seeds" "$virtual"
+figure "faulty networks in virtual time" \
   "$(grep -c '^\[       OK' "$virtual"), each with $chaos_seeds seeds"
 grep -E '^(lost|until all know)' "$virtual" | tee -a "$figures"
 virtual=$build/soak_scenario_stories.log
-wait "$stories" || give_up "the stories with $seeds seeds" "$virtual"
-figure "stories in virtual time" "$(grep -c '^\[       OK' "$virtual"), each with $seeds seeds"
+wait "$stories" || give_up "the scenarios with $seeds seeds" "$virtual"
+figure "scenarios in virtual time" "$(grep -c '^\[       OK' "$virtual"), each with $seeds seeds"
 virtual=$build/soak_scenario_news.log
-wait "$news" || give_up "who hears of what, and when, with $news_seeds seeds" "$virtual"
+wait "$news" || give_up "dissemination with $news_seeds seeds" "$virtual"
 grep -E '^\|| rules|node-second' "$virtual" | tee -a "$figures"
 virtual=$build/soak_scenario_news_large.log
 wait "$large" || give_up "dissemination in large clusters with $news_seeds seeds" "$virtual"
@@ -87,4 +87,4 @@ while [ $SECONDS -lt "$seconds" ]; do
   echo "round $rounds, $SECONDS s: $(grep 'tests passed' "$log")"
 done
 figure "rounds of tests with real sockets and peers" "$rounds"
-figure "in all, seconds" "$SECONDS"
+figure "total time, seconds" "$SECONDS"

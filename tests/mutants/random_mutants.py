@@ -2,15 +2,13 @@
 """random_mutants.py --build DIR [--count N] [--seed S]: injects random faults into the merge rule
 and the failure detector, and reports whether the tests detect them.
 
-A fault is one of mutations.py, in a copy outside of the source tree. What is compiled from that
-file, or includes it, is compiled anew with the copy's folder first among the includes, by the line
-of compile_commands.json; a test program is linked anew by Ninja's line for it, with these objects
-in the place of its own and ahead of the archives, which so never contribute the sound ones. The
-stages below run until one fails. What does not compile is drawn again; a static assertion that
-fails, and a test that runs several times as long as it should, have noticed.
+Each fault from mutations.py is applied to a copy outside the source tree. The objects that depend
+on that file are recompiled and linked into the test programs ahead of the original archives. The
+test stages run until one fails. A mutant that does not compile is replaced by another. A failed
+static assertion or a test that times out counts as a detection.
 
-The seed decides which faults are drawn, as long as the sources stay as they are. Exit status 1 if
-less than nine of ten are noticed.
+A seed selects the same faults as long as the sources are unchanged. Exits with 1 if fewer than
+90 % of the faults are detected.
 """
 
 import argparse
@@ -49,11 +47,11 @@ GROUPS = {
 # The tests, by stage, and what they find in their environment.
 STAGES = [
     ("unit tests", ["tests/unit/swim/unit_swim"], {}),
-    ("recorded behaviour and the explorer",
+    ("golden tests and the explorer",
      ["tests/golden/golden_session", "tests/explorer/explorer"], {}),
-    ("stories", ["tests/scenario/scenario_stories", "tests/scenario/scenario_theory_swim",
-                 "tests/scenario/scenario_theory_lifeguard"], {"GOSSIPOD_SEEDS": "20"}),
-    ("chaos", ["tests/scenario/scenario_chaos"], {"GOSSIPOD_SEEDS": "2"}),
+    ("scenarios", ["tests/scenario/scenario_stories", "tests/scenario/scenario_theory_swim",
+                   "tests/scenario/scenario_theory_lifeguard"], {"GOSSIPOD_SEEDS": "20"}),
+    ("faulty networks", ["tests/scenario/scenario_chaos"], {"GOSSIPOD_SEEDS": "2"}),
 ]
 MEMORY_MAX = 4 << 30  # of a test: a fault may let it allocate without end
 WANTED = 0.9
@@ -156,7 +154,7 @@ def run_tests(program, environment, seconds):
         except subprocess.TimeoutExpired:
             os.killpg(child.pid, signal.SIGKILL)
             said = child.communicate()[0]
-            return f"{running(said)}, which did not end"
+            return f"{running(said)}, which timed out"
     if child.returncode == 0:
         return None
     failed = re.search(r"^\[  FAILED  \] ([\w/]+\.[\w/]+)", said, re.M)
@@ -184,7 +182,7 @@ class Patience:
                 started = time.monotonic()
                 failed = run_tests(self.build.folder / program, environment, 3600)
                 if failed:
-                    sys.exit(f"{program} fails as it is: {failed}")
+                    sys.exit(f"{program} fails without a mutation: {failed}")
                 self.seconds[program] = 20 + 6 * (time.monotonic() - started)
             return self.seconds[program]
 
@@ -252,7 +250,7 @@ def draw(options, build, scratch):
                     continue
                 judged.append(mutant)
                 print(f"{mutant.name:13} {mutant.where}: {mutant.mutation.describe(mutant.text)}\n"
-                      f"              {mutant.by or 'NOT NOTICED'}", flush=True)
+                      f"              {mutant.by or 'SURVIVED'}", flush=True)
     return judged, redrawn
 
 
@@ -265,7 +263,7 @@ def again(options, build, scratch):
         judge(mutant, build, patience, scratch, STAGES[:options.stages])
         judged.append(mutant)
         print(f"{name:13} {mutant.where}: {mutant.mutation.describe(mutant.text)}\n"
-              f"              {mutant.by or 'NOT NOTICED'}", flush=True)
+              f"              {mutant.by or 'SURVIVED'}", flush=True)
     return judged, 0
 
 
@@ -274,13 +272,13 @@ def report(judged, redrawn, seed):
                             text=True, capture_output=True).stdout.strip()
     stages = ["the compiler"] + [stage for stage, _, _ in STAGES]
     caught = sum(m.stage is not None for m in judged)
-    print(f"\nSeed {seed}, sources {commit or 'unknown'}, {redrawn} drawn again.\n")
-    print("| noticed by | " + " | ".join(GROUPS) + " | all |\n"
+    print(f"\nSeed {seed}, sources {commit or 'unknown'}, {redrawn} mutants did not compile.\n")
+    print("| detected by | " + " | ".join(GROUPS) + " | all |\n"
           "| --- |" + " ---: |" * (len(GROUPS) + 1))
     for stage in [*stages, None]:
         row = [sum(m.stage == stage and m.name.startswith(group) for m in judged)
                for group in GROUPS]
-        print(f"| {stage or 'nobody'} | " + " | ".join(map(str, row)) + f" | {sum(row)} |")
+        print(f"| {stage or 'no test'} | " + " | ".join(map(str, row)) + f" | {sum(row)} |")
     print(f"\n{caught} of {len(judged)}: {100 * caught / len(judged):.0f} %")
     for mutant in judged:
         if mutant.stage is None:
@@ -291,13 +289,13 @@ def report(judged, redrawn, seed):
 def main():
     parse = argparse.ArgumentParser(description=__doc__,
                                     formatter_class=argparse.RawDescriptionHelpFormatter)
-    parse.add_argument("--build", required=True, help="a build folder, its test programs built")
+    parse.add_argument("--build", required=True, help="a build folder with the test programs built")
     parse.add_argument("--count", type=int, default=50)
     parse.add_argument("--seed", default=str(random.SystemRandom().randrange(1, 1 << 31)))
     parse.add_argument("--jobs", type=int, default=os.cpu_count())
-    parse.add_argument("--only", help="of that seed only these: rule-3,prober-12")
+    parse.add_argument("--only", help="run only these mutants of the seed: rule-3,prober-12")
     parse.add_argument("--stages", type=int, default=len(STAGES),
-                       help="only so many of the stages: 1 is a matter of minutes")
+                       help="run only the first N stages; 1 takes a few minutes")
     options = parse.parse_args()
     print(f"seed {options.seed}", flush=True)
     scratch = Path(options.build).resolve() / "mutants"
