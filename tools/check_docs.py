@@ -17,6 +17,16 @@ from pathlib import Path
 
 import doc_tables
 
+# Our names of the options that memberlist has too.
+MEMBERLIST_OPTIONS = """
+    ack_timeout addr advertise allowed bind compression dead_reclaim_time delegate_versions
+    event_queue_bytes filter_sources gossip_interval gossip_nodes gossip_to_the_dead
+    health_max_multiplier indirect_ack_timeout indirect_checks key label network_type
+    packet_bytes probing_interval protocol_version push_pull_interval retransmit_multiplier
+    skip_inbound_label_check stream_fallback stream_timeout suspicion_max_multiplier
+    suspicion_multiplier suspicious_timeout verify_incoming verify_outgoing
+""".split()
+
 
 class Checker:
     def __init__(self, root):
@@ -57,20 +67,15 @@ def check_configuration(check):
     knobs = set(re.findall(r"\b(with_\w+)\(", config))
     if not knobs:
         check.say("tools/check_docs.py", "found no knobs in config.h")
-    described = re.findall(r"^\| `(with_\w+)`", check.text("docs/configuration.md"), re.M)
+    library = check.text("docs/configuration.md").split("end library options")[0]
+    described = ["with_" + name for name in re.findall(r"^\| `(\w+)` \|", library, re.M)]
     check.same("docs/configuration.md", "knob", described, knobs)
     for path in documents(check.root):
         for name in set(re.findall(r"\b(with_\w+)\b", check.text(path))) - knobs:
             check.say(path, f"knob {name} does not exist")
     moving = check.text("docs/moving_from_memberlist.md")
-    own = {"with_name", "with_port", "with_level", "with_members_max", "with_socket_buffer_bytes",
-           "with_metadata", "with_buddy_system", "with_last_calls", "with_lha_probe",
-           "with_lha_suspicion", "with_probe_order", "with_on_own_death",
-           "with_drain_before_judging", "with_excuse_late_turns", "with_incarnation_from_clock",
-           "with_reconnect_interval", "with_reconnect_timeout", "with_join_retry",
-           "with_relay_broadcasts", "with_body", "with_members_per_source_max",
-           "with_refuse_encryption_v0", "with_answer_members_only"}
-    for name in sorted(knobs - own - set(re.findall(r"\b(with_\w+)\b", moving))):
+    shared = knobs & {"with_" + name for name in MEMBERLIST_OPTIONS}
+    for name in sorted(shared - set(re.findall(r"\b(with_\w+)\b", moving))):
         check.say("docs/moving_from_memberlist.md", f"knob {name} is not there")
 
 

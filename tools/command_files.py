@@ -1,20 +1,25 @@
 #!/usr/bin/env python3
-"""command_files.py [--check] COMMAND: what is installed beside the command and lists its options.
+"""command_files.py [--check] COMMAND: generates the files that list the options.
 
-Asks the built COMMAND for --help, and writes from the answer
+Runs the built COMMAND with --help and `help --json`, and writes
 
 * packaging/completion/: for bash, zsh and fish
 * in packaging/man/gossipod.1 the lists between `.\\" options of NAME` and `.\\" end`
+* the tables of docs/configuration.md, and the Options type of the Python package
 
 With --check nothing is written; exits with 1 if something would change.
 """
 
 import argparse
+import json
 import re
 import subprocess
 import sys
 from dataclasses import dataclass, field
 from pathlib import Path
+
+sys.dont_write_bytecode = True
+import option_reference  # noqa: E402
 
 ROOT = Path(__file__).resolve().parent.parent
 
@@ -25,9 +30,7 @@ class Option:
     value: str  # what stands for it, or nothing if it takes none
     about: str
     choices: list = field(default_factory=list)
-    default: str = ""
     again: bool = False
-    required: bool = False
     dashes: str = "--"  # Serf's flags have one
 
     @property
@@ -45,65 +48,30 @@ class Program:
     subcommands: dict  # name -> what it is for
 
 
-def entries(text, heading):
-    """Of a section of --help: (what stands to the left, what is said about it)."""
-    part = text.split(heading + ":\n", 1)[1].split("\n\n", 1)[0] if heading + ":\n" in text else ""
-    found = []
-    for line in part.split("\n"):
-        left, about = line[:30].strip(), line[30:].strip()
-        if line.startswith("  ") and not line.startswith("   "):
-            # Two columns; what is too long for the first one has a line of its own.
-            if re.fullmatch(r"-\S+( [A-Z]+(:\S+( in \[[^]]*\]\S*)?)?)?( REQUIRED)?( \.\.\.)?",
-                            line.strip()):
-                left, about = line.strip(), ""
-            found.append([left, about])
-        elif found and line.strip():
-            found[-1][1] = (found[-1][1] + " " + line.strip()).strip()
-    return found
+def entries(text):
+    """The rows that src/app/options/help_page.cc writes: (term, value, description)."""
+    rows = re.findall(r"^  (\S+)(?: (\S+))?((?: {2,}.*)?(?:\n {3,}.*)*)", text, re.M)
+    return [(term, value, " ".join(about.split())) for term, value, about in rows]
 
 
-def option_of(left, about):
-    words = left.split()
-    name = next(word for word in words[0].split(",") if word.startswith("--"))[2:]
-    kind = words[1] if len(words) > 1 else ""
-    option = Option(name, re.split(r"[:=]", kind)[0], about,
-                    again="..." in words, required="REQUIRED" in words)
-    choices = re.search(r":\{([^}]*)\}", left)
-    between = re.search(r" in \[(\d+) - (\d+)\]", left)
-    if choices:
-        option.choices = choices.group(1).split(",")
-    elif between:
-        first, last = map(int, between.groups())
-        option.choices = [str(number) for number in range(first, last + 1)]
-    elif ":FILE" in kind:
-        option.value = "FILE"
-    default = re.search(r"=([^\s=]+)$", left)
-    option.default = default.group(1) if default else ""
-    return option
+def option_of(term, value, about):
+    choices = value[1:-1].split(",") if value.startswith("{") else []
+    name = term.lstrip("-")
+    return Option(name, "WORD" if choices else value.split(":")[-1], about, choices,
+                  again="repeatable" in about.lower(), dashes=term.removesuffix(name))
 
 
-def serf_options(text: str) -> list[Option]:
-    """Of the help that src/app/options/flags.cc writes."""
-    options = []
-    for name, value, about in re.findall(r"^  -(\w\S*)(?: (\S+))?  +(.*)$", text, re.M):
-        choices = value[1:-1].split(",") if value.startswith("{") else []
-        plain = re.sub(r"; repeatable(,?)", lambda found: ";" if found[1] else "", about)
-        options.append(Option(name, "WORD" if choices else value, plain, choices,
-                              again=plain != about, dashes="-"))
-    return options
+def output_of(command, *arguments):
+    return subprocess.run([command, *arguments], capture_output=True, text=True, check=True,
+                          timeout=60).stdout
 
 
 def read_program(command):
-    def said(*arguments):
-        return subprocess.run([command, *arguments, "--help"], capture_output=True, text=True,
-                              check=True, timeout=60).stdout
-
-    text = said()
-    program = Program({}, dict(entries(text, "Subcommands")))
+    rows = entries(output_of(command, "--help"))
+    program = Program({}, {term: about for term, _, about in rows if term[0] != "-"})
     for name in ("", *program.subcommands):
-        text = said(*name.split())
-        program.options[name] = (serf_options(text) if text.startswith("Usage:") else
-                                 [option_of(*entry) for entry in entries(text, "Options")])
+        rows = entries(output_of(command, *name.split(), "--help"))
+        program.options[name] = [option_of(*row) for row in rows if row[0][0] == "-"]
     return program
 
 
@@ -257,10 +225,7 @@ def manual_list(options):
         value = "|".join(option.choices) or option.value
         lines += [".TP", f"\\fB{roff(option.flag)}\\fR"
                   + (f" \\fI{roff(value)}\\fR" if value else "")]
-        notes = [note for note, true in (
-            ("required", option.required), ("may be given again", option.again),
-            (f"default: {option.default}", option.default)) if true]
-        lines.append(roff(option.about) + (f" ({roff(', '.join(notes))})." if notes else "."))
+        lines.append(roff(option.about) + ".")
     return lines
 
 
@@ -288,7 +253,12 @@ def files(command, root=ROOT):
     """Path below root -> what should stand there."""
     program = read_program(command)
     page = root / "packaging/man/gossipod.1"
-    return {"packaging/completion/gossipod.bash": bash(program),
+    reference = json.loads(output_of(command, "help", "--json"))
+    generated = {path: render(reference, (root / path).read_text(encoding="utf-8"))
+                 for path, render in (("docs/configuration.md", option_reference.manual),
+                                      ("python/gossipod/options.py",
+                                       option_reference.python_module))}
+    return {**generated, "packaging/completion/gossipod.bash": bash(program),
             "packaging/completion/_gossipod": zsh(program),
             "packaging/completion/gossipod.fish": fish(program),
             "packaging/man/gossipod.1": manual(program, page.read_text(encoding="utf-8"))}
@@ -306,10 +276,10 @@ def main():
             continue
         stale += 1
         if options.check:
-            print(f"{path} does not say what --help says: run tools/command_files.py")
+            print(f"{path} is out of date: run tools/command_files.py")
         else:
             file.write_text(text, encoding="utf-8")
-            print(f"{path} is written")
+            print(f"wrote {path}")
     return 1 if options.check and stale else 0
 
 

@@ -64,8 +64,10 @@ PUBLIC_LAYER = {
 }
 # These folders meet the library as a user does; the exceptions are theirs by design.
 PUBLIC_ONLY = {
-    "src/capi": ["capi/", "runtime/posix/ready_flag.h"],
-    "src/app": ["app/", "base/key_text.h", "base/text.h", "base/utf8.h",
+    "src/capi": ["capi/", "base/key_text.h", "base/option_table.h", "base/secret.h",
+                 "runtime/posix/ready_flag.h"],
+    "src/app": ["app/", "base/key_text.h", "base/option_table.h", "base/secret.h", "base/text.h",
+                "base/utf8.h", "base/value_text.h", "serf/machine.h",
                 "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/struct_codec.h",
                 "wire/value_scanner.h"],
     "sim": ["sim/", "runtime/virtual/", "runtime/driver.h", "runtime/turn_buffers.h"],
@@ -82,6 +84,7 @@ THIRD_PARTY = {
     "asio": ("src/runtime/reactor/", "src/app/", "include/gossipod/asio", "examples/", "tests/"),
     "boost/": ("src/app/agent/http/request_parser.cc", "include/gossipod/asio_names.h",
                "src/app/net/http_status.cc", "tests/"),
+    "malloc": ("src/app/wiping_allocator.cc",),
     "page_files.inc": ("src/app/agent/api/page.cc",),  # CMake writes it
     "CLI/": ("src/app/", "sim/"),
     "fmt/": ("src/app/", "sim/", "include/gossipod/fmt.h", "tests/"),
@@ -122,9 +125,9 @@ MACHINE_PATH = re.compile(r"(?<![\w.$}*])/(?:work|farm|home|root|Users)/")
 
 SOURCE_DIRS = ("include", "src", "sim", "tests", "bench", "fuzz", "examples")
 TEXT_DIRS = SOURCE_DIRS + ("tools", "docs", "cmake", ".ci")
-TEXT_SUFFIXES = (".h", ".cc", ".py", ".sh", ".md", ".cmake", ".txt", ".go", ".yml", "")
+TEXT_SUFFIXES = (".h", ".cc", ".inc", ".py", ".sh", ".md", ".cmake", ".txt", ".go", ".yml", "")
 CODE_SUFFIXES = (".h", ".cc")
-COLUMN_SUFFIXES = (".h", ".cc", ".py", ".sh", ".cmake", ".txt")
+COLUMN_SUFFIXES = (".h", ".cc", ".inc", ".py", ".sh", ".cmake", ".txt")
 
 
 @dataclass

@@ -49,6 +49,8 @@ function(gossipod_app_sources group)
   set_source_files_properties(${ARGN} TARGET_DIRECTORY gossipod_app PROPERTIES UNITY_GROUP ${group})
 endfunction()
 
+gossipod_app_sources(commands reference.cc)
+
 # Shared by all commands.
 add_subdirectory(text)
 add_subdirectory(os)
@@ -60,12 +62,15 @@ add_subdirectory(node)
 add_subdirectory(run)
 add_subdirectory(demo)
 if(GOSSIPOD_WITH_ASIO)
-  target_compile_definitions(gossipod_app INTERFACE GOSSIPOD_WITH_AGENT)
+  target_compile_definitions(gossipod_app PUBLIC GOSSIPOD_WITH_AGENT)
   add_subdirectory(agent)
   add_subdirectory(client)
 endif()
 
 add_executable(gossipod_command main.cc)
+if(NOT GOSSIPOD_SANITIZE)  # sanitizers bring their own allocator
+  target_sources(gossipod_command PRIVATE wiping_allocator.cc)
+endif()
 set_target_properties(gossipod_command PROPERTIES
   OUTPUT_NAME gossipod RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 target_link_libraries(gossipod_command PRIVATE gossipod_options gossipod_app)

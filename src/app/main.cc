@@ -7,23 +7,27 @@
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <cstdio>
 #include <optional>
-#include <span>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "app/agent/agent_command.h"
+#include "app/agent/config/settings.h"
 #include "app/client/commands.h"
 #include "app/demo/demo.h"
 #include "app/node/node_command.h"
 #include "app/node/node_options.h"
 #include "app/node/node_start.h"
+#include "app/options/flag_hint.h"
 #include "app/options/help_text.h"
 #include "app/options/key_sources.h"
+#include "app/reference.h"
 #include "app/run/run_command.h"
 #include "app/run/run_options.h"
 #include "app/text/duration.h"
@@ -32,11 +36,14 @@
 
 namespace {
 
+using namespace gossipod::app;
+using Words = std::vector<std::string>;
+
 constexpr int usage_error = 2;
 
 int refuse(const std::string& why) {
   // Escaped: what was typed may be part of it, and it is to be one line.
-  std::fprintf(stderr, "gossipod: %s\n", gossipod::app::escaped(why).c_str());
+  std::fprintf(stderr, "gossipod: %s\n", escaped(why).c_str());
   return usage_error;
 }
 
@@ -44,18 +51,18 @@ int refuse(const std::string& why) {
 int print_key() {
   std::array<std::uint8_t, 32> key{};
   if (getrandom(key.data(), key.size(), 0) != static_cast<ssize_t>(key.size())) {
-    std::fputs("gossipod: the system gives no random bytes\n", stderr);
+    std::fputs("gossipod: could not read random bytes from the system\n", stderr);
     return 1;
   }
   std::puts(gossipod::to_base64(key).c_str());
-  if (gossipod::app::is_open_to_all(STDOUT_FILENO)) {
+  if (is_open_to_all(STDOUT_FILENO)) {
     std::fputs("gossipod: any user can read that file; chmod o-r it\n", stderr);
   }
   return 0;
 }
 
-void begin_as(const gossipod::app::NodeOptions& options) {
-  gossipod::app::forget_key_variable();
+void begin_as(const NodeOptions& options) {
+  forget_key_variable();
   if (options.log > gossipod::Fact::Level::warning) return;
   for (const std::string& warning : options.warnings) {
     std::fprintf(stderr, "gossipod: %s\n", warning.c_str());
@@ -64,85 +71,139 @@ void begin_as(const gossipod::app::NodeOptions& options) {
 
 #ifdef GOSSIPOD_WITH_AGENT
 // The exit code; none if it is no command of Serf's.
-std::optional<int> run_as_serf(const std::vector<std::string>& words) {
-  if (words.front() != "agent") return gossipod::app::client::run(words);
-  const auto given = gossipod::app::gather_keys({}, {});
-  if (!given) return gossipod::report(given.error());
-  gossipod::app::forget_key_variable();
-  gossipod::app::take_all_descriptors();
-  return gossipod::app::agent::run_agent(std::span{words}.subspan(1), given->keys);
+std::optional<int> run_as_serf(Words& words) {
+  if (words.front() != "agent") return client::run(words);
+  take_all_descriptors();
+  words.erase(words.begin());
+  return agent::run_agent(std::move(words));
 }
 
 // For --help only.
 void name_serfs_commands(CLI::App& app) {
-  app.add_subcommand("agent", "Run a member of a Serf cluster, as serf agent does");
-  for (const auto& [name, text] : gossipod::app::client::summaries()) {
-    app.add_subcommand(std::string{name}, std::string{text});
+  app.add_subcommand("agent", "Run a member of a Serf cluster, in place of serf agent");
+  for (const auto& [name, text] : client::summaries()) {
+    app.add_subcommand(std::string{name}, std::string{text})->group("Clients of a running agent");
   }
 }
+
+bool is_agent_flag(const std::string& name) {
+  return name.starts_with("config-") ||
+         std::ranges::count(agent::all_settings(), name, &agent::Setting::flag_name) > 0;
+}
 #else
-std::optional<int> run_as_serf(const std::vector<std::string>& words) {
+std::optional<int> run_as_serf(Words& words) {
   if (words.front() != "agent") return std::nullopt;
   return refuse("this build has no agent: it needs -DGOSSIPOD_ASIO=ON");
 }
 
 void name_serfs_commands(CLI::App&) {}
+bool is_agent_flag(const std::string&) { return false; }
 #endif
+
+// Explains the first flag that is misspelled or written as the agent takes it; else returns "".
+std::string flag_hint(const CLI::App& command, const Words& words) {
+  Words names;
+  for (const CLI::Option* option : command.get_options()) names.push_back(option->get_lnames()[0]);
+  for (std::size_t at = 1; at < words.size() && words[at] != "--"; ++at) {
+    const std::string flag = words[at].substr(0, words[at].find('='));
+    const std::size_t dashes = flag.find_first_not_of('-');
+    if (dashes == 0 || dashes == std::string::npos) continue;
+    if (const CLI::Option* known = command.get_option_no_throw(flag)) {
+      if (flag == words[at] && known->get_items_expected_max() > 0) ++at;  // skips its value
+      continue;
+    }
+    const std::string name = flag.substr(dashes);
+    const std::string similar = similar_flag(name, names);
+    const std::string unknown = flag + " is not a flag of gossipod " + command.get_name();
+    if (!similar.empty()) return unknown + "; did you mean --" + similar + "?";
+    if (is_agent_flag(name)) return unknown + ", but of gossipod agent";
+  }
+  return {};
+}
+
+// What to run. The parser and the arguments, which may hold keys, are destroyed by then.
+using Action = std::variant<int, NodeOptions, RunOptions, DemoOptions>;  // int: the exit code
+
+Action parse(Words words) {
+  CLI::App app{"Cluster membership and failure detection, compatible with memberlist and Serf",
+               "gossipod"};
+  app.formatter_fn(help_text);
+  app.option_defaults()->group(gossipod::options::group::common);
+  app.set_version_flag("--version", version_text(), "Print the version and the build options");
+  app.require_subcommand(0, 1);
+  app.group("Subcommands");  // inherited; the default differs between CLI11 versions
+
+  NodeArguments node_arguments;
+  CLI::App* node = app.add_subcommand("node", "Run one member that reads commands from stdin");
+  node_arguments.declare(*node);
+
+  RunArguments run_arguments;
+  run_arguments.take_command(words);
+  CLI::App* run = app.add_subcommand(RunArguments::name,
+                                     "Start a service, and be its cluster member until it exits");
+  run_arguments.declare(*run);
+
+  DemoOptions demo_options;
+  CLI::App* demo = app.add_subcommand("demo", "Show failure detection in a small local cluster");
+  declare(*demo, demo_options);
+
+  CLI::App* keygen = app.add_subcommand("keygen", "Print a new encryption key");
+  name_serfs_commands(app);
+  CLI::App* help = app.add_subcommand("help", "Show the options of the subcommand that follows");
+  help->add_flag("--json")->description("Print all options and agent settings as JSON");
+
+  if (words.size() == 2 && words[1] == "--help" &&
+      app.get_subcommands([&](CLI::App* each) { return each->check_name(words[0]); }).empty()) {
+    return refuse(without_keys("there is no subcommand " + words[0], words) +
+                  "; see gossipod help");
+  }
+  for (const CLI::App* command : {node, run}) {
+    const bool chosen = !words.empty() && words.front() == command->get_name();
+    const std::string hint = chosen ? flag_hint(*command, words) : "";
+    if (!hint.empty()) return refuse(hint);
+  }
+  try {
+    app.parse(Words{words.rbegin(), words.rend()});
+  } catch (const CLI::ParseError& error) {
+    if (error.get_exit_code() == 0) return app.exit(error);  // --help, --version
+    std::string what = without_keys(error.what(), words);
+    if (run->parsed()) what = run_arguments.explain(error, std::move(what));
+    return refuse(what + "; see gossipod help");
+  }
+  if (keygen->parsed()) return print_key();
+  if (help->parsed()) return std::fputs(option_reference().c_str(), stdout) < 0 ? 1 : 0;
+  if (demo->parsed()) return demo_options;
+  if (node->parsed()) {
+    auto options = node_arguments.options();
+    if (!options) return refuse(to_string(options.error()));
+    begin_as(*options);
+    return *std::move(options);
+  }
+  if (run->parsed()) {
+    auto options = run_arguments.options();
+    if (!options) return refuse(to_string(options.error()));
+    begin_as(options->node);
+    return *std::move(options);
+  }
+  return refuse("a subcommand is required: agent, node, run, demo or keygen; see gossipod help");
+}
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  if (argc > 1) {
-    if (const auto exit_code = run_as_serf({argv + 1, argv + argc})) return *exit_code;
+  Words words = take_arguments(argc, argv);
+  if (!words.empty() && words.front() == "help") {
+    if (words.size() == 1) {
+      words = {"--help"};
+    } else if (!words[1].starts_with('-')) {
+      words = {words[1], "--help"};
+    }
   }
-
-  CLI::App app{"Cluster membership and failure detection, on memberlist's wire", "gossipod"};
-  app.formatter_fn(gossipod::app::help_text);
-  app.set_version_flag("--version", gossipod::app::version_text());
-  app.require_subcommand(0, 1);
-
-  gossipod::app::NodeArguments node_arguments;
-  CLI::App* node = app.add_subcommand("node", "Run one member; commands are read from stdin");
-  node_arguments.declare(*node);
-
-  gossipod::app::DemoOptions demo_options;
-  CLI::App* demo = app.add_subcommand("demo", "Watch a cluster of real processes for a moment");
-  gossipod::app::declare(*demo, demo_options);
-
-  gossipod::app::RunArguments run_arguments;
-  run_arguments.take_command(argc, argv);
-  CLI::App* run =
-      app.add_subcommand(gossipod::app::RunArguments::name,
-                         "Start the service behind --, and be its member until it ends");
-  run_arguments.declare(*run);
-
-  CLI::App* keygen = app.add_subcommand("keygen", "Print a new key");
-  name_serfs_commands(app);
-
-  try {
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    if (error.get_exit_code() == 0) return app.exit(error);  // --help, --version
-    std::string what = gossipod::app::without_keys(error.what(), {argv, argv + argc});
-    if (run->parsed()) what = run_arguments.explain(error, std::move(what));
-    return refuse(what);
-  }
-  if (keygen->parsed()) return print_key();
-  if (demo->parsed()) {
-    gossipod::app::forget_key_variable();  // its guests do not know it
-    return gossipod::app::run_demo(demo_options);
-  }
-  if (node->parsed()) {
-    const auto options = node_arguments.options();
-    if (!options) return refuse(to_string(options.error()));
-    begin_as(*options);
-    return gossipod::app::run_node(*options);
-  }
-  if (run->parsed()) {
-    const auto options = run_arguments.options();
-    if (!options) return refuse(to_string(options.error()));
-    begin_as(options->node);
-    return gossipod::app::run_service(*options);
-  }
-  return refuse("what? agent, node, run, demo or keygen; see gossipod --help");
+  if (const auto exit_code = words.empty() ? std::nullopt : run_as_serf(words)) return *exit_code;
+  Action action = parse(std::move(words));
+  if (auto* options = std::get_if<NodeOptions>(&action)) return run_node(*options);
+  if (auto* options = std::get_if<RunOptions>(&action)) return run_service(*options);
+  forget_key_variable();  // the demo's guests do not use it
+  if (const auto* options = std::get_if<DemoOptions>(&action)) return run_demo(*options);
+  return std::get<int>(action);
 }

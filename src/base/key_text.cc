@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "base/secret.h"
 #include "base/text.h"
 
 namespace gossipod {
@@ -53,6 +54,7 @@ std::string to_base64(Bytes bytes) {
   constexpr std::string_view alphabet =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
   std::string text;
+  text.reserve((bytes.size() + 2) / 3 * 4);  // growing would leave parts of a key behind
   for (std::size_t at = 0; at < bytes.size(); at += 3) {
     const std::size_t taken = std::min<std::size_t>(3, bytes.size() - at);
     std::uint32_t group = 0;
@@ -88,12 +90,17 @@ std::optional<Key> from_base64(std::string_view text) {
   return key;
 }
 
-Result<Key> key_from_text(std::string_view given) {
+Result<Key> key_from_text(std::string_view given, KeySyntax syntax) {
   const std::string_view text = trimmed(given);
   // 32 hex digits could be the base64 of 24 bytes, too, but nobody draws such bytes by chance.
-  std::optional<Key> key = from_hex(text);
+  std::optional<Key> key = syntax == KeySyntax::base64 ? std::nullopt : from_hex(text);
   const bool hex = key.has_value();
   if (!hex) key = from_base64(text);
+  if (syntax == KeySyntax::base64 && !(key && is_key_size(key->size()))) {
+    return Error{Errc::invalid_config, "key",
+                 "a key is 16, 24 or 32 bytes in base64; copy all of it, or make one with "
+                 "gossipod keygen"};
+  }
   if (!key) {
     return Error{.code = Errc::invalid_config,
                  .field = "key",
@@ -107,6 +114,18 @@ Result<Key> key_from_text(std::string_view given) {
                            (hex ? "hex" : "base64") + "): must be 16, 24 or 32"};
   }
   return *std::move(key);
+}
+
+std::string keyring_file_text(std::span<const Key> keys) {
+  std::string file = "[";
+  file.reserve(64 * (keys.size() + 1));
+  for (const Key& key : keys) {
+    std::string text = to_base64(key);
+    file.append(&key == keys.data() ? "\n  \"" : ",\n  \"").append(text).append("\"");
+    wipe(text);
+  }
+  file += "\n]";
+  return file;
 }
 
 }  // namespace gossipod

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,8 +22,16 @@ namespace gossipod {
 [[nodiscard]] std::string to_base64(Bytes bytes);
 [[nodiscard]] std::optional<std::vector<std::uint8_t>> from_base64(std::string_view text);
 
+// Serf's settings and files take base64 only: some of its keys would pass for hex.
+enum class KeySyntax : std::uint8_t { hex_or_base64, base64 };
+
 // Blanks and line ends around it do not count: it may come from a file.
-// invalid_config, field "key": neither hex nor base64, or not of such a size.
-[[nodiscard]] Result<std::vector<std::uint8_t>> key_from_text(std::string_view text);
+// invalid_config, field "key": not in that syntax, or not of such a size.
+[[nodiscard]] Result<std::vector<std::uint8_t>> key_from_text(
+    std::string_view text, KeySyntax syntax = KeySyntax::hex_or_base64);
+
+// The contents of a keyring file in Serf's format. The caller wipes them.
+[[nodiscard]] std::string keyring_file_text(std::span<const std::vector<std::uint8_t>> keys);
+inline constexpr unsigned keyring_file_mode = 0600;
 
 }  // namespace gossipod

@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <vector>
 
 namespace gossipod {
@@ -14,6 +15,10 @@ namespace gossipod {
 inline void wipe(MutableBytes secret) {
   volatile std::uint8_t* const at = secret.data();
   for (std::size_t i = 0; i < secret.size(); ++i) at[i] = 0;
+}
+
+inline void wipe(std::string& secret) {
+  wipe({reinterpret_cast<std::uint8_t*>(secret.data()), secret.size()});
 }
 
 // A copy of a key that is zeroed on destruction.

@@ -3,4 +3,4 @@ gossipod_layer(capi
   USES cluster
   SOURCES
     begin.cc callbacks.cc config.cc events.cc failures.cc keys.cc members.cc messages.cc names.cc
-    node.cc operations.cc options.cc stats.cc texts.cc views.cc)
+    node.cc operations.cc stats.cc texts.cc views.cc)

@@ -2,15 +2,26 @@
 
 #include <gossipod/assert.h>
 
+#include "base/option_table.h"
 #include "capi/failures.h"
 #include "capi/keys.h"
-#include "capi/options.h"
 #include "capi/texts.h"
 
 using gossipod::Errc;
 using gossipod::Error;
 using gossipod::Result;
 namespace capi = gossipod::capi;
+
+namespace {
+
+Result<void> set_option(gossipod_config& config, const char* name,
+                        const gossipod::options::Value& value) {
+  const auto* const option = gossipod::options::find(name);
+  if (option == nullptr) return Error{Errc::invalid_config, name, "there is no such option"};
+  return option->set(config.builder, value);
+}
+
+}  // namespace
 
 gossipod_config* gossipod_config_new(void) {
   return capi::answer_or_nothing([] { return new gossipod_config; });
@@ -25,7 +36,7 @@ gossipod_status gossipod_config_set(gossipod_config* config, const char* option,
     if (option == nullptr) return Error{Errc::invalid_config, "option", "the pointer is NULL"};
     const auto given = capi::option_of(text, size, option);
     if (!given) return given.error();
-    return capi::set_option(config->builder, option, *given);
+    return set_option(*config, option, *given);
   });
 }
 
@@ -34,7 +45,7 @@ gossipod_status gossipod_config_set_number(gossipod_config* config, const char* 
   GOSSIPOD_ASSERT(config != nullptr);
   return capi::answer(error, [&]() -> Result<void> {
     if (option == nullptr) return Error{Errc::invalid_config, "option", "the pointer is NULL"};
-    return capi::set_option(config->builder, option, value);
+    return set_option(*config, option, value);
   });
 }
 
@@ -55,8 +66,8 @@ gossipod_status gossipod_config_check(const gossipod_config* config, gossipod_er
 }
 
 const char* gossipod_config_option(size_t index, const char** kind) {
-  const auto options = capi::options();
+  const auto options = gossipod::options::all();
   if (index >= options.size()) return nullptr;
-  if (kind != nullptr) *kind = options[index].kind;
+  if (kind != nullptr) *kind = name_of(options[index].kind);
   return options[index].name;
 }

@@ -7,6 +7,8 @@
 #include <cstddef>
 #include <string>
 
+#include "base/key_text.h"
+#include "base/secret.h"
 #include "capi/failures.h"
 #include "capi/node.h"
 #include "capi/texts.h"
@@ -38,7 +40,7 @@ gossipod_status change_keys(gossipod_node* node, Change change, const gossipod_k
 Result<Bytes> key_of(const gossipod_key* key) {
   if (key == nullptr) return Error{Errc::invalid_config, "key", "the pointer is NULL"};
   const std::size_t size = key->size;
-  if (size == 16 || size == 24 || size == 32) return Bytes{key->bytes, size};
+  if (is_key_size(size)) return Bytes{key->bytes, size};
   return Error{Errc::invalid_config, "key", std::to_string(size) + " bytes: must be 16, 24 or 32"};
 }
 
@@ -52,9 +54,10 @@ gossipod_status gossipod_key_parse(const char* text, gossipod_key* key, gossipod
   return capi::answer(error, [&]() -> gossipod::Result<void> {
     const auto given = capi::option_of(text, GOSSIPOD_TEXT, "key");
     if (!given) return given.error();
-    const auto config = gossipod::ConfigBuilder{}.with_name("a").with_key(*given).build();
-    if (!config) return config.error();
-    *key = capi::to_key(config->keys.front());
+    auto bytes = gossipod::key_from_text(*given);
+    if (!bytes) return bytes.error();
+    *key = capi::to_key(*bytes);
+    gossipod::wipe(*bytes);
     return {};
   });
 }

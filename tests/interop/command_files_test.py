@@ -24,11 +24,11 @@ def said(*arguments):
 
 def subcommands():
     part = said(ARGS.command, "--help").split("Subcommands:", 1)[1]
-    return re.findall(r"^  ([a-z-]+) ", part, re.M)
+    return re.findall(r"^  ([a-z][a-z-]+) ", part, re.M)
 
 
 def options(*subcommand):
-    return set(re.findall(r"^ +(?:-\w,)?(--?[\w-]+)", said(ARGS.command, *subcommand, "--help"),
+    return set(re.findall(r"^  (--?[\w-]+)", said(ARGS.command, *subcommand, "--help"),
                           re.M))
 
 

@@ -42,21 +42,5 @@ TEST_F(GoFlags, ComplainInGosWords) {
   EXPECT_EQ(complaint({"-replay=no"}), R"(invalid boolean value "no" for -replay: parse error)");
 }
 
-TEST(GoDuration, IsNumbersWithUnits) {
-  EXPECT_EQ(parse_go_duration("1m30s"), 90s);
-  EXPECT_EQ(parse_go_duration("+1.5h"), 90min);
-  EXPECT_EQ(parse_go_duration("-.5ms"), -500us);
-  EXPECT_EQ(parse_go_duration("1\u00b5s1ns"), 1001ns);
-  EXPECT_EQ(parse_go_duration("0"), 0s);
-  for (const char* bad : {"", "-", "5", "s", "1d", "1 s", "1e3s", "1.2.3s", "9999999h"}) {
-    EXPECT_FALSE(parse_go_duration(bad)) << bad;
-  }
-}
-
-TEST(TagPairs, AreSplitAtTheFirstEqualsSign) {
-  EXPECT_EQ(*parse_tags(Words{"a=1", "b=", "a=x=y"}), (serf::Tags{{"a", "x=y"}, {"b", ""}}));
-  EXPECT_EQ(parse_tags(Words{"=1"}).error().detail, "Invalid tag: '=1'");
-}
-
 }  // namespace
 }  // namespace gossipod::app::agent

@@ -41,7 +41,7 @@ inline constexpr std::size_t names_max = 1;
 
 <!-- end of table -->
 """,
-    "docs/configuration.md": "| `with_name` | x |\n| `with_key` | x |\n",
+    "docs/configuration.md": "| `name` | x |\n| `key` | x |\n",
     "docs/moving_from_memberlist.md": "| Keys | `with_key` |\n",
     "docs/limits.md": """# Limits
 <!-- table limits -->
@@ -86,8 +86,8 @@ class Rules(unittest.TestCase):
         self.expect("include/gossipod/limits.h", "// names: known", "// known", "the comment above")
 
     def test_knobs(self):
-        self.expect("docs/configuration.md", "| `with_name` | x |\n", "", "knob with_name is not")
-        self.expect("docs/configuration.md", "with_name", "with_x", "knob with_x does not exist")
+        self.expect("docs/configuration.md", "| `name` | x |\n", "", "knob with_name is not")
+        self.expect("docs/configuration.md", "name", "x", "knob with_x does not exist")
         self.expect("README.md", "See", "`with_color`, see", "knob with_color does not exist")
         self.expect("docs/moving_from_memberlist.md", "with_key", "key", "knob with_key is not")
 

@@ -1,14 +1,12 @@
-// `gossipod agent`: from its words to its exit code.
+// The entry point of `gossipod agent`.
 #pragma once
 
-#include <span>
 #include <string>
-
-#include "app/agent/config/state_files.h"
+#include <vector>
 
 namespace gossipod::app::agent {
 
-// The words behind "agent", and the keys of the environment or of systemd. No other thread may run.
-[[nodiscard]] int run_agent(std::span<const std::string> words, const Keyring& credentials);
+// `words` follow "agent". Returns the exit code. No other thread may run.
+[[nodiscard]] int run_agent(std::vector<std::string> words);
 
 }  // namespace gossipod::app::agent

@@ -8,7 +8,10 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
+
+#include "base/option_table.h"
 
 namespace gossipod::app {
 
@@ -30,30 +33,15 @@ class NodeArguments {
   [[nodiscard]] Result<NodeOptions> options() const;
 
  private:
-  void declare_parts(CLI::App& app);
-  void declare_detector(CLI::App& app);
-  void name_parts(ConfigBuilder& builder) const;
+  void declare_option(CLI::App& app, const options::Option& option);
 
-  std::string bind_, profile_ = "lan", level_ = "suspicion", log_ = "warning";
-  std::optional<std::string> name_, advertise_, label_, metadata_, delegate_, verify_incoming_,
-      verify_outgoing_, probing_interval_, ack_timeout_, indirect_ack_timeout_, suspicious_timeout_,
-      gossip_interval_, push_pull_interval_, reconnect_interval_, reconnect_timeout_, join_retry_,
-      eager_gossip_, gossip_to_the_dead_, dead_reclaim_time_, lha_probe_, lha_suspicion_, buddy_,
-      last_calls_, drain_before_judging_, excuse_late_turns_, probe_order_, on_own_death_,
-      filter_sources_, transport_, dns_servers_, adaptive_ack_timeout_, early_verdict_,
-      private_checks_, self_doubt_, refusals_, refused_timeout_, witness_timeout_, verification_,
-      staggered_probes_, flap_damping_;
-  std::optional<std::uint32_t> indirect_checks_, gossip_nodes_, retransmit_multiplier_,
-      suspicion_multiplier_, members_max_, members_per_source_max_, bonds_;
+  std::vector<std::pair<const options::Option*, std::string>> given_;
+  std::string log_ = "warning";
   std::vector<std::string> seeds_, keys_, key_files_, allowed_;
-  std::uint32_t protocol_ = 2, wait_for_ = 0;
+  std::uint32_t wait_for_ = 0;
   bool no_compression_ = false;
   bool trace_ = false;
   bool json_ = false;
-  bool incarnation_from_clock_ = false;
-  bool refuse_encryption_v0_ = false;
-  bool answer_members_only_ = false;
-  bool memberlist_detector_ = false;
 };
 
 }  // namespace gossipod::app

@@ -1,42 +1,17 @@
 #include "app/options/flags.h"
 
 #include <algorithm>
-#include <charconv>
-#include <cmath>
 #include <utility>
 
+#include "app/options/flag_hint.h"
+#include "app/options/help_page.h"
 #include "base/text.h"
+#include "base/value_text.h"
 
 namespace gossipod::app {
 namespace {
 
 Error flag_error(std::string detail) { return {Errc::invalid_config, "", std::move(detail)}; }
-
-std::optional<bool> parse_go_bool(std::string_view text) {
-  for (const std::string_view yes : {"1", "t", "T", "true", "TRUE", "True"}) {
-    if (text == yes) return true;
-  }
-  for (const std::string_view no : {"0", "f", "F", "false", "FALSE", "False"}) {
-    if (text == no) return false;
-  }
-  return std::nullopt;
-}
-
-template <class Number>
-bool parse_whole_text(std::string_view text, Number& number) {
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc{} && end == text.data() + text.size();
-}
-
-std::optional<double> nanoseconds_in(std::string_view unit) {
-  if (unit == "ns") return 1;
-  if (unit == "us" || unit == "\u00b5s" || unit == "\u03bcs") return 1e3;
-  if (unit == "ms") return 1e6;
-  if (unit == "s") return 1e9;
-  if (unit == "m") return 60e9;
-  if (unit == "h") return 3600e9;
-  return std::nullopt;
-}
 
 }  // namespace
 
@@ -46,7 +21,7 @@ Flags::Flags(std::string usage, std::string summary)
 void Flags::add(std::string_view flag, std::string help, Setter set) {
   const std::string_view name = flag.substr(0, flag.find(' '));
   flags_.push_back({std::string{name}, std::string{trimmed(flag.substr(name.size()))},
-                    std::move(help), std::move(set)});
+                    std::move(help), std::move(set), group_});
 }
 
 void Flags::add(std::string_view flag, std::string help, bool& target) {
@@ -71,13 +46,16 @@ void Flags::add(std::string_view flag, std::string help, std::vector<std::string
 }
 
 void Flags::add(std::string_view flag, std::string help, std::int64_t& target) {
-  add(flag, std::move(help),
-      [&target](const std::string& value) { return parse_whole_text(value, target); });
+  add(flag, std::move(help), [&target](const std::string& value) {
+    const auto number = parse_integer(value);
+    if (number) target = *number;
+    return number.has_value();
+  });
 }
 
 void Flags::add(std::string_view flag, std::string help, Duration& target) {
   add(flag, std::move(help), [&target](const std::string& value) {
-    const auto duration = parse_go_duration(value);
+    const auto duration = parse_duration(value);
     if (duration) target = *duration;
     return duration.has_value();
   });
@@ -96,12 +74,15 @@ Result<Flags::Parsed> Flags::parse(std::span<const std::string> words) const {
     if (flag == flags_.end()) {
       std::string complaint = "flag provided but not defined: -";
       append_escaped(complaint, name);
-      return flag_error(complaint);
+      std::vector<std::string> names(flags_.size());
+      std::ranges::transform(flags_, names.begin(), &Flag::name);
+      const std::string similar = similar_flag(name, names);
+      return flag_error(complaint + (similar.empty() ? "" : " (did you mean -" + similar + "?)"));
     }
     const bool has_value = name.size() < word.size();
     std::string value{has_value ? word.substr(name.size() + 1) : "true"};
     if (flag->value_name.empty()) {
-      const auto on = parse_go_bool(value);
+      const auto on = parse_bool(value);
       if (!on) {
         return flag_error("invalid boolean value " + gossipod::quote(value) + " for -" + name +
                           ": parse error");
@@ -121,37 +102,12 @@ Result<Flags::Parsed> Flags::parse(std::span<const std::string> words) const {
 }
 
 std::string Flags::help() const {
-  constexpr std::size_t help_column = 30;
-  std::string text = "Usage: gossipod " + usage_ + "\n\n" + summary_ + "\n";
-  if (!flags_.empty()) text += "\nOptions:\n";
+  std::vector<HelpRow> rows;
   for (const Flag& flag : flags_) {
-    std::string line = "  -" + flag.name;
-    if (!flag.value_name.empty()) line += " " + flag.value_name;
-    line.resize(std::max(help_column, line.size() + 2), ' ');
-    text += line + flag.help + "\n";
+    const std::string value = flag.value_name.empty() ? "" : " " + flag.value_name;
+    rows.push_back({flag.group, "-" + flag.name + value, flag.help});
   }
-  return text;
-}
-
-std::optional<Duration> parse_go_duration(std::string_view text) {
-  constexpr std::string_view digits = "0123456789.";
-  const bool negative = text.starts_with('-');
-  if (negative || text.starts_with('+')) text.remove_prefix(1);
-  if (text == "0") return Duration{};
-  if (text.empty()) return std::nullopt;
-  double total = 0;
-  while (!text.empty()) {
-    const std::string_view number = text.substr(0, text.find_first_not_of(digits));
-    text.remove_prefix(number.size());
-    const std::string_view unit = text.substr(0, text.find_first_of(digits));
-    text.remove_prefix(unit.size());
-    const auto scale = nanoseconds_in(unit);
-    double count = 0;
-    if (!scale || !parse_whole_text(number, count)) return std::nullopt;
-    total += count * *scale;
-  }
-  if (total >= static_cast<double>(Duration::max().count())) return std::nullopt;
-  return Duration{std::llround(negative ? -total : total)};
+  return help_page("gossipod " + usage_, summary_, rows);
 }
 
 Result<serf::Tags> parse_tags(std::span<const std::string> pairs) {

@@ -1,5 +1,5 @@
-// Flags: a command line as Serf reads it. One dash or two, `-name value` or `-name=value`; a switch
-// takes a value only by `=`; the first word that is no flag, or `--`, ends the flags.
+// Parses a command line as Serf does. Flags take one dash or two, as `-name value` or
+// `-name=value`. A switch takes a value only after `=`. The first other word, or `--`, ends them.
 #pragma once
 
 #include <gossipod/error.h>
@@ -8,7 +8,6 @@
 
 #include <cstdint>
 #include <functional>
-#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -18,16 +17,19 @@ namespace gossipod::app {
 
 class Flags {
  public:
-  // False: it is no such value.
+  // Returns false for an invalid value.
   using Setter = std::function<bool(const std::string& value)>;
 
   struct Parsed {
-    bool help = false;  // -h or -help; what follows was not read
+    bool help = false;  // -h or -help; later words were not parsed
     std::vector<std::string> arguments{};
   };
 
-  // "join [options] ADDRESS...", and a sentence.
+  // `usage` is, for example, "join [options] ADDRESS...".
   Flags(std::string usage, std::string summary);
+
+  // Sets the heading in help() for the flags that are added next.
+  void begin_group(std::string_view heading) { group_ = heading; }
 
   // `flag` is "node NAME", or "replay" for a switch, whose setter gets "true" or "false". The
   // shells complete a FILE, a DIR and {one,two}. Targets are borrowed.
@@ -38,9 +40,8 @@ class Flags {
   void add(std::string_view flag, std::string help, std::int64_t& target);
   void add(std::string_view flag, std::string help, Duration& target);
 
-  // The words behind the command's name. invalid_config: the detail is Serf's complaint.
+  // `words` follow the subcommand. Fails with invalid_config and Serf's error text.
   [[nodiscard]] Result<Parsed> parse(std::span<const std::string> words) const;
-  // Ends with a newline. tools/command_files.py reads it.
   [[nodiscard]] std::string help() const;
 
  private:
@@ -49,17 +50,16 @@ class Flags {
     std::string value_name;  // empty: a switch
     std::string help;
     Setter set;
+    std::string group;
   };
 
   std::string usage_;
   std::string summary_;
+  std::string group_ = "Options";
   std::vector<Flag> flags_;
 };
 
-// "1m30s", "1.5h", "-2ms", "0".
-[[nodiscard]] std::optional<Duration> parse_go_duration(std::string_view text);
-
-// Each "key=value"; the later wins. invalid_config: "Invalid tag: 'foo'".
+// Each pair is "key=value", and later pairs override earlier ones.
 [[nodiscard]] Result<serf::Tags> parse_tags(std::span<const std::string> pairs);
 
 }  // namespace gossipod::app

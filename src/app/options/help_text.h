@@ -1,5 +1,5 @@
-// The text of --help. CLI11's own layout differs between its versions, and the man page and the
-// shell completions are generated from this text.
+// Formats a CLI11 command as a help_page(). CLI11's own layout differs between its versions, and
+// the man page and the completions are generated from this text.
 #pragma once
 
 #include <CLI/CLI.hpp>

@@ -1,7 +1,6 @@
 #include "app/options/key_sources.h"
 
 #include <fcntl.h>
-#include <gossipod/config.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -9,11 +8,13 @@
 #include <cerrno>
 #include <cstddef>
 #include <cstdlib>
+#include <cstring>
 #include <system_error>
 #include <utility>
 
-#include "app/text/duration.h"
+#include "app/text/text.h"
 #include "app/text/words.h"
+#include "base/key_text.h"
 
 namespace gossipod::app {
 namespace {
@@ -22,17 +23,17 @@ constexpr std::size_t file_bytes_max = 1 << 16;
 constexpr const char* variable = "GOSSIPOD_KEY";
 constexpr const char* credentials = "CREDENTIALS_DIRECTORY";
 
-Error wrong(std::string_view source, std::string why) {
+Error key_error(std::string_view source, std::string why) {
   return {Errc::invalid_config, std::string{source}, std::move(why)};
 }
 
-// A path in a message, if it is one: a key given instead of its file is not repeated.
+// Users sometimes pass a key instead of its file. An error must not repeat it.
 std::string shown(const std::string& path) {
   const bool path_like = path.starts_with('/') || path.find('.') != std::string::npos;
-  return path_like && !parse_key(path) ? escaped(path) : "the file";
+  return path_like && !key_from_text(path) ? escaped(path) : "the file";
 }
 
-// As much as there is room for. 0, or errno.
+// Reads up to bytes.size() bytes. Returns 0 or errno.
 int read_into(std::string& bytes, int file) {
   std::size_t size = 0;
   while (size < bytes.size()) {
@@ -49,16 +50,16 @@ class KeyCollector {
  public:
   Result<void> add_list(std::string_view source, std::string_view list) {
     const auto items = list_items(list);
-    if (items.empty()) return wrong(source, "is empty: no key in it");
+    if (items.empty()) return key_error(source, "is empty: it contains no key");
     for (const std::string& item : items) {
-      auto key = parse_key(item);
-      if (!key) return wrong(source, key.error().detail);
+      auto key = key_from_text(item);
+      if (!key) return key_error(source, key.error().detail);
       given_.keys.push_back(*std::move(key));
     }
     return {};
   }
 
-  // One key a line.
+  // One key per line.
   Result<void> add_file(std::string_view source, const std::string& path) {
     const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC);
     if (file < 0) return unreadable(source, path, errno);
@@ -70,7 +71,7 @@ class KeyCollector {
     close(file);
     if (problem != 0) return unreadable(source, path, problem);
     if (bytes.size() > file_bytes_max) {
-      return wrong(source, escaped(path) + ": too long for a file of keys");
+      return key_error(source, escaped(path) + ": too large for a key file");
     }
     return add_lines(source, path, plain_text(bytes));
   }
@@ -79,7 +80,7 @@ class KeyCollector {
 
  private:
   static Error unreadable(std::string_view source, const std::string& path, int problem) {
-    return wrong(source, shown(path) + ": " + std::generic_category().message(problem));
+    return key_error(source, shown(path) + ": " + std::generic_category().message(problem));
   }
 
   Result<void> add_lines(std::string_view source, const std::string& path, std::string_view text) {
@@ -90,14 +91,14 @@ class KeyCollector {
       text.remove_prefix(std::min(end + 1, text.size()));
       const std::string_view content = line.substr(0, line.find('#'));
       if (trimmed(content).empty()) continue;
-      auto key = parse_key(content);
+      auto key = key_from_text(content);
       if (!key) {
-        return wrong(
+        return key_error(
             source, escaped(path) + ", line " + std::to_string(number) + ": " + key.error().detail);
       }
       given_.keys.push_back(*std::move(key));
     }
-    if (given_.keys.size() == before) return wrong(source, escaped(path) + ": no key in it");
+    if (given_.keys.size() == before) return key_error(source, escaped(path) + ": contains no key");
     return {};
   }
 
@@ -121,27 +122,37 @@ Result<GivenKeys> gather_keys(std::span<const std::string> lists,
     if (auto added = all.add_list(variable, list); !added) return added.error();
   } else if (const char* folder = std::getenv(credentials)) {
     const std::string path = std::string{folder} + "/gossipod.key";
-    if (access(path.c_str(), F_OK) != 0) return all.take();  // the service has others
+    if (access(path.c_str(), F_OK) != 0)
+      return all.take();  // the service has only other credentials
     if (auto added = all.add_file(credentials, path); !added) return added.error();
   }
   return all.take();
 }
 
-void forget_key_variable() { unsetenv(variable); }
-
-Result<std::vector<std::uint8_t>> parse_key(std::string_view text) {
-  // The library decodes keys where it checks configurations, and only there.
-  auto config = ConfigBuilder{}.with_name("key").with_key(text).build();
-  if (!config) return config.error();
-  return std::move(config->keys.front());
+void erase_variable(const char* name) {
+  if (char* const value = std::getenv(name)) std::memset(value, 0, std::strlen(value));
+  unsetenv(name);
 }
 
-std::string without_keys(std::string text, std::span<char* const> words) {
+void forget_key_variable() { erase_variable(variable); }
+
+std::vector<std::string> take_arguments(int argc, char** argv) {
+  std::vector<std::string> words{argv + 1, argv + argc};
+  for (std::size_t at = 0; at < words.size() && words[at] != "--"; ++at) {
+    const std::string flag = words[at].substr(0, words[at].find('='));
+    if (flag != "--key" && flag != "-encrypt" && flag != "--encrypt") continue;
+    char* const key = flag == words[at] ? argv[at + 2] : argv[at + 1] + flag.size() + 1;
+    if (key != nullptr) std::memset(key, 'x', std::strlen(key));
+  }
+  return words;
+}
+
+std::string without_keys(std::string text, std::span<const std::string> words) {
   constexpr std::string_view placeholder = "(a key)";
   for (const std::string_view word : words) {
-    const std::size_t value = word.starts_with("--") ? word.find('=') + 1 : 0;
+    const std::size_t value = word.starts_with('-') ? word.find('=') + 1 : 0;
     const std::string_view key = word.substr(value);
-    if (!parse_key(key)) continue;
+    if (!key_from_text(key)) continue;
     for (auto at = text.find(key); at != std::string::npos; at = text.find(key, at)) {
       text.replace(at, key.size(), placeholder);
     }

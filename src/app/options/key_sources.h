@@ -1,7 +1,6 @@
-// Where the keys of `gossipod node` come from: options, files, the environment, systemd. Only the
-// first of these that names any counts, but options and files go together.
+// Reads encryption keys from flags, files, the environment or systemd credentials.
 //
-// No message here shows a key, nor what might be one that was typed in the wrong place.
+// No message here contains a key, or text that might be a misplaced key.
 #pragma once
 
 #include <gossipod/error.h>
@@ -12,30 +11,35 @@
 #include <string_view>
 #include <vector>
 
+#include "base/key_text.h"
+
 namespace gossipod::app {
 
 struct GivenKeys {
-  std::vector<std::vector<std::uint8_t>> keys;  // the first one seals
-  std::vector<std::string> warnings;            // files that anybody may read
+  std::vector<std::vector<std::uint8_t>> keys;  // the primary key comes first
+  std::vector<std::string> warnings;            // about world-readable files
 };
 
-// Those of `lists` (--key) come first, then those of `files` (--key-file). If there are neither:
-// those of the variable GOSSIPOD_KEY, or of the file gossipod.key among systemd's credentials.
-// invalid_config: the field says where, the detail what is wrong; also where no key is found in
-// what was named, so that nobody goes without encryption by mistake.
+// Returns the keys in `lists` (--key), then those in `files` (--key-file). If both are empty, reads
+// GOSSIPOD_KEY, or else the systemd credential gossipod.key. A source that contains no key is an
+// error, so that encryption is never off by mistake. The error's field names the source.
 [[nodiscard]] Result<GivenKeys> gather_keys(std::span<const std::string> lists,
                                             std::span<const std::string> files);
 
-// So that programs that we start do not get them. No other thread may run.
+// Overwrites and unsets a variable, so that child processes do not inherit it. No other thread may
+// run.
+void erase_variable(const char* name);
 void forget_key_variable();
 
-// Hex or base64, 16, 24 or 32 bytes.
-[[nodiscard]] Result<std::vector<std::uint8_t>> parse_key(std::string_view text);
+// Copies the arguments after the program name, and overwrites the keys in the original.
+[[nodiscard]] std::vector<std::string> take_arguments(int argc, char** argv);
 
-// `text` with a placeholder for each of `words` (or what follows its =) that is a key.
-[[nodiscard]] std::string without_keys(std::string text, std::span<char* const> words);
+inline auto parse_key(std::string_view text) { return key_from_text(text); }
 
-// Whether it is a file, and users beside its owner and group may read it.
+// Replaces each key among `words` with a placeholder in `text`.
+[[nodiscard]] std::string without_keys(std::string text, std::span<const std::string> words);
+
+// Whether the descriptor is a world-readable regular file.
 [[nodiscard]] bool is_open_to_all(int descriptor);
 
 }  // namespace gossipod::app

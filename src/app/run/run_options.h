@@ -1,5 +1,4 @@
-// The options of `gossipod run`: those of `gossipod node`, the command, and how its health is
-// checked.
+// The options of `gossipod run`: those of `gossipod node`, the command, and its health check.
 #pragma once
 
 #include <gossipod/error.h>
@@ -18,21 +17,21 @@ namespace gossipod::app {
 struct RunOptions {
   NodeOptions node;
   std::vector<std::string> command;  // and its arguments
-  // How its health is checked: one of these, or neither.
+  // At most one health check is set.
   std::string check;
   std::optional<HttpTarget> check_http;
   Duration check_interval{};
   Duration check_timeout{};
 };
 
-// What was typed. Must outlive the parsing by the App it is declared in.
+// The parsed arguments. Must outlive parsing by the App that they are declared in.
 class RunArguments {
  public:
   static constexpr auto name = "run";
 
-  // Takes what follows the first "--", if this is `gossipod run`: it is not ours to understand.
-  void take_command(int& argc, const char* const* argv);
-  // What to say of a command line that cannot be parsed, maybe because the command is missing.
+  // If `words` begin with "run", removes the first "--" and the command after it.
+  void take_command(std::vector<std::string>& words);
+  // Improves a parse error that may be caused by a missing command.
   [[nodiscard]] std::string explain(const CLI::ParseError& error, std::string what) const;
 
   void declare(CLI::App& app);

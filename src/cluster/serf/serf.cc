@@ -1,4 +1,4 @@
-// Serf and SerfAsync: each command is written once, and then waited for or told.
+// Serf and SerfAsync: each command is defined once, and runs either blocking or with a callback.
 #include <gossipod/limits.h>
 #include <gossipod/serf.h>
 
@@ -20,7 +20,7 @@ class Serf::Impl {
  public:
   template <class T>
   using Done = SerfAsync::Done<T>;
-  // Runs on the loop's thread, between turns.
+  // Runs on the loop's thread, between event-loop iterations.
   template <class T>
   using Command = std::function<void(serf::Machine&, const Done<T>&)>;
 
@@ -39,10 +39,10 @@ class Serf::Impl {
     core_->finish();
   }
 
-  // Without a time: the machine ends it by itself.
+  // No timeout: the state machine completes the operation itself.
   template <class T>
   Result<T> wait(Command<T> command, Duration longest = Duration::max()) const {
-    const auto below = node_.impl_;  // somebody may destroy the Serf meanwhile
+    const auto below = node_.impl_;  // another thread may destroy the Serf meanwhile
     const auto pending = std::make_shared<cluster::Pending<T>>();
     begin(pending, {}, std::move(command));
     return below->wait(*pending, longest);
@@ -70,7 +70,7 @@ class Serf::Impl {
           if (serf::Machine* const machine = core->command()) {
             const auto begun =
                 machine->begin_join(replay == serf::Replay::yes, [weak = std::weak_ptr{join}] {
-                  const auto held = weak.lock();  // given up, a seed may still answer
+                  const auto held = weak.lock();  // a seed may answer after a timeout
                   return held != nullptr && (!held->over() || held->given_up());
                 });
             if (!begun) return join->tell(begun.error());
@@ -127,7 +127,7 @@ class Serf::Impl {
   }
 
  private:
-  // The same object; `last` is called when the machine lets go of it, so also when the node stops.
+  // The same object. `last` runs when the state machine releases it, including at shutdown.
   template <class T, class Last>
   static std::shared_ptr<T> finally(const std::shared_ptr<T>& object, Last last) {
     struct Guard {
@@ -160,12 +160,13 @@ class Serf::Impl {
   const std::shared_ptr<cluster::SerfCore> core_;
 };
 
-// --- Beginning and ending
+// --- Startup and shutdown
 
 Result<Serf> Serf::start(const Config& config, const serf::Options& options,
                          std::shared_ptr<serf::Handler> handler, const Parts& parts) {
   if (parts.user_broadcasts != nullptr) {
-    return Error{Errc::invalid_config, "user_broadcasts", "all user messages are Serf's here"};
+    return Error{Errc::invalid_config, "user_broadcasts",
+                 "cannot be set: Serf handles all user messages"};
   }
   const auto configured = serf::configure(config, options);
   if (!configured) return configured.error();
@@ -194,7 +195,7 @@ bool Serf::is_running() const { return node().is_running(); }
 
 bool Serf::isolated() const { return node().isolated(); }
 
-// --- Looking in
+// --- Queries of local state
 
 const Gossipod& Serf::node() const { return impl_->node(); }
 
@@ -222,7 +223,7 @@ Result<Duration> Serf::rtt(std::string_view member, std::string_view other) cons
   return Error{Errc::unknown_member, a ? second : std::string{member}, "has no coordinate yet"};
 }
 
-// --- Calls that wait
+// --- Blocking calls
 
 Result<JoinReport> Serf::join(std::string_view seed, Duration longest, serf::Replay replay) {
   return join(std::vector{std::string{seed}}, {.longest = longest}, replay);
@@ -275,7 +276,7 @@ int Serf::event_descriptor() const {
   return impl_->gives_events() ? impl_->core().events().descriptor() : -1;
 }
 
-// --- Calls that do not
+// --- Asynchronous calls
 
 namespace {
 
@@ -343,7 +344,7 @@ void SerfAsync::next_event(const Serf& node, const std::stop_token& cancel,
                            Done<serf::Event> done) {
   cluster::SerfCore& core = node.impl_->core();
   if (node.impl_->gives_events()) return tell_next(core.events(), cancel, std::move(done));
-  done(core.has_handler() ? Error{Errc::unsupported, {}, "a handler takes the events"}
+  done(core.has_handler() ? Error{Errc::unsupported, {}, "events are delivered to a handler"}
                           : cluster::NodeCore::stopped());
 }
 

@@ -19,7 +19,7 @@ std::size_t bytes_in(const serf::Event& event) {
   return bytes;
 }
 
-// With Serf's texts, and its view that an absent key is removed.
+// Uses Serf's error texts. As in Serf, removing an absent key succeeds.
 Result<void> change_keyring(session::Keys& keys, serf::KeyAction action, Bytes key) {
   if (action == serf::KeyAction::install) return keys.add(key);
   if (action == serf::KeyAction::use) {
@@ -39,7 +39,7 @@ SerfCore::SerfCore(serf::Options options, std::shared_ptr<serf::Handler> handler
       events_{std::make_shared<Mailbox<serf::Event>>()},
       files_{options_} {}
 
-// --- Beginning and ending
+// --- Startup and shutdown
 
 Result<void> SerfCore::load() {
   auto loaded = files_.load();
@@ -55,7 +55,7 @@ swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& confi
   event_bytes_ = config.event_queue_bytes;
   const StateFiles::Loaded loaded = std::exchange(loaded_, {});
   if (!loaded.warning.empty()) {
-    tell_of_file(Fact::Level::warning, options_.snapshot_path, loaded.warning);
+    log_file_problem(Fact::Level::warning, options_.snapshot_path, loaded.warning);
   }
   machine_ = std::make_unique<serf::Machine>(config, options_, loaded.snapshot, context, now);
   if (core.has_handler()) machine_->pass_other_messages();
@@ -64,14 +64,14 @@ swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& confi
                                                   core.on_handler_failure(loop));
   }
   files_.begin(loop.loop().body() != "virtual", [this](const Error& why) {
-    post([this, why] { tell_of_file(Fact::Level::error, why.field, why.detail); });
+    post([this, why] { log_file_problem(Fact::Level::error, why.field, why.detail); });
   });
   return machine_->node();
 }
 
 void SerfCore::close() {
   machine_->flush();
-  hand_over();
+  deliver_events();
   machine_.reset();
   outcomes_.clear();
   events_->close();
@@ -82,7 +82,7 @@ void SerfCore::finish() {
   files_.finish();
 }
 
-// --- Between turns
+// --- Between event-loop iterations
 
 serf::Machine* SerfCore::command() {
   if (machine_ == nullptr) return nullptr;
@@ -98,7 +98,7 @@ void SerfCore::post(std::function<void()> task) {
   });
 }
 
-// --- What comes out of a turn
+// --- Results of an iteration
 
 std::optional<swim::Event> SerfCore::poll_event() {
   while (auto event = machine_->poll_node_event()) {
@@ -108,19 +108,19 @@ std::optional<swim::Event> SerfCore::poll_event() {
 }
 
 void SerfCore::publish() {
-  for (const serf::KeyOrder& order : machine_->keys().take_orders()) carry_out(order);
-  hand_over();
+  for (const serf::KeyOrder& order : machine_->keys().take_orders()) apply_key_order(order);
+  deliver_events();
   if (!outcomes_.empty()) core_->flush();
-  for (const auto& tell : std::exchange(outcomes_, {})) tell();
+  for (const auto& callback : std::exchange(outcomes_, {})) callback();
 }
 
-void SerfCore::hand_over() {
+void SerfCore::deliver_events() {
   files_.append_snapshot(machine_->take_snapshot_lines());
   bool any = false;
   while (auto event = machine_->poll_event()) {
     any = true;
     event->at = loop_->loop().now();
-    // What users send does not crowd out what becomes of members.
+    // Membership events get a larger limit, so that user events cannot displace them.
     std::size_t most = event->members.empty() ? event_bytes_ : 2 * event_bytes_;
     if (event->kind == serf::Event::Kind::name_lost) {
       most = SIZE_MAX;
@@ -132,32 +132,34 @@ void SerfCore::hand_over() {
   if (any && runner_ != nullptr) runner_->wake();
 }
 
-// Success is said only when the keyring is on the disk.
-void SerfCore::carry_out(const serf::KeyOrder& order) {
+// Reports success only after the keyring is on disk.
+void SerfCore::apply_key_order(const serf::KeyOrder& order) {
   if (order.action == serf::KeyAction::list) {
-    return post([this, query = order.query] { command()->keys().answer(query, {}, key_texts()); });
+    return post([this, query = order.query] {
+      std::vector<std::string> texts;
+      for (auto& key : core_->keys().list()) {
+        texts.push_back(to_base64(key));
+        wipe(key);
+      }
+      command()->keys().answer(query, {}, texts);
+      for (std::string& text : texts) wipe(text);
+    });
   }
   const auto answer = [this, query = order.query](const Result<void>& outcome) {
     post([this, query, outcome] { command()->keys().answer(query, outcome); });
   };
   const auto changed = change_keyring(core_->keys(), order.action, order.key->bytes());
   if (!changed) return answer(changed);
-  files_.write_keyring(key_texts(), [answer](const Result<void>& written) {
+  auto keys = core_->keys().list();
+  files_.write_keyring(keys, [answer](const Result<void>& written) {
     if (written) return answer({});
     answer(Error{Errc::system, {}, "Failed to write keyring file: " + to_string(written.error())});
   });
+  for (auto& key : keys) wipe(key);
 }
 
-std::vector<std::string> SerfCore::key_texts() const {
-  std::vector<std::string> texts;
-  for (auto& key : core_->keys().list()) {
-    texts.push_back(to_base64(key));
-    wipe(key);
-  }
-  return texts;
-}
-
-void SerfCore::tell_of_file(Fact::Level level, const std::string& file, const std::string& reason) {
+void SerfCore::log_file_problem(Fact::Level level, const std::string& file,
+                                const std::string& reason) {
   core_->tell(loop_->loop().now(), level, Fact::Id::serf_file,
               {{"file", file}, {"reason", reason}});
 }

@@ -1,7 +1,7 @@
-// SerfCore: Serf's layer on a running node. It carries out what the machine asks for: changes of
-// keys and lines of the snapshot; and hands its events to the application.
+// Runs Serf's state machine on a node: applies its key changes, writes its snapshot, and delivers
+// its events to the application.
 //
-// Threads: the loop's, but for what says otherwise.
+// Threads: the event loop's, unless noted.
 #pragma once
 
 #include <gossipod/serf.h>
@@ -25,16 +25,16 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   SerfCore(serf::Options options, std::shared_ptr<serf::Handler> handler);
 
   // --- Any thread but the loop's own
-  [[nodiscard]] Result<void> load();  // first of all
-  // When the node has stopped: the handler gets what waits, and files are written.
+  [[nodiscard]] Result<void> load();  // before any other call
+  // After the node has stopped: delivers pending events and flushes the files.
   void finish();
   [[nodiscard]] Mailbox<serf::Event>& events() { return *events_; }
   [[nodiscard]] bool has_handler() const { return runner_ != nullptr; }
 
-  // For a command between turns. Null: closed.
+  // For a command between event-loop iterations. Null after close().
   [[nodiscard]] serf::Machine* command();
-  // Calls that when the packets of this turn are out: who is told may end the process at once.
-  void when_sent(std::function<void()> tell) { outcomes_.push_back(std::move(tell)); }
+  // Runs `callback` after this iteration's packets are sent, because it may end the process.
+  void when_sent(std::function<void()> callback) { outcomes_.push_back(std::move(callback)); }
   [[nodiscard]] const serf::Machine* machine() const { return machine_.get(); }
 
   // --- Layer
@@ -47,12 +47,11 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   void publish() override;
 
  private:
-  // Any thread, until finish() returns: runs that on the loop, unless we are closed by then.
+  // Any thread, until finish() returns: runs `task` on the loop, unless the node has closed.
   void post(std::function<void()> task);
-  void hand_over();
-  void carry_out(const serf::KeyOrder& order);
-  [[nodiscard]] std::vector<std::string> key_texts() const;
-  void tell_of_file(Fact::Level level, const std::string& file, const std::string& reason);
+  void deliver_events();
+  void apply_key_order(const serf::KeyOrder& order);
+  void log_file_problem(Fact::Level level, const std::string& file, const std::string& reason);
 
   const serf::Options options_;
   std::shared_ptr<serf::Handler> handler_;  // until the runner has it

@@ -10,13 +10,15 @@
 #include <system_error>
 #include <utility>
 
+#include "base/key_text.h"
+#include "base/secret.h"
 #include "cluster/loop/own_thread.h"
 #include "runtime/posix/replace_file.h"
 
 namespace gossipod::cluster {
 namespace {
 
-constexpr unsigned snapshot_mode = 0644, keyring_mode = 0600;
+constexpr unsigned snapshot_mode = 0644;
 constexpr std::size_t waiting_bytes_max = 1 << 20;
 
 std::string errno_text() { return std::generic_category().message(errno); }
@@ -39,18 +41,18 @@ Result<StateFiles::Loaded> StateFiles::load() {
   const auto unreadable = [&] {
     return Error{Errc::system, "snapshot",
                  "failed to open snapshot: " + snapshot_path_ + ": " + errno_text() +
-                     "; it has to be a file that we may read and write, in a folder that exists"};
+                     "; it must be a readable and writable file in an existing folder"};
   };
-  const auto foreign = [&](const std::string& why) {
+  const auto invalid_file = [&](const std::string& why) {
     return Error{Errc::invalid_config, "snapshot",
-                 snapshot_path_ + why + "; name another file, or remove it to begin anew"};
+                 snapshot_path_ + why + "; name another file, or remove it to start afresh"};
   };
   struct stat about {};
   if (!open_file() || ::fstat(file_.get(), &about) != 0) return unreadable();
-  if (!S_ISREG(about.st_mode)) return foreign(": is not a regular file");
+  if (!S_ISREG(about.st_mode)) return invalid_file(": is not a regular file");
   if (std::cmp_greater(about.st_size, limits::serf_snapshot_bytes_max)) {
-    return foreign(": is larger than " + std::to_string(limits::serf_snapshot_bytes_max >> 20U) +
-                   " MiB");
+    return invalid_file(": is larger than " +
+                        std::to_string(limits::serf_snapshot_bytes_max >> 20U) + " MiB");
   }
   std::string text(static_cast<std::size_t>(about.st_size), '\0');
   for (std::size_t at = 0; at < text.size();) {
@@ -60,19 +62,19 @@ Result<StateFiles::Loaded> StateFiles::load() {
     if (got > 0) at += static_cast<std::size_t>(got);
   }
   if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
-    return foreign(":1: is UTF-16, and has to be saved as UTF-8");
+    return invalid_file(":1: is UTF-16, and must be saved as UTF-8");
   }
   const auto replayed = snapshot_.replay(text);
   const std::string line = std::to_string(replayed.first_skipped);
   if (replayed.skipped > replayed.understood)
-    return foreign(":" + line + ": is no line of a snapshot");
+    return invalid_file(":" + line + ": is not a snapshot line");
   bytes_ = replayed.bytes;
   if (bytes_ < text.size()) cut_at_ = bytes_;
   Loaded loaded{snapshot_};
-  if (replayed.torn) loaded.warning = "its last line has no end, and is left out";
+  if (replayed.torn) loaded.warning = "the last line is incomplete and was skipped";
   if (replayed.skipped > 0) {
     loaded.warning = "Unrecognized snapshot line " + line + "; " +
-                     std::to_string(replayed.skipped) + " in all are left out";
+                     std::to_string(replayed.skipped) + " lines were skipped in total";
   }
   return loaded;
 }
@@ -93,17 +95,14 @@ void StateFiles::append_snapshot(const std::string& lines) {
   wake(lock);
 }
 
-void StateFiles::write_keyring(std::span<const std::string> keys, Written written) {
+void StateFiles::write_keyring(std::span<const std::vector<std::uint8_t>> keys, Written written) {
   if (keyring_path_.empty()) return written({});
   Lock lock{mutex_};
-  keyring_ = "[";
-  for (const std::string& key : keys) {
-    keyring_ += (&key == keys.data() ? "\n  \"" : ",\n  \"") + key + '"';
-  }
-  keyring_ += "\n]";
+  wipe(keyring_);
+  keyring_ = keyring_file_text(keys);
   if (wait_for_keyring_.size() >= limits::serf_key_changes_max) {
     lock.unlock();
-    return written(Error{Errc::busy, keyring_path_, "the disk does not keep up"});
+    return written(Error{Errc::busy, keyring_path_, "too many keyring writes are pending"});
   }
   wait_for_keyring_.push_back(std::move(written));
   wake(lock);
@@ -131,9 +130,10 @@ void StateFiles::run() {
 void StateFiles::flush_keyring(Lock& lock) {
   const auto waiting = std::exchange(wait_for_keyring_, {});
   if (waiting.empty()) return;
-  const std::string text = std::exchange(keyring_, {});
+  std::string text = std::exchange(keyring_, {});
   lock.unlock();
-  const auto outcome = runtime::replace_file(keyring_path_, text, keyring_mode);
+  const auto outcome = runtime::replace_file(keyring_path_, text, keyring_file_mode);
+  wipe(text);
   if (!outcome) on_failure_(outcome.error());
   for (const Written& written : waiting) written(outcome);
   lock.lock();
@@ -144,22 +144,22 @@ void StateFiles::flush_snapshot(Lock& lock) {
   const std::string lines = std::exchange(lines_, {});
   if (!must_rewrite && lines.empty()) return;
   const std::size_t grown_to = bytes_;
-  const bool anew =
+  const bool compact =
       must_rewrite || grown_to > std::max(limits::serf_snapshot_compacted_from, 2 * compact_bytes_);
-  const std::string text = anew ? snapshot_.text() : std::string{};
+  const std::string text = compact ? snapshot_.text() : std::string{};
   lock.unlock();
   const auto succeeds = [&](const Result<void>& outcome) {
     if (!outcome) on_failure_(outcome.error());
     return outcome.has_value();
   };
-  const bool rewritten = anew && succeeds(rewrite_file(text));
-  // A file that cannot be replaced, one that is mounted for one, can still grow.
+  const bool rewritten = compact && succeeds(rewrite_file(text));
+  // A file that cannot be replaced, such as a bind mount, can still be appended to.
   const bool written = rewritten || (!must_rewrite && succeeds(append_to_file(lines)));
   lock.lock();
   if (rewritten) bytes_ = bytes_ - grown_to + text.size();
-  if (anew) compact_bytes_ = bytes_;
+  if (compact) compact_bytes_ = bytes_;
   failing_ = !written;
-  rewrite_ = rewrite_ || failing_;  // it may end in half a line
+  rewrite_ = rewrite_ || failing_;  // it may end in an incomplete line
 }
 
 Result<void> StateFiles::append_to_file(const std::string& lines) {

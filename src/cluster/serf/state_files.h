@@ -1,7 +1,7 @@
-// StateFiles: the snapshot and the keyring on the disk. They are written on a thread of their own,
-// so that a slow disk delays no probe; what waits for it is bounded by the size of a snapshot.
+// Writes the snapshot and the keyring on a separate thread, so that a slow disk delays no probe.
+// Pending data is bounded by the size of a snapshot.
 //
-// Threads: load() before all else; finish() on any; the rest on the loop's.
+// Threads: call load() first; finish() on any thread; the rest on the event loop's.
 #pragma once
 
 #include <gossipod/serf/types.h>
@@ -35,14 +35,14 @@ class StateFiles {
   StateFiles(const StateFiles&) = delete;
   StateFiles& operator=(const StateFiles&) = delete;
 
-  // Changes nothing that is there.
+  // Does not modify an existing file.
   [[nodiscard]] Result<Loaded> load();
   // Without a thread, for virtual time, each call writes before it returns.
   void begin(bool with_thread, std::function<void(const Error&)> on_failure);
   void append_snapshot(const std::string& lines);
-  // `keys`: base64, the primary first.
-  void write_keyring(std::span<const std::string> keys, Written written);
-  // Everything is on the disk when this returns. Idempotent.
+  // The primary key comes first.
+  void write_keyring(std::span<const std::vector<std::uint8_t>> keys, Written written);
+  // Flushes everything to disk. Idempotent.
   void finish();
 
  private:
@@ -60,17 +60,17 @@ class StateFiles {
   const std::string snapshot_path_;
   const std::string keyring_path_;
   std::function<void(const Error&)> on_failure_;
-  // The writer's.
+  // Used only by the writer thread.
   runtime::Fd file_;
-  std::optional<std::size_t> cut_at_;  // a torn line begins there
+  std::optional<std::size_t> cut_at_;  // offset of an incomplete last line
 
   std::mutex mutex_;
   std::condition_variable changed_;
   serf::Snapshot snapshot_;
   std::string lines_;
-  std::size_t bytes_ = 0;          // of the file, with these
-  std::size_t compact_bytes_ = 0;  // when it was last written anew, or that was tried
-  bool rewrite_ = false;           // lines are missing, so that appending would not do
+  std::size_t bytes_ = 0;          // file size, including lines_
+  std::size_t compact_bytes_ = 0;  // file size at the last compaction attempt
+  bool rewrite_ = false;           // lines were lost, so appending is not enough
   bool failing_ = false;
   std::string keyring_;
   std::vector<Written> wait_for_keyring_;

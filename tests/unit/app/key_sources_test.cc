@@ -128,14 +128,14 @@ TEST_F(KeySources, KeysAreCutOutOfWhatOthersSay) {
   std::string plain = hex;
   std::string assigned = "--kye=" + base64;
   std::string name = "--name=a";
-  const std::array<char*, 3> words{plain.data(), assigned.data(), name.data()};
+  const std::array words{plain, assigned, name};
   EXPECT_EQ(without_keys("not expected: " + assigned + " " + plain + " --name=a", words),
             "not expected: --kye=(a key) (a key) --name=a");
 }
 
 TEST_F(KeySources, BothForms) {
-  EXPECT_EQ(*parse_key(hex), *parse_key("AAECAwQFBgcICQoLDA0ODw=="));
-  EXPECT_FALSE(parse_key("00"));
+  EXPECT_EQ(*key_from_text(hex), *key_from_text("AAECAwQFBgcICQoLDA0ODw=="));
+  EXPECT_FALSE(key_from_text("00"));
 }
 
 }  // namespace

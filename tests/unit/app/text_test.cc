@@ -1,15 +1,12 @@
-#include "app/text/duration.h"
+#include "app/text/text.h"
 
 #include <gtest/gtest.h>
 
 #include "base/key_text.h"
 
-#include <chrono>
-
 namespace gossipod::app {
 namespace {
 
-using namespace std::chrono_literals;
 using namespace std::string_view_literals;
 
 TEST(Text, Utf8IsTold) {
@@ -44,23 +41,6 @@ TEST(Text, Digest) {
   EXPECT_EQ(digest(""), "cbf29ce484222325");
   EXPECT_EQ(digest("a"), "af63dc4c8601ec8c");
   EXPECT_EQ(digest("foobar"), "85944171f73967e8");
-}
-
-TEST(Text, Durations) {
-  const auto parsed = [](std::string_view text) { return *parse_duration(text, "--x"); };
-  EXPECT_EQ(parsed("200ms"), 200ms);
-  EXPECT_EQ(parsed("1s"), 1s);
-  EXPECT_EQ(parsed("1.5s"), 1500ms);
-  EXPECT_EQ(parsed("2m"), 2min);
-  EXPECT_EQ(parsed("1h"), 1h);
-  EXPECT_EQ(parsed("250us"), 250us);
-  EXPECT_EQ(parsed("0s"), 0s);
-  for (const auto bad :
-       {"", "5", "ms", "1 s", "-1s", "1sec", "1s2", "inf", "1e3s", "99999999999h"}) {
-    const auto result = parse_duration(bad, "--x");
-    ASSERT_FALSE(result) << bad;
-    EXPECT_EQ(result.error().field, "--x");
-  }
 }
 
 }  // namespace

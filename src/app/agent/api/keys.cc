@@ -1,4 +1,4 @@
-// The keys of all members. A key goes by its id, and never leaves by HTTP.
+// The /v1/keys routes. Keys are identified by an id; HTTP responses never contain a key.
 #include <fmt/format.h>
 #include <openssl/sha.h>
 
@@ -8,7 +8,6 @@
 
 #include "app/agent/api/body.h"
 #include "app/agent/api/call.h"
-#include "app/agent/config/state_files.h"
 #include "app/text/text.h"
 #include "base/key_text.h"
 
@@ -72,8 +71,9 @@ struct KeyJob {
   void ask(KeyAction action, const KeyBytes& key,
            std::function<void(const Result<KeyReport>&)> then) const {
     if (context.config.keys.empty()) {
-      return reply(http::problem(422, "bad_value",
-                                 "this agent does not encrypt; start it with a keyring_file"));
+      return reply(
+          http::problem(422, "bad_value",
+                        "encryption is not enabled on this agent; start it with a keyring_file"));
     }
     SerfAsync::keys(context.node, action, key, {},
                     unless_failed<KeyReport>(context, reply, std::move(then)));
@@ -90,13 +90,14 @@ struct KeyJob {
     });
   }
 
-  // It may be one that only others have.
+  // The key may be one that only other members have.
   void change_by_id(KeyAction action, const std::string& id) const {
     ask(KeyAction::list, {}, [*this, action, id](const Result<KeyReport>& report) {
       for (const auto& [key, count] : report->keys) {
         if (key_id(key) == id) return change(action, from_base64(key).value_or(KeyBytes{}));
       }
-      reply(http::problem(404, "unknown_key", "no member has a key of that id; see GET /v1/keys"));
+      reply(
+          http::problem(404, "unknown_key", "no member has a key with that id; see GET /v1/keys"));
     });
   }
 };
@@ -107,7 +108,7 @@ void get_keys(const Call& call) { KeyJob{call.context, call.reply}.list(); }
 
 void post_key(const Call& call) {
   Body body{call.request.body};
-  const auto key = decode_serf_key(body.required_text("key"));
+  const auto key = key_from_text(body.required_text("key"), KeySyntax::base64);
   if (!key) body.must_be("key", "16, 24 or 32 bytes in base64, as gossipod keygen prints them");
   if (const auto fault = body.fault()) return call.reply(*fault);
   KeyJob{call.context, call.reply}.change(KeyAction::install, *key);

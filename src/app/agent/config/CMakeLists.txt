@@ -1,2 +1,3 @@
 gossipod_app_sources(agent
-  command_line.cc config_file.cc json_file.cc node_setup.cc settings.cc state_files.cc)
+  command_line.cc config_file.cc environment.cc json_file.cc node_setup.cc setting_table.cc
+  settings.cc state_files.cc validation.cc)

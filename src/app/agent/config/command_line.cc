@@ -3,32 +3,23 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
-#include <optional>
 
 #include "app/agent/config/config_file.h"
 #include "app/agent/log/log.h"
 #include "app/agent/scripts/event_script.h"
 #include "app/net/addresses.h"
 #include "app/options/flags.h"
+#include "app/options/help_page.h"
 #include "app/text/text.h"
 
 namespace gossipod::app::agent {
 namespace {
 
-std::optional<Setting::Value> flag_value(const Setting& setting, const std::string& text) {
-  if (setting.holds<bool>()) return text == "true";
-  if (setting.holds<std::string>()) return text;
-  if (setting.holds<std::vector<std::string>>()) return std::vector{text};
-  if (setting.holds<Duration>()) {
-    const auto duration = parse_go_duration(text);
-    if (!duration || *duration < Duration{}) return std::nullopt;
-    return *duration;
-  }
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return number;
+std::string flag_help(const Setting& setting) {
+  const bool repeatable = setting.holds<Setting::List>() || setting.holds<serf::Tags>();
+  const std::string value = setting.default_text();
+  return with_default(fmt::format("{}{}", setting.help, repeatable ? ". Repeatable" : ""),
+                      value == "off" ? "" : value);
 }
 
 void adjust_settings(Settings& settings) {
@@ -50,6 +41,16 @@ void adjust_settings(Settings& settings) {
 }
 
 Result<void> check_settings(const Settings& settings) {
+  for (const Setting& setting : all_settings()) {
+    if (setting.range.most == 0) continue;
+    const Setting::Value value = setting.value_in(settings);
+    const std::int64_t number = setting.holds<Duration>() ? std::get<Duration>(value).count()
+                                                          : std::get<std::int64_t>(value);
+    if (number >= setting.range.least && number <= setting.range.most) continue;
+    return settings.complaint(
+        std::string{setting.key},
+        fmt::format("Invalid {}: it must be from {}", setting.key, setting.range_text()));
+  }
   for (const std::string& handler : settings.event_handlers) {
     for (const EventScript& script : parse_event_scripts({&handler, 1})) {
       if (script.filter.valid()) continue;
@@ -92,38 +93,67 @@ Result<void> check_settings(const Settings& settings) {
 Result<CommandLine> CommandLine::parse(std::span<const std::string> words) {
   CommandLine line;
   std::vector<std::string> pairs;
-  Flags flags{"agent [options]", "Run a member of a Serf cluster, as serf agent does."};
-  flags.add("config-file FILE", "Settings in JSON; repeatable, the later wins", line.config_paths_);
-  flags.add("config-dir DIR", "Each .json file there, by name; repeatable", line.config_paths_);
+  std::string reason;  // why a value was refused
+  Flags flags{
+      "agent [options]",
+      "Run a member of a Serf cluster, in place of serf agent.\n"
+      "Each setting is also a key in config files and a GOSSIPOD_<KEY> environment variable.\n"
+      "Flags override the environment, which overrides files. Turn a switch off with "
+      "-name=false."};
+  flags.begin_group(options::group::common);
+  flags.add("config-file FILE", "JSON config file; later files override earlier ones. Repeatable",
+            line.config_paths_);
+  flags.add("config-dir DIR", "Read each .json file in this folder, in name order. Repeatable",
+            line.config_paths_);
+  flags.add("validate", "Check the settings, print their effective values as JSON, and exit",
+            line.validate_only_);
   for (const Setting& setting : all_settings()) {
+    flags.begin_group(setting.group);
     if (setting.holds<serf::Tags>()) {
-      flags.add(setting.flag, std::string{setting.help}, pairs);
+      flags.add(setting.flag, flag_help(setting), pairs);
     } else if (!setting.flag.empty()) {
-      flags.add(setting.flag, std::string{setting.help},
-                [&line, &setting](const std::string& text) {
-                  const auto value = flag_value(setting, text);
-                  if (value) line.given_.emplace_back(&setting, *value);
-                  return value.has_value();
-                });
+      flags.add(setting.flag, flag_help(setting), [&](const std::string& text) {
+        const auto value = setting.parse(text);
+        if (value) line.given_.emplace_back(&setting, *value);
+        if (!value) reason = " (" + value.error().detail + ")";
+        return value.has_value();
+      });
     }
   }
-  flags.add("disable-compression", "Do not compress messages", line.disable_compression_);
+  flags.begin_group(options::group::network);
+  flags.add("disable-compression", "The same as -enable-compression=false",
+            line.disable_compression_);
 
   const auto parsed = flags.parse(words);
   if (!parsed)
-    return Error{Errc::invalid_config, "", parsed.error().detail + "; see gossipod agent -help"};
-  if (parsed->help) line.help_ = flags.help();
+    return Error{Errc::invalid_config, "",
+                 parsed.error().detail + reason + "; see gossipod agent -help"};
+  if (parsed->help) {
+    line.help_ = flags.help();
+    return line;
+  }
   if (!parsed->arguments.empty()) {  // not shown: it may be a key
     return Error{
         Errc::invalid_config, "",
-        fmt::format("Error: word {} after 'agent' is no flag; repeat a flag for each value, "
-                    "and write switches as -replay=true",
+        fmt::format("Error: word {} after 'agent' is not a flag; repeat a flag for each value, "
+                    "and write a switch as -name or -name=false",
                     words.size() - parsed->arguments.size() + 1)};
   }
   auto tags = parse_tags(pairs);
   if (!tags) return Error{Errc::invalid_config, "", "Error: " + tags.error().detail};
   line.tags_ = *std::move(tags);
+  auto environment = take_environment(line.given_);
+  if (!environment) return environment.error();
+  line.environment_ = *std::move(environment);
   return line;
+}
+
+void CommandLine::forget_key() {
+  for (GivenSettings* given : {&given_, &environment_.given}) {
+    for (auto& [setting, value] : *given) {
+      if (setting->key == "encrypt_key") replace_with_checksum(std::get<std::string>(value));
+    }
+  }
 }
 
 Result<Settings> CommandLine::settings() const {
@@ -131,6 +161,10 @@ Result<Settings> CommandLine::settings() const {
   for (const std::string& path : config_paths_) {
     if (auto merged = merge_config_path(settings, path); !merged) return merged.error();
   }
+  settings.notes.insert(settings.notes.end(), environment_.warnings.begin(),
+                        environment_.warnings.end());
+  for (const auto& [setting, value] : environment_.given)
+    setting->merge(settings, value, setting->variable(), Setting::Merge::replace);
   for (const auto& [setting, value] : given_) setting->merge(settings, value, "");
   for (const auto& [name, text] : tags_) settings.tags[name] = text;
   if (disable_compression_) settings.enable_compression = false;

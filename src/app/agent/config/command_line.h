@@ -1,32 +1,36 @@
-// CommandLine: the flags of `gossipod agent`, kept so that a reload can lay them over the files
-// again.
+// The flags and environment variables of `gossipod agent`. They are kept so that a reload can apply
+// them on top of the config files again.
 #pragma once
 
 #include <span>
 #include <string>
-#include <utility>
 #include <vector>
 
-#include "app/agent/config/settings.h"
+#include "app/agent/config/environment.h"
 
 namespace gossipod::app::agent {
 
 class CommandLine {
  public:
-  // The words behind "agent".
+  // `words` follow "agent". No other thread may run.
   [[nodiscard]] static Result<CommandLine> parse(std::span<const std::string> words);
 
-  // Empty unless it was asked for.
+  // Empty unless -help was given.
   [[nodiscard]] const std::string& help() const { return help_; }
-  // Defaults, the files as they are now, the flags. Log level and event handlers are valid.
+  [[nodiscard]] bool validate_only() const { return validate_only_; }
+  // Reads the config files again, and applies the environment and then the flags.
   [[nodiscard]] Result<Settings> settings() const;
+  // Replaces encrypt_key with a checksum.
+  void forget_key();
 
  private:
   std::string help_;
   std::vector<std::string> config_paths_;
-  std::vector<std::pair<const Setting*, Setting::Value>> given_;
+  Environment environment_;
+  GivenSettings given_;
   serf::Tags tags_;
   bool disable_compression_ = false;
+  bool validate_only_ = false;
 };
 
 }  // namespace gossipod::app::agent

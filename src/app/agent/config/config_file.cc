@@ -5,12 +5,13 @@
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
-#include <numeric>
 #include <set>
 #include <utility>
 
-#include "app/options/flags.h"
+#include "app/options/flag_hint.h"
+#include "app/options/front_ends.h"
 #include "app/text/text.h"
+#include "base/text.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -18,81 +19,31 @@ namespace {
 using JsonKind = JsonValue::Kind;
 constexpr std::size_t shown_key_bytes_max = 64;
 
-std::size_t edit_distance(std::string_view a, std::string_view b) {
-  std::vector<std::size_t> row(b.size() + 1);
-  std::iota(row.begin(), row.end(), 0);
-  for (const char letter : a) {
-    std::size_t diagonal = row[0]++;
-    for (std::size_t at = 1; at < row.size(); ++at) {
-      const std::size_t replaced = diagonal + (letter == b[at - 1] ? 0 : 1);
-      diagonal = std::exchange(row[at], std::min({replaced, row[at] + 1, row[at - 1] + 1}));
-    }
-  }
-  return row.back();
-}
-
-// People also write the flag's name for the key's.
-std::string_view nearest_key(const std::string& key) {
-  const auto distance = [&](const Setting& setting) {
-    const auto flag =
-        setting.flag.empty() ? setting.key : setting.flag.substr(0, setting.flag.find(' '));
-    return std::min(edit_distance(upper_case(key), upper_case(setting.key)),
-                    edit_distance(upper_case(key), upper_case(flag)));
-  };
-  const auto all = all_settings();
-  return std::ranges::min_element(all, {}, distance)->key;
-}
-
 bool is_plain_string(const JsonValue& value) {
   return value.kind == JsonKind::string && value.text.find('\0') == std::string::npos;
 }
 
-Result<Setting::Value> value_for(const Setting& setting, const JsonValue& given,
-                                 const std::string& path) {
-  using Value = Setting::Value;
-  const auto must_be = [&](std::string_view what, std::size_t line = 0) {
-    return decoding_error(path, std::max(line, given.line),
-                          fmt::format("'{}' must be {}", setting.key, what));
-  };
-  if (setting.holds<bool>()) {
-    if (given.kind != JsonKind::boolean) return must_be("true or false, without quotes");
-    return Value{given.number != 0};
-  }
-  if (setting.holds<std::int64_t>()) {
-    if (given.kind != JsonKind::number || std::abs(given.number) > 1e15 ||
-        given.number != std::trunc(given.number)) {
-      return must_be("a whole number of up to 15 digits, without quotes");
-    }
-    return Value{static_cast<std::int64_t>(given.number)};
-  }
-  if (setting.holds<Duration>()) {
-    const auto duration = parse_go_duration(given.text);
-    if (!duration || *duration < Duration{}) return must_be(R"(a duration, as "30s" or "1h30m")");
-    return Value{*duration};
-  }
-  if (setting.holds<std::string>()) {
-    if (!is_plain_string(given)) return must_be("text in double quotes");
-    return Value{given.text};
-  }
-  if (setting.holds<serf::Tags>()) {
-    auto tags = tags_of(given, path);
-    if (!tags) return tags.error();
-    return Value{*std::move(tags)};
-  }
-  constexpr std::string_view strings = R"(a list of strings, as ["a", "b"])";
-  if (given.kind != JsonKind::list) return must_be(strings);
-  std::vector<std::string> list;
-  for (const JsonValue& item : given.items) {
-    if (!is_plain_string(item)) return must_be(strings, item.line);
-    list.push_back(item.text);
-  }
-  return Value{std::move(list)};
+std::string key_advice(const std::string& key) {
+  const options::Option* const option = options::find(key);
+  if (option == nullptr) return fmt::format("the nearest is '{}'", nearest_setting(key).first->key);
+  const Spelling spelling = agent_key_of(*option);
+  if (spelling.name.empty()) return fmt::format("not a setting: {}", spelling.omitted_because);
+  return fmt::format("the agent calls it '{}'", spelling.name);
+}
+
+// A library option's value as it would be typed after a flag.
+std::string option_text(const JsonValue& value) {
+  if (value.kind == JsonKind::boolean) return value.number != 0 ? "true" : "false";
+  if (value.kind == JsonKind::number) return fmt::format("{}", value.number);
+  std::string text = value.text;
+  for (const JsonValue& item : value.items) text += (text.empty() ? "" : ",") + option_text(item);
+  return text;
 }
 
 Result<void> merge_object(Settings& settings, const JsonValue& object, const std::string& path,
                           const std::string& prefix) {
   if (object.kind != JsonKind::object && object.kind != JsonKind::null) {
-    return decoding_error(path, object.line, R"(expected an object, as {"key": "value"})");
+    return decoding_error(path, object.line, R"(expected an object such as {"key": "value"})");
   }
   const auto place = [&](const JsonValue& value) {
     return fmt::format("'{}', line {}", path, value.line);
@@ -117,13 +68,15 @@ Result<void> merge_object(Settings& settings, const JsonValue& object, const std
     const auto setting = std::ranges::find_if(
         all, [&](const Setting& known) { return upper_case(known.key) == key; });
     if (setting == all.end()) {
-      return decoding_error(
-          path, item.line,
-          fmt::format("unknown key '{}'; the nearest is '{}'", shown, nearest_key(shown)));
+      return decoding_error(path, item.line,
+                            fmt::format("unknown key '{}'; {}", shown, key_advice(shown)));
     }
+    // Templates write empty values for what they do not set.
     const bool blank = item.kind == JsonKind::string && item.text.empty();
-    if (item.kind == JsonKind::null || (blank && setting->holds<Duration>())) continue;
-    const auto value = value_for(*setting, item, path);
+    const bool unset = setting->option() != nullptr ? option_text(item).empty()
+                                                    : blank && setting->holds<Duration>();
+    if (item.kind == JsonKind::null || unset) continue;
+    const auto value = json_setting(*setting, item, path);
     if (!value) return value.error();
     setting->merge(settings, *value, place(item));
     if (setting->key != "event_handlers") continue;
@@ -138,7 +91,7 @@ Result<std::set<std::string>> config_files_at(const std::string& path) {
   std::set<std::string> files;
   for (std::filesystem::directory_iterator entry{path, error}, end; entry != end;
        entry.increment(error)) {
-    std::error_code unreadable;  // said when it is read
+    std::error_code unreadable;  // reported when the file is read
     const std::string& file = entry->path().native();
     if (file.ends_with(".json") && !entry->is_directory(unreadable)) files.insert(file);
   }
@@ -147,6 +100,67 @@ Result<std::set<std::string>> config_files_at(const std::string& path) {
 }
 
 }  // namespace
+
+// Users also write the flag's name in place of the key.
+std::pair<const Setting*, std::size_t> nearest_setting(std::string_view key) {
+  const std::string typed = dashed(lower_case(key.substr(0, shown_key_bytes_max)));
+  const auto distance = [&](const Setting& setting) {
+    const std::size_t to_key = edit_distance(typed, dashed(setting.key));
+    return setting.flag.empty() ? to_key
+                                : std::min(to_key, edit_distance(typed, setting.flag_name()));
+  };
+  const Setting& nearest = *std::ranges::min_element(all_settings(), {}, distance);
+  return {&nearest, distance(nearest)};
+}
+
+Result<Setting::Value> json_setting(const Setting& setting, const JsonValue& given,
+                                    const std::string& path) {
+  using Value = Setting::Value;
+  const auto must_be = [&](std::string_view what, std::size_t line = 0) {
+    return decoding_error(path, std::max(line, given.line),
+                          fmt::format("'{}' must be {}", setting.key, what));
+  };
+  if (setting.option() != nullptr) {
+    if (given.kind == JsonKind::object) return must_be("a single value, not an object");
+    auto value = setting.parse(option_text(given));
+    if (value) return value;
+    return decoding_error(path, given.line,
+                          fmt::format("'{}': {}", setting.key, value.error().detail));
+  }
+  if (setting.holds<bool>()) {
+    if (given.kind != JsonKind::boolean) return must_be("true or false, without quotes");
+    return Value{given.number != 0};
+  }
+  if (setting.holds<std::int64_t>()) {
+    if (given.kind != JsonKind::number || std::abs(given.number) > 1e15 ||
+        given.number != std::trunc(given.number)) {
+      return must_be("a whole number of up to 15 digits, without quotes");
+    }
+    return Value{static_cast<std::int64_t>(given.number)};
+  }
+  if (setting.holds<Duration>()) {
+    auto value = setting.parse(given.text);
+    if (value) return value;
+    return must_be(R"(a duration such as "30s" or "1h30m")");
+  }
+  if (setting.holds<std::string>()) {
+    if (!is_plain_string(given)) return must_be("text in double quotes");
+    return Value{given.text};
+  }
+  if (setting.holds<serf::Tags>()) {
+    auto tags = tags_of(given, path);
+    if (!tags) return tags.error();
+    return Value{*std::move(tags)};
+  }
+  constexpr std::string_view strings = R"(a list of strings such as ["a", "b"])";
+  if (given.kind != JsonKind::list) return must_be(strings);
+  std::vector<std::string> list;
+  for (const JsonValue& item : given.items) {
+    if (!is_plain_string(item)) return must_be(strings, item.line);
+    list.push_back(item.text);
+  }
+  return Value{std::move(list)};
+}
 
 Result<void> merge_config(Settings& settings, const JsonValue& file, const std::string& path) {
   return merge_object(settings, file, path, "");

@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <nlohmann/json.hpp>
 #include <sstream>
@@ -22,22 +21,23 @@ namespace {
 constexpr std::size_t json_bytes_max = 1 << 20;
 constexpr std::size_t json_depth_max = 8;  // our files have two levels
 
-// `read` ends with the byte that the parser stumbled over; `said` is its complaint.
-std::string syntax_remedy(std::string_view read, std::string_view said) {
-  const auto says = [&](std::string_view words) {
-    return said.find(words) != std::string_view::npos;
+// `read` ends with the byte at which parsing failed; `message` is the parser's error.
+std::string syntax_remedy(std::string_view read, std::string_view message) {
+  const auto mentions = [&](std::string_view words) {
+    return message.find(words) != std::string_view::npos;
   };
-  if (says("unexpected end of input") || says("missing closing quote")) {
+  if (mentions("unexpected end of input") || mentions("missing closing quote")) {
     return "the file ends too early; complete it, or restore it from a copy";
   }
-  if (says("UTF-8")) return "this is not UTF-8; save the file as UTF-8";
-  if (says("backslash") || says("'\\u'")) return "a lone backslash; write \\\\";
-  if (says("control character"))
+  if (mentions("UTF-8")) return "this is not UTF-8; save the file as UTF-8";
+  if (mentions("backslash") || mentions("'\\u'")) return "an unescaped backslash; write \\\\";
+  if (mentions("control character"))
     return R"(a string is not closed; end it with ", or write \n and \t)";
   if (read.ends_with('/') || read.ends_with('#')) return "JSON has no comments; remove it";
-  if (says("expected end of input")) return "more follows the end of the JSON; remove it";
-  if (says("invalid literal"))
-    return "this is not JSON; put names and texts in straight double quotes";
+  if (mentions("expected end of input"))
+    return "there is text after the end of the JSON; remove it";
+  if (mentions("invalid literal"))
+    return "this is not JSON; put keys and strings in straight double quotes";
   return "this is not JSON; look for a missing comma, colon, quote or bracket here or just before";
 }
 
@@ -70,7 +70,7 @@ class JsonReader final : public nlohmann::json::json_sax_t {
     return add({.kind = Kind::number, .number = n});
   }
   bool string(std::string& text) override { return add({.kind = Kind::string, .text = text}); }
-  bool binary(binary_t&) override { return false; }  // not in text
+  bool binary(binary_t&) override { return false; }  // not part of textual JSON
   bool key(std::string& text) override {
     key_ = text;
     return true;
@@ -99,7 +99,7 @@ class JsonReader final : public nlohmann::json::json_sax_t {
  private:
   using Kind = JsonValue::Kind;
 
-  // Only forward.
+  // Offsets must not decrease between calls.
   std::size_t line_at(std::size_t offset) {
     for (; counted_ < offset; ++counted_) line_ += text_[counted_] == '\n' ? 1 : 0;
     return line_;
@@ -123,7 +123,7 @@ class JsonReader final : public nlohmann::json::json_sax_t {
   }
 
   std::string text_;
-  std::istringstream stream_;  // tells how far the parser is
+  std::istringstream stream_;  // gives the parser's position
   const std::string& path_;
   JsonValue top_;
   std::vector<JsonValue*> open_{&top_};
@@ -132,10 +132,6 @@ class JsonReader final : public nlohmann::json::json_sax_t {
   std::size_t line_ = 1;
   Error error_;
 };
-
-std::string indented_json(const nlohmann::json& value) {
-  return value.dump(2, ' ', false, nlohmann::json::error_handler_t::replace);
-}
 
 }  // namespace
 
@@ -150,16 +146,17 @@ Result<JsonValue> read_json(const std::string& path) {
 }
 
 Result<std::string> read_small_file(const std::string& path) {
-  // A pipe is read, but a writer is not waited for.
+  // Opening a pipe must not block until it has a writer.
   const runtime::Fd file{open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)};
   if (!file || fcntl(file.get(), F_SETFL, 0) != 0) return reading_error(path, errno);
   std::string bytes;
   while (bytes.size() <= json_bytes_max) {
-    std::array<char, 4096> piece{};
-    const ssize_t count = read(file.get(), piece.data(), piece.size());
+    const std::size_t size = bytes.size();
+    bytes.resize(size + 4096);  // a buffer on the stack would keep a copy of any keys
+    const ssize_t count = read(file.get(), &bytes[size], bytes.size() - size);
     if (count < 0) return reading_error(path, errno);
+    bytes.resize(size + static_cast<std::size_t>(count));
     if (count == 0) return bytes;
-    bytes.append(piece.data(), static_cast<std::size_t>(count));
   }
   return Error{Errc::too_large, "",
                fmt::format("Error reading '{}': larger than 1 MiB; is it the right file?", path)};
@@ -168,7 +165,7 @@ Result<std::string> read_small_file(const std::string& path) {
 Result<serf::Tags> tags_of(const JsonValue& object, const std::string& path) {
   using Kind = JsonValue::Kind;
   if (object.kind != Kind::object && object.kind != Kind::null) {
-    return decoding_error(path, object.line, R"(tags must be an object, as {"role": "web"})");
+    return decoding_error(path, object.line, R"(tags must be an object such as {"role": "web"})");
   }
   serf::Tags tags;
   for (const JsonValue& tag : object.items) {
@@ -182,8 +179,9 @@ Result<serf::Tags> tags_of(const JsonValue& object, const std::string& path) {
   return tags;
 }
 
-std::string json_text(const serf::Tags& tags) { return indented_json(tags); }
-std::string json_text(const std::vector<std::string>& list) { return indented_json(list); }
+std::string json_text(const serf::Tags& tags) {
+  return nlohmann::json(tags).dump(2, ' ', false, nlohmann::json::error_handler_t::replace);
+}
 
 Error reading_error(const std::string& path, int error_number) {
   return {

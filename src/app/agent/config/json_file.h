@@ -1,6 +1,6 @@
-// JSON files that people write: each value knows its line, and each error says what to do.
+// Parses hand-written JSON files. Values carry their line number, and errors suggest a fix.
 //
-// No error shows a value: it may be a key.
+// Errors never include a value, because it may be a key.
 #pragma once
 
 #include <gossipod/error.h>
@@ -18,9 +18,9 @@ struct JsonValue {
   enum class Kind : std::uint8_t { null, boolean, number, string, list, object };
   Kind kind = Kind::null;
   std::size_t line = 1;
-  std::string key{};  // in the object around it
+  std::string key{};  // in the enclosing object
   std::string text{};
-  double number = 0;  // of a boolean 0 or 1
+  double number = 0;  // 0 or 1 for a boolean
   std::vector<JsonValue> items{};
 };
 
@@ -32,7 +32,6 @@ struct JsonValue {
 [[nodiscard]] Result<serf::Tags> tags_of(const JsonValue& object, const std::string& path);
 // Sorted and indented, as Serf writes them.
 [[nodiscard]] std::string json_text(const serf::Tags& tags);
-[[nodiscard]] std::string json_text(const std::vector<std::string>& list);
 
 [[nodiscard]] Error reading_error(const std::string& path, int error_number);
 [[nodiscard]] Error decoding_error(const std::string& path, std::size_t line,

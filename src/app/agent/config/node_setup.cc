@@ -6,12 +6,13 @@
 #include <utility>
 
 #include "app/net/addresses.h"
+#include "base/key_text.h"
 
 namespace gossipod::app::agent {
 namespace {
 
 constexpr std::uint16_t gossip_port = 7946;
-constexpr serf::Coalescing serfs_coalescing{std::chrono::seconds{3}, std::chrono::seconds{1}};
+constexpr serf::Coalescing serf_coalescing{std::chrono::seconds{3}, std::chrono::seconds{1}};
 
 Error setup_error(const Error& error) {
   return {error.code, "", "Failed to setup the Serf agent: " + to_string(error)};
@@ -41,36 +42,36 @@ Result<Endpoint> bind_address(const Settings& settings) {
                         ip_to_string(*bind)));
 }
 
-Result<NetworkType> network_type(const Settings& settings) {
-  if (settings.profile == "lan") return NetworkType::lan;
-  if (settings.profile == "wan") return NetworkType::wan;
-  if (settings.profile == "local") return NetworkType::local;
-  return settings.complaint("profile",
-                            "Unknown profile: " + settings.profile + "; write lan, wan or local");
-}
-
-Result<Keyring> keys_to_start_with(const Settings& settings, const Keyring& credentials) {
+Result<Keyring> keys_to_start_with(const Settings& settings, const Keyring& credentials,
+                                   bool read_only) {
   if (!settings.keyring_file.empty()) {
-    auto keys = open_keyring_file(settings.keyring_file, credentials);
+    auto keys = open_keyring_file(settings.keyring_file, credentials, read_only);
     if (!keys) return setup_error(keys.error());
     return keys;
   }
   if (settings.encrypt_key.empty()) return credentials;
-  const auto key = decode_serf_key(settings.encrypt_key);
+  const auto key = key_from_text(settings.encrypt_key, KeySyntax::base64);
   if (!key)
     return settings.complaint("encrypt_key", "Invalid encryption key: " + key.error().detail);
   return Keyring{*key};
 }
 
-Result<Config> swim_config(const Settings& settings, const Keyring& credentials) {
+Result<Config> swim_config(const Settings& settings, const Keyring& credentials, bool read_only) {
   const auto bind = bind_address(settings);
   if (!bind) return bind.error();
-  const auto type = network_type(settings);
-  if (!type) return type.error();
   ConfigBuilder builder;
+  if (!options::find("network_type")->set(builder, settings.profile)) {
+    return settings.complaint("profile",
+                              "Unknown profile: " + settings.profile + "; use lan, wan or local");
+  }
+  for (const auto& [name, text] : settings.library) {
+    const auto set = options::find(name)->set(builder, text);
+    if (!set) return start_error(settings, set.error());
+  }
+  // The tags replace the metadata, and can grow at run time: packet_bytes must leave room for them.
+  builder.with_metadata(std::string(limits::metadata_bytes_max, ' '));
   builder.with_name(settings.node_name)
       .with_bind(to_string(*bind))
-      .with_network_type(*type)
       .with_compression(settings.enable_compression)
       .with_reconnect_interval(settings.reconnect_interval)
       .with_reconnect_timeout(settings.reconnect_timeout);
@@ -81,7 +82,7 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials)
                                 "Invalid advertise address: " + to_string(address.error()));
     builder.with_advertise(to_string(*address));
   }
-  const auto keys = keys_to_start_with(settings, credentials);
+  const auto keys = keys_to_start_with(settings, credentials, read_only);
   if (!keys) return keys.error();
   for (const auto& key : *keys) builder.with_key(Bytes{key});
   auto config = builder.build();
@@ -91,7 +92,7 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials)
 
 }  // namespace
 
-Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credentials) {
+Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credentials, bool read_only) {
   if (settings.protocol < 2 || settings.protocol > 5) {
     return start_error(settings,
                        {Errc::invalid_config, "protocol",
@@ -99,7 +100,7 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   }
   const auto tags = settings.tags_file.empty() ? settings.tags : read_tags_file(settings.tags_file);
   if (!tags) return setup_error(tags.error());
-  const auto config = swim_config(settings, credentials);
+  const auto config = swim_config(settings, credentials, read_only);
   if (!config) return config.error();
 
   serf::Options options;
@@ -110,8 +111,8 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   options.user_event_size_limit = static_cast<std::size_t>(settings.user_event_size_limit);
   options.query_size_limit = static_cast<std::size_t>(settings.query_size_limit);
   options.query_response_size_limit = static_cast<std::size_t>(settings.query_response_size_limit);
-  options.member_coalescing = serfs_coalescing;
-  options.user_coalescing = serfs_coalescing;
+  options.member_coalescing = serf_coalescing;
+  options.user_coalescing = serf_coalescing;
   options.coordinates = !settings.disable_coordinates;
   options.resolve_name_conflicts = !settings.disable_name_resolution;
   options.validate_node_names = settings.validate_node_names;

@@ -1,4 +1,4 @@
-// NodeSetup: the settings as the library takes them, with names resolved and state files read.
+// Converts the agent's settings to the library's configuration: resolves names, reads state files.
 #pragma once
 
 #include <gossipod/config.h>
@@ -14,10 +14,11 @@ struct NodeSetup {
   serf::Options options;
 };
 
-// `credentials` count where the settings lead to no key.
-[[nodiscard]] Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credentials);
+// `credentials` are used if the settings provide no key. With `read_only`, no file is created.
+[[nodiscard]] Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credentials,
+                                           bool read_only = false);
 
-// The library's refusal, in Serf's words and with the place of the setting.
+// Formats the library's error as Serf does, with the origin of the setting.
 [[nodiscard]] Error start_error(const Settings& settings, const Error& refusal);
 
 }  // namespace gossipod::app::agent

@@ -1,4 +1,4 @@
-// Settings: all that flags and config files can say, named as the files name it.
+// The agent's settings, named as in config files, and the table that describes them.
 #pragma once
 
 #include <gossipod/error.h>
@@ -12,6 +12,8 @@
 #include <string_view>
 #include <variant>
 #include <vector>
+
+#include "base/option_table.h"
 
 namespace gossipod::app::agent {
 
@@ -65,7 +67,7 @@ struct Settings {
   bool leave_on_terminate = true;
   bool skip_leave_on_interrupt = false;
 
-  std::string log_level = "INFO";
+  std::string log_level = "info";
   bool enable_syslog = false;
   std::string syslog_facility = "LOCAL0";
   std::string syslog_socket = "/dev/log";
@@ -84,32 +86,53 @@ struct Settings {
   bool disable_name_resolution = false;
   bool validate_node_names = false;
 
-  std::vector<std::string> notes;  // for the console: what was adjusted, or looks wrong
-  // File and line: by key, and of each event handler by its text.
+  std::map<std::string, std::string> library;  // the library options that were set, as text
+
+  std::vector<std::string> notes;  // warnings for the console
+  // The file and line, or the variable, that set each key and each event handler.
   std::map<std::string, std::string> origins;
 
-  // `what`, with the place where `key` was set if that is a file.
+  // An error with the text `what`, followed by the origin of `key`.
   [[nodiscard]] Error complaint(const std::string& key, std::string what) const;
 };
 
+// Wipes a key after startup, and leaves 16 bits by which a reload notices a change. Idempotent.
+void replace_with_checksum(std::string& key);
+
 struct Setting {
-  using Value =
-      std::variant<bool, std::int64_t, Duration, std::string, std::vector<std::string>, serf::Tags>;
+  using List = std::vector<std::string>;
+  using Value = std::variant<bool, std::int64_t, Duration, std::string, List, serf::Tags>;
+  // as_serf: lists are appended to, and "" or 0 leaves one of Serf's settings unchanged.
+  enum class Merge : std::uint8_t { as_serf, replace };
 
   std::string_view key;  // "mdns.interface" is within "mdns"
   std::variant<bool Settings::*, std::int64_t Settings::*, Duration Settings::*,
-               std::string Settings::*, std::vector<std::string> Settings::*,
-               serf::Tags Settings::*>
+               std::string Settings::*, List Settings::*, serf::Tags Settings::*,
+               const options::Option*>
       member;
-  std::string_view flag{};  // as Flags::add takes it; empty: only in files
-  std::string_view help{};
+  std::string_view group;
+  std::string flag;  // as Flags::add takes it; empty if there is none
+  std::string_view help;
+  options::Range range{};
 
   template <class T>
   [[nodiscard]] bool holds() const {
     return std::holds_alternative<T Settings::*>(member);
   }
-  // Lists are appended to and tags merged. As in Serf, "" and 0 change nothing.
-  void merge(Settings& settings, const Value& value, const std::string& origin) const;
+  [[nodiscard]] const options::Option* option() const;  // null for the agent's own settings
+  [[nodiscard]] bool is_secret() const { return key == "encrypt_key" || key == "rpc_auth"; }
+  [[nodiscard]] std::string flag_name() const { return flag.substr(0, flag.find(' ')); }
+  [[nodiscard]] std::string variable() const;
+  [[nodiscard]] const char* kind() const;
+  [[nodiscard]] std::string default_text() const;
+  [[nodiscard]] std::string range_text() const { return range.text(holds<Duration>()); }
+
+  // One value, or one item of a list. Not for tags.
+  [[nodiscard]] Result<Value> parse(const std::string& text) const;
+  // Tags are merged by name in both modes.
+  void merge(Settings& settings, const Value& value, const std::string& origin,
+             Merge how = Merge::as_serf) const;
+  [[nodiscard]] Value value_in(const Settings& settings) const;
   [[nodiscard]] bool differs(const Settings& a, const Settings& b) const;
 };
 

@@ -7,13 +7,12 @@
 #include <utility>
 
 #include "base/key_text.h"
-#include "base/text.h"
 #include "runtime/posix/replace_file.h"
 
 namespace gossipod::app::agent {
 namespace {
 
-constexpr unsigned state_file_mode = 0600;
+constexpr unsigned tags_file_mode = 0600;
 
 bool is_missing(const std::string& path) {
   return access(path.c_str(), F_OK) != 0 && errno == ENOENT;
@@ -21,35 +20,26 @@ bool is_missing(const std::string& path) {
 
 }  // namespace
 
-Result<std::vector<std::uint8_t>> decode_serf_key(std::string_view text) {
-  auto key = from_base64(trimmed(text));
-  if (key && is_key_size(key->size())) return *std::move(key);
-  return Error{
-      Errc::invalid_config, "",
-      "a key is 16, 24 or 32 bytes in base64; copy all of it, or make one with gossipod keygen"};
-}
-
 Result<Keyring> keyring_of(const JsonValue& list, const std::string& path) {
   if (list.kind != JsonValue::Kind::list) {
-    return decoding_error(path, list.line, R"(a keyring must be a list, as ["KEY", "KEY"])");
+    return decoding_error(path, list.line, R"(a keyring must be a list such as ["KEY", "KEY"])");
   }
   if (list.items.empty()) {
     return decoding_error(path, list.line, "Keyring file contains no keys; add the cluster's key");
   }
   Keyring keys;
   for (const JsonValue& item : list.items) {
-    auto key = decode_serf_key(item.text);
+    auto key = key_from_text(item.text, KeySyntax::base64);
     if (!key) return decoding_error(path, item.line, key.error().detail);
     if (std::ranges::find(keys, *key) == keys.end()) keys.push_back(*std::move(key));
   }
   return keys;
 }
 
-Result<Keyring> open_keyring_file(const std::string& path, const Keyring& first) {
+Result<Keyring> open_keyring_file(const std::string& path, const Keyring& first, bool read_only) {
   if (!first.empty() && is_missing(path)) {
-    std::vector<std::string> texts;
-    for (const auto& key : first) texts.push_back(to_base64(key));
-    const auto written = runtime::replace_file(path, json_text(texts), state_file_mode);
+    if (read_only) return first;
+    const auto written = runtime::replace_file(path, keyring_file_text(first), keyring_file_mode);
     if (!written) return written.error();
   }
   const auto json = read_json(path);
@@ -65,7 +55,7 @@ Result<serf::Tags> read_tags_file(const std::string& path) {
 }
 
 Result<void> write_tags_file(const std::string& path, const serf::Tags& tags) {
-  return runtime::replace_file(path, json_text(tags), state_file_mode);
+  return runtime::replace_file(path, json_text(tags), tags_file_mode);
 }
 
 }  // namespace gossipod::app::agent

@@ -1,0 +1,55 @@
+#include "app/agent/config/validation.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <type_traits>
+
+#include "base/text.h"
+#include "base/value_text.h"
+#include "serf/machine.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+using SettingJson = nlohmann::ordered_json;
+
+SettingJson library_value(const options::Option& option, const Settings& settings,
+                          const Config& config) {
+  std::string text = option.show(config);
+  // Config has no field for this one.
+  const auto named = settings.library.find("memberlist_detector");
+  if (named != settings.library.end() && named->first == option.name) text = named->second;
+  if (option.kind == options::Kind::flag) return parse_bool(text) == true;
+  if (option.kind == options::Kind::number) return parse_integer(text).value_or(0);
+  return text.empty() ? SettingJson{} : SettingJson(text);
+}
+
+SettingJson own_value(const Setting& setting, const Settings& settings) {
+  const auto convert = [&]<class T>(const T& value) -> SettingJson {
+    if constexpr (std::is_same_v<T, Duration>) {
+      return to_text(value);
+    } else {
+      if (setting.is_secret() && value != T{}) return "<hidden>";
+      return value;
+    }
+  };
+  return std::visit(convert, setting.value_in(settings));
+}
+
+}  // namespace
+
+Result<std::string> validate(const Settings& settings, const NodeSetup& setup) {
+  const auto config = serf::configure(setup.config, setup.options);
+  if (!config) return start_error(settings, config.error());
+  SettingJson json;
+  for (const Setting& setting : all_settings()) {
+    std::string path = "/" + std::string{setting.key};
+    std::ranges::replace(path, '.', '/');
+    json[SettingJson::json_pointer{path}] =
+        setting.option() == nullptr ? own_value(setting, settings)
+                                    : library_value(*setting.option(), settings, *config);
+  }
+  return json.dump(2, ' ', true, SettingJson::error_handler_t::replace) + "\n";
+}
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,44 @@
+#include "app/reference.h"
+
+#include <nlohmann/json.hpp>
+
+#include "app/agent/config/settings.h"
+#include "app/options/front_ends.h"
+
+namespace gossipod::app {
+
+std::string option_reference() {
+  using Json = nlohmann::ordered_json;
+  const auto spelling = [](const Spelling& given) {
+    return given.name.empty() ? Json{{"omitted_because", given.omitted_because}}
+                              : Json{{"name", given.name}};
+  };
+  Json json;
+  for (const options::Option& option : options::all()) {
+    json["library"].push_back(
+        {{"name", option.name},
+         {"kind", name_of(option.kind)},
+         {"group", option.group},
+         {"default", option.default_text()},
+         {"range", option.range_text()},
+         {"choices", std::vector(option.choices.begin(), option.choices.end())},
+         {"help", option.help},
+         {"node", spelling(node_flag_of(option))},
+         {"agent", spelling(agent_key_of(option))}});
+  }
+#ifdef GOSSIPOD_WITH_AGENT
+  for (const agent::Setting& setting : agent::all_settings()) {
+    if (setting.option() != nullptr) continue;
+    json["agent"].push_back({{"name", setting.key},
+                             {"kind", setting.kind()},
+                             {"group", setting.group},
+                             {"default", setting.default_text()},
+                             {"range", setting.range_text()},
+                             {"help", setting.help},
+                             {"flag", setting.flag_name()}});
+  }
+#endif
+  return json.dump(2) + "\n";
+}
+
+}  // namespace gossipod::app

@@ -1,0 +1,30 @@
+// Replaces the command's global allocator with one that zeroes memory when it is freed. Keys pass
+// through JSON parsers, RPC and HTTP buffers, queries and their responses; this removes all such
+// copies, including those that libraries make.
+#include <cstdlib>
+#include <cstring>
+#include <new>
+
+#if __has_include(<malloc/malloc.h>)
+#include <malloc/malloc.h>
+#define malloc_usable_size malloc_size
+#elif __has_include(<malloc_np.h>)
+#include <malloc_np.h>
+#else
+#include <malloc.h>
+#endif
+
+void* operator new(std::size_t size) {
+  void* const memory = std::malloc(size == 0 ? 1 : size);
+  if (memory == nullptr) throw std::bad_alloc{};
+  return memory;
+}
+
+void operator delete(void* memory) noexcept {
+  if (memory == nullptr) return;
+  std::memset(memory, 0, malloc_usable_size(memory));
+  asm volatile("" : : "r"(memory) : "memory");  // keeps the compiler from removing the memset
+  std::free(memory);
+}
+
+void operator delete(void* memory, std::size_t) noexcept { operator delete(memory); }
