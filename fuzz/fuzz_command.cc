@@ -14,10 +14,10 @@
 #include "app/node/json_lines.h"
 #include "app/node/node_console.h"
 #include "app/node/node_options.h"
-#include "app/options/key_sources.h"
 #include "app/os/line_buffer.h"
-#include "app/text/duration.h"
+#include "app/text/text.h"
 #include "app/text/words.h"
+#include "base/key_text.h"
 #include "fuzz/input.h"
 
 namespace {
@@ -44,10 +44,10 @@ std::vector<std::string> lines_of(Bytes bytes, std::size_t piece) {
 void check_text(const std::string& line) {
   const std::string shown = escaped(line);
   GOSSIPOD_ASSERT(is_utf8(shown) && shown.find('\x1b') == std::string::npos);
-  if (const auto time = parse_duration(line, "field")) {
-    GOSSIPOD_ASSERT(*time >= Duration{0});
-  } else {
-    GOSSIPOD_ASSERT(time.error().field == "field" && !time.error().detail.empty());
+  for (const options::Option& option : options::all()) {
+    ConfigBuilder builder;
+    const auto set = option.set(builder, line);
+    GOSSIPOD_ASSERT(set || set.error().field == option.name);
   }
   const auto [word, rest] = split_word(line);
   GOSSIPOD_ASSERT(word.size() + rest.size() <= line.size());
@@ -57,7 +57,7 @@ void check_text(const std::string& line) {
   std::size_t listed = 0;
   for (const std::string& item : list_items(line)) listed += item.size();
   GOSSIPOD_ASSERT(listed <= line.size());
-  (void)parse_key(line);
+  (void)key_from_text(line);
 }
 
 void check_options(const std::vector<std::string>& words) {

@@ -110,7 +110,7 @@ FORBIDDEN_WORDS_IN_PURE = [
                 r"uniform_int_distribution|getrandom)\b"), "random",
      "chance comes from Rng, nonces from outside"),
     (re.compile(r"\bstd::(?:thread|jthread|mutex|condition_variable|async)\b|\bthread_local\b"),
-     "thread", "one thread, no locks below cluster"),
+     "thread", "this layer is single-threaded and takes no locks"),
     (re.compile(r"\bunordered_(?:multi)?(?:map|set)\b"), "unordered",
      "its order differs between libraries, and sooner or later somebody iterates"),
     (re.compile(r"\bstd::hash\b"), "unordered",
@@ -218,6 +218,8 @@ def read_tree(root):
     for path in files:
         relative = path.relative_to(root).as_posix()
         if not path.is_file() or path.suffix not in TEXT_SUFFIXES or "__pycache__" in relative:
+            continue
+        if relative == ".git":  # a file in a git worktree
             continue
         if relative.startswith("fuzz/") and "/corpus/" in f"/{relative}":
             continue

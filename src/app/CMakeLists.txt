@@ -1,7 +1,7 @@
-# The command: it meets the library as any user does, through the public headers. All but main is an
-# archive, which tests use too.
+# The command. It uses the public headers and the helpers that tools/tidy.py lists. Everything except
+# main() is in an archive, which tests link too.
 
-# What --version says: which bodies are compiled in, and what they and the library are linked to.
+# For --version: the I/O backends that are compiled in, and the linked libraries.
 set(transports "")
 set(libraries "OpenSSL ${OPENSSL_VERSION}" "zlib ${ZLIB_VERSION_STRING}")
 if(GOSSIPOD_WITH_ASIO)
@@ -76,7 +76,7 @@ set_target_properties(gossipod_command PROPERTIES
 target_link_libraries(gossipod_command PRIVATE gossipod_options gossipod_app)
 if(GOSSIPOD_INSTALL)
   install(TARGETS gossipod_command RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
-  # Beside it; tools/command_files.py writes their lists of options.
+  # tools/command_files.py generates their lists of options.
   install(FILES ${PROJECT_SOURCE_DIR}/packaging/man/gossipod.1
     DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
   install(FILES ${PROJECT_SOURCE_DIR}/packaging/completion/gossipod.bash RENAME gossipod

@@ -10,8 +10,8 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
-#include <cstdio>
 #include <optional>
+#include <sstream>
 #include <string>
 #include <utility>
 #include <variant>
@@ -27,10 +27,11 @@
 #include "app/options/flag_hint.h"
 #include "app/options/help_text.h"
 #include "app/options/key_sources.h"
+#include "app/os/output.h"
 #include "app/reference.h"
 #include "app/run/run_command.h"
 #include "app/run/run_options.h"
-#include "app/text/duration.h"
+#include "app/text/text.h"
 #include "app/version.h"
 #include "base/key_text.h"
 
@@ -43,37 +44,30 @@ constexpr int usage_error = 2;
 
 int refuse(const std::string& why) {
   // Escaped: what was typed may be part of it, and it is to be one line.
-  std::fprintf(stderr, "gossipod: %s\n", escaped(why).c_str());
+  print_error(escaped(why));
   return usage_error;
 }
 
 // 32 bytes for AES-256, in base64, as memberlist's and Serf's tools write keys.
 int print_key() {
   std::array<std::uint8_t, 32> key{};
-  if (getrandom(key.data(), key.size(), 0) != static_cast<ssize_t>(key.size())) {
-    std::fputs("gossipod: could not read random bytes from the system\n", stderr);
-    return 1;
-  }
-  std::puts(gossipod::to_base64(key).c_str());
-  if (is_open_to_all(STDOUT_FILENO)) {
-    std::fputs("gossipod: any user can read that file; chmod o-r it\n", stderr);
-  }
-  return 0;
+  if (getrandom(key.data(), key.size(), 0) != static_cast<ssize_t>(key.size()))
+    return print_error("could not read random bytes from the system");
+  if (is_open_to_all(STDOUT_FILENO)) print_error("any user can read that file; chmod o-r it");
+  return print(gossipod::to_base64(key) + "\n");
 }
 
 void begin_as(const NodeOptions& options) {
   forget_key_variable();
   if (options.log > gossipod::Fact::Level::warning) return;
-  for (const std::string& warning : options.warnings) {
-    std::fprintf(stderr, "gossipod: %s\n", warning.c_str());
-  }
+  for (const std::string& warning : options.warnings) print_error(warning);
 }
 
 #ifdef GOSSIPOD_WITH_AGENT
 // The exit code; none if it is no command of Serf's.
 std::optional<int> run_as_serf(Words& words) {
   if (words.front() != "agent") return client::run(words);
-  take_all_descriptors();
+  raise_descriptor_limit();
   words.erase(words.begin());
   return agent::run_agent(std::move(words));
 }
@@ -165,13 +159,14 @@ Action parse(Words words) {
   try {
     app.parse(Words{words.rbegin(), words.rend()});
   } catch (const CLI::ParseError& error) {
-    if (error.get_exit_code() == 0) return app.exit(error);  // --help, --version
+    std::ostringstream text;  // for --help and --version
+    if (error.get_exit_code() == 0 && app.exit(error, text) == 0) return print(text.str());
     std::string what = without_keys(error.what(), words);
     if (run->parsed()) what = run_arguments.explain(error, std::move(what));
     return refuse(what + "; see gossipod help");
   }
   if (keygen->parsed()) return print_key();
-  if (help->parsed()) return std::fputs(option_reference().c_str(), stdout) < 0 ? 1 : 0;
+  if (help->parsed()) return print(option_reference());
   if (demo->parsed()) return demo_options;
   if (node->parsed()) {
     auto options = node_arguments.options();

@@ -158,7 +158,7 @@ class ConfigCheck {
     }
     auto result = Endpoint::from_ip(parsed->host, parsed->port.value_or(port_if_none));
     if (!result) fail(field, quote(parsed->host) + ": must be an IP address");
-    if (!parsed->name.empty()) fail(field, quote(text) + ": must not have a name/ before it");
+    if (!parsed->name.empty()) fail(field, quote(text) + ": must not have a name/ prefix");
     if (result) check_one_host(field, *result);
     return result;
   }

@@ -94,6 +94,11 @@ std::string to_text(Duration duration) {
     const char* name;
   };
   constexpr std::array<Unit, 3> units{{{1'000'000'000, "s"}, {1'000'000, "ms"}, {1'000, "us"}}};
+  using std::chrono::minutes;
+  if (duration >= minutes{2} && duration % minutes{1} == Duration{}) {
+    const auto whole = duration / minutes{1};
+    return whole % 60 == 0 ? std::to_string(whole / 60) + "h" : std::to_string(whole) + "m";
+  }
   const Duration::rep count = duration.count();
   for (const Unit& unit : units) {
     if (count % unit.nanoseconds == 0) return std::to_string(count / unit.nanoseconds) + unit.name;

@@ -37,7 +37,7 @@ void append_word(std::string& out, std::string_view text);
 // Of ASCII, and those that UTF-8 writes as C2 80 to C2 9F: names may be in any other encoding.
 [[nodiscard]] bool has_control_characters(std::string_view text);
 
-// "500ms", "1s", "1500us": in the largest unit that needs no fraction.
+// "24h", "10m", "60s", "1500us": in the largest unit that needs no fraction.
 [[nodiscard]] std::string to_text(Duration duration);
 
 // One line to stderr in one call, so that lines of several threads do not mix.

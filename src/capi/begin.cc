@@ -44,7 +44,7 @@ template <class Call>
 void begin(gossipod_node* node, std::uint64_t tag, Call call) noexcept {
   GOSSIPOD_ASSERT(node != nullptr);
   const auto operation = node->operations()->begin(tag);
-  capi::answer_or_nothing([&] {
+  capi::call_or_default([&] {
     if (const Result<void> begun = call(operation); !begun) operation->fail(begun.error());
     return true;
   });
@@ -105,7 +105,7 @@ void gossipod_begin_ping(gossipod_node* node, const char* member, size_t size, u
 
 void gossipod_cancel(gossipod_node* node, uint64_t tag) {
   GOSSIPOD_ASSERT(node != nullptr);
-  capi::answer_or_nothing([&] {
+  capi::call_or_default([&] {
     node->operations()->cancel(tag);
     return true;
   });
@@ -119,7 +119,7 @@ int32_t gossipod_done_descriptor(const gossipod_node* node) {
 
 gossipod_done* gossipod_next_done(gossipod_node* node) {
   GOSSIPOD_ASSERT(node != nullptr);
-  return capi::answer_or_nothing(
+  return capi::call_or_default(
       [&]() -> gossipod_done* { return node->operations()->next().release(); });
 }
 

@@ -24,7 +24,7 @@ Fact::Level LogCallback::level() const noexcept {
 
 void LogCallback::on_fact(const Fact& fact) noexcept {
   if (callbacks_->given().on_log == nullptr) return StderrObserver{level()}.on_fact(fact);
-  const std::string line = answer_or_nothing([&] { return to_string(fact); });
+  const std::string line = call_or_default([&] { return to_string(fact); });
   if (line.empty()) return;  // out of memory
   callbacks_->given().on_log(callbacks_->given().user,
                              static_cast<std::int32_t>(fact.level) + GOSSIPOD_LOG_TRACE,

@@ -24,7 +24,7 @@ Result<void> set_option(gossipod_config& config, const char* name,
 }  // namespace
 
 gossipod_config* gossipod_config_new(void) {
-  return capi::answer_or_nothing([] { return new gossipod_config; });
+  return capi::call_or_default([] { return new gossipod_config; });
 }
 
 void gossipod_config_free(gossipod_config* config) { delete config; }

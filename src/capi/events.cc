@@ -31,7 +31,7 @@ int32_t gossipod_event_descriptor(const gossipod_node* node) {
 
 gossipod_event* gossipod_next_event(gossipod_node* node, int64_t longest) {
   GOSSIPOD_ASSERT(node != nullptr);
-  return capi::answer_or_nothing([&]() -> gossipod_event* {
+  return capi::call_or_default([&]() -> gossipod_event* {
     auto event = longest > 0 ? node->running().next_event(gossipod::Duration{longest})
                              : node->running().next_event();
     return event ? new FetchedEvent{*std::move(event)} : nullptr;

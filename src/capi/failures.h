@@ -53,7 +53,7 @@ gossipod_status answer(gossipod_error* error, Call call) noexcept {
 
 // For functions that cannot report an error. Returns a default value if `call` throws.
 template <class Call>
-auto answer_or_nothing(Call call) noexcept {
+auto call_or_default(Call call) noexcept {
   return guarded(std::move(call), [](const char*) { return decltype(call()){}; });
 }
 

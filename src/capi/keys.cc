@@ -79,7 +79,7 @@ gossipod_status gossipod_remove_key(gossipod_node* node, const gossipod_key* key
 
 size_t gossipod_keys(const gossipod_node* node, gossipod_key* keys, size_t room) {
   GOSSIPOD_ASSERT(node != nullptr && (keys != nullptr || room == 0));
-  return capi::answer_or_nothing([&] {
+  return capi::call_or_default([&] {
     gossipod::Config held;  // which wipes its keys
     held.keys = node->running().keys();
     const std::size_t fit = std::min(room, held.keys.size());

@@ -29,14 +29,14 @@ struct gossipod_members {
 
 gossipod_members* gossipod_members_take(const gossipod_node* node, int32_t everyone) {
   GOSSIPOD_ASSERT(node != nullptr);
-  return capi::answer_or_nothing([&] {
+  return capi::call_or_default([&] {
     return new gossipod_members{node->running().members(), everyone != 0};
   });
 }
 
 const gossipod_member* gossipod_members_next(gossipod_members* members) {
   GOSSIPOD_ASSERT(members != nullptr);
-  return capi::answer_or_nothing([&]() -> const gossipod_member* {
+  return capi::call_or_default([&]() -> const gossipod_member* {
     if (members->next == members->end) return nullptr;
     members->shown.show(*members->next);
     ++members->next;
@@ -47,7 +47,7 @@ const gossipod_member* gossipod_members_next(gossipod_members* members) {
 const gossipod_member* gossipod_members_find(gossipod_members* members, const char* name,
                                              size_t size) {
   GOSSIPOD_ASSERT(members != nullptr);
-  return capi::answer_or_nothing([&]() -> const gossipod_member* {
+  return capi::call_or_default([&]() -> const gossipod_member* {
     const auto wanted = capi::member_of(name, size);
     const gossipod::MemberEntry* const found = wanted ? members->all.find(*wanted) : nullptr;
     if (found == nullptr) return nullptr;

@@ -146,7 +146,7 @@ void gossipod_node_free(gossipod_node* node) { delete node; }
 size_t gossipod_local_address(const gossipod_node* node, char* text, size_t room) {
   GOSSIPOD_ASSERT(node != nullptr && (text != nullptr || room == 0));
   if (room > 0) *text = '\0';
-  return capi::answer_or_nothing([&]() -> std::size_t {
+  return capi::call_or_default([&]() -> std::size_t {
     const gossipod::Endpoint endpoint = node->running().local_endpoint();
     if (endpoint.port == 0) return 0;  // a forked child has no address
     const std::string address = to_string(endpoint);

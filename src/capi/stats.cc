@@ -16,7 +16,7 @@ struct gossipod_stats {
 
 gossipod_stats* gossipod_stats_take(const gossipod_node* node) {
   GOSSIPOD_ASSERT(node != nullptr);
-  return capi::answer_or_nothing([&] {
+  return capi::call_or_default([&] {
     auto stats = std::make_unique<gossipod_stats>();
     for_each_metric(node->running().stats(), [&](const gossipod::Metric& metric) {
       // Both strings are literals.

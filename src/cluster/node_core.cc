@@ -495,7 +495,7 @@ void NodeCore::follow_wall_clock(TimePoint now) {
 // away from him again.
 void NodeCore::hand_out_events() {
   while (!event_waiters_.empty()) {
-    const bool over = event_waiters_.front()->tell_if([&]() -> std::optional<Result<Event>> {
+    const bool over = event_waiters_.front()->complete_if([&]() -> std::optional<Result<Event>> {
       auto event = events_->pop();
       if (!event) return std::nullopt;
       return *std::move(event);

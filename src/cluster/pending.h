@@ -65,12 +65,12 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
   Pending& operator=(const Pending&) = delete;
 
   void tell(Result<T> result) {
-    tell_if([&] { return std::optional{std::move(result)}; });
+    complete_if([&] { return std::optional{std::move(result)}; });
   }
   // Calls make() under the lock unless the command is already complete. Returns false if make() has
   // no result yet.
   template <class Make>
-  bool tell_if(Make make) {
+  bool complete_if(Make make) {
     std::unique_lock lock{mutex_};
     if (over_) return true;
     std::optional<Result<T>> result = make();
@@ -88,7 +88,7 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
   }
   // Completes the command early with timed_out, cancelled or stopped.
   void give_up(Errc reason) {
-    tell_if([&] {
+    complete_if([&] {
       given_up_ = reason;
       return std::optional{unfinished(reason)};
     });

@@ -14,7 +14,7 @@
 #include "serf/lamport_clock.h"
 #include "serf/messages.h"
 #include "serf/roster.h"
-#include "swim/credit.h"
+#include "swim/token_bucket.h"
 
 namespace gossipod::serf {
 
@@ -77,7 +77,7 @@ class Queries {
   std::map<QueryId, Incoming> incoming_;
   QueryId last_id_ = 0;
   // Replies to non-members (such as new nodes) are rate limited to prevent reflection attacks.
-  swim::Credit non_member_budget_{32, std::chrono::milliseconds{250}};
+  swim::TokenBucket non_member_budget_{32, std::chrono::milliseconds{250}};
 };
 
 }  // namespace gossipod::serf

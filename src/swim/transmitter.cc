@@ -131,7 +131,7 @@ void Transmitter::hurry(TimePoint now) {
   breath_ = std::min<Duration>(2 * breath_, context_.config.gossip_interval);
 }
 
-void Transmitter::choose_who_hears_at_once(TimePoint now, Credit& credit) {
+void Transmitter::choose_who_hears_at_once(TimePoint now, TokenBucket& credit) {
   if (!credit.covers(now, told_at_once)) return;
   const auto lacks = [&](MemberIndex member) {
     return !is_gone(table_[member].state) && member != context_.self &&

@@ -16,12 +16,12 @@
 #include <vector>
 
 #include "swim/context.h"
-#include "swim/credit.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/piggyback.h"
 #include "swim/gossip/recent_broadcasts.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/comparison.h"
+#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 
@@ -92,7 +92,7 @@ class Transmitter {
   template <class Lacks>
   void choose_who_lacks(Lacks lacks);
   void tell_at_once(TimePoint now, std::uint32_t urgent);
-  void choose_who_hears_at_once(TimePoint now, Credit& credit);
+  void choose_who_hears_at_once(TimePoint now, TokenBucket& credit);
   void hurry(TimePoint now);
   void skip_to(TimePoint now);
   template <class M>
@@ -124,11 +124,11 @@ class Transmitter {
   TimePoint told_at_{};         // when something left at once
   TimePoint hurry_at_ = never;  // the next packets of what cannot wait
   Duration breath_ = breath;
-  std::uint32_t hurries_ = 0;                          // so often yet
-  bool all_knew_ = false;                              // whom we chose last for gossip
-  bool delegate_news_ = false;                         // which anybody may lack
-  Credit at_once_{40, std::chrono::milliseconds{60}};  // packets
-  Credit urgent_{150, std::chrono::milliseconds{60}};  // the same, of life and death
+  std::uint32_t hurries_ = 0;                               // so often yet
+  bool all_knew_ = false;                                   // whom we chose last for gossip
+  bool delegate_news_ = false;                              // which anybody may lack
+  TokenBucket at_once_{40, std::chrono::milliseconds{60}};  // packets
+  TokenBucket urgent_{150, std::chrono::milliseconds{60}};  // the same, of life and death
   std::size_t user_bytes_ = 0;
   std::uint32_t next_sequence_ = 0;
 };

@@ -86,17 +86,17 @@ class BadInput(unittest.TestCase):
                 ('{"start_join": ["x",\n1\n]}', "line 2: 'start_join' must be a list"),
                 ('{"protocol": "5"}', "whole number"),
                 ('{"protocol": 261}', r"\[2, 5\] \('f', line 1\)"),
-                ('{"retry_interval": 30}', 'a duration, as "30s"'),
+                ('{"retry_interval": 30}', 'a duration such as "30s"'),
                 ('{"enable_syslog": "true"}', "true or false"),
                 ('{\n"profile": "zz"}', r"Unknown profile: zz.*\('f', line 2\)"),
                 ('{"event_handlers": [\n"x=y"]}', r"Event 'x' invoking 'y'.*\('f', line 2\)"),
                 ('{"user_event_size_limit": 9217}', r"9,?216.*\('f', line 1\)"),
-                ('{"statsd_addr": "127.0.0.1"}', "write host:port"),
+                ('{"statsd_addr": "127.0.0.1"}', "expected host:port"),
                 ('{"enable_syslog": true, "syslog_socket": "none"}', "Syslog setup failed: none"),
                 ('{\n// x\n}', "line 2: JSON has no comments"),
                 (f'{{"encrypt_key": "{KEYS[0]}', "ends too early"),
                 (b'{"role": "K\xf6ln"}', "save the file as UTF-8"),
-                ("{}\0{", "zero byte"), ("{}\n{}", "line 2: more follows"), ("", "is empty"),
+                ("{}\0{", "zero byte"), ("{}\n{}", "line 2: there is text after"), ("", "is empty"),
                 ("[]", "expected an object"), ("[" * 100000, "nested too deeply")):
             self.refused(["-config-file", "f"], said, content)
 
@@ -114,7 +114,7 @@ class BadInput(unittest.TestCase):
 
     def test_flags(self):
         for flags, said in (
-                ("-bogus", "not defined: -bogus"), (KEYS[0], "word 7 after 'agent' is no flag"),
+                ("-bogus", "not defined: -bogus"), (KEYS[0], "word 7 after 'agent' is not a flag"),
                 ("-tag==", "Invalid tag: '='"), ("-tag==x", "Invalid tag: '=x'"),
                 ("-tag=", "Invalid tag: ''"), ("-tag=x", "Invalid tag: 'x'"),
                 ("-log-level bogus", "Invalid log level: BOGUS"),

@@ -82,9 +82,10 @@ class FrontEnds(unittest.TestCase):
     def test_library_options_reach_the_running_agent(self):
         with Agent("a", config={"label": "blue"}) as a, \
                 Agent("b", "-join", a.address, env={"GOSSIPOD_LABEL": "blue"}), \
-                Agent("c", "-label", "red", "-join", a.address, ready=False) as c:
+                Agent("c", "-label", "red", "-join", a.address, ready=False):
             a.wait_for_status("b")
-            self.assertEqual(c.wait(), 1)
+            a.wait_for_line("reason=label")
+            self.assertNotIn("c", a.members())
 
     def test_durations_have_one_syntax(self):
         for text, shown in (("0", "0s"), ("1m30s", "90s"), ("900 ms", "900ms"), ("5ns", "5ns")):
@@ -201,8 +202,7 @@ class Validate(unittest.TestCase):
                 ({"rpc_addr": "7373"}, "7373"),
                 ({"statsd_addr": "nowhere"}, "statsd_addr"),
                 ({"enable_syslog": True, "syslog_facility": "LOCAL9"}, "LOCAL9"),
-                ({"discover": "x" * 100}, "mDNS"),
-                ({"retry_join": ["a:b:c:"]}, "a:b:c:")):
+                ({"discover": "x" * 100}, "mDNS")):
             done = execute("agent", "-validate", config=config)
             self.assertEqual((done.returncode, done.stdout), (1, ""), config)
             self.assertIn(cause, done.stderr)

@@ -22,7 +22,7 @@ Config config(Body body) {
 int main() {
   const auto fast = Gossipod::start(config(Body::io_uring));
   if (fast || fast.error().code != Errc::unsupported ||
-      fast.error().detail != "io_uring: this build has no such body") {
+      fast.error().detail != "io_uring: this I/O backend is not included in this build") {
     std::printf("asked for io_uring: %s\n", fast ? "runs" : to_string(fast.error()).c_str());
     return 1;
   }

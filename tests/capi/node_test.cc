@@ -14,7 +14,7 @@
 namespace gossipod::test {
 namespace {
 
-TEST(CNode, AloneItIsAClusterOfOne) {
+TEST(CNode, StartsAsASingleMemberCluster) {
   const auto config = quick("anna");
   set(config.get(), "metadata", std::string_view{"a\0b", 3});
   const auto node = started(config.get());

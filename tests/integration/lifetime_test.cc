@@ -19,7 +19,7 @@ using test::patience;
 using test::quick;
 using test::started;
 
-TEST(Lifetime, AloneItIsAClusterOfOne) {
+TEST(Lifetime, StartsAsASingleMemberCluster) {
   Gossipod node = started(built(quick("a").with_metadata("meta")));
   EXPECT_TRUE(node.is_running());
   const Members members = node.members();

@@ -108,7 +108,9 @@ class InheritedStreams(CommandStory):
         self.assertEqual(code, 0, text)
 
     def test_clients_wait_for_a_full_stream(self):
-        for stream, arguments in (("stdout", ["version"]), ("stderr", ["members", "-unknown"])):
+        for stream, arguments in (("stdout", ["version"]), ("stderr", ["members", "-unknown"]),
+                                  ("stdout", ["--help"]), ("stdout", ["help", "--json"]),
+                                  ("stderr", ["fly"])):
             plain = execute(self.command, *arguments)
             self.assertEqual(self.through_full_pipe(stream, *arguments),
                              (plain.returncode, getattr(plain, stream)))

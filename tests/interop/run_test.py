@@ -281,7 +281,7 @@ class Checks(RunCase):
         watcher, service = self.joined(SLEEP, *self.OFTEN, "--check", "exec sleep 1000",
                                        "--check-timeout=100ms")
         watcher.wait_kind("update", node="service", meta="health=failing")
-        self.assertIn("timed out after 0.1 s", service.stderr())
+        self.assertIn("timed out after 100ms", service.stderr())
 
     def test_a_running_check_does_not_delay_the_exit(self):
         with tempfile.TemporaryDirectory() as folder:

@@ -1,5 +1,5 @@
-# An overlay port: it builds the checkout that it lies in. In a registry vcpkg_from_github takes the
-# place of the next line.
+# An overlay port: it builds the checkout that contains it. In a registry, vcpkg_from_github
+# replaces the next line.
 get_filename_component(SOURCE_PATH "${CURRENT_PORT_DIR}/../../.." ABSOLUTE)
 
 vcpkg_check_features(OUT_FEATURE_OPTIONS FEATURE_OPTIONS
@@ -15,7 +15,7 @@ vcpkg_cmake_configure(
   OPTIONS
     ${FEATURE_OPTIONS}
     -DGOSSIPOD_EXAMPLES=OFF
-    -DGOSSIPOD_OWN_LOOP=ON  # so that it builds without any feature, too
+    -DGOSSIPOD_OWN_LOOP=ON  # allows a build without any feature
 )
 vcpkg_cmake_install()
 vcpkg_cmake_config_fixup(CONFIG_PATH lib/cmake/gossipod)

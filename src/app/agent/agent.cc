@@ -28,7 +28,8 @@ std::string event_title(const serf::Event& event) {
 }  // namespace
 
 Agent::Agent(asio::io_context& io, Console& console, Log& log, const CommandLine& command_line,
-             const Settings& settings, const NodeSetup& setup, Serf& node, Outlets& outlets)
+             const Settings& settings, const NodeSetup& setup, Serf& node,
+             ServiceDiscovery& discovery)
     : io_{io},
       console_{console},
       log_{log},
@@ -36,12 +37,12 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, const CommandLine
       settings_{settings},
       setup_{setup},
       node_{node},
-      outlets_{outlets},
+      discovery_{discovery},
       log_level_{*parse_level(settings.log_level)},
       configured_tags_{settings.tags},
-      tags_{io, node, setup.options.tags, Outlets::tags(settings), settings.tags_file},
+      tags_{io, node, setup.options.tags, ServiceDiscovery::tags(settings), settings.tags_file},
       joiner_{io, node, log, settings},
-      discovery_{io, node, joiner_, log},
+      mdns_{io, node, joiner_, log},
       telemetry_{io, [this] { return readings(); }},
       scripts_{io, log, script_hooks()},
       watchdog_{io, node},
@@ -52,12 +53,12 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, const CommandLine
 // --- Startup
 
 Result<int> Agent::run() {
-  const auto addresses = outlets_.start(node_, setup_.config, *this);
+  const auto addresses = discovery_.start(node_, setup_.config, *this);
   if (!addresses) return addresses.error();
   if (auto started = start_log(); !started) return started.error();
-  if (auto started = telemetry_.start(settings_); !started) return started.error();
+  telemetry_.start(settings_);
   if (!settings_.discover.empty()) {
-    if (auto started = discovery_.start(settings_); !started) return started.error();
+    if (auto started = mdns_.start(settings_); !started) return started.error();
   }
   const auto rpc_address = start_rpc();
   if (!rpc_address) return rpc_address.error();
@@ -97,7 +98,8 @@ Result<std::string> Agent::start_rpc() {
   return address;
 }
 
-void Agent::print_banner(const std::string& rpc_address, const Outlets::Addresses& others) {
+void Agent::print_banner(const std::string& rpc_address,
+                         const ServiceDiscovery::Addresses& others) {
   const auto row = [&](std::string_view name, const auto& value) {
     console_.detail(fmt::format("{:>27}: {}", name, value));
   };
@@ -139,13 +141,13 @@ void Agent::start_joining() {
 void Agent::start_retry_join() {
   console_.release_log();
   if (settings_.retry_join.empty()) return become_ready();
-  if (!ready_) tell_service_manager("STATUS=Joining");
+  if (!ready_) notify_service_manager("STATUS=Joining");
   joiner_.retry([this](bool joined) { joined ? become_ready() : finish(1); });
 }
 
 void Agent::become_ready() {
-  outlets_.on_joined();
-  if (!std::exchange(ready_, true)) tell_service_manager("READY=1\nSTATUS=Running");
+  discovery_.on_joined();
+  if (!std::exchange(ready_, true)) notify_service_manager("READY=1\nSTATUS=Running");
 }
 
 // --- Events
@@ -168,7 +170,7 @@ bool Agent::take_event() {
     shut_down();
     return true;
   }
-  if (outlets_.take(*event)) return true;
+  if (discovery_.take(*event)) return true;
   log_.info("agent: Received event: " + event_title(*event));
   telemetry_.on_event(*event);
   scripts_.on_event(*event);
@@ -180,7 +182,7 @@ Scripts::Hooks Agent::script_hooks() {
   Scripts::Hooks hooks;
   hooks.self = [this] { return serf::Member{.name = settings_.node_name, .tags = tags_.tags()}; };
   hooks.started = [this](const serf::Event& event) {
-    outlets_.on_handed_over(event, Outlets::Receiver::handler);
+    discovery_.on_delivered(event, ServiceDiscovery::Receiver::handler);
   };
   hooks.ran = [this](const std::string& command, Duration took) {
     telemetry_.on_script(command, took);
@@ -228,16 +230,16 @@ void Agent::shut_down() {
 }
 
 void Agent::explain(const std::string& member, const SerfAsync::Done<std::string>& done) {
-  outlets_.explain(member, done);
+  discovery_.explain(member, done);
 }
 
 void Agent::reach(const std::vector<std::string>& members,
                   const SerfAsync::Done<std::string>& done) {
-  outlets_.reach(members, done);
+  discovery_.reach(members, done);
 }
 
 void Agent::on_streamed(const serf::Event& event) {
-  outlets_.on_handed_over(event, Outlets::Receiver::rpc);
+  discovery_.on_delivered(event, ServiceDiscovery::Receiver::rpc);
 }
 
 std::map<std::string, std::string> Agent::event_handlers() const {
@@ -292,7 +294,7 @@ void Agent::on_stop_signal(bool graceful) {
 void Agent::reload() {
   if (phase_ != Phase::running) return;
   console_.say("Reloading configuration...");
-  if (ready_) tell_service_manager("RELOADING=1");
+  if (ready_) notify_service_manager("RELOADING=1");
   const auto fresh = command_line_.settings();
   if (fresh) {
     for (const std::string& note : fresh->notes) console_.say(note);
@@ -309,8 +311,8 @@ void Agent::reload() {
     console_.error("Failed to reload configs");
   }
   if (ready_)
-    tell_service_manager(fresh ? "READY=1\nSTATUS=Running"
-                               : "READY=1\nSTATUS=Running; the last reload failed");
+    notify_service_manager(fresh ? "READY=1\nSTATUS=Running"
+                                 : "READY=1\nSTATUS=Running; the last reload failed");
 }
 
 // Applies only the tags that changed in the files, so tags set by clients are preserved.
@@ -338,10 +340,10 @@ void Agent::reload_tags(const serf::Tags& tags) {
 void Agent::begin_stopping() {
   if (phase_ != Phase::running) return;
   phase_ = Phase::leaving;
-  outlets_.on_leaving();
-  tell_service_manager("STOPPING=1");
+  discovery_.on_leaving();
+  notify_service_manager("STOPPING=1");
   joiner_.stop_retrying();
-  discovery_.stop();
+  mdns_.stop();
 }
 
 void Agent::stop_node() {
@@ -359,7 +361,7 @@ void Agent::drain() {
   while (take_event()) continue;
   if (scripts_.idle()) return finish(0);
   server_.reset();  // a new agent may need the ports
-  outlets_.stop();
+  discovery_.stop();
   call_after(drain_timer_, settings_.script_stop_timeout, [this] { finish(0); });
 }
 

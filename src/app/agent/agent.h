@@ -10,7 +10,7 @@
 #include <asio/steady_timer.hpp>
 #include <optional>
 
-#include "app/agent/catalog/outlets.h"
+#include "app/agent/catalog/service_discovery.h"
 #include "app/agent/config/command_line.h"
 #include "app/agent/config/node_setup.h"
 #include "app/agent/joiner.h"
@@ -29,10 +29,10 @@ class Agent final : private rpc::Backend {
  public:
   // Borrows all arguments. The io_context must not run after this object is destroyed.
   Agent(asio::io_context& io, Console& console, Log& log, const CommandLine& command_line,
-        const Settings& settings, const NodeSetup& setup, Serf& node, Outlets& outlets);
+        const Settings& settings, const NodeSetup& setup, Serf& node, ServiceDiscovery& discovery);
   ~Agent() override {
     node_.stop();
-    outlets_.stop();
+    discovery_.stop();
   }
 
   // Returns the exit code, or the error that prevented startup.
@@ -55,7 +55,7 @@ class Agent final : private rpc::Backend {
 
   Result<void> start_log();
   Result<std::string> start_rpc();
-  void print_banner(const std::string& rpc_address, const Outlets::Addresses& others);
+  void print_banner(const std::string& rpc_address, const ServiceDiscovery::Addresses& others);
   void start_joining();
   void start_retry_join();
   void become_ready();
@@ -83,7 +83,7 @@ class Agent final : private rpc::Backend {
   const Settings& settings_;  // the values at startup
   const NodeSetup& setup_;
   Serf& node_;
-  Outlets& outlets_;
+  ServiceDiscovery& discovery_;
 
   Log::Level log_level_;
   serf::Tags configured_tags_;
@@ -95,7 +95,7 @@ class Agent final : private rpc::Backend {
   Log::Subscription log_output_;
   TagKeeper tags_;
   Joiner joiner_;
-  Discovery discovery_;
+  MdnsDiscovery mdns_;
   Telemetry telemetry_;
   Scripts scripts_;
   Watchdog watchdog_;

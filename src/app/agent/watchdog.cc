@@ -21,7 +21,7 @@ Watchdog::Watchdog(asio::io_context& io, const Serf& node) : node_{node}, timer_
 
 void Watchdog::notify(Duration interval) {
   // stats() waits for the protocol thread. A stopped node reports no members.
-  if (node_.stats().members > 0) tell_service_manager("WATCHDOG=1");
+  if (node_.stats().members > 0) notify_service_manager("WATCHDOG=1");
   call_after(timer_, interval, [this, interval] { notify(interval); });
 }
 

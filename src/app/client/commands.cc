@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
 
 #include "app/client/invocation.h"
 
@@ -53,8 +52,7 @@ std::optional<int> run(std::span<const std::string> words) {
   Invocation invocation{
       Flags{words.front() + std::string{command->usage}, std::string{command->summary} + "."},
       words.subspan(1)};
-  const int code = command->run(invocation);
-  return std::ferror(stdout) != 0 ? fail("Error writing the output") : code;
+  return command->run(invocation);
 }
 
 }  // namespace gossipod::app::client

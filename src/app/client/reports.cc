@@ -77,7 +77,7 @@ int run_members(Invocation& invocation) {
   if (const auto code = invocation.parse()) return *code;
   if (format != "text" && format != "json") return unknown_format(format);
   if (!role.empty()) {
-    write_line_to_stderr("Deprecation warning: 'Role' has been replaced with 'Tags'");
+    fail("Deprecation warning: 'Role' has been replaced with 'Tags'");
     pairs.push_back("role=" + role);
   }
   const auto tags = parse_tags(pairs);

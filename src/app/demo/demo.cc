@@ -21,7 +21,7 @@
 #include "app/demo/demo_guest.h"
 #include "app/node/people_lines.h"
 #include "app/os/output.h"
-#include "app/text/duration.h"
+#include "app/text/text.h"
 
 namespace gossipod::app {
 namespace {

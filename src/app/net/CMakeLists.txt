@@ -1,6 +1,6 @@
-gossipod_app_sources(common http_status.cc local_socket.cc socket_address.cc)
+gossipod_app_sources(common addresses.cc http_status.cc local_socket.cc socket_address.cc)
 if(GOSSIPOD_WITH_ASIO)
-  gossipod_app_sources(agent acceptor.cc addresses.cc listening_socket.cc)
+  gossipod_app_sources(agent acceptor.cc listening_socket.cc)
 endif()
 if(GOSSIPOD_WITH_OUTLETS)
   set_source_files_properties(http_status.cc TARGET_DIRECTORY gossipod_app

@@ -26,7 +26,8 @@ std::optional<Endpoint> endpoint_at(const sockaddr* address, std::uint16_t port)
 
 std::string host_name() {
   std::array<char, 256> name{};
-  return gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "";
+  if (gethostname(name.data(), name.size() - 1) != 0) return {};
+  return std::string_view{name.data()} == "(none)" ? "" : name.data();
 }
 
 Result<Endpoint> resolve(const std::string& address, std::uint16_t default_port) {

@@ -26,7 +26,7 @@ runtime::Fd connect_local(std::string_view path, int type) {
   return socket;
 }
 
-void tell_service_manager(std::string_view state) {
+void notify_service_manager(std::string_view state) {
   const char* path = std::getenv("NOTIFY_SOCKET");
   if (path == nullptr) return;
   if (const auto socket = connect_local(path, SOCK_DGRAM)) {

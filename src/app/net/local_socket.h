@@ -11,6 +11,6 @@ namespace gossipod::app {
 [[nodiscard]] runtime::Fd connect_local(std::string_view path, int type);
 
 // Like sd_notify(3). Does nothing unless NOTIFY_SOCKET is set.
-void tell_service_manager(std::string_view state);
+void notify_service_manager(std::string_view state);
 
 }  // namespace gossipod::app

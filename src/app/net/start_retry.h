@@ -11,7 +11,7 @@ namespace gossipod::app {
 
 // Returns the result of `start`, retrying for up to one second while it is address_in_use.
 template <class Start>
-auto start_patiently(const Start& start) {
+auto start_with_retry(const Start& start) {
   constexpr auto pause = std::chrono::milliseconds{50};
   constexpr int tries = 20;
   for (int left = tries;; --left) {

@@ -5,8 +5,8 @@
 #include <chrono>
 #include <string>
 
-#include "app/text/duration.h"
 #include "app/text/event_json.h"
+#include "app/text/text.h"
 #include "base/key_text.h"
 
 namespace gossipod::app {

@@ -93,10 +93,10 @@ End obey_input(NodeConsole& console, const Bell& end) {
 
 }  // namespace
 
-int run_node(const NodeOptions& options, Parts brought) {
+int run_node(NodeOptions& options, Parts brought) {
   reserve_standard_streams();
   Signals::block(Signals::Set::stop);
-  take_all_descriptors();
+  raise_descriptor_limit();
   const std::unique_ptr<Presenter> presenter = make_presenter(options.json);
   Output output{STDOUT_FILENO};
   const Bell end;

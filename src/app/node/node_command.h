@@ -12,6 +12,6 @@ namespace gossipod::app {
 
 // The exit code of the process. Handler and observer are the command's own; other parts may be
 // brought along.
-[[nodiscard]] int run_node(const NodeOptions& options, Parts parts = {});
+[[nodiscard]] int run_node(NodeOptions& options, Parts parts = {});
 
 }  // namespace gossipod::app

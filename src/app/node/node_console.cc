@@ -7,8 +7,8 @@
 #include <cstddef>
 #include <utility>
 
-#include "app/options/key_sources.h"
 #include "app/text/words.h"
+#include "base/key_text.h"
 
 namespace gossipod::app {
 namespace {
@@ -98,7 +98,7 @@ void NodeConsole::remove(std::string_view member) {
 }
 
 void NodeConsole::change_key(std::string_view command, std::string_view text) {
-  const auto key = parse_key(text);
+  const auto key = key_from_text(text);
   if (!key) return fail(command, to_string(key.error()));
   const auto result = command == "key-add"   ? node_.add_key(*key)
                       : command == "key-use" ? node_.use_key(*key)
@@ -152,7 +152,7 @@ bool NodeConsole::obey(std::string_view line) {
     return false;
   } else {
     // A key by itself is not repeated.
-    fail(parse_key(command) ? "" : command,
+    fail(key_from_text(command) ? "" : command,
          "no such command; use one of: members, join ADDR..., send NODE TEXT, send-reliable NODE "
          "TEXT, send-size NODE BYTES, broadcast TEXT, meta TEXT, ping NODE, remove NODE, keys, "
          "key-add KEY, key-use KEY, key-remove KEY, stats, leave, quit");

@@ -1,15 +1,12 @@
 #include "app/node/node_options.h"
 
-#include <unistd.h>
-
-#include <array>
 #include <string_view>
 #include <utility>
 
+#include "app/net/addresses.h"
 #include "app/options/front_ends.h"
 #include "app/options/key_sources.h"
 #include "app/seeds/seed_lists.h"
-#include "app/text/words.h"
 
 namespace gossipod::app {
 namespace {
@@ -29,34 +26,6 @@ std::optional<Fact::Level> log_level(std::string_view log) {
     if (log == to_string(level)) return level;
   }
   return std::nullopt;
-}
-
-// Commas and line ends separate. Blanks do so too where they belong to no member's name:
-// "blue 2/10.0.0.1:7946" is one seed. A command is all that follows it.
-std::vector<std::string> split_seed_list(std::string_view list) {
-  std::vector<std::string> seeds;
-  while (!list.empty()) {
-    list.remove_prefix(std::min(list.find_first_not_of(", \t\r\n"), list.size()));
-    const bool is_command = list.starts_with(SeedLists::exec_prefix);
-    const std::size_t end =
-        is_command ? list.size() : std::min(list.find_first_of(",\r\n"), list.size());
-    const std::string_view part = trimmed(list.substr(0, end));
-    list.remove_prefix(std::min(end + 1, list.size()));
-    if (SeedLists::is_list(part) || parse_host_port(part)) {
-      seeds.emplace_back(part);
-    } else {
-      for (std::string& item : list_items(part)) seeds.push_back(std::move(item));
-    }
-  }
-  if (seeds.empty()) seeds.emplace_back();  // so that the join says that nobody was named
-  return seeds;
-}
-
-// Empty if it has none.
-std::string name_of_host() {
-  std::array<char, 256> name{};  // Linux has at most 64 bytes
-  if (gethostname(name.data(), name.size() - 1) != 0) return {};
-  return std::string_view{name.data()} == "(none)" ? "" : name.data();
 }
 
 }  // namespace
@@ -117,7 +86,7 @@ void NodeArguments::declare_option(CLI::App& app, const options::Option& option)
 
 Result<NodeOptions> NodeArguments::options() const {
   ConfigBuilder builder;
-  builder.with_name(name_of_host());
+  builder.with_name(host_name());
   for (const auto& [option, text] : given_) {
     if (auto set = option->set(builder, text); !set) return with_flag(set.error());
   }

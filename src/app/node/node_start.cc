@@ -3,14 +3,17 @@
 #include <sys/resource.h>
 
 #include "app/net/start_retry.h"
+#include "base/secret.h"
 
 namespace gossipod::app {
 
-Result<Gossipod> start_node(const Config& config, const Parts& parts) {
-  return start_patiently([&] { return Gossipod::start(config, parts); });
+Result<Gossipod> start_node(Config& config, const Parts& parts) {
+  auto node = start_with_retry([&] { return Gossipod::start(config, parts); });
+  for (auto& key : config.keys) wipe(key);
+  return node;
 }
 
-void take_all_descriptors() {
+void raise_descriptor_limit() {
   rlimit limit{};
   if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
   limit.rlim_cur = limit.rlim_max;

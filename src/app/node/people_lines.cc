@@ -7,7 +7,6 @@
 #include <array>
 #include <chrono>
 
-#include "app/text/duration.h"
 #include "app/text/text.h"
 #include "base/key_text.h"
 

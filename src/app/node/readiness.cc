@@ -18,7 +18,7 @@ Readiness::Readiness(Gossipod& node, std::size_t members, const Presenter& prese
         }
         if (!all) return;  // the node was stopped
         if (members > 0) output.write(presenter.gathered(all->size()));
-        tell_service_manager("READY=1");
+        notify_service_manager("READY=1");
       }} {}
 
 }  // namespace gossipod::app

@@ -11,8 +11,6 @@
 #include <string_view>
 #include <vector>
 
-#include "base/key_text.h"
-
 namespace gossipod::app {
 
 struct GivenKeys {
@@ -33,8 +31,6 @@ void forget_key_variable();
 
 // Copies the arguments after the program name, and overwrites the keys in the original.
 [[nodiscard]] std::vector<std::string> take_arguments(int argc, char** argv);
-
-inline auto parse_key(std::string_view text) { return key_from_text(text); }
 
 // Replaces each key among `words` with a placeholder in `text`.
 [[nodiscard]] std::string without_keys(std::string text, std::span<const std::string> words);

@@ -27,6 +27,12 @@ bool write_all(int descriptor, std::string_view bytes) {
   return true;
 }
 
+int print(std::string_view text) {
+  Output output{STDOUT_FILENO};
+  output.write(text);
+  return output.exit_code();
+}
+
 int print_error(std::string_view message) {
   write_all(STDERR_FILENO, "gossipod: " + std::string{message} + "\n");
   return 1;

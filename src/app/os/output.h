@@ -18,6 +18,8 @@ namespace gossipod::app {
 
 // Returns false and sets errno on failure.
 bool write_all(int descriptor, std::string_view bytes);
+// Writes to stdout. Returns the exit code, as Output::exit_code() does.
+int print(std::string_view text);
 // Writes "gossipod: <message>" as one line to stderr. Returns the exit code 1.
 int print_error(std::string_view message);
 // True for a terminal, unless NO_COLOR is set.

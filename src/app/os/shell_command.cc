@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "app/os/process.h"
-#include "app/text/duration.h"
+#include "app/text/text.h"
 #include "app/text/words.h"
 
 namespace gossipod::app {
@@ -23,7 +23,7 @@ std::string_view last_line(std::string_view text) {
 
 }  // namespace
 
-Result<std::string> run_in_shell(const std::string& command, const ShellBounds& bounds) {
+Result<std::string> run_in_shell(const std::string& command, const ShellLimits& bounds) {
   Process child;
   if (const int error = child.start({"/bin/sh", "-c", command}, {})) {
     return shell_error("cannot start /bin/sh: " + std::generic_category().message(error));
@@ -41,7 +41,7 @@ Result<std::string> run_in_shell(const std::string& command, const ShellBounds& 
     }
     if (bounds.stopped && bounds.stopped()) return shell_error("was stopped");
     if (std::chrono::steady_clock::now() > deadline) {
-      return shell_error("timed out after " + in_seconds(bounds.longest));
+      return shell_error("timed out after " + to_text(bounds.longest));
     }
     pollfd readable{child.output().get(), POLLIN, 0};
     constexpr int interval_ms = 20;

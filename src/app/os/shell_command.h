@@ -12,7 +12,7 @@
 
 namespace gossipod::app {
 
-struct ShellBounds {
+struct ShellLimits {
   Duration longest{};               // the timeout
   std::size_t bytes_max = 0;        // more output kills the command; the result is then longer
   std::function<bool()> stopped{};  // polled; true kills the command
@@ -21,6 +21,6 @@ struct ShellBounds {
 // Returns the command's stdout; its stdin is empty. Errc::system: it could not be started, exited
 // with a non-zero status, timed out or was stopped.
 [[nodiscard]] Result<std::string> run_in_shell(const std::string& command,
-                                               const ShellBounds& bounds);
+                                               const ShellLimits& bounds);
 
 }  // namespace gossipod::app

@@ -12,7 +12,8 @@
 
 #include "app/net/http_status.h"
 #include "app/net/socket_address.h"
-#include "app/text/duration.h"
+#include "app/text/text.h"
+#include "base/text.h"
 #include "runtime/sockets/fd.h"
 
 namespace gossipod::app {
@@ -137,7 +138,7 @@ Result<void> check_http(const HttpTarget& target, Duration timeout,
   const auto status = final_http_status(response);  // counts even if the rest timed out
   if (status && *status / 100 == 2) return {};
   if (status) return http_error("answered " + std::to_string(*status));
-  if (problem == ETIMEDOUT) return http_error("timed out after " + in_seconds(timeout));
+  if (problem == ETIMEDOUT) return http_error("timed out after " + to_text(timeout));
   if (problem != 0) return http_error(std::strerror(problem));
   return http_error("the response has no final HTTP status");
 }

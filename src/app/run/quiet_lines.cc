@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "app/text/duration.h"
+#include "app/text/text.h"
 
 namespace gossipod::app {
 

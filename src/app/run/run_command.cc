@@ -161,7 +161,7 @@ class Membership {
 
 }  // namespace
 
-int run_service(const RunOptions& options) {
+int run_service(RunOptions& options) {
   reserve_standard_streams();
   Signals::block(Signals::Set::stop);
   const std::unique_ptr<Presenter> presenter = make_quiet_presenter(options.node);
@@ -177,7 +177,7 @@ int run_service(const RunOptions& options) {
   const int error =
       service.start(options.command, {.inherit = true, .parent_death_signal = SIGTERM});
   if (error != 0) return report_start_failure(options.command.front(), error);
-  take_all_descriptors();  // only now, so that the service inherits the original limit
+  raise_descriptor_limit();  // only now, so that the service inherits the original limit
 
   Membership membership{*std::move(node), options, *presenter, output};
   SignalRelay relay{service};

@@ -10,6 +10,6 @@ namespace gossipod::app {
 
 // Returns the service's exit code, 127 if the command is not found, 126 if it cannot be executed,
 // or 1 if the node cannot start.
-[[nodiscard]] int run_service(const RunOptions& options);
+[[nodiscard]] int run_service(RunOptions& options);
 
 }  // namespace gossipod::app

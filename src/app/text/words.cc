@@ -12,8 +12,7 @@ namespace {
 constexpr std::string_view blanks = " \t\r\n";
 constexpr std::string_view separators = ", \t\r\n";
 
-// Behind a backslash: the letter it stands for, and how long that is written. Length 0: it stands
-// for itself.
+// Decodes the escape after a backslash: its character and its length, or length 0 if there is none.
 std::pair<char, std::size_t> escape(std::string_view text) {
   if (text.starts_with('"') || text.starts_with('\\')) return {text.front(), 1};
   if (!text.starts_with('x') || text.size() < 3) return {'\\', 0};
@@ -23,8 +22,7 @@ std::pair<char, std::size_t> escape(std::string_view text) {
   return {static_cast<char>(byte), 3};
 }
 
-// What is in the quotes at the beginning, and what follows them at once. Nothing if there are none,
-// or if they never end: then they are letters.
+// Returns the leading quoted text and the remainder, or nullopt if there is no closed quote.
 std::optional<std::pair<std::string, std::string_view>> unquoted(std::string_view text) {
   if (!text.starts_with('"') && !text.starts_with('\'')) return std::nullopt;
   const char quote = text.front();
@@ -43,12 +41,6 @@ std::optional<std::pair<std::string, std::string_view>> unquoted(std::string_vie
 }
 
 }  // namespace
-
-std::string_view trimmed(std::string_view text) {
-  const auto first = text.find_first_not_of(blanks);
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(blanks) - first + 1);
-}
 
 std::pair<std::string_view, std::string_view> split_word(std::string_view text) {
   text = trimmed(text);

@@ -1,5 +1,4 @@
-// Words of what is typed: split at blanks, but not in quotes, so that names with blanks can be
-// said.
+// Splits typed input into words at whitespace. Quotes allow names that contain spaces.
 #pragma once
 
 #include <optional>
@@ -8,20 +7,19 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
+
 namespace gossipod::app {
 
-// Without the blanks and line ends around it.
-[[nodiscard]] std::string_view trimmed(std::string_view text);
-
-// The first word and the rest, both without blanks around them. Quotes are letters here.
+// Returns the first word and the rest, both trimmed. Quotes have no special meaning here.
 [[nodiscard]] std::pair<std::string_view, std::string_view> split_word(std::string_view text);
 
-// The same if the text begins with a word in quotes, "like this" or 'like this'; else nothing. In
-// double quotes \" and \\ are the letters, and \x1b is a byte, as names are shown.
+// The same if the text begins with a word in quotes, "like this" or 'like this', else nullopt.
+// Double quotes allow the escapes that names are printed with: \", \\ and \x1b.
 [[nodiscard]] std::optional<std::pair<std::string, std::string_view>> split_quoted(
     std::string_view text);
 
-// What stands between commas, blanks and line ends. An item may begin with a part in quotes:
+// Splits at commas and whitespace. An item may begin with a quoted part:
 // "blue 2"/10.0.0.1:7946
 [[nodiscard]] std::vector<std::string> list_items(std::string_view text);
 

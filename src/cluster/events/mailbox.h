@@ -90,7 +90,7 @@ class Mailbox {
       waiters_.pop_front();
       const bool closed = closed_;
       lock.unlock();
-      const bool completed = waiter->tell_if([&]() -> std::optional<Result<T>> {
+      const bool completed = waiter->complete_if([&]() -> std::optional<Result<T>> {
         if (auto value = pop()) return *std::move(value);
         if (closed) return Error{Errc::stopped, {}, "the node has stopped"};
         return std::nullopt;

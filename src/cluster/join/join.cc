@@ -113,7 +113,7 @@ void Join::start_attempts(NodeCore& core) {
       on_result(core, row, result ? std::nullopt : std::optional{result.error()});
     };
     const auto delayed = [this, self, row = index](const Error& why) {
-      tell_if([&]() -> std::optional<Result<JoinReport>> {
+      complete_if([&]() -> std::optional<Result<JoinReport>> {
         rows_[row].delayed = why;
         return std::nullopt;
       });
@@ -142,7 +142,7 @@ void Join::look_up(NodeCore& core, std::size_t index) {
 
 void Join::on_own_address(NodeCore& core, std::size_t index) {
   Row& row = rows_[index];
-  tell_if([&]() -> std::optional<Result<JoinReport>> {
+  complete_if([&]() -> std::optional<Result<JoinReport>> {
     row.is_self = true;
     return std::nullopt;
   });
@@ -154,7 +154,7 @@ void Join::on_result(NodeCore& core, std::size_t index, std::optional<Error> err
   --running_;
   if (error && error->code == Errc::stopped) give_up(Errc::stopped);
   const bool succeeded = !error;
-  const bool over = tell_if([&]() -> std::optional<Result<JoinReport>> {
+  const bool over = complete_if([&]() -> std::optional<Result<JoinReport>> {
     rows_[index].settle(std::move(error));
     if (!std::ranges::all_of(rows_, &Row::settled)) return std::nullopt;
     return outcome();
@@ -167,7 +167,7 @@ void Join::on_result(NodeCore& core, std::size_t index, std::optional<Error> err
 void Join::wait_for_others(NodeCore& core) {
   core.call_in(grace_, [this, self = shared_from_this(), seen = ++successes_] {
     if (seen != successes_) return;  // a later response restarted the grace period
-    tell_if([&] {
+    complete_if([&] {
       for (Row& row : rows_) row.give_up(Errc::timed_out, "no response yet");
       return std::optional{outcome()};
     });

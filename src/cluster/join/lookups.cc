@@ -12,7 +12,7 @@ void Lookups::begin(Loop& loop, const Config& config) {
 }
 
 void Lookups::add(const Place& place, std::function<bool()> wanted, Done done, bool reachable) {
-  if (loop_ == nullptr) return done(Error{Errc::stopped, place.host, "the node no longer runs"});
+  if (loop_ == nullptr) return done(Error{Errc::stopped, place.host, "the node has stopped"});
   if (!loop_->can_watch()) {
     return done(Error{Errc::unsupported, place.host,
                       "this I/O backend (" + std::string{loop_->body()} +

@@ -21,11 +21,11 @@
 
 #include "base/source.h"
 #include "swim/context.h"
-#include "swim/credit.h"
 #include "swim/detector/detector.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/comparison.h"
 #include "swim/sync/exchanges.h"
+#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 
@@ -62,7 +62,7 @@ class Bonds {
   static constexpr Duration opening_gap = std::chrono::milliseconds{6};  // per member
   static constexpr std::size_t skipped_max = 256;
   static constexpr int declined_max = 3;  // consecutive failures before backing off
-  static constexpr Credit drops_allowed{2, failed_backoff / 2};
+  static constexpr TokenBucket drops_allowed{2, failed_backoff / 2};
 
   struct Bond {
     IdentityRef who;
@@ -93,15 +93,15 @@ class Bonds {
   std::vector<Bond> bonds_;
   std::vector<Accepted> accepted_;
   std::vector<Skipped> skipped_;
-  std::vector<MemberIndex> wanted_;  // scratch
-  std::uint64_t seen_epoch_ = 0;     // of the table
-  std::uint64_t seen_passages_ = 0;  // of the table
-  TimePoint look_at_{};              // earliest time of the next scan
-  TimePoint again_at_ = never;       // forces a scan, as when a skip expires
-  int declined_ = 0;                 // consecutive failed attempts
-  Credit drops_ = drops_allowed;     // limits bonds that close right after opening
-  IdentityRef dropped_by_;           // the last peer that did so, until it is found dead
-  bool tries_unknown_ = true;        // also try members not known to support bonds
+  std::vector<MemberIndex> wanted_;    // scratch
+  std::uint64_t seen_epoch_ = 0;       // of the table
+  std::uint64_t seen_passages_ = 0;    // of the table
+  TimePoint look_at_{};                // earliest time of the next scan
+  TimePoint again_at_ = never;         // forces a scan, as when a skip expires
+  int declined_ = 0;                   // consecutive failed attempts
+  TokenBucket drops_ = drops_allowed;  // limits bonds that close right after opening
+  IdentityRef dropped_by_;             // the last peer that did so, until it is found dead
+  bool tries_unknown_ = true;          // also try members not known to support bonds
   bool shortage_logged_ = false;
 };
 

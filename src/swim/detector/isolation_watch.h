@@ -10,12 +10,12 @@
 #include <vector>
 
 #include "swim/context.h"
-#include "swim/credit.h"
 #include "swim/detector/detector.h"
 #include "swim/detector/probes.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/push_pull.h"
 #include "swim/sync/reconnect.h"
+#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 
@@ -49,7 +49,7 @@ class IsolationWatch final : private ProbeOwner {
   PushPull& push_pull_;
   Probes& probes_;
   Detector& detector_;
-  Credit rejoins_{3, std::chrono::seconds{5}};
+  TokenBucket rejoins_{3, std::chrono::seconds{5}};
   std::vector<MemberIndex> picked_;  // scratch
 };
 

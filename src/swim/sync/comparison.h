@@ -21,10 +21,10 @@
 #include <utility>
 
 #include "swim/context.h"
-#include "swim/credit.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/digest.h"
 #include "swim/sync/recent_changes.h"
+#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 
@@ -109,10 +109,10 @@ class Comparison {
   const RecentChanges& changes_;
   std::uint16_t partners_ = 0;  // one bit per recent peer: it supports digests
   TimePoint agreed_until_ = TimePoint::min();
-  Credit answers_{16, std::chrono::microseconds{62'500}};
+  TokenBucket answers_{16, std::chrono::microseconds{62'500}};
   // Start of a run of unexplained differences, which suggests that this node missed an update.
   std::optional<TimePoint> unexplained_since_;
-  Credit push_pulls_{4, Duration{0}};
+  TokenBucket push_pulls_{4, Duration{0}};
   std::optional<MemberIndex> partner_;
   std::size_t comparing_ = 0;
   TimePoint count_at_ = TimePoint::min();  // when to recount comparing_

@@ -69,7 +69,7 @@ int main(int argc, char** argv) {
   std::size_t state_bytes = 0;
   app.add_option("--state-bytes", state_bytes, "That much state rides on a push-pull");
   CLI11_PARSE(app, argc, argv);
-  const auto options = arguments.options();
+  auto options = arguments.options();
   if (!options) {
     std::fprintf(stderr, "%s\n", to_string(options.error()).c_str());
     return 2;

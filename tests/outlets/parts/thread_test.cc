@@ -6,7 +6,7 @@
 #include <atomic>
 #include <thread>
 
-#include "app/agent/catalog/outlets.h"
+#include "app/agent/catalog/service_discovery.h"
 #include "app/net/socket_address.h"
 #include "runtime/sockets/fd.h"
 
@@ -63,10 +63,10 @@ TEST(DiscoveryThread, RespondsWhileTheProtocolHangs) {
   const auto blocker = std::make_shared<Blocker>();
   Parts parts;
   parts.observer = blocker;
-  Outlets outlets{io, log, settings, parts};
+  ServiceDiscovery discovery{io, log, settings, parts};
   const Config config = *ConfigBuilder{}.with_name("a").with_addr("127.0.0.1").with_port(0).build();
   Serf node = *Serf::start(config, {}, nullptr, parts);
-  const std::string address = outlets.start(node, config, backend)->front().second;
+  const std::string address = discovery.start(node, config, backend)->front().second;
   EXPECT_EQ(status_of(address, "/livez"), "200");
 
   blocker->on = true;
@@ -77,7 +77,7 @@ TEST(DiscoveryThread, RespondsWhileTheProtocolHangs) {
   blocker->on = false;
   EXPECT_TRUE(becomes(address, "200"));
   node.stop();
-  outlets.stop();
+  discovery.stop();
 }
 
 }  // namespace

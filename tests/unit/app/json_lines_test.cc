@@ -6,7 +6,7 @@
 #include <chrono>
 #include <nlohmann/json.hpp>
 
-#include "app/text/duration.h"
+#include "app/text/text.h"
 #include "unit/app/said.h"
 
 namespace gossipod::app {

@@ -9,6 +9,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "base/key_text.h"
+
 namespace gossipod::app {
 namespace {
 

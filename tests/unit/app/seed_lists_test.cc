@@ -142,7 +142,7 @@ TEST_F(SeedListsRead, ReportsACommandThatFailsOrHangs) {
   EXPECT_FALSE(failing.read(now, 1));
   EXPECT_EQ(failing.seeds(), Texts{});
   ASSERT_EQ(errors.size(), 1u);
-  EXPECT_TRUE(errors[0].ends_with(": ended with 3: no cloud today")) << errors[0];
+  EXPECT_TRUE(errors[0].ends_with(": exited with status 3: no cloud today")) << errors[0];
   SeedLists endless = lists({"exec:yes"});
   EXPECT_FALSE(endless.read(now, 1));
   ASSERT_EQ(errors.size(), 2u);

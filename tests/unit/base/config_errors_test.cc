@@ -32,9 +32,9 @@ void expect_bad(std::initializer_list<Bad> rows) {
 TEST(ConfigErrors, Identity) {
   const auto nameless = ConfigBuilder{}.build();
   ASSERT_FALSE(nameless);
-  EXPECT_EQ(to_string(nameless.error()), "name: missing: every member needs a name of its own");
+  EXPECT_EQ(to_string(nameless.error()), "name: missing: every member needs a unique name");
   expect_bad({
-      {"name", "missing: every member needs a name of its own", [](auto& b) { b.with_name(""); }},
+      {"name", "missing: every member needs a unique name", [](auto& b) { b.with_name(""); }},
       {"name", "256 bytes: must be at most 255",
        [](auto& b) { b.with_name(std::string(256, 'n')); }},
       {"name", "\"a\\nb\": must not have control characters", [](auto& b) { b.with_name("a\nb"); }},
@@ -69,22 +69,24 @@ TEST(ConfigErrors, Addresses) {
       {"advertise",
        "\"fe80::1%lo\": link-local addresses are not supported: use a routable address",
        [](auto& b) { b.with_advertise("fe80::1%lo"); }},
-      {"addr", "10.0.0.1: bind says 10.0.0.2",
+      {"addr", "10.0.0.1: conflicts with bind, which has 10.0.0.2",
        [](auto& b) { b.with_addr("10.0.0.1").with_bind("10.0.0.2"); }},
-      {"port", "1: bind says 2", [](auto& b) { b.with_port(1).with_bind("10.0.0.2:2"); }},
+      {"port", "1: conflicts with bind, which has 2",
+       [](auto& b) { b.with_port(1).with_bind("10.0.0.2:2"); }},
       {"bind", "\"\": missing host", [](auto& b) { b.with_bind(""); }},
       {"bind", "\":80\": missing host", [](auto& b) { b.with_bind(":80"); }},
       {"bind", "\"localhost\": must be an IP address",
        [](auto& b) { b.with_bind("localhost:80"); }},
       {"bind", "\"1.2.3.4:x\": the port is not a number from 0 to 65535",
        [](auto& b) { b.with_bind("1.2.3.4:x"); }},
-      {"bind", "\"b/1.2.3.4\": must not have a name/ before it",
+      {"bind", "\"b/1.2.3.4\": must not have a name/ prefix",
        [](auto& b) { b.with_bind("b/1.2.3.4"); }},
       {"advertise", "\"example.com\": must be an IP address",
        [](auto& b) { b.with_advertise("example.com:1"); }},
-      {"advertise", "\"0.0.0.0:1\": nobody can be reached there",
+      {"advertise", "\"0.0.0.0:1\": other members cannot connect to this address",
        [](auto& b) { b.with_advertise("0.0.0.0:1"); }},
-      {"advertise", "\"::\": nobody can be reached there", [](auto& b) { b.with_advertise("::"); }},
+      {"advertise", "\"::\": other members cannot connect to this address",
+       [](auto& b) { b.with_advertise("::"); }},
       {"addr", "224.0.0.1: a multicast or broadcast address",
        [](auto& b) { b.with_addr("224.0.0.1"); }},
       {"bind", "255.255.255.255: a multicast or broadcast address",
@@ -101,14 +103,14 @@ TEST(ConfigErrors, Addresses) {
 
 TEST(ConfigErrors, Probing) {
   expect_bad({
-      {"probing_interval", "0s: must be from 1ms to 86400s",
+      {"probing_interval", "0s: must be from 1ms to 24h",
        [](auto& b) { b.with_probing_interval(0s); }},
-      {"probing_interval", "-1s: must be from 1ms to 86400s",
+      {"probing_interval", "-1s: must be from 1ms to 24h",
        [](auto& b) { b.with_probing_interval(-1s); }},
-      {"probing_interval", "86401s: must be from 1ms to 86400s",
+      {"probing_interval", "86401s: must be from 1ms to 24h",
        [](auto& b) { b.with_probing_interval(24h + 1s); }},
-      {"ack_timeout", "0s: must be from 1ns to 86400s", [](auto& b) { b.with_ack_timeout(0s); }},
-      {"indirect_ack_timeout", "0s: must be from 1ns to 86400s",
+      {"ack_timeout", "0s: must be from 1ns to 24h", [](auto& b) { b.with_ack_timeout(0s); }},
+      {"indirect_ack_timeout", "0s: must be from 1ns to 24h",
        [](auto& b) { b.with_indirect_ack_timeout(0s); }},
       {"ack_timeout", "1s: the ack_timeout must be less than the probing_interval, 500ms",
        [](auto& b) { b.with_ack_timeout(1s).with_probing_interval(500ms); }},
@@ -116,7 +118,7 @@ TEST(ConfigErrors, Probing) {
        [](auto& b) { b.with_ack_timeout(1s).with_probing_interval(1s); }},
       {"ack_timeout", "1s: the ack_timeout must be less than the indirect_ack_timeout, 1s",
        [](auto& b) { b.with_ack_timeout(1s).with_indirect_ack_timeout(1s); }},
-      {"ack_timeout", "86400s: the ack_timeout must be less than the probing_interval, 86400s",
+      {"ack_timeout", "24h: the ack_timeout must be less than the probing_interval, 24h",
        [](auto& b) { b.with_ack_timeout(24h); }},
       {"indirect_ack_timeout",
        "1ns: the ack_timeout must be less than the indirect_ack_timeout, 1ns",
@@ -135,7 +137,7 @@ TEST(ConfigErrors, Probing) {
 
 TEST(ConfigErrors, SuspicionAndDissemination) {
   expect_bad({
-      {"suspicious_timeout", "0s: must be from 1ms to 86400s",
+      {"suspicious_timeout", "0s: must be from 1ms to 24h",
        [](auto& b) { b.with_suspicious_timeout(0s); }},
       {"suspicion_multiplier", "0: must be from 1 to 100",
        [](auto& b) { b.with_suspicion_multiplier(0); }},
@@ -143,14 +145,14 @@ TEST(ConfigErrors, SuspicionAndDissemination) {
        [](auto& b) { b.with_suspicion_max_multiplier(101); }},
       {"retransmit_multiplier", "0: must be from 1 to 255",
        [](auto& b) { b.with_retransmit_multiplier(0); }},
-      {"gossip_interval", "-1ns: must be from 0s to 86400s",
+      {"gossip_interval", "-1ns: must be from 0s to 24h",
        [](auto& b) { b.with_gossip_interval(-1ns); }},
       {"gossip_interval", "999us: must be 0, for never, or at least 1ms",
        [](auto& b) { b.with_gossip_interval(999us); }},
       {"gossip_nodes", "1025: must be from 0 to 1024", [](auto& b) { b.with_gossip_nodes(1025); }},
-      {"gossip_to_the_dead", "-1s: must be from 0s to 86400s",
+      {"gossip_to_the_dead", "-1s: must be from 0s to 24h",
        [](auto& b) { b.with_gossip_to_the_dead(-1s); }},
-      {"dead_reclaim_time", "90000s: must be from 0s to 86400s",
+      {"dead_reclaim_time", "25h: must be from 0s to 24h",
        [](auto& b) { b.with_dead_reclaim_time(25h); }},
       {"push_pull_interval", "1ns: must be 0, for never, or at least 1ms",
        [](auto& b) { b.with_push_pull_interval(1ns); }},
@@ -165,18 +167,17 @@ TEST(ConfigErrors, TheWire) {
       {"packet_bytes", "65508: must be from 512 to 65507",
        [](auto& b) { b.with_packet_bytes(65508); }},
       {"packet_bytes",
-       "512: too few for what is said of this member, with its name, metadata, label and seal: "
+       "512: too small for this member's name, metadata, label and encryption overhead: "
        "must be at least 598",
        [](auto& b) { b.with_packet_bytes(512).with_metadata(std::string(512, 'm')); }},
       {"packet_bytes",
-       "781: too few for what is said of this member, with its name, metadata, label and seal: "
+       "781: too small for this member's name, metadata, label and encryption overhead: "
        "must be at least 782",
        [](auto& b) {
          b.with_packet_bytes(781).with_metadata(std::string(512, 'm'));
          b.with_label(std::string(153, 'l')).with_key(std::string(64, 'a'));
        }},
-      {"stream_timeout", "0s: must be from 1ms to 86400s",
-       [](auto& b) { b.with_stream_timeout(0s); }},
+      {"stream_timeout", "0s: must be from 1ms to 24h", [](auto& b) { b.with_stream_timeout(0s); }},
       {"key", "15 bytes: must be 16, 24 or 32",
        [](auto& b) { b.with_key(Bytes{std::vector<std::uint8_t>(15)}); }},
       {"key", "0 bytes: must be 16, 24 or 32", [](auto& b) { b.with_key(Bytes{}); }},
@@ -186,7 +187,7 @@ TEST(ConfigErrors, TheWire) {
        [](auto& b) { b.with_key("hunter2!"); }},
       {"verify_outgoing", "off while verify_incoming is on: switch incoming off first, or both on",
        [](auto& b) { b.with_key(std::string(32, 'a')).with_verify_outgoing(false); }},
-      {"refuse_encryption_v0", "on, but protocol version 1 seals with it",
+      {"refuse_encryption_v0", "on, but protocol version 1 encrypts with it",
        [](auto& b) { b.with_refuse_encryption_v0(true).with_protocol_version(1); }},
   });
 }
@@ -206,7 +207,7 @@ TEST(ConfigErrors, Resources) {
 }
 
 TEST(ConfigErrors, OnlyTheFirstIsTold) {
-  expect_bad({{"name", "missing: every member needs a name of its own",
+  expect_bad({{"name", "missing: every member needs a unique name",
                [](auto& b) { b.with_name("").with_packet_bytes(1).with_addr("x"); }}});
 }
 }  // namespace

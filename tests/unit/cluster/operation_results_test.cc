@@ -87,7 +87,7 @@ TEST_F(OperationResults, JoiningOnlyItselfFails) {
   Gossipod a = start("a", 1);
   const auto alone = a.join({"10.0.0.1"}, 5s);
   ASSERT_FALSE(alone);
-  EXPECT_EQ(to_string(alone.error()), "10.0.0.1: leads to nobody but ourselves");
+  EXPECT_EQ(to_string(alone.error()), "10.0.0.1: resolves only to this node");
   const Gossipod b = start("b", 2);
   const auto joined = a.join({"10.0.0.1", "10.0.0.2"}, 5s);
   ASSERT_TRUE(joined);

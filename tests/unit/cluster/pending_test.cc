@@ -19,7 +19,7 @@ TEST(Pending, CompletesOnce) {
   std::vector<int> reported;
   const auto pending = std::make_shared<Pending<int>>(
       [&](const Result<int>& result) { reported.push_back(*result); });
-  EXPECT_FALSE(pending->tell_if([]() -> std::optional<Result<int>> { return std::nullopt; }));
+  EXPECT_FALSE(pending->complete_if([]() -> std::optional<Result<int>> { return std::nullopt; }));
   EXPECT_FALSE(pending->over());
   pending->tell(1);
   pending->tell(2);

@@ -81,6 +81,13 @@ std::optional<http::Response> refuse_query(const Route& route, const http::Pairs
   return std::nullopt;
 }
 
+Result<void> check_exposure(const SocketAddress& address, const std::string& text,
+                            const http::Access& access) {
+  if (address.is_unix() || address.endpoint()->is_loopback() || access.has_token()) return {};
+  return Error{Errc::invalid_config, "",
+               text + " is not loopback; set http_token_file or http_read_token_file"};
+}
+
 }  // namespace
 
 http::Response problem_of(const Error& error) {
@@ -117,6 +124,20 @@ Router::Router(Context& context, EventLog& events, Explainer& explainer, ReachTe
       resources_{events, explainer, reach, dns},
       loop_timer_{context.io} {}
 
+Result<void> Router::check(const Settings& settings) {
+  if (settings.http_addr.empty()) return {};
+  const auto access = http::Access::load(settings);
+  if (!access) return access.error();
+  for (const std::string& given : settings.http_addr) {
+    const auto resolved = SocketAddress::resolve(loopback_by_default(given));
+    const auto allowed =
+        resolved ? check_exposure(resolved->front(), given, *access) : resolved.error();
+    if (!allowed)
+      return settings.complaint("http_addr", "Invalid http_addr: " + to_string(allowed.error()));
+  }
+  return {};
+}
+
 Result<std::vector<std::string>> Router::start() {
   const Settings& settings = context_.settings;
   std::vector<std::string> bound;
@@ -147,12 +168,8 @@ Result<std::string> Router::open(const std::string& address) {
   auto socket = ListeningSocket::open(address);
   if (!socket) return socket.error();
   const SocketAddress own = socket->address();
-  if (own.is_unix()) {
-    if (::chmod(own.path(), 0660) != 0) return own.failure("listen", "chmod", errno);
-  } else if (!own.endpoint()->is_loopback() && !access_.has_token()) {
-    return Error{Errc::invalid_config, "",
-                 address + " is not loopback; set http_token_file or http_read_token_file"};
-  }
+  if (auto allowed = check_exposure(own, address, access_); !allowed) return allowed.error();
+  if (own.is_unix() && ::chmod(own.path(), 0660) != 0) return own.failure("listen", "chmod", errno);
   listen(*std::move(socket));
   return own.text();
 }

@@ -17,6 +17,7 @@ class Router final : private http::Server {
   Router(Context& context, EventLog& events, Explainer& explainer, ReachTester& reach,
          const dns::Server& dns);
 
+  [[nodiscard]] static Result<void> check(const Settings& settings);
   // Returns the bound addresses. Errors name the offending config key.
   Result<std::vector<std::string>> start();
 

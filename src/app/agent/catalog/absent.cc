@@ -1,5 +1,5 @@
 // Used in builds without service discovery. Any attempt to enable or call it returns an error.
-#include "app/agent/catalog/outlets.h"
+#include "app/agent/catalog/service_discovery.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -11,33 +11,35 @@ Error not_built() {
 
 }  // namespace
 
-struct Outlets::State {
-  const Settings& settings;
-};
+struct ServiceDiscovery::State {};
 
-Outlets::Outlets(asio::io_context&, Log&, const Settings& settings, Parts&)
-    : state_{std::make_unique<State>(State{settings})} {}
-Outlets::~Outlets() = default;
+ServiceDiscovery::ServiceDiscovery(asio::io_context&, Log&, const Settings&, Parts&) {}
+ServiceDiscovery::~ServiceDiscovery() = default;
 
-serf::Tags Outlets::tags(const Settings&) { return {}; }
+serf::Tags ServiceDiscovery::tags(const Settings&) { return {}; }
 
-Result<Outlets::Addresses> Outlets::start(const Serf&, const Config&, rpc::Backend&) {
-  const std::string key = first_interface(state_->settings);
-  if (key.empty()) return Addresses{};
-  return state_->settings.complaint(key, "Invalid " + key + ": " + not_built().detail);
+Result<void> ServiceDiscovery::check(const Settings& settings) {
+  const std::string key = first_interface(settings);
+  if (key.empty()) return {};
+  return settings.complaint(key, "Invalid " + key + ": " + not_built().detail);
 }
 
 // NOLINTBEGIN(readability-convert-member-functions-to-static): both builds share the header
-void Outlets::stop() {}
-void Outlets::on_joined() {}
-void Outlets::on_leaving() {}
-bool Outlets::take(const serf::Event&) { return false; }
-void Outlets::on_handed_over(const serf::Event&, Receiver) {}
+Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf&, const Config&,
+                                                            rpc::Backend&) {
+  return Addresses{};
+}
+void ServiceDiscovery::stop() {}
+void ServiceDiscovery::on_joined() {}
+void ServiceDiscovery::on_leaving() {}
+bool ServiceDiscovery::take(const serf::Event&) { return false; }
+void ServiceDiscovery::on_delivered(const serf::Event&, Receiver) {}
 
-void Outlets::explain(const std::string&, const SerfAsync::Done<std::string>& done) {
+void ServiceDiscovery::explain(const std::string&, const SerfAsync::Done<std::string>& done) {
   done(not_built());
 }
-void Outlets::reach(const std::vector<std::string>&, const SerfAsync::Done<std::string>& done) {
+void ServiceDiscovery::reach(const std::vector<std::string>&,
+                             const SerfAsync::Done<std::string>& done) {
   done(not_built());
 }
 // NOLINTEND(readability-convert-member-functions-to-static)

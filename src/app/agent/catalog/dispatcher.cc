@@ -4,7 +4,7 @@
 
 #include "app/agent/catalog/limits.h"
 #include "app/agent/catalog/member_json.h"
-#include "app/agent/catalog/outlets.h"
+#include "app/agent/catalog/service_discovery.h"
 #include "app/net/on_io.h"
 
 namespace gossipod::app::agent {

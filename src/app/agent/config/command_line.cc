@@ -49,7 +49,7 @@ Result<void> check_settings(const Settings& settings) {
     if (number >= setting.range.least && number <= setting.range.most) continue;
     return settings.complaint(
         std::string{setting.key},
-        fmt::format("Invalid {}: it must be from {}", setting.key, setting.range_text()));
+        fmt::format("Invalid {}: must be from {}", setting.key, setting.range_text()));
   }
   for (const std::string& handler : settings.event_handlers) {
     for (const EventScript& script : parse_event_scripts({&handler, 1})) {

@@ -29,7 +29,8 @@ Result<Setting::Value> variable_value(const Setting& setting, const std::string&
   if (!tags && !setting.holds<Setting::List>()) return setting.parse(text);
   const std::string_view bare = trimmed(text);
   // A bracket also opens an IPv6 address or a shell test.
-  const bool list = bare.starts_with('[') && trimmed(bare.substr(1)).find_first_of("\"]") == 0;
+  const bool list = bare.starts_with('[') && bare.ends_with(']') &&
+                    trimmed(bare.substr(1)).find_first_of("\"]") == 0;
   if (tags ? bare.starts_with('{') : list) {
     const auto json = parse_json(text, setting.variable());
     if (!json) return json.error();

@@ -4,6 +4,11 @@
 #include <nlohmann/json.hpp>
 #include <type_traits>
 
+#include "app/agent/catalog/service_discovery.h"
+#include "app/agent/log/syslog.h"
+#include "app/agent/log/telemetry.h"
+#include "app/agent/mdns/discovery.h"
+#include "app/net/socket_address.h"
 #include "base/text.h"
 #include "base/value_text.h"
 #include "serf/machine.h"
@@ -38,16 +43,30 @@ SettingJson own_value(const Setting& setting, const Settings& settings) {
 
 }  // namespace
 
-Result<std::string> validate(const Settings& settings, const NodeSetup& setup) {
-  const auto config = serf::configure(setup.config, setup.options);
-  if (!config) return start_error(settings, config.error());
+Result<void> check_startup(const Settings& settings, const NodeSetup& setup) {
+  if (const auto config = serf::configure(setup.config, setup.options); !config)
+    return start_error(settings, config.error());
+  if (const auto address = SocketAddress::resolve(settings.rpc_addr); !address) {
+    return settings.complaint("rpc_addr",
+                              "Error starting RPC listener: " + to_string(address.error()));
+  }
+  if (settings.enable_syslog) {
+    if (const auto syslog = open_syslog(settings); !syslog) return syslog.error();
+  }
+  for (const auto check : {&Telemetry::check, &MdnsDiscovery::check, &ServiceDiscovery::check}) {
+    if (auto checked = check(settings); !checked) return checked;
+  }
+  return {};
+}
+
+std::string effective_settings(const Settings& settings, const Config& config) {
   SettingJson json;
   for (const Setting& setting : all_settings()) {
     std::string path = "/" + std::string{setting.key};
     std::ranges::replace(path, '.', '/');
     json[SettingJson::json_pointer{path}] =
         setting.option() == nullptr ? own_value(setting, settings)
-                                    : library_value(*setting.option(), settings, *config);
+                                    : library_value(*setting.option(), settings, config);
   }
   return json.dump(2, ' ', true, SettingJson::error_handler_t::replace) + "\n";
 }

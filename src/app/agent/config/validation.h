@@ -1,4 +1,4 @@
-// `gossipod agent -validate`: checks the settings without opening a socket or writing a file.
+// The checks that precede the agent's start, and the output of `gossipod agent -validate`.
 #pragma once
 
 #include <string>
@@ -7,7 +7,10 @@
 
 namespace gossipod::app::agent {
 
+// Finds the errors that can be found without listening on a socket or writing a file.
+[[nodiscard]] Result<void> check_startup(const Settings& settings, const NodeSetup& setup);
+
 // The effective settings as a JSON config file, with secrets hidden.
-[[nodiscard]] Result<std::string> validate(const Settings& settings, const NodeSetup& setup);
+[[nodiscard]] std::string effective_settings(const Settings& settings, const Config& config);
 
 }  // namespace gossipod::app::agent

@@ -13,11 +13,14 @@ namespace {
 
 constexpr int free_port_attempts = 16;
 
-Result<Endpoint> listen_endpoint(const std::string& text) {
+Result<Endpoint> listen_endpoint(const Settings& settings, const std::string& text) {
   const auto resolved = SocketAddress::resolve(loopback_by_default(text));
-  if (!resolved) return resolved.error();
-  if (const auto endpoint = resolved->front().endpoint()) return *endpoint;
-  return Error{Errc::invalid_address, "", text + " must be a port or host:port"};
+  if (!resolved) return invalid_setting(settings, "dns_addr", escaped(resolved.error().detail));
+  const auto endpoint = resolved->front().endpoint();
+  if (endpoint && (endpoint->is_loopback() || !settings.dns_allow.empty())) return *endpoint;
+  const char* const why = endpoint ? " is not loopback; set dns_allow to the client networks"
+                                   : " must be a port or host:port";
+  return invalid_setting(settings, "dns_addr", escaped(text) + why);
 }
 
 }  // namespace
@@ -55,18 +58,22 @@ Server::Server(asio::io_context& io, const Directory& directory, Warn warn)
 
 Server::~Server() = default;
 
+Result<void> Server::check(const Settings& settings) {
+  if (const auto options = Options::from(settings); !options) return options.error();
+  for (const std::string& text : settings.dns_addr) {
+    if (const auto endpoint = listen_endpoint(settings, text); !endpoint) return endpoint.error();
+  }
+  return {};
+}
+
 Result<std::vector<std::string>> Server::start(const Settings& settings) {
   auto options = Options::from(settings);
   if (!options) return options.error();
   auto state = std::make_unique<State>(io_, directory_, *std::move(options), warn_);
   std::vector<std::string> bound;
   for (const std::string& text : settings.dns_addr) {
-    const auto endpoint = listen_endpoint(text);
-    if (!endpoint) return invalid_setting(settings, "dns_addr", escaped(endpoint.error().detail));
-    if (!endpoint->is_loopback() && settings.dns_allow.empty()) {
-      return invalid_setting(settings, "dns_addr",
-                             text + " is not loopback; set dns_allow to the client networks");
-    }
+    const auto endpoint = listen_endpoint(settings, text);
+    if (!endpoint) return endpoint.error();
     const auto address = state->listen(*endpoint);
     if (!address)
       return settings.complaint("dns_addr", "Cannot listen on dns_addr: " + address.error().detail);

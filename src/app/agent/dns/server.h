@@ -31,6 +31,7 @@ class Server {
   Server(const Server&) = delete;
   Server& operator=(const Server&) = delete;
 
+  [[nodiscard]] static Result<void> check(const Settings& settings);
   // Returns the bound addresses. Errors name the offending config key.
   Result<std::vector<std::string>> start(const Settings& settings);
 

@@ -38,21 +38,25 @@ Telemetry::Telemetry(asio::io_context& io, std::function<std::vector<Reading>()>
       host_{host_name()},
       stderr_{OutputQueue::to(STDERR_FILENO)} {}
 
-Result<void> Telemetry::start(const Settings& settings) {
-  const auto add = [&](const std::string& key, const std::string& address,
-                       int type) -> Result<void> {
-    if (address.empty()) return {};
+Result<void> Telemetry::check(const Settings& settings) {
+  for (const auto& [key, address] : {std::pair{"statsd_addr", settings.statsd_addr},
+                                     {"statsite_addr", settings.statsite_addr}}) {
     const auto parts = parse_host_port(address.starts_with(':') ? "0.0.0.0" + address : address);
-    if (!parts || !parts->port)
-      return settings.complaint(key,
-                                fmt::format("Invalid {}: '{}'; expected host:port", key, address));
-    sinks_.emplace_back(OutputQueue::reopening([=] { return connect_sink(address, type); }));
-    return {};
-  };
-  if (auto added = add("statsd_addr", settings.statsd_addr, SOCK_DGRAM); !added) return added;
-  if (auto added = add("statsite_addr", settings.statsite_addr, SOCK_STREAM); !added) return added;
-  if (!sinks_.empty()) flush_periodically();
+    if (address.empty() || (parts && parts->port)) continue;
+    return settings.complaint(key,
+                              fmt::format("Invalid {}: '{}'; expected host:port", key, address));
+  }
   return {};
+}
+
+void Telemetry::start(const Settings& settings) {
+  const auto add = [&](const std::string& address, int type) {
+    if (address.empty()) return;
+    sinks_.emplace_back(OutputQueue::reopening([=] { return connect_sink(address, type); }));
+  };
+  add(settings.statsd_addr, SOCK_DGRAM);
+  add(settings.statsite_addr, SOCK_STREAM);
+  if (!sinks_.empty()) flush_periodically();
 }
 
 void Telemetry::flush_periodically() {

@@ -20,8 +20,9 @@ class Telemetry {
  public:
   Telemetry(asio::io_context& io, std::function<std::vector<Reading>()> read);
 
+  [[nodiscard]] static Result<void> check(const Settings& settings);
   // Starts the flush timer only if the settings name a sink.
-  Result<void> start(const Settings& settings);
+  void start(const Settings& settings);
   // Sends the changes since the previous flush.
   void flush();
   void dump();

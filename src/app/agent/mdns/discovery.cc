@@ -36,9 +36,7 @@ void set_ipv4_multicast(asio::ip::udp::socket& socket, int option, const asio::i
   }
 }
 
-}  // namespace
-
-Result<void> Discovery::start(const Settings& settings) {
+Result<Interface> mdns_interface_of(const Settings& settings) {
   if (settings.discover.size() > MdnsService::cluster_bytes_max) {
     return settings.complaint(
         "discover", fmt::format("Error starting mDNS listener: the cluster name exceeds {} bytes",
@@ -46,11 +44,25 @@ Result<void> Discovery::start(const Settings& settings) {
   }
   const std::string& name =
       settings.mdns_interface.empty() ? settings.interface : settings.mdns_interface;
-  const auto interface = name.empty() ? Interface{} : find_interface(name);
+  auto interface = name.empty() ? Interface{} : find_interface(name);
   if (!interface) {
     return settings.complaint("mdns.interface",
                               "Invalid mDNS network interface: " + to_string(interface.error()));
   }
+  return interface;
+}
+
+}  // namespace
+
+Result<void> MdnsDiscovery::check(const Settings& settings) {
+  if (settings.discover.empty()) return {};
+  const auto interface = mdns_interface_of(settings);
+  return interface ? Result<void>{} : interface.error();
+}
+
+Result<void> MdnsDiscovery::start(const Settings& settings) {
+  const auto interface = mdns_interface_of(settings);
+  if (!interface) return interface.error();
   std::error_code error;
   if (!settings.mdns_disable_ipv6) error = open("ff02::fb", interface->index);
   if (!settings.mdns_disable_ipv4) error = open("224.0.0.251", interface->index);
@@ -63,14 +75,14 @@ Result<void> Discovery::start(const Settings& settings) {
   }
   service_ = {settings.discover, settings.node_name, host_name()};
   for (Family& family : families_) {
-    receive(family.responder, &Discovery::on_query);
-    receive(family.querier, &Discovery::on_response);
+    receive(family.responder, &MdnsDiscovery::on_query);
+    receive(family.querier, &MdnsDiscovery::on_response);
   }
   send_query(mdns_first_interval);
   return {};
 }
 
-std::error_code Discovery::open(const char* group, unsigned interface) {
+std::error_code MdnsDiscovery::open(const char* group, unsigned interface) {
   const Udp::endpoint all{asio::ip::make_address(group), mdns_port};
   try {
     Family family{all, Udp::socket{io_, all.protocol()}, Udp::socket{io_, all.protocol()}};
@@ -98,7 +110,7 @@ std::error_code Discovery::open(const char* group, unsigned interface) {
   }
 }
 
-void Discovery::receive(Udp::socket& socket, Receiver receiver) {
+void MdnsDiscovery::receive(Udp::socket& socket, Receiver receiver) {
   socket.async_wait(Udp::socket::wait_read, [this, &socket, receiver](std::error_code error) {
     if (error || stopped_) return;
     std::array<char, mdns_packet_bytes_max> packet{};
@@ -110,7 +122,8 @@ void Discovery::receive(Udp::socket& socket, Receiver receiver) {
   });
 }
 
-void Discovery::on_query(Udp::socket& socket, const Udp::endpoint& from, const DnsMessage& query) {
+void MdnsDiscovery::on_query(Udp::socket& socket, const Udp::endpoint& from,
+                             const DnsMessage& query) {
   // Answer only link-local queries. For IPv4, binding to the group address ensures this.
   if (from.address().is_v6() && !from.address().to_v6().is_link_local()) return;
   const auto answer = service_.answer(query, node_.node().local_endpoint());
@@ -118,7 +131,8 @@ void Discovery::on_query(Udp::socket& socket, const Udp::endpoint& from, const D
   if (answer) socket.send_to(asio::buffer(encode_dns(*answer)), from, 0, ignored);
 }
 
-void Discovery::on_response(Udp::socket&, const Udp::endpoint& from, const DnsMessage& response) {
+void MdnsDiscovery::on_response(Udp::socket&, const Udp::endpoint& from,
+                                const DnsMessage& response) {
   if (from.port() != mdns_port ||
       std::chrono::steady_clock::now() > queried_at_ + mdns_response_timeout)
     return;
@@ -130,7 +144,7 @@ void Discovery::on_response(Udp::socket&, const Udp::endpoint& from, const DnsMe
   }
 }
 
-void Discovery::send_query(Duration interval) {
+void MdnsDiscovery::send_query(Duration interval) {
   if (stopped_) return;
   known_ = {node_.node().local_endpoint()};
   for (const Member member : node_.node().members()) known_.insert(member.endpoint);
@@ -148,7 +162,7 @@ void Discovery::send_query(Duration interval) {
              [this, interval] { send_query(std::min<Duration>(2 * interval, mdns_max_interval)); });
 }
 
-void Discovery::join_found() {
+void MdnsDiscovery::join_found() {
   if (stopped_) return;
   const auto done = [this](const Result<JoinReport>& report) {
     if (report) return log_.info(fmt::format("agent.mdns: Joined {} hosts", report->contacted()));

@@ -1,4 +1,4 @@
-// Discovery: answers and periodically sends mDNS queries, and joins the non-members it finds.
+// MdnsDiscovery: answers and periodically sends mDNS queries, and joins the non-members it finds.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -18,12 +18,13 @@
 
 namespace gossipod::app::agent {
 
-class Discovery {
+class MdnsDiscovery {
  public:
   // Borrows its arguments.
-  Discovery(asio::io_context& io, Serf& node, Joiner& joiner, Log& log)
+  MdnsDiscovery(asio::io_context& io, Serf& node, Joiner& joiner, Log& log)
       : io_{io}, node_{node}, joiner_{joiner}, log_{log}, query_timer_{io}, join_timer_{io} {}
 
+  [[nodiscard]] static Result<void> check(const Settings& settings);
   // Succeeds if at least one of IPv4 and IPv6 is available.
   Result<void> start(const Settings& settings);
   void stop() { stopped_ = true; }
@@ -35,7 +36,7 @@ class Discovery {
     Udp::socket responder;
     Udp::socket querier;  // Serf replies to the query's source port
   };
-  using Receiver = void (Discovery::*)(Udp::socket&, const Udp::endpoint&, const DnsMessage&);
+  using Receiver = void (MdnsDiscovery::*)(Udp::socket&, const Udp::endpoint&, const DnsMessage&);
 
   std::error_code open(const char* group, unsigned interface);
   void receive(Udp::socket& socket, Receiver receiver);

@@ -1,4 +1,4 @@
-#include "app/agent/catalog/outlets.h"
+#include "app/agent/catalog/service_discovery.h"
 
 #include <fmt/format.h>
 #include <gossipod/version.h>
@@ -17,18 +17,6 @@
 namespace gossipod::app::agent {
 namespace {
 
-Result<void> check_numbers(const Settings& settings) {
-  const auto invalid = [&](const std::string& key, std::string_view range) {
-    return settings.complaint(key, fmt::format("Invalid {}: must be {}", key, range));
-  };
-  if (settings.sd_port < 0 || settings.sd_port > UINT16_MAX)
-    return invalid("sd_port", "from 1 to 65535");
-  if (settings.ready_members < 1) return invalid("ready_members", "at least 1");
-  if (settings.blind_max < Duration{} || settings.blind_max > std::chrono::hours{24})
-    return invalid("blind_max", "from 0s to 24h");
-  return {};
-}
-
 // Uses microseconds because a restart can take less than a second.
 std::string process_id(WallTime started) {
   return fmt::format("{:x}", started.time_since_epoch() / std::chrono::microseconds{1});
@@ -45,14 +33,12 @@ struct Services {
             [&context](const std::string& message) { context.warn("agent.dns: " + message); }},
         router{context, events, explainer, reach, dns} {}
 
-  Result<Outlets::Addresses> listen(const Settings& settings) {
-    if (const auto checked = check_numbers(settings); !checked) return checked.error();
-    if (const auto checked = TargetFile::check(settings); !checked) return checked.error();
+  Result<ServiceDiscovery::Addresses> listen(const Settings& settings) {
     const auto by_http = router.start();
     if (!by_http) return by_http.error();
     const auto by_dns = dns.start(settings);
     if (!by_dns) return by_dns.error();
-    Outlets::Addresses all;
+    ServiceDiscovery::Addresses all;
     for (const std::string& address : *by_http) all.emplace_back("HTTP addr", address);
     for (const std::string& address : *by_dns) all.emplace_back("DNS addr", address);
     return all;
@@ -68,7 +54,7 @@ struct Services {
 
 }  // namespace
 
-struct Outlets::State final : EventHandler {
+struct ServiceDiscovery::State final : EventHandler {
   State(asio::io_context& main_io, Log& main_log, const Settings& all_settings)
       : agent_io{main_io}, log{main_log}, settings{all_settings} {}
 
@@ -88,7 +74,8 @@ struct Outlets::State final : EventHandler {
   std::thread thread;
 };
 
-Outlets::Outlets(asio::io_context& io, Log& log, const Settings& settings, Parts& parts)
+ServiceDiscovery::ServiceDiscovery(asio::io_context& io, Log& log, const Settings& settings,
+                                   Parts& parts)
     : state_{std::make_unique<State>(io, log, settings)} {
   State& s = *state_;
   s.notices = std::make_shared<NoticeQueue>(
@@ -104,15 +91,22 @@ Outlets::Outlets(asio::io_context& io, Log& log, const Settings& settings, Parts
   };
 }
 
-Outlets::~Outlets() { stop(); }
+ServiceDiscovery::~ServiceDiscovery() { stop(); }
 
-serf::Tags Outlets::tags(const Settings& settings) {
+Result<void> ServiceDiscovery::check(const Settings& settings) {
+  for (const auto check : {&TargetFile::check, &api::Router::check, &dns::Server::check}) {
+    if (auto checked = check(settings); !checked) return checked;
+  }
+  return {};
+}
+
+serf::Tags ServiceDiscovery::tags(const Settings& settings) {
   if (first_interface(settings).empty()) return {};
   return {{std::string{version_tag}, GOSSIPOD_VERSION_TEXT}};
 }
 
-Result<Outlets::Addresses> Outlets::start(const Serf& node, const Config& config,
-                                          rpc::Backend& backend) {
+Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf& node, const Config& config,
+                                                            rpc::Backend& backend) {
   State& s = *state_;
   // NOLINTNEXTLINE(modernize-make-unique): an aggregate
   s.context.reset(
@@ -127,7 +121,7 @@ Result<Outlets::Addresses> Outlets::start(const Serf& node, const Config& config
   return addresses;
 }
 
-void Outlets::stop() {
+void ServiceDiscovery::stop() {
   State& s = *state_;
   if (!s.thread.joinable()) return;
   s.post([&s] { s.io.stop(); });  // after the responses already queued
@@ -135,13 +129,13 @@ void Outlets::stop() {
   s.services.reset();
 }
 
-void Outlets::on_joined() {
+void ServiceDiscovery::on_joined() {
   state_->post([&s = *state_] { s.services->dispatcher.on_joined(); });
 }
 
-void Outlets::on_leaving() { state_->context->leaving = true; }
+void ServiceDiscovery::on_leaving() { state_->context->leaving = true; }
 
-bool Outlets::take(const serf::Event& event) {
+bool ServiceDiscovery::take(const serf::Event& event) {
   constexpr std::size_t waiting_max = 4096;
   State& s = *state_;
   const bool is_reach = event.kind == serf::Event::Kind::query && event.name == reach_query &&
@@ -157,13 +151,14 @@ bool Outlets::take(const serf::Event& event) {
   return is_reach;
 }
 
-void Outlets::on_handed_over(const serf::Event& event, Receiver to) {
+void ServiceDiscovery::on_delivered(const serf::Event& event, Receiver to) {
   EventDelays& delays = state_->context->delays;
   (to == Receiver::handler ? delays.handler : delays.rpc)
       .observe(std::chrono::steady_clock::now() - state_->notices->steady_time(event.at));
 }
 
-void Outlets::explain(const std::string& member, const SerfAsync::Done<std::string>& done) {
+void ServiceDiscovery::explain(const std::string& member,
+                               const SerfAsync::Done<std::string>& done) {
   state_->post([&s = *state_, member, done] {
     s.services->explainer.explain(member, [done](const Result<Json>& json) {
       json ? done(json_line(*json)) : done(json.error());
@@ -171,8 +166,8 @@ void Outlets::explain(const std::string& member, const SerfAsync::Done<std::stri
   });
 }
 
-void Outlets::reach(const std::vector<std::string>& members,
-                    const SerfAsync::Done<std::string>& done) {
+void ServiceDiscovery::reach(const std::vector<std::string>& members,
+                             const SerfAsync::Done<std::string>& done) {
   state_->post([&s = *state_, members, done] {
     s.services->reach.test(members, {.on_done = [done](const Result<ReachTable>& table) {
                              table ? done(json_line(reach_json(*table))) : done(table.error());

@@ -8,9 +8,9 @@
 
 namespace gossipod::swim {
 
-class Credit {
+class TokenBucket {
  public:
-  constexpr Credit(std::uint32_t most, Duration gap) : most_{most}, gap_{gap} {}
+  constexpr TokenBucket(std::uint32_t most, Duration gap) : most_{most}, gap_{gap} {}
 
   [[nodiscard]] bool covers(TimePoint now, std::uint32_t times = 1) const {
     return now - since(now) >= times * gap_;

@@ -1,5 +1,6 @@
-// Outlets: the agent's HTTP, DNS and target file interfaces, which share one thread. Member history
-// is always recorded; ports are opened and files written only if the settings enable them.
+// ServiceDiscovery: the agent's HTTP, DNS and target file interfaces, which share one thread.
+// Member history is always recorded; ports are opened and files written only if the settings enable
+// them.
 //
 // Threads: call from the agent's thread.
 #pragma once
@@ -18,17 +19,19 @@
 
 namespace gossipod::app::agent {
 
-class Outlets {
+class ServiceDiscovery {
  public:
   using Addresses = std::vector<std::pair<std::string, std::string>>;  // (label, address)
   enum class Receiver : std::uint8_t { handler, rpc };
 
   // Borrows all arguments and must outlive the node. Start the node with the modified `parts`.
-  Outlets(asio::io_context& io, Log& log, const Settings& settings, Parts& parts);
-  ~Outlets();
-  Outlets(const Outlets&) = delete;
-  Outlets& operator=(const Outlets&) = delete;
+  ServiceDiscovery(asio::io_context& io, Log& log, const Settings& settings, Parts& parts);
+  ~ServiceDiscovery();
+  ServiceDiscovery(const ServiceDiscovery&) = delete;
+  ServiceDiscovery& operator=(const ServiceDiscovery&) = delete;
 
+  // Checks the settings without opening a port.
+  [[nodiscard]] static Result<void> check(const Settings& settings);
   // Tags that the agent advertises in addition to the configured ones.
   [[nodiscard]] static serf::Tags tags(const Settings& settings);
 
@@ -41,7 +44,7 @@ class Outlets {
   void on_leaving();
   // Returns true if the event is internal and must not reach event handlers or RPC streams.
   bool take(const serf::Event& event);
-  void on_handed_over(const serf::Event& event, Receiver to);
+  void on_delivered(const serf::Event& event, Receiver to);
 
   // The results are JSON. `done` may be called on any thread.
   void explain(const std::string& member, const SerfAsync::Done<std::string>& done);
