@@ -10,86 +10,98 @@ _gossipod() {
   fi
   for ((i = 1; i < COMP_CWORD; ++i)); do
     case ${COMP_WORDS[i]} in
-      node | demo | run | keygen | agent | event | explain | force-leave | info | join | keys | leave | members | monitor | query | reach | reachability | rtt | tags | version) subcommand=${COMP_WORDS[i]} && break ;;
+      node | run | demo | keygen | agent | help | event | explain | force-leave | info | join | keys | leave | members | monitor | query | reach | reachability | rtt | tags | version) subcommand=${COMP_WORDS[i]} && break ;;
     esac
   done
   case $subcommand:$before in
     node:--name | \
       node:--bind | \
       node:--advertise | \
+      node:--meta | \
       node:--join | \
       node:--wait-for | \
-      node:--dns-servers | \
-      node:--key | \
-      node:--label | \
-      node:--cidr | \
-      node:--meta | \
-      node:--delegate-protocol | \
       node:--probing-interval | \
       node:--ack-timeout | \
       node:--indirect-ack-timeout | \
+      node:--indirect-checks | \
+      node:--witness-timeout | \
+      node:--refused-timeout | \
+      node:--bonds | \
       node:--suspicious-timeout | \
+      node:--suspicion-multiplier | \
+      node:--suspicion-max-multiplier | \
+      node:--health-max-multiplier | \
       node:--gossip-interval | \
-      node:--push-pull-interval | \
+      node:--gossip-nodes | \
+      node:--retransmit-multiplier | \
+      node:--gossip-to-the-dead | \
       node:--dead-reclaim-time | \
+      node:--push-pull-interval | \
       node:--reconnect-interval | \
       node:--reconnect-timeout | \
       node:--join-retry | \
-      node:--gossip-to-the-dead | \
-      node:--indirect-checks | \
-      node:--gossip-nodes | \
-      node:--retransmit-multiplier | \
-      node:--suspicion-multiplier | \
+      node:--dns-servers | \
+      node:--key | \
+      node:--cidr | \
+      node:--label | \
+      node:--packet-bytes | \
+      node:--stream-timeout | \
+      node:--protocol | \
+      node:--delegate-protocol | \
       node:--members-max | \
       node:--members-per-source-max | \
-      node:--bonds | \
-      node:--refused-timeout | \
-      node:--witness-timeout | \
+      node:--event-queue-bytes | \
+      node:--socket-buffer-bytes | \
+      run:--name | \
+      run:--bind | \
+      run:--advertise | \
+      run:--meta | \
+      run:--join | \
+      run:--wait-for | \
       run:--check | \
       run:--check-http | \
       run:--check-interval | \
       run:--check-timeout | \
-      run:--name | \
-      run:--bind | \
-      run:--advertise | \
-      run:--join | \
-      run:--wait-for | \
-      run:--dns-servers | \
-      run:--key | \
-      run:--label | \
-      run:--cidr | \
-      run:--meta | \
-      run:--delegate-protocol | \
       run:--probing-interval | \
       run:--ack-timeout | \
       run:--indirect-ack-timeout | \
+      run:--indirect-checks | \
+      run:--witness-timeout | \
+      run:--refused-timeout | \
+      run:--bonds | \
       run:--suspicious-timeout | \
+      run:--suspicion-multiplier | \
+      run:--suspicion-max-multiplier | \
+      run:--health-max-multiplier | \
       run:--gossip-interval | \
-      run:--push-pull-interval | \
+      run:--gossip-nodes | \
+      run:--retransmit-multiplier | \
+      run:--gossip-to-the-dead | \
       run:--dead-reclaim-time | \
+      run:--push-pull-interval | \
       run:--reconnect-interval | \
       run:--reconnect-timeout | \
       run:--join-retry | \
-      run:--gossip-to-the-dead | \
-      run:--indirect-checks | \
-      run:--gossip-nodes | \
-      run:--retransmit-multiplier | \
-      run:--suspicion-multiplier | \
+      run:--dns-servers | \
+      run:--key | \
+      run:--cidr | \
+      run:--label | \
+      run:--packet-bytes | \
+      run:--stream-timeout | \
+      run:--protocol | \
+      run:--delegate-protocol | \
       run:--members-max | \
       run:--members-per-source-max | \
-      run:--bonds | \
-      run:--refused-timeout | \
-      run:--witness-timeout | \
+      run:--event-queue-bytes | \
+      run:--socket-buffer-bytes | \
       agent:-node | \
       agent:-bind | \
       agent:-advertise | \
-      agent:-iface | \
-      agent:-protocol | \
-      agent:-tag | \
-      agent:-role | \
-      agent:-encrypt | \
       agent:-join | \
       agent:-retry-join | \
+      agent:-tag | \
+      agent:-event-handler | \
+      agent:-iface | \
       agent:-retry-interval | \
       agent:-retry-max | \
       agent:-discover | \
@@ -97,18 +109,58 @@ _gossipod() {
       agent:-rpc-addr | \
       agent:-http-addr | \
       agent:-http-hosts | \
+      agent:-sd-port | \
+      agent:-ready-members | \
+      agent:-blind-max | \
       agent:-dns-addr | \
       agent:-dns-allow | \
       agent:-dns-domain | \
       agent:-dns-ttl | \
       agent:-dns-service-tag | \
       agent:-dns-port-tag | \
-      agent:-sd-port | \
-      agent:-ready-members | \
-      agent:-blind-max | \
-      agent:-event-handler | \
       agent:-script-timeout | \
+      agent:-script-stop-timeout | \
+      agent:-syslog-facility | \
+      agent:-statsd-addr | \
+      agent:-statsite-addr | \
+      agent:-protocol | \
+      agent:-role | \
       agent:-broadcast-timeout | \
+      agent:-tombstone-timeout | \
+      agent:-user-event-size-limit | \
+      agent:-query-size-limit | \
+      agent:-query-response-size-limit | \
+      agent:-encrypt | \
+      agent:-allowed | \
+      agent:-label | \
+      agent:-packet-bytes | \
+      agent:-stream-timeout | \
+      agent:-protocol-version | \
+      agent:-reconnect-interval | \
+      agent:-reconnect-timeout | \
+      agent:-join-retry | \
+      agent:-dns-servers | \
+      agent:-probing-interval | \
+      agent:-ack-timeout | \
+      agent:-indirect-ack-timeout | \
+      agent:-indirect-checks | \
+      agent:-witness-timeout | \
+      agent:-refused-timeout | \
+      agent:-bonds | \
+      agent:-suspicious-timeout | \
+      agent:-suspicion-multiplier | \
+      agent:-suspicion-max-multiplier | \
+      agent:-health-max-multiplier | \
+      agent:-gossip-interval | \
+      agent:-gossip-nodes | \
+      agent:-retransmit-multiplier | \
+      agent:-gossip-to-the-dead | \
+      agent:-dead-reclaim-time | \
+      agent:-push-pull-interval | \
+      agent:-members-max | \
+      agent:-members-per-source-max | \
+      agent:-event-queue-bytes | \
+      agent:-socket-buffer-bytes | \
       event:-rpc-addr | \
       event:-rpc-auth | \
       explain:-rpc-addr | \
@@ -155,28 +207,28 @@ _gossipod() {
       run:--profile)
       COMPREPLY=($(compgen -W 'local lan wan' -- "$word")); return ;;
     node:--key-file | \
-      demo:--guest | \
       run:--key-file | \
+      demo:--guest | \
       agent:-config-file | \
       agent:-config-dir | \
-      agent:-tags-file | \
-      agent:-keyring-file | \
       agent:-snapshot | \
+      agent:-keyring-file | \
       agent:-rpc-socket | \
       agent:-http-token-file | \
       agent:-http-read-token-file | \
-      agent:-sd-file)
+      agent:-sd-file | \
+      agent:-syslog-socket | \
+      agent:-tags-file)
       COMPREPLY=($(compgen -f -- "$word")); return ;;
-    node:--verify-incoming | \
+    node:--log | \
+      run:--log)
+      COMPREPLY=($(compgen -W 'trace debug info warning error' -- "$word")); return ;;
+    node:--eager-gossip | \
+      node:--relay-broadcasts | \
+      node:--verify-incoming | \
       node:--verify-outgoing | \
       node:--filter-sources | \
-      node:--lha-probe | \
-      node:--lha-suspicion | \
-      node:--buddy | \
-      node:--eager-gossip | \
-      node:--last-calls | \
-      node:--drain-before-judging | \
-      node:--excuse-late-turns | \
+      node:--compression | \
       node:--refusals | \
       node:--private-checks | \
       node:--self-doubt | \
@@ -185,16 +237,19 @@ _gossipod() {
       node:--flap-damping | \
       node:--early-verdict | \
       node:--adaptive-ack-timeout | \
+      node:--last-calls | \
+      node:--stream-fallback | \
+      node:--buddy | \
+      node:--lha-probe | \
+      node:--lha-suspicion | \
+      node:--drain-before-judging | \
+      node:--excuse-late-turns | \
+      run:--eager-gossip | \
+      run:--relay-broadcasts | \
       run:--verify-incoming | \
       run:--verify-outgoing | \
       run:--filter-sources | \
-      run:--lha-probe | \
-      run:--lha-suspicion | \
-      run:--buddy | \
-      run:--eager-gossip | \
-      run:--last-calls | \
-      run:--drain-before-judging | \
-      run:--excuse-late-turns | \
+      run:--compression | \
       run:--refusals | \
       run:--private-checks | \
       run:--self-doubt | \
@@ -202,26 +257,31 @@ _gossipod() {
       run:--staggered-probes | \
       run:--flap-damping | \
       run:--early-verdict | \
-      run:--adaptive-ack-timeout)
+      run:--adaptive-ack-timeout | \
+      run:--last-calls | \
+      run:--stream-fallback | \
+      run:--buddy | \
+      run:--lha-probe | \
+      run:--lha-suspicion | \
+      run:--drain-before-judging | \
+      run:--excuse-late-turns)
       COMPREPLY=($(compgen -W 'on off' -- "$word")); return ;;
     node:--transport | \
-      run:--transport)
-      COMPREPLY=($(compgen -W 'auto asio io_uring' -- "$word")); return ;;
-    node:--level | \
-      run:--level)
-      COMPREPLY=($(compgen -W 'basic infection suspicion' -- "$word")); return ;;
-    node:--protocol | \
-      run:--protocol)
-      COMPREPLY=($(compgen -W '1 2 3 4 5' -- "$word")); return ;;
-    node:--probe-order | \
-      run:--probe-order)
-      COMPREPLY=($(compgen -W 'round-robin random' -- "$word")); return ;;
+      run:--transport | \
+      agent:-body)
+      COMPREPLY=($(compgen -W 'automatic asio io_uring' -- "$word")); return ;;
     node:--on-own-death | \
-      run:--on-own-death)
+      run:--on-own-death | \
+      agent:-on-own-death)
       COMPREPLY=($(compgen -W 'refute leave' -- "$word")); return ;;
-    node:--log | \
-      run:--log)
-      COMPREPLY=($(compgen -W 'trace debug info warning error' -- "$word")); return ;;
+    node:--level | \
+      run:--level | \
+      agent:-level)
+      COMPREPLY=($(compgen -W 'basic infection suspicion' -- "$word")); return ;;
+    node:--probe-order | \
+      run:--probe-order | \
+      agent:-probe-order)
+      COMPREPLY=($(compgen -W 'round_robin random' -- "$word")); return ;;
     agent:-profile)
       COMPREPLY=($(compgen -W 'lan wan local' -- "$word")); return ;;
     agent:-log-level | \
@@ -237,44 +297,49 @@ _gossipod() {
   case $subcommand in
     '')
       COMPREPLY=($(compgen -W '
-        node demo run keygen agent event explain force-leave info join keys leave members
-        monitor query reach reachability rtt tags version --help --version
+        node run demo keygen agent help event explain force-leave info join keys leave members
+        monitor query reach reachability rtt tags version --version --help
       ' -- "$word")) ;;
     node)
       COMPREPLY=($(compgen -W '
-        --help --name --bind --advertise --join --wait-for --dns-servers --profile --key-file
-        --key --label --verify-incoming --verify-outgoing --refuse-encryption-v0 --cidr
-        --filter-sources --answer-members-only --transport --meta --delegate-protocol
-        --no-compress --level --protocol --probing-interval --ack-timeout --indirect-ack-timeout
-        --suspicious-timeout --gossip-interval --push-pull-interval --dead-reclaim-time
-        --reconnect-interval --reconnect-timeout --join-retry --gossip-to-the-dead
-        --indirect-checks --gossip-nodes --retransmit-multiplier --suspicion-multiplier
-        --members-max --members-per-source-max --lha-probe --lha-suspicion --buddy
-        --eager-gossip --last-calls --probe-order --on-own-death --drain-before-judging
-        --excuse-late-turns --incarnation-from-clock --memberlist-detector --bonds --refusals
-        --refused-timeout --witness-timeout --private-checks --self-doubt --verification
-        --staggered-probes --flap-damping --early-verdict --adaptive-ack-timeout --log --trace
-        --json
-      ' -- "$word")) ;;
-    demo)
-      COMPREPLY=($(compgen -W '
-        --help --guest
+        --name --bind --advertise --meta --profile --join --key-file --wait-for --json --log
+        --trace --probing-interval --ack-timeout --indirect-ack-timeout --indirect-checks
+        --witness-timeout --refused-timeout --bonds --suspicious-timeout --suspicion-multiplier
+        --suspicion-max-multiplier --health-max-multiplier --gossip-interval --gossip-nodes
+        --eager-gossip --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time
+        --relay-broadcasts --push-pull-interval --incarnation-from-clock --reconnect-interval
+        --reconnect-timeout --join-retry --dns-servers --key --verify-incoming --verify-outgoing
+        --refuse-encryption-v0 --cidr --filter-sources --answer-members-only --label
+        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
+        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
+        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
+        --private-checks --self-doubt --verification --staggered-probes --flap-damping
+        --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback --buddy
+        --lha-probe --lha-suspicion --on-own-death --level --probe-order --drain-before-judging
+        --excuse-late-turns --help
       ' -- "$word")) ;;
     run)
       COMPREPLY=($(compgen -W '
-        --help --check --check-http --check-interval --check-timeout --name --bind --advertise
-        --join --wait-for --dns-servers --profile --key-file --key --label --verify-incoming
-        --verify-outgoing --refuse-encryption-v0 --cidr --filter-sources --answer-members-only
-        --transport --meta --delegate-protocol --no-compress --level --protocol
-        --probing-interval --ack-timeout --indirect-ack-timeout --suspicious-timeout
-        --gossip-interval --push-pull-interval --dead-reclaim-time --reconnect-interval
-        --reconnect-timeout --join-retry --gossip-to-the-dead --indirect-checks --gossip-nodes
-        --retransmit-multiplier --suspicion-multiplier --members-max --members-per-source-max
-        --lha-probe --lha-suspicion --buddy --eager-gossip --last-calls --probe-order
-        --on-own-death --drain-before-judging --excuse-late-turns --incarnation-from-clock
-        --memberlist-detector --bonds --refusals --refused-timeout --witness-timeout
+        --name --bind --advertise --meta --profile --join --key-file --wait-for --json --log
+        --trace --check --check-http --check-interval --check-timeout --probing-interval
+        --ack-timeout --indirect-ack-timeout --indirect-checks --witness-timeout
+        --refused-timeout --bonds --suspicious-timeout --suspicion-multiplier
+        --suspicion-max-multiplier --health-max-multiplier --gossip-interval --gossip-nodes
+        --eager-gossip --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time
+        --relay-broadcasts --push-pull-interval --incarnation-from-clock --reconnect-interval
+        --reconnect-timeout --join-retry --dns-servers --key --verify-incoming --verify-outgoing
+        --refuse-encryption-v0 --cidr --filter-sources --answer-members-only --label
+        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
+        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
+        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
         --private-checks --self-doubt --verification --staggered-probes --flap-damping
-        --early-verdict --adaptive-ack-timeout --log --trace --json
+        --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback --buddy
+        --lha-probe --lha-suspicion --on-own-death --level --probe-order --drain-before-judging
+        --excuse-late-turns --help
+      ' -- "$word")) ;;
+    demo)
+      COMPREPLY=($(compgen -W '
+        --guest --help
       ' -- "$word")) ;;
     keygen)
       COMPREPLY=($(compgen -W '
@@ -282,13 +347,33 @@ _gossipod() {
       ' -- "$word")) ;;
     agent)
       COMPREPLY=($(compgen -W '
-        -config-file -config-dir -node -bind -advertise -iface -profile -protocol -tag -role
-        -tags-file -encrypt -keyring-file -snapshot -rejoin -join -retry-join -retry-interval
-        -retry-max -replay -discover -mdns-iface -mdns-disable-ipv4 -mdns-disable-ipv6 -rpc-addr
-        -rpc-socket -http-addr -http-hosts -http-token-file -http-read-token-file -dns-addr
-        -dns-allow -dns-domain -dns-ttl -dns-service-tag -dns-port-tag -sd-file -sd-port
-        -ready-members -blind-max -event-handler -script-timeout -log-level -syslog
-        -broadcast-timeout -disable-compression
+        -config-file -config-dir -validate -node -bind -advertise -join -retry-join -tag
+        -profile -event-handler -snapshot -keyring-file -log-level -iface -retry-interval
+        -retry-max -replay -rejoin -discover -mdns-iface -mdns-disable-ipv4 -mdns-disable-ipv6
+        -rpc-addr -rpc-socket -http-addr -http-hosts -http-token-file -http-read-token-file
+        -sd-file -sd-port -ready-members -blind-max -dns-addr -dns-allow -dns-domain -dns-ttl
+        -dns-service-tag -dns-port-tag -script-timeout -script-stop-timeout -leave-on-terminate
+        -skip-leave-on-interrupt -syslog -syslog-facility -syslog-socket -statsd-addr
+        -statsite-addr -protocol -tags-file -role -broadcast-timeout -tombstone-timeout
+        -user-event-size-limit -query-size-limit -query-response-size-limit -disable-coordinates
+        -disable-name-resolution -validate-node-names -encrypt -verify-incoming -verify-outgoing
+        -refuse-encryption-v0 -allowed -filter-sources -answer-members-only -enable-compression
+        -label -skip-inbound-label-check -packet-bytes -stream-timeout -protocol-version
+        -disable-compression -reconnect-interval -reconnect-timeout -join-retry -dns-servers
+        -probing-interval -ack-timeout -indirect-ack-timeout -indirect-checks -witness-timeout
+        -refused-timeout -bonds -suspicious-timeout -suspicion-multiplier
+        -suspicion-max-multiplier -health-max-multiplier -gossip-interval -gossip-nodes
+        -eager-gossip -retransmit-multiplier -gossip-to-the-dead -dead-reclaim-time
+        -relay-broadcasts -push-pull-interval -incarnation-from-clock -body -members-max
+        -members-per-source-max -event-queue-bytes -socket-buffer-bytes -memberlist-detector
+        -refusals -private-checks -self-doubt -verification -staggered-probes -flap-damping
+        -early-verdict -adaptive-ack-timeout -last-calls -stream-fallback -buddy-system
+        -lha-probe -lha-suspicion -on-own-death -level -probe-order -drain-before-judging
+        -excuse-late-turns
+      ' -- "$word")) ;;
+    help)
+      COMPREPLY=($(compgen -W '
+        --json --help
       ' -- "$word")) ;;
     event)
       COMPREPLY=($(compgen -W '

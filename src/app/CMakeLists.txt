@@ -1,5 +1,5 @@
-# The command. It uses the public headers and the helpers that tools/tidy.py lists. Everything except
-# main() is in an archive, which tests link too.
+# The command. It uses the public headers and the helpers that tools/tidy.py lists. Everything
+# except main() is in an archive, which tests link too.
 
 # For --version: the I/O backends that are compiled in, and the linked libraries.
 set(transports "")

@@ -2,8 +2,9 @@
 // through JSON parsers, RPC and HTTP buffers, queries and their responses; this removes all such
 // copies, including those that libraries make.
 #include <cstdlib>
-#include <cstring>
 #include <new>
+
+#include "base/secret.h"
 
 #if __has_include(<malloc/malloc.h>)
 #include <malloc/malloc.h>
@@ -22,8 +23,7 @@ void* operator new(std::size_t size) {
 
 void operator delete(void* memory) noexcept {
   if (memory == nullptr) return;
-  std::memset(memory, 0, malloc_usable_size(memory));
-  asm volatile("" : : "r"(memory) : "memory");  // keeps the compiler from removing the memset
+  gossipod::wipe({static_cast<std::uint8_t*>(memory), malloc_usable_size(memory)});
   std::free(memory);
 }
 

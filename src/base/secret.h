@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <string>
 #include <vector>
 
@@ -13,8 +14,9 @@ namespace gossipod {
 
 // Zeroes the bytes in a way that the compiler cannot optimize away.
 inline void wipe(MutableBytes secret) {
-  volatile std::uint8_t* const at = secret.data();
-  for (std::size_t i = 0; i < secret.size(); ++i) at[i] = 0;
+  if (secret.empty()) return;
+  std::memset(secret.data(), 0, secret.size());
+  asm volatile("" : : "r"(secret.data()) : "memory");
 }
 
 inline void wipe(std::string& secret) {

@@ -2,6 +2,8 @@
 
 #include <gossipod/limits.h>
 
+#include "base/secret.h"
+
 namespace gossipod::serf {
 
 bool BroadcastQueue::add(std::string message, std::function<void()> on_sent) {
@@ -11,7 +13,10 @@ bool BroadcastQueue::add(std::string message, std::function<void()> on_sent) {
   return !full;
 }
 
-void BroadcastQueue::begin_packet() { waiting_.merge(in_packet_); }
+void BroadcastQueue::begin_packet() {
+  waiting_.merge(in_packet_);
+  wipe(current_);  // it may be a query that carries a key
+}
 
 Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare) {
   while (!is_short() && !waiting_.empty() && waiting_.rbegin()->first.first >= limit) {
@@ -23,6 +28,7 @@ Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare) {
     if (at->second.message.size() > room) continue;
     auto taken = waiting_.extract(at);
     Item& item = taken.mapped();
+    wipe(current_);
     current_ = item.message;
     const std::uint32_t transmits = ++taken.key().first;
     if (transmits >= limit && item.on_sent) std::exchange(item.on_sent, nullptr)();

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/secret.h"
 #include "session/mismatch.h"
 #include "wire/codec.h"
 #include "wire/lzw.h"
@@ -39,6 +40,7 @@ constexpr std::size_t messages_ahead = 16;
 void PacketPath::open(const RxDatagram& datagram) {
   received_ = datagram.bytes;
   if (const std::optional<Bytes> plain = unwrap(datagram)) {
+    if (envelope_.must_be_sealed()) decrypted_ = datagram.bytes;
     walk_.emplace(*plain, scratch_.inflated, reporter_);
   }
 }
@@ -65,10 +67,15 @@ std::optional<Bytes> PacketPath::unwrap(const RxDatagram& datagram) {
 void PacketPath::close(TimePoint now, const Arrival& arrival) {
   walk_.reset();
   const Bytes received = std::exchange(received_, {});
-  const auto dropped = reporter_.take_drop();
-  if (!dropped) return;
-  reporter_.tell_drop(now, *dropped, arrival.from,
-                      [&] { return packet_mismatch(*dropped, received, envelope_); });
+  if (const auto dropped = reporter_.take_drop()) {
+    reporter_.tell_drop(now, *dropped, arrival.from,
+                        [&] { return packet_mismatch(*dropped, received, envelope_); });
+  }
+  // Serf's key rotation sends keys in packets, and these buffers are reused, not freed.
+  if (!envelope_.opens()) return;
+  wipe(std::exchange(decrypted_, {}));
+  wipe(MutableBytes{scratch_.opened}.first(std::min(scratch_.opened.size(), received.size())));
+  wipe(scratch_.inflated);
 }
 
 MutableBytes PacketPath::room(MutableBytes frame) const {
@@ -87,6 +94,8 @@ TxDatagram PacketPath::seal(MutableBytes frame, const swim::Transmit& transmit) 
   if (envelope_.seals()) {
     GOSSIPOD_ASSERT(entropy_ != nullptr);
     entropy_->fill(nonce);
+    wipe(packet.subspan(size));  // plaintext that compression left behind
+    wipe(scratch_.packed);
     reporter_.count(Counter::seals);
   }
   return {.to = transmit.to, .bytes = envelope_.wrap(frame, size, transmit.wants_crc, nonce)};

@@ -60,6 +60,7 @@ class PacketPath {
   Sources sources_;
   std::optional<wire::Walk> walk_;  // through the packet that is open
   Bytes received_;                  // that one, as far as it was not opened where it lies
+  MutableBytes decrypted_;          // the same datagram, if it may hold plaintext
 };
 
 }  // namespace gossipod::session

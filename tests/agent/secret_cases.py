@@ -72,4 +72,4 @@ class KeysInMemory(unittest.TestCase):
         for command in (f"key-add {new}", f"key-use {new}", f"key-remove {old}"):
             node.write(command)
         wait_until(lambda: node.ask("keys", "keys")["list"] == [new], "the new key")
-        self.expect_erased(node.pid, old, new)
+        self.expect_erased(node.pid(), old, new)

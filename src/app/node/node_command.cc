@@ -80,6 +80,7 @@ End obey_input(NodeConsole& console, const Bell& end) {
     if (count < 0 && (errno == EAGAIN || errno == EINTR)) continue;
     const std::size_t dropped = lines.dropped();
     if (count > 0) lines.add({bytes.data(), static_cast<std::size_t>(count)});
+    if (count > 0) std::fill_n(bytes.begin(), count, 0);  // a command may contain a key
     while (const auto line = lines.next()) {
       if (!console.obey(*line)) return End::quit;
     }

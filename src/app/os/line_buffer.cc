@@ -27,6 +27,7 @@ std::optional<std::string> LineBuffer::next() {
     if (end == std::string::npos) return std::nullopt;
     std::string line = pending_.substr(0, end);
     pending_.erase(0, end + 1);
+    if (pending_.empty()) std::string{}.swap(pending_);  // the buffer may have held a key
     if (line.size() <= line_bytes_max_) return line;
     ++dropped_;
   }

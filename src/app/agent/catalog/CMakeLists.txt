@@ -3,5 +3,6 @@ if(NOT GOSSIPOD_WITH_OUTLETS)
   return()
 endif()
 gossipod_app_sources(catalog
-  directory.cc dispatcher.cc event_log.cc member_json.cc notice_queue.cc service_discovery.cc target_file.cc
+  directory.cc dispatcher.cc event_log.cc member_json.cc notice_queue.cc service_discovery.cc
+  target_file.cc
   targets.cc tracker.cc)

@@ -73,8 +73,9 @@ Result<void> merge_object(Settings& settings, const JsonValue& object, const std
     }
     // Templates write empty values for what they do not set.
     const bool blank = item.kind == JsonKind::string && item.text.empty();
-    const bool unset = setting->option() != nullptr ? option_text(item).empty()
-                                                    : blank && setting->holds<Duration>();
+    const bool unset = setting->option() != nullptr
+                           ? item.kind != JsonKind::object && option_text(item).empty()
+                           : blank && setting->holds<Duration>();
     if (item.kind == JsonKind::null || unset) continue;
     const auto value = json_setting(*setting, item, path);
     if (!value) return value.error();
