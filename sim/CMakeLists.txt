@@ -1,5 +1,5 @@
 # The simulator: production code in virtual time. Not part of the library.
-add_library(gossipod_sim STATIC experiments/way.cc valve.cc world.cc)
+add_library(gossipod_sim STATIC experiments/variant.cc valve.cc world.cc)
 gossipod_quick(gossipod_sim)
 target_include_directories(gossipod_sim PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(gossipod_sim PUBLIC gossipod_runtime PRIVATE gossipod_options)

@@ -44,9 +44,9 @@ in_virtual_time scenario_chaos "$chaos_seeds" &
 chaos=$!
 in_virtual_time scenario_stories "$seeds" &
 stories=$!
-in_virtual_time scenario_news "$news_seeds" &
+in_virtual_time scenario_dissemination "$news_seeds" &
 news=$!
-in_virtual_time scenario_news_large "$news_seeds" &
+in_virtual_time scenario_dissemination_large "$news_seeds" &
 large=$!
 trap 'kill "$chaos" "$stories" "$news" "$large" 2>/dev/null || true' EXIT
 
@@ -61,10 +61,10 @@ grep -E '^(lost|until all know)' "$virtual" | tee -a "$figures"
 virtual=$build/soak_scenario_stories.log
 wait "$stories" || give_up "the scenarios with $seeds seeds" "$virtual"
 figure "scenarios in virtual time" "$(grep -c '^\[       OK' "$virtual"), each with $seeds seeds"
-virtual=$build/soak_scenario_news.log
+virtual=$build/soak_scenario_dissemination.log
 wait "$news" || give_up "dissemination with $news_seeds seeds" "$virtual"
 grep -E '^\|| rules|node-second' "$virtual" | tee -a "$figures"
-virtual=$build/soak_scenario_news_large.log
+virtual=$build/soak_scenario_dissemination_large.log
 wait "$large" || give_up "dissemination in large clusters with $news_seeds seeds" "$virtual"
 grep -E '^\|' "$virtual" | tee -a "$figures"
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "outcome.h"
-#include "way.h"
+#include "variant.h"
 
 namespace gossipod::sim::experiments {
 

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "outcome.h"
-#include "way.h"
+#include "variant.h"
 #include "world.h"
 
 namespace gossipod::sim::experiments {

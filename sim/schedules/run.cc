@@ -8,7 +8,7 @@
 #include "death_checks.h"
 #include "injector.h"
 #include "isolation_checks.h"
-#include "way.h"
+#include "variant.h"
 #include "world.h"
 
 namespace gossipod::sim::schedules {
@@ -18,7 +18,7 @@ WorldOptions options_of(const Schedule& schedule, Rules rules) {
   const auto configure = [&schedule, rules](std::size_t member, Config& config) {
     if (schedule.encrypted) config.keys = {std::vector<std::uint8_t>(16, 7)};
     if (rules == Rules::gossipod && has(schedule.checked(), member)) return;
-    experiments::be_memberlist(config);
+    experiments::use_memberlist_rules(config);
     config.excuse_late_turns = false;
   };
   return {.members = schedule.size(),

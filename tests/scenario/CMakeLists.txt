@@ -5,10 +5,10 @@ if(GOSSIPOD_SIM)
             moving_test.cc rollout_test.cc splits_test.cc stories_test.cc)
   gossipod_test(scenario_chaos USES sim LABELS scenario TIMEOUT 900
     SOURCES chaos.cc chaos_test.cc chaos_tools_test.cc excuses.cc faults.cc last_calls_test.cc)
-  gossipod_test(scenario_news USES sim LABELS scenario TIMEOUT 900
+  gossipod_test(scenario_dissemination USES sim LABELS scenario TIMEOUT 900
     SOURCES convergence_test.cc dissemination.cc dissemination_bursts_test.cc dissemination_test.cc
             dissemination_traffic_test.cc)
-  gossipod_test(scenario_news_large USES sim LABELS theory TIMEOUT 900
+  gossipod_test(scenario_dissemination_large USES sim LABELS theory TIMEOUT 900
     SOURCES dissemination.cc dissemination_large_test.cc)
   if(NOT GOSSIPOD_SANITIZE)  # it is about numbers, not about memory
     gossipod_test(scenario_experiments

@@ -16,7 +16,7 @@
 #include "outcome.h"
 #include "results.h"
 #include "summary.h"
-#include "way.h"
+#include "variant.h"
 
 namespace gossipod::sim::experiments {
 namespace {

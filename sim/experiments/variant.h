@@ -19,7 +19,7 @@ struct Variant {
 };
 
 // Disables every rule that memberlist does not have.
-void be_memberlist(Config& config);
+void use_memberlist_rules(Config& config);
 
 [[nodiscard]] Variant memberlist_rules();
 [[nodiscard]] Variant gossipod_defaults();

@@ -1,4 +1,4 @@
-#include "way.h"
+#include "variant.h"
 
 #include <utility>
 
@@ -11,14 +11,14 @@ Variant without(std::string rule, void (*off)(Config&)) {
 
 }  // namespace
 
-void be_memberlist(Config& config) {
+void use_memberlist_rules(Config& config) {
   use_memberlist_detector(config);
   config.eager_gossip = false;
   config.last_calls = false;
 }
 
 Variant memberlist_rules() {
-  return {"memberlist's way", [](std::size_t, Config& config) { be_memberlist(config); },
+  return {"memberlist's way", [](std::size_t, Config& config) { use_memberlist_rules(config); },
           "memberlist"};
 }
 
@@ -28,7 +28,7 @@ Variant gossipod_defaults() {
 
 Variant mixed_rules() {
   return {"half of each", [](std::size_t member, Config& config) {
-            if (member % 2 == 1) be_memberlist(config);
+            if (member % 2 == 1) use_memberlist_rules(config);
           }};
 }
 
