@@ -4,9 +4,12 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <variant>
 
 #include "swim/detector/suspicions.h"
 #include "unit/swim/machine_bench.h"
+#include "wire/reader.h"
+#include "wire/stream_reader.h"
 
 namespace gossipod::swim::test {
 namespace {
@@ -57,6 +60,16 @@ SequenceNumber wait_for_ping_to_b(MachineBench& bench) {
   }
   ADD_FAILURE() << "b was never pinged";
   return {};
+}
+
+MachineBench bench_with_bonds() {
+  return MachineBench{detector_config(), nullptr, 1, nullptr, false, nullptr, true};
+}
+
+// Runs until the node opens a TCP connection.
+StreamOrder wait_for_connection(MachineBench& bench) {
+  for (int i = 0; i < 1000 && bench.orders.empty(); ++i) bench.live(10ms);
+  return bench.streams().at(0);
 }
 
 TEST(DetectorDetails, ARestartedSuspicionIsShiftedByANewStall) {
@@ -130,6 +143,107 @@ TEST(DetectorDetails, AVerificationReplacesTheFirstFinalProbe) {
   for (int i = 0; i < 1000 && bench.counters[Counter::checks] == 0; ++i) bench.live(10ms, false);
   ASSERT_EQ(bench.counters[Counter::checks], 1u);
   EXPECT_EQ(bench.counters[Counter::last_calls], 0u);
+}
+
+TEST(DetectorDetails, InAClusterOfThreeEachMemberVerifiesASuspicionOnce) {
+  Config config = detector_config();
+  config.verification = true;
+  config.last_calls = false;
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    MachineBench bench{config, nullptr, seed};
+    bench.hear_alive("b", 2, 1);
+    bench.hear_alive("c", 3, 1);
+    bench.let_compare(2);
+    bench.let_compare(3);
+    bench.hear_suspect("b", 1, "c");
+    bench.live(3900ms);
+    EXPECT_EQ(bench.counters[Counter::checks], 1u) << "seed " << seed;
+  }
+}
+
+TEST(DetectorDetails, AMemberThatReportsNoUptimeIsQueriedOnlyOnce) {
+  MachineBench bench{detector_config()};
+  add_members(bench);
+  bench.hear_suspect("b", 1, "c");
+  bench.live(1500ms);
+  bench.hear_dead("b", 1, "c");
+  bench.hear_alive("b", 2, 2);
+  const std::uint64_t probes_before = bench.counters[Counter::probes];
+  std::uint64_t pings = 0;
+  for (const auto& packet : bench.live(8s)) pings += packet->first<wire::Ping>() != nullptr ? 1 : 0;
+  const std::uint64_t periodic_probes = bench.counters[Counter::probes] - probes_before;
+  EXPECT_EQ(pings - periodic_probes, 1u);
+}
+
+TEST(DetectorDetails, OnlyTheAckOfThePeriodicProbeIsComparedWithOurDigest) {
+  MachineBench bench{detector_config()};
+  add_members(bench);
+  const SequenceNumber periodic = wait_for_ping_to_b(bench);
+  bench.node.ping(bench.now, 1, "b");
+  const SequenceNumber requested = wait_for_ping_to_b(bench);
+  auto different = bench.digest();
+  different[0] ^= 1;
+  for (const SequenceNumber sequence : {requested, periodic}) {
+    bench.hear(wire::Ack{.sequence = sequence, .digest = different}, endpoint_of(2));
+    bench.sent();
+    EXPECT_EQ(bench.counters[Counter::differences_found], sequence == periodic ? 1u : 0u);
+  }
+}
+
+TEST(DetectorDetails, ARefusedBondIsFollowedByQuicklyRepeatedPings) {
+  MachineBench bench = bench_with_bonds();
+  bench.hear_alive("b", 2, 1);
+  const StreamId bond = wait_for_connection(bench).stream;
+  const Error refused{Errc::connection_failed, {}, "connection refused"};
+  bench.node.on_stream_refused(bench.now, bond);
+  bench.node.on_stream_closed(bench.now, bond, &refused);
+  bench.pass(100ms);
+  int pings = 0;
+  for (const auto& packet : bench.sent()) pings += packet->first<wire::Ping>() != nullptr ? 1 : 0;
+  EXPECT_EQ(pings, 2);
+}
+
+TEST(DetectorDetails, ANeighborThatDeclinedABondIsAskedAgainThoughOthersAccepted) {
+  MachineBench bench = bench_with_bonds();
+  add_members(bench);
+  const StreamOrder first = wait_for_connection(bench);
+  const Error failed{Errc::connection_failed, {}, "failed"};
+  bench.node.on_stream_closed(bench.now, first.stream, &failed);
+  const TimePoint declined_at = bench.now;
+  Endpoint peer;
+  while (peer != first.peer.endpoint && bench.now < declined_at + 2min) {
+    bench.live(100ms);
+    for (const StreamOrder& order : bench.streams()) {
+      if (order.kind == StreamOrder::Kind::open) {
+        peer = order.peer.endpoint;
+        bench.node.on_stream_opened(bench.now, order.stream);
+      } else if (order.kind == StreamOrder::Kind::write) {
+        wire::Ping ping;
+        wire::Reader in{Bytes{*order.bytes}.subspan(1)};
+        ASSERT_TRUE(decode(in, ping));
+        bench.node.on_stream_message(bench.now, order.stream, peer,
+                                     wire::Ack{.sequence = ping.sequence, .keep = ping.keep});
+      }
+    }
+  }
+  EXPECT_GE(bench.now - declined_at, 60s);
+  EXPECT_LE(bench.now - declined_at, 62s);
+}
+
+TEST(DetectorDetails, AnIsolatedNodeRejoinsWithAJoinPushPull) {
+  MachineBench bench{detector_config()};
+  bench.hear_alive("b", 2, 1);
+  bench.live(10s);
+  bench.pass(10min);
+  ASSERT_EQ(bench.belief("b"), "none");
+  bench.sent();
+  bench.streams();
+  const StreamId stream = wait_for_connection(bench).stream;
+  bench.node.on_stream_opened(bench.now, stream);
+  const auto orders = bench.streams();
+  wire::StreamReader reader;
+  ASSERT_EQ(reader.read(*orders.at(0).bytes), wire::StreamReader::Status::message);
+  EXPECT_TRUE(std::get<wire::PushPull>(reader.message()).join());
 }
 
 TEST(DetectorDetails, TheBasicLevelDoesNotForwardADeadMessage) {
