@@ -57,7 +57,7 @@ def entries(text):
 def option_of(term, value, about):
     choices = value[1:-1].split(",") if value.startswith("{") else []
     name = term.lstrip("-")
-    return Option(name, "WORD" if choices else value.split(":")[-1], about, choices,
+    return Option(name, "WORD" if choices else value, about, choices,
                   again="repeatable" in about.lower(), dashes=term.removesuffix(name))
 
 

@@ -32,12 +32,12 @@ def front_end_notes(row: Row) -> str:
     """Lists the front ends that lack the option, or that use another name."""
     notes = ""
     for title, spelling, prefix, usual in (
-            ("`node`, `run`", row["node"], "--", row["name"].replace("_", "-")),
-            ("Agent", row["agent"], "", row["name"])):
+            ("`node` and `run`", row["node"], "--", row["name"].replace("_", "-")),
+            ("the agent", row["agent"], "", row["name"])):
         if "omitted_because" in spelling:
-            notes += f" {title}: none ({spelling['omitted_because']})."
+            notes += f" Not in {title}: {spelling['omitted_because']}."
         elif spelling["name"] != usual:
-            notes += f" {title}: `{prefix}{spelling['name']}`."
+            notes += f" Called `{prefix}{spelling['name']}` in {title}."
     return notes
 
 

@@ -133,8 +133,8 @@ Action parse(Words words) {
 
   RunArguments run_arguments;
   run_arguments.take_command(words);
-  CLI::App* run = app.add_subcommand(RunArguments::name,
-                                     "Start a service, and be its cluster member until it exits");
+  CLI::App* run = app.add_subcommand(
+      RunArguments::name, "Run a service, and report its health and exit to the cluster");
   run_arguments.declare(*run);
 
   DemoOptions demo_options;
@@ -146,10 +146,12 @@ Action parse(Words words) {
   CLI::App* help = app.add_subcommand("help", "Show the options of the subcommand that follows");
   help->add_flag("--json")->description("Print all options and agent settings as JSON");
 
-  if (words.size() == 2 && words[1] == "--help" &&
-      app.get_subcommands([&](CLI::App* each) { return each->check_name(words[0]); }).empty()) {
+  Words names;
+  for (const CLI::App* command : app.get_subcommands({})) names.push_back(command->get_name());
+  if (!words.empty() && !words[0].starts_with('-') && std::ranges::count(names, words[0]) == 0) {
+    const std::string similar = similar_flag(words[0], names);
     return refuse(without_keys("there is no subcommand " + words[0], words) +
-                  "; see gossipod help");
+                  (similar.empty() ? "; see gossipod help" : "; did you mean " + similar + "?"));
   }
   for (const CLI::App* command : {node, run}) {
     const bool chosen = !words.empty() && words.front() == command->get_name();

@@ -277,8 +277,7 @@ class ConfigCheck {
     // No step of a roll-out needs this: whoever would be understood by this node is not understood
     // by a peer configured like it.
     if (!config_.keys.empty() && config_.verify_incoming && !config_.verify_outgoing) {
-      fail("verify_outgoing",
-           "off while verify_incoming is on: switch incoming off first, or both on");
+      fail("verify_outgoing", "cannot be off while verify_incoming is on");
     }
   }
 

@@ -102,10 +102,10 @@ Result<Key> key_from_text(std::string_view given, KeySyntax syntax) {
                  "gossipod keygen"};
   }
   if (!key) {
-    return Error{.code = Errc::invalid_config,
-                 .field = "key",
-                 .detail = "a text of " + std::to_string(text.size()) +
-                           " characters that is neither hex nor base64"};
+    return Error{
+        .code = Errc::invalid_config,
+        .field = "key",
+        .detail = "not valid hex or base64 (" + std::to_string(text.size()) + " characters)"};
   }
   if (!is_key_size(key->size())) {
     return Error{.code = Errc::invalid_config,

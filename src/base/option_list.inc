@@ -57,13 +57,13 @@ OPTION(gossip_nodes, gossip, between(0, limits::fan_out_max),
 OPTION(eager_gossip, gossip, any,
        "Gossip updates immediately, and detect missed updates from digests in pings")
 OPTION(retransmit_multiplier, gossip, between(1, limits::multiplier_max),
-       "Each update is sent this many times ceil(log10(members + 1))")
+       "Multiplied by ceil(log10(members + 1)) to give the transmissions of each update")
 OPTION(gossip_to_the_dead, gossip, from(0s),
        "How long dead members are remembered and still receive gossip, so that they can refute")
 OPTION(dead_reclaim_time, gossip, from(0s),
        "Time after which a dead member's name may be reused at another address; 0 means never")
 OPTION(relay_broadcasts, gossip, any,
-       "Forward each user broadcast once, which it needs to reach all members")
+       "Forward each user broadcast once. When off, broadcasts may not reach all members")
 OPTION(push_pull_interval, gossip, zero_or_from(1ms),
        "Time between full state syncs with a random member (anti-entropy); 0 disables them")
 OPTION(incarnation_from_clock, gossip, any,
@@ -160,8 +160,8 @@ DERIVED(lha_suspicion, mechanisms, any,
 OPTION(on_own_death, mechanisms, any, "What this member does when it is declared dead")
 
 OPTION(level, experiments, any,
-       "SWIM variant. With infection, a failed probe is a death; basic also replaces gossip with "
-       "direct messages. Levels can be mixed")
+       "SWIM variant. Level infection declares a member dead after one failed probe; basic also "
+       "replaces gossip with direct messages. Levels can be mixed")
 OPTION(probe_order, experiments, any,
        "Order of probes. Random order puts no bound on the detection time")
 OPTION(drain_before_judging, experiments, any,

@@ -5,6 +5,7 @@ import os
 import re
 import unittest
 from pathlib import Path
+from signal import SIGHUP
 
 from agents import OURS, Agent, free_address, wait_until
 from harness import Node
@@ -57,10 +58,10 @@ class KeysInMemory(unittest.TestCase):
 
     def test_a_reload_still_notices_a_changed_key(self):
         with Agent("a", config={"encrypt_key": new_key()}) as a:
-            a.signal(1)
+            a.signal(SIGHUP)
             a.wait_for_line("Reloading configuration")
             a.write("config.json", {"encrypt_key": "A" * 43 + "=", "bonds": 1})
-            a.signal(1)
+            a.signal(SIGHUP)
             a.wait_for_line("'bonds' needs a restart")
             self.assertEqual(a.output().count("'encrypt_key' needs a restart"), 1)
 

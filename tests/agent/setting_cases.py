@@ -7,6 +7,7 @@ import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+from signal import SIGHUP
 
 from agents import OURS, PATIENCE, Agent, wait_until
 
@@ -112,7 +113,8 @@ class FrontEnds(unittest.TestCase):
                 ("agent --name a", "did you mean -node?"),
                 ("agent --transport asio", "did you mean -body?"),
                 ("agent -node_name a", "did you mean -node?"),
-                ("agent -refusals off", "-name=false"),
+                ("agent -refusals off", "-refusals=off"),
+                ("agnet", "did you mean agent?"),
                 ("members --json", "did you mean -format?")):
             done = execute(*words.split())
             self.assertNotEqual(done.returncode, 0, words)
@@ -133,6 +135,11 @@ class Environment(unittest.TestCase):
         settings = effective("-node=flag", "-bonds=1", "-tag", "x=flag", config=config, env=env)
         self.assertEqual([settings[key] for key in ("node_name", "bonds", "tags")],
                          ["flag", 1, {"f": "file", "e": "env", "x": "flag"}])
+        settings = effective("-retry-max=0", "-retry-join=b", "-retry-join=c", "-node=",
+                             config=config, env={**env, "GOSSIPOD_RETRY_MAX_ATTEMPTS": "3"})
+        self.assertEqual(
+            [settings[key] for key in ("retry_max_attempts", "retry_join", "node_name")],
+            [0, ["b", "c"], "env"])
 
     def test_lists_and_tags(self):
         handler = "member-join,member-leave=[ -n x ]"
@@ -142,6 +149,8 @@ class Environment(unittest.TestCase):
                 ("event_handlers", '["a", "b"]', ["a", "b"]),
                 ("event_handlers", '[ "$A" ] && b', ['[ "$A" ] && b']),
                 ("tags", '{"a": "1,2"}', {"a": "1,2"}),
+                ("tags", '"a=1,b=2"', {"a": "1", "b": "2"}),
+                ("label", "prod\r", "prod"),
                 ("log_level", "", "info")):
             self.assertEqual(effective(env={f"GOSSIPOD_{name.upper()}": text})[name], value)
 
@@ -151,7 +160,8 @@ class Environment(unittest.TestCase):
                "GOSSIPOD_SD_PORT": "tcp://10.96.0.6:80", "GOSSIPOD_DNS_PORT": "udp://10.96.0.7:53"}
         self.assertEqual(effective(env=env), effective())
         with Agent("a", env=env) as a:
-            self.assertNotIn("GOSSIPOD", a.output())
+            for name in env:
+                self.assertNotIn(name, a.output())
 
     def test_errors_and_warnings_name_the_variable(self):
         for name, value in (("BONDS", "9"), ("RETRY_INTERVAL", "5"), ("PROFILE", "moon"),
@@ -162,6 +172,9 @@ class Environment(unittest.TestCase):
             self.assertNotIn(KEY[1:], done.stderr)
         done = execute("agent", "-validate", env={"GOSSIPOD_JOIN": "a"})
         self.assertIn("GOSSIPOD_JOIN is ignored; did you mean GOSSIPOD_START_JOIN?", done.stderr)
+        for name in ("GOSSIPOD_ENCRYPTION_KEY", "GOSSIPOD_KEY_FILE", "GOSSIPOD_LABLE"):
+            done = execute("agent", "-validate", env={name: "a"})
+            self.assertIn(f"{name} is ignored", done.stderr)
 
     def test_handlers_do_not_inherit_secrets(self):
         env = {"GOSSIPOD_ENCRYPT_KEY": KEY, "GOSSIPOD_RPC_AUTH": "sesame"}
@@ -183,6 +196,21 @@ class Validate(unittest.TestCase):
         self.assertEqual(json.loads(done.stdout)["rpc_auth"], "<hidden>")
         self.assertNotIn(KEY, done.stdout)
 
+    def test_it_shows_that_there_is_a_key(self):
+        self.assertEqual(effective(env={"GOSSIPOD_KEY": KEY})["encrypt_key"], "<hidden>")
+
+    def test_reconnect_timeout_may_exceed_a_day_as_in_serf(self):
+        with Agent("a", config={"reconnect_timeout": "72h"}) as a:
+            self.assertIn("a", a.members())
+
+    def test_a_reload_rejects_contradictory_options(self):
+        with Agent("a", config={}) as a:
+            a.write("config.json", {"tags": {"x": "1"}, "ack_timeout": "8s",
+                                    "probing_interval": "1s"})
+            a.signal(SIGHUP)
+            a.wait_for_line("Failed to reload configs")
+            self.assertEqual(a.members()["a"]["tags"], {})
+
     def test_its_output_is_a_config_file(self):
         settings = effective("-profile=wan", "-memberlist-detector", "-tag", "a=b")
         self.assertEqual((settings["probing_interval"], settings["bonds"]), ("5s", 0))
@@ -199,6 +227,8 @@ class Validate(unittest.TestCase):
                 ({"metadata": "x"}, "`tags`"), ({"name": "x"}, "calls it 'node_name'"),
                 ({"tags": {"a": "x" * 600}}, "tags"),
                 ({"keyring_file": "missing"}, "missing"),
+                ({"snapshot_path": "no/file"}, "no/"), ({"rpc_socket": "no/file"}, "no/"),
+                ({"bind": "127.0.0.1", "allowed": "10.0.0.0/8"}, "allowed"),
                 ({"rpc_addr": "7373"}, "7373"),
                 ({"statsd_addr": "nowhere"}, "statsd_addr"),
                 ({"enable_syslog": True, "syslog_facility": "LOCAL9"}, "LOCAL9"),

@@ -47,7 +47,7 @@ TEST(CErrors, InvalidOptionStrings) {
       {"bind", "localhost:1", "bind: \"localhost\": must be an IP address"},
       {"name", "", "name: missing: every member needs a unique name"},
       {"name", std::string_view{"a\0b", 3}, R"(name: "a\x00b": must not have control characters)"},
-      {"key", "secret", "key: a text of 6 characters that is neither hex nor base64"},
+      {"key", "secret", "key: not valid hex or base64 (6 characters)"},
       {"allowed", "everywhere", nullptr},
   };
   const auto config = quick("anna");

@@ -30,7 +30,7 @@ void Joiner::join(const std::vector<std::string>& seeds, SerfAsync::Done<JoinRep
   const auto on_read = [this, done = std::move(done)](const Result<SeedReader::Outcome>& read) {
     if (stopped_) return;
     if (read->seeds.empty()) {
-      const std::string why = read->errors.empty() ? "the file: and exec: lists contain no seeds"
+      const std::string why = read->errors.empty() ? "the seed lists: they contain no seeds"
                                                    : fmt::to_string(fmt::join(read->errors, "; "));
       return log_and_call(done, Error{Errc::no_seed_answered, {}, why});
     }

@@ -343,7 +343,8 @@ class Demo {
 void declare(CLI::App& app, DemoOptions& options) {
   app.add_option("--guest", options.guest,
                  "A memberlist program or serf binary to add to the cluster")
-      ->check(CLI::ExistingFile);
+      ->check(CLI::ExistingFile.description(""))
+      ->type_name("FILE");
 }
 
 int run_demo(const DemoOptions& options) {

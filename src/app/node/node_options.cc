@@ -41,7 +41,7 @@ void NodeArguments::declare(CLI::App& app) {
   app.get_option("--name")->default_str("the host name");
   app.get_option("--bind")->required()->default_str("");
   app.add_option("--join", seeds_,
-                 "Seeds to join through, with commas: HOST[:PORT], dnssrv+SERVICE, file:PATH or "
+                 "Comma-separated seeds to join: HOST[:PORT], dnssrv+SERVICE, file:PATH or "
                  "exec:COMMAND. Repeatable")
       ->type_name("SEEDS")
       ->allow_extra_args(false);

@@ -25,8 +25,11 @@ constexpr auto synonyms = std::to_array<std::string_view>({
     "profile network-type",
     "join start-join retry-join",
     "json format",
-    "no-compress disable-compression compression",
+    "no-compress disable-compression",
     "bind addr port",
+    "compression enable-compression",
+    "probe-interval probing-interval",
+    "probe-timeout ack-timeout",
 });
 
 }  // namespace
@@ -55,7 +58,7 @@ std::string similar_flag(std::string_view typed, std::span<const std::string> kn
   }
   const auto distance = [&](const std::string& flag) { return edit_distance(name, flag); };
   const std::string& nearest = *std::ranges::min_element(known, {}, distance);
-  return distance(nearest) <= std::min<std::size_t>(name.size() / 3, 2) ? nearest : "";
+  return distance(nearest) <= std::min<std::size_t>((name.size() + 1) / 3, 2) ? nearest : "";
 }
 
 }  // namespace gossipod::app

@@ -19,8 +19,8 @@ struct Exception {
 };
 
 constexpr auto node_exceptions = std::to_array<Exception>({
-    {"addr", "", "part of `--bind`"},
-    {"port", "", "part of `--bind`"},
+    {"addr", "", "use `--bind`"},
+    {"port", "", "use `--bind`"},
     {"metadata", "meta"},
     {"network_type", "profile"},
     {"protocol_version", "protocol"},
@@ -31,10 +31,10 @@ constexpr auto node_exceptions = std::to_array<Exception>({
 });
 
 constexpr auto agent_exceptions = std::to_array<Exception>({
-    {"addr", "", "part of `bind`"},
-    {"port", "", "part of `bind`"},
-    {"metadata", "", "the agent stores its `tags` there"},
-    {"delegate_versions", "", "derived from `protocol`"},
+    {"addr", "", "use `bind`"},
+    {"port", "", "use `bind`"},
+    {"metadata", "", "use `tags`"},
+    {"delegate_versions", "", "use `protocol`"},
     {"name", "node_name"},
     {"network_type", "profile"},
     {"key", "encrypt_key"},

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "app/os/shell_command.h"
+#include "app/text/text.h"
 #include "app/text/words.h"
 #include "runtime/sockets/fd.h"
 
@@ -93,15 +94,11 @@ std::vector<std::string> split_seed_lists(const std::vector<std::string>& lists)
 }
 
 std::vector<std::string> parse_list(std::string_view text) {
-  constexpr std::string_view mark = "\xef\xbb\xbf";
-  if (text.starts_with(mark)) text.remove_prefix(mark.size());
+  const std::string plain = plain_text(text);
   std::vector<std::string> lines;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    std::string_view line = text.substr(0, end);
-    text.remove_prefix(std::min(end + 1, text.size()));
-    line = line.substr(0, line.find('#'));
-    line = trimmed(line);
+  for (text = plain; !text.empty();) {
+    std::string_view line = take_until(text, '\n');
+    line = trimmed(line.substr(0, line.find('#')));
     if (!line.empty()) lines.emplace_back(line);
   }
   return split_seed_lists(lines);

@@ -1,6 +1,6 @@
 // SeedLists: expands `file:PATH` and `exec:COMMAND` into seeds that the library accepts. Blank
-// lines, `#` comments, CRLF line endings and a byte order mark are ignored. A list cannot refer to
-// another file or command.
+// lines, `#` comments, and a byte order mark are ignored; UTF-16 is accepted. A list cannot refer
+// to another file or command.
 //
 // A file is read again when it has changed. A command runs every few minutes, but on every read()
 // while the node is alone and for a minute after a member was lost or a list changed. If a list

@@ -18,15 +18,14 @@ using namespace std::chrono_literals;
 using Words = std::vector<std::string>;
 
 Result<RunOptions> parsed(const Words& more, const Words& command = {"--", "./server"}) {
-  std::vector<const char*> argv{"gossipod", "run", "--name=a", "--bind=127.0.0.1:7946"};
-  for (const std::string& word : more) argv.push_back(word.c_str());
-  for (const std::string& word : command) argv.push_back(word.c_str());
+  Words words{"run", "--name=a", "--bind=127.0.0.1:7946"};
+  words.insert(words.end(), more.begin(), more.end());
+  words.insert(words.end(), command.begin(), command.end());
   RunArguments arguments;
-  int argc = static_cast<int>(argv.size());
-  arguments.take_command(argc, argv.data());
+  arguments.take_command(words);
   CLI::App app;
   arguments.declare(app);
-  Words words{argv.begin() + 2, argv.begin() + argc};
+  words.erase(words.begin());
   std::reverse(words.begin(), words.end());  // CLI11 takes them from the back
   try {
     app.parse(words);
@@ -73,11 +72,9 @@ TEST(RunOptions, ACommandThatIsMissingIsExplained) {
 }
 
 TEST(RunOptions, OnlyRunHasACommand) {
-  const std::vector<const char*> argv{"gossipod", "node", "--", "x"};
-  RunArguments arguments;
-  int argc = 4;
-  arguments.take_command(argc, argv.data());
-  EXPECT_EQ(argc, 4);
+  Words words{"node", "--", "x"};
+  RunArguments{}.take_command(words);
+  EXPECT_EQ(words.size(), 3U);
 }
 
 TEST(RunOptions, Checks) {

@@ -61,12 +61,12 @@ TEST(KeyText, ErrorsSayTheLengthAndNothingElse) {
       {std::string(30, 'a'), "15 bytes (given as hex): must be 16, 24 or 32"},
       {std::string(66, 'a'), "33 bytes (given as hex): must be 16, 24 or 32"},
       {"AAECAwQFBgcICQoLDA0O", "15 bytes (given as base64): must be 16, 24 or 32"},
-      {std::string(31, 'a'), "a text of 31 characters that is neither hex nor base64"},
-      {"secret", "a text of 6 characters that is neither hex nor base64"},
-      {"AAECAwQFBgcICQoLDA0OD===", "a text of 24 characters that is neither hex nor base64"},
-      {"AAECAwQFBgcICQoLDA0OD/==", "a text of 24 characters that is neither hex nor base64"},
-      {"AAEC=wQFBgcICQoLDA0ODw==", "a text of 24 characters that is neither hex nor base64"},
-      {"AAECAwQF BgcICQoLDA0ODw==", "a text of 25 characters that is neither hex nor base64"},
+      {std::string(31, 'a'), "not valid hex or base64 (31 characters)"},
+      {"secret", "not valid hex or base64 (6 characters)"},
+      {"AAECAwQFBgcICQoLDA0OD===", "not valid hex or base64 (24 characters)"},
+      {"AAECAwQFBgcICQoLDA0OD/==", "not valid hex or base64 (24 characters)"},
+      {"AAEC=wQFBgcICQoLDA0ODw==", "not valid hex or base64 (24 characters)"},
+      {"AAECAwQF BgcICQoLDA0ODw==", "not valid hex or base64 (25 characters)"},
   };
   for (const Row& row : rows) {
     const auto key = key_from_text(row.text);

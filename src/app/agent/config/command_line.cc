@@ -41,6 +41,7 @@ void adjust_settings(Settings& settings) {
 }
 
 Result<void> check_settings(const Settings& settings) {
+  if (const auto builder = settings.config_builder(); !builder) return builder.error();
   for (const Setting& setting : all_settings()) {
     if (setting.range.most == 0) continue;
     const Setting::Value value = setting.value_in(settings);
@@ -98,8 +99,8 @@ Result<CommandLine> CommandLine::parse(std::span<const std::string> words) {
       "agent [options]",
       "Run a member of a Serf cluster, in place of serf agent.\n"
       "Each setting is also a key in config files and a GOSSIPOD_<KEY> environment variable.\n"
-      "Flags override the environment, which overrides files. Turn a switch off with "
-      "-name=false."};
+      "Flags override the environment, which overrides files. Turn a boolean off with "
+      "-FLAG=false."};
   flags.begin_group(options::group::common);
   flags.add("config-file FILE", "JSON config file; later files override earlier ones. Repeatable",
             line.config_paths_);
@@ -136,13 +137,13 @@ Result<CommandLine> CommandLine::parse(std::span<const std::string> words) {
     return Error{
         Errc::invalid_config, "",
         fmt::format("Error: word {} after 'agent' is not a flag; repeat a flag for each value, "
-                    "and write a switch as -name or -name=false",
+                    "and give a boolean flag its value after =, as in -refusals=off",
                     words.size() - parsed->arguments.size() + 1)};
   }
   auto tags = parse_tags(pairs);
   if (!tags) return Error{Errc::invalid_config, "", "Error: " + tags.error().detail};
   line.tags_ = *std::move(tags);
-  auto environment = take_environment(line.given_);
+  auto environment = take_environment();
   if (!environment) return environment.error();
   line.environment_ = *std::move(environment);
   return line;
@@ -165,7 +166,16 @@ Result<Settings> CommandLine::settings() const {
                         environment_.warnings.end());
   for (const auto& [setting, value] : environment_.given)
     setting->merge(settings, value, setting->variable(), Setting::Merge::replace);
-  for (const auto& [setting, value] : given_) setting->merge(settings, value, "");
+  for (const auto& [setting, value] : given_) {
+    // A flag replaces a variable's value, but adds to a file's list. As in Serf, a zero changes
+    // nothing, unless it has a meaning.
+    const bool replaces = settings.origins[std::string{setting->key}] == setting->variable() ||
+                          setting->key == "retry_max_attempts" ||
+                          setting->key.starts_with("reconnect_");
+    const bool empty = value == Setting::Value{std::string{}} && setting->option() == nullptr;
+    setting->merge(settings, value, "",
+                   replaces && !empty ? Setting::Merge::replace : Setting::Merge::as_serf);
+  }
   for (const auto& [name, text] : tags_) settings.tags[name] = text;
   if (disable_compression_) settings.enable_compression = false;
   adjust_settings(settings);

@@ -18,9 +18,35 @@ namespace {
 
 constexpr std::string_view variable_prefix = "GOSSIPOD_";
 
-// For a Service named gossipod or gossipod-sd, Kubernetes sets GOSSIPOD_PORT or GOSSIPOD_SD_PORT.
-bool is_service_link(std::string_view name, std::string_view value) {
-  return name.ends_with("_PORT") && value.find("://") != std::string_view::npos;
+// Kubernetes sets these for a Service named gossipod or gossipod-*. One of them can have the name
+// of a setting: GOSSIPOD_SD_PORT=tcp://10.0.0.1:80.
+bool is_service_link(std::string_view name, std::string_view value, bool is_setting) {
+  const auto has = [&](std::string_view part) { return name.find(part) != std::string_view::npos; };
+  if (name.ends_with("_PORT") && value.find("://") != std::string_view::npos) return true;
+  return !is_setting && (has("_SERVICE_HOST") || has("_SERVICE_PORT") || has("_PORT_"));
+}
+
+// Docker's --env-file keeps the quotes around a value, and a shell keeps the CR of a CRLF file.
+std::string_view without_env_file_syntax(std::string_view value) {
+  if (value.ends_with('\r')) value.remove_suffix(1);
+  const bool quoted = value.starts_with('"') && value.find('"', 1) == value.size() - 1;
+  return quoted ? value.substr(1, value.size() - 2) : value;
+}
+
+// Warns only about a name that resembles a setting's: other programs may use the same prefix.
+void warn_if_misspelled(const std::string& name, std::vector<std::string>& warnings) {
+  const std::string key = lower_case(name.substr(variable_prefix.size()));
+  const auto [nearest, distance] = nearest_setting(key);
+  std::string known = "_config_network_";
+  for (const Setting& setting : all_settings()) known += std::string{setting.key} + "_";
+  bool shares_a_word = false;
+  for (std::string_view rest = key; !rest.empty() && !shares_a_word;)
+    shares_a_word = known.find(fmt::format("_{}_", take_until(rest, '_'))) != std::string::npos;
+  const bool similar = distance <= key.size() / 3 + 1;
+  if (!similar && !shares_a_word) return;
+  warnings.push_back(
+      fmt::format("Warning: {} is ignored; {}", escaped(name),
+                  similar ? "did you mean " + nearest->variable() + "?" : "it is not a setting"));
 }
 
 // Lists and tags are JSON, or items separated by commas.
@@ -51,22 +77,19 @@ Result<Setting::Value> variable_value(const Setting& setting, const std::string&
 
 }  // namespace
 
-Result<Environment> take_environment(const GivenSettings& overridden) {
+Result<Environment> take_environment() {
   Environment result;
   const auto all = all_settings();
   for (char** entry = environ; *entry != nullptr; ++entry) {
     std::string_view value = *entry;
     const std::string name{take_until(value, '=')};
-    if (!name.starts_with(variable_prefix) || value.empty() || is_service_link(name, value))
-      continue;
+    value = without_env_file_syntax(value);
+    if (!name.starts_with(variable_prefix) || value.empty()) continue;
     const auto setting = std::ranges::find(all, name, &Setting::variable);
+    if (is_service_link(name, value, setting != all.end())) continue;
     if (setting == all.end()) {
-      const auto [nearest, distance] = nearest_setting(name.substr(variable_prefix.size()));
-      if (distance > std::min<std::size_t>((name.size() - variable_prefix.size()) / 5, 2)) continue;
-      result.warnings.push_back(fmt::format("Warning: {} is ignored; did you mean {}?",
-                                            escaped(name), nearest->variable()));
-    } else if (setting->holds<serf::Tags>() ||
-               std::ranges::count(overridden, &*setting, &GivenSettings::value_type::first) == 0) {
+      warn_if_misspelled(name, result.warnings);
+    } else {
       auto parsed = variable_value(*setting, std::string{value});
       if (!parsed) {
         return Error{Errc::invalid_config, "",

@@ -13,11 +13,11 @@ using GivenSettings = std::vector<std::pair<const Setting*, Setting::Value>>;
 
 struct Environment {
   GivenSettings given;
-  std::vector<std::string> warnings;  // about variables that look misspelled
+  std::vector<std::string> warnings;  // about unknown variables
 };
 
-// Skips empty variables, and those of `overridden` settings other than the tags. Removes the
-// secrets, so that event handlers do not inherit them. No other thread may run.
-[[nodiscard]] Result<Environment> take_environment(const GivenSettings& overridden);
+// Skips empty variables. Removes the secrets, so that event handlers do not inherit them. No other
+// thread may run.
+[[nodiscard]] Result<Environment> take_environment();
 
 }  // namespace gossipod::app::agent

@@ -59,22 +59,13 @@ Result<Keyring> keys_to_start_with(const Settings& settings, const Keyring& cred
 Result<Config> swim_config(const Settings& settings, const Keyring& credentials, bool read_only) {
   const auto bind = bind_address(settings);
   if (!bind) return bind.error();
-  ConfigBuilder builder;
-  if (!options::find("network_type")->set(builder, settings.profile)) {
-    return settings.complaint("profile",
-                              "Unknown profile: " + settings.profile + "; use lan, wan or local");
-  }
-  for (const auto& [name, text] : settings.library) {
-    const auto set = options::find(name)->set(builder, text);
-    if (!set) return start_error(settings, set.error());
-  }
+  ConfigBuilder builder = settings.config_builder().value_or(ConfigBuilder{});  // checked earlier
   // The tags replace the metadata, and can grow at run time: packet_bytes must leave room for them.
   builder.with_metadata(std::string(limits::metadata_bytes_max, ' '));
   builder.with_name(settings.node_name)
       .with_bind(to_string(*bind))
       .with_compression(settings.enable_compression)
-      .with_reconnect_interval(settings.reconnect_interval)
-      .with_reconnect_timeout(settings.reconnect_timeout);
+      .with_reconnect_interval(settings.reconnect_interval);
   if (!settings.advertise.empty()) {
     const auto address = resolve(settings.advertise, gossip_port);
     if (!address)
@@ -87,6 +78,8 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials,
   for (const auto& key : *keys) builder.with_key(Bytes{key});
   auto config = builder.build();
   if (!config) return start_error(settings, config.error());
+  config->reconnect_timeout =
+      settings.reconnect_timeout;  // Serf allows more than the builder's 24h
   return config;
 }
 

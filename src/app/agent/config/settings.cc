@@ -18,6 +18,16 @@ Error Settings::complaint(const std::string& key, std::string what) const {
   return {Errc::invalid_config, "", std::move(what)};
 }
 
+Result<ConfigBuilder> Settings::config_builder() const {
+  ConfigBuilder builder;
+  if (!options::find("network_type")->set(builder, profile))
+    return complaint("profile", "Unknown profile: " + profile + "; use lan, wan or local");
+  for (const auto& [name, text] : library) options::find(name)->parse(builder, text);
+  const auto config = ConfigBuilder{builder}.with_name("a").build();
+  if (!config) return complaint(config.error().field, "Invalid " + to_string(config.error()));
+  return builder;
+}
+
 void replace_with_checksum(std::string& key) {
   if (key.empty() || key.front() == '\0') return;
   const std::string checksum = '\0' + digest(key).substr(12);

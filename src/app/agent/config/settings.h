@@ -92,6 +92,8 @@ struct Settings {
   // The file and line, or the variable, that set each key and each event handler.
   std::map<std::string, std::string> origins;
 
+  // Has the profile and the library options. Fails if they contradict each other.
+  [[nodiscard]] Result<ConfigBuilder> config_builder() const;
   // An error with the text `what`, followed by the origin of `key`.
   [[nodiscard]] Error complaint(const std::string& key, std::string what) const;
 };

@@ -1,5 +1,8 @@
 #include "app/agent/config/validation.h"
 
+#include <fmt/format.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <type_traits>
@@ -50,6 +53,18 @@ Result<void> check_startup(const Settings& settings, const NodeSetup& setup) {
     return settings.complaint("rpc_addr",
                               "Error starting RPC listener: " + to_string(address.error()));
   }
+  if (const Endpoint own = setup.config.advertise.value_or(setup.config.bind);
+      !own.is_unspecified() && !setup.config.allows(own)) {
+    return settings.complaint("allowed",
+                              "Invalid allowed: no network contains the agent's address");
+  }
+  for (const auto& [key, path] :
+       {std::pair{"snapshot_path", settings.snapshot_path}, {"rpc_socket", settings.rpc_socket}}) {
+    const std::string folder = path.substr(0, path.rfind('/') + 1);
+    if (folder.empty() || access(folder.c_str(), F_OK) == 0) continue;
+    return settings.complaint(
+        key, fmt::format("Invalid {}: the folder of '{}' does not exist", key, path));
+  }
   if (settings.enable_syslog) {
     if (const auto syslog = open_syslog(settings); !syslog) return syslog.error();
   }
@@ -68,6 +83,8 @@ std::string effective_settings(const Settings& settings, const Config& config) {
         setting.option() == nullptr ? own_value(setting, settings)
                                     : library_value(*setting.option(), settings, config);
   }
+  // The key may come from GOSSIPOD_KEY or from systemd.
+  if (!config.keys.empty() && settings.keyring_file.empty()) json["encrypt_key"] = "<hidden>";
   return json.dump(2, ' ', true, SettingJson::error_handler_t::replace) + "\n";
 }
 
