@@ -74,6 +74,7 @@ class ConfigCheck {
         config_{defaults_of(named_.network_type.value_or(NetworkType::lan))} {}
 
   Result<Config> run() {
+    if (named_.name.value_or("").empty()) fail("name", "missing: every member needs a unique name");
     imply_detector();
     take_options();
     check_identity();
@@ -130,7 +131,6 @@ class ConfigCheck {
   }
 
   void check_identity() {
-    if (config_.name.empty()) fail("name", "missing: every member needs a unique name");
     if (has_control_characters(config_.name)) {
       fail("name", quote(config_.name) + ": must not have control characters");
     }

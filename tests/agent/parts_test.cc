@@ -25,6 +25,11 @@ TEST(AgentConfig, EachKeyChangesItsOwnSettingOnly) {
   const Settings defaults;
   for (const Setting& setting : all_settings()) {
     std::string value = R"("7s")";
+    if (setting.option() != nullptr) {
+      const std::string lan = setting.default_text().substr(0, setting.default_text().find(';'));
+      if (!lan.empty()) value = '"' + lan + '"';
+      if (setting.key == "allowed" || setting.key == "dns_servers") value = R"("10.0.0.1")";
+    }
     if (setting.holds<bool>()) value = defaults.*std::get<0>(setting.member) ? "false" : "true";
     if (setting.holds<std::int64_t>()) value = "3";
     if (setting.holds<Texts>()) value = R"(["x"])";

@@ -34,15 +34,15 @@ TEST(CErrors, InvalidOptionStrings) {
       {"ack_timeout", "5", "ack_timeout: \"5\": must be a duration such as 200ms or 1.5s"},
       {"ack_timeout", "5 minutes",
        "ack_timeout: \"5 minutes\": must be a duration such as 200ms or 1.5s"},
-      {"ack_timeout", "-5s", "ack_timeout: -5s: must be from 1ns to 86400s"},
+      {"ack_timeout", "-5s", "ack_timeout: -5s: must be from 1ns to 24h"},
       {"ack_timeout", "nan", "ack_timeout: \"nan\": must be a duration such as 200ms or 1.5s"},
       {"ack_timeout", "9999999999h",
        "ack_timeout: \"9999999999h\": must be a duration such as 200ms or 1.5s"},
-      {"compression", "maybe", "compression: \"maybe\": must be true or false"},
+      {"compression", "maybe", "compression: \"maybe\": must be true or false (on or off)"},
       {"body", "epoll", "body: \"epoll\": must be automatic, asio or io_uring"},
-      {"network_type", "\x1b[2J", "network_type: it: must be local, lan or wan"},
+      {"network_type", "\x1b[2J", "network_type: the value: must be local, lan or wan"},
       {"delegate_versions", "2:5",
-       "delegate_versions: \"2:5\": must be least:most:current, each from 0 to 255, as 2:5:5"},
+       "delegate_versions: \"2:5\": must be MIN:MAX:CURRENT, each from 0 to 255, such as 2:5:5"},
       {"delegate_versions", "2:5:9", "delegate_versions: 9: must be from 2 to 5"},
       {"bind", "localhost:1", "bind: \"localhost\": must be an IP address"},
       {"name", "", "name: missing: every member needs a unique name"},
@@ -79,17 +79,16 @@ TEST(CErrors, InvalidOptionNumbers) {
     return std::string{error.field} + ": " + error.detail;
   };
   EXPECT_EQ(refused("port", 65'536), "port: 65536: must be a number from 0 to 65535");
-  EXPECT_EQ(refused("members_max", -1), "members_max: -1: must be a number from 0 to 4294967295");
+  EXPECT_EQ(refused("members_max", -1), "members_max: -1: must be a number from 1 to 1048576");
   EXPECT_EQ(refused("members_max", 0), "members_max: 0: must be from 1 to 1048576");
-  EXPECT_EQ(refused("compression", 2), "compression: 2: must be true or false");
+  EXPECT_EQ(refused("compression", 2), "compression: 2: must be true or false (on or off)");
   EXPECT_EQ(refused("body", 1), "body: 1: must be automatic, asio or io_uring");
-  EXPECT_EQ(refused("name", 1), "name: 1: must be a text");
+  EXPECT_EQ(refused("name", 1), "name: 1: must be text");
   EXPECT_EQ(refused("colour", 1), "colour: there is no such option");
   EXPECT_EQ(refused("gossip_interval", 1),
             "gossip_interval: 1ns: must be 0, for never, or at least 1ms");
   for (const std::int64_t time : {INT64_MIN, std::int64_t{-1}, INT64_MAX}) {
-    EXPECT_NE(refused("stream_timeout", time).find("must be from 1ms to 86400s"),
-              std::string::npos);
+    EXPECT_NE(refused("stream_timeout", time).find("must be from 1ms to 24h"), std::string::npos);
   }
   EXPECT_EQ(refused(nullptr, 1), "option: the pointer is NULL");
 }

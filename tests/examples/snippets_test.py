@@ -121,7 +121,7 @@ class Snippets(unittest.TestCase):
         done = subprocess.run([ARGS.command, *sub, "--help"], capture_output=True, text=True,
                               check=False, timeout=60)
         self.assertEqual(0, done.returncode, done.stdout + done.stderr)
-        for word in words:
+        for word in words[:words.index("--")] if "--" in words else words:
             if word.startswith("--"):
                 self.assertRegex(done.stdout, rf"{re.escape(word.split('=')[0])}\b")
 

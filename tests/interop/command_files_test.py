@@ -63,7 +63,7 @@ class CommandFiles(unittest.TestCase):
         node = subprocess.run(
             [ARGS.command, "node", "--json", "--name", "a", "--bind", "127.0.0.1:0"],
             input="dance\nquit\n", capture_output=True, text=True, check=True, timeout=60)
-        listed = re.search(r"there are: ([^\"]*)", node.stdout).group(1)
+        listed = re.search(r"use one of: ([^\"]*)", node.stdout).group(1)
         manual = text("packaging/man/gossipod.1").replace("\\-", "-")
         document = text("docs/command.md")
         for command in (entry.split()[0] for entry in listed.split(", ")):

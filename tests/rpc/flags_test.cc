@@ -39,7 +39,7 @@ TEST_F(GoFlags, ComplainInGosWords) {
   EXPECT_EQ(complaint({"-x=secret"}), "flag provided but not defined: -x");
   EXPECT_EQ(complaint({"-node"}), "flag needs an argument: -node");
   EXPECT_EQ(complaint({"-count=1x"}), R"(invalid value "1x" for flag -count: parse error)");
-  EXPECT_EQ(complaint({"-replay=no"}), R"(invalid boolean value "no" for -replay: parse error)");
+  EXPECT_EQ(complaint({"-replay=nah"}), R"(invalid boolean value "nah" for -replay: parse error)");
 }
 
 }  // namespace

@@ -41,7 +41,7 @@ TEST(ResultDeathTest, AccessWithoutAValuePrintsTheError) {
   EXPECT_DEATH(static_cast<void>(text(false).value()), said);
   EXPECT_DEATH(static_cast<void>(text(false)->size()), said);
   EXPECT_DEATH(static_cast<void>(*Result<void>{refused}), said);
-  EXPECT_DEATH(static_cast<void>(text(true).error()), "none");
+  EXPECT_DEATH(static_cast<void>(text(true).error()), "holds a value");
 }
 
 }  // namespace
