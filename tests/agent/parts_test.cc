@@ -28,7 +28,8 @@ TEST(AgentConfig, EachKeyChangesItsOwnSettingOnly) {
     if (setting.option() != nullptr) {
       const std::string lan = setting.default_text().substr(0, setting.default_text().find(';'));
       if (!lan.empty()) value = '"' + lan + '"';
-      if (setting.key == "allowed" || setting.key == "dns_servers") value = R"("10.0.0.1")";
+      if (setting.key == "allowed" || setting.key == "dns_servers")
+        value = setting.key == "allowed" ? R"("10.0.0.0/8")" : R"("10.0.0.1")";
     }
     if (setting.holds<bool>()) value = defaults.*std::get<0>(setting.member) ? "false" : "true";
     if (setting.holds<std::int64_t>()) value = "3";

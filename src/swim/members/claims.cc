@@ -458,7 +458,8 @@ void Claims::mark_dead_as_left(TimePoint now, MemberIndex member, Incarnation in
 
 void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnation,
                        const IdentityRef& given, const Reason& reason, OperationId operation) {
-  const IdentityRef from = given;  // `given` may refer to state that changes below
+  // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): `given` may change below
+  const IdentityRef from = given;
   const Row& row = table_[member];
   const bool self_reported = from->name() == row.identity->name();
   const MemberState gone = self_reported ? MemberState::left : MemberState::dead;
