@@ -108,8 +108,8 @@ std::string flag_hint(const CLI::App& command, const Words& words) {
     }
     const std::string name = flag.substr(dashes);
     const std::string similar = similar_flag(name, names);
-    const std::string unknown = flag + " is not a flag of gossipod " + command.get_name();
-    if (!similar.empty()) return unknown + "; did you mean --" + similar + "?";
+    std::string unknown = flag + " is not a flag of gossipod " + command.get_name();
+    if (!similar.empty()) return unknown.append("; did you mean --").append(similar).append("?");
     if (is_agent_flag(name)) return unknown + ", but of gossipod agent";
   }
   return {};

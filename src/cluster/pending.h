@@ -121,9 +121,7 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
  protected:
   // The result of a command that ends early. Called with the lock held.
   [[nodiscard]] virtual Result<T> unfinished(Errc reason) {
-    const bool late = reason == Errc::timed_out;
-    return Error{
-        reason, {}, late ? "the operation may still complete" : "the operation may still complete"};
+    return Error{reason, {}, "the operation may still complete"};
   }
 
  private:

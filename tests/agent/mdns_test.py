@@ -93,7 +93,7 @@ class Mdns(unittest.TestCase):
     def test_a_seed_command_inherits_no_sockets(self):
         ours = self.agent(1, "-retry-join=exec:ls -l /proc/self/fd >open")
         ours.wait_for_line("Join failed")
-        self.assertIn("/dev/null", ours.read("open"))
+        self.assertIn(" 0 -> ", ours.read("open"))
         self.assertNotIn("socket:", ours.read("open"))
 
 

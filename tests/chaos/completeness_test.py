@@ -20,7 +20,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."
 
 import sandbox
 import story
-from detection_test import BONDS, briefly, write_logs
+from detection_test import BONDS, describe, write_logs
 from harness import PAUSE, RESUME, Missing, always, until
 from routed_network import RoutedNetwork
 
@@ -97,7 +97,7 @@ class Scenario:
         with contextlib.suppress(Missing):
             always(lambda: not false_positives(), "no deaths", seconds=seconds)
         if found := false_positives():
-            raise Missing(f"{len(found)} false positives: {briefly(found)}")
+            raise Missing(f"{len(found)} false positives: {describe(found)}")
 
     def crash(self, *numbers, lose_host=True):
         """Kills these members, by default together with their hosts."""

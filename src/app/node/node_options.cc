@@ -105,7 +105,7 @@ Result<NodeOptions> NodeArguments::options() const {
   for (const std::string& list : seeds_) {
     for (std::string& seed : split_seed_list(list)) seeds.push_back(std::move(seed));
   }
-  return NodeOptions{.config = std::move(*config),
+  return NodeOptions{.config = *config,
                      .seeds = std::move(seeds),
                      .wait_for = wait_for_,
                      .log = *level,

@@ -77,7 +77,8 @@ Result<Flags::Parsed> Flags::parse(std::span<const std::string> words) const {
       std::vector<std::string> names(flags_.size());
       std::ranges::transform(flags_, names.begin(), &Flag::name);
       const std::string similar = similar_flag(name, names);
-      return flag_error(complaint + (similar.empty() ? "" : " (did you mean -" + similar + "?)"));
+      if (!similar.empty()) complaint.append(" (did you mean -").append(similar).append("?)");
+      return flag_error(complaint);
     }
     const bool has_value = name.size() < word.size();
     std::string value{has_value ? word.substr(name.size() + 1) : "true"};

@@ -9,6 +9,7 @@ namespace gossipod::app {
 std::string help_text(const CLI::App* app, const std::string& command, CLI::AppFormatMode) {
   const auto subcommands = app->get_subcommands({});
   std::vector<HelpRow> rows;
+  rows.reserve(subcommands.size());
   for (const CLI::App* subcommand : subcommands)
     rows.push_back(
         {subcommand->get_group(), subcommand->get_name(), subcommand->get_description()});
