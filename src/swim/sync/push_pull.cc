@@ -145,10 +145,10 @@ bool PushPull::ask_later(TimePoint now, const Exchange& exchange) {
   if (exchange.operation == 0 || context_.leaving) return false;
   if (now - exchange.since > busy_longest) return false;
   const Duration wait = busy_first * (1 << std::min(exchange.tries, busy_doublings));
-  Later later{now + wait + context_.rng.below(wait), exchange};
-  ++later.exchange.tries;
-  busy_at_ = std::min(busy_at_, later.at);
-  later_.push_back(std::move(later));
+  Later retry{now + wait + context_.rng.below(wait), exchange};
+  ++retry.exchange.tries;
+  busy_at_ = std::min(busy_at_, retry.at);
+  later_.push_back(std::move(retry));
   return true;
 }
 
@@ -189,12 +189,12 @@ std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& ex
 
 void PushPull::ask_the_busy(TimePoint now) {
   busy_at_ = never;
-  std::erase_if(later_, [&](Later& later) {
-    if (later.at > now) {
-      busy_at_ = std::min(busy_at_, later.at);
+  std::erase_if(later_, [&](Later& retry) {
+    if (retry.at > now) {
+      busy_at_ = std::min(busy_at_, retry.at);
       return false;
     }
-    open(now, std::move(later.exchange));
+    open(now, std::move(retry.exchange));
     return true;
   });
 }
