@@ -109,7 +109,7 @@ EXPECTED = {
     "choice": "a str",
     "number": "an int",
     "flag": "True or False",
-    "time": 'a time, as 0.2, timedelta(milliseconds=200) or "200ms",',
+    "time": 'a duration such as 0.2, timedelta(milliseconds=200) or "200ms"',
 }
 
 
@@ -155,4 +155,4 @@ def _number(name: str, kind: str, value: object) -> int:
         if not abs(value) < SECONDS_MAX:  # also rejects NaN
             raise ConfigError(f"{value}: must be a time in seconds", name)
         return round(value * 1_000_000_000)
-    raise TypeError(f"{name}: {EXPECTED[kind]} is wanted, not {value!r}")
+    raise TypeError(f"{name}: expected {EXPECTED[kind]}, not {value!r}")

@@ -66,12 +66,12 @@ def test_times(time: Any) -> None:
     ("wrong", "says"),
     [
         ({"colour": "red"}, "no option 'colour'"),
-        ({"stream_fallback": 1}, "stream_fallback: True or False"),
-        ({"gossip_nodes": True}, "gossip_nodes: an int"),
-        ({"gossip_nodes": 1.5}, "gossip_nodes: an int"),
-        ({"label": 5}, "label: a str"),
-        ({"ack_timeout": None}, "ack_timeout: a time"),
-        ({"metadata": "text"}, "metadata: bytes"),
+        ({"stream_fallback": 1}, "stream_fallback: expected True or False"),
+        ({"gossip_nodes": True}, "gossip_nodes: expected an int"),
+        ({"gossip_nodes": 1.5}, "gossip_nodes: expected an int"),
+        ({"label": 5}, "label: expected a str"),
+        ({"ack_timeout": None}, "ack_timeout: expected a duration"),
+        ({"metadata": "text"}, "metadata: expected bytes"),
         ({"metadata": 5}, "bytes"),
     ],
 )
