@@ -55,7 +55,7 @@ void check_text(const std::string& line) {
     GOSSIPOD_ASSERT(quoted->first.size() + quoted->second.size() + 2 <= line.size());
   }
   std::size_t listed = 0;
-  for (const std::string& item : list_items(line)) listed += item.size();
+  for (const std::string& item : app::list_items(line)) listed += item.size();
   GOSSIPOD_ASSERT(listed <= line.size());
   (void)key_from_text(line);
 }
