@@ -63,7 +63,7 @@ class GOSSIPOD_EXPORT LeaderHandler final : public EventHandler {
   };
   bool note(const Event& event);  // false if the event does not concern membership
   [[nodiscard]] const Member* first() const;
-  void notify();  // calls on_change_ if the leader has changed
+  void tell();  // calls on_change_ if the leader has changed
 
   Change on_change_;
   std::shared_ptr<EventHandler> next_;
