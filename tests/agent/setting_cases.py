@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 from signal import SIGHUP
 
-from agents import OURS, PATIENCE, Agent, wait_until
+from agents import OURS, PATIENCE, Agent, free_address, wait_until
 
 KEY = "5K9OtfP7efFrNKe5WCQvXvnaXJ5cWP0SvXiwe0kkjM4="
 TEXTS = {"name": "b", "bind": "127.0.0.1:0", "advertise": "127.0.0.1:7001", "metadata": "m",
@@ -210,6 +210,14 @@ class Validate(unittest.TestCase):
             a.signal(SIGHUP)
             a.wait_for_line("Failed to reload configs")
             self.assertEqual(a.members()["a"]["tags"], {})
+
+    def test_a_real_start_reads_a_token_file_only_once(self):
+        piped = ["sh", "-c", 'echo 0123456789abcdef | "$@"', "sh"]
+        done = subprocess.run(
+            [*piped, OURS, "agent", "-bind", free_address(), "-rpc-addr", free_address(),
+             "-http-addr", free_address(), "-http-token-file=/dev/stdin", "-join", free_address()],
+            capture_output=True, text=True, timeout=PATIENCE, check=False)
+        self.assertIn("HTTP addr", done.stdout)  # it then exits, because the seed does not exist
 
     def test_its_output_is_a_config_file(self):
         settings = effective("-profile=wan", "-memberlist-detector", "-tag", "a=b")

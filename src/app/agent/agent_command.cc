@@ -32,6 +32,9 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
     setup->options.tags[name] = value;
   if (const auto checked = check_startup(*settings, *setup); !checked) return checked.error();
   if (command_line->validate_only()) {
+    // A real start makes these checks itself, and must read a token file only once: it may be a
+    // pipe.
+    if (const auto checked = ServiceDiscovery::check(*settings); !checked) return checked.error();
     for (const std::string& note : settings->notes) print_error(escaped(note));
     return print(effective_settings(*settings, setup->config));
   }

@@ -11,9 +11,12 @@ Error not_built() {
 
 }  // namespace
 
-struct ServiceDiscovery::State {};
+struct ServiceDiscovery::State {
+  const Settings& settings;
+};
 
-ServiceDiscovery::ServiceDiscovery(asio::io_context&, Log&, const Settings&, Parts&) {}
+ServiceDiscovery::ServiceDiscovery(asio::io_context&, Log&, const Settings& settings, Parts&)
+    : state_{std::make_unique<State>(State{settings})} {}
 ServiceDiscovery::~ServiceDiscovery() = default;
 
 serf::Tags ServiceDiscovery::tags(const Settings&) { return {}; }
@@ -24,11 +27,13 @@ Result<void> ServiceDiscovery::check(const Settings& settings) {
   return settings.complaint(key, "Invalid " + key + ": " + not_built().detail);
 }
 
-// NOLINTBEGIN(readability-convert-member-functions-to-static): both builds share the header
 Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf&, const Config&,
                                                             rpc::Backend&) {
+  if (const auto checked = check(state_->settings); !checked) return checked.error();
   return Addresses{};
 }
+
+// NOLINTBEGIN(readability-convert-member-functions-to-static): both builds share the header
 void ServiceDiscovery::stop() {}
 void ServiceDiscovery::on_joined() {}
 void ServiceDiscovery::on_leaving() {}

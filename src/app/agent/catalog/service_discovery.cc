@@ -34,6 +34,7 @@ struct Services {
         router{context, events, explainer, reach, dns} {}
 
   Result<ServiceDiscovery::Addresses> listen(const Settings& settings) {
+    if (const auto checked = TargetFile::check(settings); !checked) return checked.error();
     const auto by_http = router.start();
     if (!by_http) return by_http.error();
     const auto by_dns = dns.start(settings);

@@ -7,7 +7,6 @@
 #include <nlohmann/json.hpp>
 #include <type_traits>
 
-#include "app/agent/catalog/service_discovery.h"
 #include "app/agent/log/syslog.h"
 #include "app/agent/log/telemetry.h"
 #include "app/agent/mdns/discovery.h"
@@ -68,7 +67,7 @@ Result<void> check_startup(const Settings& settings, const NodeSetup& setup) {
   if (settings.enable_syslog) {
     if (const auto syslog = open_syslog(settings); !syslog) return syslog.error();
   }
-  for (const auto check : {&Telemetry::check, &MdnsDiscovery::check, &ServiceDiscovery::check}) {
+  for (const auto check : {&Telemetry::check, &MdnsDiscovery::check}) {
     if (auto checked = check(settings); !checked) return checked;
   }
   return {};
