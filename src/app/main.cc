@@ -27,6 +27,7 @@
 #include "app/options/flag_hint.h"
 #include "app/options/help_text.h"
 #include "app/options/key_sources.h"
+#include "app/os/eager_binding.h"
 #include "app/os/output.h"
 #include "app/reference.h"
 #include "app/run/run_command.h"
@@ -188,6 +189,8 @@ Action parse(Words words) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  const std::string_view first = argc > 1 ? argv[1] : "";
+  if (first == "agent" || first == "node" || first == "run") ensure_eager_binding(argv);
   Words words = take_arguments(argc, argv);
   if (!words.empty() && words.front() == "help") {
     if (words.size() == 1) {

@@ -3,11 +3,12 @@
 import base64
 import os
 import re
+import subprocess
 import unittest
 from pathlib import Path
 from signal import SIGHUP
 
-from agents import OURS, Agent, free_address, wait_until
+from agents import OURS, PATIENCE, Agent, free_address, wait_until
 from harness import Node
 
 
@@ -55,6 +56,25 @@ class KeysInMemory(unittest.TestCase):
                 a.ask("keys", action)
             for agent in (a, b, c, d, e):
                 self.expect_erased(agent.process.pid, old, new)
+
+    def test_no_symbol_is_bound_while_keys_are_in_use(self):
+        """Lazy binding saves the vector registers, and so the key last copied, on the stack."""
+        with Agent("a", "-encrypt", new_key(),
+                   env={"LD_DEBUG": "bindings", "LD_DEBUG_OUTPUT": "loader"}) as a:
+            trace = Path(a.folder, f"loader.{a.process.pid}")
+            at_start = trace.read_text().count("binding file")
+            self.assertGreater(at_start, 0)
+            a.ask("keys", f"-install={new_key()}")
+            self.assertEqual(trace.read_text().count("binding file"), at_start)
+
+    def test_a_service_inherits_only_the_users_own_ld_bind_now(self):
+        for given, expected in (({}, "unset"), ({"LD_BIND_NOW": "1"}, "1")):
+            inherited = {name: text for name, text in os.environ.items() if name != "LD_BIND_NOW"}
+            done = subprocess.run(
+                [OURS, "run", "--bind", free_address(), "--", "sh", "-c",
+                 'echo "value: ${LD_BIND_NOW-unset}"'], env={**inherited, **given},
+                capture_output=True, text=True, timeout=PATIENCE, check=True)
+            self.assertIn(f"value: {expected}\n", done.stdout)
 
     def test_a_reload_still_notices_a_changed_key(self):
         with Agent("a", config={"encrypt_key": new_key()}) as a:
