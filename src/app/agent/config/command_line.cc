@@ -167,11 +167,9 @@ Result<Settings> CommandLine::settings() const {
   for (const auto& [setting, value] : environment_.given)
     setting->merge(settings, value, setting->variable(), Setting::Merge::replace);
   for (const auto& [setting, value] : given_) {
-    // A flag replaces a variable's value, but adds to a file's list. As in Serf, a zero changes
-    // nothing, unless it has a meaning.
+    // A flag replaces a variable's value, but adds to a file's list.
     const bool replaces = settings.origins[std::string{setting->key}] == setting->variable() ||
-                          setting->key == "retry_max_attempts" ||
-                          setting->key.starts_with("reconnect_");
+                          setting->zero == Setting::Zero::overrides_in_flag;
     const bool empty = value == Setting::Value{std::string{}} && setting->option() == nullptr;
     setting->merge(settings, value, "",
                    replaces && !empty ? Setting::Merge::replace : Setting::Merge::as_serf);

@@ -11,6 +11,7 @@ namespace {
 
 std::vector<Setting> own_settings() {
   using S = Settings;
+  using enum Setting::Zero;
   using namespace options::group;
   constexpr auto joining = "Joining", rpc = "RPC", http = "HTTP and Prometheus", dns = "DNS",
                  handlers = "Event handlers and signals", logging = "Logging and telemetry",
@@ -25,8 +26,7 @@ std::vector<Setting> own_settings() {
        "7946"},
       {"start_join", &S::start_join, common, "join SEEDS",
        "Seeds to join at startup: HOST[:PORT], dnssrv+SERVICE, file:PATH or exec:COMMAND. The "
-       "agent "
-       "exits if none answers; its own address counts as an answer"},
+       "agent exits if none answers; its own address counts as an answer"},
       {"retry_join", &S::retry_join, common, "retry-join SEEDS",
        "Seeds to retry until one answers"},
       {"tags", &S::tags, common, "tag PAIR", "Tag as key=value; 512 bytes for all tags"},
@@ -46,7 +46,7 @@ std::vector<Setting> own_settings() {
       {"retry_interval", &S::retry_interval, joining, "retry-interval TIME",
        "Time between join attempts, at least 1s"},
       {"retry_max_attempts", &S::retry_max_attempts, joining, "retry-max NUMBER",
-       "Exit after this many failed join attempts; 0 means no limit"},
+       "Exit after this many failed join attempts; 0 means no limit", overrides_in_flag},
       {"replay_on_join", &S::replay_on_join, joining, "replay",
        "Deliver user events that were sent before the join"},
       {"rejoin_after_leave", &S::rejoin_after_leave, joining, "rejoin",
@@ -76,30 +76,31 @@ std::vector<Setting> own_settings() {
       {"http_read_token_file", &S::http_read_token_file, http, "http-read-token-file FILE",
        "File with the token for read access"},
       {"sd_file", &S::sd_file, http, "sd-file FILE",
-       "JSON file to keep up to date for Prometheus service discovery"},
+       "JSON file to keep up to date for Prometheus service discovery", overrides},
       {"sd_port", &S::sd_port, http, "sd-port NUMBER",
-       "Port of Prometheus targets without a metrics_port tag; 0 omits those members",
+       "Port of Prometheus targets without a metrics_port tag; 0 omits those members", overrides,
        options::between(0, 65535)},
       {"ready_members", &S::ready_members, http, "ready-members NUMBER",
-       "Number of live members that /readyz waits for", options::between(1, limits::members_max)},
+       "Number of live members that /readyz waits for", overrides,
+       options::between(1, limits::members_max)},
       {"blind_max", &S::blind_max, http, "blind-max TIME",
-       "How long an isolated agent answers service discovery requests with errors",
+       "How long an isolated agent answers service discovery requests with errors", overrides,
        options::from(Duration{})},
 
       {"dns_addr", &S::dns_addr, dns, "dns-addr ADDRESS", "Serve DNS on a port or host:port"},
       {"dns_allow", &S::dns_allow, dns, "dns-allow NETWORK",
        "Network that may send DNS queries; only loopback if not set"},
-      {"dns_domain", &S::dns_domain, dns, "dns-domain NAME", "Domain of all records"},
-      {"dns_ttl", &S::dns_ttl, dns, "dns-ttl TIME", "TTL of all records, up to 60s"},
+      {"dns_domain", &S::dns_domain, dns, "dns-domain NAME", "Domain of all records", overrides},
+      {"dns_ttl", &S::dns_ttl, dns, "dns-ttl TIME", "TTL of all records, up to 60s", overrides},
       {"dns_service_tag", &S::dns_service_tag, dns, "dns-service-tag NAME",
-       "Tag that holds a member's service name"},
+       "Tag that holds a member's service name", overrides},
       {"dns_port_tag", &S::dns_port_tag, dns, "dns-port-tag NAME",
-       "Tag that holds the service's port"},
+       "Tag that holds the service's port", overrides},
 
       {"script_timeout", &S::script_timeout, handlers, "script-timeout TIME",
-       "Timeout of each event handler run; 0 disables it"},
+       "Timeout of each event handler run; 0 disables it", overrides},
       {"script_stop_timeout", &S::script_stop_timeout, handlers, "script-stop-timeout TIME",
-       "Time that running and queued handlers get during a graceful shutdown"},
+       "Time that running and queued handlers get during a graceful shutdown", overrides},
       {"leave_on_terminate", &S::leave_on_terminate, handlers, "leave-on-terminate",
        "Leave gracefully on SIGTERM"},
       {"skip_leave_on_interrupt", &S::skip_leave_on_interrupt, handlers, "skip-leave-on-interrupt",
@@ -141,9 +142,9 @@ std::vector<Setting> own_settings() {
       {"enable_compression", &S::enable_compression, network, "enable-compression",
        "Compress packets and TCP messages"},
       {"reconnect_interval", &S::reconnect_interval, reconnection, "reconnect-interval TIME",
-       "Time between attempts to reach a failed member or a seed"},
+       "Time between attempts to reach a failed member or a seed", overrides_in_flag},
       {"reconnect_timeout", &S::reconnect_timeout, reconnection, "reconnect-timeout TIME",
-       "How long failed members are retried"},
+       "How long failed members are retried", overrides_in_flag},
   };
 }
 

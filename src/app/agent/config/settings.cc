@@ -96,9 +96,8 @@ void Setting::merge(Settings& settings, const Value& value, const std::string& o
       } else if constexpr (std::is_same_v<T, serf::Tags>) {
         for (const auto& [name, text] : given) target[name] = text;
       } else {
-        const bool zero_counts = std::is_same_v<T, bool> || how == Merge::replace ||
-                                 key.starts_with("script_") || key.starts_with("dns_") ||
-                                 key.starts_with("sd_") || range.most != 0;
+        const bool zero_counts =
+            std::is_same_v<T, bool> || how == Merge::replace || zero == Zero::overrides;
         if (!zero_counts && given <= T{}) return;
         target = given;
       }

@@ -104,8 +104,10 @@ void replace_with_checksum(std::string& key);
 struct Setting {
   using List = std::vector<std::string>;
   using Value = std::variant<bool, std::int64_t, Duration, std::string, List, serf::Tags>;
-  // as_serf: lists are appended to, and "" or 0 leaves one of Serf's settings unchanged.
+  // as_serf: lists are appended to, and `zero` applies.
   enum class Merge : std::uint8_t { as_serf, replace };
+  // Whether "" or 0 overrides an earlier value. Serf ignores them in its own settings.
+  enum class Zero : std::uint8_t { ignored, overrides, overrides_in_flag };
 
   std::string_view key;  // "mdns.interface" is within "mdns"
   std::variant<bool Settings::*, std::int64_t Settings::*, Duration Settings::*,
@@ -115,6 +117,7 @@ struct Setting {
   std::string_view group;
   std::string flag;  // as Flags::add takes it; empty if there is none
   std::string_view help;
+  Zero zero = Zero::ignored;
   options::Range range{};
 
   template <class T>
