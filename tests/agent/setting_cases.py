@@ -196,6 +196,12 @@ class Validate(unittest.TestCase):
         self.assertEqual(json.loads(done.stdout)["rpc_auth"], "<hidden>")
         self.assertNotIn(KEY, done.stdout)
 
+    def test_errors_go_to_stderr_however_the_flag_is_written(self):
+        for flag in ("-validate", "--validate", "-validate=true", "--validate=1"):
+            done = execute("agent", flag, "-bonds=9")
+            self.assertEqual((done.returncode, done.stdout), (1, ""), flag)
+            self.assertIn("bonds", done.stderr)
+
     def test_it_shows_that_there_is_a_key(self):
         self.assertEqual(effective(env={"GOSSIPOD_KEY": KEY})["encrypt_key"], "<hidden>")
 

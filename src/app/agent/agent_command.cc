@@ -15,6 +15,8 @@
 #include "app/os/output.h"
 #include "app/text/text.h"
 #include "base/secret.h"
+#include "base/text.h"
+#include "base/value_text.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -71,8 +73,10 @@ int run_agent(std::vector<std::string> words) {
   forget_key_variable();
   reserve_standard_streams();
   // With -validate, stdout is reserved for the JSON.
-  const bool validates = std::ranges::any_of(
-      words, [](const auto& word) { return word == "-validate" || word == "--validate"; });
+  const bool validates = std::ranges::any_of(words, [](std::string_view word) {
+    const std::string_view flag = take_until(word, '=');
+    return (flag == "-validate" || flag == "--validate") && parse_bool(word).value_or(true);
+  });
   Console console;
   try {
     const auto exit_code = start_and_run(std::move(words), std::move(given->keys), console);
