@@ -65,8 +65,10 @@ TEST_F(Basic, NothingRidesAlongAndNothingIsPassedOn) {
   bench.sent();
   bench.hear_dead("b", 1, "c");
   bench.hear_suspect("d", 1, "c");
-  for (const auto& packet : bench.provoke()) EXPECT_EQ(packet->messages.size(), 1u);
   EXPECT_EQ(told<wire::Dead>(bench), std::multiset<int>{});
+  const auto replies = bench.provoke();
+  ASSERT_EQ(replies.size(), 1u);
+  EXPECT_EQ(replies[0]->messages.size(), 1u);
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
