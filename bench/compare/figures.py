@@ -34,7 +34,9 @@ class Cell:
     def __init__(self, results, figure):
         self.values = [result[figure] for result in results if figure in result]
         self.reason = ""
-        if not self.values:
+        # If a run succeeded without the figure, the program does not report it at all.
+        unreported = any("absent" not in result and "failed" not in result for result in results)
+        if not self.values and not unreported:
             reasons = [result.get("absent") or result.get("failed") for result in results]
             self.reason = next((reason for reason in reasons if reason), "")
         # Nothing but failures, or a failure here and there.

@@ -66,7 +66,7 @@ def notes(results):
             texts = [run["calls"] for run in runs[:1] if "calls" in run]
             texts += [run[key] for run in runs for key in ("join_failure", "failed") if key in run]
             for text in dict.fromkeys(texts):
-                yield f"{job}, {column}: {text}"
+                yield f"{job}, {column}: {' '.join(text.split())}"
 
 
 PAGE = """\

@@ -34,6 +34,9 @@ class Figures(unittest.TestCase):
                          "not within 60 s")
         self.assertIsNone(figures.Cell([{}], "x").median)
 
+    def test_a_failed_run_is_not_blamed_for_a_figure_that_no_run_reports(self):
+        self.assertEqual(figures.Cell([{"y": 1}, {"failed": "timed out"}], "x").text(), "-")
+
     def test_runs_that_failed_are_not_hidden_by_those_that_did_not(self):
         cell = figures.Cell([{"x": 1}, {"failed": "why"}, {"x": 1}], "x")
         self.assertEqual(cell.text(), "1.00, 1 of 3 runs failed")
@@ -61,6 +64,11 @@ class Table(unittest.TestCase):
                                 "2; missed: io_uring", "behind: io_uring"))
         self.assertEqual(speed, ("some speed", "MB/s", "100", "200", "not in this build", "2.00",
                                  "", "", ""))
+
+    def test_a_note_is_one_line(self):
+        runs = [{"join_failure": "1 error occurred:\n\t* EOF\n\n"}]
+        self.assertEqual(next(table.notes({"burst": dict.fromkeys(jobs.COLUMNS, runs)})),
+                         "burst, memberlist: 1 error occurred: * EOF")
 
     def test_text_and_page_have_every_row(self):
         text = "\n".join(table.as_text(self.SECTIONS, self.RESULTS))
