@@ -10,8 +10,8 @@ LABELS = {THEIRS: "memberlist", ASIO: "gossipod, Asio", URING: "gossipod, io_uri
 ROWS = (
     ("events", "kill_all_s", "Crash detected by all of 50 members", "s"),
     ("news", "change_ms_p50", "Dissemination latency among 50 members", "ms"),
-    ("dense", "idle_cpu_ms", "CPU time of an idle node among 200", "ms/s"),
-    ("dense", "resident_kib", "Memory of a node among 200", "KiB"),
+    ("load", "load_packet_us", "CPU time per ping under load", "µs"),
+    ("view", "view_mib", "Memory for a list of 10,000 members", "MiB"),
     ("events", "idle_bytes", "Traffic of an idle node among 50", "bytes/s"),
 )
 # File, title, axis, figure, jobs.
