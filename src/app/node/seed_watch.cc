@@ -8,7 +8,7 @@
 namespace gossipod::app {
 namespace {
 
-constexpr auto seed_poll_interval = std::chrono::seconds{5};
+constexpr Duration seed_poll_interval = std::chrono::seconds{5};
 constexpr Duration seed_join_timeout = std::chrono::seconds{10};
 
 }  // namespace
@@ -22,22 +22,12 @@ SeedWatch::SeedWatch(Gossipod& node, const Presenter& presenter, Output& output,
       thread_{[this] { watch(); }} {}
 
 SeedWatch::~SeedWatch() {
-  {
-    const std::lock_guard lock{mutex_};
-    stopped_ = true;
-  }
-  changed_.notify_all();
+  stop_.set_value();
   thread_.join();
 }
 
-void SeedWatch::wait_tried(std::chrono::seconds timeout) {
-  std::unique_lock lock{mutex_};
-  changed_.wait_for(lock, timeout, [this] { return tried_; });
-}
-
-bool SeedWatch::stopped() {
-  const std::lock_guard lock{mutex_};
-  return stopped_;
+bool SeedWatch::stopped(Duration timeout) const {
+  return stopped_.wait_for(timeout) == std::future_status::ready;
 }
 
 void SeedWatch::watch() {
@@ -46,7 +36,7 @@ void SeedWatch::watch() {
   };
   SeedLists lists{seeds_, report_error, [this] { return stopped() || !node_.is_running(); }};
   bool joined = false;
-  while (!stopped()) {
+  for (bool first = true; !stopped(first ? Duration{} : seed_poll_interval); first = false) {
     const bool changed = lists.read(SeedLists::Time::clock::now(), node_.members().size());
     const std::vector<std::string> seeds = lists.seeds();
     if (!joined && !seeds.empty()) {
@@ -56,10 +46,7 @@ void SeedWatch::watch() {
       const auto set = node_.set_seeds(seeds);
       if (!set && set.error().code == Errc::invalid_address) report_error(to_string(set.error()));
     }
-    std::unique_lock lock{mutex_};
-    tried_ = true;
-    changed_.notify_all();
-    changed_.wait_for(lock, seed_poll_interval, [this] { return stopped_; });
+    if (first) first_try_.set_value();
   }
 }
 

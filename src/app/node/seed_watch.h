@@ -7,8 +7,7 @@
 #include <gossipod/gossipod.h>
 
 #include <chrono>
-#include <condition_variable>
-#include <mutex>
+#include <future>
 #include <string>
 #include <thread>
 #include <vector>
@@ -27,20 +26,19 @@ class SeedWatch {
   SeedWatch& operator=(const SeedWatch&) = delete;
 
   // Blocks until the first join has finished or the lists turned out to be empty.
-  void wait_tried(std::chrono::seconds timeout);
+  void wait_tried(std::chrono::seconds timeout) const { tried_.wait_for(timeout); }
 
  private:
   void watch();
-  [[nodiscard]] bool stopped();
+  // Waits up to `timeout` for the destructor.
+  [[nodiscard]] bool stopped(Duration timeout = {}) const;
 
   Gossipod& node_;
   const Presenter& presenter_;
   Output& output_;
   const std::vector<std::string> seeds_;
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  bool stopped_ = false;
-  bool tried_ = false;
+  std::promise<void> stop_, first_try_;
+  const std::future<void> stopped_ = stop_.get_future(), tried_ = first_try_.get_future();
   std::thread thread_;  // declared last because it uses the other members
 };
 

@@ -14,28 +14,19 @@ HealthWatch::HealthWatch(Duration interval, Check check, OnChange on_change)
       thread_{[this] { watch(); }} {}
 
 HealthWatch::~HealthWatch() {
-  {
-    const std::lock_guard lock{mutex_};
-    stopped_ = true;
-  }
-  changed_.notify_all();
+  stop_.set_value();
   thread_.join();
-}
-
-bool HealthWatch::stopped() {
-  const std::lock_guard lock{mutex_};
-  return stopped_;
 }
 
 void HealthWatch::watch() {
   Health health;
   auto started = std::chrono::steady_clock::now();
-  for (;;) {
-    std::unique_lock lock{mutex_};
-    if (changed_.wait_until(lock, started + interval_, [this] { return stopped_; })) return;
-    lock.unlock();
+  const auto stopped = [this] {
+    return stopped_.wait_for(Duration{}) == std::future_status::ready;
+  };
+  while (stopped_.wait_until(started + interval_) == std::future_status::timeout) {
     started = std::chrono::steady_clock::now();
-    const Result<void> result = check_([this] { return stopped(); });
+    const Result<void> result = check_(stopped);
     if (!stopped() && health.on_check(static_cast<bool>(result))) on_change_(result);
   }
 }

@@ -6,9 +6,8 @@
 #include <gossipod/error.h>
 #include <gossipod/time.h>
 
-#include <condition_variable>
 #include <functional>
-#include <mutex>
+#include <future>
 #include <thread>
 
 namespace gossipod::app {
@@ -29,14 +28,12 @@ class HealthWatch {
 
  private:
   void watch();
-  [[nodiscard]] bool stopped();
 
   const Duration interval_;
   const Check check_;
   const OnChange on_change_;
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  bool stopped_ = false;
+  std::promise<void> stop_;
+  const std::future<void> stopped_ = stop_.get_future();
   std::thread thread_;  // last, because it uses the other members
 };
 
