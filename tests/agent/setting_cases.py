@@ -141,6 +141,11 @@ class Environment(unittest.TestCase):
             [settings[key] for key in ("retry_max_attempts", "retry_join", "node_name")],
             [0, ["b", "c"], "env"])
 
+    def test_a_flag_of_zero_that_serf_ignores_leaves_a_variable_in_force(self):
+        settings = effective("-protocol=0", "-broadcast-timeout=0",
+                             env={"GOSSIPOD_PROTOCOL": "4", "GOSSIPOD_BROADCAST_TIMEOUT": "8s"})
+        self.assertEqual((settings["protocol"], settings["broadcast_timeout"]), (4, "8s"))
+
     def test_lists_and_tags(self):
         handler = "member-join,member-leave=[ -n x ]"
         for name, text, value in (

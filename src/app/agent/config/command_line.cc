@@ -167,12 +167,13 @@ Result<Settings> CommandLine::settings() const {
   for (const auto& [setting, value] : environment_.given)
     setting->merge(settings, value, setting->variable(), Setting::Merge::replace);
   for (const auto& [setting, value] : given_) {
-    // A flag replaces a variable's value, but adds to a file's list.
-    const bool replaces = settings.origins[std::string{setting->key}] == setting->variable() ||
-                          setting->zero == Setting::Zero::overrides_in_flag;
-    const bool empty = value == Setting::Value{std::string{}} && setting->option() == nullptr;
+    // A flag replaces a variable's list, but adds to a file's.
+    const bool overrides_list =
+        settings.origins[std::string{setting->key}] == setting->variable() &&
+        (setting->holds<Setting::List>() || setting->option() != nullptr);
+    const bool replaces = overrides_list || setting->zero == Setting::Zero::overrides_in_flag;
     setting->merge(settings, value, "",
-                   replaces && !empty ? Setting::Merge::replace : Setting::Merge::as_serf);
+                   replaces ? Setting::Merge::replace : Setting::Merge::as_serf);
   }
   for (const auto& [name, text] : tags_) settings.tags[name] = text;
   if (disable_compression_) settings.enable_compression = false;
