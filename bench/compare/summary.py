@@ -9,7 +9,7 @@ LABELS = {THEIRS: "memberlist", ASIO: "gossipod, Asio", URING: "gossipod, io_uri
 # Job, figure, title, unit.
 ROWS = (
     ("events", "kill_all_s", "Crash detected by all of 50 members", "s"),
-    ("news", "change_ms_p50", "Dissemination latency among 50 members", "ms"),
+    ("news", "change_ms_p50", "Metadata dissemination among 50 members", "ms"),
     ("load", "load_packet_us", "CPU time per ping under load", "µs"),
     ("view", "view_mib", "Memory for a list of 10,000 members", "MiB"),
     ("events", "idle_bytes", "Traffic of an idle node among 50", "bytes/s"),
@@ -22,6 +22,7 @@ PLOTS = (
      "Dissemination latency (ms)", "change_ms_p50", ("spread_10", "news", "spread_100", "spread")),
 )
 CAPTION = """\
+The table and the plots omit failed runs, which the tables below count.
 The plots show the median, with bars from the minimum to the maximum. All nodes of a cluster share
 one process and the loopback interface. The results therefore contain no network latency, and they
 include the time that nodes wait for the machine's CPUs. [Experiments](experiments.md) covers host
