@@ -24,6 +24,8 @@ class Noting final : public EventHandler {
   void on_message(const Endpoint& from, std::string_view data) override {
     heard += to_string(from) + " says " + std::string{data};
   }
+  void on_isolated() override { heard += "isolated"; }
+  void on_reconnected() override { heard += "reconnected"; }
   std::string heard;
 
  private:
@@ -34,8 +36,9 @@ class Noting final : public EventHandler {
 
 TEST(EventHandler, EachEventGoesToItsFunction) {
   using Kind = Event::Kind;
-  for (const Kind kind : {Kind::join, Kind::leave, Kind::dead, Kind::suspect, Kind::alive,
-                          Kind::update, Kind::refuted, Kind::conflict, Kind::message}) {
+  for (const Kind kind :
+       {Kind::join, Kind::leave, Kind::dead, Kind::suspect, Kind::alive, Kind::update,
+        Kind::refuted, Kind::conflict, Kind::message, Kind::isolated, Kind::reconnected}) {
     Event event;
     event.kind = kind;
     event.member.incarnation = Incarnation{7};
@@ -47,6 +50,7 @@ TEST(EventHandler, EachEventGoesToItsFunction) {
     std::string expected = std::string{"7 "} + to_string(kind);
     if (kind == Kind::conflict) expected += " 10.0.0.2:2";
     if (kind == Kind::message) expected = "10.0.0.3:3 says hello";
+    if (kind == Kind::isolated || kind == Kind::reconnected) expected = to_string(kind);
     EXPECT_EQ(handler.heard, expected);
     EventHandler{}.on_event(event);  // who overrides nothing hears nothing
   }

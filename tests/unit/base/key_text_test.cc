@@ -77,5 +77,14 @@ TEST(KeyText, ErrorsSayTheLengthAndNothingElse) {
   }
 }
 
+TEST(KeyText, Base64SyntaxNeverReadsHex) {
+  const auto key = key_from_text(std::string(32, 'a'), KeySyntax::base64);
+  ASSERT_TRUE(key);
+  EXPECT_EQ(key->size(), 24u);
+  const auto refused = key_from_text(std::string(64, 'a'), KeySyntax::base64);
+  ASSERT_FALSE(refused);
+  EXPECT_TRUE(refused.error().detail.starts_with("a key is 16, 24 or 32 bytes in base64"));
+}
+
 }  // namespace
 }  // namespace gossipod
