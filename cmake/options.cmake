@@ -66,6 +66,9 @@ set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
 add_library(gossipod_options INTERFACE)
 target_compile_options(gossipod_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion $<$<BOOL:${GOSSIPOD_WERROR}>:-Werror>)
+# Unity builds include sources by absolute path. In __FILE__ that path would reach assertion
+# messages, and ccache would treat the same source in another clone as different.
+target_compile_options(gossipod_options INTERFACE -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
 if(NOT GOSSIPOD_EXCEPTIONS)
   target_compile_options(gossipod_options INTERFACE -fno-exceptions -fno-rtti)
 endif()

@@ -212,6 +212,13 @@ class Install(unittest.TestCase):
         run(ARGS.cmake, "--build", build)
         self.check_c_member(build / "member")
 
+    def test_assertion_messages_do_not_contain_the_source_directory(self):
+        stripped = self.build("stripped.so")  # debug information has absolute paths
+        run("strip", "-o", stripped, self.lib / "libgossipod.so")
+        files = [line for line in run("strings", stripped).splitlines() if line.endswith(".cc")]
+        self.assertNotEqual([], files)
+        self.assertEqual([], [file for file in files if str(ROOT) in file])
+
     def test_the_shared_library_shows_only_what_is_exported(self):
         shown = run("nm", "-DC", "--defined-only", self.lib / "libgossipod.so").splitlines()
         kinds_and_names = [line.split(maxsplit=2)[1:] for line in shown]
