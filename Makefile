@@ -6,9 +6,9 @@ N ?= 50
 SEED ?=
 export JOBS
 
-.PHONY: help deps build examples reference test check nightly demo demo-page bench experiments fuzz \
-        schedules coverage mutants interop-latest soak format format-check tidy lint install deb deb-check \
-        release portability clean
+.PHONY: help deps build examples reference test check check-slow nightly demo demo-page bench \
+        experiments fuzz schedules coverage mutants interop-latest soak format format-check tidy lint \
+        install deb deb-check release portability clean
 .DEFAULT_GOAL := help
 
 help:  ## list the targets
@@ -33,9 +33,13 @@ test:  ## run the unit, golden, scenario and integration tests, and the examples
 	@tools/deps.sh test
 	@tools/test.sh test
 
-check:  ## run the style, sanitizer, chaos, interop, fault, packaging and fuzz checks
+check:  ## run the style, sanitizer, chaos, interop, packaging and fuzz checks
 	@tools/deps.sh check
-	@tools/test.sh style packages peers latest seeds asan fuzz tsan lint
+	@tools/test.sh style packages peers latest theory asan fuzz tsan lint
+
+check-slow:  ## run the checks that CI has no time for: other builds, injected faults, more seeds
+	@tools/deps.sh check
+	@tools/test.sh builds faults seeds
 
 portability nightly: export GOSSIPOD_WERROR = ON
 
@@ -45,7 +49,7 @@ portability:  ## run demo and test on minimal Debian 12 and 13, and with the new
 	@GOSSIPOD_SKIPS=fail tools/bare.sh trixie test demo
 	@GOSSIPOD_SKIPS=fail tools/bare.sh --with libboost-dev bookworm demo test
 
-nightly: portability  ## run the slow checks: portability, cross builds, packages, soak, fuzz
+nightly: portability check-slow  ## run all slow checks, with cross builds, packages, soak and fuzz
 	@tools/deps.sh ports && tools/ports.sh
 	@tools/deps.sh check && tools/test.sh nightly
 	@tools/build.sh clang gossipod_command gossipod_library_static

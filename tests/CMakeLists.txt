@@ -1,5 +1,5 @@
 foreach(label unit golden scenario theory conformance integration interop chaos fault tool threads
-        packages style)
+        packages builds style)
   gossipod_label(${label})
 endforeach()
 

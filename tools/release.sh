@@ -69,6 +69,7 @@ else
   make -C "$tree" test
   make -C "$tree" deb-check
   make check
+  make check-slow
 fi
 cp "$tree"/build/deb/*.deb "$dist"
 "$tree/python/wheel.sh" "$dist/python"

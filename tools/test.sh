@@ -1,15 +1,17 @@
 #!/usr/bin/env bash
-# test.sh <stage ...>: the stages of `make test`, `make check` and `make nightly`, one after the
-# other; the first that fails ends it.
+# test.sh <stage ...>: runs stages of `make test`, `make check`, `make check-slow` and
+# `make nightly` in order, and stops at the first failure.
 #
 #   test      what proves the product, with few seeds for each story in virtual time
 #   style     checks that depend on a tool's version: clang-format, Doxygen, groff
-#   peers     memberlist and Serf as Debian has them, attackers, bad networks, hand-written faults
-#             that the tests have to notice, builds without parts
-#   packages  what is handed out: packages, releases, faces in other languages
-#   nightly   more of that: every way to embed the library, Conan, vcpkg, pip from sources
+#   peers     memberlist and Serf as Debian has them, attackers, bad networks
 #   latest    the same peers in their newest versions
-#   seeds     the stories again, with more seeds, and the numbers of theory
+#   packages  the source archive, the release process, the wheel and the ABI
+#   builds    the Debian packages, and the library without its optional parts
+#   nightly   every way to embed the library, Conan, vcpkg, pip from sources
+#   faults    hand-written faults that the tests must detect
+#   theory    simulations against the predictions of theory, and large clusters
+#   seeds     the scenarios again, with more seeds
 #   asan      unit, golden, scenario and conformance tests under AddressSanitizer and UBSan
 #   tsan      tests labelled "threads" under ThreadSanitizer
 #   lint      the linters, on files added since commit 660ec10
@@ -111,10 +113,17 @@ for stage in "${stages[@]}"; do
         run_ctest test dev -L '^(unit|golden|scenario|conformance|integration|tool)$'
       ;;
     peers)
-      tools/build.sh dev tests_interop tests_chaos tests_fault
+      tools/build.sh dev tests_interop tests_chaos
       build_ahead
-      required="chaos_sandbox chaos_ours chaos_mixed" \
-        run_ctest peers dev -L '^(interop|chaos|fault|builds)$'
+      required="chaos_sandbox chaos_ours chaos_mixed" run_ctest peers dev -L '^(interop|chaos)$'
+      ;;
+    builds)
+      tools/build.sh dev tests_builds
+      run_ctest builds dev -L '^builds$'
+      ;;
+    faults)
+      tools/build.sh dev tests_fault
+      run_ctest faults dev -L '^fault$'
       ;;
     style)
       tools/build.sh dev tests_style
@@ -129,9 +138,13 @@ for stage in "${stages[@]}"; do
       tests/interop/latest.sh
       closing[latest]="all interop tests passed with the newest memberlist and Serf"
       ;;
+    theory)
+      tools/build.sh dev tests_theory
+      GOSSIPOD_SEEDS=${GOSSIPOD_SEEDS:-10} run_ctest theory dev -L '^theory$'
+      ;;
     seeds)
-      tools/build.sh dev tests_scenario tests_theory
-      GOSSIPOD_SEEDS=${GOSSIPOD_SEEDS:-10} run_ctest seeds dev -L '^(scenario|theory)$' \
+      tools/build.sh dev tests_scenario
+      GOSSIPOD_SEEDS=${GOSSIPOD_SEEDS:-10} run_ctest seeds dev -L '^scenario$' \
         -E '^scenario_experiments$'
       ;;
     asan)

@@ -7,7 +7,8 @@ if(NOT GOSSIPOD_SANITIZE)
   set(installed ${python} ${here}/install_test.py --build ${PROJECT_BINARY_DIR}
     --cmake ${CMAKE_COMMAND})
   add_test(NAME install COMMAND ${installed} --compiler ${CMAKE_CXX_COMPILER})
-  set_tests_properties(install PROPERTIES LABELS integration TIMEOUT 600)
+  # The longest test, so COST makes it start first.
+  set_tests_properties(install PROPERTIES LABELS integration TIMEOUT 600 COST 200)
   foreach(label integration packages)
     gossipod_label(${label})
     add_dependencies(tests_${label} gossipod_library_static gossipod_library_shared)

@@ -1,4 +1,4 @@
-# Release artefacts: the source archive, packages and the release process. Run by `make check`.
+# Release artefacts: the source archive, packages and the release process.
 if(NOT GOSSIPOD_SANITIZE)
   find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
@@ -12,5 +12,5 @@ if(NOT GOSSIPOD_SANITIZE)
   gossipod_package_test(source_archive)
   gossipod_package_test(release)
   gossipod_package_test(deb here)
-  set_tests_properties(packages_deb PROPERTIES TIMEOUT 900 PROCESSORS 2)
+  set_tests_properties(packages_deb PROPERTIES LABELS builds TIMEOUT 900 PROCESSORS 2)
 endif()
