@@ -3,8 +3,9 @@
 Python, mypy for Python other than tests, and tsc for JSDoc types. --list prints these files.
 
 A file is new if git finds no predecessor for it in RELEASE. Renamed files and files merged from
-older ones are not new. clang-tidy is slow, so a file that passed is checked again only when it, a
-project header that it includes, or .clang-tidy changes. All output goes to build/lint.
+older ones are not new. clang-tidy is slow, so it checks files in groups, and repeats a check that
+passed only when its files, their project headers or .clang-tidy change.
+All output goes to build/lint.
 """
 
 import argparse
@@ -25,7 +26,10 @@ RELEASE = "660ec10"  # the linters' baseline; it never moves, not even with a ne
 EXEMPT = tuple(f"tests/released/{name}" for name in (
     "examples/", "asio_test.cc", "machine_test.cc", "node_test.cc", "values_test.cc"))
 C = ("--", "-x", "c", "-std=c99", "-Iinclude")  # flags for a header that C code includes too
-JOINED = 16  # sources per clang-tidy run
+# clang-tidy runs once for each of these trees (the first match counts), and once per other folder.
+JOINED = ("src/app/", "src/", "sim/", "tests/unit/")
+ENTRY_POINT = re.compile(r"\bint (main|LLVMFuzzerTestOneInput)\(")
+MARKER = re.compile(r'#line 1 "(.+)"')  # starts each part of a joined file
 ROOT = Path(__file__).resolve().parent.parent
 
 
@@ -95,37 +99,78 @@ def included(root: Path, names: list[str]) -> set[str]:
     return found
 
 
-def joined(root: Path, names: list[str], folder: Path) -> list[list[str]]:
-    """Groups sources for one clang-tidy run each, because most of its time goes to headers.
-    Writes one file per group, and their compile commands, into `folder`."""
+def group_of(name: str) -> str:
+    """Sources with the same result use similar headers, and compile as one translation unit."""
+    return next((folder for folder in JOINED if name.startswith(folder)), os.path.dirname(name))
+
+
+def join(root: Path, group: list[str], output: Path) -> None:
+    """Writes the group's sources, followed by includes of its headers, as one file."""
+    subprocess.run(
+        ["cmake", f"-DGOSSIPOD_BUILD={root}", "-P", root / "cmake" / "join_sources.cmake", output,
+         *(root / name for name in group if name.endswith(".cc"))], check=True)
+    lines, folder = [], root
+    for line in output.read_text("utf-8").split("\n"):
+        if marker := MARKER.fullmatch(line):
+            folder = (root / marker[1]).parent
+        # Two folders may have headers with the same name.
+        local = re.match(r'#include "(.+?)"', line)
+        lines.append(f'#include "{folder / local[1]}"' if local and (folder / local[1]).is_file()
+                     else line)
+    for header in (name for name in group if name.endswith(".h")):
+        lines += [f'#line 1 "{header}"', f'#include "{root / header}"']
+    output.write_text("\n".join(lines) + "\n", "utf-8")
+
+
+def joined(root: Path, names: list[str], headers: set[str], folder: Path) -> list[list[str]]:
+    """Groups the sources in `names`, and `headers`, for one clang-tidy run per group, because most
+    of its time goes to system headers. Writes each group's file and compile command to `folder`."""
     commands = json.loads((folder.parent / "tree" / "compile_commands.json").read_text("utf-8"))
-    alike: dict[str, list[str]] = {}
+    groups: dict[str, list[str]] = {}
+    options: dict[str, list[str]] = {}
     # Duplicate includes are detected only when a source is checked separately.
     twice = {name for name in names if repeats(includes(root, name))}
-    todo = {name for name in names if twice.isdisjoint(with_headers(root, name, twice))}
+    todo = {name for name in names if twice.isdisjoint(with_headers(root, name, twice))
+            and not ENTRY_POINT.search((root / name).read_text(encoding="utf-8"))}
     for entry in commands:
         name = os.path.relpath(entry["file"], root)
         if name in todo:  # skip its entries for other targets
             todo.remove(name)
+            groups.setdefault(group_of(name), []).append(name)
             how = re.sub(r" -o \S+ -c \S+$", "", entry["command"])
-            alike.setdefault(how, []).append(name)
+            options.setdefault(group_of(name), []).extend(re.split(r" (?=-)", how))
+    for header in sorted(headers & todo):
+        groups.get(group_of(header), []).append(header)
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir()
-    groups: list[list[str]] = []
+    largest_first = sorted((key for key in groups if len(groups[key]) > 1),
+                           key=lambda key: -len(groups[key]))
     written = []
-    for how, same in alike.items():
-        for at in range(0, len(same), JOINED):
-            group, output = same[at:at + JOINED], folder / f"{len(groups)}.cc"
-            if len(group) == 1:
-                continue
-            subprocess.run(
-                ["cmake", f"-DGOSSIPOD_BUILD={folder}", "-P", root / "cmake" / "join_sources.cmake",
-                 output, *(root / name for name in group)], check=True)
-            groups.append(group)
-            written.append({"directory": str(folder), "file": str(output),
-                            "command": f"{how} -Wno-shadow -c {output}"})
+    for number, key in enumerate(largest_first):
+        output = folder / f"{number}.cc"
+        join(root, groups[key], output)
+        how = " ".join(dict.fromkeys(options[key]))
+        written.append({"directory": str(folder), "file": str(output),
+                        "command": f"{how} -Wno-shadow -c {output}"})
     (folder / "compile_commands.json").write_text(json.dumps(written), "utf-8")
-    return groups
+    return [groups[key] for key in largest_first]
+
+
+def suspects(root: Path, group: list[str], file: Path, report: str) -> list[str]:
+    """Returns the files with findings in the report on a joined file. Returns the whole group if
+    the report may be incomplete, because the file did not compile or clang-tidy crashed."""
+    places = re.findall(r"^(.+?):(\d+):\d+: error: ", report, re.M)
+    if not places or "[clang-diagnostic-error]" in report:
+        return group
+    lines = file.read_text("utf-8").split("\n")
+    found = set()
+    for path, number in places:
+        if Path(path) == file:
+            markers = filter(None, map(MARKER.fullmatch, reversed(lines[:int(number)])))
+            found.add(next(markers)[1])
+        else:
+            found.add(os.path.relpath(root / path, root))
+    return sorted(found)
 
 
 def repeats(words: list[str]) -> bool:
@@ -153,37 +198,47 @@ def clang_tidy(root: Path, names: list[str]) -> bool:
 
     for_c = {name for name in names
              if "__cplusplus" in (root / name).read_text(encoding="utf-8")}
+    cxx_headers = {name for name in names if name.endswith(".h")} - for_c
     with_sources = included(root, names) - for_c
-    ours = "--header-filter=/(" + "|".join(map(re.escape, sorted(with_sources))) + ")$"
+    ours = "--header-filter=/(" + "|".join(map(re.escape, sorted(cxx_headers))) + ")$"
 
-    def passes(group: list[str], file: str, *how: str) -> bool:
+    def findings(group: list[str], file: str, *how: str) -> str:
         state = hashlib.sha256(rules.encode())
         for each in sorted({each for name in group for each in with_headers(root, name, headers)}):
             state.update(f"\n{each}\n".encode() + (root / each).read_bytes())
         stamp = passed / state.hexdigest()
         if stamp.exists():
-            return True
+            return ""
         done = subprocess.run([tool, "--quiet", file, *how], cwd=root, capture_output=True,
                               text=True, check=False)
         if done.returncode == 0:
             stamp.touch()
-            return True
-        if len(group) == 1:
-            print(done.stdout or done.stderr, end="", flush=True)
-        return False
+            return ""
+        return done.stdout or done.stderr or f"{file}: clang-tidy exited with {done.returncode}\n"
 
     def alone(name: str) -> bool:
-        return passes([name], name, *(C if name in for_c else (ours, "-p", str(folder / "tree"))))
+        how = C if name in for_c else (ours, "-p", str(folder / "tree"))
+        report = findings([name], name, *how)
+        print(report, end="", flush=True)
+        return not report
 
     def together(number: int, group: list[str]) -> bool:
-        where = folder / "joined"
-        if passes(group, str(where / f"{number}.cc"), ours, "-p", str(where),
-                  "--checks=-readability-duplicate-include"):
+        file = folder / "joined" / f"{number}.cc"
+        report = findings(group, str(file), ours, "-p", str(file.parent),
+                          "--checks=-readability-duplicate-include")
+        if not report:
             return True
-        good = [alone(name) for name in group]  # reports each finding with its location
+        again = suspects(root, group, file, report)
+        # Findings in headers have their real location, and may depend on the including source.
+        if again != group and any(name.endswith(".h") for name in again):
+            print(report, end="", flush=True)
+            return False
+        print(f"lint: checking {len(again)} of the files in {os.path.relpath(file, root)} "
+              f"separately, because of {report.splitlines()[0]}", flush=True)
+        good = [alone(name) for name in again]  # reports each finding with its location
         return all(good)
 
-    groups = joined(root, names, folder / "joined")
+    groups = joined(root, names, cxx_headers - with_sources, folder / "joined")
     rest = set(names) - with_sources - {name for group in groups for name in group}
     with ThreadPoolExecutor(int(os.environ.get("JOBS") or os.cpu_count() or 1)) as pool:
         results = [*pool.map(together, range(len(groups)), groups), *pool.map(alone, sorted(rest))]

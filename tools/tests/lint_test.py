@@ -2,6 +2,7 @@
 """tools/lint.py: detection of new files, and its errors. The linters themselves are not run,
 because two of them have to be downloaded."""
 
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -87,6 +88,43 @@ class NewFiles(unittest.TestCase):
         self.write("src/a/one.cc", '#include "a/one.h"\n#include "same.h"\n')
         names = ["src/a/one.cc", "src/a/one.h", "src/a/other.h", "src/a/same.h", "src/b/same.h"]
         self.assertEqual({"src/a/one.h"}, lint.included(self.root, names))
+
+
+class JoinedFiles(unittest.TestCase):
+    GROUP = ["a/one.cc", "b/two.cc", "b/lone.h"]
+
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.root = Path(scratch.name)
+        shutil.copytree(ROOT / "cmake", self.root / "cmake")
+        for name, text in {"a/one.cc": '#include "same.h"\n#include "far.h"\nint one;\n',
+                           "b/two.cc": '#include "same.h"\nint two;\n',
+                           "a/same.h": "", "b/same.h": "", "b/lone.h": ""}.items():
+            (self.root / name).parent.mkdir(exist_ok=True)
+            (self.root / name).write_text(text, encoding="utf-8")
+        self.file = self.root / "joined.cc"
+        lint.join(self.root, self.GROUP, self.file)
+
+    def suspects(self, report):
+        return lint.suspects(self.root, self.GROUP, self.file, report)
+
+    def finding(self, line, check="modernize-use-auto"):
+        number = self.file.read_text("utf-8").split("\n").index(line) + 1
+        return f"{self.file}:{number}:5: error: text [{check}]\n{line}\n"
+
+    def test_include_the_headers_beside_each_source(self):
+        self.assertEqual([f"{self.root}/a/same.h", "far.h", f"{self.root}/b/same.h",
+                          f"{self.root}/b/lone.h"], lint.includes(self.root, "joined.cc"))
+
+    def test_findings_are_traced_to_their_files(self):
+        self.assertEqual(["a/one.cc"], self.suspects(self.finding("int one;")))
+        self.assertEqual(["b/two.cc"], self.suspects(self.finding("int two;")))
+        self.assertEqual(["b/same.h"], self.suspects(f"{self.root}/b/same.h:1:1: error: text\n"))
+
+    def test_an_incomplete_report_makes_every_file_suspect(self):
+        for report in (self.finding("int one;", "clang-diagnostic-error"), "Stack dump:\n"):
+            self.assertEqual(self.GROUP, self.suspects(report))
 
 
 class JavaScript(unittest.TestCase):
