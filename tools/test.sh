@@ -6,13 +6,13 @@
 #   style     checks that depend on a tool's version: clang-format, Doxygen, groff
 #   peers     memberlist and Serf as Debian has them, attackers, bad networks
 #   latest    the same peers in their newest versions
-#   packages  the source archive, the release process, the wheel and the ABI
-#   builds    the Debian packages, and the library without its optional parts
+#   packages  the source archive, the release process, the wheel and the C ABI
+#   builds    checks that need a build of their own: Debian packages, the C++ ABI, optional parts
 #   nightly   every way to embed the library, Conan, vcpkg, pip from sources
 #   faults    hand-written faults that the tests must detect
-#   theory    simulations against the predictions of theory, and large clusters
-#   seeds     the scenarios again, with more seeds
-#   asan      unit, golden, scenario and conformance tests under AddressSanitizer and UBSan
+#   seeds     the scenarios with more seeds, large clusters, and the predictions of theory
+#   asan      unit, golden and conformance tests under AddressSanitizer and UBSan
+#   asan-scenarios  the scenarios under the same sanitizers
 #   tsan      tests labelled "threads" under ThreadSanitizer
 #   lint      the linters, on files added since commit 660ec10
 #   fuzz      each fuzz target for a few seconds
@@ -86,7 +86,7 @@ done
 # build_for <stage>: what a stage with a sanitizer runs; and the linters, which keep what passed.
 build_for() {
   case $1 in
-    asan) tools/build.sh asan tests_{unit,golden,scenario,conformance} fuzz_targets ;;
+    asan) tools/build.sh asan tests_{unit,golden,conformance} fuzz_targets ;;
     tsan) tools/build.sh tsan tests_threads ;;
     lint) python3 -B tools/lint.py ;;
   esac
@@ -138,23 +138,23 @@ for stage in "${stages[@]}"; do
       tests/interop/latest.sh
       closing[latest]="all interop tests passed with the newest memberlist and Serf"
       ;;
-    theory)
-      tools/build.sh dev tests_theory
-      GOSSIPOD_SEEDS=${GOSSIPOD_SEEDS:-10} run_ctest theory dev -L '^theory$'
-      ;;
     seeds)
-      tools/build.sh dev tests_scenario
-      GOSSIPOD_SEEDS=${GOSSIPOD_SEEDS:-10} run_ctest seeds dev -L '^scenario$' \
+      tools/build.sh dev tests_scenario tests_theory
+      GOSSIPOD_SEEDS=${GOSSIPOD_SEEDS:-10} run_ctest seeds dev -L '^(scenario|theory)$' \
         -E '^scenario_experiments$'
       ;;
     asan)
-      # One seed of each story, a small crowd, and none of the longest news, whose code the others
-      # run as well: here it is about memory, not about chance.
       wait
       build_for asan
+      GOSSIPOD_SEEDS=${GOSSIPOD_SEEDS:-1} run_ctest asan asan -L '^(unit|golden|conformance)$'
+      ;;
+    asan-scenarios)
+      # One seed, a small crowd, and not the longest cases, whose code the others also run.
+      wait
+      tools/build.sh asan tests_scenario
       GTEST_FILTER="-*.PartitionHeals*:*.TenChangesASecond:*.CatchesUpAfterManyMissedUpdates" \
-        GOSSIPOD_SEEDS=${GOSSIPOD_SEEDS:-1} GOSSIPOD_CROWD=300 run_ctest asan asan \
-        -L '^(unit|golden|scenario|conformance)$' -E '^scenario_experiments$'
+        GOSSIPOD_SEEDS=${GOSSIPOD_SEEDS:-1} GOSSIPOD_CROWD=300 \
+        run_ctest asan-scenarios asan -L '^scenario$'
       ;;
     tsan)
       wait

@@ -26,5 +26,6 @@ if(NOT GOSSIPOD_SANITIZE)
     --launcher "${CMAKE_CXX_COMPILER_LAUNCHER}")
   set_tests_properties(packages_install_clang packages_configure packages_embedding
     packages_managers PROPERTIES LABELS packages TIMEOUT 900)
+  set_tests_properties(packages_configure PROPERTIES LABELS builds)
   set_tests_properties(packages_embedding packages_managers PROPERTIES LABELS nightly)
 endif()
