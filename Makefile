@@ -136,7 +136,7 @@ deb-check:  ## test the packages in a fresh Debian and run lintian (5 minutes)
 	@tools/deps.sh check
 	@python3 -B tests/packages/deb_test.py fresh
 
-release:  ## test, package and tag the current commit; output in build/dist (1 hour)
+release:  ## test, package and tag the current commit; output in build/dist (2 hours)
 	@tools/deps.sh check
 	@tools/release.sh
 

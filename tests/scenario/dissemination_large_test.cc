@@ -1,4 +1,4 @@
-// Dissemination latency in clusters that take too long for `make test`. `make check` runs these.
+// Dissemination latency in clusters too large for `make test`. `make check-slow` runs these.
 #include "scenario/dissemination_fixture.h"
 
 namespace gossipod::sim::test {
