@@ -122,7 +122,7 @@ def join(root: Path, group: list[str], output: Path) -> None:
     output.write_text("\n".join(lines) + "\n", "utf-8")
 
 
-def joined(root: Path, names: list[str], headers: set[str], folder: Path) -> list[list[str]]:
+def join_groups(root: Path, names: list[str], headers: set[str], folder: Path) -> list[list[str]]:
     """Groups the sources in `names`, and `headers`, for one clang-tidy run per group, because most
     of its time goes to system headers. Writes each group's file and compile command to `folder`."""
     commands = json.loads((folder.parent / "tree" / "compile_commands.json").read_text("utf-8"))
@@ -238,7 +238,7 @@ def clang_tidy(root: Path, names: list[str]) -> bool:
         good = [alone(name) for name in again]  # reports each finding with its location
         return all(good)
 
-    groups = joined(root, names, cxx_headers - with_sources, folder / "joined")
+    groups = join_groups(root, names, cxx_headers - with_sources, folder / "joined")
     rest = set(names) - with_sources - {name for group in groups for name in group}
     with ThreadPoolExecutor(int(os.environ.get("JOBS") or os.cpu_count() or 1)) as pool:
         results = [*pool.map(together, range(len(groups)), groups), *pool.map(alone, sorted(rest))]

@@ -15,6 +15,7 @@ if(NOT GOSSIPOD_SANITIZE)
   add_test(NAME abi_cxx
     COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cxx_abi.py ${PROJECT_BINARY_DIR}/abi)
   add_test(NAME abi_cxx_rules COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/cxx_abi_test.py)
-  set_tests_properties(abi_cxx abi_cxx_rules PROPERTIES LABELS packages TIMEOUT 900)
-  set_tests_properties(abi_cxx PROPERTIES LABELS builds SKIP_RETURN_CODE 77 PROCESSORS 2)
+  set_tests_properties(abi_cxx_rules PROPERTIES LABELS packages TIMEOUT 900)
+  set_tests_properties(abi_cxx PROPERTIES LABELS builds TIMEOUT 900 PROCESSORS 2
+    SKIP_RETURN_CODE 77)
 endif()

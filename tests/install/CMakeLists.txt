@@ -25,7 +25,8 @@ if(NOT GOSSIPOD_SANITIZE)
     --folder ${PROJECT_BINARY_DIR}/managers --cmake ${CMAKE_COMMAND}
     --launcher "${CMAKE_CXX_COMPILER_LAUNCHER}")
   set_tests_properties(packages_install_clang packages_configure packages_embedding
-    packages_managers PROPERTIES LABELS packages TIMEOUT 900)
+    packages_managers PROPERTIES TIMEOUT 900)
+  set_tests_properties(packages_install_clang PROPERTIES LABELS packages)
   set_tests_properties(packages_configure PROPERTIES LABELS builds)
   set_tests_properties(packages_embedding packages_managers PROPERTIES LABELS nightly)
 endif()

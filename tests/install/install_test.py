@@ -12,8 +12,8 @@ import os
 import re
 import shlex
 import shutil
-import socket
 import subprocess
+import sys
 import tempfile
 import threading
 import unittest
@@ -22,6 +22,9 @@ from pathlib import Path
 from project_version import ABI
 
 ROOT = Path(__file__).resolve().parent.parent.parent
+sys.path.append(str(ROOT / "tests" / "interop"))
+from steady_ports import steady_port  # noqa: E402
+
 CONSUMER = Path(__file__).resolve().parent / "consumer"
 ARGS = argparse.Namespace()
 C_COMPILER = shlex.split(os.environ.get("CC", "cc"))
@@ -36,13 +39,6 @@ def run(*command, env=None):
     return done.stdout
 
 
-def free_port():
-    """One for UDP and TCP. Somebody else might take it before we do; not on loopback in a test."""
-    with socket.socket() as taken:
-        taken.bind(("127.0.0.1", 0))
-        return taken.getsockname()[1]
-
-
 class Install(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -54,7 +50,7 @@ class Install(unittest.TestCase):
         cls.lib = next(cls.tree.glob("lib*/**/libgossipod.so")).parent
         cls.env = {"LD_LIBRARY_PATH": str(cls.lib)}
         # The program as it is printed, but for its ports: those may be in use here.
-        cls.ports = {"7948": str(free_port()), "7947": str(free_port())}
+        cls.ports = {"7948": str(steady_port()), "7947": str(steady_port())}
         cls.snippet = Path(cls.folder.name) / "snippet.cc"
         program = (CONSUMER / "snippet.cc").read_text(encoding="utf-8")
         for printed, free in cls.ports.items():

@@ -29,6 +29,7 @@ using test::built;
 using test::Checks;
 using test::hosted;
 using test::in_child;
+using test::own_ip;
 using test::patience;
 using test::quick;
 using test::started;
@@ -191,8 +192,9 @@ TEST(Fork, TheChildHoldsNoSocketWhileConnectionsOpenAndClose) {
 }
 
 TEST(Fork, ThePortIsFreeWhileTheChildLives) {
-  std::optional<Gossipod> a{started(built(quick("a")))};
-  const Config same_port = built(quick("a").with_port(a->local_endpoint().port));
+  std::optional<Gossipod> a{started(built(quick("a").with_addr(own_ip())))};
+  const Config same_port =
+      built(quick("a").with_addr(own_ip()).with_port(a->local_endpoint().port));
   const pid_t child = ::fork();
   if (child == 0) {
     ::alarm(60);

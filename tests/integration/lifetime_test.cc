@@ -15,6 +15,7 @@ namespace {
 
 using namespace std::chrono_literals;
 using test::built;
+using test::own_ip;
 using test::patience;
 using test::quick;
 using test::started;
@@ -39,8 +40,7 @@ TEST(Lifetime, StartsAsASingleMemberCluster) {
 }
 
 TEST(Lifetime, StopsAndStartsAgainOnTheSamePort) {
-  // Where no other test of this machine takes a port while ours is free.
-  constexpr std::string_view ours = "127.0.41.7";
+  const std::string ours = own_ip();
   std::uint16_t port = 0;
   for (int i = 0; i < 5; ++i) {
     Gossipod node = started(built(quick("a").with_addr(ours).with_port(port)));

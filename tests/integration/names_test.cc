@@ -23,6 +23,7 @@ using namespace std::chrono_literals;
 using test::address;
 using test::built;
 using test::DnsServer;
+using test::own_ip;
 using test::patience;
 using test::quick;
 using test::started;
@@ -57,10 +58,9 @@ TEST_F(SeedNames, LeadToAnAddress) {
 }
 
 TEST_F(SeedNames, WithoutAPortMeanOurOwn) {
-  dns.set("a.test", {"127.0.0.1"});
-  Gossipod a = started(built(quick("a")));
-  Gossipod b =
-      started(built(asking("b").with_addr("127.0.0.2").with_port(a.local_endpoint().port)));
+  dns.set("a.test", {own_ip(1)});
+  Gossipod a = started(built(quick("a").with_addr(own_ip(1))));
+  Gossipod b = started(built(asking("b").with_addr(own_ip(2)).with_port(a.local_endpoint().port)));
   const auto joined = b.join({"a.test"}, patience);
   ASSERT_TRUE(joined) << to_string(joined.error());
   EXPECT_EQ(b.members().size(), 2u);
@@ -94,11 +94,11 @@ TEST_F(SeedNames, WhoIsSilentAboutOneKindIsNotWaitedFor) {
 
 TEST_F(SeedNames, AllAddressesAreAsked) {
   // Nobody at the first; we at the second; the third knows nobody of the fourth.
-  Gossipod b = started(built(asking("b").with_addr("127.0.0.3")));
+  Gossipod b = started(built(asking("b").with_addr(own_ip(3))));
   const std::uint16_t port = b.local_endpoint().port;
-  Gossipod c = started(built(quick("c").with_addr("127.0.0.4").with_port(port)));
-  Gossipod d = started(built(quick("d").with_addr("127.0.0.5").with_port(port)));
-  dns.set("all.test", {"127.0.0.2", "127.0.0.3", "127.0.0.4", "127.0.0.5"});
+  Gossipod c = started(built(quick("c").with_addr(own_ip(4)).with_port(port)));
+  Gossipod d = started(built(quick("d").with_addr(own_ip(5)).with_port(port)));
+  dns.set("all.test", {own_ip(2), own_ip(3), own_ip(4), own_ip(5)});
   const auto joined = b.join({"all.test"}, patience);
   ASSERT_TRUE(joined) << to_string(joined.error());
   EXPECT_EQ(joined->seeds.size(), 1u);
@@ -108,12 +108,12 @@ TEST_F(SeedNames, AllAddressesAreAsked) {
 }
 
 TEST_F(SeedNames, NobodyAtAnyAddressIsTheErrorOfTheFirst) {
-  dns.set("a.test", {"127.0.0.2", "127.0.0.3"});
+  dns.set("a.test", {own_ip(2), own_ip(3)});
   Gossipod b = started(built(asking("b")));
   const auto joined = b.join({at("a.test", b)}, patience);
   ASSERT_FALSE(joined);
   EXPECT_EQ(joined.error().code, Errc::no_seed_answered);
-  EXPECT_NE(joined.error().detail.find("127.0.0.2"), std::string::npos) << joined.error().detail;
+  EXPECT_NE(joined.error().detail.find(own_ip(2)), std::string::npos) << joined.error().detail;
 }
 
 TEST_F(SeedNames, AreNotAskedForForEver) {
@@ -244,21 +244,20 @@ TEST_F(SeedNames, OfEachSpellingLeadToAMember) {
 TEST_F(SeedNames, OfHalfTheGroupEachStillMakeOneCluster) {
   std::vector<Gossipod> nodes;
   std::uint16_t port = 0;
-  for (int i = 0; i < 4; ++i) {
-    const std::string ip = "127.0.0." + std::to_string(2 + i);
+  for (unsigned i = 0; i < 4; ++i) {
+    const std::string ip = own_ip(2 + i);
     nodes.push_back(started(built(asking("n" + std::to_string(i)).with_addr(ip).with_port(port))));
     port = nodes.front().local_endpoint().port;
   }
   const std::string group = "group.test:" + std::to_string(port);
-  for (const std::size_t first : {0u, 2u}) {
-    const std::string second_ip = "127.0.0." + std::to_string(3 + first);
-    dns.set("group.test", {"127.0.0." + std::to_string(2 + first), second_ip});
-    for (const std::size_t i : {first, first + 1}) {
+  for (const unsigned first : {0u, 2u}) {
+    dns.set("group.test", {own_ip(2 + first), own_ip(3 + first)});
+    for (const unsigned i : {first, first + 1}) {
       EXPECT_TRUE(nodes[i].join({group}, patience));
     }
     EXPECT_TRUE(meets(nodes[first], 2));
   }
-  dns.set("group.test", {"127.0.0.2", "127.0.0.3", "127.0.0.4", "127.0.0.5"});
+  dns.set("group.test", {own_ip(2), own_ip(3), own_ip(4), own_ip(5)});
   const auto all = [](const Members& members) { return members.size() == 4; };
   for (Gossipod& node : nodes) EXPECT_TRUE(node.wait_until(all, 10s));
 }
@@ -305,7 +304,7 @@ TEST_F(SeedNames, MayBeReplaced) {
 }
 
 TEST_F(SeedNames, OnTheCallersContext) {
-  dns.set("a.test", {"127.0.0.2", "127.0.0.1"});
+  dns.set("a.test", {own_ip(2), "127.0.0.1"});
   dns.set("mute.test", {}, Manner::silence);
   asio::io_context context{1};
   Parts parts;

@@ -16,6 +16,7 @@ using namespace std::chrono_literals;
 using test::address;
 using test::built;
 using test::eventually;
+using test::own_ip;
 using test::patience;
 using test::quick;
 using test::sees;
@@ -140,10 +141,10 @@ TEST(Pair, SomeSeedsAreEnough) {
 
 TEST(Pair, ASeedWithoutAPortMeansOurs) {
   // Both on one port, on two addresses of loopback.
-  Gossipod a = started(built(quick("a").with_addr("127.0.0.2")));
+  Gossipod a = started(built(quick("a").with_addr(own_ip(2))));
   const std::uint16_t port = a.local_endpoint().port;
-  Gossipod b = started(built(quick("b").with_addr("127.0.0.3").with_port(port)));
-  const auto joined = b.join({"127.0.0.2"}, patience);
+  Gossipod b = started(built(quick("b").with_addr(own_ip(3)).with_port(port)));
+  const auto joined = b.join({own_ip(2)}, patience);
   EXPECT_TRUE(joined) << to_string(joined.error());
 }
 

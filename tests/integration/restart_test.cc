@@ -30,6 +30,7 @@ namespace {
 using test::address;
 using test::built;
 using test::hosted;
+using test::own_ip;
 using test::patience;
 using test::quick;
 using test::started;
@@ -180,7 +181,7 @@ TEST_F(Restart, OfANodeThatComesBackToItsPort) {
   }
   std::uint16_t port = 0;
   leaves_nothing_behind([&] {
-    auto node = host.start(built(quick("a").with_port(port)));
+    auto node = host.start(built(quick("a").with_addr(own_ip()).with_port(port)));
     ASSERT_TRUE(node) << to_string(node.error());
     port = node->local_endpoint().port;
     EXPECT_TRUE(node->send_to(neighbours[0].local_endpoint(), "hello"));

@@ -32,6 +32,14 @@ inline const std::string& own_label() {
   return label;
 }
 
+// Loopback address `number` (1 to 6) of this process alone. A test needs one to bind a specific
+// port: on a shared address, the kernel may already have assigned that port to another test.
+inline std::string own_ip(unsigned number = 1) {
+  const unsigned host = static_cast<unsigned>(::getpid()) << 3 | number;
+  return "127." + std::to_string(128 + (host >> 16) % 127) + "." +
+         std::to_string((host >> 8) % 256) + "." + std::to_string(host % 256);
+}
+
 // On loopback, on a free port, with timings for a test.
 inline ConfigBuilder quick(std::string_view name) {
   ConfigBuilder builder;

@@ -2,8 +2,10 @@
 
 import contextlib
 import random
+import re
 import socket
 import unittest
+from pathlib import Path
 from unittest import mock
 
 import steady_ports
@@ -34,6 +36,14 @@ class SteadyPorts(unittest.TestCase):
     def test_no_socket_is_opened_that_a_new_process_would_copy(self):
         with mock.patch("socket.socket", side_effect=AssertionError("a socket")):
             steady_ports.steady_port()
+
+    def test_no_test_keeps_the_port_of_a_closed_socket(self):
+        """The kernel may assign that port to another test before this one binds it."""
+        released = re.compile(r"with socket\.\w+\(.* as (\w+):\n(?:.+\n)*? +return \1\.getsockname")
+        sources = list(Path(__file__).resolve().parent.parent.glob("*/*.py"))
+        self.assertGreater(len(sources), 1)
+        self.assertEqual([], [path.name for path in sources
+                              if released.search(path.read_text(encoding="utf-8"))])
 
     def test_a_member_gets_a_port_that_no_other_test_can_reuse(self):
         # A fake node that reports the value of --bind as its address.

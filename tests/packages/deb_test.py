@@ -18,6 +18,9 @@ from pathlib import Path
 import root
 
 ROOT = Path(__file__).resolve().parent.parent.parent
+sys.path.append(str(ROOT / "tests" / "interop"))
+from steady_ports import steady_port  # noqa: E402
+
 CONSUMER = Path(__file__).resolve().parent / "consumer"
 DEB = ROOT / "build" / "deb"
 PACKAGES = re.findall(r"^Package: (.*)", (ROOT / "debian" / "control").read_text("utf-8"), re.M)
@@ -31,12 +34,6 @@ def fresh_system(folder):
     subprocess.run(["mmdebstrap", "--variant=minbase", f"--include={','.join(FRESH)}", release,
                     folder], check=True)
     return folder
-
-
-def free_port():
-    with socket.socket() as taken:
-        taken.bind(("127.0.0.1", 0))
-        return taken.getsockname()[1]
 
 
 def await_listener(port):
@@ -92,7 +89,7 @@ class Packages(unittest.TestCase):
 
     def use_the_programs(self, folder):
         self.assertIn("bert knows anna\n", self.root.run(f"{folder}/hello"))
-        anna, bert = free_port(), free_port()
+        anna, bert = steady_port(), steady_port()
         command = self.root.command(f"{folder}/member", "anna", f"127.0.0.1:{anna}")
         with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                               text=True) as first:
