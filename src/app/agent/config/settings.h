@@ -29,6 +29,7 @@ struct Settings {
   std::int64_t protocol = 5;
   std::string encrypt_key;
   std::string keyring_file;
+  bool require_key = false;
   std::string snapshot_path;
   bool rejoin_after_leave = false;
 
@@ -52,6 +53,7 @@ struct Settings {
   std::string http_read_token_file;
   std::vector<std::string> dns_addr;
   std::vector<std::string> dns_allow;
+  std::int64_t dns_rate_limit = 10000;
   std::string dns_domain = "gossipod.internal";
   Duration dns_ttl{};
   std::string dns_service_tag = "role";
@@ -64,6 +66,7 @@ struct Settings {
   std::vector<std::string> event_handlers;
   Duration script_timeout = std::chrono::minutes{10};
   Duration script_stop_timeout = std::chrono::seconds{10};
+  bool serialize_handlers = false;
   bool leave_on_terminate = true;
   bool skip_leave_on_interrupt = false;
 
