@@ -16,7 +16,8 @@ from runner import run
 from start_cases import Start
 from target_cases import Targets
 from text_cases import OddText
+from token_file_cases import TokenFiles
 
 if __name__ == "__main__":
     sys.exit(run([Writes, Reach, Explain, Targets, Isolation, BlindState, Health, OddText, Metrics,
-                  Events, Start, Reads, Access, Protocol], 6, *sys.argv[1:]))
+                  Events, Start, Reads, Access, Protocol, TokenFiles], 6, *sys.argv[1:]))

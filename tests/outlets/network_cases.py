@@ -3,16 +3,15 @@
 import signal
 import subprocess
 
-from access_cases import HEALTH, MISSING, READ, READS, WRITE, WRONG, AccessCase
+from access_cases import HEALTH, MISSING, READ, READS, WRITE, WRITES, WRONG, AccessCase
 from agents import SERF, Agent, steady_port
 from diagnosis_cases import wait_for_reach
 from http_agent import READ_TOKEN, TOKEN, WITH_READ_TOKEN, WITH_TOKEN, HttpCase, bearer
-from start_cases import StartCase
 
 REMOTE = "10.9.0"
 
 
-class RemoteClients(AccessCase, StartCase):
+class RemoteClients(AccessCase):
     def test_reads_need_a_token(self):
         a = self.agent("a", *WITH_TOKEN, http="0.0.0.0:0")
         a.tcp = (f"{REMOTE}.1", a.tcp[1])
@@ -30,9 +29,22 @@ class RemoteClients(AccessCase, StartCase):
             (READ, {}, MISSING), (READ, bearer(READ_TOKEN), "200"),
             (WRITE, bearer(READ_TOKEN), "403 read_only")], REMOTE)
 
-    def test_no_start_without_a_token(self):
+    def test_without_a_token_other_hosts_get_only_health_checks(self):
+        closed = [*READS, ("GET", "/v1/events"), ("GET", "/"), ("GET", "/ui/")]
         for address in ("0.0.0.0:0", "[::]:0", f"{REMOTE}.1:0"):
-            self.refused(["-http-addr", address], "http_addr")
+            a = self.agent("a", http=address)
+            a.wait_for_line("other hosts get only health checks")
+            a.tcp = (f"{REMOTE}.1", a.tcp[1])
+            self.check(a, [
+                *((("GET", path), {"Host": host}, "200")
+                  for path in ("/livez", "/healthz", "/readyz")
+                  for host in (f"{REMOTE}.1:7374", "a-0.a.default.svc", None)),
+                *((parts, headers, MISSING) for parts in closed
+                  for headers in ({}, bearer(""), bearer(TOKEN), {"X-Forwarded-For": "127.0.0.1"})),
+                *((parts, bearer(TOKEN), "403 read_only") for parts in WRITES)], REMOTE)
+            if not address.startswith(REMOTE):
+                a.tcp = ("127.0.0.1", a.tcp[1])
+                self.check(a, [(READ, {}, "200")])
 
     def test_ipv6(self):
         a = self.agent("a", http="[::1]:0", address=f"[::1]:{steady_port()}")

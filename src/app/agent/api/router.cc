@@ -81,13 +81,6 @@ std::optional<http::Response> refuse_query(const Route& route, const http::Pairs
   return std::nullopt;
 }
 
-Result<void> check_exposure(const SocketAddress& address, const std::string& text,
-                            const http::Access& access) {
-  if (address.is_unix() || address.endpoint()->is_loopback() || access.has_token()) return {};
-  return Error{Errc::invalid_config, "",
-               text + " is not loopback; set http_token_file or http_read_token_file"};
-}
-
 }  // namespace
 
 http::Response problem_of(const Error& error) {
@@ -130,10 +123,8 @@ Result<void> Router::check(const Settings& settings) {
   if (!access) return access.error();
   for (const std::string& given : settings.http_addr) {
     const auto resolved = SocketAddress::resolve(loopback_by_default(given));
-    const auto allowed =
-        resolved ? check_exposure(resolved->front(), given, *access) : resolved.error();
-    if (!allowed)
-      return settings.complaint("http_addr", "Invalid http_addr: " + to_string(allowed.error()));
+    if (!resolved)
+      return settings.complaint("http_addr", "Invalid http_addr: " + to_string(resolved.error()));
   }
   return {};
 }
@@ -168,7 +159,11 @@ Result<std::string> Router::open(const std::string& address) {
   auto socket = ListeningSocket::open(address);
   if (!socket) return socket.error();
   const SocketAddress own = socket->address();
-  if (auto allowed = check_exposure(own, address, access_); !allowed) return allowed.error();
+  if (!own.is_unix() && !own.endpoint()->is_loopback() && !access_.has_token()) {
+    context_.on_agent([&log = context_.log, text = own.text()] {
+      log.info("agent.http: Without a token file, other hosts get only health checks at " + text);
+    });
+  }
   if (own.is_unix() && ::chmod(own.path(), 0660) != 0) return own.failure("listen", "chmod", errno);
   listen(*std::move(socket));
   return own.text();

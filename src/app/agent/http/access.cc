@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 
 #include "app/agent/catalog/limits.h"
 #include "app/agent/config/json_file.h"
@@ -21,11 +22,19 @@ Result<std::string> read_token(const Settings& settings, const std::string& key,
   const auto refusal = [&](const std::string& why) {
     return settings.complaint(key, fmt::format("Invalid {}: {}", key, why));
   };
+  // The files of a Secret belong to root, so a pod without root can only read them as a group.
+  const std::string for_secret =
+      "; for a Kubernetes Secret, set defaultMode: 0440 on the volume and fsGroup on the pod";
   const auto bytes = read_small_file(path);
-  if (!bytes) return refusal(bytes.error().detail);
+  if (!bytes) {
+    const bool denied = ::access(path.c_str(), R_OK) != 0 && errno == EACCES;
+    return refusal(bytes.error().detail +
+                   (denied ? "; under systemd, use LoadCredential" + for_secret : ""));
+  }
   if (struct stat file{};
       ::stat(path.c_str(), &file) != 0 || (file.st_mode & (S_IROTH | S_IWOTH)) != 0)
-    return refusal(fmt::format("'{}' is readable or writable by other users; use chmod 600", path));
+    return refusal(fmt::format("'{}' is readable or writable by other users; use chmod 600{}", path,
+                               for_secret));
   std::string token{trimmed(plain_text(*bytes))};
   if (token.size() < client_limits::token_bytes_min ||
       token.size() > client_limits::token_bytes_max ||
@@ -118,7 +127,13 @@ std::optional<Response> Access::refuse_origin(const Request& request, Right righ
 }
 
 std::optional<Response> Access::refuse_caller(const Request& request, Right right, Time now) {
-  if (!request.peer || right < Right::read) return std::nullopt;
+  if (!request.peer || right == Right::health) return std::nullopt;
+  if (!has_token() && !request.peer->is_loopback() && right != Right::write) {
+    return unauthorized("token_missing",
+                        "without http_token_file or http_read_token_file, this agent serves only "
+                        "health checks to other hosts");
+  }
+  if (right == Right::page) return std::nullopt;
   if (right == Right::read) {
     const bool open = request.peer->is_loopback() && read_token_.empty();
     return open ? std::nullopt : refuse_token(request, right, now);
