@@ -55,8 +55,33 @@ class Dig(DnsCase):
             self.check(question, "NOERROR", soa=True)
         for name in ("db.service", "x.node", "a.zone.tag", "0a000009.addr", "x"):
             self.check(f"{name}.{DOMAIN}", "NXDOMAIN", soa=True)
-        self.check("-x 10.0.0.9", "NXDOMAIN")
-        self.check("-x 10.0", "NOERROR")
+
+    def test_reverse_names_of_other_hosts_are_refused(self):
+        self.server()
+        for question in ("-x 10.0.0.9", "-x fd00::9", "-x 10.0", "10.in-addr.arpa SOA", "ip6.arpa",
+                         "in-addr.arpa NS", "9.0.0.10.in-addr.arpa ANY",
+                         "x.1.0.0.10.in-addr.arpa PTR"):
+            self.check(question, "REFUSED")
+        self.check("1.0.0.10.in-addr.arpa TXT", "NOERROR")
+
+    def test_a_label_that_starts_or_ends_with_a_dash_is_no_target(self):
+        odd, usual = ["odd-", "-odd", "a-.b", "a.-b", "-"], ["a--b", "_a_", "7"]
+        self.crowd(0, "-dns-addr", PORT).join(
+            {name: {"role": "web", "port": str(port)} for port, name in enumerate(odd + usual, 1)})
+        targets = [f"7f000001.addr.{DOMAIN}."] * len(odd) + [
+            f"{name}.node.{DOMAIN}." for name in usual]
+        self.check(f"{SERVICE} SRV", "NOERROR",
+                   [f"0 1 {port} {target}" for port, target in enumerate(targets, 1)])
+        self.check("-x 127.0.0.1", "NOERROR", sorted({*targets, f"seed.node.{DOMAIN}."}))
+        self.check(f"odd-.node.{DOMAIN}", "NOERROR", ["127.0.0.1"])
+
+    def test_only_the_do_bit_is_copied_from_the_edns_flags(self):
+        self.server()
+        for question in (DOMAIN, f"x.{DOMAIN} +tcp", "other.test",
+                         f"{DOMAIN} +edns=1 +noednsnegotiation"):
+            for option, flags in (("+dnssec", " do"), ("+nodnssec", "")):
+                self.assertIn(f"; EDNS: version: 0, flags:{flags}; udp: 1232\n",
+                              dig(f"{question} {option} +ednsflags=0x80").text)
 
     def test_errors(self):
         self.server()

@@ -19,9 +19,10 @@ class Forwarders(DnsCase):
                     "-C", self.file("dnsmasq.conf", snippet("dnsmasq")))
         self.wait_for_addresses("10.0.0.2", "10.0.0.3")
 
-    def with_local_resolver(self, *command):
+    def with_local_resolver(self, *command, servers=("127.0.0.1",)):
         """An empty /run hides the machine's name service cache."""
-        resolv = self.file("resolv.conf", "nameserver 127.0.0.1\noptions timeout:30\n")
+        resolv = self.file("resolv.conf", "".join(f"nameserver {each}\n" for each in servers)
+                           + "options timeout:30\n")
         nsswitch = self.file("nsswitch.conf", "hosts: dns\n")
         script = ("mount -t tmpfs none /run; mount -t tmpfs none /etc;"
                   f'cp {resolv} {nsswitch} /etc; exec "$@"')
@@ -64,6 +65,16 @@ class Forwarders(DnsCase):
         found = output_of(*self.with_local_resolver(*snippet("glibc").split()))
         self.assertCountEqual([["10.0.0.2", SERVICE], ["10.0.0.3", SERVICE]],
                               [line.split() for line in found.splitlines()])
+
+    def test_glibc_asks_the_next_server_about_other_addresses(self):
+        self.agent("first", "-dns-addr=127.0.0.2:53")
+        self.launch("dnsmasq", "--no-daemon", "--no-resolv", "--no-hosts", "-C", "/dev/null",
+                    "--bind-interfaces", "--listen-address=127.0.0.1",
+                    "--host-record=printer.test,10.0.0.9")
+        self.wait_for(lambda: dig("printer.test", port=53).data, "dnsmasq")
+        found = output_of(*self.with_local_resolver("getent", "hosts", "10.0.0.9",
+                                                    servers=("127.0.0.2", "127.0.0.1")))
+        self.assertEqual(["10.0.0.9", "printer.test"], found.split())
 
     def test_prometheus(self):
         self.start_dnsmasq()

@@ -13,7 +13,7 @@ struct DnsRate : testing::Test {
     for (int i = 0; i < 100; ++i) ASSERT_EQ(admit(address, ms), Verdict::answer);
   }
 
-  RateLimiter limiter;
+  RateLimiter limiter{100};
 };
 
 TEST_F(DnsRate, AHundredEachSecondThenEveryOtherIsTruncated) {

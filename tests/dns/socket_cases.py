@@ -3,9 +3,10 @@
 import contextlib
 import socket
 import struct
+import subprocess
 
-from agents import PATIENCE, wait_until
-from dns_case import DOMAIN, PORT, SERVICE, DnsCase, dig, output_of
+from agents import OURS, PATIENCE, TESTS, wait_until
+from dns_case import DOMAIN, PORT, SERVICE, DnsCase, dig, output_of, snippet
 
 TRUNCATED = 0x200
 SRV = 33
@@ -63,6 +64,28 @@ class Sockets(DnsCase):
             self.assertEqual(1, agent.wait())
             self.assertRegex(agent.output(), rf"{key}: .*{why}.*config\.json")
 
+    def test_the_drop_in_for_port_53(self):
+        drop_in, name = snippet("Port 53 under systemd"), "gossipod-agent.service"
+        unit = (TESTS.parent / "packaging/systemd" / name).read_text()
+        (self.folder / f"{name}.d").mkdir()
+        self.file(f"{name}.d/override.conf", drop_in)
+        unit = self.file(name, unit.replace("ExecStart=gossipod", f'ExecStart="{OURS}"'))
+        done = subprocess.run(["systemd-analyze", "verify", "--man=no", unit],
+                              capture_output=True, text=True, check=True)
+        self.assertNotIn(name, done.stderr)
+
+        settings = dict(line.split("=", 1) for line in drop_in.splitlines()[1:])
+        env = dict([settings["Environment"].split("=")])
+        bounding, ambient = (settings[key].removeprefix("CAP_").lower()
+                             for key in ("CapabilityBoundingSet", "AmbientCapabilities"))
+        unprivileged = ["setpriv", "--securebits=+noroot", "--no-new-privs"]
+        refused = self.agent("a", env=env, prefix=unprivileged, ready=False)
+        self.assertEqual(1, refused.wait())
+        self.assertRegex(refused.output(), "dns_addr.*[Pp]ermission denied")
+        self.agent("a", env=env, prefix=[*unprivileged, f"--bounding-set=-all,+{bounding}",
+                                         f"--inh-caps=+{ambient}", f"--ambient-caps=+{ambient}"])
+        self.assertEqual("NOERROR", dig(DOMAIN, port=53).status)
+
     def test_a_wildcard_answers_from_the_queried_address(self):
         agent = self.agent("a", "-dns-addr=0.0.0.0:0", "-dns-addr=[::]:53",
                            "-dns-allow=10.0.0.0/24", "-dns-allow=fd00::/64")
@@ -82,24 +105,41 @@ class Sockets(DnsCase):
             for transport in ("+notcp", "+tcp"):
                 self.assertEqual(status, dig(f"{DOMAIN} -b {source} {transport}", port=port).status)
 
+    def burst(self, source):
+        """Sends 100 queries at once, and returns (TC, records) for each. None may be dropped."""
+        link = self.connect(source, socket.SOCK_DGRAM)
+        for _ in range(100):
+            link.send(query())
+        headers = [struct.unpack_from("!3H", link.recv(512), 2) for _ in range(100)]
+        link.close()
+        return [(bool(flags & TRUNCATED), records) for flags, _, records in headers]
+
     def test_the_rate_limit_sends_clients_to_tcp(self):
-        self.server("-dns-allow=10.0.0.0/16")
-        link = self.connect("10.0.1.5", socket.SOCK_DGRAM)
+        self.server("-dns-allow=10.0.0.0/16", "-dns-rate-limit=30")
         answers = []
 
         def limited():
-            for _ in range(50):
-                link.send(query())
-            for _ in range(50):
-                flags, _, records = struct.unpack_from("!3H", link.recv(512), 2)
-                answers.append(records)
-                if flags & TRUNCATED:
-                    return True
-            return False
+            answers.extend(self.burst("10.0.1.5"))
+            return answers[-1] == (True, 0)
 
         wait_until(limited, "an answer with TC")
-        self.assertEqual(([1] * 100, 0), (answers[:100], answers[-1]))
+        self.assertEqual([(False, 1)] * 30, answers[:30])
         self.assertEqual(["127.0.0.1"], dig(f"ns.{DOMAIN} -b 10.0.1.5 +tcp").data)
+
+    def test_a_busy_client_is_not_limited(self):
+        for flags in ([], ["-dns-rate-limit=0"]):
+            agent = self.server("-dns-allow=10.0.0.0/16", *flags)
+            for _ in range(50):
+                self.assertEqual([(False, 1)] * 100, self.burst("10.0.1.5"))
+            agent.stop()
+
+    def test_refused_clients_do_not_use_up_the_limit_of_their_neighbours(self):
+        self.server("-dns-allow=10.0.1.5/32", "-dns-rate-limit=100")
+        refused = self.connect("10.0.1.6", socket.SOCK_DGRAM)
+        for _ in range(50):
+            refused.send(query())
+            refused.recv(512)
+        self.assertEqual([(False, 1)] * 100, self.burst("10.0.1.5"))
 
     def test_non_queries_get_no_answer(self):
         self.server()

@@ -36,7 +36,7 @@ inline constexpr std::chrono::seconds reach_interval{10};
 
 inline constexpr std::size_t dns_connections = 64;
 inline constexpr std::chrono::seconds dns_idle_time{10};
-inline constexpr std::size_t dns_answers_per_second = 100;  // over UDP, per client network
+inline constexpr std::size_t dns_refusals_per_second = 100;  // per network outside dns_allow
 inline constexpr std::size_t dns_networks = 4096;
 
 }  // namespace gossipod::app::agent::client_limits

@@ -94,7 +94,7 @@ void MemberIndex::add(const MemberRecord& member) {
 
   const std::string node = lower_case(member.name) + ".node";
   host.shadowed = find(node) != nullptr;
-  const bool named = !host.shadowed && is_valid_name(full_name(node));
+  const bool named = !host.shadowed && is_host_name(node) && is_valid_name(full_name(node));
   const std::string target = full_name(named ? node : address_name(host.endpoint));
   host.target = dns_name(target);
   if (!named && warned_.insert(member.name).second) {

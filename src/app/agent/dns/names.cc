@@ -20,6 +20,11 @@ bool is_valid_name(std::string_view name) {
   return label > 0 && name.size() <= name_length_max;
 }
 
+bool is_host_name(std::string_view name) {
+  return is_valid_name(name) && !name.starts_with('-') && !name.ends_with('-') &&
+         name.find("-.") == std::string_view::npos && name.find(".-") == std::string_view::npos;
+}
+
 std::optional<std::string_view> relative_name(std::string_view name, std::string_view parent) {
   if (!name.ends_with(parent)) return std::nullopt;
   name.remove_suffix(parent.size());

@@ -31,6 +31,7 @@ Result<Options> Options::from(const Settings& settings) {
 
   Options options{domain, static_cast<std::uint16_t>(ttl / 1s), settings.dns_service_tag,
                   settings.dns_port_tag};
+  options.rate_limit = static_cast<std::size_t>(settings.dns_rate_limit);
   for (const std::string& text : settings.dns_allow) {
     const auto network = Prefix::parse(text);
     if (!network) return invalid_setting(settings, "dns_allow", network.error().detail);

@@ -18,6 +18,7 @@ struct Options {
   std::string service_tag;
   std::string port_tag;
   std::vector<Prefix> allowed{};  // empty allows only loopback
+  std::size_t rate_limit = 0;     // UDP responses per second to an allowed network; 0 is unlimited
 
   static Result<Options> from(const Settings& settings);
   [[nodiscard]] bool allows(const Endpoint& client) const;

@@ -25,11 +25,13 @@ void read_record(DnsReader& in, bool additional, Query& query) {
   const bool at_root = in.name().empty();
   const auto type = static_cast<DnsType>(in.number(2));
   const std::uint32_t size = in.number(2);
-  const std::uint32_t version = in.number(4) >> 16 & 0xFF;
+  const std::uint32_t version = in.number(2) & 0xFF;
+  const std::uint32_t flags = in.number(2);
   in.take(in.number(2));
   if (type != DnsType::opt) return;
   in.failed = in.failed || !additional || !at_root || query.edns_size;
   query.edns_size = size;
+  query.dnssec_ok = (flags & dnssec_ok_flag) != 0;
   if (version > 0) query.error = Rcode::badvers;
 }
 

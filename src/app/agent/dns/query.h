@@ -13,6 +13,7 @@ namespace gossipod::app::agent::dns {
 inline constexpr std::size_t header_size = 12;
 inline constexpr std::size_t query_size_max = 4096;
 inline constexpr unsigned opcode_mask = 0x7800;
+inline constexpr unsigned dnssec_ok_flag = 0x8000;  // the DO bit of an OPT record
 
 enum class Rcode : std::uint8_t {
   noerror = 0,
@@ -33,6 +34,7 @@ struct Query {
   DnsType type{};
   bool internet = false;                   // the class is IN
   std::optional<std::uint32_t> edns_size;  // the client's maximum UDP payload
+  bool dnssec_ok = false;
 };
 
 // Borrows `packet`. Returns nullopt if the packet must not be answered.

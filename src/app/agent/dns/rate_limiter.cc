@@ -7,14 +7,13 @@
 namespace gossipod::app::agent::dns {
 
 RateLimiter::Verdict RateLimiter::admit(const Endpoint& client, Clock::time_point now) {
-  if (client.is_loopback()) return Verdict::answer;
+  if (per_second_ == 0 || client.is_loopback()) return Verdict::answer;
   Endpoint network;
   std::copy_n(client.ip.begin(), (client.is_v4() ? 96 + 24 : 56) / 8, network.ip.begin());
   Window& window = window_of(network, now);
   if (now - window.start >= std::chrono::seconds{1}) window = {network, now};
-  if (++window.queries <= client_limits::dns_answers_per_second) return Verdict::answer;
-  return (window.queries - client_limits::dns_answers_per_second) % 2 == 1 ? Verdict::truncate
-                                                                           : Verdict::drop;
+  if (++window.queries <= per_second_) return Verdict::answer;
+  return (window.queries - per_second_) % 2 == 1 ? Verdict::truncate : Verdict::drop;
 }
 
 RateLimiter::Window& RateLimiter::window_of(const Endpoint& network, Clock::time_point now) {

@@ -17,6 +17,9 @@ class RateLimiter {
   // A legitimate client retries over TCP after an empty response with the TC flag.
   enum class Verdict : std::uint8_t { answer, truncate, drop };
 
+  // 0 means no limit.
+  explicit RateLimiter(std::size_t per_second) : per_second_{per_second} {}
+
   Verdict admit(const Endpoint& client, Clock::time_point now);
 
  private:
@@ -28,6 +31,7 @@ class RateLimiter {
 
   Window& window_of(const Endpoint& network, Clock::time_point now);
 
+  std::size_t per_second_;
   std::list<Window> windows_;  // least recently used first
   std::map<Endpoint, std::list<Window>::iterator> by_network_;
 };

@@ -33,9 +33,13 @@ class Responder {
   [[nodiscard]] const Counters& counters() const { return counters_; }
 
  private:
+  RateLimiter::Verdict admit(const Client& client, Clock::time_point now);
+
   Options options_;
   Zone zone_;
-  RateLimiter limiter_;
+  // Separate, so that refused clients cannot use up the limit of allowed ones in their network.
+  RateLimiter answers_;
+  RateLimiter refusals_;
   Counters counters_;
 };
 

@@ -36,9 +36,9 @@ std::string Response::finish(Rcode rcode, bool truncated) && {
   auto [answers, authorities, additionals] = counts_;
   if (query_.edns_size) {
     bytes_ += '\0';
-    // The OPT record holds the upper bits of the response code.
-    bytes_ +=
-        dns_numbers({static_cast<std::size_t>(DnsType::opt), udp_size_edns, code >> 4 << 8, 0, 0});
+    // The OPT record holds the upper bits of the response code, and repeats DO (RFC 3225).
+    bytes_ += dns_numbers({static_cast<std::size_t>(DnsType::opt), udp_size_edns, code >> 4 << 8,
+                           query_.dnssec_ok ? dnssec_ok_flag : 0U, 0});
     ++additionals;
   }
   std::size_t flags =

@@ -69,14 +69,14 @@ class Zone::Lookup {
     return exists ? Rcode::noerror : Rcode::nxdomain;
   }
 
-  // Adds no SOA record, because this server does not own the reverse zones.
+  // This server does not own the reverse zones. It adds no SOA record, and refuses every name
+  // except a member's address, so that the client asks its next server.
   Rcode reverse() {
-    const std::string name = query_.name + '.';
-    HostGroup* const group = zone_.index_.find(name);
-    if (!group && !zone_.index_.has_names_below(name)) return Rcode::nxdomain;
+    HostGroup* const group = zone_.index_.find(query_.name + '.');
+    if (!group) return Rcode::refused;
     if (query_.type == DnsType::any) {
       add_hinfo();
-    } else if (group && query_.type == DnsType::ptr) {
+    } else if (query_.type == DnsType::ptr) {
       add_shuffled(*group, [&](const Host& host) { return add_answer(DnsType::ptr, host.target); });
     }
     return Rcode::noerror;
