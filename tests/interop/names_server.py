@@ -15,7 +15,7 @@ from steady_ports import steady_port
 
 
 class NamesServer(Process):
-    def __init__(self, *services, port=None):
+    def __init__(self, *services, port=None, host="127.0.0.1"):
         """Services are "_name._proto.domain,host,port", in dnsmasq's syntax."""
         program = shutil.which("dnsmasq") or "/usr/sbin/dnsmasq"
         self._folder = tempfile.TemporaryDirectory(prefix="gossipod_names.")
@@ -23,9 +23,9 @@ class NamesServer(Process):
         self._hosts = folder / "hosts"
         self._hosts.touch()
         self.port = port or steady_port()
-        self.addr = f"127.0.0.1:{self.port}"
+        self.addr = f"{host}:{self.port}"
         lines = ["no-resolv", "no-hosts", "no-poll", "bind-interfaces", "log-queries",
-                 "local=/test/", "listen-address=127.0.0.1", f"port={self.port}", "pid-file=",
+                 "local=/test/", f"listen-address={host}", f"port={self.port}", "pid-file=",
                  f"user={pwd.getpwuid(os.getuid()).pw_name}", f"addn-hosts={self._hosts}",
                  *(f"srv-host={service}" for service in services)]
         configuration = folder / "dnsmasq.conf"
