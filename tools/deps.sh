@@ -69,6 +69,7 @@ check chromium            -            -              shows the status page
 check chromium-driver     -            -              drives it
 check python3-selenium    -            -              the same
 check fonts-dejavu-core   -            -              fonts for its screenshots
+check python3-yaml        -            -              reads the Compose and Kubernetes files
 check libspdlog-dev       -            spdlog         gossipod/spdlog.h
 check ca-certificates     -            -              Go modules and PyPI use TLS
 bare  mmdebstrap          mmdebstrap   -              a bare Debian: tools/bare.sh, make deb-check
