@@ -28,6 +28,7 @@
 #include "app/options/help_text.h"
 #include "app/options/key_sources.h"
 #include "app/os/eager_binding.h"
+#include "app/os/orphan_reaper.h"
 #include "app/os/output.h"
 #include "app/reference.h"
 #include "app/run/run_command.h"
@@ -186,11 +187,7 @@ Action parse(Words words) {
   return refuse("a subcommand is required: agent, node, run, demo or keygen; see gossipod help");
 }
 
-}  // namespace
-
-int main(int argc, char** argv) {
-  const std::string_view first = argc > 1 ? argv[1] : "";
-  if (first == "agent" || first == "node" || first == "run") ensure_eager_binding(argv);
+int run_subcommand(int argc, char** argv) {
   Words words = take_arguments(argc, argv);
   if (!words.empty() && words.front() == "help") {
     if (words.size() == 1) {
@@ -206,4 +203,21 @@ int main(int argc, char** argv) {
   forget_key_variable();  // the demo's guests do not use it
   if (const auto* options = std::get_if<DemoOptions>(&action)) return run_demo(*options);
   return std::get<int>(action);
+}
+
+// The signals that a long-running subcommand handles; nullopt for the other subcommands.
+std::optional<Signals::Set> signals_of(std::string_view subcommand) {
+  if (subcommand == "agent") return Signals::Set::daemon;
+  if (subcommand == "node") return Signals::Set::stop;
+  if (subcommand == "run") return Signals::Set::forwarded;
+  return std::nullopt;
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  const auto signals = signals_of(argc > 1 ? argv[1] : "");
+  if (!signals) return run_subcommand(argc, argv);
+  ensure_eager_binding(argv);
+  return run_reaping_orphans(*signals, [&] { return run_subcommand(argc, argv); });
 }

@@ -7,6 +7,7 @@ import unittest
 from pathlib import Path
 
 from agents import Agent, wait_until
+from pid_namespace import REAPED_ORPHAN, as_init
 
 # Waits for the file "gate", or until the agent's folder is removed.
 GATE = "while [ ! -e gate ] && [ -e output ]; do sleep 0.05; done"
@@ -54,6 +55,16 @@ class Scripts(unittest.TestCase):
                    prefix=["env", "--ignore-signal", "--block-signal"]) as a:
             a.wait_for_line(f"Error invoking script .*: signal {signal.SIGUSR2:d}$")
             self.assertEqual(a.stop(), 0)
+
+    def test_as_pid_1_it_reaps_orphans_and_keeps_exit_statuses(self):
+        handlers = [f"user:work={REAPED_ORPHAN}; exit $((PPID + 2))",
+                    "user:stop=kill -HUP 1; kill 1"]
+        with Agent("a", config={"event_handlers": handlers}, prefix=as_init(self)) as a:
+            send(a, *["work"] * 3)
+            a.wait_for_line("Error invoking script .*: exit status 3$", 3)
+            send(a, "stop")
+            self.assertEqual(a.wait(), 0)
+            self.assertIn("Reloading configuration", a.output())
 
     def test_only_success_with_output_is_a_response(self):
         with with_scripts("query=echo no; exit 3", "query=true", "query=cat; echo b >&2") as a:

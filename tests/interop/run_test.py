@@ -19,6 +19,7 @@ import runner
 import story
 from command_story import CommandStory
 from harness import PATIENCE, Process, alive, until
+from run_init_cases import Init
 from serf_test import Agent
 from steady_ports import reserved, steady_port
 
@@ -373,8 +374,8 @@ def main():
     parser.add_argument("--workers", type=int, default=6)
     parser.add_argument("--only", help="tests whose name contains this")
     options = parser.parse_args()
-    RunCase.command = story.executable(options.command)
-    cases = [Exits, Signals, Service, Checks]
+    CommandStory.command = story.executable(options.command)
+    cases = [Exits, Signals, Service, Checks, Init]
     if options.peer or options.serf:
         Peers.peer, Peers.serf = story.executable(options.peer), story.executable(options.serf)
         cases = [Peers]

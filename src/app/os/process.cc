@@ -74,6 +74,7 @@ std::vector<int> open_descriptors() {
   char* const* const environment = launch.environment.empty() ? environ : launch.environment.data();
   if (launch.options.inherit) {
     std::signal(SIGCHLD, launch.inherited_sigchld);
+    if (const auto& mask = launch.options.signal_mask) sigprocmask(SIG_SETMASK, &*mask, nullptr);
     Signals::unblock(Signals::Set::stop);
     execvpe(launch.argv[0], launch.argv.data(), environment);
   } else {

@@ -24,6 +24,7 @@ class Process {
     // signal settings, as if it had been started in our place. False: it gets its own process
     // group, default signal settings, and only the three streams described below.
     bool inherit = false;
+    std::optional<sigset_t> signal_mask{};       // with `inherit`: our mask before Signals::block()
     std::optional<std::string_view> input = "";  // all of stdin; nullopt: a pipe for write_line()
     bool merge_stderr = false;                   // into output() instead of error_tail()
     std::optional<std::vector<std::string>> environment{};  // nullopt: ours

@@ -21,19 +21,30 @@ sigset_t signals_in(Signals::Set set) {
   sigaction(SIGHUP, nullptr, &hangup);
   if (hangup.sa_handler != SIG_IGN) sigaddset(&signals, SIGHUP);
   if (set == Signals::Set::stop) return signals;
-  for (const int number : {SIGHUP, SIGUSR1, SIGCHLD}) sigaddset(&signals, number);
+  if (set == Signals::Set::daemon) {
+    for (const int number : {SIGHUP, SIGUSR1, SIGCHLD}) sigaddset(&signals, number);
+    return signals;
+  }
+  // abort() unblocks SIGABRT, so only one that another process sent is forwarded.
+  for (const int number : {SIGQUIT, SIGABRT, SIGUSR1, SIGUSR2, SIGALRM, SIGCONT, SIGTSTP, SIGTTIN,
+                           SIGTTOU, SIGURG, SIGVTALRM, SIGPROF, SIGWINCH, SIGIO, SIGPWR}) {
+    sigaddset(&signals, number);
+  }
+  for (int number = SIGRTMIN; number <= SIGRTMAX; ++number) sigaddset(&signals, number);
   return signals;
 }
 
-void change_mask(int how, Signals::Set set) {
+sigset_t change_mask(int how, Signals::Set set) {
   sigset_t signals = signals_in(set);
   if (set != Signals::Set::interrupt) sigaddset(&signals, SIGPIPE);
-  pthread_sigmask(how, &signals, nullptr);
+  sigset_t previous;
+  pthread_sigmask(how, &signals, &previous);
+  return previous;
 }
 
 }  // namespace
 
-void Signals::block(Set set) { change_mask(SIG_BLOCK, set); }
+sigset_t Signals::block(Set set) { return change_mask(SIG_BLOCK, set); }
 void Signals::unblock(Set set) { change_mask(SIG_UNBLOCK, set); }
 
 void Signals::reset_all() {
@@ -55,8 +66,8 @@ std::optional<signalfd_siginfo> Signals::next() const {
   return info;
 }
 
-SignalThread::SignalThread(std::function<void(const signalfd_siginfo&)> handler)
-    : stop_{eventfd(0, EFD_CLOEXEC)} {
+SignalThread::SignalThread(std::function<void(const signalfd_siginfo&)> handler, Signals::Set set)
+    : signals_{set}, stop_{eventfd(0, EFD_CLOEXEC)} {
   thread_ = std::thread{[this, handler = std::move(handler)] {
     std::array<pollfd, 2> polled{{{signals_.descriptor(), POLLIN, 0}, {stop_.get(), POLLIN, 0}}};
     while (poll(polled.data(), polled.size(), -1) < 0 || polled[1].revents == 0) {

@@ -4,6 +4,7 @@
 #include <sys/signalfd.h>
 
 #include <chrono>
+#include <csignal>
 #include <functional>
 #include <optional>
 #include <thread>
@@ -18,11 +19,12 @@ class Signals {
     interrupt,  // SIGINT
     stop,       // SIGINT, SIGTERM, and SIGHUP unless it is ignored, as under nohup(1)
     daemon,     // SIGINT, SIGTERM, SIGHUP, SIGUSR1 and SIGCHLD
+    forwarded,  // `stop`, and all others that are not about this process's own faults or children
   };
 
-  // Call before any thread starts. `stop` and `daemon` also block SIGPIPE, so that writing to a
-  // closed pipe fails with EPIPE.
-  static void block(Set set = Set::daemon);
+  // Call before any thread starts. All sets but `interrupt` also block SIGPIPE, so that writing to
+  // a closed pipe fails with EPIPE. Returns the previous mask.
+  static sigset_t block(Set set = Set::daemon);
   // For a child before exec: reverts block(), or restores the defaults of all signals.
   static void unblock(Set set);
   static void reset_all();
@@ -36,14 +38,15 @@ class Signals {
   runtime::Fd descriptor_;
 };
 
-// Calls `handler` on a dedicated thread for each signal of Set::stop.
+// Calls `handler` on a dedicated thread for each signal of the set.
 class SignalThread {
  public:
-  explicit SignalThread(std::function<void(const signalfd_siginfo&)> handler);
+  explicit SignalThread(std::function<void(const signalfd_siginfo&)> handler,
+                        Signals::Set set = Signals::Set::stop);
   ~SignalThread();
 
  private:
-  Signals signals_{Signals::Set::stop};
+  Signals signals_;
   runtime::Fd stop_;  // an eventfd
   std::thread thread_;
 };

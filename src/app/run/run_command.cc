@@ -4,13 +4,10 @@
 
 #include <cerrno>
 #include <chrono>
-#include <condition_variable>
 #include <csignal>
 #include <cstring>
 #include <memory>
-#include <mutex>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -27,6 +24,7 @@
 #include "app/run/health.h"
 #include "app/run/health_watch.h"
 #include "app/run/quiet_lines.h"
+#include "app/run/signal_relay.h"
 
 namespace gossipod::app {
 namespace {
@@ -73,38 +71,6 @@ Result<void> check(const RunOptions& options, const HealthWatch::Stopped& stoppe
                                  {.longest = options.check_timeout, .stopped = stopped});
   return done ? Result<void>{} : done.error();
 }
-
-// Forwards stop signals to the service.
-class SignalRelay {
- public:
-  explicit SignalRelay(const Process& service)
-      : thread_{[this, &service](const signalfd_siginfo& signal) { forward(service, signal); }} {}
-
-  // True if a forwarded signal explains the exit code; some services catch the signal and exit
-  // with its code. Waits briefly, because a signal sent to a whole group may reach us last.
-  bool explains(int exit_code) {
-    const int signal = exit_code - Process::Exit::signal_base;
-    if (signal != SIGTERM && signal != SIGINT) return false;
-    std::unique_lock lock{mutex_};
-    return changed_.wait_for(lock, std::chrono::milliseconds{300},
-                             [&] { return received_.contains(signal); });
-  }
-
- private:
-  void forward(const Process& service, const signalfd_siginfo& signal) {
-    const int number = static_cast<int>(signal.ssi_signo);
-    // The kernel delivers terminal signals to the whole foreground process group itself.
-    if (signal.ssi_code != SI_KERNEL || getpgid(service.pid()) != getpgrp()) service.signal(number);
-    const std::lock_guard lock{mutex_};
-    received_.insert(number);
-    changed_.notify_all();
-  }
-
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  std::set<int> received_;
-  SignalThread thread_;  // last, because it uses the other members
-};
 
 // The cluster member that represents a running service.
 class Membership {
@@ -163,7 +129,7 @@ class Membership {
 
 int run_service(RunOptions& options) {
   reserve_standard_streams();
-  Signals::block(Signals::Set::stop);
+  const sigset_t mask = Signals::block(Signals::Set::forwarded);
   const std::unique_ptr<Presenter> presenter = make_quiet_presenter(options.node);
   Output output{STDERR_FILENO};
   Parts parts;
@@ -174,8 +140,8 @@ int run_service(RunOptions& options) {
   if (!node) return print_error(to_string(node.error()));
 
   Process service;
-  const int error =
-      service.start(options.command, {.inherit = true, .parent_death_signal = SIGTERM});
+  const int error = service.start(
+      options.command, {.inherit = true, .signal_mask = mask, .parent_death_signal = SIGTERM});
   if (error != 0) return report_start_failure(options.command.front(), error);
   raise_descriptor_limit();  // only now, so that the service inherits the original limit
 

@@ -1,0 +1,70 @@
+#include "app/run/signal_relay.h"
+
+#include <unistd.h>
+
+#include <chrono>
+#include <csignal>
+
+namespace gossipod::app {
+namespace {
+
+// True if a terminal sent the signal to our whole process group.
+bool is_from_terminal(const signalfd_siginfo& signal) {
+  if (signal.ssi_code != SI_KERNEL) return false;
+  switch (signal.ssi_signo) {
+    case SIGINT:
+    case SIGQUIT:
+    case SIGTSTP:
+    case SIGTTIN:
+    case SIGTTOU:
+    case SIGWINCH:
+      return true;
+    case SIGHUP:
+    case SIGCONT:
+      return getsid(0) != getpid();  // a hangup reaches only the session leader
+    default:
+      return false;
+  }
+}
+
+// A shell waits for us, not for the service, to stop. Sent by a process, SIGTTIN and SIGTTOU are
+// no job control: some servers change their number of workers on them.
+bool suspends_the_job(const signalfd_siginfo& signal) {
+  const auto number = signal.ssi_signo;
+  return number == SIGTSTP ||
+         ((number == SIGTTIN || number == SIGTTOU) && is_from_terminal(signal));
+}
+
+void take_default_action(int number) {
+  sigset_t only;
+  sigemptyset(&only);
+  sigaddset(&only, number);
+  if (raise(number) != 0) return;
+  pthread_sigmask(SIG_UNBLOCK, &only, nullptr);
+  pthread_sigmask(SIG_BLOCK, &only, nullptr);
+}
+
+}  // namespace
+
+SignalRelay::SignalRelay(const Process& service)
+    : thread_{[this, &service](const signalfd_siginfo& signal) { forward(service, signal); },
+              Signals::Set::forwarded} {}
+
+bool SignalRelay::explains(int exit_code) {
+  const int signal = exit_code - Process::Exit::signal_base;
+  if (signal != SIGTERM && signal != SIGINT) return false;
+  std::unique_lock lock{mutex_};
+  return changed_.wait_for(lock, std::chrono::milliseconds{300},
+                           [&] { return received_.contains(signal); });
+}
+
+void SignalRelay::forward(const Process& service, const signalfd_siginfo& signal) {
+  const int number = static_cast<int>(signal.ssi_signo);
+  if (!is_from_terminal(signal) || getpgid(service.pid()) != getpgrp()) service.signal(number);
+  if (suspends_the_job(signal)) take_default_action(number);
+  const std::lock_guard lock{mutex_};
+  received_.insert(number);
+  changed_.notify_all();
+}
+
+}  // namespace gossipod::app
