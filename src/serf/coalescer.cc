@@ -5,6 +5,20 @@
 #include <algorithm>
 
 namespace gossipod::serf {
+namespace {
+
+// True if a member's pending event must be delivered even though a newer one follows.
+bool must_precede(const std::pair<Event::Kind, Member>& pending, Event::Kind kind,
+                  const Member& member) {
+  const auto& [pending_kind, before] = pending;
+  if (kind == Event::Kind::member_reap || pending_kind == Event::Kind::member_reap) return true;
+  // A handler has to drop the old address and add the new one.
+  const bool gone =
+      pending_kind == Event::Kind::member_leave || pending_kind == Event::Kind::member_failed;
+  return gone && kind == Event::Kind::member_join && before.endpoint != member.endpoint;
+}
+
+}  // namespace
 
 bool Coalescer::Window::extend(TimePoint now) {
   if (spans.period <= Duration{0} || spans.quiescent <= Duration{0}) return false;
@@ -35,6 +49,8 @@ void Coalescer::add(TimePoint now, Event event) {
 }
 
 void Coalescer::add_member(Event::Kind kind, Member member) {
+  const auto pending = members_.find(member.name);
+  if (pending != members_.end() && must_precede(pending->second, kind, member)) flush_members();
   const auto [at, first] = members_.try_emplace(member.name);
   // A tag update must not hide a pending join.
   const bool joins = !first && at->second.first == Event::Kind::member_join;

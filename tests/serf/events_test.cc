@@ -231,6 +231,31 @@ TEST_F(SerfCoalescing, DeliversTheLatestEventPerMemberOnce) {
   EXPECT_EQ(after(1s), Texts{"member-join e"});
 }
 
+TEST_F(SerfCoalescing, AReapHidesNothingAndIsNotHidden) {
+  member(Event::Kind::member_leave, "a");
+  member(Event::Kind::member_failed, "b");
+  member(Event::Kind::member_reap, "a");
+  member(Event::Kind::member_reap, "b");
+  EXPECT_EQ(after(1s), (Texts{"member-leave a", "member-failed b", "member-reap a b"}));
+  member(Event::Kind::member_join, "a");
+  EXPECT_EQ(after(1s), Texts{"member-join a"});
+  member(Event::Kind::member_failed, "a");
+  member(Event::Kind::member_reap, "a");
+  member(Event::Kind::member_join, "a");
+  EXPECT_EQ(after(1s), (Texts{"member-failed a", "member-reap a", "member-join a"}));
+}
+
+TEST_F(SerfCoalescing, AReturnAtANewAddressIsADepartureAndAJoin) {
+  const Endpoint moved = *Endpoint::from_ip("10.0.0.2", 7946);
+  member(Event::Kind::member_join, "a");
+  EXPECT_EQ(after(1s), Texts{"member-join a"});
+  member(Event::Kind::member_failed, "a");
+  coalescer.add(now,
+                {.kind = Event::Kind::member_join, .members = {{.name = "a", .endpoint = moved}}});
+  EXPECT_EQ(after(1s), (Texts{"member-failed a", "member-join a"}));
+  EXPECT_EQ(last.members.at(0).endpoint, moved);
+}
+
 TEST_F(SerfCoalescing, DeliversTheNewestUserEventsPerName) {
   user("a", "1", 1);
   user("a", "2", 3);
