@@ -71,6 +71,25 @@ class Events(HttpCase):
         self.assertEqual(self.follow("?after=0&kind=user").next(), events[0])
         self.assertEqual(self.follow("?after=0&last=2").next(), events[3])
 
+    def opening_id(self, *parts):
+        """Returns the id that a browser would have if the connection broke before any event."""
+        with self.a.events(*parts) as stream:
+            return dict(line.split(": ") for line in iter(stream.line, "")).get("id")
+
+    def test_a_client_resumes_before_its_first_event(self):
+        old = self.flood([self.follow("?kind=user")], 3, 1)
+        ids = [self.opening_id(*parts) for parts in (
+            ["?kind=user"], ["", {"Last-Event-ID": ""}], [f"?after={old[0].id}"],
+            ["?after=0&last=1"], ["?after=0"])]
+        self.assertNotIn(None, ids)
+        self.others.user_event("missed")
+        self.assertEqual([self.follow("?kind=user", {"Last-Event-ID": each}).next().data["name"]
+                          for each in ids], ["missed", "missed", "1", "2", "0"])
+        self.a.stop(signal.SIGKILL)
+        self.a.start()
+        self.assertIsNone(self.opening_id("", {"Last-Event-ID": ids[0]}))
+        self.assertEqual(self.follow("", {"Last-Event-ID": ids[0]}).next().kind, "reset")
+
     def test_an_id_of_another_process_gives_a_reset(self):
         old = self.a.get("/v1/members")["event"]
         self.assertEqual(self.follow(f"?after={old}000").next().kind, "reset")

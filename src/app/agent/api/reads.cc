@@ -152,9 +152,11 @@ void get_member(const Call& call) {
 void get_events(const Call& call) {
   auto parameters = parameters_of(call);
   if (!parameters) return;
-  if (const auto id = call.request.header("last-event-id")) parameters->events.after = id;
+  if (const auto id = call.request.header("last-event-id"); id && !id->empty())
+    parameters->events.after = id;
+  const std::string opening = call.resources.events.opening(parameters->events);
   const auto stream = call.resources.events.follow(std::move(parameters->events));
-  call.reply(stream ? http::stream_response(stream, "retry: 2000\n\n")
+  call.reply(stream ? http::stream_response(stream, opening)
                     : http::problem(503, "too_many_streams",
                                     fmt::format("the limit of {} event streams has been reached",
                                                 client_limits::event_streams)));

@@ -90,6 +90,12 @@ std::uint64_t EventLog::start_of(const Selection& selection) const {
   return number && *number < end_ ? *number + 1 : 0;
 }
 
+std::string EventLog::opening(const Selection& selection) const {
+  const std::uint64_t next = start_of(selection);
+  // A client that is due a "reset" event keeps its old id until it has received that event.
+  return next < first() ? "retry: 2000\n\n" : fmt::format("retry: 2000\nid: {}\n\n", id(next - 1));
+}
+
 std::shared_ptr<http::Stream> EventLog::follow(Selection selection) {
   std::erase_if(readers_, [](const auto& reader) { return reader.expired(); });
   if (readers_.size() >= client_limits::event_streams) return nullptr;

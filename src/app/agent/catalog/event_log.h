@@ -34,6 +34,8 @@ class EventLog {
 
   void add(const Json& event, Time happened);
   [[nodiscard]] std::string last_id() const { return id(end_ - 1); }
+  // The start of a stream. Its id lets a client resume even if it has received no event.
+  [[nodiscard]] std::string opening(const Selection& selection) const;
   // Returns null at the stream limit. The stream must not be read after the log is destroyed.
   [[nodiscard]] std::shared_ptr<http::Stream> follow(Selection selection);
 
