@@ -112,6 +112,12 @@ class Reach(HttpCase):
             return (done.returncode, matrix(json.loads(done.stdout))) == (0, {"a": ".+"})
         wait_until(passes, "a test without a lost ping")
 
+    def test_the_command_marks_members_that_were_not_asked(self):
+        a = self.agent("a")
+        self.stand_ins(a, {"serf": {}, "failed": {"gossipod": "1.0.0"}}).fail("failed")
+        text = a.ask("reach", "serf", "failed", "a", check=False).stdout
+        self.assertRegex(text, r"serf +- +- +- *\n2 +failed +\? +\? +\?")
+
     def test_the_command_exits_with_1_and_names_the_unreachable_member(self):
         a = self.agent("a")
         b = self.agent("b", "-join", a.address)

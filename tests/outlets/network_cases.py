@@ -69,7 +69,7 @@ class Links(HttpCase):
         for name in "bcs":
             a.wait_for_member(name)
         result = wait_for_reach(a, "abcs", {"a": ".+++", "b": "+.x+", "c": "+x.+"})
-        self.assertEqual(result["silent"], ["s"])
+        self.assert_has(result, silent=["s"], not_asked=["s"])
         self.assertRegex(result["findings"][0], r"\bb\b.*\bc\b")
         a.ask("query", "-timeout=1s", "later")
         self.wait_for_equal(lambda: serf.read("asked"), "later\n")

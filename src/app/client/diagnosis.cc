@@ -1,6 +1,7 @@
 // explain and reach, which only gossipod agents support.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "app/client/invocation.h"
@@ -45,6 +46,7 @@ std::string reach_text(const Report& test) {
   for (const Report& finding : test.at("findings"))
     text += escaped(finding.get<std::string>()) + "\n";
   const Report& members = test.at("members");
+  const Report not_asked = test.value("not_asked", Report::array());  // older agents omit it
   std::vector<Row> table{{"ms", "from \\ to"}};
   for (const Report& name : members) {
     const std::string number = std::to_string(table.size());
@@ -58,10 +60,11 @@ std::string reach_text(const Report& test) {
                                      : fmt::format("{:.2f}", us.get<double>() / 1000));
       }
     }
-    cells.resize(2 + members.size(), "?");
+    cells.resize(2 + members.size(),
+                 std::count(not_asked.begin(), not_asked.end(), name) > 0 ? "-" : "?");
   }
   return text + "\n" + columns(std::move(table)) +
-         "\n\nx unreachable, ? no response, . same or unknown member";
+         "\n\nx unreachable, ? no response, - not asked, . same or unknown member";
 }
 
 }  // namespace

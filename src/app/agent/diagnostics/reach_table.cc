@@ -213,9 +213,12 @@ Json reach_json(const ReachTable& table) {
   json["members"] = table.names();
   json["rows"] = Json::array();
   json["silent"] = Json::array();
+  json["not_asked"] = Json::array();
   for (const ReachTable::Entry& member : table.members) {
     member.row.empty() ? json["silent"].push_back(member.name)
                        : json["rows"].push_back(reach_json(member));
+    if (member.row.empty() && !member.tags.contains(version_tag))
+      json["not_asked"].push_back(member.name);
   }
   json["findings"] = table.findings();
   json["ok"] = table.ok();
