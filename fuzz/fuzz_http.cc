@@ -40,6 +40,7 @@ void read_as_request(std::string_view bytes, std::size_t piece) {
   http::Request& request = parser.request();
   GOSSIPOD_ASSERT(request.body.size() <= client_limits::body_bytes);
   if (status != Status::done) return;
+  GOSSIPOD_ASSERT(request.target.starts_with('/') || request.target == "*");
   read_as_values(request.query());
   read_as_values(request.body);
   request.peer = gossipod::Endpoint::from_ip("10.0.0.1", 1);

@@ -10,6 +10,7 @@ from diagnosis_cases import Explain, Reach
 from event_cases import Events
 from health_cases import BlindState, Health, Isolation
 from metric_cases import Metrics
+from origin_cases import Origins
 from protocol_cases import Protocol
 from resource_cases import Reads, Writes
 from runner import run
@@ -20,4 +21,4 @@ from token_file_cases import TokenFiles
 
 if __name__ == "__main__":
     sys.exit(run([Writes, Reach, Explain, Targets, Isolation, BlindState, Health, OddText, Metrics,
-                  Events, Start, Reads, Access, Protocol, TokenFiles], 6, *sys.argv[1:]))
+                  Events, Start, Reads, Access, Origins, Protocol, TokenFiles], 6, *sys.argv[1:]))

@@ -1,6 +1,8 @@
 """HTTP/1.0 and HTTP/1.1 protocol handling."""
 
 import socket
+import time
+from email.utils import format_datetime, parsedate_to_datetime
 
 from http_agent import TOKEN, WITH_TOKEN, HttpCase, bearer
 from http_wire import Client, request
@@ -80,6 +82,38 @@ class Protocol(HttpCase):
             with self.subTest():
                 client = self.sent(data + request("GET", "/livez", None, {"Connection": "close"}))
                 self.assertEqual((client.response().status, client.rest()), (400, b""), data)
+
+    def test_a_target_may_be_a_complete_url(self):
+        for method, target, host, wanted in (
+                ("GET", "http://localhost:1/v1/members?limit=1", "other.example", "200"),
+                ("GET", "HTTPS://[::1]/v1/members/a", "localhost", "200"),
+                ("GET", "http://localhost/v1/members?limit=x", "localhost", "400 bad_query"),
+                ("GET", "http://localhost", "localhost", "302"),
+                ("GET", "http://localhost?a=/b", "localhost", "302"),
+                ("GET", "http://other.example/readyz", "localhost", "200"),
+                ("GET", "http://other.example/v1/self", "localhost", "421 host"),
+                ("GET", "http://localhost/v1/self", None, "400 host"),
+                ("GET", "/v1/self", "localhost/x", "400 host"),
+                ("GET", "/v1/self", "localhost:", "200"),
+                ("OPTIONS", "*", "localhost", "204"),
+                ("OPTIONS", "http://localhost", "localhost", "204"),
+                *(("GET", target, "localhost", "400 bad_request") for target in (
+                    "http:///v1/self", "http://:1/v1/self", "http://me@localhost/v1/self",
+                    "ftp://localhost/v1/self", "v1/self", "*"))):
+            with self.subTest():
+                response = self.a.call_tcp(method, target, headers={"Host": host})
+                self.assertEqual(response.outcome(), wanted, (target, host))
+        self.assertEqual(self.a.get("http://agent/v1/self")["name"], "a")
+
+    def test_every_response_has_the_date_in_gmt(self):
+        self.a = self.agent("b", env={"TZ": "JST-9", "LC_ALL": "de_DE.UTF-8"})
+        for data in (b"hello\r\n\r\n", request("OPTIONS", "/livez"),
+                     *(request("GET", path) for path in ("/livez", "/", "/none", "/v1/events"))):
+            before = int(time.time()) - 1  # the agent reads a coarser clock
+            text = self.sent(data).head().headers["date"]
+            date = parsedate_to_datetime(text)
+            self.assertEqual(format_datetime(date, usegmt=True), text)
+            self.assertTrue(before <= date.timestamp() <= time.time(), text)
 
     def test_the_root_redirects_to_the_page(self):
         moved = self.a.call_tcp("GET", "/")

@@ -94,7 +94,8 @@ class Prometheus(StockCase):
 
     def test_both_formats_give_the_same_series(self):
         relay = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Relay))
-        relay.agent, relay.changes, relay.types = self.agent("a", *WITH_READ_TOKEN), {}, []
+        relay.agent, relay.types = self.agent("a", *WITH_READ_TOKEN), []
+        relay.changes = {"Host": "a.node.gossipod.internal:7374"}
         threading.Thread(target=relay.serve_forever).start()
         self.addCleanup(relay.shutdown)
         relay.agent.write("copy", READ_TOKEN + "\n")
@@ -109,7 +110,7 @@ class Prometheus(StockCase):
                 '{__name__=~"gossipod_.*|process_.*"} and on() up == 1'), "a good scrape")
             return [each["metric"] for each in found]
         before = series(OPEN_TYPE)
-        relay.changes = {"Accept": None}
+        relay.changes["Accept"] = None
         self.assertCountEqual(series(TEXT_TYPE), before)
         self.assertEqual(len(before), len(samples(scrape(relay.agent))))
 

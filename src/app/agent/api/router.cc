@@ -195,6 +195,7 @@ void Router::on_request(const http::Request& request, const http::Reply& send) {
 
   if (auto refusal = access_.refuse_origin(request, known ? first->right : Right::read))
     return reply(*std::move(refusal));
+  if (path == "*") return reply(http::Response{204});  // OPTIONS for the whole server
   if (!known) return reply(problem(404, "unknown_path", "try /ui/, /metrics or /v1/members"));
   const auto* const route = std::find_if(first, routes.end(), [&](const Route& each) {
     return each.pattern == pattern &&

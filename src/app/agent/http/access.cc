@@ -47,28 +47,31 @@ Result<std::string> read_token(const Settings& settings, const std::string& key,
   return token;
 }
 
-// Returns the host in lower case without port and trailing dot, or "" if it is invalid.
-std::string bare_host(std::string_view text) {
-  const std::size_t colon = text.rfind(':');
-  if (colon != std::string_view::npos && !text.ends_with(']')) {
-    if (!parse_number(text.substr(colon + 1))) return {};
-    text = text.substr(0, colon);
-  }
-  if (text.ends_with('.')) text.remove_suffix(1);
-  std::string host = lower_case(text);
-  if (host.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-_:[]") != std::string::npos)
-    host.clear();
-  return host;
+// The status page sends its token in this header, even if it is empty, because Authorization may be
+// needed for the login at a proxy.
+constexpr std::string_view token_header = "x-gossipod-token";
+
+std::string bearer_token(const Request& request) {
+  const std::string header = request.header("authorization").value_or("");
+  std::string_view rest = header;
+  return std::string{lower_case(take_until(rest, ' ')) == "bearer" ? trimmed(rest) : ""};
 }
 
-// Accepts both schemes because a proxy may terminate TLS.
-bool is_same_origin(const std::string& origin, const std::string& host) {
-  return origin == "http://" + host || origin == "https://" + host ||
-         origin + ":80" == "http://" + host || origin + ":443" == "https://" + host;
+std::string token_of(const Request& request) {
+  const std::string token = request.header(token_header).value_or("");
+  return token.empty() ? bearer_token(request) : token;
 }
 
-Response unauthorized(std::string_view code, std::string_view detail) {
+// After a 401, a browser would discard the password that it has for a proxy and ask for it again.
+Response unauthorized(const Request& request, std::string_view code, std::string_view detail) {
+  if (request.header(token_header) && (request.header("authorization") || is_proxied(request)))
+    return problem(403, code, detail);
   return problem(401, code, detail).with("WWW-Authenticate", "Bearer");
+}
+
+Response too_many_wrong_tokens() {
+  return problem(429, "too_often", "too many invalid tokens; retry in one second")
+      .with("Retry-After", "1");
 }
 
 // An IPv6 host usually controls a whole /64, so that counts as one source.
@@ -89,9 +92,9 @@ Result<Access> Access::load(const Settings& settings) {
   access.token_ = *token;
   access.read_token_ = *to_read;
   if (std::array<char, 256> own{}; ::gethostname(own.data(), own.size() - 1) == 0)
-    access.hosts_.push_back(bare_host(own.data()));
+    access.origins_.add_name(own.data());
   for (const std::string& host : settings.http_hosts) {
-    if (access.hosts_.emplace_back(bare_host(host)).empty()) {
+    if (!access.origins_.add_name(host)) {
       return settings.complaint(
           "http_hosts",
           fmt::format("Invalid http_hosts: '{}' is not a host name such as status.example.com",
@@ -101,35 +104,42 @@ Result<Access> Access::load(const Settings& settings) {
   return access;
 }
 
-// DNS rebinding can point any name at this host, so only IP addresses and known names pass.
-bool Access::is_own_host(std::string_view header) const {
-  const std::string host = bare_host(header);
-  return !host.empty() && (Endpoint::from_ip(host, 0) || std::ranges::count(hosts_, host) > 0);
+std::optional<Response> Access::refuse_origin(const Request& request, Right right, Time now) {
+  if (!request.peer) return std::nullopt;
+  if (right != Right::health) {
+    if (auto refusal = refuse_host(request, now)) return refusal;
+  }
+  // Prometheus has a link to the metrics of each target.
+  const bool linkable = right < Right::read || request.path() == "/metrics";
+  if (origins_.is_same_origin(request) || (linkable && follows_link(request))) return std::nullopt;
+  return problem(403, "foreign_origin",
+                 "cross-site requests are not allowed; open the agent's address directly, or add "
+                 "the name of its proxy to http_hosts");
 }
 
-std::optional<Response> Access::refuse_origin(const Request& request, Right right) const {
-  if (!request.peer) return std::nullopt;
-  const auto host = request.header("host");
-  if (right != Right::health) {
-    if (host ? host->find(',') != std::string::npos : !request.is_1_0)
-      return problem(400, "host", "send exactly one Host header");
-    if (host && !is_own_host(*host))
-      return problem(421, "host", "use the agent's IP address, or add this name to http_hosts");
+std::optional<Response> Access::refuse_host(const Request& request, Time now) {
+  const auto header = request.header("host");
+  if (header ? header->find_first_of(", \t/\\?#@") != std::string::npos : !request.is_1_0)
+    return problem(400, "host", "send exactly one valid Host header");
+  const auto host = request.host();
+  if (!host || origins_.is_own_host(*host)) return std::nullopt;
+  // A page that uses DNS rebinding does not know a token, but a proxy may add one to its requests.
+  if (has_token() && !request.header("origin") && !request.header("sec-fetch-site")) {
+    // Counted apart, so that such a page cannot lock out the other clients on its machine.
+    Endpoint source = source_of(*request.peer);
+    source.port = 1;
+    const Token token = check_token(request, source, now);
+    if (token == Token::read || token == Token::write) return std::nullopt;
+    if (token == Token::rate_limited) return too_many_wrong_tokens();
   }
-  const auto origin = request.header("origin");
-  const std::string site = request.header("sec-fetch-site").value_or("none");
-  if ((origin && !(host && is_same_origin(lower_case(*origin), lower_case(*host)))) ||
-      (site != "none" && site != "same-origin")) {
-    return problem(403, "foreign_origin",
-                   "cross-site requests are not allowed; open the agent's address directly");
-  }
-  return std::nullopt;
+  return problem(421, "host",
+                 "use the agent's IP address, add this name to http_hosts, or send a valid token");
 }
 
 std::optional<Response> Access::refuse_caller(const Request& request, Right right, Time now) {
   if (!request.peer || right == Right::health) return std::nullopt;
   if (!has_token() && !request.peer->is_loopback() && right != Right::write) {
-    return unauthorized("token_missing",
+    return unauthorized(request, "token_missing",
                         "without http_token_file or http_read_token_file, this agent serves only "
                         "health checks to other hosts");
   }
@@ -149,27 +159,34 @@ std::optional<Response> Access::refuse_caller(const Request& request, Right righ
 }
 
 std::optional<Response> Access::refuse_token(const Request& request, Right right, Time now) {
+  const Token token = check_token(request, source_of(request.peer.value_or(Endpoint{})), now);
+  if (token == Token::write || (token == Token::read && right == Right::read)) return std::nullopt;
+  if (token == Token::rate_limited) return too_many_wrong_tokens();
+  if (token == Token::missing)
+    return unauthorized(request, "token_missing", "send the header Authorization: Bearer TOKEN");
+  return unauthorized(request, "token_wrong",
+                      token == Token::read
+                          ? "writes require the token from http_token_file"
+                          : "invalid token; send the one from the agent's token file");
+}
+
+Access::Token Access::check_token(const Request& request, const Endpoint& source, Time now) {
   constexpr std::size_t sources_max = 4096;
-  const std::string header = request.header("authorization").value_or("");
-  std::string_view given = header;
-  if (lower_case(take_until(given, ' ')) != "bearer" || (given = trimmed(given)).empty())
-    return unauthorized("token_missing", "send the header Authorization: Bearer TOKEN");
+  const std::string given = token_of(request);
+  if (given.empty()) return Token::missing;
 
   if (now >= second_ends_) wrong_tokens_.clear();
-  const Endpoint source = source_of(*request.peer);
   const auto known = wrong_tokens_.find(source);
   // The rate limit also rejects the correct token; otherwise it would not slow down guessing.
   if (known != wrong_tokens_.end() ? known->second >= client_limits::wrong_tokens_per_second
                                    : wrong_tokens_.size() >= sources_max)
-    return problem(429, "too_often", "too many invalid tokens; retry in one second")
-        .with("Retry-After", "1");
+    return Token::rate_limited;
 
   const bool writes = is_same_token(given, token_), reads = is_same_token(given, read_token_);
-  if (writes || (reads && right == Right::read)) return std::nullopt;
-  if (reads) return unauthorized("token_wrong", "writes require the token from http_token_file");
+  if (writes || reads) return writes ? Token::write : Token::read;
   if (wrong_tokens_.empty()) second_ends_ = now + std::chrono::seconds{1};
   ++wrong_tokens_[source];
-  return unauthorized("token_wrong", "invalid token; send the one from the agent's token file");
+  return Token::wrong;
 }
 
 }  // namespace gossipod::app::agent::http

@@ -6,10 +6,10 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "app/agent/config/settings.h"
 #include "app/agent/http/message.h"
+#include "app/agent/http/origin.h"
 
 namespace gossipod::app::agent::http {
 
@@ -26,17 +26,21 @@ class Access {
   [[nodiscard]] bool has_token() const { return !token_.empty() || !read_token_.empty(); }
 
   // Both return nullopt if the request is allowed. refuse_origin() runs before routing.
-  [[nodiscard]] std::optional<Response> refuse_origin(const Request& request, Right right) const;
+  [[nodiscard]] std::optional<Response> refuse_origin(const Request& request, Right right,
+                                                      Time now = std::chrono::steady_clock::now());
   [[nodiscard]] std::optional<Response> refuse_caller(const Request& request, Right right,
                                                       Time now);
 
  private:
-  [[nodiscard]] bool is_own_host(std::string_view header) const;
+  enum class Token : std::uint8_t { missing, wrong, rate_limited, read, write };
+
+  [[nodiscard]] Token check_token(const Request& request, const Endpoint& source, Time now);
+  [[nodiscard]] std::optional<Response> refuse_host(const Request& request, Time now);
   [[nodiscard]] std::optional<Response> refuse_token(const Request& request, Right right, Time now);
 
   std::string token_;
   std::string read_token_;
-  std::vector<std::string> hosts_{"localhost"};
+  OriginCheck origins_;
   Time second_ends_;
   std::map<Endpoint, std::size_t> wrong_tokens_;  // per source, in the current second
 };

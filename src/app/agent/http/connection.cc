@@ -85,7 +85,7 @@ void Connection::parse() {
     case Status::more:
       return socket_.async_wait(Wait::wait_read, handler_for(&Connection::read));
     case Status::malformed:
-      return refuse(problem(400, "bad_request", "send HTTP/1.0 or HTTP/1.1, without TLS"));
+      return refuse(problem(400, "bad_request", "send valid HTTP/1.0 or HTTP/1.1, without TLS"));
     case Status::header_too_large:
       return refuse(problem(431, "header",
                             fmt::format("the header exceeds {} bytes or {} lines",

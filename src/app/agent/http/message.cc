@@ -3,12 +3,26 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
+#include <ctime>
 
 #include "app/agent/http/request_parser.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent::http {
+namespace {
+
+// RFC 9110, section 5.6.7. The agent never leaves the "C" locale, so the names are English.
+std::string http_date() {
+  const std::time_t now = std::time(nullptr);
+  std::tm utc{};
+  ::gmtime_r(&now, &utc);
+  std::array<char, 40> text{};
+  return {text.data(), std::strftime(text.data(), text.size(), "%a, %d %b %Y %H:%M:%S GMT", &utc)};
+}
+
+}  // namespace
 
 std::string_view Request::path() const {
   return std::string_view{target}.substr(0, target.find('?'));
@@ -17,6 +31,8 @@ std::string_view Request::path() const {
 std::string_view Request::query() const {
   return std::string_view{target}.substr(std::min(path().size() + 1, target.size()));
 }
+
+std::optional<std::string> Request::host() const { return authority ? authority : header("host"); }
 
 std::optional<std::string> Request::header(std::string_view name) const {
   std::optional<std::string> joined;
@@ -54,9 +70,10 @@ Response problem(int status, std::string_view code, std::string_view detail,
 
 std::string response_head(const Response& response, bool keep_alive) {
   std::string head = fmt::format(
-      "HTTP/1.1 {} {}\r\nConnection: {}\r\nCache-Control: no-store\r\n"
+      "HTTP/1.1 {} {}\r\nDate: {}\r\nConnection: {}\r\nCache-Control: no-store\r\n"
       "X-Content-Type-Options: nosniff\r\nCross-Origin-Resource-Policy: same-origin\r\n",
-      response.status, status_phrase(response.status), keep_alive ? "keep-alive" : "close");
+      response.status, status_phrase(response.status), http_date(),
+      keep_alive ? "keep-alive" : "close");
   if (!response.content_type.empty())
     head += fmt::format("Content-Type: {}\r\n", response.content_type);
   if (!response.stream && response.status != 204)

@@ -20,15 +20,18 @@ using Pairs = std::vector<std::pair<std::string, std::string>>;
 
 struct Request {
   std::string method{};
-  std::string target{};
-  Pairs headers{};  // names in lower case
+  std::string target{};  // the path and query, or "*"
+  Pairs headers{};       // names in lower case
   std::string body{};
   bool is_1_0 = false;
   bool keep_alive = false;
-  std::optional<Endpoint> peer{};  // empty for a Unix socket
+  std::optional<Endpoint> peer{};          // empty for a Unix socket
+  std::optional<std::string> authority{};  // the host and port, if the target was a complete URL
 
   [[nodiscard]] std::string_view path() const;  // not decoded
   [[nodiscard]] std::string_view query() const;
+  // The authority, which overrides the Host header (RFC 9112, section 3.2.2), or else that header.
+  [[nodiscard]] std::optional<std::string> host() const;
   // Repeated headers are joined with commas.
   [[nodiscard]] std::optional<std::string> header(std::string_view name) const;
 };

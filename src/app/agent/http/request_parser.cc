@@ -13,6 +13,30 @@ namespace gossipod::app::agent::http {
 
 namespace beast = boost::beast;
 
+namespace {
+
+// Splits a complete URL into authority and target (RFC 9112, section 3.2). Returns false if the
+// target is invalid.
+bool normalize_target(Request& request) {
+  std::string& target = request.target;
+  if (target.starts_with('/') || (target == "*" && request.method == "OPTIONS")) return true;
+  const std::string url = lower_case(target);
+  if (!url.starts_with("http://") && !url.starts_with("https://")) return false;
+  const std::size_t start = url.find("//") + 2;
+  const std::size_t end = std::min(url.find_first_of("/?", start), url.size());
+  const std::string& authority = request.authority.emplace(url.substr(start, end - start));
+  target.erase(0, end);
+  if (target.empty() && request.method == "OPTIONS")
+    target = "*";
+  else if (!target.starts_with('/'))
+    target.insert(target.begin(), '/');
+  // RFC 9110, sections 4.2.1 and 4.2.4: the host is required, and a user name is an error.
+  return !authority.empty() && !authority.starts_with(':') &&
+         authority.find_first_of("@#") == std::string::npos;
+}
+
+}  // namespace
+
 // No overrides: the virtual functions of Beast's parsers differ between versions of Boost.
 class RequestParser::Beast final : public beast::http::request_parser<beast::http::string_body> {
  public:
@@ -73,7 +97,7 @@ RequestParser::Status RequestParser::parse(std::string& input) {
   request().keep_alive = beast_->keep_alive();
   if (beast_->is_done()) {
     request_.body += std::exchange(beast_->get().body(), {});
-    return Status::done;
+    return normalize_target(request_) ? Status::done : Status::malformed;
   }
   // Beast does not limit the size of chunk headers and trailers.
   if (input.size() > client_limits::header_bytes) return Status::body_too_large;
