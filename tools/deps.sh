@@ -61,7 +61,8 @@ check serf                serf         -              a real Serf agent
 check systemd             systemd-analyze -           checks the agent's unit
 check prometheus          prometheus   -              scrapes the agent and its targets; promtool
 check haproxy             haproxy      -              finds its servers through the agent's DNS
-check nginx               nginx        -              the same
+check nginx               nginx        -              the same, and a proxy for the status page
+check openssl             openssl      -              a certificate for nginx
 check unbound             unbound      -              forwards the agent's domain
 check bind9-dnsutils      dig          -              queries the agent's DNS
 check curl                curl         -              requests on the agent's Unix socket

@@ -18,7 +18,7 @@ from agents import wait_until  # noqa: E402
 FLAGS = ("headless", "no-sandbox", "disable-gpu", "disable-dev-shm-usage", "no-proxy-server",
          "disable-background-networking", "disable-component-update", "disable-lcd-text",
          "disable-back-forward-cache", "disable-smooth-scrolling",
-         "host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")
+         "host-resolver-rules=MAP *.example.com 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")
 NAMES = ".member th"
 
 
@@ -31,6 +31,7 @@ class Browser:
             options.add_argument(f"--{flag}")
         options.set_capability("goog:loggingPrefs",
                                {"browser": "ALL", "performance": "ALL" if log_requests else "OFF"})
+        options.accept_insecure_certs = True  # the tests sign their own
         options.ignore_local_proxy_environment_variables()
         env = {"PATH": os.defpath, "HOME": self.home.name, "TMPDIR": self.home.name, "TZ": "UTC"}
         self.driver = webdriver.Chrome(service=Service("/usr/bin/chromedriver", env=env),

@@ -2,9 +2,26 @@
 
 from browser import NAMES, Keys
 from page_case import PageAgent, PageCase
-from stand_in import START, StandIn
+from stand_in import START, StandIn, member
 
 EVENTS = "#event-list li > :last-child"
+
+LONG_NAMES = {
+    "ec2": "ip-172-31-20-10{}.eu-central-1.compute.internal",
+    "instance": "i-0a1b2c3d4e5f6789{}",
+    "pod": "payments-api-canary-7d9f8c6b5d-x7k2{}",
+    "node": "gke-production-europe-west4-default-pool-1a2b3c4d-9zq{}"}
+
+# Returns the texts of which some part is clipped or lies outside its table cell.
+CLIPPED = """
+return [...document.querySelectorAll(arguments[0])].filter((e) => {
+  const range = document.createRange();
+  range.selectNodeContents(e);
+  const text = range.getBoundingClientRect(), cell = e.closest('th, td').getBoundingClientRect();
+  return e.textContent && (text.left < cell.left - 2 || text.right > cell.right + 2 ||
+    text.top < cell.top - 2 || text.bottom > cell.bottom + 2);
+}).map((e) => e.textContent);
+"""
 
 
 def webs(*numbers):
@@ -61,6 +78,48 @@ class WithStandIn(PageCase):
         page.expect("#symptoms", "drop_label 14, +5 in the last minute")
         page.expect(".member", "7.0 ms")
         page.expect("#reach-table", "~1.5")
+
+    def test_the_health_tile_says_whether_the_agent_is_healthy(self):
+        server, page = self.serve(2)
+        for score, word in ((0, "healthy"), (1, "slow"), (3, "degraded")):
+            server.about["health_score"] = score
+            page.open(server.url)
+            page.expect("#tile-health", [f"agent {word}"])
+
+    def test_serf_agents_count_as_a_version_and_are_not_asked(self):
+        server, page = self.serve(3)
+        server.members["web-3"].update(tags={}, probed=None, answered=None, lost=0, probes=0)
+        server.reach = {"members": webs(1, 2, 3), "findings": ["Made up."],
+                        "rows": [{"from": "web-1", "us": [None, 400, 400]}]}
+        page.open(server.url)
+        page.expect("#verdict", "2 versions are running: 1.0.0 on 2, Serf or unknown on 1.")
+        page.expect("#tile-versions", ["2 versions"])
+        page.activate("#reach-test")
+        page.expect("[title='web-2 to web-1: no response']", ["?"])
+        page.expect("[title='web-3 to web-1: not asked']", ["–"])
+        page.click("#tile-versions")
+        page.expect(NAMES, webs(3))
+        page.click(NAMES)
+        page.expect("#details", "not probed yet")
+        self.assertNotIn("no probe answered", page.texts("#details")[0])
+
+    def test_long_names_are_shown_in_full(self):
+        server, page = self.serve(0)
+        self.addCleanup(page.look)
+        page.look(1366)
+        for kind, pattern in LONG_NAMES.items():
+            names = [pattern.format(number) for number in range(6)]
+            server.members = {name: member(number) | {"name": name}
+                              for number, name in enumerate(names)}
+            server.members[names[0]].update(state="suspect", accuser=names[1])
+            server.about["name"] = names[1]
+            page.open(server.url)
+            page.expect("#reach-table th", names[5])
+            page.screenshot(self.options.screenshots / f"names-{kind}.png")
+            self.assertEqual([], page.run(
+                CLIPPED, ".member > :is(th, :last-child) bdi, #reach-table th bdi"))
+            self.assertEqual([28] * 6, page.run(
+                "return [...document.querySelectorAll('.member')].map((e) => e.offsetHeight)"))
 
     def test_filter_sort_and_the_view_in_the_url(self):
         server, page = self.serve(11)

@@ -21,21 +21,22 @@
  */
 
 const TIMEOUT_MS = 30000;
+const BASE = location.origin + location.pathname;  // fetch() rejects user:password@
 
 // TypeScript 4.8 has no type for AbortSignal.timeout().
 /** @returns {AbortSignal} */
 export const deadline = () => /** @type {any} */ (AbortSignal).timeout(TIMEOUT_MS);
 
 export class Problem extends Error {
-  /** @param {number} status @param {string} detail */
-  constructor(status, detail) {
+  /** @param {string} detail */
+  constructor(detail, code = '') {
     super(detail);
-    this.status = status;
+    this.code = code;
   }
 }
 
 /** @param {unknown} error */
-export const needsToken = (error) => error instanceof Problem && error.status === 401;
+export const needsToken = (error) => error instanceof Problem && /^token_/.test(error.code);
 
 /** @param {unknown} error */
 export const describe = (error) =>
@@ -43,7 +44,7 @@ export const describe = (error) =>
 
 /** @param {string} name */
 export function memberPath(name) {
-  if (/^\.\.?$/.test(name)) throw new Problem(400, 'this name cannot be used in a URL');
+  if (/^\.\.?$/.test(name)) throw new Problem('this name cannot be used in a URL');
   return `members/${encodeURIComponent(name)}`;
 }
 
@@ -84,17 +85,18 @@ export class Api {
    * @returns {Promise<Response>}
    */
   async #send(path, accept, {method = 'GET', body, signal}) {
-    const headers = new Headers({Accept: accept});
     const {token} = this;
-    if (token) headers.set('Authorization', `Bearer ${token}`);
+    // A proxy's login may need Authorization.
+    const headers = new Headers({Accept: accept, 'X-Gossipod-Token': token});
     if (method !== 'GET') headers.set('Content-Type', 'application/json');
-    const response = await fetch(`../v1/${path}`,
+    const response = await fetch(new URL(`../v1/${path}`, BASE),
       {method, headers, signal, body: JSON.stringify(body), cache: 'no-store'});
     if (response.ok) return response;
     const problem = await response.json().catch(() => null);
-    if (response.status === 401 && token !== this.token) {
+    const error = new Problem(problem?.detail ?? `status ${response.status}`, problem?.code);
+    if (needsToken(error) && token !== this.token) {
       return this.#send(path, accept, {method, body, signal});
     }
-    throw new Problem(response.status, problem?.detail ?? `status ${response.status}`);
+    throw error;
   }
 }

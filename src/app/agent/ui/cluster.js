@@ -19,7 +19,7 @@ function toEntry(member) {
   const failing = member.state === 'suspect' || member.state === 'dead';
   return {
     pairs, tagText,
-    version: member.tags?.gossipod ?? '',
+    version: member.tags?.gossipod || 'unknown',
     suspectedBy: (failing && (member.accuser || member.by)) || '',
     nameKey: natural(member.name),
     searchText: `${member.name} ${member.addr} ${tagText}`.toLowerCase(),
@@ -121,13 +121,15 @@ export class Cluster {
     const states = {alive: [], suspect: [], dead: [], left: []};
     /** @type {Map<string, number>} */
     const versions = new Map();
+    let longestName = 0;
     for (const member of this.members.values()) {
-      const {state, version} = member;
+      const {name, state, version} = member;
+      longestName = Math.max(longestName, name.length);
       states[state].push(member);
-      if (version && (state === 'alive' || state === 'suspect')) {
+      if (state === 'alive' || state === 'suspect') {
         versions.set(version, (versions.get(version) ?? 0) + 1);
       }
     }
-    return {...states, versions: [...versions].sort((a, b) => b[1] - a[1])};
+    return {...states, longestName, versions: [...versions].sort((a, b) => b[1] - a[1])};
   }
 }

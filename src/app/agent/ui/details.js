@@ -49,8 +49,8 @@ export class Details {
       name: member.name,
       address: member.addr,
       version: member.version,
-      'last response': answered
-        ? `${clock(answered)}, ${duration(cluster.now() - answered)} ago` : 'no probe answered',
+      'last response': answered ? `${clock(answered)}, ${duration(cluster.now() - answered)} ago`
+        : lost ? 'no probe answered' : '',
       'probes lost': probes ? `${lost} of the last ${probes}` : 'not probed yet',
       incarnation: String(incarnation),
       tags: member.pairs.join(' ') || member.tagText,

@@ -30,7 +30,7 @@ class Row {
       this.element.dataset.state = state.className = member.state;
       fill(state, sign(member.state),
         member.leaving && member.state === 'alive' ? 'leaving' : STATE_WORDS[member.state]);
-      const texts = [member.addr, member.tagText, member.version || '–', member.suspectedBy];
+      const texts = [member.addr, member.tagText, member.version, member.suspectedBy];
       [address, tags, version, by].forEach((cell, i) => {
         fill(cell, untrusted(texts[i]));
         cell.title = printable(texts[i]);
@@ -80,6 +80,9 @@ export class MemberTable {
 
   draw() {
     const {cluster, view: {members}} = this.page;
+    const {longestName} = cluster.totals;
+    byId('members').style.setProperty('--name', `${longestName}`);
+    byId('members').classList.toggle('long', longestName > 20);
     const open = this.#openIndex();
     if (open < 0) this.details = null;
     this.#detailsPx = this.details ? this.details.element.offsetHeight || this.#detailsPx : 0;

@@ -106,7 +106,7 @@ export class Reach {
         const value = member.tags?.[tag];
         if (typeof value !== 'string' || member.state !== 'alive' || member.name_hex) continue;
         // Only members with a version tag respond to a test.
-        if (!byValue.get(value)?.version) byValue.set(value, member);
+        if (!byValue.get(value)?.tags?.gossipod) byValue.set(value, member);
       }
       return [...byValue.values()].slice(0, MEMBERS).map(({name}) => name);
     }
@@ -151,12 +151,14 @@ export class Reach {
     const order = members.map((name, index) => {
       const row = rows.find(({from}) => from === name)?.us;
       const links = [...row ?? [], ...rows.map(({us}) => us[index])];
-      return {name, index, row, broken: links.filter((us) => us === 0).length};
+      const member = this.page.cluster.members.get(name);
+      /** @type {Cell} */
+      const missing = member && !member.tags?.gossipod ? ['–', 'muted', 'not asked']
+        : findings ? ['?', 'silent', 'no response'] : ['', '', 'waiting'];
+      return {name, index, row, missing, broken: links.filter((us) => us === 0).length};
     }).sort((a, b) => b.broken - a.broken || (natural(a.name) < natural(b.name) ? -1 : 1));
-    /** @type {Cell} */
-    const missing = findings ? ['?', 'silent', 'no response'] : ['', '', 'waiting'];
     const cells = order.map((from) => order.map((to) =>
-      from.row || from === to ? toCell(from.row?.[to.index] ?? null, usual) : missing));
+      from.row || from === to ? toCell(from.row?.[to.index] ?? null, usual) : from.missing));
     const names = order.map(({name}) => name);
     this.#drawTable(`Tested at ${clock(this.page.cluster.now())}. Row to column, in ms.`,
       names, names, cells);

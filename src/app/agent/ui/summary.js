@@ -45,7 +45,8 @@ function verdict({cluster, feed}) {
   }
   if (lackingKeys.length) return ['suspect', say`A key is missing on ${few(lackingKeys, bold)}.`];
   if (versions.length > 1) {
-    const list = few(versions, ([version, members]) => say`${bold(version)} on ${count(members)}`);
+    const list = few(versions, ([version, members]) =>
+      say`${bold(version === 'unknown' ? 'Serf or unknown' : version)} on ${count(members)}`);
     return ['suspect', say`${versions.length} versions are running: ${list}.`];
   }
   const earlier = dead.length ? `; ${count(dead.length)} failed earlier` : '';
@@ -92,7 +93,7 @@ export class Summary {
   }
 
   #drawTiles() {
-    const {totals, self, keys, lackingKeys, members} = this.page.cluster;
+    const {cluster, cluster: {totals, self, keys, lackingKeys, members}} = this.page;
     byId('tiles').hidden = !members.size;
     for (const state of /** @type {State[]} */ (Object.keys(STATE_WORDS))) {
       const {length} = totals[state];
@@ -105,8 +106,11 @@ export class Summary {
     this.#drawTile('versions', length > 1 ? 'suspect' : 'muted',
       say`${bold(count(length))} ${length === 1 ? 'version' : 'versions'}`,
       `${length > 1 ? '-' : ''}version:${totals.versions[0]?.[0] ?? ''}`);
-    const health = self?.health_score ?? 0;
-    this.#drawTile('health', health > 2 ? 'suspect' : 'muted', say`health ${bold(count(health))}`);
+    const score = self?.health_score ?? 0;
+    const trouble = self?.blind ? 'isolated'
+      : score > 2 || cluster.growth('late_turns') ? 'degraded' : '';
+    this.#drawTile('health', trouble ? 'suspect' : 'muted',
+      say`agent ${bold(trouble || (score ? 'slow' : 'healthy'))}`);
     const ring = !self?.encrypted ? 'off' : !keys ? '?'
       : lackingKeys.length ? 'differ' : count(keys.keys.length);
     this.#drawTile('keys', lackingKeys.length ? 'suspect' : 'muted', say`keys ${bold(ring)}`);
