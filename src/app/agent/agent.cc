@@ -187,6 +187,9 @@ Scripts::Hooks Agent::script_hooks() {
   hooks.ran = [this](const std::string& command, Duration took) {
     telemetry_.on_script(command, took);
   };
+  hooks.idle = [this] {
+    if (phase_ == Phase::draining) finish(0);
+  };
   hooks.respond = [this](const serf::Event& query, const std::string& response) {
     const auto done = [this, title = event_title(query)](const Result<void>& sent) {
       if (sent) return;

@@ -24,6 +24,7 @@ class Scripts {
     std::function<void(const serf::Event& query, const std::string& response)> respond;
     std::function<void(const serf::Event& event)> started;
     std::function<void(const std::string& command, Duration took)> ran;
+    std::function<void()> idle;  // the last script has finished
   };
 
   Scripts(asio::io_context& io, Log& log, Hooks hooks);
