@@ -7,9 +7,11 @@ from life_cases import Life
 from output_cases import Output
 from runner import run
 from script_cases import Scripts
+from script_order_cases import ScriptOrder
+from script_stream_cases import ScriptStreams
 from secret_cases import KeysInMemory
 from setting_cases import Environment, FrontEnds, Validate
 
 if __name__ == "__main__":
-    sys.exit(run([Scripts, Life, Output, Files, BadInput, FrontEnds, Environment, Validate,
-                  KeysInMemory], 10, *sys.argv[1:]))
+    sys.exit(run([ScriptOrder, ScriptStreams, Scripts, Life, Output, Files, BadInput, FrontEnds,
+                  Environment, Validate, KeysInMemory], 10, *sys.argv[1:]))

@@ -1,10 +1,14 @@
 // The agent's parts that need no process.
 #include <gtest/gtest.h>
 
+#include <csignal>
+
 #include "app/agent/config/config_file.h"
 #include "app/agent/log/log.h"
 #include "app/agent/mdns/mdns_service.h"
 #include "app/agent/scripts/event_script.h"
+#include "app/agent/scripts/script_queue.h"
+#include "app/agent/scripts/scripts.h"
 #include "app/net/addresses.h"
 
 namespace gossipod::app::agent {
@@ -97,6 +101,75 @@ TEST(AgentFilters, EachOfAHandlerGivesAScript) {
     found.insert(found.end(), {filter.event, filter.name, command});
   }
   EXPECT_EQ(found, (Texts{"*", "", "a", "*", "", "b", "user", "x", "c=d", "query", "", "c=d"}));
+}
+
+ScriptJob job_of(const char* command, Kind kind, std::uint64_t number) {
+  serf::Event event{.kind = kind};
+  if (kind < Kind::user) event.members.emplace_back();
+  return {command, std::make_shared<serf::Event>(event), number};
+}
+
+std::string start_all(ScriptQueue& queue) {
+  std::string started;
+  while (const auto job = queue.start_next()) started += job->command;
+  return started;
+}
+
+TEST(AgentScripts, AFullQueueStillTakesMembershipEvents) {
+  ScriptQueue queue;
+  std::uint64_t number = 0;
+  for (const Kind kind : {Kind::user, Kind::member_leave}) {
+    for (std::size_t i = 0; i < ScriptQueue::events_max; ++i) {
+      ASSERT_TRUE(queue.push(job_of("a", kind, ++number)));
+    }
+    EXPECT_FALSE(queue.push(job_of("a", kind, ++number)));
+  }
+  EXPECT_TRUE(queue.push(job_of("b", Kind::member_join, ++number)));
+  for (std::size_t i = 0; i < 2 * ScriptQueue::events_max; ++i) {
+    ASSERT_EQ(start_all(queue), "a");
+    queue.finish("a");
+  }
+  EXPECT_EQ(start_all(queue), "b");  // the dropped event holds nothing back
+}
+
+TEST(AgentScripts, BecomingSerialWaitsForAllRunningJobs) {
+  ScriptQueue queue;
+  std::uint64_t number = 0;
+  for (const char* command : {"a", "a", "b"}) {
+    EXPECT_TRUE(queue.push(job_of(command, Kind::user, ++number)));
+  }
+  EXPECT_EQ(start_all(queue), "ab");
+  queue.set_serial(true);
+  queue.finish("a");
+  EXPECT_EQ(start_all(queue), "");
+  queue.finish("b");
+  EXPECT_EQ(start_all(queue), "a");
+}
+
+TEST(AgentScripts, InputLargerThanAPipeBlocksNothing) {
+  const auto on_broken_pipe = std::signal(SIGPIPE, SIG_IGN);  // the agent blocks it
+  asio::io_context io;
+  Log log;
+  Texts responses;
+  Scripts scripts{io,
+                  log,
+                  {.self = [] { return serf::Member{}; },
+                   .respond = [&](const auto&, const auto& text) { responses.push_back(text); },
+                   .started = [](const auto&) {},
+                   .ran = [](const auto&, Duration) {},
+                   .idle = [] {}}};
+  Settings settings;
+  settings.event_handlers = {"echo unread", "head -c 3", "cat; echo", "wc -c"};
+  settings.serialize_handlers = true;
+  scripts.configure(settings);
+  scripts.on_event({.kind = Kind::query, .payload = std::string(999'999, 'x')});
+  while (!scripts.idle()) {
+    io.restart();
+    io.run_for(5ms);
+    scripts.reap();
+  }
+  EXPECT_EQ(responses, (Texts{"unread\n", "xxx", std::string(8190, 'x') + "\n\n", "1000000\n"}));
+  std::signal(SIGPIPE, on_broken_pipe);
 }
 
 TEST(AgentLog, ReplaysTheLastLinesAndFollowsWhileSubscribed) {

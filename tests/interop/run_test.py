@@ -278,6 +278,14 @@ class Checks(RunCase):
         self.assertIn("gossipod: check: the service is healthy again\n", service.stderr())
         self.assertEqual(service.lines(), [])
 
+    def test_the_reason_of_a_failure_is_the_last_line_however_it_is_written(self):
+        for check in ("echo a long first line >&2; echo b >/dev/stderr; echo why >&2",
+                      "seq 100000 >&2; (sleep 0.1; echo why >&2) & :"):
+            watcher, service = self.joined(SLEEP, *self.OFTEN, "--check", f"{check}; exit 2")
+            watcher.wait_kind("update", node="service", meta="health=failing")
+            self.assertIn("exited with status 2: why;", service.stderr())
+            service.kill()
+
     def test_a_command_that_hangs(self):
         watcher, service = self.joined(SLEEP, *self.OFTEN, "--check", "exec sleep 1000",
                                        "--check-timeout=100ms")

@@ -12,7 +12,7 @@ import tempfile
 import runner
 import story
 from command_story import CommandStory
-from harness import PATIENCE, Node
+from harness import PATIENCE, Node, until
 from steady_ports import reserved
 
 
@@ -40,6 +40,21 @@ class Seeds(CommandStory):
         self.list.write_text(f"{seed.addr}\n", encoding="ascii")
         node.wait_kind("join", node="seed")
         self.assertEqual(len(node.seen("error")), 1, node.story())
+
+    def test_output_that_follows_the_exit_is_read(self):
+        seed = self.node("seed")
+        late = ("(while grep -sqv ') Z' /proc/$$/stat; do sleep 0.01; done; "
+                f"sleep 0.1; echo {seed.addr}) &")
+        self.node("node", "--join", f"exec:{late}").wait_kind("join", node="seed")
+
+    def test_a_daemon_of_the_command_blocks_nothing_and_may_write_on(self):
+        seed = self.node("seed")
+        daemon = f"until test -e gate || test ! -d {self.folder}; do sleep 0.05; done"
+        node = self.node("node", "--join", f"exec:cd {self.folder}; echo {seed.addr}; "
+                         f"({daemon}; echo late; echo late >&2; : > lived) &")
+        node.wait_kind("join", node="seed")
+        (self.folder / "gate").touch()
+        until((self.folder / "lived").exists, "the daemon goes on", node)
 
     def test_a_hanging_command_blocks_nothing(self):
         seed = self.node("seed")

@@ -23,7 +23,7 @@ const nlohmann::json* DemoCluster::Node::last(std::string_view kind) const {
 Result<DemoCluster::Node*> DemoCluster::start(std::string name, std::vector<std::string> argv) {
   Node& node = nodes_.emplace_back();
   node.name = std::move(name);
-  const int error = node.process.start(std::move(argv), {.input = std::nullopt});
+  const int error = node.process.start(std::move(argv), {});
   if (error == 0) return &node;
   nodes_.pop_back();
   return Error{Errc::system, "", std::generic_category().message(error)};

@@ -39,15 +39,19 @@ bool open_pipe(Fd& reader, Fd& writer) {
   return true;
 }
 
-// Unlike a pipe, a memory file never blocks its writer.
-bool open_memory_file(Fd& file, std::string_view content) {
-  file = Fd{memfd_create("gossipod", MFD_CLOEXEC)};
-  return file && write_all(file.get(), content) && lseek(file.get(), 0, SEEK_SET) == 0;
-}
-
 bool duplicate(const Fd& from, Fd& to) {
   to = Fd{fcntl(from.get(), F_DUPFD_CLOEXEC, 0)};
   return static_cast<bool>(to);
+}
+
+// Opens the child's stderr, and our end of it unless it is merged into the child's stdout.
+bool open_errors(Process::Errors kind, const Fd& output, Fd& ours, Fd& theirs) {
+  if (kind == Process::Errors::output) return duplicate(output, theirs);
+  if (kind == Process::Errors::pipe) {
+    return open_pipe(ours, theirs) && fcntl(ours.get(), F_SETFL, O_NONBLOCK) == 0;
+  }
+  ours = Fd{memfd_create("gossipod", MFD_CLOEXEC)};
+  return ours && duplicate(ours, theirs);
 }
 
 std::vector<char*> c_strings(std::vector<std::string>& texts) {
@@ -106,10 +110,8 @@ int Process::start(std::vector<std::string> argv, Options options) {
   Fd report;
   if (!options.inherit) {
     auto& [in, out, errors] = launch.streams;
-    const bool opened =
-        (options.input ? open_memory_file(in, *options.input) : open_pipe(in, input_)) &&
-        open_pipe(output_, out) && (options.merge_stderr || open_memory_file(errors_, "")) &&
-        duplicate(options.merge_stderr ? out : errors_, errors);
+    const bool opened = open_pipe(in, input_) && open_pipe(output_, out) &&
+                        open_errors(options.errors, out, errors_, errors);
     if (!opened) return errno;
     fcntl(output_.get(), F_SETFL, O_NONBLOCK);
     launch.open_descriptors = open_descriptors();

@@ -7,7 +7,9 @@
 
 #include <sys/types.h>
 
+#include <chrono>
 #include <csignal>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -19,14 +21,18 @@ namespace gossipod::app {
 
 class Process {
  public:
+  enum class Errors : std::uint8_t {
+    file,    // stderr needs no reader; see error_tail()
+    pipe,    // see errors()
+    output,  // merged into output()
+  };
   struct Options {
     // True: the program is looked up in PATH and inherits our descriptors, process group and
     // signal settings, as if it had been started in our place. False: it gets its own process
-    // group, default signal settings, and only the three streams described below.
+    // group, default signal settings, and only three streams, of which stdin and stdout are pipes.
     bool inherit = false;
-    std::optional<sigset_t> signal_mask{};       // with `inherit`: our mask before Signals::block()
-    std::optional<std::string_view> input = "";  // all of stdin; nullopt: a pipe for write_line()
-    bool merge_stderr = false;                   // into output() instead of error_tail()
+    std::optional<sigset_t> signal_mask{};  // with `inherit`: our mask before Signals::block()
+    Errors errors = Errors::file;
     std::optional<std::vector<std::string>> environment{};  // nullopt: ours
     int parent_death_signal = SIGKILL;                      // 0: the child may outlive us
   };
@@ -51,6 +57,8 @@ class Process {
   [[nodiscard]] std::optional<Exit> exited(bool wait = false) const;
 
   void write_line(std::string_view line) const;
+  [[nodiscard]] runtime::Fd& input() { return input_; }    // its stdin; close it to end the input
+  [[nodiscard]] runtime::Fd& errors() { return errors_; }  // its stderr
   [[nodiscard]] runtime::Fd& output() { return output_; }  // its stdout; see read_available()
   [[nodiscard]] std::string error_tail() const;            // the end of its stderr
 
@@ -59,6 +67,10 @@ class Process {
   bool may_outlive_us_ = false;
   runtime::Fd input_, output_, errors_;
 };
+
+// How long to wait for the end of a child's output after it has exited. A filter such as tee(1) may
+// still be writing, but a daemon may keep the pipe open for good.
+inline constexpr std::chrono::seconds late_output_wait{1};
 
 // Appends up to 1 MiB from a non-blocking pipe to `text`. Returns false at end of file.
 bool read_available(int pipe, std::string& text);

@@ -2,9 +2,12 @@
 
 #include <poll.h>
 
+#include <algorithm>
+#include <array>
 #include <chrono>
 #include <string_view>
 #include <system_error>
+#include <thread>
 #include <utility>
 
 #include "app/os/process.h"
@@ -21,31 +24,70 @@ std::string_view last_line(std::string_view text) {
   return trimmed(text.substr(text.find_last_of('\n') + 1));
 }
 
+// Appends what is available to `text`, and closes the pipe at end of file.
+void read_or_close(runtime::Fd& pipe, std::string& text) {
+  if (pipe && !read_available(pipe.get(), text)) pipe = {};
+}
+
+void await_readable(const runtime::Fd& first, const runtime::Fd& second, int timeout_ms) {
+  std::array<pollfd, 2> polled{{{first.get(), POLLIN, 0}, {second.get(), POLLIN, 0}}};
+  poll(polled.data(), polled.size(), timeout_ms);
+}
+
+// Reads on while background processes of the command live, so that they get no SIGPIPE.
+void discard_rest(runtime::Fd output, runtime::Fd errors) {
+  if (!output && !errors) return;
+  try {
+    std::thread{[output = std::move(output), errors = std::move(errors)]() mutable {
+      for (std::string text; output || errors; text.clear()) {
+        await_readable(output, errors, -1);
+        read_or_close(output, text);
+        read_or_close(errors, text);
+      }
+    }}.detach();
+  } catch (const std::system_error&) {
+    return;  // out of threads: the pipes close instead
+  }
+}
+
+Result<std::string> shell_result(Process::Exit exit, std::string output, std::string_view errors) {
+  if (exit.code() == 0) return output;
+  const std::string reason{last_line(errors)};
+  return shell_error("exited with status " + std::to_string(exit.code()) +
+                     (reason.empty() ? "" : ": " + reason));
+}
+
 }  // namespace
 
 Result<std::string> run_in_shell(const std::string& command, const ShellLimits& bounds) {
+  constexpr std::size_t error_bytes_max = 2000;
+  constexpr int interval_ms = 20;
   Process child;
-  if (const int error = child.start({"/bin/sh", "-c", command}, {})) {
+  if (const int error =
+          child.start({"/bin/sh", "-c", command}, {.errors = Process::Errors::pipe})) {
     return shell_error("cannot start /bin/sh: " + std::generic_category().message(error));
   }
-  const auto deadline = std::chrono::steady_clock::now() + bounds.longest;
-  for (std::string text;;) {
-    // End of file proves nothing: the shell may close stdout early or leave it to a daemon.
-    const auto exit = child.exited();
-    if (!read_available(child.output().get(), text)) child.output() = {};
-    if (text.size() > bounds.bytes_max || (exit && exit->code() == 0)) return text;
-    if (exit) {
-      const std::string reason{last_line(child.error_tail())};
-      return shell_error("exited with status " + std::to_string(exit->code()) +
-                         (reason.empty() ? "" : ": " + reason));
+  child.input() = {};
+  auto deadline = std::chrono::steady_clock::now() + bounds.longest;
+  std::optional<Process::Exit> exit;
+  for (std::string text, errors;;) {
+    // End of file alone proves nothing: the shell may close stdout early.
+    const auto now = std::chrono::steady_clock::now();
+    if (!exit) {
+      exit = child.exited();
+      if (exit) deadline = now + late_output_wait;
+    }
+    read_or_close(child.output(), text);
+    read_or_close(child.errors(), errors);
+    errors.erase(0, errors.size() - std::min(errors.size(), error_bytes_max));
+    if (text.size() > bounds.bytes_max) return text;
+    if (exit && (now > deadline || !(exit->code() == 0 ? child.output() : child.errors()))) {
+      discard_rest(std::move(child.output()), std::move(child.errors()));
+      return shell_result(*exit, std::move(text), errors);
     }
     if (bounds.stopped && bounds.stopped()) return shell_error("was stopped");
-    if (std::chrono::steady_clock::now() > deadline) {
-      return shell_error("timed out after " + to_text(bounds.longest));
-    }
-    pollfd readable{child.output().get(), POLLIN, 0};
-    constexpr int interval_ms = 20;
-    poll(&readable, 1, interval_ms);
+    if (now > deadline) return shell_error("timed out after " + to_text(bounds.longest));
+    await_readable(child.output(), child.errors(), interval_ms);
   }
 }
 

@@ -1,6 +1,6 @@
 // Runs a user's shell command with a timeout and captures its output.
 //
-// Threads: any. The call blocks.
+// Threads: any. The call blocks, for up to `late_output_wait` beyond the shell's exit.
 #pragma once
 
 #include <gossipod/error.h>

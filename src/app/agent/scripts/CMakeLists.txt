@@ -1,1 +1,2 @@
-gossipod_app_sources(agent event_filter.cc event_script.cc scripts.cc)
+gossipod_app_sources(agent
+  event_filter.cc event_script.cc script_queue.cc script_run.cc scripts.cc)

@@ -1,10 +1,10 @@
-// Scripts: runs the event handlers. Each command has its own queue, so it receives its events in
-// order, one at a time, and does not delay other commands.
+// Scripts: runs the event handlers, in the order that ScriptQueue decides.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
 
 #include <asio/io_context.hpp>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <memory>
@@ -14,8 +14,11 @@
 #include "app/agent/config/settings.h"
 #include "app/agent/log/log.h"
 #include "app/agent/scripts/event_script.h"
+#include "app/agent/scripts/script_queue.h"
 
 namespace gossipod::app::agent {
+
+class ScriptRun;
 
 class Scripts {
  public:
@@ -29,26 +32,36 @@ class Scripts {
 
   Scripts(asio::io_context& io, Log& log, Hooks hooks);
 
-  // Applies to future events. Queued events keep their scripts.
+  // Queued events keep their scripts, and their order relative to the events of the new scripts.
   void configure(const Settings& settings);
   [[nodiscard]] const std::vector<EventScript>& configured() const { return scripts_; }
 
   void on_event(const serf::Event& event);
   void reap();  // call after SIGCHLD
-  [[nodiscard]] bool idle() const { return queues_.empty(); }
+  [[nodiscard]] bool idle() const { return active_.empty(); }
   // Kills running scripts and drops queued events, logging one line per command.
   void abandon();
 
  private:
-  class Queue;
-  void remove_idle_queues();
+  struct Active {
+    std::shared_ptr<ScriptRun> run;
+    bool queued = true;  // other jobs still wait for it
+  };
+
+  void start_ready();
+  void advance();
+  void conclude(Active& active);
+  void dequeue(Active& active);
 
   asio::io_context& io_;
   Log& log_;
   Hooks hooks_;
   std::vector<EventScript> scripts_;
   Duration timeout_{};
-  std::map<std::string, std::shared_ptr<Queue>> queues_;  // non-empty queues, by command
+  ScriptQueue queue_;
+  std::vector<Active> active_;  // running, or waiting for the end of their output
+  std::uint64_t events_ = 0;
+  std::map<std::string, std::size_t> dropped_;  // by command, and not yet logged
 };
 
 }  // namespace gossipod::app::agent

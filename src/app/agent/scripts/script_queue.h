@@ -1,0 +1,64 @@
+// ScriptQueue: holds the events that handlers have yet to process, and decides which may start.
+//
+// A command processes its events in order, one at a time. The handlers of a membership event start
+// when those of all earlier membership events have finished. Everything else runs concurrently,
+// unless the queue is serial. The oldest job never waits for a newer one that has yet to start.
+#pragma once
+
+#include <gossipod/serf/types.h>
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+
+namespace gossipod::app::agent {
+
+struct ScriptJob {
+  std::string command;
+  std::shared_ptr<const serf::Event> event;
+  std::uint64_t event_number = 0;  // increases with each event
+  std::chrono::steady_clock::time_point received{};
+};
+
+class ScriptQueue {
+ public:
+  // Per command. Membership events count separately, so that other events cannot displace them.
+  static constexpr std::size_t events_max = 4096;
+
+  // Serial: one job at a time, in the order of push(). Applies to queued jobs too.
+  void set_serial(bool serial) { serial_ = serial; }
+
+  [[nodiscard]] bool push(ScriptJob job);  // false if the limit is reached
+  // Returns a job that may start now. It counts as running until finish().
+  [[nodiscard]] std::optional<ScriptJob> start_next();
+  void finish(const std::string& command);
+
+  // Drops all jobs, including running ones, and returns their number by command.
+  std::map<std::string, std::size_t> clear();
+
+ private:
+  struct Entry {
+    ScriptJob job;
+    std::uint64_t position = 0;  // among all commands
+  };
+  struct Command {
+    std::deque<Entry> entries;  // never empty
+    std::size_t membership_jobs = 0;
+    bool running = false;  // the first entry
+  };
+
+  [[nodiscard]] bool may_start(const Command& command) const;
+
+  std::map<std::string, Command> commands_;
+  std::multiset<std::uint64_t> membership_events_;  // the event number of each unfinished job
+  std::uint64_t next_position_ = 0;
+  bool serial_ = false;
+};
+
+}  // namespace gossipod::app::agent

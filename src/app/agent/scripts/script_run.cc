@@ -1,0 +1,181 @@
+#include "app/agent/scripts/script_run.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <asio/posix/stream_descriptor.hpp>
+#include <asio/write.hpp>
+#include <csignal>
+#include <utility>
+
+#include "app/agent/scripts/event_script.h"
+#include "base/text.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+constexpr std::chrono::seconds slow_script{1};
+constexpr std::chrono::seconds kill_grace_period{2};
+// How long open output delays the next script. Each event pays this if a handler starts daemons.
+constexpr std::chrono::milliseconds next_script_wait{100};
+
+// Moves a pipe end from a Process to Asio.
+std::error_code adopt_pipe(asio::posix::stream_descriptor& stream, runtime::Fd pipe) {
+  std::error_code error;
+  stream.assign(fcntl(pipe.get(), F_DUPFD_CLOEXEC, 0), error);
+  return error;
+}
+
+// Writes as fast as the script reads, and closes the pipe at the end or when no reader is left.
+std::error_code feed_script(asio::io_context& io, runtime::Fd pipe, std::string text) {
+  const auto stream = std::make_shared<asio::posix::stream_descriptor>(io);
+  if (const auto error = adopt_pipe(*stream, std::move(pipe))) return error;
+  const auto input = std::make_shared<std::string>(std::move(text));
+  asio::async_write(*stream, asio::buffer(*input),
+                    [stream, input](std::error_code, std::size_t) {});
+  return {};
+}
+
+}  // namespace
+
+// Keeps the tail of a script's stdout and stderr. It reads on after the run is complete, so that
+// background processes of the script get no SIGPIPE.
+struct ScriptRun::Output : std::enable_shared_from_this<Output> {
+  static constexpr std::size_t bytes_max = 8192;
+
+  explicit Output(asio::io_context& io) : readable{io} {}
+
+  void watch(std::weak_ptr<ScriptRun> owner) {
+    readable.async_wait(
+        asio::posix::descriptor_base::wait_read,
+        [self = shared_from_this(), owner = std::move(owner)](std::error_code error) {
+          if (error) return;
+          if (self->read()) return self->watch(owner);
+          const auto run = owner.lock();
+          if (run && run->state_ != State::running) run->advance_to(State::complete);
+        });
+  }
+
+  bool read() {  // returns false at end of file
+    const bool open = read_available(readable.native_handle(), text);
+    if (text.size() > bytes_max) {
+      text = text.substr(text.size() - bytes_max);
+      truncated = true;
+    }
+    return open;
+  }
+
+  asio::posix::stream_descriptor readable;
+  std::string text;
+  bool truncated = false;
+};
+
+ScriptRun::ScriptRun(asio::io_context& io, Log& log, ScriptJob job, std::function<void()> on_change)
+    : io_{io},
+      log_{log},
+      job_{std::move(job)},
+      on_change_{std::move(on_change)},
+      output_{std::make_shared<Output>(io)},
+      short_timer_{io},
+      long_timer_{io} {}
+
+void ScriptRun::start(const serf::Member& self, Duration timeout) {
+  failure_ = spawn(self);
+  if (failure_.empty()) return limit_time(timeout);
+  state_ = State::complete;
+}
+
+// Returns why the script could not be started, or an empty string.
+std::string ScriptRun::spawn(const serf::Member& self) {
+  auto environment = script_environment(*job_.event, self);
+  for (const std::string& pair : environment) {
+    // A name truncated at the zero byte could be mistaken for another event's name.
+    if (pair.find('\0') == std::string::npos) continue;
+    return pair.substr(0, pair.find('=')) + ": contains a zero byte";
+  }
+  process_ = std::make_unique<Process>();
+  const int error =
+      process_->start({"/bin/sh", "-c", job_.command}, {.errors = Process::Errors::output,
+                                                        .environment = std::move(environment),
+                                                        .parent_death_signal = 0});
+  if (error != 0) return std::generic_category().message(error);
+  auto failed = adopt_pipe(output_->readable, std::move(process_->output()));
+  if (!failed) failed = feed_script(io_, std::move(process_->input()), script_input(*job_.event));
+  if (failed) return failed.message();
+  output_->watch(weak_from_this());
+  return {};
+}
+
+void ScriptRun::limit_time(Duration timeout) {
+  after(short_timer_, slow_script, [this] {
+    log_.warn(fmt::format("agent: Script '{}' slow, execution exceeding 1s", job_.command));
+  });
+  if (timeout == Duration{}) return;
+  after(long_timer_, timeout, [this] {
+    timed_out_ = true;
+    process_->signal_group(SIGTERM);
+    after(long_timer_, kill_grace_period, [this] { process_->signal_group(SIGKILL); });
+  });
+}
+
+std::optional<Duration> ScriptRun::reap() {
+  const auto exit = state_ == State::running ? process_->exited() : std::nullopt;
+  if (!exit) return std::nullopt;
+  if (timed_out_) {
+    process_->signal_group(SIGKILL);
+    failure_ = "killed at its time limit; see script_timeout";
+  } else if (exit->number != 0) {
+    failure_ = fmt::format("{} {}", exit->signalled ? "signal" : "exit status", exit->number);
+  }
+  process_.reset();
+  state_ = output_->read() ? State::exited : State::complete;
+  if (state_ == State::exited) await_output();
+  return std::chrono::steady_clock::now() - began_;
+}
+
+void ScriptRun::await_output() {
+  Duration longest = late_output_wait;
+  // The response to a query must still arrive in time.
+  const Duration left = job_.received + job_.event->timeout - std::chrono::steady_clock::now();
+  if (left > Duration{}) longest = std::min(longest, left / 2);
+  after(short_timer_, next_script_wait, [this] { advance_to(State::lingering); });
+  after(long_timer_, longest, [this] {
+    output_->read();
+    advance_to(State::complete);
+  });
+}
+
+void ScriptRun::advance_to(State state) {
+  if (state <= state_) return;
+  state_ = state;
+  on_change_();
+}
+
+void ScriptRun::after(asio::steady_timer& timer, Duration delay, std::function<void()> act) {
+  timer.expires_after(delay);
+  timer.async_wait([weak = weak_from_this(), was_running = state_ == State::running,
+                    act = std::move(act)](std::error_code cancelled) {
+    // A timer that has already expired cannot be cancelled, so compare the state too.
+    const auto run = weak.lock();
+    if (!cancelled && run && was_running == (run->state_ == State::running)) act();
+  });
+}
+
+std::string ScriptRun::report() const {
+  const std::string& text = output_->text;
+  const bool failed = !failure_.empty();
+  if (output_->truncated) {
+    log_.warn(fmt::format("agent: Script '{}' generated too much output, truncated to {} bytes",
+                          job_.command, text.size()));
+  }
+  log_.write(failed && !text.empty() ? Log::Level::warn : Log::Level::debug,
+             fmt::format("agent: Event '{}' script output: {}", to_string(job_.event->kind),
+                         trimmed(text)));
+  if (failed) {
+    log_.error(fmt::format("agent: Error invoking script '{}': {}", job_.command, failure_));
+  }
+  return !failed && job_.event->kind == serf::Event::Kind::query ? text : "";
+}
+
+}  // namespace gossipod::app::agent
