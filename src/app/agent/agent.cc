@@ -16,8 +16,8 @@ namespace gossipod::app::agent {
 namespace {
 
 constexpr int events_per_iteration = 64;
-constexpr std::array<std::string_view, 5> reloaded_keys{"log_level", "event_handlers",
-                                                        "script_timeout", "tags", "role"};
+constexpr std::array<std::string_view, 6> reloaded_keys{
+    "log_level", "event_handlers", "script_timeout", "serialize_handlers", "tags", "role"};
 
 std::string event_title(const serf::Event& event) {
   if (event.kind == serf::Event::Kind::user) return "user-event: " + event.name;
@@ -267,9 +267,7 @@ void Agent::watch_signals() {
 void Agent::on_signal(int number) {
   switch (number) {
     case SIGCHLD:
-      scripts_.reap();
-      if (phase_ == Phase::draining && scripts_.idle()) finish(0);
-      return;
+      return scripts_.reap();
     case SIGUSR1:
       return telemetry_.dump();
     case SIGHUP:
