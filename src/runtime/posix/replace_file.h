@@ -1,4 +1,5 @@
-// Atomic file replacement: even after a crash, a reader sees either the old or the new content.
+// Replaces the content of a text file and nothing else: its owner, permissions, attributes and
+// links stay as they are.
 //
 // These functions block on disk I/O, so do not call them on the protocol thread.
 #pragma once
@@ -10,9 +11,10 @@
 
 namespace gossipod::runtime {
 
-// Writes a temporary file, syncs it and renames it. Follows symbolic links. An existing file keeps
-// its permissions, and a new one gets `mode`. On failure the file is unchanged, and the error is
-// Errc::system with the path as its field.
+// Writes a temporary file, syncs it and renames it, so that even after a crash a reader sees the
+// old or the new content. Where that is impossible or would change more than the content, such as
+// for a bind mount, the file is overwritten in place; a reader may then briefly see trailing line
+// feeds. A new file gets `mode`. The error is Errc::system with the path as its field.
 [[nodiscard]] Result<void> replace_file(const std::string& path, std::string_view content,
                                         unsigned mode);
 
