@@ -128,6 +128,11 @@ struct Fact {
     serf_rejoining = 39,
     // info: duration_ns. The isolation ended: a member answered, or no member is expected to.
     reconnected = 40,
+    // warning: member, address. A seed knows this node's name at another address. Unless a member
+    // answers there, the join waits until the cluster has declared it dead and released the name.
+    name_in_use = 41,
+    // info: member. After `name_in_use`, a member accepted this node under its name.
+    name_released = 42,
   };
   using Value = std::variant<std::uint64_t, std::int64_t, std::string_view>;
   using Field = std::pair<std::string_view, Value>;

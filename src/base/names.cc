@@ -143,6 +143,8 @@ constexpr Name<Fact::Id> fact_names[] = {
     {Fact::Id::serf_status, "serf_status"},
     {Fact::Id::serf_rejoining, "serf_rejoining"},
     {Fact::Id::reconnected, "reconnected"},
+    {Fact::Id::name_in_use, "name_in_use"},
+    {Fact::Id::name_released, "name_released"},
 };
 static_assert(gapless(fact_names));
 

@@ -9,5 +9,6 @@ gossipod_layer(swim
           detector/responder.cc detector/suspicions.cc detector/verdicts.cc
           gossip/dissemination.cc gossip/piggyback.cc gossip/recent_broadcasts.cc
           gossip/retransmission.cc gossip/user_messages.cc
-          sync/catch_up.cc sync/comparison.cc sync/exchanges.cc sync/push_pull.cc
-          sync/recent_changes.cc sync/reconnect.cc sync/seeds.cc sync/stream_handler.cc)
+          sync/catch_up.cc sync/comparison.cc sync/exchanges.cc sync/join_retries.cc
+          sync/push_pull.cc sync/recent_changes.cc sync/reconnect.cc sync/seeds.cc
+          sync/stream_handler.cc)

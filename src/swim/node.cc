@@ -85,7 +85,8 @@ struct Node::Parts {
                      context.isolation.next_deadline(), context.history.next_deadline(),
                      responder.next_deadline(), claims.next_deadline(), push_pull.next_deadline(),
                      transmitter.next_deadline(), reconnect.next_deadline(), seeds.next_deadline(),
-                     reaper.next_deadline(), streams.next_deadline()});
+                     reaper.next_deadline(), streams.next_deadline(),
+                     join_retries.next_deadline()});
   }
 
   // The datagram may have been in the socket for so long that the others have moved on. Not every
@@ -162,6 +163,7 @@ struct Node::Parts {
   }
 
   const bool retries_seeds;
+  bool skips_packet = false;  // the rest of the current one
   Context context;
   MemberTable table;
   Suspicions suspicions;
@@ -178,6 +180,7 @@ struct Node::Parts {
   Transmitter transmitter{context, table, dissemination, comparison, recent_broadcasts, piggyback};
   Exchanges exchanges{context};
   PushPull push_pull{context, table, claims, exchanges, comparison};
+  JoinRetries join_retries{context, claims, exchanges, transmitter};
   Probes probes{context, table, comparison, transmitter, exchanges};
   Detector detector{context, table, claims, comparison, transmitter, push_pull, probes};
   Prober prober{context, table, reaper, probes, detector};
@@ -187,8 +190,8 @@ struct Node::Parts {
   Responder responder{context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds};
   UserMessages user_messages{context,   table,      dissemination, transmitter,
                              exchanges, comparison, broadcast_log, recent_broadcasts};
-  StreamHandler streams{context, table,     exchanges, push_pull,    seeds,
-                        probes,  responder, bonds,     user_messages};
+  StreamHandler streams{context, table,  exchanges, push_pull, join_retries,
+                        seeds,   probes, responder, bonds,     user_messages};
 };
 
 Node::Node(const Config& config, const NodeContext& context, TimePoint now)
@@ -226,6 +229,9 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     }
     void operator()(const wire::Ack& m) const {
       p.context.reporter.count(Counter::acks_received);
+      // This node is not a member yet, so the gossip that follows is not meant for it.
+      p.skips_packet = p.join_retries.on_ack(now, m.sequence);
+      if (p.skips_packet) return;
       p.compare(now, m.sequence, arrival.from, m.digest, m.broadcasts);
       if (p.probes.on_ack(now, arrival, m) || p.responder.on_ack(now, m.sequence)) return;
       p.context.reporter.count(Counter::drop_unexpected);
@@ -263,6 +269,8 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     trace(p.context.reporter, now, Fact::Id::message_received, arrival.from, message,
           {.piggyback = arrival.piggyback, .first = first});
   }
+  p.skips_packet = p.skips_packet && arrival.piggyback;
+  if (p.skips_packet) return;
   if (!arrival.piggyback) p.responder.on_datagram();
   p.transmitter.on_input(now);
   std::visit(Route{p, now, arrival}, message);
@@ -308,6 +316,7 @@ void Node::on_deadline(TimePoint now) {
   p.bonds.look(now);
   p.claims.on_deadline(now);
   p.reaper.on_deadline(now);
+  p.join_retries.on_deadline(now);
   p.push_pull.on_deadline(now);
   p.streams.on_deadline(now);
   if (const IdentityRef lost = p.reconnect.poll(now)) p.streams.greet(now, lost);

@@ -252,6 +252,12 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
         piggyback_.on_ping(now, packet, to);
       }
       break;
+    case Intention::Kind::plain_ping:
+      add(now, packet,
+          wire::Ping{.sequence = intention.sequence,
+                     .node = intention.subject ? intention.subject->name() : std::string_view{}},
+          to);
+      break;
     case Intention::Kind::indirect_ping: {
       const DigestField digest = comparison_.ours();
       add(now, packet,

@@ -28,6 +28,7 @@ namespace gossipod::swim {
 struct Intention {
   enum class Kind : std::uint8_t {
     ping,           // piggybacks; to a suspect with `buddy`: the suspicion instead of gossip
+    plain_ping,     // to a non-member: no gossip and no sender; `subject` may be empty
     indirect_ping,  // to `to`, about `subject`
     ack,            // of a ping to us
     relayed_ack,    // of a ping we sent for somebody else

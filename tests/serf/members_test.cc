@@ -236,6 +236,33 @@ TEST_F(SerfMembers, MissedForceLeaveIsResent) {
   EXPECT_EQ(seen(2, 3).status, Status::alive);
 }
 
+TEST_F(SerfMembers, ReturnsAtANewAddressWithinSecondsOfItsDeath) {
+  config.with_dead_reclaim_time(1ms);
+  for (const Duration downtime : {0s, 1s, 2s, 4s, 20s}) {
+    nodes.clear();
+    start_cluster(5);
+    const Endpoint old = seen(1, 5).endpoint;
+    for (int i = 1; i <= 4; ++i) loop->cut(seen(1, i).endpoint, old);
+    nodes.erase(5);
+    pass(downtime);
+    std::optional<Result<JoinReport>> joined;
+    SerfAsync::join(start(6, "n5"), Texts{address(1)}, {}, Replay::no,
+                    [&](Result<JoinReport> result) { joined = std::move(result); });
+    for (int i = 0; seen(1, 5).endpoint == old && seen(1, 5).status == Status::alive; ++i) {
+      ASSERT_LT(i, 600);
+      ASSERT_FALSE(joined);
+      pass(100ms);
+    }
+    pass(3s);
+    EXPECT_TRUE(joined && *joined);
+    for (const int i : {1, 2, 3, 4, 6}) {
+      EXPECT_EQ(seen(i, 5).status, Status::alive);
+      EXPECT_EQ(ip_to_string(seen(i, 5).endpoint), address(6));
+    }
+    loop->heal_all();
+  }
+}
+
 TEST_F(SerfMembers, JoinWithADuplicateNameFails) {
   start_cluster(1);  // there are no voters
   EXPECT_EQ(start(2, "n1").join(address(1), 20s).error().code, Errc::name_taken);

@@ -8,6 +8,7 @@
 
 #include "swim/formulas.h"
 #include "swim/members/compatibility.h"
+#include "swim/sync/own_address_reason.h"
 #include "wire/codec.h"
 
 namespace gossipod::swim {
@@ -20,7 +21,6 @@ void PushPull::begin(TimePoint now) {
 }
 
 void PushPull::on_deadline(TimePoint now) {
-  if (busy_at_ <= now) ask_the_busy(now);
   if (catch_up_.next_deadline() <= now) ask_again(now);
   if (next_at_ > now) return;
   next_at_ = now + interval_by_size();
@@ -141,22 +141,25 @@ void PushPull::open(TimePoint now, Exchange exchange) {
   exchanges_.open(now + context_.config.stream_timeout, std::move(exchange));
 }
 
-bool PushPull::ask_later(TimePoint now, const Exchange& exchange) {
-  if (exchange.operation == 0 || context_.leaving) return false;
-  if (now - exchange.since > busy_longest) return false;
-  const Duration wait = busy_first * (1 << std::min(exchange.tries, busy_doublings));
-  Later retry{now + wait + context_.rng.below(wait), exchange};
-  ++retry.exchange.tries;
-  busy_at_ = std::min(busy_at_, retry.at);
-  later_.push_back(std::move(retry));
-  return true;
+std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& exchange,
+                                               const wire::PushPull& remote) {
+  // Two halves of a cluster that find each other may both have the name: the others compare too.
+  const bool outsider = table_.live() == 1 || name_in_use_;
+  const bool joins = exchange.join && (exchange.operation != 0 || outsider);
+  if (!joins && !name_in_use_) return std::nullopt;
+  auto found = find_doubt(remote);
+  const std::string_view name = claims_.self()->name();
+  if (found && found->namesake && outsider && !std::exchange(name_in_use_, true)) {
+    const std::string address = to_string(found->namesake->endpoint);
+    context_.reporter.tell(now, Fact::Level::warning, Fact::Id::name_in_use,
+                           {{"member", name}, {"address", address}});
+  } else if (!found && std::exchange(name_in_use_, false)) {
+    context_.reporter.tell(now, Fact::Level::info, Fact::Id::name_released, {{"member", name}});
+  }
+  return joins ? std::move(found) : std::nullopt;
 }
 
-std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& exchange,
-                                               const wire::PushPull& remote) const {
-  // Two halves of a cluster that find each other may both have the name: the others compare too.
-  const bool alone = table_.live() == 1;
-  if (!exchange.join || (exchange.operation == 0 && !alone)) return std::nullopt;
+std::optional<PushPull::Doubt> PushPull::find_doubt(const wire::PushPull& remote) const {
   const Identity& self = *claims_.self();
   bool others = false;
   bool ours = false;
@@ -178,25 +181,12 @@ std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& ex
     return Doubt{{Errc::name_taken, std::string{self.name()},
                   (lives ? "the member at " : "a member that may be dead, at ") + to_string(*at) +
                       (lives ? " has that name" : ", still has that name")},
-                 !lives,
-                 !lives || now - exchange.since < goodbye_longest};
+                 JoinRetries::Namesake{*at, lives}};
   }
   if (others) return std::nullopt;
   return Doubt{{Errc::no_seed_answered,
                 {},
-                ours ? "that is this node's own address" : "the seed reported no members"}};
-}
-
-void PushPull::ask_the_busy(TimePoint now) {
-  busy_at_ = never;
-  std::erase_if(later_, [&](Later& retry) {
-    if (retry.at > now) {
-      busy_at_ = std::min(busy_at_, retry.at);
-      return false;
-    }
-    open(now, std::move(retry.exchange));
-    return true;
-  });
+                ours ? std::string{own_address_reason} : "the seed reported no members"}};
 }
 
 Bytes PushPull::user_state(bool join) const {

@@ -6,10 +6,9 @@
 // brings. One about a suspicion says who we are and what we believe of the peer: our doubts of
 // others would come back as the peer's.
 //
-// The answer many joiners need is encoded once per change, and shared. A seed that is too busy to
-// hear us is asked again, later and later, at random; so is one that knows our name at another
-// address, where it may be about to die: see Doubt. What others believe of the dead is only a
-// suspicion for us: they may be wrong, and we can ask.
+// The answer many joiners need is encoded once per change, and shared. What a seed's reply says
+// about this node's name is a Doubt. What others believe of the dead is only a suspicion for us:
+// they may be wrong, and we can ask.
 //
 // Threads: none.
 #pragma once
@@ -30,6 +29,7 @@
 #include "swim/sync/catch_up.h"
 #include "swim/sync/comparison.h"
 #include "swim/sync/exchanges.h"
+#include "swim/sync/join_retries.h"
 
 namespace gossipod::swim {
 
@@ -47,7 +47,7 @@ class PushPull {
   void begin(TimePoint now);
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const {
-    return std::min({next_at_, catch_up_.next_deadline(), busy_at_});
+    return std::min(next_at_, catch_up_.next_deadline());
   }
   // After an input: was that a burst?
   void watch(TimePoint now);
@@ -66,18 +66,18 @@ class PushPull {
   void on_ping(const Endpoint& from, const wire::Ping& ping);
   // From time to time, and not only to join.
   [[nodiscard]] bool is_regular() const { return next_at_ != never; }
-  // Asked again, the answer may be another one. False: it has been the same for too long.
-  [[nodiscard]] bool ask_later(TimePoint now, const Exchange& exchange);
 
   // Why an answer to a join does not make us a member. They say what they knew before they heard
   // us, and take nobody at another address while they remember the name.
   struct Doubt {
     Error why;
-    bool merge = false;    // whoever has our name is dead, or suspected: we are about to be one
-    bool passing = false;  // asked again, they may say something else
+    std::optional<JoinRetries::Namesake> namesake{};
+    // The namesake is suspected or dead, so this node is about to become a member.
+    [[nodiscard]] bool merge() const { return namesake && !namesake->alive; }
   };
+  // Also logs when this node's name turns out to be in use, and when it becomes free.
   [[nodiscard]] std::optional<Doubt> doubt(TimePoint now, const Exchange& exchange,
-                                           const wire::PushPull& remote) const;
+                                           const wire::PushPull& remote);
   // A question of a burst got no answer: so it has not brought nothing.
   void on_unanswered(TimePoint now);
   // Everything we know, as one message.
@@ -99,19 +99,8 @@ class PushPull {
   static constexpr int opinions_per_interval = 16;
   static constexpr std::uint32_t left_out_most = 9;
 
-  // A question that is asked later.
-  struct Later {
-    TimePoint at;
-    Exchange exchange;
-  };
-  static constexpr Duration busy_first = std::chrono::milliseconds{100};
-  static constexpr std::uint32_t busy_doublings = 4;
-  static constexpr Duration busy_longest = std::chrono::seconds{60};
-  // Until all have heard the goodbye of one that comes back at another address.
-  static constexpr Duration goodbye_longest = std::chrono::seconds{1};
-
+  [[nodiscard]] std::optional<Doubt> find_doubt(const wire::PushPull& remote) const;
   void ask_again(TimePoint now);
-  void ask_the_busy(TimePoint now);
   void remind();
   void pick_anybody();                              // into partner_
   [[nodiscard]] bool is_needless(TimePoint now);    // with partner_
@@ -143,8 +132,7 @@ class PushPull {
   const Comparison& comparison_;
   std::array<Cached, 2> cached_;  // by join
   std::vector<MemberIndex> partner_;
-  std::vector<Later> later_;
-  TimePoint busy_at_ = never;  // the first of them
+  bool name_in_use_ = false;  // at another address, according to the last reply
   TimePoint next_at_ = never;
   std::uint32_t left_out_ = 0;  // of the regular ones, in a row
   TimePoint opinion_at_{};      // not before

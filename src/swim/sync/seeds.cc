@@ -26,8 +26,8 @@ constexpr Duration shared_interval_max = std::chrono::hours{1};
 // Seeds are tried in batches with a pause, because one response may make the rest unnecessary.
 constexpr std::size_t batch_max = 8;
 constexpr Duration batch_pause = std::chrono::milliseconds{500};
-// Longer than any join takes, including PushPull's retries of busy seeds.
-constexpr Duration join_timeout = minutes{2};
+// Longer than any join takes, including its retries.
+constexpr Duration join_timeout = minutes{4};
 
 }  // namespace
 

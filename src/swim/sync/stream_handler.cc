@@ -116,14 +116,14 @@ void StreamHandler::on_reply(TimePoint now, const Exchange& exchange, const Endp
   const auto doubt = remote != nullptr ? push_pull_.doubt(now, exchange, *remote) : std::nullopt;
   // Where we are no member, we are not to know the others either.
   std::optional<Error> error;
-  if (!doubt || doubt->merge) error = take_reply(now, exchange, from, message);
+  if (!doubt || doubt->merge()) error = take_reply(now, exchange, from, message);
   if (!error && exchange.kind == Exchange::Kind::ping && exchange.asks == Exchange::Asks::bond &&
       std::get<wire::Ack>(message).keep != 0) {
     exchanges_.keep(exchange.stream);
     return bonds_.on_kept(now, exchange.stream);
   }
   exchanges_.finish(exchange.stream);
-  if (doubt && !error) return end(now, exchange, &doubt->why, doubt->passing);
+  if (doubt && !error) return end(now, exchange, &doubt->why, doubt->namesake);
   const bool greeted = exchange.asks == Exchange::Asks::greeting && !error;
   const IdentityRef met = greeted ? exchange.peer : IdentityRef{};
   end(now, exchange, error ? &*error : nullptr);
@@ -186,9 +186,11 @@ void StreamHandler::on_closed(TimePoint now, StreamId stream, const Error* why) 
   end(now, *exchange, why);
 }
 
-void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* why, bool passing) {
-  if (why != nullptr && (passing || why->code == Errc::busy) &&
-      push_pull_.ask_later(now, exchange)) {
+void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* why,
+                        const std::optional<JoinRetries::Namesake>& namesake) {
+  const bool closed = why != nullptr && why->code == Errc::busy;
+  if (namesake ? join_retries_.retry_name(now, exchange, *namesake)
+               : closed && join_retries_.retry_closed(now, exchange)) {
     context_.delayed(exchange.operation, *why);
     return exchanges_.end(now, exchange.stream);
   }

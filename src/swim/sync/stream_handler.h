@@ -30,12 +30,13 @@ namespace gossipod::swim {
 class StreamHandler {
  public:
   StreamHandler(Context& context, MemberTable& table, Exchanges& exchanges, PushPull& push_pull,
-                Seeds& seeds, Probes& probes, Responder& responder, Bonds& bonds,
-                UserMessages& user_messages)
+                JoinRetries& join_retries, Seeds& seeds, Probes& probes, Responder& responder,
+                Bonds& bonds, UserMessages& user_messages)
       : context_{context},
         table_{table},
         exchanges_{exchanges},
         push_pull_{push_pull},
+        join_retries_{join_retries},
         seeds_{seeds},
         probes_{probes},
         responder_{responder},
@@ -71,8 +72,8 @@ class StreamHandler {
                                                 const wire::StreamMessage& message);
   void on_answered(TimePoint now, const Exchange& ping);
   void on_unanswered(TimePoint now, const Exchange& ping, const Error& why);
-  // `passing`: asked again, the peer may say something else.
-  void end(TimePoint now, const Exchange& exchange, const Error* why, bool passing = false);
+  void end(TimePoint now, const Exchange& exchange, const Error* why,
+           const std::optional<JoinRetries::Namesake>& namesake = {});
   void answer(StreamId stream, bool join);
   void owe(TimePoint now, StreamId stream, bool join);
   void answer_owed();
@@ -89,6 +90,7 @@ class StreamHandler {
   MemberTable& table_;
   Exchanges& exchanges_;
   PushPull& push_pull_;
+  JoinRetries& join_retries_;
   Seeds& seeds_;
   Probes& probes_;
   Responder& responder_;

@@ -114,6 +114,15 @@ TEST(Joins, WhoSaysNothingKeepsTheOthersWaitingNotForLong) {
   EXPECT_EQ(bench.streams().size(), 2u);
 }
 
+// An overloaded seed still answers pings.
+void answer_pings(MachineBench& bench) {
+  for (const auto& packet : bench.sent()) {
+    if (const auto* ping = packet->first<wire::Ping>()) {
+      bench.hear(wire::Ack{.sequence = ping->sequence}, packet->to);
+    }
+  }
+}
+
 TEST(Joins, ABusySeedIsAskedAgain) {
   MachineBench bench;
   bench.node.join(bench.now, 3, {endpoint_of(2), {}});
@@ -126,6 +135,7 @@ TEST(Joins, ABusySeedIsAskedAgain) {
     bench.streams();
     bench.node.on_stream_closed(bench.now, orders[0].stream, &busy);
     EXPECT_EQ(bench.story(), "delayed");  // the operation goes on
+    answer_pings(bench);
     bench.pass(100ms * (1 << i));
     EXPECT_EQ(opened(bench.orders), 0u);
     bench.pass(100ms * (1 << i));
@@ -137,7 +147,8 @@ TEST(Joins, ABusySeedIsAskedAgain) {
   EXPECT_EQ(bench.story(), "join b, done");
 }
 
-TEST(Joins, ButNotForEver) {
+// Returns how long a join takes to fail if the seed closes every connection.
+Duration time_to_give_up(bool answers_pings) {
   MachineBench bench;
   bench.node.join(bench.now, 3, {endpoint_of(2), {}});
   bench.story();
@@ -149,12 +160,35 @@ TEST(Joins, ButNotForEver) {
       bench.node.on_stream_opened(bench.now, order.stream);
       bench.node.on_stream_closed(bench.now, order.stream, &busy);
     }
-    ASSERT_LT(bench.now - start, 2min);
+    if (answers_pings) answer_pings(bench);
+    if (bench.now - start >= 2min) return Duration::max();
     bench.pass(100ms);
+    bench.collect();
   }
-  EXPECT_GT(bench.now - start, 1min);
-  ASSERT_TRUE(bench.events.back().error.has_value());
-  EXPECT_EQ(bench.events.back().error->code, Errc::busy);
+  EXPECT_EQ(bench.events.back().error.value_or(Error{}).code, Errc::busy);
+  return bench.now - start;
+}
+
+TEST(Joins, ButNotForEver) {
+  const Duration time = time_to_give_up(true);
+  EXPECT_GT(time, 1min);
+  EXPECT_LT(time, 2min);
+}
+
+TEST(Joins, APortThatIsNoMemberFailsWithinSeconds) { EXPECT_LT(time_to_give_up(false), 4s); }
+
+TEST(Joins, GossipFromABusySeedIsIgnoredUntilTheJoin) {
+  MachineBench bench;
+  bench.node.join(bench.now, 3, {endpoint_of(2), {}});
+  const Error busy{Errc::busy, {}, "reset"};
+  bench.node.on_stream_closed(bench.now, bench.streams().at(0).stream, &busy);
+  answer_pings(bench);
+  const Endpoint other = endpoint_of(5);
+  bench.hear_behind(wire::Alive{
+      .incarnation = Incarnation{1}, .node = "e", .address = other.address(), .port = other.port});
+  EXPECT_EQ(bench.belief("e"), "none");
+  bench.hear_alive("e", 5, 1);
+  EXPECT_EQ(bench.belief("e"), "alive/1");
 }
 
 // It cannot know whether others joined beside it, and told nobody of what it learned.

@@ -1,0 +1,97 @@
+#include "swim/sync/join_retries.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace gossipod::swim {
+namespace {
+
+// Exponential backoff while a seed closes connections. Each wait is randomly up to twice as long.
+constexpr Duration closed_first_wait = std::chrono::milliseconds{100};
+constexpr std::uint32_t closed_doublings = 4;
+constexpr std::uint32_t closed_retries_unanswered = 4;  // 1.5 to 3 s
+constexpr Duration closed_timeout = std::chrono::seconds{60};
+
+// Multiplied by the number of waiting joins, so that their total rate is constant.
+constexpr Duration name_wait = std::chrono::milliseconds{250};
+// Covers failure detection, and the time for which memberlist keeps a dead member's name.
+constexpr Duration name_timeout = std::chrono::minutes{3};
+// A namesake that answers may be leaving, and the seed may not know that yet.
+constexpr Duration leave_propagation = std::chrono::seconds{1};
+
+}  // namespace
+
+bool JoinRetries::retry_closed(TimePoint now, const Exchange& join) {
+  if (join.operation == 0 || context_.leaving || now - join.since > closed_timeout) return false;
+  if (!has_answered(join.to, join.since)) {
+    if (join.tries >= closed_retries_unanswered) return false;
+    ping(now, join.to, join.peer);
+  }
+  Exchange next = join;
+  ++next.tries;
+  schedule(now, closed_first_wait * (1 << std::min(join.tries, closed_doublings)), std::move(next));
+  return true;
+}
+
+bool JoinRetries::retry_name(TimePoint now, const Exchange& join, const Namesake& namesake) {
+  if (context_.leaving || now - join.since > name_timeout) return false;
+  if (join.operation == 0 && !retries_.empty()) return false;  // one background join is enough
+  if (namesake.alive) {
+    const bool reachable = context_.config.allows(namesake.endpoint);
+    const bool lives =
+        !reachable || namesake.endpoint == join.to || has_answered(namesake.endpoint, join.since);
+    if (lives && now - join.since >= leave_propagation) return false;
+    if (!lives) ping(now, namesake.endpoint, claims_.self());
+  }
+  schedule(now, name_wait * static_cast<std::int64_t>(retries_.size() + 2), join);
+  return true;
+}
+
+void JoinRetries::schedule(TimePoint now, Duration wait, Exchange join) {
+  const TimePoint at = now + wait + context_.rng.below(wait);
+  next_at_ = std::min(next_at_, at);
+  retries_.push_back({at, std::move(join)});
+}
+
+void JoinRetries::on_deadline(TimePoint now) {
+  if (next_at_ > now) return;
+  next_at_ = never;
+  std::erase_if(retries_, [&](Retry& retry) {
+    if (retry.at > now) {
+      next_at_ = std::min(next_at_, retry.at);
+      return false;
+    }
+    exchanges_.open(now + context_.config.stream_timeout, std::move(retry.join));
+    return true;
+  });
+}
+
+void JoinRetries::ping(TimePoint now, const Endpoint& to, const IdentityRef& expected) {
+  std::erase_if(pinged_, [&](const Pinged& old) { return now - old.sent_at > name_timeout; });
+  auto known = std::ranges::find(pinged_, to, &Pinged::endpoint);
+  if (known == pinged_.end()) {
+    known = pinged_.insert(known, {.endpoint = to, .sequence = transmitter_.next_sequence()});
+  }
+  known->sent_at = now;
+  transmitter_.queue(now, {.kind = Intention::Kind::plain_ping,
+                           .to = to,
+                           .peer = expected,
+                           .subject = expected,
+                           .sequence = known->sequence,
+                           .incarnation = {},
+                           .payload = {}});
+}
+
+bool JoinRetries::on_ack(TimePoint now, SequenceNumber sequence) {
+  const auto known = std::ranges::find(pinged_, sequence, &Pinged::sequence);
+  if (known == pinged_.end()) return false;
+  known->answered_at = now;
+  return true;
+}
+
+bool JoinRetries::has_answered(const Endpoint& endpoint, TimePoint since) const {
+  const auto known = std::ranges::find(pinged_, endpoint, &Pinged::endpoint);
+  return known != pinged_.end() && known->answered_at >= since;
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,72 @@
+// JoinRetries: repeats a join whose failure may be temporary. There are two such failures, and a
+// ping tells each from a permanent failure that looks the same:
+//
+// - The seed closes the connection without responding. An overloaded member does that, but so does
+//   another service, or a member with another label. Only the overloaded member answers the ping.
+// - The seed knows this node's name at another address. If nothing answers there, it belongs to an
+//   earlier run of this node, and the cluster is about to declare it dead.
+//
+// Threads: not thread-safe. Bounded by the number of joins in progress.
+#pragma once
+
+#include <gossipod/swim/types.h>
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "swim/context.h"
+#include "swim/members/claims.h"
+#include "swim/sync/exchanges.h"
+#include "swim/transmitter.h"
+
+namespace gossipod::swim {
+
+class JoinRetries {
+ public:
+  // Another member that has this node's name, according to a seed.
+  struct Namesake {
+    Endpoint endpoint;
+    bool alive = false;  // not suspected or dead
+  };
+
+  JoinRetries(Context& context, const Claims& claims, Exchanges& exchanges,
+              Transmitter& transmitter)
+      : context_{context}, claims_{claims}, exchanges_{exchanges}, transmitter_{transmitter} {}
+
+  // These return false if the failure is final.
+  [[nodiscard]] bool retry_closed(TimePoint now, const Exchange& join);
+  [[nodiscard]] bool retry_name(TimePoint now, const Exchange& join, const Namesake& namesake);
+
+  // Returns false if the ack does not answer one of these pings.
+  bool on_ack(TimePoint now, SequenceNumber sequence);
+  void on_deadline(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const { return next_at_; }
+
+ private:
+  struct Retry {
+    TimePoint at;
+    Exchange join;
+  };
+  struct Pinged {
+    Endpoint endpoint;
+    SequenceNumber sequence;
+    TimePoint sent_at{};
+    TimePoint answered_at = TimePoint::min();
+  };
+
+  void schedule(TimePoint now, Duration wait, Exchange join);
+  void ping(TimePoint now, const Endpoint& to, const IdentityRef& expected);
+  [[nodiscard]] bool has_answered(const Endpoint& endpoint, TimePoint since) const;
+
+  Context& context_;
+  const Claims& claims_;
+  Exchanges& exchanges_;
+  Transmitter& transmitter_;
+  std::vector<Retry> retries_;
+  std::vector<Pinged> pinged_;
+  TimePoint next_at_ = never;
+};
+
+}  // namespace gossipod::swim
