@@ -28,8 +28,8 @@ struct JoinOptions {
 
 // What a join achieved, seed by seed, in the order given. All addresses of a host name are asked;
 // the seed has answered when one of them has, and the others go on in the background. Seeds that
-// resolve only to this node have an error, unless they end in "+self": then they count as
-// contacted, and `address` omits the suffix.
+// resolve only to this node have an error. For a seed that ends in "+self", this node itself counts
+// as contacted, and only its entry keeps the suffix; a second entry reports other failed addresses.
 struct JoinReport {
   struct Seed {
     std::string address;         // as given

@@ -13,6 +13,7 @@
 
 #include "cluster/join/join.h"
 #include "cluster/node_config.h"
+#include "runtime/sockets/routes.h"
 
 namespace gossipod::cluster {
 namespace {
@@ -129,6 +130,18 @@ void NodeCore::touch() {
 Result<void> NodeCore::attach(SharedLoop& shared, const Config& config) {
   Loop& loop = shared.loop();
   const LinkOptions options{config.bind, config.socket_buffer_bytes};
+  // Like Serf's, a Serf node's 0.0.0.0 includes IPv6 where the system has it.
+  const bool needs_v6 = config.advertise && !config.advertise->is_v4();
+  if (has_sockets(loop) && config.bind.is_v4() && config.bind.is_unspecified() &&
+      (needs_v6 || layer_)) {
+    const Endpoint both = *Endpoint::from_ip("::", config.bind.port);
+    auto link = loop.attach({both, config.socket_buffer_bytes}, *driver_);
+    if (!link && needs_v6) return link.error();
+    if (link) {
+      link_ = std::move(*link);
+      return {};
+    }
+  }
   if (parts_.link_factory) turns_ = loop.drive(*driver_);
   auto link = parts_.link_factory ? parts_.link_factory(loop, options, *driver_)
                                   : loop.attach(options, *driver_);
@@ -346,7 +359,11 @@ bool NodeCore::is_own(const Endpoint& endpoint) const {
   if (loop_ == nullptr) return false;
   const swim::Node& node = machine();
   const swim::MemberView own = node.member(node.self());
-  return endpoint == link_->local() || endpoint == own.identity->endpoint();
+  const Endpoint bound = link_->local();
+  if (endpoint == bound || endpoint == own.identity->endpoint()) return true;
+  const bool receives =
+      bound.is_unspecified() && endpoint.port == bound.port && (endpoint.is_v4() || !bound.is_v4());
+  return receives && has_sockets(loop_->loop()) && runtime::is_local_address(endpoint);
 }
 
 void NodeCore::call_in(Duration span, std::function<void()> what) {
@@ -384,9 +401,8 @@ void NodeCore::tell_seeds(std::vector<Endpoint> all) {
 // --- The address that others are told
 
 std::optional<Endpoint> NodeCore::choose_address(const Config& config, const Loop& loop) {
-  // A link of somebody else's, and a virtual one, have addresses of their own kind.
-  const bool ours = !parts_.link_factory && loop.can_watch();
-  if (!ours || config.advertise || !link_->local().is_unspecified()) return std::nullopt;
+  if (!has_sockets(loop) || config.advertise || !link_->local().is_unspecified())
+    return std::nullopt;
   address_ = std::make_unique<OwnAddress>();
   return address_->choose(config, link_->local()).endpoint;
 }

@@ -158,6 +158,10 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   void notice_serf(TimePoint now, const swim::Identity& member);
   void tell_started(TimePoint now, const Config& config);
   // Where we find out ourselves what others are told to reach us by.
+  // False for custom and virtual links, which have addresses of their own kind.
+  [[nodiscard]] bool has_sockets(const Loop& loop) const {
+    return !parts_.link_factory && loop.can_watch();
+  }
   [[nodiscard]] std::optional<Endpoint> choose_address(const Config& config, const Loop& loop);
   void follow_address();
   void follow_wall_clock(TimePoint now);

@@ -22,6 +22,7 @@ NetworkQueries NetworkQueries::real() {
 const OwnAddress::Choice& OwnAddress::choose(const Config& config, const Endpoint& bound) {
   allowed_ = config.allowed;
   bound_ = bound;
+  prefers_v4_ = config.bind.is_v4();
   choice_ = find();
   return choice_;
 }
@@ -92,12 +93,20 @@ void OwnAddress::look() {
 // --- Address selection
 
 OwnAddress::Choice OwnAddress::find() const {
-  if (auto found = find_towards(seeds_)) return *found;
+  if (bound_.is_v4()) return find(true);
+  if (prefers_v4_) {
+    if (Choice found = find(true); found.fits) return found;
+  }
+  return find(false);
+}
+
+OwnAddress::Choice OwnAddress::find(bool only_v4) const {
+  if (auto found = find_towards(seeds_, only_v4)) return *found;
   if (uses_.members) {
-    if (auto found = find_towards(uses_.members())) return *found;
+    if (auto found = find_towards(uses_.members(), only_v4)) return *found;
   }
   std::vector<bool> families{true};  // true means IPv4
-  if (!bound_.is_v4()) families = {false, true};
+  if (!only_v4) families = {false, true};
   const auto here = [&](std::optional<Endpoint> address, const char* why) {
     address->port = bound_.port;
     return Choice{.endpoint = *address, .why = why};
@@ -130,12 +139,12 @@ OwnAddress::Choice OwnAddress::find() const {
   return none;
 }
 
-std::optional<OwnAddress::Choice> OwnAddress::find_towards(
-    const std::vector<Endpoint>& others) const {
+std::optional<OwnAddress::Choice> OwnAddress::find_towards(const std::vector<Endpoint>& others,
+                                                           bool only_v4) const {
   // Container networks appear and disappear, so keep the current address while it reaches any peer.
   std::optional<Choice> found;
   for (const Endpoint& other : others) {
-    if (bound_.is_v4() && !other.is_v4()) continue;
+    if (only_v4 && !other.is_v4()) continue;
     auto address = network_.towards(other);
     if (!fits(address)) continue;
     address->port = bound_.port;

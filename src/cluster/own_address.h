@@ -82,7 +82,9 @@ class OwnAddress {
   static constexpr Duration recheck_interval = std::chrono::seconds{10};
 
   [[nodiscard]] Choice find() const;
-  [[nodiscard]] std::optional<Choice> find_towards(const std::vector<Endpoint>& others) const;
+  [[nodiscard]] Choice find(bool only_v4) const;
+  [[nodiscard]] std::optional<Choice> find_towards(const std::vector<Endpoint>& others,
+                                                   bool only_v4) const;
   [[nodiscard]] std::optional<Endpoint> find_any(bool v4, std::vector<Endpoint> addresses) const;
   [[nodiscard]] bool fits(const std::optional<Endpoint>& address) const;
   void watch();
@@ -92,6 +94,7 @@ class OwnAddress {
   NetworkQueries network_;
   std::vector<Prefix> allowed_;
   Endpoint bound_;
+  bool prefers_v4_ = false;  // 0.0.0.0 was configured, even if bound_ includes IPv6
   std::vector<Endpoint> seeds_;
   Choice choice_;
   Uses uses_;

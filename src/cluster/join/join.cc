@@ -6,9 +6,17 @@
 #include <utility>
 
 #include "cluster/node_core.h"
+#include "swim/sync/own_address_reason.h"
 
 namespace gossipod::cluster {
 namespace {
+
+constexpr std::string_view only_self_reason = "resolves only to this node";
+
+// The seed is one of this node's addresses, or leads back to it through NAT or a load balancer.
+bool means_self(const Error& error) {
+  return error.detail == only_self_reason || error.detail == swim::own_address_reason;
+}
 
 const char* unfinished_text(Errc reason) {
   switch (reason) {
@@ -63,6 +71,7 @@ void Join::Row::settle(std::optional<Error> what) {
   if (attempts > 0) --attempts;
   if (settled) return;
   settled = !what || attempts == 0;
+  (what && means_self(*what) ? has_self : has_others) = true;
   if (!what) {
     error.reset();
   } else if (!error || what->code == Errc::name_taken) {
@@ -74,7 +83,7 @@ void Join::Row::settle(std::optional<Error> what) {
 
 void Join::Row::give_up(Errc code, std::string text) {
   if (settled) return;
-  settled = true;
+  settled = has_others = true;
   // Every retry reported a name conflict, which is more informative than the timeout.
   if (delayed && delayed->code == Errc::name_taken && code == Errc::timed_out) {
     error = delayed;
@@ -99,28 +108,38 @@ void Join::start_attempts(NodeCore& core) {
     const auto [index, where] = waiting_.front();
     waiting_.pop_front();
     ++running_;
-    if (!where) {
-      look_up(core, index);
-      continue;
-    }
-    const Seed& seed = rows_[index].seed;
-    if (core.is_own(*where)) {
-      on_own_address(core, index);
-      continue;
-    }
-    const auto self = shared_from_this();
-    const auto done = [this, self, &core, row = index](const auto& result) {
-      on_result(core, row, result ? std::nullopt : std::optional{result.error()});
-    };
-    const auto delayed = [this, self, row = index](const Error& why) {
-      complete_if([&]() -> std::optional<Result<JoinReport>> {
-        rows_[row].delayed = why;
-        return std::nullopt;
-      });
-    };
-    core.operate({done, delayed}, &swim::Node::join, Peer{*where, seed.name});
+    where ? contact(core, index, *where) : look_up(core, index);
   }
   starting_ = false;
+}
+
+void Join::contact(NodeCore& core, std::size_t index, const Endpoint& where) {
+  const Seed& seed = rows_[index].seed;
+  if (core.is_own(where)) {
+    return on_result(core, index,
+                     Error{Errc::no_seed_answered, seed.address, std::string{only_self_reason}});
+  }
+  // Once the seed has closed a connection, this attempt does not count towards `at_once`.
+  const auto closed = std::make_shared<bool>(false);
+  const auto done = [this, self = shared_from_this(), &core, index, closed](const auto& result) {
+    if (*closed) {
+      --rows_[index].closed;
+      ++running_;
+    }
+    on_result(core, index, result ? std::nullopt : std::optional{result.error()});
+  };
+  const auto delayed = [this, self = shared_from_this(), &core, index, closed](const Error& why) {
+    if (why.code == Errc::busy && !std::exchange(*closed, true)) {
+      ++rows_[index].closed;
+      --running_;
+    }
+    complete_if([&] {
+      rows_[index].delayed = why;
+      return outcome_if_decided();
+    });
+    start_attempts(core);
+  };
+  core.operate({done, delayed}, &swim::Node::join, Peer{where, seed.name});
 }
 
 void Join::look_up(NodeCore& core, std::size_t index) {
@@ -130,7 +149,8 @@ void Join::look_up(NodeCore& core, std::size_t index) {
     // A name may resolve to the whole cluster, including this node.
     std::vector<Endpoint> others = *found;
     std::erase_if(others, [&](const Endpoint& endpoint) { return core.is_own(endpoint); });
-    if (others.empty()) return on_own_address(core, index);
+    if (others.size() < found->size()) mark_self(index);
+    if (others.empty()) return contact(core, index, found->front());
     for (const Endpoint& endpoint : others) waiting_.push_back({index, endpoint});
     rows_[index].attempts += others.size() - 1;  // the lookup counted as one
     --running_;
@@ -140,37 +160,44 @@ void Join::look_up(NodeCore& core, std::size_t index) {
       *rows_[index].seed.place, [this, self] { return !given_up(); }, done);
 }
 
-void Join::on_own_address(NodeCore& core, std::size_t index) {
-  Row& row = rows_[index];
+void Join::mark_self(std::size_t index) {
   complete_if([&]() -> std::optional<Result<JoinReport>> {
-    row.is_self = true;
+    rows_[index].has_self = true;
     return std::nullopt;
   });
-  on_result(core, index,
-            Error{Errc::no_seed_answered, row.seed.address, "resolves only to this node"});
 }
 
 void Join::on_result(NodeCore& core, std::size_t index, std::optional<Error> error) {
   --running_;
   if (error && error->code == Errc::stopped) give_up(Errc::stopped);
   const bool succeeded = !error;
-  const bool over = complete_if([&]() -> std::optional<Result<JoinReport>> {
+  if (succeeded) ++successes_;
+  const bool over = complete_if([&] {
     rows_[index].settle(std::move(error));
-    if (!std::ranges::all_of(rows_, &Row::settled)) return std::nullopt;
-    return outcome();
+    return outcome_if_decided();
   });
   if (succeeded && !over) wait_for_others(core);
   start_attempts(core);
 }
 
+std::optional<Result<JoinReport>> Join::outcome_if_decided() {
+  const bool decided = std::ranges::all_of(rows_, [&](const Row& row) {
+    return row.settled || (successes_ > 0 && row.closed == row.attempts);
+  });
+  if (!decided) return std::nullopt;
+  return outcome_so_far();
+}
+
+Result<JoinReport> Join::outcome_so_far() {
+  for (Row& row : rows_) row.give_up(Errc::timed_out, "no response yet");
+  return outcome();
+}
+
 // The node has joined, so silent seeds may delay the caller only by the grace period.
 void Join::wait_for_others(NodeCore& core) {
-  core.call_in(grace_, [this, self = shared_from_this(), seen = ++successes_] {
+  core.call_in(grace_, [this, self = shared_from_this(), seen = successes_] {
     if (seen != successes_) return;  // a later response restarted the grace period
-    complete_if([&] {
-      for (Row& row : rows_) row.give_up(Errc::timed_out, "no response yet");
-      return std::optional{outcome()};
-    });
+    complete_if([&] { return std::optional{outcome_so_far()}; });
   });
 }
 
@@ -183,8 +210,9 @@ Result<JoinReport> Join::unfinished(Errc reason) {
 Result<JoinReport> Join::outcome() const {
   JoinReport report;
   for (const Row& row : rows_) {
-    const bool accepted_self = row.is_self && row.seed.may_be_self;
-    report.seeds.push_back({row.seed.address, accepted_self ? std::nullopt : row.error});
+    const bool only_self = row.error && row.has_self && row.seed.may_be_self;
+    if (only_self) report.seeds.push_back({row.seed.address + "+self", std::nullopt});
+    if (!only_self || row.has_others) report.seeds.push_back({row.seed.address, row.error});
   }
   if (std::ranges::any_of(rows_, [](const Row& row) { return !row.error; })) return report;
   for (const Errc ended : {Errc::stopped, Errc::cancelled, Errc::left, Errc::name_taken}) {

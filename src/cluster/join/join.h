@@ -2,7 +2,8 @@
 //
 // Every address of a host name is contacted; otherwise two halves of a starting cluster could each
 // find only themselves. A seed succeeds as soon as one of its addresses responds. Its remaining
-// addresses, and seeds still silent after the grace period, are contacted in the background.
+// addresses, and seeds still silent after the grace period, are contacted in the background. An
+// address that closes connections is retried without delaying any other.
 //
 // Threads: start() runs on the event loop; otherwise as for Pending. After a timeout or a
 // cancellation it starts no further attempts and reports the results so far.
@@ -36,7 +37,9 @@ class Join final : public Pending<JoinReport> {
     bool settled = false;          // the result is final
     std::optional<Error> error;    // accumulates over the seed's addresses until settled
     std::optional<Error> delayed;  // why an attempt is being retried
-    bool is_self = false;          // resolves only to this node
+    std::size_t closed = 0;        // attempts that retry a closed connection; event loop only
+    bool has_self = false;         // one of its addresses is this node
+    bool has_others = false;       // one of its addresses is not
     void settle(std::optional<Error> what);
     void give_up(Errc code, std::string text);
   };
@@ -47,9 +50,12 @@ class Join final : public Pending<JoinReport> {
   };
 
   void start_attempts(NodeCore& core);
+  void contact(NodeCore& core, std::size_t index, const Endpoint& where);
   void look_up(NodeCore& core, std::size_t index);
   void on_result(NodeCore& core, std::size_t index, std::optional<Error> error);
-  void on_own_address(NodeCore& core, std::size_t index);
+  void mark_self(std::size_t index);
+  [[nodiscard]] std::optional<Result<JoinReport>> outcome_if_decided();
+  [[nodiscard]] Result<JoinReport> outcome_so_far();
   [[nodiscard]] Result<JoinReport> unfinished(Errc reason) override;
   [[nodiscard]] Result<JoinReport> outcome() const;
   [[nodiscard]] Error all_errors(Errc code) const;

@@ -5,6 +5,7 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 
+#include <algorithm>
 #include <cstring>
 
 #include "runtime/posix/new_socket.h"
@@ -39,6 +40,14 @@ std::optional<Endpoint> source_towards(const Endpoint& to) {
   Endpoint source = from_sockaddr(address);
   source.port = 0;
   return source;
+}
+
+bool is_local_address(const Endpoint& address) {
+  if (address.is_loopback()) return true;
+  const auto source = source_towards(address);
+  if (source && source->ip == address.ip) return true;
+  // The route to a secondary address has the interface's primary address as its source.
+  return std::ranges::count(own_addresses(), address.ip, &Endpoint::ip) > 0;
 }
 
 std::vector<Endpoint> own_addresses() {

@@ -16,6 +16,9 @@ namespace gossipod::runtime {
 // Returns the source address for a destination, with port 0, or nullopt if there is no route.
 [[nodiscard]] std::optional<Endpoint> source_towards(const Endpoint& to);
 
+// Whether packets to this IP address are delivered to this machine.
+[[nodiscard]] bool is_local_address(const Endpoint& address);
+
 enum class Family { v4, v6 };
 // Returns the source address of the default route, or nullopt if there is none or netlink fails.
 [[nodiscard]] std::optional<Endpoint> default_source(Family family);

@@ -52,6 +52,7 @@ class OwnAddressTest : public testing::Test {
  protected:
   std::string choose(std::string_view bound, const std::vector<std::string_view>& allowed = {}) {
     Config config;
+    config.bind = at(bound, 7946);
     for (const std::string_view cidr : allowed) config.allowed.push_back(*Prefix::parse(cidr));
     return shown(own.choose(config, at(bound, 7946)));
   }
