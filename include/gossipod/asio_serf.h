@@ -39,10 +39,14 @@ class AsioSerf {
         },
         std::forward<Token>(token), options.cancel);
   }
-  // void(Result<void>), also for the next four operations.
+  // void(Result<void>), also for the next five operations.
   template <class Token>
   auto async_leave(Token&& token, Duration longest = forever) const {
     return call<void>(longest, std::forward<Token>(token), SerfAsync::leave);
+  }
+  template <class Token>
+  auto async_leave_for_restart(Token&& token, Duration longest = forever) const {
+    return call<void>(longest, std::forward<Token>(token), SerfAsync::leave_for_restart);
   }
   template <class Token>
   auto async_force_leave(std::string member, bool prune, Token&& token) const {

@@ -86,6 +86,8 @@ class GOSSIPOD_EXPORT Serf {
   // Leaves gracefully, so that other members report a leave and not a failure. Takes at most twice
   // Options::broadcast_timeout plus Options::leave_propagate_delay. Safe to call twice.
   Result<void> leave(Duration longest);
+  // The same, but the snapshot keeps its members, so that the next start rejoins them.
+  Result<void> leave_for_restart(Duration longest);
   // Marks a failed member as left on all members. With `prune` it is also removed at once. A live
   // member refutes this and stays in the cluster. Errors: timed_out.
   Result<void> force_leave(std::string_view member, bool prune = false);
@@ -144,6 +146,7 @@ class GOSSIPOD_EXPORT SerfAsync {
   static void join(const Serf& node, std::span<const std::string> seeds, const JoinOptions& options,
                    serf::Replay replay, Done<JoinReport> done);
   static void leave(const Serf& node, const std::stop_token& cancel, Done<void> done);
+  static void leave_for_restart(const Serf& node, const std::stop_token& cancel, Done<void> done);
   static void force_leave(const Serf& node, std::string_view member, bool prune,
                           const std::stop_token& cancel, Done<void> done);
   static void set_tags(const Serf& node, const serf::Tags& tags, const std::stop_token& cancel,

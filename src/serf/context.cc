@@ -120,7 +120,7 @@ void Context::record(std::string_view name, const Endpoint& at, Status status) {
 
 void Context::record(Snapshot::Clock clock, LamportTime used) {
   LamportTime& recorded = recorded_[static_cast<std::size_t>(clock)];
-  if (used <= recorded || (leaving && !options.rejoin_after_leave)) return;
+  if (used <= recorded) return;
   recorded = used;
   snapshot_lines += Snapshot::line(clock, used);
 }

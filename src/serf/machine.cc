@@ -195,11 +195,11 @@ Result<void> Machine::begin_join(bool replay, std::function<bool()> running) {
 }
 
 // Send the intent first, because Serf agents treat a SWIM leave without one as a failure.
-void Machine::leave(Done done) {
+void Machine::leave(Done done, Peers peers) {
+  if (peers == Peers::forget) context_.snapshot_lines += Snapshot::leave_line;
   if (left_) return done({});
   wait_for_leave_.push_back(std::move(done));
   if (std::exchange(context_.leaving, true)) return;
-  context_.snapshot_lines += Snapshot::leave_line;
   roster_.announce_leave(context_.config.name, false, [this](const auto&) { leave_swim(); });
 }
 

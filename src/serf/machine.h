@@ -30,6 +30,8 @@ namespace gossipod::serf {
 
 class Machine final : private swim::Delegate {
  public:
+  enum class Peers : std::uint8_t { forget, keep };  // in the snapshot, after a leave
+
   // `config` comes from configure(). Only the two veto hooks of `given.delegate` are called.
   Machine(const Config& config, const Options& options, const Snapshot& snapshot,
           const swim::NodeContext& given, TimePoint now);
@@ -45,7 +47,7 @@ class Machine final : private swim::Delegate {
   // --- Commands
   // Registers a join, which counts as in progress while `running` returns true.
   Result<void> begin_join(bool replay, std::function<bool()> running);
-  void leave(Done done);
+  void leave(Done done, Peers peers = Peers::forget);
   void force_leave(const std::string& member, bool prune, Done done);
   void set_tags(const Tags& tags, Done done);
   Result<void> event(std::string_view name, std::string_view payload, bool coalesce) {

@@ -58,7 +58,7 @@ bool read_line(Snapshot& snapshot, std::string_view line) {
     return true;
   }
   if (trimmed(line) != trimmed(Snapshot::leave_line)) return line.starts_with(obsolete_prefix);
-  if (!snapshot.rejoin_after_leave) snapshot = {};
+  if (!snapshot.rejoin_after_leave) snapshot.members.clear();
   return true;
 }
 

@@ -72,6 +72,7 @@ TEST_F(SerfKeys, FailuresNameTheMemberAndTheReason) {
   run(KeyAction::install, 1);
   EXPECT_TRUE(
       report.messages["n2"].starts_with("Failed to write keyring file: " + options.keyring_path));
+  EXPECT_EQ(n(2).node().keys().size(), 1U);
   EXPECT_EQ(n(1).keys(KeyAction::install, as_bytes("short"))->messages["n2"],
             "key size must be 16, 24 or 32 bytes");
   loop->cut_datagrams(seen(1, 2).endpoint, seen(1, 1).endpoint);

@@ -40,14 +40,14 @@ TEST_F(SerfSnapshot, ReadsTheFirstReleasedFormat) {
   EXPECT_EQ(std::tuple(stats.member_time, stats.event_time, stats.query_time), std::tuple(6, 3, 2));
 }
 
-TEST_F(SerfSnapshot, LeaveClearsTheStateUnlessRejoinIsSet) {
+TEST_F(SerfSnapshot, LeaveClearsTheMembersUnlessRejoinIsSet) {
   const std::string lines =
       "alive: d 127.0.0.1:17949\nalive: a 127.0.0.1:17946\nnot-alive: a\nclock: 7\nevent-clock: "
       "9\nquery-clock: 14\nleave\nclock: 8\n";
   Snapshot forgets, keeps{.rejoin_after_leave = true};
   forgets.replay(lines);
   keeps.replay(lines);
-  EXPECT_EQ(forgets.text(), "clock: 8\nevent-clock: 0\nquery-clock: 0\n");
+  EXPECT_EQ(forgets.text(), "clock: 8\nevent-clock: 9\nquery-clock: 14\n");
   EXPECT_EQ(keeps.text(), "alive: d 127.0.0.1:17949\nclock: 8\nevent-clock: 9\nquery-clock: 14\n");
 }
 
@@ -74,6 +74,23 @@ TEST_F(SerfSnapshot, RejoinsAfterALeaveOnlyIfConfigured) {
     pass(2min);
     EXPECT_EQ(seen(1, 3).status, rejoin ? Status::alive : Status::left);
   }
+}
+
+TEST_F(SerfSnapshot, RejoinsAfterALeaveForARestart) {
+  start_three();
+  EXPECT_TRUE(n(1).event("handled", ""));
+  pass(1s);
+  EXPECT_TRUE(n(3).leave_for_restart(20s));
+  EXPECT_EQ(seen(1, 3).status, Status::left);
+  EXPECT_TRUE(n(1).event("missed", ""));
+  start(3);
+  pass(2s);
+  EXPECT_EQ(seen(1, 3).status, Status::alive);
+  EXPECT_EQ(n(3).stats().events, 1U);
+
+  EXPECT_TRUE(n(3).leave_for_restart(20s));
+  EXPECT_TRUE(n(3).leave(20s));
+  EXPECT_TRUE(on_disk().members.empty());
 }
 
 TEST_F(SerfSnapshot, FailedMembersAreRetriedAfterARestartUntilTheTimeout) {

@@ -81,8 +81,8 @@ class Serf::Impl {
   }
 
   // --- Commands
-  static Command<void> leave() {
-    return [](auto& machine, const auto& done) { machine.leave(done); };
+  static Command<void> leave(serf::Machine::Peers peers) {
+    return [peers](auto& machine, const auto& done) { machine.leave(done, peers); };
   }
   static Command<void> force_leave(std::string_view member, bool prune) {
     return [member = std::string{member}, prune](auto& machine, const auto& done) {
@@ -235,7 +235,13 @@ Result<JoinReport> Serf::join(std::span<const std::string> seeds, const JoinOpti
   return below->wait(*impl_->join(seeds, options, replay, {}), options.longest);
 }
 
-Result<void> Serf::leave(Duration longest) { return impl_->wait(Impl::leave(), longest); }
+Result<void> Serf::leave(Duration longest) {
+  return impl_->wait(Impl::leave(serf::Machine::Peers::forget), longest);
+}
+
+Result<void> Serf::leave_for_restart(Duration longest) {
+  return impl_->wait(Impl::leave(serf::Machine::Peers::keep), longest);
+}
 
 Result<void> Serf::force_leave(std::string_view member, bool prune) {
   return impl_->wait(Impl::force_leave(member, prune));
@@ -296,7 +302,12 @@ void SerfAsync::join(const Serf& node, std::span<const std::string> seeds,
 }
 
 void SerfAsync::leave(const Serf& node, const std::stop_token& cancel, Done<void> done) {
-  node.impl_->tell(Serf::Impl::leave(), cancel, std::move(done));
+  node.impl_->tell(Serf::Impl::leave(serf::Machine::Peers::forget), cancel, std::move(done));
+}
+
+void SerfAsync::leave_for_restart(const Serf& node, const std::stop_token& cancel,
+                                  Done<void> done) {
+  node.impl_->tell(Serf::Impl::leave(serf::Machine::Peers::keep), cancel, std::move(done));
 }
 
 void SerfAsync::force_leave(const Serf& node, std::string_view member, bool prune,

@@ -1,5 +1,8 @@
 #include "cluster/serf/serf_core.h"
 
+#include <gossipod/limits.h>
+
+#include <algorithm>
 #include <utility>
 
 #include "base/key_text.h"
@@ -19,16 +22,37 @@ std::size_t bytes_in(const serf::Event& event) {
   return bytes;
 }
 
-// Uses Serf's error texts. As in Serf, removing an absent key succeeds.
-Result<void> change_keyring(session::Keys& keys, serf::KeyAction action, Bytes key) {
-  if (action == serf::KeyAction::install) return keys.add(key);
-  if (action == serf::KeyAction::use) {
-    if (keys.use(key)) return {};
-    return Error{Errc::key_absent, {}, "requested key is not in the keyring"};
+using KeyList = std::vector<std::vector<std::uint8_t>>;  // the primary key first
+
+// Applies an order to a copy of the keyring, and returns whether that changed it. Uses Serf's error
+// texts. As in Serf, removing an absent key succeeds.
+Result<bool> change_key_list(KeyList& keys, const serf::KeyOrder& order) {
+  const Bytes key = order.key->bytes();
+  const auto found =
+      std::ranges::find_if(keys, [&](const auto& each) { return std::ranges::equal(each, key); });
+  const bool present = found != keys.end();
+  const bool primary = present && found == keys.begin();
+  if (order.action == serf::KeyAction::install) {
+    if (!present) keys.emplace_back(key.begin(), key.end());
+    return !present;
   }
-  const auto removed = keys.remove(key);
-  if (removed || removed.error().code == Errc::key_absent) return {};
-  return Error{Errc::key_in_use, {}, "removing the primary key is not allowed"};
+  if (order.action == serf::KeyAction::use) {
+    if (!present) return Error{Errc::key_absent, {}, "requested key is not in the keyring"};
+    std::rotate(keys.begin(), found, found + 1);
+    return !primary;
+  }
+  if (primary) return Error{Errc::key_in_use, {}, "removing the primary key is not allowed"};
+  if (present) {
+    wipe(*found);
+    keys.erase(found);
+  }
+  return present;
+}
+
+Result<void> change_keyring(session::Keys& keys, const serf::KeyOrder& order) {
+  if (order.action == serf::KeyAction::install) return keys.add(order.key->bytes());
+  if (order.action == serf::KeyAction::use) return keys.use(order.key->bytes());
+  return keys.remove(order.key->bytes());
 }
 
 }  // namespace
@@ -74,6 +98,7 @@ void SerfCore::close() {
   deliver_events();
   machine_.reset();
   outcomes_.clear();
+  key_orders_.clear();
   events_->close();
 }
 
@@ -108,7 +133,7 @@ std::optional<swim::Event> SerfCore::poll_event() {
 }
 
 void SerfCore::publish() {
-  for (const serf::KeyOrder& order : machine_->keys().take_orders()) apply_key_order(order);
+  for (serf::KeyOrder& order : machine_->keys().take_orders()) take_key_order(std::move(order));
   deliver_events();
   if (!outcomes_.empty()) core_->flush();
   for (const auto& callback : std::exchange(outcomes_, {})) callback();
@@ -132,30 +157,51 @@ void SerfCore::deliver_events() {
   if (any && runner_ != nullptr) runner_->wake();
 }
 
-// Reports success only after the keyring is on disk.
-void SerfCore::apply_key_order(const serf::KeyOrder& order) {
-  if (order.action == serf::KeyAction::list) {
+// --- Key orders. They run one at a time, and change the file before the keyring, so that a key
+// that could not be stored is not used.
+
+void SerfCore::take_key_order(serf::KeyOrder order) {
+  if (key_orders_.size() >= limits::serf_key_changes_max) {
     return post([this, query = order.query] {
-      std::vector<std::string> texts;
-      for (auto& key : core_->keys().list()) {
-        texts.push_back(to_base64(key));
-        wipe(key);
-      }
-      command()->keys().answer(query, {}, texts);
-      for (std::string& text : texts) wipe(text);
+      command()->keys().answer(query, Error{Errc::busy, {}, "too many keyring writes are pending"});
     });
   }
-  const auto answer = [this, query = order.query](const Result<void>& outcome) {
-    post([this, query, outcome] { command()->keys().answer(query, outcome); });
-  };
-  const auto changed = change_keyring(core_->keys(), order.action, order.key->bytes());
-  if (!changed) return answer(changed);
-  auto keys = core_->keys().list();
-  files_.write_keyring(keys, [answer](const Result<void>& written) {
-    if (written) return answer({});
-    answer(Error{Errc::system, {}, "Failed to write keyring file: " + to_string(written.error())});
-  });
+  key_orders_.push_back(std::move(order));
+  if (key_orders_.size() == 1) post([this] { begin_key_order(); });
+}
+
+void SerfCore::begin_key_order() {
+  const serf::KeyOrder& order = key_orders_.front();
+  if (order.action == serf::KeyAction::list) return end_key_order({});
+  KeyList keys = core_->keys().list();
+  const auto changed = change_key_list(keys, order);
+  if (changed && *changed) {
+    files_.write_keyring(keys, [this](const Result<void>& written) {
+      post([this, written] {
+        if (written) return end_key_order(change_keyring(core_->keys(), key_orders_.front()));
+        end_key_order(
+            Error{Errc::system, {}, "Failed to write keyring file: " + to_string(written.error())});
+      });
+    });
+  } else {
+    end_key_order(changed ? Result<void>{} : changed.error());
+  }
   for (auto& key : keys) wipe(key);
+}
+
+void SerfCore::end_key_order(const Result<void>& outcome) {
+  const serf::KeyOrder order = std::move(key_orders_.front());
+  key_orders_.pop_front();
+  std::vector<std::string> texts;
+  if (order.action == serf::KeyAction::list) {
+    for (auto& key : core_->keys().list()) {
+      texts.push_back(to_base64(key));
+      wipe(key);
+    }
+  }
+  command()->keys().answer(order.query, outcome, texts);
+  for (std::string& text : texts) wipe(text);
+  if (!key_orders_.empty()) post([this] { begin_key_order(); });
 }
 
 void SerfCore::log_file_problem(Fact::Level level, const std::string& file,

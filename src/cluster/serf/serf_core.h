@@ -6,6 +6,7 @@
 
 #include <gossipod/serf.h>
 
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -50,7 +51,9 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   // Any thread, until finish() returns: runs `task` on the loop, unless the node has closed.
   void post(std::function<void()> task);
   void deliver_events();
-  void apply_key_order(const serf::KeyOrder& order);
+  void take_key_order(serf::KeyOrder order);
+  void begin_key_order();
+  void end_key_order(const Result<void>& outcome);
   void log_file_problem(Fact::Level level, const std::string& file, const std::string& reason);
 
   const serf::Options options_;
@@ -62,6 +65,7 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   SharedLoop* loop_ = nullptr;
   std::unique_ptr<serf::Machine> machine_;
   std::vector<std::function<void()>> outcomes_;
+  std::deque<serf::KeyOrder> key_orders_;  // the first one is running
   StateFiles::Loaded loaded_;
   StateFiles files_;
 };

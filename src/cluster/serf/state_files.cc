@@ -98,13 +98,8 @@ void StateFiles::append_snapshot(const std::string& lines) {
 void StateFiles::write_keyring(std::span<const std::vector<std::uint8_t>> keys, Written written) {
   if (keyring_path_.empty()) return written({});
   Lock lock{mutex_};
-  wipe(keyring_);
   keyring_ = keyring_file_text(keys);
-  if (wait_for_keyring_.size() >= limits::serf_key_changes_max) {
-    lock.unlock();
-    return written(Error{Errc::busy, keyring_path_, "too many keyring writes are pending"});
-  }
-  wait_for_keyring_.push_back(std::move(written));
+  keyring_written_ = std::move(written);
   wake(lock);
 }
 
@@ -116,7 +111,7 @@ void StateFiles::wake(Lock& lock) {
 
 void StateFiles::run() {
   Lock lock{mutex_};
-  const auto urgent = [&] { return finishing_ || !wait_for_keyring_.empty(); };
+  const auto urgent = [&] { return finishing_ || keyring_written_ != nullptr; };
   for (bool last = false; !last;) {
     if (failing_) changed_.wait_for(lock, retry_after, urgent);
     changed_.wait(lock, [&] { return urgent() || rewrite_ || !lines_.empty(); });
@@ -128,14 +123,14 @@ void StateFiles::run() {
 }
 
 void StateFiles::flush_keyring(Lock& lock) {
-  const auto waiting = std::exchange(wait_for_keyring_, {});
-  if (waiting.empty()) return;
+  const Written written = std::exchange(keyring_written_, nullptr);
+  if (!written) return;
   std::string text = std::exchange(keyring_, {});
   lock.unlock();
   const auto outcome = runtime::replace_file(keyring_path_, text, keyring_file_mode);
   wipe(text);
   if (!outcome) on_failure_(outcome.error());
-  for (const Written& written : waiting) written(outcome);
+  written(outcome);
   lock.lock();
 }
 
@@ -153,7 +148,7 @@ void StateFiles::flush_snapshot(Lock& lock) {
     return outcome.has_value();
   };
   const bool rewritten = compact && succeeds(rewrite_file(text));
-  // A file that cannot be replaced, such as a bind mount, can still be appended to.
+  // If compaction fails, for example on a full disk, appending may still work.
   const bool written = rewritten || (!must_rewrite && succeeds(append_to_file(lines)));
   lock.lock();
   if (rewritten) bytes_ = bytes_ - grown_to + text.size();

@@ -40,7 +40,7 @@ class StateFiles {
   // Without a thread, for virtual time, each call writes before it returns.
   void begin(bool with_thread, std::function<void(const Error&)> on_failure);
   void append_snapshot(const std::string& lines);
-  // The primary key comes first.
+  // The primary key comes first. Call again only after `written`.
   void write_keyring(std::span<const std::vector<std::uint8_t>> keys, Written written);
   // Flushes everything to disk. Idempotent.
   void finish();
@@ -73,7 +73,7 @@ class StateFiles {
   bool rewrite_ = false;           // lines were lost, so appending is not enough
   bool failing_ = false;
   std::string keyring_;
-  std::vector<Written> wait_for_keyring_;
+  Written keyring_written_;  // set while a write is pending
   bool with_thread_ = false;
   bool finishing_ = false;
   std::mutex thread_mutex_;
