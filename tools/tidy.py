@@ -67,7 +67,7 @@ PUBLIC_ONLY = {
     "src/capi": ["capi/", "base/key_text.h", "base/option_table.h", "base/secret.h",
                  "runtime/posix/ready_flag.h"],
     "src/app": ["app/", "base/key_text.h", "base/option_table.h", "base/secret.h", "base/text.h",
-                "base/utf8.h", "base/value_text.h", "serf/machine.h",
+                "base/utf8.h", "base/value_text.h", "serf/machine.h", "serf/messages.h",
                 "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/struct_codec.h",
                 "wire/value_scanner.h"],
     "sim": ["sim/", "runtime/virtual/", "runtime/driver.h", "runtime/turn_buffers.h"],

@@ -114,6 +114,7 @@ _gossipod() {
       agent:-blind-max | \
       agent:-dns-addr | \
       agent:-dns-allow | \
+      agent:-dns-rate-limit | \
       agent:-dns-domain | \
       agent:-dns-ttl | \
       agent:-dns-service-tag | \
@@ -351,12 +352,13 @@ _gossipod() {
         -profile -event-handler -snapshot -keyring-file -log-level -iface -retry-interval
         -retry-max -replay -rejoin -discover -mdns-iface -mdns-disable-ipv4 -mdns-disable-ipv6
         -rpc-addr -rpc-socket -http-addr -http-hosts -http-token-file -http-read-token-file
-        -sd-file -sd-port -ready-members -blind-max -dns-addr -dns-allow -dns-domain -dns-ttl
-        -dns-service-tag -dns-port-tag -script-timeout -script-stop-timeout -leave-on-terminate
-        -skip-leave-on-interrupt -syslog -syslog-facility -syslog-socket -statsd-addr
-        -statsite-addr -protocol -tags-file -role -broadcast-timeout -tombstone-timeout
-        -user-event-size-limit -query-size-limit -query-response-size-limit -disable-coordinates
-        -disable-name-resolution -validate-node-names -encrypt -verify-incoming -verify-outgoing
+        -sd-file -sd-port -ready-members -blind-max -dns-addr -dns-allow -dns-rate-limit
+        -dns-domain -dns-ttl -dns-service-tag -dns-port-tag -script-timeout -script-stop-timeout
+        -serialize-handlers -leave-on-terminate -skip-leave-on-interrupt -syslog
+        -syslog-facility -syslog-socket -statsd-addr -statsite-addr -protocol -tags-file -role
+        -broadcast-timeout -tombstone-timeout -user-event-size-limit -query-size-limit
+        -query-response-size-limit -disable-coordinates -disable-name-resolution
+        -validate-node-names -encrypt -require-key -verify-incoming -verify-outgoing
         -refuse-encryption-v0 -allowed -filter-sources -answer-members-only -enable-compression
         -label -skip-inbound-label-check -packet-bytes -stream-timeout -protocol-version
         -disable-compression -reconnect-interval -reconnect-timeout -join-retry -dns-servers

@@ -18,6 +18,7 @@ gossipod_agent_test(integration_agent integration agent_test.py)
 gossipod_agent_test(integration_agent_seeds integration seed_test.py
   $<$<BOOL:${GOSSIPOD_WITH_OUTLETS}>:--http>)
 gossipod_agent_test(interop_agent_drop_in interop drop_in_test.py)
+gossipod_agent_test(interop_agent_deployment interop deployment_test.py)
 gossipod_agent_test(interop_agent_mdns interop mdns_test.py)
 if(GOSSIPOD_WITH_CARES)
   gossipod_agent_test(interop_agent_srv interop srv_test.py)

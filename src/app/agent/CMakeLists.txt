@@ -1,5 +1,6 @@
 # `gossipod agent`.
-gossipod_app_sources(agent agent.cc agent_command.cc joiner.cc tag_keeper.cc watchdog.cc)
+gossipod_app_sources(agent agent.cc agent_command.cc join_status.cc joiner.cc tag_keeper.cc
+  watchdog.cc)
 add_subdirectory(config)
 add_subdirectory(scripts)
 add_subdirectory(log)

@@ -27,9 +27,9 @@ std::string event_title(const serf::Event& event) {
 
 }  // namespace
 
-Agent::Agent(asio::io_context& io, Console& console, Log& log, const CommandLine& command_line,
-             const Settings& settings, const NodeSetup& setup, Serf& node,
-             ServiceDiscovery& discovery)
+Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
+             const CommandLine& command_line, const Settings& settings, const NodeSetup& setup,
+             Serf& node, ServiceDiscovery& discovery)
     : io_{io},
       console_{console},
       log_{log},
@@ -40,15 +40,18 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, const CommandLine
       discovery_{discovery},
       log_level_{*parse_level(settings.log_level)},
       configured_tags_{settings.tags},
-      tags_{io, node, setup.options.tags, ServiceDiscovery::tags(settings), settings.tags_file},
+      tags_{io, node, setup.options, ServiceDiscovery::tags(settings), settings.tags_file},
       joiner_{io, node, log, settings},
+      join_status_{io, [this](JoinStatus::State state) { on_join_state(state); }},
       mdns_{io, node, joiner_, log},
       telemetry_{io, [this] { return readings(); }},
       scripts_{io, log, script_hooks()},
       watchdog_{io, node},
       pending_signals_{io, fcntl(signals_.descriptor(), F_DUPFD_CLOEXEC, 0)},
       events_{io, fcntl(node.event_descriptor(), F_DUPFD_CLOEXEC, 0)},
-      drain_timer_{io} {}
+      drain_timer_{io} {
+  facts.set_listener([this](Fact::Id id, const std::string& message) { on_record(id, message); });
+}
 
 // --- Startup
 
@@ -66,7 +69,7 @@ Result<int> Agent::run() {
   scripts_.configure(settings_);
   watch_signals();
   watch_events();
-  start_joining();
+  asio::post(io_, [this] { start_joining(); });  // after the records of the node's start
   io_.run();
   return exit_code_;
 }
@@ -123,7 +126,9 @@ void Agent::print_banner(const std::string& rpc_address,
 }
 
 void Agent::start_joining() {
-  if (settings_.start_join.empty()) return start_retry_join();
+  if (phase_ != Phase::running) return;
+  join_status_.start(settings_);
+  if (settings_.start_join.empty()) return start_retry_join(std::nullopt);
   console_.say(fmt::format("Joining cluster...(replay: {})", settings_.replay_on_join));
   joiner_.join(settings_.start_join, [this](const Result<JoinReport>& report) {
     if (phase_ != Phase::running) return;
@@ -133,21 +138,42 @@ void Agent::start_joining() {
     }
     console_.detail(
         fmt::format("Join completed. Synced with {} initial agents", report->contacted()));
-    become_ready();
-    start_retry_join();
+    start_retry_join(*report);
   });
 }
 
-void Agent::start_retry_join() {
+// Without retry_join, a start_join that reached only this agent is retried instead.
+void Agent::start_retry_join(const std::optional<JoinReport>& start_join) {
+  Joiner::Retries retries{settings_.retry_join,
+                          [this] {
+                            discovery_.on_only_seed();
+                            join_status_.on_only_seed();
+                          },
+                          [this] { finish(1); }};
+  if (retries.seeds.empty() && start_join && !Joiner::reached_peer(*start_join)) {
+    retries.seeds = settings_.start_join;
+    retries.first = start_join;
+  }
+  if (!retries.seeds.empty()) joiner_.retry(std::move(retries));
+  join_status_.on_start_join_done();
+  log_released_ = true;
   console_.release_log();
-  if (settings_.retry_join.empty()) return become_ready();
-  if (!ready_) notify_service_manager("STATUS=Joining");
-  joiner_.retry([this](bool joined) { joined ? become_ready() : finish(1); });
 }
 
-void Agent::become_ready() {
-  discovery_.on_joined();
-  if (!std::exchange(ready_, true)) notify_service_manager("READY=1\nSTATUS=Running");
+void Agent::on_record(Fact::Id id, const std::string& message) {
+  if (id == Fact::Id::name_in_use && !log_released_) console_.detail(message);
+  join_status_.on_record(id);
+}
+
+void Agent::on_join_state(JoinStatus::State state) {
+  using enum JoinStatus::State;
+  discovery_.on_join_state(state);
+  if (ready_ || phase_ != Phase::running) return;
+  ready_ = state == joined;
+  if (ready_) return notify_service_manager("READY=1\nSTATUS=Running");
+  notify_service_manager(state == joining
+                             ? "STATUS=Joining"
+                             : "STATUS=Joining; the name is in use at another address");
 }
 
 // --- Events
@@ -223,8 +249,7 @@ void Agent::change_tags(serf::Tags set, std::vector<std::string> remove,
 }
 
 void Agent::leave(SerfAsync::Done<void> done) {
-  begin_stopping();
-  log_.info("agent: requesting graceful leave from Serf");
+  begin_leaving();
   SerfAsync::leave(node_, {}, on_io(io_, std::move(done)));
 }
 
@@ -286,10 +311,12 @@ void Agent::on_stop_signal(bool graceful) {
   if (stop_requests_.on_signal() == StopRequests::Kind::force || !graceful) return finish(1);
   if (phase_ != Phase::running) return;
   console_.say("Gracefully shutting down agent...");
-  leave([this](const Result<void>& left) {
+  begin_leaving();
+  const auto on_left = [this](const Result<void>& left) {
     if (!left) log_.warn("agent: error leaving: " + to_string(left.error()));
     drain();
-  });
+  };
+  SerfAsync::leave_for_restart(node_, {}, on_io<void>(io_, on_left));
 }
 
 void Agent::reload() {
@@ -345,6 +372,11 @@ void Agent::begin_stopping() {
   notify_service_manager("STOPPING=1");
   joiner_.stop_retrying();
   mdns_.stop();
+}
+
+void Agent::begin_leaving() {
+  begin_stopping();
+  log_.info("agent: requesting graceful leave from Serf");
 }
 
 void Agent::stop_node() {

@@ -13,8 +13,10 @@
 #include "app/agent/catalog/service_discovery.h"
 #include "app/agent/config/command_line.h"
 #include "app/agent/config/node_setup.h"
+#include "app/agent/join_status.h"
 #include "app/agent/joiner.h"
 #include "app/agent/log/console.h"
+#include "app/agent/log/fact_log.h"
 #include "app/agent/log/telemetry.h"
 #include "app/agent/mdns/discovery.h"
 #include "app/agent/rpc/server.h"
@@ -28,8 +30,9 @@ namespace gossipod::app::agent {
 class Agent final : private rpc::Backend {
  public:
   // Borrows all arguments. The io_context must not run after this object is destroyed.
-  Agent(asio::io_context& io, Console& console, Log& log, const CommandLine& command_line,
-        const Settings& settings, const NodeSetup& setup, Serf& node, ServiceDiscovery& discovery);
+  Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
+        const CommandLine& command_line, const Settings& settings, const NodeSetup& setup,
+        Serf& node, ServiceDiscovery& discovery);
   ~Agent() override {
     node_.stop();
     discovery_.stop();
@@ -57,8 +60,9 @@ class Agent final : private rpc::Backend {
   Result<std::string> start_rpc();
   void print_banner(const std::string& rpc_address, const ServiceDiscovery::Addresses& others);
   void start_joining();
-  void start_retry_join();
-  void become_ready();
+  void start_retry_join(const std::optional<JoinReport>& start_join);
+  void on_record(Fact::Id id, const std::string& message);
+  void on_join_state(JoinStatus::State state);
 
   void watch_events();
   bool take_event();
@@ -72,6 +76,7 @@ class Agent final : private rpc::Backend {
   void reload_tags(const serf::Tags& tags);
 
   void begin_stopping();
+  void begin_leaving();
   void stop_node();
   void drain();
   void finish(int exit_code);
@@ -89,12 +94,14 @@ class Agent final : private rpc::Backend {
   serf::Tags configured_tags_;
   Phase phase_ = Phase::running;
   bool ready_ = false;
+  bool log_released_ = false;
   int exit_code_ = 0;
   StopRequests stop_requests_;
 
   Log::Subscription log_output_;
   TagKeeper tags_;
   Joiner joiner_;
+  JoinStatus join_status_;
   MdnsDiscovery mdns_;
   Telemetry telemetry_;
   Scripts scripts_;

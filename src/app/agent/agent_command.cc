@@ -30,6 +30,7 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
   if (!settings) return settings.error();
   auto setup = node_setup(*settings, std::exchange(credentials, {}), command_line->validate_only());
   if (!setup) return setup.error();
+  settings->notes.insert(settings->notes.end(), setup->warnings.begin(), setup->warnings.end());
   for (const auto& [name, value] : ServiceDiscovery::tags(*settings))
     setup->options.tags[name] = value;
   if (const auto checked = check_startup(*settings, *setup); !checked) return checked.error();
@@ -52,8 +53,9 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
   Log log;
   asio::io_context io{1};
   Parts parts;
-  parts.observer =
+  const auto facts =
       std::make_shared<FactLog>(io, log, parse_level(settings->log_level) == Log::Level::trace);
+  parts.observer = facts;
   ServiceDiscovery discovery{io, log, *settings, parts};
   auto node =
       start_with_retry([&] { return Serf::start(setup->config, setup->options, nullptr, parts); });
@@ -62,7 +64,7 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
   command_line->forget_key();
   replace_with_checksum(settings->encrypt_key);
   for (auto& key : setup->config.keys) wipe(key);
-  return Agent{io, console, log, *command_line, *settings, *setup, *node, discovery}.run();
+  return Agent{io, console, log, *facts, *command_line, *settings, *setup, *node, discovery}.run();
 }
 
 }  // namespace

@@ -11,12 +11,41 @@
 #include "base/text.h"
 
 namespace gossipod::app::agent {
+namespace {
+
+constexpr std::string_view own_seed_suffix = "+self";
+
+bool is_fixed_seed(const std::string& seed) {
+  const auto address = parse_host_port(seed);
+  return address && (address->host == "localhost" || Endpoint::from_ip(address->host, 0));
+}
+
+std::string seed_failures(const JoinReport& report) {
+  std::string text = "no other agent answered";
+  for (const JoinReport::Seed& seed : report.seeds) {
+    if (!seed.error) continue;
+    const std::string why = to_string(*seed.error);
+    text += "; " + (why.starts_with(seed.address) ? why : seed.address + ": " + why);
+  }
+  return text;
+}
+
+}  // namespace
 
 void Joiner::join(const std::vector<std::string>& seeds, serf::Replay replay,
                   SerfAsync::Done<JoinReport> done) {
   std::vector<std::string> split = split_seed_lists(seeds);
   const auto list = std::ranges::find_if(split, &SeedLists::is_list);
-  if (list == split.end()) return contact(std::move(split), replay, done);
+  if (list == split.end()) {
+    return contact(std::move(split), replay, [done = std::move(done)](Result<JoinReport> report) {
+      if (!report) return done(report);
+      for (JoinReport::Seed& seed : report->seeds) {
+        if (seed.address.ends_with(own_seed_suffix))
+          seed.address.resize(seed.address.size() - own_seed_suffix.size());
+      }
+      done(report);
+    });
+  }
   const Error refusal{Errc::invalid_address, *list,
                       "file: and exec: seeds are allowed only in start_join and retry_join"};
   asio::post(io_, [this, done = std::move(done), refusal] { log_and_call(done, refusal); });
@@ -45,7 +74,7 @@ void Joiner::contact(std::vector<std::string> seeds, serf::Replay replay,
   log_.info(fmt::format("agent: joining: [{}] replay: {}", fmt::join(seeds, " "),
                         replay == serf::Replay::yes));
   for (std::string& seed : seeds) {
-    if (!seed.ends_with("+self")) seed += "+self";
+    if (!seed.ends_with(own_seed_suffix)) seed += own_seed_suffix;
   }
   const auto on_joined = [this, done](const auto& report) { log_and_call(done, report); };
   SerfAsync::join(node_, seeds, {}, replay, on_io<JoinReport>(io_, on_joined));
@@ -70,24 +99,48 @@ void Joiner::stop_retrying() {
   if (reader_) reader_->cancel();
 }
 
-void Joiner::retry(const std::function<void(bool)>& done) {
+bool Joiner::reached_peer(const JoinReport& report) {
+  return std::ranges::any_of(report.seeds, [](const JoinReport::Seed& seed) {
+    return !seed.error && !seed.address.ends_with(own_seed_suffix);
+  });
+}
+
+void Joiner::retry(Retries retries) {
+  retries_ = std::move(retries);
+  retries_.first ? on_attempt(*retries_.first) : attempt();
+}
+
+void Joiner::schedule_attempt() {
+  call_after(timer_, settings_.retry_interval, [this] { attempt(); });
+}
+
+void Joiner::attempt() {
   if (stopped_) return;
   log_.info(fmt::format("agent: Joining cluster...(replay: {})", settings_.replay_on_join));
-  join(settings_.retry_join, [this, done](const Result<JoinReport>& report) {
-    if (stopped_) return;
-    if (report) {
-      log_.info(
-          fmt::format("agent: Join completed. Synced with {} initial agents", report->contacted()));
-      return done(true);
-    }
-    if (++attempts_ == settings_.retry_max_attempts) {
-      log_.error("agent: maximum retry join attempts made, exiting");
-      return done(false);
-    }
-    log_.warn(fmt::format("agent: Join failed: {}, retrying in {}", to_string(report.error()),
-                          to_text(settings_.retry_interval)));
-    call_after(timer_, settings_.retry_interval, [this, done] { retry(done); });
-  });
+  join(retries_.seeds, [this](const Result<JoinReport>& report) { on_attempt(report); });
+}
+
+void Joiner::on_attempt(const Result<JoinReport>& report) {
+  if (stopped_) return;
+  if (report) self_answered_ = true;
+  if (report && (reached_peer(*report) || report->contacted() == report->seeds.size())) {
+    log_.info(
+        fmt::format("agent: Join completed. Synced with {} initial agents", report->contacted()));
+    if (reached_peer(*report)) return;
+    retries_.on_only_seed();
+    // A host name or a list may gain other members later.
+    if (node_.node().members().size() == 1 && !std::ranges::all_of(retries_.seeds, is_fixed_seed))
+      schedule_attempt();
+    return;
+  }
+  if (!self_answered_ && ++attempts_ == settings_.retry_max_attempts) {
+    log_.error("agent: maximum retry join attempts made, exiting");
+    return retries_.on_give_up();
+  }
+  log_.warn(fmt::format("agent: Join failed: {}, retrying in {}",
+                        report ? seed_failures(*report) : to_string(report.error()),
+                        to_text(settings_.retry_interval)));
+  schedule_attempt();
 }
 
 }  // namespace gossipod::app::agent

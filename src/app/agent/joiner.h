@@ -1,6 +1,6 @@
 // Joiner: joins a cluster, once or with retries, and counts and logs the result like Serf's agent.
 // A seed may be a list. One that resolves to this agent counts as contacted, so that all hosts can
-// share the same seeds.
+// share the same seeds, but only another member ends the retries.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -23,6 +23,13 @@ namespace gossipod::app::agent {
 
 class Joiner {
  public:
+  struct Retries {
+    std::vector<std::string> seeds;  // lists are read again each time
+    std::function<void()> on_only_seed;
+    std::function<void()> on_give_up;
+    std::optional<JoinReport> first{};  // if the first attempt has already been made
+  };
+
   // Borrows its arguments.
   Joiner(asio::io_context& io, Serf& node, Log& log, const Settings& settings)
       : io_{io}, node_{node}, log_{log}, settings_{settings}, timer_{io} {}
@@ -32,14 +39,18 @@ class Joiner {
             SerfAsync::Done<JoinReport> done);
   // Only for seeds from the agent's own settings: reads file: seeds and runs exec: seeds.
   void join(const std::vector<std::string>& seeds, SerfAsync::Done<JoinReport> done);
-  // Joins retry_join, reading its lists again each time. stop_retrying() suppresses `done`.
-  void retry(const std::function<void(bool joined)>& done);
+  // For a report of the previous function.
+  [[nodiscard]] static bool reached_peer(const JoinReport& report);
+  void retry(Retries retries);
   void stop_retrying();
   [[nodiscard]] serf::Replay configured_replay() const;
 
  private:
   void contact(std::vector<std::string> seeds, serf::Replay replay,
                const SerfAsync::Done<JoinReport>& done);
+  void attempt();
+  void on_attempt(const Result<JoinReport>& report);
+  void schedule_attempt();
   void log_and_call(const SerfAsync::Done<JoinReport>& done, const Result<JoinReport>& report);
 
   asio::io_context& io_;
@@ -47,7 +58,9 @@ class Joiner {
   Log& log_;
   const Settings& settings_;
   asio::steady_timer timer_;
+  Retries retries_;
   std::int64_t attempts_ = 0;
+  bool self_answered_ = false;  // then retry_max_attempts does not apply, as in Serf
   bool stopped_ = false;
   std::optional<SeedReader> reader_;
 };

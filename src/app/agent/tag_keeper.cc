@@ -4,14 +4,16 @@
 
 #include "app/agent/config/state_files.h"
 #include "app/net/on_io.h"
+#include "serf/messages.h"
 
 namespace gossipod::app::agent {
 
-TagKeeper::TagKeeper(asio::io_context& io, Serf& node, serf::Tags tags, serf::Tags fixed,
-                     std::string file)
+TagKeeper::TagKeeper(asio::io_context& io, Serf& node, const serf::Options& options,
+                     serf::Tags fixed, std::string file)
     : io_{io},
       node_{node},
-      tags_{std::move(tags)},
+      protocol_{options.protocol},
+      tags_{options.tags},
       fixed_{std::move(fixed)},
       file_{std::move(file)} {}
 
@@ -31,11 +33,10 @@ void TagKeeper::start_change() {
   for (const auto& [name, value] : changes_.front().set) next[name] = value;
   for (const auto& [name, value] : fixed_) next[name] = value;
 
-  const auto done = on_io<void>(io_, [this, before = tags_](const Result<void>& result) {
-    const bool refused = !result && result.error().code == Errc::too_large;
-    const auto restored = refused ? store(before) : Result<void>{};
-    finish_change(restored ? result : restored);
-  });
+  const auto done = on_io<void>(io_, [this](const Result<void>& result) { finish_change(result); });
+  // Tags that are too large must never reach the file, or the next start would fail.
+  if (const auto encoded = serf::encode_tags(next, protocol_); !encoded)
+    return done(encoded.error());
   if (const auto stored = store(next); !stored) return done(stored);
   SerfAsync::set_tags(node_, next, {}, done);
 }

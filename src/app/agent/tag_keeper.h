@@ -6,6 +6,7 @@
 #include <gossipod/serf.h>
 
 #include <asio/io_context.hpp>
+#include <cstdint>
 #include <deque>
 #include <string>
 #include <vector>
@@ -21,7 +22,8 @@ class TagKeeper {
   };
 
   // `file` may be empty. The `fixed` tags cannot be changed and are not written to it.
-  TagKeeper(asio::io_context& io, Serf& node, serf::Tags tags, serf::Tags fixed, std::string file);
+  TagKeeper(asio::io_context& io, Serf& node, const serf::Options& options, serf::Tags fixed,
+            std::string file);
 
   [[nodiscard]] const serf::Tags& tags() const { return tags_; }
   void change(Change change);
@@ -33,6 +35,7 @@ class TagKeeper {
 
   asio::io_context& io_;
   Serf& node_;
+  std::uint8_t protocol_;
   serf::Tags tags_;
   serf::Tags fixed_;
   std::string file_;

@@ -35,7 +35,8 @@ Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf&, const C
 
 // NOLINTBEGIN(readability-convert-member-functions-to-static): both builds share the header
 void ServiceDiscovery::stop() {}
-void ServiceDiscovery::on_joined() {}
+void ServiceDiscovery::on_join_state(JoinStatus::State) {}
+void ServiceDiscovery::on_only_seed() {}
 void ServiceDiscovery::on_leaving() {}
 bool ServiceDiscovery::take(const serf::Event&) { return false; }
 void ServiceDiscovery::on_delivered(const serf::Event&, Receiver) {}

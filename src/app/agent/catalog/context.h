@@ -16,6 +16,7 @@
 #include "app/agent/catalog/directory.h"
 #include "app/agent/config/settings.h"
 #include "app/agent/diagnostics/recorder.h"
+#include "app/agent/join_status.h"
 #include "app/agent/rpc/server.h"
 
 namespace gossipod::app::agent {
@@ -45,6 +46,7 @@ struct Context {
   Recorder recorder{};
   EventDelays delays{};
   std::atomic<bool> leaving = false;
+  std::atomic<JoinStatus::State> join_state = JoinStatus::State::joining;
 
   void on_agent(std::function<void()> call) const { asio::post(agent_io, std::move(call)); }
   void warn(std::string message) const {

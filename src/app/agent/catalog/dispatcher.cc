@@ -1,7 +1,5 @@
 #include "app/agent/catalog/dispatcher.h"
 
-#include <set>
-
 #include "app/agent/catalog/limits.h"
 #include "app/agent/catalog/member_json.h"
 #include "app/agent/catalog/service_discovery.h"
@@ -23,18 +21,15 @@ Dispatcher::Dispatcher(Context& context, NoticeQueue& notices, EventLog& events)
       target_file_{context},
       guard_{context.settings.blind_max},
       blind_timer_{context.io} {
-  std::set<std::string> seeds{context.settings.start_join.begin(),
-                              context.settings.start_join.end()};
-  seeds.insert(context.settings.retry_join.begin(), context.settings.retry_join.end());
-  may_be_alone_ = seeds.size() == 1;
-  if (!seeds.empty()) guard_.expect_peers(std::chrono::steady_clock::now());
+  if (!context.settings.start_join.empty() || !context.settings.retry_join.empty())
+    guard_.expect_peers(std::chrono::steady_clock::now());
   update_blind_state();
 }
 
 void Dispatcher::take_notices() {
   for (Notice& notice : notices_.take()) {
     if (notice.id == Fact::Id::serf_rejoining) {
-      may_be_alone_ = false;
+      rejoins_ = true;
       guard_.expect_peers(std::chrono::steady_clock::now());
       update_blind_state();
     } else {
@@ -65,9 +60,9 @@ void Dispatcher::on_user_event(const serf::Event& event) {
   events_.add(json, notices_.steady_time(event.at));
 }
 
-// If the join added peers, their events end the blind state.
-void Dispatcher::on_joined() {
-  if (!may_be_alone_ || context_.node.node().members().size() > 1) return;
+// If there are peers, their events end the blind state.
+void Dispatcher::on_only_seed() {
+  if (rejoins_ || context_.node.node().members().size() > 1) return;
   guard_.on_seed_answered();
   update_blind_state();
 }

@@ -19,7 +19,7 @@ class Dispatcher {
   void take_notices();
   void on_event(const Event& event, EventLog::Time happened);
   void on_user_event(const serf::Event& event);
-  void on_joined();
+  void on_only_seed();
 
  private:
   void publish(const Event& event, const MemberRecord* member);
@@ -34,8 +34,8 @@ class Dispatcher {
   TargetFile target_file_;
   IsolationGuard guard_;
   asio::steady_timer blind_timer_;
-  bool may_be_alone_ = false;  // the only seed may be this agent itself
-  EventLog::Time happened_;    // time of the event being processed
+  bool rejoins_ = false;     // the snapshot has other members
+  EventLog::Time happened_;  // time of the event being processed
 };
 
 }  // namespace gossipod::app::agent

@@ -130,8 +130,12 @@ void ServiceDiscovery::stop() {
   s.services.reset();
 }
 
-void ServiceDiscovery::on_joined() {
-  state_->post([&s = *state_] { s.services->dispatcher.on_joined(); });
+void ServiceDiscovery::on_join_state(JoinStatus::State state) {
+  state_->context->join_state = state;
+}
+
+void ServiceDiscovery::on_only_seed() {
+  state_->post([&s = *state_] { s.services->dispatcher.on_only_seed(); });
 }
 
 void ServiceDiscovery::on_leaving() { state_->context->leaving = true; }

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "app/agent/config/settings.h"
+#include "app/agent/join_status.h"
 #include "app/agent/rpc/server.h"
 
 namespace gossipod::app::agent {
@@ -40,7 +41,9 @@ class ServiceDiscovery {
   // Closes the ports. Call after the node has stopped. Idempotent.
   void stop();
 
-  void on_joined();
+  void on_join_state(JoinStatus::State state);
+  // Every seed is this agent itself.
+  void on_only_seed();
   void on_leaving();
   // Returns true if the event is internal and must not reach event handlers or RPC streams.
   bool take(const serf::Event& event);

@@ -1,3 +1,3 @@
 gossipod_app_sources(agent
   command_line.cc config_file.cc environment.cc json_file.cc node_setup.cc setting_table.cc
-  settings.cc state_files.cc validation.cc)
+  settings.cc startup_keys.cc state_files.cc validation.cc)

@@ -5,18 +5,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/agent/config/startup_keys.h"
 #include "app/net/addresses.h"
-#include "base/key_text.h"
 
 namespace gossipod::app::agent {
 namespace {
 
 constexpr std::uint16_t gossip_port = 7946;
 constexpr serf::Coalescing serf_coalescing{std::chrono::seconds{3}, std::chrono::seconds{1}};
-
-Error setup_error(const Error& error) {
-  return {error.code, "", "Failed to setup the Serf agent: " + to_string(error)};
-}
 
 Result<Endpoint> bind_address(const Settings& settings) {
   auto bind = resolve(settings.bind, gossip_port);
@@ -42,21 +38,8 @@ Result<Endpoint> bind_address(const Settings& settings) {
                         ip_to_string(*bind)));
 }
 
-Result<Keyring> keys_to_start_with(const Settings& settings, const Keyring& credentials,
-                                   bool read_only) {
-  if (!settings.keyring_file.empty()) {
-    auto keys = open_keyring_file(settings.keyring_file, credentials, read_only);
-    if (!keys) return setup_error(keys.error());
-    return keys;
-  }
-  if (settings.encrypt_key.empty()) return credentials;
-  const auto key = key_from_text(settings.encrypt_key, KeySyntax::base64);
-  if (!key)
-    return settings.complaint("encrypt_key", "Invalid encryption key: " + key.error().detail);
-  return Keyring{*key};
-}
-
-Result<Config> swim_config(const Settings& settings, const Keyring& credentials, bool read_only) {
+Result<Config> swim_config(const Settings& settings, const Keyring& credentials, bool read_only,
+                           std::vector<std::string>& warnings) {
   const auto bind = bind_address(settings);
   if (!bind) return bind.error();
   ConfigBuilder builder = settings.config_builder().value_or(ConfigBuilder{});  // checked earlier
@@ -66,6 +49,9 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials,
       .with_bind(to_string(*bind))
       .with_compression(settings.enable_compression)
       .with_reconnect_interval(settings.reconnect_interval);
+  // A host that crashed may return at another address as soon as it has been declared dead.
+  if (!settings.library.contains("dead_reclaim_time"))
+    builder.with_dead_reclaim_time(std::chrono::milliseconds{1});
   if (!settings.advertise.empty()) {
     const auto address = resolve(settings.advertise, gossip_port);
     if (!address)
@@ -73,7 +59,7 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials,
                                 "Invalid advertise address: " + to_string(address.error()));
     builder.with_advertise(to_string(*address));
   }
-  const auto keys = keys_to_start_with(settings, credentials, read_only);
+  const auto keys = startup_keys(settings, credentials, read_only, warnings);
   if (!keys) return keys.error();
   for (const auto& key : *keys) builder.with_key(Bytes{key});
   auto config = builder.build();
@@ -93,8 +79,14 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   }
   const auto tags = settings.tags_file.empty() ? settings.tags : read_tags_file(settings.tags_file);
   if (!tags) return setup_error(tags.error());
-  const auto config = swim_config(settings, credentials, read_only);
+  std::vector<std::string> warnings;
+  const auto config = swim_config(settings, credentials, read_only, warnings);
   if (!config) return config.error();
+  for (const std::string& path : {settings.keyring_file, settings.tags_file}) {
+    if (!is_read_only(path)) continue;
+    warnings.push_back(
+        fmt::format("Warning: '{}' is not writable, so changes to it will be refused", path));
+  }
 
   serf::Options options;
   options.tags = *tags;
@@ -112,7 +104,7 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   options.snapshot_path = settings.snapshot_path;
   options.rejoin_after_leave = settings.rejoin_after_leave;
   options.keyring_path = settings.keyring_file;
-  return NodeSetup{*config, std::move(options)};
+  return NodeSetup{*config, std::move(options), std::move(warnings)};
 }
 
 Error start_error(const Settings& settings, const Error& refusal) {

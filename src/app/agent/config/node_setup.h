@@ -12,6 +12,7 @@ namespace gossipod::app::agent {
 struct NodeSetup {
   Config config;
   serf::Options options;
+  std::vector<std::string> warnings;
 };
 
 // `credentials` are used if the settings provide no key. With `read_only`, no file is created.

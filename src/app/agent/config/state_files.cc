@@ -1,5 +1,6 @@
 #include "app/agent/config/state_files.h"
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -56,6 +57,18 @@ Result<serf::Tags> read_tags_file(const std::string& path) {
 
 Result<void> write_tags_file(const std::string& path, const serf::Tags& tags) {
   return runtime::replace_file(path, json_text(tags), tags_file_mode);
+}
+
+bool is_read_only(const std::string& path) {
+  struct stat status {};
+  if (stat(path.c_str(), &status) != 0 || access(path.c_str(), W_OK) == 0) return false;
+  const bool only_its_mode = errno == EACCES && status.st_uid == geteuid();
+  const std::string folder = path.substr(0, path.rfind('/') + 1) + ".";
+  return !only_its_mode || access(folder.c_str(), W_OK) != 0;
+}
+
+Error setup_error(const Error& error) {
+  return {error.code, "", "Failed to setup the Serf agent: " + to_string(error)};
 }
 
 }  // namespace gossipod::app::agent

@@ -20,4 +20,9 @@ using Keyring = std::vector<std::vector<std::uint8_t>>;  // the primary first
 [[nodiscard]] Result<serf::Tags> read_tags_file(const std::string& path);
 Result<void> write_tags_file(const std::string& path, const serf::Tags& tags);
 
+// Whether the file exists and can be neither overwritten nor replaced.
+[[nodiscard]] bool is_read_only(const std::string& path);
+// Formats an error in one of these files as Serf does.
+[[nodiscard]] Error setup_error(const Error& error);
+
 }  // namespace gossipod::app::agent

@@ -29,6 +29,14 @@ std::string record_message(const Fact& fact) {
     return fmt::format("serf: Re-joined to previously known node: {}: {}", fact.text("member"),
                        fact.text("address"));
   }
+  if (fact.id == Fact::Id::name_in_use) {
+    return fmt::format(
+        "agent: The name '{}' is in use at {}. If that member has stopped, this agent joins once "
+        "the cluster has declared it dead",
+        fact.text("member"), fact.text("address"));
+  }
+  if (fact.id == Fact::Id::name_released)
+    return fmt::format("agent: The cluster has accepted the name '{}'", fact.text("member"));
   std::string text = to_string(fact);
   text.erase(0, text.find(' ') + 1);  // the level
   return (text.starts_with("serf_") ? "serf: " : "memberlist: ") + text;
@@ -55,14 +63,17 @@ Log::Level record_level(const Fact& fact) {
 
 void FactLog::on_fact(const Fact& fact) noexcept {
   if (!trace_ && record_level(fact) == Log::Level::trace) return;
-  if (pending_ >= pending_max) {
+  const bool affects_readiness =
+      fact.id == Fact::Id::name_in_use || fact.id == Fact::Id::name_released;
+  if (pending_ >= pending_max && !affects_readiness) {
     ++dropped_;
     return;
   }
   ++pending_;
-  asio::post(io_, [this, level = record_level(fact), message = record_message(fact)] {
+  asio::post(io_, [this, id = fact.id, level = record_level(fact), message = record_message(fact)] {
     --pending_;
     log_.write(level, message);
+    if (listener_) listener_(id, message);
     if (const std::size_t dropped = dropped_.exchange(0))
       log_.warn(fmt::format("agent: {} lines were dropped", dropped));
   });

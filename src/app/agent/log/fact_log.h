@@ -8,6 +8,9 @@
 #include <asio/io_context.hpp>
 #include <atomic>
 #include <cstddef>
+#include <functional>
+#include <string>
+#include <utility>
 
 #include "app/agent/log/log.h"
 
@@ -15,6 +18,8 @@ namespace gossipod::app::agent {
 
 class FactLog final : public Observer {
  public:
+  using Listener = std::function<void(Fact::Id id, const std::string& message)>;
+
   // `trace` also logs every protocol message.
   FactLog(asio::io_context& io, Log& log, bool trace) : io_{io}, log_{log}, trace_{trace} {}
 
@@ -22,11 +27,14 @@ class FactLog final : public Observer {
     return trace_ ? Fact::Level::trace : Fact::Level::debug;
   }
   void on_fact(const Fact& fact) noexcept override;
+  // Called on the io_context's thread after each line.
+  void set_listener(Listener listener) { listener_ = std::move(listener); }
 
  private:
   asio::io_context& io_;
   Log& log_;
   bool trace_;
+  Listener listener_;
   std::atomic<std::size_t> pending_ = 0;
   std::atomic<std::size_t> dropped_ = 0;
 };
