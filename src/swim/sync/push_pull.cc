@@ -156,7 +156,9 @@ std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& ex
   } else if (!found && std::exchange(name_in_use_, false)) {
     context_.reporter.tell(now, Fact::Level::info, Fact::Id::name_released, {{"member", name}});
   }
-  return joins ? std::move(found) : std::nullopt;
+  // A peer may not have heard of the suspicion yet. Merging its view would start a name conflict.
+  const bool lags = found && found->namesake && found->namesake->alive;
+  return joins || lags ? std::move(found) : std::nullopt;
 }
 
 std::optional<PushPull::Doubt> PushPull::find_doubt(const wire::PushPull& remote) const {

@@ -114,15 +114,6 @@ TEST(Joins, WhoSaysNothingKeepsTheOthersWaitingNotForLong) {
   EXPECT_EQ(bench.streams().size(), 2u);
 }
 
-// An overloaded seed still answers pings.
-void answer_pings(MachineBench& bench) {
-  for (const auto& packet : bench.sent()) {
-    if (const auto* ping = packet->first<wire::Ping>()) {
-      bench.hear(wire::Ack{.sequence = ping->sequence}, packet->to);
-    }
-  }
-}
-
 TEST(Joins, ABusySeedIsAskedAgain) {
   MachineBench bench;
   bench.node.join(bench.now, 3, {endpoint_of(2), {}});
@@ -135,7 +126,7 @@ TEST(Joins, ABusySeedIsAskedAgain) {
     bench.streams();
     bench.node.on_stream_closed(bench.now, orders[0].stream, &busy);
     EXPECT_EQ(bench.story(), "delayed");  // the operation goes on
-    answer_pings(bench);
+    bench.answer_pings();
     bench.pass(100ms * (1 << i));
     EXPECT_EQ(opened(bench.orders), 0u);
     bench.pass(100ms * (1 << i));
@@ -160,7 +151,7 @@ Duration time_to_give_up(bool answers_pings) {
       bench.node.on_stream_opened(bench.now, order.stream);
       bench.node.on_stream_closed(bench.now, order.stream, &busy);
     }
-    if (answers_pings) answer_pings(bench);
+    if (answers_pings) bench.answer_pings();
     if (bench.now - start >= 2min) return Duration::max();
     bench.pass(100ms);
     bench.collect();
@@ -177,12 +168,27 @@ TEST(Joins, ButNotForEver) {
 
 TEST(Joins, APortThatIsNoMemberFailsWithinSeconds) { EXPECT_LT(time_to_give_up(false), 4s); }
 
+TEST(Joins, APeerThatStillTrustsOurEarlierRunCausesNoConflict) {
+  Config config = without_fallback();
+  config.push_pull_interval = 1s;
+  MachineBench bench{config};
+  join(bench, {{"a", MemberState::suspect}, {"b"}});
+  bench.live(2s, false);
+  const auto orders = bench.streams();
+  const auto sync = std::ranges::find(orders, endpoint_of(21),
+                                      [](const StreamOrder& order) { return order.peer.endpoint; });
+  ASSERT_NE(sync, orders.end());
+  bench.node.on_stream_opened(bench.now, sync->stream);
+  hear(bench, sync->stream, encode(false, {{"a"}, {"b"}}));
+  EXPECT_EQ(bench.story().find("conflict"), std::string::npos);
+}
+
 TEST(Joins, GossipFromABusySeedIsIgnoredUntilTheJoin) {
   MachineBench bench;
   bench.node.join(bench.now, 3, {endpoint_of(2), {}});
   const Error busy{Errc::busy, {}, "reset"};
   bench.node.on_stream_closed(bench.now, bench.streams().at(0).stream, &busy);
-  answer_pings(bench);
+  bench.answer_pings();
   const Endpoint other = endpoint_of(5);
   bench.hear_behind(wire::Alive{
       .incarnation = Incarnation{1}, .node = "e", .address = other.address(), .port = other.port});

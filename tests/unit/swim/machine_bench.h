@@ -136,6 +136,13 @@ class MachineBench {
     }
     return all;
   }
+  void answer_pings() {
+    for (const auto& packet : sent()) {
+      if (const auto* ping = packet->first<wire::Ping>()) {
+        hear(wire::Ack{.sequence = ping->sequence}, packet->to);
+      }
+    }
+  }
   [[nodiscard]] std::size_t queued() const {
     Stats stats;
     node.fill(stats);

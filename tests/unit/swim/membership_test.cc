@@ -54,7 +54,10 @@ class MembershipTest : public testing::Test {
 TEST_F(MembershipTest, AJoinWithATakenNameFailsAndMergesNothing) {
   join(3);
   const TimePoint start = bench.now;
-  while (!outcome()) hear(bench, next_connection(), encode(false, {{"b"}, {"a"}}));
+  while (!outcome()) {
+    hear(bench, next_connection(), encode(false, {{"b"}, {"a"}}));
+    bench.answer_pings();
+  }
   EXPECT_EQ(code(), Errc::name_taken);
   EXPECT_GE(bench.now - start, 1s);  // a leave message might have been in flight
   EXPECT_LE(bench.now - start, 2s);
@@ -67,6 +70,16 @@ TEST_F(MembershipTest, AJoinWithATakenNameFailsAndMergesNothing) {
   EXPECT_EQ(bench.belief("b"), "none");
   hear(bench, next_connection(), encode(false, {{"b"}}));
   EXPECT_EQ(bench.belief("b"), "alive/1");
+}
+
+TEST_F(MembershipTest, AJoinWaitsThreeMinutesForASilentMembersName) {
+  join(3);
+  const TimePoint start = bench.now;
+  while (!outcome()) hear(bench, next_connection(), encode(false, {{"b"}, {"a"}}));
+  EXPECT_EQ(code(), Errc::name_taken);
+  EXPECT_GE(bench.now - start, 3min);
+  EXPECT_LE(bench.now - start, 3min + 2s);
+  EXPECT_EQ(bench.belief("b"), "none");
 }
 
 TEST_F(MembershipTest, AJoinWaitsForADeadMembersName) {
