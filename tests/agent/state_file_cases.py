@@ -9,6 +9,7 @@ import unittest
 
 from agents import Agent, wait_until
 from files_cases import KEYS
+from readiness import has_http
 
 FILES = {"state/ring": KEYS[:1], "state/tags": {"old": "x" * 100}, "state/snap": ""}
 FLAGS = ["-keyring-file=state/ring", "-tags-file=state/tags", "-snapshot=state/snap"]
@@ -56,6 +57,14 @@ class StateFiles(unittest.TestCase):
 
     def test_a_folder_that_is_not_writable(self):
         self.check_changes_are_stored(self.agent("chmod 555 .", UNPRIVILEGED))
+
+    def test_a_target_file_in_a_folder_that_is_not_writable(self):
+        if not has_http():
+            self.skipTest("built without service discovery")
+        a = self.agent("touch targets.json; chmod 555 .", UNPRIVILEGED)
+        a.flags += ["-sd-file=state/targets.json", "-sd-port=9100"]
+        a.start()
+        wait_until(lambda: "127.0.0.1:9100" in a.read("state/targets.json"), "the target file")
 
     def test_hard_links(self):
         a = self.agent("for f in *; do ln $f ../$f; done")
@@ -116,6 +125,11 @@ class KeySources(unittest.TestCase):
             a.start()
             self.assertRegex(a.output(), "Warning: .*GOSSIPOD_KEY.* ignored.*keyring file 'ring'")
             self.assertNotIn(KEYS[1], a.output())
+
+    def test_an_empty_keyring_file_is_filled(self):
+        with Agent("a", "-keyring-file=ring", files={"ring": ""},
+                   env={"GOSSIPOD_KEY": KEYS[0]}) as a:
+            self.assertEqual(json.loads(a.read("ring")), KEYS[:1])
 
     def test_a_key_that_encrypt_key_overrides_is_reported(self):
         with Agent("a", "-encrypt", KEYS[0], env={"GOSSIPOD_KEY": KEYS[1]}) as a:

@@ -19,8 +19,8 @@ Result<void> TargetFile::check(const Settings& settings) {
   };
   if (!path.ends_with(".json")) return invalid("Prometheus requires a name that ends in .json");
   const std::string folder = path.substr(0, path.rfind('/') + 1) + ".";
-  if (::access(folder.c_str(), W_OK | X_OK) != 0)
-    return invalid("its directory must exist and be writable");
+  if (::access(path.c_str(), W_OK) != 0 && ::access(folder.c_str(), W_OK | X_OK) != 0)
+    return invalid("it or its directory must exist and be writable");
   std::error_code ignored;
   const auto status = std::filesystem::status(path, ignored);
   if (exists(status) && !is_regular_file(status)) return invalid("not a regular file");

@@ -19,6 +19,12 @@ bool is_missing(const std::string& path) {
   return access(path.c_str(), F_OK) != 0 && errno == ENOENT;
 }
 
+// A file must exist before it can be bind-mounted, so people create an empty one.
+bool is_empty_file(const std::string& path) {
+  struct stat status {};
+  return stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) && status.st_size == 0;
+}
+
 }  // namespace
 
 Result<Keyring> keyring_of(const JsonValue& list, const std::string& path) {
@@ -38,7 +44,7 @@ Result<Keyring> keyring_of(const JsonValue& list, const std::string& path) {
 }
 
 Result<Keyring> open_keyring_file(const std::string& path, const Keyring& first, bool read_only) {
-  if (!first.empty() && is_missing(path)) {
+  if (!first.empty() && (is_missing(path) || is_empty_file(path))) {
     if (read_only) return first;
     const auto written = runtime::replace_file(path, keyring_file_text(first), keyring_file_mode);
     if (!written) return written.error();

@@ -12,7 +12,7 @@ namespace gossipod::app::agent {
 using Keyring = std::vector<std::vector<std::uint8_t>>;  // the primary first
 
 [[nodiscard]] Result<Keyring> keyring_of(const JsonValue& list, const std::string& path);
-// If the file is missing and `first` has keys, returns them and, unless `read_only`, creates it.
+// If the file is missing or empty, returns `first`, if any, and, unless `read_only`, stores them.
 [[nodiscard]] Result<Keyring> open_keyring_file(const std::string& path, const Keyring& first,
                                                 bool read_only = false);
 
