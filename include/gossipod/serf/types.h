@@ -107,7 +107,8 @@ struct KeyReport {
 };
 
 // Events are buffered until none has arrived for `quiescent`, but no longer than `period`. Only the
-// newest event for each member or event name is delivered. Zero disables coalescing.
+// newest event for each member or event name is delivered, except that a leave or failure precedes
+// the member's reap and its join at another address. Zero disables coalescing.
 struct Coalescing {
   Duration period{};
   Duration quiescent{};
