@@ -11,6 +11,7 @@
 #include "base/dns_servers.h"
 #include "base/key_text.h"
 #include "base/link_local.h"
+#include "base/long_timeouts.h"
 #include "base/option_table.h"
 #include "base/packet_overhead.h"
 #include "base/secret.h"

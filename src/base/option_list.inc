@@ -70,9 +70,10 @@ OPTION(incarnation_from_clock, gossip, any,
        "Start the incarnation number at the Unix time, so that a restarted member supersedes its "
        "old state at once. Needs a clock that never goes back")
 
-OPTION(reconnect_interval, reconnection, zero_or_from(1ms),
+OPTION(reconnect_interval, reconnection, long_timeout(zero_or_from(1ms)),
        "Time between attempts to reach a failed member or a seed; 0 disables them")
-OPTION(reconnect_timeout, reconnection, from(0s), "How long failed members are retried")
+OPTION(reconnect_timeout, reconnection, long_timeout(from(0s)),
+       "How long failed members are retried")
 OPTION(join_retry, reconnection, zero_or_from(1ms),
        "Time between attempts to rejoin through the seeds while alone; 0 selects 5s")
 DERIVED(dns_servers, reconnection, any,

@@ -6,6 +6,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "base/long_timeouts.h"
 #include "base/text.h"
 #include "base/value_text.h"
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <type_traits>
 
+#include "base/long_timeouts.h"
 #include "serf/codec.h"
 #include "swim/formulas.h"
 
@@ -48,7 +49,6 @@ Result<Config> configure(Config config, const Options& options) {
   if (config.level == Level::basic || config.gossip_interval <= Duration{0}) {
     return bad("gossip_interval", "Serf requires gossip, which is disabled");
   }
-  constexpr Duration century = std::chrono::hours{24 * 36'525};
   for (const auto& [name, span] : {std::pair{"broadcast_timeout", options.broadcast_timeout},
                                    {"leave_propagate_delay", options.leave_propagate_delay},
                                    {"tombstone_timeout", options.tombstone_timeout},
@@ -57,7 +57,8 @@ Result<Config> configure(Config config, const Options& options) {
                                    {"member_coalescing", options.member_coalescing.quiescent},
                                    {"user_coalescing", options.user_coalescing.period},
                                    {"user_coalescing", options.user_coalescing.quiescent}}) {
-    if (span < Duration{0} || span > century) return bad(name, "must be between 0 and 100 years");
+    if (span < Duration{0} || span > long_timeout_max)
+      return bad(name, "must be between 0 and 100 years");
   }
   auto metadata = encode_tags(options.tags, options.protocol);
   if (!metadata) return bad("tags", metadata.error().detail);
