@@ -48,6 +48,14 @@ std::optional<Key> from_hex(std::string_view text) {
   return key;
 }
 
+// An encoder leaves the unused bits of the last digit zero, but a person who makes up a key may
+// not.
+bool has_spare_bits(std::string_view base64) {
+  const std::size_t padding_at = base64.find('=');
+  if (padding_at == 0 || padding_at == std::string_view::npos) return false;
+  return base64_digit(base64[padding_at - 1]) % (base64.ends_with("==") ? 16 : 4) != 0;
+}
+
 }  // namespace
 
 std::string to_base64(Bytes bytes) {
@@ -86,7 +94,6 @@ std::optional<Key> from_base64(std::string_view text) {
     key.push_back(static_cast<std::uint8_t>(bits >> held));
     bits &= (1u << held) - 1;
   }
-  if (bits != 0) return std::nullopt;  // the unused bits of the last digit
   return key;
 }
 
@@ -95,7 +102,17 @@ Result<Key> key_from_text(std::string_view given, KeySyntax syntax) {
   // 32 hex digits could be the base64 of 24 bytes, too, but nobody draws such bytes by chance.
   std::optional<Key> key = syntax == KeySyntax::base64 ? std::nullopt : from_hex(text);
   const bool hex = key.has_value();
-  if (!hex) key = from_base64(text);
+  if (syntax == KeySyntax::base64) {
+    std::string joined;  // Go's decoder skips line breaks
+    joined.reserve(text.size());
+    for (const char c : text) {
+      if (c != '\r' && c != '\n') joined += c;
+    }
+    key = from_base64(joined);
+    wipe(joined);
+  } else if (!hex && !has_spare_bits(text)) {
+    key = from_base64(text);
+  }
   if (syntax == KeySyntax::base64 && !(key && is_key_size(key->size()))) {
     return Error{Errc::invalid_config, "key",
                  "a key is 16, 24 or 32 bytes in base64; copy all of it, or make one with "
