@@ -13,6 +13,7 @@
 
 #include "app/net/addresses.h"
 #include "app/net/on_io.h"
+#include "base/text.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -37,10 +38,15 @@ void set_ipv4_multicast(asio::ip::udp::socket& socket, int option, const asio::i
 }
 
 Result<Interface> mdns_interface_of(const Settings& settings) {
-  if (settings.discover.size() > MdnsService::cluster_bytes_max) {
+  bool fits = settings.discover.size() <= MdnsService::cluster_bytes_max;
+  for (std::string_view rest = settings.discover; fits && !rest.empty();)
+    fits = take_until(rest, '.').size() <= MdnsService::cluster_part_bytes_max;
+  if (!fits) {
     return settings.complaint(
-        "discover", fmt::format("Error starting mDNS listener: the cluster name exceeds {} bytes",
-                                MdnsService::cluster_bytes_max));
+        "discover",
+        fmt::format("Error starting mDNS listener: the cluster name exceeds {} bytes, or {} "
+                    "between dots",
+                    MdnsService::cluster_bytes_max, MdnsService::cluster_part_bytes_max));
   }
   const std::string& name =
       settings.mdns_interface.empty() ? settings.interface : settings.mdns_interface;

@@ -14,8 +14,9 @@
 namespace gossipod::app::agent {
 
 struct MdnsService {
-  // Keeps the service's DNS label within 63 bytes.
-  static constexpr std::size_t cluster_bytes_max = 57;
+  // These keep the service's DNS labels within 63 bytes, and an instance's name within 253.
+  static constexpr std::size_t cluster_part_bytes_max = 57;  // between dots
+  static constexpr std::size_t cluster_bytes_max = 107;
 
   std::string cluster;
   std::string node;
