@@ -91,7 +91,6 @@ class BadInput(unittest.TestCase):
                 ('{\n"profile": "zz"}', r"Unknown profile: zz.*\('f', line 2\)"),
                 ('{"event_handlers": [\n"x=y"]}', r"Event 'x' invoking 'y'.*\('f', line 2\)"),
                 ('{"user_event_size_limit": 9217}', r"9,?216.*\('f', line 1\)"),
-                ('{"statsd_addr": "127.0.0.1"}', "expected host:port"),
                 ('{"enable_syslog": true, "syslog_socket": "none"}', "Syslog setup failed: none"),
                 ('{\n// x\n}', "line 2: JSON has no comments"),
                 (f'{{"encrypt_key": "{KEYS[0]}', "ends too early"),

@@ -3,7 +3,9 @@
 
 #include <csignal>
 
+#include "app/agent/config/adjustments.h"
 #include "app/agent/config/config_file.h"
+#include "app/agent/config/node_setup.h"
 #include "app/agent/log/log.h"
 #include "app/agent/mdns/mdns_service.h"
 #include "app/agent/scripts/event_script.h"
@@ -67,6 +69,23 @@ TEST(AgentConfig, OfTwoEqualKeysTheLastCountsWithAWarning) {
   EXPECT_EQ(settings.start_join, Texts{"y"});
   EXPECT_EQ(settings.notes,
             Texts{"Warning: 'start_join' is ignored, since line 2 sets it again ('f', line 1)"});
+}
+
+TEST(AgentConfig, LongDurationsReachTheNodeUnchanged) {
+  Settings settings = merged({R"({"reconnect_timeout": "72h", "reconnect_interval": "48h",
+                                  "tombstone_timeout": "8760h"})"});
+  adjust_settings(settings);
+  const auto setup = node_setup(settings, {});
+  ASSERT_TRUE(setup);
+  EXPECT_EQ(setup->config.reconnect_timeout, 72h);
+  EXPECT_EQ(setup->config.reconnect_interval, 48h);
+  EXPECT_EQ(setup->options.tombstone_timeout, 8760h);
+}
+
+TEST(AgentConfig, ANegativeRetryLimitRemovesAnEarlierOne) {
+  Settings settings = merged({R"({"retry_max_attempts": 3})", R"({"retry_max_attempts": -1})"});
+  adjust_settings(settings);
+  EXPECT_EQ(settings.retry_max_attempts, 0);
 }
 
 TEST(AgentConfig, AddressesNeedNoPort) {

@@ -7,7 +7,7 @@ import subprocess
 import tempfile
 import unittest
 from pathlib import Path
-from signal import SIGHUP
+from signal import SIGHUP, SIGKILL
 
 from agents import OURS, PATIENCE, Agent, free_address, wait_until
 
@@ -162,7 +162,9 @@ class Environment(unittest.TestCase):
     def test_kubernetes_service_variables_do_no_harm(self):
         env = {"GOSSIPOD_PORT": "tcp://10.96.0.5:7946", "GOSSIPOD_SERVICE_HOST": "10.96.0.5",
                "GOSSIPOD_SERVICE_PORT": "7946", "GOSSIPOD_PORT_7946_TCP_ADDR": "10.96.0.5",
-               "GOSSIPOD_SD_PORT": "tcp://10.96.0.6:80", "GOSSIPOD_DNS_PORT": "udp://10.96.0.7:53"}
+               "GOSSIPOD_SD_PORT": "tcp://10.96.0.6:80", "GOSSIPOD_DNS_PORT": "udp://10.96.0.7:53",
+               "GOSSIPOD_PORT_7946_UDP": "udp://10.96.0.5:7946", "GOSSIPOD_SERVICE_PORT_RPC": "1",
+               "GOSSIPOD_DNS_SERVICE_HOST": "fd00::7", "GOSSIPOD_RPC_PORT_7373_TCP_PROTO": "tcp"}
         self.assertEqual(effective(env=env), effective())
         with Agent("a", env=env) as a:
             for name in env:
@@ -180,6 +182,18 @@ class Environment(unittest.TestCase):
         for name in ("GOSSIPOD_ENCRYPTION_KEY", "GOSSIPOD_KEY_FILE", "GOSSIPOD_LABLE"):
             done = execute("agent", "-validate", env={name: "a"})
             self.assertIn(f"{name} is ignored", done.stderr)
+
+    def test_an_invalid_variable_is_no_error_if_a_flag_overrides_it(self):
+        for name, flag in (("BONDS", "-bonds=1"), ("RETRY_INTERVAL", "-retry-interval=5s"),
+                           ("RETRY_MAX_ATTEMPTS", "-retry-max=0"), ("PROFILE", "-profile=wan"),
+                           ("ENABLE_COMPRESSION", "-disable-compression")):
+            self.assertEqual(effective(flag, env={f"GOSSIPOD_{name}": "x"}), effective(flag))
+        for name, flag, code in (("BONDS", "-bonds=1", 0), ("PROTOCOL", "-protocol=0", 1),
+                                 ("RETRY_INTERVAL", "-retry-interval=", 1),
+                                 ("TAGS", "-tag=a=b", 1)):
+            done = execute("agent", "-validate", flag, env={f"GOSSIPOD_{name}": "x"})
+            self.assertEqual(done.returncode, code, done)
+            self.assertIn(f"Invalid GOSSIPOD_{name}", done.stderr)
 
     def test_handlers_do_not_inherit_secrets(self):
         env = {"GOSSIPOD_ENCRYPT_KEY": KEY, "GOSSIPOD_RPC_AUTH": "sesame"}
@@ -214,6 +228,43 @@ class Validate(unittest.TestCase):
         with Agent("a", config={"reconnect_timeout": "72h"}) as a:
             self.assertIn("a", a.members())
 
+    def test_the_longest_durations_do_not_overflow(self):
+        config = dict.fromkeys(("reconnect_timeout", "reconnect_interval", "tombstone_timeout",
+                                "broadcast_timeout"), "2562047h")
+        with (Agent("a", config=config) as a, Agent("b", "-join", a.address, config=config) as b,
+              Agent("c", "-join", a.address) as c):
+            self.assertEqual(b.stop(), 0)
+            c.stop(SIGKILL)
+            a.wait_for_status("c", "failed")
+            self.assertEqual(a.members()["b"]["status"], "left")
+
+    def test_a_key_that_was_made_up_by_hand_can_be_installed(self):
+        with Agent("a", "-encrypt", KEY) as a:
+            a.ask("keys", "-install", "1234567890123456789012==")
+            self.assertIn("123456789012345678901w==", a.ask("keys", "-list").stdout)
+
+    def test_node_has_long_reconnect_times_too(self):
+        done = execute("node", "--bind=127.0.0.1:0", "--reconnect-timeout=8760h",
+                       "--reconnect-interval=72h")
+        self.assertEqual(done.returncode, 0, done)
+
+    def test_it_shows_what_becomes_of_odd_values_that_serf_accepts(self):
+        for key, given, used, warns in (
+                ("reconnect_interval", "72h", "72h", False),
+                ("reconnect_interval", "1us", "1ms", True),
+                ("reconnect_interval", "-1s", "30s", True),
+                ("reconnect_timeout", "999999h", "876600h", False),
+                ("tombstone_timeout", "-1s", "0s", True),
+                ("query_size_limit", 1433.6, 1433, False), ("query_size_limit", -1, 1024, False),
+                ("query_size_limit", 2**63 - 1, 10**15, False),
+                ("retry_join", [None, "[host]:1"], ["", "host:1"], False),
+                ("node_name", "a\r\n", "a", True), ("bind", "127.0.0.1:", "127.0.0.1:0", True),
+                ("statsd_addr", "nowhere", "", True)):
+            done = execute("agent", "-validate", config={key: given})
+            self.assertEqual(done.returncode, 0, done)
+            self.assertEqual(json.loads(done.stdout)[key], used)
+            self.assertEqual(f"Warning: '{key}'" in done.stderr, warns, done.stderr)
+
     def test_a_reload_rejects_contradictory_options(self):
         with Agent("a", config={}) as a:
             a.write("config.json", {"tags": {"x": "1"}, "ack_timeout": "8s",
@@ -239,7 +290,7 @@ class Validate(unittest.TestCase):
         for config, cause in (
                 ({"bonds": 9}, "line 1: 'bonds': 9: must be from 0 to 8"),
                 ({"witness_timeout": 6}, "must be a duration"),
-                ({"label": {}}, "not an object"),
+                ({"label": {}}, "not an object"), ({"node_name": "a\0"}, "zero byte"),
                 ({"ack_timeout": "2s", "probing_interval": "1s"}, "ack_timeout must be less"),
                 ({"gossip_interval": "0"}, "gossip_interval"),
                 ({"packet_bytes": 512}, "packet_bytes"),
@@ -249,7 +300,6 @@ class Validate(unittest.TestCase):
                 ({"snapshot_path": "no/file"}, "no/"), ({"rpc_socket": "no/file"}, "no/"),
                 ({"bind": "127.0.0.1", "allowed": "10.0.0.0/8"}, "allowed"),
                 ({"rpc_addr": "7373"}, "7373"),
-                ({"statsd_addr": "nowhere"}, "statsd_addr"),
                 ({"enable_syslog": True, "syslog_facility": "LOCAL9"}, "LOCAL9"),
                 ({"discover": "x" * 100}, "mDNS")):
             done = execute("agent", "-validate", config=config)

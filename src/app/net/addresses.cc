@@ -30,8 +30,19 @@ std::string host_name() {
   return std::string_view{name.data()} == "(none)" ? "" : name.data();
 }
 
+std::string with_plain_host(std::string address) {
+  const std::size_t close = address.find(']');
+  if (!address.starts_with('[') || close == std::string::npos || close == 1) return address;
+  const std::string host = address.substr(1, close - 1);
+  if (host.find(':') == std::string::npos) return address.replace(0, close + 1, host);
+  const auto ip = Endpoint::from_ip(host.substr(0, host.find('%')), 0);
+  if (ip && !ip->is_link_local()) address.replace(1, host.size(), host.substr(0, host.find('%')));
+  return address;
+}
+
 Result<Endpoint> resolve(const std::string& address, std::uint16_t default_port) {
-  const auto parts = parse_host_port(address.rfind(':') == 0 ? "0.0.0.0" + address : address);
+  const auto parts =
+      parse_host_port(address.rfind(':') == 0 ? "0.0.0.0" + address : with_plain_host(address));
   if (!parts) return parts.error();
   if (!parts->name.empty())
     return Error{Errc::invalid_address, address, "expected host:port, without a /"};
@@ -43,9 +54,11 @@ Result<Endpoint> resolve(const std::string& address, std::uint16_t default_port)
   if (const int problem = getaddrinfo(parts->host.c_str(), nullptr, nullptr, &list)) {
     return Error{Errc::unresolved, parts->host, gai_strerror(problem)};
   }
+  const bool prefer_v4 = !address.starts_with('[');
   for (const addrinfo* entry = list; entry != nullptr; entry = entry->ai_next) {
-    if (!best || (!best->is_v4() && entry->ai_family == AF_INET))
-      best = endpoint_at(entry->ai_addr, port);
+    const auto found = endpoint_at(entry->ai_addr, port);
+    if (found && (!best || (best->is_v4() != prefer_v4 && found->is_v4() == prefer_v4)))
+      best = found;
   }
   freeaddrinfo(list);
   if (!best) return Error{Errc::unresolved, parts->host, "has no IP address"};
@@ -65,6 +78,21 @@ Result<Interface> find_interface(const std::string& name) {
   }
   freeifaddrs(list);
   return found;
+}
+
+std::optional<Endpoint> first_own_address(const Endpoint& wildcard) {
+  ifaddrs* list = nullptr;
+  if (getifaddrs(&list) != 0) return std::nullopt;
+  std::optional<Endpoint> best;
+  for (const ifaddrs* entry = list; entry != nullptr; entry = entry->ifa_next) {
+    const auto address = endpoint_at(entry->ifa_addr, 0);
+    if (!address || (entry->ifa_flags & IFF_UP) == 0 || address->is_v4() != wildcard.is_v4())
+      continue;
+    if (address->is_link_local() || ip_to_string(*address).starts_with("169.254.")) continue;
+    if (!best || (best->is_loopback() && !address->is_loopback())) best = address;
+  }
+  freeifaddrs(list);
+  return best;
 }
 
 }  // namespace gossipod::app

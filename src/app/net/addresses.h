@@ -4,6 +4,7 @@
 #include <gossipod/endpoint.h>
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,7 +12,11 @@ namespace gossipod::app {
 
 [[nodiscard]] std::string host_name();
 
-// "host", "host:port", "[v6]:port" or ":port"; IPv4 is preferred.
+// Removes what Go accepts and parse_host_port() does not: brackets around a host name, and the zone
+// of an IPv6 address that is not link-local.
+[[nodiscard]] std::string with_plain_host(std::string address);
+
+// "host", "host:port", "[v6]:port" or ":port". As in Go, IPv4 is preferred, except for "[host]".
 [[nodiscard]] Result<Endpoint> resolve(const std::string& address, std::uint16_t default_port);
 
 struct Interface {
@@ -19,5 +24,9 @@ struct Interface {
   std::vector<Endpoint> addresses{};
 };
 [[nodiscard]] Result<Interface> find_interface(const std::string& name);
+
+// The first address of the wildcard's family on an interface that is up, except link-local ones.
+// Loopback is the last choice.
+[[nodiscard]] std::optional<Endpoint> first_own_address(const Endpoint& wildcard);
 
 }  // namespace gossipod::app

@@ -3,11 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
+#include "app/agent/config/adjustments.h"
 #include "app/agent/config/config_file.h"
 #include "app/agent/log/log.h"
 #include "app/agent/scripts/event_script.h"
-#include "app/net/addresses.h"
 #include "app/options/flags.h"
 #include "app/options/help_page.h"
 #include "app/text/text.h"
@@ -22,22 +23,27 @@ std::string flag_help(const Setting& setting) {
                       value == "off" ? "" : value);
 }
 
-void adjust_settings(Settings& settings) {
-  if (settings.node_name.empty()) settings.node_name = host_name();
-  if (!settings.role.empty()) {
-    settings.notes.emplace_back("Deprecation warning: 'Role' has been replaced with 'Tags'");
-    settings.tags["role"] = settings.role;
-  }
-  const auto raise = [&](Duration& time, std::string_view name) {
-    if (time >= std::chrono::seconds{1}) return;
-    time = std::chrono::seconds{1};
-    settings.notes.push_back(fmt::format("Warning: '{}' is too low. Setting to 1s", name));
-  };
-  raise(settings.retry_interval, "RetryInterval");
-  raise(settings.broadcast_timeout, "BroadcastTimeout");
-  if (settings.rejoin_after_leave && settings.snapshot_path.empty()) {
-    settings.notes.emplace_back("Warning: 'RejoinAfterLeave' enabled without snapshot file");
-  }
+// As in Serf, only the last use of a flag with a single value counts, even if it is empty.
+Result<void> take_flag(GivenSettings& given, const Setting& setting, const std::string& text) {
+  if (!setting.holds<Setting::List>() && setting.key != "allowed")
+    std::erase_if(given, [&](const auto& earlier) { return earlier.first == &setting; });
+  if (text.empty() && setting.holds<Duration>()) return {};
+  auto value = setting.parse(text);
+  if (!value) return value.error();
+  given.emplace_back(&setting, *std::move(value));
+  return {};
+}
+
+Setting::Merge merge_of_flag(const Setting& setting) {
+  return setting.zero == Setting::Zero::overrides_in_flag ? Setting::Merge::replace
+                                                          : Setting::Merge::as_serf;
+}
+
+// False for a flag that has no effect, such as -protocol=0.
+bool is_set_by_flag(const GivenSettings& flags, const Setting& setting) {
+  Settings trial;
+  for (const auto& [flag, value] : flags) flag->merge(trial, value, "", merge_of_flag(*flag));
+  return trial.origins.contains(std::string{setting.key});
 }
 
 Result<void> check_settings(const Settings& settings) {
@@ -114,10 +120,9 @@ Result<CommandLine> CommandLine::parse(std::span<const std::string> words) {
       flags.add(setting.flag, flag_help(setting), pairs);
     } else if (!setting.flag.empty()) {
       flags.add(setting.flag, flag_help(setting), [&](const std::string& text) {
-        const auto value = setting.parse(text);
-        if (value) line.given_.emplace_back(&setting, *value);
-        if (!value) reason = " (" + value.error().detail + ")";
-        return value.has_value();
+        const auto taken = take_flag(line.given_, setting, text);
+        if (!taken) reason = " (" + taken.error().detail + ")";
+        return taken.has_value();
       });
     }
   }
@@ -133,7 +138,9 @@ Result<CommandLine> CommandLine::parse(std::span<const std::string> words) {
     line.help_ = flags.help();
     return line;
   }
-  if (!parsed->arguments.empty()) {  // not shown: it may be a key
+  // An empty argument is what a script's "$EXTRA_FLAGS" leaves. Others are not shown: one may be a
+  // key.
+  if (!std::ranges::all_of(parsed->arguments, &std::string::empty)) {
     return Error{
         Errc::invalid_config, "",
         fmt::format("Error: word {} after 'agent' is not a flag; repeat a flag for each value, "
@@ -143,9 +150,14 @@ Result<CommandLine> CommandLine::parse(std::span<const std::string> words) {
   auto tags = parse_tags(pairs);
   if (!tags) return Error{Errc::invalid_config, "", "Error: " + tags.error().detail};
   line.tags_ = *std::move(tags);
-  auto environment = take_environment();
-  if (!environment) return environment.error();
-  line.environment_ = *std::move(environment);
+  line.environment_ = take_environment();
+  for (const auto& [setting, error] : line.environment_.invalid) {
+    const bool overridden = is_set_by_flag(line.given_, *setting) ||
+                            (line.disable_compression_ && setting->key == "enable_compression");
+    if (!overridden) return error;
+    line.environment_.warnings.push_back(
+        fmt::format("Warning: {}; a flag overrides it", error.detail));
+  }
   return line;
 }
 
@@ -171,9 +183,8 @@ Result<Settings> CommandLine::settings() const {
     const bool overrides_list =
         settings.origins[std::string{setting->key}] == setting->variable() &&
         (setting->holds<Setting::List>() || setting->option() != nullptr);
-    const bool replaces = overrides_list || setting->zero == Setting::Zero::overrides_in_flag;
     setting->merge(settings, value, "",
-                   replaces ? Setting::Merge::replace : Setting::Merge::as_serf);
+                   overrides_list ? Setting::Merge::replace : merge_of_flag(*setting));
   }
   for (const auto& [name, text] : tags_) settings.tags[name] = text;
   if (disable_compression_) settings.enable_compression = false;

@@ -18,6 +18,7 @@ namespace {
 
 using JsonKind = JsonValue::Kind;
 constexpr std::size_t shown_key_bytes_max = 64;
+constexpr double json_number_max = 1e15;  // larger numbers mean "no limit", and so does this one
 
 bool is_plain_string(const JsonValue& value) {
   return value.kind == JsonKind::string && value.text.find('\0') == std::string::npos;
@@ -65,6 +66,8 @@ Result<void> merge_object(Settings& settings, const JsonValue& object, const std
       if (auto merged = merge_object(settings, item, path, "mdns."); !merged) return merged;
       continue;
     }
+    // Serf 0.11 takes this key, but it only changes the encoding of times, which no message has.
+    if (key == "MSGPACKUSENEWTIMEFORMAT" && item.kind <= JsonKind::boolean) continue;
     const auto setting = std::ranges::find_if(
         all, [&](const Setting& known) { return upper_case(known.key) == key; });
     if (setting == all.end()) {
@@ -133,11 +136,12 @@ Result<Setting::Value> json_setting(const Setting& setting, const JsonValue& giv
     return Value{given.number != 0};
   }
   if (setting.holds<std::int64_t>()) {
-    if (given.kind != JsonKind::number || std::abs(given.number) > 1e15 ||
-        given.number != std::trunc(given.number)) {
-      return must_be("a whole number of up to 15 digits, without quotes");
-    }
-    return Value{static_cast<std::int64_t>(given.number)};
+    // Serf drops the fraction that a template's arithmetic leaves.
+    const bool exact = setting.zero == Setting::Zero::overrides;
+    if (given.kind != JsonKind::number || (exact && given.number != std::trunc(given.number)))
+      return must_be("a whole number, without quotes");
+    return Value{
+        static_cast<std::int64_t>(std::clamp(given.number, -json_number_max, json_number_max))};
   }
   if (setting.holds<Duration>()) {
     auto value = setting.parse(given.text);
@@ -145,7 +149,8 @@ Result<Setting::Value> json_setting(const Setting& setting, const JsonValue& giv
     return must_be(R"(a duration such as "30s" or "1h30m")");
   }
   if (setting.holds<std::string>()) {
-    if (!is_plain_string(given)) return must_be("text in double quotes");
+    if (given.kind != JsonKind::string) return must_be("text in double quotes");
+    if (!is_plain_string(given)) return must_be(R"(text without a zero byte (\u0000))");
     return Value{given.text};
   }
   if (setting.holds<serf::Tags>()) {
@@ -157,7 +162,7 @@ Result<Setting::Value> json_setting(const Setting& setting, const JsonValue& giv
   if (given.kind != JsonKind::list) return must_be(strings);
   std::vector<std::string> list;
   for (const JsonValue& item : given.items) {
-    if (!is_plain_string(item)) return must_be(strings, item.line);
+    if (item.kind != JsonKind::null && !is_plain_string(item)) return must_be(strings, item.line);
     list.push_back(item.text);
   }
   return Value{std::move(list)};

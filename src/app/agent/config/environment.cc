@@ -77,7 +77,7 @@ Result<Setting::Value> variable_value(const Setting& setting, const std::string&
 
 }  // namespace
 
-Result<Environment> take_environment() {
+Environment take_environment() {
   Environment result;
   const auto all = all_settings();
   for (char** entry = environ; *entry != nullptr; ++entry) {
@@ -91,11 +91,13 @@ Result<Environment> take_environment() {
       warn_if_misspelled(name, result.warnings);
     } else {
       auto parsed = variable_value(*setting, std::string{value});
-      if (!parsed) {
-        return Error{Errc::invalid_config, "",
-                     fmt::format("Invalid {}: {}", name, parsed.error().detail)};
+      if (parsed) {
+        result.given.emplace_back(&*setting, *std::move(parsed));
+      } else {
+        result.invalid.emplace_back(
+            &*setting, Error{Errc::invalid_config, "",
+                             fmt::format("Invalid {}: {}", name, parsed.error().detail)});
       }
-      result.given.emplace_back(&*setting, *std::move(parsed));
     }
   }
   for (const Setting& setting : all) {

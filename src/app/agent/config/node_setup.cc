@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/agent/config/advertised_address.h"
 #include "app/agent/config/startup_keys.h"
 #include "app/net/addresses.h"
 
@@ -48,24 +49,19 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials,
   builder.with_name(settings.node_name)
       .with_bind(to_string(*bind))
       .with_compression(settings.enable_compression)
-      .with_reconnect_interval(settings.reconnect_interval);
+      .with_reconnect_interval(settings.reconnect_interval)
+      .with_reconnect_timeout(settings.reconnect_timeout);
   // A host that crashed may return at another address as soon as it has been declared dead.
   if (!settings.library.contains("dead_reclaim_time"))
     builder.with_dead_reclaim_time(std::chrono::milliseconds{1});
-  if (!settings.advertise.empty()) {
-    const auto address = resolve(settings.advertise, gossip_port);
-    if (!address)
-      return settings.complaint("advertise",
-                                "Invalid advertise address: " + to_string(address.error()));
-    builder.with_advertise(to_string(*address));
-  }
+  const auto advertised = advertised_address(settings, *bind);
+  if (!advertised) return advertised.error();
+  if (*advertised) builder.with_advertise(to_string(**advertised));
   const auto keys = startup_keys(settings, credentials, read_only, warnings);
   if (!keys) return keys.error();
   for (const auto& key : *keys) builder.with_key(Bytes{key});
   auto config = builder.build();
   if (!config) return start_error(settings, config.error());
-  config->reconnect_timeout =
-      settings.reconnect_timeout;  // Serf allows more than the builder's 24h
   return config;
 }
 

@@ -70,7 +70,9 @@ Result<Setting::Value> Setting::parse(const std::string& text) const {
     if (const auto on = parse_bool(text)) return Value{*on};
     return must_be("true or false");
   } else if (holds<Duration>()) {
-    if (const auto time = parse_duration(text); time >= Duration{}) return Value{*time};
+    // Serf starts with a negative duration; adjust_settings() deals with it.
+    const auto time = parse_duration(text);
+    if (time && (*time >= Duration{} || zero != Zero::overrides)) return Value{*time};
     return must_be(R"(a duration such as "30s" or "1h30m")");
   } else if (holds<std::int64_t>()) {
     if (const auto number = parse_integer(text)) return Value{*number};
@@ -98,7 +100,8 @@ void Setting::merge(Settings& settings, const Value& value, const std::string& o
       } else {
         const bool zero_counts =
             std::is_same_v<T, bool> || how == Merge::replace || zero == Zero::overrides;
-        if (!zero_counts && given <= T{}) return;
+        const bool is_size_or_version = std::is_same_v<T, std::int64_t> && zero == Zero::ignored;
+        if (!zero_counts && (is_size_or_version ? given <= T{} : given == T{})) return;
         target = given;
       }
     }

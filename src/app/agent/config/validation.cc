@@ -8,7 +8,6 @@
 #include <type_traits>
 
 #include "app/agent/log/syslog.h"
-#include "app/agent/log/telemetry.h"
 #include "app/agent/mdns/discovery.h"
 #include "app/net/socket_address.h"
 #include "base/text.h"
@@ -67,10 +66,7 @@ Result<void> check_startup(const Settings& settings, const NodeSetup& setup) {
   if (settings.enable_syslog) {
     if (const auto syslog = open_syslog(settings); !syslog) return syslog.error();
   }
-  for (const auto check : {&Telemetry::check, &MdnsDiscovery::check}) {
-    if (auto checked = check(settings); !checked) return checked;
-  }
-  return {};
+  return MdnsDiscovery::check(settings);
 }
 
 std::string effective_settings(const Settings& settings, const Config& config) {

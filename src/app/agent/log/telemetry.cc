@@ -38,17 +38,6 @@ Telemetry::Telemetry(asio::io_context& io, std::function<std::vector<Reading>()>
       host_{host_name()},
       stderr_{OutputQueue::to(STDERR_FILENO)} {}
 
-Result<void> Telemetry::check(const Settings& settings) {
-  for (const auto& [key, address] : {std::pair{"statsd_addr", settings.statsd_addr},
-                                     {"statsite_addr", settings.statsite_addr}}) {
-    const auto parts = parse_host_port(address.starts_with(':') ? "0.0.0.0" + address : address);
-    if (address.empty() || (parts && parts->port)) continue;
-    return settings.complaint(key,
-                              fmt::format("Invalid {}: '{}'; expected host:port", key, address));
-  }
-  return {};
-}
-
 void Telemetry::start(const Settings& settings) {
   const auto add = [&](const std::string& address, int type) {
     if (address.empty()) return;

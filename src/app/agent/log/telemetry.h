@@ -20,7 +20,6 @@ class Telemetry {
  public:
   Telemetry(asio::io_context& io, std::function<std::vector<Reading>()> read);
 
-  [[nodiscard]] static Result<void> check(const Settings& settings);
   // Starts the flush timer only if the settings name a sink.
   void start(const Settings& settings);
   // Sends the changes since the previous flush.
