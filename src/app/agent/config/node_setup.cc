@@ -97,7 +97,8 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   options.coordinates = !settings.disable_coordinates;
   options.resolve_name_conflicts = !settings.disable_name_resolution;
   options.validate_node_names = settings.validate_node_names;
-  options.snapshot_path = settings.snapshot_path;
+  // Templates turn the snapshot off with /dev/null.
+  if (settings.snapshot_path != "/dev/null") options.snapshot_path = settings.snapshot_path;
   options.rejoin_after_leave = settings.rejoin_after_leave;
   options.keyring_path = settings.keyring_file;
   return NodeSetup{*config, std::move(options), std::move(warnings)};
