@@ -17,6 +17,7 @@ gossipod_test(unit_agent USES app LABELS unit SOURCES parts_test.cc)
 gossipod_agent_test(integration_agent integration agent_test.py)
 gossipod_agent_test(integration_agent_seeds integration seed_test.py
   $<$<BOOL:${GOSSIPOD_WITH_OUTLETS}>:--http>)
+gossipod_agent_test(interop_agent_differential interop differential_test.py)
 gossipod_agent_test(interop_agent_drop_in interop drop_in_test.py)
 gossipod_agent_test(interop_agent_deployment interop deployment_test.py)
 gossipod_agent_test(interop_agent_mdns interop mdns_test.py)
