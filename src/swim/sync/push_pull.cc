@@ -318,6 +318,12 @@ std::optional<Error> PushPull::merge(TimePoint now, const Endpoint& from,
   if (const auto member = incompatible(table_[context_.self].identity->versions(), remote)) {
     return Error{Errc::protocol, "versions", "incompatible protocol version of member " + *member};
   }
+  // Peers find us through their seeds while we wait for our name. As in doubt(), merging a view in
+  // which our earlier run is alive would start a name conflict.
+  if (ours == nullptr && name_in_use_) {
+    const auto found = find_doubt(remote);
+    if (found && found->namesake && found->namesake->alive) return std::nullopt;
+  }
   if (remote.join() && context_.delegate != nullptr) {
     if (std::string reason = context_.delegate->refuse_merge(remote); !reason.empty()) {
       return Error{Errc::vetoed, "merge", std::move(reason)};

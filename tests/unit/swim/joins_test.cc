@@ -183,6 +183,14 @@ TEST(Joins, APeerThatStillTrustsOurEarlierRunCausesNoConflict) {
   EXPECT_EQ(bench.story().find("conflict"), std::string::npos);
 }
 
+TEST(Joins, APeerThatCallsWhileWeWaitForOurNameCausesNoConflict) {
+  MachineBench bench;
+  join(bench, {{"a"}, {"b"}});
+  hear(bench, second, encode(true, {{"a"}, {"b"}}));
+  EXPECT_EQ(bench.story().find("conflict"), std::string::npos);
+  EXPECT_EQ(bench.belief("b"), "none");
+}
+
 TEST(Joins, GossipFromABusySeedIsIgnoredUntilTheJoin) {
   MachineBench bench;
   bench.node.join(bench.now, 3, {endpoint_of(2), {}});
