@@ -192,7 +192,7 @@ inline constexpr std::size_t events_merged_above = 4096;
 //
 // A larger value fails with `invalid_config`.
 
-// hours: any duration, so that sums and products of durations cannot overflow.
+// hours: any duration but the reconnect options, so that sums and products cannot overflow.
 inline constexpr std::int64_t duration_hours_max = 24;
 // : both suspicion multipliers; with more, a failed member would stay suspect for hours.
 inline constexpr std::uint32_t suspicion_multiplier_max = 100;

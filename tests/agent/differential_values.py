@@ -49,6 +49,10 @@ def reachable_at(address):
     return Expected(True, True, "Advertising `0.0.0.0` or `::`", {"Address": address})
 
 
+def keeps_earlier(shown):
+    return Expected(True, True, "A repeated flag whose last value is empty or 0", shown)
+
+
 CASES = []
 # Serf 0.11 has these flags and keys, and 0.9 does not.
 NEWER = {"mdns", "disable_ipv4", "disable_ipv6", "mdns-iface", "mdns-disable-ipv4",
@@ -280,5 +284,7 @@ flags(FAIL, "-config-dir=missing", "-config-file=", "-config-file=/dev/null", "-
       "---node=a")
 flags(START, [], "--", "-node a -node b", "-node -bind", [""], ["-node=a", "", ""],
       "-disable-compression -disable-compression=false")
-flags(START, "-node=a -node=", f"-encrypt={KEY} -encrypt=", "-protocol=4 -protocol=0")
+flags(keeps_earlier({"Node name": "a", "Name": "a"}), "-node=a -node=")
+flags(keeps_earlier({"Encrypted": "true", "Keys": {KEY: 1}}), f"-encrypt={KEY} -encrypt=")
+flags(keeps_earlier({"Protocol": 4}), "-protocol=4 -protocol=0")
 flags(EXTRA, "-rejoin true -node=a", "-syslog false", "-tag a=1 b=2", ["", "-node=a"])

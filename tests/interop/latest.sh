@@ -44,6 +44,7 @@ run memberlist_test.py "${peer[@]}" --seed ours --joiner peer
 run matrix_test.py --peer "$folder/peer_latest" --peer-labels --ours "$build/interop/ours"
 run serf_test.py --command "$command" --serf "$folder/serf"
 GOSSIPOD_COMMAND=$command run ../rpc/serf_command_test.py "$folder/serf"
+GOSSIPOD_COMMAND=$command run ../agent/differential_test.py --serf "$folder/serf"
 echo "--- client_libraries_test.py"
 GOSSIPOD_COMMAND=$command "$folder/venv/bin/python" -B tests/rpc/client_libraries_test.py \
   "$folder/go_client" "$folder/serf" || status=1

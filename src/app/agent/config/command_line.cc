@@ -23,10 +23,7 @@ std::string flag_help(const Setting& setting) {
                       value == "off" ? "" : value);
 }
 
-// As in Serf, only the last use of a flag with a single value counts, even if it is empty.
 Result<void> take_flag(GivenSettings& given, const Setting& setting, const std::string& text) {
-  if (!setting.holds<Setting::List>() && setting.key != "allowed")
-    std::erase_if(given, [&](const auto& earlier) { return earlier.first == &setting; });
   if (text.empty() && setting.holds<Duration>()) return {};
   auto value = setting.parse(text);
   if (!value) return value.error();
