@@ -60,7 +60,7 @@ swim::OperationId Context::operation(Done done) {
 
 bool Context::on_outcome(const swim::Event& event) {
   if (event.operation < first_operation) return false;
-  if (event.kind != swim::Event::Kind::done) return true;
+  if (event.kind != swim::Event::Kind::done && event.kind != swim::Event::Kind::pong) return true;
   if (const auto over = operations_.extract(event.operation)) {
     over.mapped()(event.error ? Result<void>{*event.error} : Result<void>{});
   }

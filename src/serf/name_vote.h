@@ -1,5 +1,6 @@
 // NameVote: resolves a name conflict by asking all members which address has the name. This node
-// stops only if the other gets more votes. (In Serf, both nodes stop if nobody can vote.)
+// stops only if the other gets more votes and answers a ping, because the other may be an earlier
+// run of this node that is not yet declared dead. (In Serf, both nodes stop if nobody can vote.)
 #pragma once
 
 #include <cstdint>
@@ -21,7 +22,8 @@ class NameVote {
 
  private:
   void count(const Reply& reply);
-  void end();
+  void ping_winner(int attempts_left);
+  void end(bool lost);
 
   Context& context_;
   const Roster& roster_;
@@ -29,6 +31,7 @@ class NameVote {
   bool running_ = false;
   std::uint64_t votes_ = 0;
   std::uint64_t own_votes_ = 0;
+  Endpoint rival_;  // the last other address that got a vote
 };
 
 }  // namespace gossipod::serf

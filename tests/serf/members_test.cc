@@ -263,6 +263,34 @@ TEST_F(SerfMembers, ReturnsAtANewAddressWithinSecondsOfItsDeath) {
   }
 }
 
+TEST_F(SerfMembers, ARestartedMemberSurvivesAVoteForItsEarlierRun) {
+  config.with_dead_reclaim_time(1ms);
+  start_cluster(3);
+  loop->lose_host(seen(1, 3).endpoint);
+  nodes.erase(3);
+  start(4, "n3");
+  join(1, 4);
+  EXPECT_TRUE(n(4).join(address(1), 1min));
+  pass(1min);
+  EXPECT_GT(facts->count[Fact::Id::serf_name_vote], 0);
+  EXPECT_EQ(facts->count[Fact::Id::name_in_use], 1);
+  EXPECT_TRUE(n(4).is_running());
+  EXPECT_EQ(ip_to_string(seen(2, 3).endpoint), address(4));
+}
+
+TEST_F(SerfMembers, APausedMemberDoesNotEvictItsReplacement) {
+  config.with_dead_reclaim_time(1ms);
+  start_cluster(3);
+  loop->stall(seen(1, 3).endpoint, 20s);
+  EXPECT_TRUE(start(4, "n3").join(address(1), 19s));
+  for (int second = 0; second < 120; ++second) {
+    pass(1s);
+    for (const int i : {1, 2}) ASSERT_EQ(ip_to_string(seen(i, 3).endpoint), address(4));
+  }
+  EXPECT_TRUE(n(4).is_running());
+  EXPECT_FALSE(n(3).is_running());
+}
+
 TEST_F(SerfMembers, JoinWithADuplicateNameFails) {
   start_cluster(1);  // there are no voters
   EXPECT_EQ(start(2, "n1").join(address(1), 20s).error().code, Errc::name_taken);

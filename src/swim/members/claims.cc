@@ -133,6 +133,8 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
     context_.reporter.count(Counter::claims_stale);
     return false;
   }
+  // Only a leave can be taken back: a dead member that resumes must not evict its replacement.
+  if (free && row.state == MemberState::dead) return true;
   if (free && moves_.move(now, row.identity, row.incarnation)) return true;
   if (!free && row.state == MemberState::dead && reclaim > Duration{0}) {
     const TimePoint at = row.changed + reclaim + Duration{1};

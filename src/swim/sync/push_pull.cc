@@ -149,16 +149,16 @@ std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& ex
   if (!joins && !name_in_use_) return std::nullopt;
   auto found = find_doubt(remote);
   const std::string_view name = claims_.self()->name();
-  if (found && found->namesake && outsider && !std::exchange(name_in_use_, true)) {
+  // A peer may contact a restarted node before its own join is answered.
+  const bool is_new = now - context_.started < context_.config.stream_timeout;
+  if (found && found->namesake && (outsider || is_new) && !std::exchange(name_in_use_, true)) {
     const std::string address = to_string(found->namesake->endpoint);
     context_.reporter.tell(now, Fact::Level::warning, Fact::Id::name_in_use,
                            {{"member", name}, {"address", address}});
   } else if (!found && std::exchange(name_in_use_, false)) {
     context_.reporter.tell(now, Fact::Level::info, Fact::Id::name_released, {{"member", name}});
   }
-  // A peer may not have heard of the suspicion yet. Merging its view would start a name conflict.
-  const bool lags = found && found->namesake && found->namesake->alive;
-  return joins || lags ? std::move(found) : std::nullopt;
+  return joins ? std::move(found) : std::nullopt;
 }
 
 std::optional<PushPull::Doubt> PushPull::find_doubt(const wire::PushPull& remote) const {
@@ -317,12 +317,6 @@ std::optional<Error> PushPull::merge(TimePoint now, const Endpoint& from,
                                      const wire::PushPull& remote, const Exchange* ours) {
   if (const auto member = incompatible(table_[context_.self].identity->versions(), remote)) {
     return Error{Errc::protocol, "versions", "incompatible protocol version of member " + *member};
-  }
-  // Peers find us through their seeds while we wait for our name. As in doubt(), merging a view in
-  // which our earlier run is alive would start a name conflict.
-  if (ours == nullptr && name_in_use_) {
-    const auto found = find_doubt(remote);
-    if (found && found->namesake && found->namesake->alive) return std::nullopt;
   }
   if (remote.join() && context_.delegate != nullptr) {
     if (std::string reason = context_.delegate->refuse_merge(remote); !reason.empty()) {

@@ -168,29 +168,6 @@ TEST(Joins, ButNotForEver) {
 
 TEST(Joins, APortThatIsNoMemberFailsWithinSeconds) { EXPECT_LT(time_to_give_up(false), 4s); }
 
-TEST(Joins, APeerThatStillTrustsOurEarlierRunCausesNoConflict) {
-  Config config = without_fallback();
-  config.push_pull_interval = 1s;
-  MachineBench bench{config};
-  join(bench, {{"a", MemberState::suspect}, {"b"}});
-  bench.live(2s, false);
-  const auto orders = bench.streams();
-  const auto sync = std::ranges::find(orders, endpoint_of(21),
-                                      [](const StreamOrder& order) { return order.peer.endpoint; });
-  ASSERT_NE(sync, orders.end());
-  bench.node.on_stream_opened(bench.now, sync->stream);
-  hear(bench, sync->stream, encode(false, {{"a"}, {"b"}}));
-  EXPECT_EQ(bench.story().find("conflict"), std::string::npos);
-}
-
-TEST(Joins, APeerThatCallsWhileWeWaitForOurNameCausesNoConflict) {
-  MachineBench bench;
-  join(bench, {{"a"}, {"b"}});
-  hear(bench, second, encode(true, {{"a"}, {"b"}}));
-  EXPECT_EQ(bench.story().find("conflict"), std::string::npos);
-  EXPECT_EQ(bench.belief("b"), "none");
-}
-
 TEST(Joins, GossipFromABusySeedIsIgnoredUntilTheJoin) {
   MachineBench bench;
   bench.node.join(bench.now, 3, {endpoint_of(2), {}});
