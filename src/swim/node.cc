@@ -433,6 +433,7 @@ void Node::look_for(TimePoint now, const Peer& lost) {
   Parts& p = *parts_;
   if (!within_limits(lost.name) || p.table.find(lost.name)) return;
   const IdentityFields who{lost.name, lost.endpoint.address(), lost.endpoint.port, {}, {}};
+  p.reconnect.on_restart(now);
   p.reconnect.on_lost(now, p.context.pool->intern(who), Incarnation{1});
 }
 

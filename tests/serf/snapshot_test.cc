@@ -93,6 +93,21 @@ TEST_F(SerfSnapshot, RejoinsAfterALeaveForARestart) {
   EXPECT_TRUE(on_disk().members.empty());
 }
 
+TEST_F(SerfSnapshot, FindsAMemberThatStartsLaterWithinSeconds) {
+  start_three();
+  EXPECT_TRUE(n(3).leave_for_restart(20s));
+  nodes.clear();
+  options = {};
+  start(1);
+  options.snapshot_path = path;
+  start(3);
+  pass(5s);
+  options = {};
+  start(2);
+  pass(3s);
+  EXPECT_EQ(seen(1, 2).status, Status::alive);
+}
+
 TEST_F(SerfSnapshot, FailedMembersAreRetriedAfterARestartUntilTheTimeout) {
   config.with_reconnect_timeout(10min);
   start_three();

@@ -9,11 +9,18 @@ namespace gossipod::swim {
 
 void Reconnect::begin(TimePoint now) { wake(now); }
 
+void Reconnect::on_restart(TimePoint now) { fast_until_ = now + std::chrono::minutes{1}; }
+
+Duration Reconnect::interval(TimePoint now) const {
+  const Duration usual = context_.config.reconnect_interval;
+  return now < fast_until_ ? std::min<Duration>(usual, std::chrono::seconds{1}) : usual;
+}
+
 TimePoint Reconnect::next_deadline() const { return lost_.empty() ? never : next_at_; }
 
 // next_at_ does not advance while the list is empty, so it may be in the past.
 void Reconnect::wake(TimePoint now) {
-  const Duration span = context_.config.reconnect_interval;
+  const Duration span = interval(now);
   if (span == Duration{0}) {
     next_at_ = never;
   } else if (next_at_ <= now || next_at_ - now > span + span / 20) {
@@ -45,7 +52,7 @@ const Reconnect::Lost* Reconnect::find(std::string_view name) const {
 
 IdentityRef Reconnect::poll(TimePoint now) {
   if (next_at_ > now) return {};
-  const Duration span = context_.config.reconnect_interval;
+  const Duration span = interval(now);
   // 10% jitter keeps the two sides of a partition out of lockstep.
   next_at_ = span == Duration{0} ? never : now + span - span / 20 + context_.rng.below(span / 10);
   if (span == Duration{0} || context_.leaving) return {};

@@ -37,6 +37,8 @@ class Reconnect {
   // on_lost(): a member failed. on_found(): it came back, left or was removed.
   void on_lost(TimePoint now, const IdentityRef& who, Incarnation incarnation);
   void on_found(const Identity& who);
+  // Retries more often for a while, because the other members may be restarting too.
+  void on_restart(TimePoint now);
 
   // Returns the member to contact now, or null.
   [[nodiscard]] IdentityRef poll(TimePoint now);
@@ -51,6 +53,7 @@ class Reconnect {
 
  private:
   [[nodiscard]] IdentityRef choose();
+  [[nodiscard]] Duration interval(TimePoint now) const;
   void wake(TimePoint now);
   void forget_old(TimePoint now);
 
@@ -58,6 +61,7 @@ class Reconnect {
   std::vector<Lost> lost_;
   std::size_t turn_ = 0;
   TimePoint next_at_ = never;
+  TimePoint fast_until_ = TimePoint::min();
 };
 
 }  // namespace gossipod::swim
