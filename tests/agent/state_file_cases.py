@@ -103,6 +103,11 @@ class StateFiles(unittest.TestCase):
         self.assertEqual(a.ask("tags", "-set", "new=1", check=False).returncode, 1)
         self.assertEqual(a.members()["a"]["tags"], FILES["state/tags"])
 
+    def test_a_disk_without_room_for_a_copy(self):
+        a = self.agent("mkdir small; mount -t tmpfs -o size=4k none small; mv ring small;"
+                       "ln -s small/ring ring")
+        self.check_changes_are_stored(a)
+
     def test_a_full_disk_keeps_the_old_content(self):
         a = self.agent("mkdir ../small; mount -t tmpfs -o size=4k none ../small;"
                        "touch ../small/ring; mount --bind ../small/ring ring; umount ../small")

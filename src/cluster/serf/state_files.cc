@@ -148,7 +148,7 @@ void StateFiles::flush_snapshot(Lock& lock) {
     return outcome.has_value();
   };
   const bool rewritten = compact && succeeds(rewrite_file(text));
-  // If compaction fails, for example on a full disk, appending may still work.
+  // If compaction fails, appending may still work.
   const bool written = rewritten || (!must_rewrite && succeeds(append_to_file(lines)));
   lock.lock();
   if (rewritten) bytes_ = bytes_ - grown_to + text.size();

@@ -81,9 +81,10 @@ int overwrite_in_place(const std::string& target, std::string_view content) {
   return why;
 }
 
-// The folder is not writable, the file is a mount point, or its attributes cannot be copied.
+// The folder is full or not writable, the file is a mount point, or its attributes cannot be set.
 bool forbids_replacing(int error) {
-  constexpr std::array errors{EACCES, EPERM, EROFS, EBUSY, EXDEV, EINVAL, ENOTSUP, ENAMETOOLONG};
+  constexpr std::array errors{ENOSPC, EDQUOT, EACCES, EPERM,   EROFS,
+                              EBUSY,  EXDEV,  EINVAL, ENOTSUP, ENAMETOOLONG};
   return std::ranges::count(errors, error) > 0;
 }
 
