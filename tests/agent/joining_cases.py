@@ -81,7 +81,7 @@ class OwnAddresses(unittest.TestCase):
     def test_every_own_address_is_a_valid_seed(self):
         host = new_host("10.9.0.1/24", "10.9.0.2/24", "10.8.0.1/24", "fd00::1/64")
         for seeds in ("127.0.0.1", "localhost", "127.0.1.1", "10.9.0.2", "10.8.0.1", "[::1]",
-                      "[fd00::1]:7946", "localhost,10.8.0.1"):
+                      "[fd00::1]:7946", "localhost,10.8.0.1", "0.0.0.0", "[::]:7946"):
             with Probed("a", "-join", seeds, address="0.0.0.0", prefix=host) as a:
                 a.wait_until_ready()
 
@@ -103,6 +103,12 @@ class BothFamilies(unittest.TestCase):
             b.ask("join", "10.9.0.1:7946")
             for agent in (a, b):  # these use UDP only
                 self.assertIn("Successfully contacted all", agent.ask("reachability").stdout)
+
+    def test_a_wildcard_rpc_address_receives_ipv6(self):
+        with Agent("a", rpc="0.0.0.0:7373", prefix=new_host()) as a:
+            self.assertIn("RPC addr: '0.0.0.0:7373'", a.output())
+            for address in ("127.0.0.1:7373", "[::1]:7373"):
+                a.ask("members", "-rpc-addr", address)
 
     def test_a_host_without_ipv4_advertises_ipv6(self):
         with Agent("a", address="0.0.0.0", prefix=new_host("fd00::1/64")) as a:

@@ -36,6 +36,13 @@ class Life(unittest.TestCase):
     def test_sigint_skips_the_leave_if_configured(self):
         self.check_exit(signal.SIGINT, {"skip_leave_on_interrupt": True}, 1, "EventMemberFailed")
 
+    def test_signals_without_a_meaning_are_ignored(self):
+        with Agent("a") as a:
+            for number in (signal.SIGUSR2, signal.SIGALRM, signal.SIGPWR):
+                a.signal(number)
+            self.assertIn("a", a.members())
+            self.assertEqual(a.stop(), 0)
+
     def test_an_rpc_leave_and_a_signal_shut_down_once(self):
         with Agent("a", "-rpc-socket", "rpc.sock") as a:
             a.ask("leave", "-rpc-addr=unix:rpc.sock")

@@ -42,6 +42,7 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
     return print(effective_settings(*settings, setup->config));
   }
 
+  Signals::ignore_unused();
   Signals::block();  // the console's first line starts a thread
   for (const std::string& note : settings->notes) console.say(note);
   if (!settings->interface.empty()) {

@@ -1,8 +1,10 @@
 #include "app/net/listening_socket.h"
 
+#include <netinet/in.h>
 #include <unistd.h>
 
 #include <cerrno>
+#include <string>
 
 namespace gossipod::app {
 namespace {
@@ -25,6 +27,17 @@ Result<ListeningSocket> ListeningSocket::open(std::string_view address) {
   return socket;
 }
 
+Result<ListeningSocket> ListeningSocket::open_dual_stack(std::string_view address) {
+  const std::size_t colon = address.rfind(':');
+  const std::string_view host = address.substr(0, colon);
+  if (colon == std::string_view::npos || (!host.empty() && host != "0.0.0.0")) return open(address);
+  auto both = open("[::]" + std::string{address.substr(colon)});
+  if (!both) return open(address);
+  const auto shown = SocketAddress::resolve(":" + std::to_string(both->address_.endpoint()->port));
+  if (shown) both->address_ = shown->front();
+  return both;
+}
+
 ListeningSocket::ListeningSocket(const SocketAddress& address)
     : address_{address}, socket_{address.open_stream()} {}
 
@@ -38,6 +51,8 @@ ListeningSocket::~ListeningSocket() {
 Result<void> ListeningSocket::bind_tcp() {
   const int on = 1;
   ::setsockopt(descriptor(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on));
+  if (const int off = 0; address_.storage.ss_family == AF_INET6)
+    ::setsockopt(descriptor(), IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof(off));
   if (::bind(descriptor(), address_.get(), address_.size) != 0) return last_error("bind");
   if (::getsockname(descriptor(), address_.get(), &address_.size) != 0) {
     return last_error("getsockname");

@@ -18,6 +18,8 @@ namespace gossipod::app {
 class ListeningSocket {
  public:
   static Result<ListeningSocket> open(std::string_view address);
+  // As in Go, 0.0.0.0 also accepts IPv6 where that is possible. address() still returns 0.0.0.0.
+  static Result<ListeningSocket> open_dual_stack(std::string_view address);
   ListeningSocket(ListeningSocket&&) = default;
   ~ListeningSocket();
 

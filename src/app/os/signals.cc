@@ -47,6 +47,11 @@ sigset_t change_mask(int how, Signals::Set set) {
 sigset_t Signals::block(Set set) { return change_mask(SIG_BLOCK, set); }
 void Signals::unblock(Set set) { change_mask(SIG_UNBLOCK, set); }
 
+void Signals::ignore_unused() {
+  for (const int number : {SIGUSR2, SIGALRM, SIGVTALRM, SIGIO, SIGPWR, SIGXFSZ})
+    std::signal(number, SIG_IGN);
+}
+
 void Signals::reset_all() {
   for (int number = 1; number < NSIG; ++number) std::signal(number, SIG_DFL);
   sigset_t none;

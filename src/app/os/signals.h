@@ -28,6 +28,8 @@ class Signals {
   // For a child before exec: reverts block(), or restores the defaults of all signals.
   static void unblock(Set set);
   static void reset_all();
+  // Ignores signals that would end the process although it gives them no meaning, as Go does.
+  static void ignore_unused();
 
   explicit Signals(Set set);  // calls block(), unless the process is out of descriptors
   // Readable while a signal is pending.

@@ -87,6 +87,9 @@ Seed parse_seed(std::string_view address, std::uint16_t default_port) {
   if (may_be_self) address.remove_suffix(self_suffix.size());
   auto parsed = parse_host_port(address);
   if (!parsed) return {std::string{address}, {}, parsed.error()};
+  // A template may reuse the bind address as a seed.
+  if (const auto ip = Endpoint::from_ip(parsed->host, 0); may_be_self && ip && ip->is_unspecified())
+    parsed->host = ip->is_v4() ? "127.0.0.1" : "::1";
   auto place = find_place(*parsed, address, default_port);
   return {std::string{address}, std::move(parsed->name), std::move(place), may_be_self};
 }

@@ -64,7 +64,7 @@ Server::Server(asio::io_context& io, Serf& node, Backend& backend, Log& log,
 Server::~Server() = default;
 
 Result<std::string> Server::listen(std::string_view address) {
-  auto socket = ListeningSocket::open(address);
+  auto socket = ListeningSocket::open_dual_stack(address);
   if (!socket) return socket.error();
   const SocketAddress bound = socket->address();
   const auto endpoint = bound.endpoint();
