@@ -134,7 +134,7 @@ OwnAddress::Choice OwnAddress::find(bool only_v4) const {
   const auto loopback = local ? network_.towards(seeds_.front()) : std::nullopt;
   if (loopback) return here(loopback, "all seeds are on this machine");
   Choice none = here(Endpoint::from_ip("127.0.0.1", 0),
-                     "no address is reachable by other members; set one with with_advertise");
+                     "no address is reachable by other members; set the option advertise");
   none.fits = false;
   return none;
 }

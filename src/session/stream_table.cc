@@ -120,7 +120,8 @@ StreamNews StreamTable::peer_finished(TimePoint now, StreamId id) {
   // Nobody owes us a first byte, but to a question. That is how memberlist turns away whoever comes
   // while it has too much to do.
   if (!id.incoming()) {
-    const std::string why = "closed without an answer; " + label_doubt(envelope_);
+    const std::string why =
+        "closed without an answer, so this may not be a gossip port; " + label_doubt(envelope_);
     return give_up(now, *stream, Counter::stream_failed, {Errc::busy, {}, why}, why);
   }
   return end(*stream);

@@ -91,12 +91,14 @@ TEST(Mismatch, ExplainsFailedRequests) {
     return b.script->why;
   };
   EXPECT_EQ(error_text(with("prod"), {}),
-            "closed without an answer; our label is prod, theirs may differ");
-  EXPECT_EQ(log,
-            Lines{"warning stream_dropped reason=failed from=10.0.0.9:5555 "
-                  "detail=\"closed without an answer; our label is prod, theirs may differ\""});
+            "closed without an answer, so this may not be a gossip port; our label is prod, theirs "
+            "may differ");
+  EXPECT_EQ(log, Lines{"warning stream_dropped reason=failed from=10.0.0.9:5555 "
+                       "detail=\"closed without an answer, so this may not be a gossip port; our "
+                       "label is prod, theirs may differ\""});
   EXPECT_EQ(error_text(with(""), {}),
-            "closed without an answer; we have no label, they may have one");
+            "closed without an answer, so this may not be a gossip port; we have no label, they "
+            "may have one");
   EXPECT_EQ(error_text(with(""), {0x0a}), "encryption mismatch: they encrypt, we have no key");
   EXPECT_EQ(error_text(with("", {key_a}), ping(1)),
             "encryption mismatch: they do not encrypt, we do");

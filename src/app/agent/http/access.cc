@@ -133,7 +133,8 @@ std::optional<Response> Access::refuse_host(const Request& request, Time now) {
     if (token == Token::rate_limited) return too_many_wrong_tokens();
   }
   return problem(421, "host",
-                 "use the agent's IP address, add this name to http_hosts, or send a valid token");
+                 "use the agent's IP address, or add this name to http_hosts; a client that is not "
+                 "a browser may send a valid token instead");
 }
 
 std::optional<Response> Access::refuse_caller(const Request& request, Right right, Time now) {
@@ -163,7 +164,8 @@ std::optional<Response> Access::refuse_token(const Request& request, Right right
   if (token == Token::write || (token == Token::read && right == Right::read)) return std::nullopt;
   if (token == Token::rate_limited) return too_many_wrong_tokens();
   if (token == Token::missing)
-    return unauthorized(request, "token_missing", "send the header Authorization: Bearer TOKEN");
+    return unauthorized(request, "token_missing",
+                        "send the header Authorization: Bearer TOKEN, or X-Gossipod-Token");
   return unauthorized(request, "token_wrong",
                       token == Token::read
                           ? "writes require the token from http_token_file"
