@@ -7,6 +7,7 @@
 #include <sys/xattr.h>
 #endif
 
+#include <algorithm>
 #include <cerrno>
 #include <map>
 #include <optional>
@@ -44,12 +45,12 @@ bool copy_extended_attributes(const std::string& from, int to) {
   for (const auto& [name, value] : *inherited) {
     if (!wanted->contains(name) && ::fremovexattr(to, name.c_str()) != 0) return false;
   }
-  for (const auto& [name, value] : *wanted) {
+  return std::ranges::all_of(*wanted, [&](const auto& attribute) {
+    const auto& [name, value] = attribute;
     const auto present = inherited->find(name);
-    if (present != inherited->end() && present->second == value) continue;
-    if (::fsetxattr(to, name.c_str(), value.data(), value.size(), 0) != 0) return false;
-  }
-  return true;
+    return (present != inherited->end() && present->second == value) ||
+           ::fsetxattr(to, name.c_str(), value.data(), value.size(), 0) == 0;
+  });
 }
 
 #else
