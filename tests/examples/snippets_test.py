@@ -25,7 +25,8 @@ ROOT = Path(__file__).resolve().parent.parent.parent
 ARGS = argparse.Namespace()
 WERROR = ["-Werror"] if os.environ.get("GOSSIPOD_WERROR") == "ON" else []
 TOOLS = {"until", "openssl", "chmod", "cmake", "ldconfig", "apt-get", "c++", "pip", "serf",
-         "install", "systemctl", "journalctl", "curl", "dig", "getent", "promtool"}
+         "install", "systemctl", "journalctl", "curl", "dig", "getent", "promtool", "cd", "echo",
+         "docker", "kubectl"}
 
 
 def documents():
