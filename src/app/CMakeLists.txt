@@ -39,6 +39,9 @@ target_link_libraries(gossipod_app PRIVATE gossipod_options PUBLIC
 set_target_properties(gossipod_app PROPERTIES
   UNITY_BUILD ${GOSSIPOD_QUICK_BUILD} UNITY_BUILD_MODE GROUP)
 target_compile_options(gossipod_app PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+# Asio 1.22 selects aligned_alloc only if a standard header precedes it. Translation units that
+# disagreed would free each other's memory with the wrong function.
+target_compile_options(gossipod_app PRIVATE "SHELL:-include cstddef")
 
 # gossipod_app_sources(group a.cc b.cc ...)
 #
