@@ -60,6 +60,7 @@ add_subdirectory(os)
 add_subdirectory(net)
 add_subdirectory(options)
 add_subdirectory(seeds)
+add_subdirectory(services)
 
 add_subdirectory(node)
 add_subdirectory(run)

@@ -257,6 +257,16 @@ void Agent::shut_down() {
   asio::post(io_, [this] { drain(); });
 }
 
+void Agent::maintain(const rpc::MaintenanceChange&, SerfAsync::Done<void> done) {
+  on_io(io_, std::move(done))(Error{Errc::unsupported, "", "not available yet"});
+}
+
+std::string Agent::local_services() const { return R"({"maintenance":null,"services":[]})"; }
+
+void Agent::services(const std::string& name, bool all, const SerfAsync::Done<std::string>& done) {
+  discovery_.services(name, all, done);
+}
+
 void Agent::explain(const std::string& member, const SerfAsync::Done<std::string>& done) {
   discovery_.explain(member, done);
 }

@@ -50,6 +50,10 @@ class Agent final : private rpc::Backend {
                    SerfAsync::Done<void> done) override;
   void leave(SerfAsync::Done<void> done) override;
   void shut_down() override;
+  void maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done) override;
+  [[nodiscard]] std::string local_services() const override;
+  void services(const std::string& name, bool all,
+                const SerfAsync::Done<std::string>& done) override;
   void explain(const std::string& member, const SerfAsync::Done<std::string>& done) override;
   void reach(const std::vector<std::string>& members,
              const SerfAsync::Done<std::string>& done) override;

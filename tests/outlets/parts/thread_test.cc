@@ -29,6 +29,9 @@ struct NoAgent : rpc::Backend {
   void change_tags(serf::Tags, Names, SerfAsync::Done<void>) override { FAIL(); }
   void leave(SerfAsync::Done<void>) override { FAIL(); }
   void shut_down() override { FAIL(); }
+  void maintain(const rpc::MaintenanceChange&, SerfAsync::Done<void>) override { FAIL(); }
+  [[nodiscard]] std::string local_services() const override { return {}; }
+  void services(const std::string&, bool, const SerfAsync::Done<std::string>&) override { FAIL(); }
   void explain(const std::string&, const SerfAsync::Done<std::string>&) override { FAIL(); }
   void reach(const Names&, const SerfAsync::Done<std::string>&) override { FAIL(); }
   void on_streamed(const serf::Event&) override { FAIL(); }

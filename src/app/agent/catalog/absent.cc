@@ -41,6 +41,13 @@ void ServiceDiscovery::on_leaving() {}
 bool ServiceDiscovery::take(const serf::Event&) { return false; }
 void ServiceDiscovery::on_delivered(const serf::Event&, Receiver) {}
 
+void ServiceDiscovery::set_service_listener(
+    std::function<void(const std::vector<ServiceChange>&)>) {}
+
+void ServiceDiscovery::services(const std::string&, bool,
+                                const SerfAsync::Done<std::string>& done) {
+  done(not_built());
+}
 void ServiceDiscovery::explain(const std::string&, const SerfAsync::Done<std::string>& done) {
   done(not_built());
 }

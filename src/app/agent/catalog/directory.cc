@@ -1,6 +1,5 @@
 #include "app/agent/catalog/directory.h"
 
-#include <charconv>
 #include <utility>
 
 namespace gossipod::app::agent {
@@ -29,13 +28,6 @@ void Directory::erase(std::string_view name) {
 const MemberRecord* Directory::find(std::string_view name) const {
   const auto place = members_.find(name);
   return place == members_.end() ? nullptr : &place->second;
-}
-
-std::optional<std::uint16_t> parse_port(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto [end, error] = std::from_chars(text.begin(), text.end(), port);
-  if (error != std::errc{} || end != text.end() || port == 0) return std::nullopt;
-  return port;
 }
 
 }  // namespace gossipod::app::agent

@@ -16,6 +16,8 @@
 #include <string>
 #include <string_view>
 
+#include "app/services/service_tag.h"
+
 namespace gossipod::app::agent {
 
 using WallTime = std::chrono::system_clock::time_point;
@@ -70,8 +72,5 @@ class Directory {
   std::uint64_t served_epoch_ = 1;
   bool blind_ = false;
 };
-
-// Accepts only digits, with a value from 1 to 65535.
-[[nodiscard]] std::optional<std::uint16_t> parse_port(std::string_view text);
 
 }  // namespace gossipod::app::agent

@@ -162,6 +162,13 @@ void ServiceDiscovery::on_delivered(const serf::Event& event, Receiver to) {
       .observe(std::chrono::steady_clock::now() - state_->notices->steady_time(event.at));
 }
 
+void ServiceDiscovery::set_service_listener(
+    std::function<void(const std::vector<ServiceChange>&)>) {}
+
+void ServiceDiscovery::services(const std::string&, bool,
+                                const SerfAsync::Done<std::string>& done) {
+  done(Error{Errc::unsupported, "", "not available yet"});
+}
 void ServiceDiscovery::explain(const std::string& member,
                                const SerfAsync::Done<std::string>& done) {
   state_->post([&s = *state_, member, done] {

@@ -9,6 +9,7 @@
 
 #include <asio/io_context.hpp>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -17,6 +18,7 @@
 #include "app/agent/config/settings.h"
 #include "app/agent/join_status.h"
 #include "app/agent/rpc/server.h"
+#include "app/services/service_change.h"
 
 namespace gossipod::app::agent {
 
@@ -49,7 +51,11 @@ class ServiceDiscovery {
   bool take(const serf::Event& event);
   void on_delivered(const serf::Event& event, Receiver to);
 
+  // Call before start(). `listener` runs on the agent's thread, with the changes of one member.
+  void set_service_listener(std::function<void(const std::vector<ServiceChange>&)> listener);
+
   // The results are JSON. `done` may be called on any thread.
+  void services(const std::string& name, bool all, const SerfAsync::Done<std::string>& done);
   void explain(const std::string& member, const SerfAsync::Done<std::string>& done);
   void reach(const std::vector<std::string>& members, const SerfAsync::Done<std::string>& done);
 

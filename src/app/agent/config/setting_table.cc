@@ -15,7 +15,7 @@ std::vector<Setting> own_settings() {
   using namespace options::group;
   constexpr auto joining = "Joining", rpc = "RPC", http = "HTTP and Prometheus", dns = "DNS",
                  handlers = "Event handlers and signals", logging = "Logging and telemetry",
-                 serf = "Serf protocol";
+                 serf = "Serf protocol", services = "Services";
   return {
       {"node_name", &S::node_name, common, "node NAME",
        "Member name, unique in the cluster; the host name if not set"},
@@ -99,6 +99,10 @@ std::vector<Setting> own_settings() {
        "Tag that holds a member's service name", overrides},
       {"dns_port_tag", &S::dns_port_tag, dns, "dns-port-tag NAME",
        "Tag that holds the service's port", overrides},
+
+      {"maintenance_file", &S::maintenance_file, services, "maintenance-file FILE",
+       "Stores which services are drained; beside the snapshot or in the state folder if not set",
+       overrides},
 
       {"script_timeout", &S::script_timeout, handlers, "script-timeout TIME",
        "Timeout of each event handler run; 0 disables it", overrides},

@@ -13,6 +13,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/agent/config/service_definition.h"
 #include "base/option_table.h"
 
 namespace gossipod::app::agent {
@@ -62,6 +63,9 @@ struct Settings {
   std::int64_t sd_port = 0;
   std::int64_t ready_members = 1;
   Duration blind_max = std::chrono::minutes{10};
+
+  std::vector<ServiceDefinition> services;  // from config files only, and not in the table
+  std::string maintenance_file;
 
   std::vector<std::string> event_handlers;
   Duration script_timeout = std::chrono::minutes{10};

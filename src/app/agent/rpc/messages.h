@@ -304,7 +304,7 @@ struct CoordinateRequest {
   static constexpr std::tuple fields{field("Node", &CoordinateRequest::node)};
 };
 
-// The next two commands are gossipod extensions. They return the same JSON as the HTTP interface.
+// The remaining commands are gossipod extensions. They return the same JSON as the HTTP interface.
 struct JsonResponse {
   std::string json{};
   static constexpr std::tuple fields{field("JSON", &JsonResponse::json)};
@@ -324,6 +324,27 @@ struct ReachRequest {
   static constexpr std::tuple fields{field("Nodes", &ReachRequest::nodes)};
 };
 
+struct ServicesRequest {
+  static constexpr std::string_view command = "gossipod-services";
+  using Response = JsonResponse;
+  std::string name{};  // empty means every name
+  bool all = false;    // includes those that are not passing
+  static constexpr std::tuple fields{field("All", &ServicesRequest::all),
+                                     field("Name", &ServicesRequest::name)};
+};
+
+// Returns the agent's own services, after the change.
+struct MaintenanceRequest {
+  static constexpr std::string_view command = "gossipod-maintenance";
+  using Response = JsonResponse;
+  std::string action{};  // "enable", "disable", or empty for no change
+  std::string service{};
+  std::string reason{};
+  static constexpr std::tuple fields{field("Action", &MaintenanceRequest::action),
+                                     field("Reason", &MaintenanceRequest::reason),
+                                     field("Service", &MaintenanceRequest::service)};
+};
+
 // An unknown command may or may not have a body, so the rest of the stream cannot be parsed.
 struct UnknownRequest : NoBody {};
 
@@ -332,7 +353,8 @@ using RequestBody =
                  JoinRequest, MembersRequest, FilteredMembersRequest, TagsRequest, StreamRequest,
                  MonitorRequest, StopRequest, LeaveRequest, QueryRequest, RespondRequest,
                  InstallKeyRequest, UseKeyRequest, RemoveKeyRequest, ListKeysRequest, StatsRequest,
-                 CoordinateRequest, ExplainRequest, ReachRequest>;
+                 CoordinateRequest, ExplainRequest, ReachRequest, ServicesRequest,
+                 MaintenanceRequest>;
 
 struct Request {
   std::uint64_t seq = 0;

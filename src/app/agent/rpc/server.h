@@ -17,6 +17,13 @@
 
 namespace gossipod::app::agent::rpc {
 
+// Drains or restores one of the agent's services, or its whole host.
+struct MaintenanceChange {
+  bool enable = false;
+  std::string service{};  // NAME, NAME:PORT or an id; empty means the host
+  std::string reason{};
+};
+
 // The operations that the agent implements. `done` is called once, on the io_context's thread.
 class Backend {
  public:
@@ -29,7 +36,14 @@ class Backend {
   virtual void leave(SerfAsync::Done<void> done) = 0;
   // Called after a client that requested a leave has received its response or disconnected.
   virtual void shut_down() = 0;
-  // These two return JSON and may call `done` on any thread.
+  // Completes once the change is stored and gossiped. Errors: unknown_member (no such service),
+  // invalid_config, too_large, system (it could not be stored), timed_out.
+  virtual void maintain(const MaintenanceChange& change, SerfAsync::Done<void> done) = 0;
+  // JSON: this agent's services, with their checks and maintenance state.
+  [[nodiscard]] virtual std::string local_services() const = 0;
+  // These three return JSON and may call `done` on any thread.
+  virtual void services(const std::string& name, bool all,
+                        const SerfAsync::Done<std::string>& done) = 0;
   virtual void explain(const std::string& member, const SerfAsync::Done<std::string>& done) = 0;
   virtual void reach(const std::vector<std::string>& members,
                      const SerfAsync::Done<std::string>& done) = 0;

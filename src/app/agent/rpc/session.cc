@@ -168,6 +168,22 @@ void Session::handle(const ReachRequest& request) {
   context_.backend.reach(request.nodes, answer_json());
 }
 
+void Session::handle(const ServicesRequest& request) {
+  context_.backend.services(request.name, request.all, answer_json());
+}
+
+void Session::handle(const MaintenanceRequest& request) {
+  const auto report = [this](const Result<void>& changed) {
+    if (!changed) return answer(error_text(changed.error()), JsonResponse{});
+    answer({}, JsonResponse{context_.backend.local_services()});
+  };
+  if (request.action.empty()) return report({});
+  if (request.action != "enable" && request.action != "disable")
+    return answer("Action must be enable, disable or empty", JsonResponse{});
+  context_.backend.maintain({request.action == "enable", request.service, request.reason},
+                            resume<void>(report));
+}
+
 SerfAsync::Done<std::string> Session::answer_json() {
   return resume<std::string>([this](const Result<std::string>& json) {
     answer(json ? "" : error_text(json.error()), JsonResponse{json.value_or("")});

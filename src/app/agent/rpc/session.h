@@ -74,6 +74,8 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   void handle(const CoordinateRequest& request);
   void handle(const ExplainRequest& request);
   void handle(const ReachRequest& request);
+  void handle(const ServicesRequest& request);
+  void handle(const MaintenanceRequest& request);
   SerfAsync::Done<std::string> answer_json();
 
   void await_disconnect();

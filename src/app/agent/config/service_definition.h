@@ -1,0 +1,27 @@
+// ServiceDefinition: one service of the agent, as a config file describes it.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "app/checks/check_definition.h"
+
+namespace gossipod::app::agent {
+
+struct NamedCheck {
+  std::string name{};  // for logs and the status page
+  CheckDefinition definition{};
+
+  friend bool operator==(const NamedCheck&, const NamedCheck&) = default;
+};
+
+struct ServiceDefinition {
+  std::string name{};
+  std::string id{};        // an optional second name, known only to this agent
+  std::uint16_t port = 0;  // 0 if it has none
+  std::vector<NamedCheck> checks{};
+  std::string origin{};  // the file and line
+};
+
+}  // namespace gossipod::app::agent

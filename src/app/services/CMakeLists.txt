@@ -1,0 +1,1 @@
+gossipod_app_sources(services service_tag.cc)
