@@ -1,3 +1,3 @@
 gossipod_app_sources(client
-  actions.cc client.cc commands.cc diagnosis.cc invocation.cc json_output.cc keys.cc monitor.cc
-  output.cc query.cc reachability.cc reports.cc)
+  actions.cc client.cc commands.cc diagnosis.cc invocation.cc json_output.cc keys.cc
+  maintenance.cc monitor.cc output.cc query.cc reachability.cc reports.cc services.cc)

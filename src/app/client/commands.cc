@@ -24,6 +24,7 @@ constexpr std::array commands{
     Command{"join", " [options] ADDRESS...", "Make an agent join a cluster", run_join},
     Command{"keys", " [options]", "List or change the cluster's encryption keys", run_keys},
     Command{"leave", " [options]", "Make an agent leave gracefully and exit", run_leave},
+    Command{"maint", " [options]", "Drain or restore a service or a host", run_maint},
     Command{"members", " [options]", "List the members of the cluster", run_members},
     Command{"monitor", " [options]", "Stream an agent's log and events", run_monitor},
     Command{"query", " [options] NAME [PAYLOAD]", "Send a query and show the responses", run_query},
@@ -32,6 +33,7 @@ constexpr std::array commands{
             run_reachability},
     Command{"rtt", " [options] NODE [NODE]", "Estimate the round-trip time between two members",
             run_rtt},
+    Command{"services", " [options] [NAME]", "List the services of the cluster", run_services},
     Command{"tags", " [options]", "Change an agent's tags", run_tags},
     Command{"version", "", "Print the gossipod and Serf protocol versions", run_version},
 };

@@ -2,36 +2,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "app/client/invocation.h"
+#include "app/client/json_report.h"
 #include "app/text/text.h"
 
 namespace gossipod::app::client {
 namespace {
-
-using Report = nlohmann::json;
-
-// `to_text` and `exit_code` may throw the JSON library's exceptions.
-template <class Request>
-int show_report(const Invocation& invocation, const std::string& format, const Request& request,
-                std::string (*to_text)(const Report&), int (*exit_code)(const Report&)) {
-  if (format != "text" && format != "json") return unknown_format(format);
-  auto client = invocation.connect();
-  if (!client) return 1;
-  const auto response = client->call(request);
-  // Serf's RPC protocol has no error codes; this text is part of the protocol.
-  if (!response && response.error().detail == rpc::unsupported_command)
-    return fail("This agent does not support the command; it requires a gossipod agent");
-  if (!response) return fail("Error querying agent", response.error());
-  try {
-    const Report report = Report::parse(response->json);
-    print_line(format == "json" ? report.dump(2, ' ', true) : to_text(report));
-    return exit_code(report);
-  } catch (const Report::exception&) {
-    return fail("Error querying agent: malformed response");
-  }
-}
 
 std::string explanation_text(const Report& member) {
   std::vector<Row> steps;

@@ -58,12 +58,14 @@ int run_info(Invocation& invocation);
 int run_join(Invocation& invocation);
 int run_keys(Invocation& invocation);
 int run_leave(Invocation& invocation);
+int run_maint(Invocation& invocation);
 int run_members(Invocation& invocation);
 int run_monitor(Invocation& invocation);
 int run_query(Invocation& invocation);
 int run_reach(Invocation& invocation);
 int run_reachability(Invocation& invocation);
 int run_rtt(Invocation& invocation);
+int run_services(Invocation& invocation);
 int run_tags(Invocation& invocation);
 int run_version(Invocation& invocation);
 
