@@ -12,7 +12,7 @@
 //   or less does not wait.
 // Structs begin with struct_size, which is set by the side that allocates the struct. New fields
 //   are only appended, so check struct_size before reading a field added after the first release.
-//   gossipod_bytes, gossipod_key and gossipod_error never change.
+//   gossipod_bytes, gossipod_key, gossipod_error and the structs without struct_size never change.
 // Threads: a node is thread-safe and may be called from on_event. A cursor or a configuration must
 //   be used by one thread at a time. In a forked child, calls on an inherited node fail with an
 //   error; free the node there.
@@ -346,6 +346,284 @@ GOSSIPOD_EXPORT size_t gossipod_keys(const gossipod_node* node, gossipod_key* ke
 GOSSIPOD_EXPORT gossipod_stats* gossipod_stats_take(const gossipod_node* node);
 GOSSIPOD_EXPORT const gossipod_metric* gossipod_stats_next(gossipod_stats* stats);  // or NULL
 GOSSIPOD_EXPORT void gossipod_stats_free(gossipod_stats* stats);
+
+// --- Serf members: full members of a fleet of agents. See gossipod/serf.h and docs/serf.md.
+//
+// A Serf member is a gossipod_node, so all functions above accept it, with these differences:
+//   gossipod_join and gossipod_leave follow Serf's protocol, and gossipod_remove is a force-leave.
+//   gossipod_set_metadata is unsupported; use gossipod_set_tags.
+//   A message must start with a byte of 10 or more, because Serf reserves the others.
+//   gossipod_next_event returns only messages, isolated and reconnected.
+// On a plain node, the functions of this section report GOSSIPOD_UNSUPPORTED or return NULL or -1.
+
+typedef struct gossipod_serf_members gossipod_serf_members;  // cursor; not thread-safe
+typedef struct gossipod_query gossipod_query;                // cursor over replies; not thread-safe
+
+enum {  // gossipod::serf::Status
+  GOSSIPOD_SERF_NONE = 0,
+  GOSSIPOD_SERF_ALIVE = 1,  // includes suspects
+  GOSSIPOD_SERF_LEAVING = 2,
+  GOSSIPOD_SERF_LEFT = 3,
+  GOSSIPOD_SERF_FAILED = 4
+};
+enum {  // gossipod::serf::Event::Kind, documented in serf/types.h
+  GOSSIPOD_SERF_EVENT_MEMBER_JOIN = 0,
+  GOSSIPOD_SERF_EVENT_MEMBER_LEAVE = 1,
+  GOSSIPOD_SERF_EVENT_MEMBER_FAILED = 2,
+  GOSSIPOD_SERF_EVENT_MEMBER_UPDATE = 3,
+  GOSSIPOD_SERF_EVENT_MEMBER_REAP = 4,
+  GOSSIPOD_SERF_EVENT_USER = 5,
+  GOSSIPOD_SERF_EVENT_QUERY = 6,
+  GOSSIPOD_SERF_EVENT_NAME_LOST = 7
+};
+enum {  // gossipod::serf::KeyAction, documented in serf/types.h
+  GOSSIPOD_KEYS_INSTALL = 0,
+  GOSSIPOD_KEYS_USE = 1,
+  GOSSIPOD_KEYS_FORCE_USE = 2,
+  GOSSIPOD_KEYS_REMOVE = 3,
+  GOSSIPOD_KEYS_LIST = 4
+};
+
+typedef struct gossipod_tag {  // in arguments, a size may be GOSSIPOD_TEXT
+  gossipod_bytes key;
+  gossipod_bytes value;
+} gossipod_tag;
+
+typedef struct gossipod_serf_member {  // allocated by the library
+  size_t struct_size;
+  gossipod_bytes name;
+  gossipod_bytes address;
+  const gossipod_tag* tags;  // sorted by key
+  size_t tag_count;
+  int32_t status;
+  uint8_t protocol[3];  // versions: minimum, maximum, current
+  uint8_t delegate[3];
+} gossipod_serf_member;
+
+typedef struct gossipod_serf_event {  // allocated by the library
+  size_t struct_size;
+  int32_t kind;
+  int32_t coalesce;                            // user
+  const gossipod_serf_member* const* members;  // member events: one, or several if coalesced
+  size_t member_count;
+  gossipod_bytes name;     // user, query
+  gossipod_bytes payload;  // user, query
+  uint64_t ltime;          // user, query: Lamport time
+  uint64_t query;          // query: for gossipod_respond
+  gossipod_bytes from;     // query: the sender's name
+  int64_t timeout;         // query: the time to respond, from its arrival
+} gossipod_serf_event;
+
+// Allocated by the caller. Set struct_size to its size. Other fields may be 0.
+typedef struct gossipod_query_options {
+  size_t struct_size;
+  const gossipod_bytes* nodes;  // only these members
+  size_t node_count;
+  const gossipod_tag* tags;  // only members whose tags match all of these regular expressions
+  size_t tag_count;
+  int64_t timeout;       // 0 scales with the cluster size
+  int32_t acks;          // nonzero: request an acknowledgement from each recipient
+  int32_t relay_factor;  // 0 to 255: also relay each reply through this many members
+} gossipod_query_options;
+
+typedef struct gossipod_reply {  // allocated by the library
+  size_t struct_size;
+  gossipod_bytes from;
+  gossipod_bytes payload;
+  int32_t ack;  // 1 for an acknowledgement, 0 for a response
+} gossipod_reply;
+
+typedef struct gossipod_key_usage {
+  gossipod_bytes key;             // base64
+  size_t members;                 // how many members have it
+  size_t primary;                 // how many of them encrypt with it
+  const gossipod_bytes* holders;  // their names
+  size_t holder_count;
+} gossipod_key_usage;
+
+typedef struct gossipod_key_report {  // allocated by the library
+  size_t struct_size;
+  size_t nodes;  // live members
+  size_t responses;
+  size_t errors;
+  const gossipod_tag* messages;  // key: a member's name; value: its message
+  size_t message_count;
+  const gossipod_key_usage* keys;  // for GOSSIPOD_KEYS_LIST
+  size_t key_count;
+  const gossipod_bytes* silent;  // members that did not respond
+  size_t silent_count;
+  gossipod_error error;  // code is 0 if all members succeeded
+} gossipod_key_report;
+
+GOSSIPOD_EXPORT const char* gossipod_serf_status_name(int32_t status);  // "alive"
+GOSSIPOD_EXPORT const char* gossipod_serf_event_name(int32_t kind);     // "member-join"
+
+// Adds or replaces a tag. gossipod_serf_start checks the total size.
+GOSSIPOD_EXPORT gossipod_status gossipod_config_set_tag(gossipod_config* config, const char* key,
+                                                        size_t size, const char* value,
+                                                        size_t value_size, gossipod_error* error);
+// Like gossipod_config_set, ..._set_number and ..._option, for the fields of serf::Options:
+//   text    snapshot_path, keyring_path
+//   number  protocol, user_event_size_limit, query_size_limit, query_response_size_limit
+//   flag    rejoin_after_leave, coordinates, resolve_name_conflicts, validate_node_names
+//   time    broadcast_timeout, leave_propagate_delay, tombstone_timeout, member_coalesce_period,
+//           member_quiescent_period, user_coalesce_period, user_quiescent_period
+GOSSIPOD_EXPORT gossipod_status gossipod_config_set_serf(gossipod_config* config,
+                                                         const char* option, const char* text,
+                                                         size_t size, gossipod_error* error);
+GOSSIPOD_EXPORT gossipod_status gossipod_config_set_serf_number(gossipod_config* config,
+                                                                const char* option, int64_t value,
+                                                                gossipod_error* error);
+GOSSIPOD_EXPORT const char* gossipod_config_serf_option(size_t index, const char** kind);
+
+// Receives the `user` of gossipod_handlers, and runs like on_event, on the same thread.
+typedef void (*gossipod_serf_callback)(void* user, const gossipod_serf_event* event);
+// Starts a Serf member. If `on_serf_event` is NULL, fetch events with gossipod_next_serf_event.
+// gossipod_start rejects a configuration with tags or Serf options.
+GOSSIPOD_EXPORT gossipod_status gossipod_serf_start(const gossipod_config* config,
+                                                    const gossipod_handlers* handlers,
+                                                    gossipod_serf_callback on_serf_event,
+                                                    gossipod_node** node, gossipod_error* error);
+GOSSIPOD_EXPORT int32_t gossipod_is_serf(const gossipod_node* node);
+// Like gossipod_join, but this node also receives recent user events from before the join.
+GOSSIPOD_EXPORT gossipod_status gossipod_join_replaying(gossipod_node* node,
+                                                        const char* const* seeds, size_t count,
+                                                        int64_t longest, gossipod_status* each,
+                                                        gossipod_error* error);
+// Like gossipod_leave, but the snapshot keeps its members, so that the next start rejoins them.
+GOSSIPOD_EXPORT gossipod_status gossipod_leave_for_restart(gossipod_node* node, int64_t longest,
+                                                           gossipod_error* error);
+// Marks a failed member as left on all members. A nonzero `prune` also removes it from their lists.
+GOSSIPOD_EXPORT gossipod_status gossipod_force_leave(gossipod_node* node, const char* member,
+                                                     size_t size, int32_t prune,
+                                                     gossipod_error* error);
+
+// Copies the member list, sorted by name and including failed and left members. It is empty after
+// gossipod_stop. Returns NULL if out of memory. Members are valid until the cursor is freed.
+GOSSIPOD_EXPORT gossipod_serf_members* gossipod_serf_members_take(const gossipod_node* node);
+GOSSIPOD_EXPORT const gossipod_serf_member* gossipod_serf_members_next(
+    gossipod_serf_members* members);
+GOSSIPOD_EXPORT const gossipod_serf_member* gossipod_serf_members_find(
+    const gossipod_serf_members* members, const char* name, size_t size);
+GOSSIPOD_EXPORT void gossipod_serf_members_free(gossipod_serf_members* members);
+// Replaces all tags. Blocks until the update has been gossiped, at most for broadcast_timeout.
+GOSSIPOD_EXPORT gossipod_status gossipod_set_tags(gossipod_node* node, const gossipod_tag* tags,
+                                                  size_t count, gossipod_error* error);
+// Estimates the round-trip time between `member` and `other`, or this node if `other` is empty.
+// Reports GOSSIPOD_UNKNOWN_MEMBER until this node has probed them. Sends nothing.
+GOSSIPOD_EXPORT gossipod_status gossipod_rtt(const gossipod_node* node, const char* member,
+                                             size_t size, const char* other, size_t other_size,
+                                             int64_t* round_trip, gossipod_error* error);
+
+// Like gossipod_event_descriptor, gossipod_next_event and gossipod_event_free, except that events
+// queued before gossipod_stop can still be fetched.
+GOSSIPOD_EXPORT int32_t gossipod_serf_event_descriptor(const gossipod_node* node);
+GOSSIPOD_EXPORT gossipod_serf_event* gossipod_next_serf_event(gossipod_node* node, int64_t longest);
+GOSSIPOD_EXPORT void gossipod_serf_event_free(gossipod_serf_event* event);
+
+// Sends a user event that every member, including this one, delivers once.
+GOSSIPOD_EXPORT gossipod_status gossipod_send_event(gossipod_node* node, const char* name,
+                                                    size_t size, const void* payload,
+                                                    size_t payload_size, int32_t coalesce,
+                                                    gossipod_error* error);
+// Sends a query and does not wait for replies. `options` may be NULL. On failure *query is NULL.
+GOSSIPOD_EXPORT gossipod_status gossipod_send_query(gossipod_node* node, const char* name,
+                                                    size_t size, const void* payload,
+                                                    size_t payload_size,
+                                                    const gossipod_query_options* options,
+                                                    gossipod_query** query, gossipod_error* error);
+// Blocks until the next reply. Returns NULL once the query times out or the node stops.
+GOSSIPOD_EXPORT const gossipod_reply* gossipod_query_next(gossipod_query* query);
+GOSSIPOD_EXPORT void gossipod_query_free(gossipod_query* query);  // may outlive the node
+// Responds to a query, at most once and before its timeout.
+GOSSIPOD_EXPORT gossipod_status gossipod_respond(gossipod_node* node, uint64_t query,
+                                                 const void* payload, size_t payload_size,
+                                                 gossipod_error* error);
+
+// Runs a GOSSIPOD_KEYS_ action on all members, and fails unless all succeed. `key` is ignored for a
+// list. If `report` is not NULL, it receives the members' responses, also after a partial failure,
+// or NULL if nothing was sent.
+GOSSIPOD_EXPORT gossipod_status gossipod_cluster_keys(gossipod_node* node, int32_t action,
+                                                      const gossipod_key* key,
+                                                      gossipod_key_report** report,
+                                                      gossipod_error* error);
+GOSSIPOD_EXPORT void gossipod_key_report_free(gossipod_key_report* report);
+
+// Asynchronous versions. Their results arrive through gossipod_next_done.
+GOSSIPOD_EXPORT void gossipod_begin_join_replaying(gossipod_node* node, const char* const* seeds,
+                                                   size_t count, uint64_t tag);
+GOSSIPOD_EXPORT void gossipod_begin_leave_for_restart(gossipod_node* node, uint64_t tag);
+GOSSIPOD_EXPORT void gossipod_begin_force_leave(gossipod_node* node, const char* member,
+                                                size_t size, int32_t prune, uint64_t tag);
+GOSSIPOD_EXPORT void gossipod_begin_set_tags(gossipod_node* node, const gossipod_tag* tags,
+                                             size_t count, uint64_t tag);
+GOSSIPOD_EXPORT void gossipod_begin_send_event(gossipod_node* node, const char* name, size_t size,
+                                               const void* payload, size_t payload_size,
+                                               int32_t coalesce, uint64_t tag);
+GOSSIPOD_EXPORT void gossipod_begin_send_query(gossipod_node* node, const char* name, size_t size,
+                                               const void* payload, size_t payload_size,
+                                               const gossipod_query_options* options, uint64_t tag);
+// Cancelling it loses no reply. The query may be freed meanwhile.
+GOSSIPOD_EXPORT void gossipod_begin_query_next(gossipod_node* node, gossipod_query* query,
+                                               uint64_t tag);
+GOSSIPOD_EXPORT void gossipod_begin_respond(gossipod_node* node, uint64_t query,
+                                            const void* payload, size_t payload_size, uint64_t tag);
+GOSSIPOD_EXPORT void gossipod_begin_cluster_keys(gossipod_node* node, int32_t action,
+                                                 const gossipod_key* key, uint64_t tag);
+// The value in a result, or NULL if it has none. The caller frees the query, which can be taken
+// once. The others are borrowed. After the last reply, a result has no error and no reply.
+GOSSIPOD_EXPORT gossipod_query* gossipod_done_take_query(gossipod_done* done);
+GOSSIPOD_EXPORT const gossipod_reply* gossipod_done_reply(const gossipod_done* done);
+GOSSIPOD_EXPORT const gossipod_key_report* gossipod_done_key_report(const gossipod_done* done);
+
+// --- Sharing work, for plain and Serf members. See gossipod/rendezvous.h and gossipod/leader.h.
+
+typedef struct gossipod_rendezvous gossipod_rendezvous;  // immutable and thread-safe
+
+typedef struct gossipod_participant {  // a size may be GOSSIPOD_TEXT
+  gossipod_bytes name;
+  gossipod_bytes metadata;  // ignored if there are tags
+  const gossipod_tag* tags;
+  size_t tag_count;
+} gossipod_participant;
+
+// Like gossipod_members_take(node, 0), but a Serf member's snapshot also omits leaving members.
+GOSSIPOD_EXPORT gossipod_members* gossipod_participants_take(const gossipod_node* node);
+// Makes a snapshot of alive members from a list, without a node. Names must be unique.
+GOSSIPOD_EXPORT gossipod_status gossipod_members_from(const gossipod_participant* list,
+                                                      size_t count, gossipod_members** members,
+                                                      gossipod_error* error);
+// Returns 1 and writes `value` if the member's metadata has this tag. The value points into it.
+GOSSIPOD_EXPORT int32_t gossipod_member_tag(const gossipod_member* member, const char* key,
+                                            size_t size, gossipod_bytes* value);
+
+// Returns a member's relative share of the keys, up to 1,000, or 0 to exclude it.
+typedef uint32_t (*gossipod_weigh)(void* user, const gossipod_member* member);
+// Assigns keys to the alive and suspect members. `weigh` may be NULL and runs only during this
+// call. `members` may be freed afterwards. Returns NULL if out of memory.
+GOSSIPOD_EXPORT gossipod_rendezvous* gossipod_rendezvous_new(const gossipod_members* members,
+                                                             gossipod_weigh weigh, void* user);
+// Returns NULL if no member takes part. Members are valid until gossipod_rendezvous_free.
+GOSSIPOD_EXPORT const gossipod_member* gossipod_rendezvous_owner(
+    const gossipod_rendezvous* rendezvous, const char* key, size_t size);
+// Writes the owner and its successors, at most `room`. Returns their number, or 0 if out of memory.
+GOSSIPOD_EXPORT size_t gossipod_rendezvous_owners(const gossipod_rendezvous* rendezvous,
+                                                  const char* key, size_t size,
+                                                  const gossipod_member** owners, size_t room);
+// Writes the owners of `count` partitions, or NULLs if no member takes part. No member gets more
+// than its fair share plus `slack` percent. The default in C++ is 25.
+GOSSIPOD_EXPORT gossipod_status gossipod_rendezvous_partitions(
+    const gossipod_rendezvous* rendezvous, uint32_t count, uint32_t slack,
+    const gossipod_member** owners, gossipod_error* error);
+GOSSIPOD_EXPORT uint64_t gossipod_rendezvous_score(const char* member, size_t size, const char* key,
+                                                   size_t key_size, uint32_t place);
+GOSSIPOD_EXPORT void gossipod_rendezvous_free(gossipod_rendezvous* rendezvous);
+
+// Returns the number N that ranks this node behind all current candidates, or 0 if out of memory.
+// A plain member puts "candidate=N" in its metadata. A Serf member sets the tag "candidate" to N.
+GOSSIPOD_EXPORT uint64_t gossipod_candidacy(const gossipod_members* members);
+// Returns the oldest candidate, or NULL. It is valid until the next call on this cursor.
+GOSSIPOD_EXPORT const gossipod_member* gossipod_leader_hint(gossipod_members* members);
 
 #ifdef __cplusplus
 }

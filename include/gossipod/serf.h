@@ -106,8 +106,10 @@ class GOSSIPOD_EXPORT Serf {
   // The estimated round-trip time between `member` and `other`, or this node if `other` is empty.
   // Errors: unknown_member if a coordinate is missing.
   [[nodiscard]] Result<Duration> rtt(std::string_view member, std::string_view other = {}) const;
-  // The underlying SWIM node, for access to its counters, suspects and keys.
+  // The underlying SWIM node, for direct messages, pings, counters, suspects and local keys. Its
+  // calls keep the Serf layer consistent; see docs/serf.md. Do not move from it or assign to it.
   [[nodiscard]] const Gossipod& node() const;
+  [[nodiscard]] Gossipod& node();
 
   // Replaces all tags and blocks until the update has been gossiped. Errors: too_large (the tags
   // are unchanged), timed_out.

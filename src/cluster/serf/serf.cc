@@ -28,6 +28,7 @@ class Serf::Impl {
       : node_{std::move(node)}, core_{std::move(core)} {}
 
   [[nodiscard]] const Gossipod& node() const { return node_; }
+  [[nodiscard]] Gossipod& node() { return node_; }
   [[nodiscard]] cluster::SerfCore& core() const { return *core_; }
   [[nodiscard]] bool gives_events() const {
     return !node_.impl_->forked() && !core_->has_handler();
@@ -198,6 +199,7 @@ bool Serf::isolated() const { return node().isolated(); }
 // --- Queries of local state
 
 const Gossipod& Serf::node() const { return impl_->node(); }
+Gossipod& Serf::node() { return impl_->node(); }
 
 std::vector<serf::Member> Serf::members() const {
   return impl_->look([](const serf::Machine& machine) { return machine.roster().list(); });
