@@ -1,5 +1,6 @@
 """The non-blocking methods that the asyncio node and the synchronous node share."""
 
+import asyncio
 import itertools
 import os
 import warnings
@@ -14,6 +15,14 @@ from gossipod.members import Members
 
 DEFAULT_BIND = "127.0.0.1:7946"
 LEAVE_TIMEOUT = 10.0  # seconds; how long the end of a `with` block waits for a graceful leave
+
+
+def leaves_gracefully(ending: BaseException | None) -> bool:
+    """Whether a `with` block ended normally or on request, and not because of an error."""
+    if isinstance(ending, BaseExceptionGroup):
+        return all(map(leaves_gracefully, ending.exceptions))
+    requests = (SystemExit, KeyboardInterrupt, asyncio.CancelledError, GeneratorExit)
+    return ending is None or isinstance(ending, requests)
 
 
 def listed(texts: Iterable[str]) -> list[str]:

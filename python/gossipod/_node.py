@@ -2,12 +2,13 @@
 
 import asyncio
 import contextlib
-from collections.abc import AsyncIterator, Callable, Iterable
+import inspect
+from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from types import TracebackType
 from typing import Any, Self
 
 from gossipod import _library
-from gossipod._core import LEAVE_TIMEOUT, Core, Done, listed
+from gossipod._core import LEAVE_TIMEOUT, Core, Done, leaves_gracefully, listed
 from gossipod._library import Data, lib
 from gossipod.errors import Stopped
 from gossipod.events import Event
@@ -46,12 +47,11 @@ class Node(Core):
         exception: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        """Leaves gracefully. After an exception, stops without notifying peers."""
+        """Leaves gracefully. After an error, stops without notifying peers."""
         try:
-            if kind is None or issubclass(kind, asyncio.CancelledError):
+            if leaves_gracefully(exception) and _may_await(exception, traceback):
                 with contextlib.suppress(Stopped, TimeoutError):
-                    async with asyncio.timeout(LEAVE_TIMEOUT):
-                        await self.leave()
+                    await self._leave_despite_cancellation()
         finally:
             self.stop()
 
@@ -92,8 +92,32 @@ class Node(Core):
         """
         return _Events(self)
 
+    async def _leave_despite_cancellation(self) -> None:
+        """Defers cancellation, because asyncio.run also cancels tasks that are already leaving."""
+        loop = asyncio.get_running_loop()
+        deadline = loop.time() + LEAVE_TIMEOUT
+        cancelled = None
+        with self._operation(lib.gossipod_begin_leave) as done:
+            while not done.done() and (left := deadline - loop.time()) > 0:
+                try:
+                    await asyncio.wait([done], timeout=left)
+                except asyncio.CancelledError as error:
+                    cancelled = error
+        if cancelled is not None:
+            raise cancelled
+        if done.done():
+            done.result().result()
+
     async def _run(self, begin: Callable[..., None], *arguments: Any) -> int:
         """Starts an operation and waits for its result."""
+        with self._operation(begin, *arguments) as done:
+            return (await done).result()
+
+    @contextlib.contextmanager
+    def _operation(
+        self, begin: Callable[..., None], *arguments: Any
+    ) -> Iterator[asyncio.Future[Done]]:
+        """Starts an operation, and cancels it if it has not completed at the end of the block."""
         node, loop = self._own(), self._running_loop()
         descriptor = lib.gossipod_done_descriptor(node)
         tag = next(self._tags)
@@ -103,11 +127,10 @@ class Node(Core):
         self._waiting[tag] = done
         try:
             begin(node, *arguments, tag)
-            return (await done).result()
-        except asyncio.CancelledError:
-            lib.gossipod_cancel(node, tag)
-            raise
+            yield done
         finally:
+            if done.cancelled() or not done.done():
+                lib.gossipod_cancel(node, tag)
             self._waiting.pop(tag, None)
             if not self._waiting:
                 loop.remove_reader(descriptor)
@@ -162,6 +185,14 @@ class _Events(AsyncIterator[Event]):
             if over:
                 raise StopAsyncIteration
             await self._node._event_or_stop()
+
+
+def _may_await(exception: BaseException | None, traceback: TracebackType | None) -> bool:
+    """An asynchronous generator may await while it is being closed, but a coroutine may not."""
+    if not isinstance(exception, GeneratorExit):
+        return True
+    flags = traceback.tb_frame.f_code.co_flags if traceback else 0
+    return bool(flags & inspect.CO_ASYNC_GENERATOR)
 
 
 def _wake(waiter: asyncio.Future[None]) -> None:

@@ -16,7 +16,7 @@ from types import TracebackType
 from typing import Any, Self
 
 from gossipod import _library
-from gossipod._core import LEAVE_TIMEOUT, Core, Done, listed
+from gossipod._core import LEAVE_TIMEOUT, Core, Done, leaves_gracefully, listed
 from gossipod._library import Data, lib
 from gossipod.errors import Stopped, TimedOut
 from gossipod.events import Event
@@ -49,9 +49,9 @@ class Node(Core):
         exception: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        """Leaves gracefully. After an exception, stops without notifying peers."""
+        """Leaves gracefully. After an error, stops without notifying peers."""
         try:
-            if kind is None or issubclass(kind, KeyboardInterrupt | SystemExit):
+            if leaves_gracefully(exception):
                 with contextlib.suppress(Stopped, TimedOut):
                     self.leave(LEAVE_TIMEOUT)
         finally:
