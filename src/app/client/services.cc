@@ -32,7 +32,7 @@ int fail_if_blind(const Report& report) {
 int run_services(Invocation& invocation) {
   std::string format;
   rpc::ServicesRequest request;
-  invocation.flags().add("all", request.all, "Also list instances that are not passing");
+  invocation.flags().add("all", "Also list instances that are not passing", request.all);
   invocation.add_format_flag(format);
   if (const auto code = invocation.parse()) return *code;
   if (invocation.arguments().size() > 1)
