@@ -8,11 +8,12 @@ from http_wire import Client, request
 
 HEALTH, READ, WRITE = ("GET", "/readyz"), ("GET", "/v1/self"), ("PATCH", "/v1/self/tags", {})
 READS = [("GET", path) for path in ("/v1/self", "/v1/members", "/v1/members/a", "/v1/stats",
-                                    "/metrics", "/sd/prometheus")]
+                                    "/metrics", "/sd/prometheus", "/v1/services", "/v1/checks")]
 WRITES = [WRITE, ("DELETE", "/v1/members/a"), ("GET", "/v1/keys"), ("DELETE", "/v1/keys/00"),
           ("PUT", "/v1/keys/primary", {}),
           *(("POST", "/v1/" + name, {})
-            for name in ("join", "messages", "user-events", "pings", "reach", "keys", "leave"))]
+            for name in ("join", "messages", "user-events", "pings", "reach", "keys", "leave",
+                         "maintenance"))]
 MISSING, WRONG, FOREIGN = "401 token_missing", "401 token_wrong", "403 foreign_origin"
 
 

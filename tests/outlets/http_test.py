@@ -14,6 +14,7 @@ from origin_cases import Origins
 from protocol_cases import Protocol
 from resource_cases import Reads, Writes
 from runner import run
+from service_cases import Services
 from start_cases import Start
 from target_cases import Targets
 from text_cases import OddText
@@ -21,4 +22,5 @@ from token_file_cases import TokenFiles
 
 if __name__ == "__main__":
     sys.exit(run([Writes, Reach, Explain, Targets, Isolation, BlindState, Health, OddText, Metrics,
-                  Events, Start, Reads, Access, Origins, Protocol, TokenFiles], 6, *sys.argv[1:]))
+                  Events, Start, Reads, Access, Origins, Protocol, TokenFiles, Services],
+                 6, *sys.argv[1:]))

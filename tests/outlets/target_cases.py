@@ -20,7 +20,8 @@ class Targets(HttpCase):
         others = self.stand_ins(a, {"b": {"role": "web", "x_y": "3", "x-y": "1", "x.y": "2",
                                           "é1": ""}})
         labels = {"name": "b", "state": "alive", "address": "127.0.0.1", "tag_role": "web",
-                  "gossip_port": str(others.port), "tag_x_y": "1", "tag___1": ""}
+                  "gossip_port": str(others.port), "tag_x_y": "1", "tag___1": "",
+                  "health": "passing"}
         self.assertEqual(a.get("/sd/prometheus?port=9100&tag=role=web"), [{
             "targets": ["127.0.0.1:9100"],
             "labels": {META + name: value for name, value in labels.items()}}])

@@ -60,6 +60,12 @@ bool Body::flag(std::string_view name) {
   return value != nullptr && value->number != 0;
 }
 
+bool Body::required_flag(std::string_view name) {
+  const JsonValue* value = find(name, JsonValue::Kind::boolean, "true or false");
+  if (value == nullptr) must_be(name, "true or false");
+  return value != nullptr && value->number != 0;
+}
+
 std::vector<std::string> Body::texts(std::string_view name) {
   std::vector<std::string> all;
   if (const JsonValue* list = find(name, JsonValue::Kind::list, "a list of strings")) {

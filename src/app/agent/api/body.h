@@ -22,6 +22,7 @@ class Body {
   // Reads plain text from `name` or base64 from `base64_name`.
   std::string bytes(std::string_view name, std::string_view base64_name);
   bool flag(std::string_view name);
+  bool required_flag(std::string_view name);
   std::vector<std::string> texts(std::string_view name);
   serf::Tags tags(std::string_view name);
 

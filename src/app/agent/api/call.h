@@ -35,6 +35,11 @@ struct Call {
 };
 
 [[nodiscard]] http::Response problem_of(const Error& error);
+[[nodiscard]] http::Response blind_problem();
+// Passes each query parameter that has a value to `take`, which returns "" or a description of the
+// valid values. In that case, sends an error response and returns false.
+using TakeParameter = std::function<std::string(const std::string& name, const std::string& value)>;
+[[nodiscard]] bool read_query(const Call& call, const TakeParameter& take);
 // Takes member counts from the directory: SWIM drops dead members in a minute, Serf after a day.
 [[nodiscard]] Stats current_stats(const Context& context);
 
@@ -61,6 +66,10 @@ void get_members(const Call& call);
 void get_member(const Call& call);
 void get_events(const Call& call);
 void get_targets(const Call& call);
+// services.cc
+void get_services(const Call& call);
+void get_checks(const Call& call);
+void post_maintenance(const Call& call);
 // writes.cc
 void delete_member(const Call& call);
 void post_join(const Call& call);

@@ -5,11 +5,13 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <ctime>
 #include <filesystem>
 #include <fstream>
 
 #include "app/agent/api/call.h"
+#include "app/agent/catalog/limits.h"
 
 namespace gossipod::app::agent::api {
 namespace {
@@ -65,6 +67,34 @@ void add_discovery(PrometheusWriter& writer, const Context& context, const Resou
   writer.sample(resources.dns.answers_cut());
 }
 
+// Peers choose the names, so only a limited number of valid names get their own series.
+void add_service_counts(PrometheusWriter& writer, const ServiceCatalog& catalog) {
+  constexpr std::string_view other_services = "_other";
+  std::map<std::string_view, std::array<std::uint64_t, 4>> counts;  // indexed by ServiceHealth
+  std::size_t names = 0;
+  std::string_view name;
+  auto series = counts.try_emplace(other_services).first;
+  for (const auto& [provider, service] : catalog.instances()) {
+    if (std::exchange(name, service->name) != service->name) {
+      const bool own = is_service_name(name) && ++names <= client_limits::services_in_metrics;
+      series = counts.try_emplace(own ? name : other_services).first;
+    }
+    ++series->second.at(static_cast<std::size_t>(service->health));
+  }
+  writer.family("gossipod_service_instances", MetricType::gauge,
+                "service instances in the cluster by health");
+  for (const auto& [service, by_health] : counts) {
+    for (std::size_t health = 0; health < by_health.size(); ++health) {
+      writer.sample(
+          by_health.at(health),
+          {{"service", service}, {"health", health_name(static_cast<ServiceHealth>(health))}});
+    }
+  }
+  writer.family("gossipod_malformed_service_tags", MetricType::counter,
+                "services tags of members that were ignored");
+  writer.sample(catalog.malformed_tags());
+}
+
 struct Check {
   std::string_view name;
   bool passed;
@@ -99,6 +129,7 @@ void get_metrics(const Call& call) {
   writer.add(current_stats(context));
   writer.add(context.monitor);
   add_discovery(writer, context, call.resources);
+  add_service_counts(writer, context.catalog);
   add_process(writer, context.started);
   call.reply({200, content_type(format), writer.text()});
 }

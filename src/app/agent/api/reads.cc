@@ -18,7 +18,7 @@ namespace {
 
 constexpr auto event_kinds = std::to_array<std::string_view>(
     {"join", "leave", "dead", "suspect", "alive", "update", "refuted", "conflict", "message",
-     "isolated", "reconnected", "leaving", "reap", "user", "reset"});
+     "isolated", "reconnected", "leaving", "reap", "user", "service", "reset"});
 
 // The query parameters of all routes. The router has already rejected those a route does not take.
 struct Parameters {
@@ -26,6 +26,7 @@ struct Parameters {
   EventLog::Selection events;
   std::size_t limit = client_limits::members_per_page;
   std::optional<std::uint16_t> port;
+  std::vector<std::string> services;
 
   // Returns "" if the value is valid, or else a description of the valid values.
   std::string take(const std::string& name, const std::string& value) {
@@ -43,6 +44,8 @@ struct Parameters {
       filter.tags.emplace_back(value.substr(0, sign), value.substr(sign + 1));
     } else if (name == "name") {
       filter.names.push_back(value);
+    } else if (name == "service") {
+      services.push_back(value);
     } else if (name == "limit") {
       if (number < 1U || number > client_limits::members_per_page)
         return fmt::format("from 1 to {}", client_limits::members_per_page);
@@ -67,20 +70,28 @@ struct Parameters {
 // Sends an error response and returns nullopt if a value is invalid. Ignores empty values.
 std::optional<Parameters> parameters_of(const Call& call) {
   Parameters parameters;
+  const bool valid = read_query(call, [&](const std::string& name, const std::string& value) {
+    return parameters.take(name, value);
+  });
+  if (!valid) return std::nullopt;
+  return parameters;
+}
+
+}  // namespace
+
+bool read_query(const Call& call, const TakeParameter& take) {
   for (const auto& [name, value] : call.query) {
-    const std::string expected = value.empty() ? "" : parameters.take(name, value);
+    const std::string expected = value.empty() ? "" : take(name, value);
     if (expected.empty()) continue;
     call.reply(http::problem(400, "bad_query", fmt::format("{} must be {}", name, expected), name));
-    return std::nullopt;
+    return false;
   }
-  return parameters;
+  return true;
 }
 
 http::Response blind_problem() {
   return http::problem(503, "blind", "this agent is isolated; query another agent");
 }
-
-}  // namespace
 
 void get_self(const Call& call) {
   const Context& context = call.context;
@@ -166,8 +177,13 @@ void get_targets(const Call& call) {
   const auto parameters = parameters_of(call);
   if (!parameters) return;
   if (call.context.directory.blind()) return call.reply(blind_problem());
-  Targets found = targets(call.context.directory, parameters->filter,
-                          parameters->port.value_or(call.context.settings.sd_port));
+  const Directory& directory = call.context.directory;
+  const RoleTags role = call.context.catalog.role_tags();
+  Targets found = parameters->services.empty()
+                      ? targets(directory, role, parameters->filter,
+                                parameters->port.value_or(call.context.settings.sd_port))
+                      : service_targets(directory, role, parameters->filter, parameters->services,
+                                        parameters->port.value_or(0));
   call.reply(http::Response{200, "application/json", std::move(found.json)}.with(
       "X-Gossipod-Left-Out", std::to_string(found.left_out)));
 }

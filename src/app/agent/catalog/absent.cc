@@ -40,9 +40,8 @@ void ServiceDiscovery::on_only_seed() {}
 void ServiceDiscovery::on_leaving() {}
 bool ServiceDiscovery::take(const serf::Event&) { return false; }
 void ServiceDiscovery::on_delivered(const serf::Event&, Receiver) {}
-
-void ServiceDiscovery::set_service_listener(
-    std::function<void(const std::vector<ServiceChange>&)>) {}
+// NOLINTNEXTLINE(performance-unnecessary-value-param): both builds share the header
+void ServiceDiscovery::set_service_listener(ServiceListener) {}
 
 void ServiceDiscovery::services(const std::string&, bool,
                                 const SerfAsync::Done<std::string>& done) {

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "app/agent/catalog/directory.h"
+#include "app/agent/catalog/service_catalog.h"
 #include "app/agent/config/settings.h"
 #include "app/agent/diagnostics/recorder.h"
 #include "app/agent/join_status.h"
@@ -43,6 +44,7 @@ struct Context {
 
   const WallTime started = std::chrono::system_clock::now();
   Directory directory{};
+  ServiceCatalog catalog{{settings.dns_service_tag, settings.dns_port_tag}};
   Recorder recorder{};
   EventDelays delays{};
   std::atomic<bool> leaving = false;

@@ -2,22 +2,31 @@
 
 #include "app/agent/catalog/limits.h"
 #include "app/agent/catalog/member_json.h"
-#include "app/agent/catalog/service_discovery.h"
+#include "app/agent/catalog/service_json.h"
 #include "app/net/on_io.h"
+#include "base/text.h"
 
 namespace gossipod::app::agent {
 
-Dispatcher::Dispatcher(Context& context, NoticeQueue& notices, EventLog& events)
+Dispatcher::Dispatcher(Context& context, NoticeQueue& notices, EventLog& events,
+                       const ServiceListener& service_listener)
     : context_{context},
       notices_{notices},
       events_{events},
-      tracker_{
-          context.config.name,
-          context.monitor,
-          context.directory,
-          context.recorder,
-          [this](const Event& event, const MemberRecord* member) { publish(event, member); },
-          [this](std::string_view kind, const MemberRecord& member) { publish(kind, member); }},
+      service_listener_{service_listener},
+      tracker_{context.config.name,
+               context.monitor,
+               context.directory,
+               context.recorder,
+               [this](const Event& event, const MemberRecord* member) {
+                 publish(event, member);
+                 if (member != nullptr && event.kind != Event::Kind::message)
+                   update_services(member->name, happened_);
+               },
+               [this](std::string_view kind, const MemberRecord& member) {
+                 publish(kind, member);
+                 update_services(member.name, std::chrono::steady_clock::now());
+               }},
       target_file_{context},
       guard_{context.settings.blind_max},
       blind_timer_{context.io} {
@@ -86,6 +95,21 @@ void Dispatcher::publish(std::string_view kind, const MemberRecord& member) {
   set_member(json, "node", member);
   if (kind != "reap") json["member"] = member_json(member, context_.monitor);
   events_.add(json, std::chrono::steady_clock::now());
+}
+
+void Dispatcher::update_services(const std::string& node, EventLog::Time happened) {
+  auto update = context_.catalog.update(node, context_.directory.find(node));
+  if (update.first_malformed_tag) {
+    context_.warn("agent: Ignoring the malformed " + std::string{services_tag} + " tag of " +
+                  gossipod::quote(node) + "; the format is NAME:PORT:HEALTH;..., as in web:8080:p");
+  }
+  if (!context_.settings.http_addr.empty()) {
+    for (const ServiceChange& change : update.changes)
+      events_.add(service_event_json(change), happened);
+  }
+  if (update.changes.empty() || !service_listener_) return;
+  context_.on_agent(
+      [&listener = service_listener_, changes = std::move(update.changes)] { listener(changes); });
 }
 
 void Dispatcher::count_members(bool graceful_leave) {

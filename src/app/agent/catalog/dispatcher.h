@@ -1,4 +1,5 @@
-// Dispatcher: forwards the node's events to the directory, the event log and the target file.
+// Dispatcher: forwards the node's events to the directory, the service catalog, the event log and
+// the target file.
 #pragma once
 
 #include <asio/steady_timer.hpp>
@@ -6,6 +7,7 @@
 #include "app/agent/catalog/context.h"
 #include "app/agent/catalog/event_log.h"
 #include "app/agent/catalog/isolation_guard.h"
+#include "app/agent/catalog/service_discovery.h"
 #include "app/agent/catalog/target_file.h"
 #include "app/agent/catalog/tracker.h"
 
@@ -14,7 +16,8 @@ namespace gossipod::app::agent {
 class Dispatcher {
  public:
   // Borrows all arguments.
-  Dispatcher(Context& context, NoticeQueue& notices, EventLog& events);
+  Dispatcher(Context& context, NoticeQueue& notices, EventLog& events,
+             const ServiceListener& service_listener);
 
   void take_notices();
   void on_event(const Event& event, EventLog::Time happened);
@@ -24,12 +27,14 @@ class Dispatcher {
  private:
   void publish(const Event& event, const MemberRecord* member);
   void publish(std::string_view kind, const MemberRecord& member);
+  void update_services(const std::string& node, EventLog::Time happened);
   void count_members(bool graceful_leave);
   void update_blind_state();
 
   Context& context_;
   NoticeQueue& notices_;
   EventLog& events_;
+  const ServiceListener& service_listener_;
   Tracker tracker_;
   TargetFile target_file_;
   IsolationGuard guard_;

@@ -17,6 +17,8 @@ inline constexpr std::size_t unsent_response_bytes = 16 * kib * kib;  // total f
 inline constexpr std::chrono::seconds request_time{10};
 inline constexpr std::chrono::seconds idle_time{60};
 inline constexpr std::size_t members_per_page = 1000;
+inline constexpr std::size_t instances_per_page = 1000;
+inline constexpr std::size_t services_in_metrics = 100;
 inline constexpr std::size_t wrong_tokens_per_second = 5;
 inline constexpr std::size_t token_bytes_min = 16;
 inline constexpr std::size_t token_bytes_max = 256;

@@ -10,6 +10,7 @@
 
 #include "app/agent/api/router.h"
 #include "app/agent/catalog/dispatcher.h"
+#include "app/agent/catalog/service_json.h"
 #include "app/agent/diagnostics/explainer.h"
 #include "app/agent/diagnostics/reach_tester.h"
 #include "app/agent/dns/server.h"
@@ -24,9 +25,9 @@ std::string process_id(WallTime started) {
 
 // The objects that run on the discovery thread.
 struct Services {
-  Services(Context& context, NoticeQueue& notices)
+  Services(Context& context, NoticeQueue& notices, const ServiceListener& listener)
       : events{process_id(context.started), context.delays.http},
-        dispatcher{context, notices, events},
+        dispatcher{context, notices, events, listener},
         explainer{context},
         reach{context},
         dns{context.io, context.directory,
@@ -68,6 +69,7 @@ struct ServiceDiscovery::State final : EventHandler {
   asio::io_context io{1};
   std::shared_ptr<NoticeQueue> notices;
   std::shared_ptr<MemberMonitor> monitor;
+  ServiceListener service_listener;
   std::unique_ptr<Context> context;
   std::optional<Services> services;
   EventLog::Time event_time;
@@ -112,7 +114,8 @@ Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf& node, co
   // NOLINTNEXTLINE(modernize-make-unique): an aggregate
   s.context.reset(
       new Context{s.io, s.agent_io, s.settings, config, node, *s.monitor, backend, s.log});
-  auto addresses = s.services.emplace(*s.context, *s.notices).listen(s.settings);
+  auto addresses =
+      s.services.emplace(*s.context, *s.notices, s.service_listener).listen(s.settings);
   // Start the thread even after an error: a stopping node waits until its events are consumed.
   s.thread = std::thread{[&s] {
     ::pthread_setname_np(::pthread_self(), "discovery");
@@ -162,13 +165,21 @@ void ServiceDiscovery::on_delivered(const serf::Event& event, Receiver to) {
       .observe(std::chrono::steady_clock::now() - state_->notices->steady_time(event.at));
 }
 
-void ServiceDiscovery::set_service_listener(
-    std::function<void(const std::vector<ServiceChange>&)>) {}
-
-void ServiceDiscovery::services(const std::string&, bool,
-                                const SerfAsync::Done<std::string>& done) {
-  done(Error{Errc::unsupported, "", "not available yet"});
+void ServiceDiscovery::set_service_listener(ServiceListener listener) {
+  state_->service_listener = std::move(listener);
 }
+
+void ServiceDiscovery::services(const std::string& name, bool all,
+                                const SerfAsync::Done<std::string>& done) {
+  ServiceSelection selection{.all = all};
+  if (!name.empty()) selection.names.push_back(name);
+  state_->post([&s = *state_, selection, done] {
+    done(service_page(s.context->catalog, selection, s.services->events.last_id(),
+                      s.context->directory.blind())
+             .json);
+  });
+}
+
 void ServiceDiscovery::explain(const std::string& member,
                                const SerfAsync::Done<std::string>& done) {
   state_->post([&s = *state_, member, done] {

@@ -22,6 +22,8 @@
 
 namespace gossipod::app::agent {
 
+using ServiceListener = std::function<void(const std::vector<ServiceChange>&)>;
+
 class ServiceDiscovery {
  public:
   using Addresses = std::vector<std::pair<std::string, std::string>>;  // (label, address)
@@ -52,7 +54,7 @@ class ServiceDiscovery {
   void on_delivered(const serf::Event& event, Receiver to);
 
   // Call before start(). `listener` runs on the agent's thread, with the changes of one member.
-  void set_service_listener(std::function<void(const std::vector<ServiceChange>&)> listener);
+  void set_service_listener(ServiceListener listener);
 
   // The results are JSON. `done` may be called on any thread.
   void services(const std::string& name, bool all, const SerfAsync::Done<std::string>& done);

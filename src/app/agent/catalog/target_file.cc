@@ -37,8 +37,8 @@ void TargetFile::on_change() {
 void TargetFile::write() {
   changed_ = busy_ = false;
   if (context_.directory.blind() || context_.leaving) return;
-  std::string json =
-      targets(context_.directory, {}, static_cast<std::uint16_t>(context_.settings.sd_port)).json;
+  const auto port = static_cast<std::uint16_t>(context_.settings.sd_port);
+  std::string json = targets(context_.directory, context_.catalog.role_tags(), {}, port).json;
   const std::size_t hash = std::hash<std::string>{}(json);
   if (std::exchange(written_, hash) == hash) return;
   busy_ = true;

@@ -1,8 +1,11 @@
 #include "app/agent/catalog/targets.h"
 
 #include <algorithm>
+#include <set>
 
+#include "app/agent/catalog/service_catalog.h"
 #include "app/text/event_json.h"
+#include "base/text.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -16,17 +19,40 @@ std::string tag_label(std::string_view tag) {
   return label;
 }
 
-Json target_group(const MemberRecord& member, const serf::Tags& tags, std::uint16_t port) {
+Json target_group(const MemberRecord& member, const serf::Tags& tags, std::uint16_t port,
+                  ServiceHealth health, const std::string& service = {}) {
   Json group;
   group["targets"].push_back(to_string(Endpoint{member.endpoint.ip, port}));
   Json& labels = group["labels"] = Json::object();
-  labels.get_ref<Json::object_t&>().reserve(4 + tags.size());
+  labels.get_ref<Json::object_t&>().reserve(6 + tags.size());
   labels["__meta_gossipod_name"] = member.name;
   labels["__meta_gossipod_state"] = to_string(member.state);
   labels["__meta_gossipod_address"] = ip_to_string(member.endpoint);
   labels["__meta_gossipod_gossip_port"] = std::to_string(member.endpoint.port);
+  labels["__meta_gossipod_health"] = health_name(health);
+  if (!service.empty()) labels["__meta_gossipod_service"] = service;
   for (const auto& [name, value] : tags) labels.emplace(tag_label(name), value);  // the first wins
   return group;
+}
+
+// The worst health among the host and its services.
+ServiceHealth overall_health(const MemberServices& member) {
+  using enum ServiceHealth;
+  for (const ServiceHealth health : {failing, maintenance, starting}) {
+    if (member.host == health || std::ranges::count(member.services, health, &Service::health) > 0)
+      return health;
+  }
+  return passing;
+}
+
+bool is_target(const MemberRecord& member, const MemberFilter& filter) {
+  return !member.leaving && (!filter.states.empty() || member.state != MemberState::left) &&
+         filter.matches(member);
+}
+
+void add_target(Targets& found, const Json& group) {
+  if (found.json.size() > 1) found.json += ',';
+  found.json += json_line(group);
 }
 
 }  // namespace
@@ -42,12 +68,11 @@ bool MemberFilter::matches(const MemberRecord& member) const {
   });
 }
 
-Targets targets(const Directory& directory, const MemberFilter& filter, std::uint16_t port) {
+Targets targets(const Directory& directory, RoleTags role, const MemberFilter& filter,
+                std::uint16_t port) {
   Targets found{"["};
   for (const auto& [name, member] : directory.members()) {
-    if (member.leaving || (filter.states.empty() && member.state == MemberState::left) ||
-        !filter.matches(member))
-      continue;
+    if (!is_target(member, filter)) continue;
     const serf::Tags tags = member.tags();
     const auto tag = tags.find("metrics_port");
     const std::uint16_t own = tag == tags.end() ? port : parse_port(tag->second).value_or(port);
@@ -55,8 +80,33 @@ Targets targets(const Directory& directory, const MemberFilter& filter, std::uin
       ++found.left_out;
       continue;
     }
-    if (found.json.size() > 1) found.json += ',';
-    found.json += json_line(target_group(member, tags, own));
+    add_target(found,
+               target_group(member, tags, own, overall_health(member_services(member, role))));
+  }
+  found.json += "]\n";
+  return found;
+}
+
+Targets service_targets(const Directory& directory, RoleTags role, const MemberFilter& filter,
+                        const std::vector<std::string>& names, std::uint16_t port) {
+  std::set<std::string> wanted;
+  for (const std::string& name : names) wanted.insert(lower_case(name));
+  const bool all = wanted.contains("*");
+  Targets found{"["};
+  for (const auto& [name, member] : directory.members()) {
+    if (!is_target(member, filter)) continue;
+    serf::Tags tags = member.tags();
+    tags.erase(std::string{services_tag});  // each target would repeat all of the member's services
+    const MemberServices provided = member_services(member, role);
+    for (const Service& service : provided.services) {
+      if (!all && !wanted.contains(service.name)) continue;
+      const std::uint16_t own = service.port != 0 ? service.port : port;
+      if (own == 0 || own == member.endpoint.port) {
+        ++found.left_out;
+        continue;
+      }
+      add_target(found, target_group(member, tags, own, service.health, service.name));
+    }
   }
   found.json += "]\n";
   return found;

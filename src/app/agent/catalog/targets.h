@@ -1,4 +1,4 @@
-// Encodes members as Prometheus targets for http_sd and file_sd.
+// Encodes members and services as Prometheus targets for http_sd and file_sd.
 #pragma once
 
 #include <cstdint>
@@ -20,12 +20,17 @@ struct MemberFilter {
 
 struct Targets {
   std::string json;
-  std::size_t left_out = 0;  // members without a usable port
+  std::size_t left_out = 0;  // members or instances without a usable port
 };
 
 // Dead members are included by default, so that alerts on `up == 0` fire. `port` applies to members
 // without a metrics_port tag and may be 0.
-[[nodiscard]] Targets targets(const Directory& directory, const MemberFilter& filter,
+[[nodiscard]] Targets targets(const Directory& directory, RoleTags role, const MemberFilter& filter,
                               std::uint16_t port);
+// One target per instance of the services `names`, whatever its health. The name "*" matches all.
+// `port` applies to instances without a port and may be 0.
+[[nodiscard]] Targets service_targets(const Directory& directory, RoleTags role,
+                                      const MemberFilter& filter,
+                                      const std::vector<std::string>& names, std::uint16_t port);
 
 }  // namespace gossipod::app::agent

@@ -15,41 +15,43 @@ namespace {
 std::string backwards(std::string_view name) { return {name.rbegin(), name.rend()}; }
 
 template <class Key>
-void keep_distinct(std::vector<const Host*>& hosts, Key key) {
-  std::sort(hosts.begin(), hosts.end(),
-            [&](const Host* a, const Host* b) { return key(*a) < key(*b); });
-  const auto equal = [&](const Host* a, const Host* b) { return key(*a) == key(*b); };
-  hosts.erase(std::unique(hosts.begin(), hosts.end(), equal), hosts.end());
+void keep_distinct(std::vector<HostPort>& entries, Key key) {
+  std::sort(entries.begin(), entries.end(),
+            [&](const HostPort& a, const HostPort& b) { return key(a) < key(b); });
+  const auto equal = [&](const HostPort& a, const HostPort& b) { return key(a) == key(b); };
+  entries.erase(std::unique(entries.begin(), entries.end(), equal), entries.end());
 }
 
 }  // namespace
 
-void HostGroup::add(const Host& host) {
-  hosts_.push_back(&host);
+void HostGroup::add(HostPort entry) {
+  entries_.push_back(entry);
   cache_.clear();
 }
 
-void HostGroup::remove(const Host& host) {
-  std::erase(hosts_, &host);
+void HostGroup::remove_outdated() {
+  std::erase_if(entries_, [](const HostPort& entry) { return entry.host->outdated; });
   cache_.clear();
 }
 
-std::span<const Host*> HostGroup::with_record(DnsType type) {
-  for (auto& [cached_type, hosts] : cache_) {
-    if (cached_type == type) return hosts;
+std::span<HostPort> HostGroup::with_record(DnsType type) {
+  for (auto& [cached_type, entries] : cache_) {
+    if (cached_type == type) return entries;
   }
-  std::vector<const Host*>& hosts = cache_.emplace_back(type, hosts_).second;
+  std::vector<HostPort>& entries = cache_.emplace_back(type, entries_).second;
   if (type == DnsType::a || type == DnsType::aaaa) {
-    std::erase_if(hosts,
-                  [&](const Host* host) { return host->endpoint.is_v4() != (type == DnsType::a); });
-    keep_distinct(hosts, [](const Host& host) { return std::tie(host.endpoint.ip); });
+    std::erase_if(entries, [&](const HostPort& each) {
+      return each.host->endpoint.is_v4() != (type == DnsType::a);
+    });
+    keep_distinct(entries, [](const HostPort& each) { return std::tie(each.host->endpoint.ip); });
   } else if (type == DnsType::srv) {
-    std::erase_if(hosts, [](const Host* host) { return !host->service_port; });
-    keep_distinct(hosts, [](const Host& host) { return std::tie(host.target, host.service_port); });
+    std::erase_if(entries, [](const HostPort& each) { return each.port == 0; });
+    keep_distinct(entries,
+                  [](const HostPort& each) { return std::tie(each.host->target, each.port); });
   } else if (type == DnsType::ptr) {
-    keep_distinct(hosts, [](const Host& host) { return std::tie(host.target); });
+    keep_distinct(entries, [](const HostPort& each) { return std::tie(each.host->target); });
   }
-  return hosts;
+  return entries;
 }
 
 MemberIndex::MemberIndex(const Options& options, Warn warn)
@@ -58,10 +60,11 @@ MemberIndex::MemberIndex(const Options& options, Warn warn)
 void MemberIndex::update(const Directory& directory) {
   if (std::exchange(epoch_, directory.served_epoch()) == directory.served_epoch()) return;
   std::vector<const MemberRecord*> arrivals;
+  std::vector<Hosts::iterator> outdated;
   auto known = hosts_.begin();
   for (const auto& [name, member] : directory.members()) {
     if (!member.is_served()) continue;
-    while (known != hosts_.end() && known->first < name) known = remove(known);
+    while (known != hosts_.end() && known->first < name) outdated.push_back(known++);
     if (known != hosts_.end() && known->first == name &&
         known->second.endpoint == member.endpoint && known->second.metadata == member.metadata &&
         !known->second.shadowed) {
@@ -70,7 +73,8 @@ void MemberIndex::update(const Directory& directory) {
       arrivals.push_back(&member);
     }
   }
-  while (known != hosts_.end()) known = remove(known);
+  while (known != hosts_.end()) outdated.push_back(known++);
+  remove(outdated);
   for (const MemberRecord* member : arrivals) add(*member);
   std::erase_if(warned_, [&](const std::string& name) { return !directory.find(name); });
 }
@@ -88,10 +92,6 @@ bool MemberIndex::has_names_below(std::string_view name) const {
 
 void MemberIndex::add(const MemberRecord& member) {
   Host& host = hosts_[member.name] = {member.endpoint, member.metadata};
-  const serf::Tags tags = member.tags();
-  if (const auto port = tags.find(options_.port_tag); port != tags.end())
-    host.service_port = parse_port(port->second);
-
   const std::string node = lower_case(member.name) + ".node";
   host.shadowed = find(node) != nullptr;
   const bool named = !host.shadowed && is_host_name(node) && is_valid_name(full_name(node));
@@ -102,31 +102,47 @@ void MemberIndex::add(const MemberRecord& member) {
                       host.shadowed ? "differs from another only in case" : "is not valid in DNS",
                       target));
   }
-  for (const std::string& name : names_of(member.name, host)) groups_[backwards(name)].add(host);
+  for (const auto& [name, port] : names_of(member.name, host))
+    groups_[backwards(name)].add({&host, port});
 }
 
-MemberIndex::Hosts::iterator MemberIndex::remove(Hosts::iterator place) {
-  const auto& [member, host] = *place;
-  for (const std::string& name : names_of(member, host)) {
+// Passes over each group once, so that the cost stays linear when many members change together.
+void MemberIndex::remove(const std::vector<Hosts::iterator>& places) {
+  std::set<std::string> names;
+  for (const auto& place : places) {
+    place->second.outdated = true;
+    for (const auto& [name, port] : names_of(place->first, place->second)) names.insert(name);
+  }
+  for (const std::string& name : names) {
     const auto group = groups_.find(backwards(name));
-    group->second.remove(host);
+    group->second.remove_outdated();
     if (group->second.empty()) groups_.erase(group);
   }
-  return hosts_.erase(place);
+  for (const auto& place : places) hosts_.erase(place);
 }
 
-std::set<std::string> MemberIndex::names_of(const std::string& member, const Host& host) const {
-  std::set<std::string> names{address_name(host.endpoint), reverse_name(host.endpoint) + '.'};
-  const auto add_if_valid = [&](const std::string& name) {
-    if (is_valid_name(full_name(name))) names.insert(lower_case(name));
+// A service without a passing instance has no name, and so gets NXDOMAIN. HAProxy treats an empty
+// NOERROR like SERVFAIL, and would keep sending traffic to the last instances.
+MemberIndex::NamesAndPorts MemberIndex::names_of(const std::string& member,
+                                                 const Host& host) const {
+  NamesAndPorts names{{address_name(host.endpoint), 0}, {reverse_name(host.endpoint) + '.', 0}};
+  const auto add_if_valid = [&](const std::string& name, std::uint16_t port) {
+    if (is_valid_name(full_name(name))) names.emplace(lower_case(name), port);
   };
-  if (!host.shadowed) add_if_valid(member + ".node");
-  for (const auto& [key, value] : serf::tags_of(host.metadata)) {
-    add_if_valid(fmt::format("{}.{}.tag", value, key));
-    if (key != options_.service_tag || value.empty()) continue;
-    add_if_valid(value + ".service");
-    add_if_valid(fmt::format("_{}._tcp.service", value));
-    add_if_valid(fmt::format("_{}._tcp", value));
+  if (!host.shadowed) add_if_valid(member + ".node", 0);
+  const serf::Tags tags = serf::tags_of(host.metadata);
+  const MemberServices provided = services_of(tags, {options_.service_tag, options_.port_tag});
+  if (provided.host != ServiceHealth::passing) return names;
+
+  const auto port_tag = tags.find(options_.port_tag);
+  const auto tag_port = port_tag == tags.end() ? std::nullopt : parse_port(port_tag->second);
+  for (const auto& [key, value] : tags)
+    add_if_valid(fmt::format("{}.{}.tag", value, key), tag_port.value_or(0));
+  for (const auto& [name, port, health] : provided.services) {
+    if (health != ServiceHealth::passing) continue;
+    add_if_valid(name + ".service", port);
+    add_if_valid(fmt::format("_{}._tcp.service", name), port);
+    add_if_valid(fmt::format("_{}._tcp", name), port);
   }
   return names;
 }

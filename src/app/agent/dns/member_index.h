@@ -1,4 +1,4 @@
-// MemberIndex: maps DNS names to the members that are served.
+// MemberIndex: maps DNS names to the members that are served and their passing services.
 //
 // Names are lowercase and relative to the domain, such as "web.service". Names for reverse lookups
 // end with a dot.
@@ -7,11 +7,11 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <optional>
 #include <set>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "app/agent/catalog/directory.h"
@@ -25,23 +25,28 @@ using Warn = std::function<void(std::string message)>;
 struct Host {
   Endpoint endpoint;
   std::string metadata;
-  std::optional<std::uint16_t> service_port{};
   std::string target{};   // an encoded full name that resolves only to this host
   bool shadowed = false;  // another member has the same name apart from case
+  bool outdated = false;  // it is about to be removed
 };
 
-// The hosts under one name.
+struct HostPort {
+  const Host* host;
+  std::uint16_t port;  // 0 if it has no SRV record
+};
+
+// The hosts under one name. A host appears once for each of its ports.
 class HostGroup {
  public:
-  void add(const Host& host);
-  void remove(const Host& host);
-  [[nodiscard]] bool empty() const { return hosts_.empty(); }
-  // Returns one host for each distinct record of this type. The caller may reorder them.
-  [[nodiscard]] std::span<const Host*> with_record(DnsType type);
+  void add(HostPort entry);
+  void remove_outdated();
+  [[nodiscard]] bool empty() const { return entries_.empty(); }
+  // Returns one entry for each distinct record of this type. The caller may reorder them.
+  [[nodiscard]] std::span<HostPort> with_record(DnsType type);
 
  private:
-  std::vector<const Host*> hosts_;
-  std::vector<std::pair<DnsType, std::vector<const Host*>>> cache_;
+  std::vector<HostPort> entries_;
+  std::vector<std::pair<DnsType, std::vector<HostPort>>> cache_;
 };
 
 class MemberIndex {
@@ -56,10 +61,11 @@ class MemberIndex {
 
  private:
   using Hosts = std::map<std::string, Host, std::less<>>;
+  using NamesAndPorts = std::set<std::pair<std::string, std::uint16_t>>;
 
   void add(const MemberRecord& member);
-  Hosts::iterator remove(Hosts::iterator place);
-  [[nodiscard]] std::set<std::string> names_of(const std::string& member, const Host& host) const;
+  void remove(const std::vector<Hosts::iterator>& places);
+  [[nodiscard]] NamesAndPorts names_of(const std::string& member, const Host& host) const;
   [[nodiscard]] std::string full_name(const std::string& name) const;
 
   const Options& options_;

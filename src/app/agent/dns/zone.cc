@@ -77,7 +77,9 @@ class Zone::Lookup {
     if (query_.type == DnsType::any) {
       add_hinfo();
     } else if (query_.type == DnsType::ptr) {
-      add_shuffled(*group, [&](const Host& host) { return add_answer(DnsType::ptr, host.target); });
+      add_shuffled(*group, [&](const Host& host, std::uint16_t) {
+        return add_answer(DnsType::ptr, host.target);
+      });
     }
     return Rcode::noerror;
   }
@@ -87,11 +89,11 @@ class Zone::Lookup {
     const DnsType type = query_.type;
     const bool is_node = name.ends_with(".node");
     if (type == DnsType::a || type == DnsType::aaaa) {
-      add_shuffled(group, [&](const Host& host) {
+      add_shuffled(group, [&](const Host& host, std::uint16_t) {
         return add_answer(type, as_text(host.endpoint.address()));
       });
     } else if (type == DnsType::txt && is_node) {
-      for (const auto& [key, value] : serf::tags_of(group.with_record(type).front()->metadata))
+      for (const auto& [key, value] : serf::tags_of(group.with_record(type).front().host->metadata))
         add_answer(type, character_strings(tag_text(key, value)));
     } else if (type == DnsType::srv && !is_node && !name.ends_with(".addr")) {
       add_services(group);
@@ -103,8 +105,8 @@ class Zone::Lookup {
     constexpr std::size_t priority = 0, weight = 1;
     std::vector<std::pair<const Host*, std::size_t>> targets;
     std::string data;
-    add_shuffled(group, [&](const Host& host) {
-      data.assign(dns_numbers({priority, weight, *host.service_port})).append(host.target);
+    add_shuffled(group, [&](const Host& host, std::uint16_t port) {
+      data.assign(dns_numbers({priority, weight, port})).append(host.target);
       if (!add_answer(DnsType::srv, data)) return false;
       targets.emplace_back(&host, response_.size() - host.target.size());
       return true;
@@ -117,11 +119,11 @@ class Zone::Lookup {
   // Shuffles only as many records as fit, so the cost does not depend on the size of the group.
   template <class Add>
   void add_shuffled(HostGroup& group, Add add) {
-    const std::span<const Host*> hosts = group.with_record(query_.type);
+    const std::span<HostPort> hosts = group.with_record(query_.type);
     for (std::size_t i = 0; i < hosts.size(); ++i) {
       std::uniform_int_distribution<std::size_t> pick{i, hosts.size() - 1};
       std::swap(hosts[i], hosts[pick(zone_.random_)]);
-      if (!add(*hosts[i])) return;
+      if (!add(*hosts[i].host, hosts[i].port)) return;
     }
   }
 

@@ -1,0 +1,109 @@
+#include "app/agent/catalog/service_json.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+#include <utility>
+
+#include "app/text/text.h"
+#include "base/text.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+// Names may contain any byte, so the cursor has them in hex.
+std::string cursor_text(const ServiceCatalog::Instance& instance) {
+  const auto [name, node, port] = instance.key();
+  return fmt::format("{}.{}.{}", to_hex(name), to_hex(node), port);
+}
+
+std::optional<std::string> cursor_bytes(std::string_view hex) {
+  std::string bytes;
+  for (; hex.size() >= 2; hex.remove_prefix(2)) {
+    const std::string_view digits = hex.substr(0, 2);
+    std::uint8_t byte = 0;
+    if (std::from_chars(digits.begin(), digits.end(), byte, 16).ptr != digits.end()) break;
+    bytes += static_cast<char>(byte);
+  }
+  return hex.empty() ? std::optional{bytes} : std::nullopt;
+}
+
+void set_instance(Json& into, const std::string& name, const std::string& node,
+                  const Endpoint& address) {
+  into.get_ref<Json::object_t&>().reserve(8);  // growing would copy every field
+  into["name"] = name;
+  into["node"] = node;
+  into["address"] = ip_to_string(address);
+  into["port"] = address.port == 0 ? Json() : Json(address.port);
+}
+
+std::string instance_line(const ServiceCatalog::Instance& instance) {
+  const auto& [provider, service] = instance;
+  Json json = Json::object();
+  set_instance(json, service->name, provider->node, Endpoint{provider->endpoint.ip, service->port});
+  json["health"] = health_name(service->health);
+  return json_line(json);
+}
+
+// Calls `visit` for the selected instances in order, until it returns false.
+template <class Visit>
+void visit_selected(const ServiceCatalog::Instances& instances, const ServiceSelection& selection,
+                    Visit visit) {
+  using Key = ServiceCatalog::Key;
+  std::set<std::string> names;
+  for (const std::string& name : selection.names) names.insert(lower_case(name));
+  if (names.empty()) names.emplace();  // the empty name sorts first and matches all
+  const ServiceCursor cursor = selection.after.value_or(ServiceCursor{});
+  for (const std::string& name : names) {
+    const Key start = std::max(Key{name, "", 0}, Key{cursor.name, cursor.node, cursor.port});
+    for (auto at = instances.upper_bound(start); at != instances.end(); ++at) {
+      if (!name.empty() && at->service->name != name) break;
+      if (!selection.all && at->service->health != ServiceHealth::passing) continue;
+      if (!visit(*at)) return;
+    }
+  }
+}
+
+}  // namespace
+
+std::optional<ServiceCursor> ServiceCursor::parse(std::string_view text) {
+  auto name = cursor_bytes(take_until(text, '.'));
+  auto node = cursor_bytes(take_until(text, '.'));
+  const auto port = parse_port(text);
+  if (!name || !node || (!port && text != "0")) return std::nullopt;
+  return ServiceCursor{*std::move(name), *std::move(node), port.value_or(0)};
+}
+
+ServicePage service_page(const ServiceCatalog& catalog, const ServiceSelection& selection,
+                         const std::string& event, bool blind) {
+  std::string text = R"({"services":[)";
+  std::size_t count = 0;
+  const ServiceCatalog::Instance* last = nullptr;
+  Json rest;
+  rest["next"] = nullptr;
+  visit_selected(catalog.instances(), selection, [&](const ServiceCatalog::Instance& instance) {
+    if (last != nullptr && count >= selection.limit) {
+      rest["next"] = cursor_text(*last);
+      return false;
+    }
+    text.append(count++ == 0 ? "" : ",").append(instance_line(instance));
+    last = &instance;
+    return true;
+  });
+  rest["event"] = event;
+  rest["blind"] = blind;
+  text.append("],").append(json_line(rest).substr(1));
+  return {std::move(text), count == 0};
+}
+
+Json service_event_json(const ServiceChange& change) {
+  Json json = json_of_kind("service");
+  set_instance(json, change.name, change.node, change.address);
+  json["health"] = change.after ? health_name(*change.after) : "removed";
+  json["previous"] = change.before ? Json(health_name(*change.before)) : Json();
+  return json;
+}
+
+}  // namespace gossipod::app::agent
