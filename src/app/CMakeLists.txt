@@ -61,6 +61,7 @@ add_subdirectory(net)
 add_subdirectory(options)
 add_subdirectory(seeds)
 add_subdirectory(services)
+add_subdirectory(checks)
 
 add_subdirectory(node)
 add_subdirectory(run)

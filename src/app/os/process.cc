@@ -87,7 +87,7 @@ std::vector<int> open_descriptors() {
     for (const int descriptor : launch.open_descriptors) fcntl(descriptor, F_SETFD, FD_CLOEXEC);
     int standard = STDIN_FILENO;
     for (const Fd& stream : launch.streams) dup2(stream.get(), standard++);
-    execve(launch.argv[0], launch.argv.data(), environment);
+    execvpe(launch.argv[0], launch.argv.data(), environment);
   }
   const int error = errno;
   [[maybe_unused]] const ssize_t written = write(launch.report.get(), &error, sizeof error);

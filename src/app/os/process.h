@@ -27,9 +27,9 @@ class Process {
     output,  // merged into output()
   };
   struct Options {
-    // True: the program is looked up in PATH and inherits our descriptors, process group and
-    // signal settings, as if it had been started in our place. False: it gets its own process
-    // group, default signal settings, and only three streams, of which stdin and stdout are pipes.
+    // True: the program inherits our descriptors, process group and signal settings, as if it had
+    // been started in our place. False: it gets its own process group, default signal settings,
+    // and only three streams, of which stdin and stdout are pipes.
     bool inherit = false;
     std::optional<sigset_t> signal_mask{};  // with `inherit`: our mask before Signals::block()
     Errors errors = Errors::file;
@@ -48,7 +48,7 @@ class Process {
   Process(const Process&) = delete;
   Process& operator=(const Process&) = delete;
 
-  // Call once, before any other method. Returns 0 or an errno value.
+  // Call once, before any other method. Searches PATH. Returns 0 or an errno value.
   [[nodiscard]] int start(std::vector<std::string> argv, Options options);
   [[nodiscard]] pid_t pid() const { return pid_; }
   void signal(int number) const;

@@ -34,7 +34,15 @@ void await_readable(const runtime::Fd& first, const runtime::Fd& second, int tim
   poll(polled.data(), polled.size(), timeout_ms);
 }
 
-// Reads on while background processes of the command live, so that they get no SIGPIPE.
+Result<std::string> shell_result(Process::Exit exit, std::string output, std::string_view errors) {
+  if (exit.code() == 0) return output;
+  const std::string reason{last_line(errors)};
+  return shell_error("exited with status " + std::to_string(exit.code()) +
+                     (reason.empty() ? "" : ": " + reason));
+}
+
+}  // namespace
+
 void discard_rest(runtime::Fd output, runtime::Fd errors) {
   if (!output && !errors) return;
   try {
@@ -49,15 +57,6 @@ void discard_rest(runtime::Fd output, runtime::Fd errors) {
     return;  // out of threads: the pipes close instead
   }
 }
-
-Result<std::string> shell_result(Process::Exit exit, std::string output, std::string_view errors) {
-  if (exit.code() == 0) return output;
-  const std::string reason{last_line(errors)};
-  return shell_error("exited with status " + std::to_string(exit.code()) +
-                     (reason.empty() ? "" : ": " + reason));
-}
-
-}  // namespace
 
 Result<std::string> run_in_shell(const std::string& command, const ShellLimits& bounds) {
   constexpr std::size_t error_bytes_max = 2000;

@@ -10,6 +10,8 @@
 #include <functional>
 #include <string>
 
+#include "runtime/sockets/fd.h"
+
 namespace gossipod::app {
 
 struct ShellLimits {
@@ -22,5 +24,8 @@ struct ShellLimits {
 // with a non-zero status, timed out or was stopped.
 [[nodiscard]] Result<std::string> run_in_shell(const std::string& command,
                                                const ShellLimits& bounds);
+
+// Reads on while background processes of the command live, so that they get no SIGPIPE.
+void discard_rest(runtime::Fd output, runtime::Fd errors);
 
 }  // namespace gossipod::app

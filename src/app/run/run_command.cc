@@ -11,6 +11,8 @@
 #include <string>
 #include <utility>
 
+#include "app/checks/health_watch.h"
+#include "app/net/http_status.h"
 #include "app/node/json_lines.h"
 #include "app/node/node_start.h"
 #include "app/node/people_lines.h"
@@ -19,10 +21,8 @@
 #include "app/node/trace_observer.h"
 #include "app/os/output.h"
 #include "app/os/process.h"
-#include "app/os/shell_command.h"
 #include "app/os/signals.h"
-#include "app/run/health.h"
-#include "app/run/health_watch.h"
+#include "app/run/health_metadata.h"
 #include "app/run/quiet_lines.h"
 #include "app/run/signal_relay.h"
 
@@ -65,11 +65,11 @@ int report_start_failure(const std::string& command, int error) {
   return error == ENOENT ? not_found : not_executable;
 }
 
-Result<void> check(const RunOptions& options, const HealthWatch::Stopped& stopped) {
-  if (options.check_http) return check_http(*options.check_http, options.check_timeout, stopped);
-  const auto done = run_in_shell("exec >/dev/null\n" + options.check,
-                                 {.longest = options.check_timeout, .stopped = stopped});
-  return done ? Result<void>{} : done.error();
+std::string failure_reason(const CheckResult& result) {
+  if (const auto status = final_http_status(result.output)) {
+    return "answered " + std::to_string(*status);
+  }
+  return result.output.substr(0, result.output.find('\n'));
 }
 
 // The cluster member that represents a running service.
@@ -81,11 +81,12 @@ class Membership {
     output_.write(presenter_.ready(node_.local_member()));
     if (given.wait_for > 0) readiness_.emplace(node_, given.wait_for, presenter_, output_);
     if (!given.seeds.empty()) seeds_.emplace(node_, presenter_, output_, given.seeds);
-    if (options_.check.empty() && !options_.check_http) return;
+    if (!options_.check) return;
+    // The delay gives the service time to start.
     health_.emplace(
-        options_.check_interval,
-        [this](const HealthWatch::Stopped& stopped) { return check(options_, stopped); },
-        [this](const Result<void>& health) { publish(health); });
+        *options_.check,
+        HealthWatch::Options{.initial = advertised_, .first_delay = options_.check->interval},
+        [this](ServiceHealth health, const CheckResult& result) { publish(health, result); });
   }
   ~Membership() { node_.stop(); }  // unblocks the members' threads
   Membership(const Membership&) = delete;
@@ -103,16 +104,17 @@ class Membership {
   }
 
  private:
-  void publish(const Result<void>& health) {
+  void publish(ServiceHealth health, const CheckResult& result) {
+    if (std::exchange(advertised_, health) == health) return;
     const std::string& metadata = options_.node.config.metadata;
-    if (!health) {
-      const std::string why = to_string(health.error());
+    if (!result.passed) {
+      const std::string why = failure_reason(result);
       output_.write(presenter_.failed("check", why + "; advertising health=failing"));
     } else if (!is_verbose(options_.node)) {  // verbose output shows the update event
       output_.write("gossipod: check: the service is healthy again\n");
     }
     // Do not wait for dissemination, because the service may exit in the meantime.
-    const auto text = health ? metadata : failing_metadata(metadata);
+    const auto text = result.passed ? metadata : failing_metadata(metadata);
     static_cast<void>(node_.set_metadata(text, Duration{0}));
   }
 
@@ -120,6 +122,7 @@ class Membership {
   const RunOptions& options_;
   const Presenter& presenter_;
   Output& output_;
+  ServiceHealth advertised_ = ServiceHealth::passing;
   std::optional<Readiness> readiness_;
   std::optional<SeedWatch> seeds_;
   std::optional<HealthWatch> health_;

@@ -1,11 +1,14 @@
 #include "app/run/run_options.h"
 
 #include <algorithm>
+#include <charconv>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
+#include "app/checks/check.h"
 #include "app/options/optional_option.h"
-#include "app/run/health.h"
+#include "app/run/health_metadata.h"
 #include "app/text/words.h"
 #include "base/value_text.h"
 
@@ -25,6 +28,13 @@ Result<Duration> positive_duration(std::string_view option, std::string_view tex
   if (!duration) return option_error(option, "must be a duration such as 200ms or 1.5s");
   if (*duration <= Duration{0}) return option_error(option, "must be greater than zero");
   return *duration;
+}
+
+Result<int> positive_count(std::string_view option, std::string_view text) {
+  int count = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
+  if (error == std::errc{} && end == text.data() + text.size() && count > 0) return count;
+  return option_error(option, "must be a whole number of at least 1");
 }
 
 }  // namespace
@@ -50,13 +60,53 @@ void RunArguments::declare(CLI::App& app) {
   add_optional(app, "--check", check_,
                "Health check: a shell command that exits with 0 if healthy");
   add_optional(app, "--check-http", check_http_,
-               "Health check: a local http:// URL that returns a 2xx status if healthy");
+               "Health check: an http:// URL that returns a 2xx status if healthy");
+  add_optional(app, "--check-tcp", check_tcp_,
+               "Health check: a HOST:PORT that accepts connections if healthy");
   app.add_option("--check-interval", check_interval_, "Time between health checks")
       ->type_name("TIME")
       ->capture_default_str();
   app.add_option("--check-timeout", check_timeout_, "Timeout of a health check")
       ->type_name("TIME")
       ->capture_default_str();
+  app.add_option("--check-successes", check_successes_,
+                 "Consecutive passed checks that mark the service as passing")
+      ->type_name("N")
+      ->capture_default_str();
+  app.add_option("--check-failures", check_failures_,
+                 "Consecutive failed checks that mark the service as failing")
+      ->type_name("N")
+      ->capture_default_str();
+}
+
+Result<std::optional<CheckDefinition>> RunArguments::check() const {
+  const auto interval = positive_duration("--check-interval", check_interval_);
+  if (!interval) return interval.error();
+  const auto timeout = positive_duration("--check-timeout", check_timeout_);
+  if (!timeout) return timeout.error();
+  const auto successes = positive_count("--check-successes", check_successes_);
+  if (!successes) return successes.error();
+  const auto failures = positive_count("--check-failures", check_failures_);
+  if (!failures) return failures.error();
+  using Kind = CheckDefinition::Kind;
+  std::optional<CheckDefinition> chosen;
+  std::string chosen_option;
+  for (const auto& [option, kind, target] : {std::tuple{"--check", Kind::command, check_},
+                                             std::tuple{"--check-http", Kind::http, check_http_},
+                                             std::tuple{"--check-tcp", Kind::tcp, check_tcp_}}) {
+    if (!target) continue;
+    if (chosen) return option_error(option, "cannot be combined with " + chosen_option);
+    chosen_option = option;
+    chosen = CheckDefinition{.kind = kind,
+                             .target = *target,
+                             .interval = *interval,
+                             .timeout = *timeout,
+                             .success_before_passing = *successes,
+                             .failures_before_critical = *failures};
+    const auto valid = validate_check(*chosen);
+    if (!valid) return option_error(option, valid.error().detail);
+  }
+  return chosen;
 }
 
 Result<RunOptions> RunArguments::options() const {
@@ -66,24 +116,11 @@ Result<RunOptions> RunArguments::options() const {
   RunOptions options;
   options.node = *std::move(node);
   options.command = command_;
-  if (check_) {
-    if (trimmed(*check_).empty()) return option_error("--check", "is empty");
-    options.check = *check_;
-  }
-  if (check_ && check_http_) return option_error("--check-http", "cannot be combined with --check");
-  if (check_http_) {
-    auto target = parse_http_url(*check_http_, "--check-http");
-    if (!target) return target.error();
-    options.check_http = *std::move(target);
-  }
-  const auto interval = positive_duration("--check-interval", check_interval_);
-  if (!interval) return interval.error();
-  const auto timeout = positive_duration("--check-timeout", check_timeout_);
-  if (!timeout) return timeout.error();
-  options.check_interval = *interval;
-  options.check_timeout = *timeout;
+  auto definition = check();
+  if (!definition) return definition.error();
+  options.check = *std::move(definition);
   const std::size_t length = options.node.config.metadata.size();
-  if ((check_ || check_http_) && length > metadata_room()) {
+  if (options.check && length > metadata_room()) {
     return option_error("--meta",
                         std::to_string(length) + " bytes; with a health check the limit is " +
                             std::to_string(metadata_room()) + ", to leave room for the health tag");

@@ -9,19 +9,15 @@
 #include <string>
 #include <vector>
 
+#include "app/checks/check_definition.h"
 #include "app/node/node_options.h"
-#include "app/run/http_check.h"
 
 namespace gossipod::app {
 
 struct RunOptions {
   NodeOptions node;
   std::vector<std::string> command;  // and its arguments
-  // At most one health check is set.
-  std::string check;
-  std::optional<HttpTarget> check_http;
-  Duration check_interval{};
-  Duration check_timeout{};
+  std::optional<CheckDefinition> check;
 };
 
 // The parsed arguments. Must outlive parsing by the App that they are declared in.
@@ -39,10 +35,13 @@ class RunArguments {
   [[nodiscard]] Result<RunOptions> options() const;
 
  private:
+  [[nodiscard]] Result<std::optional<CheckDefinition>> check() const;
+
   NodeArguments node_;
   std::vector<std::string> command_;
-  std::optional<std::string> check_, check_http_;
+  std::optional<std::string> check_, check_http_, check_tcp_;
   std::string check_interval_ = "10s", check_timeout_ = "5s";
+  std::string check_successes_ = "1", check_failures_ = "3";
 };
 
 }  // namespace gossipod::app

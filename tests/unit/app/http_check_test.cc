@@ -1,5 +1,5 @@
 // URL parsing and status handling. tests/interop/run_test.py covers the whole command.
-#include "app/run/http_check.h"
+#include "app/checks/http_check.h"
 
 #include <gtest/gtest.h>
 #include <poll.h>
@@ -18,26 +18,28 @@ namespace {
 
 // "127.0.0.1:8080 as localhost:8080 /health", or the error.
 std::string read(std::string_view url) {
-  const auto target = parse_http_url(url, "--check-http");
-  if (!target) return to_string(target.error());
-  return to_string(target->endpoint) + " as " + target->host + " " + target->path;
+  const auto target = parse_http_url(url);
+  if (!target) return "refused: " + target.error().detail;
+  return target->address.host + ":" + std::to_string(target->address.port) + " as " +
+         +target->host + " " + target->path;
 }
 
-TEST(HttpCheck, AcceptsLoopbackUrls) {
+TEST(HttpCheck, AcceptsHttpUrls) {
   EXPECT_EQ(read("http://127.0.0.1:8080/health"), "127.0.0.1:8080 as 127.0.0.1:8080 /health");
-  EXPECT_EQ(read("http://localhost:8080/a/b?c=/d#e"), "127.0.0.1:8080 as localhost:8080 /a/b?c=/d");
-  EXPECT_EQ(read("http://[::1]:80"), "[::1]:80 as [::1]:80 /");
+  EXPECT_EQ(read("http://localhost:8080/a/b?c=/d#e"), "localhost:8080 as localhost:8080 /a/b?c=/d");
+  EXPECT_EQ(read("http://[::1]:80"), "::1:80 as [::1]:80 /");
   EXPECT_EQ(read("http://127.0.0.2?x"), "127.0.0.2:80 as 127.0.0.2 /?x");
+  EXPECT_EQ(read("http://web.example/"), "web.example:80 as web.example /");
 }
 
 TEST(HttpCheck, RejectsOtherUrls) {
   for (const std::string_view url :
        {"", "127.0.0.1:80/", "https://127.0.0.1/", "HTTP://127.0.0.1/", "http://", "http:///path",
-        "http://10.0.0.1/", "http://example.com/", "http://0.0.0.0:80/", "http://127.0.0.1:0/",
-        "http://127.0.0.1:99999/", "http://me@127.0.0.1/", "http://node/127.0.0.1:1/",
-        "http://127.0.0.1/a b", "http://127.0.0.1/\r\nX: y"}) {
+        "http://10.0.0/", "http://a,b/", "http://127.0.0.1:0/", "http://127.0.0.1:99999/",
+        "http://me@127.0.0.1/", "http://node/127.0.0.1:1/", "http://127.0.0.1/a b",
+        "http://127.0.0.1/\r\nX: y"}) {
     const std::string result = read(url);
-    EXPECT_TRUE(result.starts_with("--check-http: ")) << url << ": " << result;
+    EXPECT_TRUE(result.starts_with("refused: ")) << url << ": " << result;
   }
 }
 
@@ -65,16 +67,17 @@ std::string check_server(std::string_view response, const std::string& ip = "127
     recv(client.get(), request.data(), request.size(), 0);
     send(client.get(), response.data(), response.size(), MSG_NOSIGNAL);
   }};
-  const auto result = check_http(*parse_http_url("http://" + host + ":" + port, ""),
-                                 std::chrono::seconds{30}, [] { return false; });
-  return result ? "ok" : to_string(result.error());
+  HostLookup lookup;
+  const auto result = check_http(
+      {.target = "http://" + host + ":" + port, .timeout = std::chrono::seconds{30}}, {}, lookup);
+  return result.passed ? "ok" : result.output;
 }
 
 TEST(HttpCheck, SkipsInterimResponses) {
   const std::string hints = "HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n";
   EXPECT_EQ(check_server(hints + "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok"), "ok");
   EXPECT_EQ(check_server("HTTP/1.1 100 Continue\r\n\r\n" + hints + "HTTP/1.1 503 Busy\r\n\r\n"),
-            "answered 503");
+            "HTTP/1.1 503 Busy");
   EXPECT_EQ(check_server("HTTP/1.1 102 Processing\n\nHTTP/1.1 204 No Content\n\n"), "ok");
   EXPECT_EQ(check_server(hints), "the response has no final HTTP status");
 }
@@ -85,6 +88,28 @@ TEST(HttpCheck, TheStatusLineIsSufficient) {
     EXPECT_EQ(check_server(response), "ok") << response;
   for (const char* response : {"", "SSH-2.0-OpenSSH\r\n", "HTTP/1.1 20", "HTTP/1.1 2xx OK\r\n\r\n"})
     EXPECT_EQ(check_server(response), "the response has no final HTTP status") << response;
+}
+
+TEST(HttpCheck, TheOutputHasTheStatusLineAndTheBody) {
+  const std::string line = "HTTP/1.1 500 Oops";
+  EXPECT_EQ(check_server(line + "\r\nContent-Length: 7\r\n\r\nno disk"), line + "\nno disk");
+  EXPECT_EQ(check_server(line + "\r\nTransfer-Encoding: chunked\r\n\r\n" +
+                         "3\r\nno \r\n4\r\ndisk\r\n0\r\n\r\n"),
+            line + "\nno disk");
+}
+
+TEST(HttpCheck, RefusesTextThatWouldBreakTheRequest) {
+  const auto valid = [](const char* method, const char* name, const char* value) {
+    return static_cast<bool>(validate_check({.kind = CheckDefinition::Kind::http,
+                                             .target = "http://localhost/",
+                                             .method = method,
+                                             .headers = {{name, value}}}));
+  };
+  EXPECT_TRUE(valid("POST", "X-Token", "a b"));
+  EXPECT_FALSE(valid("GET /", "X-Token", "a"));
+  EXPECT_FALSE(valid("GET", "X-Token:", "a"));
+  EXPECT_FALSE(valid("GET", "X-Token", "a\r\nb: c"));
+  EXPECT_FALSE(valid("GET", "content-length", "3"));
 }
 
 TEST(HttpCheck, LocalhostTriesBothAddressFamilies) {

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/run/health.h"
+#include "app/run/health_metadata.h"
 
 namespace gossipod::app {
 namespace {
@@ -45,10 +45,13 @@ TEST(RunOptions, Defaults) {
   ASSERT_TRUE(options);
   EXPECT_EQ(options->node.config.name, "a");
   EXPECT_EQ(options->command, Words{"./server"});
-  EXPECT_EQ(options->check, "");
-  EXPECT_FALSE(options->check_http);
-  EXPECT_EQ(options->check_interval, 10s);
-  EXPECT_EQ(options->check_timeout, 5s);
+  EXPECT_FALSE(options->check);
+  const auto checked = parsed({"--check=true"});
+  ASSERT_TRUE(checked && checked->check);
+  EXPECT_EQ(checked->check->interval, 10s);
+  EXPECT_EQ(checked->check->timeout, 5s);
+  EXPECT_EQ(checked->check->success_before_passing, 1);
+  EXPECT_EQ(checked->check->failures_before_critical, 3);
 }
 
 TEST(RunOptions, TheCommandIsTakenAsItIs) {
@@ -80,13 +83,13 @@ TEST(RunOptions, OnlyRunHasACommand) {
 TEST(RunOptions, Checks) {
   const auto shell =
       parsed({"--check", "test -e /run/ok", "--check-interval=200ms", "--check-timeout", "1.5s"});
-  ASSERT_TRUE(shell);
-  EXPECT_EQ(shell->check, "test -e /run/ok");
-  EXPECT_EQ(shell->check_interval, 200ms);
-  EXPECT_EQ(shell->check_timeout, 1500ms);
+  ASSERT_TRUE(shell && shell->check);
+  EXPECT_EQ(shell->check->target, "test -e /run/ok");
+  EXPECT_EQ(shell->check->interval, 200ms);
+  EXPECT_EQ(shell->check->timeout, 1500ms);
   const auto http = parsed({"--check-http", "http://127.0.0.1:8080/health?deep=1"});
-  ASSERT_TRUE(http && http->check_http);
-  EXPECT_EQ(http->check_http->path, "/health?deep=1");
+  ASSERT_TRUE(http && http->check);
+  EXPECT_EQ(http->check->target, "http://127.0.0.1:8080/health?deep=1");
 }
 
 TEST(RunOptions, TheOptionToBlameIsNamed) {
@@ -95,6 +98,8 @@ TEST(RunOptions, TheOptionToBlameIsNamed) {
   EXPECT_EQ(complaint({"--meta=" + std::string(512, 'm')}), "nothing");
   for (const auto& [words, blamed] : std::vector<std::pair<Words, std::string>>{
            {{"--check=true", "--check-http=http://127.0.0.1:1/"}, "--check"},
+           {{"--check-tcp=127.0.0.1"}, "--check-tcp"},
+           {{"--check=true", "--check-failures=0"}, "--check-failures"},
            {{"--check="}, "--check"},
            {{"--check-http=https://127.0.0.1:1/"}, "--check-http"},
            {{"--check=true", "--check-interval=0s"}, "--check-interval"},

@@ -1,0 +1,25 @@
+// The result of a health check, and the validation of its definition.
+#pragma once
+
+#include <gossipod/error.h>
+
+#include <cstddef>
+#include <string>
+
+#include "app/checks/check_definition.h"
+
+namespace gossipod::app {
+
+inline constexpr std::size_t check_output_bytes_max = 4096;
+
+struct CheckResult {
+  bool passed = false;
+  // Raw bytes. The first line is the HTTP status line, the command's exit status or the error. The
+  // start of the body or the end of the command's output follows.
+  std::string output;
+};
+
+// Does no I/O. Fails with invalid_config; the detail names the cause and the remedy.
+[[nodiscard]] Result<void> validate_check(const CheckDefinition& check);
+
+}  // namespace gossipod::app

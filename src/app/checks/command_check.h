@@ -1,0 +1,14 @@
+// The command health check: runs a program or a shell command, and judges its exit status.
+//
+// Threads: blocks the caller.
+#pragma once
+
+#include "app/checks/check.h"
+#include "app/checks/check_timer.h"
+
+namespace gossipod::app {
+
+// Passes on exit status 0. A timeout or a cancellation kills the command's process group.
+[[nodiscard]] CheckResult check_command(const CheckDefinition& check, const CheckTimer& timer);
+
+}  // namespace gossipod::app
