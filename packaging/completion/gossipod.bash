@@ -10,7 +10,7 @@ _gossipod() {
   fi
   for ((i = 1; i < COMP_CWORD; ++i)); do
     case ${COMP_WORDS[i]} in
-      node | run | demo | keygen | agent | help | event | explain | force-leave | info | join | keys | leave | members | monitor | query | reach | reachability | rtt | tags | version) subcommand=${COMP_WORDS[i]} && break ;;
+      node | run | demo | keygen | agent | help | event | explain | force-leave | info | join | keys | leave | maint | members | monitor | query | reach | reachability | rtt | services | tags | version) subcommand=${COMP_WORDS[i]} && break ;;
     esac
   done
   case $subcommand:$before in
@@ -179,6 +179,8 @@ _gossipod() {
       keys:-rpc-auth | \
       leave:-rpc-addr | \
       leave:-rpc-auth | \
+      maint:-rpc-addr | \
+      maint:-rpc-auth | \
       members:-name | \
       members:-status | \
       members:-tag | \
@@ -199,6 +201,8 @@ _gossipod() {
       reachability:-rpc-auth | \
       rtt:-rpc-addr | \
       rtt:-rpc-auth | \
+      services:-rpc-addr | \
+      services:-rpc-auth | \
       tags:-set | \
       tags:-delete | \
       tags:-rpc-addr | \
@@ -218,6 +222,7 @@ _gossipod() {
       agent:-http-token-file | \
       agent:-http-read-token-file | \
       agent:-sd-file | \
+      agent:-maintenance-file | \
       agent:-syslog-socket | \
       agent:-tags-file)
       COMPREPLY=($(compgen -f -- "$word")); return ;;
@@ -292,14 +297,15 @@ _gossipod() {
       info:-format | \
       members:-format | \
       query:-format | \
-      reach:-format)
+      reach:-format | \
+      services:-format)
       COMPREPLY=($(compgen -W 'text json' -- "$word")); return ;;
   esac
   case $subcommand in
     '')
       COMPREPLY=($(compgen -W '
-        node run demo keygen agent help event explain force-leave info join keys leave members
-        monitor query reach reachability rtt tags version --version --help
+        node run demo keygen agent help event explain force-leave info join keys leave maint
+        members monitor query reach reachability rtt services tags version --version --help
       ' -- "$word")) ;;
     node)
       COMPREPLY=($(compgen -W '
@@ -353,10 +359,10 @@ _gossipod() {
         -retry-max -replay -rejoin -discover -mdns-iface -mdns-disable-ipv4 -mdns-disable-ipv6
         -rpc-addr -rpc-socket -http-addr -http-hosts -http-token-file -http-read-token-file
         -sd-file -sd-port -ready-members -blind-max -dns-addr -dns-allow -dns-rate-limit
-        -dns-domain -dns-ttl -dns-service-tag -dns-port-tag -script-timeout -script-stop-timeout
-        -serialize-handlers -leave-on-terminate -skip-leave-on-interrupt -syslog
-        -syslog-facility -syslog-socket -statsd-addr -statsite-addr -protocol -tags-file -role
-        -broadcast-timeout -tombstone-timeout -user-event-size-limit -query-size-limit
+        -dns-domain -dns-ttl -dns-service-tag -dns-port-tag -maintenance-file -script-timeout
+        -script-stop-timeout -serialize-handlers -leave-on-terminate -skip-leave-on-interrupt
+        -syslog -syslog-facility -syslog-socket -statsd-addr -statsite-addr -protocol -tags-file
+        -role -broadcast-timeout -tombstone-timeout -user-event-size-limit -query-size-limit
         -query-response-size-limit -disable-coordinates -disable-name-resolution
         -validate-node-names -encrypt -require-key -verify-incoming -verify-outgoing
         -refuse-encryption-v0 -allowed -filter-sources -answer-members-only -enable-compression
@@ -405,6 +411,10 @@ _gossipod() {
       COMPREPLY=($(compgen -W '
         -rpc-addr -rpc-auth
       ' -- "$word")) ;;
+    maint)
+      COMPREPLY=($(compgen -W '
+        -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
     members)
       COMPREPLY=($(compgen -W '
         -detailed -name -status -tag -role -format -rpc-addr -rpc-auth
@@ -428,6 +438,10 @@ _gossipod() {
     rtt)
       COMPREPLY=($(compgen -W '
         -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    services)
+      COMPREPLY=($(compgen -W '
+        -all -format -rpc-addr -rpc-auth
       ' -- "$word")) ;;
     tags)
       COMPREPLY=($(compgen -W '

@@ -81,7 +81,7 @@ class Prometheus(StockCase):
 
     def discover(self, agent):
         self.start_prometheus(
-            snippet("http_sd", {MANUAL_ADDRESS: agent.http, "15s": "1s"}),
+            snippet("tag=role=web", {MANUAL_ADDRESS: agent.http, "15s": "1s"}),
             snippet("file_sd", {"/var/lib/prometheus/gossipod": agent.folder}))
 
     def wait_for_targets(self, **health):
@@ -125,6 +125,12 @@ class Prometheus(StockCase):
         c.stop()
         self.wait_for_targets(b="down", d="up")
         wait_until(lambda: self.query('up{instance="b",zone="z"} == 0'), "the alarm")
+
+    def test_a_failing_service_is_scraped_at_its_own_port(self):
+        port = steady_port()
+        a = self.agent("a", f"-tag=gossipod_svc=api:{port}:f", http=port)
+        self.start_prometheus(snippet("service=*", {MANUAL_ADDRESS: a.http, "15s": "1s"}))
+        wait_until(lambda: self.query('up{service="api"} == 1'), "a scrape of the service")
 
     def test_the_targets_stay_when_all_others_are_gone(self):
         a = self.agent("a", "-sd-file=targets.json", "-retry-join", free_address(),
