@@ -41,6 +41,13 @@ gossipod_example(own_loop)
 gossipod_example(own_machine)
 
 gossipod_c_example(member)
+gossipod_c_example(fleet_member)
+
+# The C version has the same file name.
+add_executable(example_fleet_member_cpp fleet_member.cc)
+target_link_libraries(example_fleet_member_cpp PRIVATE gossipod_cluster)
+gossipod_quick(example_fleet_member_cpp SEPARATE)
+gossipod_shown(fleet_member_cpp)
 
 if(GOSSIPOD_WITH_ASIO)
   set(CMAKE_REQUIRED_FLAGS -std=c++20)

@@ -13,7 +13,8 @@
 // exclusion, use etcd, Consul or ZooKeeper.
 //
 // A candidate has "candidate=" and a number in its metadata. Other text may precede or follow this
-// token. Suspect members remain candidates.
+// token. A Serf member is a candidate if its tag "candidate" is a number or such a token; its other
+// tags are ignored. Suspect members remain candidates.
 //
 // Threads: the functions are thread-safe. LeaderHandler is called like any EventHandler.
 #pragma once
@@ -21,8 +22,11 @@
 #include <gossipod/event.h>
 #include <gossipod/export.h>
 #include <gossipod/members.h>
+#include <gossipod/serf_members.h>
 
+#include <algorithm>
 #include <chrono>
+#include <concepts>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -30,6 +34,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace gossipod::inline v0 {
 
@@ -44,8 +49,29 @@ namespace gossipod::inline v0 {
 // the bytewise smallest name.
 [[nodiscard]] GOSSIPOD_EXPORT std::optional<Member> leader_hint(const Members& members);
 
+// The same for Serf::members(), of which only the alive members take part.
+template <std::same_as<serf::Member> M>
+[[nodiscard]] std::string candidacy(
+    const std::vector<M>& members,
+    std::chrono::system_clock::time_point now = std::chrono::system_clock::now()) {
+  return candidacy(serf::members_of(members), now);
+}
+template <std::same_as<serf::Member> M>
+[[nodiscard]] std::optional<M> leader_hint(const std::vector<M>& members) {
+  const auto leader = leader_hint(serf::members_of(members));
+  if (!leader) return std::nullopt;
+  return *std::ranges::find(members, leader->name, &M::name);
+}
+
+// The number of candidacy() alone, as in `tags["candidate"] = candidate_tag(serf.members())`.
+template <class List>
+[[nodiscard]] std::string candidate_tag(const List& members) {
+  const std::string token = candidacy(members);
+  return token.substr(token.find('=') + 1);
+}
+
 // Calls `on_change` when the leader changes or no candidate remains, and forwards all events to
-// `next`. Install one per node as Parts::handler.
+// `next`. Install one per node as Parts::handler, also for a Serf node.
 //
 //   parts.handler = std::make_shared<gossipod::LeaderHandler>(
 //       [](const std::optional<gossipod::Member>& leader) { ... }, my_handler);

@@ -39,11 +39,15 @@
 
 #include <gossipod/export.h>
 #include <gossipod/members.h>
+#include <gossipod/serf_members.h>
 
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace gossipod::inline v0 {
@@ -59,6 +63,14 @@ class GOSSIPOD_EXPORT Rendezvous {
 
   // Without `weigh`, all members have the same weight.
   explicit Rendezvous(Members members, const Weigh& weigh = nullptr);
+
+  // For Serf::members(), of which only the alive members take part. `weigh` may take a MemberEntry
+  // or a serf::Member, which has the tags.
+  template <std::same_as<serf::Member> M>
+  explicit Rendezvous(const std::vector<M>& members) : Rendezvous{serf::members_of(members)} {}
+  template <std::same_as<serf::Member> M, class W>
+  Rendezvous(const std::vector<M>& members, W weigh)
+      : Rendezvous{serf::members_of(members), by_entry(std::move(weigh))} {}
 
   // Returns the owner of a key, or null if no member takes part.
   [[nodiscard]] const MemberEntry* owner(std::string_view key) const GOSSIPOD_BORROWS;
@@ -78,6 +90,20 @@ class GOSSIPOD_EXPORT Rendezvous {
                                            std::uint32_t place = 0);
 
  private:
+  template <class W>
+  static Weigh by_entry(W weigh) {
+    if constexpr (std::invocable<W&, const serf::Member&>) {
+      return [weigh = std::move(weigh)](const MemberEntry& entry) mutable {
+        const serf::Member member{std::string{entry.name()}, entry.endpoint(),
+                                  serf::tags_of(entry.metadata()), serf::Status::alive,
+                                  entry.versions()};
+        return static_cast<std::uint32_t>(weigh(member));
+      };
+    } else {
+      return weigh;
+    }
+  }
+
   struct Candidate {
     const MemberEntry* member;
     std::uint32_t weight;

@@ -1,10 +1,11 @@
 // The asynchronous calls.
+#include "capi/begin.h"
+
 #include <gossipod/assert.h>
 #include <gossipod/async.h>
 
 #include <cstdint>
 #include <memory>
-#include <type_traits>
 
 #include "capi/failures.h"
 #include "capi/node.h"
@@ -15,42 +16,9 @@ using gossipod::Async;
 using gossipod::Duration;
 using gossipod::JoinReport;
 using gossipod::Result;
+using gossipod::capi::begin;
+using gossipod::capi::completion;
 namespace capi = gossipod::capi;
-
-namespace {
-
-std::int64_t number_of(const JoinReport& report) {
-  return static_cast<std::int64_t>(report.contacted());
-}
-std::int64_t number_of(Duration round_trip) { return round_trip.count(); }
-
-// Returns a callback that records the operation's result.
-template <class T>
-Async::Done<T> completion(const std::shared_ptr<capi::Operation>& operation) {
-  return [operation](const Result<T>& result) {
-    if (!result) return operation->fail(result.error());
-    if constexpr (std::is_void_v<T>) {
-      operation->succeed(0);
-    } else {
-      operation->succeed(number_of(*result));
-    }
-  };
-}
-
-// `call` starts the operation or returns an argument error. If it runs out of memory, the
-// destructor of Operation reports the failure. If the Operation itself cannot be allocated, the
-// program terminates, because the caller would otherwise wait forever.
-template <class Call>
-void begin(gossipod_node* node, std::uint64_t tag, Call call) noexcept {
-  GOSSIPOD_ASSERT(node != nullptr);
-  const auto operation = node->operations()->begin(tag);
-  capi::call_or_default([&] {
-    if (const Result<void> begun = call(operation); !begun) operation->fail(begun.error());
-    return true;
-  });
-}
-
-}  // namespace
 
 void gossipod_begin_join(gossipod_node* node, const char* const* seeds, size_t count,
                          uint64_t tag) {

@@ -1,3 +1,5 @@
+#include "capi/members.h"
+
 #include <gossipod/assert.h>
 #include <gossipod/members.h>
 
@@ -12,20 +14,6 @@
 using gossipod::Members;
 using gossipod::Result;
 namespace capi = gossipod::capi;
-
-struct gossipod_members {
-  gossipod_members(Members snapshot, bool everyone)
-      : all{std::move(snapshot)},
-        next{everyone ? all.everyone().begin() : all.begin()},
-        end{all.end()} {}
-  gossipod_members(const gossipod_members&) = delete;
-  gossipod_members& operator=(const gossipod_members&) = delete;
-
-  const Members all;
-  Members::Iterator next;
-  const Members::Iterator end;
-  capi::MemberView shown;
-};
 
 gossipod_members* gossipod_members_take(const gossipod_node* node, int32_t everyone) {
   GOSSIPOD_ASSERT(node != nullptr);

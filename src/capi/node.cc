@@ -13,6 +13,7 @@
 #include "capi/callbacks.h"
 #include "capi/config.h"
 #include "capi/failures.h"
+#include "capi/struct_size.h"
 #include "capi/texts.h"
 
 using gossipod::Duration;
@@ -25,24 +26,6 @@ namespace capi = gossipod::capi;
 
 namespace {
 
-// The struct's size depends on the header that the caller was compiled with. Fields unknown to this
-// library must be 0.
-Result<void> check(const gossipod_handlers& given) {
-  constexpr std::size_t first_release = sizeof(gossipod_handlers);
-  constexpr std::size_t sensible = 4096;
-  const std::size_t size = given.struct_size;
-  if (size < first_release || size > sensible) {
-    return Error{Errc::invalid_config, "struct_size",
-                 std::to_string(size) + ": must be sizeof(gossipod_handlers)"};
-  }
-  const auto* const bytes = reinterpret_cast<const unsigned char*>(&given);
-  if (std::any_of(bytes + sizeof given, bytes + size,
-                  [](unsigned char byte) { return byte != 0; })) {
-    return Error{Errc::unsupported, "handlers", "uses fields that require a newer library"};
-  }
-  return {};
-}
-
 // From here on, on_end is always called. Returns null if out of memory.
 std::shared_ptr<capi::Callbacks> callbacks_of(const gossipod_handlers& given) {
   auto* const callbacks = new (std::nothrow) capi::Callbacks{given};
@@ -51,12 +34,15 @@ std::shared_ptr<capi::Callbacks> callbacks_of(const gossipod_handlers& given) {
   return nullptr;
 }
 
-Result<void> start(const gossipod_config& config, const gossipod_handlers* handlers,
-                   gossipod_node** node) {
+}  // namespace
+
+Result<void> capi::start(const gossipod_config& config, const gossipod_handlers* handlers,
+                         gossipod_node** node, const Starter& starter) {
   Parts parts;
   std::shared_ptr<capi::Callbacks> callbacks;
   if (handlers != nullptr) {
-    if (auto checked = check(*handlers); !checked) return checked;
+    if (auto checked = check_size(*handlers, "handlers", "gossipod_handlers"); !checked)
+      return checked;
     callbacks = callbacks_of(*handlers);
     if (callbacks == nullptr) return Error{Errc::system, {}, "out of memory"};
     if (handlers->on_event != nullptr) {
@@ -66,32 +52,45 @@ Result<void> start(const gossipod_config& config, const gossipod_handlers* handl
   }
   const auto built = config.builder.build();
   if (!built) return built.error();
-  // Nothing may fail after the node starts, because its first event waits for callbacks->begin().
   auto made = std::make_unique<gossipod_node>();
-  auto started = Gossipod::start(*built, std::move(parts));
-  if (!started) return started.error();
-  made->begin(*std::move(started));
+  if (auto started = starter(*built, std::move(parts), callbacks, *made); !started) return started;
   *node = made.release();
   if (callbacks != nullptr) callbacks->begin();
   return {};
 }
 
-}  // namespace
-
 gossipod_status gossipod_start(const gossipod_config* config, const gossipod_handlers* handlers,
                                gossipod_node** node, gossipod_error* error) {
   GOSSIPOD_ASSERT(config != nullptr && node != nullptr);
   *node = nullptr;
-  return capi::answer(error, [&] { return start(*config, handlers, node); });
+  const auto starter = [config](const gossipod::Config& built, Parts parts, const auto&,
+                                gossipod_node& made) -> Result<void> {
+    if (config->serf) {
+      return Error{Errc::invalid_config, "config",
+                   "has tags or Serf options: use gossipod_serf_start"};
+    }
+    auto started = Gossipod::start(built, std::move(parts));
+    if (!started) return started.error();
+    made.begin(*std::move(started));
+    return {};
+  };
+  return capi::answer(error, [&] { return capi::start(*config, handlers, node, starter); });
 }
 
 gossipod_status gossipod_join(gossipod_node* node, const char* const* seeds, size_t count,
                               int64_t longest, gossipod_status* each, gossipod_error* error) {
   GOSSIPOD_ASSERT(node != nullptr);
+  return capi::join(seeds, count, each, error, [node, longest](const auto& copies) {
+    return node->running().join(copies, Duration{longest});
+  });
+}
+
+gossipod_status capi::join(const char* const* seeds, std::size_t count, gossipod_status* each,
+                           gossipod_error* error, const Joiner& joiner) noexcept {
   const gossipod_status status = capi::answer(error, [&]() -> Result<void> {
     const auto copies = capi::seeds_of(seeds, count);
     if (!copies) return copies.error();
-    const auto joined = node->running().join(*copies, Duration{longest});
+    const auto joined = joiner(*copies);
     if (!joined) return joined.error();
     for (std::size_t at = 0; each != nullptr && at < count; ++at) {
       const auto& refused = joined->seeds[at].error;

@@ -19,7 +19,15 @@
 
 namespace gossipod::capi {
 
+// What a result may carry besides a number. At most one is set.
+struct Attachment {
+  std::shared_ptr<const gossipod_reply> reply{};
+  std::shared_ptr<const gossipod_key_report> key_report{};
+  std::unique_ptr<gossipod_query, void (*)(gossipod_query*)> query{nullptr, nullptr};
+};
+
 struct Outcome : gossipod_done {
+  Attachment attachment;
   Outcome* next = nullptr;  // in the queue
 };
 
@@ -63,6 +71,7 @@ class Operation {
 
   [[nodiscard]] std::stop_token cancel() const { return place_->second.get_token(); }
   void succeed(std::int64_t number) noexcept;
+  [[nodiscard]] Attachment& attachment() { return outcome_->attachment; }  // until completed
   void fail(const Error& error) noexcept;
 
  private:

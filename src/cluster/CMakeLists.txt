@@ -9,10 +9,11 @@ gossipod_layer(cluster
     loop/dispatcher.cc loop/shared_loop.cc
     members/leader.cc members/members.cc members/members_builder.cc members/rendezvous.cc
     monitoring/member_monitor.cc monitoring/prometheus.cc
-    serf/serf.cc serf/serf_core.cc serf/state_files.cc)
+    serf/serf.cc serf/serf_core.cc serf/serf_members.cc serf/state_files.cc)
 
 # Objects of their own: a program that has no Serf links neither that layer nor RE2.
-set_source_files_properties(serf/serf.cc serf/serf_core.cc serf/state_files.cc
+set_source_files_properties(
+  serf/serf.cc serf/serf_core.cc serf/serf_members.cc serf/state_files.cc
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # See events/handler_runner.h.

@@ -14,7 +14,7 @@ void Async::join(const Gossipod& node, std::span<const std::string> seeds,
                  const JoinOptions& options, Done<JoinReport> done) {
   const auto join =
       std::make_shared<cluster::Join>(node.impl_->parse(seeds), options, std::move(done));
-  node.impl_->begin(join, options.cancel, [join](NodeCore& core) { join->start(core); });
+  node.impl_->begin(join, options.cancel, [join](NodeCore& core) { core.join(join); });
 }
 
 void Async::leave(const Gossipod& node, std::stop_token cancel, Done<void> done) {

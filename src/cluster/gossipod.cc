@@ -170,7 +170,7 @@ Result<JoinReport> Gossipod::join(std::initializer_list<std::string_view> seeds,
 Result<JoinReport> Gossipod::join(std::span<const std::string> seeds, const JoinOptions& options) {
   const auto impl = impl_;  // as for a call
   const auto join = std::make_shared<cluster::Join>(impl->parse(seeds), options);
-  impl->begin(join, options.cancel, [join](NodeCore& core) { join->start(core); });
+  impl->begin(join, options.cancel, [join](NodeCore& core) { core.join(join); });
   return impl->wait(*join, options.longest);
 }
 

@@ -215,15 +215,33 @@ void NodeCore::abandon() {
 }
 
 void NodeCore::stop_handler() {
-  if (runner_ == nullptr) return;
-  runner_->stop(handled_here_);
-  events_->close();
+  if (runner_ != nullptr) {
+    runner_->stop(handled_here_);
+    events_->close();
+  }
+  if (layer_) layer_->finish();
 }
 
 // --- Commands
 
+void NodeCore::join(const std::shared_ptr<Join>& request, bool replay) {
+  if (Layer* const layer = open_layer()) {
+    const auto begun = layer->begin_join(replay, [weak = std::weak_ptr{request}] {
+      const auto held = weak.lock();  // a seed may answer after a timeout
+      return held != nullptr && (!held->over() || held->given_up());
+    });
+    if (!begun) return request->tell(begun.error());
+  }
+  request->start(*this);
+}
+
+Result<void> NodeCore::check_message(std::string_view data) const {
+  return open_layer() != nullptr ? layer_->check_message(data) : Result<void>{};
+}
+
 void NodeCore::leave(const PendingPointer<void>& pending) {
   sources_.clear();
+  if (Layer* const layer = open_layer()) return layer->leave(pending);
   operate(outcome_to(pending), &swim::Node::leave);
 }
 
@@ -232,12 +250,16 @@ void NodeCore::fail(const PendingPointer<void>& pending, const std::string& by) 
 }
 
 void NodeCore::set_metadata(const PendingPointer<void>& pending, const std::string& metadata) {
+  if (const Layer* const layer = open_layer()) {
+    if (auto checked = layer->check_metadata(metadata); !checked) return pending->tell(checked);
+  }
   operate(outcome_to(pending), &swim::Node::set_metadata, metadata);
 }
 
 void NodeCore::send(const PendingPointer<void>& pending, const std::string& member,
                     const std::string& data, bool reliable) {
   if (loop_ == nullptr) return pending->tell(stopped());
+  if (auto checked = check_message(data); !checked) return pending->tell(checked);
   const swim::Node& known = machine();
   const auto index = known.find(member);
   const swim::MemberView found = index ? known.member(*index) : swim::MemberView{};
@@ -251,6 +273,7 @@ void NodeCore::send(const PendingPointer<void>& pending, const std::string& memb
 
 void NodeCore::send_to(const PendingPointer<void>& pending, const Endpoint& to,
                        const std::string& data) {
+  if (auto checked = check_message(data); !checked) return pending->tell(checked);
   if (to.port == 0 || to.is_unspecified()) {
     return pending->tell(Error{Errc::invalid_address, to_string(to), "is not a valid destination"});
   }
@@ -258,6 +281,7 @@ void NodeCore::send_to(const PendingPointer<void>& pending, const Endpoint& to,
 }
 
 void NodeCore::broadcast(const PendingPointer<void>& pending, const std::string& data) {
+  if (auto checked = check_message(data); !checked) return pending->tell(checked);
   if (!bridge_) return operate(outcome_to(pending), &swim::Node::broadcast, as_bytes(data));
   if (loop_ == nullptr) return pending->tell(stopped());
   auto added = parts_.user_broadcasts->add(data);
@@ -266,6 +290,7 @@ void NodeCore::broadcast(const PendingPointer<void>& pending, const std::string&
 }
 
 void NodeCore::remove(const PendingPointer<void>& pending, const std::string& member) {
+  if (Layer* const layer = open_layer()) return layer->remove(pending, member);
   operate(outcome_to(pending), &swim::Node::remove, member);
 }
 
@@ -293,7 +318,10 @@ void NodeCore::add_key(const PendingPointer<void>& pending,
 
 void NodeCore::change_keys(const PendingPointer<void>& pending, KeyChange change,
                            const std::shared_ptr<const Secret>& key) {
-  pending->tell(loop_ != nullptr ? (session_->keys().*change)(key->bytes()) : stopped());
+  if (loop_ == nullptr) return pending->tell(stopped());
+  auto changed = (session_->keys().*change)(key->bytes());
+  if (changed && layer_) return layer_->store_keys(pending);
+  pending->tell(std::move(changed));
 }
 
 void NodeCore::list_keys(const PendingPointer<std::vector<Key>>& pending) {
@@ -385,6 +413,10 @@ void NodeCore::call_in(Duration span, std::function<void()> what) {
 
 void NodeCore::set_seeds(const PendingPointer<void>& pending, const std::vector<Seed>& seeds) {
   if (loop_ == nullptr) return pending->tell(stopped());
+  if (!retries_seeds_) {
+    return pending->tell(
+        Error{Errc::unsupported, "seeds", "a Serf member retries seeds only if join_retry is set"});
+  }
   sources_.replace(seeds);
   const auto wrong = std::ranges::find_if(seeds, [](const Seed& seed) { return !seed.place; });
   pending->tell(wrong == seeds.end() ? Result<void>{} : wrong->place.error());
@@ -538,8 +570,8 @@ void NodeCore::notice_serf(TimePoint now, const swim::Identity& member) {
   tell(now, Fact::Level::warning, Fact::Id::serf_missing,
        {{"member", member.name()},
         {"remedy",
-         "tags, events, queries, key changes and leaves require gossipod/serf.h or gossipod "
-         "agent"}});
+         "tags, events, queries, key changes and leaves require a Serf member: gossipod agent, "
+         "gossipod run --fleet, gossipod/serf.h, gossipod_serf_start in C, or Serf in Python"}});
 }
 
 void NodeCore::tell_started(TimePoint now, const Config& config) {

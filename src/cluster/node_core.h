@@ -38,6 +38,8 @@
 
 namespace gossipod::cluster {
 
+class Join;
+
 class NodeCore : public std::enable_shared_from_this<NodeCore> {
  public:
   // Called once, at the end of a turn or before the call returns. The time is a ping's round trip,
@@ -61,6 +63,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
 
   // --- Commands of the application, for Gossipod::Impl to start; join/join.h is one more. Closed,
   // they end with `stopped`
+  void join(const std::shared_ptr<Join>& request, bool replay = false);
   void leave(const PendingPointer<void>& pending);
   void fail(const PendingPointer<void>& pending, const std::string& by);
   void set_metadata(const PendingPointer<void>& pending, const std::string& metadata);
@@ -147,6 +150,8 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   };
 
   [[nodiscard]] swim::Node& machine() const { return session_->machine().node(); }
+  [[nodiscard]] Layer* open_layer() const { return loop_ != nullptr ? layer_.get() : nullptr; }
+  [[nodiscard]] Result<void> check_message(std::string_view data) const;
   Result<void> attach(SharedLoop& loop, const Config& config);
   void abandon();
   void make_runner(SharedLoop& loop);

@@ -6,10 +6,15 @@
 #include <gossipod/swim/machine.h>
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+
+#include "cluster/pending.h"
 
 namespace gossipod::cluster {
 
@@ -33,6 +38,18 @@ class Layer {
   virtual std::optional<swim::Event> poll_event() = 0;
   // Called at the end of each loop iteration.
   virtual void publish() = 0;
+  // After close(), on any thread but the loop's: delivers pending events and flushes files.
+  virtual void finish() = 0;
+
+  // --- Commands of the node that the layer must take part in. Only before close().
+  // The join counts as in progress while `running` returns true.
+  virtual Result<void> begin_join(bool replay, std::function<bool()> running) = 0;
+  virtual void leave(const PendingPointer<void>& pending) = 0;
+  virtual void remove(const PendingPointer<void>& pending, const std::string& member) = 0;
+  // Persists the keyring after a local change.
+  virtual void store_keys(const PendingPointer<void>& pending) = 0;
+  [[nodiscard]] virtual Result<void> check_message(std::string_view data) const = 0;
+  [[nodiscard]] virtual Result<void> check_metadata(std::string_view metadata) const = 0;
 };
 
 class Protocol {

@@ -1,7 +1,7 @@
 gossipod_test(capi
   USES capi
   SOURCES callbacks_test.cc errors_test.cc fork_test.cc node_test.cc operations_test.cc
-          options_test.cc
+          options_test.cc serf_test.cc
   LABELS unit threads)
 target_compile_definitions(capi PRIVATE
   GOSSIPOD_CONFIG_HEADER="${PROJECT_SOURCE_DIR}/include/gossipod/config.h")
@@ -25,5 +25,6 @@ if(GOSSIPOD_EXAMPLES AND GOSSIPOD_COMMAND)
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/member_test.py
       ${PROJECT_BINARY_DIR}/examples $<TARGET_FILE_DIR:gossipod_command>)
   set_tests_properties(capi_member PROPERTIES LABELS integration TIMEOUT 180)
-  add_dependencies(tests_integration example_member gossipod_command)
+  add_dependencies(tests_integration
+    example_member example_fleet_member example_fleet_member_cpp gossipod_command)
 endif()

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """member_test.py EXAMPLES COMMANDS: the C example and the command are members of one cluster."""
 
+import base64
 import json
 import re
 import signal
@@ -11,6 +12,9 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent.parent
 sys.path.insert(0, str(ROOT / "tests" / "examples"))
 from examples_test import Running  # noqa: E402
+
+sys.path.insert(0, str(ROOT / "tests" / "interop"))
+from steady_ports import steady_port  # noqa: E402
 
 
 class Member(unittest.TestCase):
@@ -72,6 +76,45 @@ class Member(unittest.TestCase):
         member = self.started("member", "bert", "127.0.0.1:0", "not a seed")
         member.wait_for("join bert")
         self.assertTrue(any("not a seed" in line for line in member.lines), member.lines)
+
+    def started_agent(self, *options):
+        """Returns the gossip address of a new agent, and a function that runs a command on it."""
+        address, rpc = f"127.0.0.1:{steady_port()}", f"-rpc-addr=127.0.0.1:{steady_port()}"
+        agent = self.started("gossipod", "agent", "-node=anna", f"-bind={address}", rpc, *options)
+        agent.wait_for(".*EventMemberJoin: anna.*")
+
+        def run(name, *arguments):
+            command = self.started("gossipod", name, rpc, *arguments)
+            self.assertEqual(0, command.end(), command.lines)
+            return "\n".join(command.lines)
+
+        return address, run
+
+    def test_fleet_examples_are_full_members(self):
+        old, new = (base64.b64encode(bytes([byte]) * 32).decode() for byte in (1, 2))
+        address, run = self.started_agent(f"-encrypt={old}")
+        members = [self.started(example, name, "127.0.0.1:0", address, old)
+                   for example, name in (("fleet_member", "bert"), ("fleet_member_cpp", "carl"))]
+        for member in members:
+            member.wait_for("joined")
+        self.assertRegex(run("members", "-tag", "language=c"), r"^bert .* alive +language=c$")
+        for action, key in (("-install", new), ("-use", new), ("-remove", old)):
+            run("keys", action, key)
+        run("event", "-coalesce=false", "deploy", "v1\nv2")
+        answer = json.loads(run("query", "-format=json", "-timeout=2s", "language"))
+        self.assertEqual({"bert": "c", "carl": "c++"}, answer["Responses"])
+        for member in members:
+            member.wait_for("event deploy .*")
+            member.program.send_signal(signal.SIGTERM)
+        for member in members:
+            self.assertEqual(0, member.end(), member.lines)
+            self.assertEqual(["event deploy v1?v2"],
+                             [line for line in member.lines if line.startswith("event")])
+        self.assertEqual(2, len(run("members", "-status=left").splitlines()))
+
+    def test_a_plain_member_of_a_fleet_is_told_the_remedy(self):
+        address, _ = self.started_agent()
+        self.started("member", "bert", "127.0.0.1:0", address).wait_for(".*gossipod_serf_start.*")
 
     def test_matches_the_manual(self):
         page = (ROOT / "docs" / "c.md").read_text(encoding="utf-8")

@@ -6,6 +6,9 @@
 #include <system_error>
 #include <utility>
 
+#include "serf/codec.h"
+#include "serf/messages.h"
+
 namespace gossipod::inline v0 {
 namespace {
 
@@ -16,8 +19,7 @@ bool belongs_to_a_word(char c) {
          c == '-';
 }
 
-// Metadata is arbitrary and may come from another program.
-std::optional<std::uint64_t> number_in(std::string_view metadata) {
+std::optional<std::uint64_t> number_in_text(std::string_view metadata) {
   for (auto at = metadata.find(word); at != std::string_view::npos;
        at = metadata.find(word, at + 1)) {
     if (at > 0 && belongs_to_a_word(metadata[at - 1])) continue;
@@ -28,6 +30,30 @@ std::optional<std::uint64_t> number_in(std::string_view metadata) {
     if (end == rest.data() + rest.size() || !belongs_to_a_word(*end)) return number;
   }
   return std::nullopt;
+}
+
+std::optional<std::uint64_t> number_in_tag(std::string_view value) {
+  if (value.starts_with(word)) value.remove_prefix(word.size());
+  std::uint64_t number = 0;
+  const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
+  if (error != std::errc{} || end != value.data() + value.size()) return std::nullopt;
+  return number;
+}
+
+// Metadata is arbitrary and may come from another program. This does not call serf::tags_of, which
+// would link the Serf layer into every program.
+std::optional<std::uint64_t> number_in(std::string_view metadata) {
+  const Bytes bytes = as_bytes(metadata);
+  if (bytes.empty() || bytes[0] != serf::TagMap::type) return number_in_text(metadata);
+  serf::TagMap tags;
+  wire::Reader in{bytes.subspan(1)};
+  wire::Decoder<serf::dialect>{in}.read(tags.value);
+  if (!in.ok() || in.consumed() != bytes.size() - 1) return number_in_text(metadata);
+  std::optional<std::uint64_t> number;
+  for (const auto& [key, value] : serf::items(tags.value)) {
+    if (key == "candidate") number = number_in_tag(value);
+  }
+  return number;
 }
 
 }  // namespace

@@ -34,11 +34,7 @@ class Serf::Impl {
     return !node_.impl_->forked() && !core_->has_handler();
   }
 
-  void stop() {
-    if (node_.impl_->forked()) return;
-    node_.stop();
-    core_->finish();
-  }
+  void stop() { node_.stop(); }
 
   // No timeout: the state machine completes the operation itself.
   template <class T>
@@ -66,18 +62,9 @@ class Serf::Impl {
                                                     Done<JoinReport> done) const {
     auto join =
         std::make_shared<cluster::Join>(node_.impl_->parse(seeds), options, std::move(done));
-    node_.impl_->begin(
-        join, options.cancel, [join, replay, core = core_](cluster::NodeCore& below) {
-          if (serf::Machine* const machine = core->command()) {
-            const auto begun =
-                machine->begin_join(replay == serf::Replay::yes, [weak = std::weak_ptr{join}] {
-                  const auto held = weak.lock();  // a seed may answer after a timeout
-                  return held != nullptr && (!held->over() || held->given_up());
-                });
-            if (!begun) return join->tell(begun.error());
-          }
-          join->start(below);
-        });
+    node_.impl_->begin(join, options.cancel, [join, replay](cluster::NodeCore& below) {
+      below.join(join, replay == serf::Replay::yes);
+    });
     return join;
   }
 

@@ -82,7 +82,7 @@ swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& confi
     log_file_problem(Fact::Level::warning, options_.snapshot_path, loaded.warning);
   }
   machine_ = std::make_unique<serf::Machine>(config, options_, loaded.snapshot, context, now);
-  if (core.has_handler()) machine_->pass_other_messages();
+  machine_->pass_other_messages();
   if (handler_ != nullptr) {
     runner_ = std::make_shared<SerfHandlerRunner>(std::move(handler_), events_, core.executor(loop),
                                                   core.on_handler_failure(loop));
@@ -123,11 +123,56 @@ void SerfCore::post(std::function<void()> task) {
   });
 }
 
+// --- Commands that arrive through Serf::node()
+
+serf::Done SerfCore::completion(const PendingPointer<void>& pending) {
+  const PendingPointer<void> held{pending.get(),
+                                  [pending](const auto*) { pending->tell(NodeCore::stopped()); }};
+  return [this, held](const Result<void>& outcome) {
+    when_sent([held, outcome] { held->tell(outcome); });
+  };
+}
+
+Result<void> SerfCore::begin_join(bool replay, std::function<bool()> running) {
+  return command()->begin_join(replay, std::move(running));
+}
+
+void SerfCore::leave(const PendingPointer<void>& pending) { command()->leave(completion(pending)); }
+
+void SerfCore::remove(const PendingPointer<void>& pending, const std::string& member) {
+  if (command()->roster().find(member) == nullptr) {
+    return pending->tell(Error{Errc::unknown_member, member, "no member has that name"});
+  }
+  machine_->force_leave(member, false, completion(pending));
+}
+
+void SerfCore::store_keys(const PendingPointer<void>& pending) {
+  key_orders_.push_back({{}, completion(pending)});
+  if (key_orders_.size() == 1) post([this] { begin_key_order(); });
+}
+
+Result<void> SerfCore::check_message(std::string_view data) const {
+  if (!data.empty() && as_bytes(data)[0] >= serf::message_types) return {};
+  return Error{Errc::invalid_config, "data",
+               "must start with a byte of 10 or more, because Serf reserves the others"};
+}
+
+Result<void> SerfCore::check_metadata(std::string_view metadata) const {
+  const bool holds_tags = !metadata.empty() && as_bytes(metadata)[0] == serf::TagMap::type;
+  if (holds_tags || options_.protocol < 3) return {};
+  return Error{Errc::unsupported, "metadata",
+               "a Serf member's metadata holds its tags: use set_tags"};
+}
+
 // --- Results of an iteration
 
 std::optional<swim::Event> SerfCore::poll_event() {
   while (auto event = machine_->poll_node_event()) {
-    if (event->operation != 0 || core_->has_handler()) return event;
+    // Without a handler, nobody may ever fetch membership events, which Serf's events duplicate.
+    using Kind = swim::Event::Kind;
+    const bool unique = event->kind == Kind::message || event->kind == Kind::isolated ||
+                        event->kind == Kind::reconnected;
+    if (event->operation != 0 || unique || core_->has_handler()) return event;
   }
   return std::nullopt;
 }
@@ -166,18 +211,20 @@ void SerfCore::take_key_order(serf::KeyOrder order) {
       command()->keys().answer(query, Error{Errc::busy, {}, "too many keyring writes are pending"});
     });
   }
-  key_orders_.push_back(std::move(order));
+  key_orders_.push_back({std::move(order)});
   if (key_orders_.size() == 1) post([this] { begin_key_order(); });
 }
 
 void SerfCore::begin_key_order() {
-  const serf::KeyOrder& order = key_orders_.front();
-  if (order.action == serf::KeyAction::list) return end_key_order({});
+  const KeyTask& order = key_orders_.front();
+  const bool local = order.stored != nullptr;
+  if (!local && order.action == serf::KeyAction::list) return end_key_order({});
   KeyList keys = core_->keys().list();
-  const auto changed = change_key_list(keys, order);
+  const auto changed = local ? Result<bool>{true} : change_key_list(keys, order);
   if (changed && *changed) {
-    files_.write_keyring(keys, [this](const Result<void>& written) {
-      post([this, written] {
+    files_.write_keyring(keys, [this, local](const Result<void>& written) {
+      post([this, local, written] {
+        if (written && local) return end_key_order({});
         if (written) return end_key_order(change_keyring(core_->keys(), key_orders_.front()));
         end_key_order(
             Error{Errc::system, {}, "Failed to write keyring file: " + to_string(written.error())});
@@ -190,8 +237,13 @@ void SerfCore::begin_key_order() {
 }
 
 void SerfCore::end_key_order(const Result<void>& outcome) {
-  const serf::KeyOrder order = std::move(key_orders_.front());
+  const KeyTask order = std::move(key_orders_.front());
   key_orders_.pop_front();
+  if (!key_orders_.empty()) post([this] { begin_key_order(); });
+  if (order.stored) {
+    order.stored(outcome);
+    return core_->touch();
+  }
   std::vector<std::string> texts;
   if (order.action == serf::KeyAction::list) {
     for (auto& key : core_->keys().list()) {
@@ -201,7 +253,6 @@ void SerfCore::end_key_order(const Result<void>& outcome) {
   }
   command()->keys().answer(order.query, outcome, texts);
   for (std::string& text : texts) wipe(text);
-  if (!key_orders_.empty()) post([this] { begin_key_order(); });
 }
 
 void SerfCore::log_file_problem(Fact::Level level, const std::string& file,

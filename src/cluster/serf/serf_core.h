@@ -27,8 +27,6 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
 
   // --- Any thread but the loop's own
   [[nodiscard]] Result<void> load();  // before any other call
-  // After the node has stopped: delivers pending events and flushes the files.
-  void finish();
   [[nodiscard]] Mailbox<serf::Event>& events() { return *events_; }
   [[nodiscard]] bool has_handler() const { return runner_ != nullptr; }
 
@@ -46,8 +44,22 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   [[nodiscard]] TimePoint next_deadline() const override { return machine_->next_deadline(); }
   std::optional<swim::Event> poll_event() override;
   void publish() override;
+  void finish() override;
+  Result<void> begin_join(bool replay, std::function<bool()> running) override;
+  void leave(const PendingPointer<void>& pending) override;
+  void remove(const PendingPointer<void>& pending, const std::string& member) override;
+  void store_keys(const PendingPointer<void>& pending) override;
+  [[nodiscard]] Result<void> check_message(std::string_view data) const override;
+  [[nodiscard]] Result<void> check_metadata(std::string_view metadata) const override;
 
  private:
+  // An order from the cluster or, if `stored` is set, a request to write the current keyring.
+  struct KeyTask : serf::KeyOrder {
+    serf::Done stored{};
+  };
+
+  // Completes `pending` after this iteration's packets, or with `stopped` if it is never called.
+  [[nodiscard]] serf::Done completion(const PendingPointer<void>& pending);
   // Any thread, until finish() returns: runs `task` on the loop, unless the node has closed.
   void post(std::function<void()> task);
   void deliver_events();
@@ -65,7 +77,7 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   SharedLoop* loop_ = nullptr;
   std::unique_ptr<serf::Machine> machine_;
   std::vector<std::function<void()>> outcomes_;
-  std::deque<serf::KeyOrder> key_orders_;  // the first one is running
+  std::deque<KeyTask> key_orders_;  // the first one is running
   StateFiles::Loaded loaded_;
   StateFiles files_;
 };

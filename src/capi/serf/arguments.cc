@@ -1,0 +1,43 @@
+#include "capi/serf/arguments.h"
+
+#include <gossipod/assert.h>
+#include <gossipod/limits.h>
+
+#include <span>
+#include <string>
+
+#include "capi/texts.h"
+
+namespace gossipod::capi {
+
+Result<Serf*> serf_of(const gossipod_node* node) {
+  GOSSIPOD_ASSERT(node != nullptr);
+  if (node->serf() != nullptr) return node->serf();
+  return Error{Errc::unsupported, "node", "is not a Serf member: use gossipod_serf_start"};
+}
+
+Result<serf::Tags> tags_of(const gossipod_tag* tags, std::size_t count) {
+  if (tags == nullptr && count > 0)
+    return Error{Errc::invalid_config, "tags", "the pointer is NULL"};
+  const TextRule rule{"tags", limits::user_message_max};
+  serf::Tags copies;
+  for (const gossipod_tag& tag : std::span{tags, count}) {
+    const auto key = text_of(tag.key.data, tag.key.size, rule);
+    if (!key) return key.error();
+    const auto value = text_of(tag.value.data, tag.value.size, rule);
+    if (!value) return value.error();
+    copies.insert_or_assign(std::string{*key}, std::string{*value});
+  }
+  return copies;
+}
+
+Result<NamedPayload> named_payload_of(const char* name, std::size_t size, const void* payload,
+                                      std::size_t payload_size) {
+  const auto title = text_of(name, size, {"name", limits::user_message_max});
+  if (!title) return title.error();
+  const auto data = text_of(payload, payload_size, {"payload", limits::user_message_max});
+  if (!data) return data.error();
+  return NamedPayload{*title, *data};
+}
+
+}  // namespace gossipod::capi

@@ -1,0 +1,137 @@
+// Sends queries and reads their replies.
+#include <gossipod/assert.h>
+#include <gossipod/serf.h>
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+#include <utility>
+
+#include "capi/serf/arguments.h"
+#include "capi/struct_size.h"
+#include "capi/texts.h"
+
+using gossipod::Errc;
+using gossipod::Error;
+using gossipod::Result;
+using gossipod::Serf;
+using gossipod::SerfAsync;
+namespace capi = gossipod::capi;
+namespace serf = gossipod::serf;
+
+struct gossipod_query {
+  Serf::Query query;
+  std::shared_ptr<const gossipod_reply> shown{};
+};
+
+namespace {
+
+// Returns null after the last reply.
+std::shared_ptr<const gossipod_reply> view_of(std::optional<serf::Reply> reply) {
+  if (!reply) return nullptr;
+  const auto held =
+      std::make_shared<std::pair<serf::Reply, gossipod_reply>>(*std::move(reply), gossipod_reply{});
+  held->second = {.struct_size = sizeof(gossipod_reply),
+                  .from = capi::bytes_of(held->first.from),
+                  .payload = capi::bytes_of(held->first.payload),
+                  .ack = held->first.ack ? 1 : 0};
+  return {held, &held->second};
+}
+
+Result<serf::QueryOptions> query_options_of(const gossipod_query_options* given) {
+  serf::QueryOptions options;
+  if (given == nullptr) return options;
+  const auto checked = capi::check_size(*given, "options", "gossipod_query_options");
+  if (!checked) return checked.error();
+  if (!std::in_range<std::uint8_t>(given->relay_factor)) {
+    return Error{Errc::invalid_config, "relay_factor", "must be between 0 and 255"};
+  }
+  if (given->timeout < 0) return Error{Errc::invalid_config, "timeout", "must not be negative"};
+  if (given->nodes == nullptr && given->node_count > 0) {
+    return Error{Errc::invalid_config, "nodes", "the pointer is NULL"};
+  }
+  for (const gossipod_bytes& node : std::span{given->nodes, given->node_count}) {
+    const auto name = capi::member_of(node.data, node.size);
+    if (!name) return name.error();
+    options.nodes.emplace_back(*name);
+  }
+  auto tags = capi::tags_of(given->tags, given->tag_count);
+  if (!tags) return tags.error();
+  options.tags = *std::move(tags);
+  options.acks = given->acks != 0;
+  options.relay_factor = static_cast<std::uint8_t>(given->relay_factor);
+  options.timeout = gossipod::Duration{given->timeout};
+  return options;
+}
+
+}  // namespace
+
+gossipod_status gossipod_send_query(gossipod_node* node, const char* name, size_t size,
+                                    const void* payload, size_t payload_size,
+                                    const gossipod_query_options* options, gossipod_query** query,
+                                    gossipod_error* error) {
+  GOSSIPOD_ASSERT(query != nullptr);
+  *query = nullptr;
+  return capi::answer_serf(node, error, [&](Serf& self) -> Result<void> {
+    const auto request = capi::named_payload_of(name, size, payload, payload_size);
+    if (!request) return request.error();
+    const auto settings = query_options_of(options);
+    if (!settings) return settings.error();
+    auto sent = self.query(request->name, request->payload, *settings);
+    if (!sent) return sent.error();
+    *query = new gossipod_query{*std::move(sent)};
+    return {};
+  });
+}
+
+void gossipod_begin_send_query(gossipod_node* node, const char* name, size_t size,
+                               const void* payload, size_t payload_size,
+                               const gossipod_query_options* options, uint64_t tag) {
+  const auto finish = [](capi::Operation& operation, Serf::Query sent) {
+    operation.attachment().query = {new gossipod_query{std::move(sent)}, gossipod_query_free};
+    operation.succeed(0);
+  };
+  capi::begin_serf(node, tag, [&](const Serf& self, const auto& operation) -> Result<void> {
+    const auto request = capi::named_payload_of(name, size, payload, payload_size);
+    if (!request) return request.error();
+    const auto settings = query_options_of(options);
+    if (!settings) return settings.error();
+    SerfAsync::query(self, request->name, request->payload, *settings, operation->cancel(),
+                     capi::completion_with<Serf::Query>(operation, finish));
+    return {};
+  });
+}
+
+gossipod_query* gossipod_done_take_query(gossipod_done* done) {
+  GOSSIPOD_ASSERT(done != nullptr);
+  return static_cast<capi::Outcome*>(done)->attachment.query.release();
+}
+
+const gossipod_reply* gossipod_query_next(gossipod_query* query) {
+  GOSSIPOD_ASSERT(query != nullptr);
+  return capi::call_or_default([&] {
+    query->shown = view_of(query->query.next());
+    return query->shown.get();
+  });
+}
+
+void gossipod_begin_query_next(gossipod_node* node, gossipod_query* query, uint64_t tag) {
+  GOSSIPOD_ASSERT(query != nullptr);
+  const auto finish = [](capi::Operation& operation, std::optional<serf::Reply> reply) {
+    operation.attachment().reply = view_of(std::move(reply));
+    operation.succeed(0);
+  };
+  capi::begin_serf(node, tag, [&](const Serf&, const auto& operation) -> Result<void> {
+    SerfAsync::next_reply(query->query, operation->cancel(),
+                          capi::completion_with<std::optional<serf::Reply>>(operation, finish));
+    return {};
+  });
+}
+
+const gossipod_reply* gossipod_done_reply(const gossipod_done* done) {
+  GOSSIPOD_ASSERT(done != nullptr);
+  return static_cast<const capi::Outcome*>(done)->attachment.reply.get();
+}
+
+void gossipod_query_free(gossipod_query* query) { delete query; }

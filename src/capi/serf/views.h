@@ -1,0 +1,35 @@
+// C structs that point into Serf's members and events.
+#pragma once
+
+#include <gossipod/c.h>
+#include <gossipod/serf/types.h>
+
+#include <deque>
+#include <string>
+#include <vector>
+
+namespace gossipod::capi {
+
+// Points into this object and into the source member.
+struct SerfMemberView : gossipod_serf_member {
+  explicit SerfMemberView(const serf::Member& member);
+  SerfMemberView(const SerfMemberView&) = delete;
+  SerfMemberView& operator=(const SerfMemberView&) = delete;
+
+ private:
+  std::string address_;
+  std::vector<gossipod_tag> tags_;
+};
+
+// Points into this object and into the source event.
+struct SerfEventView : gossipod_serf_event {
+  explicit SerfEventView(const serf::Event& event);
+  SerfEventView(const SerfEventView&) = delete;
+  SerfEventView& operator=(const SerfEventView&) = delete;
+
+ private:
+  std::deque<SerfMemberView> views_;
+  std::vector<const gossipod_serf_member*> pointers_;
+};
+
+}  // namespace gossipod::capi
