@@ -10,6 +10,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace gossipod::swim {
 
@@ -17,5 +18,8 @@ namespace gossipod::swim {
 // for others.
 [[nodiscard]] std::optional<std::string> incompatible(const Versions& ours,
                                                       const wire::PushPull& remote);
+
+// Advice to append to the error if only one side has Serf's delegate versions; otherwise empty.
+[[nodiscard]] std::string_view version_remedy(const Versions& ours, const wire::PushPull& remote);
 
 }  // namespace gossipod::swim

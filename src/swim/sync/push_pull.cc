@@ -315,8 +315,11 @@ void PushPull::take(TimePoint now, const Endpoint& from, const wire::Record& rec
 
 std::optional<Error> PushPull::merge(TimePoint now, const Endpoint& from,
                                      const wire::PushPull& remote, const Exchange* ours) {
-  if (const auto member = incompatible(table_[context_.self].identity->versions(), remote)) {
-    return Error{Errc::protocol, "versions", "incompatible protocol version of member " + *member};
+  const Versions versions = table_[context_.self].identity->versions();
+  if (const auto member = incompatible(versions, remote)) {
+    return Error{Errc::protocol, "versions",
+                 "incompatible protocol version of member " + *member +
+                     std::string{version_remedy(versions, remote)}};
   }
   if (remote.join() && context_.delegate != nullptr) {
     if (std::string reason = context_.delegate->refuse_merge(remote); !reason.empty()) {
