@@ -58,10 +58,15 @@ _gossipod() {
       run:--meta | \
       run:--join | \
       run:--wait-for | \
+      run:--tag | \
+      run:--service | \
       run:--check | \
       run:--check-http | \
+      run:--check-tcp | \
       run:--check-interval | \
       run:--check-timeout | \
+      run:--check-successes | \
+      run:--check-failures | \
       run:--probing-interval | \
       run:--ack-timeout | \
       run:--indirect-ack-timeout | \
@@ -213,6 +218,7 @@ _gossipod() {
       COMPREPLY=($(compgen -W 'local lan wan' -- "$word")); return ;;
     node:--key-file | \
       run:--key-file | \
+      run:--keyring-file | \
       demo:--guest | \
       agent:-config-file | \
       agent:-config-dir | \
@@ -328,7 +334,8 @@ _gossipod() {
     run)
       COMPREPLY=($(compgen -W '
         --name --bind --advertise --meta --profile --join --key-file --wait-for --json --log
-        --trace --check --check-http --check-interval --check-timeout --probing-interval
+        --trace --fleet --tag --service --keyring-file --check --check-http --check-tcp
+        --check-interval --check-timeout --check-successes --check-failures --probing-interval
         --ack-timeout --indirect-ack-timeout --indirect-checks --witness-timeout
         --refused-timeout --bonds --suspicious-timeout --suspicion-multiplier
         --suspicion-max-multiplier --health-max-multiplier --gossip-interval --gossip-nodes

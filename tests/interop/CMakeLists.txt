@@ -80,6 +80,10 @@ if(TARGET gossipod_command)
   gossipod_interop_test(integration_run run_test.py --command ${command})
   set_tests_properties(integration_command integration_command_files integration_command_seeds
     integration_run PROPERTIES LABELS integration)
+  if(GOSSIPOD_WITH_OUTLETS)
+    gossipod_interop_test(integration_run_fleet run_fleet_test.py --command ${command})
+    set_tests_properties(integration_run_fleet PROPERTIES LABELS integration)
+  endif()
   if(NOT GOSSIPOD_WITH_ASIO)  # the manual describes the agent, which such a build lacks
     set_tests_properties(integration_command_files PROPERTIES DISABLED ON)
   endif()

@@ -292,6 +292,23 @@ class Checks(RunCase):
         watcher.wait_kind("update", node="service", meta="health=failing")
         self.assertIn("timed out after 100ms", service.stderr())
 
+    def test_a_timeout_kills_the_whole_process_group(self):
+        _, service = self.joined(SLEEP, *self.OFTEN, "--check-failures=1", "--check-timeout=1s",
+                                 "--check", "sleep 1000 & echo $! >&2; wait")
+        until(lambda: "advertising" in service.stderr(), "a timeout", service)
+        pid = int(service.stderr().split("timed out after 1s: ")[1].split(";")[0])
+        until(lambda: not alive(pid), "the check's child ends", service)
+        service.signal(signal.SIGTERM)
+        service.exit_code()
+
+    def test_a_check_inherits_neither_the_service_manager_nor_blocked_signals(self):
+        _, service = self.joined(
+            SLEEP, *self.OFTEN, "--check",
+            "echo $NOTIFY_SOCKET $WATCHDOG_USEC $KEPT $(grep SigBlk /proc/self/status) >&2; exit 1",
+            through=("env", "NOTIFY_SOCKET=/nonexistent", "WATCHDOG_USEC=1", "KEPT=kept"))
+        until(lambda: "advertising" in service.stderr(), "a failure", service)
+        self.assertRegex(service.stderr(), "status 1: kept SigBlk: 0+;")
+
     def test_a_running_check_does_not_delay_the_exit(self):
         with tempfile.TemporaryDirectory() as folder:
             started = os.path.join(folder, "started")

@@ -45,7 +45,7 @@ void HealthWatch::watch() {
     result.output.resize(std::min(result.output.size(), check_output_bytes_max));
     const ServiceHealth health = thresholds.on_check(result.passed);
     on_result_(health, result);
-    if (health == ServiceHealth::passing) interval = check_.interval;
+    if (result.passed) interval = check_.interval;
     next = CheckTimer::after(interval, started);
     interval += std::min(interval / 10, check_.interval - interval);
   }

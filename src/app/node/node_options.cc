@@ -1,5 +1,6 @@
 #include "app/node/node_options.h"
 
+#include <algorithm>
 #include <string_view>
 #include <utility>
 
@@ -82,6 +83,10 @@ void NodeArguments::declare_option(CLI::App& app, const options::Option& option)
     added->type_name(value_name(option))->default_str(default_text);
   }
   added->group(option.group);
+}
+
+bool NodeArguments::has(std::string_view option) const {
+  return std::ranges::any_of(given_, [&](const auto& each) { return each.first->name == option; });
 }
 
 Result<NodeOptions> NodeArguments::options() const {

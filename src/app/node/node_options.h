@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -31,6 +32,8 @@ class NodeArguments {
   void declare(CLI::App& app);
   // The field of an error is the option to blame, as it is typed: "--key".
   [[nodiscard]] Result<NodeOptions> options() const;
+  // Whether the library option of this name was given.
+  [[nodiscard]] bool has(std::string_view option) const;
 
  private:
   void declare_option(CLI::App& app, const options::Option& option);

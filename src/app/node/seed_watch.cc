@@ -14,11 +14,12 @@ constexpr Duration seed_join_timeout = std::chrono::seconds{10};
 }  // namespace
 
 SeedWatch::SeedWatch(Gossipod& node, const Presenter& presenter, Output& output,
-                     std::vector<std::string> seeds)
+                     std::vector<std::string> seeds, Join join)
     : node_{node},
       presenter_{presenter},
       output_{output},
       seeds_{std::move(seeds)},
+      join_{std::move(join)},
       thread_{[this] { watch(); }} {}
 
 SeedWatch::~SeedWatch() {
@@ -40,7 +41,8 @@ void SeedWatch::watch() {
     const bool changed = lists.read(SeedLists::Time::clock::now(), node_.members().size());
     const std::vector<std::string> seeds = lists.seeds();
     if (!joined && !seeds.empty()) {
-      output_.write(presenter_.joined(node_.join(seeds, seed_join_timeout)));
+      output_.write(presenter_.joined(join_ ? join_(seeds, seed_join_timeout)
+                                            : node_.join(seeds, seed_join_timeout)));
       joined = true;
     } else if (joined && changed) {
       const auto set = node_.set_seeds(seeds);

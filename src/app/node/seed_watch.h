@@ -7,7 +7,9 @@
 #include <gossipod/gossipod.h>
 
 #include <chrono>
+#include <functional>
 #include <future>
+#include <span>
 #include <string>
 #include <thread>
 #include <vector>
@@ -19,8 +21,11 @@ namespace gossipod::app {
 
 class SeedWatch {
  public:
+  using Join = std::function<Result<JoinReport>(std::span<const std::string>, Duration timeout)>;
+
+  // `join` replaces Gossipod::join, for a layer on top of the node.
   SeedWatch(Gossipod& node, const Presenter& presenter, Output& output,
-            std::vector<std::string> seeds);
+            std::vector<std::string> seeds, Join join = {});
   ~SeedWatch();
   SeedWatch(const SeedWatch&) = delete;
   SeedWatch& operator=(const SeedWatch&) = delete;
@@ -37,6 +42,7 @@ class SeedWatch {
   const Presenter& presenter_;
   Output& output_;
   const std::vector<std::string> seeds_;
+  const Join join_;
   std::promise<void> stop_, first_try_;
   const std::future<void> stopped_ = stop_.get_future(), tried_ = first_try_.get_future();
   std::thread thread_;  // declared last because it uses the other members

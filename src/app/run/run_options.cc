@@ -1,7 +1,10 @@
 #include "app/run/run_options.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <charconv>
+#include <chrono>
 #include <string_view>
 #include <tuple>
 #include <utility>
@@ -57,6 +60,7 @@ std::string RunArguments::explain(const CLI::ParseError& error, std::string what
 void RunArguments::declare(CLI::App& app) {
   app.footer("The service's command follows --: gossipod run --bind 127.0.0.1:7946 -- ./server");
   node_.declare(app);
+  fleet_.declare(app);
   add_optional(app, "--check", check_,
                "Health check: a shell command that exits with 0 if healthy");
   add_optional(app, "--check-http", check_http_,
@@ -73,10 +77,10 @@ void RunArguments::declare(CLI::App& app) {
                  "Consecutive passed checks that mark the service as passing")
       ->type_name("N")
       ->capture_default_str();
-  app.add_option("--check-failures", check_failures_,
-                 "Consecutive failed checks that mark the service as failing")
+  add_optional(app, "--check-failures", check_failures_,
+               "Consecutive failed checks that mark the service as failing")
       ->type_name("N")
-      ->capture_default_str();
+      ->default_str("3, or 1 with --fleet");
 }
 
 Result<std::optional<CheckDefinition>> RunArguments::check() const {
@@ -86,7 +90,8 @@ Result<std::optional<CheckDefinition>> RunArguments::check() const {
   if (!timeout) return timeout.error();
   const auto successes = positive_count("--check-successes", check_successes_);
   if (!successes) return successes.error();
-  const auto failures = positive_count("--check-failures", check_failures_);
+  const auto failures =
+      positive_count("--check-failures", check_failures_.value_or(fleet_.enabled() ? "1" : "3"));
   if (!failures) return failures.error();
   using Kind = CheckDefinition::Kind;
   std::optional<CheckDefinition> chosen;
@@ -109,6 +114,17 @@ Result<std::optional<CheckDefinition>> RunArguments::check() const {
   return chosen;
 }
 
+void RunArguments::apply_fleet_defaults(Config& config) const {
+  // The host's agent has the host name.
+  if (!node_.has("name")) {
+    config.name += "-" + std::to_string(config.bind.port != 0 ? config.bind.port : getpid());
+  }
+  // As in the agent, a crashed member may return at another address.
+  if (!node_.has("dead_reclaim_time")) config.dead_reclaim_time = std::chrono::milliseconds{1};
+  // The Serf layer retries its seeds only on request.
+  if (!node_.has("join_retry")) config.join_retry = std::chrono::seconds{5};
+}
+
 Result<RunOptions> RunArguments::options() const {
   if (command_.empty()) return option_error({}, no_command);
   auto node = node_.options();
@@ -119,6 +135,13 @@ Result<RunOptions> RunArguments::options() const {
   auto definition = check();
   if (!definition) return definition.error();
   options.check = *std::move(definition);
+  auto fleet = fleet_.options(options.node.config.metadata, options.check.has_value());
+  if (!fleet) return fleet.error();
+  options.fleet = *std::move(fleet);
+  if (options.fleet) {
+    apply_fleet_defaults(options.node.config);
+    return options;
+  }
   const std::size_t length = options.node.config.metadata.size();
   if (options.check && length > metadata_room()) {
     return option_error("--meta",

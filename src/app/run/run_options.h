@@ -11,6 +11,7 @@
 
 #include "app/checks/check_definition.h"
 #include "app/node/node_options.h"
+#include "app/run/fleet_options.h"
 
 namespace gossipod::app {
 
@@ -18,6 +19,7 @@ struct RunOptions {
   NodeOptions node;
   std::vector<std::string> command;  // and its arguments
   std::optional<CheckDefinition> check;
+  std::optional<FleetOptions> fleet;
 };
 
 // The parsed arguments. Must outlive parsing by the App that they are declared in.
@@ -36,12 +38,14 @@ class RunArguments {
 
  private:
   [[nodiscard]] Result<std::optional<CheckDefinition>> check() const;
+  void apply_fleet_defaults(Config& config) const;
 
   NodeArguments node_;
+  FleetArguments fleet_;
   std::vector<std::string> command_;
-  std::optional<std::string> check_, check_http_, check_tcp_;
+  std::optional<std::string> check_, check_http_, check_tcp_, check_failures_;
   std::string check_interval_ = "10s", check_timeout_ = "5s";
-  std::string check_successes_ = "1", check_failures_ = "3";
+  std::string check_successes_ = "1";
 };
 
 }  // namespace gossipod::app

@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <csignal>
+#include <utility>
 
 namespace gossipod::app {
 namespace {
@@ -35,6 +36,8 @@ bool suspends_the_job(const signalfd_siginfo& signal) {
          ((number == SIGTTIN || number == SIGTTOU) && is_from_terminal(signal));
 }
 
+bool is_stop_signal(int number) { return number == SIGTERM || number == SIGINT; }
+
 void take_default_action(int number) {
   sigset_t only;
   sigemptyset(&only);
@@ -46,13 +49,14 @@ void take_default_action(int number) {
 
 }  // namespace
 
-SignalRelay::SignalRelay(const Process& service)
-    : thread_{[this, &service](const signalfd_siginfo& signal) { forward(service, signal); },
+SignalRelay::SignalRelay(const Process& service, std::function<void()> on_stop)
+    : on_stop_{std::move(on_stop)},
+      thread_{[this, &service](const signalfd_siginfo& signal) { forward(service, signal); },
               Signals::Set::forwarded} {}
 
 bool SignalRelay::explains(int exit_code) {
   const int signal = exit_code - Process::Exit::signal_base;
-  if (signal != SIGTERM && signal != SIGINT) return false;
+  if (!is_stop_signal(signal)) return false;
   std::unique_lock lock{mutex_};
   return changed_.wait_for(lock, std::chrono::milliseconds{300},
                            [&] { return received_.contains(signal); });
@@ -60,6 +64,7 @@ bool SignalRelay::explains(int exit_code) {
 
 void SignalRelay::forward(const Process& service, const signalfd_siginfo& signal) {
   const int number = static_cast<int>(signal.ssi_signo);
+  if (is_stop_signal(number)) on_stop_();
   if (!is_from_terminal(signal) || getpgid(service.pid()) != getpgrp()) service.signal(number);
   if (suspends_the_job(signal)) take_default_action(number);
   const std::lock_guard lock{mutex_};

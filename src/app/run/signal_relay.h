@@ -4,6 +4,7 @@
 #pragma once
 
 #include <condition_variable>
+#include <functional>
 #include <mutex>
 #include <set>
 
@@ -14,7 +15,8 @@ namespace gossipod::app {
 
 class SignalRelay {
  public:
-  explicit SignalRelay(const Process& service);
+  // Calls `on_stop` before it forwards SIGTERM or SIGINT.
+  SignalRelay(const Process& service, std::function<void()> on_stop);
 
   // True if a forwarded stop signal explains the exit code; some services catch the signal and exit
   // with its code. Waits briefly, because a signal sent to a whole group may reach us last.
@@ -23,6 +25,7 @@ class SignalRelay {
  private:
   void forward(const Process& service, const signalfd_siginfo& signal);
 
+  const std::function<void()> on_stop_;
   std::mutex mutex_;
   std::condition_variable changed_;
   std::set<int> received_;

@@ -1,0 +1,44 @@
+#include "app/run/fleet_events.h"
+
+#include <string>
+
+#include "app/text/event_json.h"
+
+namespace gossipod::app {
+
+void FleetEvents::on_event(const Event& event) {
+  if (!context_.is_verbose()) return;
+  // The metadata is MessagePack, so show the tags instead.
+  const serf::Tags tags =
+      event.member.metadata.empty() ? serf::Tags{} : serf::tags_of(event.member.metadata);
+  Event shown = event;
+  std::string& text = shown.member.metadata;
+  text.clear();
+  for (const auto& [key, value] : tags) {
+    text.append(text.empty() ? "" : ",").append(key).append("=").append(value);
+  }
+  if (!context_.options.node.json) {
+    context_.output.write(context_.presenter.event(shown));
+    return;
+  }
+  Json json = event_json(shown);
+  if (json.contains("node")) json["tags"] = tags;
+  context_.output.write(json_line(json));
+}
+
+void FleetEvents::on_event(const serf::Event& event) {
+  if (event.kind == serf::Event::Kind::name_lost) {
+    context_.output.write(context_.presenter.failed(
+        "name",
+        "another member has this name, so the service is not advertised; choose another --name"));
+  } else if (event.kind == serf::Event::Kind::user && context_.options.node.json) {
+    Json json = json_of_kind("user");
+    json["name"] = event.name;
+    set_bytes(json, "payload", event.payload);
+    json["ltime"] = event.ltime;
+    json["coalesce"] = event.coalesce;
+    context_.output.write(json_line(json));
+  }
+}
+
+}  // namespace gossipod::app

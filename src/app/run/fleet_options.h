@@ -1,0 +1,37 @@
+// The options that make `gossipod run` a member of an agent fleet.
+#pragma once
+
+#include <gossipod/error.h>
+
+#include <CLI/CLI.hpp>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/run/fleet_tags.h"
+
+namespace gossipod::app {
+
+struct FleetOptions {
+  FleetTags tags;
+  std::string keyring_file;
+};
+
+// The parsed arguments. Must outlive parsing by the App that they are declared in.
+class FleetArguments {
+ public:
+  void declare(CLI::App& app);
+  [[nodiscard]] bool enabled() const { return fleet_ || !tags_.empty() || !services_.empty(); }
+  // Returns nullopt unless enabled(). Reads `metadata`, the value of --meta, as further tags.
+  [[nodiscard]] Result<std::optional<FleetOptions>> options(std::string_view metadata,
+                                                            bool has_check) const;
+
+ private:
+  bool fleet_ = false;
+  std::vector<std::string> tags_;
+  std::vector<std::string> services_;
+  std::optional<std::string> keyring_file_;
+};
+
+}  // namespace gossipod::app

@@ -1,0 +1,52 @@
+// RunMember: the cluster member of `gossipod run`, in a plain cluster or in an agent fleet.
+//
+// Threads: any. Ownership: borrows the RunContext's objects.
+#pragma once
+
+#include <gossipod/gossipod.h>
+
+#include <memory>
+#include <span>
+#include <string>
+
+#include "app/checks/health_watch.h"
+#include "app/node/presenter.h"
+#include "app/os/output.h"
+#include "app/run/run_options.h"
+
+namespace gossipod::app {
+
+struct RunContext {
+  RunOptions& options;
+  const Presenter& presenter;
+  Output& output;
+
+  // The service owns stdout, so the output of `gossipod node` goes to stderr, and only on request.
+  [[nodiscard]] bool is_verbose() const { return options.node.json || options.node.trace; }
+  // Prints the reason of a failed check, followed by `consequence`.
+  void report_failure(const CheckResult& result, const std::string& consequence) const;
+  void report_recovery() const;
+};
+
+class RunMember {
+ public:
+  virtual ~RunMember() = default;
+
+  [[nodiscard]] virtual Gossipod& node() = 0;
+  virtual Result<JoinReport> join(std::span<const std::string> seeds, Duration timeout) = 0;
+  virtual Result<void> leave() = 0;
+
+  [[nodiscard]] virtual HealthWatch::Options watch_options(const CheckDefinition& check) const = 0;
+  virtual void on_check(ServiceHealth health, const CheckResult& result) = 0;
+  // Advertises a final health for a service that is ending. Only the first call counts.
+  virtual void withdraw(ServiceHealth health) = 0;
+};
+
+// Both wipe the keys in the options.
+[[nodiscard]] Result<std::unique_ptr<RunMember>> start_plain_member(const RunContext& context,
+                                                                    Parts parts);
+[[nodiscard]] Result<std::unique_ptr<RunMember>> start_fleet_member(const RunContext& context,
+                                                                    const FleetOptions& fleet,
+                                                                    Parts parts);
+
+}  // namespace gossipod::app
