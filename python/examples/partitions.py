@@ -14,17 +14,10 @@ change spreads, for about a second, a partition may have two owners or none.
 import asyncio
 import contextlib
 import sys
-from collections.abc import Iterable
-from hashlib import blake2b
 
 import gossipod
 
 PARTITIONS = range(24)
-
-
-def owner(partition: int, workers: Iterable[str]) -> str:
-    """Rendezvous hashing: the one with the highest score for it."""
-    return max(workers, key=lambda name: blake2b(f"{partition} {name}".encode()).digest())
 
 
 async def work(name: str, address: str, seeds: list[str]) -> None:
@@ -32,7 +25,8 @@ async def work(name: str, address: str, seeds: list[str]) -> None:
     async with gossipod.Node(name, bind=address, seeds=seeds) as node:
         async for _ in node.events():
             workers = node.members()
-            before, mine = mine, {each for each in PARTITIONS if owner(each, workers) == name}
+            shares, me = gossipod.Rendezvous(workers), workers[name]
+            before, mine = mine, {each for each in PARTITIONS if shares.owner(str(each)) == me}
             for what, moved in (("takes over", mine - before), ("gives up", before - mine)):
                 if moved:
                     print(f"{name}, 1 of {len(workers)}, {what}", *sorted(moved), flush=True)

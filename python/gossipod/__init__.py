@@ -6,12 +6,13 @@
                 case gossipod.Joined(member): print(member.name, "is here")
                 case gossipod.Failed(member): print(member.name, "is gone")
 
-`gossipod.sync.Node` offers the same API without asyncio.
+`gossipod.Serf` is a full member of a fleet of agents, with tags, user events and queries.
+`gossipod.sync` offers both classes without asyncio.
 """
 
 from gossipod import sync
 from gossipod._library import version
-from gossipod._node import Node
+from gossipod._node import Node, Serf
 from gossipod.errors import (
     AddressInUse,
     AlreadyLeft,
@@ -53,11 +54,30 @@ from gossipod.events import (
 )
 from gossipod.members import Member, Members, State, Versions
 from gossipod.options import Option
+from gossipod.serf import (
+    ClusterKeysFailed,
+    KeyAction,
+    KeyReport,
+    MemberFailed,
+    MemberJoined,
+    MemberLeft,
+    MemberReaped,
+    MemberUpdated,
+    NameLost,
+    Query,
+    Reply,
+    SerfEvent,
+    SerfMember,
+    Status,
+    UserEvent,
+)
+from gossipod.sharing import Rendezvous, candidacy, leader_hint
 
 __all__ = [
     "AddressInUse",
     "AlreadyLeft",
     "Cause",
+    "ClusterKeysFailed",
     "Code",
     "ConfigError",
     "Conflict",
@@ -70,11 +90,19 @@ __all__ = [
     "Isolated",
     "Joined",
     "KeyAbsent",
+    "KeyAction",
     "KeyInUse",
+    "KeyReport",
     "Left",
     "Member",
+    "MemberFailed",
+    "MemberJoined",
+    "MemberLeft",
+    "MemberReaped",
+    "MemberUpdated",
     "Members",
     "Message",
+    "NameLost",
     "NameTaken",
     "NoSeedAnswered",
     "Node",
@@ -82,10 +110,17 @@ __all__ = [
     "PeerBusy",
     "PeerRefused",
     "ProtocolError",
+    "Query",
     "Reconnected",
     "Recovered",
     "Refuted",
+    "Rendezvous",
+    "Reply",
+    "Serf",
+    "SerfEvent",
+    "SerfMember",
     "State",
+    "Status",
     "Stopped",
     "Suspected",
     "SystemFailure",
@@ -95,7 +130,10 @@ __all__ = [
     "Unresolved",
     "Unsupported",
     "Updated",
+    "UserEvent",
     "Versions",
+    "candidacy",
+    "leader_hint",
     "sync",
 ]
 __version__ = version()

@@ -1,20 +1,24 @@
-"""The non-blocking methods that the asyncio node and the synchronous node share."""
+"""The non-blocking methods that all nodes share: plain or Serf, with or without asyncio."""
 
 import asyncio
 import itertools
 import os
 import warnings
-from collections.abc import Iterable
-from typing import Any, Unpack
+from collections import deque
+from collections.abc import Iterable, Mapping
+from typing import Any, Generic, TypeVar, Unpack
 
-from gossipod import _library, options
+from gossipod import _library, _serf_values, options
 from gossipod._library import Data, check, ffi, lib
 from gossipod.errors import ConfigError, Error, Stopped
 from gossipod.events import Event
 from gossipod.members import Members
+from gossipod.serf import ClusterKeysFailed, Reply
 
 DEFAULT_BIND = "127.0.0.1:7946"
 LEAVE_TIMEOUT = 10.0  # seconds; how long the end of a `with` block waits for a graceful leave
+
+E = TypeVar("E")  # the events of a node
 
 
 def leaves_gracefully(ending: BaseException | None) -> bool:
@@ -51,37 +55,59 @@ class Done:
 
     def __init__(self, done: Any) -> None:
         self.tag: int = done.tag
+        self.number: int = done.number
+        self.reply = _serf_values.to_reply(lib.gossipod_done_reply(done))
+        self.report = _serf_values.to_report(lib.gossipod_done_key_report(done))
+        query = lib.gossipod_done_take_query(done)
+        self.query = ffi.gc(query, lib.gossipod_query_free) if query else None
         self._error: Error | None = None
         if done.error.code != 0:
-            self._error = _library.to_exception(done.error)
-        self._number: int = done.number
+            error = self._error = _library.to_exception(done.error)
+            if self.report is not None:
+                self._error = ClusterKeysFailed(error.detail, error.field, error.code)
+                self._error.report = self.report
 
-    def result(self) -> int:
+    def checked(self) -> "Done":
         if self._error is not None:
             raise self._error
-        return self._number
+        return self
 
 
-class Core:
+class _Handle:
+    """Frees a gossipod_node with the last reference, so never during a call from another thread.
+    Unlike ffi.gc it then clears the pointer: in a reference cycle, other finalizers may run later.
+    """
+
+    def __init__(self, pointer: Any) -> None:
+        self.pointer = pointer
+        self._free = lib.gossipod_node_free
+
+    def __del__(self) -> None:
+        pointer, self.pointer = self.pointer, None
+        self._free(pointer)
+
+
+class Core(Generic[E]):
     """One member of one cluster."""
 
     name: str
+    _leave_timeout = LEAVE_TIMEOUT
+    _handle: _Handle | None = None
 
-    def __init__(
+    def _configure(
         self,
         name: str,
-        *,
-        bind: str = DEFAULT_BIND,
-        seeds: Iterable[str] = (),
-        keys: Iterable[bytes | str] = (),
-        metadata: Data = b"",
-        **more: Unpack[options.Options],
+        bind: str,
+        seeds: Iterable[str],
+        keys: Iterable[bytes | str],
+        more: Mapping[str, object],
     ) -> None:
-        self._node: Any = None
         self._stopped = False
+        self._begin_leave = lib.gossipod_begin_leave  # also for the end of a `with` block
         self._process = 0  # PID of the process that started the node
         self._tags = itertools.count(1)
-        self._snapshots: dict[bool, Members] = {}
+        # Where the reply of an operation goes, by tag, even if its caller no longer waits.
+        self._inboxes: dict[int, deque[Reply]] = {}
         self._seeds = listed(seeds)
         self.name = name
 
@@ -89,7 +115,6 @@ class Core:
         options.apply(config, "name", name)
         if bind != DEFAULT_BIND or not {"addr", "port"} & more.keys():
             options.apply(config, "bind", bind)
-        options.apply(config, "metadata", _library.bytes_of("metadata", metadata))
         for option, value in more.items():
             options.apply(config, option, value)
         error = _library.new_error()
@@ -102,6 +127,18 @@ class Core:
     def _prepare(self) -> None:
         """Hook for initializing a subclass."""
 
+    def _launch(self, node: Any, error: Any) -> int:
+        """Calls the library's start function."""
+        raise NotImplementedError
+
+    def _event_descriptors(self) -> list[int]:
+        """One of them is readable while an event is queued."""
+        return [lib.gossipod_event_descriptor(self._own())]
+
+    def _next_event(self, longest: int = 0) -> E | None:
+        """Waits for at most `longest` nanoseconds."""
+        raise NotImplementedError
+
     # --- Lifecycle
 
     def start(self) -> None:
@@ -109,9 +146,8 @@ class Core:
         if self._node is not None:
             raise RuntimeError(f"{self!r} was already started: create a new node")
         node, error = ffi.new("gossipod_node**"), _library.new_error()
-        check(lib.gossipod_start(self._config, ffi.NULL, node, error), error)
-        # Freed with the last reference, so never during a call from another thread.
-        self._node = ffi.gc(node[0], lib.gossipod_node_free)
+        check(self._launch(node, error), error)
+        self._handle = _Handle(node[0])
         self._process = os.getpid()
         self._config = None
 
@@ -142,38 +178,14 @@ class Core:
 
     def __repr__(self) -> str:
         if self._node is None:
-            return f"<Node {self.name}, not started>"
-        return f"<Node {self.name}{'' if self.running else ', stopped'}>"
+            return f"<{type(self).__name__} {self.name}, not started>"
+        return f"<{type(self).__name__} {self.name}{'' if self.running else ', stopped'}>"
 
     def __del__(self) -> None:
-        if getattr(self, "_node", None) is not None and self.running:
+        if self.running:
             warnings.warn(
                 f"{self!r} was never stopped", ResourceWarning, stacklevel=2, source=self
             )
-
-    # --- Members
-
-    def members(self, *, everyone: bool = False) -> Members:
-        """A snapshot of the alive and suspect members. `everyone` adds dead and left ones."""
-        taken = lib.gossipod_members_take(self._started(), everyone)
-        if not taken:
-            raise MemoryError
-        taken = ffi.gc(taken, lib.gossipod_members_free)
-        epoch = lib.gossipod_members_epoch(taken)
-        known = self._snapshots.get(everyone)
-        if known is None or known.epoch != epoch:
-            found = {}
-            while member := lib.gossipod_members_next(taken):
-                made = _library.to_member(member)
-                found[made.name] = made
-            known = self._snapshots[everyone] = Members(found, epoch)
-        ffi.release(taken)
-        return known
-
-    def remove(self, member: str) -> None:
-        """Removes a permanently failed member from the whole cluster."""
-        error, name = _library.new_error(), _library.encoded(member)
-        check(lib.gossipod_remove(self._started(), name, len(name), error), error)
 
     def set_seeds(self, seeds: Iterable[str]) -> None:
         """Replaces the seeds that the node uses to rejoin a lost cluster."""
@@ -243,6 +255,10 @@ class Core:
 
     # --- Helpers for blocking calls
 
+    @property
+    def _node(self) -> Any:
+        return self._handle.pointer if self._handle else None
+
     def _started(self) -> Any:
         if self._node is None:
             raise Stopped(f"{self.name} was not started: use it in `with`, or call start()")
@@ -259,7 +275,7 @@ class Core:
         """True if no more events will arrive."""
         return self._stopped or self._process != os.getpid()
 
-    def _next_event(self, longest: int = 0) -> Event | None:
+    def _next_plain_event(self, longest: int = 0) -> Event | None:
         event = lib.gossipod_next_event(self._started(), longest)
         if not event:
             return None
@@ -274,4 +290,53 @@ class Core:
         while done := lib.gossipod_next_done(self._started()):
             found.append(Done(done))
             lib.gossipod_done_free(done)
+            inbox = self._inboxes.pop(found[-1].tag, None)
+            if inbox is not None and found[-1].reply is not None:
+                inbox.append(found[-1].reply)
         return found
+
+
+class NodeCore(Core[Event]):
+    """A plain member, without the Serf layer."""
+
+    def __init__(
+        self,
+        name: str,
+        *,
+        bind: str = DEFAULT_BIND,
+        seeds: Iterable[str] = (),
+        keys: Iterable[bytes | str] = (),
+        metadata: Data = b"",
+        **more: Unpack[options.Options],
+    ) -> None:
+        self._snapshots: dict[bool, Members] = {}
+        metadata = _library.bytes_of("metadata", metadata)
+        self._configure(name, bind, seeds, keys, {"metadata": metadata, **more})
+
+    def members(self, *, everyone: bool = False) -> Members:
+        """A snapshot of the alive and suspect members. `everyone` adds dead and left ones."""
+        taken = lib.gossipod_members_take(self._started(), everyone)
+        if not taken:
+            raise MemoryError
+        taken = ffi.gc(taken, lib.gossipod_members_free)
+        epoch = lib.gossipod_members_epoch(taken)
+        known = self._snapshots.get(everyone)
+        if known is None or known.epoch != epoch:
+            found = {}
+            while member := lib.gossipod_members_next(taken):
+                made = _library.to_member(member)
+                found[made.name] = made
+            known = self._snapshots[everyone] = Members(found, epoch)
+        ffi.release(taken)
+        return known
+
+    def remove(self, member: str) -> None:
+        """Removes a permanently failed member from the whole cluster."""
+        error, name = _library.new_error(), _library.encoded(member)
+        check(lib.gossipod_remove(self._started(), name, len(name), error), error)
+
+    def _launch(self, node: Any, error: Any) -> int:
+        return int(lib.gossipod_start(self._config, ffi.NULL, node, error))
+
+    def _next_event(self, longest: int = 0) -> Event | None:
+        return self._next_plain_event(longest)

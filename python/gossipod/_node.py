@@ -1,22 +1,19 @@
-"""The node for asyncio."""
+"""The plain node and the Serf member for asyncio."""
 
-import asyncio
 import contextlib
-import inspect
-from collections.abc import AsyncIterator, Callable, Iterable, Iterator
-from types import TracebackType
-from typing import Any, Self
+from collections.abc import AsyncIterator, Iterable, Mapping
 
-from gossipod import _library
-from gossipod._core import LEAVE_TIMEOUT, Core, Done, leaves_gracefully, listed
+from gossipod import _library, _serf_core
+from gossipod._asyncio import AsyncCore
+from gossipod._core import NodeCore
 from gossipod._library import Data, lib
+from gossipod._serf_core import ReplyCursor, SerfCore
 from gossipod.errors import Stopped
 from gossipod.events import Event
+from gossipod.serf import KeyAction, KeyReport, Query, Reply, SerfEvent
 
-EVENT_BATCH = 64  # yield to other tasks after this many events
 
-
-class Node(Core):
+class Node(AsyncCore[Event], NodeCore):
     """A member of a cluster, for asyncio.
 
         async with gossipod.Node("anna", bind="10.0.0.1:7946", seeds=["10.0.0.2"]) as node:
@@ -25,176 +22,80 @@ class Node(Core):
     Coroutines take no timeout argument, so use `asyncio.timeout`. A node cannot be restarted.
     """
 
-    def _prepare(self) -> None:
-        self._loop: asyncio.AbstractEventLoop | None = None  # the loop of the waiters below
-        self._waiting: dict[int, asyncio.Future[Done]] = {}
-        self._event_waiter: asyncio.Future[None] | None = None
-
-    async def __aenter__(self) -> Self:
-        """Starts the node and joins its seeds, if any."""
-        self.start()
-        try:
-            if self._seeds:
-                await self.join(self._seeds)
-        except BaseException as error:
-            await self.__aexit__(type(error), error, error.__traceback__)
-            raise
-        return self
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        exception: BaseException | None,
-        traceback: TracebackType | None,
-    ) -> None:
-        """Leaves gracefully. After an error, stops without notifying peers."""
-        try:
-            if leaves_gracefully(exception) and _may_await(exception, traceback):
-                with contextlib.suppress(Stopped, TimeoutError):
-                    await self._leave_despite_cancellation()
-        finally:
-            self.stop()
-
-    def stop(self) -> None:
-        super().stop()
-        waiter = self._event_waiter
-        if waiter is not None:
-            with contextlib.suppress(RuntimeError):  # its event loop is closed
-                waiter.get_loop().call_soon_threadsafe(_wake, waiter)
-
-    async def join(self, seeds: Iterable[str]) -> int:
-        """Joins the seeds' cluster and returns the number of seeds that answered."""
-        texts, kept = _library.c_texts("seeds", listed(seeds))
-        return await self._run(lib.gossipod_begin_join, texts, len(kept))
-
-    async def leave(self) -> None:
-        """Leaves gracefully and waits until the leave message has been gossiped. Idempotent."""
-        await self._run(lib.gossipod_begin_leave)
-
-    async def send_reliable(self, member: str, data: Data) -> None:
-        """Sends a message over TCP. Returns once the operating system has accepted it."""
-        name, data = _library.encoded(member), _library.bytes_of("data", data)
-        await self._run(lib.gossipod_begin_send_reliable, name, len(name), data, len(data))
-
     async def set_metadata(self, metadata: Data) -> None:
         """Sets this node's metadata and waits until the update has been gossiped."""
         metadata = _library.bytes_of("metadata", metadata)
         await self._run(lib.gossipod_begin_set_metadata, metadata, len(metadata))
 
-    async def ping(self, member: str) -> float:
-        """Returns the round-trip time to a member, in seconds."""
-        name = _library.encoded(member)
-        return await self._run(lib.gossipod_begin_ping, name, len(name)) / 1e9
 
-    def events(self) -> AsyncIterator[Event]:
-        """Yields all events from the node's start until it stops. Only one task may wait at a time.
-        Events are queued until they are read.
+class Serf(AsyncCore[SerfEvent], SerfCore):
+    """A full member of a fleet of agents, for asyncio. It is used like a Node.
+
+        async with gossipod.Serf("web-1", seeds=["10.0.0.2"], tags={"role": "web"}) as node:
+            await node.send_event("deploy", b"v42")
+    """
+
+    async def join(self, seeds: Iterable[str], *, replay: bool = False) -> int:
+        """Like Node.join. With `replay`, recent user events from before the join are delivered."""
+        return (await self._run(_serf_core.join(seeds, replay))).number
+
+    async def leave(self, *, restart: bool = False) -> None:
+        """Like Node.leave. With `restart`, the snapshot keeps its members for the next start."""
+        await self._run(self._choose_leave(restart))
+
+    async def force_leave(self, member: str, *, prune: bool = False) -> None:
+        """Marks a failed member as left on all members. `prune` also removes it from the lists."""
+        await self._run(_serf_core.force_leave(member, prune))
+
+    async def set_tags(self, tags: Mapping[str, str]) -> None:
+        """Replaces all tags and waits until the update has been gossiped."""
+        await self._run(_serf_core.set_tags(tags))
+
+    async def send_event(self, name: str, payload: Data = b"", *, coalesce: bool = False) -> None:
+        """Sends a user event that every member, including this one, delivers once."""
+        await self._run(_serf_core.send_event(name, payload, coalesce))
+
+    async def query(
+        self,
+        name: str,
+        payload: Data = b"",
+        *,
+        nodes: Iterable[str] = (),
+        tags: Mapping[str, str] | None = None,
+        acks: bool = False,
+        relay_factor: int = 0,
+        timeout: float | None = None,
+    ) -> AsyncIterator[Reply]:
+        """Sends a query. The result yields replies until `timeout` seconds have passed; the default
+        grows with the cluster. `nodes` and `tags` (regular expressions) select the recipients.
         """
-        return _Events(self)
+        begin = _serf_core.query(name, payload, nodes, tags, acks, relay_factor, timeout)
+        return _Replies(self, ReplyCursor(self, await self._run(begin)))
 
-    async def _leave_despite_cancellation(self) -> None:
-        """Defers cancellation, because asyncio.run also cancels tasks that are already leaving."""
-        loop = asyncio.get_running_loop()
-        deadline = loop.time() + LEAVE_TIMEOUT
-        cancelled = None
-        with self._operation(lib.gossipod_begin_leave) as done:
-            while not done.done() and (left := deadline - loop.time()) > 0:
-                try:
-                    await asyncio.wait([done], timeout=left)
-                except asyncio.CancelledError as error:
-                    cancelled = error
-        if cancelled is not None:
-            raise cancelled
-        if done.done():
-            done.result().result()
+    async def respond(self, query: Query, payload: Data) -> None:
+        """Responds to a query, at most once and before its timeout."""
+        await self._run(_serf_core.respond(query, payload))
 
-    async def _run(self, begin: Callable[..., None], *arguments: Any) -> int:
-        """Starts an operation and waits for its result."""
-        with self._operation(begin, *arguments) as done:
-            return (await done).result()
-
-    @contextlib.contextmanager
-    def _operation(
-        self, begin: Callable[..., None], *arguments: Any
-    ) -> Iterator[asyncio.Future[Done]]:
-        """Starts an operation, and cancels it if it has not completed at the end of the block."""
-        node, loop = self._own(), self._running_loop()
-        descriptor = lib.gossipod_done_descriptor(node)
-        tag = next(self._tags)
-        done: asyncio.Future[Done] = loop.create_future()
-        if not self._waiting:
-            loop.add_reader(descriptor, self._collect_results)
-        self._waiting[tag] = done
-        try:
-            begin(node, *arguments, tag)
-            yield done
-        finally:
-            if done.cancelled() or not done.done():
-                lib.gossipod_cancel(node, tag)
-            self._waiting.pop(tag, None)
-            if not self._waiting:
-                loop.remove_reader(descriptor)
-
-    def _collect_results(self) -> None:
-        for done in self._completed():
-            waiting = self._waiting.get(done.tag)
-            if waiting is not None and not waiting.done():
-                waiting.set_result(done)
-
-    async def _event_or_stop(self) -> None:
-        node, loop = self._own(), self._running_loop()
-        if self._event_waiter is not None:
-            raise RuntimeError(f"another task is already waiting for the events of {self!r}")
-        descriptor = lib.gossipod_event_descriptor(node)
-        waiter = self._event_waiter = loop.create_future()
-        loop.add_reader(descriptor, _wake, waiter)
-        try:
-            if not self._over():  # stop() may have run before the waiter was set
-                await waiter
-        finally:
-            if self._event_waiter is waiter:  # a later event loop may have replaced it
-                self._event_waiter = None
-            loop.remove_reader(descriptor)
-
-    def _running_loop(self) -> asyncio.AbstractEventLoop:
-        """Binds the node to the running loop, unless tasks are waiting on another loop."""
-        loop = asyncio.get_running_loop()
-        if self._loop is not loop:
-            waits = bool(self._waiting) or self._event_waiter is not None
-            if waits and self._loop is not None and not self._loop.is_closed():
-                raise RuntimeError(f"{self!r} is used by another event loop")
-            self._loop = loop
-            self._waiting = {}
-            self._event_waiter = None
-        return loop
+    async def cluster_keys(
+        self, action: KeyAction = "list", key: bytes | str | None = None
+    ) -> KeyReport:
+        """Runs a keyring operation on all members. Raises ClusterKeysFailed unless all succeed."""
+        return _serf_core.report_of(await self._run(_serf_core.cluster_keys(action, key)))
 
 
-class _Events(AsyncIterator[Event]):
-    def __init__(self, node: Node) -> None:
+class _Replies(AsyncIterator[Reply]):
+    """Not a generator, which a timeout or a cancellation would end. Only one task may wait."""
+
+    def __init__(self, node: Serf, cursor: ReplyCursor) -> None:
         self._node = node
-        self._taken = 0
+        self._cursor = cursor
 
-    async def __anext__(self) -> Event:
-        self._taken += 1
-        if self._taken % EVENT_BATCH == 0:
-            await asyncio.sleep(0)
-        while True:
-            over = self._node._over()  # checked first, so that no final event is missed
-            if event := self._node._next_event():
-                return event
-            if over:
-                raise StopAsyncIteration
-            await self._node._event_or_stop()
-
-
-def _may_await(exception: BaseException | None, traceback: TracebackType | None) -> bool:
-    """An asynchronous generator may await while it is being closed, but a coroutine may not."""
-    if not isinstance(exception, GeneratorExit):
-        return True
-    flags = traceback.tb_frame.f_code.co_flags if traceback else 0
-    return bool(flags & inspect.CO_ASYNC_GENERATOR)
-
-
-def _wake(waiter: asyncio.Future[None]) -> None:
-    if not waiter.done():
-        waiter.set_result(None)
+    async def __anext__(self) -> Reply:
+        with contextlib.suppress(Stopped):
+            if self._cursor.tag in self._node._inboxes:  # it may still deliver a reply
+                await self._node._await_cancelled(self._cursor.tag)
+            if not self._cursor.inbox:
+                await self._node._run(self._cursor.fetch)
+        if not self._cursor.inbox:
+            raise StopAsyncIteration
+        return self._cursor.inbox.popleft()

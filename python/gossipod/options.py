@@ -1,6 +1,7 @@
 """Node options. docs/configuration.md describes them."""
 
 import functools
+import os
 from datetime import timedelta
 from typing import Any, Literal, TypeAlias, TypedDict
 
@@ -103,6 +104,28 @@ class Options(TypedDict, total=False):
     # end library options
 
 
+class SerfOptions(Options, total=False):
+    """The keyword options of `Serf`. include/gossipod/serf/types.h describes the added ones."""
+
+    snapshot_path: str | os.PathLike[str]
+    rejoin_after_leave: bool
+    keyring_path: str | os.PathLike[str]
+    protocol: int
+    user_event_size_limit: int
+    query_size_limit: int
+    query_response_size_limit: int
+    coordinates: bool
+    resolve_name_conflicts: bool
+    validate_node_names: bool
+    broadcast_timeout: Time
+    leave_propagate_delay: Time
+    tombstone_timeout: Time
+    member_coalesce_period: Time
+    member_quiescent_period: Time
+    user_coalesce_period: Time
+    user_quiescent_period: Time
+
+
 SECONDS_MAX = 2**33  # seconds; more would overflow the library's nanosecond counts
 EXPECTED = {
     "text": "a str",
@@ -114,35 +137,40 @@ EXPECTED = {
 
 
 @functools.cache
-def kinds() -> dict[str, str]:
-    """Maps each library option to its kind: text, number, flag, time or choice."""
+def kinds(*, serf: bool = False) -> dict[str, str]:
+    """Maps each library option, or each Serf option, to its kind: one of the keys of EXPECTED."""
+    option_at = lib.gossipod_config_serf_option if serf else lib.gossipod_config_option
     found = {}
     kind = ffi.new("char**")
     index = 0
-    while name := lib.gossipod_config_option(index, kind):
+    while name := option_at(index, kind):
         found[_library.text_at(name)] = _library.text_at(kind[0])
         index += 1
     return found
 
 
-def apply(config: Any, name: str, value: object) -> None:
+def apply(config: Any, name: str, value: object, *, serf: bool = False) -> None:
     """Sets one option in a C configuration object."""
-    kind = kinds().get(name)
+    kind = kinds(serf=serf).get(name)
     if kind is None:
         raise TypeError(f"a node has no option {name!r}")
     error = _library.new_error()
     option = _library.encoded(name)
+    set_text = lib.gossipod_config_set_serf if serf else lib.gossipod_config_set
+    set_number = lib.gossipod_config_set_serf_number if serf else lib.gossipod_config_set_number
+    if isinstance(value, os.PathLike):
+        value = os.fsencode(value)
     if isinstance(value, str | bytes):
         data = _library.encoded(value) if isinstance(value, str) else value
-        _library.check(lib.gossipod_config_set(config, option, data, len(data), error), error)
+        _library.check(set_text(config, option, data, len(data), error), error)
         return
-    number = _number(name, kind, value)
+    number = to_number(name, kind, value)
     if not -(2**63) <= number < 2**63:
         raise ConfigError(f"{value} is too large", name)
-    _library.check(lib.gossipod_config_set_number(config, option, number, error), error)
+    _library.check(set_number(config, option, number, error), error)
 
 
-def _number(name: str, kind: str, value: object) -> int:
+def to_number(name: str, kind: str, value: object) -> int:
     """Converts a value to an integer; durations become nanoseconds."""
     if isinstance(value, bool):
         if kind == "flag":

@@ -1,4 +1,4 @@
-"""The synchronous node: `gossipod.Node` without asyncio.
+"""The synchronous nodes: `gossipod.Node` and `gossipod.Serf` without asyncio.
 
     with gossipod.sync.Node("anna", bind="10.0.0.1:7946", seeds=["10.0.0.2"]) as node:
         for event in node.events(): ...
@@ -7,141 +7,92 @@ Blocking calls take a `timeout` in seconds and raise `TimedOut`. Ctrl-C interrup
 """
 
 import contextlib
-import math
-import select
-import threading
-import time
-from collections.abc import Callable, Iterable, Iterator
-from types import TracebackType
-from typing import Any, Self
+from collections.abc import Iterable, Iterator, Mapping
 
-from gossipod import _library
-from gossipod._core import LEAVE_TIMEOUT, Core, Done, leaves_gracefully, listed
+from gossipod import _library, _serf_core
+from gossipod._blocking import BlockingCore
+from gossipod._core import NodeCore
 from gossipod._library import Data, lib
-from gossipod.errors import Stopped, TimedOut
+from gossipod._serf_core import ReplyCursor, SerfCore
+from gossipod.errors import Stopped
 from gossipod.events import Event
+from gossipod.serf import KeyAction, KeyReport, Query, Reply, SerfEvent
 
-SLICE = 0.2  # seconds between checks for signals while waiting for events
 
-
-class Node(Core):
+class Node(BlockingCore[Event], NodeCore):
     """A member of a cluster. It is thread-safe and cannot be restarted."""
-
-    def _prepare(self) -> None:
-        self._changed = threading.Condition()
-        self._waiting: dict[int, Done | None] = {}
-        self._polling = False
-
-    def __enter__(self) -> Self:
-        """Starts the node and joins its seeds, if any."""
-        self.start()
-        try:
-            if self._seeds:
-                self.join(self._seeds)
-        except BaseException as error:
-            self.__exit__(type(error), error, error.__traceback__)
-            raise
-        return self
-
-    def __exit__(
-        self,
-        kind: type[BaseException] | None,
-        exception: BaseException | None,
-        traceback: TracebackType | None,
-    ) -> None:
-        """Leaves gracefully. After an error, stops without notifying peers."""
-        try:
-            if leaves_gracefully(exception):
-                with contextlib.suppress(Stopped, TimedOut):
-                    self.leave(LEAVE_TIMEOUT)
-        finally:
-            self.stop()
-
-    def join(self, seeds: Iterable[str], timeout: float | None = None) -> int:
-        """Joins the seeds' cluster and returns the number of seeds that answered."""
-        texts, kept = _library.c_texts("seeds", listed(seeds))
-        return self._run(timeout, lib.gossipod_begin_join, texts, len(kept))
-
-    def leave(self, timeout: float | None = None) -> None:
-        """Leaves gracefully and waits until the leave message has been gossiped. Idempotent."""
-        self._run(timeout, lib.gossipod_begin_leave)
-
-    def send_reliable(self, member: str, data: Data, timeout: float | None = None) -> None:
-        """Sends a message over TCP. Returns once the operating system has accepted it."""
-        name, data = _library.encoded(member), _library.bytes_of("data", data)
-        self._run(timeout, lib.gossipod_begin_send_reliable, name, len(name), data, len(data))
 
     def set_metadata(self, metadata: Data, timeout: float | None = None) -> None:
         """Sets this node's metadata and waits until the update has been gossiped."""
         metadata = _library.bytes_of("metadata", metadata)
         self._run(timeout, lib.gossipod_begin_set_metadata, metadata, len(metadata))
 
-    def ping(self, member: str, timeout: float | None = None) -> float:
-        """Returns the round-trip time to a member, in seconds."""
-        name = _library.encoded(member)
-        return self._run(timeout, lib.gossipod_begin_ping, name, len(name)) / 1e9
 
-    def events(self, timeout: float | None = None) -> Iterator[Event]:
-        """Yields all events from the node's start until it stops, or until no event has arrived for
-        `timeout` seconds. Events are queued until they are read.
+class Serf(BlockingCore[SerfEvent], SerfCore):
+    """A full member of a fleet of agents. It is thread-safe and cannot be restarted."""
+
+    def join(
+        self, seeds: Iterable[str], timeout: float | None = None, *, replay: bool = False
+    ) -> int:
+        """Like Node.join. With `replay`, recent user events from before the join are delivered."""
+        return self._run(timeout, _serf_core.join(seeds, replay)).number
+
+    def leave(self, timeout: float | None = None, *, restart: bool = False) -> None:
+        """Like Node.leave. With `restart`, the snapshot keeps its members for the next start."""
+        self._run(timeout, self._choose_leave(restart))
+
+    def force_leave(
+        self, member: str, timeout: float | None = None, *, prune: bool = False
+    ) -> None:
+        """Marks a failed member as left on all members. `prune` also removes it from the lists."""
+        self._run(timeout, _serf_core.force_leave(member, prune))
+
+    def set_tags(self, tags: Mapping[str, str], timeout: float | None = None) -> None:
+        """Replaces all tags and waits until the update has been gossiped."""
+        self._run(timeout, _serf_core.set_tags(tags))
+
+    def send_event(
+        self,
+        name: str,
+        payload: Data = b"",
+        timeout: float | None = None,
+        *,
+        coalesce: bool = False,
+    ) -> None:
+        """Sends a user event that every member, including this one, delivers once."""
+        self._run(timeout, _serf_core.send_event(name, payload, coalesce))
+
+    def query(
+        self,
+        name: str,
+        payload: Data = b"",
+        *,
+        nodes: Iterable[str] = (),
+        tags: Mapping[str, str] | None = None,
+        acks: bool = False,
+        relay_factor: int = 0,
+        timeout: float | None = None,
+    ) -> Iterator[Reply]:
+        """Sends a query. The result yields replies until `timeout` seconds have passed; the default
+        grows with the cluster. `nodes` and `tags` (regular expressions) select the recipients.
         """
-        while True:
-            deadline = _Deadline(timeout)
-            while True:
-                over = self._over()  # checked first, so that no final event is missed
-                if event := self._next_event(round(min(deadline.left(), SLICE) * 1e9)):
-                    break
-                if over or deadline.left() <= 0:
-                    return
-            yield event
+        begin = _serf_core.query(name, payload, nodes, tags, acks, relay_factor, timeout)
+        return self._replies(ReplyCursor(self, self._run(None, begin)))
 
-    def _run(self, timeout: float | None, begin: Callable[..., None], *arguments: Any) -> int:
-        """Starts an operation and waits for its result."""
-        node = self._own()
-        tag = next(self._tags)
-        with self._changed:
-            self._waiting[tag] = None
-        try:
-            begin(node, *arguments, tag)
-            done = self._wait(tag, _Deadline(timeout))
-            if done is None:
-                raise TimedOut(f"timed out after {timeout} s")
-            return done.result()
-        except BaseException:
-            lib.gossipod_cancel(node, tag)  # ignored if it has completed
-            raise
-        finally:
-            with self._changed:
-                del self._waiting[tag]
+    def respond(self, query: Query, payload: Data, timeout: float | None = None) -> None:
+        """Responds to a query, at most once and before its timeout."""
+        self._run(timeout, _serf_core.respond(query, payload))
 
-    def _wait(self, tag: int, deadline: "_Deadline") -> Done | None:
-        """One thread polls and hands results to the other waiting threads."""
-        polled = select.poll()
-        polled.register(lib.gossipod_done_descriptor(self._own()), select.POLLIN)
-        while True:
-            with self._changed:
-                done = self._waiting[tag]
-                left = deadline.left()
-                if done is not None or left <= 0:
-                    return done
-                if self._polling:
-                    self._changed.wait(None if left == math.inf else left)
-                    continue
-                self._polling = True
-            try:
-                polled.poll(None if left == math.inf else math.ceil(left * 1000))
-            finally:
-                with self._changed:
-                    self._polling = False
-                    for ended in self._completed():
-                        if ended.tag in self._waiting:
-                            self._waiting[ended.tag] = ended
-                    self._changed.notify_all()
+    def cluster_keys(
+        self,
+        action: KeyAction = "list",
+        key: bytes | str | None = None,
+        timeout: float | None = None,
+    ) -> KeyReport:
+        """Runs a keyring operation on all members. Raises ClusterKeysFailed unless all succeed."""
+        return _serf_core.report_of(self._run(timeout, _serf_core.cluster_keys(action, key)))
 
-
-class _Deadline:
-    def __init__(self, timeout: float | None) -> None:
-        self._end = math.inf if timeout is None else time.monotonic() + timeout
-
-    def left(self) -> float:
-        return self._end - time.monotonic()
+    def _replies(self, cursor: ReplyCursor) -> Iterator[Reply]:
+        with contextlib.suppress(Stopped):
+            while self._run(None, cursor.fetch).reply is not None:
+                yield cursor.inbox.popleft()

@@ -58,7 +58,7 @@ async def next_event(node: gossipod.Node) -> gossipod.Event:
     return await anext(node.events())
 
 
-async def await_event(node: gossipod.Node, kind: type[T]) -> T:
+async def await_event(node: gossipod.Node | gossipod.Serf, kind: type[T]) -> T:
     """Skips to the next event of this kind."""
     async with asyncio.timeout(PATIENCE):
         async for event in node.events():

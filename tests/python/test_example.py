@@ -1,11 +1,15 @@
-"""The example of docs/python.md: each partition keeps one owner as workers join and leave."""
+"""The examples of docs/python.md: workers that shard partitions, and a member of a fleet."""
 
 import contextlib
+import json
+import os
 import re
 import signal
+import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import closing
+from pathlib import Path
 
 import harness
 import pytest
@@ -13,6 +17,7 @@ import steady_ports
 from conftest import ROOT
 
 PROGRAM = ROOT / "python" / "examples" / "partitions.py"
+FLEET_MEMBER = PROGRAM.with_name("fleet_member.py")
 ALL = set(range(24))
 
 
@@ -87,13 +92,14 @@ def test_partitions(anna: Worker) -> None:
         shared(anna)
 
 
-def test_the_manual_shows_it() -> None:
+@pytest.mark.parametrize(("title", "program"), [("Workers", PROGRAM), ("A member", FLEET_MEMBER)])
+def test_the_manual_shows_it(title: str, program: Path) -> None:
     manual = (ROOT / "docs" / "python.md").read_text(encoding="utf-8")
-    section = manual[manual.index("## Workers") : manual.index("## A node")]
+    section = manual[manual.index(f"## {title}") :].split("\n## ")[0]
     parts = re.findall(r"```python\n(.*?)```", section, re.S)
     assert parts
     for part in parts:
-        assert part in PROGRAM.read_text(encoding="utf-8")
+        assert part in program.read_text(encoding="utf-8")
 
 
 def test_the_manual_begins_with_a_program(anna: Worker) -> None:
@@ -115,3 +121,28 @@ def test_prints_usage_without_arguments() -> None:
     with closing(harness.Process([sys.executable, str(PROGRAM)], "none")) as program:
         assert program.exit_code() == 1
         assert "In three terminals:" in program.stderr()
+
+
+def test_the_fleet_member() -> None:
+    command = os.environ["GOSSIPOD_COMMAND"]
+    seed, rpc, address = (steady_ports.reserved() for _ in range(3))
+
+    def ask(what: str, *words: str) -> str:
+        return subprocess.check_output([command, what, "-rpc-addr", rpc, *words], text=True)
+
+    argv = [command, "agent", "-node", "a", "-bind", seed, "-rpc-addr", rpc]
+    with closing(harness.Process(argv, "a")) as agent:
+        agent.wait(lambda line: "Log data will now stream" in line, "it starts")
+        argv = [sys.executable, str(FLEET_MEMBER), "anna", address, seed]
+        with closing(harness.Process(argv, "anna")) as anna:
+            anna.wait(lambda line: line == "member 'a' alive", "it joins")
+
+            def answers() -> bool:
+                answer = ask("query", "-format=json", "-timeout=500ms", "owner", "customer 17")
+                return bool(json.loads(answer)["Responses"] == {"anna": "anna"})
+
+            harness.until(answers, "it answers", anna, agent)
+            ask("event", "deploy", "v42")
+            anna.wait(lambda line: line == "event 'deploy' b'v42'", "it gets the event")
+            assert interrupted(anna) == 0
+            agent.wait(lambda line: "EventMemberLeave: anna" in line, "it leaves")

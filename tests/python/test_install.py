@@ -77,8 +77,8 @@ def test_from_the_wheel(python: Path) -> None:
     run(python, "-m", "pip", "install", wheel)
     check(python)
     maps = run(python, "-c", "import gossipod; print(open('/proc/self/maps').read())")
-    own = set(re.findall(r"/gossipod\.libs/(lib[a-z]+)", maps))
-    assert own >= {"libcrypto", "libcares", "liburing"}, maps
+    own = set(re.findall(r"/gossipod\.libs/(lib[a-z0-9]+)", maps))
+    assert own >= {"libcrypto", "libcares", "liburing", "libre2"}, maps
 
 
 def test_wheel_contents() -> None:

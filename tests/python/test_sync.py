@@ -1,5 +1,6 @@
 """The node without asyncio."""
 
+import os
 import signal
 import socket
 import subprocess
@@ -115,3 +116,24 @@ def test_ctrl_c_interrupts_and_leaves_gracefully(options: Options, wait: str) ->
             _, said = program.communicate(timeout=PATIENCE)
         assert b"KeyboardInterrupt" in said
         assert any(isinstance(event, Left) for event in anna.events(timeout=1))
+
+
+CYCLE = """
+import gc, gossipod.sync
+class Owner:
+    def __del__(self):
+        self.node.stop()
+        print(self.node.running)
+node = gossipod.sync.Node("anna", port=0)
+node.start()
+node.owner = Owner()
+node.owner.node = node
+del node
+gc.collect()
+"""
+
+
+def test_a_finalizer_in_a_cycle_may_use_the_node() -> None:
+    environment = {**os.environ, "MALLOC_PERTURB_": "165"}  # overwrites freed memory
+    said = subprocess.check_output([sys.executable, "-c", CYCLE], env=environment, timeout=PATIENCE)
+    assert said == b"False\n"

@@ -1,0 +1,242 @@
+"""What the asyncio Serf member and the synchronous one share: methods that need no waiting, and
+functions that prepare the operations that each waits for in its own way.
+"""
+
+import json
+import math
+import os
+import select
+from collections import deque
+from collections.abc import Callable, Iterable, Mapping
+from pathlib import Path
+from typing import Any, TypeAlias, Unpack, get_args
+
+from gossipod import _library, _serf_values, options
+from gossipod._core import DEFAULT_BIND, Core, Done, c_key, listed
+from gossipod._library import Data, check, encoded, ffi, lib
+from gossipod._serf_values import Arguments
+from gossipod.errors import ConfigError
+from gossipod.events import Isolated, Message, Reconnected
+from gossipod.serf import (
+    KeyAction,
+    KeyReport,
+    NameLost,
+    Query,
+    Reply,
+    SerfEvent,
+    SerfMember,
+    Status,
+)
+
+Begin: TypeAlias = Callable[[Any, int], None]  # starts an operation, given the node and a tag
+
+
+class SerfCore(Core[SerfEvent]):
+    """A member with the Serf layer."""
+
+    _leave_timeout = math.inf  # the options broadcast_timeout and leave_propagate_delay bound it
+
+    def __init__(
+        self,
+        name: str,
+        *,
+        bind: str = DEFAULT_BIND,
+        seeds: Iterable[str] = (),
+        keys: Iterable[bytes | str] = (),
+        tags: Mapping[str, str] | None = None,
+        **more: Unpack[options.SerfOptions],
+    ) -> None:
+        if "metadata" in more:
+            raise TypeError("a Serf member has no option 'metadata': use tags")
+        self._pending: deque[SerfEvent] = deque()
+        own = options.kinds(serf=True)
+        if path := more.get("keyring_path"):
+            keys = _stored_keys(path) or keys
+        shared = {option: value for option, value in more.items() if option not in own}
+        self._configure(name, bind, seeds, keys, shared)
+        for option, value in more.items():
+            if option in own:
+                options.apply(self._config, option, value, serf=True)
+        error = _library.new_error()
+        for key, text in _serf_values.encoded_tags({} if tags is None else tags):
+            check(lib.gossipod_config_set_tag(self._config, key, len(key), text, len(text), error),
+                  error)
+
+    def members(self, *, everyone: bool = False) -> dict[str, SerfMember]:
+        """The alive members by name. `everyone` adds those that are leaving, left or failed."""
+        taken = lib.gossipod_serf_members_take(self._started())
+        if not taken:
+            raise MemoryError
+        try:
+            found = []
+            while member := lib.gossipod_serf_members_next(taken):
+                if everyone or member.status == Status.ALIVE:
+                    found.append(_serf_values.to_member(member))
+            return {member.name: member for member in found}
+        finally:
+            lib.gossipod_serf_members_free(taken)
+
+    def rtt(self, member: str, other: str = "") -> float:
+        """Estimates the round-trip time in seconds between `member` and `other`, or this node.
+        Sends nothing. Raises UnknownMember until this node has probed them.
+        """
+        one, two = encoded(member), encoded(other)
+        time, error = ffi.new("int64_t*"), _library.new_error()
+        check(lib.gossipod_rtt(self._started(), one, len(one), two, len(two), time, error), error)
+        return float(time[0] / 1e9)
+
+    def _choose_leave(self, restart: bool) -> Begin:
+        """Remembers the choice, because a later plain leave would clear the snapshot."""
+        begin: Begin = lib.gossipod_begin_leave_for_restart if restart else lib.gossipod_begin_leave
+        self._begin_leave = begin
+        return begin
+
+    def _launch(self, node: Any, error: Any) -> int:
+        return int(lib.gossipod_serf_start(self._config, ffi.NULL, ffi.NULL, node, error))
+
+    def _event_descriptors(self) -> list[int]:
+        return [*super()._event_descriptors(), lib.gossipod_serf_event_descriptor(self._own())]
+
+    def _next_event(self, longest: int = 0) -> SerfEvent | None:
+        event = self._queued_event()
+        if event is None and longest > 0 and not self._over():
+            polled = select.poll()
+            for descriptor in self._event_descriptors():
+                polled.register(descriptor, select.POLLIN)
+            polled.poll(math.ceil(longest / 1e6))
+            event = self._queued_event()
+        if isinstance(event, NameLost):
+            self.stop()
+        return event
+
+    def _queued_event(self) -> SerfEvent | None:
+        """Merges the library's two event queues."""
+        if not self._pending and (event := lib.gossipod_next_serf_event(self._started(), 0)):
+            try:
+                self._pending.extend(_serf_values.to_events(event))
+            finally:
+                lib.gossipod_serf_event_free(event)
+        try:
+            return self._pending.popleft()  # another thread may have taken it
+        except IndexError:
+            plain = self._next_plain_event()
+            assert plain is None or isinstance(plain, Message | Isolated | Reconnected)
+            return plain
+
+
+class ReplyCursor:
+    """The replies to one query. The operation `fetch` adds the next one, if any, to `inbox`."""
+
+    def __init__(self, node: SerfCore, sent: Done) -> None:
+        self.inbox: deque[Reply] = deque()
+        self.tag = 0  # of the latest fetch
+        self._inboxes = node._inboxes
+        self._query = sent.query
+
+    def fetch(self, node: Any, tag: int) -> None:
+        self.tag = tag
+        self._inboxes[tag] = self.inbox
+        lib.gossipod_begin_query_next(node, self._query, tag)
+
+
+def _stored_keys(path: str | os.PathLike[str]) -> list[str]:
+    """Reads a keyring file. Returns no keys if it does not exist."""
+    try:
+        keys = json.loads(Path(path).read_bytes())
+        if not isinstance(keys, list) or not keys or not all(isinstance(k, str) for k in keys):
+            raise ValueError("expected a JSON list of base64 keys")
+        for key in keys:
+            c_key(key)
+    except FileNotFoundError:
+        return []
+    except (OSError, ValueError) as error:
+        raise ConfigError(f"cannot read {os.fspath(path)}: {error}", "keyring_path") from error
+    return keys
+
+
+# --- Operations
+
+
+def _call(begin: Callable[..., None], *arguments: Any, kept: object = None) -> Begin:
+    """`kept` owns the memory that the arguments point to."""
+    def start(node: Any, tag: int, _kept: object = kept) -> None:
+        begin(node, *arguments, tag)
+
+    return start
+
+
+def _sized(data: bytes) -> tuple[bytes, int]:
+    return data, len(data)
+
+
+def _payload(payload: Data) -> tuple[bytes, int]:
+    return _sized(_library.bytes_of("payload", payload))
+
+
+def join(seeds: Iterable[str], replay: bool) -> Begin:
+    texts, kept = _library.c_texts("seeds", listed(seeds))
+    begin = lib.gossipod_begin_join_replaying if replay else lib.gossipod_begin_join
+    return _call(begin, texts, len(kept), kept=kept)
+
+
+def force_leave(member: str, prune: bool) -> Begin:
+    return _call(lib.gossipod_begin_force_leave, *_sized(encoded(member)), prune)
+
+
+def set_tags(tags: Mapping[str, str]) -> Begin:
+    made = Arguments()
+    return _call(lib.gossipod_begin_set_tags, made.tags(tags), len(tags), kept=made)
+
+
+def send_event(name: str, payload: Data, coalesce: bool) -> Begin:
+    return _call(lib.gossipod_begin_send_event, *_sized(encoded(name)), *_payload(payload),
+                 coalesce)
+
+
+def query(
+    name: str,
+    payload: Data,
+    nodes: Iterable[str],
+    tags: Mapping[str, str] | None,
+    acks: bool,
+    relay_factor: int,
+    timeout: float | None,
+) -> Begin:
+    if not 0 <= relay_factor <= 255:
+        raise ConfigError(f"{relay_factor}: must be between 0 and 255", "relay_factor")
+    duration = 0 if timeout is None else options.to_number("timeout", "time", timeout)
+    if timeout is not None and duration <= 0:
+        raise ConfigError(f"{timeout}: must be greater than zero", "timeout")
+    made = Arguments()
+    names = [made.data(encoded(node)) for node in listed(nodes)]
+    patterns = made.tags({} if tags is None else tags)
+    settings = ffi.new("gossipod_query_options*", {
+        "struct_size": ffi.sizeof("gossipod_query_options"),
+        "nodes": made.array("gossipod_bytes", names),
+        "node_count": len(names),
+        "tags": patterns,
+        "tag_count": len(patterns),
+        "timeout": duration,
+        "acks": acks,
+        "relay_factor": relay_factor,
+    })
+    return _call(lib.gossipod_begin_send_query, *_sized(encoded(name)), *_payload(payload),
+                 settings, kept=made)
+
+
+def respond(asked: Query, payload: Data) -> Begin:
+    return _call(lib.gossipod_begin_respond, asked.id, *_payload(payload))
+
+
+def cluster_keys(action: KeyAction, key: bytes | str | None) -> Begin:
+    if action not in get_args(KeyAction):
+        raise ConfigError(f"{action!r}: must be one of {', '.join(get_args(KeyAction))}", "action")
+    if (key is None) != (action == "list"):
+        raise TypeError(f"{action!r} {'needs a' if key is None else 'takes no'} key")
+    number = getattr(lib, f"GOSSIPOD_KEYS_{action.upper()}")
+    return _call(lib.gossipod_begin_cluster_keys, number, ffi.NULL if key is None else c_key(key))
+
+
+def report_of(done: Done) -> KeyReport:
+    assert done.report is not None
+    return done.report
