@@ -24,6 +24,10 @@ struct Free {
   void operator()(gossipod_event* event) const { gossipod_event_free(event); }
   void operator()(gossipod_done* done) const { gossipod_done_free(done); }
   void operator()(gossipod_stats* stats) const { gossipod_stats_free(stats); }
+  void operator()(gossipod_serf_members* members) const { gossipod_serf_members_free(members); }
+  void operator()(gossipod_serf_event* event) const { gossipod_serf_event_free(event); }
+  void operator()(gossipod_query* query) const { gossipod_query_free(query); }
+  void operator()(gossipod_rendezvous* work) const { gossipod_rendezvous_free(work); }
 };
 template <class T>
 using Own = std::unique_ptr<T, Free>;
