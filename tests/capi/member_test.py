@@ -114,7 +114,8 @@ class Member(unittest.TestCase):
 
     def test_a_plain_member_of_a_fleet_is_told_the_remedy(self):
         address, _ = self.started_agent()
-        self.started("member", "bert", "127.0.0.1:0", address).wait_for(".*gossipod_serf_start.*")
+        member = self.started("member", "bert", "127.0.0.1:0", address)
+        member.wait_for(".*belongs to an agent fleet.*Serf API.*")
 
     def test_matches_the_manual(self):
         page = (ROOT / "docs" / "c.md").read_text(encoding="utf-8")
