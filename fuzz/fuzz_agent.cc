@@ -1,5 +1,6 @@
-// Parses the input as a config file, a keyring, a tags file and an mDNS packet. Every file error
-// must name its line, and everything that is encoded must decode again.
+// Parses the input as a config file, a keyring, a tags file, a maintenance file, a services tag and
+// an mDNS packet. Every file error must name its line, and everything that is encoded must decode
+// again.
 #include <gossipod/assert.h>
 #include <gossipod/bytes.h>
 
@@ -7,6 +8,8 @@
 #include "app/agent/config/state_files.h"
 #include "app/agent/mdns/mdns_service.h"
 #include "app/agent/scripts/event_script.h"
+#include "app/agent/services/maintenance.h"
+#include "app/services/service_tag.h"
 
 namespace {
 
@@ -32,6 +35,13 @@ void read_as_files(std::string_view bytes) {
   if (const auto tags = tags_of(*json, "f"); accepted(tags)) {
     GOSSIPOD_ASSERT(*tags_of(*parse_json(json_text(*tags), "f"), "f") == *tags);
   }
+  accepted(maintenance_of(*json, "f"));
+}
+
+void read_as_services(std::string_view text) {
+  const auto list = decode_services(text);
+  GOSSIPOD_ASSERT(services_of({{std::string{services_tag}, std::string{text}}}).malformed == !list);
+  if (list) GOSSIPOD_ASSERT(decode_services(encode_services(*list)) == list);
 }
 
 void read_as_packet(std::string_view bytes) {
@@ -48,6 +58,7 @@ void read_as_packet(std::string_view bytes) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   read_as_files(as_text({data, size}));
+  read_as_services(as_text({data, size}));
   read_as_packet(as_text({data, size}));
   return 0;
 }

@@ -3,6 +3,7 @@ gossipod_app_sources(agent agent.cc agent_command.cc join_status.cc joiner.cc ta
   watchdog.cc)
 add_subdirectory(config)
 add_subdirectory(scripts)
+add_subdirectory(services)
 add_subdirectory(log)
 add_subdirectory(mdns)
 add_subdirectory(rpc)

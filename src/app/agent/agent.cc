@@ -29,7 +29,8 @@ std::string event_title(const serf::Event& event) {
 
 Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
              const CommandLine& command_line, const Settings& settings, const NodeSetup& setup,
-             Serf& node, ServiceDiscovery& discovery)
+             Serf& node, ServiceDiscovery& discovery, const MaintenanceFile& maintenance_file,
+             const Maintenance& maintenance)
     : io_{io},
       console_{console},
       log_{log},
@@ -40,7 +41,13 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
       discovery_{discovery},
       log_level_{*parse_level(settings.log_level)},
       configured_tags_{settings.tags},
-      tags_{io, node, setup.options, ServiceDiscovery::tags(settings), settings.tags_file},
+      tags_{io,
+            node,
+            setup.options,
+            ServiceDiscovery::tags(settings),
+            settings.tags_file,
+            encode_services(initial_services(settings.services, maintenance))},
+      services_{io, log, tags_, maintenance_file, maintenance},
       joiner_{io, node, log, settings},
       join_status_{io, [this](JoinStatus::State state) { on_join_state(state); }},
       mdns_{io, node, joiner_, log},
@@ -56,6 +63,7 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
 // --- Startup
 
 Result<int> Agent::run() {
+  discovery_.set_service_listener([this](const auto& changes) { on_service_changes(changes); });
   const auto addresses = discovery_.start(node_, setup_.config, *this);
   if (!addresses) return addresses.error();
   if (auto started = start_log(); !started) return started.error();
@@ -67,6 +75,7 @@ Result<int> Agent::run() {
   if (!rpc_address) return rpc_address.error();
   print_banner(*rpc_address, *addresses);
   scripts_.configure(settings_);
+  services_.configure(settings_.services);
   watch_signals();
   watch_events();
   asio::post(io_, [this] { start_joining(); });  // after the records of the node's start
@@ -204,6 +213,13 @@ bool Agent::take_event() {
   return true;
 }
 
+void Agent::on_service_changes(const std::vector<ServiceChange>& changes) {
+  if (phase_ >= Phase::draining) return;
+  scripts_.on_service_changes(changes);
+  if (!server_) return;
+  for (const ServiceChange& change : changes) server_->on_service_change(change);
+}
+
 Scripts::Hooks Agent::script_hooks() {
   Scripts::Hooks hooks;
   hooks.self = [this] { return serf::Member{.name = settings_.node_name, .tags = tags_.tags()}; };
@@ -257,11 +273,11 @@ void Agent::shut_down() {
   asio::post(io_, [this] { drain(); });
 }
 
-void Agent::maintain(const rpc::MaintenanceChange&, SerfAsync::Done<void> done) {
-  on_io(io_, std::move(done))(Error{Errc::unsupported, "", "not available yet"});
+void Agent::maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done) {
+  services_.maintain(change, std::move(done));
 }
 
-std::string Agent::local_services() const { return R"({"maintenance":null,"services":[]})"; }
+std::string Agent::local_services() const { return services_.json(); }
 
 void Agent::services(const std::string& name, bool all, const SerfAsync::Done<std::string>& done) {
   discovery_.services(name, all, done);
@@ -334,28 +350,36 @@ void Agent::reload() {
   console_.say("Reloading configuration...");
   if (ready_) notify_service_manager("RELOADING=1");
   const auto fresh = command_line_.settings();
-  if (fresh) {
-    for (const std::string& note : fresh->notes) console_.say(note);
-    log_level_ = *parse_level(fresh->log_level);
-    scripts_.configure(*fresh);
-    reload_tags(fresh->tags);
-    for (const Setting& setting : all_settings()) {
-      if (!setting.differs(settings_, *fresh) || std::ranges::count(reloaded_keys, setting.key) > 0)
-        continue;
-      console_.say(fmt::format("Warning: the new '{}' needs a restart", setting.key));
-    }
-  } else {
-    console_.error(to_string(fresh.error()));
+  const Result<void> applied = fresh ? apply_settings(*fresh) : fresh.error();
+  if (!applied) {
+    console_.error(to_string(applied.error()));
     console_.error("Failed to reload configs");
   }
   if (ready_)
-    notify_service_manager(fresh ? "READY=1\nSTATUS=Running"
-                                 : "READY=1\nSTATUS=Running; the last reload failed");
+    notify_service_manager(applied ? "READY=1\nSTATUS=Running"
+                                   : "READY=1\nSTATUS=Running; the last reload failed");
 }
 
-// Applies only the tags that changed in the files, so tags set by clients are preserved.
-void Agent::reload_tags(const serf::Tags& tags) {
-  if (tags == configured_tags_) return;
+// Changes nothing if it fails.
+Result<void> Agent::apply_settings(const Settings& fresh) {
+  if (auto fit = check_services_fit(fresh.services, services_.maintenance(),
+                                    tags_.tags_after(reloaded_tags(fresh.tags)), tags_.protocol());
+      !fit)
+    return fit;
+  for (const std::string& note : fresh.notes) console_.say(note);
+  log_level_ = *parse_level(fresh.log_level);
+  scripts_.configure(fresh);
+  reload_tags_and_services(fresh);
+  for (const Setting& setting : all_settings()) {
+    if (!setting.differs(settings_, fresh) || std::ranges::count(reloaded_keys, setting.key) > 0)
+      continue;
+    console_.say(fmt::format("Warning: the new '{}' needs a restart", setting.key));
+  }
+  return {};
+}
+
+// Only the tags that changed in the files, so tags set by clients are preserved.
+TagKeeper::Change Agent::reloaded_tags(const serf::Tags& tags) const {
   TagKeeper::Change change{tags};
   for (const auto& [name, value] : configured_tags_) {
     const auto now = tags.find(name);
@@ -365,7 +389,16 @@ void Agent::reload_tags(const serf::Tags& tags) {
       change.set.erase(name);
     }
   }
-  change.done = [this, before = std::exchange(configured_tags_, tags)](const Result<void>& result) {
+  return change;
+}
+
+// One change, because either may need the room that the other gives up.
+void Agent::reload_tags_and_services(const Settings& fresh) {
+  TagKeeper::Change change = reloaded_tags(fresh.tags);
+  change.longest_services = longest_services_tag(fresh.services, services_.maintenance());
+  change.on_accepted = [this, services = fresh.services] { services_.configure(services); };
+  change.done = [this,
+                 before = std::exchange(configured_tags_, fresh.tags)](const Result<void>& result) {
     if (result) return;
     if (result.error().code != Errc::timed_out) configured_tags_ = before;
     console_.error("Failed to update tags: " + to_string(result.error()));
@@ -380,6 +413,7 @@ void Agent::begin_stopping() {
   phase_ = Phase::leaving;
   discovery_.on_leaving();
   notify_service_manager("STOPPING=1");
+  services_.stop();
   joiner_.stop_retrying();
   mdns_.stop();
 }

@@ -21,6 +21,7 @@
 #include "app/agent/mdns/discovery.h"
 #include "app/agent/rpc/server.h"
 #include "app/agent/scripts/scripts.h"
+#include "app/agent/services/local_services.h"
 #include "app/agent/tag_keeper.h"
 #include "app/agent/watchdog.h"
 #include "app/os/signals.h"
@@ -29,10 +30,12 @@ namespace gossipod::app::agent {
 
 class Agent final : private rpc::Backend {
  public:
-  // Borrows all arguments. The io_context must not run after this object is destroyed.
+  // Borrows the arguments up to `discovery`. The io_context must not run after this object is
+  // destroyed.
   Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
         const CommandLine& command_line, const Settings& settings, const NodeSetup& setup,
-        Serf& node, ServiceDiscovery& discovery);
+        Serf& node, ServiceDiscovery& discovery, const MaintenanceFile& maintenance_file,
+        const Maintenance& maintenance);
   ~Agent() override {
     node_.stop();
     discovery_.stop();
@@ -70,6 +73,7 @@ class Agent final : private rpc::Backend {
 
   void watch_events();
   bool take_event();
+  void on_service_changes(const std::vector<ServiceChange>& changes);
   Scripts::Hooks script_hooks();
   [[nodiscard]] std::vector<Reading> readings() const;
 
@@ -77,7 +81,9 @@ class Agent final : private rpc::Backend {
   void on_signal(int number);
   void on_stop_signal(bool graceful);
   void reload();
-  void reload_tags(const serf::Tags& tags);
+  Result<void> apply_settings(const Settings& fresh);
+  [[nodiscard]] TagKeeper::Change reloaded_tags(const serf::Tags& tags) const;
+  void reload_tags_and_services(const Settings& fresh);
 
   void begin_stopping();
   void begin_leaving();
@@ -104,6 +110,7 @@ class Agent final : private rpc::Backend {
 
   Log::Subscription log_output_;
   TagKeeper tags_;
+  LocalServices services_;
   Joiner joiner_;
   JoinStatus join_status_;
   MdnsDiscovery mdns_;

@@ -34,6 +34,17 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
   for (const auto& [name, value] : ServiceDiscovery::tags(*settings))
     setup->options.tags[name] = value;
   if (const auto checked = check_startup(*settings, *setup); !checked) return checked.error();
+  const MaintenanceFile maintenance_file{*settings, setup->config.bind.port};
+  const auto maintenance = maintenance_file.read();
+  if (!maintenance) return maintenance.error();
+  serf::Options options = setup->options;
+  if (auto fit =
+          check_services_fit(settings->services, *maintenance, options.tags, options.protocol);
+      !fit)
+    return fit.error();
+  // A drained service must not be listed even for a moment.
+  options.tags = with_services(options.tags,
+                               encode_services(initial_services(settings->services, *maintenance)));
   if (command_line->validate_only()) {
     // A real start makes these checks itself, and must read a token file only once: it may be a
     // pipe.
@@ -58,14 +69,15 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
       std::make_shared<FactLog>(io, log, parse_level(settings->log_level) == Log::Level::trace);
   parts.observer = facts;
   ServiceDiscovery discovery{io, log, *settings, parts};
-  auto node =
-      start_with_retry([&] { return Serf::start(setup->config, setup->options, nullptr, parts); });
+  auto node = start_with_retry([&] { return Serf::start(setup->config, options, nullptr, parts); });
   if (!node) return start_error(*settings, node.error());
   // From here on only the node's keyring holds keys, so that removing one there erases it.
   command_line->forget_key();
   replace_with_checksum(settings->encrypt_key);
   for (auto& key : setup->config.keys) wipe(key);
-  return Agent{io, console, log, *facts, *command_line, *settings, *setup, *node, discovery}.run();
+  Agent agent(io, console, log, *facts, *command_line, *settings, *setup, *node, discovery,
+              maintenance_file, *maintenance);
+  return agent.run();
 }
 
 }  // namespace

@@ -4,18 +4,25 @@
 
 #include "app/agent/config/state_files.h"
 #include "app/net/on_io.h"
+#include "app/services/service_tag.h"
 #include "serf/messages.h"
 
 namespace gossipod::app::agent {
 
+serf::Tags with_services(serf::Tags tags, const std::string& services) {
+  if (!services.empty()) tags[std::string{services_tag}] = services;
+  return tags;
+}
+
 TagKeeper::TagKeeper(asio::io_context& io, Serf& node, const serf::Options& options,
-                     serf::Tags fixed, std::string file)
+                     serf::Tags fixed, std::string file, std::string services)
     : io_{io},
       node_{node},
       protocol_{options.protocol},
       tags_{options.tags},
       fixed_{std::move(fixed)},
-      file_{std::move(file)} {}
+      file_{std::move(file)},
+      services_{std::move(services)} {}
 
 void TagKeeper::change(Change change) {
   constexpr std::size_t changes_max = 256;
@@ -27,18 +34,41 @@ void TagKeeper::change(Change change) {
   if (changes_.size() == 1) start_change();
 }
 
-void TagKeeper::start_change() {
+serf::Tags TagKeeper::tags_after(const Change& change) const {
   serf::Tags next = tags_;
-  for (const std::string& name : changes_.front().remove) next.erase(name);
-  for (const auto& [name, value] : changes_.front().set) next[name] = value;
+  for (const std::string& name : change.remove) next.erase(name);
+  for (const auto& [name, value] : change.set) next[name] = value;
   for (const auto& [name, value] : fixed_) next[name] = value;
+  return next;
+}
+
+void TagKeeper::set_services(std::string value, std::string longest, SerfAsync::Done<void> done) {
+  longest_services_ = std::move(longest);
+  if (value == services_ && !done) return;
+  services_ = std::move(value);
+  if (!done) done = [](const Result<void>&) {};  // anti-entropy repairs a timeout
+  SerfAsync::set_tags(node_, with_services(tags_, services_), {}, on_io(io_, std::move(done)));
+}
+
+void TagKeeper::start_change() {
+  const Change& change = changes_.front();
+  const serf::Tags next = tags_after(change);
+  const std::string longest = change.longest_services.value_or(longest_services_);
 
   const auto done = on_io<void>(io_, [this](const Result<void>& result) { finish_change(result); });
   // Tags that are too large must never reach the file, or the next start would fail.
-  if (const auto encoded = serf::encode_tags(next, protocol_); !encoded)
-    return done(encoded.error());
-  if (const auto stored = store(next); !stored) return done(stored);
-  SerfAsync::set_tags(node_, next, {}, done);
+  if (auto encoded = serf::encode_tags(with_services(next, longest), protocol_); !encoded) {
+    Error error = encoded.error();
+    if (!longest.empty())
+      error.detail += ", of which services take " + std::to_string(longest.size());
+    return done(error);
+  }
+  const bool only_services = change.on_accepted && next == tags_;
+  if (const auto stored = only_services ? Result<void>{} : store(next); !stored)
+    return done(stored);
+  if (change.on_accepted) change.on_accepted();
+  if (only_services) return done({});
+  SerfAsync::set_tags(node_, with_services(tags_, services_), {}, done);
 }
 
 void TagKeeper::finish_change(const Result<void>& result) {

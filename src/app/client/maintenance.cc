@@ -1,14 +1,65 @@
 // maint: drains or restores a service or a host.
+#include <fmt/format.h>
+
+#include <ctime>
+#include <string>
+#include <utility>
+#include <vector>
+
 #include "app/client/invocation.h"
 #include "app/client/json_report.h"
+#include "app/text/text.h"
 
 namespace gossipod::app::client {
+namespace {
+
+std::string maintenance_text(const Report& report) {
+  std::vector<Row> rows;
+  const auto add = [&](std::string what, const Report& drain) {
+    if (drain.is_null()) return;
+    rows.push_back({std::move(what),
+                    local_time("in maintenance since %F %T", drain.at("since").get<std::time_t>()),
+                    drain.at("reason")});
+  };
+  add("host", report.at("maintenance"));
+  for (const Report& service : report.at("services")) {
+    std::string title = "service " + service.at("name").get<std::string>();
+    if (const Report& port = service.at("port"); !port.is_null())
+      title += fmt::format(":{}", port.get<int>());
+    add(std::move(title), service.at("maintenance"));
+  }
+  return rows.empty() ? "Nothing is in maintenance" : columns(std::move(rows));
+}
+
+}  // namespace
 
 int run_maint(Invocation& invocation) {
+  std::string format;
+  bool enable = false;
+  bool disable = false;
+  bool has_service = false;
+  rpc::MaintenanceRequest request;
+  Flags& flags = invocation.flags();
+  flags.add("enable", "Drain the service, or the whole host without -service", enable);
+  flags.add("disable", "Restore the service, or the host without -service", disable);
+  flags.add("service NAME", "One of this agent's services: NAME, NAME:PORT or its id",
+            [&](const std::string& name) {
+              request.service = name;
+              // An unset shell variable must not drain the host, nor a repeated flag be lost.
+              return !name.empty() && !std::exchange(has_service, true);
+            });
+  flags.add("reason TEXT", "Why it is drained; shown on this agent only", request.reason);
+  invocation.add_format_flag(format);
   if (const auto code = invocation.parse()) return *code;
-  return show_report(
-      invocation, "json", rpc::MaintenanceRequest{}, [](const Report&) { return std::string{}; },
-      [](const Report&) { return 0; });
+  if (!invocation.arguments().empty())
+    return invocation.usage_error("Unexpected argument; write: maint -enable -service NAME");
+  if (enable && disable) return invocation.usage_error("Give only one of -enable and -disable");
+  if (!enable && !request.reason.empty()) return invocation.usage_error("-reason needs -enable");
+  if (!enable && !disable && has_service)
+    return invocation.usage_error("-service needs -enable or -disable");
+  if (enable || disable) request.action = enable ? "enable" : "disable";
+  return show_report(invocation, format, request, maintenance_text,
+                     [](const Report&) { return 0; });
 }
 
 }  // namespace gossipod::app::client

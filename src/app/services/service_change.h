@@ -16,6 +16,13 @@ struct ServiceChange {
   std::string name{};
   std::optional<ServiceHealth> before{};  // nullopt: it is new
   std::optional<ServiceHealth> after{};   // nullopt: it was removed, or its member left
+
+  [[nodiscard]] std::string_view before_name() const {
+    return before ? health_name(*before) : "none";
+  }
+  [[nodiscard]] std::string_view after_name() const {
+    return after ? health_name(*after) : "removed";
+  }
 };
 
 }  // namespace gossipod::app

@@ -62,7 +62,7 @@ Result<void> check_settings(const Settings& settings) {
           handler,
           fmt::format("Invalid event script: Event '{}' invoking '{}'; before the first = write "
                       "member-join, member-leave, member-failed, member-update, member-reap, "
-                      "user[:NAME], query[:NAME] or *",
+                      "user[:NAME], query[:NAME], service[:NAME] or *",
                       script.filter.event, script.command));
     }
   }

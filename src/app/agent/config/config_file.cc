@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "app/agent/config/service_config.h"
 #include "app/options/flag_hint.h"
 #include "app/options/front_ends.h"
 #include "app/text/text.h"
@@ -25,6 +26,8 @@ bool is_plain_string(const JsonValue& value) {
 }
 
 std::string key_advice(const std::string& key) {
+  if (edit_distance(lower_case(key), "services") <= 2) return "the nearest is 'services'";
+  if (key == "check" || key == "checks") return "a check belongs inside one of the 'services'";
   const options::Option* const option = options::find(key);
   if (option == nullptr) return fmt::format("the nearest is '{}'", nearest_setting(key).first->key);
   const Spelling spelling = agent_key_of(*option);
@@ -56,6 +59,11 @@ Result<void> merge_object(Settings& settings, const JsonValue& object, const std
   for (const JsonValue& item : object.items) {
     const std::string key = upper_case(prefix + item.key);
     const std::string shown = prefix + item.key.substr(0, shown_key_bytes_max);
+    // Repeating these keys adds services, as it does across files.
+    if (key == "SERVICES" || key == "SERVICE") {
+      if (auto merged = merge_services(settings.services, item, path); !merged) return merged;
+      continue;
+    }
     if (last[key] != &item) {
       settings.notes.push_back(
           fmt::format("Warning: '{}' is ignored, since line {} sets it again ({})", shown,

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <type_traits>
 
+#include "app/agent/config/service_config.h"
 #include "app/agent/log/syslog.h"
 #include "app/agent/mdns/discovery.h"
 #include "app/net/socket_address.h"
@@ -40,6 +41,29 @@ SettingJson own_value(const Setting& setting, const Settings& settings) {
     }
   };
   return std::visit(convert, setting.value_in(settings));
+}
+
+// Header values and bodies are hidden, because they often hold credentials.
+SettingJson check_settings_json(const NamedCheck& named) {
+  const CheckDefinition& check = named.definition;
+  SettingJson json{{"name", named.name}};
+  if (check.args.empty()) json[std::string{kind_name(check.kind)}] = check.target;
+  if (!check.args.empty()) json["args"] = check.args;
+  if (check.kind == CheckDefinition::Kind::http) json["method"] = check.method;
+  for (const auto& [name, value] : check.headers) json["header"][name].push_back("<hidden>");
+  if (!check.body.empty()) json["body"] = "<hidden>";
+  json["interval"] = to_text(check.interval);
+  json["timeout"] = to_text(check.timeout);
+  json["success_before_passing"] = check.success_before_passing;
+  json["failures_before_critical"] = check.failures_before_critical;
+  return json;
+}
+
+SettingJson service_settings_json(const ServiceDefinition& service) {
+  SettingJson json{{"name", service.name}, {"id", service.id}, {"port", service.port}};
+  SettingJson& checks = json["checks"] = SettingJson::array();
+  for (const NamedCheck& check : service.checks) checks.push_back(check_settings_json(check));
+  return json;
 }
 
 }  // namespace
@@ -78,6 +102,8 @@ std::string effective_settings(const Settings& settings, const Config& config) {
         setting.option() == nullptr ? own_value(setting, settings)
                                     : library_value(*setting.option(), settings, config);
   }
+  for (const ServiceDefinition& service : settings.services)
+    json["services"].push_back(service_settings_json(service));
   // The key may come from GOSSIPOD_KEY or from systemd.
   if (!config.keys.empty() && settings.keyring_file.empty()) json["encrypt_key"] = "<hidden>";
   return json.dump(2, ' ', true, SettingJson::error_handler_t::replace) + "\n";

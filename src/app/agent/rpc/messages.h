@@ -127,6 +127,22 @@ struct EventRecord {
       field("Coalesce", &M::coalesce)};
 };
 
+// A gossipod extension, sent only for the filter "service".
+struct ServiceRecord {
+  std::string event = "service";
+  std::string name{};
+  std::string node{};
+  std::string address{};
+  std::uint64_t port = 0;
+  std::string health{};    // or "removed"
+  std::string previous{};  // or "none"
+  using M = ServiceRecord;
+  static constexpr std::tuple fields{field("Event", &M::event),      field("Name", &M::name),
+                                     field("Node", &M::node),        field("Address", &M::address),
+                                     field("Port", &M::port),        field("Health", &M::health),
+                                     field("Previous", &M::previous)};
+};
+
 struct LogRecord {
   std::string line{};
   static constexpr std::tuple fields{field("Log", &LogRecord::line)};

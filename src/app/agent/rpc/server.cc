@@ -88,6 +88,10 @@ void Server::on_event(const serf::Event& event) {
   for (const auto& session : state_->sessions) session->on_event(event);
 }
 
+void Server::on_service_change(const ServiceChange& change) {
+  for (const auto& session : state_->sessions) session->on_service_change(change);
+}
+
 Server::Counts Server::counts() const { return state_->context.counts; }
 
 }  // namespace gossipod::app::agent::rpc

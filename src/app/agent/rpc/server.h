@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "app/agent/log/log.h"
+#include "app/services/service_change.h"
 
 namespace gossipod::app::agent::rpc {
 
@@ -69,6 +70,7 @@ class Server {
   Result<std::string> listen(std::string_view address);
   // Forwards an event to the clients that stream events.
   void on_event(const serf::Event& event);
+  void on_service_change(const ServiceChange& change);
   [[nodiscard]] Counts counts() const;
 
  private:

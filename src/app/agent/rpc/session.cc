@@ -228,6 +228,19 @@ void Session::on_event(const serf::Event& event) {
   }
 }
 
+void Session::on_service_change(const ServiceChange& change) {
+  const auto matches = [&](const EventFilter& each) { return each.matches_service(change.name); };
+  for (const auto& [seq, filters] : streams_) {
+    if (std::ranges::none_of(filters, matches)) continue;
+    send_record(seq, ServiceRecord{.name = change.name,
+                                   .node = change.node,
+                                   .address = ip_to_string(change.address),
+                                   .port = change.address.port,
+                                   .health = std::string{change.after_name()},
+                                   .previous = std::string{change.before_name()}});
+  }
+}
+
 void Session::handle(const MonitorRequest& request) {
   const auto level = parse_level(request.level);
   if (!level) return answer("Unknown log level: " + upper_case(request.level));

@@ -40,6 +40,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
 
   [[nodiscard]] bool admitted() const { return connection_->admitted(); }
   void on_event(const serf::Event& event);
+  void on_service_change(const ServiceChange& change);
 
  private:
   using Clock = std::chrono::steady_clock;

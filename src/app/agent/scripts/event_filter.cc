@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "base/text.h"
+
 namespace gossipod::app::agent {
 namespace {
 
@@ -12,6 +14,8 @@ constexpr std::array<std::string_view, 7> event_names{
     "member-reap", "user",         "query"};
 
 EventFilter parse_event_filter(std::string_view word) {
+  if (word.starts_with("service:"))
+    return {std::string{service_event}, lower_case(word.substr(service_event.size() + 1))};
   if (!word.starts_with("user:") && !word.starts_with("query:")) return {std::string{word}};
   const std::size_t colon = word.find(':');
   return {std::string{word.substr(0, colon)}, std::string{word.substr(colon + 1)}};
@@ -20,7 +24,8 @@ EventFilter parse_event_filter(std::string_view word) {
 }  // namespace
 
 bool EventFilter::valid() const {
-  return event == "*" || std::count(event_names.begin(), event_names.end(), event) > 0;
+  return event == "*" || event == service_event ||
+         std::count(event_names.begin(), event_names.end(), event) > 0;
 }
 
 bool EventFilter::matches(const serf::Event& candidate) const {
@@ -28,6 +33,10 @@ bool EventFilter::matches(const serf::Event& candidate) const {
   if (kind >= event_names.size()) return false;  // Serf has no such event
   return event == "*" ||
          (event == event_names.at(kind) && (name.empty() || name == candidate.name));
+}
+
+bool EventFilter::matches_service(std::string_view service) const {
+  return event == service_event && (name.empty() || name == service);
 }
 
 std::vector<EventFilter> parse_event_filters(std::string_view list) {

@@ -9,12 +9,16 @@
 
 namespace gossipod::app::agent {
 
+inline constexpr std::string_view service_event = "service";
+
 struct EventFilter {
-  std::string event = "*";  // "member-join", "user", "query"
-  std::string name{};       // of a user event or query; empty matches any name
+  std::string event = "*";  // "member-join", "user", "query", "service"
+  std::string name{};       // of a user event, query or service; empty matches any name
 
   [[nodiscard]] bool valid() const;
   [[nodiscard]] bool matches(const serf::Event& candidate) const;
+  // "*" does not match, because handlers and clients written for Serf do not know this event.
+  [[nodiscard]] bool matches_service(std::string_view service) const;
   friend bool operator==(const EventFilter&, const EventFilter&) = default;
 };
 

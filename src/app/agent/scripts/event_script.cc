@@ -38,6 +38,25 @@ std::string input_column(std::string_view text) {
   return column;
 }
 
+using ScriptVariables = std::map<std::string, std::string, std::less<>>;
+
+std::vector<std::string> handler_environment(ScriptVariables added, const serf::Member& self) {
+  added["SERF_SELF_NAME"] = self.name;
+  added["SERF_SELF_ROLE"] = role_of(self);
+  for (const auto& [tag, value] : self.tags) added[tag_variable(tag)] = value;
+
+  std::vector<std::string> all;
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    const std::string_view pair = *entry;
+    const std::string_view name = pair.substr(0, pair.find('='));
+    const bool agent_only =
+        name == "NOTIFY_SOCKET" || name == "WATCHDOG_USEC" || name == "WATCHDOG_PID";
+    if (!agent_only && !added.contains(name)) all.emplace_back(pair);
+  }
+  for (const auto& [name, value] : added) all.push_back(fmt::format("{}={}", name, value));
+  return all;
+}
+
 }  // namespace
 
 std::vector<EventScript> parse_event_scripts(std::span<const std::string> handlers) {
@@ -53,10 +72,7 @@ std::vector<EventScript> parse_event_scripts(std::span<const std::string> handle
 }
 
 std::vector<std::string> script_environment(const serf::Event& event, const serf::Member& self) {
-  std::map<std::string, std::string, std::less<>> added{{"SERF_EVENT", to_string(event.kind)},
-                                                        {"SERF_SELF_NAME", self.name},
-                                                        {"SERF_SELF_ROLE", role_of(self)}};
-  for (const auto& [tag, value] : self.tags) added[tag_variable(tag)] = value;
+  ScriptVariables added{{"SERF_EVENT", to_string(event.kind)}};
   if (event.kind == serf::Event::Kind::user) {
     added["SERF_USER_EVENT"] = event.name;
     added["SERF_USER_LTIME"] = std::to_string(event.ltime);
@@ -64,17 +80,21 @@ std::vector<std::string> script_environment(const serf::Event& event, const serf
     added["SERF_QUERY_NAME"] = event.name;
     added["SERF_QUERY_LTIME"] = std::to_string(event.ltime);
   }
+  return handler_environment(std::move(added), self);
+}
 
-  std::vector<std::string> all;
-  for (char** entry = environ; *entry != nullptr; ++entry) {
-    const std::string_view pair = *entry;
-    const std::string_view name = pair.substr(0, pair.find('='));
-    const bool agent_only =
-        name == "NOTIFY_SOCKET" || name == "WATCHDOG_USEC" || name == "WATCHDOG_PID";
-    if (!agent_only && !added.contains(name)) all.emplace_back(pair);
+std::vector<std::string> service_script_environment(const serf::Member& self) {
+  return handler_environment({{"SERF_EVENT", std::string{service_event}}}, self);
+}
+
+std::string service_script_input(std::span<const ServiceChange> changes) {
+  std::string input;
+  for (const ServiceChange& change : changes) {
+    input += fmt::format("{}\t{}\t{}\t{}\t{}\t{}\n", input_column(change.name),
+                         input_column(change.node), ip_to_string(change.address),
+                         change.address.port, change.after_name(), change.before_name());
   }
-  for (const auto& [name, value] : added) all.push_back(fmt::format("{}={}", name, value));
-  return all;
+  return input;
 }
 
 std::string script_input(const serf::Event& event) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/agent/scripts/event_filter.h"
+#include "app/services/service_change.h"
 
 namespace gossipod::app::agent {
 
@@ -21,5 +22,9 @@ struct EventScript {
 [[nodiscard]] std::vector<std::string> script_environment(const serf::Event& event,
                                                           const serf::Member& self);
 [[nodiscard]] std::string script_input(const serf::Event& event);
+
+// The same for changes of services.
+[[nodiscard]] std::vector<std::string> service_script_environment(const serf::Member& self);
+[[nodiscard]] std::string service_script_input(std::span<const ServiceChange> changes);
 
 }  // namespace gossipod::app::agent

@@ -6,12 +6,20 @@
 namespace gossipod::app::agent {
 namespace {
 
-bool is_membership_job(const ScriptJob& job) { return !job.event->members.empty(); }
+bool is_membership_job(const ScriptJob& job) { return job.event && !job.event->members.empty(); }
 
 }  // namespace
 
 bool ScriptQueue::push(ScriptJob job) {
+  constexpr std::size_t batch_max = 256;
   Command& command = commands_[job.command];
+  if (!job.event && command.entries.size() > (command.running ? 1U : 0U)) {
+    ScriptJob& last = command.entries.back().job;
+    if (!last.event && last.services.size() < batch_max) {
+      last.services.insert(last.services.end(), job.services.begin(), job.services.end());
+      return true;
+    }
+  }
   if (is_membership_job(job)) {
     if (command.membership_jobs >= events_max) return false;
     ++command.membership_jobs;

@@ -16,14 +16,18 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
+
+#include "app/services/service_change.h"
 
 namespace gossipod::app::agent {
 
 struct ScriptJob {
   std::string command;
-  std::shared_ptr<const serf::Event> event;
-  std::uint64_t event_number = 0;  // increases with each event
+  std::shared_ptr<const serf::Event> event;  // null if the job has `services`
+  std::uint64_t event_number = 0;            // increases with each event
   std::chrono::steady_clock::time_point received{};
+  std::vector<ServiceChange> services{};
 };
 
 class ScriptQueue {
@@ -34,7 +38,8 @@ class ScriptQueue {
   // Serial: one job at a time, in the order of push(). Applies to queued jobs too.
   void set_serial(bool serial) { serial_ = serial; }
 
-  [[nodiscard]] bool push(ScriptJob job);  // false if the limit is reached
+  // Returns false if the limit is reached. Service changes join those that are still waiting.
+  [[nodiscard]] bool push(ScriptJob job);
   // Returns a job that may start now. It counts as running until finish().
   [[nodiscard]] std::optional<ScriptJob> start_next();
   void finish(const std::string& command);

@@ -88,7 +88,8 @@ void ScriptRun::start(const serf::Member& self, Duration timeout) {
 
 // Returns why the script could not be started, or an empty string.
 std::string ScriptRun::spawn(const serf::Member& self) {
-  auto environment = script_environment(*job_.event, self);
+  auto environment =
+      job_.event ? script_environment(*job_.event, self) : service_script_environment(self);
   for (const std::string& pair : environment) {
     // A name truncated at the zero byte could be mistaken for another event's name.
     if (pair.find('\0') == std::string::npos) continue;
@@ -101,7 +102,8 @@ std::string ScriptRun::spawn(const serf::Member& self) {
                                                         .parent_death_signal = 0});
   if (error != 0) return std::generic_category().message(error);
   auto failed = adopt_pipe(output_->readable, std::move(process_->output()));
-  if (!failed) failed = feed_script(io_, std::move(process_->input()), script_input(*job_.event));
+  std::string input = job_.event ? script_input(*job_.event) : service_script_input(job_.services);
+  if (!failed) failed = feed_script(io_, std::move(process_->input()), std::move(input));
   if (failed) return failed.message();
   output_->watch(weak_from_this());
   return {};
@@ -137,7 +139,8 @@ std::optional<Duration> ScriptRun::reap() {
 void ScriptRun::await_output() {
   Duration longest = late_output_wait;
   // The response to a query must still arrive in time.
-  const Duration left = job_.received + job_.event->timeout - std::chrono::steady_clock::now();
+  const Duration timeout = job_.event ? job_.event->timeout : Duration{};
+  const Duration left = job_.received + timeout - std::chrono::steady_clock::now();
   if (left > Duration{}) longest = std::min(longest, left / 2);
   after(short_timer_, next_script_wait, [this] { advance_to(State::lingering); });
   after(long_timer_, longest, [this] {
@@ -170,12 +173,12 @@ std::string ScriptRun::report() const {
                           job_.command, text.size()));
   }
   log_.write(failed && !text.empty() ? Log::Level::warn : Log::Level::debug,
-             fmt::format("agent: Event '{}' script output: {}", to_string(job_.event->kind),
-                         trimmed(text)));
+             fmt::format("agent: Event '{}' script output: {}",
+                         job_.event ? to_string(job_.event->kind) : service_event, trimmed(text)));
   if (failed) {
     log_.error(fmt::format("agent: Error invoking script '{}': {}", job_.command, failure_));
   }
-  return !failed && job_.event->kind == serf::Event::Kind::query ? text : "";
+  return !failed && job_.event && job_.event->kind == serf::Event::Kind::query ? text : "";
 }
 
 }  // namespace gossipod::app::agent

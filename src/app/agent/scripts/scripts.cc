@@ -25,12 +25,27 @@ void Scripts::on_event(const serf::Event& event) {
   for (const auto& [filter, command] : scripts_) {
     if (!filter.matches(event)) continue;
     if (!shared) shared = std::make_shared<serf::Event>(event);
-    if (queue_.push({command, shared, events_, std::chrono::steady_clock::now()})) continue;
-    if (dropped_[command]++ > 0) continue;
-    log_.error(fmt::format("agent: Script '{}' is {} events behind, dropping new ones", command,
-                           ScriptQueue::events_max));
+    enqueue({command, shared, events_, std::chrono::steady_clock::now()});
   }
   start_ready();
+}
+
+void Scripts::on_service_changes(const std::vector<ServiceChange>& changes) {
+  ++events_;
+  for (const ServiceChange& change : changes) {
+    for (const auto& [filter, command] : scripts_) {
+      if (filter.matches_service(change.name))
+        enqueue({command, nullptr, events_, std::chrono::steady_clock::now(), {change}});
+    }
+  }
+  start_ready();
+}
+
+void Scripts::enqueue(ScriptJob job) {
+  const std::string command = job.command;
+  if (queue_.push(std::move(job)) || dropped_[command]++ > 0) return;
+  log_.error(fmt::format("agent: Script '{}' is {} events behind, dropping new ones", command,
+                         ScriptQueue::events_max));
 }
 
 void Scripts::reap() {
@@ -53,7 +68,7 @@ void Scripts::start_ready() {
   while (auto job = queue_.start_next()) {
     Active active{std::make_shared<ScriptRun>(io_, log_, *std::move(job), [this] { advance(); })};
     active.run->start(hooks_.self(), timeout_);
-    hooks_.started(*active.run->job().event);
+    if (const auto& event = active.run->job().event) hooks_.started(*event);
     if (active.run->state() == ScriptRun::State::complete) {
       conclude(active);
     } else {

@@ -37,6 +37,7 @@ class Scripts {
   [[nodiscard]] const std::vector<EventScript>& configured() const { return scripts_; }
 
   void on_event(const serf::Event& event);
+  void on_service_changes(const std::vector<ServiceChange>& changes);
   void reap();  // call after SIGCHLD
   [[nodiscard]] bool idle() const { return active_.empty(); }
   // Kills running scripts and drops queued events, logging one line per command.
@@ -48,6 +49,7 @@ class Scripts {
     bool queued = true;  // other jobs still wait for it
   };
 
+  void enqueue(ScriptJob job);
   void start_ready();
   void advance();
   void conclude(Active& active);

@@ -1,0 +1,303 @@
+#include "app/agent/config/service_config.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <map>
+#include <span>
+#include <utility>
+
+#include "app/checks/check.h"
+#include "app/options/flag_hint.h"
+#include "app/services/service_tag.h"
+#include "app/text/text.h"
+#include "base/text.h"
+#include "base/value_text.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+using ValueKind = JsonValue::Kind;
+using KeyAdvice = std::pair<std::string_view, std::string_view>;
+
+constexpr std::size_t checks_per_service_max = 16;
+constexpr std::size_t defined_services_max = 128;  // more cannot fit in the tags
+constexpr int check_threshold_max = 1000;
+constexpr Duration check_time_min = std::chrono::milliseconds{1};
+constexpr Duration check_time_max = std::chrono::hours{24};
+
+constexpr auto service_keys =
+    std::to_array<std::string_view>({"name", "id", "port", "check", "checks"});
+constexpr auto check_keys = std::to_array<std::string_view>(
+    {"http", "tcp", "args", "command", "interval", "timeout", "success_before_passing",
+     "failures_before_critical", "method", "header", "body", "name", "id", "notes"});
+constexpr auto target_keys = std::to_array<std::string_view>({"http", "tcp", "args", "command"});
+
+// Keys that Consul has and this agent does not.
+constexpr auto consul_service_keys = std::to_array<KeyAdvice>({
+    {"address", "a service has the address of its agent; set that with 'advertise'"},
+    {"tags", "tags belong to the agent; use the top-level key 'tags'"},
+    {"meta", "tags belong to the agent; use the top-level key 'tags'"},
+});
+constexpr auto consul_check_keys = std::to_array<KeyAdvice>({
+    {"script", "write 'command' for a shell command, or 'args' for a program and its arguments"},
+    {"ttl", "use a 'command' that tests the age of a file that the service updates"},
+    {"grpc", "use 'args' with a program such as grpc_health_probe"},
+    {"status", "a service is listed only after its check has passed; remove the key"},
+});
+
+std::string shown_text(std::string_view text) {
+  constexpr std::size_t bytes_max = 80;
+  return escaped(text.substr(0, bytes_max));
+}
+
+// One JSON object. Getters leave their target unchanged if the key is missing, and the first error
+// is kept.
+class DefinitionReader {
+ public:
+  DefinitionReader(const JsonValue& object, const std::string& path)
+      : object_{object}, path_{path} {}
+
+  void accept_keys(std::string_view what, std::span<const std::string_view> known,
+                   std::span<const KeyAdvice> unsupported) {
+    for (const JsonValue& item : object_.items) {
+      const std::string key = lower_case(item.key.substr(0, key_bytes_max));
+      if (std::ranges::find(known, key) == known.end()) {
+        return fail(item, fmt::format("unknown key '{}' in a {}; {}", shown_text(key), what,
+                                      advice(key, known, unsupported)));
+      }
+      if (const auto [first, is_new] = items_.emplace(key, &item); !is_new) {
+        return fail(item, fmt::format("'{}' is already set in line {}; remove one of them", key,
+                                      first->second->line));
+      }
+    }
+  }
+
+  // Templates write null or "" for what they do not set.
+  [[nodiscard]] const JsonValue* find(std::string_view key) const {
+    const auto item = items_.find(key);
+    if (item == items_.end()) return nullptr;
+    const JsonValue& value = *item->second;
+    const bool blank = value.kind == ValueKind::string && value.text.empty();
+    return blank || value.kind == ValueKind::null ? nullptr : &value;
+  }
+
+  void text(std::string_view key, std::string& target) {
+    const JsonValue* value = find(key);
+    if (value == nullptr) return;
+    if (!is_text(*value)) return must_be(*value, key, "text in double quotes");
+    target = value->text;
+  }
+
+  void texts(const JsonValue& list, std::string_view key, std::string_view example,
+             std::vector<std::string>& target) {
+    if (list.kind != ValueKind::list || list.items.empty() ||
+        !std::ranges::all_of(list.items, is_text))
+      return must_be(list, key, fmt::format("a list of strings such as {}", example));
+    for (const JsonValue& item : list.items) target.push_back(item.text);
+  }
+
+  template <class Number>
+  void number(std::string_view key, int most, Number& target) {
+    const JsonValue* value = find(key);
+    if (value == nullptr) return;
+    if (value->kind != ValueKind::number || value->number != std::trunc(value->number) ||
+        value->number < 0 || value->number > most)
+      return must_be(*value, key, fmt::format("a whole number up to {}, without quotes", most));
+    if (value->number != 0) target = static_cast<Number>(value->number);
+  }
+
+  void duration(std::string_view key, Duration& target) {
+    const JsonValue* value = find(key);
+    if (value == nullptr) return;
+    const auto time = parse_duration(value->text);
+    if (!time || *time < check_time_min || *time > check_time_max)
+      return must_be(*value, key, R"(a duration from "1ms" to "24h", such as "500ms" or "10s")");
+    target = *time;
+  }
+
+  void must_be(const JsonValue& at, std::string_view key, std::string_view what) {
+    fail(at, fmt::format("'{}' must be {}", key, what));
+  }
+  void fail(const JsonValue& at, std::string_view what) {
+    if (result_) result_ = decoding_error(path_, at.line, what);
+  }
+  [[nodiscard]] const Result<void>& result() const { return result_; }
+
+ private:
+  static constexpr std::size_t key_bytes_max = 64;
+
+  static bool is_text(const JsonValue& value) {
+    return value.kind == ValueKind::string && value.text.find('\0') == std::string::npos;
+  }
+
+  static std::string advice(const std::string& key, std::span<const std::string_view> known,
+                            std::span<const KeyAdvice> unsupported) {
+    if (const auto found = std::ranges::find(unsupported, key, &KeyAdvice::first);
+        found != unsupported.end())
+      return std::string{found->second};
+    const auto distance = [&](std::string_view name) { return edit_distance(key, name); };
+    const std::string_view nearest = *std::ranges::min_element(known, {}, distance);
+    if (distance(nearest) <= 2) return fmt::format("the nearest is '{}'", nearest);
+    if (std::ranges::find(check_keys, key) != check_keys.end()) return "move it into 'check'";
+    return fmt::format("remove it; the keys are {}", fmt::join(known, ", "));
+  }
+
+  const JsonValue& object_;
+  const std::string& path_;
+  std::map<std::string, const JsonValue*, std::less<>> items_;
+  Result<void> result_;
+};
+
+std::span<const JsonValue> one_or_many(const JsonValue& value) {
+  return value.kind == ValueKind::list ? std::span{value.items} : std::span{&value, 1};
+}
+
+void read_check_target(DefinitionReader& reader, const JsonValue& object, CheckDefinition& check) {
+  using enum CheckDefinition::Kind;
+  const auto count = std::ranges::count_if(
+      target_keys, [&](std::string_view key) { return reader.find(key) != nullptr; });
+  if (count != 1) {
+    return reader.fail(object, count == 0 ? "a check needs 'http', 'tcp', 'args' or 'command', as "
+                                            R"(in {"tcp": "127.0.0.1:8080"})"
+                                          : "a check has only one of 'http', 'tcp', 'args' and "
+                                            "'command'; list several checks in 'checks'");
+  }
+  check.kind = command;
+  if (reader.find("http") != nullptr) check.kind = http;
+  if (reader.find("tcp") != nullptr) check.kind = tcp;
+  reader.text(kind_name(check.kind), check.target);
+  if (const JsonValue* args = reader.find("args"))
+    reader.texts(*args, "args", R"(["/bin/check", "-v"])", check.args);
+}
+
+void read_check_request(DefinitionReader& reader, CheckDefinition& check) {
+  for (const std::string_view key : {"method", "header", "body"}) {
+    const JsonValue* value = reader.find(key);
+    if (value != nullptr && check.kind != CheckDefinition::Kind::http)
+      reader.fail(*value, fmt::format("'{}' applies only to 'http' checks; remove it", key));
+  }
+  reader.text("method", check.method);
+  reader.text("body", check.body);
+  const JsonValue* header = reader.find("header");
+  if (header == nullptr) return;
+  if (header->kind != ValueKind::object)
+    return reader.must_be(*header, "header", R"(an object such as {"Host": ["example.org"]})");
+  for (const JsonValue& field : header->items) {
+    std::vector<std::string> values;
+    if (field.kind == ValueKind::string) {
+      values.push_back(field.text);
+    } else {
+      reader.texts(field, shown_text(field.key), R"(["example.org"])", values);
+    }
+    for (std::string& value : values) check.headers.emplace_back(field.key, std::move(value));
+  }
+}
+
+Result<NamedCheck> read_check(const JsonValue& object, const std::string& path) {
+  if (object.kind != ValueKind::object) {
+    return decoding_error(path, object.line,
+                          R"(a check must be an object such as {"tcp": "127.0.0.1:8080"})");
+  }
+  DefinitionReader reader{object, path};
+  reader.accept_keys("check", check_keys, consul_check_keys);
+  NamedCheck named;
+  CheckDefinition& check = named.definition;
+  read_check_target(reader, object, check);
+  read_check_request(reader, check);
+  reader.duration("interval", check.interval);
+  reader.duration("timeout", check.timeout);
+  reader.number("success_before_passing", check_threshold_max, check.success_before_passing);
+  reader.number("failures_before_critical", check_threshold_max, check.failures_before_critical);
+  named.name = kind_name(check.kind);
+  reader.text("id", named.name);
+  reader.text("name", named.name);
+  if (!reader.result()) return reader.result().error();
+  if (const auto valid = validate_check(check); !valid) {
+    const std::string_view key = check.args.empty() ? kind_name(check.kind) : "args";
+    return decoding_error(path, reader.find(key)->line,
+                          fmt::format("'{}' check: {}", key, valid.error().detail));
+  }
+  return named;
+}
+
+Result<ServiceDefinition> read_service(const JsonValue& object, const std::string& path) {
+  constexpr std::string_view example = R"({"name": "web", "port": 8080})";
+  if (object.kind != ValueKind::object) {
+    return decoding_error(path, object.line,
+                          fmt::format("a service must be an object such as {}", example));
+  }
+  DefinitionReader reader{object, path};
+  reader.accept_keys("service", service_keys, consul_service_keys);
+  ServiceDefinition service{.origin = fmt::format("'{}', line {}", path, object.line)};
+  reader.text("name", service.name);
+  reader.text("id", service.id);
+  reader.number("port", UINT16_MAX, service.port);
+  service.name = lower_case(service.name);  // as DNS compares it
+  if (const JsonValue* name = reader.find("name"); name == nullptr) {
+    reader.fail(object, fmt::format("a service needs a 'name', as in {}", example));
+  } else if (!is_service_name(service.name)) {
+    reader.fail(*name, fmt::format("the service name '{}' is not valid in DNS; {}",
+                                   shown_text(name->text), service_name_rule));
+  }
+  if (!reader.result()) return reader.result().error();
+
+  for (const std::string_view key : {"check", "checks"}) {
+    const JsonValue* checks = reader.find(key);
+    if (checks == nullptr) continue;
+    for (const JsonValue& item : one_or_many(*checks)) {
+      if (service.checks.size() == checks_per_service_max) {
+        return decoding_error(path, item.line,
+                              fmt::format("a service has at most {} checks; combine some in one "
+                                          "'command'",
+                                          checks_per_service_max));
+      }
+      auto check = read_check(item, path);
+      if (!check) return check.error();
+      service.checks.push_back(*std::move(check));
+    }
+  }
+  return service;
+}
+
+// Returns an empty string if the two can coexist.
+std::string service_conflict(const ServiceDefinition& earlier, const ServiceDefinition& service) {
+  if (earlier.name == service.name && earlier.port == service.port) {
+    return fmt::format("the service '{}' with this port is already defined in {}; remove one",
+                       service.name, earlier.origin);
+  }
+  if (service.id.empty() || earlier.id != service.id) return {};
+  return fmt::format("the id '{}' is already used in {}; change one", shown_text(service.id),
+                     earlier.origin);
+}
+
+}  // namespace
+
+Result<void> merge_services(std::vector<ServiceDefinition>& services, const JsonValue& given,
+                            const std::string& path) {
+  if (given.kind == ValueKind::null) return {};
+  for (const JsonValue& item : one_or_many(given)) {
+    auto service = read_service(item, path);
+    if (!service) return service.error();
+    for (const ServiceDefinition& earlier : services) {
+      const std::string conflict = service_conflict(earlier, *service);
+      if (!conflict.empty()) return decoding_error(path, item.line, conflict);
+    }
+    if (services.size() == defined_services_max) {
+      return decoding_error(path, item.line,
+                            "too many services for the limit on tags; move some to another agent");
+    }
+    services.push_back(*std::move(service));
+  }
+  return {};
+}
+
+std::string_view kind_name(CheckDefinition::Kind kind) {
+  constexpr std::array<std::string_view, 3> names{"http", "tcp", "command"};
+  return names.at(static_cast<std::size_t>(kind));
+}
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,1 @@
+gossipod_app_sources(agent_services local_services.cc maintenance.cc)

@@ -1,0 +1,77 @@
+// LocalServices: runs the checks of this agent's services, and advertises their health.
+//
+// Threads: the io_context's, which must not run after this is destroyed. Each check has its own.
+#pragma once
+
+#include <gossipod/serf.h>
+
+#include <asio/io_context.hpp>
+#include <functional>
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "app/agent/log/log.h"
+#include "app/agent/rpc/server.h"
+#include "app/agent/services/maintenance.h"
+#include "app/agent/tag_keeper.h"
+#include "app/services/service_tag.h"
+
+namespace gossipod::app::agent {
+
+// What the agent advertises before any check has run.
+[[nodiscard]] ServiceList initial_services(std::span<const ServiceDefinition> services,
+                                           const Maintenance& maintenance);
+
+// The longest value that the services tag can take without a reload.
+[[nodiscard]] std::string longest_services_tag(std::span<const ServiceDefinition> services,
+                                               const Maintenance& maintenance);
+
+// Fails if the services do not fit beside `tags`, and names the first one that does not.
+Result<void> check_services_fit(std::span<const ServiceDefinition> services,
+                                const Maintenance& maintenance, serf::Tags tags,
+                                std::uint8_t protocol);
+
+class LocalServices {
+ public:
+  // Borrows `io`, `log` and `tags`.
+  LocalServices(asio::io_context& io, Log& log, TagKeeper& tags, MaintenanceFile file,
+                Maintenance maintenance);
+  ~LocalServices();
+  LocalServices(const LocalServices&) = delete;
+  LocalServices& operator=(const LocalServices&) = delete;
+
+  // The services must fit. One that keeps its name and port keeps its health.
+  void configure(std::vector<ServiceDefinition> definitions);
+  // See rpc::Backend::maintain.
+  void maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done);
+  // Cancels the checks. The tag no longer changes.
+  void stop();
+
+  [[nodiscard]] const Maintenance& maintenance() const { return maintenance_; }
+  [[nodiscard]] std::string json() const;
+
+ private:
+  struct Check;
+  struct Instance;
+
+  std::shared_ptr<Check> start_check(const NamedCheck& named,
+                                     const std::shared_ptr<Instance>& instance);
+  void on_health(const std::shared_ptr<Instance>& instance);
+  bool update_health(const std::shared_ptr<Instance>& instance);
+  [[nodiscard]] ServiceHealth health_of(const Instance& instance) const;
+  void advertise(SerfAsync::Done<void> done = {});
+  Result<void> store(const rpc::MaintenanceChange& change);
+
+  asio::io_context& io_;
+  Log& log_;
+  TagKeeper& tags_;
+  MaintenanceFile file_;
+  Maintenance maintenance_;
+  std::vector<ServiceDefinition> definitions_;
+  std::vector<std::shared_ptr<Instance>> instances_;  // one for each definition
+  bool stopped_ = false;
+};
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,73 @@
+"""`gossipod maint`, and the file that keeps its state."""
+
+import signal
+import tempfile
+
+from agents import TESTS, Agent
+from service_agent import ServiceCase, advertised, wait_for_tag
+
+SERVICES = [{"name": "web", "port": 1}, {"name": "web", "port": 2, "id": "blue"}, {"name": "db"}]
+
+
+class Maintenance(ServiceCase):
+    def assert_refused(self, agent, words, text):
+        before = advertised(agent, agent.name)
+        done = agent.ask("maint", *words, check=False)
+        self.assertEqual(done.returncode, 1)
+        self.assertIn(text, done.stdout + done.stderr)
+        self.assertEqual(advertised(agent, agent.name), before)
+
+    def test_services_and_the_host_are_drained_and_restored_separately(self):
+        a = self.start("a", SERVICES)
+        b = self.enterContext(Agent("b", "-join", a.address))
+        for words, tag in (("-enable -service WEB", "web:1:m;web:2:m;db:0:p"),
+                           ("-disable -service web:1", "web:1:p;web:2:m;db:0:p"),
+                           ("-enable", "*;web:1:p;web:2:m;db:0:p"),
+                           ("-disable -service blue", "*;web:1:p;web:2:p;db:0:p"),
+                           ("-disable", "web:1:p;web:2:p;db:0:p")):
+            a.ask("maint", *words.split())
+            wait_for_tag(b, "a", tag)
+        self.assertEqual(a.ask("maint").stdout, "Nothing is in maintenance\n")
+
+    def test_the_state_survives_a_crash_wherever_it_is_stored(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        unset = {"HOME": "", "XDG_STATE_HOME": "", "STATE_DIRECTORY": ""}
+        for flags, env in (([], {"HOME": folder}), ([], {"STATE_DIRECTORY": folder}),
+                           (["-snapshot=snap"], {}), (["-maintenance-file=m"], {})):
+            a = self.start("../a", SERVICES, *flags, state=None, env=unset | env)
+            a.ask("maint", "-enable", "-service=db", "-reason=new\ndisk")
+            a.stop(signal.SIGKILL)
+            a.start()
+            self.assertEqual(advertised(a, "../a"), "web:1:p;web:2:p;db:0:m")
+            self.assertRegex(a.ask("maint").stdout, r"\Aservice db +in maintenance .*new.*disk\n\Z")
+
+    def test_a_reload_does_not_restore_a_service(self):
+        a = self.start("a", SERVICES)
+        a.ask("maint", "-enable", "-service=web")
+        a.reload([])
+        a.reload([{"name": "web", "port": 3}])
+        wait_for_tag(a, "a", "web:3:m")
+
+    def test_format_1_opens(self):
+        stored = (TESTS / "released/maintenance.1").read_bytes()
+        a = self.start("a", SERVICES, files={"drained.json": stored})
+        self.assertEqual(advertised(a, "a"), "*;web:1:p;web:2:m;db:0:m")
+        self.assertEqual(a.local()["maintenance"],
+                         {"reason": "kernel upgrade", "since": 1798300000})
+
+    def test_a_damaged_file_stops_the_start(self):
+        a = self.start("a", SERVICES, files={"drained.json": '{"version": 1,\n"drained": [3]}'},
+                       ready=False)
+        self.assertEqual(a.wait(), 1)
+        self.assertRegex(a.output(), "'drained.json': line 2: .*Deleting the file")
+
+    def test_refusals_change_nothing(self):
+        a = self.start("a", SERVICES, state="missing/drained.json")
+        self.assert_refused(a, ["-enable"], "Set maintenance_file to a writable file")
+        self.assert_refused(a, ["-enable", "-service=wbe"], "it has web:1, web:2, db")
+        self.assert_refused(a, ["-enable", "-service=web:"], "no service 'web:'")
+        self.assert_refused(a, ["-enable", "-service="], "service")
+        self.assert_refused(a, ["-enable", "web"], "-service NAME")
+        self.assert_refused(a, ["-enable", "-reason=" + "x" * 1025], "longer than 1024 bytes")
+        full = self.start("full", [], "-tag=x=" + "x" * 500)
+        self.assert_refused(full, ["-enable"], "remove or shorten a tag")

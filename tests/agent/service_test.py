@@ -1,0 +1,12 @@
+"""service_test.py [PART OF A NAME]: tests the agent's own services. Cases run in parallel."""
+
+import sys
+
+from maintenance_cases import Maintenance
+from readiness import has_http
+from runner import run
+from service_cases import ServiceDefinitions, ServiceEvents, Services
+
+if __name__ == "__main__":
+    events = [ServiceEvents] if has_http() else []  # they come from service discovery
+    sys.exit(run([Services, *events, Maintenance, ServiceDefinitions], 8, *sys.argv[1:]))
