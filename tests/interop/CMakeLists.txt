@@ -71,6 +71,14 @@ if(TARGET gossipod_command)
     --command ${command} --guest ${peer} --serf "${GOSSIPOD_SERF}" --only Demo)
   gossipod_interop_test(interop_run run_test.py
     --command ${command} --peer ${peer} --serf "${GOSSIPOD_SERF}")
+  if(GOSSIPOD_WITH_ASIO AND TARGET example_fleet_member AND NOT GOSSIPOD_SANITIZE)
+    gossipod_interop_test(interop_fleet fleet_test.py
+      --command ${command} --serf "${GOSSIPOD_SERF}" --python ${GOSSIPOD_SYSTEM_PYTHON}
+      --cpp $<TARGET_FILE:example_fleet_member_cpp> --c $<TARGET_FILE:example_fleet_member>)
+    set_tests_properties(interop_fleet PROPERTIES
+      ENVIRONMENT PYTHONPATH=${PROJECT_BINARY_DIR}/python)
+    add_dependencies(tests_interop example_fleet_member example_fleet_member_cpp gossipod_python)
+  endif()
   # A real DNS server that learns of the members late.
   gossipod_interop_test(interop_names names_test.py --command ${command})
   # The command's own stories.
