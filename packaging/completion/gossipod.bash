@@ -184,6 +184,8 @@ _gossipod() {
       keys:-rpc-auth | \
       leave:-rpc-addr | \
       leave:-rpc-auth | \
+      maint:-service | \
+      maint:-reason | \
       maint:-rpc-addr | \
       maint:-rpc-auth | \
       members:-name | \
@@ -301,6 +303,7 @@ _gossipod() {
       COMPREPLY=($(compgen -W 'trace debug info warn err' -- "$word")); return ;;
     explain:-format | \
       info:-format | \
+      maint:-format | \
       members:-format | \
       query:-format | \
       reach:-format | \
@@ -420,7 +423,7 @@ _gossipod() {
       ' -- "$word")) ;;
     maint)
       COMPREPLY=($(compgen -W '
-        -rpc-addr -rpc-auth
+        -enable -disable -service -reason -format -rpc-addr -rpc-auth
       ' -- "$word")) ;;
     members)
       COMPREPLY=($(compgen -W '
