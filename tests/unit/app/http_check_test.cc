@@ -20,8 +20,8 @@ namespace {
 std::string read(std::string_view url) {
   const auto target = parse_http_url(url);
   if (!target) return "refused: " + target.error().detail;
-  return target->address.host + ":" + std::to_string(target->address.port) + " as " +
-         +target->host + " " + target->path;
+  return target->address.host + ":" + std::to_string(target->address.port) + " as " + target->host +
+         " " + target->path;
 }
 
 TEST(HttpCheck, AcceptsHttpUrls) {
@@ -36,7 +36,7 @@ TEST(HttpCheck, RejectsOtherUrls) {
   for (const std::string_view url :
        {"", "127.0.0.1:80/", "https://127.0.0.1/", "HTTP://127.0.0.1/", "http://", "http:///path",
         "http://10.0.0/", "http://a,b/", "http://127.0.0.1:0/", "http://127.0.0.1:99999/",
-        "http://me@127.0.0.1/", "http://node/127.0.0.1:1/", "http://127.0.0.1/a b",
+        "http://me@127.0.0.1/", "http://[::1/", "http://127.0.0.1/a b",
         "http://127.0.0.1/\r\nX: y"}) {
     const std::string result = read(url);
     EXPECT_TRUE(result.starts_with("refused: ")) << url << ": " << result;
