@@ -109,6 +109,7 @@ TEST_F(SerfNode, BothMemberListsShareWorkAlike) {
 
 TEST_F(SerfNode, OnlyAliveMembersOfALongListTakePart) {
   std::vector<Member> members;
+  members.reserve(200);
   for (int i = 0; i < 200; ++i) {
     members.push_back({.name = name(i),
                        .tags = {{"candidate", std::to_string((i + 3) % 200)}},
