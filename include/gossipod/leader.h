@@ -13,8 +13,8 @@
 // exclusion, use etcd, Consul or ZooKeeper.
 //
 // A candidate has "candidate=" and a number in its metadata. Other text may precede or follow this
-// token. A Serf member is a candidate if its tag "candidate" is a number or such a token; its other
-// tags are ignored. Suspect members remain candidates.
+// token. A Serf member is a candidate if its tag "candidate" is a number, or if the value of
+// any tag has such a token. Suspect members remain candidates.
 //
 // Threads: the functions are thread-safe. LeaderHandler is called like any EventHandler.
 #pragma once

@@ -120,12 +120,12 @@ TEST_F(SerfNode, OnlyAliveMembersOfALongListTakePart) {
   EXPECT_EQ(Rendezvous{std::vector<Member>{}}.owner("key"), nullptr);
 }
 
-TEST_F(SerfNode, OnlyTheCandidateTagElectsALeader) {
+TEST_F(SerfNode, TheCandidateTagOrATokenInAValueElectsALeader) {
   Texts leaders;
   parts.handler = std::make_shared<LeaderHandler>(
       [&](const auto& leader) { leaders.push_back(leader ? leader->name : "none"); });
   options.tags = {
-      {"note", "candidate=1"}, {"candidate=2", ""}, {"x.candidate", "3"}, {"candidate", "4x"}};
+      {"note", "ex-candidate=1"}, {"candidate=2", ""}, {"x.candidate", "3"}, {"candidate", "4x"}};
   start(1);
   parts.handler = nullptr;
   for (int i = 2; i <= 3; ++i) {
@@ -137,7 +137,7 @@ TEST_F(SerfNode, OnlyTheCandidateTagElectsALeader) {
   EXPECT_TRUE(n(3).set_tags({{"candidate", "9000000000000"}, {"zone", "a"}}));
   EXPECT_EQ(candidate_tag(n(2).members()), "9000000000001");
   EXPECT_EQ(candidacy(n(2).node().members()), "candidate=9000000000001");
-  EXPECT_TRUE(n(2).set_tags({{"candidate", candidacy(n(2).members())}}));
+  EXPECT_TRUE(n(2).set_tags({{"note", "web " + candidacy(n(2).members())}}));
   EXPECT_EQ(leader_hint(n(1).members()).value().tags.at("zone"), "a");
   EXPECT_EQ(leader_hint(n(1).node().members()).value().name, "n3");
   EXPECT_TRUE(n(3).leave(15s));

@@ -33,7 +33,6 @@ std::optional<std::uint64_t> number_in_text(std::string_view metadata) {
 }
 
 std::optional<std::uint64_t> number_in_tag(std::string_view value) {
-  if (value.starts_with(word)) value.remove_prefix(word.size());
   std::uint64_t number = 0;
   const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
   if (error != std::errc{} || end != value.data() + value.size()) return std::nullopt;
@@ -51,7 +50,8 @@ std::optional<std::uint64_t> number_in(std::string_view metadata) {
   if (!in.ok() || in.consumed() != bytes.size() - 1) return number_in_text(metadata);
   std::optional<std::uint64_t> number;
   for (const auto& [key, value] : serf::items(tags.value)) {
-    if (key == "candidate") number = number_in_tag(value);
+    if (const auto own = key == "candidate" ? number_in_tag(value) : std::nullopt) return own;
+    if (!number) number = number_in_text(value);
   }
   return number;
 }
