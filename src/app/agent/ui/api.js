@@ -8,7 +8,6 @@
  *   answered: ?number, lost: ?number, probes: ?number}} Member
  * @typedef {Member & {estimated_rtt_us: ?number, explanation: string,
  *   history: {t: number, kind: string, text: string}[]}} Report
- * @typedef {{members: Member[], next: ?string, event: string}} MemberPage
  * @typedef {{name: string, addr: string, version: string, body: string, health_score: number,
  *   blind: boolean, label: ?string, t: number, started: number, writable: boolean,
  *   encrypted: boolean}} Self
@@ -55,6 +54,19 @@ export class Api {
   async json(path, options = {}) {
     const response = await this.#send(path, 'application/json', {signal: deadline(), ...options});
     return response.status === 204 ? null : response.json();
+  }
+
+  /**
+   * Returns the first page of a list, with the items of all later pages appended.
+   * @param {string} name @param {string} query @param {AbortSignal} signal
+   */
+  async list(name, query, signal) {
+    const first = await this.json(`${name}?${query}`, {signal});
+    for (let page = first; page.next;) {
+      page = await this.json(`${name}?${query}&after=${encodeURIComponent(page.next)}`, {signal});
+      first[name].push(...page[name]);
+    }
+    return first;
   }
 
   /**

@@ -10,6 +10,9 @@ const RECENT_SECONDS = 600;
 export const natural = (text) =>
   text.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(20, '0'));
 
+/** @param {string | number} a @param {string | number} b */
+export const compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
+
 // Precomputes a member's sort and filter keys.
 /** @param {Member} member */
 function toEntry(member) {
@@ -50,7 +53,7 @@ export class Cluster {
   /** @param {Member[]} members */
   setMembers(members) {
     // Presorting makes the sort in each render fast.
-    const entries = members.map(toEntry).sort((a, b) => (a.nameKey < b.nameKey ? -1 : 1));
+    const entries = members.map(toEntry).sort((a, b) => compare(a.nameKey, b.nameKey));
     this.members = new Map(entries.map((entry) => [entry.name, entry]));
     this.revision++;
   }

@@ -2,7 +2,6 @@
 import {needsToken} from './api.js';
 
 /**
- * @typedef {import('./api.js').MemberPage} MemberPage
  * @typedef {{changed(): void, event(event: import('./api.js').ClusterEvent): void,
  *   refused(): void, refresh(): void}} Listener
  */
@@ -53,7 +52,6 @@ export class Feed {
     while (terms.length) {
       let query = terms.pop() ?? '';
       while (terms.length && query.length < QUERY_BYTES) query += `&${terms.pop()}`;
-      /** @type {?MemberPage} */
       const page = await this.api.json(`members?${query}`).catch(() => null);
       if (page) this.cluster.setProbeStats(page.members);
     }
@@ -112,13 +110,7 @@ export class Feed {
   // Returns the id of the last event that every page reflects.
   /** @param {AbortSignal} signal */
   async #load(signal) {
-    /** @type {MemberPage} */
-    let page = await this.api.json('members', {signal});
-    const {members, event} = page;
-    while (page.next) {
-      page = await this.api.json(`members?after=${encodeURIComponent(page.next)}`, {signal});
-      members.push(...page.members);
-    }
+    const {members, event} = await this.api.list('members', 'limit=1000', signal);
     this.cluster.setMembers(members);
     this.#lastResponse = performance.now();
     this.listener.changed();

@@ -1,6 +1,6 @@
 // The reachability matrix. Until a test is run, it shows this agent's own probe results.
 import {deadline, describe, memberPath} from './api.js';
-import {natural} from './cluster.js';
+import {compare, natural} from './cluster.js';
 import {byId, el, fill, untrusted, moveByArrows, printable, say, set} from './dom.js';
 import {clock, duration, millis} from './format.js';
 
@@ -156,7 +156,7 @@ export class Reach {
       const missing = member && !member.tags?.gossipod ? ['–', 'muted', 'not asked']
         : findings ? ['?', 'silent', 'no response'] : ['', '', 'waiting'];
       return {name, index, row, missing, broken: links.filter((us) => us === 0).length};
-    }).sort((a, b) => b.broken - a.broken || (natural(a.name) < natural(b.name) ? -1 : 1));
+    }).sort((a, b) => b.broken - a.broken || compare(natural(a.name), natural(b.name)));
     const cells = order.map((from) => order.map((to) =>
       from.row || from === to ? toCell(from.row?.[to.index] ?? null, usual) : from.missing));
     const names = order.map(({name}) => name);

@@ -1,5 +1,5 @@
 // The member filter and sort order, both stored in the URL fragment.
-import {natural} from './cluster.js';
+import {compare, natural} from './cluster.js';
 import {STATE_WORDS} from './format.js';
 
 /** @typedef {import('./cluster.js').Entry} Entry */
@@ -17,9 +17,6 @@ const SORT_KEYS = {
   since: (member) => -(member.since ?? 0),
   by: (member) => natural(member.suspectedBy) || '\uffff',
 };
-
-/** @param {string | number} a @param {string | number} b */
-const compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
 
 /** @param {string} word @returns {(member: Entry) => boolean} */
 function parseWord(word) {
