@@ -12,6 +12,7 @@ from agent_cases import WithAgents  # noqa: F401
 from browser import Browser
 from page_case import PageCase
 from proxy_cases import WithProxy  # noqa: F401
+from service_cases import WithServices  # noqa: F401
 from stand_in_cases import WithStandIn  # noqa: F401
 
 ROOT = Path(__file__).resolve().parent.parent.parent

@@ -40,6 +40,8 @@ class StandIn(ThreadingHTTPServer):
                       "started": START - 180, "writable": True, "encrypted": True}
         self.stats = {"health_score": 0, "late_turns": 0, "primary_key_seals": 2 ** 30}
         self.keys = {"keys": [], "nodes": size, "silent": [], "errors": {}}
+        self.services = []
+        self.checks = {"maintenance": None, "services": []}
         self.reach = {}
         self.posted = []
         self.events = []
@@ -51,12 +53,12 @@ class StandIn(ThreadingHTTPServer):
         self.shutdown()
         self.server_close()
 
-    def emit(self, kind, name=None, **fields):
+    def emit(self, kind, name=None, /, **fields):
         with self.changed:
             event = {"kind": kind, "t": self.about["t"], "node": name, **fields}
             if kind == "reap":
                 del self.members[name]
-            elif name:
+            elif name and kind != "service":
                 if kind in STATES:
                     fields.update(state=STATES[kind], since=event["t"])
                 event["member"] = self.members[name] = {**self.members[name], **fields}
@@ -98,6 +100,12 @@ class Handler(BaseHTTPRequestHandler):
                 value = {"t": server.about["t"], "stats": server.stats}
             case ["v1", "keys"]:
                 value = server.keys
+            case ["v1", "checks"]:
+                value = server.checks
+            case ["v1", "services"]:
+                start = int(query.get("after", [0])[0])
+                value = {"services": server.services[start:start + 1000],
+                         "next": str(start + 1000) if server.services[start + 1000:] else None}
             case ["v1", "members"]:
                 value = server.page(query)
             case ["v1", "members", name]:

@@ -12,8 +12,11 @@
  *   blind: boolean, label: ?string, t: number, started: number, writable: boolean,
  *   encrypted: boolean}} Self
  * @typedef {{t: number, stats: Record<string, number>}} Stats
+ * @typedef {{name: string, node: string, address: string, port: ?number,
+ *   health: string}} Instance
  * @typedef {{kind: string, t: number, node?: string, member?: Member, by?: string,
- *   accuser?: string, other?: string, name?: string, from?: string}} ClusterEvent
+ *   accuser?: string, other?: string, name?: string, from?: string} &
+ *   Partial<Instance>} ClusterEvent
  * @typedef {{keys: {id: string, members: number, primary: number, missing: string[]}[],
  *   nodes: number, silent: string[], errors: Record<string, string>}} Keys
  * @typedef {{method?: string, body?: object, signal?: AbortSignal}} Options

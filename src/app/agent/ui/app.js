@@ -1,12 +1,14 @@
 // Connects the components of the status page and schedules rendering.
 import {AgentPanel} from './agent.js';
 import {Api} from './api.js';
+import {Checks} from './checks.js';
 import {Cluster} from './cluster.js';
 import {byId} from './dom.js';
 import {EventList} from './events.js';
 import {Feed} from './feed.js';
 import {MemberTable} from './members.js';
 import {Reach} from './reach.js';
+import {Services} from './services.js';
 import {Summary} from './summary.js';
 import {TokenDialog} from './token.js';
 import {View} from './view.js';
@@ -24,6 +26,8 @@ export class Page {
   constructor() {
     this.api = new Api();
     this.cluster = new Cluster();
+    this.services = new Services();
+    this.checks = new Checks(this);
     this.view = new View(this.cluster, () => {
       this.table.rewind();
       this.draw();
@@ -32,10 +36,11 @@ export class Page {
       if (this.feed.locked) this.feed.start();
       this.draw();
     });
-    this.feed = new Feed(this.api, this.cluster, {
+    this.feed = new Feed(this.api, this.cluster, this.services, {
       changed: () => this.draw(),
       event: (event) => {
         this.events.add(event);
+        if (event.node === this.cluster.self?.name) this.checks.stale = true;
         this.#drawSoon();
       },
       refused: () => {
@@ -71,7 +76,9 @@ export class Page {
     document.body.classList.toggle('loaded', this.cluster.members.size > 0);
     document.body.classList.toggle('frozen', this.feed.frozen);
     // The table reads the layout, so it is drawn before anything changes the layout.
-    for (const part of [this.table, this.summary, this.events, this.reach, this.agent]) part.draw();
+    const {table, services, checks, summary, events, reach, agent} = this;
+    for (const part of [table, services, checks, summary, events, reach, agent]) part.draw();
+    document.body.classList.toggle('services', services.instances.size > 0 || !checks.empty);
   }
 
   #drawSoon() {
@@ -87,6 +94,7 @@ export class Page {
 
   async #refresh() {
     this.table.details?.refresh();
+    this.checks.stale = true;
     await this.feed.refreshProbeStats([...this.table.namesInView, ...this.reach.namesInView]);
     await this.reach.refresh();
   }
@@ -97,6 +105,7 @@ export class Page {
     if (event.key === '/' && !(event.target instanceof HTMLInputElement)) byId('filter').focus();
     else if (event.key !== 'Escape') return;
     else if (byId('events').contains(document.activeElement)) this.events.choose(null);
+    else if (byId('services').contains(document.activeElement)) return;
     else this.table.escape();
     event.preventDefault();
   }

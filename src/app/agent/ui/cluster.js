@@ -17,7 +17,7 @@ export const compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
 /** @param {Member} member */
 function toEntry(member) {
   const pairs = Object.entries(member.tags ?? {}).map(([key, value]) => `${key}=${value}`);
-  const tagText = pairs.filter((pair) => !pair.startsWith('gossipod=')).join(' ') ||
+  const tagText = pairs.filter((pair) => !/^gossipod(_svc)?=/.test(pair)).join(' ') ||
     member.meta || member.meta_hex || '';
   const failing = member.state === 'suspect' || member.state === 'dead';
   return {
@@ -25,7 +25,8 @@ function toEntry(member) {
     version: member.tags?.gossipod || 'unknown',
     suspectedBy: (failing && (member.accuser || member.by)) || '',
     nameKey: natural(member.name),
-    searchText: `${member.name} ${member.addr} ${tagText}`.toLowerCase(),
+    searchText: `${member.name} ${member.addr} ${tagText} ${member.tags?.gossipod_svc ?? ''}`
+      .toLowerCase(),
     ...member,
   };
 }

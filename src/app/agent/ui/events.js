@@ -1,6 +1,6 @@
 // The event list and its per-minute bar chart.
 import {arrange, byId, el, fill, moveByArrows, say, set} from './dom.js';
-import {bold, clock, count, duration, sign, timestamp} from './format.js';
+import {HEALTH_STATES, bold, clock, count, duration, sign, timestamp} from './format.js';
 
 /**
  * A line represents `times` events, from `first` to `t`. Its kind may also be flap or flood.
@@ -40,6 +40,12 @@ function sentence(line) {
     case 'reconnected': return ['alive', say`This agent is no longer isolated`];
     case 'user': return ['left', say`User event ${bold(line.name ?? '')}`];
     case 'message': return ['left', say`Message from ${line.from ?? 'a member'}`];
+    case 'service': {
+      const {name = '', port, health = ''} = line;
+      const change = {removed: 'was removed', maintenance: 'is in maintenance'}[health];
+      return [HEALTH_STATES[health] ?? 'left',
+        say`${bold(name)}${port ? `:${port}` : ''} on ${who} ${change ?? `is ${health}`}`];
+    }
     case 'flap': {
       const often = `, ${line.times} times in ${duration(line.t - line.first)}`;
       return ['suspect', say`${who} suspected and recovered${line.times > 1 ? often : ''}`];

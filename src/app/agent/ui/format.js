@@ -5,11 +5,19 @@ import {el, untrusted} from './dom.js';
 
 export const STATE_WORDS = {alive: 'alive', suspect: 'suspected', dead: 'failed', left: 'left'};
 export const SIGNS = {alive: '●', suspect: '▲', dead: '✕', left: '○'};
+// Worst first.
+/** @type {Record<string, State>} */
+export const HEALTH_STATES =
+  {failing: 'dead', starting: 'suspect', maintenance: 'left', passing: 'alive'};
 const NUMBER = new Intl.NumberFormat('en');
 
 /** @param {State} state */
 export const sign = (state) =>
   el('span', {class: `sign ${state}`, 'aria-hidden': 'true'}, SIGNS[state]);
+
+/** @param {string} word */
+export const health = (word) =>
+  el('span', {class: HEALTH_STATES[word]}, sign(HEALTH_STATES[word]), word);
 
 /** @param {string} text */
 export const bold = (text) => el('b', {}, untrusted(text));
