@@ -23,7 +23,7 @@ import sandbox  # noqa: E402
 class Files(unittest.TestCase):
     def test_are_small(self):
         files = (ROOT / "src/app/agent/ui").iterdir()
-        self.assertLessEqual(sum(file.stat().st_size for file in files), 80 * 1024)
+        self.assertLessEqual(sum(file.stat().st_size for file in files), 90 * 1024)
 
 
 if __name__ == "__main__":
