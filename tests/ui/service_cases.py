@@ -57,17 +57,20 @@ class WithServices(PageCase):
             self.assertLessEqual(page.run("return document.body.scrollWidth"), width)
             self.assertGreaterEqual(page.run(CONTRAST), 5)
         other.stop(SIGKILL)
-        page.expect(TOTALS, ["1 maintenance"])
+        page.expect(TOTALS, ["1 failing", "1 failing", "1 maintenance"])
         page.expect("#event-list", f"db on {shown} was removed")
+        agent.ask("force-leave", other.name)
+        page.expect(TOTALS, ["1 maintenance"])
 
-    def test_5000_instances_are_loaded_once_and_updated_by_events(self):
+    def test_5000_instances_are_reloaded_only_after_a_change(self):
         agent = self.enterContext(PageAgent("files"))
         server = self.enterContext(StandIn(agent.http, 3))
         page = self.watch(server.url.removesuffix("ui/"))
         page.open(server.url)
+        page.until(lambda: server.service_pages == 1, "the empty list")
         self.assertEqual([], page.texts("#services, #checks"))
 
-        server.emit("service", "web-1", **instance("outdated", 1))
+        server.service_pages = 0
         server.services = [instance("api", number) for number in range(4850)]
         server.services += [instance(f"job-{number}", 1) for number in range(150)]
         page.open(server.url)
@@ -78,14 +81,20 @@ class WithServices(PageCase):
         page.click("summary")
         page.expect(INSTANCES, [f"web-{number}" for number in range(100)])
 
-        server.services = []  # a page that reloaded the list would now be empty
-        server.emit("service", "web-4000", **instance("api", 4000, "failing"))
-        server.emit("service", "web-7", **instance("api", 7, "removed"))
+        server.emit("suspect", "web-2")
+        server.emit("alive", "web-2")
+        page.expect("#event-list", "recovered")
+        server.services[4000]["health"] = "failing"
+        del server.services[7]
+        self.assertEqual(5, server.service_pages)
+        server.emit("service", "web-4000", **server.services[3999])
         page.expect("#verdict", "Failing service: api on web-4000.")
         page.expect("details:first-child summary", "1 failing4,848 passing")
         page.expect("details p:first-child > *", ["✕failing", "web-4000", "[fd00::4000]:80"])
+        page.screenshot(self.options.screenshots / "services-5000.png")
         page.paste("#service-filter", "API web-4849")
         page.expect(INSTANCES, ["web-4849"])
         page.expect("#service-count", ["1 of 4,999 instances"])
+        server.services = []
         server.emit("reset")
         page.expect("#services", [])

@@ -41,6 +41,7 @@ class StandIn(ThreadingHTTPServer):
         self.stats = {"health_score": 0, "late_turns": 0, "primary_key_seals": 2 ** 30}
         self.keys = {"keys": [], "nodes": size, "silent": [], "errors": {}}
         self.services = []
+        self.service_pages = 0
         self.checks = {"maintenance": None, "services": []}
         self.reach = {}
         self.posted = []
@@ -103,6 +104,7 @@ class Handler(BaseHTTPRequestHandler):
             case ["v1", "checks"]:
                 value = server.checks
             case ["v1", "services"]:
+                server.service_pages += 1
                 start = int(query.get("after", [0])[0])
                 value = {"services": server.services[start:start + 1000],
                          "next": str(start + 1000) if server.services[start + 1000:] else None}

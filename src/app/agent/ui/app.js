@@ -26,7 +26,7 @@ export class Page {
   constructor() {
     this.api = new Api();
     this.cluster = new Cluster();
-    this.services = new Services();
+    this.services = new Services(this);
     this.checks = new Checks(this);
     this.view = new View(this.cluster, () => {
       this.table.rewind();
@@ -36,11 +36,16 @@ export class Page {
       if (this.feed.locked) this.feed.start();
       this.draw();
     });
-    this.feed = new Feed(this.api, this.cluster, this.services, {
-      changed: () => this.draw(),
+    this.feed = new Feed(this.api, this.cluster, {
+      changed: () => {
+        this.services.reloader.stale = this.checks.reloader.stale = true;
+        this.draw();
+      },
       event: (event) => {
         this.events.add(event);
-        if (event.node === this.cluster.self?.name) this.checks.stale = true;
+        // A failed member's instances are listed until it leaves or is removed.
+        if (/^(service|leave|reap)$/.test(event.kind)) this.services.reloader.stale = true;
+        if (event.node === this.cluster.self?.name) this.checks.reloader.stale = true;
         this.#drawSoon();
       },
       refused: () => {
@@ -76,9 +81,10 @@ export class Page {
     document.body.classList.toggle('loaded', this.cluster.members.size > 0);
     document.body.classList.toggle('frozen', this.feed.frozen);
     // The table reads the layout, so it is drawn before anything changes the layout.
-    const {table, services, checks, summary, events, reach, agent} = this;
-    for (const part of [table, services, checks, summary, events, reach, agent]) part.draw();
-    document.body.classList.toggle('services', services.instances.size > 0 || !checks.empty);
+    for (const part of [this.table, this.summary, this.events, this.reach, this.agent]) part.draw();
+    const {services, checks} = this;
+    document.body.classList.toggle('services', services.instances.length > 0 || !checks.empty);
+    if (!this.feed.frozen && !this.feed.locked) [services, checks].forEach((s) => s.reloader.run());
   }
 
   #drawSoon() {
@@ -94,7 +100,7 @@ export class Page {
 
   async #refresh() {
     this.table.details?.refresh();
-    this.checks.stale = true;
+    this.checks.reloader.stale = true;
     await this.feed.refreshProbeStats([...this.table.namesInView, ...this.reach.namesInView]);
     await this.reach.refresh();
   }

@@ -1,6 +1,7 @@
 // This agent's services, with their maintenance reasons and the last output of their checks.
 import {byId, el, fill, printable, say} from './dom.js';
 import {bold, clock, exactTime, health} from './format.js';
+import {Reloader} from './reloader.js';
 
 /**
  * @typedef {?{reason: string, since: number}} Maintenance
@@ -19,21 +20,19 @@ const result = (check) => el('div', {class: 'check'},
   el('pre', {}, check.output.trim().split(/\r?\n/).map(printable).join('\n')));
 
 export class Checks {
-  /** Set this to reload at the next render. */ stale = true;
   empty = true;
-  #loading = false;
 
   /** @param {import('./app.js').Page} page */
-  constructor(page) { this.page = page; }
+  constructor(page) {
+    this.reloader = new Reloader(async () => {
+      this.#draw(await page.api.json('checks'));
+      page.draw();
+      return 0;
+    });
+  }
 
-  async draw() {
-    if (!this.stale || this.#loading || !this.page.cluster.members.size) return;
-    this.stale = false;
-    this.#loading = true;
-    /** @type {?{maintenance: Maintenance, services: Service[]}} */
-    const local = await this.page.api.json('checks').catch(() => null);
-    this.#loading = false;
-    if (!local) return;
+  /** @param {{maintenance: Maintenance, services: Service[]}} local */
+  #draw(local) {
     this.empty = !local.maintenance && !local.services.length;
     byId('no-checks').hidden = !this.empty;
     fill(byId('check-list'), ...local.maintenance

@@ -28,12 +28,11 @@ export class Feed {
 
   /**
    * @param {import('./api.js').Api} api @param {import('./cluster.js').Cluster} cluster
-   * @param {import('./services.js').Services} services @param {Listener} listener
+   * @param {Listener} listener
    */
-  constructor(api, cluster, services, listener) {
+  constructor(api, cluster, listener) {
     this.api = api;
     this.cluster = cluster;
-    this.services = services;
     this.listener = listener;
     document.addEventListener('visibilitychange', () => this.start());
   }
@@ -101,7 +100,6 @@ export class Feed {
       if (event === 'reset' || number > known.number + 1) known = await this.#load(signal);
       if (event === 'reset') continue;
       this.cluster.apply(data, number <= known.number);
-      if (event === 'service' && number > known.number) this.services.apply(data);
       known.number = Math.max(known.number, number);
       this.#lastId = id;
       this.#lastResponse = performance.now();
@@ -113,7 +111,6 @@ export class Feed {
   /** @param {AbortSignal} signal */
   async #load(signal) {
     const {members, event} = await this.api.list('members', 'limit=1000', signal);
-    this.services.load((await this.api.list('services', 'all=true', signal)).services);
     this.cluster.setMembers(members);
     this.#lastResponse = performance.now();
     this.listener.changed();

@@ -1,10 +1,12 @@
 // The cluster's services. Each row expands to a list of instances.
+import {deadline} from './api.js';
 import {compare, natural} from './cluster.js';
 import {arrange, byId, el, fill, say, untrusted} from './dom.js';
 import {HEALTH_STATES, bold, count, health, sign} from './format.js';
+import {Reloader} from './reloader.js';
 
 /** @typedef {import('./api.js').Instance} Instance */
-/** @typedef {Instance & {endpoint: string, key: string, text: string}} Entry */
+/** @typedef {ReturnType<typeof toEntry>} Entry */
 
 const ROWS = 100;  // of services, and of each service's instances
 const ORDER = Object.keys(HEALTH_STATES);
@@ -17,41 +19,37 @@ const overflow = (total) => total > ROWS
 const worstFirst = (a, b) =>
   ORDER.indexOf(a.health) - ORDER.indexOf(b.health) || compare(a.key, b.key);
 
+/** @param {Instance} instance */
+function toEntry(instance) {
+  const {name, node, address, port, health} = instance;
+  const endpoint = port ? `${address.includes(':') ? `[${address}]` : address}:${port}` : address;
+  const text = `${name} ${node} ${endpoint} ${health}`.toLowerCase();
+  return {endpoint, text, key: natural(text), ...instance};
+}
+
 export class Services {
-  /** @type {Map<string, Entry>} */ instances = new Map();
+  /** @type {Entry[]} */ instances = [];
   /** @type {Entry[]} */ failing = [];
   /** @type {Map<string, HTMLDetailsElement>} */ #rows = new Map();
   #filter = /** @type {HTMLInputElement} */ (byId('service-filter'));
-  #changed = true;
 
-  constructor() { this.#filter.oninput = () => this.#render(); }
-
-  /** @param {Instance[]} instances */
-  load(instances) {
-    this.instances.clear();
-    this.#changed = true;
-    for (const instance of instances) this.apply(instance);
+  /** @param {import('./app.js').Page} page */
+  constructor(page) {
+    this.#filter.oninput = () => this.#draw();
+    this.reloader = new Reloader(async () => {
+      const {services} = await page.api.list('services', 'all=true', deadline());
+      this.instances = services.map(toEntry).sort(worstFirst);
+      this.failing = this.instances.filter(({health}) => health === 'failing');
+      this.#draw();
+      page.draw();
+      return services.length / 5;  // limits the load on the agent
+    });
   }
 
-  /** @param {Instance} instance */
-  apply(instance) {
-    const {name, node, address, port, health} = instance;
-    const id = JSON.stringify([name, node, port]);
-    const endpoint = port ? `${address.includes(':') ? `[${address}]` : address}:${port}` : address;
-    const text = `${name} ${node} ${endpoint} ${health}`.toLowerCase();
-    if (health === 'removed') this.instances.delete(id);
-    else this.instances.set(id, {endpoint, text, key: natural(text), ...instance});
-    this.#changed = true;
-  }
-
-  draw() { if (this.#changed) this.#render(); }
-
-  #render() {
-    this.#changed = false;
-    const all = [...this.instances.values()].sort(worstFirst);
+  #draw() {
+    const all = this.instances;
     const words = this.#filter.value.toLowerCase().split(/\s+/);
     const shown = all.filter(({text}) => words.every((word) => text.includes(word)));
-    this.failing = all.filter(({health}) => health === 'failing');
     /** @type {Map<string, Entry[]>} */
     const groups = new Map();
     for (const entry of shown) {

@@ -17,7 +17,7 @@ function suspicion({name, suspectedBy, confirmations}) {
 
 // Returns the most important status that applies.
 /** @param {Page} page @returns {?[State, Node]} */
-function verdict({cluster, feed, services: {failing}}) {
+function verdict({cluster, feed, services}) {
   const {self, conflicts, lackingKeys, recentlyFailed: failed} = cluster;
   const {alive, suspect, dead, versions} = cluster.totals;
   if (feed.locked) return ['left', say`A token is required to view the members.`];
@@ -40,6 +40,7 @@ function verdict({cluster, feed, services: {failing}}) {
   if (suspect.length) {
     return ['suspect', say`${count(suspect.length)} suspected now: ${few(suspect, suspicion)}.`];
   }
+  const failing = services.failing.filter(({node}) => cluster.members.get(node)?.state !== 'dead');
   if (failing.length) {
     const list = few(failing, ({name, node}) => say`${bold(name)} on ${node}`);
     return ['dead', say`Failing ${failing.length > 1 ? 'services' : 'service'}: ${list}.`];
