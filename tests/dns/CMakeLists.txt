@@ -12,5 +12,6 @@ if(GOSSIPOD_WITH_CARES)
 endif()
 gossipod_test(unit_dns USES app LABELS unit SOURCES ${sources} LINKS ${links})
 gossipod_agent_test(interop_dns interop dns_test.py)
-# This starts many processes, which would starve other tests of CPU.
-set_tests_properties(interop_dns PROPERTIES RUN_SERIAL ON)
+gossipod_agent_test(interop_failover interop failover_test.py)
+# These start many processes, which would starve other tests of CPU.
+set_tests_properties(interop_dns interop_failover PROPERTIES RUN_SERIAL ON)

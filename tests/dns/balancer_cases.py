@@ -79,7 +79,7 @@ def haproxy_count(outcome):
     return int(re.search(rf"^\s*{outcome}:\s*(\d+)", ask_haproxy("show resolvers"), re.M)[1])
 
 
-class Balancers(DnsCase):
+class BalancerCase(DnsCase):
     def start_haproxy(self):
         self.launch("haproxy", "-db", "-f", self.file("haproxy.cfg", f"""
             global
@@ -87,7 +87,7 @@ class Balancers(DnsCase):
               maxconn 100
               stats socket 127.0.0.1:81
             defaults
-              timeout connect {PATIENCE}s
+              timeout connect 1s
               timeout client {PATIENCE}s
               timeout server {PATIENCE}s
             frontend front
@@ -96,16 +96,21 @@ class Balancers(DnsCase):
               default_backend web
             {snippet("HAProxy")}"""))
 
-    def start_nginx(self):
+    def launch_nginx(self, server, folder, prefix=()):
         folders = "".join(f"{kind}_temp_path {kind};"
                           for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
-        self.launch("nginx", "-e", "stderr", "-p", self.folder, "-c", self.file("nginx.conf", f"""
+        config = self.file(folder / "nginx.conf", f"""
             daemon off; master_process off; user root; pid nginx.pid;
             events {{}}
             http {{
               access_log off; {folders}
-              server {{ listen 127.0.0.1:80; {snippet("nginx")} }}
-            }}"""))
+              server {{ {server} }}
+            }}""")
+        return self.launch(*prefix, "nginx", "-e", "stderr", "-p", folder, "-c", config)
+
+    def start_nginx(self):
+        self.launch_nginx(f"listen 127.0.0.1:80; proxy_connect_timeout 1s; {snippet('nginx')}",
+                          self.folder)
 
     def wait_for_traffic(self, load, hosts):
         """Waits until 60 new consecutive requests have gone to exactly these hosts."""
@@ -113,6 +118,8 @@ class Balancers(DnsCase):
         self.wait_for(lambda: len(load.results) >= enough and
                       {body for _, body in load.results[-60:]} == hosts, f"answers of {hosts}")
 
+
+class Balancers(BalancerCase):
     def check_no_request_is_lost(self, start_balancer, is_listed):
         self.server()
         members = {f"10.0.0.{number}": self.web_member(number) for number in (2, 3, 4)}

@@ -105,6 +105,7 @@ class DnsCase(unittest.TestCase):
                                        stdout=log, stderr=log)
         self.addCleanup(process.wait)
         self.addCleanup(process.kill)
+        return process
 
     def log(self):
         """Returns the output of all launched programs."""
