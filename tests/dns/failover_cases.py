@@ -87,13 +87,13 @@ class Failover(HostsCase, BalancerCase):
         self.wait_for(lambda: fetch(80)[0] == 200, "the first answer")
 
         @contextlib.contextmanager
-        def outage(name, instance, restore):
-            """The body takes the instance out. Yields a list that receives the lost requests."""
-            address, lost = instance.host.address, []
+        def outage(name, instance, restore, allowed=()):
+            """The body takes the instance out. `allowed` lists the error statuses to expect."""
+            address = instance.host.address
             with Load() as load:
                 self.wait_for_traffic(load, addresses)
                 start = time.monotonic()
-                yield lost
+                yield
                 gone = self.wait_until_unused(load, instance, is_listed)
                 if instance is drained:
                     instance.server.wait(PATIENCE)
@@ -102,17 +102,17 @@ class Failover(HostsCase, BalancerCase):
                 restore()
                 self.wait_for(lambda: (200, address) in load.results[seen:], f"{address} to return")
                 back = time.monotonic()
-            lost += [result for result in load.results if result[0] != 200]
+            lost = [result for result in load.results if result[0] != 200]
             print(f"{balancer}, {name}: out after {gone - start:.1f} s, back after "
                   f"{back - restored:.1f} s, {len(lost)} of {len(load.results)} requests lost",
                   flush=True)
+            self.assertEqual([], [each for each in lost if each[0] not in allowed],
+                             self.log()[-3000:])
 
-        with outage("break", broken, broken.fault.unlink) as lost:
+        with outage("break", broken, broken.fault.unlink, allowed=(500,)):
             broken.fault.touch()
-        self.assertLessEqual({status for status, _ in lost}, {500})
-        with outage("drain", drained, drained.undrain) as lost:
+        with outage("drain", drained, drained.undrain):
             drained.drain()
-        self.assertEqual([], lost)
         with outage("kill", killed, killed.start_server):
             killed.server.kill()
         with outage("cut off", isolated, isolated.reconnect):
