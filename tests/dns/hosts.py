@@ -26,8 +26,8 @@ class Host:
         case.assertEqual(b"\n", holder.stdout.readline())
         self.prefix = ["nsenter", "--net", "--uts", f"--target={holder.pid}"]
         ip(f"link add {self.name} master lan up type veth peer name eth0 netns {holder.pid}")
-        ip(f"link set lo up\naddress add {self.address}/24 dev eth0\nlink set eth0 up\n"
-           f"route add default via {BRIDGE_ADDRESS}", self.prefix)
+        ip(f"link set lo up\naddress add {self.address}/24 dev eth0\nlink set eth0 up",
+           self.prefix)
 
 
 class HostsCase(DnsCase):
