@@ -32,7 +32,7 @@ class WithServices(PageCase):
         page.expect(TOTALS, ["1 starting", "2 passing"])
         page.activate("details:last-child summary")
         page.expect(INSTANCES, [shown, "web-1"])
-        page.expect("#check-list pre", ["all is well"])
+        page.expect("#check-list pre", "all is well")
 
         agent.write("message", f"{MARKUP}\nsecond line \x1b[31m\u202e")
         agent.write("broken", "")
