@@ -45,8 +45,17 @@ class Maintenance(ServiceCase):
         a = self.start("a", SERVICES)
         a.ask("maint", "-enable", "-service=web")
         a.reload([])
+        self.assertIn("service web (not defined)", a.ask("maint").stdout)
         a.reload([{"name": "web", "port": 3}])
         wait_for_tag(a, "a", "web:3:m")
+
+    def test_a_drain_follows_an_id_to_another_port(self):
+        a = self.start("a", SERVICES)
+        a.ask("maint", "-enable", "-service=blue")
+        a.stop()
+        a.write("config.json", {"services": [SERVICES[0], SERVICES[1] | {"port": 3}]})
+        a.start()
+        self.assertEqual(advertised(a, "a"), "web:1:p;web:3:m")
 
     def test_format_1_opens(self):
         stored = (TESTS / "released/maintenance.1").read_bytes()
@@ -64,7 +73,7 @@ class Maintenance(ServiceCase):
     def test_refusals_change_nothing(self):
         a = self.start("a", SERVICES, state="missing/drained.json")
         self.assert_refused(a, ["-enable"], "Set maintenance_file to a writable file")
-        self.assert_refused(a, ["-enable", "-service=wbe"], "it has web:1, web:2, db")
+        self.assert_refused(a, ["-enable", "-service=wbe"], "it has web:1, web:2 (id blue), db")
         self.assert_refused(a, ["-enable", "-service=web:"], "no service 'web:'")
         self.assert_refused(a, ["-enable", "-service="], "service")
         self.assert_refused(a, ["-enable", "web"], "-service NAME")

@@ -73,6 +73,29 @@ class Services(ServiceCase):
         a.reload([])
         wait_for_tag(a, "a", None)
 
+    def test_an_edited_check_keeps_the_health_and_its_thresholds(self):
+        a = self.start("a", [switched("web"), switched("bad")], files={"web.up": ""})
+        wait_for_tag(a, "a", "web:8080:p;bad:8080:f")
+        a.reload([{"name": name, "port": 8080, "check": {
+            "command": command, "interval": "1h", "failures_before_critical": 2,
+            "success_before_passing": 2}} for name, command in (("web", "false"), ("bad", "true"))])
+        wait_until(lambda: all(each["checks"][0]["t"] for each in a.local()["services"]), "runs")
+        self.assertEqual(advertised(a, "a"), "web:8080:p;bad:8080:f")
+        self.assertNotIn("is starting", a.output())
+
+    def test_background_processes_of_a_check_cost_a_bounded_number_of_threads(self):
+        check = {"command": "echo >> runs; tail --pid=$PPID -f /dev/null &", "interval": "10ms"}
+        a = self.start("a", [{"name": "web", "check": check}])
+        wait_until(lambda: len(a.read("runs")) >= 30, "30 runs")
+        self.assertLess(len(list(Path(f"/proc/{a.process.pid}/task").iterdir())), 20)
+
+    def test_the_services_tag_is_reserved(self):
+        a = self.start("a", many(1))
+        refused = a.ask("tags", "-set", f"{TAG}=x:1:p", check=False)
+        self.assertIn("sets the tag gossipod_svc itself", refused.stdout + refused.stderr)
+        a.reload(many(1), tags={TAG: "x:1:p"})
+        a.wait_for_line("is reserved while services are defined")
+
     def test_twelve_usual_services_fit_beside_usual_tags(self):
         tags = {"role": "application", "datacenter": "eu-central-1", "rack": "r17", "env": "prod"}
         a = self.start("a", [{"name": name, "port": 30000} for name in USUAL],

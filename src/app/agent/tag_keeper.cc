@@ -56,6 +56,13 @@ void TagKeeper::start_change() {
   const std::string longest = change.longest_services.value_or(longest_services_);
 
   const auto done = on_io<void>(io_, [this](const Result<void>& result) { finish_change(result); });
+  const std::string reserved{services_tag};
+  if (!longest.empty() && !change.on_accepted && change.set.contains(reserved)) {
+    return done(
+        Error{Errc::invalid_config, "",
+              "the agent sets the tag " + reserved +
+                  " itself; change its services in the config file, or use gossipod maint"});
+  }
   // Tags that are too large must never reach the file, or the next start would fail.
   if (auto encoded = serf::encode_tags(with_services(next, longest), protocol_); !encoded) {
     Error error = encoded.error();

@@ -82,7 +82,9 @@ std::optional<Process::Exit> await_check_exit(Process& child, CheckOutput& outpu
 
 }  // namespace
 
-CheckResult check_command(const CheckDefinition& check, const CheckTimer& timer) {
+CheckResult check_command(const CheckDefinition& check, const CheckTimer& timer,
+                          const std::shared_ptr<void>& readers) {
+  constexpr long readers_max = 4;
   const auto deadline = CheckTimer::after(check.timeout);
   const auto argv =
       check.args.empty() ? std::vector<std::string>{"/bin/sh", "-c", check.target} : check.args;
@@ -105,7 +107,8 @@ CheckResult check_command(const CheckDefinition& check, const CheckTimer& timer)
   while (!passed && child.errors() && timer.wait(late, {{child.errors().get(), POLLIN, 0}})) {
     output.read(child);
   }
-  discard_rest(std::move(child.output()), std::move(child.errors()));
+  if (readers.use_count() <= readers_max)
+    discard_rest(std::move(child.output()), std::move(child.errors()), readers);
   return output.result(passed, "exited with status " + std::to_string(exit->code()));
 }
 

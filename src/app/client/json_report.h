@@ -13,15 +13,16 @@ using Report = nlohmann::json;
 // `to_text` and `exit_code` may throw the JSON library's exceptions.
 template <class Request>
 int show_report(const Invocation& invocation, const std::string& format, const Request& request,
-                std::string (*to_text)(const Report&), int (*exit_code)(const Report&)) {
+                std::string (*to_text)(const Report&), int (*exit_code)(const Report&),
+                std::string_view failure = "Error querying agent") {
   if (format != "text" && format != "json") return unknown_format(format);
   auto client = invocation.connect();
   if (!client) return 1;
   const auto response = client->call(request);
   // Serf's RPC protocol has no error codes; this text is part of the protocol.
   if (!response && response.error().detail == rpc::unsupported_command)
-    return fail("This agent does not support the command; it requires a gossipod agent");
-  if (!response) return fail("Error querying agent", response.error());
+    return fail("This agent does not support the command; it requires a recent gossipod agent");
+  if (!response) return fail(failure, response.error());
   try {
     const Report report = Report::parse(response->json);
     const std::string text = format == "json" ? report.dump(2, ' ', true) : to_text(report);

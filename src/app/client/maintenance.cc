@@ -22,12 +22,14 @@ std::string maintenance_text(const Report& report) {
                     drain.at("reason")});
   };
   add("host", report.at("maintenance"));
-  for (const Report& service : report.at("services")) {
+  const auto add_service = [&](const Report& service, const char* note) {
     std::string title = "service " + service.at("name").get<std::string>();
     if (const Report& port = service.at("port"); !port.is_null())
       title += fmt::format(":{}", port.get<int>());
-    add(std::move(title), service.at("maintenance"));
-  }
+    add(title + note, service.at("maintenance"));
+  };
+  for (const Report& service : report.at("services")) add_service(service, "");
+  for (const Report& drain : report.at("unmatched_drains")) add_service(drain, " (not defined)");
   return rows.empty() ? "Nothing is in maintenance" : columns(std::move(rows));
 }
 
@@ -58,8 +60,9 @@ int run_maint(Invocation& invocation) {
   if (!enable && !disable && has_service)
     return invocation.usage_error("-service needs -enable or -disable");
   if (enable || disable) request.action = enable ? "enable" : "disable";
-  return show_report(invocation, format, request, maintenance_text,
-                     [](const Report&) { return 0; });
+  return show_report(
+      invocation, format, request, maintenance_text, [](const Report&) { return 0; },
+      request.action.empty() ? "Error querying agent" : "Error changing maintenance");
 }
 
 }  // namespace gossipod::app::client

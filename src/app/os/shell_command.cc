@@ -43,10 +43,11 @@ Result<std::string> shell_result(Process::Exit exit, std::string output, std::st
 
 }  // namespace
 
-void discard_rest(runtime::Fd output, runtime::Fd errors) {
+void discard_rest(runtime::Fd output, runtime::Fd errors, std::shared_ptr<void> token) {
   if (!output && !errors) return;
   try {
-    std::thread{[output = std::move(output), errors = std::move(errors)]() mutable {
+    std::thread{[output = std::move(output), errors = std::move(errors),
+                 token = std::move(token)]() mutable {
       for (std::string text; output || errors; text.clear()) {
         await_readable(output, errors, -1);
         read_or_close(output, text);

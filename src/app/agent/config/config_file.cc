@@ -27,6 +27,8 @@ bool is_plain_string(const JsonValue& value) {
 
 std::string key_advice(const std::string& key) {
   if (edit_distance(lower_case(key), "services") <= 2) return "the nearest is 'services'";
+  if (key.ends_with("script_checks")) return "remove it; commands in config files always run";
+  if (key == "Name") return R"(write 'node_name', or put a service inside {"service": {...}})";
   if (key == "check" || key == "checks") return "a check belongs inside one of the 'services'";
   const options::Option* const option = options::find(key);
   if (option == nullptr) return fmt::format("the nearest is '{}'", nearest_setting(key).first->key);

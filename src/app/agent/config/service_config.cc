@@ -46,6 +46,8 @@ constexpr auto consul_check_keys = std::to_array<KeyAdvice>({
     {"script", "write 'command' for a shell command, or 'args' for a program and its arguments"},
     {"ttl", "use a 'command' that tests the age of a file that the service updates"},
     {"grpc", "use 'args' with a program such as grpc_health_probe"},
+    {"tls_skip_verify", "HTTPS needs a 'command', such as curl -fsSk URL"},
+    {"checkid", "write 'id'"},
     {"status", "a service is listed only after its check has passed; remove the key"},
 });
 
@@ -66,7 +68,7 @@ class DefinitionReader {
     for (const JsonValue& item : object_.items) {
       const std::string key = lower_case(item.key.substr(0, key_bytes_max));
       if (std::ranges::find(known, key) == known.end()) {
-        return fail(item, fmt::format("unknown key '{}' in a {}; {}", shown_text(key), what,
+        return fail(item, fmt::format("unknown key '{}' in a {}; {}", shown_text(item.key), what,
                                       advice(key, known, unsupported)));
       }
       if (const auto [first, is_new] = items_.emplace(key, &item); !is_new) {

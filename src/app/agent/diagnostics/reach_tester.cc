@@ -35,7 +35,9 @@ std::vector<std::string> ReachTester::default_names() const {
   add(context_.config.name);
   for (const std::string& name : failing) {
     const MemberRecord& member = *context_.directory.find(name);
-    add(member.accuser.empty() ? member.by : member.accuser);
+    const std::string& accuser = member.accuser.empty() ? member.by : member.accuser;
+    const MemberRecord* known = context_.directory.find(accuser);
+    if (known != nullptr && known->state != MemberState::left) add(accuser);
   }
   for (const auto& [name, member] : context_.directory.members()) {
     if (member.is_live()) add(name);

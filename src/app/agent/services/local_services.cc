@@ -63,6 +63,11 @@ Result<void> check_services_fit(std::span<const ServiceDefinition> services,
                                 std::uint8_t protocol) {
   constexpr std::uint8_t first_protocol_with_tags = 3;
   if (services.empty() && maintenance.of_host() == nullptr) return {};
+  if (!services.empty() && tags.contains(services_tag)) {
+    return Error{Errc::invalid_config, "",
+                 fmt::format("The tag '{}' is reserved while services are defined; remove it",
+                             services_tag)};
+  }
   if (protocol < first_protocol_with_tags) {
     return Error{Errc::invalid_config, "",
                  "Services and maintenance need tags, which Serf protocol 2 lacks; remove the "
@@ -92,14 +97,11 @@ Result<void> check_services_fit(std::span<const ServiceDefinition> services,
 struct LocalServices::Check {
   NamedCheck named;
   ServiceHealth health = ServiceHealth::starting;
-  // A check that a reload adds to a passing service counts as passing until it first fails.
-  bool presumed_passing = false;
   std::string output;
   std::optional<double> checked;  // Unix time
   std::optional<HealthWatch> watch;
 
   void on_result(ServiceHealth verdict, CheckResult result) {
-    presumed_passing &= result.passed;
     health = verdict;
     output = std::move(result.output);
     checked = epoch_seconds(std::chrono::system_clock::now());
@@ -114,7 +116,7 @@ struct LocalServices::Instance {
     const Check* worst = nullptr;
     for (const auto& check : checks) {
       if (check->health == ServiceHealth::failing) return check.get();
-      if (check->health == ServiceHealth::starting && !check->presumed_passing) worst = check.get();
+      if (check->health == ServiceHealth::starting) worst = check.get();
     }
     return worst;
   }
@@ -171,7 +173,7 @@ std::shared_ptr<LocalServices::Check> LocalServices::start_check(
     const NamedCheck& named, const std::shared_ptr<Instance>& instance) {
   auto check = std::make_shared<Check>();
   check->named = named;
-  check->presumed_passing = instance->health == ServiceHealth::passing;
+  check->health = instance->health;  // a reload changes no health by itself
   const auto apply = [this, weak = std::weak_ptr{check}, owner = std::weak_ptr{instance}](
                          ServiceHealth health, const CheckResult& result) {
     const auto current = weak.lock();  // a check does not outlive its owner
@@ -179,7 +181,7 @@ std::shared_ptr<LocalServices::Check> LocalServices::start_check(
     current->on_result(health, result);
     on_health(owner.lock());
   };
-  check->watch.emplace(named.definition, HealthWatch::Options{},
+  check->watch.emplace(named.definition, HealthWatch::Options{.initial = check->health},
                        [&io = io_, apply](ServiceHealth health, const CheckResult& result) {
                          asio::post(io, [apply, health, result] { apply(health, result); });
                        });
@@ -287,6 +289,13 @@ std::string LocalServices::json() const {
                                {"flapping", instance->held},
                                {"maintenance", drain_json(maintenance_.of(service))},
                                {"checks", std::move(checks)}});
+  }
+  Json& unmatched = all["unmatched_drains"] = Json::array();
+  for (const Drain& drain : maintenance_.drains) {
+    if (drain.matches_any(definitions_)) continue;
+    unmatched.push_back({{"name", drain.service},
+                         {"port", drain.port.value_or(0) == 0 ? Json{} : Json(*drain.port)},
+                         {"maintenance", drain_json(&drain)}});
   }
   return json_line(all);
 }

@@ -32,14 +32,9 @@ std::optional<Drain> parse_drain_target(std::string_view target,
   const auto by_id = std::ranges::find(services, target, &ServiceDefinition::id);
   if (by_id != services.end() &&
       std::ranges::count(services, target, &ServiceDefinition::name) == 0)
-    return Drain{by_id->name, by_id->port};
+    return Drain{.service = by_id->name, .port = by_id->port, .id = by_id->id};
   if (name.empty() || (name.size() < target.size() && !parse_port(port))) return std::nullopt;
   return Drain{name, parse_port(port)};
-}
-
-bool is_defined(const Drain& drain, std::span<const ServiceDefinition> services) {
-  return drain.service.empty() ||
-         std::ranges::any_of(services, [&](const auto& service) { return drain.covers(service); });
 }
 
 // Removes the drains that `wider` includes, and returns their number.
@@ -55,12 +50,14 @@ Error unknown_service(std::string_view target, std::span<const ServiceDefinition
   for (const ServiceDefinition& service : services) {
     known += (known.empty() ? "" : ", ") + service.name;
     if (service.port != 0) known += ':' + std::to_string(service.port);
+    if (!service.id.empty()) known += " (id " + escaped(service.id) + ")";
   }
   return {
       Errc::unknown_member, "",
-      fmt::format("this agent has no service '{}'; {}", escaped(target.substr(0, shown_bytes_max)),
-                  known.empty() ? "it defines none, so omit the service to drain the host"
-                                : "it has " + known)};
+      fmt::format(
+          "this agent has no service '{}'; {}. To drain the host and its role, omit the service",
+          escaped(target.substr(0, shown_bytes_max)),
+          known.empty() ? "it defines none" : "it has " + known)};
 }
 
 const JsonValue* json_member(const JsonValue& object, std::string_view key, JsonValue::Kind kind) {
@@ -81,6 +78,7 @@ std::optional<Drain> drain_of(const JsonValue& entry) {
   Drain drain{service->text};
   if (port != nullptr && !drain.service.empty())
     drain.port = static_cast<std::uint16_t>(port->number);
+  if (const JsonValue* id = json_member(entry, "id", string)) drain.id = id->text;
   if (reason != nullptr) drain.reason = reason->text;
   if (since != nullptr)
     drain.since = static_cast<std::int64_t>(std::clamp(since->number, 0.0, since_max));
@@ -112,6 +110,11 @@ std::string default_maintenance_path(const Settings& settings, std::uint16_t por
 
 }  // namespace
 
+bool Drain::matches_any(std::span<const ServiceDefinition> services) const {
+  return service.empty() ||
+         std::ranges::any_of(services, [&](const auto& each) { return covers(each); });
+}
+
 const Drain* Maintenance::of_host() const {
   const auto drain = std::ranges::find(drains, "", &Drain::service);
   return drain == drains.end() ? nullptr : &*drain;
@@ -126,7 +129,7 @@ const Drain* Maintenance::of(const ServiceDefinition& service) const {
 Result<void> Maintenance::enable(std::string_view target, std::string reason, std::int64_t now,
                                  std::span<const ServiceDefinition> services) {
   auto drain = parse_drain_target(target, services);
-  if (!drain || !is_defined(*drain, services)) return unknown_service(target, services);
+  if (!drain || !drain->matches_any(services)) return unknown_service(target, services);
   if (reason.size() > reason_bytes_max) {
     return Error{Errc::too_large, "",
                  fmt::format("the reason is longer than {} bytes", reason_bytes_max)};
@@ -142,14 +145,14 @@ Result<void> Maintenance::disable(std::string_view target,
                                   std::span<const ServiceDefinition> services) {
   const auto restored = parse_drain_target(target, services);
   if (!restored) return unknown_service(target, services);
-  if (!is_defined(*restored, services))
+  if (!restored->matches_any(services))
     return erase_drains(drains, *restored) > 0 ? Result<void>{} : unknown_service(target, services);
   // The other ports of this name stay drained.
   std::vector<Drain> kept;
   for (const ServiceDefinition& service : services) {
     const Drain* drain = of(service);
     if (drain != nullptr && service.name == restored->service && !restored->covers(service))
-      kept.push_back({service.name, service.port, drain->reason, drain->since});
+      kept.push_back({service.name, service.port, drain->reason, drain->since, service.id});
   }
   erase_drains(drains, {restored->service});
   drains.insert(drains.end(), kept.begin(), kept.end());
@@ -207,6 +210,7 @@ Result<void> MaintenanceFile::write(const Maintenance& maintenance) const {
   for (const Drain& drain : maintenance.drains) {
     Json& entry = json["drained"].emplace_back(Json{{"service", drain.service}});
     if (drain.port) entry["port"] = *drain.port;
+    if (!drain.id.empty()) entry["id"] = drain.id;
     entry["reason"] = drain.reason;
     entry["since"] = drain.since;
   }

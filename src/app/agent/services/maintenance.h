@@ -21,10 +21,14 @@ struct Drain {
   std::optional<std::uint16_t> port{};  // nullopt: every port
   std::string reason{};
   std::int64_t since = 0;  // Unix time in seconds
+  std::string id{};        // follows that service to another port
 
   [[nodiscard]] bool covers(const ServiceDefinition& definition) const {
-    return service == definition.name && port.value_or(definition.port) == definition.port;
+    return service == definition.name && (port.value_or(definition.port) == definition.port ||
+                                          (!id.empty() && id == definition.id));
   }
+  // True for the host.
+  [[nodiscard]] bool matches_any(std::span<const ServiceDefinition> services) const;
 };
 
 struct Maintenance {
