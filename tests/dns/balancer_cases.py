@@ -87,7 +87,7 @@ class BalancerCase(DnsCase):
               maxconn 100
               stats socket 127.0.0.1:81
             defaults
-              timeout connect 1s
+              timeout connect {PATIENCE}s
               timeout client {PATIENCE}s
               timeout server {PATIENCE}s
             frontend front
@@ -109,8 +109,7 @@ class BalancerCase(DnsCase):
         return self.launch(*prefix, "nginx", "-e", "stderr", "-p", folder, "-c", config)
 
     def start_nginx(self):
-        self.launch_nginx(f"listen 127.0.0.1:80; proxy_connect_timeout 1s; {snippet('nginx')}",
-                          self.folder)
+        self.launch_nginx(f"listen 127.0.0.1:80; {snippet('nginx')}", self.folder)
 
     def wait_for_traffic(self, load, hosts):
         """Waits until 60 new consecutive requests have gone to exactly these hosts."""

@@ -95,6 +95,14 @@ class Reach(HttpCase):
         self.assert_has(done.data, members=start.data["members"], rows=[row.data for row in rows])
         self.assertCountEqual([*matrix(done.data), *done.data["silent"]], done.data["members"])
 
+    def test_an_accuser_that_has_left_is_not_selected(self):
+        a = self.agent("a")
+        others = self.stand_ins(a, {"b": {}, "c": {}})
+        others.fail("b", by="c")
+        others.leave("c")
+        a.wait_for_member("c", "left")
+        self.assertCountEqual(a.call("POST", "/v1/reach", {}).json()["members"], ["a", "b"])
+
     def test_long_names_make_a_smaller_test(self):
         a = self.agent("a")
         others = self.stand_ins(a, {letter * 255: {} for letter in "bcdefg"})
