@@ -82,13 +82,15 @@ async def test_members_and_tags(pair: Pair) -> None:
 
 async def test_each_event_arrives_once(pair: Pair, fleet: Options) -> None:
     anna, _ = pair
-    sent = [bytes([number, 0, 255]) for number in range(20)]
+    # Few enough to be sent directly. The rest of a longer burst may have to wait for a push-pull.
+    sent = [bytes([number, 0, 255]) for number in range(5)]
     for payload in sent:
         await anna.send_event("deploy", payload)
     async with Serf("carl", **fleet) as carl:
         await carl.join(anna.address, replay=True)
         for node in (*pair, carl):
             assert sorted([(await await_event(node, UserEvent)).payload for _ in sent]) == sent
+        await until(lambda: "carl" in anna.members())
         await anna.send_event("last", coalesce=True)
         for node in (*pair, carl):
             last = await await_event(node, UserEvent)
@@ -268,3 +270,13 @@ def test_wrong_arguments(fleet: Options) -> None:
 def test_python_has_every_serf_option() -> None:
     added = set(SerfOptions.__annotations__) - set(NodeOptions.__annotations__)
     assert added == set(kinds(serf=True))
+
+
+async def test_a_lost_name_ends_the_events(pair: Pair, fleet: Options) -> None:
+    anna, _ = pair
+    async with Serf("carl", seeds=[anna.address], **fleet), Serf("bert", **fleet) as second:
+        await anna.join(second.address)
+        async with asyncio.timeout(PATIENCE):
+            events = [event async for event in second.events()]
+        assert events[-1] == gossipod.NameLost()
+        assert not second.running
