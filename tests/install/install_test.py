@@ -225,6 +225,7 @@ class Install(unittest.TestCase):
                           r"swim::(?:Node|Identity|IdentityRef|IdentityPool)::|"
                           r"session::(?:SessionCore|Session<gossipod::swim::Node>)::|"
                           r"serf::(?:Pattern::|distance\(|tags_of(?:\[abi:\w+\])?\(|to_string\()|"
+                          r"serf::members_of\(|"
                           r"session::check_keys\(|"
                           r"runtime::SocketEngine::)")
         strangers = [name for name in names if not face.match(name)
