@@ -170,4 +170,13 @@ class Services(HttpCase):
         for body in ({}, {"service": "web"}, {"enable": "true"}, {"enable": True, "service": ""},
                      {"enable": True, "name": "web"}):
             self.assertEqual(a.call("POST", "/v1/maintenance", body).outcome(), "422 bad_value")
-        self.assertEqual(a.get("/v1/checks"), {"maintenance": None, "services": []})
+        self.assertEqual(a.get("/v1/checks"),
+                         {"maintenance": None, "services": [], "unmatched_drains": []})
+
+    def test_maintenance_drains_and_restores_a_service(self):
+        a = self.agent("a", "-maintenance-file=drained.json",
+                       config={"service": {"name": "web", "port": 80}})
+        for enable, health, listed in ((True, "maintenance", 0), (False, "passing", 1)):
+            local = a.call("POST", "/v1/maintenance", {"enable": enable, "service": "web"}).json()
+            self.assertEqual(local["services"][0]["health"], health)
+            self.wait_for_equal(lambda: len(a.get("/v1/services")["services"]), listed)
