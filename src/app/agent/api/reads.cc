@@ -80,13 +80,13 @@ std::optional<Parameters> parameters_of(const Call& call) {
 }  // namespace
 
 bool read_query(const Call& call, const TakeParameter& take) {
-  for (const auto& [name, value] : call.query) {
+  return std::ranges::all_of(call.query, [&](const auto& parameter) {
+    const auto& [name, value] = parameter;
     const std::string expected = value.empty() ? "" : take(name, value);
-    if (expected.empty()) continue;
+    if (expected.empty()) return true;
     call.reply(http::problem(400, "bad_query", fmt::format("{} must be {}", name, expected), name));
     return false;
-  }
-  return true;
+  });
 }
 
 http::Response blind_problem() {
