@@ -256,7 +256,8 @@ def test_wrong_types(wrong: Options, says: str) -> None:
 
 
 def test_wrong_arguments(fleet: Options) -> None:
-    wrong: list[Options] = [{"relay_factor": 256}, {"timeout": 0}, {"timeout": float("nan")}]
+    wrong: list[Options] = [{"relay_factor": 256}, {"timeout": 0}, {"timeout": float("nan")},
+                            {"tags": {"role": "web("}}]
     with sync.Serf("anna", **fleet) as anna:
         for each in wrong:
             with pytest.raises(gossipod.ConfigError, match=next(iter(each))):

@@ -1,6 +1,7 @@
 // Sends queries and reads their replies.
 #include <gossipod/assert.h>
 #include <gossipod/serf.h>
+#include <gossipod/serf/pattern.h>
 
 #include <cstdint>
 #include <memory>
@@ -58,6 +59,14 @@ Result<serf::QueryOptions> query_options_of(const gossipod_query_options* given)
   }
   auto tags = capi::tags_of(given->tags, given->tag_count);
   if (!tags) return tags.error();
+  for (const auto& [tag, expression] : *tags) {
+    // No member would answer. A build without RE2 cannot tell, and leaves it to the recipients.
+    const auto pattern = serf::Pattern::compile(expression);
+    if (!pattern && pattern.error().code == Errc::invalid_config) {
+      return Error{Errc::invalid_config, "tags",
+                   "invalid regular expression for " + tag + ": " + pattern.error().detail};
+    }
+  }
   options.tags = *std::move(tags);
   options.acks = given->acks != 0;
   options.relay_factor = static_cast<std::uint8_t>(given->relay_factor);
