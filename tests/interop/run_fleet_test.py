@@ -77,6 +77,7 @@ class Services(FleetCase):
         self.assertFalse(self.in_dns())
         with socket.create_server(("127.0.0.1", port), backlog=1000):
             until(self.in_dns, "listed", member)
+        until(lambda: "the service is now advertised" in member.stderr(), "a message", member)
         until(lambda: not self.in_dns(), "withdrawn", member)
         self.assertEqual(self.services(), [("web", 8080, "failing")])
 

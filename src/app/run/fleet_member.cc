@@ -42,6 +42,7 @@ class FleetMember final : public RunMember {
   void on_check(ServiceHealth health, const CheckResult& result) override {
     // Print without the lock, so that a full pipe cannot delay a withdrawal.
     const Report report = update(health);
+    if (report == Report::started_late) context_.report_pass("the service is now advertised");
     if (report == Report::recovered) context_.report_recovery();
     if (report == Report::failed) context_.report_failure(result, "the service is withdrawn");
     if (report == Report::slow_start && !result.passed) {
@@ -54,7 +55,7 @@ class FleetMember final : public RunMember {
   }
 
  private:
-  enum class Report : std::uint8_t { nothing, slow_start, failed, recovered };
+  enum class Report : std::uint8_t { nothing, slow_start, started_late, failed, recovered };
 
   Report update(ServiceHealth health) {
     const std::lock_guard lock{mutex_};
@@ -62,8 +63,10 @@ class FleetMember final : public RunMember {
     const TimePoint now{std::chrono::steady_clock::now() - started_};
     if (health == ServiceHealth::passing) {
       if (now < damper_.hold_until()) return Report::nothing;
+      const bool first = advertised_ == ServiceHealth::starting;
       advertise(health);
-      return std::exchange(reported_, false) ? Report::recovered : Report::nothing;
+      if (!std::exchange(reported_, false)) return Report::nothing;
+      return first ? Report::started_late : Report::recovered;
     }
     if (advertised_ == ServiceHealth::starting) {  // early failures are normal
       const bool slow = now.time_since_epoch() >= context_.options.check.value().interval;

@@ -11,9 +11,9 @@ void RunContext::report_failure(const CheckResult& result, const std::string& co
   output.write(presenter.failed("check", reason + "; " + consequence));
 }
 
-void RunContext::report_recovery() const {
+void RunContext::report_pass(const std::string& consequence) const {
   // Verbose output shows the update event instead.
-  if (!is_verbose()) output.write("gossipod: check: the service is healthy again\n");
+  if (!is_verbose()) output.write("gossipod: check: " + consequence + "\n");
 }
 
 }  // namespace gossipod::app

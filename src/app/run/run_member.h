@@ -25,7 +25,8 @@ struct RunContext {
   [[nodiscard]] bool is_verbose() const { return options.node.json || options.node.trace; }
   // Prints the reason of a failed check, followed by `consequence`.
   void report_failure(const CheckResult& result, const std::string& consequence) const;
-  void report_recovery() const;
+  void report_pass(const std::string& consequence) const;
+  void report_recovery() const { report_pass("the service is healthy again"); }
 };
 
 class RunMember {
