@@ -17,6 +17,7 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 VERSION_HEADER = "include/gossipod/version.h"
 SKIPPED = 77
+ABIDIFF_ERROR = 1  # a bit of the exit status
 
 
 def run(*command, cwd=ROOT):
@@ -58,13 +59,32 @@ def build(folder, commit=None):
     return shutil.copy(source / "build" / "libgossipod.so", folder / f"{commit or 'current'}.so")
 
 
-def incompatibilities(old, new):
+def is_false_positive(entry, public_headers):
+    """Whether an entry of abidiff's report is one of two kinds that libabigail 2.2 gets wrong."""
+    # It does not apply the suppression of private types to enumerations.
+    if enum := re.match(r"'enum .* at ([^:]+):\d+:\d+' changed:\n", entry):
+        return enum[1] not in public_headers
+    # It lists a union without any change. A real change to a member's type has its own entry.
+    return bool(re.fullmatch(r"'union .*' changed:\n  type size hasn't changed\n"
+                             r"  there are data member changes:\s*", entry))
+
+
+def incompatibilities(old, new, include=ROOT / "include"):
     """abidiff's report, or nothing if `new` can replace `old`."""
     done = subprocess.run(
         ["abidiff", "--no-default-suppression", "--fail-no-debug-info", "--no-added-syms",
          "--leaf-changes-only", "--suppressions", HERE / "private.abignore", old, new],
         capture_output=True, text=True, check=False)
-    return f"{done.stdout}{done.stderr}abidiff: status {done.returncode}" if done.returncode else ""
+    if done.returncode == 0:
+        return ""
+    # Every unindented line after the summary starts an entry.
+    summary, _, changes = done.stdout.partition("\n\n")
+    entries = re.split(r"^(?=\S)", changes, flags=re.M)[1:]
+    public_headers = {header.name for header in include.rglob("*.h")}
+    breaks = [entry for entry in entries if not is_false_positive(entry, public_headers)]
+    if entries and not breaks and not done.returncode & ABIDIFF_ERROR:
+        return ""
+    return f"{summary}\n\n{''.join(breaks)}{done.stderr}abidiff: status {done.returncode}"
 
 
 def main():

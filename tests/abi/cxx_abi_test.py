@@ -10,13 +10,16 @@ LIBRARY = {
     "include/gossipod/node.h": """
         #include <memory>
         #include <optional>
+        #include <variant>
         #pragma GCC visibility push(default)
         enum class State { alive, dead };
         struct Timing { int interval; };
         struct Config { int port; int fanout; std::optional<Timing> timing; };
         struct Handler { virtual ~Handler() = default; virtual void on_join() {} };
         struct __attribute__((visibility("hidden"))) Core;
+        struct Report { int joined; };
         struct Node {
+          static std::variant<Node, Report> create();
           State start(const Config&, Handler&);
           short size() const;
           std::shared_ptr<Core> core;
@@ -25,7 +28,9 @@ LIBRARY = {
     """,
     "src/node.cc": """
         #include <gossipod/node.h>
-        struct Core { Config config; char rows; Handler none; };
+        struct Step { enum class Kind { ping, ack }; Kind kind; };
+        struct Core { Config config; char rows; Handler none; Step step; };
+        std::variant<Node, Report> Node::create() { return Report{}; }
         State Node::start(const Config& config, Handler& handler) {
           core = std::make_shared<Core>();
           core->config = config;
@@ -38,12 +43,15 @@ LIBRARY = {
 BREAKS = [("int port;", "int port; bool bonds;"),
           ("int port; int fanout;", "int fanout; int port;"),
           ("int interval;", "float interval;"),
+          ("int joined;", "float joined;"),
+          ("<Node, Report>", "<Report, Node>"),
           ("alive, dead", "alive, suspect, dead"),
           ("virtual void on_join", "virtual void on_dead() {} virtual void on_join"),
           ("on_join() {}", "on_join() {} virtual void on_dead() {}"),
           ("short", "long"),
           ("size()", "count()")]
 COMPATIBLE = [("char rows;", "long more[9]; char rows;"),
+              ("ping, ack", "ping, nack, ack"),
               ("alive, dead", "alive, dead, left"),
               ("State Node::", '[[gnu::visibility("default")]] void added() {} State Node::')]
 
@@ -69,7 +77,8 @@ class CxxAbi(unittest.TestCase):
         old = self.library("old.so")
         for change in BREAKS + COMPATIBLE:
             with self.subTest(change):
-                report = cxx_abi.incompatibilities(old, self.library("new.so", *change))
+                new = self.library("new.so", *change)
+                report = cxx_abi.incompatibilities(old, new, self.folder / "include")
                 self.assertEqual(change in BREAKS, bool(report), report)
 
     def test_releases_are_the_commits_with_the_same_soname(self):
