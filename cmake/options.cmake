@@ -69,6 +69,9 @@ target_compile_options(gossipod_options INTERFACE
 # Unity builds include sources by absolute path. In __FILE__ that path would reach assertion
 # messages, and ccache would treat the same source in another clone as different.
 target_compile_options(gossipod_options INTERFACE -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
+# Lets the linker drop unused code with --gc-sections.
+target_compile_options(gossipod_options INTERFACE
+  "$<$<NOT:$<CONFIG:Debug,RelWithDebInfo>>:-ffunction-sections;-fdata-sections>")
 if(NOT GOSSIPOD_EXCEPTIONS)
   target_compile_options(gossipod_options INTERFACE -fno-exceptions -fno-rtti)
 endif()

@@ -80,6 +80,9 @@ set_target_properties(gossipod_command PROPERTIES
   OUTPUT_NAME gossipod RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 target_link_libraries(gossipod_command PRIVATE gossipod_options gossipod_app)
 target_link_options(gossipod_command PRIVATE LINKER:-z,now)  # see os/eager_binding.h
+# The kernel maps code in blocks, so unused functions would add to the agent's resident memory.
+target_link_options(gossipod_command PRIVATE
+  $<$<NOT:$<CONFIG:Debug,RelWithDebInfo>>:LINKER:--gc-sections>)
 if(GOSSIPOD_INSTALL)
   install(TARGETS gossipod_command RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
   # tools/command_files.py generates their lists of options.
