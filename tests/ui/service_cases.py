@@ -62,6 +62,20 @@ class WithServices(PageCase):
         agent.ask("force-leave", other.name)
         page.expect(TOTALS, ["1 maintenance"])
 
+    def test_suspicions_of_this_agent_do_not_reload_its_checks(self):
+        agent = self.enterContext(PageAgent("files"))
+        server = self.enterContext(StandIn(agent.http, 3))
+        page = self.watch(server.url.removesuffix("ui/"))
+        page.open(server.url)
+        page.until(lambda: server.check_requests, "the first request")
+        server.check_requests, rounds = 0, 4
+        for _ in range(rounds):
+            server.emit("suspect", "web-1")
+            page.expect("#verdict", "suspected now")
+            server.emit("alive", "web-1")
+            page.until(lambda: "suspected now" not in page.texts("#verdict")[0], "the recovery")
+        self.assertLess(server.check_requests, rounds)  # the periodic refresh may add one
+
     def test_5000_instances_are_reloaded_only_after_a_change(self):
         agent = self.enterContext(PageAgent("files"))
         server = self.enterContext(StandIn(agent.http, 3))

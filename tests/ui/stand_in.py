@@ -43,6 +43,7 @@ class StandIn(ThreadingHTTPServer):
         self.services = []
         self.service_pages = 0
         self.checks = {"maintenance": None, "services": []}
+        self.check_requests = 0
         self.reach = {}
         self.posted = []
         self.events = []
@@ -102,6 +103,7 @@ class Handler(BaseHTTPRequestHandler):
             case ["v1", "keys"]:
                 value = server.keys
             case ["v1", "checks"]:
+                server.check_requests += 1
                 value = server.checks
             case ["v1", "services"]:
                 server.service_pages += 1

@@ -45,7 +45,8 @@ export class Page {
         this.events.add(event);
         // A failed member's instances are listed until it leaves or is removed.
         if (/^(service|leave|reap)$/.test(event.kind)) this.services.reloader.stale = true;
-        if (event.node === this.cluster.self?.name) this.checks.reloader.stale = true;
+        const own = event.node === this.cluster.self?.name;
+        if (own && /^(service|update)$/.test(event.kind)) this.checks.reloader.stale = true;
         this.#drawSoon();
       },
       refused: () => {
