@@ -65,7 +65,7 @@ demo-page: build  ## serve the status page of twelve agents with injected failur
 	@tools/deps.sh demo
 	@exec python3 -B tools/demo_page.py build/release/bin/gossipod
 
-bench:  ## benchmark against Go memberlist and write docs/performance.md (1 hour on 2 cores)
+bench:  ## benchmark against memberlist and write docs/performance.md (50 minutes on 2 cores)
 	@tools/deps.sh bench
 	@tools/build.sh bench
 	@python3 bench/run.py --json build/bench/run.json --write docs/performance.md

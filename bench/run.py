@@ -17,7 +17,8 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 
 # Only now, for not a byte of them is to lie beside the sources.
-from compare import about, load, micro, record, rows, runner, summary, table  # noqa: E402
+from compare import about, baseline, load, micro, record, rows, runner, summary, table  # noqa: E402
+from compare.jobs import BASELINE  # noqa: E402
 
 ROOT = Path(__file__).resolve().parent.parent
 GO_NEEDED = (1, 25)
@@ -41,6 +42,15 @@ def build_theirs(folder):
     return "build failed"
 
 
+def build_baseline(build):
+    """Returns why there is no baseline, or ""."""
+    runner.say(f"building {BASELINE}")
+    try:
+        return baseline.build(build)
+    except subprocess.CalledProcessError as error:
+        sys.exit(f"{error.stdout}{error.stderr}building {BASELINE} failed")
+
+
 def options():
     parser = argparse.ArgumentParser(description=__doc__.split("\n\n")[0])
     parser.add_argument("--build", type=Path, default=ROOT / "build" / "bench",
@@ -48,11 +58,13 @@ def options():
     parser.add_argument("--filter", default="", metavar="REGEX",
                         help="measure only the rows and microbenchmarks that match")
     parser.add_argument("--runs", type=int, default=record.RUNS_MIN,
-                        help="runs per job (default: %(default)s)")
+                        help="the most runs per job (default: %(default)s)")
     parser.add_argument("--quick", action="store_true",
                         help="smoke test: run each job once, with small clusters")
     parser.add_argument("--no-parts", action="store_true", help="skip the microbenchmarks")
     parser.add_argument("--json", type=Path, metavar="FILE", help="save the results of every run")
+    parser.add_argument("--resume", action="store_true",
+                        help="continue the interrupted run in the file of --json")
     parser.add_argument("--write", type=Path, metavar="PAGE",
                         help="write the Markdown page, and its plots to plots/ next to it")
     parser.add_argument("--from-json", type=Path, metavar="FILE",
@@ -64,6 +76,8 @@ def options():
     args = parser.parse_args()
     if bool(args.only) != bool(args.earlier):
         parser.error("--only and --earlier must be used together")
+    if args.resume and (args.only or not args.json):
+        parser.error("--resume requires --json, and cannot be combined with --only")
     if args.from_json and (args.json or not args.write):
         parser.error("--from-json requires --write, and cannot be combined with --json")
     if args.write and (args.quick or args.filter or args.only or args.runs < record.RUNS_MIN):
@@ -108,6 +122,8 @@ def measure(args):
     absent = build_theirs(folder)
     facts = about.about(args.build, folder / "measure_memberlist")
     wanted, sections = rows.chosen(re.compile(args.filter))
+    compared = any(BASELINE in job.columns for job in wanted)
+    no_baseline = build_baseline(args.build.resolve()) if compared else ""
     runs = 1 if args.quick else args.runs
     machine = load.Load()
     if machine.warning():
@@ -120,22 +136,35 @@ def measure(args):
     if earlier:
         wanted = [job for job in wanted if job.key in args.only.split(",")]
     reused = sorted(results.keys() - {job.key for job in wanted})
-    with tempfile.TemporaryDirectory() as scratch:
-        runs_them = runner.Runner(folder, scratch, runs, args.quick, absent)
-        runs_them.prepare()
-        for job in wanted:
-            runner.say(f"measuring {job.key}: {job.words}")
-            results[job.key] = runs_them.measure(job)
-    facts["load"], warning = machine.text(), machine.warning()
+    interrupted = read(args.json) if args.resume else {}
+    if interrupted:
+        try:
+            results = record.resumable(interrupted, facts, runs, args.quick)
+        except ValueError as error:
+            sys.exit(f"cannot resume {args.json}: {error}")
+        wanted = [job for job in wanted if job.key not in results]
 
     def save(parts):
-        run = record.create(facts, warning, results, runs=runs, quick=args.quick, reused=reused,
-                            parts=parts)
+        facts["load"] = machine.text()
+        if interrupted:
+            facts["load"] = (f"{interrupted['about']['load']}. The run was interrupted and "
+                             f"resumed: {facts['load']}")
+        run = record.create(facts, interrupted.get("warning") or machine.warning(), results,
+                            runs=runs, quick=args.quick, reused=reused, parts=parts)
         if args.json:
             record.write(run, args.json)
         return run
 
-    run = save(earlier.get("parts"))  # a failing microbenchmark must not lose the comparison
+    run = save(earlier.get("parts"))
+    with tempfile.TemporaryDirectory() as scratch:
+        runs_them = runner.Runner(folder, scratch, runs, args.quick, absent,
+                                  baseline.programs(args.build.resolve()), no_baseline)
+        runs_them.prepare()
+        for job in wanted:
+            runner.say(f"measuring {job.key}: {job.words}")
+            results[job.key] = runs_them.measure(job)
+            run = save(earlier.get("parts"))
+
     for key, value in facts.items():
         print(f"{key + ':':<12}{value}")
     if reused:
@@ -148,14 +177,14 @@ def measure(args):
         lines, parts = micro.lines(folder, args.filter, runner.say)
         print("\n" + "\n".join(lines))
         run = save(parts)
-    print(warning)
+    print(run["warning"])
     return run
 
 
 def main():
     args = options()
     if args.write and not args.from_json:
-        plot()  # install matplotlib first, so that a failure does not come after an hour
+        plot()  # install matplotlib first, so that a failure does not come after the run
     run = read(args.from_json) if args.from_json else measure(args)
     if args.write:
         write_page(run, args.write)

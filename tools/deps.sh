@@ -82,6 +82,9 @@ bench libbenchmark-dev    -            benchmark      Google Benchmark
 bench openssl             openssl      -              "openssl speed", for comparison
 bench golang-go           go           -              builds bench/peer
 bench strace              strace       -              counts system calls
+bench serf                serf         -              a real Serf agent
+bench nftables            nft          -              packet loss
+bench iproute2            ip           -              the network namespace for packet loss
 plots python3>=3.11       python3      -              bench/plot.py and bench/run.py
 plots python3-venv        -            -              its matplotlib, from PyPI
 plots ca-certificates     -            -              PyPI and Go modules use TLS

@@ -104,4 +104,5 @@ def about(build, program):
         "commit": commit(),
         "libraries": libraries(build),
         "memberlist": memberlist(program),
+        "serf": first_line("serf", "version"),
     }

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from compare.figures import number
+from compare.jobs import BASELINE
 
 NAMES = {"asio": "Asio", "io_uring": "io_uring"}
 
@@ -15,6 +16,8 @@ class Goal:
     above: float | None = None      # so much above memberlist's at most: 0.05 is 5 %
     times: float | None = None      # so many times better than memberlist's at least
     beside: float | None = None     # Asio's is at most so many times io_uring's
+    least: float | None = None      # a lower limit, of both columns
+    baseline: float | None = None   # at most so many times the baseline commit's result
 
     def limits(self):
         asio = self.most if self.asio_most is None else self.asio_most
@@ -29,6 +32,7 @@ def decisive(cell, limit):
 def missed(goal, cells, more=False):
     """The names of our columns that miss it. What failed misses it, what is absent does not."""
     theirs, uring = cells["memberlist"].median, cells["io_uring"].median
+    earlier = cells[BASELINE].median if BASELINE in cells else None
     names = []
     for column, name in NAMES.items():
         cell = cells[column]
@@ -38,6 +42,8 @@ def missed(goal, cells, more=False):
         limit, ours = goal.limits()[column], cell.median
         wrong = [
             limit is not None and decisive(cell, limit) > limit,
+            goal.least is not None and ours < goal.least,
+            goal.baseline is not None and earlier is not None and ours > earlier * goal.baseline,
             goal.above is not None and theirs is not None and ours > theirs * (1 + goal.above),
             goal.times is not None and theirs is not None and
             (ours < theirs * goal.times if more else ours * goal.times > theirs),
@@ -54,6 +60,12 @@ def words(goal, cells):
         both = goal.asio_most is None
         return (f"{plain(goal.most)}" if both else
                 f"{plain(goal.most)} io_uring, {plain(goal.asio_most)} Asio")
+    if goal.least is not None:
+        return f"at least {goal.least:,g}"
+    if goal.baseline is not None:
+        earlier = cells[BASELINE].median if BASELINE in cells else None
+        limit = "not judged" if earlier is None else number(earlier * goal.baseline)
+        return f"{goal.baseline:.2g} × {BASELINE} ({limit})"
     if goal.above is not None:
         return f"memberlist + {100 * goal.above:.0f} %"
     if goal.times is not None:

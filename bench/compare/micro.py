@@ -17,7 +17,7 @@ REPETITIONS = 3
 
 def measure(program, only):
     command = [str(program), "--benchmark_format=json", f"--benchmark_repetitions={REPETITIONS}",
-               "--benchmark_enable_random_interleaving=true"]
+               "--benchmark_enable_random_interleaving=true", "--benchmark_min_time=0.1"]
     if only:
         command.append(f"--benchmark_filter={only}")
     done = subprocess.run(command, capture_output=True, text=True, check=False)

@@ -31,7 +31,9 @@ def create(about: dict[str, str], warning: str, results: dict[str, Any], *, runs
 
 def write(record: Record, path: Path) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(json.dumps(record, indent=1) + "\n", encoding="utf-8")
+    partial = path.with_name(path.name + ".partial")
+    partial.write_text(json.dumps(record, indent=1) + "\n", encoding="utf-8")
+    partial.replace(path)
 
 
 def read(path: Path) -> Record:
@@ -45,6 +47,18 @@ def read(path: Path) -> Record:
     if record["checksum"] != checksum(record):
         raise ValueError("it was edited after the run")
     return record
+
+
+def resumable(record: Record, about: dict[str, str], runs: int, quick: bool) -> dict[str, Any]:
+    """The results of an interrupted run. Raises ValueError if it measured something else."""
+    other = [key for key in ("machine", "kernel", "compiler", "commit")
+             if record["about"].get(key) != about.get(key)]
+    if other:
+        raise ValueError(f"it has another {other[0]}")
+    if (record["runs"], record["quick"]) != (runs, quick) or record["reused"]:
+        raise ValueError("it was measured with other options")
+    return {job.key: record["results"][job.key] for job in JOBS
+            if record["arguments"].get(job.key) == job.words}
 
 
 def check_complete(record: Record) -> None:

@@ -1,6 +1,6 @@
 """What is shown: rows, each one figure of one job, in sections."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from compare.goals import Goal
 from compare.jobs import JOBS
@@ -15,6 +15,8 @@ class Row:
     more: bool = False  # more is better
     ratio: bool = True
     goal: Goal | None = None
+    baseline: str = ""  # the job whose result for the baseline commit is shown
+    serf: bool = False  # Serf takes memberlist's place
 
     @property
     def key(self):
@@ -24,6 +26,39 @@ class Row:
 LITTLE_MORE = Goal(above=0.05)  # what is sent, beside memberlist
 BODIES = Goal(beside=1.5)       # what a packet costs, Asio beside io_uring
 
+
+def compared(job, figure, title, unit, **more):
+    """A row with a column for the baseline commit."""
+    return Row(job, figure, title, unit, baseline=job, **more)
+
+
+def delivery(job, rate):
+    """The rows of a sustained load of broadcasts or events."""
+    return [
+        compared(job, "complete_per_s", "Delivered to all members", "per second", more=True,
+                 goal=Goal(least=rate)),
+        compared(job, "accepted_per_s", "Accepted", "per second", more=True, ratio=False),
+        compared(job, "delivered_percent", "Deliveries made", "%", more=True, ratio=False),
+        compared(job, "missed", "Deliveries missed", "", ratio=False, goal=Goal(most=0)),
+        compared(job, "duplicates", "Duplicate deliveries", "", ratio=False, goal=Goal(most=0)),
+        compared(job, "latency_ms_p50", "Latency, median", "ms"),
+        compared(job, "latency_ms_p99", "Latency, p99", "ms"),
+        compared(job, "cpu_cores", "CPU, whole cluster", "cores", ratio=False),
+        compared(job, "peak_mib", "Peak memory, whole cluster", "MiB", ratio=False),
+    ]
+
+
+def broadcasts(job, rate):
+    return [
+        *delivery(job, rate),
+        compared(job, "bytes_per_byte", "Bytes sent per payload byte delivered", "",
+                 goal=Goal(most=2)),
+        compared(job, "kill_all_s", "Crash under this load, detected by all", "s",
+                 goal=Goal(most=0.5)),
+        compared(job, "false_positives", "False positives", "", ratio=False, goal=Goal(most=0)),
+    ]
+
+
 SECTIONS = [
     ("Failure detection", [
         Row("deaths_10", "kill_all_s", "10 members: crash detected by all", "s"),
@@ -32,7 +67,7 @@ SECTIONS = [
         Row("deaths_100", "kill_all_s", "100 members: crash detected by all", "s"),
         Row("deaths", "kill_first_s", "200 members: first detection", "s"),
         Row("deaths", "kill_all_s", "200 members: crash detected by all", "s"),
-        Row("two_thousand", "kill_all_s", "2,000 members: crash detected by all", "s"),
+        Row("storm", "kill_all_s", "1,370 members: crash detected by all", "s"),
         Row("thousands", "kill_first_s", "5,000 members: first detection", "s"),
         Row("thousands", "kill_all_s", "5,000 members: crash detected by all", "s"),
         Row("thousands", "kill_over_s", "5,000 members: detection time minus SWIM's bound", "s",
@@ -52,12 +87,28 @@ SECTIONS = [
         Row("news", "one_join_ms_p50", "Join, 50 members: join latency", "ms"),
         Row("news", "one_join_all_ms_p50", "Join, 50 members: convergence time", "ms"),
     ]),
+    ("One broadcast among 137 members", [
+        compared("single", "broadcast_ms_p50", "Latency, median", "ms"),
+        compared("single", "broadcast_ms_p99", "Latency, p99", "ms", goal=Goal(most=20)),
+    ]),
+    ("2,000 broadcasts per second among 10 members", broadcasts("sustained", 2000)),
+    ("20,000 broadcasts per second among 10 members, with a raised budget",
+     broadcasts("raised", 20_000)),
+    ("1,000 broadcasts per second among 50 members, with 5 % packet loss",
+     broadcasts("lossy", 1000)),
+    ("1,000 user events per second among 10 agents", [
+        *(replace(row, serf=True) for row in delivery("agents", 1000)),
+        compared("agents", "client_cores", "CPU of the load generator", "cores", ratio=False,
+                 serf=True),
+    ]),
     ("Many nodes in one process", [
         Row("dense", "idle_cpu_ms", "200 idle nodes: CPU time per node", "ms/s",
             goal=Goal(most=0.06, asio_most=0.09)),
         Row("dense", "idle_packet_us", "200 idle nodes: CPU time per datagram sent", "µs",
             goal=BODIES),
         Row("load", "load_packet_us", "50 nodes under load: CPU time per ping", "µs", goal=BODIES),
+        compared("single", "resident_kib", "137 nodes: resident memory per node", "KiB",
+                 goal=Goal(most=35)),
         Row("dense", "resident_kib", "200 nodes: resident memory per node", "KiB",
             goal=Goal(most=40)),
         Row("dense", "all_s", "200 sequential joins: convergence time", "s", goal=Goal(most=1.5)),
@@ -67,11 +118,10 @@ SECTIONS = [
             goal=Goal(most=0)),
         Row("burst", "join_ms_p50", "500 concurrent joins: join latency, median", "ms"),
         Row("burst", "join_ms_p99", "500 concurrent joins: join latency, p99", "ms"),
-        Row("two_thousand", "total_s", "2,000 nodes: startup and convergence", "s"),
-        Row("two_thousand", "idle_cores", "2,000 nodes: idle CPU", "cores"),
-        Row("two_thousand", "resident_gib", "2,000 nodes: total resident memory", "GiB"),
-        Row("thousands", "total_s", "5,000 nodes: startup and convergence", "s",
-            goal=Goal(most=60)),
+        compared("storm", "total_s", "1,370 nodes: startup and convergence", "s",
+                 goal=Goal(baseline=1 / 3)),
+        compared("thousands", "total_s", "5,000 nodes: startup and convergence", "s",
+                 goal=Goal(most=60)),
         Row("thousands", "idle_cores", "5,000 nodes: idle CPU", "cores", goal=Goal(most=1)),
         Row("thousands", "resident_gib", "5,000 nodes: total resident memory", "GiB",
             goal=Goal(most=6)),
@@ -104,8 +154,8 @@ SECTIONS = [
     ("Throughput and overhead", [
         Row("reliable", "reliable_mb_s", "Reliable messages of 1 MiB, default settings", "MB/s",
             more=True),
-        Row("bare", "reliable_mb_s", "Reliable messages of 1 MiB, compression off", "MB/s",
-            more=True),
+        compared("bare", "reliable_mb_s", "Reliable messages of 1 MiB, compression off", "MB/s",
+                 more=True, goal=Goal(times=1.3)),
         Row("decode", "decode_ns", "Decode a 1,400-byte packet of 20 membership updates", "ns",
             goal=Goal(times=10)),
         Row("seal", "seal_ns", "Encrypt 1,400 bytes with AES-256-GCM", "ns"),
@@ -126,6 +176,6 @@ def chosen(pattern):
     """The jobs and sections that have a row whose key or title matches a compiled pattern."""
     sections = [(title, [row for row in rows if pattern.search(row.key) or
                          pattern.search(row.title)]) for title, rows in SECTIONS]
-    wanted = {row.job for _, rows in sections for row in rows}
+    wanted = {job for _, rows in sections for row in rows for job in (row.job, row.baseline)}
     return ([job for job in JOBS if job.key in wanted],
             [(title, rows) for title, rows in sections if rows])

@@ -4,13 +4,17 @@ counts matter. Whatever goes wrong in a run becomes its result: {"failed": "why"
 import concurrent.futures
 import contextlib
 import json
+import shutil
 import subprocess
 import sys
 import time
 from pathlib import Path
 
-from compare import syscalls
-from compare.jobs import ASIO, THEIRS, URING
+from compare import loss, syscalls
+from compare.jobs import ASIO, BASELINE, COLUMNS, THEIRS, URING, side_by_side
+
+EVENTS = str(Path(__file__).resolve().parent.parent / "events.py")
+STAGGER_SECONDS = 1.3  # between runs side by side, so that their clusters do not form at once
 
 
 def say(text):
@@ -57,9 +61,15 @@ class Crowd:
 
 
 class Runner:
-    """`folder` holds both programs; `theirs_absent` says why there is none of memberlist's."""
+    """`folder` holds both programs; `theirs_absent` says why there is none of memberlist's.
 
-    def __init__(self, folder, scratch, runs, quick, theirs_absent=""):
+    `baseline` is the folder of the baseline's programs, and `baseline_absent` why there are none.
+    """
+
+    def __init__(self, folder, scratch, runs, quick, theirs_absent="", baseline="",
+                 baseline_absent=""):
+        self.agent = str(Path(folder).parent.parent / "bin" / "gossipod")
+        self.baseline, self.baseline_absent = Path(baseline), baseline_absent
         self.ours = str(Path(folder) / "measure")
         self.theirs = str(Path(folder) / "measure_memberlist")
         self.packet = str(Path(scratch) / "packet")
@@ -71,23 +81,31 @@ class Runner:
 
     def command(self, job, column):
         words = (self.quick and job.quick or job.words).format(packet=self.packet).split()
+        if job.kind == "agents":
+            agent = {THEIRS: shutil.which("serf"), BASELINE: str(self.baseline / "gossipod")}
+            return [sys.executable, "-B", EVENTS, agent.get(column, self.agent), *words]
         if column == THEIRS:
             return [self.theirs, *words, *job.theirs.split()]
+        if column == BASELINE:
+            return [str(self.baseline / "measure"), *words, "--body", URING]
         return [self.ours, *words, "--body", URING if column == URING else ASIO]
 
     def once(self, job, column):
         command = self.command(job, column)
+        if job.loss_percent:
+            command = loss.prefix(job.loss_percent) + command
+        timeout = job.theirs_timeout if column == THEIRS and job.theirs_timeout else job.timeout
         try:
             if job.kind == "syscalls":
-                return syscalls.counted(command, 2 if self.quick else 5, job.timeout)
+                return syscalls.counted(command, 2 if self.quick else 5, timeout)
             if job.kind == "crowd":
                 members = (command[command.index("--members") + 1] if "--members" in command
                            else 1)
                 with Crowd(self.ours, members) as crowd:
-                    return self.plain(command + crowd.words(), job.timeout)
-            return self.plain(command, job.timeout)
+                    return self.plain(command + crowd.words(), timeout)
+            return self.plain(command, timeout)
         except subprocess.TimeoutExpired:
-            return {"failed": f"timed out after {job.timeout:.0f} s", "hopeless": True}
+            return {"failed": f"timed out after {timeout:.0f} s", "hopeless": True}
         except (OSError, ValueError) as error:
             return {"failed": str(error)}
 
@@ -97,18 +115,27 @@ class Runner:
                               timeout=timeout, check=False)
         return parsed(done.returncode, done.stdout, done.stderr)
 
+    def absent(self, job, column):
+        """Why the column of that job is not measured, or ""."""
+        if column not in job.columns:
+            return job.absent
+        if job.loss_percent and not loss.available():
+            return "needs nftables and network namespaces"
+        if column == THEIRS and job.kind == "agents":
+            return "" if shutil.which("serf") else "needs Serf"
+        return {THEIRS: self.theirs_absent, BASELINE: self.baseline_absent}.get(column, "")
+
     def measure(self, job):
         """Column -> results of its runs."""
-        rounds = job.runs or self.runs
-        results = {column: [] for column in (THEIRS, ASIO, URING)}
-        for column in results:
-            if column not in job.columns:
-                results[column].append({"absent": job.absent})
-        if self.theirs_absent and THEIRS in job.columns:
-            results[THEIRS].append({"absent": self.theirs_absent})
+        rounds = min(job.runs or self.runs, self.runs)
+        results = {}
+        for column in (*COLUMNS, *job.columns):
+            reason = self.absent(job, column)
+            results[column] = [{"absent": reason}] if reason or column not in job.columns else []
         at_once = (job.together if job.counted else 1)
         for first in range(0, rounds, at_once):
-            running = [column for column in job.columns if not hopeless(results[column])]
+            running = [column for column in job.columns if not hopeless(
+                results[column], 1 if column == THEIRS and job.theirs_timeout else 2)]
             begin = time.monotonic()
             batch = [column for _ in range(min(at_once, rounds - first)) for column in running]
             for column, result in self.batch(job, batch):
@@ -118,15 +145,19 @@ class Runner:
         return results
 
     def batch(self, job, columns):
-        if not job.counted:
-            return [(column, self.once(job, column)) for column in columns]
-        with concurrent.futures.ThreadPoolExecutor(max(len(columns), 1)) as pool:
-            return list(zip(columns, pool.map(lambda column: self.once(job, column), columns)))
+        shared = [column for column in columns if column in side_by_side(job)]
+        done = [(column, self.once(job, column)) for column in columns if column not in shared]
+        with concurrent.futures.ThreadPoolExecutor(max(len(shared), 1)) as pool:
+            started = []
+            for column in shared:
+                time.sleep(STAGGER_SECONDS if started else 0)
+                started.append((column, pool.submit(self.once, job, column)))
+        return done + [(column, future.result()) for column, future in started]
 
 
-def hopeless(results):
-    """Whether another run is not worth its time: there is none, or two took long and failed."""
+def hopeless(results, attempts=2):
+    """Whether another run is not worth its time: there is none, or enough took long and failed."""
     if any("absent" in result for result in results):
         return True
     return sum("hopeless" in result or "did not converge" in result.get("failed", "")
-               for result in results) >= 2
+               for result in results) >= attempts

@@ -10,6 +10,9 @@ LABELS = {THEIRS: "memberlist", ASIO: "gossipod, Asio", URING: "gossipod, io_uri
 ROWS = (
     ("events", "kill_all_s", "Crash detected by all of 50 members", "s"),
     ("news", "change_ms_p50", "Metadata dissemination among 50 members", "ms"),
+    ("sustained", "complete_per_s", "Broadcasts delivered to all of 10 members, 2,000/s offered",
+     "per second"),
+    ("raised", "complete_per_s", "The same with a raised budget, 20,000/s offered", "per second"),
     ("load", "load_packet_us", "CPU time per ping under load", "µs"),
     ("view", "view_mib", "Memory for a list of 10,000 members", "MiB"),
     ("events", "idle_bytes", "Traffic of an idle node among 50", "bytes/s"),
@@ -17,7 +20,7 @@ ROWS = (
 # File, title, axis, figure, jobs.
 PLOTS = (
     ("performance_detection.svg", "Time until all members detect a crash", "Detection time (s)",
-     "kill_all_s", ("deaths_10", "events", "deaths_100", "deaths", "two_thousand", "thousands")),
+     "kill_all_s", ("deaths_10", "events", "deaths_100", "deaths", "storm", "thousands")),
     ("performance_dissemination.svg", "Median time for a metadata update to reach a member",
      "Dissemination latency (ms)", "change_ms_p50", ("spread_10", "news", "spread_100", "spread")),
 )

@@ -2,16 +2,28 @@
 
 from compare import goals
 from compare.figures import Cell, advantage, advantage_text
-from compare.jobs import ASIO, COLUMNS, THEIRS, URING
+from compare.jobs import ASIO, BASELINE, COLUMNS, THEIRS, URING, side_by_side
 
 EVEN = 0.995  # a ratio that prints as 1.00 is no defeat
 HEADS = ("", "unit", "Go memberlist", "gossipod, Asio", "gossipod, io_uring", "Asio", "io_uring",
          "goal", "")
 
 
+def cells_of(row, results):
+    """A cell for each column, and one for the baseline if the row shows it."""
+    cells = {column: Cell(results[row.job][column], row.figure) for column in COLUMNS}
+    if row.baseline:
+        cells[BASELINE] = Cell(results.get(row.baseline, {}).get(BASELINE, []), row.figure)
+    return cells
+
+
+def baseline_text(row, results):
+    return shortened(cells_of(row, results)[BASELINE].text()) if row.baseline else ""
+
+
 def line(row, results):
     """One row: title, unit, three cells, two ratios, goal, remark."""
-    cells = {column: Cell(results[row.job][column], row.figure) for column in COLUMNS}
+    cells = cells_of(row, results)
     ratios = [advantage_text(cells[THEIRS].median, cells[column].median, row.more)
               if row.ratio else "" for column in (ASIO, URING)]
     behind = [name for name, column in (("Asio", ASIO), ("io_uring", URING)) if row.ratio and
@@ -35,10 +47,12 @@ def aligned(lines):
 
 
 def as_text(sections, results):
-    lines, titles = [HEADS], {}
+    lines, titles = [(*HEADS[:3], BASELINE, *HEADS[3:])], {}
     for title, rows in sections:
         titles[len(lines)] = title
-        lines += [line(row, results) for row in rows]
+        for row in rows:
+            texts = line(row, results)
+            lines.append((*texts[:3], baseline_text(row, results), *texts[3:]))
     for number, text in enumerate(aligned(lines)):
         if number in titles:
             yield f"\n{titles[number]}"
@@ -48,10 +62,15 @@ def as_text(sections, results):
 def as_markdown(sections, results):
     for title, rows in sections:
         yield f"\n## {title}\n"
-        yield "| | memberlist | gossipod, Asio | gossipod, io_uring | Ratio | Goal |"
-        yield "| --- | ---: | ---: | ---: | ---: | --- |"
+        heads = ["Serf" if all(row.serf for row in rows) else "memberlist",
+                 *([BASELINE] if any(row.baseline for row in rows) else []),
+                 "gossipod, Asio", "gossipod, io_uring", "Ratio"]
+        yield f"| | {' | '.join(heads)} | Goal |"
+        yield f"| --- |{' ---: |' * len(heads)} --- |"
         for row in rows:
             name, unit, *figures, asio, uring, goal, _ = line(row, results)
+            if BASELINE in heads:
+                figures.insert(1, baseline_text(row, results))
             cells = [f"{name} ({unit})" if unit else name,
                      *(figure.replace(" .. ", "–") for figure in figures),
                      asio if asio == uring else f"{asio}, {uring}".strip(", "), goal]
@@ -61,8 +80,7 @@ def as_markdown(sections, results):
 def notes(results):
     """The reasons of all failed runs, and the most frequent system calls of the first run."""
     for job, columns in results.items():
-        for column in COLUMNS:
-            runs = columns[column]
+        for column, runs in columns.items():
             texts = [run["calls"] for run in runs[:1] if "calls" in run]
             texts += [run[key] for run in runs for key in ("join_failure", "failed") if key in run]
             for text in dict.fromkeys(texts):
@@ -85,9 +103,12 @@ measurement.
 
 {about}
 
-Each cell is the median of {runs} runs in separate processes, with the range in parentheses.{fewer}
-The ratio is gossipod's advantage over memberlist, for Asio and then io_uring; below 1, memberlist
-is better. A goal is an upper limit, in the row's unit or relative to another column.
+Each cell is the median of {runs} runs in separate processes, with the range in parentheses.{fewer}\
+{shared}
+The ratio is gossipod's advantage over memberlist or Serf, for Asio and then io_uring; below 1,
+gossipod is worse. A goal is an upper limit unless it says "at least", in the row's unit or relative
+to another column. The column {baseline} is that earlier commit of gossipod, built and measured in
+the same run, with io_uring except in the agent.
 {tables}
 
 {remarks}"""
@@ -102,6 +123,10 @@ def page(about, runs, sections, results, remarks, jobs=(), warning="", opening="
                    "frequent system calls per node per second, by job in\n"
                    f"`bench/compare/jobs.py`:\n\n{said}")
     few = ", ".join(f"`{job.key}` ({job.runs})" for job in jobs if 0 < job.runs < runs)
-    return PAGE.format(about=facts, warning=f"\n**{warning}**\n" if warning else "", runs=runs,
+    shared = ", ".join(f"`{job.key}`" for job in jobs if side_by_side(job))
+    if shared:
+        shared = f"\nIn these jobs, runs that mostly wait for timers share the machine: {shared}."
+    return PAGE.format(about=facts, baseline=BASELINE, shared=shared,
+                       warning=f"\n**{warning}**\n" if warning else "", runs=runs,
                        fewer=f"\nThese jobs have fewer runs: {few}." if few else "", tables=tables,
                        remarks=remarks, summary=opening)

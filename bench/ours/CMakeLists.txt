@@ -1,6 +1,7 @@
 # The runs that bench/run.py puts beside those of bench/peer; tools/tests checks that they run.
 add_executable(measure
   bare_run.cc
+  broadcast_run.cc
   cluster.cc
   cluster_run.cc
   codec_run.cc
@@ -10,6 +11,7 @@ add_executable(measure
   figures.cc
   flood.cc
   heap_calls.cc
+  ledger.cc
   load_run.cc
   main.cc
   options.cc

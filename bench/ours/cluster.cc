@@ -67,6 +67,14 @@ class JoinRun {
   Joins joins_;
 };
 
+// The baseline commit has no such option.
+template <class AnyConfig>
+void set_bandwidth(AnyConfig& config, [[maybe_unused]] std::size_t bytes_per_second) {
+  if constexpr (requires { config.broadcast_bandwidth; }) {
+    config.broadcast_bandwidth = static_cast<std::uint32_t>(bytes_per_second);
+  }
+}
+
 }  // namespace
 
 std::string name_of(std::size_t node) { return "node-" + std::to_string(node); }
@@ -81,11 +89,12 @@ Cluster::Cluster(const Options& options)
   host_.emplace(std::move(*host));
 }
 
-void Cluster::start_node() {
-  const auto config = options_.config(name_of(nodes_.size())).build();
+void Cluster::start_node(std::shared_ptr<EventHandler> handler) {
+  auto config = options_.config(name_of(nodes_.size())).build();
   if (!config) give_up("failed", to_string(config.error()));
+  if (options_.given("bandwidth")) set_bandwidth(*config, options_.count("bandwidth", 0));
   Parts parts;
-  parts.handler = watch_.handler_of(nodes_.size());
+  parts.handler = handler ? std::move(handler) : watch_.handler_of(nodes_.size());
   parts.observer = std::make_shared<Silent>();
   auto node = host_->start(*config, parts);
   if (!node) give_up("failed", to_string(node.error()));

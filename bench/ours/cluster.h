@@ -3,6 +3,7 @@
 
 #include <gossipod/gossipod.h>
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -36,7 +37,8 @@ class Cluster {
  public:
   explicit Cluster(const Options& options);  // gives up if the body is absent
 
-  void start_node();  // one more, alone so far
+  // One more, alone so far. Without a handler, it reports to watch().
+  void start_node(std::shared_ptr<EventHandler> handler = nullptr);
   // Nodes first..end join the first node, so many at once; returns when all have an outcome.
   [[nodiscard]] Joins join(std::size_t first, std::size_t end, std::size_t at_once);
   void kill(std::size_t node);  // without a word; it does not count any more

@@ -10,11 +10,14 @@ namespace gossipod::bench {
 namespace {
 
 constexpr std::string_view usage =
-    "usage: measure cluster|load|reliable|decode|seal|packet|view|crowd [--name value]...\n"
+    "usage: measure cluster|broadcast|load|reliable|decode|seal|packet|view|crowd\n"
+    "               [--name value]...\n"
     "  all:      --body asio|io_uring --loops N --keys 0|1 --push-pull SECONDS --patience SECONDS\n"
     "            --bonds N\n"
     "  cluster:  --nodes N --at-once N --apart SECONDS --idle SECONDS --hold 0|1\n"
     "            --changes N --broadcasts N --joins N --kill N\n"
+    "  broadcast: --nodes N --senders N --rate PER_SECOND --seconds SECONDS --bytes N\n"
+    "            --bandwidth BYTES_PER_SECOND --idle SECONDS --drain SECONDS --kill 0|1\n"
     "  reliable: --messages N --bytes N --compress 0|1\n"
     "  decode:   --packet FILE --seconds SECONDS        seal: --seconds SECONDS\n"
     "  packet:   --packet FILE\n"
@@ -23,11 +26,11 @@ constexpr std::string_view usage =
     "  load:     --crowd CONTROL_PORT --nodes N\n"
     "  crowd:    --members N --port PORT --seconds OF_A_FLOOD\n";
 
-constexpr std::array names{"body",    "keys",    "push-pull", "patience",  "nodes",
-                           "at-once", "idle",    "hold",      "changes",   "broadcasts",
-                           "joins",   "kill",    "messages",  "bytes",     "compress",
-                           "packet",  "seconds", "crowd",     "exchanges", "members",
-                           "port",    "every",   "loops",     "apart",     "bonds"};
+constexpr std::array names{"body",      "keys",    "push-pull", "patience",   "nodes",   "at-once",
+                           "idle",      "hold",    "changes",   "broadcasts", "joins",   "kill",
+                           "messages",  "bytes",   "compress",  "packet",     "seconds", "crowd",
+                           "exchanges", "members", "port",      "every",      "loops",   "apart",
+                           "bonds",     "senders", "rate",      "bandwidth",  "drain"};
 
 }  // namespace
 

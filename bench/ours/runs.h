@@ -16,4 +16,7 @@ void run_load(const Options& options);      // many nodes that answer as fast as
 void run_view(const Options& options);      // one node that knows that crowd
 void run_bare(const Options& options);      // the datagrams of an idle node, and nothing else
 
+// A sustained load of broadcasts, and a crash under it.
+void run_broadcast(const Options& options);
+
 }  // namespace gossipod::bench

@@ -19,6 +19,7 @@ const (
 
 // When did each node hear of the one thing we wait for?
 type watch struct {
+	ledger *ledger // only under a sustained load
 	kind   atomic.Int32
 	mutex  sync.Mutex
 	wanted string
@@ -112,6 +113,12 @@ func (e *ear) NodeMeta(int) []byte {
 }
 
 func (e *ear) NotifyMsg(data []byte) {
+	if l := e.watch.ledger; l != nil {
+		if l.onMessage(e.node, data) {
+			e.queue.QueueBroadcast(uniqueBroadcast{append([]byte(nil), data...)})
+		}
+		return
+	}
 	e.watch.saw(e.node, message, string(data))
 	e.broadcast(append([]byte(nil), data...))
 }
@@ -120,10 +127,15 @@ func (e *ear) GetBroadcasts(overhead, limit int) [][]byte {
 	return e.queue.GetBroadcasts(overhead, limit)
 }
 
-func (e *ear) LocalState(bool) []byte            { return nil }
-func (e *ear) MergeRemoteState([]byte, bool)     {}
-func (e *ear) NotifyJoin(*memberlist.Node)       {}
-func (e *ear) NotifyLeave(node *memberlist.Node) { e.watch.saw(e.node, dead, node.Name) }
+func (e *ear) LocalState(bool) []byte        { return nil }
+func (e *ear) MergeRemoteState([]byte, bool) {}
+func (e *ear) NotifyJoin(*memberlist.Node)   {}
+func (e *ear) NotifyLeave(node *memberlist.Node) {
+	if l := e.watch.ledger; l != nil {
+		l.onDead(e.node, node.Name)
+	}
+	e.watch.saw(e.node, dead, node.Name)
+}
 func (e *ear) NotifyUpdate(node *memberlist.Node) {
 	e.watch.saw(e.node, update, string(node.Meta))
 }

@@ -24,7 +24,7 @@ def synthetic_results():
         results[job.key] = {
             column: [dict.fromkeys(figures, value * (10 if column == jobs.THEIRS else 1))
                      for value in (1, 2, 4)] if column in job.columns else [{"absent": job.absent}]
-            for column in jobs.COLUMNS}
+            for column in (*jobs.COLUMNS, *job.columns)}
     return results
 
 
@@ -97,7 +97,7 @@ class Summary(unittest.TestCase):
     def test_plots_have_the_median_and_range_of_each_measured_size(self):
         memberlist, asio, _ = self.series(synthetic_results(), 0)
         self.assertEqual(memberlist, [[size, 20, 10, 40] for size in (10, 50, 100, 200)])
-        self.assertEqual(asio, [[size, 2, 1, 4] for size in (10, 50, 100, 200, 2000, 5000)])
+        self.assertEqual(asio, [[size, 2, 1, 4] for size in (10, 50, 100, 200, 1370, 5000)])
         for points in self.series(synthetic_results(), 1):
             self.assertEqual([point[0] for point in points], [10, 50, 100, 200])
 

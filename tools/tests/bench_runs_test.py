@@ -19,6 +19,7 @@ BODIES = (jobs.ASIO, jobs.URING)
 
 class Runs(unittest.TestCase):
     measure = ""
+    command = ""
 
     def setUp(self):
         self.scratch = tempfile.TemporaryDirectory()
@@ -72,6 +73,38 @@ class Runs(unittest.TestCase):
             self.assertLessEqual(result["join_ms_p50"], result["join_ms_p99"])
 
         self.on_every_body("cluster --nodes 5 --at-once 5 --keys 1 --idle 0.2", check)
+
+    def check_all_delivered(self, result, rate):
+        self.assertGreater(result["accepted_per_s"], 0)
+        self.assertLessEqual(result["accepted_per_s"], rate)
+        self.assertEqual(result["complete_per_s"], result["accepted_per_s"])
+        self.assertEqual((result["delivered_percent"], result["missed"], result["duplicates"]),
+                         (100, 0, 0))
+        self.assertLessEqual(result["latency_ms_p50"], result["latency_ms_p99"])
+        self.assertGreater(min(result["cpu_cores"], result["peak_mib"]), 0)
+
+    def test_a_light_load_of_broadcasts_is_delivered_and_a_crash_is_detected(self):
+        def check(result):
+            self.check_all_delivered(result, 20)
+            self.assertGreater(result["bytes_per_byte"], 0.75)  # 6 bits of entropy per byte
+            self.assertGreater(result["kill_all_s"], 0)
+
+        for senders in (1, 3):
+            self.on_every_body(f"broadcast --nodes 3 --senders {senders} --rate 20 --seconds 0.5 "
+                               "--bytes 400 --idle 0.2 --drain 30 --kill 1", check)
+
+    def test_a_load_without_senders_is_refused(self):
+        result = runner.Runner.plain([self.measure, "broadcast", "--senders", "0"], 60)
+        self.assertIn("invalid", result["failed"])
+
+    def test_a_light_load_of_events_is_delivered(self):
+        if not self.command:
+            self.skipTest("this build has no agent")
+        words = "--nodes 3 --rate 10 --seconds 0.6 --idle 0 --drain 30".split()
+        result = runner.Runner.plain(
+            [sys.executable, "-B", runner.EVENTS, self.command, *words], 120)
+        self.assertNotIn("failed", result)
+        self.check_all_delivered(result, 10)
 
     def test_reliable_messages_arrive_whole(self):
         def check(result):
@@ -140,6 +173,7 @@ class Runs(unittest.TestCase):
 if __name__ == "__main__":
     parser = argparse.ArgumentParser()
     parser.add_argument("--measure", required=True)
+    parser.add_argument("--command", default="", help="the gossipod command, if it is built")
     args, rest = parser.parse_known_args()
-    Runs.measure = args.measure
+    Runs.measure, Runs.command = args.measure, args.command
     unittest.main(argv=[sys.argv[0], *rest])
