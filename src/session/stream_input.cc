@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <variant>
 
 #include "wire/codec.h"
 #include "wire/lzw.h"
@@ -16,6 +17,8 @@ constexpr std::size_t allocation_min = 512;  // most streams are a short ping or
 // Pages that were never touched cost nothing, but to move costs twice: each page that it moves to
 // is a fault.
 constexpr std::size_t fast_growth_below = std::size_t{512} << 10;
+// From this size on, a buffer would grow to be large.
+constexpr std::size_t spare_from = SpareBuffers::bytes_min / 4;
 
 // What a stream that is not sealed may bring, compressed or not.
 constexpr std::size_t plain_max = limits::stream_inflated_max;
@@ -62,7 +65,7 @@ std::size_t StreamInput::bytes_max() const {
 bool StreamInput::append(Bytes bytes) {
   if (bytes.empty()) return true;
   const std::size_t size = buffer_.size() + bytes.size();
-  if (size > buffer_.capacity()) {
+  if (size > buffer_.capacity() && !move_to_spare(size)) {
     const std::size_t most = std::max(size, bytes_max());
     const std::size_t growth = size < fast_growth_below ? 4 : 2;
     const std::size_t capacity = std::clamp(growth * size, std::min(allocation_min, most), most);
@@ -75,6 +78,18 @@ bool StreamInput::append(Bytes bytes) {
     GOSSIPOD_ASSERT(charged);
   }
   gossipod::append(buffer_, bytes);
+  return true;
+}
+
+bool StreamInput::move_to_spare(std::size_t size) {
+  // The first piece of a large message already takes it, which saves moving the bytes later.
+  if (spares_ == nullptr || size < spare_from || size > spares_->next_capacity()) return false;
+  if (!charge_.set(buffer_.capacity() + spares_->next_capacity())) return false;
+  LargeBytes larger = spares_->take();
+  gossipod::append(larger, buffer_);
+  buffer_ = std::move(larger);
+  const bool charged = charge_.set(buffer_.capacity());
+  GOSSIPOD_ASSERT(charged);
   return true;
 }
 
@@ -238,6 +253,12 @@ bool StreamInput::replace(LargeBytes&& plain) {
   whole_ = true;
   if (charge_.set(buffer_.capacity())) return true;
   return fail(charge_.overload(), "overload");
+}
+
+void StreamInput::recycle(TimePoint now) {
+  const bool user = status_ == Status::message && std::holds_alternative<wire::User>(message());
+  if (user && spares_ != nullptr) spares_->keep(now, std::exchange(buffer_, LargeBytes{}));
+  release();
 }
 
 void StreamInput::release() {

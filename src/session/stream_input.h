@@ -8,7 +8,8 @@
 // One layer of encryption and one of compression, no more. What follows the message is ignored.
 //
 // Memory: one buffer; it grows with what has arrived, never by what is announced, and is charged to
-// the node's budget. The message is a view into it, good until release().
+// the node's budget. The message is a view into it, good until release(). A large message may get
+// a spare buffer instead of a new one.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -21,6 +22,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/spare_buffers.h"
 #include "envelope/envelope.h"
 #include "session/budget.h"
 #include "session/mismatch.h"
@@ -43,8 +45,10 @@ class StreamInput {
   enum class Status : std::uint8_t { more, message, failed };
 
   // Who dialed sends no label on what it answers, and other messages.
-  StreamInput(bool accepted, envelope::Envelope& envelope, Budget& budget)
+  StreamInput(bool accepted, envelope::Envelope& envelope, Budget& budget,
+              SpareBuffers* spares = nullptr)
       : envelope_{envelope},
+        spares_{spares},
         charge_{budget},
         stage_{accepted ? Stage::label : Stage::frame},
         accepted_{accepted} {}
@@ -56,12 +60,15 @@ class StreamInput {
   [[nodiscard]] const wire::StreamMessage& message() const { return reader_.message(); }
   [[nodiscard]] const StreamFault& fault() const { return fault_; }
   void release();  // the message is done with
+  // The same, but the buffer of a user message becomes a spare one, since more may follow.
+  void recycle(TimePoint now);
 
  private:
   enum class Stage : std::uint8_t { label, frame, sealed, inner, packed, message, done };
 
   [[nodiscard]] std::size_t bytes_max() const;
   bool append(Bytes bytes);
+  bool move_to_spare(std::size_t size);
   Status advance();  // as far as the buffer allows
   // Each does one stage; true goes on with the next one.
   bool take_label();
@@ -78,6 +85,7 @@ class StreamInput {
   bool replace(LargeBytes&& plain);
 
   envelope::Envelope& envelope_;
+  SpareBuffers* spares_;
   Charge charge_;
   LargeBytes buffer_;
   std::size_t announced_ = 0;  // head and frame, once known

@@ -34,7 +34,7 @@ StreamNews StreamTable::accepted(TimePoint now, StreamId id, const Endpoint& fro
     news = replace(now, *victim, reason);
   }
   Share& share = shares_.try_emplace(source, budget_).first->second;
-  const auto at = streams_.try_emplace(id.value(), id, from, envelope_, share.bytes).first;
+  const auto at = streams_.try_emplace(id.value(), id, from, envelope_, share.bytes, spares_).first;
   at->second.share = &share;
   at->second.greeted = true;
   ++share.streams;
@@ -166,7 +166,8 @@ StreamNews StreamTable::closed(TimePoint now, StreamId id, const Error* why) {
 }
 
 std::optional<StreamNews> StreamTable::expire(TimePoint now) {
-  if (next_deadline() > now) return std::nullopt;
+  spares_.on_deadline(now);
+  if (earliest_stream_deadline() > now) return std::nullopt;
   const auto due = std::find_if(streams_.begin(), streams_.end(),
                                 [&](const auto& entry) { return entry.second.deadline <= now; });
   GOSSIPOD_ASSERT(due != streams_.end());
@@ -175,7 +176,10 @@ std::optional<StreamNews> StreamTable::expire(TimePoint now) {
 }
 
 void StreamTable::release(StreamId id) {
-  if (Stream* stream = find(id); stream != nullptr) stream->input.reset();
+  Stream* const stream = find(id);
+  if (stream == nullptr || stream->input == nullptr) return;
+  stream->input->recycle(last_message_at_);
+  stream->input.reset();
 }
 
 StreamNews StreamTable::read(TimePoint now, Stream& stream, Bytes bytes, bool last) {
@@ -185,6 +189,7 @@ StreamNews StreamTable::read(TimePoint now, Stream& stream, Bytes bytes, bool la
     case StreamInput::Status::message:
       stop_reading(stream);
       stream.known = true;
+      last_message_at_ = now;
       return {.kind = StreamNews::Kind::message,
               .stream = stream.id,
               .from = stream.peer,
@@ -240,10 +245,10 @@ StreamNews StreamTable::order(TimePoint now, const swim::StreamOrder& order) {
 
 void StreamTable::open(TimePoint now, const swim::StreamOrder& order) {
   GOSSIPOD_ASSERT(!order.stream.incoming() && find(order.stream) == nullptr);
-  const auto at =
-      streams_
-          .try_emplace(order.stream.value(), order.stream, order.peer.endpoint, envelope_, budget_)
-          .first;
+  const auto at = streams_
+                      .try_emplace(order.stream.value(), order.stream, order.peer.endpoint,
+                                   envelope_, budget_, spares_)
+                      .first;
   Stream& stream = at->second;
   stream.connecting = true;
   stream.known = true;
@@ -380,6 +385,10 @@ void StreamTable::set_deadline(Stream& stream, TimePoint deadline) {
 }
 
 TimePoint StreamTable::next_deadline() const {
+  return std::min(earliest_stream_deadline(), spares_.next_deadline());
+}
+
+TimePoint StreamTable::earliest_stream_deadline() const {
   if (!earliest_known_) {
     earliest_ = never;
     for (const auto& [id, stream] : streams_) earliest_ = std::min(earliest_, stream.deadline);

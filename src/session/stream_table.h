@@ -31,6 +31,7 @@
 
 #include "base/reporter.h"
 #include "base/source.h"
+#include "base/spare_buffers.h"
 #include "envelope/envelope.h"
 #include "session/budget.h"
 #include "session/shared_charges.h"
@@ -84,10 +85,10 @@ class StreamTable {
   };
   struct Stream {
     Stream(StreamId stream, const Endpoint& to_or_from, envelope::Envelope& envelope,
-           Budget& budget)
+           Budget& budget, SpareBuffers& spares)
         : id{stream},
           peer{to_or_from},
-          input{std::make_unique<StreamInput>(stream.incoming(), envelope, budget)} {}
+          input{std::make_unique<StreamInput>(stream.incoming(), envelope, budget, &spares)} {}
 
     StreamId id;
     Endpoint peer;
@@ -133,6 +134,7 @@ class StreamTable {
   void drop(TimePoint now, const Endpoint& from, Counter reason, std::string_view detail = {});
   void hand_over(Stream& stream, SharedBytes bytes);
   void push(LinkOrder::Kind kind, StreamId id) { orders_.push({.kind = kind, .stream = id}); }
+  [[nodiscard]] TimePoint earliest_stream_deadline() const;
   void set_deadline(Stream& stream, TimePoint deadline);
   void stop_reading(Stream& stream);
   void erase(Stream& stream);
@@ -145,6 +147,8 @@ class StreamTable {
   Budget written_{limits::streams_written_max};
   SharedCharges unwritten_{written_};
   std::map<Source, Share> shares_;  // outlives the streams, which charge it
+  SpareBuffers spares_;
+  TimePoint last_message_at_{};
   Streams streams_;
   std::size_t accepted_ = 0;
   std::size_t unheard_ = 0;  // of these, those whose message is still to come

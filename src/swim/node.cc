@@ -85,8 +85,8 @@ struct Node::Parts {
                      context.isolation.next_deadline(), context.history.next_deadline(),
                      responder.next_deadline(), claims.next_deadline(), push_pull.next_deadline(),
                      transmitter.next_deadline(), reconnect.next_deadline(), seeds.next_deadline(),
-                     reaper.next_deadline(), streams.next_deadline(),
-                     join_retries.next_deadline()});
+                     reaper.next_deadline(), streams.next_deadline(), join_retries.next_deadline(),
+                     exchanges.next_deadline()});
   }
 
   // The datagram may have been in the socket for so long that the others have moved on. Not every
@@ -319,6 +319,7 @@ void Node::on_deadline(TimePoint now) {
   p.join_retries.on_deadline(now);
   p.push_pull.on_deadline(now);
   p.streams.on_deadline(now);
+  p.exchanges.on_deadline(now);
   if (const IdentityRef lost = p.reconnect.poll(now)) p.streams.greet(now, lost);
   while (const auto seed = p.seeds.poll(now)) p.push_pull.dial(now, 0, {*seed, {}}, true);
   p.transmitter.on_deadline(now);

@@ -27,6 +27,13 @@ StreamId Exchanges::ping(TimePoint deadline, const IdentityRef& whom, SequenceNu
                          .asks = asks});
 }
 
+LargeBytes Exchanges::buffer(std::size_t size) {
+  const bool fits = size >= SpareBuffers::bytes_min && size <= spares_.next_capacity();
+  LargeBytes bytes = fits ? spares_.take() : LargeBytes{};
+  bytes.resize(size);
+  return bytes;
+}
+
 bool Exchanges::send_user(TimePoint now, Exchange exchange) {
   const std::size_t bytes = exchange.message->size();
   if (user_bytes_ + bytes > limits::user_queue_bytes_max) return false;
@@ -54,6 +61,8 @@ void Exchanges::end(TimePoint now, StreamId stream) {
   running_.erase(found);
   if (over.kind != Exchange::Kind::user) return;
   user_bytes_ -= over.message->size();
+  // After a failure, the link may still be reading it.
+  if (over.message.use_count() == 1) spares_.keep(now, std::move(*over.message));
   const auto next = std::ranges::find(waiting_, over.to, &Exchange::to);
   if (next == waiting_.end()) return;
   Exchange turn = std::move(*next);

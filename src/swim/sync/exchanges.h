@@ -8,9 +8,11 @@
 #include <gossipod/swim/types.h>
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <vector>
 
+#include "base/spare_buffers.h"
 #include "swim/context.h"
 #include "swim/fifo.h"
 
@@ -38,7 +40,8 @@ struct Exchange {
   Asks asks = Asks::probe;      // ping
   bool refused = false;         // nobody listens there
   bool closed_by_peer = false;  // in order, not by a reset or a timeout
-  SharedBytes message{};        // user
+
+  std::shared_ptr<LargeBytes> message{};  // user
 };
 
 class Exchanges {
@@ -48,6 +51,8 @@ class Exchanges {
   StreamId open(TimePoint deadline, Exchange exchange);
   StreamId ping(TimePoint deadline, const IdentityRef& whom, SequenceNumber sequence,
                 Exchange::Asks asks);
+  // A buffer of that size for a user message, with unspecified contents.
+  [[nodiscard]] LargeBytes buffer(std::size_t size);
   // False: too much is waiting already.
   bool send_user(TimePoint now, Exchange exchange);
   [[nodiscard]] Exchange* find(StreamId stream);
@@ -58,6 +63,9 @@ class Exchanges {
   void finish(StreamId stream) { order(StreamOrder::Kind::finish, stream); }
   void keep(StreamId stream) { order(StreamOrder::Kind::keep, stream); }
   [[nodiscard]] std::optional<StreamOrder> poll();
+
+  [[nodiscard]] TimePoint next_deadline() const { return spares_.next_deadline(); }
+  void on_deadline(TimePoint now) { spares_.on_deadline(now); }
 
  private:
   void order(StreamOrder::Kind kind, StreamId stream);
@@ -72,6 +80,7 @@ class Exchanges {
   std::vector<Exchange> running_;
   std::vector<Exchange> waiting_;  // user messages behind others to the same peer
   std::size_t user_bytes_ = 0;     // of both
+  SpareBuffers spares_;
   std::uint32_t next_stream_ = 0;
 };
 

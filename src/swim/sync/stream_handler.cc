@@ -209,9 +209,9 @@ void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* wh
   }
   if (exchange.kind == Exchange::Kind::push_pull) seeds_.on_end(now, exchange.to, why == nullptr);
   context_.done(exchange.operation, why == nullptr ? std::nullopt : std::optional{*why});
+  if (!is_ping) return exchanges_.end(now, exchange.stream);
   const Exchange over = exchange;  // whoever hears of it may begin another
   exchanges_.end(now, over.stream);
-  if (!is_ping) return;
   if (why == nullptr) {
     on_answered(now, over);
   } else {

@@ -313,6 +313,44 @@ TEST(UserMessagesTest, ReliableOnesToOnePeerGoOneAfterAnother) {
   EXPECT_EQ(orders[0].peer.endpoint, endpoint_of(2));
 }
 
+// Sends a reliable message, and returns the bytes that the link is given.
+SharedBytes send_and_close(MachineBench& bench, const std::string& payload, const Error* why) {
+  bench.node.send_reliable(bench.now, 1, {endpoint_of(2), {}}, as_bytes(payload));
+  const StreamId stream = bench.node.poll_stream().value().stream;
+  bench.node.on_stream_opened(bench.now, stream);
+  SharedBytes written = bench.node.poll_stream().value().bytes;
+  EXPECT_EQ(bench.node.poll_stream().value().kind, StreamOrder::Kind::finish);
+  EXPECT_TRUE(as_text(*written).ends_with(payload));
+  EXPECT_LT(written->size(), payload.size() + 32);
+  if (why == nullptr) {  // a link lets go of what it has written
+    auto copy = std::make_shared<LargeBytes>(*written);
+    copy->reserve(written->capacity());
+    written = std::move(copy);
+  }
+  bench.node.on_stream_closed(bench.now, stream, why);
+  return written;
+}
+
+TEST(UserMessagesTest, ALargeBufferIsReusedForOneSecond) {
+  MachineBench bench;
+  const std::size_t large = send_and_close(bench, std::string(900'000, 'a'), nullptr)->capacity();
+  EXPECT_LT(send_and_close(bench, "small", nullptr)->capacity(), 100u);
+  EXPECT_EQ(send_and_close(bench, std::string(200'000, 'b'), nullptr)->capacity(), large);
+  bench.now += std::chrono::seconds{1};
+  EXPECT_LE(bench.node.next_deadline(), bench.now);
+  bench.node.on_deadline(bench.now);
+  EXPECT_LT(send_and_close(bench, std::string(200'000, 'c'), nullptr)->capacity(), large);
+}
+
+TEST(UserMessagesTest, ABufferThatTheLinkStillHoldsIsNotReused) {
+  MachineBench bench;
+  const Error broken{Errc::connection_failed, {}, "broken pipe"};
+  const std::string first(200'000, 'a');
+  const SharedBytes held = send_and_close(bench, first, &broken);
+  send_and_close(bench, std::string(200'000, 'b'), nullptr);
+  EXPECT_TRUE(as_text(*held).ends_with(first));
+}
+
 TEST(UserMessagesTest, ArriveInTheOrderOfArrival) {
   MachineBench bench;
   bench.collect();
