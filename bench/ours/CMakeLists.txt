@@ -15,8 +15,10 @@ add_executable(measure
   load_run.cc
   main.cc
   options.cc
+  pair_run.cc
   process.cc
   reliable_run.cc
+  second_process.cc
   view_run.cc
   watch.cc)
 gossipod_quick(measure)

@@ -79,8 +79,8 @@ void set_bandwidth(AnyConfig& config, [[maybe_unused]] std::size_t bytes_per_sec
 
 std::string name_of(std::size_t node) { return "node-" + std::to_string(node); }
 
-Cluster::Cluster(const Options& options)
-    : options_{options}, patience_{options.seconds("patience", 60)} {
+Cluster::Cluster(const Options& options, std::size_t first_name)
+    : options_{options}, first_name_{first_name}, patience_{options.seconds("patience", 60)} {
   auto host = Host::start({.body = options.body(), .threads = options.count("loops", 1)});
   if (!host) {
     const bool absent = host.error().code == Errc::unsupported;
@@ -90,7 +90,7 @@ Cluster::Cluster(const Options& options)
 }
 
 void Cluster::start_node(std::shared_ptr<EventHandler> handler) {
-  auto config = options_.config(name_of(nodes_.size())).build();
+  auto config = options_.config(name_of(first_name_ + nodes_.size())).build();
   if (!config) give_up("failed", to_string(config.error()));
   if (options_.given("bandwidth")) set_bandwidth(*config, options_.count("bandwidth", 0));
   Parts parts;
@@ -103,7 +103,12 @@ void Cluster::start_node(std::shared_ptr<EventHandler> handler) {
 }
 
 Joins Cluster::join(std::size_t first, std::size_t end, std::size_t at_once) {
-  const std::vector<std::string> seeds{to_string(nodes_.front().local_endpoint())};
+  return join(first, end, at_once, to_string(nodes_.front().local_endpoint()));
+}
+
+Joins Cluster::join(std::size_t first, std::size_t end, std::size_t at_once,
+                    const std::string& seed) {
+  const std::vector<std::string> seeds{seed};
   JoinRun run{at_once};
   for (std::size_t i = first; i < end; ++i) run.start(nodes_[i], seeds);
   return run.finish(patience_);
@@ -133,7 +138,11 @@ bool Cluster::wait_for(const Holds& holds) {
 bool Cluster::wait_for_all_to_see_all() {
   std::size_t alive = 0;
   for (const bool killed : killed_) alive += killed ? 0 : 1;
-  return wait_for([&](const Gossipod& node) { return node.members().size() == alive; });
+  return wait_for_all_to_see(alive);
+}
+
+bool Cluster::wait_for_all_to_see(std::size_t members) {
+  return wait_for([&](const Gossipod& node) { return node.members().size() == members; });
 }
 
 std::string Cluster::who_misses_whom() const {

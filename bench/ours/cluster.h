@@ -35,16 +35,20 @@ struct Joins {
 
 class Cluster {
  public:
-  explicit Cluster(const Options& options);  // gives up if the body is absent
+  // Gives up if the body is absent. The names of the nodes are numbered from `first_name`.
+  explicit Cluster(const Options& options, std::size_t first_name = 0);
 
   // One more, alone so far. Without a handler, it reports to watch().
   void start_node(std::shared_ptr<EventHandler> handler = nullptr);
   // Nodes first..end join the first node, so many at once; returns when all have an outcome.
   [[nodiscard]] Joins join(std::size_t first, std::size_t end, std::size_t at_once);
+  [[nodiscard]] Joins join(std::size_t first, std::size_t end, std::size_t at_once,
+                           const std::string& seed);
   void kill(std::size_t node);  // without a word; it does not count any more
 
   // False when patience is over.
   [[nodiscard]] bool wait_for_all_to_see_all();
+  [[nodiscard]] bool wait_for_all_to_see(std::size_t members);
   [[nodiscard]] std::string who_misses_whom() const;
   [[nodiscard]] bool wait_until_all_is_told();  // nothing is queued for gossip anywhere
 
@@ -61,6 +65,7 @@ class Cluster {
   bool wait_for(const Holds& holds);
 
   const Options& options_;
+  std::size_t first_name_;
   Duration patience_;
   Watch watch_;  // outlives the nodes, whose handlers refer to it
   std::optional<Host> host_;

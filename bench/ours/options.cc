@@ -10,12 +10,13 @@ namespace gossipod::bench {
 namespace {
 
 constexpr std::string_view usage =
-    "usage: measure cluster|broadcast|load|reliable|decode|seal|packet|view|crowd\n"
+    "usage: measure cluster|pair|broadcast|load|reliable|decode|seal|packet|view|crowd\n"
     "               [--name value]...\n"
     "  all:      --body asio|io_uring --loops N --keys 0|1 --push-pull SECONDS --patience SECONDS\n"
     "            --bonds N\n"
     "  cluster:  --nodes N --at-once N --apart SECONDS --idle SECONDS --hold 0|1\n"
     "            --changes N --broadcasts N --joins N --kill N\n"
+    "  pair:     --nodes N --at-once N --idle SECONDS (--loops is per process)\n"
     "  broadcast: --nodes N --senders N --rate PER_SECOND --seconds SECONDS --bytes N\n"
     "            --bandwidth BYTES_PER_SECOND --idle SECONDS --drain SECONDS --kill 0|1\n"
     "  reliable: --messages N --bytes N --compress 0|1\n"

@@ -18,5 +18,7 @@ void run_bare(const Options& options);      // the datagrams of an idle node, an
 
 // A sustained load of broadcasts, and a crash under it.
 void run_broadcast(const Options& options);
+// One cluster in two processes, for more nodes than one has descriptors for.
+void run_pair(const Options& options);
 
 }  // namespace gossipod::bench

@@ -106,6 +106,18 @@ class Runs(unittest.TestCase):
         self.assertNotIn("failed", result)
         self.check_all_delivered(result, 10)
 
+    def test_two_processes_form_one_cluster(self):
+        def check(result):
+            self.assertEqual((result["nodes"], result["joins_failed"]), (7, 0))
+            self.assertLessEqual(result["join_s"], result["all_s"])
+            self.assertLessEqual(result["all_s"], result["total_s"])
+            for figure in ("join_ms_p50", "total_cpu_s", "resident_kib", "resident_gib",
+                           "peak_gib"):
+                self.assertGreater(result[figure], 0, figure)
+            self.assertGreaterEqual(result["idle_cores"], 0)
+
+        self.on_every_body("pair --nodes 7 --at-once 4 --idle 0.2", check)
+
     def test_reliable_messages_arrive_whole(self):
         def check(result):
             self.assertEqual(result["received_bytes"], 3 * 100_000)
