@@ -58,6 +58,14 @@ void check(Bytes body) {
   M second;
   GOSSIPOD_ASSERT(decode(again, second) && again.consumed() + head<M> == once.size());
   GOSSIPOD_ASSERT(written(second, once.size()) == once);
+
+  if constexpr (std::is_same_v<M, Record>) {
+    std::vector<std::uint8_t> compact(once.size());
+    Writer writer{compact};
+    encode_compact(writer, message);
+    Reader third{Bytes{compact}.first(writer.size())};
+    GOSSIPOD_ASSERT(writer.ok() && decode(third, second) && written(second, once.size()) == once);
+  }
 }
 
 constexpr std::array checks{check<Ping>,   check<IndirectPing>, check<Ack>,

@@ -159,7 +159,11 @@ class MachineStreams {
     encode(writer,
            wire::PushPullHeader{.join = (shape & 8) != 0,
                                 .nodes = static_cast<std::int64_t>(count),
-                                .user_state_length = static_cast<std::int64_t>(state.size())});
+                                .user_state_length = static_cast<std::int64_t>(state.size()),
+                                .sync = static_cast<std::uint8_t>(shape / 64u),
+                                .next = shape % 5u,
+                                .since = shape % 7u == 6 ? 0xffff'ffffu : shape % 7u,
+                                .digest = shape % 3u});
     for (std::size_t i = 0; i < count; ++i) {
       const std::string_view who = name_from(input);
       const std::uint8_t detail = input.byte();

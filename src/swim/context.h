@@ -157,6 +157,7 @@ struct Context {
   bool moving = false;       // others hear our goodbye from the old address
   bool catching_up = false;  // thousands are starting: see CatchUp
   bool in_a_crowd = false;   // hundreds are, or more
+  bool mass_start = false;   // hundreds are, and all of them catch up by push-pull: see Formation
 };
 
 }  // namespace gossipod::swim

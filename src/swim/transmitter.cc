@@ -75,7 +75,10 @@ bool Transmitter::hears_gossip(TimePoint now, MemberIndex member) const {
 template <class Lacks>
 void Transmitter::choose_who_lacks(Lacks lacks) {
   const std::uint32_t count = context_.config.gossip_nodes;
-  if (comparison_.repairs_quickly()) return table_.pick(count, lacks, gossip_to_);
+  // In a mass start all members compare, but finding one that is known to would take O(n) draws.
+  if (comparison_.repairs_quickly() || context_.mass_start) {
+    return table_.pick(count, lacks, gossip_to_);
+  }
   const auto compares = [&](MemberIndex member) { return comparison_.compares(member); };
   table_.pick(
       count, [&](MemberIndex m) { return lacks(m) && compares(m); }, others_);

@@ -57,6 +57,11 @@ void encode(Writer& out, const PushPullHeader& header) {
   write_message(out, Type::push_pull, header);
 }
 void encode(Writer& out, const Record& record) { write_value<memberlist>(out, record); }
+[[gnu::flatten]] void encode_compact(Writer& out, const Record& record) {
+  out.array(std::tuple_size_v<decltype(fields_of<Record>)>);
+  std::apply([&](const auto&... all) { (write_value<memberlist>(out, record.*all.member), ...); },
+             fields_of<Record>);
+}
 void encode(Writer& out, const UserHeader& header) { write_message(out, Type::user, header); }
 void encode(Writer& out, const Compressed& message) {
   write_message(out, Type::compressed, message);

@@ -34,6 +34,11 @@ struct PushPullHeader {
   bool join = false;
   std::int64_t nodes = 0;
   std::int64_t user_state_length = 0;
+  // Extensions: see SyncFields.
+  std::uint8_t sync = 0;
+  std::uint32_t next = 0;
+  std::uint32_t since = 0;
+  std::uint32_t digest = 0;
 };
 struct UserHeader {
   std::int64_t length = 0;
@@ -41,6 +46,8 @@ struct UserHeader {
 void encode(Writer& out, const PushPullHeader& header);  // with its type byte
 void encode(Writer& out, const Record& record);          // has no type byte
 void encode(Writer& out, const UserHeader& header);      // with its type byte; raw bytes follow
+// Writes the record as an array of values without keys, which is less than half as long.
+void encode_compact(Writer& out, const Record& record);
 
 // Type 9 around LZW bytes.
 struct Compressed {

@@ -84,7 +84,11 @@ template <>
 inline constexpr auto fields_of<PushPullHeader> =
     std::tuple{field("Nodes", &PushPullHeader::nodes),
                field("UserStateLen", &PushPullHeader::user_state_length),
-               field("Join", &PushPullHeader::join)};
+               field("Join", &PushPullHeader::join),
+               field("Sync", &PushPullHeader::sync, Presence::extension),
+               field("Next", &PushPullHeader::next, Presence::extension),
+               field("Since", &PushPullHeader::since, Presence::extension),
+               field("Digest", &PushPullHeader::digest, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<Record> = std::tuple{field("Name", &Record::name),

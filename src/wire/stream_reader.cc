@@ -104,8 +104,11 @@ StreamReader::Status StreamReader::read_tail(Bytes buffer) {
   if (type_ == Type::user) {
     message_ = User{tail};
   } else {
-    message_ = PushPull{push_pull_.join, static_cast<std::size_t>(push_pull_.nodes),
-                        buffer.subspan(records_at_, at_ - records_at_), tail};
+    message_ = PushPull{push_pull_.join,
+                        static_cast<std::size_t>(push_pull_.nodes),
+                        buffer.subspan(records_at_, at_ - records_at_),
+                        tail,
+                        {push_pull_.sync, push_pull_.next, push_pull_.since, push_pull_.digest}};
   }
   at_ += tail_size_;
   done_ = true;

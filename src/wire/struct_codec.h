@@ -246,12 +246,13 @@ class Decoder {
   template <class T>
   void read_positional(T& message, std::uint32_t entries) {
     if constexpr (!dialect.reads_struct_as_array) return in_.reject();
-    for (std::uint32_t entry = 0; entry < entries && in_.ok(); ++entry) {
-      std::uint32_t position = 0;
-      read_field(message, [&](const auto& one) {
-        return one.presence != Presence::extension && position++ == entry;
-      });
-    }
+    const auto read_next = [&](const auto& one) {
+      if (entries == 0 || one.presence == Presence::extension || !in_.ok()) return;
+      this->read(message.*one.member);
+      --entries;
+    };
+    std::apply([&](const auto&... all) { (read_next(all), ...); }, fields_of<T>);
+    for (; entries > 0 && in_.ok(); --entries) in_.skip();
   }
 
   // Reads the next value into the first field that matches, or skips it if none does.

@@ -2,7 +2,7 @@
 if(GOSSIPOD_SIM)
   gossipod_test(scenario_stories USES sim LABELS scenario TIMEOUT 600
     SOURCES diagram_test.cc islands_test.cc joins_test.cc lamport_test.cc levels_test.cc
-            moving_test.cc rollout_test.cc splits_test.cc stories_test.cc)
+            mass_joins_test.cc moving_test.cc rollout_test.cc splits_test.cc stories_test.cc)
   gossipod_test(scenario_chaos USES sim LABELS scenario TIMEOUT 900
     SOURCES chaos.cc chaos_test.cc chaos_tools_test.cc excuses.cc faults.cc last_calls_test.cc)
   gossipod_test(scenario_dissemination USES sim LABELS scenario TIMEOUT 900

@@ -124,24 +124,36 @@ struct Record {
   Bytes versions{};
 };
 
+// gossipod's extensions to the push-pull header. Zero or empty values are not sent.
+struct SyncFields {
+  // 1: the sender supports these fields. 2: so does every member, and all have just started.
+  std::uint8_t level = 0;
+  std::uint32_t next = 0;    // the position at which the sender's member list ends
+  std::uint32_t since = 0;   // request: send only the members from this position on
+  std::uint32_t digest = 0;  // as in a ping; request: send no members if it matches
+};
+
 // A whole push-pull message: validated, its records decoded again as they are asked for.
 class PushPull {
  public:
   PushPull() = default;
   // `records` are `count` encoded records that decode without error.
-  PushPull(bool join, std::size_t count, Bytes records, Bytes user_state)
-      : join_{join}, count_{count}, records_{records}, user_state_{user_state} {}
+  PushPull(bool join, std::size_t count, Bytes records, Bytes user_state,
+           const SyncFields& sync = {})
+      : join_{join}, count_{count}, records_{records}, user_state_{user_state}, sync_{sync} {}
 
   [[nodiscard]] bool join() const { return join_; }
   [[nodiscard]] std::size_t size() const { return count_; }
   [[nodiscard]] Bytes encoded_records() const { return records_; }
   [[nodiscard]] Bytes user_state() const { return user_state_; }
+  [[nodiscard]] const SyncFields& sync() const { return sync_; }
 
  private:
   bool join_ = false;
   std::size_t count_ = 0;
   Bytes records_;
   Bytes user_state_;
+  SyncFields sync_;
 };
 
 // What a packet carries, and what a stream carries.

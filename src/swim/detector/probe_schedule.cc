@@ -31,8 +31,9 @@ void ProbeSchedule::refresh(TimePoint now) {
   };
   std::vector<Place> places;
   places.reserve(table_.size());
-  for (const MemberIndex member : table_.order()) {
-    if (is_gone(table_[member].state)) continue;
+  for (std::uint32_t slot = 0; slot < table_.slots(); ++slot) {
+    const MemberIndex member{slot};
+    if (!table_[member].identity || is_gone(table_[member].state)) continue;
     places.push_back({common_hash(table_[member].identity->name()), member});
   }
   std::ranges::sort(places, [&](const Place& a, const Place& b) {

@@ -32,7 +32,10 @@ void find_neighbours(const MemberTable& table, std::string_view name, RingWay wa
   };
   std::vector<Near> nearest;
   nearest.reserve(count + 1);
-  for (const MemberIndex member : table.order()) {
+  // In table order, which reads memory sequentially.
+  for (std::uint32_t place = 0; place < table.slots(); ++place) {
+    const MemberIndex member{place};
+    if (!table[member].identity) continue;
     const std::string_view other = table[member].identity->name();
     const std::uint64_t distance =
         way == RingWay::after ? ring_distance(name, other) : ring_distance(other, name);

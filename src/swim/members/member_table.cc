@@ -52,6 +52,12 @@ void MemberTable::expect(std::span<const std::string_view> names) const {
   }
 }
 
+void MemberTable::reserve(std::size_t members) {
+  if (members <= rows_.capacity()) return;
+  rows_.reserve(members);
+  order_.reserve(members);
+}
+
 MemberIndex MemberTable::add(IdentityRef identity, Belief belief, TimePoint now) {
   std::uint32_t place = free_;
   if (place != Row::no_place) {
@@ -60,7 +66,7 @@ MemberIndex MemberTable::add(IdentityRef identity, Belief belief, TimePoint now)
     place = static_cast<std::uint32_t>(rows_.size());
     // By an eighth, not by as much again: rows are most of what a node takes.
     const std::size_t size = rows_.size();
-    if (size == rows_.capacity()) rows_.reserve(size + std::max<std::size_t>(size / 8, 8));
+    if (size == rows_.capacity()) reserve(size + std::max<std::size_t>(size / 8, 8));
     rows_.emplace_back();
   }
   const MemberIndex index{place};

@@ -74,6 +74,8 @@ class MemberTable {
   // A new member, placed at random in the probe order so that it is probed within this round or the
   // next (SWIM 4.3).
   MemberIndex add(IdentityRef identity, Belief belief, TimePoint now);
+  // Makes room for so many members in total.
+  void reserve(std::size_t members);
   void remove(MemberIndex index);
   void set_identity(MemberIndex index, IdentityRef identity);  // of the same name
   void set_incarnation(MemberIndex index, Incarnation incarnation);

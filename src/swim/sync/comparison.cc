@@ -62,6 +62,8 @@ RecentChanges::Set Comparison::correct(TimePoint now, MemberIndex member, std::u
     unexplained_since_.reset();
     return set;
   }
+  if (context_.mass_start) return 0;  // all lists differ, and the catch-up repairs them
+  ++unexplained_;
   const bool first = !unexplained_since_;
   if (first) unexplained_since_ = now;
   const bool lasts =
@@ -81,6 +83,7 @@ bool Comparison::may_ask(TimePoint now) {
 }
 
 RecentChanges::Set Comparison::remind(TimePoint now, MemberIndex member) const {
+  if (context_.mass_start && table_[member].compares != Row::Compares::no) return 0;
   return may_compare(member) ? 0 : changes_.since(now - recent_window(), resent_max);
 }
 

@@ -4,6 +4,7 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "swim/formulas.h"
@@ -76,14 +77,31 @@ void PushPull::ask_for_an_opinion(TimePoint now) {
 
 void PushPull::watch(TimePoint now) {
   catch_up_.on_heard(now, claims_.learned() - taught_, table_.size());
-  const bool kept = catch_up_.keeps_to_itself(table_.size());
-  if (kept != context_.catching_up) claims_.forget_newcomers();  // all ask, or have asked
-  context_.catching_up = kept;
+  const std::uint32_t unexplained = comparison_.unexplained();
+  if (std::exchange(unexplained_seen_, unexplained) != unexplained && had_mass_start_) {
+    catch_up_.on_difference(now, table_.size());
+  }
+  // The seed of a very large cluster may serve joins for longer than it counts as a joiner.
+  const bool serves = table_.size() > CatchUp::large_from && joined_by_at_ > now - join_gap_max;
+  if (table_.size() > 1 && !catch_up_.is_joiner(now) && !serves) formation_.end();
+  const bool kept_before = context_.catching_up || context_.mass_start;
+  context_.catching_up = catch_up_.keeps_to_itself(table_.size());
   context_.in_a_crowd = catch_up_.in_a_crowd(table_.size());
+  context_.mass_start = formation_.is_forming() && catch_up_.in_a_mass_join(table_.size());
+  had_mass_start_ = had_mass_start_ || context_.mass_start;
+  const bool kept = context_.catching_up || context_.mass_start;
+  if (kept != kept_before) claims_.forget_newcomers();  // all ask, or have asked
   claims_.keep_to_ourselves(kept);
 }
 
 void PushPull::ask_again(TimePoint now) {
+  // A busy seed may be suspected, so only its death or departure rules it out.
+  const auto source = source_ ? table_.find_unmoved(*source_) : std::nullopt;
+  if (source_ && (!source || is_gone(table_[*source].state) || name_in_use_)) lose_source();
+  if (source && catch_up_.asks_source()) {
+    catch_up_.on_asked(now, claims_.learned());
+    return dial(now, *source, {.again = true, .incremental = true});
+  }
   partner_.clear();
   const auto places = static_cast<std::uint32_t>(table_.slots());
   for (auto place = static_cast<std::uint32_t>(CatchUp::oldest_asked(places)); place < places;
@@ -98,7 +116,36 @@ void PushPull::ask_again(TimePoint now) {
   dial(now, partner_[context_.rng.below(count)], {.again = true});
 }
 
-void PushPull::on_unanswered(TimePoint now) { catch_up_.on_no_answer(now, table_.size()); }
+void PushPull::on_unanswered(TimePoint now, const Exchange& exchange) {
+  if (exchange.incremental && exchange.refused) lose_source();
+  catch_up_.on_no_answer(now, table_.size());
+}
+
+void PushPull::lose_source() {
+  source_ = {};
+  catch_up_.set_source(false);
+  formation_.end();
+}
+
+void PushPull::note_source(const wire::PushPull& remote) {
+  source_ = {};
+  source_next_ = remote.sync().next;
+  // The sender's own record comes first.
+  const auto sender = source_next_ > 0 ? wire::Records{remote}.next() : std::nullopt;
+  const auto member = sender ? table_.find(sender->name) : std::nullopt;
+  if (member && member != context_.self) source_ = table_[*member].identity;
+  catch_up_.set_source(static_cast<bool>(source_));
+}
+
+void PushPull::continue_catch_up(TimePoint now, const Exchange& ours,
+                                 const wire::PushPull& remote) {
+  const bool agrees = remote.sync().digest == table_.digest();
+  const bool ended = ours.incremental
+                         ? catch_up_.on_source_answer(now, claims_.learned(), table_.size(), agrees)
+                         : catch_up_.on_answer(now, claims_.learned(), table_.size());
+  // While the cluster is forming, the digests in pings show every member what it has missed.
+  if (ended && !formation_.is_forming()) remind();
+}
 
 void PushPull::remind() {
   std::size_t left = CatchUp::reminded(table_.size());
@@ -198,35 +245,64 @@ Bytes PushPull::user_state(bool join) const {
 }
 
 SharedBytes PushPull::question(const Exchange& exchange) {
-  if (!exchange.again && !exchange.brief) return state(exchange.join);
+  if (!exchange.again && !exchange.brief) return state({.join = exchange.join});
   const auto places = static_cast<std::uint32_t>(table_.slots());
   About about{.first = places};
   if (exchange.brief) about.also = table_.find(exchange.peer->name());
+  if (exchange.incremental) {
+    // The seed also learns of the members that joined elsewhere.
+    source_sending_ = places;
+    about = {.first = source_sent_, .omitted = from_source_, .sync = {.since = source_next_}};
+    return std::make_shared<const LargeBytes>(encode(false, {}, about));
+  }
+  // Only a complete response shows whether this node's name has become free.
+  if (exchange.again && !name_in_use_) about.sync.digest = table_.digest();
   if (exchange.again && places > CatchUp::large_from) about.first = places - told_when_asking;
   return std::make_shared<const LargeBytes>(encode(false, user_state(false), about));
 }
 
-SharedBytes PushPull::state(bool join) {
-  const Bytes users = user_state(join);
-  Cached& cached = cached_[join ? 1 : 0];
-  if (cached.epoch == table_.epoch() && std::ranges::equal(cached.user_state, users)) {
+PushPull::Scope PushPull::scope_of(const wire::PushPull& request) const {
+  const wire::SyncFields& sync = request.sync();
+  // A delegate is shown the encoded records of a join, so those keep memberlist's form.
+  if (request.join() || sync.level == 0 || !uses_extensions()) return {.join = request.join()};
+  const auto places = static_cast<std::uint32_t>(table_.slots());
+  if (sync.since == 0) {
+    const bool agrees = sync.digest != 0 && sync.digest == table_.digest();
+    return {.compact = true, .first = agrees ? places : 0};
+  }
+  // Up to an eighth more is sent, so that many requests share one response.
+  const std::uint32_t since = std::min(sync.since, places);
+  const std::uint32_t step = std::bit_floor(std::max((places - since) / 8, 1u));
+  return {.compact = true, .incremental = true, .first = since - since % step};
+}
+
+SharedBytes PushPull::state(const Scope& scope) {
+  const Bytes users = scope.incremental ? Bytes{} : user_state(scope.join);
+  Cached& cached = cached_[scope.compact ? 2 : scope.join ? 1 : 0];
+  if (cached.epoch == table_.epoch() && cached.scope == scope &&
+      cached.level == formation_.level() && std::ranges::equal(cached.user_state, users)) {
     if (SharedBytes bytes = cached.bytes.lock()) return bytes;
   }
   cached.user_state.assign(users.begin(), users.end());
   cached.epoch = table_.epoch();
-  auto bytes = std::make_shared<const LargeBytes>(encode(join, cached.user_state, {}));
+  cached.scope = scope;
+  cached.level = formation_.level();
+  const About about{.first = scope.first,
+                    .compact = scope.compact,
+                    .sync = {.digest = scope.incremental ? table_.digest() : 0}};
+  auto bytes = std::make_shared<const LargeBytes>(encode(scope.join, cached.user_state, about));
   cached.bytes = bytes;
   return bytes;
 }
 
 LargeBytes PushPull::encode(bool join, Bytes user_state, const About& about) const {
   LargeBytes out;
-  const auto append = [&](std::size_t bytes, const auto& message) {
+  const auto append = [&](std::size_t bytes, const auto& write) {
     const std::size_t start = out.size();
     if (start + bytes > out.capacity()) reserve(out, 2 * (start + bytes));
     out.resize(start + bytes);
     wire::Writer writer{MutableBytes{out}.subspan(start)};
-    wire::encode(writer, message);
+    write(writer);
     GOSSIPOD_ASSERT(writer.ok());
     out.resize(start + writer.size());
   };
@@ -242,7 +318,10 @@ LargeBytes PushPull::encode(bool join, Bytes user_state, const About& about) con
                               .incarnation = belief.incarnation,
                               .state = static_cast<std::int64_t>(belief.state),
                               .versions = versions};
-    append(wire::encoded_size(record), record);
+    append(record_overhead_max + record.name.size() + record.metadata.size(),
+           [&](wire::Writer& writer) {
+             about.compact ? wire::encode_compact(writer, record) : wire::encode(writer, record);
+           });
   };
   const auto append_row = [&](MemberIndex member) {
     // A dead record is only a suspicion to the receiver, so it needs no witness.
@@ -255,18 +334,25 @@ LargeBytes PushPull::encode(bool join, Bytes user_state, const About& about) con
     const auto places = static_cast<std::uint32_t>(table_.slots());
     for (std::uint32_t place = about.first; place < places; ++place) {
       const MemberIndex member{place};
-      if (member != context_.self && table_[member].identity) tell(member);
+      const bool omitted = place >= about.omitted.first && place < about.omitted.end;
+      if (member != context_.self && table_[member].identity && !omitted) tell(member);
     }
   };
   const auto& former = claims_.former();
   std::size_t count = former ? 2 : 1;
   for_each_told([&](MemberIndex) { ++count; });
-  constexpr std::size_t header_bytes_max = 64;
+  constexpr std::size_t header_bytes_max = 96;
   out.reserve(header_bytes_max + count * row_bytes_usual + user_state.size());
-  append(header_bytes_max,
-         wire::PushPullHeader{.join = join,
+  wire::PushPullHeader header{.join = join,
                               .nodes = static_cast<std::int64_t>(count),
-                              .user_state_length = static_cast<std::int64_t>(user_state.size())});
+                              .user_state_length = static_cast<std::int64_t>(user_state.size())};
+  if (uses_extensions()) {
+    header.sync = formation_.level();
+    header.next = static_cast<std::uint32_t>(table_.slots());
+    header.since = about.sync.since;
+    header.digest = about.sync.digest;
+  }
+  append(header_bytes_max, [&](wire::Writer& writer) { wire::encode(writer, header); });
   // Whoever knows us at our old address has to take leave of that first.
   if (former) append_record(*former->who, {MemberState::left, former->number});
   append_row(context_.self);
@@ -274,6 +360,13 @@ LargeBytes PushPull::encode(bool join, Bytes user_state, const About& about) con
   gossipod::append(out, user_state);
   shrink_to_fit(out);
   return out;
+}
+
+void PushPull::make_room(std::size_t newcomers) {
+  const std::size_t room = context_.config.members_max - table_.size();
+  if (newcomers <= table_.size() / 8 || newcomers > room) return;
+  table_.reserve(table_.size() + newcomers);
+  context_.events.reserve(context_.events.size() + newcomers + 1);
 }
 
 void PushPull::take_some(wire::Records& records, std::vector<wire::Record>& some) const {
@@ -326,16 +419,24 @@ std::optional<Error> PushPull::merge(TimePoint now, const Endpoint& from,
       return Error{Errc::vetoed, "merge", std::move(reason)};
     }
   }
+  formation_.on_push_pull(uses_extensions() ? remote.sync().level : 0);
+  if (ours == nullptr && remote.join()) {
+    joined_by_at_ = now;
+    if (source_) formation_.end();  // with several seeds, none of them knows every newcomer
+  }
   // Alone, we have nobody to tell: those who are told of in an answer know one another. Few we tell
   // of all the same: where a few start together each word counts, and costs little. And it says
   // nothing of a burst that a cluster is large.
   const bool alone = table_.size() == 1 && remote.size() > told_on_up_to;
   const bool again = ours != nullptr && ours->again;
   // In a large burst others are told by who tells us, or will ask; but a joiner nobody knows yet.
-  const bool burst = catch_up_.keeps_to_itself(table_.size()) && !remote.join();
+  const bool mass_start = context_.mass_start && formation_.is_forming();
+  const bool burst = (catch_up_.keeps_to_itself(table_.size()) || mass_start) && !remote.join();
   const bool common = again || burst || (ours != nullptr && alone);
   const std::uint64_t learned = claims_.learned();
+  const auto places_before = static_cast<std::uint32_t>(table_.slots());
   claims_.keep_to_ourselves(common);
+  if (ours != nullptr && (alone || ours->incremental)) make_room(remote.size());
   const std::string self{claims_.self()->name()};
   wire::Records records{remote};
   std::vector<wire::Record> some;
@@ -346,7 +447,12 @@ std::optional<Error> PushPull::merge(TimePoint now, const Endpoint& from,
   } while (!some.empty());
   if (common) taught_ += claims_.learned() - learned;
   claims_.keep_to_ourselves(false);
-  if (again && catch_up_.on_answer(now, claims_.learned(), table_.size())) remind();
+  if (ours != nullptr && (ours->join || ours->incremental) && uses_extensions()) {
+    note_source(remote);
+    source_sent_ = ours->join ? places_before : source_sending_;
+    from_source_ = {places_before, static_cast<std::uint32_t>(table_.slots())};
+  }
+  if (again) continue_catch_up(now, *ours, remote);
   if (alone && ours != nullptr) catch_up_.on_seed_kept(now, table_.size());
   if (!remote.user_state().empty() && context_.delegate != nullptr) {
     context_.delegate->merge_remote_state(remote.user_state(), remote.join());

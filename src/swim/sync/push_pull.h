@@ -6,6 +6,9 @@
 // brings. One about a suspicion says who we are and what we believe of the peer: our doubts of
 // others would come back as the peer's.
 //
+// Between nodes that support it, such a request is incremental: the seed sends only the members
+// that it has added since its last response, and any other member sends none if the digests match.
+//
 // The answer many joiners need is encoded once per change, and shared. What a seed's reply says
 // about this node's name is a Doubt. What others believe of the dead is only a suspicion for us:
 // they may be wrong, and we can ask.
@@ -29,6 +32,7 @@
 #include "swim/sync/catch_up.h"
 #include "swim/sync/comparison.h"
 #include "swim/sync/exchanges.h"
+#include "swim/sync/formation.h"
 #include "swim/sync/join_retries.h"
 
 namespace gossipod::swim {
@@ -79,9 +83,18 @@ class PushPull {
   [[nodiscard]] std::optional<Doubt> doubt(TimePoint now, const Exchange& exchange,
                                            const wire::PushPull& remote);
   // A question of a burst got no answer: so it has not brought nothing.
-  void on_unanswered(TimePoint now);
-  // Everything we know, as one message.
-  [[nodiscard]] SharedBytes state(bool join);
+  void on_unanswered(TimePoint now, const Exchange& exchange);
+  // The part of the local state that a message contains. Equal scopes share one encoding.
+  struct Scope {
+    bool join = false;
+    bool compact = false;      // records without keys
+    bool incremental = false;  // with the digest, and without the delegate's state
+    std::uint32_t first = 0;   // the first position in the member table
+    friend auto operator<=>(const Scope&, const Scope&) = default;
+  };
+  // Returns what the response to this request has to contain.
+  [[nodiscard]] Scope scope_of(const wire::PushPull& request) const;
+  [[nodiscard]] SharedBytes state(const Scope& scope);
   // What we begin an exchange with.
   [[nodiscard]] SharedBytes question(const Exchange& exchange);
   // Takes all of it, or refuses it whole, with a reason. The answer to a question of ours that
@@ -96,25 +109,41 @@ class PushPull {
   // who came last, whom all ask, soon know each other.
   static constexpr std::uint32_t told_when_asking = 128;
   static constexpr std::size_t row_bytes_usual = 128;
+  static constexpr std::size_t record_overhead_max = 96;  // bytes besides name and metadata
+  static constexpr Duration join_gap_max = std::chrono::seconds{10};  // within one mass join
   static constexpr int opinions_per_interval = 16;
   static constexpr std::uint32_t left_out_most = 9;
 
   [[nodiscard]] std::optional<Doubt> find_doubt(const wire::PushPull& remote) const;
   void ask_again(TimePoint now);
   void remind();
+  [[nodiscard]] bool uses_extensions() const { return comparison_.on() && context_.gossips(); }
+  // Remembers where the member list of a seed ended.
+  void note_source(const wire::PushPull& remote);
+  void lose_source();
+  void continue_catch_up(TimePoint now, const Exchange& ours, const wire::PushPull& remote);
   void pick_anybody();                              // into partner_
   [[nodiscard]] bool is_needless(TimePoint now);    // with partner_
   [[nodiscard]] Duration interval_by_size() const;  // between comparisons, by the size
   [[nodiscard]] bool is_asked(MemberIndex member) const;
   void dial(TimePoint now, MemberIndex member, Exchange exchange = {});
   void open(TimePoint now, Exchange exchange);
+  // Allocates once for a response whose records are mostly new members.
+  void make_room(std::size_t newcomers);
   // The next few, whose rows will be looked for together.
   void take_some(wire::Records& records, std::vector<wire::Record>& some) const;
   void take(TimePoint now, const Endpoint& from, const wire::Record& record, std::string_view self);
+  struct Range {  // of positions in the member table
+    std::uint32_t first = 0;
+    std::uint32_t end = 0;
+  };
   // Whom a table is about, besides us: all from a place on, and one before it.
   struct About {
     std::uint32_t first = 0;
     std::optional<MemberIndex> also{};
+    Range omitted{};
+    bool compact = false;
+    wire::SyncFields sync{};  // `level` and `next` are filled in by encode()
   };
   [[nodiscard]] LargeBytes encode(bool join, Bytes user_state, const About& about) const;
   [[nodiscard]] Bytes user_state(bool join) const;
@@ -123,6 +152,8 @@ class PushPull {
     // Shared while somebody still sends it, and gone then: it is as large as the whole table.
     std::weak_ptr<const LargeBytes> bytes;
     std::uint64_t epoch = 0;
+    Scope scope;
+    std::uint8_t level = 0;
     std::vector<std::uint8_t> user_state;
   };
   Context& context_;
@@ -130,7 +161,7 @@ class PushPull {
   Claims& claims_;
   Exchanges& exchanges_;
   const Comparison& comparison_;
-  std::array<Cached, 2> cached_;  // by join
+  std::array<Cached, 3> cached_;  // complete, for a join, compact
   std::vector<MemberIndex> partner_;
   bool name_in_use_ = false;  // at another address, according to the last reply
   TimePoint next_at_ = never;
@@ -139,7 +170,16 @@ class PushPull {
   IdentityRef reached_;         // who answered a ping last, directly
   IdentityRef still_pinging_;   // although we believe that it has left
   CatchUp catch_up_;
-  std::uint64_t taught_ = 0;  // learned by answers to our own questions
+  Formation formation_;
+  TimePoint joined_by_at_ = TimePoint::min();  // when the last join request was merged
+  IdentityRef source_;                // the latest seed that supports incremental push-pulls
+  std::uint32_t source_next_ = 0;     // where its member list ended
+  std::uint32_t source_sent_ = 0;     // where ours ended at the last request that it answered
+  std::uint32_t source_sending_ = 0;  // the same for the request in progress
+  Range from_source_;                 // the members that its last response added
+  bool had_mass_start_ = false;
+  std::uint32_t unexplained_seen_ = 0;  // of Comparison::unexplained()
+  std::uint64_t taught_ = 0;            // learned by answers to our own questions
 };
 
 }  // namespace gossipod::swim

@@ -2,7 +2,9 @@
 
 #include <gossipod/assert.h>
 
+#include <algorithm>
 #include <string>
+#include <utility>
 
 #include "wire/codec.h"
 
@@ -63,9 +65,9 @@ void StreamHandler::on_request(TimePoint now, StreamId stream, const Endpoint& f
     // others are about to ask as well, all of them get the same answer, later: with each other in
     // it, and encoded once.
     if (unheard_ == 0 && owed_.empty()) {
-      answer(stream, remote->join());
+      answer(stream, push_pull_.scope_of(*remote));
     } else {
-      owe(now, stream, remote->join());
+      owe(now, stream, push_pull_.scope_of(*remote));
     }
     if (const auto error = push_pull_.merge(now, from, *remote)) {
       context_.reporter.count(Counter::push_pulls_failed);
@@ -94,19 +96,20 @@ void StreamHandler::on_request(TimePoint now, StreamId stream, const Endpoint& f
   exchanges_.finish(stream);
 }
 
-void StreamHandler::answer(StreamId stream, bool join) {
-  exchanges_.write(stream, push_pull_.state(join));
+void StreamHandler::answer(StreamId stream, const PushPull::Scope& scope) {
+  exchanges_.write(stream, push_pull_.state(scope));
   exchanges_.finish(stream);
 }
 
-void StreamHandler::owe(TimePoint now, StreamId stream, bool join) {
+void StreamHandler::owe(TimePoint now, StreamId stream, const PushPull::Scope& scope) {
   if (owed_.empty()) answer_at_ = now + answer_longest;
-  owed_.push_back({stream, join});
+  owed_.push_back({stream, scope});
 }
 
 void StreamHandler::answer_owed() {
-  for (const Owed& owed : owed_) answer(owed.stream, owed.join);
-  owed_.clear();
+  // Only consecutive responses share their encoding and compression.
+  std::ranges::stable_sort(owed_, {}, &Owed::scope);
+  for (const Owed& owed : std::exchange(owed_, {})) answer(owed.stream, owed.scope);
   answer_at_ = never;
 }
 
@@ -199,7 +202,7 @@ void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* wh
                         (is_ping && exchange.asks == Exchange::Asks::greeting);
   if (compares && why != nullptr) {
     context_.reporter.count(Counter::push_pulls_failed);
-    if (exchange.again) push_pull_.on_unanswered(now);
+    if (exchange.again) push_pull_.on_unanswered(now, exchange);
     // The one who asked for it is told by the operation.
     if (exchange.operation == 0) {
       context_.reporter.tell_limited(

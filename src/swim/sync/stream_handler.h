@@ -74,15 +74,15 @@ class StreamHandler {
   void on_unanswered(TimePoint now, const Exchange& ping, const Error& why);
   void end(TimePoint now, const Exchange& exchange, const Error* why,
            const std::optional<JoinRetries::Namesake>& namesake = {});
-  void answer(StreamId stream, bool join);
-  void owe(TimePoint now, StreamId stream, bool join);
+  void answer(StreamId stream, const PushPull::Scope& scope);
+  void owe(TimePoint now, StreamId stream, const PushPull::Scope& scope);
   void answer_owed();
   template <class M>
   void write(StreamId stream, const M& message);
 
   struct Owed {
     StreamId stream;
-    bool join = false;
+    PushPull::Scope scope;
   };
   static constexpr Duration answer_longest = std::chrono::milliseconds{50};
 

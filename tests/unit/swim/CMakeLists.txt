@@ -10,5 +10,5 @@ gossipod_test(unit_swim
           gossip_skipping_test.cc probe_details_test.cc probe_schedule_test.cc prober_test.cc
           push_pull_test.cc quirk_answers_test.cc quirk_claims_test.cc quirk_delegates_test.cc
           quirk_probe_test.cc recent_broadcasts_test.cc reconnect_test.cc ring_test.cc seeds_test.cc
-          suspicions_test.cc trace_test.cc
+          suspicions_test.cc trace_test.cc incremental_sync_test.cc
           detector_test.cc isolation_test.cc old_deaths_test.cc detector_details_test.cc)

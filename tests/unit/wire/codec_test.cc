@@ -86,6 +86,39 @@ TEST(Codec, UptimeIsAskedForAndAnswered) {
   EXPECT_EQ(answered.uptime, 5000);
 }
 
+TEST(Codec, IncrementalPushPullFields) {
+  const Octets bytes = octets(
+      "06 87 a6 'Digest' ce b6965f1d a4 'Join' c2 a4 'Next' cd 012c a5 'Nodes' 01 a5 'Since' 65 "
+      "a4 'Sync' 02 ac 'UserStateLen' 00");
+  EXPECT_EQ(encoded(PushPullHeader{
+                .nodes = 1, .sync = 2, .next = 300, .since = 101, .digest = 0xb696'5f1d}),
+            bytes);
+  PushPullHeader header;
+  Reader in{Bytes{bytes}.subspan(1)};
+  ASSERT_TRUE(decode(in, header));
+  EXPECT_EQ(encoded(header), bytes);
+}
+
+TEST(Codec, CompactRecord) {
+  const Record record{.name = "b",
+                      .address = address,
+                      .port = 7946,
+                      .metadata = as_bytes("m1"),
+                      .incarnation = Incarnation{3},
+                      .state = 1,
+                      .versions = versions};
+  const Octets bytes = octets("97 a1 'b' a4 0a000002 cd 1f0a a2 'm1' 03 01 a6 010502000000");
+  Octets written(bytes.size());
+  Writer out{written};
+  encode_compact(out, record);
+  EXPECT_TRUE(out.ok());
+  EXPECT_EQ(written, bytes);
+  Record read;
+  Reader in{bytes};
+  ASSERT_TRUE(decode(in, read));
+  EXPECT_EQ(encoded(read), encoded(record));
+}
+
 TEST(Codec, DecodingStartsFromNothing) {
   Alive message = sample();
   const Octets empty = octets("80");
