@@ -18,6 +18,7 @@ class Job:
     words: str               # of measure and measure_memberlist
     quick: str = ""          # the same, small; "": as it is
     theirs: str = ""         # more words, for measure_memberlist only
+    baseline: str = ""       # words for the baseline commit that override those of the job
     counted: bool = False
     together: int = 1        # counted: so many runs at the same time
     timeout: float = 90      # seconds for one run
@@ -28,8 +29,7 @@ class Job:
                              # "agents": bench/events.py, with Serf in memberlist's column
     sharing: tuple = ()      # columns that mostly wait for timers, and so run side by side
     loss_percent: int = 0    # of all datagrams, dropped in a private network namespace
-    # If set, memberlist is known to saturate the CPUs: it runs alone, with this timeout, and is
-    # abandoned after one run that times out or does not converge.
+    # If set, memberlist is known to saturate the CPUs: it runs once, alone, with this timeout.
     theirs_timeout: float = 0
 
 
@@ -64,7 +64,11 @@ JOBS = [
         columns=(ASIO, URING, BASELINE), absent="not measured"),
     Job("thousands", "cluster --nodes 5000 --loops 2 --at-once 100 --idle 5 --kill 1 "
         "--patience 150", "cluster --nodes 100 --at-once 50 --idle 1 --kill 1 --loops 2",
-        timeout=400, runs=1, columns=(ASIO, URING, BASELINE), absent="not measured"),
+        baseline="--idle 0 --kill 0", timeout=400, runs=1, columns=(ASIO, URING, BASELINE),
+        absent="not measured"),
+    Job("pair", "pair --nodes 10000 --loops 1 --at-once 100 --patience 300",
+        "pair --nodes 100 --at-once 50 --loops 1", timeout=450, runs=1, columns=(ASIO, URING),
+        absent="not measured"),
     sustained("sustained", "--nodes 10 --rate 2000", "--nodes 4 --rate 200"),
     sustained("raised", f"--nodes 10 --rate 20000 --bandwidth {256 << 20}",
               f"--nodes 4 --rate 200 --bandwidth {256 << 20}"),
@@ -78,7 +82,8 @@ JOBS = [
         columns=WITH_BASELINE, theirs_timeout=40),
     Job("load", "load --nodes 50", "load --nodes 5", theirs=SHORT_WAIT, kind="crowd"),
     Job("view", "view --members 10000 --idle 10 --exchanges 10",
-        "view --members 500 --idle 1 --exchanges 3 --every 300", kind="crowd", runs=3),
+        "view --members 500 --idle 1 --exchanges 3 --every 300", kind="crowd", runs=3,
+        sharing=COLUMNS),
     Job("datagrams", "bare --members 10000 --idle 10", "bare --members 300 --idle 2", kind="crowd",
         columns=(ASIO,), absent="n/a", runs=3),
     Job("events",
@@ -87,7 +92,7 @@ JOBS = [
         theirs="--patience 30", counted=True, together=5, timeout=180),
     Job("news", "cluster --nodes 50 --apart 0.02 --idle 1 --changes 10 --broadcasts 10 --joins 4",
         "cluster --nodes 10 --changes 2 --broadcasts 2 --joins 1", theirs=SHORT_WAIT,
-        sharing=COLUMNS),
+        runs=3, sharing=COLUMNS),
     Job("spread", "cluster --nodes 200 --apart 0.005 --idle 1 --changes 4 --broadcasts 4",
         "cluster --nodes 20 --changes 2 --broadcasts 2", theirs=SHORT_WAIT, runs=3,
         sharing=(ASIO, URING), theirs_timeout=45),
@@ -105,7 +110,7 @@ JOBS = [
         theirs=SHORT_WAIT, counted=True, runs=3),
     Job("syscalls", "cluster --nodes 50 --keys 1 --idle 0.1 --hold 1",
         "cluster --nodes 10 --keys 1 --idle 0.1 --hold 1", theirs=SHORT_WAIT, counted=True,
-        kind="syscalls", runs=3),
+        kind="syscalls", together=3, runs=3),
     Job("reliable", "reliable --messages 30", "reliable --messages 5"),
     Job("bare", "reliable --messages 500 --compress 0", "reliable --messages 5 --compress 0",
         columns=WITH_BASELINE),

@@ -126,6 +126,12 @@ SECTIONS = [
         Row("thousands", "resident_gib", "5,000 nodes: total resident memory", "GiB",
             goal=Goal(most=6)),
     ]),
+    ("10,000 nodes in two processes", [
+        Row("pair", "total_s", "Startup and convergence; cd4e93b has 5,000 in one process",
+            "s", goal=Goal(baseline=1.5), baseline="thousands"),
+        Row("pair", "joins_failed", "Failed joins", "", ratio=False),
+        Row("pair", "peak_gib", "Peak resident memory of both processes", "GiB", goal=Goal(most=8)),
+    ]),
     ("One node in a cluster of 10,000", [
         Row("view", "view_idle_ms", "CPU time without anti-entropy", "ms/s", goal=Goal(most=0.1)),
         Row("datagrams", "bare_ms", "CPU time of the same datagrams without a protocol", "ms/s",

@@ -86,8 +86,9 @@ class Runner:
             return [sys.executable, "-B", EVENTS, agent.get(column, self.agent), *words]
         if column == THEIRS:
             return [self.theirs, *words, *job.theirs.split()]
-        if column == BASELINE:
-            return [str(self.baseline / "measure"), *words, "--body", URING]
+        if column == BASELINE:  # the first of two equal options counts
+            return [str(self.baseline / "measure"), words[0], *job.baseline.split(), *words[1:],
+                    "--body", URING]
         return [self.ours, *words, "--body", URING if column == URING else ASIO]
 
     def once(self, job, column):
@@ -134,8 +135,8 @@ class Runner:
             results[column] = [{"absent": reason}] if reason or column not in job.columns else []
         at_once = (job.together if job.counted else 1)
         for first in range(0, rounds, at_once):
-            running = [column for column in job.columns if not hopeless(
-                results[column], 1 if column == THEIRS and job.theirs_timeout else 2)]
+            running = [column for column in job.columns if not hopeless(results[column])
+                       and not (column == THEIRS and job.theirs_timeout and results[column])]
             begin = time.monotonic()
             batch = [column for _ in range(min(at_once, rounds - first)) for column in running]
             for column, result in self.batch(job, batch):
@@ -155,9 +156,9 @@ class Runner:
         return done + [(column, future.result()) for column, future in started]
 
 
-def hopeless(results, attempts=2):
-    """Whether another run is not worth its time: there is none, or enough took long and failed."""
+def hopeless(results):
+    """Whether another run is not worth its time: there is none, or two took long and failed."""
     if any("absent" in result for result in results):
         return True
     return sum("hopeless" in result or "did not converge" in result.get("failed", "")
-               for result in results) >= attempts
+               for result in results) >= 2

@@ -126,6 +126,8 @@ def page(about, runs, sections, results, remarks, jobs=(), warning="", opening="
     shared = ", ".join(f"`{job.key}`" for job in jobs if side_by_side(job))
     if shared:
         shared = f"\nIn these jobs, runs that mostly wait for timers share the machine: {shared}."
+    if single := ", ".join(f"`{job.key}`" for job in jobs if job.theirs_timeout):
+        shared += f"\nIn these jobs, memberlist runs only once, with a shorter timeout: {single}."
     return PAGE.format(about=facts, baseline=BASELINE, shared=shared,
                        warning=f"\n**{warning}**\n" if warning else "", runs=runs,
                        fewer=f"\nThese jobs have fewer runs: {few}." if few else "", tables=tables,

@@ -88,6 +88,12 @@ class Scheduling(unittest.TestCase):
                                 lambda *_: {"failed": "timed out", "hopeless": True})
         self.assertEqual((len(measured[THEIRS]), len(measured[ASIO])), (1, 2))
 
+    def test_the_baseline_gets_its_own_words_first(self):
+        job = jobs.Job("a", "cluster --kill 1", baseline="--kill 0")
+        made = runner.Runner("folder", "scratch", 3, False, baseline="old")
+        self.assertEqual(" ".join(made.command(job, BASELINE)),
+                         "old/measure cluster --kill 0 --kill 1 --body io_uring")
+
     def test_a_missing_baseline_says_why(self):
         measured = self.measure(self.JOB, lambda *_: {"x": 1}, baseline_absent="no history")
         self.assertEqual(measured[BASELINE], [{"absent": "no history"}])
