@@ -36,7 +36,7 @@ void Transmitter::skip_to(TimePoint now) {
 }
 
 void Transmitter::on_input(TimePoint now) {
-  if (piggyback_.has_gossip()) return;
+  if (piggyback_.has_gossip() && table_.size() > 1) return;
   skip_to(now);
   // It was no deadline meanwhile, so we are not late for it.
   if (context_.delegate != nullptr) hurry_at_ = std::max(hurry_at_, now);
@@ -146,6 +146,7 @@ void Transmitter::choose_who_hears_at_once(TimePoint now, TokenBucket& credit) {
 }
 
 TimePoint Transmitter::next_deadline() const {
+  if (table_.size() == 1) return never;  // there is nobody to gossip to
   return piggyback_.has_gossip() ? std::min(gossip_at_, hurry_at_) : never;
 }
 

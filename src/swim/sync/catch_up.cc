@@ -70,14 +70,21 @@ void CatchUp::put_off(TimePoint now, std::size_t members) {
 
 // Less often the larger the answers are.
 Duration CatchUp::pause(std::size_t members) const {
-  if (asks_source_) {
-    const auto size = static_cast<std::int64_t>(std::max(members, source_pause_share));
-    const Duration first = shortest_pause * size / std::int64_t{source_pause_share};
-    return std::max(backoff_, first + first * std::min(source_rounds_, source_rounds_max) / 2);
-  }
+  if (asks_source_) return source_pause(members);
   const std::size_t share = members > large_from ? pause_share_of_many : pause_share;
   const auto shares = static_cast<std::int64_t>(members / share);
   return std::max(backoff_, shortest_pause * std::max<std::int64_t>(1, shares));
+}
+
+Duration CatchUp::source_pause(std::size_t members) const {
+  const auto at_least = [&](std::size_t least) {
+    return static_cast<std::int64_t>(std::max(members, least));
+  };
+  const Duration linear =
+      shortest_pause * at_least(source_pause_share) / std::int64_t{source_pause_share};
+  const Duration first = linear * at_least(huge_from) / std::int64_t{huge_from};
+  const Duration longest = source_pause_per_member_max * at_least(source_pause_share / 2);
+  return std::max(backoff_, std::min(first + first * source_rounds_ / 2, longest));
 }
 
 void CatchUp::on_asked(TimePoint now, std::uint64_t learned) {
@@ -105,7 +112,7 @@ bool CatchUp::on_answer(TimePoint now, std::uint64_t learned, std::size_t member
 bool CatchUp::on_source_answer(TimePoint now, std::uint64_t learned, std::size_t members,
                                bool agrees) {
   asking_ = false;
-  backoff_ = now - asked_at_;
+  backoff_ = std::min<Duration>(source_response_times * (now - asked_at_), 2 * longest_backoff);
   source_failures_ = 0;
   if (learned - learned_asked_ > burst) joined_at_ = now;
   if (!is_joiner(now)) return true;
@@ -118,7 +125,7 @@ bool CatchUp::on_source_answer(TimePoint now, std::uint64_t learned, std::size_t
     planned_at_ = now;
     ask_at_ = std::max(now, source_since_ + pause(members)) + rng_.below(pause(members));
     return false;
-  } else if (++quiet_ >= (source_rounds_ > 0 ? quiet_in_a_burst : 1)) {
+  } else if (++quiet_ >= (source_rounds_ > 0 && members <= huge_from ? quiet_in_a_burst : 1)) {
     return true;
   }
   plan(now, members);

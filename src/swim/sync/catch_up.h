@@ -89,10 +89,12 @@ class CatchUp {
   // others busy with answers that are soon out of date.
   static constexpr std::size_t pause_share = 256;
   static constexpr std::size_t pause_share_of_many = 200;
-  // The pause before an incremental request grows with the cluster, which bounds the request rate
-  // at the seed, and by half with each response that has new members, up to three times its length.
-  static constexpr std::size_t source_pause_share = 1024;
-  static constexpr std::uint32_t source_rounds_max = 4;
+  // Incremental requests compete with joins for the seed. So the pause before one grows with the
+  // cluster, with each response that has new members, and with the seed's response time.
+  static constexpr std::size_t source_pause_share = 1024;  // members
+  static constexpr std::size_t huge_from = 2048;           // members: from here it is quadratic
+  static constexpr Duration source_pause_per_member_max = std::chrono::milliseconds{2};
+  static constexpr int source_response_times = 3;
   static constexpr std::uint32_t source_failures_max = 3;  // in a row
   static constexpr std::uint32_t restarts_max = 4;         // without a new member
   static constexpr Duration longest_backoff = std::chrono::seconds{8};
@@ -106,6 +108,7 @@ class CatchUp {
   void turn_to_source(TimePoint now);
   void put_off(TimePoint now, std::size_t members);
   [[nodiscard]] Duration pause(std::size_t members) const;
+  [[nodiscard]] Duration source_pause(std::size_t members) const;
 
   Rng& rng_;
   TimePoint joined_at_{};

@@ -164,6 +164,34 @@ TEST(CatchUp, WhereNobodyAnswersFewAreAsked) {
   EXPECT_LE(asked, 15);
 }
 
+// Returns the requests per second that all members together send to a seed that keeps growing.
+double source_load(std::size_t members, Duration response_time) {
+  Joiner joiner;
+  joiner.catch_up.set_source(true);
+  joiner.catch_up.on_seed_kept(joiner.now, members);
+  const TimePoint start = joiner.now;
+  double requests = 0;
+  for (; joiner.now - start < 30s; ++requests) {
+    joiner.now = joiner.catch_up.next_deadline();
+    joiner.catch_up.on_asked(joiner.now, joiner.heard);
+    joiner.now += response_time;
+    joiner.heard += 100;
+    EXPECT_FALSE(joiner.catch_up.on_source_answer(joiner.now, joiner.heard, members, true));
+  }
+  const std::chrono::duration<double> took = joiner.now - start;
+  return requests * static_cast<double>(members) / took.count();
+}
+
+TEST(CatchUp, TheLoadOnASeedIsBoundedAtAnySize) {
+  for (const std::size_t members : {500u, 2000u, 5000u, 10'000u, 100'000u}) {
+    EXPECT_LT(source_load(members, 1ms), 900) << members;
+  }
+}
+
+TEST(CatchUp, ASlowSeedIsAskedLessOften) {
+  EXPECT_LT(source_load(2000, 2s), source_load(2000, 1ms) / 2);
+}
+
 TEST(CatchUp, AskedAreThoseWhoCameLast) {
   EXPECT_EQ(CatchUp::oldest_asked(0), 0u);
   EXPECT_EQ(CatchUp::oldest_asked(1), 0u);

@@ -162,6 +162,13 @@ TEST_F(IncrementalSync, AResponseStartsAtTheRequestedPosition) {
   EXPECT_EQ(names_in(response_to({.sync = 2, .since = 0xffff'ffff})), "a");
 }
 
+TEST_F(IncrementalSync, ANodeThatHasNotJoinedYetWakesOncePerProbingInterval) {
+  bench.pass(2s);
+  const TimePoint start = bench.now;
+  for (int i = 0; i < 5; ++i) bench.pass(bench.node.next_deadline() - bench.now);
+  EXPECT_GT(bench.now - start, 4 * bench.config.probing_interval);
+}
+
 TEST_F(IncrementalSync, NearbyPositionsShareOneResponse) {
   join(2);
   const SharedBytes first = response_to({.sync = 2, .since = 17});
