@@ -61,6 +61,24 @@ TEST(MassJoins, EachMemberReceivesEachRecordAboutOnce) {
   EXPECT_EQ(world.count(swim::Event::Kind::suspect), 0u);
 }
 
+TEST(MassJoins, LaterUpdatesDoNotRestartTheCatchUp) {
+  World world{1, options()};
+  join(world, 0, 100);
+  world.run_for(20s);
+  const auto push_pulls = [&] {
+    std::uint64_t all = 0;
+    for (std::size_t i = 0; i < 100; ++i) all += world.counter(i, Counter::push_pulls);
+    return all;
+  };
+  const std::uint64_t before = push_pulls();
+  for (std::size_t i = 0; i < 15; ++i) {
+    world.set_metadata(i, "new");
+    world.run_for(100ms);
+  }
+  world.run_for(2s);
+  EXPECT_LT(push_pulls() - before, 10u);
+}
+
 TEST(MassJoins, ThroughThreeSeeds) {
   World world{1, options()};
   join(world, 0, members, [](std::size_t member) { return member < 3 ? 0 : member % 3; });

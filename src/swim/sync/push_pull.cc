@@ -77,8 +77,11 @@ void PushPull::ask_for_an_opinion(TimePoint now) {
 
 void PushPull::watch(TimePoint now) {
   catch_up_.on_heard(now, claims_.learned() - taught_, table_.size());
+  if (std::exchange(learned_seen_, claims_.learned()) != claims_.learned()) learned_at_ = now;
+  // Without recent newcomers, a difference is about other updates, which gossip will deliver.
+  const bool grows = had_mass_start_ && learned_at_ > now - join_gap_max;
   const std::uint32_t unexplained = comparison_.unexplained();
-  if (std::exchange(unexplained_seen_, unexplained) != unexplained && had_mass_start_) {
+  if (std::exchange(unexplained_seen_, unexplained) != unexplained && grows) {
     catch_up_.on_difference(now, table_.size());
   }
   // The seed of a very large cluster may serve joins for longer than it counts as a joiner.

@@ -177,6 +177,8 @@ class PushPull {
   std::uint32_t source_sent_ = 0;     // where ours ended at the last request that it answered
   std::uint32_t source_sending_ = 0;  // the same for the request in progress
   Range from_source_;                 // the members that its last response added
+  std::uint64_t learned_seen_ = 0;    // of Claims::learned()
+  TimePoint learned_at_ = TimePoint::min();
   bool had_mass_start_ = false;
   std::uint32_t unexplained_seen_ = 0;  // of Comparison::unexplained()
   std::uint64_t taught_ = 0;            // learned by answers to our own questions
