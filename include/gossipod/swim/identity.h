@@ -25,6 +25,7 @@
 namespace gossipod::swim {
 
 class IdentityPool;
+class IdentitySlab;
 
 // What an identity is made from; borrowed.
 struct IdentityFields {
@@ -67,6 +68,7 @@ class Identity {
   std::uint8_t name_size_ = 0;
   std::uint8_t address_size_ = 0;
   bool has_metadata_ = false;
+  bool in_slab_ = false;
   Versions versions_;
 };
 static_assert(sizeof(Identity) <= 56);
@@ -151,7 +153,8 @@ class GOSSIPOD_EXPORT IdentityPool {
 
   std::uint64_t seed_;
   std::size_t bytes_max_;
-  std::vector<Identity*> slots_;  // open addressing, a power of two
+  std::vector<Identity*> slots_;        // open addressing, a power of two
+  std::unique_ptr<IdentitySlab> slab_;  // only in large clusters
   std::size_t size_ = 0;
   std::size_t identity_bytes_ = 0;
   std::atomic<Returnable*> returned_{nullptr};

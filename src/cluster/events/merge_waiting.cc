@@ -124,6 +124,11 @@ std::vector<WaitingEvent> merged_isolation(std::vector<WaitingEvent>& events, Pl
 }  // namespace
 
 void merge_waiting(std::vector<WaitingEvent>& events) {
+  // A member can join again only after another event. So the joins of a new node need no merging.
+  const auto stays = [](const WaitingEvent& one) {
+    return one.kind == Kind::join || one.is_about_messages();
+  };
+  if (std::ranges::all_of(events, stays)) return;
   std::vector<std::size_t> order;
   std::vector<std::size_t> isolation;
   order.reserve(events.size());

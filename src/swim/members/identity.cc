@@ -7,6 +7,7 @@
 #include <new>
 
 #include "swim/fold_product.h"
+#include "swim/members/identity_slab.h"
 
 namespace gossipod::swim {
 namespace {
@@ -29,6 +30,7 @@ std::uint64_t hash_text(std::string_view text, std::uint64_t seed) {
 }
 
 constexpr std::size_t slots_min = 16;
+constexpr std::size_t slab_from = 256;  // identities; fewer stay in the cache wherever they are
 
 }  // namespace
 
@@ -70,7 +72,10 @@ IdentityRef IdentityPool::intern(const IdentityFields& fields) {
   }
 
   const std::size_t bytes = sizeof(Identity) + fields.name.size() + fields.metadata.size();
-  auto* made = new (::operator new(bytes)) Identity;
+  if (size_ >= slab_from && !slab_) slab_ = std::make_unique<IdentitySlab>();
+  void* const block = slab_ ? slab_->allocate(bytes) : nullptr;
+  auto* made = new (block != nullptr ? block : ::operator new(bytes)) Identity;
+  made->in_slab_ = block != nullptr;
   made->pool_ = this;
   made->hash_ = hash;
   made->endpoint_ = endpoint;
@@ -116,8 +121,11 @@ void IdentityPool::forget(Identity* identity) noexcept {
   }
   slots_[hole] = nullptr;
   --size_;
-  identity_bytes_ -= sizeof(Identity) + identity->name_size_ + identity->metadata_size_;
+  const std::size_t bytes = sizeof(Identity) + identity->name_size_ + identity->metadata_size_;
+  const bool in_slab = identity->in_slab_;
+  identity_bytes_ -= bytes;
   identity->~Identity();
+  if (in_slab) return slab_->deallocate(identity, bytes);
   ::operator delete(identity);
 }
 

@@ -53,7 +53,6 @@ void MemberTable::expect(std::span<const std::string_view> names) const {
 }
 
 void MemberTable::reserve(std::size_t members) {
-  if (members <= rows_.capacity()) return;
   rows_.reserve(members);
   order_.reserve(members);
 }
@@ -64,10 +63,10 @@ MemberIndex MemberTable::add(IdentityRef identity, Belief belief, TimePoint now)
     free_ = rows_[place].order_at;
   } else {
     place = static_cast<std::uint32_t>(rows_.size());
-    // By an eighth, not by as much again: rows are most of what a node takes.
-    const std::size_t size = rows_.size();
-    if (size == rows_.capacity()) reserve(size + std::max<std::size_t>(size / 8, 8));
     rows_.emplace_back();
+  }
+  if (const std::size_t size = order_.size(); size == order_.capacity()) {
+    order_.reserve(size + std::max<std::size_t>(size / 8, 8));
   }
   const MemberIndex index{place};
   by_name_.add(identity->name_hash(), place,

@@ -23,6 +23,7 @@
 
 #include "base/rng.h"
 #include "swim/members/merge_rule.h"
+#include "swim/members/paged_vector.h"
 #include "swim/members/row_index.h"
 
 namespace gossipod::swim {
@@ -123,7 +124,7 @@ class MemberTable {
 
   IdentityPool& pool_;
   Rng& rng_;
-  std::vector<Row> rows_;
+  PagedVector<Row> rows_;
   RowIndex by_name_;
   RowIndex by_endpoint_;  // who was heard of last at each
   std::vector<MemberIndex> order_;

@@ -72,6 +72,25 @@ struct Holder final : Returnable {
   IdentityRef ref;
 };
 
+// More than the slab holds, in sizes on both sides of its largest block.
+TEST(IdentityPool, ReplacingIdentitiesOfMixedSizesLeavesTheOthersIntact) {
+  IdentityPool pool{1};
+  std::vector<IdentityRef> held(100'000);
+  const auto metadata_of = [](std::size_t i, std::size_t round) {
+    return std::string((i * 7 + round * 31) % 300, static_cast<char>('a' + i % 26));
+  };
+  for (std::size_t round = 0; round < 2; ++round) {
+    for (std::size_t i = 0; i < held.size(); i += round + 1) {
+      held[i] = pool.intern(fields(std::to_string(i), metadata_of(i, round)));
+    }
+  }
+  for (std::size_t i = 0; i < held.size(); ++i) {
+    ASSERT_EQ(held[i]->name(), std::to_string(i));
+    ASSERT_EQ(as_text(held[i]->metadata()), metadata_of(i, i % 2 == 0 ? 1 : 0));
+  }
+  EXPECT_EQ(pool.size(), held.size());
+}
+
 TEST(IdentityPool, WhatIsGivenBackIsDestroyedAtTheNextCollection) {
   IdentityPool pool{1};
   pool.give_back(std::make_unique<Holder>(pool.intern(fields("b"))));
