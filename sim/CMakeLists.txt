@@ -24,9 +24,10 @@ endif()
 
 # Seeded combinations of faults, and the detector's guarantees under them: docs/testing.md.
 add_library(gossipod_schedules STATIC
-  schedules/bounds.cc schedules/death_checks.cc schedules/generator.cc schedules/history.cc
-  schedules/injector.cc schedules/isolation_checks.cc schedules/run.cc schedules/schedule.cc
-  schedules/summary.cc schedules/trial.cc schedules/truth.cc)
+  schedules/bounds.cc schedules/death_checks.cc schedules/delivery.cc schedules/generator.cc
+  schedules/history.cc schedules/injector.cc schedules/isolation_checks.cc schedules/run.cc
+  schedules/schedule.cc schedules/summary.cc schedules/trial.cc schedules/truth.cc
+  schedules/warm_up.cc)
 gossipod_quick(gossipod_schedules)
 target_include_directories(gossipod_schedules PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/experiments)
 target_link_libraries(gossipod_schedules PUBLIC gossipod_sim PRIVATE gossipod_options)

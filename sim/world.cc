@@ -155,9 +155,10 @@ void World::move(std::size_t member, const Endpoint& to) {
   touch(member);
 }
 
-void World::broadcast(std::size_t member, std::string_view data) {
-  machine(member).broadcast(now(), 0, as_bytes(data));
+bool World::broadcast(std::size_t member, std::string_view data) {
+  const bool accepted = machine(member).try_broadcast(now(), as_bytes(data)).has_value();
   touch(member);
+  return accepted;
 }
 
 void World::kill(std::size_t member) {
@@ -308,6 +309,8 @@ void World::listen(std::size_t index, TimePoint now) {
     if (event->kind == swim::Event::Kind::message) {
       received_.push_back({now, index, {event->payload.begin(), event->payload.end()}});
     }
+    if (event->kind == swim::Event::Kind::missed)
+      missed_.push_back({index, event->from, event->missed});
     if (!event->who) continue;
     Heard& heard = heard_.emplace_back();
     heard.at = now;

@@ -57,6 +57,13 @@ struct Received {
   std::string data;
 };
 
+// A member's notice that it has missed broadcasts.
+struct Missed {
+  std::size_t by = 0;
+  Endpoint from;
+  std::uint64_t count = 0;
+};
+
 class World {
  public:
   World(std::uint64_t seed, WorldOptions options);
@@ -72,8 +79,8 @@ class World {
   void set_metadata(std::size_t member, std::string_view metadata);
   // Its address changes: for a member that is bound to all of them.
   void move(std::size_t member, const Endpoint& to);
-  void broadcast(std::size_t member, std::string_view data);
-  void kill(std::size_t member);  // gone, without a word
+  bool broadcast(std::size_t member, std::string_view data);  // false if it is refused
+  void kill(std::size_t member);                              // gone, without a word
   // Power loss: its connections stay half-open, and its address is silent until the host boots or
   // a member starts there.
   void lose_host(std::size_t member);
@@ -116,6 +123,7 @@ class World {
   [[nodiscard]] const std::vector<Heard>& heard() const { return heard_; }
   void forget_heard() { heard_.clear(); }
   [[nodiscard]] const std::vector<Received>& received() const { return received_; }
+  [[nodiscard]] const std::vector<Missed>& missed() const { return missed_; }
   void forget_received() { received_.clear(); }
   [[nodiscard]] std::size_t count(swim::Event::Kind kind) const;
   // Deaths told of members that were running, and not stalled, when they were told.
@@ -157,6 +165,7 @@ class World {
   std::vector<Member> members_;
   std::vector<Heard> heard_;
   std::vector<Received> received_;
+  std::vector<Missed> missed_;
   std::uint64_t false_positives_ = 0;
 };
 

@@ -124,17 +124,17 @@ def value_of(code: str, known: dict[str, int]) -> int:
 
 def format_value(value: int, unit: str) -> str:
     """Formats a value: 1,400 bytes, 64 KiB, 1,024 streams."""
-    if unit == "bytes":
+    if unit.startswith("bytes"):
         for size, name in ((1 << 30, "GiB"), (1 << 20, "MiB"), (1 << 10, "KiB")):
             if value >= 64 << 10 and value % size == 0:
-                return f"{value // size} {name}"
+                return f"{value // size} {name}{unit.removeprefix('bytes')}"
     return f"{value:,} {unit}".strip()
 
 
 def limit_row(item: Item, known: dict[str, int]) -> list[str]:
     known[item.name] = value_of(item.code, known)
-    found = re.fullmatch(r"([a-z]*): (.+?)\.?(?: ((?:If exceeded|If below|If reached): .+))?",
-                         item.about)
+    found = re.fullmatch(r"([a-z]*(?: per [\w ]+)?): (.+?)\.?"
+                         r"(?: ((?:If exceeded|If below|If reached): .+))?", item.about)
     if not found:
         raise Trouble(f"{LIMITS}: {item.name}: the comment above it is not \"unit: what is "
                       "limited. If exceeded: what happens\"")

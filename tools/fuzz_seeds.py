@@ -211,6 +211,22 @@ def serf_steps():
         yield run(b"") + steps.get(case.get("kind"), b"\0") + run(data)
 
 
+def multicast_steps():
+    """Steps of fuzz_multicast.cc: an action, an amount, and a frame or an ack."""
+    def frame(text):
+        data = bytes.fromhex(text)
+        return bytes([3, len(data)]) + data
+
+    origin = "cd1234 a40a000002 cd1f0a 03 07 09"
+    wait = b"\0\x40"
+    yield frame(f"00 01 {origin} 05 01 00 00 00 00 02 c4026869") + wait + wait + b"\0\xff"
+    yield frame(f"00 03 {origin} 05 01 02 03 00 0c 01 02 7f 04 00 c4026869") + wait
+    yield (frame(f"00 05 {origin} 00 00 00 02 00 01 02 c4026869")
+           + frame("01 00 cd1234 00 00 00 30 00 00 02") + wait)
+    yield frame("02 a40a000003 cd1f0a 01 00 cd1234 03 07 09 30 05 00 02 03 01")
+    yield b"\1\x10\1\xff" * 12 + b"\2\0\1\4\x08\1\0\2\1\1\0\0" + wait + b"\0\xff"
+
+
 def seeds():
     return {
         "fuzz_msgpack": [bytes([KINDS.index(kind)]) + body for kind, body in bodies()],
@@ -222,6 +238,7 @@ def seeds():
         "fuzz_session_packet": list(session_packets()),
         "fuzz_stream_session": list(session_streams()),
         "fuzz_machine": list(machine_steps()),
+        "fuzz_multicast": list(multicast_steps()),
         "fuzz_serf": list(serf_steps()),
         "fuzz_config": list(configurations()),
         "fuzz_command": list(commands()),

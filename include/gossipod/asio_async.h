@@ -85,6 +85,11 @@ class AsioGossipod {
     return call<void>(forever, std::forward<Token>(token), Async::broadcast, std::move(data));
   }
   template <class Token>
+  auto async_broadcast_within(std::string data, Duration longest, Token&& token) const {
+    return call<void>(forever, std::forward<Token>(token), Async::broadcast_within, std::move(data),
+                      longest);
+  }
+  template <class Token>
   auto async_set_metadata(std::string metadata, Token&& token, Duration longest = forever) const {
     return call<void>(longest, std::forward<Token>(token), Async::set_metadata,
                       std::move(metadata));

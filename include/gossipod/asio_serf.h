@@ -63,6 +63,12 @@ class AsioSerf {
                       std::move(payload), coalesce);
   }
   template <class Token>
+  auto async_event_within(std::string name, std::string payload, bool coalesce, Duration longest,
+                          Token&& token) const {
+    return call<void>(forever, std::forward<Token>(token), SerfAsync::event_within, std::move(name),
+                      std::move(payload), coalesce, longest);
+  }
+  template <class Token>
   auto async_respond(serf::QueryId query, std::string payload, Token&& token) const {
     return call<void>(forever, std::forward<Token>(token), SerfAsync::respond, query,
                       std::move(payload));

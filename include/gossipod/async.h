@@ -33,6 +33,8 @@ class GOSSIPOD_EXPORT Async {
                             std::stop_token cancel, Done<void> done);
   static void broadcast(const Gossipod& node, std::string_view data, std::stop_token cancel,
                         Done<void> done);
+  static void broadcast_within(const Gossipod& node, std::string_view data, Duration longest,
+                               const std::stop_token& cancel, Done<void> done);
   static void set_metadata(const Gossipod& node, std::string_view metadata, std::stop_token cancel,
                            Done<void> done);
   static void ping(const Gossipod& node, std::string_view member, std::stop_token cancel,

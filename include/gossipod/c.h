@@ -85,7 +85,8 @@ enum {  // gossipod::Event::Kind, documented in event.h
   GOSSIPOD_EVENT_CONFLICT = 7,
   GOSSIPOD_EVENT_MESSAGE = 8,
   GOSSIPOD_EVENT_ISOLATED = 9,
-  GOSSIPOD_EVENT_RECONNECTED = 10
+  GOSSIPOD_EVENT_RECONNECTED = 10,
+  GOSSIPOD_EVENT_MISSED = 11
 };
 enum {  // gossipod::Cause, documented in cause.h
   GOSSIPOD_CAUSE_UNKNOWN = 0,
@@ -144,14 +145,15 @@ typedef struct gossipod_event {  // allocated by the library
   size_t struct_size;
   int32_t kind;
   int32_t cause;                  // for suspect, dead, leave and refuted
-  const gossipod_member* member;  // NULL for a message
-  gossipod_bytes from;            // message: the sender's address; conflict: the other address
+  const gossipod_member* member;  // NULL for message and missed
+  gossipod_bytes from;            // message, missed: the sender; conflict: the other address
   gossipod_bytes data;            // message
   gossipod_bytes by;              // the member that reported it, if known
   gossipod_bytes accuser;         // dead: the first member that suspected it
   uint32_t confirmations;         // dead: number of other members that suspected it
   int32_t reliable;               // message: 1 if it arrived over TCP
   int32_t evidence;               // dead: how this node detected the failure
+  uint64_t missed;                // missed: the number of messages
 } gossipod_event;
 
 typedef struct gossipod_done {  // result of an asynchronous operation; allocated by the library
@@ -294,9 +296,14 @@ GOSSIPOD_EXPORT gossipod_status gossipod_send_reliable(gossipod_node* node, cons
                                                        size_t size, const void* data,
                                                        size_t data_size, int64_t longest,
                                                        gossipod_error* error);
-// Gossips a message to all members. It must fit into one packet.
+// Sends a message to all other members; see docs/delivery.md. It must fit into one packet. Fails
+// with GOSSIPOD_BUSY if this node sends too fast.
 GOSSIPOD_EXPORT gossipod_status gossipod_broadcast(gossipod_node* node, const void* data,
                                                    size_t data_size, gossipod_error* error);
+// The same, but waits up to `longest` for capacity.
+GOSSIPOD_EXPORT gossipod_status gossipod_broadcast_within(gossipod_node* node, const void* data,
+                                                          size_t data_size, int64_t longest,
+                                                          gossipod_error* error);
 // Sets this node's metadata (at most 512 bytes). Blocks until the update has been gossiped.
 GOSSIPOD_EXPORT gossipod_status gossipod_set_metadata(gossipod_node* node, const void* data,
                                                       size_t data_size, int64_t longest,
@@ -314,6 +321,9 @@ GOSSIPOD_EXPORT void gossipod_begin_leave(gossipod_node* node, uint64_t tag);
 GOSSIPOD_EXPORT void gossipod_begin_send_reliable(gossipod_node* node, const char* member,
                                                   size_t size, const void* data, size_t data_size,
                                                   uint64_t tag);
+GOSSIPOD_EXPORT void gossipod_begin_broadcast_within(gossipod_node* node, const void* data,
+                                                     size_t data_size, int64_t longest,
+                                                     uint64_t tag);
 GOSSIPOD_EXPORT void gossipod_begin_set_metadata(gossipod_node* node, const void* data,
                                                  size_t data_size, uint64_t tag);
 GOSSIPOD_EXPORT void gossipod_begin_ping(gossipod_node* node, const char* member, size_t size,
@@ -353,7 +363,7 @@ GOSSIPOD_EXPORT void gossipod_stats_free(gossipod_stats* stats);
 //   gossipod_join and gossipod_leave follow Serf's protocol, and gossipod_remove is a force-leave.
 //   gossipod_set_metadata is unsupported; use gossipod_set_tags.
 //   A message must start with a byte of 10 or more, because Serf reserves the others.
-//   gossipod_next_event returns only messages, isolated and reconnected.
+//   gossipod_next_event returns only messages, missed, isolated and reconnected.
 // On a plain node, the functions of this section report GOSSIPOD_UNSUPPORTED or return NULL or -1.
 
 typedef struct gossipod_serf_members gossipod_serf_members;  // cursor; not thread-safe
@@ -374,7 +384,8 @@ enum {  // gossipod::serf::Event::Kind, documented in serf/types.h
   GOSSIPOD_SERF_EVENT_MEMBER_REAP = 4,
   GOSSIPOD_SERF_EVENT_USER = 5,
   GOSSIPOD_SERF_EVENT_QUERY = 6,
-  GOSSIPOD_SERF_EVENT_NAME_LOST = 7
+  GOSSIPOD_SERF_EVENT_NAME_LOST = 7,
+  GOSSIPOD_SERF_EVENT_MISSED = 8
 };
 enum {  // gossipod::serf::KeyAction, documented in serf/types.h
   GOSSIPOD_KEYS_INSTALL = 0,
@@ -410,8 +421,9 @@ typedef struct gossipod_serf_event {  // allocated by the library
   gossipod_bytes payload;  // user, query
   uint64_t ltime;          // user, query: Lamport time
   uint64_t query;          // query: for gossipod_respond
-  gossipod_bytes from;     // query: the sender's name
+  gossipod_bytes from;     // query, missed: the sender's name
   int64_t timeout;         // query: the time to respond, from its arrival
+  uint64_t missed;         // missed: the number of messages
 } gossipod_serf_event;
 
 // Allocated by the caller. Set struct_size to its size. Other fields may be 0.
@@ -526,6 +538,11 @@ GOSSIPOD_EXPORT gossipod_status gossipod_send_event(gossipod_node* node, const c
                                                     size_t size, const void* payload,
                                                     size_t payload_size, int32_t coalesce,
                                                     gossipod_error* error);
+// The same, but waits up to `longest` for capacity instead of failing with GOSSIPOD_BUSY.
+GOSSIPOD_EXPORT gossipod_status gossipod_send_event_within(gossipod_node* node, const char* name,
+                                                           size_t size, const void* payload,
+                                                           size_t payload_size, int32_t coalesce,
+                                                           int64_t longest, gossipod_error* error);
 // Sends a query and does not wait for replies. `options` may be NULL. On failure *query is NULL.
 GOSSIPOD_EXPORT gossipod_status gossipod_send_query(gossipod_node* node, const char* name,
                                                     size_t size, const void* payload,
@@ -560,6 +577,10 @@ GOSSIPOD_EXPORT void gossipod_begin_set_tags(gossipod_node* node, const gossipod
 GOSSIPOD_EXPORT void gossipod_begin_send_event(gossipod_node* node, const char* name, size_t size,
                                                const void* payload, size_t payload_size,
                                                int32_t coalesce, uint64_t tag);
+GOSSIPOD_EXPORT void gossipod_begin_send_event_within(gossipod_node* node, const char* name,
+                                                      size_t size, const void* payload,
+                                                      size_t payload_size, int32_t coalesce,
+                                                      int64_t longest, uint64_t tag);
 GOSSIPOD_EXPORT void gossipod_begin_send_query(gossipod_node* node, const char* name, size_t size,
                                                const void* payload, size_t payload_size,
                                                const gossipod_query_options* options, uint64_t tag);

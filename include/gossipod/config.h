@@ -134,7 +134,9 @@ struct Config {
   // interval, to anybody, as memberlist does it.
   bool eager_gossip = true;
   Duration gossip_to_the_dead = std::chrono::seconds{30};  // and the least age before a reap
-  bool relay_broadcasts = true;   // pass on what others broadcast to everybody, once each
+  bool relay_broadcasts = true;  // forward and repair the broadcasts of other members
+  // Bytes per second for this node's broadcasts, events and queries, summed over all receivers.
+  std::uint32_t broadcast_bandwidth = 16 << 20;
   Duration dead_reclaim_time{0};  // after which a dead name may move to another address; 0: never
 
   // Everything is compared with one random member per interval, stretched above 32 members by
@@ -252,6 +254,7 @@ class GOSSIPOD_EXPORT ConfigBuilder {
   ConfigBuilder& with_gossip_to_the_dead(Duration time);
   ConfigBuilder& with_dead_reclaim_time(Duration time);
   ConfigBuilder& with_relay_broadcasts(bool on);
+  ConfigBuilder& with_broadcast_bandwidth(std::uint32_t bytes_per_second);
   ConfigBuilder& with_push_pull_interval(Duration interval);
   ConfigBuilder& with_reconnect_interval(Duration interval);
   ConfigBuilder& with_reconnect_timeout(Duration time);
@@ -297,7 +300,7 @@ class GOSSIPOD_EXPORT ConfigBuilder {
         reconnect_interval, reconnect_timeout, join_retry, refused_timeout, witness_timeout;
     std::optional<std::uint32_t> indirect_checks, health_max_multiplier, suspicion_multiplier,
         suspicion_max_multiplier, retransmit_multiplier, gossip_nodes, members_max,
-        members_per_source_max, bonds;
+        members_per_source_max, bonds, broadcast_bandwidth;
     std::optional<ProbeOrder> probe_order;
     std::optional<OwnDeath> on_own_death;
     std::optional<Body> body;

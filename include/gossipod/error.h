@@ -34,7 +34,7 @@ enum class Errc : std::uint16_t {
   system = 16,            // the operating system refused; detail says why
   cancelled = 17,         // the caller gave up; what had begun may still complete
   unresolved = 18,        // a host name has no address, or nobody could tell
-  busy = 19,              // the peer cut us off unheard: it may have too much to do
+  busy = 19,              // this node sends too fast, or an overloaded peer hung up
   name_taken = 20,        // join(): somebody alive has our name at another address
   left = 21,              // we have said goodbye: start a new node to come back
 };

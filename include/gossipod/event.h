@@ -33,18 +33,22 @@ struct Event {
     // The isolation has ended: a member answered, or none is expected to any more. `member` is this
     // node. The two kinds alternate, starting with `isolated`.
     reconnected = 10,
+    // Up to `missed` broadcasts will never be delivered. Either this node fell behind the retention
+    // of their sender, `from`, or its own event queue was full and `from` is unspecified.
+    missed = 11,
   };
   Kind kind = Kind::join;
-  Member member;                       // not for messages
+  Member member;                       // not for message and missed
   Endpoint other;                      // conflict
   Cause cause = Cause::unknown;        // suspect, dead, leave, refuted
   std::string by;                      // the same: who said so, if known; may be ourselves
   std::string accuser;                 // dead: who was the first to suspect it, if anybody did
   std::uint32_t confirmations = 0;     // dead: how many others suspected it too
   Evidence evidence = Evidence::none;  // dead: what showed it to us
-  Endpoint from;          // message: the address it came from; of a broadcast, the relay's
-  std::string data;       // message: any bytes
-  bool reliable = false;  // message: came by stream
+  Endpoint from;     // message: the address it came from; of a broadcast, the sender's or a relay's
+  std::string data;  // message: any bytes
+  bool reliable = false;     // message: came by stream
+  std::uint64_t missed = 0;  // missed: the number of messages
 };
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Event::Kind kind);
 
@@ -91,12 +95,15 @@ class EventHandler {
         return on_isolated();
       case Event::Kind::reconnected:
         return on_reconnected();
+      case Event::Kind::missed:
+        return on_missed(event.from, event.missed);
     }
   }
 
   // Declared last, so that the older functions keep their places in the virtual table.
   virtual void on_isolated() {}
   virtual void on_reconnected() {}
+  virtual void on_missed(const Endpoint& /*from*/, std::uint64_t /*count*/) {}
 };
 
 }  // namespace gossipod::inline v0

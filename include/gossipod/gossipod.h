@@ -128,11 +128,13 @@ class GOSSIPOD_EXPORT Gossipod {
   // By stream; success: the bytes are with the operating system. unknown_member, too_large,
   // connection_failed, timed_out.
   Result<void> send_reliable(std::string_view member, std::string_view data, Duration longest);
-  // To everybody, by gossip: each member of ours gets it once, passes it on, and delivers it;
-  // members of other implementations may get it several times, and do not pass it on. Best effort.
-  // too_large: does not fit a packet. With Parts::user_broadcasts it goes there instead, and what
-  // that says is the outcome.
+  // Sends to all other members. Each connected member of this release delivers it exactly once;
+  // for others it is best effort (docs/delivery.md). Errors: too_large (it does not fit a packet),
+  // busy (this node sends too fast). With Parts::user_broadcasts it goes to that queue instead,
+  // which decides the outcome.
   Result<void> broadcast(std::string_view data);
+  // The same, but waits up to `longest` for capacity. After `busy` the message is never sent.
+  Result<void> broadcast_within(std::string_view data, Duration longest);
   // Changes our metadata, at most limits::metadata_bytes_max, and waits as leave() does.
   Result<void> set_metadata(std::string_view metadata, Duration longest);
   // Round trip to a member, directly. unknown_member, timed_out.

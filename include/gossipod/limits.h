@@ -122,11 +122,11 @@ inline constexpr std::uint32_t unheard_turns_max = 2;
 // members: size of the member list, equal to `records_max`; `with_members_max` lowers it. If
 // exceeded: new members are ignored, `drop_members`.
 inline constexpr std::size_t members_max = 1 << 20;
-// members: new members that one IP address may announce per admission window, enough for a large
+// members per minute: new members that one IP address may announce, enough for a large
 // cluster in one push-pull; `with_members_per_source_max` lowers it. If exceeded:
 // `drop_source_members`.
 inline constexpr std::size_t members_per_source_max = 1 << 18;
-// seconds: length of the admission window.
+// seconds: the window in which the limits per minute are counted.
 inline constexpr std::size_t admission_window_seconds = 60;
 // addresses: sources tracked separately per window. If exceeded: all further sources share one
 // quota.
@@ -138,7 +138,7 @@ inline constexpr std::size_t moved_names_max = 1024;
 // larger metadata of alive members are rejected, `drop_names`. Refutations are still accepted,
 // which adds at most 0.8 KiB for each of `members_max`.
 inline constexpr std::size_t identity_bytes_max = 512 << 20;
-// bytes: new names and metadata that one IP address may announce per window; enough for three of
+// bytes per minute: new names and metadata that one IP address may announce; enough for three of
 // the largest push-pulls, but not to exhaust the total. If exceeded: `drop_source_names`.
 inline constexpr std::size_t identity_bytes_per_source_max = 128 << 20;
 // replies: queued for sending. If exceeded: `drop_overload`.
@@ -152,11 +152,12 @@ inline constexpr std::size_t relays_max = 4096;
 inline constexpr std::size_t relays_per_source_max = 1024;
 // bytes: outgoing user messages in the queue. If exceeded: `too_large` or `drop_overload`.
 inline constexpr std::size_t user_queue_bytes_max = 64 << 20;
-// broadcasts: in the gossip queue, of any size; relayed ones may use half. If exceeded: `too_large`
-// for a local broadcast; others are not relayed, `drop_overload`.
+// broadcasts: in the gossip queue, of any size; relayed ones may use half. If exceeded: members
+// without multicast do not get them, `drop_overload`; `busy` if `eager_gossip` is off.
 inline constexpr std::size_t user_broadcasts_max = 16'384;
-// broadcasts: IDs retained for deduplication, each for at least 30 s. If exceeded: `drop_overload`.
-inline constexpr std::size_t broadcasts_kept = 4096;
+// broadcasts per 30 s: gossiped ones in the whole cluster, 1,092 per second. It does not limit
+// multicast. If exceeded: `drop_overload`.
+inline constexpr std::size_t broadcasts_kept = 32'768;
 // bytes: user messages received in one loop iteration, before the application's queue limit
 // applies; doubled if some are reliable. If exceeded: `user_messages_dropped`.
 inline constexpr std::size_t undelivered_bytes_max = 64 << 20;
@@ -177,9 +178,35 @@ inline constexpr std::uint32_t accused_below = 0xffff'ffffu - incarnation_guard;
 inline constexpr std::uint32_t alive_below = 0xffff'ffffu - incarnation_reserve;
 static_assert(accused_below < alive_below);
 
+// --- Multicast
+//
+// These apply to broadcasts, events and queries together. `with_broadcast_bandwidth` limits their
+// rate.
+
+// bytes: unacknowledged local messages, each counted with 96 more bytes. If exceeded: `busy`.
+inline constexpr std::size_t multicast_window_bytes = 8 << 20;
+// seconds: time without progress for which a member can make a sender `busy`. If exceeded: its
+// messages are dropped when the space is needed, and it gets a `missed` event.
+inline constexpr std::size_t multicast_stall_seconds = 5;
+// seconds: retention of a message for a member that is unresponsive or dead. If exceeded: the
+// member gets a `missed` event when it returns.
+inline constexpr std::size_t multicast_retention_seconds = 30;
+// messages: in flight from one sender to one member. If exceeded: the rest wait.
+inline constexpr std::size_t multicast_reorder_max = 16'384;
+// bytes: received messages that follow a gap, or that other members may still lack. If exceeded:
+// only messages that arrive in order are accepted, `drop_overload`; the others are retransmitted.
+inline constexpr std::size_t multicast_inbox_bytes = 32 << 20;
+// senders: tracked in addition to two per member; each restart is a new sender, and an idle one is
+// forgotten after one to 30 minutes. If exceeded: `drop_overload`.
+inline constexpr std::size_t multicast_sessions_spare = 4096;
+// packets: acks, repairs and relayed frames per loop iteration. If exceeded: `drop_overload`.
+inline constexpr std::size_t multicast_replies_max = 4096;
+// calls: waiting for capacity in `broadcast_within` and `event_within`. If exceeded: `busy`.
+inline constexpr std::size_t sends_waiting_max = 4096;
+
 // --- Logs and events
 
-// records: per second, for each log record that an untrusted peer can trigger, so that it cannot
+// records per second: for each log record that an untrusted peer can trigger, so that it cannot
 // fill the disk. If exceeded: `facts_suppressed`.
 inline constexpr std::uint32_t facts_per_second_max = 5;
 // bytes: a name or text in a log line. If exceeded: it is truncated.
@@ -261,20 +288,27 @@ inline constexpr std::size_t serf_response_bytes_max = 1 << 20;
 // bytes: unread responses to one query. If exceeded: `serf_dropped`.
 inline constexpr std::size_t serf_replies_bytes_max = 64 << 20;
 // queries: running local queries, and received queries that can still be answered. If exceeded:
-// `busy`; the oldest received query expires.
+// `busy`, except for key operations; the oldest received query expires.
 inline constexpr std::size_t serf_queries_max = 4096;
 // requests: key operations that are queued or waiting for the disk. If exceeded: `busy`.
 inline constexpr std::size_t serf_key_changes_max = 64;
 // messages: each gossip queue (intents, queries, events), as in Serf. If exceeded: the most
 // transmitted message is evicted, `serf_dropped`.
 inline constexpr std::size_t serf_queue_max = 4096;
-// members: cluster size up to which a locally created message is also sent directly to every
-// member. If exceeded: only gossip is used.
+// members: cluster size up to which intents and key operations are also sent directly to every
+// member, and events and queries to every member without multicast. If exceeded: they are only
+// gossiped.
 inline constexpr std::size_t serf_told_directly_max = 256;
+// messages per second: events, and queries, that one node sends directly to a member without
+// multicast. If exceeded: the rest wait, or arrive by gossip.
+inline constexpr std::size_t serf_direct_rate = 50;
 // ticks: Lamport time for which events and queries are retained, as in Serf. If exceeded: older
-// messages are `serf_dropped`; while this many events await gossip, a new local event fails with
-// `busy` (backpressure).
+// gossip is `serf_dropped`; while this many events wait for members without multicast, a new local
+// event fails with `busy` (backpressure).
 inline constexpr std::size_t serf_history = 512;
+// messages: events, and queries, that were delivered by gossip or a push-pull and may still arrive
+// by multicast. If exceeded: the oldest is forgotten.
+inline constexpr std::size_t serf_early_max = 32'768;
 // bytes: retained events, and retained queries. If exceeded: the oldest are treated as expired.
 inline constexpr std::size_t serf_history_bytes_max = 8 << 20;
 // ticks: how far a message may be ahead of the local Lamport clock. If exceeded: `serf_dropped`; a

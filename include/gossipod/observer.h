@@ -24,10 +24,10 @@ struct Fact {
   // The comment above each is its row in docs/metrics.md: "level: fields. When". `python3
   // tools/doc_tables.py` regenerates that page.
   enum class Id : std::uint16_t {
-    // trace: message (`PING`, `PING-REQ`, `ACK`, `NACK`, `USER`, or `BROADCAST` and one of `JOIN`,
-    // `ALIVE`, `SUSPECT`, `CONFIRM`, `LEAVE`, `USER`), peer, member, then sequence, incarnation,
-    // bytes or id, and piggyback (1 if not the first message of its packet). A message was sent in
-    // a packet.
+    // trace: message (`PING`, `PING-REQ`, `ACK`, `NACK`, `USER`, `MULTICAST`, or `BROADCAST` and
+    // one of `JOIN`, `ALIVE`, `SUSPECT`, `CONFIRM`, `LEAVE`, `USER`), peer, member, then sequence,
+    // incarnation, bytes or id, and piggyback (1 if not the first message of its packet). A message
+    // was sent in a packet.
     message_sent = 1,
     // trace: as for `message_sent`. A message was received in a packet.
     message_received = 2,
@@ -133,6 +133,8 @@ struct Fact {
     name_in_use = 41,
     // info: member. After `name_in_use`, a member accepted this node under its name.
     name_released = 42,
+    // warning: peer, count. This node fell behind the sender's retention and missed messages.
+    messages_missed = 43,
   };
   using Value = std::variant<std::uint64_t, std::int64_t, std::string_view>;
   using Field = std::pair<std::string_view, Value>;

@@ -115,8 +115,11 @@ class GOSSIPOD_EXPORT Serf {
   // are unchanged), timed_out.
   Result<void> set_tags(const serf::Tags& tags);
   // Sends a user event that every member, including this one, delivers once. Errors: too_large,
-  // busy (the gossip queue is full).
+  // busy (this node sends too fast). docs/delivery.md states the guarantee.
   Result<void> event(std::string_view name, std::string_view payload, bool coalesce = false);
+  // The same, but waits up to `longest` for capacity. After `busy` the event is never sent.
+  Result<void> event_within(std::string_view name, std::string_view payload, bool coalesce,
+                            Duration longest);
   // Sends a query to all members, including this one, and returns without waiting. Errors:
   // too_large, busy, invalid_config (names starting with "_serf_" are reserved, except for
   // "_serf_ping" without a payload).
@@ -155,6 +158,9 @@ class GOSSIPOD_EXPORT SerfAsync {
                        Done<void> done);
   static void event(const Serf& node, std::string_view name, std::string_view payload,
                     bool coalesce, const std::stop_token& cancel, Done<void> done);
+  static void event_within(const Serf& node, std::string_view name, std::string_view payload,
+                           bool coalesce, Duration longest, const std::stop_token& cancel,
+                           Done<void> done);
   static void query(const Serf& node, std::string_view name, std::string_view payload,
                     const serf::QueryOptions& options, const std::stop_token& cancel,
                     Done<Serf::Query> done);

@@ -36,6 +36,7 @@ _gossipod() {
       node:--retransmit-multiplier | \
       node:--gossip-to-the-dead | \
       node:--dead-reclaim-time | \
+      node:--broadcast-bandwidth | \
       node:--push-pull-interval | \
       node:--reconnect-interval | \
       node:--reconnect-timeout | \
@@ -83,6 +84,7 @@ _gossipod() {
       run:--retransmit-multiplier | \
       run:--gossip-to-the-dead | \
       run:--dead-reclaim-time | \
+      run:--broadcast-bandwidth | \
       run:--push-pull-interval | \
       run:--reconnect-interval | \
       run:--reconnect-timeout | \
@@ -162,6 +164,7 @@ _gossipod() {
       agent:-retransmit-multiplier | \
       agent:-gossip-to-the-dead | \
       agent:-dead-reclaim-time | \
+      agent:-broadcast-bandwidth | \
       agent:-push-pull-interval | \
       agent:-members-max | \
       agent:-members-per-source-max | \
@@ -323,16 +326,16 @@ _gossipod() {
         --witness-timeout --refused-timeout --bonds --suspicious-timeout --suspicion-multiplier
         --suspicion-max-multiplier --health-max-multiplier --gossip-interval --gossip-nodes
         --eager-gossip --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time
-        --relay-broadcasts --push-pull-interval --incarnation-from-clock --reconnect-interval
-        --reconnect-timeout --join-retry --dns-servers --key --verify-incoming --verify-outgoing
-        --refuse-encryption-v0 --cidr --filter-sources --answer-members-only --label
-        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
-        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
-        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
-        --private-checks --self-doubt --verification --staggered-probes --flap-damping
-        --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback --buddy
-        --lha-probe --lha-suspicion --on-own-death --level --probe-order --drain-before-judging
-        --excuse-late-turns --help
+        --relay-broadcasts --broadcast-bandwidth --push-pull-interval --incarnation-from-clock
+        --reconnect-interval --reconnect-timeout --join-retry --dns-servers --key
+        --verify-incoming --verify-outgoing --refuse-encryption-v0 --cidr --filter-sources
+        --answer-members-only --label --skip-inbound-label-check --compression --packet-bytes
+        --stream-timeout --protocol --delegate-protocol --no-compress --transport --members-max
+        --members-per-source-max --event-queue-bytes --socket-buffer-bytes --memberlist-detector
+        --refusals --private-checks --self-doubt --verification --staggered-probes
+        --flap-damping --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback
+        --buddy --lha-probe --lha-suspicion --on-own-death --level --probe-order
+        --drain-before-judging --excuse-late-turns --help
       ' -- "$word")) ;;
     run)
       COMPREPLY=($(compgen -W '
@@ -343,16 +346,16 @@ _gossipod() {
         --refused-timeout --bonds --suspicious-timeout --suspicion-multiplier
         --suspicion-max-multiplier --health-max-multiplier --gossip-interval --gossip-nodes
         --eager-gossip --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time
-        --relay-broadcasts --push-pull-interval --incarnation-from-clock --reconnect-interval
-        --reconnect-timeout --join-retry --dns-servers --key --verify-incoming --verify-outgoing
-        --refuse-encryption-v0 --cidr --filter-sources --answer-members-only --label
-        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
-        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
-        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
-        --private-checks --self-doubt --verification --staggered-probes --flap-damping
-        --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback --buddy
-        --lha-probe --lha-suspicion --on-own-death --level --probe-order --drain-before-judging
-        --excuse-late-turns --help
+        --relay-broadcasts --broadcast-bandwidth --push-pull-interval --incarnation-from-clock
+        --reconnect-interval --reconnect-timeout --join-retry --dns-servers --key
+        --verify-incoming --verify-outgoing --refuse-encryption-v0 --cidr --filter-sources
+        --answer-members-only --label --skip-inbound-label-check --compression --packet-bytes
+        --stream-timeout --protocol --delegate-protocol --no-compress --transport --members-max
+        --members-per-source-max --event-queue-bytes --socket-buffer-bytes --memberlist-detector
+        --refusals --private-checks --self-doubt --verification --staggered-probes
+        --flap-damping --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback
+        --buddy --lha-probe --lha-suspicion --on-own-death --level --probe-order
+        --drain-before-judging --excuse-late-turns --help
       ' -- "$word")) ;;
     demo)
       COMPREPLY=($(compgen -W '
@@ -382,12 +385,12 @@ _gossipod() {
         -refused-timeout -bonds -suspicious-timeout -suspicion-multiplier
         -suspicion-max-multiplier -health-max-multiplier -gossip-interval -gossip-nodes
         -eager-gossip -retransmit-multiplier -gossip-to-the-dead -dead-reclaim-time
-        -relay-broadcasts -push-pull-interval -incarnation-from-clock -body -members-max
-        -members-per-source-max -event-queue-bytes -socket-buffer-bytes -memberlist-detector
-        -refusals -private-checks -self-doubt -verification -staggered-probes -flap-damping
-        -early-verdict -adaptive-ack-timeout -last-calls -stream-fallback -buddy-system
-        -lha-probe -lha-suspicion -on-own-death -level -probe-order -drain-before-judging
-        -excuse-late-turns
+        -relay-broadcasts -broadcast-bandwidth -push-pull-interval -incarnation-from-clock -body
+        -members-max -members-per-source-max -event-queue-bytes -socket-buffer-bytes
+        -memberlist-detector -refusals -private-checks -self-doubt -verification
+        -staggered-probes -flap-damping -early-verdict -adaptive-ack-timeout -last-calls
+        -stream-fallback -buddy-system -lha-probe -lha-suspicion -on-own-death -level
+        -probe-order -drain-before-judging -excuse-late-turns
       ' -- "$word")) ;;
     help)
       COMPREPLY=($(compgen -W '

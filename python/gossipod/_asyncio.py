@@ -11,6 +11,7 @@ from gossipod import _library
 from gossipod._core import Core, Done, E, leaves_gracefully, listed
 from gossipod._library import Data, lib
 from gossipod.errors import Stopped
+from gossipod.options import to_number
 
 EVENT_BATCH = 64  # yield to other tasks after this many events
 
@@ -68,6 +69,11 @@ class AsyncCore(Core[E]):
         """Sends a message over TCP. Returns once the operating system has accepted it."""
         name, data = _library.encoded(member), _library.bytes_of("data", data)
         await self._run(lib.gossipod_begin_send_reliable, name, len(name), data, len(data))
+
+    async def broadcast_within(self, data: Data, timeout: float) -> None:
+        """Like broadcast(), but waits up to `timeout` seconds for capacity."""
+        data, longest = _library.bytes_of("data", data), to_number("timeout", "time", timeout)
+        await self._run(lib.gossipod_begin_broadcast_within, data, len(data), longest)
 
     async def ping(self, member: str) -> float:
         """Returns the round-trip time to a member, in seconds."""

@@ -13,6 +13,7 @@ from gossipod import _library
 from gossipod._core import Core, Done, E, leaves_gracefully, listed
 from gossipod._library import Data, lib
 from gossipod.errors import Stopped, TimedOut
+from gossipod.options import to_number
 
 SLICE = 0.2  # seconds between checks for signals while waiting for events
 
@@ -63,6 +64,11 @@ class BlockingCore(Core[E]):
         """Sends a message over TCP. Returns once the operating system has accepted it."""
         name, data = _library.encoded(member), _library.bytes_of("data", data)
         self._run(timeout, lib.gossipod_begin_send_reliable, name, len(name), data, len(data))
+
+    def broadcast_within(self, data: Data, timeout: float) -> None:
+        """Like broadcast(), but waits up to `timeout` seconds for capacity."""
+        data, longest = _library.bytes_of("data", data), to_number("timeout", "time", timeout)
+        self._run(None, lib.gossipod_begin_broadcast_within, data, len(data), longest)
 
     def ping(self, member: str, timeout: float | None = None) -> float:
         """Returns the round-trip time to a member, in seconds."""

@@ -208,7 +208,9 @@ class Core(Generic[E]):
         check(lib.gossipod_send_to(self._started(), to, data, len(data), error), error)
 
     def broadcast(self, data: Data) -> None:
-        """Gossips a message to all members. It must fit into one packet (about 1,300 bytes)."""
+        """Sends a message to all other members. It must fit into one packet (about 1,300 bytes).
+        Raises PeerBusy if this node sends too fast.
+        """
         error = _library.new_error()
         data = _library.bytes_of("data", data)
         check(lib.gossipod_broadcast(self._started(), data, len(data), error), error)

@@ -22,6 +22,7 @@ from gossipod.events import (
     Joined,
     Left,
     Message,
+    Missed,
     Reconnected,
     Recovered,
     Refuted,
@@ -123,6 +124,8 @@ def to_event(event: Any) -> Event:
     """Converts a gossipod_event."""
     if event.kind == lib.GOSSIPOD_EVENT_MESSAGE:
         return Message(_from(event), bytes_at(event.data), bool(event.reliable))
+    if event.kind == lib.GOSSIPOD_EVENT_MISSED:
+        return Missed(_from(event), event.missed)
     member = to_member(event.member)
     by = text(bytes_at(event.by))
     cause = Cause(event.cause)

@@ -55,6 +55,12 @@ class Serf(AsyncCore[SerfEvent], SerfCore):
         """Sends a user event that every member, including this one, delivers once."""
         await self._run(_serf_core.send_event(name, payload, coalesce))
 
+    async def send_event_within(
+        self, name: str, payload: Data, timeout: float, *, coalesce: bool = False
+    ) -> None:
+        """Like send_event(), but waits up to `timeout` seconds instead of raising PeerBusy."""
+        await self._run(_serf_core.send_event_within(name, payload, coalesce, timeout))
+
     async def query(
         self,
         name: str,

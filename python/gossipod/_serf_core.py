@@ -16,7 +16,7 @@ from gossipod._core import DEFAULT_BIND, Core, Done, c_key, listed
 from gossipod._library import Data, check, encoded, ffi, lib
 from gossipod._serf_values import Arguments
 from gossipod.errors import ConfigError
-from gossipod.events import Isolated, Message, Reconnected
+from gossipod.events import Isolated, Message, Missed, Reconnected
 from gossipod.serf import (
     KeyAction,
     KeyReport,
@@ -120,7 +120,7 @@ class SerfCore(Core[SerfEvent]):
             return self._pending.popleft()  # another thread may have taken it
         except IndexError:
             plain = self._next_plain_event()
-            assert plain is None or isinstance(plain, Message | Isolated | Reconnected)
+            assert plain is None or isinstance(plain, Message | Missed | Isolated | Reconnected)
             return plain
 
 
@@ -191,6 +191,11 @@ def set_tags(tags: Mapping[str, str]) -> Begin:
 def send_event(name: str, payload: Data, coalesce: bool) -> Begin:
     return _call(lib.gossipod_begin_send_event, *_sized(encoded(name)), *_payload(payload),
                  coalesce)
+
+
+def send_event_within(name: str, payload: Data, coalesce: bool, timeout: float) -> Begin:
+    return _call(lib.gossipod_begin_send_event_within, *_sized(encoded(name)), *_payload(payload),
+                 coalesce, options.to_number("timeout", "time", timeout))
 
 
 def query(

@@ -5,6 +5,7 @@ from typing import Any
 
 from gossipod import serf
 from gossipod._library import bytes_at, encoded, ffi, lib, text
+from gossipod.events import Missed
 from gossipod.members import Versions
 
 MEMBER_EVENTS: dict[int, Callable[[serf.SerfMember], serf.SerfEvent]] = {
@@ -68,6 +69,8 @@ def to_events(event: Any) -> list[serf.SerfEvent]:
             return [serf.Query(name, payload, _sender(event), timeout, event.ltime, event.query)]
         case lib.GOSSIPOD_SERF_EVENT_NAME_LOST:
             return [serf.NameLost()]
+        case lib.GOSSIPOD_SERF_EVENT_MISSED:
+            return [Missed(_sender(event), event.missed)]
     raise NotImplementedError(f"unknown event kind {event.kind}")
 
 

@@ -153,7 +153,7 @@ class Unresolved(Error, ConnectionError):
 
 
 class PeerBusy(Error, ConnectionError):
-    """The peer closed the connection without responding. It may be overloaded."""
+    """The peer closed the connection without responding, or this node sends too fast."""
 
     _usual = Code.BUSY
 

@@ -118,6 +118,14 @@ class Reconnected:
     member: Member  # this node
 
 
+@dataclass(frozen=True, slots=True)
+class Missed:
+    """Up to `count` broadcasts, user events or queries will never be delivered to this node."""
+
+    sender: str  # an address, or a Serf member's name; empty if the local event queue was full
+    count: int
+
+
 Event: TypeAlias = (
     Joined
     | Left
@@ -130,4 +138,5 @@ Event: TypeAlias = (
     | Message
     | Isolated
     | Reconnected
+    | Missed
 )

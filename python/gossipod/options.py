@@ -45,6 +45,7 @@ class Options(TypedDict, total=False):
     gossip_to_the_dead: Time
     dead_reclaim_time: Time
     relay_broadcasts: bool
+    broadcast_bandwidth: int
     push_pull_interval: Time
     incarnation_from_clock: bool
 

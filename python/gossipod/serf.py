@@ -5,7 +5,7 @@ from enum import IntEnum
 from typing import Any, Literal, TypeAlias
 
 from gossipod.errors import Error
-from gossipod.events import Isolated, Message, Reconnected
+from gossipod.events import Isolated, Message, Missed, Reconnected
 from gossipod.members import Versions
 
 
@@ -105,6 +105,7 @@ SerfEvent: TypeAlias = (
     | Message
     | Isolated
     | Reconnected
+    | Missed
 )
 
 

@@ -62,6 +62,12 @@ class Serf(BlockingCore[SerfEvent], SerfCore):
         """Sends a user event that every member, including this one, delivers once."""
         self._run(timeout, _serf_core.send_event(name, payload, coalesce))
 
+    def send_event_within(
+        self, name: str, payload: Data, timeout: float, *, coalesce: bool = False
+    ) -> None:
+        """Like send_event(), but waits up to `timeout` seconds instead of raising PeerBusy."""
+        self._run(None, _serf_core.send_event_within(name, payload, coalesce, timeout))
+
     def query(
         self,
         name: str,

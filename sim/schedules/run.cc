@@ -1,31 +1,15 @@
 #include "run.h"
 
-#include <gossipod/assert.h>
-
 #include <algorithm>
 #include <bit>
 
 #include "death_checks.h"
 #include "injector.h"
 #include "isolation_checks.h"
-#include "variant.h"
-#include "world.h"
+#include "warm_up.h"
 
 namespace gossipod::sim::schedules {
 namespace {
-
-WorldOptions options_of(const Schedule& schedule, Rules rules) {
-  const auto configure = [&schedule, rules](std::size_t member, Config& config) {
-    if (schedule.encrypted) config.keys = {std::vector<std::uint8_t>(16, 7)};
-    if (rules == Rules::gossipod && has(schedule.checked(), member)) return;
-    experiments::use_memberlist_rules(config);
-    config.excuse_late_turns = false;
-  };
-  return {.members = schedule.size(),
-          .configure = configure,
-          .network = schedule.profile,
-          .check_every = 64};
-}
 
 std::size_t member_named(const std::string& name) { return std::stoul(name.substr(1)); }
 
@@ -48,8 +32,8 @@ class Run {
       : schedule_{schedule},
         rules_{rules},
         truth_{schedule},
-        world_{schedule.seed + (repetition << 40U), options_of(schedule, rules)},
-        injector_{warm_up(), truth_},
+        world_{schedule.seed + (repetition << 40U), world_options(schedule, rules)},
+        injector_{warm_up(world_, truth_), truth_},
         views_(schedule.size()) {}
 
   Outcome finish(Duration at_least) {
@@ -65,21 +49,6 @@ class Run {
   }
 
  private:
-  World& warm_up() {
-    if (const Fault* reuse = schedule_.find(Family::address_reuse)) {
-      world_.reuse_address(schedule_.members, list_of(reuse->subjects).front());
-    }
-    for (std::size_t member = 0; member < schedule_.members; ++member) {
-      world_.start(member);
-      if (member > 0) world_.join(member, 0);
-      world_.run_for(std::chrono::milliseconds{20});
-    }
-    const bool settled = world_.until([&] { return world_.settled(); }, std::chrono::minutes{30});
-    GOSSIPOD_ASSERT(settled);
-    world_.run_for(3 * truth_.bounds().interval);  // for the bonds
-    return world_;
-  }
-
   void run_until(Duration time) {
     injector_.run_until(time);
     for (const Heard& heard : world_.heard()) {

@@ -250,6 +250,13 @@ inline constexpr auto counter_table = std::to_array<CounterRow>({
     // Several duplicates per broadcast are normal.
     {Counter::broadcasts_repeated, "broadcasts_repeated", "messages",
      "duplicate broadcasts received"},
+    {Counter::broadcasts_retransmitted, "broadcasts_retransmitted", "messages",
+     "broadcasts, events and queries sent again to a member that lacked them"},
+    // Calls that wait for capacity count once per attempt.
+    {Counter::broadcasts_refused, "broadcasts_refused", "messages",
+     "local broadcasts, events and queries refused with busy"},
+    {Counter::broadcasts_missed, "broadcasts_missed", "messages",
+     "broadcasts, events and queries that their sender no longer had when this node asked"},
     {Counter::user_messages_dropped, "user_messages_dropped", "messages",
      "user messages dropped by a full event queue or the per-iteration limit"},
     // The log record `handler_failed` has the details.

@@ -93,6 +93,7 @@ constexpr Name<Event::Kind> event_names[] = {
     {Event::Kind::message, "message"},
     {Event::Kind::isolated, "isolated"},
     {Event::Kind::reconnected, "reconnected"},
+    {Event::Kind::missed, "missed"},
 };
 static_assert(gapless(event_names));
 
@@ -145,6 +146,7 @@ constexpr Name<Fact::Id> fact_names[] = {
     {Fact::Id::reconnected, "reconnected"},
     {Fact::Id::name_in_use, "name_in_use"},
     {Fact::Id::name_released, "name_released"},
+    {Fact::Id::messages_missed, "messages_missed"},
 };
 static_assert(gapless(fact_names));
 

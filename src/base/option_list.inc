@@ -63,7 +63,11 @@ OPTION(gossip_to_the_dead, gossip, from(0s),
 OPTION(dead_reclaim_time, gossip, from(0s),
        "Time after which a dead member's name may be reused at another address; 0 means never")
 OPTION(relay_broadcasts, gossip, any,
-       "Forward each user broadcast once. When off, broadcasts may not reach all members")
+       "Forward and repair the broadcasts of other members. When off, broadcasts may not reach "
+       "all members")
+OPTION(broadcast_bandwidth, gossip, between(4096, 4'000'000'000),
+       "Bytes per second that this node may send for its broadcasts, events and queries, summed "
+       "over all receivers; beyond that they fail with busy")
 OPTION(push_pull_interval, gossip, zero_or_from(1ms),
        "Time between full state syncs with a random member (anti-entropy); 0 disables them")
 OPTION(incarnation_from_clock, gossip, any,

@@ -51,6 +51,17 @@ void gossipod_begin_send_reliable(gossipod_node* node, const char* member, size_
   });
 }
 
+void gossipod_begin_broadcast_within(gossipod_node* node, const void* data, size_t data_size,
+                                     int64_t longest, uint64_t tag) {
+  begin(node, tag, [&](const auto& operation) -> Result<void> {
+    const auto message = capi::message_of(data, data_size);
+    if (!message) return message.error();
+    Async::broadcast_within(node->running(), *message, gossipod::Duration{longest},
+                            operation->cancel(), completion<void>(operation));
+    return {};
+  });
+}
+
 void gossipod_begin_set_metadata(gossipod_node* node, const void* data, size_t data_size,
                                  uint64_t tag) {
   begin(node, tag, [&](const auto& operation) -> Result<void> {

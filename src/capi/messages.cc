@@ -55,6 +55,16 @@ gossipod_status gossipod_broadcast(gossipod_node* node, const void* data, size_t
   });
 }
 
+gossipod_status gossipod_broadcast_within(gossipod_node* node, const void* data, size_t data_size,
+                                          int64_t longest, gossipod_error* error) {
+  GOSSIPOD_ASSERT(node != nullptr);
+  return capi::answer(error, [&]() -> Result<void> {
+    const auto message = capi::message_of(data, data_size);
+    if (!message) return message.error();
+    return node->running().broadcast_within(*message, Duration{longest});
+  });
+}
+
 gossipod_status gossipod_set_metadata(gossipod_node* node, const void* data, size_t data_size,
                                       int64_t longest, gossipod_error* error) {
   GOSSIPOD_ASSERT(node != nullptr);

@@ -37,16 +37,19 @@ EventView::EventView(const Event& event) : gossipod_event{}, subject_{event.memb
   const bool is_message = event.kind == Event::Kind::message;
   const bool is_conflict = event.kind == Event::Kind::conflict;
   if (is_message || is_conflict) from_ = to_string(is_message ? event.from : event.other);
+  const bool is_missed = event.kind == Event::Kind::missed;
+  if (is_missed && event.from != Endpoint{}) from_ = to_string(event.from);
   struct_size = sizeof(gossipod_event);
   kind = static_cast<std::int32_t>(event.kind);
   cause = static_cast<std::int32_t>(event.cause);
-  member = is_message ? nullptr : subject_.get();
+  member = is_message || is_missed ? nullptr : subject_.get();
   from = bytes_of(from_);
   data = bytes_of(event.data);
   by = bytes_of(event.by);
   accuser = bytes_of(event.accuser);
   confirmations = event.confirmations;
   reliable = event.reliable ? 1 : 0;
+  missed = event.missed;
   evidence = static_cast<std::int32_t>(event.evidence);
 }
 

@@ -38,6 +38,12 @@ void Async::broadcast(const Gossipod& node, std::string_view data, std::stop_tok
   node.impl_->call(cancel, std::move(done), &NodeCore::broadcast, std::string{data});
 }
 
+void Async::broadcast_within(const Gossipod& node, std::string_view data, Duration longest,
+                             const std::stop_token& cancel, Done<void> done) {
+  node.impl_->call(cancel, std::move(done), &NodeCore::broadcast_within, std::string{data},
+                   longest);
+}
+
 void Async::set_metadata(const Gossipod& node, std::string_view metadata, std::stop_token cancel,
                          Done<void> done) {
   node.impl_->call(cancel, std::move(done), &NodeCore::set_metadata, std::string{metadata});

@@ -217,6 +217,11 @@ Result<void> Gossipod::broadcast(std::string_view data) {
   return impl_->call(Impl::answer_timeout, &NodeCore::broadcast, std::string{data});
 }
 
+Result<void> Gossipod::broadcast_within(std::string_view data, Duration longest) {
+  return impl_->call(cluster::bounded(longest) + Impl::answer_timeout, &NodeCore::broadcast_within,
+                     std::string{data}, longest);
+}
+
 Result<void> Gossipod::set_metadata(std::string_view metadata, Duration longest) {
   return impl_->call(longest, &NodeCore::set_metadata, std::string{metadata});
 }

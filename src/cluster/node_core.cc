@@ -202,6 +202,7 @@ void NodeCore::close() {
   lookups_.end(stopped());
   next_call_.reset();
   calls_.clear();
+  if (waiting_sends_) waiting_sends_->fail_all(stopped());
   for (const auto& [id, operation] : std::exchange(operations_, {})) operation.done(stopped());
   for (const auto& pending : std::exchange(event_waiters_, {})) pending->tell(stopped());
   for (const Watch& watch : std::exchange(watches_, {})) watch.pending->tell(stopped());
@@ -287,6 +288,36 @@ void NodeCore::broadcast(const PendingPointer<void>& pending, const std::string&
   auto added = parts_.user_broadcasts->add(data);
   if (added) published_.counters().add(Counter::user_messages_sent);
   pending->tell(std::move(added));
+}
+
+void NodeCore::broadcast_within(const PendingPointer<void>& pending, const std::string& data,
+                                Duration longest) {
+  if (auto checked = check_message(data); !checked) return pending->tell(checked);
+  send_within(pending, longest, [this, data] {
+    if (!bridge_) return machine().try_broadcast(loop_->loop().now(), as_bytes(data));
+    auto added = parts_.user_broadcasts->add(data);
+    if (added) published_.counters().add(Counter::user_messages_sent);
+    return added;
+  });
+}
+
+void NodeCore::send_within(const PendingPointer<void>& pending, Duration longest,
+                           CapacityQueue::Attempt attempt) {
+  if (loop_ == nullptr) return pending->tell(stopped());
+  const bool retrying = waiting_sends_ != nullptr;
+  if (!retrying) waiting_sends_ = std::make_unique<CapacityQueue>();
+  waiting_sends_->add(pending, loop_->loop().now() + bounded(longest), std::move(attempt));
+  if (!retrying) retry_sends_later();
+}
+
+void NodeCore::retry_sends_later() {
+  if (loop_ == nullptr) return;
+  touch();
+  if (waiting_sends_->empty()) return waiting_sends_.reset();
+  call_in(std::chrono::milliseconds{2}, [this] {
+    waiting_sends_->retry(loop_->loop().now());
+    retry_sends_later();
+  });
 }
 
 void NodeCore::remove(const PendingPointer<void>& pending, const std::string& member) {
@@ -508,11 +539,11 @@ void NodeCore::publish(TimePoint now) {
       continue;
     }
     if (event->kind == swim::Event::Kind::join) notice_serf(now, *event->who);
-    if (events_->push(to_waiting(std::move(*event)))) {
-      arrived = true;
-    } else {
+    const bool is_message = event->kind == swim::Event::Kind::message;
+    if (!events_->push(to_waiting(std::move(*event))) && is_message) {
       published_.counters().add(Counter::user_messages_dropped);
     }
+    arrived = true;
   }
   if (machine().poll_seeds()) {
     loop_->post([weak = weak_from_this()] {

@@ -23,6 +23,7 @@
 
 #include "base/secret.h"
 #include "cluster/broadcast_bridge.h"
+#include "cluster/capacity_queue.h"
 #include "cluster/events/event_queue.h"
 #include "cluster/events/handler_runner.h"
 #include "cluster/join/lookups.h"
@@ -71,6 +72,8 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
             bool reliable);
   void send_to(const PendingPointer<void>& pending, const Endpoint& to, const std::string& data);
   void broadcast(const PendingPointer<void>& pending, const std::string& data);
+  void broadcast_within(const PendingPointer<void>& pending, const std::string& data,
+                        Duration longest);
   void remove(const PendingPointer<void>& pending, const std::string& member);
   void set_seeds(const PendingPointer<void>& pending, const std::vector<Seed>& seeds);
   void ping(const PendingPointer<Duration>& pending, const std::string& member);
@@ -120,6 +123,9 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   // --- For a layer
   // The machine was called between turns: one is due.
   void touch();
+  // Repeats `attempt` while it fails with `busy`, for at most `longest`.
+  void send_within(const PendingPointer<void>& pending, Duration longest,
+                   CapacityQueue::Attempt attempt);
   // What this turn has sent leaves the process.
   void flush() { link_->send({}); }
   [[nodiscard]] session::Keys& keys() { return session_->keys(); }
@@ -160,6 +166,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   void publish(TimePoint now);
   void end_operation(const swim::Event& event);
   void hand_out_events();
+  void retry_sends_later();
   void notice_serf(TimePoint now, const swim::Identity& member);
   void tell_started(TimePoint now, const Config& config);
   // Where we find out ourselves what others are told to reach us by.
@@ -195,6 +202,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   swim::OperationId last_operation_ = 0;
   std::list<PendingPointer<Event>> event_waiters_;
   std::vector<Watch> watches_;
+  std::unique_ptr<CapacityQueue> waiting_sends_;           // null unless a retry is scheduled
   std::multimap<TimePoint, std::function<void()>> calls_;  // see call_in()
   std::optional<runtime::Alarm> next_call_;
   Lookups lookups_;

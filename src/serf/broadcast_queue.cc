@@ -2,15 +2,32 @@
 
 #include <gossipod/limits.h>
 
+#include <algorithm>
+
 #include "base/secret.h"
 
 namespace gossipod::serf {
 
-bool BroadcastQueue::add(std::string message, std::function<void()> on_sent) {
+bool BroadcastQueue::add(std::string message, std::function<void()> on_sent, TimePoint deadline) {
   const bool full = size() >= limits::serf_queue_max;
-  if (full) waiting_.erase(std::prev(waiting_.end()));
-  waiting_[{0, ++added_}] = {std::move(message), std::move(on_sent)};
+  shrink_to(limits::serf_queue_max - 1);
+  waiting_[{0, ++added_}] = {std::move(message), std::move(on_sent), deadline};
+  first_deadline_ = std::min(first_deadline_, deadline);
   return !full;
+}
+
+void BroadcastQueue::expire(TimePoint now) {
+  if (now < first_deadline_) return;
+  first_deadline_ = never;
+  for (Items* items : {&waiting_, &in_packet_}) {
+    std::erase_if(*items, [&](const auto& one) { return one.second.deadline <= now; });
+    for (const auto& [key, item] : *items)
+      first_deadline_ = std::min(first_deadline_, item.deadline);
+  }
+}
+
+void BroadcastQueue::shrink_to(std::size_t most) {
+  while (size() > most && !waiting_.empty()) waiting_.erase(std::prev(waiting_.end()));
 }
 
 void BroadcastQueue::begin_packet() {

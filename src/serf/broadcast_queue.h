@@ -3,6 +3,7 @@
 #pragma once
 
 #include <gossipod/bytes.h>
+#include <gossipod/time.h>
 
 #include <cstdint>
 #include <functional>
@@ -16,7 +17,12 @@ class BroadcastQueue {
  public:
   // next() calls `on_sent` at the `limit`th transmission. Returns false if the queue was full and
   // the most transmitted message was evicted.
-  bool add(std::string message, std::function<void()> on_sent = {});
+  bool add(std::string message, std::function<void()> on_sent = {}, TimePoint deadline = never);
+  // Removes the messages whose deadline has passed.
+  void expire(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const { return first_deadline_; }
+  // Evicts the most transmitted messages.
+  void shrink_to(std::size_t most);
 
   void begin_packet();
   // Returns a message that fits and is not yet in this packet, or nil. Valid until the next call.
@@ -37,6 +43,7 @@ class BroadcastQueue {
   struct Item {
     std::string message;
     std::function<void()> on_sent;
+    TimePoint deadline;
   };
   using Items = std::map<std::pair<std::uint32_t, std::uint64_t>, Item>;  // by transmits, age
 
@@ -44,6 +51,7 @@ class BroadcastQueue {
   Items in_packet_;
   std::string current_;
   std::uint64_t added_ = 0;
+  TimePoint first_deadline_ = never;
 };
 
 }  // namespace gossipod::serf

@@ -67,20 +67,21 @@ bool Context::on_outcome(const swim::Event& event) {
   return true;
 }
 
-void Context::enqueue(BroadcastQueue& queue, Bytes message, Done done) {
+void Context::enqueue(BroadcastQueue& queue, Bytes message, Done done, TimePoint deadline) {
   if (message.size() > message_bytes_max) return;  // it would never fit in a packet
   std::function<void()> on_sent;
   if (done) {  // deferred, because next() runs while the node writes a packet
     on_sent = [this, done = std::move(done)] { call_in({}, [done] { done({}); }); };
   }
-  if (!queue.add(std::string{as_text(message)}, std::move(on_sent))) {
+  if (!queue.add(std::string{as_text(message)}, std::move(on_sent), deadline)) {
     drop("gossip", "the broadcast queue is full");
   }
   has_new_broadcast = has_new_broadcast || queue.is_short();
 }
 
-void Context::originate(BroadcastQueue& queue, const std::string& message, Done done) {
-  enqueue(queue, as_bytes(message), std::move(done));
+void Context::originate(BroadcastQueue& queue, const std::string& message, Done done,
+                        TimePoint deadline) {
+  enqueue(queue, as_bytes(message), std::move(done), deadline);
   if (message.size() > message_bytes_max || !config.eager_gossip || !queue.is_short() ||
       live_members() > limits::serf_told_directly_max) {
     return;
@@ -88,6 +89,17 @@ void Context::originate(BroadcastQueue& queue, const std::string& message, Done 
   for (const swim::Identity* other : others()) {
     node.send(now, 0, {other->endpoint(), other->name()}, as_bytes(message));
   }
+}
+
+Result<void> Context::multicast(BroadcastQueue& queue, const std::string& message,
+                                TimePoint deadline) {
+  if (!node.uses_multicast()) {
+    enqueue(queue, as_bytes(message), {}, deadline);
+    return {};
+  }
+  // An occasional message is gossiped too, which masks a lost packet without a timeout.
+  const bool quiet = last_message_at <= now - config.gossip_interval && queue.is_short();
+  return node.multicast(now, as_bytes(message), {.deadline = deadline, .also_gossip = quiet});
 }
 
 std::size_t Context::live_members() const {

@@ -40,9 +40,12 @@ class Context {
   bool on_outcome(const swim::Event& event);
 
   // --- Gossip
-  void enqueue(BroadcastQueue& queue, Bytes message, Done done = {});
+  void enqueue(BroadcastQueue& queue, Bytes message, Done done = {}, TimePoint deadline = never);
   // Gossips a local message. Small clusters also get it directly, so that no member misses it.
-  void originate(BroadcastQueue& queue, const std::string& message, Done done = {});
+  void originate(BroadcastQueue& queue, const std::string& message, Done done = {},
+                 TimePoint deadline = never);
+  // Sends an event or a query to all members. The node returns a copy for those without multicast.
+  Result<void> multicast(BroadcastQueue& queue, const std::string& message, TimePoint deadline);
   [[nodiscard]] std::size_t live_members() const;
   // All live members except this node.
   [[nodiscard]] std::vector<const swim::Identity*> others() const;
@@ -63,10 +66,12 @@ class Context {
   Reporter reporter;
   Stats stats;
   Coalescer events;
-  BroadcastQueue intent_queue, query_queue, event_queue;
+  // In the order of priority. Internal queries, such as key operations, have their own queue.
+  BroadcastQueue intent_queue, internal_queue, query_queue, event_queue;
   std::string snapshot_lines;
-  bool has_new_broadcast = false;  // queued since the node last polled
-  bool leaving = false;            // never reset
+  TimePoint last_message_at = TimePoint::min();  // the last event or query, sent or received
+  bool has_new_broadcast = false;                // queued since the node last polled
+  bool leaving = false;                          // never reset
 
  private:
   static constexpr swim::OperationId first_operation = 1ULL << 63U;

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "swim/gossip/broadcast_number.h"
+
 namespace gossipod::serf {
 
 std::size_t History::cost(const Item& item) {
@@ -11,21 +13,40 @@ std::size_t History::cost(const Item& item) {
   return overhead + item.first.size() + item.second.size();
 }
 
-History::Seen History::add(LamportTime clock, LamportTime ltime, std::string_view name,
-                           std::string_view payload) {
-  if (ltime < wanted_from_) return Seen::before;
+History::Verdict History::add(LamportTime clock, LamportTime ltime, std::string_view name,
+                              std::string_view payload, Path path) {
+  const bool multicast = path == Path::multicast;
+  if (ltime < (multicast ? multicast_from_.value_or(wanted_from_) : wanted_from_)) return {};
   if (clock > limits::serf_history) kept_from_ = std::max(kept_from_, clock - limits::serf_history);
-  if (ltime < kept_from_) return Seen::too_old;
-  const auto [added, first] = slots_[ltime].emplace(name, payload);
-  if (!first) return Seen::before;
-  bytes_ += cost(*added);
+  const auto early = [&] {
+    const auto name_hash = static_cast<std::uint32_t>(swim::broadcast_number(0, as_bytes(name)));
+    return Early{ltime, swim::broadcast_number(name_hash, as_bytes(payload))};
+  };
+  if (multicast && !early_.empty() && early_.erase(early()) > 0) return {};
+  if (ltime < kept_from_) return {.deliver = multicast, .too_old = !multicast};
+
+  const auto [at, first] = slots_[ltime].try_emplace(Item{name, payload}, multicast);
+  if (!first) {
+    // Members without multicast depend on every member forwarding the gossiped copy.
+    return {.deliver = multicast,
+            .forward = path == Path::gossip && std::exchange(at->second, false)};
+  }
+  bytes_ += cost(at->first);
+  drop_old_slots();
+  if (path == Path::gossip || path == Path::push_pull) {
+    early_.insert(early());
+    if (early_.size() > limits::serf_early_max) early_.erase(early_.begin());
+  }
+  return {.deliver = true, .forward = path == Path::gossip};
+}
+
+void History::drop_old_slots() {
   while (!slots_.empty() &&
          (slots_.begin()->first < kept_from_ || bytes_ > limits::serf_history_bytes_max)) {
     const auto oldest = slots_.extract(slots_.begin());
-    for (const Item& item : oldest.mapped()) bytes_ -= cost(item);
+    for (const auto& [item, unforwarded] : oldest.mapped()) bytes_ -= cost(item);
     kept_from_ = std::max(kept_from_, oldest.key() + 1);
   }
-  return Seen::first;
 }
 
 void History::skip_to(LamportTime ltime) { wanted_from_ = std::max(wanted_from_, ltime); }

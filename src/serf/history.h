@@ -1,11 +1,14 @@
-// History: deduplicates the events or queries of the most recent Lamport times. Anything older than
-// this window is rejected.
+// History: deduplicates events or queries. Gossip and push-pulls repeat messages, so those are
+// checked against the most recent Lamport times, and anything older is rejected. Multicast never
+// repeats a message, so its messages are accepted at any age, unless gossip was faster.
 #pragma once
 
 #include <gossipod/serf/types.h>
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -13,24 +16,39 @@
 
 namespace gossipod::serf {
 
+// How a message reached this node.
+enum class Path : std::uint8_t { local, gossip, push_pull, multicast };
+
 class History {
  public:
   using Item = std::pair<std::string, std::string>;  // name and payload
-  using Slots = std::map<LamportTime, std::set<Item>>;
-  enum class Seen : std::uint8_t { first, before, too_old };
+  // For each item, whether its next gossiped copy is still to be forwarded.
+  using Slots = std::map<LamportTime, std::map<Item, bool>>;
+  struct Verdict {
+    bool deliver = false;
+    bool forward = false;
+    bool too_old = false;
+  };
 
   // `clock` must already have witnessed `ltime`.
-  [[nodiscard]] Seen add(LamportTime clock, LamportTime ltime, std::string_view name,
-                         std::string_view payload);
+  [[nodiscard]] Verdict add(LamportTime clock, LamportTime ltime, std::string_view name,
+                            std::string_view payload, Path path);
   // Treats everything before `ltime` as already seen.
   void skip_to(LamportTime ltime);
+  // From now on skip_to() does not apply to multicast, which never repeats old messages.
+  void on_joined() { multicast_from_ = multicast_from_.value_or(wanted_from_); }
   [[nodiscard]] const Slots& slots() const { return slots_; }
 
  private:
+  using Early = std::pair<LamportTime, std::int64_t>;  // with a hash of the name and payload
+
   [[nodiscard]] static std::size_t cost(const Item& item);
+  void drop_old_slots();
 
   Slots slots_;
+  std::set<Early> early_;  // delivered by gossip or a push-pull; multicast may still bring them
   LamportTime wanted_from_ = 0;
+  std::optional<LamportTime> multicast_from_;
   LamportTime kept_from_ = 0;
   std::size_t bytes_ = 0;
 };

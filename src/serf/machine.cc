@@ -74,7 +74,7 @@ Machine::Machine(const Config& config, const Options& options, const Snapshot& s
     : vetoes_{given.delegate},
       context_{config, options, with_delegate(given, this), now},
       roster_{context_, vivaldi_, snapshot.member_time},
-      events_{context_, snapshot.event_time},
+      events_{context_, event_fallback_, snapshot.event_time},
       queries_{context_, roster_, snapshot.query_time,
                [this](Event query) { on_query(std::move(query)); }} {
   if (options.coordinates) ack_ = encode_coordinate(vivaldi_.own());
@@ -91,13 +91,32 @@ void Machine::settle(TimePoint now, bool answered) {
     // Merge Serf's state only after the membership updates of the same push-pull.
     for (const auto& [state, join] : std::exchange(remote_states_, {}))
       merge(as_bytes(state), join && answered);
+    if (!before_join_.empty() && !awaits_first_join()) {
+      for (const swim::Event& event : std::exchange(before_join_, {})) on_message(event);
+    }
   } while (context_.call_next());
+  send_gossip_copies();
+  for (BroadcastQueue* queue : queues()) queue->expire(now);
   roster_.reap();
   context_.events.on_deadline(now);
 }
 
 TimePoint Machine::next_deadline() const {
-  return std::min(context_.next_deadline(), roster_.next_deadline());
+  return std::min({context_.next_deadline(), roster_.next_deadline(),
+                   context_.query_queue.next_deadline(), context_.internal_queue.next_deadline(),
+                   event_fallback_.next_deadline(), query_fallback_.next_deadline()});
+}
+
+void Machine::send_gossip_copies() {
+  while (const auto copy = node().poll_gossip_copy()) {
+    if (const auto event = decode<UserEvent>(copy->payload)) {
+      event_fallback_.add(copy->payload, event->ltime, copy->deadline);
+    } else if (const auto query = decode<Query>(copy->payload)) {
+      query_fallback_.add(copy->payload, query->ltime, copy->deadline);
+    }
+  }
+  event_fallback_.flush();
+  query_fallback_.flush();
 }
 
 void Machine::on_node_event(swim::Event event) {
@@ -107,7 +126,10 @@ void Machine::on_node_event(swim::Event event) {
     case Kind::message:
       if (passes_other_messages_ && !event.payload.empty() && event.payload[0] >= message_types)
         break;
-      return on_message(event.payload);
+      return on_message(event);
+    case Kind::missed:
+      on_missed(event);
+      break;
     case Kind::join:
       roster_.on_join(*event.who);
       break;
@@ -147,19 +169,41 @@ bool Machine::offer(Bytes message, Part& part, BroadcastQueue* queue) {
   return true;
 }
 
-void Machine::on_message(Bytes message) {
+bool Machine::awaits_first_join() const {
+  const auto skips_old = [](const Joining& one) { return !one.replay && one.running(); };
+  return !merged_ && std::ranges::any_of(joins_, skips_old);
+}
+
+void Machine::on_message(const swim::Event& event) {
+  const Bytes message = event.payload;
   if (message.empty()) return;
+  // An event can overtake the first join reply, which defines the old events. Gossip repeats the
+  // new ones, but multicast does not.
+  const bool too_early = message[0] == UserEvent::type && awaits_first_join();
+  if (too_early && event.multicast_at && before_join_.size() < limits::serf_queue_max) {
+    return before_join_.push_back(event);
+  }
   ++context_.stats.messages_received;
   context_.stats.messages_received_bytes += message.size();
-  // Gossip can overtake the first join reply, which defines the old events. New ones arrive again.
-  const auto skips_old = [](const Joining& one) { return !one.replay && one.running(); };
-  if (message[0] == UserEvent::type && !merged_ && std::ranges::any_of(joins_, skips_old)) return;
-  const bool taken = offer<UserEvent>(message, events_, &context_.event_queue) ||
-                     offer<Query>(message, queries_, &context_.query_queue) ||
-                     offer<JoinIntent>(message, roster_, &context_.intent_queue) ||
-                     offer<LeaveIntent>(message, roster_, &context_.intent_queue) ||
-                     offer<QueryResponse>(message, queries_) || offer<Relay>(message, queries_);
-  if (!taken) context_.drop("message", "malformed, or unknown message type");
+  if (too_early && !event.multicast_at) return;
+  const Path path = event.multicast_at ? Path::multicast : Path::gossip;
+  if (const auto user = decode<UserEvent>(message)) {
+    if (events_.take(*user, path)) context_.enqueue(context_.event_queue, message);
+  } else if (const auto query = decode<Query>(message)) {
+    queries_.take(*query, message, path, event.multicast_at.value_or(context_.now));
+  } else if (!offer<JoinIntent>(message, roster_, &context_.intent_queue) &&
+             !offer<LeaveIntent>(message, roster_, &context_.intent_queue) &&
+             !offer<QueryResponse>(message, queries_) && !offer<Relay>(message, queries_)) {
+    context_.drop("message", "malformed, or unknown message type");
+  }
+}
+
+void Machine::on_missed(const swim::Event& event) {
+  std::string sender = to_string(event.from);
+  for (const swim::Identity* other : context_.others()) {
+    if (other->endpoint() == event.from) sender = other->name();
+  }
+  context_.emit({.kind = Event::Kind::missed, .from = std::move(sender), .missed = event.missed});
 }
 
 void Machine::on_query(Event query) {
@@ -181,7 +225,7 @@ void Machine::merge(Bytes remote, bool we_join) {
   merged_ = true;
   roster_.merge(*state);
   queries_.merge(*state);
-  events_.merge(*state, !replay.value_or(true));
+  events_.merge(*state, replay.has_value(), !replay.value_or(true));
   if (replay.has_value()) roster_.announce_join();
 }
 
@@ -230,12 +274,20 @@ void Machine::set_tags(const Tags& tags, Done done) {
   node().set_metadata(context_.now, context_.operation(std::move(done)), *metadata);
 }
 
+Result<void> Machine::event(std::string_view name, std::string_view payload, bool coalesce) {
+  auto sent = events_.send(name, payload, coalesce);
+  send_gossip_copies();
+  return sent;
+}
+
 Result<void> Machine::query(std::string_view name, std::string_view payload,
                             const QueryOptions& options, Queries::OnReply on_reply) {
   if (name.starts_with(internal_prefix) && (name != ping_query || !payload.empty())) {
     return Error{Errc::invalid_config, {}, "Queries cannot contain the '_serf_' prefix"};
   }
-  return queries_.ask(name, payload, options, std::move(on_reply));
+  auto sent = queries_.ask(name, payload, options, std::move(on_reply));
+  send_gossip_copies();
+  return sent;
 }
 
 // --- Delegate callbacks
@@ -274,8 +326,9 @@ void Machine::ping_complete(const swim::Identity& who, Duration round_trip,
   }
 }
 
-std::array<BroadcastQueue*, 3> Machine::queues() {
-  return {&context_.intent_queue, &context_.query_queue, &context_.event_queue};
+std::array<BroadcastQueue*, 4> Machine::queues() {
+  return {&context_.intent_queue, &context_.internal_queue, &context_.query_queue,
+          &context_.event_queue};
 }
 
 void Machine::begin_packet() noexcept {
@@ -315,7 +368,7 @@ Stats Machine::stats() const {
   stats.query_time = queries_.time();
   stats.intent_queue = context_.intent_queue.size();
   stats.event_queue = context_.event_queue.size();
-  stats.query_queue = context_.query_queue.size();
+  stats.query_queue = context_.query_queue.size() + context_.internal_queue.size();
   stats.coordinate_resets = vivaldi_.resets();
   return stats;
 }

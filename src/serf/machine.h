@@ -50,9 +50,7 @@ class Machine final : private swim::Delegate {
   void leave(Done done, Peers peers = Peers::forget);
   void force_leave(const std::string& member, bool prune, Done done);
   void set_tags(const Tags& tags, Done done);
-  Result<void> event(std::string_view name, std::string_view payload, bool coalesce) {
-    return events_.send(name, payload, coalesce);
-  }
+  Result<void> event(std::string_view name, std::string_view payload, bool coalesce);
   Result<void> query(std::string_view name, std::string_view payload, const QueryOptions& options,
                      Queries::OnReply on_reply);
   Result<void> respond(QueryId query, std::string_view payload) {
@@ -98,18 +96,23 @@ class Machine final : private swim::Delegate {
   Backlog broadcast_backlog() noexcept override;
 
   void on_node_event(swim::Event event);
-  void on_message(Bytes message);
+  void on_message(const swim::Event& event);
+  void on_missed(const swim::Event& event);
+  void send_gossip_copies();
+  [[nodiscard]] bool awaits_first_join() const;
   template <class M, class Part>
   bool offer(Bytes message, Part& part, BroadcastQueue* queue = nullptr);
   void on_query(Event query);
   void merge(Bytes remote, bool we_join);
   void leave_swim();
-  [[nodiscard]] std::array<BroadcastQueue*, 3> queues();
+  [[nodiscard]] std::array<BroadcastQueue*, 4> queues();
 
   swim::Delegate* const vetoes_;  // may be null
   Context context_;
   Vivaldi vivaldi_{context_.rng};
   Roster roster_;
+  GossipFallback event_fallback_{context_, context_.event_queue};
+  GossipFallback query_fallback_{context_, context_.query_queue};
   UserEvents events_;
   Queries queries_;
   KeyManager keys_{context_, queries_};
@@ -119,7 +122,8 @@ class Machine final : private swim::Delegate {
   std::deque<swim::Event> node_events_;
   std::vector<std::pair<std::string, bool>> remote_states_;  // state, and its join flag
   std::vector<Joining> joins_;
-  std::optional<bool> retry_replays_;  // Config::join_retry continues after a join call ends
+  std::vector<swim::Event> before_join_;  // multicast events that overtook the first join reply
+  std::optional<bool> retry_replays_;     // Config::join_retry continues after a join call ends
   std::vector<Done> wait_for_leave_;
   bool passes_other_messages_ = false;
   bool merged_ = false;  // true once any remote state was merged

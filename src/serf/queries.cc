@@ -35,6 +35,11 @@ std::vector<std::string> named_nodes(const Query& query) {
   return {};
 }
 
+// Key operations and name votes, which must not wait behind the application's messages.
+bool is_internal(std::string_view name) {
+  return name.starts_with(internal_prefix) && name != ping_query;
+}
+
 bool has_large_filters(const Query& query) {
   std::size_t bytes = 0;
   for (const Bytes filter : items(query.filters)) bytes += filter.size();
@@ -55,7 +60,8 @@ Queries::Queries(Context& context, const Roster& roster, LamportTime remembered,
 Result<void> Queries::ask(std::string_view name, std::string_view payload,
                           const QueryOptions& options, OnReply on_reply) {
   if (context_.options.protocol < 4) return Error{Errc::unsupported, {}, "Feature not supported"};
-  if (outgoing_.size() >= limits::serf_queries_max) {
+  const bool internal = is_internal(name);
+  if (!internal && outgoing_.size() >= limits::serf_queries_max) {
     return Error{Errc::busy, {}, "too many running queries; send fewer or lower the timeout"};
   }
   const std::size_t members = std::max<std::size_t>(context_.live_members(), 1);
@@ -82,12 +88,17 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
   if (message.size() > limit) return exceeds_limit("query", limit);
   if (has_large_filters(query)) return exceeds_limit("filter", limits::serf_pattern_bytes_max);
 
+  const TimePoint deadline = context_.now + timeout;
+  if (internal) {
+    context_.originate(context_.internal_queue, message, {}, deadline);
+  } else if (auto sent = context_.multicast(context_.query_queue, message, deadline); !sent) {
+    return sent;
+  }
   outgoing_[query.ltime] = {query.id, std::move(on_reply)};
   context_.call_in(timeout, [this, ltime = query.ltime] {
     outgoing_.extract(ltime).mapped().on_reply(std::nullopt);
   });
-  take(query);
-  context_.originate(context_.query_queue, message);
+  take(query, {}, Path::local, context_.now);
   return {};
 }
 
@@ -116,43 +127,51 @@ void Queries::take(const QueryResponse& response) {
 
 // --- Incoming queries
 
-bool Queries::take(const Query& query) {
+void Queries::take(const Query& query, Bytes encoded, Path path, TimePoint sent_at) {
   const auto endpoint = Endpoint::from_address(query.address, query.port);
   if (!endpoint || query.source.size() > limits::name_bytes_max || has_large_filters(query) ||
       !clock_.witness(query.ltime)) {
-    context_.drop("query", "invalid source, filters or Lamport time");
-    return false;
+    return context_.drop("query", "invalid source, filters or Lamport time");
   }
-  const auto seen = history_.add(clock_.time(), query.ltime, std::to_string(query.id), {});
-  if (seen == History::Seen::too_old) context_.drop("query", "too old");
-  if (seen != History::Seen::first) return false;
+  const History::Verdict verdict =
+      history_.add(clock_.time(), query.ltime, std::to_string(query.id), {}, path);
+  if (verdict.too_old) context_.drop("query", "too old");
+  const TimePoint deadline =
+      sent_at + std::clamp(Duration{query.timeout_ns}, Duration{0}, max_timeout);
+  if (verdict.forward && (query.flags & Query::no_broadcast) == 0) {
+    context_.enqueue(is_internal(query.name) ? context_.internal_queue : context_.query_queue,
+                     encoded, {}, deadline);
+  }
+  if (!verdict.deliver) return;
   ++context_.stats.queries;
+  context_.last_message_at = context_.now;
   context_.record(Snapshot::Clock::query, query.ltime);
-
-  if (std::ranges::all_of(items(query.filters), [&](Bytes filter) { return passes(filter); })) {
-    const Duration timeout = std::clamp(Duration{query.timeout_ns}, Duration{0}, max_timeout);
-    const auto is_expired = [&](const auto& one) { return one.second.deadline < context_.now; };
-    if (incoming_.size() >= limits::serf_queries_max) std::erase_if(incoming_, is_expired);
-    while (!incoming_.empty() &&
-           (incoming_.size() >= limits::serf_queries_max || is_expired(*incoming_.begin()))) {
-      incoming_.erase(incoming_.begin());
-    }
-    Incoming& open = incoming_[++last_id_];
-    open = {query.ltime, query.id,           std::string{query.source},
-            *endpoint,   query.relay_factor, context_.now + timeout};
-    if ((query.flags & Query::wants_ack) != 0) {
-      static_cast<void>(reply(open, QueryResponse::is_ack, {}));
-    }
-    on_query_({.kind = Event::Kind::query,
-               .name = std::string{query.name},
-               .payload = std::string{as_text(query.payload)},
-               .ltime = query.ltime,
-               .query = last_id_,
-               .from = open.source,
-               .timeout = timeout,
-               .nodes = named_nodes(query)});
+  if (deadline >= context_.now &&
+      std::ranges::all_of(items(query.filters), [&](Bytes filter) { return passes(filter); })) {
+    run(query, *endpoint, deadline);
   }
-  return (query.flags & Query::no_broadcast) == 0;
+}
+
+void Queries::run(const Query& query, const Endpoint& source, TimePoint deadline) {
+  const auto is_expired = [&](const auto& one) { return one.second.deadline < context_.now; };
+  if (incoming_.size() >= limits::serf_queries_max) std::erase_if(incoming_, is_expired);
+  while (!incoming_.empty() &&
+         (incoming_.size() >= limits::serf_queries_max || is_expired(*incoming_.begin()))) {
+    incoming_.erase(incoming_.begin());
+  }
+  Incoming& open = incoming_[++last_id_];
+  open = {query.ltime, query.id, std::string{query.source}, source, query.relay_factor, deadline};
+  if ((query.flags & Query::wants_ack) != 0) {
+    static_cast<void>(reply(open, QueryResponse::is_ack, {}));
+  }
+  on_query_({.kind = Event::Kind::query,
+             .name = std::string{query.name},
+             .payload = std::string{as_text(query.payload)},
+             .ltime = query.ltime,
+             .query = last_id_,
+             .from = open.source,
+             .timeout = deadline - context_.now,
+             .nodes = named_nodes(query)});
 }
 
 bool Queries::passes(Bytes filter) {

@@ -1,4 +1,4 @@
-// Queries: gossips queries to all members and sends the replies directly to the originator.
+// Queries: sends queries to all members and the replies directly to the originator.
 #pragma once
 
 #include <functional>
@@ -35,8 +35,8 @@ class Queries {
                    OnReply on_reply);
   Result<void> respond(QueryId query, std::string_view payload);
 
-  // Returns true if the query should be gossiped further.
-  bool take(const Query& query);
+  // Queues a new gossiped query for forwarding. Its timeout counts from `sent_at`.
+  void take(const Query& query, Bytes encoded, Path path, TimePoint sent_at);
   void take(const QueryResponse& response);
   void take(const Relay& relay);
 
@@ -62,6 +62,7 @@ class Queries {
     bool answered = false;
   };
 
+  void run(const Query& query, const Endpoint& source, TimePoint deadline);
   [[nodiscard]] bool passes(Bytes filter);
   Result<void> reply(const Incoming& query, std::uint32_t flags, std::string_view payload);
   void relay(const Incoming& query, Bytes response);

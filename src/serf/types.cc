@@ -11,8 +11,9 @@ const char* to_string(Status status) {
 }
 
 const char* to_string(Event::Kind kind) {
-  constexpr std::array names{"member-join", "member-leave", "member-failed", "member-update",
-                             "member-reap", "user",         "query",         "name-lost"};
+  constexpr std::array names{"member-join",   "member-leave", "member-failed",
+                             "member-update", "member-reap",  "user",
+                             "query",         "name-lost",    "missed"};
   const auto at = static_cast<std::size_t>(kind);
   return at < names.size() ? names[at] : "unknown";
 }

@@ -1,6 +1,6 @@
 gossipod_layer(swim
   USES base wire
-  SOURCES node.cc trace.cc transmitter.cc
+  SOURCES broadcasts.cc context.cc node.cc trace.cc transmitter.cc
           members/claim_checks.cc members/claims.cc members/compatibility.cc members/identity.cc
           members/member_table.cc members/moving.cc members/own_identity.cc members/reaper.cc
           members/refutation.cc
@@ -9,6 +9,8 @@ gossipod_layer(swim
           detector/responder.cc detector/suspicions.cc detector/verdicts.cc
           gossip/dissemination.cc gossip/piggyback.cc gossip/recent_broadcasts.cc
           gossip/retransmission.cc gossip/user_messages.cc
+          multicast/inbox.cc multicast/multicast.cc multicast/outbox.cc multicast/peer_repair.cc
+          multicast/received_session.cc multicast/recipient.cc multicast/recipients.cc
           sync/catch_up.cc sync/comparison.cc sync/exchanges.cc sync/join_retries.cc
           sync/push_pull.cc sync/recent_changes.cc sync/reconnect.cc sync/seeds.cc
           sync/stream_handler.cc)

@@ -68,20 +68,15 @@ struct Context {
     events.push(std::move(event));
   }
 
-  // A message for the application. False: too much waits already.
-  [[nodiscard]] bool tell_message(const Endpoint& from, Bytes payload, bool reliable) {
-    const std::size_t most = limits::undelivered_bytes_max * (reliable ? 2 : 1);
-    const std::size_t bytes = cost_of(payload.size());
-    if (undelivered_bytes > 0 && undelivered_bytes + bytes > most) return false;
-    undelivered_bytes += bytes;
-    Event event;
-    event.kind = Event::Kind::message;
-    event.from = from;
-    event.payload.assign(payload.begin(), payload.end());
-    event.reliable = reliable;
-    events.push(std::move(event));
-    return true;
-  }
+  struct UserMessage {
+    const Endpoint& from;
+    Bytes payload;
+    bool reliable = false;
+    std::optional<TimePoint> multicast_at{};
+  };
+  // Passes a message to the delegate or the application.
+  void deliver(TimePoint now, const UserMessage& message);
+  void report_missed(TimePoint now, const Endpoint& origin, std::uint64_t count);
   [[nodiscard]] std::optional<Event> next_event() {
     std::optional<Event> event = events.pop();
     if (event && event->kind == Event::Kind::message) {

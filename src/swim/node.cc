@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "swim/broadcasts.h"
 #include "swim/context.h"
 #include "swim/detector/bonds.h"
 #include "swim/detector/detector.h"
@@ -86,7 +87,7 @@ struct Node::Parts {
                      responder.next_deadline(), claims.next_deadline(), push_pull.next_deadline(),
                      transmitter.next_deadline(), reconnect.next_deadline(), seeds.next_deadline(),
                      reaper.next_deadline(), streams.next_deadline(), join_retries.next_deadline(),
-                     exchanges.next_deadline()});
+                     exchanges.next_deadline(), broadcasts.next_deadline()});
   }
 
   // The datagram may have been in the socket for so long that the others have moved on. Not every
@@ -106,13 +107,13 @@ struct Node::Parts {
 
   // An answer: what follows is written when all of its packet has been heard.
   void compare(TimePoint now, SequenceNumber sequence, const Endpoint& from, Bytes digest,
-               Bytes broadcasts = {}) {
+               Bytes broadcast_ids = {}) {
     const auto member = prober.asked(sequence, from);
     if (!member) return;
     const auto theirs = comparison.on_answer(now, *member, digest);
     RecentBroadcasts::Difference missed;
-    if (!broadcasts.empty() && comparison.compares(*member)) {
-      missed = recent_broadcasts.compare(now, broadcasts);
+    if (!broadcast_ids.empty() && comparison.compares(*member)) {
+      missed = recent_broadcasts.compare(now, broadcast_ids);
     }
     if (!theirs && missed.they_lack == 0) return;
     transmitter.queue(now, {.kind = Intention::Kind::difference,
@@ -157,7 +158,14 @@ struct Node::Parts {
     }
     isolation_watch.update(now);
     if (claims.move_leave_sent()) claims.schedule_arrival(now, dissemination.finished());
-    if (dissemination.finished().empty()) return;
+    broadcasts.settle(now);
+    if (!dissemination.finished().empty()) finish_operations(now);
+  }
+
+  // The process may exit once its leave is done, so that waits for the last multicast messages.
+  void finish_operations(TimePoint now) {
+    const Outbox* const outbox = broadcasts.outbox();
+    if (context.leaving && outbox != nullptr && !outbox->is_drained(now)) return;
     for (const OperationId operation : dissemination.finished()) context.done(operation);
     dissemination.finished().clear();
   }
@@ -188,8 +196,9 @@ struct Node::Parts {
   IsolationWatch isolation_watch{context, table, reconnect, push_pull, probes, detector};
   UptimeQueries uptime_queries{context, table, probes};
   Responder responder{context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds};
-  UserMessages user_messages{context,   table,      dissemination, transmitter,
-                             exchanges, comparison, broadcast_log, recent_broadcasts};
+  UserMessages user_messages{context, table, transmitter, exchanges};
+  Broadcasts broadcasts{context,           table,    dissemination, comparison, broadcast_log,
+                        recent_broadcasts, reconnect};
   StreamHandler streams{context, table,  exchanges, push_pull, join_retries,
                         seeds,   probes, responder, bonds,     user_messages};
 };
@@ -237,7 +246,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       p.context.reporter.count(Counter::drop_unexpected);
     }
     void operator()(const wire::Nack& m) const {
-      if (p.user_messages.on_mark(arrival, m)) return;
+      if (p.broadcasts.on_nack(now, arrival, m)) return;
       p.context.reporter.count(Counter::nacks_received);
       p.compare(now, m.sequence, arrival.from, m.digest);
       if (p.probes.on_nack(now, arrival.from, m)) return;
@@ -260,7 +269,8 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       p.hear(arrival.from, m);
     }
     void operator()(const wire::User& m) const {
-      p.user_messages.on_message(now, arrival, m.payload);
+      if (p.broadcasts.on_user_message(now, arrival, m.payload)) return;
+      p.user_messages.deliver(now, arrival.from, m.payload, false);
     }
   };
   if (p.context.reporter.wants(Fact::Level::trace)) {
@@ -322,6 +332,7 @@ void Node::on_deadline(TimePoint now) {
   p.exchanges.on_deadline(now);
   if (const IdentityRef lost = p.reconnect.poll(now)) p.streams.greet(now, lost);
   while (const auto seed = p.seeds.poll(now)) p.push_pull.dial(now, 0, {*seed, {}}, true);
+  p.broadcasts.on_deadline(now);
   p.transmitter.on_deadline(now);
   p.settle(now);
 }
@@ -398,8 +409,32 @@ void Node::send_reliable(TimePoint now, OperationId operation, const Peer& to, B
 }
 
 void Node::broadcast(TimePoint now, OperationId operation, Bytes payload) {
+  const Result<void> sent = try_broadcast(now, payload);
+  parts_->context.done(operation, sent ? std::nullopt : std::optional{sent.error()});
+}
+
+Result<void> Node::try_broadcast(TimePoint now, Bytes payload) {
   parts_->transmitter.on_input(now);
-  parts_->user_messages.broadcast(now, operation, payload);
+  return parts_->broadcasts.broadcast(now, payload);
+}
+
+bool Node::uses_multicast() const { return parts_->broadcasts.uses_multicast(); }
+
+Result<void> Node::multicast(TimePoint now, Bytes payload, const MulticastOptions& options) {
+  parts_->transmitter.on_input(now);
+  return parts_->broadcasts.multicast(now, payload, options);
+}
+
+std::optional<GossipCopy> Node::poll_gossip_copy() { return parts_->broadcasts.poll_gossip_copy(); }
+
+bool Node::needs_gossip() const {
+  const Outbox* const outbox = parts_->broadcasts.outbox();
+  return outbox != nullptr && outbox->needs_gossip();
+}
+
+std::vector<const Identity*> Node::members_without_multicast() const {
+  const Outbox* const outbox = parts_->broadcasts.outbox();
+  return outbox != nullptr ? outbox->unconfirmed_members() : std::vector<const Identity*>{};
 }
 
 void Node::ping(TimePoint now, OperationId operation, std::string_view name) {
@@ -448,6 +483,7 @@ void Node::stop_looking_for(std::string_view name) {
 
 std::optional<Transmit> Node::poll_transmit(TimePoint now, MutableBytes out) {
   auto transmit = parts_->transmitter.poll(now, out);
+  if (!transmit) transmit = parts_->broadcasts.poll(now, out);
   if (parts_->context.leaving) parts_->release_alone();
   const bool told = !parts_->dissemination.finished().empty() || parts_->claims.move_leave_sent() ||
                     parts_->comparison.has_partner();

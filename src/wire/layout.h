@@ -42,11 +42,13 @@ inline constexpr auto fields_of<Ack> =
                field("Uptime", &Ack::uptime, Presence::extension)};
 
 template <>
-inline constexpr auto fields_of<Nack> = std::tuple{
-    field("SeqNo", &Nack::sequence), field("Broadcast", &Nack::broadcast, Presence::omit_zero),
-    field("B", &Nack::broadcast_id, Presence::extension),
-    field("D", &Nack::digest, Presence::extension),
-    field("Refused", &Nack::refused, Presence::extension)};
+inline constexpr auto fields_of<Nack> =
+    std::tuple{field("SeqNo", &Nack::sequence),
+               field("Broadcast", &Nack::broadcast, Presence::omit_zero),
+               field("B", &Nack::broadcast_id, Presence::extension),
+               field("D", &Nack::digest, Presence::extension),
+               field("F", &Nack::frame, Presence::extension),
+               field("Refused", &Nack::refused, Presence::extension)};
 
 // A nack that is none, and so has no sequence number.
 struct BroadcastMark {

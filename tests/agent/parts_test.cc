@@ -165,6 +165,31 @@ TEST(AgentScripts, BecomingSerialWaitsForAllRunningJobs) {
   EXPECT_EQ(start_all(queue), "a");
 }
 
+TEST(AgentScripts, AQueryThatExpiresInTheQueueIsNotRun) {
+  asio::io_context io;
+  Log log;
+  Texts started;
+  Scripts scripts{io,
+                  log,
+                  {.self = [] { return serf::Member{}; },
+                   .respond = [](const auto&, const auto&) {},
+                   .started = [&](const auto& event) { started.push_back(event.name); },
+                   .ran = [](const auto&, Duration) {},
+                   .idle = [] {}}};
+  Settings settings;
+  settings.event_handlers = {"sleep 0.01"};
+  scripts.configure(settings);
+  scripts.on_event({.kind = Kind::query, .name = "first", .timeout = 1h});
+  scripts.on_event({.kind = Kind::query, .name = "expired", .timeout = 1ms});
+  scripts.on_event({.kind = Kind::query, .name = "last", .timeout = 1h});
+  while (!scripts.idle()) {
+    io.restart();
+    io.run_for(5ms);
+    scripts.reap();
+  }
+  EXPECT_EQ(started, (Texts{"first", "last"}));
+}
+
 TEST(AgentScripts, InputLargerThanAPipeBlocksNothing) {
   const auto on_broken_pipe = std::signal(SIGPIPE, SIG_IGN);  // the agent blocks it
   asio::io_context io;

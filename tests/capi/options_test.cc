@@ -42,9 +42,9 @@ std::string described(const Config& config) {
       config.verification, config.staggered_probes, config.flap_damping);
   add(config.retransmit_multiplier, config.gossip_interval.count(), config.gossip_nodes,
       config.eager_gossip, config.gossip_to_the_dead.count(), config.relay_broadcasts,
-      config.dead_reclaim_time.count(), config.push_pull_interval.count(),
-      config.reconnect_interval.count(), config.reconnect_timeout.count(),
-      config.join_retry.count());
+      config.broadcast_bandwidth, config.dead_reclaim_time.count(),
+      config.push_pull_interval.count(), config.reconnect_interval.count(),
+      config.reconnect_timeout.count(), config.join_retry.count());
   for (const Endpoint& server : config.dns_servers) add(to_string(server));
   add(config.label, config.skip_inbound_label_check, config.compression, config.packet_bytes,
       config.stream_timeout.count());
@@ -120,6 +120,7 @@ std::vector<Row> rows() {
       {"gossip_to_the_dead", "1m", [](B& b) { b.with_gossip_to_the_dead(1min); }, 60'000'000'000},
       {"dead_reclaim_time", "1h", [](B& b) { b.with_dead_reclaim_time(1h); }, 3'600'000'000'000},
       {"eager_gossip", "off", [](B& b) { b.with_eager_gossip(false); }, 0},
+      {"broadcast_bandwidth", "65536", [](B& b) { b.with_broadcast_bandwidth(65536); }, 65536},
       {"relay_broadcasts", "false", [](B& b) { b.with_relay_broadcasts(false); }, 0},
       {"push_pull_interval", "1500us", [](B& b) { b.with_push_pull_interval(1500us); }, 1'500'000},
       {"reconnect_interval", "2s", [](B& b) { b.with_reconnect_interval(2s); }, 2'000'000'000},

@@ -80,10 +80,34 @@ async def test_members_and_tags(pair: Pair) -> None:
     assert anna.members(everyone=True)["bert"].status is Status.LEFT
 
 
+async def test_a_sender_can_wait_for_capacity(fleet: Options) -> None:
+    async with Serf("anna", **{**fleet, "broadcast_bandwidth": 4096}) as anna, \
+            Serf("bert", **fleet) as bert:
+        await bert.join(anna.address)
+        await until(lambda: "bert" in anna.members())
+        sent = 0
+        with pytest.raises(gossipod.PeerBusy, match="broadcast_bandwidth"):
+            for sent in range(10_000):  # noqa: B007
+                await anna.send_event("fill", bytes(400))
+        await anna.send_event_within("last", b"", 60)
+        await anna.broadcast_within(b"x", 60)
+        events = [await await_event(bert, UserEvent | gossipod.Message) for _ in range(sent + 2)]
+        assert sum(isinstance(event, UserEvent) for event in events) == sent + 1
+
+
+async def test_a_full_event_queue_reports_what_it_dropped(fleet: Options) -> None:
+    async with Serf("anna", **{**fleet, "event_queue_bytes": 4096}) as anna:
+        for _ in range(100):
+            await anna.send_event("fill", bytes(400))
+        delivered = 0
+        while isinstance(event := await await_event(anna, UserEvent | gossipod.Missed), UserEvent):
+            delivered += 1
+        assert event == gossipod.Missed("", 100 - delivered)
+
+
 async def test_each_event_arrives_once(pair: Pair, fleet: Options) -> None:
     anna, _ = pair
-    # Few enough to be sent directly. The rest of a longer burst may have to wait for a push-pull.
-    sent = [bytes([number, 0, 255]) for number in range(5)]
+    sent = [bytes([number, 0, 255]) for number in range(20)]
     for payload in sent:
         await anna.send_event("deploy", payload)
     async with Serf("carl", **fleet) as carl:

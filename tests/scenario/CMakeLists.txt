@@ -16,6 +16,8 @@ if(GOSSIPOD_SIM)
   endif()
   gossipod_test(scenario_schedules
     USES schedules SOURCES schedule_checks_test.cc schedules_test.cc LABELS scenario TIMEOUT 600)
+  gossipod_test(scenario_delivery
+    USES schedules SOURCES delivery_test.cc LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_steady_state
     USES sim LINKS gossipod_heap_calls SOURCES steady_state_test.cc LABELS scenario)
 endif()

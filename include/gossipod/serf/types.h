@@ -55,6 +55,9 @@ struct Event {
     user = 5,
     query = 6,
     name_lost = 7,  // this node lost a name conflict vote and stops
+    // Up to `missed` events or queries will never be delivered. Either this node fell behind the
+    // retention of their sender, `from`, or its own event queue was full and `from` is empty.
+    missed = 8,
   };
   Kind kind = Kind::member_join;
   std::vector<Member> members{};     // one member, or several if coalesced
@@ -63,10 +66,11 @@ struct Event {
   LamportTime ltime = 0;             // user, query
   bool coalesce = false;             // user
   QueryId query = 0;                 // query
-  std::string from{};                // query: the sender's name
+  std::string from{};                // query, missed: the sender's name
   Duration timeout{};                // query: the time to respond, from its arrival
   std::vector<std::string> nodes{};  // query: its node filter; empty means all
   TimePoint at{};                    // when it was queued, on the clock of Fact::at
+  std::uint64_t missed = 0;          // missed: the number of messages
 };
 // Serf's name for the event kind, such as "member-join" or "user".
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Event::Kind kind);
@@ -125,7 +129,7 @@ struct Options {
   Duration leave_propagate_delay = std::chrono::seconds{1};
   Duration tombstone_timeout = std::chrono::hours{24};  // how long left members stay listed
   // Encoded sizes in bytes. The event limit can be raised to 9,216. Events that do not fit in a
-  // packet spread only through anti-entropy (push-pull).
+  // packet reach members without multicast only through anti-entropy (push-pull).
   std::size_t user_event_size_limit = 512;
   std::size_t query_size_limit = 1024;
   // Larger responses are sent over TCP, up to limits::serf_response_bytes_max.

@@ -89,6 +89,20 @@ class GOSSIPOD_EXPORT Node {
   // force-leave
   void remove(TimePoint now, OperationId operation, std::string_view name);
 
+  // The same as broadcast(), with the outcome as the result. Errors: too_large, busy.
+  Result<void> try_broadcast(TimePoint now, Bytes payload);
+
+  // --- Multicast for a layer that gossips its own messages, such as Serf's
+  [[nodiscard]] bool uses_multicast() const;  // false without Config::eager_gossip
+  // Delivers a user message once to each member that implements multicast. Errors: too_large, busy,
+  // unsupported.
+  Result<void> multicast(TimePoint now, Bytes payload, const MulticastOptions& options);
+  [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy();
+  // True if a member has not responded to multicast in time.
+  [[nodiscard]] bool needs_gossip() const;
+  // The live members that have not responded to multicast yet. Valid until the next input.
+  [[nodiscard]] std::vector<const Identity*> members_without_multicast() const;
+
   // Whom to try again like a member that has failed, and whom not. Nobody else hears of it.
   void look_for(TimePoint now, const Peer& lost);
   void stop_looking_for(std::string_view name);

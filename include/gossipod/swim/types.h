@@ -62,6 +62,17 @@ struct StreamOrder {
   SharedBytes bytes;
 };
 
+struct MulticastOptions {
+  TimePoint deadline = never;  // from then on the message is neither sent nor delivered
+  bool also_gossip = false;    // produce a GossipCopy even if no member needs one
+};
+
+// A multicast message that its sender must also gossip, for members without multicast.
+struct GossipCopy {
+  std::vector<std::uint8_t> payload;
+  TimePoint deadline = never;
+};
+
 struct Event {
   enum class Kind : std::uint8_t {
     join,         // a new or returning member
@@ -78,6 +89,7 @@ struct Event {
     delayed,      // the operation is still pending; error gives the reason
     isolated,     // no other member answers; `who` is this node
     reconnected,  // the isolation has ended; `who` is this node
+    missed,       // `missed` multicast messages of `from` can no longer arrive
   };
   Kind kind = Kind::join;
   IdentityRef who;
@@ -94,6 +106,9 @@ struct Event {
   std::optional<Error> error;
   Duration round_trip{};
   MemberState state = MemberState::alive;  // the state of `who` after this event
+  // message: when its sender accepted it, if it came by multicast and therefore comes only once
+  std::optional<TimePoint> multicast_at;
+  std::uint64_t missed = 0;
 };
 
 }  // namespace gossipod::swim

@@ -82,6 +82,8 @@ struct Nack {
   std::int64_t broadcast_id = 0;
   // Ours: 1: its host refused me too; 2: so it did, but an idle stream of mine to it stands.
   std::uint8_t refused = 0;
+  // gossipod: the message is no nack, but carries a frame of the multicast protocol.
+  Bytes frame{};
 };
 
 struct Suspect {

@@ -206,6 +206,11 @@ bool Agent::take_event() {
     return true;
   }
   if (discovery_.take(*event)) return true;
+  if (event->kind == serf::Event::Kind::missed) {  // Serf's handlers and clients do not know it
+    log_.warn("agent: Missed up to " + std::to_string(event->missed) + " events or queries" +
+              (event->from.empty() ? "; raise event_queue_bytes" : " from " + quote(event->from)));
+    return true;
+  }
   log_.info("agent: Received event: " + event_title(*event));
   telemetry_.on_event(*event);
   scripts_.on_event(*event);

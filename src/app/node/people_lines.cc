@@ -49,6 +49,7 @@ fmt::terminal_color colour_of(Event::Kind kind) {
       return good;
     case Event::Kind::dead:
     case Event::Kind::isolated:
+    case Event::Kind::missed:
       return bad;
     case Event::Kind::suspect:
     case Event::Kind::refuted:
@@ -156,6 +157,11 @@ std::string PeopleLines::event(const Event& event) const {
       break;
     case Event::Kind::reconnected:
       rest = "this node is no longer isolated";
+      break;
+    case Event::Kind::missed:
+      rest = event.from == Endpoint{}
+                 ? fmt::format("{} messages: the event queue was full", event.missed)
+                 : fmt::format("{} messages from {}", event.missed, to_string(event.from));
       break;
     default:
       rest = who + shown_metadata(event.member.metadata) + by;

@@ -48,6 +48,10 @@ Json event_json(const Event& event, std::size_t data_bytes_max) {
     case Event::Kind::message:
       set_message(json, event, data_bytes_max);
       break;
+    case Event::Kind::missed:
+      if (event.from != Endpoint{}) json["from"] = to_string(event.from);
+      json["count"] = event.missed;
+      break;
     case Event::Kind::refuted:
       json["incarnation"] = event.member.incarnation.value();
       break;

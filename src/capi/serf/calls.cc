@@ -110,6 +110,31 @@ void gossipod_begin_send_event(gossipod_node* node, const char* name, size_t siz
   });
 }
 
+gossipod_status gossipod_send_event_within(gossipod_node* node, const char* name, size_t size,
+                                           const void* payload, size_t payload_size,
+                                           int32_t coalesce, int64_t longest,
+                                           gossipod_error* error) {
+  return capi::answer_serf(node, error, [&](Serf& self) -> Result<void> {
+    const auto event = capi::named_payload_of(name, size, payload, payload_size);
+    if (!event) return event.error();
+    return self.event_within(event->name, event->payload, coalesce != 0,
+                             gossipod::Duration{longest});
+  });
+}
+
+void gossipod_begin_send_event_within(gossipod_node* node, const char* name, size_t size,
+                                      const void* payload, size_t payload_size, int32_t coalesce,
+                                      int64_t longest, uint64_t tag) {
+  capi::begin_serf(node, tag, [&](const Serf& self, const auto& operation) -> Result<void> {
+    const auto event = capi::named_payload_of(name, size, payload, payload_size);
+    if (!event) return event.error();
+    SerfAsync::event_within(self, event->name, event->payload, coalesce != 0,
+                            gossipod::Duration{longest}, operation->cancel(),
+                            capi::completion<void>(operation));
+    return {};
+  });
+}
+
 gossipod_status gossipod_respond(gossipod_node* node, uint64_t query, const void* payload,
                                  size_t payload_size, gossipod_error* error) {
   return capi::answer_serf(node, error, [&](Serf& self) -> Result<void> {

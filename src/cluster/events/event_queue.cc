@@ -19,13 +19,15 @@ std::size_t EventQueue::cost(const WaitingEvent& event) {
 bool EventQueue::push(WaitingEvent event) {
   const Lock lock{mutex_};
   if (closed_) return true;
-  if (event.kind == Event::Kind::message) {
-    const std::size_t bytes = cost(event);
-    const std::size_t most = event.more->reliable ? 2 * message_bytes_ : message_bytes_;
+  bool fits = true;
+  if (event.is_about_messages()) {
+    const bool larger_limit = event.more->reliable || event.kind == Event::Kind::missed;
+    const std::size_t most = larger_limit ? 2 * message_bytes_ : message_bytes_;
     // However large, the only one fits: or one that never could would be lost each time it is sent.
-    if (messages_ > 0 && message_bytes_waiting_ + bytes > most) return false;
+    fits = messages_ == 0 || message_bytes_waiting_ + cost(event) <= most;
+    if (!fits && !replace_with_notice(event)) return false;
     ++messages_;
-    message_bytes_waiting_ += bytes;
+    message_bytes_waiting_ += cost(event);
   }
   if (events_.size() == events_.capacity() && next_ > events_.size() / 2) drop_taken();
   events_.push_back(std::move(event));
@@ -36,6 +38,22 @@ bool EventQueue::push(WaitingEvent event) {
   }
   show_readiness();
   arrived_.notify_one();
+  return fits;
+}
+
+// The application must learn of a dropped multicast message. Returns true if `event` has become a
+// notice that has to be queued, and false if there is nothing to queue.
+bool EventQueue::replace_with_notice(WaitingEvent& event) {
+  if (event.kind == Event::Kind::message && !event.more->multicast) return false;
+  const std::uint64_t count = event.kind == Event::Kind::missed ? event.more->missed : 1;
+  if (WaitingEvent& last = events_.back(); last.kind == Event::Kind::missed) {
+    last.more->from = {};
+    last.more->missed += count;
+    return false;
+  }
+  event.kind = Event::Kind::missed;
+  *event.more = {};
+  event.more->missed = count;
   return true;
 }
 
@@ -95,7 +113,7 @@ std::optional<Event> EventQueue::take(Lock lock) {
   taken_any_.store(true, std::memory_order_relaxed);
   if (empty()) merge_at_ = merge_above_;
   show_readiness();
-  if (waiting.kind != Event::Kind::message) return to_event(waiting);
+  if (!waiting.is_about_messages()) return to_event(waiting);
   --messages_;
   message_bytes_waiting_ -= cost(waiting);
   const WaitingEvent message = std::move(waiting);

@@ -33,7 +33,8 @@ class EventQueue {
   EventQueue(const EventQueue&) = delete;
   EventQueue& operator=(const EventQueue&) = delete;
 
-  // False: a message for which there is no room.
+  // False: a message for which there is no room. If it came by multicast, a `missed` event counts
+  // it.
   [[nodiscard]] bool push(WaitingEvent event);
   // Gives up the references that were taken out. Cheap if there are none.
   void reclaim() {
@@ -53,6 +54,7 @@ class EventQueue {
   using Lock = std::unique_lock<std::mutex>;
   [[nodiscard]] static std::size_t cost(const WaitingEvent& event);
   [[nodiscard]] bool empty() const { return next_ == events_.size() && last_.empty(); }
+  [[nodiscard]] bool replace_with_notice(WaitingEvent& event);
   std::optional<Event> take(Lock lock);
   void reclaim_taken();
   void drop_taken();

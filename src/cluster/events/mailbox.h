@@ -32,6 +32,12 @@ class Mailbox {
     dispatch();
     return true;
   }
+  // Lets `amend` change the newest queued value. Returns its result, or false if there is no value.
+  template <class Amend>
+  [[nodiscard]] bool amend_last(Amend amend) {
+    const std::lock_guard lock{mutex_};
+    return !values_.empty() && amend(values_.back().first);
+  }
   // Ends the input. Queued values can still be read.
   void close() {
     {

@@ -136,7 +136,7 @@ void merge_waiting(std::vector<WaitingEvent>& events) {
     const Kind kind = events[i].kind;
     if (kind == Kind::isolated || kind == Kind::reconnected) {
       isolation.push_back(i);
-    } else if (kind != Kind::message) {
+    } else if (!events[i].is_about_messages()) {
       order.push_back(i);
     }
   }
@@ -157,7 +157,7 @@ void merge_waiting(std::vector<WaitingEvent>& events) {
   for (std::size_t i = 0; i < events.size(); ++i) {
     if (const auto told = told_at.find(i); told != told_at.end()) {
       std::ranges::move(told->second, std::back_inserter(next));
-    } else if (events[i].kind == Kind::message) {
+    } else if (events[i].is_about_messages()) {
       next.push_back(std::move(events[i]));
     }
   }

@@ -32,6 +32,8 @@ Event::Kind to_public(swim::Event::Kind kind) {
       return Event::Kind::isolated;
     case Inner::reconnected:
       return Event::Kind::reconnected;
+    case Inner::missed:
+      return Event::Kind::missed;
     case Inner::done:
     case Inner::pong:
     case Inner::delayed:
@@ -51,7 +53,7 @@ WaitingEvent to_waiting(swim::Event&& event) {
   waiting.state = event.state;
   waiting.cause = event.cause;
   waiting.evidence = event.evidence;
-  if (event.other || event.confirmations > 0 || waiting.kind == Event::Kind::message) {
+  if (event.other || event.confirmations > 0 || waiting.is_about_messages()) {
     waiting.more = std::make_unique<WaitingEvent::More>();
     waiting.more->other = std::move(event.other);
     waiting.more->accuser = std::move(event.accuser);
@@ -59,6 +61,8 @@ WaitingEvent to_waiting(swim::Event&& event) {
     waiting.more->from = event.from;
     waiting.more->data = std::move(event.payload);
     waiting.more->reliable = event.reliable;
+    waiting.more->multicast = event.multicast_at.has_value();
+    waiting.more->missed = event.missed;
   }
   return waiting;
 }
@@ -83,6 +87,7 @@ Event to_event(const WaitingEvent& waiting) {
   event.from = more.from;
   event.data = as_text(more.data);
   event.reliable = more.reliable;
+  event.missed = more.missed;
   return event;
 }
 

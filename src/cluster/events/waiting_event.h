@@ -26,7 +26,9 @@ struct WaitingEvent {
     std::uint32_t confirmations = 0;
     Endpoint from;
     std::vector<std::uint8_t> data;
+    std::uint64_t missed = 0;
     bool reliable = false;
+    bool multicast = false;
   };
   swim::IdentityRef who;
   std::unique_ptr<More> more;
@@ -35,6 +37,10 @@ struct WaitingEvent {
   MemberState state = MemberState::alive;
   Cause cause = Cause::unknown;
   Evidence evidence = Evidence::none;
+
+  [[nodiscard]] bool is_about_messages() const {
+    return kind == Event::Kind::message || kind == Event::Kind::missed;
+  }
 };
 static_assert(sizeof(WaitingEvent) <= 24);
 

@@ -68,6 +68,25 @@ class Serf::Impl {
     return join;
   }
 
+  // Begins to send an event as soon as there is capacity.
+  void begin_event(const cluster::PendingPointer<void>& pending, const std::stop_token& cancel,
+                   std::string_view name, std::string_view payload, bool coalesce,
+                   Duration longest) const {
+    const auto attempt = [core = core_.get(), name = std::string{name},
+                          payload = std::string{payload},
+                          coalesce] { return core->command()->event(name, payload, coalesce); };
+    node_.impl_->begin(pending, cancel, [pending, longest, attempt](cluster::NodeCore& below) {
+      below.send_within(pending, longest, attempt);
+    });
+  }
+  Result<void> event_within(std::string_view name, std::string_view payload, bool coalesce,
+                            Duration longest) const {
+    const auto below = node_.impl_;
+    const auto pending = std::make_shared<cluster::Pending<void>>();
+    begin_event(pending, {}, name, payload, coalesce, longest);
+    return below->wait(*pending, Duration::max());
+  }
+
   // --- Commands
   static Command<void> leave(serf::Machine::Peers peers) {
     return [peers](auto& machine, const auto& done) { machine.leave(done, peers); };
@@ -242,6 +261,11 @@ Result<void> Serf::event(std::string_view name, std::string_view payload, bool c
   return impl_->wait(Impl::event(name, payload, coalesce));
 }
 
+Result<void> Serf::event_within(std::string_view name, std::string_view payload, bool coalesce,
+                                Duration longest) {
+  return impl_->event_within(name, payload, coalesce, longest);
+}
+
 Result<Serf::Query> Serf::query(std::string_view name, std::string_view payload,
                                 const serf::QueryOptions& options) {
   return impl_->wait(impl_->query(name, payload, options));
@@ -312,6 +336,13 @@ void SerfAsync::set_tags(const Serf& node, const serf::Tags& tags, const std::st
 void SerfAsync::event(const Serf& node, std::string_view name, std::string_view payload,
                       bool coalesce, const std::stop_token& cancel, Done<void> done) {
   node.impl_->tell(Serf::Impl::event(name, payload, coalesce), cancel, std::move(done));
+}
+
+void SerfAsync::event_within(const Serf& node, std::string_view name, std::string_view payload,
+                             bool coalesce, Duration longest, const std::stop_token& cancel,
+                             Done<void> done) {
+  node.impl_->begin_event(std::make_shared<cluster::Pending<void>>(std::move(done)), cancel, name,
+                          payload, coalesce, longest);
 }
 
 void SerfAsync::query(const Serf& node, std::string_view name, std::string_view payload,

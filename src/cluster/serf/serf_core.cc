@@ -197,9 +197,27 @@ void SerfCore::deliver_events() {
       post([this] { core_->close(); });
     }
     const std::size_t bytes = bytes_in(*event);
-    if (!events_->push(*std::move(event), bytes, most)) machine_->on_overflow("event");
+    const bool is_message = event->members.empty();
+    const std::uint64_t count = event->kind == serf::Event::Kind::missed ? event->missed : 1;
+    if (events_->push(*std::move(event), bytes, most)) continue;
+    machine_->on_overflow("event");
+    if (is_message) report_dropped(count);
   }
   if (any && runner_ != nullptr) runner_->wake();
+}
+
+// Consecutive drops share one notice, so the notices are bounded by the other events.
+void SerfCore::report_dropped(std::uint64_t count) {
+  const bool merged = events_->amend_last([&](serf::Event& last) {
+    if (last.kind != serf::Event::Kind::missed) return false;
+    last.from.clear();
+    last.missed += count;
+    return true;
+  });
+  if (merged) return;
+  static_cast<void>(
+      events_->push({.kind = serf::Event::Kind::missed, .at = loop_->loop().now(), .missed = count},
+                    0, SIZE_MAX));
 }
 
 // --- Key orders. They run one at a time, and change the file before the keyring, so that a key

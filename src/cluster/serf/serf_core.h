@@ -63,6 +63,7 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   // Any thread, until finish() returns: runs `task` on the loop, unless the node has closed.
   void post(std::function<void()> task);
   void deliver_events();
+  void report_dropped(std::uint64_t count);
   void take_key_order(serf::KeyOrder order);
   void begin_key_order();
   void end_key_order(const Result<void>& outcome);

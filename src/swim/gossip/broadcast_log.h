@@ -1,9 +1,8 @@
-// BroadcastLog: which broadcasts we have had, so that each is delivered and passed on once, whoever
-// brings it how often. A ring of the newest. Copies of one come within seconds of each other; an id
-// is remembered for `lifetime` at least: were it forgotten while copies are still about, they would
-// be news to everybody, again and again. What comes when there is no room is not taken.
+// BroadcastLog: the numbers of recently gossiped broadcasts, so that each is delivered and
+// forwarded once. A number is kept for at least `lifetime`, because a broadcast that is forgotten
+// while copies circulate would be forwarded again and again. A full log rejects new numbers.
 //
-// Threads: none. Allocates: as broadcasts come, up to 16 bytes for each of limits::broadcasts_kept.
+// Threads: not thread-safe. Allocates about 64 bytes for each of up to limits::broadcasts_kept.
 #pragma once
 
 #include <gossipod/limits.h>
@@ -13,6 +12,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <vector>
 
 #include "swim/gossip/broadcast_number.h"
@@ -24,37 +24,42 @@ class BroadcastLog {
   static constexpr Duration lifetime = std::chrono::seconds{30};
 
   enum class Seen : std::uint8_t { first, again, full };
-  Seen add(std::int64_t id, TimePoint now) {
-    if (std::ranges::find(ids_, id) != ids_.end()) return Seen::again;
-    const bool room = ids_.size() < limits::broadcasts_kept || now - times_[oldest_] >= lifetime;
+  Seen add(std::int64_t number, TimePoint now) {
+    if (contains(number)) return Seen::again;
+    const bool room = ring_.size() < limits::broadcasts_kept || now - ring_[oldest_].at >= lifetime;
     if (!room) return Seen::full;
-    add_ours(id, now);
+    add_ours(number, now);
     return Seen::first;
   }
-  // One with that id is among the newest.
+  [[nodiscard]] bool contains(std::int64_t number) const { return numbers_.contains(number); }
+  // True if one of the newest numbers has that ID.
   [[nodiscard]] bool knows_lately(std::uint32_t id) const {
     constexpr std::size_t newest = 64;
-    for (std::size_t age = 0; age < std::min(newest, ids_.size()); ++age) {
-      const std::size_t at = (oldest_ + ids_.size() - 1 - age) % ids_.size();
-      if (broadcast_id(ids_[at]) == id) return true;
+    for (std::size_t age = 0; age < std::min(newest, ring_.size()); ++age) {
+      const std::size_t at = (oldest_ + ring_.size() - 1 - age) % ring_.size();
+      if (broadcast_id(ring_[at].number) == id) return true;
     }
     return false;
   }
-  // What we say ourselves does not wait for others.
-  void add_ours(std::int64_t id, TimePoint now) {
-    if (ids_.size() < limits::broadcasts_kept) {
-      ids_.push_back(id);
-      times_.push_back(now);
-      return;
+  // Adds a local broadcast, even if the log is full.
+  void add_ours(std::int64_t number, TimePoint now) {
+    if (ring_.size() < limits::broadcasts_kept) {
+      ring_.push_back({number, now});
+    } else {
+      numbers_.erase(ring_[oldest_].number);
+      ring_[oldest_] = {number, now};
+      oldest_ = (oldest_ + 1) % ring_.size();
     }
-    ids_[oldest_] = id;
-    times_[oldest_] = now;
-    oldest_ = (oldest_ + 1) % ids_.size();
+    numbers_.insert(number);
   }
 
  private:
-  std::vector<std::int64_t> ids_;
-  std::vector<TimePoint> times_;
+  struct Entry {
+    std::int64_t number;
+    TimePoint at;
+  };
+  std::vector<Entry> ring_;
+  std::set<std::int64_t> numbers_;
   std::size_t oldest_ = 0;
 };
 

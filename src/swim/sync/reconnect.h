@@ -49,6 +49,7 @@ class Reconnect {
   // Returns null if the member is not on the list.
   [[nodiscard]] const Lost* find(std::string_view name) const;
   [[nodiscard]] TimePoint next_deadline() const;
+  [[nodiscard]] const std::vector<Lost>& all() const { return lost_; }
   [[nodiscard]] std::size_t lost() const { return lost_.size(); }
 
  private:

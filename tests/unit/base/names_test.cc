@@ -37,7 +37,8 @@ TEST(Names, OfStatesAndEvents) {
   EXPECT_STREQ(to_string(Cause{6}), "unknown");
   EXPECT_STREQ(to_string(Event::Kind::isolated), "isolated");
   EXPECT_STREQ(to_string(Event::Kind::reconnected), "reconnected");
-  EXPECT_STREQ(to_string(Event::Kind{11}), "unknown");
+  EXPECT_STREQ(to_string(Event::Kind::missed), "missed");
+  EXPECT_STREQ(to_string(Event::Kind{12}), "unknown");
 }
 
 TEST(Names, OfFacts) {

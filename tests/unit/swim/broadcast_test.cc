@@ -118,17 +118,18 @@ TEST_F(BroadcastTest, AFloodIsBounded) {
 }
 
 TEST_F(BroadcastTest, AFloodOfNothingIsBounded) {
-  for (std::int64_t id = 1; id <= 20'000; ++id) hear_and_forget("", id);
-  EXPECT_EQ(bench.counters[Counter::broadcasts_relayed], limits::broadcasts_kept);
-  EXPECT_EQ(bench.counters[Counter::drop_overload], 20'000 - limits::broadcasts_kept);
+  for (std::int64_t id = 1; id <= 50'000; ++id) hear_and_forget("", id);
+  EXPECT_EQ(bench.counters[Counter::user_messages_received], limits::broadcasts_kept);
+  EXPECT_EQ(bench.counters[Counter::broadcasts_relayed], limits::user_broadcasts_max / 2);
+  EXPECT_EQ(bench.counters[Counter::drop_overload], 50'000 - limits::user_broadcasts_max / 2);
   // Of those that were taken none comes back, as long as copies may be about.
   bench.now += 29s;
-  for (std::int64_t id = 1; id <= 20'000; ++id) hear_and_forget("", id);
-  EXPECT_EQ(bench.counters[Counter::broadcasts_relayed], limits::broadcasts_kept);
+  for (std::int64_t id = 1; id <= 50'000; ++id) hear_and_forget("", id);
+  EXPECT_EQ(bench.counters[Counter::user_messages_received], limits::broadcasts_kept);
   // And others have their turn.
   bench.now += 1s;
-  hear_and_forget("", 30'000);
-  EXPECT_EQ(bench.counters[Counter::broadcasts_relayed], limits::broadcasts_kept + 1);
+  hear_and_forget("", 60'000);
+  EXPECT_EQ(bench.counters[Counter::user_messages_received], limits::broadcasts_kept + 1);
   bench.node.broadcast(bench.now, 1, as_bytes("ours"));
   const auto done = bench.node.poll_event();
   ASSERT_TRUE(done);

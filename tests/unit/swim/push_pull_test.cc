@@ -398,7 +398,7 @@ TEST(UserMessagesTest, MoreThanTheQueueHoldsIsRefused) {
   while (auto event = bench.node.poll_event()) bench.events.push_back(std::move(*event));
   ASSERT_FALSE(bench.events.empty());
   EXPECT_FALSE(bench.events.front().error);
-  EXPECT_EQ(bench.events.back().error->code, Errc::too_large);
+  EXPECT_EQ(bench.events.back().error->code, Errc::busy);
 }
 
 TEST(StreamsTest, WhatNoStreamOpensWithIsCounted) {

@@ -18,7 +18,7 @@ namespace {
 
 constexpr auto event_kinds = std::to_array<std::string_view>(
     {"join", "leave", "dead", "suspect", "alive", "update", "refuted", "conflict", "message",
-     "isolated", "reconnected", "leaving", "reap", "user", "service", "reset"});
+     "isolated", "reconnected", "leaving", "reap", "user", "missed", "service", "reset"});
 
 // The query parameters of all routes. The router has already rejected those a route does not take.
 struct Parameters {

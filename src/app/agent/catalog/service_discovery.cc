@@ -65,6 +65,14 @@ struct ServiceDiscovery::State final : EventHandler {
 
   asio::io_context& agent_io;
   Log& log;
+  // Tells the event streams how many user events did not reach them.
+  void report_missed() {
+    Event notice;
+    notice.kind = Event::Kind::missed;
+    notice.missed = missed_events.exchange(0);
+    if (notice.missed > 0) services->dispatcher.on_event(notice, std::chrono::steady_clock::now());
+  }
+
   const Settings& settings;
   asio::io_context io{1};
   std::shared_ptr<NoticeQueue> notices;
@@ -74,6 +82,7 @@ struct ServiceDiscovery::State final : EventHandler {
   std::optional<Services> services;
   EventLog::Time event_time;
   std::atomic<std::size_t> waiting_events = 0;
+  std::atomic<std::uint64_t> missed_events = 0;
   std::thread thread;
 };
 
@@ -154,7 +163,13 @@ bool ServiceDiscovery::take(const serf::Event& event) {
     s.post([&s, event, is_reach] {
       --s.waiting_events;
       is_reach ? s.services->reach.on_query(event) : s.services->dispatcher.on_user_event(event);
+      s.report_missed();
     });
+  } else if (streamed) {
+    ++s.missed_events;
+  } else if (event.kind == serf::Event::Kind::missed && event.from.empty()) {
+    s.missed_events += event.missed;  // the node's own handler gets the other notices
+    s.post([&s] { s.report_missed(); });
   }
   return is_reach;
 }

@@ -43,8 +43,8 @@ void Tracker::on_event(Event event) {
   const std::string& name = event.member.name;
   const MemberRecord* known = directory_.find(name);
   if (event.kind == Kind::message || event.kind == Kind::conflict) return on_event_(event, known);
-  // These name this node, but do not change its member record.
-  if (event.kind == Kind::isolated || event.kind == Kind::reconnected)
+  // These change no member record.
+  if (event.kind == Kind::isolated || event.kind == Kind::reconnected || event.kind == Kind::missed)
     return on_event_(event, nullptr);
 
   const serf::Status status = status_of(name);

@@ -202,8 +202,10 @@ void Session::handle(const CoordinateRequest& request) {
 
 void Session::handle(const EventRequest& request) {
   context_.log.debug("agent: Requesting user event send: " + request.name);
-  SerfAsync::event(context_.node, request.name, request.payload.bytes, request.coalesce, {},
-                   answer_outcome("send user event"));
+  // Serf never refuses an event, so its clients do not retry. Slow them down instead.
+  constexpr std::chrono::seconds capacity_timeout{5};
+  SerfAsync::event_within(context_.node, request.name, request.payload.bytes, request.coalesce,
+                          capacity_timeout, {}, answer_outcome("send user event"));
 }
 
 void Session::handle(const StreamRequest& request) {

@@ -8,6 +8,15 @@
 #include "app/agent/scripts/script_run.h"
 
 namespace gossipod::app::agent {
+namespace {
+
+bool is_expired_query(const ScriptJob& job) {
+  return job.event && job.event->kind == serf::Event::Kind::query &&
+         job.event->timeout > Duration{} &&
+         std::chrono::steady_clock::now() > job.received + job.event->timeout;
+}
+
+}  // namespace
 
 Scripts::Scripts(asio::io_context& io, Log& log, Hooks hooks)
     : io_{io}, log_{log}, hooks_{std::move(hooks)} {}
@@ -66,6 +75,12 @@ void Scripts::abandon() {
 
 void Scripts::start_ready() {
   while (auto job = queue_.start_next()) {
+    if (is_expired_query(*job)) {
+      log_.warn(
+          fmt::format("agent: Script '{}' skipped a query whose timeout had passed", job->command));
+      queue_.finish(job->command);
+      continue;
+    }
     Active active{std::make_shared<ScriptRun>(io_, log_, *std::move(job), [this] { advance(); })};
     active.run->start(hooks_.self(), timeout_);
     if (const auto& event = active.run->job().event) hooks_.started(*event);

@@ -1,0 +1,47 @@
+// GossipFallback: carries local events or queries to the members that do not implement multicast,
+// such as Serf agents. Each message is gossiped. In small clusters it is also sent to those members
+// directly, at a limited rate.
+#pragma once
+
+#include <gossipod/limits.h>
+#include <gossipod/serf/types.h>
+
+#include <chrono>
+#include <deque>
+#include <string>
+
+#include "serf/context.h"
+#include "swim/token_bucket.h"
+
+namespace gossipod::serf {
+
+class GossipFallback {
+ public:
+  GossipFallback(Context& context, BroadcastQueue& queue) : context_{context}, queue_{queue} {}
+
+  void add(Bytes message, LamportTime ltime, TimePoint deadline);
+  // Sends what the rate limit allows.
+  void flush();
+  [[nodiscard]] TimePoint next_deadline() const;
+  // True if those members would reject the waiting messages as too old once `ltime` is in use.
+  [[nodiscard]] bool is_overloaded(LamportTime ltime) const;
+
+ private:
+  static constexpr Duration gap = std::chrono::microseconds{1'000'000 / limits::serf_direct_rate};
+  static constexpr std::uint32_t burst = 16;
+
+  struct Waiting {
+    std::string message;
+    LamportTime ltime = 0;
+    TimePoint deadline;
+  };
+  [[nodiscard]] bool sends_directly() const;
+
+  Context& context_;
+  BroadcastQueue& queue_;
+  std::deque<Waiting> waiting_;
+  swim::TokenBucket rate_{burst, gap};
+  TimePoint flushed_at_{};
+};
+
+}  // namespace gossipod::serf

@@ -1,0 +1,177 @@
+#include "swim/broadcasts.h"
+
+#include <gossipod/limits.h>
+
+#include <string>
+#include <utility>
+
+#include "swim/gossip/broadcast_number.h"
+#include "swim/multicast/gossip_number.h"
+
+namespace gossipod::swim {
+namespace {
+
+Error message_too_large(std::size_t bytes, std::size_t bytes_max) {
+  return {Errc::too_large, "data",
+          std::to_string(bytes) + " bytes; at most " + std::to_string(bytes_max) + " fit"};
+}
+
+}  // namespace
+
+// --- Sending
+
+Result<void> Broadcasts::broadcast(TimePoint now, Bytes payload) {
+  const std::size_t most = context_.packet_room - Dissemination::broadcast_overhead;
+  if (payload.size() > most) return message_too_large(payload.size(), most);
+  if (uses_multicast()) {
+    auto accepted = accept(now, {.payload = {payload.begin(), payload.end()}}, false);
+    if (!accepted) return accepted;
+  } else {
+    std::int64_t number = 0;  // at Level::basic every member gets it directly, without a marker
+    while (broadcast_id(number) == 0 && context_.config.level != Level::basic) {
+      number = broadcast_number(static_cast<std::uint32_t>(context_.rng.next() >> 33U), payload);
+    }
+    if (!gossip(now, number, payload)) {
+      context_.reporter.count(Counter::broadcasts_refused);
+      return Error{Errc::busy, {}, "the gossip queue is full; send less"};
+    }
+  }
+  context_.reporter.count(Counter::user_messages_sent);
+  return {};
+}
+
+Result<void> Broadcasts::multicast(TimePoint now, Bytes payload, const MulticastOptions& options) {
+  if (!uses_multicast()) return Error{Errc::unsupported, {}, "multicast requires eager_gossip"};
+  if (payload.size() > limits::datagram_bytes_max) {
+    return message_too_large(payload.size(), limits::datagram_bytes_max);
+  }
+  return accept(now,
+                {.payload = {payload.begin(), payload.end()},
+                 .deadline = options.deadline,
+                 .content = wire::Content::layer},
+                options.also_gossip);
+}
+
+Multicast& Broadcasts::open_multicast() {
+  MulticastReceiver& receiver = *this;
+  if (!multicast_) multicast_ = std::make_unique<Multicast>(context_, table_, receiver);
+  return *multicast_;
+}
+
+Result<void> Broadcasts::accept(TimePoint now, StoredMessage message, bool also_gossip) {
+  message.accepted = now;
+  auto accepted =
+      open_multicast().open_outbox(reconnect_).accept(now, std::move(message), also_gossip);
+  if (!accepted) context_.reporter.count(Counter::broadcasts_refused);
+  settle(now);
+  return accepted;
+}
+
+void Broadcasts::settle(TimePoint now) {
+  Outbox* const outbox = multicast_ ? multicast_->outbox() : nullptr;
+  if (outbox == nullptr) return;
+  outbox->watch(now);
+  while (const auto index = outbox->poll_gossip()) {
+    const StoredMessage& message = outbox->message(*index);
+    const bool queued =
+        message.content == wire::Content::layer
+            ? gossip_copies_.size() < limits::user_broadcasts_max
+            : gossip(now, GossipNumber::of(outbox->session(), *index), message.payload);
+    if (!queued) {
+      context_.drop_overload(now);
+    } else if (message.content == wire::Content::layer) {
+      gossip_copies_.push({message.payload, message.deadline});
+    }
+  }
+}
+
+bool Broadcasts::gossip(TimePoint now, std::int64_t number, Bytes payload) {
+  const auto ticket = dissemination_.tell_user(payload, limits::user_queue_bytes_max, number);
+  if (ticket && number != 0) {
+    log_.add_ours(number, now);
+    keep(now, number, ticket, payload);
+  }
+  return ticket.has_value();
+}
+
+// --- Receiving by gossip
+
+bool Broadcasts::on_nack(TimePoint now, const Arrival& arrival, const wire::Nack& nack) {
+  if (!nack.frame.empty()) {
+    if (comparison_.on()) open_multicast().on_frame(now, arrival, nack.frame);
+    return true;
+  }
+  if (nack.broadcast == 0 && nack.broadcast_id == 0) return false;
+  marker_ = {arrival.from, arrival.at, nack.broadcast,
+             static_cast<std::uint32_t>(nack.broadcast_id)};
+  if (marker_.id != 0) comparison_.on_short_mark(arrival.from);
+  return true;
+}
+
+bool Broadcasts::on_user_message(TimePoint now, const Arrival& arrival, Bytes payload) {
+  const Marker marker = std::exchange(marker_, {});
+  const bool marked = marker.number != 0 || marker.id != 0;
+  if (!marked || marker.from != arrival.from || marker.at != arrival.at) return false;
+  const std::int64_t number = marker.id != 0 ? broadcast_number(marker.id, payload) : marker.number;
+  if (log_.contains(number)) {
+    if (const auto* known = recent_.find(number)) {
+      dissemination_.on_heard(known->ticket, arrival.from);
+    }
+    context_.reporter.count(Counter::broadcasts_repeated);
+    return true;
+  }
+  // Before it is logged, because on_multicast() skips logged numbers.
+  const bool in_session = multicast_ && multicast_->on_gossip(now, number, payload);
+  if (log_.add(number, arrival.at) == BroadcastLog::Seen::full) {
+    context_.drop_overload(now);
+    return true;
+  }
+  forward(now, arrival.from, number, payload);
+  if (!in_session) context_.deliver(now, {.from = arrival.from, .payload = payload});
+  return true;
+}
+
+void Broadcasts::forward(TimePoint now, const Endpoint& from, std::int64_t number, Bytes payload) {
+  std::optional<Dissemination::Ticket> ticket;
+  if (context_.config.relay_broadcasts && context_.config.level != Level::basic) {
+    if (dissemination_.users() < limits::user_broadcasts_max / 2) {
+      ticket = dissemination_.tell_user(payload, limits::user_queue_bytes_max, number);
+    }
+    if (ticket) {
+      context_.reporter.count(Counter::broadcasts_relayed);
+      dissemination_.on_heard(*ticket, from);
+    } else {
+      context_.drop_overload(now);
+    }
+  }
+  keep(now, number, ticket, payload);
+}
+
+void Broadcasts::keep(TimePoint now, std::int64_t number,
+                      const std::optional<Dissemination::Ticket>& ticket, Bytes payload) {
+  if (!comparison_.on()) return;
+  recent_.add(now, number, ticket.value_or(Dissemination::Ticket{}), payload);
+  while (const auto gone = recent_.poll_evicted()) {
+    const bool told_rarely = comparison_.repairs_quickly() && gone->ticket.id != 0;
+    if (!told_rarely || dissemination_.tell_more_often(gone->ticket)) continue;
+    const auto again = dissemination_.tell_user(gone->payload, limits::user_queue_bytes_max,
+                                                gone->number, Dissemination::told_where_mended);
+    if (again) dissemination_.tell_more_often(*again);
+  }
+}
+
+// --- Receiving by multicast
+
+void Broadcasts::on_multicast(TimePoint now, const Endpoint& origin, std::int64_t number,
+                              const StoredMessage& message) {
+  // Its gossiped copy was delivered before the session was known.
+  if (log_.contains(number)) return context_.reporter.count(Counter::broadcasts_repeated);
+  context_.deliver(now,
+                   {.from = origin, .payload = message.payload, .multicast_at = message.accepted});
+}
+
+void Broadcasts::on_missed(TimePoint now, const Endpoint& origin, std::uint64_t count) {
+  context_.report_missed(now, origin, count);
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,98 @@
+// Broadcasts: messages for all members. They go by multicast to the members that implement it, and
+// by gossip to the others. This class chooses the path, and delivers each message once even if it
+// arrives by both.
+//
+// A gossiped broadcast is a user message, which every implementation delivers, behind a marker that
+// makes gossipod forward it once.
+//
+// Threads: not thread-safe.
+#pragma once
+
+#include <gossipod/swim/types.h>
+
+#include <memory>
+#include <optional>
+
+#include "swim/context.h"
+#include "swim/fifo.h"
+#include "swim/gossip/broadcast_log.h"
+#include "swim/gossip/dissemination.h"
+#include "swim/gossip/recent_broadcasts.h"
+#include "swim/multicast/multicast.h"
+#include "swim/sync/comparison.h"
+
+namespace gossipod::swim {
+
+class Broadcasts final : private MulticastReceiver {
+ public:
+  Broadcasts(Context& context, MemberTable& table, Dissemination& dissemination,
+             Comparison& comparison, BroadcastLog& log, RecentBroadcasts& recent,
+             const Reconnect& reconnect)
+      : context_{context},
+        table_{table},
+        dissemination_{dissemination},
+        comparison_{comparison},
+        log_{log},
+        recent_{recent},
+        reconnect_{reconnect} {}
+
+  // --- Sending. Errors: too_large, busy.
+  Result<void> broadcast(TimePoint now, Bytes payload);
+  Result<void> multicast(TimePoint now, Bytes payload, const MulticastOptions& options);
+  [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy() { return gossip_copies_.pop(); }
+
+  // --- Input
+  // Returns false if the nack is an ordinary one, not a marker or a multicast frame.
+  bool on_nack(TimePoint now, const Arrival& arrival, const wire::Nack& nack);
+  // Returns false if the user message has no marker.
+  bool on_user_message(TimePoint now, const Arrival& arrival, Bytes payload);
+  // Call after each input.
+  void settle(TimePoint now);
+  void on_deadline(TimePoint now) {
+    if (multicast_) multicast_->on_deadline(now);
+  }
+  [[nodiscard]] TimePoint next_deadline() const {
+    return multicast_ ? multicast_->next_deadline() : never;
+  }
+
+  // --- Output
+  [[nodiscard]] std::optional<Transmit> poll(TimePoint now, MutableBytes out) {
+    return multicast_ ? multicast_->poll(now, out) : std::nullopt;
+  }
+  [[nodiscard]] const Outbox* outbox() const { return multicast_ ? multicast_->outbox() : nullptr; }
+  [[nodiscard]] bool uses_multicast() const { return comparison_.on() && context_.gossips(); }
+
+ private:
+  struct Marker {
+    Endpoint from;
+    TimePoint at;
+    std::int64_t number = 0;
+    std::uint32_t id = 0;  // of a short marker
+  };
+
+  void on_multicast(TimePoint now, const Endpoint& origin, std::int64_t number,
+                    const StoredMessage& message) override;
+  void on_missed(TimePoint now, const Endpoint& origin, std::uint64_t count) override;
+
+  [[nodiscard]] Multicast& open_multicast();
+  Result<void> accept(TimePoint now, StoredMessage message, bool also_gossip);
+  // Returns false if the gossip queue is full.
+  bool gossip(TimePoint now, std::int64_t number, Bytes payload);
+  void forward(TimePoint now, const Endpoint& from, std::int64_t number, Bytes payload);
+  // Stores a gossiped broadcast for members whose pings show that they missed it.
+  void keep(TimePoint now, std::int64_t number, const std::optional<Dissemination::Ticket>& ticket,
+            Bytes payload);
+
+  Context& context_;
+  MemberTable& table_;
+  Dissemination& dissemination_;
+  Comparison& comparison_;
+  BroadcastLog& log_;
+  RecentBroadcasts& recent_;
+  const Reconnect& reconnect_;
+  Marker marker_;
+  std::unique_ptr<Multicast> multicast_;
+  Fifo<GossipCopy, 0> gossip_copies_;
+};
+
+}  // namespace gossipod::swim

@@ -1,0 +1,43 @@
+#include "swim/context.h"
+
+#include <string>
+
+namespace gossipod::swim {
+
+void Context::deliver(TimePoint now, const UserMessage& message) {
+  reporter.count(Counter::user_messages_received);
+  if (delegate != nullptr &&
+      delegate->take_user_message(message.from, message.payload, message.reliable)) {
+    return;
+  }
+  const std::size_t most = limits::undelivered_bytes_max * (message.reliable ? 2 : 1);
+  const std::size_t bytes = cost_of(message.payload.size());
+  // Multicast messages are already acknowledged, so reliable messages must not displace them.
+  if (undelivered_bytes > 0 &&
+      undelivered_bytes + bytes > (message.multicast_at ? 3 * most : most)) {
+    reporter.count(Counter::user_messages_dropped);
+    return tell_overload(now);
+  }
+  undelivered_bytes += bytes;
+  Event event;
+  event.kind = Event::Kind::message;
+  event.from = message.from;
+  event.payload.assign(message.payload.begin(), message.payload.end());
+  event.reliable = message.reliable;
+  event.multicast_at = message.multicast_at;
+  events.push(std::move(event));
+}
+
+void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t count) {
+  reporter.count(Counter::broadcasts_missed, count);
+  const std::string peer = to_string(origin);
+  reporter.tell_limited(now, Fact::Level::warning, Fact::Id::messages_missed,
+                        {{"peer", std::string_view{peer}}, {"count", count}});
+  Event event;
+  event.kind = Event::Kind::missed;
+  event.from = origin;
+  event.missed = count;
+  events.push(std::move(event));
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,69 @@
+// FrameQueue: the frames that this node sends as a receiver or a relay. They go out before its own
+// messages, so that acks do not wait behind data.
+#pragma once
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "swim/context.h"
+#include "swim/fifo.h"
+#include "swim/members/member_table.h"
+#include "wire/multicast_frame.h"
+
+namespace gossipod::swim {
+
+// A frame in the caller's buffer.
+struct WrittenFrame {
+  Endpoint to{};
+  IdentityRef peer{};  // the member at `to`, if known
+  std::size_t bytes = 0;
+};
+
+class FrameQueue {
+ public:
+  FrameQueue(Context& context, const MemberTable& table) : context_{context}, table_{table} {}
+
+  // Queues the frame that `write` puts into a wire::FrameWriter. With `relay_to`, the member at
+  // `to` is asked to forward it there.
+  template <class Write>
+  void add(TimePoint now, const Endpoint& to, const std::optional<Endpoint>& relay_to,
+           Write write) {
+    if (frames_.size() >= limits::multicast_replies_max) return context_.drop_overload(now);
+    std::vector<std::uint8_t> bytes(context_.packet_room);
+    wire::FrameWriter frame{bytes, relay_to};
+    write(frame);
+    bytes.resize(frame.finish());
+    frames_.push({to, std::move(bytes)});
+  }
+
+  [[nodiscard]] bool empty() const { return frames_.empty(); }
+  [[nodiscard]] std::optional<WrittenFrame> poll(MutableBytes out) {
+    while (const auto frame = frames_.pop()) {
+      if (frame->bytes.empty() || frame->bytes.size() > out.size()) {
+        context_.reporter.count(Counter::packets_not_sent);
+        continue;
+      }
+      std::ranges::copy(frame->bytes, out.begin());
+      const auto member = table_.find(frame->to);
+      return WrittenFrame{frame->to, member ? table_[*member].identity : IdentityRef{},
+                          frame->bytes.size()};
+    }
+    return std::nullopt;
+  }
+
+ private:
+  struct Queued {
+    Endpoint to;
+    std::vector<std::uint8_t> bytes;
+  };
+
+  Context& context_;
+  const MemberTable& table_;
+  Fifo<Queued, 256> frames_;
+};
+
+}  // namespace gossipod::swim

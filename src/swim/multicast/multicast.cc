@@ -1,0 +1,108 @@
+#include "swim/multicast/multicast.h"
+
+#include <algorithm>
+#include <chrono>
+#include <variant>
+
+#include "swim/multicast/gossip_number.h"
+#include "swim/trace.h"
+
+namespace gossipod::swim {
+namespace {
+
+// After a burst the event loop gets to read, so probes are answered and acks do not pile up.
+constexpr std::uint32_t burst_frames = 48;
+constexpr Duration burst_pause = std::chrono::microseconds{100};
+static_assert(burst_frames < limits::datagrams_a_turn);
+
+}  // namespace
+
+Multicast::Multicast(Context& context, MemberTable& table, MulticastReceiver& receiver)
+    : context_{context},
+      table_{table},
+      inbox_{context, table, replies_, receiver},
+      bandwidth_{context.config.broadcast_bandwidth, std::chrono::milliseconds{100}} {}
+
+Outbox& Multicast::open_outbox(const Reconnect& failed) {
+  if (!outbox_) outbox_ = std::make_unique<Outbox>(context_, table_, failed);
+  return *outbox_;
+}
+
+void Multicast::on_frame(TimePoint now, const Arrival& arrival, Bytes encoded) {
+  const auto frame = wire::decode_frame(encoded);
+  if (!frame) return context_.drop(now, Counter::drop_malformed, arrival.from);
+  if (const auto* data = std::get_if<wire::DataFrame>(&*frame)) {
+    if (!is_own(data->session)) inbox_.on_data(now, arrival, *data);
+  } else if (const auto* relay = std::get_if<wire::RelayFrame>(&*frame)) {
+    forward(now, arrival.from, *relay);
+  } else if (const auto& ack = *std::get_if<wire::AckFrame>(&*frame); is_own(ack.session)) {
+    outbox_->on_ack(now, arrival.from, ack);
+  } else {
+    inbox_.on_peer_ack(now, arrival.from, ack);
+  }
+}
+
+// Only between members, so that the node cannot be used to reach other hosts.
+void Multicast::forward(TimePoint now, const Endpoint& from, const wire::RelayFrame& frame) {
+  if (!context_.config.relay_broadcasts) return;
+  if (!table_.find(from) || !table_.find(frame.to)) {
+    return context_.reporter.count(Counter::drop_stranger);
+  }
+  if (bandwidth_.allows_from() > now + std::chrono::seconds{1}) return context_.drop_overload(now);
+  bandwidth_.spend(now, frame.inner.size());
+  context_.reporter.count(Counter::broadcasts_relayed);
+  replies_.add(now, frame.to, std::nullopt,
+               [&](wire::FrameWriter& out) { out.write_encoded(frame.inner); });
+}
+
+bool Multicast::on_gossip(TimePoint now, std::int64_t number, Bytes payload) {
+  if (outbox_ && GossipNumber::parse(number).session_prefix ==
+                     outbox_->session() >> GossipNumber::session_shift) {
+    return true;
+  }
+  return inbox_.on_gossip(now, number, payload);
+}
+
+void Multicast::on_deadline(TimePoint now) {
+  if (resume_at_ <= now) resume_at_ = never;
+  inbox_.on_deadline(now);
+  if (outbox_) outbox_->on_deadline(now);
+}
+
+TimePoint Multicast::next_deadline() const {
+  return std::min({resume_at_, inbox_.next_deadline(), outbox_ ? outbox_->next_deadline() : never});
+}
+
+std::optional<Transmit> Multicast::poll(TimePoint now, MutableBytes out) {
+  auto frame = replies_.poll(out);
+  if (!frame) frame = poll_outbox(now, out);
+  if (!frame) return std::nullopt;
+  context_.reporter.count(Counter::messages_sent);
+  PacketTrace{context_.reporter, now, frame->to}.sent(wire::Nack{.frame = out.first(frame->bytes)},
+                                                      1);
+  polled_ = std::move(frame->peer);
+  return Transmit{.to = {frame->to, polled_ ? polled_->name() : std::string_view{}},
+                  .bytes = frame->bytes,
+                  .wants_crc = polled_ && polled_->versions().protocol_max >= 5};
+}
+
+std::optional<WrittenFrame> Multicast::poll_outbox(TimePoint now, MutableBytes out) {
+  if (resume_at_ <= now) resume_at_ = never;
+  if (!outbox_ || !outbox_->has_frames() || resume_at_ != never) {
+    burst_ = 0;
+    return std::nullopt;
+  }
+  if (burst_ == burst_frames || !bandwidth_.allows(now)) {
+    burst_ = 0;
+    resume_at_ = std::max(now + burst_pause, bandwidth_.allows_from());
+    return std::nullopt;
+  }
+  auto frame = outbox_->poll(now, out);
+  if (frame) {
+    ++burst_;
+    bandwidth_.spend(now, frame->bytes + context_.config.packet_bytes - context_.packet_room);
+  }
+  return frame;
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,52 @@
+// Multicast: delivers this node's messages exactly once to every member that implements the
+// protocol, and receives theirs. docs/design.md describes it. This class routes incoming frames and
+// paces outgoing ones. A node creates it at first use.
+//
+// Threads: not thread-safe.
+#pragma once
+
+#include <memory>
+#include <optional>
+
+#include "swim/multicast/byte_budget.h"
+#include "swim/multicast/frame_queue.h"
+#include "swim/multicast/inbox.h"
+#include "swim/multicast/outbox.h"
+
+namespace gossipod::swim {
+
+class Multicast {
+ public:
+  Multicast(Context& context, MemberTable& table, MulticastReceiver& receiver);
+
+  // Creates the outbox at first use.
+  [[nodiscard]] Outbox& open_outbox(const Reconnect& failed);
+  [[nodiscard]] Outbox* outbox() const { return outbox_.get(); }  // null if nothing was sent
+
+  void on_frame(TimePoint now, const Arrival& arrival, Bytes encoded);
+  // Handles a gossiped broadcast. Returns false if it is no copy of a known session's message.
+  bool on_gossip(TimePoint now, std::int64_t number, Bytes payload);
+  void on_deadline(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const;
+
+  [[nodiscard]] std::optional<Transmit> poll(TimePoint now, MutableBytes out);
+
+ private:
+  [[nodiscard]] bool is_own(std::uint64_t session) const {
+    return outbox_ && outbox_->session() == session;
+  }
+  void forward(TimePoint now, const Endpoint& from, const wire::RelayFrame& frame);
+  [[nodiscard]] std::optional<WrittenFrame> poll_outbox(TimePoint now, MutableBytes out);
+
+  Context& context_;
+  MemberTable& table_;
+  FrameQueue replies_{context_, table_};
+  Inbox inbox_;
+  std::unique_ptr<Outbox> outbox_;
+  ByteBudget bandwidth_;
+  std::uint32_t burst_ = 0;      // frames sent since the last pause
+  TimePoint resume_at_ = never;  // the end of the current pause
+  IdentityRef polled_;           // keeps alive the name that the last Transmit borrows
+};
+
+}  // namespace gossipod::swim

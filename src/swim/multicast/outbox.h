@@ -1,0 +1,75 @@
+// Outbox: the sending side of multicast. It admits this node's messages, batches them, sends them
+// to every member in turn, and keeps them until they are acknowledged.
+#pragma once
+
+#include <gossipod/error.h>
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "swim/fifo.h"
+#include "swim/multicast/byte_budget.h"
+#include "swim/multicast/frame_queue.h"
+#include "swim/multicast/recipients.h"
+#include "swim/token_bucket.h"
+
+namespace gossipod::swim {
+
+class Outbox {
+ public:
+  Outbox(Context& context, const MemberTable& table, const Reconnect& failed);
+
+  // With `also_gossip`, poll_gossip() returns it even if no member needs that. Errors: busy.
+  Result<void> accept(TimePoint now, StoredMessage message, bool also_gossip);
+  void on_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& ack);
+  // Notices changes of the member table.
+  void watch(TimePoint now);
+  void on_deadline(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const { return std::min(review_at_, release_at_); }
+
+  [[nodiscard]] bool has_frames() const { return !ready_.empty(); }
+  [[nodiscard]] std::optional<WrittenFrame> poll(TimePoint now, MutableBytes out);
+  // The next message that must also be gossiped, for members that may not implement multicast.
+  [[nodiscard]] std::optional<MessageIndex> poll_gossip();
+
+  [[nodiscard]] std::uint64_t session() const { return session_; }
+  [[nodiscard]] const StoredMessage& message(MessageIndex index) const { return window_[index]; }
+  // True if all responsive members have all messages.
+  [[nodiscard]] bool is_drained(TimePoint now) const;
+  [[nodiscard]] bool needs_gossip() const { return needs_gossip_; }
+  [[nodiscard]] std::vector<const Identity*> unconfirmed_members() const;
+
+ private:
+  void review(TimePoint now);
+  void review_by(TimePoint time);
+  void drop_old_messages(TimePoint now, MessageIndex wanted_from);
+  void choose_route(TimePoint now, Recipient& recipient);
+  void release(TimePoint now);
+  void queue_if_ready(Recipient& recipient);
+
+  Context& context_;
+  const MemberTable& table_;
+  const std::uint64_t session_;
+  SendWindow window_;
+  Recipients recipients_;
+  Fifo<std::uint32_t> ready_;  // tokens of the recipients that have a frame
+
+  ByteBudget admission_;
+  TokenBucket releases_;         // limits the rate of frames that are not full
+  MessageIndex released_ = 0;    // later messages wait to be batched
+  std::size_t batch_bytes_ = 0;  // their size
+  TimePoint release_at_ = never;
+  TimePoint accepted_at_{};
+
+  // The results of the last review.
+  MessageIndex stable_ = 0;  // no message from here on may be dropped
+  bool needs_gossip_ = false;
+  TimePoint reviewed_at_{};
+  TimePoint review_at_ = never;
+
+  wire::IndexRange to_gossip_;
+  std::optional<MessageIndex> gossip_once_;
+};
+
+}  // namespace gossipod::swim

@@ -1,0 +1,109 @@
+#include "swim/multicast/received_session.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace gossipod::swim {
+
+ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::MessagePiece& piece) {
+  if (piece.index < next_) return {Outcome::duplicate};
+  if (piece.index - next_ >= limits::multicast_reorder_max) return {Outcome::refused};
+  // When memory is short, each session keeps only the message that it needs next.
+  if (bytes_ > limits::multicast_inbox_bytes) erase_before(next_);
+  const std::size_t bytes_max = limits::multicast_inbox_bytes * (piece.index == next_ ? 2 : 1);
+  const bool whole_and_next = piece.index == next_ && piece.offset == 0 && piece.is_last();
+  if (bytes_ > bytes_max && !whole_and_next) return {Outcome::refused};
+
+  const auto [at, is_new] = stored_.try_emplace(piece.index);
+  Slot& slot = at->second;
+  if (slot.complete) return {Outcome::duplicate};
+  std::vector<std::uint8_t>& payload = slot.message.payload;
+  if (is_new) bytes_ += StoredMessage::cost(0);
+  bytes_ -= payload.size();
+  if (piece.content == wire::Content::expired || payload.size() > piece.size) payload.clear();
+  // Fragments count only in order. Retransmissions repeat them all, so the prefix keeps growing.
+  if (piece.offset <= payload.size() && piece.offset + piece.bytes.size() > payload.size()) {
+    const Bytes added = piece.bytes.subspan(payload.size() - piece.offset);
+    payload.insert(payload.end(), added.begin(), added.end());
+  }
+  bytes_ += payload.size();
+  if (piece.is_last()) end_ = std::max(end_, piece.index + 1);
+  if (payload.size() < piece.size) return {Outcome::incomplete};
+
+  slot.complete = true;
+  end_ = std::max(end_, piece.index + 1);
+  StoredMessage& message = slot.message;
+  message.content = piece.content;
+  message.accepted = arrived - std::chrono::milliseconds{piece.age_ms};
+  if (piece.lifetime_ms != 0) {
+    message.deadline = message.accepted + std::chrono::milliseconds{piece.lifetime_ms};
+  }
+  advance();
+  return {Outcome::complete, &message};
+}
+
+void ReceivedSession::advance() {
+  for (auto at = stored_.find(next_);
+       at != stored_.end() && at->first == next_ && at->second.complete; ++at) {
+    ++next_;
+  }
+}
+
+bool ReceivedSession::expect(MessageIndex end) {
+  end = std::min(end, next_ + limits::multicast_reorder_max);
+  if (end <= end_) return false;
+  end_ = end;
+  return true;
+}
+
+std::uint64_t ReceivedSession::skip_to(MessageIndex index) {
+  if (index <= next_) return 0;
+  std::uint64_t missed = index - next_;
+  for (auto at = stored_.lower_bound(next_); at != stored_.end() && at->first < index; ++at) {
+    if (at->second.complete) --missed;
+  }
+  erase_before(index);
+  next_ = index;
+  end_ = std::max(end_, index);
+  advance();
+  return missed;
+}
+
+void ReceivedSession::set_stable(MessageIndex stable) {
+  stable_ = std::max(stable_, stable);
+  erase_before(std::min(stable_, next_));
+}
+
+void ReceivedSession::erase_before(MessageIndex index) {
+  while (!stored_.empty() && stored_.begin()->first < index) {
+    bytes_ -= StoredMessage::cost(stored_.begin()->second.message.payload.size());
+    stored_.erase(stored_.begin());
+  }
+}
+
+void ReceivedSession::describe(wire::AckFrame& ack) const {
+  ack.next = next_;
+  ack.range_count = 0;
+  MessageIndex gap = next_;
+  for (auto at = stored_.lower_bound(next_); at != stored_.end(); ++at) {
+    if (!at->second.complete) continue;
+    if (at->first > gap) ack.ranges[ack.range_count++] = {gap, at->first};
+    if (ack.range_count == ack.ranges.size()) return;
+    gap = at->first + 1;
+  }
+  if (gap < end_) ack.ranges[ack.range_count++] = {gap, end_};
+}
+
+const StoredMessage* ReceivedSession::find(MessageIndex index) const {
+  const auto at = stored_.find(index);
+  return at != stored_.end() && at->second.complete ? &at->second.message : nullptr;
+}
+
+MessageIndex ReceivedSession::first_stored(MessageIndex index) const {
+  for (auto at = stored_.lower_bound(index); at != stored_.end(); ++at) {
+    if (at->second.complete) return at->first;
+  }
+  return end_;
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,65 @@
+// ReceivedSession: what this node has received of one origin's messages. It removes duplicates,
+// reassembles fragments, lists the gaps, and keeps the messages that other members may still lack.
+#pragma once
+
+#include <gossipod/bytes.h>
+
+#include <cstddef>
+#include <map>
+#include <optional>
+
+#include "swim/multicast/stored_message.h"
+
+namespace gossipod::swim {
+
+class ReceivedSession {
+ public:
+  // `bytes` counts the memory of all sessions, and must outlive this one.
+  ReceivedSession(MessageIndex from, std::size_t& bytes) : next_{from}, end_{from}, bytes_{bytes} {}
+  ~ReceivedSession() { erase_before(UINT64_MAX); }
+  ReceivedSession(const ReceivedSession&) = delete;
+  ReceivedSession& operator=(const ReceivedSession&) = delete;
+
+  enum class Outcome : std::uint8_t { complete, incomplete, duplicate, refused };
+  struct Added {
+    Outcome outcome = Outcome::refused;
+    const StoredMessage* message = nullptr;  // if complete; valid until the next call
+  };
+  Added add(TimePoint arrived, const wire::MessagePiece& piece);
+  // Notes that the messages before `end` exist. Returns true if that reveals a new gap.
+  bool expect(MessageIndex end);
+  // Gives up on the messages before `index`. Returns how many of them had not arrived.
+  std::uint64_t skip_to(MessageIndex index);
+  // No other member needs the messages before `stable`.
+  void set_stable(MessageIndex stable);
+
+  // Frees all stored messages. There must be no gaps.
+  void discard() { erase_before(UINT64_MAX); }
+
+  // Fills in `next` and the missing ranges.
+  void describe(wire::AckFrame& ack) const;
+  [[nodiscard]] const StoredMessage* find(MessageIndex index) const;
+  // The first complete message that is stored at or after `index`, or end().
+  [[nodiscard]] MessageIndex first_stored(MessageIndex index) const;
+  [[nodiscard]] MessageIndex next() const { return next_; }  // all before it have arrived
+  [[nodiscard]] MessageIndex end() const { return end_; }    // of the messages known to exist
+  [[nodiscard]] MessageIndex stable() const { return stable_; }
+  [[nodiscard]] bool has_gaps() const { return next_ < end_; }
+  [[nodiscard]] bool is_settled() const { return !has_gaps() && stored_.empty(); }
+
+ private:
+  struct Slot {
+    StoredMessage message;
+    bool complete = false;
+  };
+  void advance();
+  void erase_before(MessageIndex index);
+
+  std::map<MessageIndex, Slot> stored_;
+  MessageIndex next_;
+  MessageIndex end_;
+  MessageIndex stable_ = 0;
+  std::size_t& bytes_;
+};
+
+}  // namespace gossipod::swim

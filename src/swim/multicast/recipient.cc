@@ -1,0 +1,257 @@
+#include "swim/multicast/recipient.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace gossipod::swim {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr std::uint32_t initial_window = 4;  // frames, before the first ack
+constexpr Duration ack_interval = 150ms;     // between ack requests while data flows
+constexpr Duration poll_delay = 250ms;       // from the last request to a frame that only asks
+constexpr Duration ack_timeout_min = 15ms;
+constexpr Duration round_trip_max = 1s;
+constexpr Duration confirmed_backoff_max = 1s;
+constexpr Duration unconfirmed_backoff_max = 20s;  // less than multicast_retention
+// A live member that stops answering may have restarted as an older release.
+constexpr Duration confirmation_timeout = 10s;
+constexpr Duration stall_timeout = std::chrono::seconds{limits::multicast_stall_seconds};
+// A route may pass short frames and lose long ones. Retransmissions then continue at a low rate.
+constexpr std::uint32_t fruitless_repairs_max = 8;
+
+std::uint16_t wire_time(TimePoint now) {
+  return static_cast<std::uint16_t>(now.time_since_epoch() / 1ms);
+}
+
+bool is_at_or_after(std::uint32_t serial, std::uint32_t other) {
+  return serial - other < (1U << 31U);
+}
+
+}  // namespace
+
+Recipient::Recipient(IdentityRef member, std::uint32_t id, MessageIndex from,
+                     Duration initial_timeout)
+    : who{std::move(member)},
+      token_{id},
+      acked_{from},
+      fresh_{from},
+      stable_sent_{from},
+      initial_timeout_{initial_timeout},
+      window_{initial_window} {}
+
+// --- Membership
+
+void Recipient::on_return(TimePoint now) {
+  live_ = true;
+  progress_at_ = now;
+  answered_ = serial_;
+  poll_due_ = fresh_.index > acked_;
+}
+
+void Recipient::on_gone(TimePoint now) {
+  live_ = confirmed_ = awaits_ack_ = poll_due_ = stable_due_ = false;
+  timeouts_ = fruitless_repairs_ = 0;
+  window_ = initial_window;
+  progress_at_ = now;
+  timer_ = never;
+  repairs_ = {};
+  relay = {};
+}
+
+bool Recipient::holds_window(TimePoint now) const {
+  // Elapsed time alone proves nothing, because this process may have been suspended.
+  const bool unresponsive = timeouts_ >= 3 || fruitless_repairs_ >= fruitless_repairs_max;
+  return live_ && !(unresponsive && now - progress_at_ >= stall_timeout);
+}
+
+// --- Input
+
+void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window) {
+  if (!is_at_or_after(serial_, ack.serial)) return;
+  const MessageIndex next = std::min(ack.next, window.end());
+  const bool progressed = next > acked_;
+  if (progressed) {
+    acked_ = next;
+    progress_at_ = now;
+    fruitless_repairs_ = 0;
+    if (fresh_.index < acked_) fresh_ = {acked_};
+  }
+  if (!live_ || !is_at_or_after(ack.serial, answered_)) return;
+  measure(now, ack.time_ms);
+  confirmed_ = true;
+  timeouts_ = 0;
+  answered_ = ack.serial;
+  window_ = std::max<std::uint32_t>(ack.window, 1);
+  if (is_at_or_after(ack.serial, last_request_)) awaits_ack_ = false;
+  plan_repairs(now, ack, progressed);
+  if (awaits_ack_) {
+    first_requested_at_ = last_requested_at_;
+    timer_ = now + timeout();
+  } else {
+    schedule_poll(now, window);
+  }
+}
+
+void Recipient::measure(TimePoint now, std::uint16_t echoed) {
+  // The limit keeps a stall of the member from delaying later repairs for long.
+  const Duration sample = std::min<Duration>(
+      std::chrono::milliseconds{static_cast<std::uint16_t>(wire_time(now) - echoed)},
+      round_trip_max);
+  // It rises faster than it falls, because a timeout that is too short causes needless requests.
+  if (round_trip_ < Duration{0}) {
+    round_trip_ = sample;
+  } else {
+    round_trip_ += (sample - round_trip_) / (sample > round_trip_ ? 2 : 4);
+  }
+}
+
+void Recipient::plan_repairs(TimePoint now, const wire::AckFrame& ack, bool progressed) {
+  if (ack.missing().empty() || now < repair_from_) return;
+  // An ack can tell whether a retransmission arrived only if it answers a frame sent after it.
+  if (repairs_.empty() && is_at_or_after(ack.serial, last_repair_)) {
+    repairs_end_ = 0;
+    if (!progressed && ++fruitless_repairs_ >= fruitless_repairs_max) {
+      fruitless_repairs_ = fruitless_repairs_max;
+      repair_from_ = now + poll_delay;
+    }
+  }
+  if (repairs_.empty()) repair_offset_ = 0;
+  for (const wire::IndexRange& missing : ack.missing()) {
+    const wire::IndexRange range{std::max({missing.begin, repairs_end_, acked_}),
+                                 std::min(missing.end, fresh_.index)};
+    if (range.begin >= range.end) continue;
+    repairs_.insert(repairs_.begin(), range);
+    repairs_end_ = range.end;
+  }
+}
+
+bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
+  if (poll_due_) {
+    timer_ = never;  // the request will set it
+    return false;
+  }
+  // An older release never answers. Once no message is left for it, the requests only serve to
+  // report missed messages, and become ever rarer.
+  if (awaits_ack_ && !confirmed_ && timeouts_ >= 3) {
+    const Duration rarely = window.empty() ? (last_requested_at_ - first_requested_at_) / 2 : 0s;
+    timer_ = last_requested_at_ + std::max(timeout(), rarely);
+  }
+  if (timer_ > now) return false;
+  timer_ = never;
+  if (awaits_ack_) ++timeouts_;
+  const bool silent = timeouts_ >= 3 && now - first_requested_at_ >= confirmation_timeout;
+  if (silent || (timeouts_ >= 2 && probably_unsupported_)) confirmed_ = false;
+  poll_due_ = true;
+  return awaits_ack_;
+}
+
+Duration Recipient::timeout() const {
+  const Duration first =
+      round_trip_ < Duration{0} ? initial_timeout_ : 2 * round_trip_ + ack_timeout_min;
+  // It doubles with every second timeout, because loss is likelier than congestion.
+  const bool fast = probably_unsupported_ && !confirmed_;
+  const std::uint32_t doublings = std::min(fast ? 3 + timeouts_ : timeouts_ / 2, 16U);
+  const Duration most = confirmed_ ? confirmed_backoff_max : unconfirmed_backoff_max;
+  return std::max(first, std::min(first * (1 << doublings), most));
+}
+
+void Recipient::schedule_poll(TimePoint now, const SendWindow& window) {
+  const bool outstanding = acked_ < std::max(fresh_.index, window.begin()) || answered_ != serial_;
+  timer_ = outstanding && acked_ < window.end()
+               ? std::max(last_requested_at_ + poll_delay, now + ack_timeout_min)
+               : never;
+}
+
+// --- Output
+
+bool Recipient::is_window_open() const { return serial_ - answered_ < window_; }
+
+MessageIndex Recipient::send_limit(const SendWindow& window, MessageIndex released) const {
+  return std::min(released, std::max(acked_, window.begin()) + limits::multicast_reorder_max);
+}
+
+bool Recipient::has_frame(const SendWindow& window, MessageIndex released) const {
+  if (!live_) return false;
+  if (poll_due_ || stable_due_) return true;
+  const bool unsent = fresh_.index < send_limit(window, released);
+  if (is_window_open()) return unsent || !repairs_.empty();
+  return !awaits_ack_ && (unsent || !repairs_.empty());  // only an ack can open it
+}
+
+void Recipient::announce_stable(MessageIndex stable) {
+  if (confirmed_ && acked_ == stable && stable_sent_ < stable) stable_due_ = true;
+}
+
+std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::DataFrame header,
+                             const SendWindow& window, MessageIndex released) {
+  const bool idle = acked_ == fresh_.index && fresh_.offset == 0 && !awaits_ack_;
+  if (idle) progress_at_ = now;
+  const bool open = is_window_open();
+  header.token = token_;
+  header.serial = ++serial_;
+  header.time_ms = wire_time(now);
+  header.base = acked_;
+  header.floor = std::max(acked_, window.begin());
+  header.lost_age_ms = to_wire_milliseconds(now - window.last_dropped());
+  if (fresh_.index < header.floor) fresh_ = {header.floor};
+  header.sent = fresh_.index;
+  header.stable = stable_sent_ = std::min(header.stable, acked_);
+  frame.write(header);
+
+  const bool repairs = open && !repairs_.empty();
+  const std::size_t retransmitted = repairs ? add_repairs(now, frame, window) : 0;
+  const MessageIndex limit = send_limit(window, released);
+  while (open && repairs_.empty() && fresh_.index < limit &&
+         fresh_.add_to(frame, now, window[fresh_.index])) {
+  }
+
+  stable_due_ = false;
+  const bool polls = std::exchange(poll_due_, false);
+  if (acked_ >= released && !polls) {  // it only announces `stable`
+    answered_ = serial_;
+    return 0;
+  }
+  const bool request = polls || !open || (repairs && repairs_.empty()) ||
+                       (!confirmed_ && !awaits_ack_) || last_requested_at_ <= now - ack_interval ||
+                       2 * (serial_ - last_request_) >= window_;
+  if (request) {
+    frame.request_ack();
+    on_request(now);
+  } else if (!awaits_ack_) {
+    schedule_poll(now, window);
+  }
+  return retransmitted;
+}
+
+std::size_t Recipient::add_repairs(TimePoint now, wire::FrameWriter& frame,
+                                   const SendWindow& window) {
+  last_repair_ = serial_;
+  std::size_t added = 0;
+  while (!repairs_.empty()) {
+    wire::IndexRange& range = repairs_.back();
+    const MessageIndex floor = std::max(acked_, window.begin());
+    SendPosition position =
+        range.begin < floor ? SendPosition{floor} : SendPosition{range.begin, repair_offset_};
+    while (position.index < range.end && position.add_to(frame, now, window[position.index])) {
+      ++added;
+    }
+    range.begin = position.index;
+    repair_offset_ = position.offset;
+    if (range.begin < range.end) break;
+    repairs_.pop_back();
+  }
+  return added;
+}
+
+void Recipient::on_request(TimePoint now) {
+  last_request_ = serial_;
+  last_requested_at_ = now;
+  if (!awaits_ack_) first_requested_at_ = now;
+  if (!awaits_ack_ || timer_ == never) timer_ = now + timeout();
+  awaits_ack_ = true;
+}
+
+}  // namespace gossipod::swim

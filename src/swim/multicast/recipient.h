@@ -1,0 +1,110 @@
+// Recipient: the origin's state for one member: what it has acknowledged, what to retransmit, how
+// many frames may be in flight, and when to ask for an ack.
+//
+// A timeout never retransmits data. It sends an empty frame that requests an ack, and the ack lists
+// the missing messages. A member that does not implement multicast therefore gets only a few frames
+// with data, and then empty ones at a decreasing rate.
+#pragma once
+
+#include <gossipod/swim/identity.h>
+
+#include <cstdint>
+#include <vector>
+
+#include "swim/multicast/send_window.h"
+
+namespace gossipod::swim {
+
+class Recipient {
+ public:
+  // The member is owed the messages from `from` on. `initial_timeout` applies until the first
+  // round-trip time is known.
+  Recipient(IdentityRef member, std::uint32_t id, MessageIndex from, Duration initial_timeout);
+
+  // --- Membership
+  // The member was gone and is back, possibly as another process of another release.
+  void on_return(TimePoint now);
+  void on_gone(TimePoint now);
+  // Its last ping or ack had no digest, so it probably does not implement multicast.
+  void set_probably_unsupported(bool probably) { probably_unsupported_ = probably; }
+
+  // --- Input
+  void on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window);
+  // Returns true if an ack has just become overdue.
+  bool on_deadline(TimePoint now, const SendWindow& window);
+  [[nodiscard]] TimePoint next_deadline() const { return timer_; }
+
+  // --- Output. Messages before `released` may be sent, and `stable` is as in wire::DataFrame.
+  [[nodiscard]] bool has_frame(const SendWindow& window, MessageIndex released) const;
+  // Requests a frame that reports that all members have the member's messages.
+  void announce_stable(MessageIndex stable);
+  // Completes `header` and writes the frame. Returns the number of retransmitted messages.
+  std::size_t write(TimePoint now, wire::FrameWriter& frame, wire::DataFrame header,
+                    const SendWindow& window, MessageIndex released);
+
+  // --- Queries
+  [[nodiscard]] std::uint32_t token() const { return token_; }
+  [[nodiscard]] MessageIndex acked() const { return acked_; }
+  [[nodiscard]] bool is_live() const { return live_; }
+  [[nodiscard]] TimePoint gone_since() const { return progress_at_; }  // if not live
+  [[nodiscard]] std::uint32_t timeouts() const { return timeouts_; }
+  // True if it has sent an ack, and so implements multicast.
+  [[nodiscard]] bool is_confirmed() const { return confirmed_; }
+  // True if it is live and may be reachable only by gossip.
+  [[nodiscard]] bool needs_gossip() const {
+    return live_ && !confirmed_ && (probably_unsupported_ || timeouts_ >= 3);
+  }
+  // True if the origin refuses new messages rather than drop those that this member lacks.
+  [[nodiscard]] bool holds_window(TimePoint now) const;
+
+  IdentityRef who;
+  MemberIndex row;               // valid while it is live and the member table is unchanged
+  IdentityRef relay;             // the member that forwards its frames, if any
+  TimePoint relay_until{};       // when the direct route is tried again
+  MessageIndex gossip_from = 0;  // the first message that it needs by gossip, if it needs any
+  bool queued = false;           // in the outbox's queue of members with a frame
+
+ private:
+  [[nodiscard]] Duration timeout() const;
+  [[nodiscard]] bool is_window_open() const;
+  [[nodiscard]] MessageIndex send_limit(const SendWindow& window, MessageIndex released) const;
+  void measure(TimePoint now, std::uint16_t echoed);
+  void plan_repairs(TimePoint now, const wire::AckFrame& ack, bool progressed);
+  std::size_t add_repairs(TimePoint now, wire::FrameWriter& frame, const SendWindow& window);
+  void on_request(TimePoint now);
+  void schedule_poll(TimePoint now, const SendWindow& window);
+
+  std::uint32_t token_;
+  MessageIndex acked_;
+  SendPosition fresh_;                     // the first message that was never sent
+  std::vector<wire::IndexRange> repairs_;  // descending
+  std::uint32_t repair_offset_ = 0;        // within the first message of repairs_.back()
+  MessageIndex repairs_end_ = 0;           // missing messages before it are being retransmitted
+  MessageIndex stable_sent_;
+
+  // Serial numbers of frames. They wrap around.
+  std::uint32_t serial_ = 0;        // the last one sent
+  std::uint32_t answered_ = 0;      // the last one that an ack echoed
+  std::uint32_t last_repair_ = 0;   // the last one with a retransmission
+  std::uint32_t last_request_ = 0;  // the last one that requested an ack
+
+  TimePoint first_requested_at_{};  // the oldest unanswered request
+  TimePoint last_requested_at_ = TimePoint::min();
+  TimePoint progress_at_{};  // since when it has had unacknowledged messages without progress
+  TimePoint repair_from_{};  // no retransmissions before this time
+  TimePoint timer_ = never;
+  Duration initial_timeout_;
+  Duration round_trip_{-1};  // smoothed; negative until measured
+  std::uint32_t timeouts_ = 0;
+  std::uint32_t fruitless_repairs_ = 0;
+  std::uint32_t window_;  // frames
+
+  bool live_ = true;
+  bool confirmed_ = false;
+  bool probably_unsupported_ = false;
+  bool awaits_ack_ = false;
+  bool poll_due_ = false;
+  bool stable_due_ = false;
+};
+
+}  // namespace gossipod::swim

@@ -1,0 +1,72 @@
+#include "swim/multicast/recipients.h"
+
+#include <algorithm>
+
+namespace gossipod::swim {
+
+Recipients::Recipients(const Context& context, const MemberTable& table, const Reconnect& failed)
+    : context_{context}, table_{table} {
+  for (const Reconnect::Lost& lost : failed.all()) add(lost.who, 0).on_gone(lost.since);
+}
+
+Recipient& Recipients::add(const IdentityRef& member, MessageIndex from) {
+  const Duration initial_timeout =
+      std::max<Duration>(context_.config.gossip_interval / 8, std::chrono::milliseconds{10});
+  return all_.emplace_back(member, ++last_token_, from, initial_timeout);
+}
+
+void Recipients::update(TimePoint now, const SendWindow& window) {
+  epoch_ = table_.epoch();
+  // Members without multicast get as many past messages as RecentBroadcasts would give them.
+  constexpr MessageIndex gossiped_to_newcomers = 16;
+  const MessageIndex gossip_from = window.end() - std::min(window.end(), gossiped_to_newcomers);
+
+  std::vector<bool> known(table_.slots());
+  std::erase_if(all_, [&](Recipient& one) {
+    const auto member = table_.find(one.who->name());
+    if (member && (table_[*member].state == MemberState::left || known[member->value()]))
+      return true;
+    if (member) known[member->value()] = true;
+    if (!member || is_gone(table_[*member].state)) {
+      if (one.is_live()) one.on_gone(now);
+      return false;
+    }
+    one.row = *member;
+    one.who = table_[*member].identity;
+    if (!one.is_live()) {
+      one.on_return(now);
+      one.gossip_from = gossip_from;
+    }
+    return false;
+  });
+
+  const MessageIndex from = window.first_accepted_after(now - join_grace);
+  for (const MemberIndex member : table_.order()) {
+    const Row& row = table_[member];
+    if (known[member.value()] || member == context_.self || row.state == MemberState::left)
+      continue;
+    Recipient& added = add(row.identity, from);
+    if (is_gone(row.state)) added.on_gone(now);
+    added.row = member;
+    added.gossip_from = gossip_from;
+    added.set_probably_unsupported(row.compares == Row::Compares::no);
+  }
+  live_ = static_cast<std::size_t>(std::ranges::count_if(all_, &Recipient::is_live));
+  forget_oldest_dead();
+}
+
+void Recipients::forget_oldest_dead() {
+  std::size_t dead = all_.size() - live_;
+  std::erase_if(all_, [&](const Recipient& one) {
+    if (one.is_live() || dead <= limits::lost_members_max) return false;
+    --dead;
+    return true;
+  });
+}
+
+Recipient* Recipients::find(std::uint32_t token) {
+  const auto found = std::ranges::lower_bound(all_, token, {}, &Recipient::token);
+  return found != all_.end() && found->token() == token ? &*found : nullptr;
+}
+
+}  // namespace gossipod::swim

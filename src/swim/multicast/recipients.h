@@ -1,0 +1,44 @@
+// Recipients: one Recipient for each other member, kept in step with the member table. A dead
+// member keeps its position, so that it can catch up if it returns.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "swim/context.h"
+#include "swim/members/member_table.h"
+#include "swim/multicast/recipient.h"
+#include "swim/sync/reconnect.h"
+
+namespace gossipod::swim {
+
+class Recipients {
+ public:
+  // A new member gets the messages of this last period. It may have joined before this node knew.
+  static constexpr Duration join_grace = std::chrono::seconds{5};
+
+  // Members that have already failed are included, so that they learn what they miss.
+  Recipients(const Context& context, const MemberTable& table, const Reconnect& failed);
+
+  [[nodiscard]] bool is_current() const { return epoch_ == table_.epoch(); }
+  // Adds new members and notes departures. It invalidates pointers to recipients.
+  void update(TimePoint now, const SendWindow& window);
+
+  [[nodiscard]] Recipient* find(std::uint32_t token);
+  [[nodiscard]] std::vector<Recipient>& all() { return all_; }
+  [[nodiscard]] const std::vector<Recipient>& all() const { return all_; }
+  [[nodiscard]] std::size_t live() const { return live_; }
+
+ private:
+  Recipient& add(const IdentityRef& member, MessageIndex from);
+  void forget_oldest_dead();
+
+  const Context& context_;
+  const MemberTable& table_;
+  std::vector<Recipient> all_;  // by token
+  std::uint64_t epoch_ = UINT64_MAX;
+  std::uint32_t last_token_ = 0;
+  std::size_t live_ = 0;
+};
+
+}  // namespace gossipod::swim

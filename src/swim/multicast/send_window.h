@@ -1,0 +1,49 @@
+// SendWindow: the consecutive messages of this node's session that it can still transmit.
+#pragma once
+
+#include <algorithm>
+#include <deque>
+#include <utility>
+
+#include "swim/multicast/stored_message.h"
+
+namespace gossipod::swim {
+
+class SendWindow {
+ public:
+  [[nodiscard]] MessageIndex begin() const { return begin_; }
+  [[nodiscard]] MessageIndex end() const { return begin_ + messages_.size(); }
+  [[nodiscard]] bool empty() const { return messages_.empty(); }
+  [[nodiscard]] const StoredMessage& operator[](MessageIndex index) const {
+    return messages_[index - begin_];
+  }
+  [[nodiscard]] StoredMessage& operator[](MessageIndex index) { return messages_[index - begin_]; }
+  [[nodiscard]] bool has_room(std::size_t size) const {
+    return bytes_ + StoredMessage::cost(size) <= limits::multicast_window_bytes;
+  }
+  // When the message before begin() was accepted.
+  [[nodiscard]] TimePoint last_dropped() const { return last_dropped_; }
+  [[nodiscard]] MessageIndex first_accepted_after(TimePoint time) const {
+    const auto found = std::ranges::upper_bound(messages_, time, {}, &StoredMessage::accepted);
+    return begin_ + static_cast<MessageIndex>(found - messages_.begin());
+  }
+
+  void push(StoredMessage message) {
+    bytes_ += StoredMessage::cost(message.payload.size());
+    messages_.push_back(std::move(message));
+  }
+  void drop_oldest() {
+    bytes_ -= StoredMessage::cost(messages_.front().payload.size());
+    last_dropped_ = messages_.front().accepted;
+    messages_.pop_front();
+    ++begin_;
+  }
+
+ private:
+  std::deque<StoredMessage> messages_;
+  MessageIndex begin_ = 0;
+  std::size_t bytes_ = 0;
+  TimePoint last_dropped_{};
+};
+
+}  // namespace gossipod::swim

@@ -1,0 +1,209 @@
+#include "wire/multicast_frame.h"
+
+#include <gossipod/limits.h>
+#include <gossipod/wire/message.h>
+
+#include <algorithm>
+
+namespace gossipod::wire {
+namespace {
+
+enum FrameType : std::uint8_t { data_frame = 0, ack_frame = 1, relay_frame = 2 };
+constexpr std::uint8_t flag_wants_ack = 1, flag_relayed = 2, flag_from_peer = 4;
+constexpr std::uint8_t piece_content = 3, piece_has_lifetime = 4, piece_is_fragment = 8;
+constexpr std::uint8_t flags_max = 0x7f;
+// No sum of the indices and distances in a frame can overflow.
+constexpr MessageIndex message_index_max = MessageIndex{1} << 48U;
+constexpr std::uint64_t piece_step_max = UINT32_MAX;
+
+// A nack with the single field "F", up to the 16-bit length of its value.
+constexpr std::array<std::uint8_t, 7> nack_prefix{
+    static_cast<std::uint8_t>(Type::nack), 0x81, 0xa1, 'F', 0xda, 0, 0};
+
+std::uint32_t read_u32(Reader& in) {
+  return static_cast<std::uint32_t>(in.unsigned_integer(UINT32_MAX));
+}
+
+std::uint16_t read_u16(Reader& in) {
+  return static_cast<std::uint16_t>(in.unsigned_integer(UINT16_MAX));
+}
+
+Endpoint read_endpoint(Reader& in) {
+  const Bytes address = in.blob();
+  const std::uint16_t port = read_u16(in);
+  const auto endpoint = Endpoint::from_address(address, port);
+  if (!endpoint) in.reject();
+  return endpoint.value_or(Endpoint{});
+}
+
+void write_endpoint(Writer& out, const Endpoint& endpoint) {
+  out.blob(endpoint.address()).unsigned_integer(endpoint.port);
+}
+
+DataFrame read_data_frame(Reader& in, Bytes bytes) {
+  DataFrame frame;
+  const std::uint64_t flags = in.unsigned_integer(flags_max);
+  frame.wants_ack = (flags & flag_wants_ack) != 0;
+  frame.relayed = (flags & flag_relayed) != 0;
+  frame.from_peer = (flags & flag_from_peer) != 0;
+  frame.session = in.unsigned_integer(UINT64_MAX);
+  frame.origin = read_endpoint(in);
+  frame.token = read_u32(in);
+  frame.serial = read_u32(in);
+  frame.time_ms = read_u16(in);
+  frame.base = in.unsigned_integer(message_index_max);
+  frame.stable = frame.base - in.unsigned_integer(frame.base);
+  frame.floor = frame.base + in.unsigned_integer(message_index_max);
+  frame.sent = frame.floor + in.unsigned_integer(message_index_max);
+  if (frame.floor > frame.base) frame.lost_age_ms = read_u32(in);
+  if (!in.ok()) return frame;
+  frame.pieces = bytes.subspan(in.consumed());
+  MessagePieces pieces{frame};
+  while (pieces.next()) {
+  }
+  if (!pieces.ok()) in.reject();
+  return frame;
+}
+
+AckFrame read_ack_frame(Reader& in, Bytes bytes) {
+  AckFrame frame;
+  frame.relayed = (in.unsigned_integer(flags_max) & flag_relayed) != 0;
+  frame.session = in.unsigned_integer(UINT64_MAX);
+  frame.token = read_u32(in);
+  frame.serial = read_u32(in);
+  frame.time_ms = read_u16(in);
+  frame.window = static_cast<std::uint8_t>(in.unsigned_integer(UINT8_MAX));
+  frame.next = in.unsigned_integer(message_index_max);
+  MessageIndex at = frame.next;
+  while (in.ok() && in.consumed() < bytes.size() && frame.range_count < AckFrame::ranges_max) {
+    const MessageIndex begin = at + in.unsigned_integer(message_index_max);
+    at = begin + in.unsigned_integer(message_index_max);
+    frame.ranges[frame.range_count++] = {begin, at};
+  }
+  return frame;
+}
+
+void write_piece_head(Writer& out, const MessagePiece& piece, MessageIndex previous,
+                      bool fragment) {
+  out.unsigned_integer(static_cast<std::uint8_t>(piece.content) |
+                       (piece.lifetime_ms != 0 ? piece_has_lifetime : 0U) |
+                       (fragment ? piece_is_fragment : 0U));
+  out.unsigned_integer(piece.index - previous).unsigned_integer(piece.age_ms);
+  if (piece.lifetime_ms != 0) out.unsigned_integer(piece.lifetime_ms);
+  if (fragment) out.unsigned_integer(piece.size).unsigned_integer(piece.offset);
+}
+
+// The most that a piece needs besides its bytes.
+std::size_t piece_overhead(const MessagePiece& piece, MessageIndex previous, bool fragment) {
+  constexpr std::size_t length_bytes_max = 3;
+  Writer counter{{}};
+  write_piece_head(counter, piece, previous, fragment);
+  return counter.needed() + length_bytes_max;
+}
+
+}  // namespace
+
+std::optional<Frame> decode_frame(Bytes frame) {
+  Reader in{frame};
+  std::optional<Frame> decoded;
+  const std::uint64_t type = in.unsigned_integer(relay_frame);
+  if (type == data_frame) {
+    decoded = read_data_frame(in, frame);
+  } else if (type == ack_frame) {
+    decoded = read_ack_frame(in, frame);
+  } else {
+    const Endpoint to = read_endpoint(in);
+    const Bytes inner = in.ok() ? frame.subspan(in.consumed()) : Bytes{};
+    if (inner.empty() || inner[0] > ack_frame) return std::nullopt;
+    decoded = RelayFrame{to, inner};
+  }
+  return in.ok() ? decoded : std::nullopt;
+}
+
+std::optional<MessagePiece> MessagePieces::next() {
+  if (!in_.ok() || in_.consumed() == size_) return std::nullopt;
+  MessagePiece piece;
+  const std::uint64_t flags = in_.unsigned_integer(flags_max);
+  piece.content = static_cast<Content>(flags & piece_content);
+  previous_ += in_.unsigned_integer(piece_step_max);
+  piece.index = previous_;
+  piece.age_ms = read_u32(in_);
+  if ((flags & piece_has_lifetime) != 0) piece.lifetime_ms = read_u32(in_);
+  const bool fragment = (flags & piece_is_fragment) != 0;
+  if (fragment) {
+    piece.size = static_cast<std::uint32_t>(in_.unsigned_integer(limits::datagram_bytes_max));
+    piece.offset = static_cast<std::uint32_t>(in_.unsigned_integer(piece.size));
+  }
+  piece.bytes = in_.blob();
+  if (!fragment) piece.size = static_cast<std::uint32_t>(piece.bytes.size());
+  if (piece.content > Content::expired || piece.bytes.size() > piece.size - piece.offset) {
+    in_.reject();
+  }
+  return in_.ok() ? std::optional{piece} : std::nullopt;
+}
+
+FrameWriter::FrameWriter(MutableBytes out, const std::optional<Endpoint>& relay_to)
+    : buffer_{out}, out_{out} {
+  out_.raw(nack_prefix);
+  if (relay_to) write_endpoint(out_.byte(relay_frame), *relay_to);
+}
+
+void FrameWriter::write(const AckFrame& frame) {
+  out_.byte(ack_frame).byte(frame.relayed ? flag_relayed : 0).unsigned_integer(frame.session);
+  out_.unsigned_integer(frame.token).unsigned_integer(frame.serial).unsigned_integer(frame.time_ms);
+  out_.unsigned_integer(frame.window).unsigned_integer(frame.next);
+  MessageIndex at = frame.next;
+  for (const IndexRange& range : frame.missing()) {
+    out_.unsigned_integer(range.begin - at).unsigned_integer(range.end - range.begin);
+    at = range.end;
+  }
+}
+
+void FrameWriter::write(const DataFrame& frame) {
+  flags_at_ = out_.byte(data_frame).size();
+  out_.unsigned_integer((frame.wants_ack ? flag_wants_ack : 0U) |
+                        (frame.relayed ? flag_relayed : 0U) |
+                        (frame.from_peer ? flag_from_peer : 0U));
+  write_endpoint(out_.unsigned_integer(frame.session), frame.origin);
+  out_.unsigned_integer(frame.token).unsigned_integer(frame.serial).unsigned_integer(frame.time_ms);
+  out_.unsigned_integer(frame.base)
+      .unsigned_integer(frame.base - frame.stable)
+      .unsigned_integer(frame.floor - frame.base);
+  out_.unsigned_integer(frame.sent - frame.floor);
+  if (frame.floor > frame.base) out_.unsigned_integer(frame.lost_age_ms);
+  previous_ = frame.floor;
+}
+
+void FrameWriter::request_ack() {
+  if (out_.ok()) buffer_[flags_at_] |= flag_wants_ack;
+}
+
+std::optional<std::uint32_t> FrameWriter::add(MessagePiece message, std::uint32_t offset) {
+  if (!out_.ok()) return std::nullopt;
+  const std::size_t room = buffer_.size() - out_.size();
+  message.size = static_cast<std::uint32_t>(message.bytes.size());
+  message.offset = offset;
+  const bool fragment =
+      offset != 0 || piece_overhead(message, previous_, false) + message.size > room;
+  Bytes bytes = message.bytes.subspan(offset);
+  if (fragment) {
+    const std::size_t overhead = piece_overhead(message, previous_, true);
+    if (has_pieces_ || overhead >= room) return std::nullopt;
+    bytes = bytes.first(std::min(bytes.size(), room - overhead));
+  }
+  write_piece_head(out_, message, previous_, fragment);
+  out_.bin(bytes);
+  previous_ = message.index;
+  has_pieces_ = true;
+  return offset + static_cast<std::uint32_t>(bytes.size());
+}
+
+std::size_t FrameWriter::finish() {
+  if (!out_.ok()) return 0;
+  const std::size_t length = out_.size() - nack_prefix.size();
+  buffer_[nack_prefix.size() - 2] = static_cast<std::uint8_t>(length >> 8U);
+  buffer_[nack_prefix.size() - 1] = static_cast<std::uint8_t>(length);
+  return out_.size();
+}
+
+}  // namespace gossipod::wire

@@ -1,0 +1,343 @@
+// The delivery contract of docs/delivery.md for broadcasts, in virtual time.
+#include "schedules/delivery.h"
+
+#include <gossipod/limits.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/rng.h"
+#include "schedules/generator.h"
+#include "world.h"
+
+namespace gossipod::sim {
+namespace {
+
+using namespace std::chrono_literals;
+
+class Delivery : public testing::Test {
+ protected:
+  void start(const WorldOptions& options, std::uint64_t seed = 1) {
+    world = std::make_unique<World>(seed, options);
+    world->start_all_joined();
+    ASSERT_TRUE(world->until([&] { return world->settled(); }, 2min));
+    world->run_for(10s);
+    senders.clear();
+  }
+
+  // The payload starts with the message's number, and the rest is incompressible.
+  bool send(std::size_t sender, std::size_t size = 100) {
+    std::string data = std::to_string(senders.size()) + " ";
+    while (data.size() < size) data.push_back(static_cast<char>(rng.next()));
+    if (!world->broadcast(sender, data)) return false;
+    senders.push_back(sender);
+    return true;
+  }
+
+  // The members before `members` take turns.
+  void send_at_rate(int per_second, Duration span, std::size_t members) {
+    const std::int64_t count = span * per_second / 1s;
+    for (std::int64_t i = 0; i < count; ++i) {
+      ASSERT_TRUE(send(senders.size() % members)) << "refused message " << i;
+      world->run_for(Duration{1s} / per_second);
+    }
+  }
+
+  // How many of the other members' messages the member lacks. It must not have any twice.
+  std::size_t lacking(std::size_t member) {
+    std::vector<int> times(senders.size());
+    for (const Received& one : world->received()) {
+      if (one.by == member) ++times[std::stoul(one.data)];
+    }
+    std::size_t count = 0;
+    std::size_t surplus = 0;
+    for (std::size_t message = 0; message < times.size(); ++message) {
+      const int due = senders[message] == member ? 0 : 1;
+      if (times[message] < due) ++count;
+      if (times[message] > due) ++surplus;
+    }
+    EXPECT_EQ(surplus, 0U) << "duplicates at member " << member;
+    return count;
+  }
+
+  void expect_exactly_once() {
+    for (std::size_t member = 0; member < world->size(); ++member) {
+      EXPECT_EQ(world->runs(member) ? lacking(member) : 0, 0U) << "member " << member;
+    }
+    EXPECT_TRUE(world->missed().empty());
+  }
+
+  std::uint64_t total(Counter counter) {
+    std::uint64_t sum = 0;
+    for (std::size_t member = 0; member < world->size(); ++member) {
+      if (world->runs(member)) sum += world->counter(member, counter);
+    }
+    return sum;
+  }
+
+  std::uint64_t reported_by(std::size_t member) {
+    std::uint64_t sum = 0;
+    for (const Missed& notice : world->missed()) sum += notice.by == member ? notice.count : 0;
+    return sum;
+  }
+
+  void expect_efficient_at(int per_second, Duration span) {
+    const std::uint64_t before = total(Counter::packets_sent_bytes);
+    send_at_rate(per_second, span, world->size());
+    world->run_for(2s);
+    expect_exactly_once();
+    const std::uint64_t sent = total(Counter::packets_sent_bytes) - before;
+    EXPECT_LE(sent, 2 * 100 * world->received().size());
+    EXPECT_EQ(world->false_positives(), 0U);
+    RecordProperty("bytes_per_delivery", std::to_string(sent / world->received().size()));
+  }
+
+  std::unique_ptr<World> world;
+  std::vector<std::size_t> senders;  // by message
+  Rng rng{7};
+};
+
+TEST_F(Delivery, MoreBroadcastsThanGossipCanDeduplicate) {
+  start({.members = 3});
+  send_at_rate(250, 20s, 1);
+  world->run_for(1s);
+  expect_exactly_once();
+}
+
+TEST_F(Delivery, TwoThousandPerSecondAmongTen) {
+  start({.members = 10});
+  expect_efficient_at(2'000, 3s);
+}
+
+TEST_F(Delivery, TwentyThousandPerSecondAmongTen) {
+  start({.members = 10});
+  expect_efficient_at(20'000, 1s);
+}
+
+TEST_F(Delivery, AThousandPerSecondAmongFiftyWithLoss) {
+  start({.members = 50});
+  world->set_weather({.loss_per_thousand = 50});
+  expect_efficient_at(1'000, 3s);
+}
+
+TEST_F(Delivery, SurvivesHeavyLossDuplicationAndReordering) {
+  start({.members = 6});
+  world->set_weather(
+      {.latency_max = 30ms, .loss_per_thousand = 300, .duplicate_per_thousand = 200});
+  send_at_rate(1'000, 3s, 6);
+  world->run_for(20s);
+  expect_exactly_once();
+  EXPECT_GT(total(Counter::broadcasts_retransmitted), 0U);
+}
+
+TEST_F(Delivery, KeepsUpOverLongRoundTrips) {
+  start({.members = 5, .network = NetworkType::wan});
+  world->set_weather({.latency_min = 100ms, .latency_max = 101ms, .loss_per_thousand = 10});
+  send_at_rate(2'000, 5s, 5);
+  world->run_for(3s);
+  expect_exactly_once();
+}
+
+TEST_F(Delivery, AdaptsWhenTheRoundTripTimeJumps) {
+  start({.members = 3, .network = NetworkType::wan});
+  send_at_rate(100, 1s, 1);
+  world->set_weather({.latency_min = 900ms, .latency_max = 1s});
+  const std::uint64_t before = world->counter(0, Counter::packets_sent);
+  send_at_rate(10, 60s, 1);
+  world->run_for(5s);
+  expect_exactly_once();
+  EXPECT_LE(world->counter(0, Counter::packets_sent) - before, 2U * 700);
+}
+
+TEST_F(Delivery, ABroadcastReaches137MembersWithinTwoMilliseconds) {
+  start({.members = 137});
+  for (std::size_t sender = 0; sender < 5; ++sender) {
+    ASSERT_TRUE(send(sender));
+    world->run_for(2ms);
+    expect_exactly_once();
+  }
+}
+
+TEST_F(Delivery, TheLargestBroadcastArrivesInFragmentsUnderLoss) {
+  start({.members = 4});
+  world->set_weather({.loss_per_thousand = 200});
+  for (int i = 0; i < 200; ++i) ASSERT_TRUE(send(0, limits::packet_bytes - limits::crc_bytes - 39));
+  world->run_for(20s);
+  expect_exactly_once();
+}
+
+TEST_F(Delivery, ARelayBypassesABrokenLinkInEitherDirection) {
+  for (const bool forward : {true, false}) {
+    start({.members = 4});
+    world->cut(forward ? 0 : 3, forward ? 3 : 0);
+    send_at_rate(2'000, 5s, 1);
+    world->run_for(500ms);
+    expect_exactly_once();
+  }
+}
+
+TEST_F(Delivery, ReceiversCompleteTheMessagesOfACrashedSender) {
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    start({.members = 20}, seed);
+    ASSERT_TRUE(send(0));
+    world->run_for(1s);
+    for (std::size_t member = 2; member < 20; ++member) world->cut(0, member);
+    for (int i = 0; i < 10; ++i) ASSERT_TRUE(send(0, 1'350));
+    world->run_for(5ms);
+    world->kill(0);
+    world->run_for(10s);
+    expect_exactly_once();
+  }
+}
+
+TEST_F(Delivery, AMemberCatchesUpAfterAShortPartition) {
+  start({.members = 5});
+  world->split(4);
+  send_at_rate(100, 15s, 4);
+  ASSERT_EQ(world->sees(0, 4), MemberState::dead);
+  world->heal();
+  ASSERT_TRUE(world->until([&] { return world->settled(); }, 12s));
+  world->run_for(2s);
+  expect_exactly_once();
+}
+
+TEST_F(Delivery, AMemberIsToldWhatItMissedInALongPartition) {
+  start({.members = 5});
+  world->split(4);
+  send_at_rate(10, 10s, 4);
+  world->run_for(5min);
+  world->heal();
+  ASSERT_TRUE(world->until([&] { return world->settled(); }, 5min));
+  world->run_for(5s);
+  EXPECT_EQ(lacking(4), 100U);
+  EXPECT_EQ(reported_by(4), 100U);
+  EXPECT_EQ(world->counter(4, Counter::broadcasts_missed), 100U);
+}
+
+TEST_F(Delivery, AMemberThatFailedBeforeTheFirstBroadcastIsToldToo) {
+  for (const Duration outage : {Duration{15s}, Duration{5min}}) {  // the second is reaped
+    start({.members = 5});
+    world->split(4);
+    world->run_for(outage);
+    ASSERT_TRUE(send(0));
+    world->run_for(1min);
+    world->heal();
+    ASSERT_TRUE(world->until([&] { return world->settled(); }, 5min));
+    world->run_for(5s);
+    EXPECT_EQ(reported_by(4), 1U);
+  }
+}
+
+TEST_F(Delivery, AMemberThatOnlyTcpKeptAliveIsToldWhatItMissed) {
+  start({.members = 3});
+  world->deafen(2);
+  ASSERT_TRUE(send(0));
+  world->run_for(10min);
+  world->heal();
+  world->run_for(6min);
+  EXPECT_EQ(reported_by(2), 1U);
+}
+
+TEST_F(Delivery, ARestartedMemberGetsOnlyNewMessagesAndNoNotice) {
+  start({.members = 3});
+  ASSERT_TRUE(send(0));
+  world->kill(2);
+  send_at_rate(10, 40s, 1);
+  world->forget_received();
+  world->start(2);
+  world->join(2, 1);
+  ASSERT_TRUE(send(0));  // before the sender knows of the restart
+  world->run_for(5s);
+  EXPECT_EQ(lacking(2), senders.size() - 1);
+  EXPECT_TRUE(world->missed().empty());
+}
+
+TEST_F(Delivery, AnUnresponsiveMemberHoldsUpASenderOnlyBriefly) {
+  start({.members = 3});
+  ASSERT_TRUE(send(0));
+  world->run_for(1s);
+  world->deafen(2);  // TCP pings keep it alive
+  const TimePoint began = world->now();
+  while (send(0, 1'000)) world->run_for(200us);
+  EXPECT_LE(senders.size() * 1'000, limits::multicast_window_bytes);
+  ASSERT_TRUE(world->until([&] { return send(0, 1'000); }, 10s));
+  EXPECT_LE(world->now() - began, 7s);
+  for (int i = 0; i < 2'000; ++i, world->run_for(1ms)) ASSERT_TRUE(send(0, 1'000));
+  world->heal();
+  world->run_for(25s);
+  EXPECT_EQ(lacking(1), 0U);
+  EXPECT_GT(lacking(2), 0U);
+  EXPECT_EQ(reported_by(2), lacking(2));
+}
+
+TEST_F(Delivery, TheBandwidthBudgetLimitsTheTrafficAndNothingAcceptedIsLost) {
+  constexpr std::uint32_t budget = 100'000;
+  start({.members = 5,
+         .configure = [](std::size_t, Config& config) { config.broadcast_bandwidth = budget; }});
+  const std::uint64_t before = world->counter(0, Counter::packets_sent_bytes);
+  for (int i = 0; i < 10'000; ++i, world->run_for(1ms)) send(0);
+  EXPECT_LE(world->counter(0, Counter::packets_sent_bytes) - before, budget * 105 / 10);
+  EXPECT_GE(senders.size() * 4 * 100, budget * 9);
+  EXPECT_EQ(world->counter(0, Counter::broadcasts_refused), 10'000 - senders.size());
+  world->run_for(3s);
+  expect_exactly_once();
+}
+
+TEST_F(Delivery, ACrashIsDetectedQuicklyUnderLoad) {
+  start({.members = 10});
+  send_at_rate(5'000, 500ms, 9);
+  world->kill(9);
+  send_at_rate(5'000, 500ms, 9);
+  EXPECT_TRUE(world->gone_everywhere(9));
+  EXPECT_EQ(world->false_positives(), 0U);
+}
+
+TEST_F(Delivery, MembersWithoutMulticastGetGossipAndAreNotFlooded) {
+  start({.members = 8, .configure = [](std::size_t member, Config& config) {
+           config.eager_gossip = member < 6;
+         }});
+  send_at_rate(5, 10s, 6);
+  world->run_for(10s);
+  expect_exactly_once();
+
+  const std::uint64_t before = world->counter(7, Counter::packets_received);
+  send_at_rate(2'000, 5s, 6);
+  // The other seven send three gossip packets per 200 ms each, which could all go to this member.
+  EXPECT_LE(world->counter(7, Counter::packets_received) - before, 5U * 7 * 15);
+  world->run_for(3min);  // copies keep circulating
+  for (std::size_t member = 0; member < 6; ++member) EXPECT_EQ(lacking(member), 0U);
+}
+
+TEST_F(Delivery, TrafficReturnsToTheIdleLevel) {
+  start({.members = 10});
+  world->set_weather({.loss_per_thousand = 100});
+  send_at_rate(1'000, 1s, 10);
+  world->set_weather({});
+  world->run_for(20s);
+  const std::uint64_t before = total(Counter::packets_sent);
+  world->run_for(60s);
+  EXPECT_LE(total(Counter::packets_sent) - before, 10U * 2 * 61);
+}
+
+TEST(DeliverySchedules, GeneratedSchedulesKeepTheContract) {
+  std::uint64_t guaranteed = 0;
+  std::uint64_t missed = 0;
+  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+    const schedules::Schedule schedule = schedules::generate(seed);
+    const schedules::DeliveryOutcome outcome = schedules::run_with_broadcasts(schedule);
+    for (const schedules::Violation& violation : outcome.violations) {
+      ADD_FAILURE() << describe(schedule) << violation.text();
+    }
+    guaranteed += outcome.guaranteed;
+    missed += outcome.missed;
+  }
+  EXPECT_GT(guaranteed, 100'000U);
+  EXPECT_GT(missed, 0U);
+}
+
+}  // namespace
+}  // namespace gossipod::sim

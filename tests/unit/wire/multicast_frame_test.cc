@@ -1,0 +1,149 @@
+// The frames of the multicast protocol. The bytes are the examples of docs/wire.md.
+#include "wire/multicast_frame.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "wire/codec.h"
+
+namespace gossipod::wire {
+namespace {
+
+constexpr std::string_view golden_data = "0001cd1234a40a000001cd1f0a03070905010000000002c4026869";
+constexpr std::string_view golden_ack = "0100cd1234030709300500020301";
+constexpr std::string_view golden_relay = "02a40a000002cd1f0a0100cd1234030709300500020301";
+
+Endpoint frame_host(int last) {
+  return Endpoint::from_ip("10.0.0." + std::to_string(last), 7946).value_or(Endpoint{});
+}
+
+std::vector<std::uint8_t> frame_bytes(std::string_view hex) {
+  std::vector<std::uint8_t> bytes;
+  for (std::size_t at = 0; at < hex.size(); at += 2) {
+    bytes.push_back(
+        static_cast<std::uint8_t>(std::stoul(std::string{hex.substr(at, 2)}, nullptr, 16)));
+  }
+  return bytes;
+}
+
+// The frame inside a written message, as the decoder of nacks finds it.
+std::vector<std::uint8_t> frame_in(const std::vector<std::uint8_t>& buffer, std::size_t size) {
+  EXPECT_EQ(buffer[0], static_cast<std::uint8_t>(Type::nack));
+  Reader in{Bytes{buffer}.first(size).subspan(1)};
+  Nack nack;
+  EXPECT_TRUE(decode(in, nack));
+  return {nack.frame.begin(), nack.frame.end()};
+}
+
+template <class F>
+F decoded_as(const std::vector<std::uint8_t>& bytes) {
+  const auto frame = decode_frame(bytes);
+  const F* const found = frame ? std::get_if<F>(&*frame) : nullptr;
+  EXPECT_NE(found, nullptr);
+  return found != nullptr ? *found : F{};
+}
+
+AckFrame example_ack() {
+  return {.session = 0x1234,
+          .token = 3,
+          .serial = 7,
+          .time_ms = 9,
+          .window = 48,
+          .next = 5,
+          .ranges = {{{5, 7}, {10, 11}}},
+          .range_count = 2};
+}
+
+TEST(MulticastFrame, DataMatchesTheGoldenBytes) {
+  std::vector<std::uint8_t> buffer(100);
+  FrameWriter writer{buffer, std::nullopt};
+  writer.write(DataFrame{.session = 0x1234,
+                         .origin = frame_host(1),
+                         .token = 3,
+                         .serial = 7,
+                         .time_ms = 9,
+                         .base = 5,
+                         .floor = 5,
+                         .sent = 5,
+                         .stable = 4});
+  EXPECT_EQ(writer.add({.index = 5, .age_ms = 2, .bytes = as_bytes("hi")}), 2U);
+  writer.request_ack();
+  const auto golden = frame_bytes(golden_data);
+  EXPECT_EQ(frame_in(buffer, writer.finish()), golden);
+
+  const auto frame = decoded_as<DataFrame>(golden);
+  EXPECT_TRUE(frame.wants_ack && !frame.relayed && !frame.from_peer);
+  EXPECT_EQ(frame.origin, frame_host(1));
+  EXPECT_EQ(frame.time_ms, 9U);
+  EXPECT_EQ(std::tuple(frame.session, frame.token, frame.serial), std::tuple(0x1234U, 3U, 7U));
+  EXPECT_EQ(std::tuple(frame.base, frame.floor, frame.sent, frame.stable),
+            std::tuple(5U, 5U, 5U, 4U));
+  MessagePieces pieces{frame};
+  const MessagePiece piece = pieces.next().value_or(MessagePiece{});
+  EXPECT_EQ(std::tuple(piece.index, piece.age_ms, as_text(piece.bytes)), std::tuple(5U, 2U, "hi"));
+  EXPECT_FALSE(pieces.next());
+}
+
+TEST(MulticastFrame, AckAndRelayMatchTheGoldenBytes) {
+  std::vector<std::uint8_t> buffer(100);
+  FrameWriter direct{buffer, std::nullopt};
+  direct.write(example_ack());
+  EXPECT_EQ(frame_in(buffer, direct.finish()), frame_bytes(golden_ack));
+  FrameWriter relayed{buffer, frame_host(2)};
+  relayed.write(example_ack());
+  const auto golden = frame_bytes(golden_relay);
+  EXPECT_EQ(frame_in(buffer, relayed.finish()), golden);
+
+  const auto relay = decoded_as<RelayFrame>(golden);
+  EXPECT_EQ(relay.to, frame_host(2));
+  const auto ack = decoded_as<AckFrame>({relay.inner.begin(), relay.inner.end()});
+  EXPECT_EQ(std::tuple(ack.next, ack.window, ack.range_count), std::tuple(5U, 48U, 2U));
+  EXPECT_EQ(ack.ranges, example_ack().ranges);
+}
+
+TEST(MulticastFrame, ALongMessageIsSplitAndNoFrameExceedsItsBuffer) {
+  std::string message;
+  for (int i = 0; i < 300; ++i) message += std::to_string(i);
+  for (std::size_t room = 50; room < 400; ++room) {
+    std::string received;
+    for (std::uint32_t offset = 0; offset < message.size();) {
+      std::vector<std::uint8_t> buffer(room);
+      FrameWriter writer{buffer, std::nullopt};
+      writer.write(DataFrame{.origin = frame_host(1)});
+      const std::uint32_t rest =
+          writer.add({.lifetime_ms = 1000, .bytes = as_bytes(message)}, offset).value_or(0);
+      ASSERT_GT(rest, offset);
+      const auto bytes = frame_in(buffer, writer.finish());
+      const MessagePiece piece =
+          MessagePieces{decoded_as<DataFrame>(bytes)}.next().value_or(MessagePiece{});
+      ASSERT_EQ(std::tuple(piece.offset, piece.size, piece.lifetime_ms),
+                std::tuple(offset, message.size(), 1000U));
+      received += as_text(piece.bytes);
+      offset = rest;
+    }
+    ASSERT_EQ(received, message);
+  }
+}
+
+TEST(MulticastFrame, MalformedFramesAreRejectedWhole) {
+  for (const std::string_view hex : {
+           "",
+           "03",                                                          // unknown type
+           "0001cd1234a40a000001cd1f0a03070905010000000002c40268",        // truncated message
+           "0001cd1234a30a0000cd1f0a03070905010000",                      // address of 3 bytes
+           "0001cd1234a40a000001cd1f0a03070905060000",                    // stable before 0
+           "0001cd1234a40a000001cd1f0a03070905010000030002c4026869",      // unknown content
+           "0001cd1234a40a000001cd1f0a030709050100000800020302c4026869",  // fragment past the end
+           "0100cd12340307093005000203",                                  // half a range
+           "02a40a000002cd1f0a",                                          // nothing to relay
+           "02a40a000002cd1f0a02a40a000002cd1f0a01",                      // nested relay
+       }) {
+    EXPECT_FALSE(decode_frame(frame_bytes(hex))) << hex;
+  }
+}
+
+}  // namespace
+}  // namespace gossipod::wire
