@@ -35,6 +35,9 @@ static_assert(packed_max(incompressible_max) * 8 / 9 - 2 == 6);
 // can fetch what they are about in the meantime.
 constexpr std::size_t messages_ahead = 16;
 
+constexpr std::size_t bulk_bytes_min = 128;
+constexpr std::uint8_t bulk_skipped = 7;
+
 }  // namespace
 
 void PacketPath::open(const RxDatagram& datagram) {
@@ -103,9 +106,19 @@ TxDatagram PacketPath::seal(MutableBytes frame, const swim::Transmit& transmit) 
 
 std::size_t PacketPath::compress(MutableBytes packet) {
   if (!compression_ || packet.size() <= incompressible_max) return packet.size();
+  // The same multicast data goes to every member, so one failure predicts the next few.
+  const bool is_bulk =
+      packet[0] == static_cast<std::uint8_t>(wire::Type::nack) && packet.size() >= bulk_bytes_min;
+  if (is_bulk && bulk_to_skip_ > 0) {
+    --bulk_to_skip_;
+    return packet.size();
+  }
   std::vector<std::uint8_t>& packed = scratch_.packed;
   packed.clear();
-  if (!wire::lzw_pack(packet, packed, packed_max(packet.size()))) return packet.size();
+  if (!wire::lzw_pack(packet, packed, packed_max(packet.size()))) {
+    if (is_bulk) bulk_to_skip_ = bulk_skipped;
+    return packet.size();
+  }
   wire::Writer writer{packet};
   wire::encode(writer, wire::Compressed{.algorithm = 0, .packed = packed});
   GOSSIPOD_ASSERT(writer.ok() && writer.size() < packet.size());

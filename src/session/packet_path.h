@@ -60,6 +60,7 @@ class PacketPath {
   Sources sources_;
   std::optional<wire::Walk> walk_;  // through the packet that is open
   Bytes received_;                  // that one, as far as it was not opened where it lies
+  std::uint8_t bulk_to_skip_ = 0;   // multicast frames to send without trying to compress them
   MutableBytes decrypted_;          // the same datagram, if it may hold plaintext
 };
 
