@@ -10,13 +10,6 @@
 #include <cstring>
 #include <vector>
 
-#if __has_include(<sanitizer/asan_interface.h>)
-#include <sanitizer/asan_interface.h>
-#else
-#define ASAN_POISON_MEMORY_REGION(address, size)   static_cast<void>(size)
-#define ASAN_UNPOISON_MEMORY_REGION(address, size) static_cast<void>(size)
-#endif
-
 namespace gossipod::swim {
 
 class IdentitySlab {
@@ -27,7 +20,6 @@ class IdentitySlab {
     const std::size_t bytes = rounded(size);
     if (void*& first = free_[bytes / granule]; first != nullptr) {
       void* const block = first;
-      ASAN_UNPOISON_MEMORY_REGION(block, bytes);
       std::memcpy(static_cast<void*>(&first), block, sizeof(void*));
       return block;
     }
@@ -45,7 +37,6 @@ class IdentitySlab {
     void*& first = free_[bytes / granule];
     std::memcpy(block, static_cast<const void*>(&first), sizeof(void*));
     first = block;
-    ASAN_POISON_MEMORY_REGION(block, bytes);
   }
 
  private:

@@ -6,6 +6,7 @@
 
 #include "swim/multicast/gossip_number.h"
 #include "swim/trace.h"
+#include "wire/codec.h"
 
 namespace gossipod::swim {
 namespace {
@@ -31,6 +32,9 @@ Outbox& Multicast::open_outbox(const Reconnect& failed) {
 void Multicast::on_frame(TimePoint now, const Arrival& arrival, Bytes encoded) {
   const auto frame = wire::decode_frame(encoded);
   if (!frame) return context_.drop(now, Counter::drop_malformed, arrival.from);
+  if (context_.reporter.wants(Fact::Level::trace)) {
+    trace_broadcasts(now, Fact::Id::message_received, arrival.from, encoded);
+  }
   if (const auto* data = std::get_if<wire::DataFrame>(&*frame)) {
     if (!is_own(data->session)) inbox_.on_data(now, arrival, *data);
   } else if (const auto* relay = std::get_if<wire::RelayFrame>(&*frame)) {
@@ -39,6 +43,19 @@ void Multicast::on_frame(TimePoint now, const Arrival& arrival, Bytes encoded) {
     outbox_->on_ack(now, arrival.from, ack);
   } else {
     inbox_.on_peer_ack(now, arrival.from, ack);
+  }
+}
+
+void Multicast::trace_broadcasts(TimePoint now, Fact::Id id, const Endpoint& peer, Bytes encoded) {
+  const auto frame = wire::decode_frame(encoded);
+  const auto* const data = frame ? std::get_if<wire::DataFrame>(&*frame) : nullptr;
+  if (data == nullptr) return;
+  wire::MessagePieces pieces{*data};
+  while (const auto piece = pieces.next()) {
+    if (piece->content != wire::Content::broadcast) continue;
+    const wire::Nack marker{.broadcast = GossipNumber::of(data->session, piece->index)};
+    trace(context_.reporter, now, id, peer, marker, {.piggyback = true});
+    trace(context_.reporter, now, id, peer, wire::User{piece->bytes}, {.piggyback = true});
   }
 }
 
@@ -78,8 +95,12 @@ std::optional<Transmit> Multicast::poll(TimePoint now, MutableBytes out) {
   if (!frame) frame = poll_outbox(now, out);
   if (!frame) return std::nullopt;
   context_.reporter.count(Counter::messages_sent);
-  PacketTrace{context_.reporter, now, frame->to}.sent(wire::Nack{.frame = out.first(frame->bytes)},
-                                                      1);
+  wire::Nack nack;
+  if (wire::Reader in{out.first(frame->bytes).subspan(1)};
+      context_.reporter.wants(Fact::Level::trace) && wire::decode(in, nack)) {
+    PacketTrace{context_.reporter, now, frame->to}.sent(nack, 1);
+    trace_broadcasts(now, Fact::Id::message_sent, frame->to, nack.frame);
+  }
   polled_ = std::move(frame->peer);
   return Transmit{.to = {frame->to, polled_ ? polled_->name() : std::string_view{}},
                   .bytes = frame->bytes,

@@ -35,6 +35,8 @@ class Multicast {
   [[nodiscard]] bool is_own(std::uint64_t session) const {
     return outbox_ && outbox_->session() == session;
   }
+  // Traces each broadcast of a frame like a gossiped one: its number, then its size.
+  void trace_broadcasts(TimePoint now, Fact::Id id, const Endpoint& peer, Bytes encoded);
   void forward(TimePoint now, const Endpoint& from, const wire::RelayFrame& frame);
   [[nodiscard]] std::optional<WrittenFrame> poll_outbox(TimePoint now, MutableBytes out);
 
