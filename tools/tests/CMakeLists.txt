@@ -28,7 +28,10 @@ gossipod_tool_test(deps tools/tests/deps_test.py)
 gossipod_tool_test(make_install tools/tests/make_install_test.py)
 gossipod_tool_test(mutants_text tools/tests/mutations_test.py)
 gossipod_tool_test(bench_table tools/tests/bench_table_test.py)
-gossipod_tool_test(bench_targets tools/tests/bench_targets_test.py)
+gossipod_tool_test(bench_targets tools/tests/bench_targets_test.py Goals Page Scheduling Resuming)
+# This one needs nftables, which only `make check` installs.
+gossipod_tool_test(bench_loss tools/tests/bench_targets_test.py Loss)
+set_tests_properties(bench_loss PROPERTIES LABELS chaos)
 gossipod_tool_test(bench_record tools/tests/bench_page_test.py Records Summary)
 # This one installs matplotlib from PyPI.
 gossipod_tool_test(bench_plots tools/tests/bench_page_test.py Plots)
