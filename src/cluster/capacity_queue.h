@@ -28,7 +28,6 @@ class CapacityQueue {
   }
 
   void retry(TimePoint now) {
-    send_while_possible();
     std::list<Send> expired;
     for (auto at = waiting_.begin(); at != waiting_.end();) {
       const auto send = at++;
@@ -37,6 +36,7 @@ class CapacityQueue {
       }
     }
     for (const Send& send : expired) send.pending->tell(last_refusal_);
+    send_while_possible();
   }
 
   void fail_all(const Error& why) {
