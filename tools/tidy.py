@@ -86,6 +86,7 @@ THIRD_PARTY = {
     "boost/": ("src/app/agent/http/request_parser.cc", "include/gossipod/asio_names.h",
                "src/app/net/http_status.cc", "tests/"),
     "malloc": ("src/app/wiping_allocator.cc",),
+    "sanitizer/": ("src/swim/members/identity_slab.h",),
     "page_files.inc": ("src/app/agent/api/page.cc",),  # CMake writes it
     "CLI/": ("src/app/", "sim/"),
     "fmt/": ("src/app/", "sim/", "include/gossipod/fmt.h", "tests/"),

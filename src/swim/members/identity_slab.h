@@ -10,6 +10,14 @@
 #include <cstring>
 #include <vector>
 
+// Lets AddressSanitizer detect the use of a freed block. The macros do nothing in other builds.
+#if __has_include(<sanitizer/asan_interface.h>)
+#include <sanitizer/asan_interface.h>
+#else
+#define ASAN_POISON_MEMORY_REGION(address, size)
+#define ASAN_UNPOISON_MEMORY_REGION(address, size)
+#endif
+
 namespace gossipod::swim {
 
 class IdentitySlab {
@@ -20,6 +28,7 @@ class IdentitySlab {
     const std::size_t bytes = rounded(size);
     if (void*& first = free_[bytes / granule]; first != nullptr) {
       void* const block = first;
+      ASAN_UNPOISON_MEMORY_REGION(block, bytes);
       std::memcpy(static_cast<void*>(&first), block, sizeof(void*));
       return block;
     }
@@ -37,6 +46,7 @@ class IdentitySlab {
     void*& first = free_[bytes / granule];
     std::memcpy(block, static_cast<const void*>(&first), sizeof(void*));
     first = block;
+    ASAN_POISON_MEMORY_REGION(block, bytes);
   }
 
  private:
