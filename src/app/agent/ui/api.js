@@ -15,7 +15,7 @@
  * @typedef {{name: string, node: string, address: string, port: ?number,
  *   health: string}} Instance
  * @typedef {{kind: string, t: number, node?: string, member?: Member, by?: string,
- *   accuser?: string, other?: string, name?: string, from?: string} &
+ *   accuser?: string, other?: string, name?: string, from?: string, count?: number} &
  *   Partial<Instance>} ClusterEvent
  * @typedef {{keys: {id: string, members: number, primary: number, missing: string[]}[],
  *   nodes: number, silent: string[], errors: Record<string, string>}} Keys

@@ -39,7 +39,7 @@ function sentence(line) {
     case 'isolated': return ['dead', say`This agent is isolated: no other member responds`];
     case 'reconnected': return ['alive', say`This agent is no longer isolated`];
     case 'user': return ['left', say`User event ${bold(line.name ?? '')}`];
-    case 'missed': return ['suspect', say`Missed ${count(line.count)} messages`];
+    case 'missed': return ['suspect', say`Missed ${count(line.count ?? 0)} messages`];
     case 'message': return ['left', say`Message from ${line.from ?? 'a member'}`];
     case 'service': {
       const {name = '', port, health = ''} = line;
