@@ -17,6 +17,29 @@
 namespace gossipod::test {
 namespace {
 
+TEST(COperations, BroadcastsCanWaitForCapacity) {
+  const auto config = quick("anna");
+  set(config.get(), "broadcast_bandwidth", "8192");
+  const auto anna = started(config.get());
+  const auto bert = started("bert");
+  join(anna.get(), bert.get());
+  const std::string data(1000, 'x');
+  gossipod_error error;
+  int accepted = 0;
+  while (gossipod_broadcast(anna.get(), data.data(), data.size(), &error) == 0) ++accepted;
+  ASSERT_EQ(error.code, GOSSIPOD_BUSY) << said(error);
+
+  ASSERT_EQ(gossipod_broadcast_within(anna.get(), data.data(), data.size(), patience, &error), 0)
+      << said(error);
+  gossipod_begin_broadcast_within(anna.get(), data.data(), data.size(), patience, 7);
+  const auto done = done_of(anna.get());
+  EXPECT_EQ(done->tag, 7U);
+  EXPECT_EQ(done->error.code, GOSSIPOD_OK) << said(done->error);
+  for (int received = 0; received < accepted + 2; ++received) {
+    ASSERT_NE(event_of(bert.get(), GOSSIPOD_EVENT_MESSAGE), nullptr);
+  }
+}
+
 TEST(COperations, EachCompletesOnceWithItsTag) {
   const auto anna = started("anna");
   const auto bert = started("bert");

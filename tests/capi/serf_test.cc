@@ -54,6 +54,17 @@ class CSerf : public testing::Test {
   gossipod_error error{};
 };
 
+TEST_F(CSerf, EventsCanWaitForCapacity) {
+  ASSERT_EQ(gossipod_send_event_within(anna, "first", whole, "1", 1, 0, patience, &error), 0)
+      << said(error);
+  EXPECT_EQ(text(serf_event_of(bert, GOSSIPOD_SERF_EVENT_USER)->name), "first");
+  gossipod_begin_send_event_within(anna, "second", whole, "2", 1, 0, patience, 7);
+  const auto done = done_of(anna);
+  EXPECT_EQ(done->tag, 7U);
+  EXPECT_EQ(done->error.code, GOSSIPOD_OK) << said(done->error);
+  EXPECT_EQ(text(serf_event_of(bert, GOSSIPOD_SERF_EVENT_USER)->name), "second");
+}
+
 TEST_F(CSerf, TagsAndStatusAreDecoded) {
   const gossipod_tag tag{{"candidate", whole}, {"7", whole}};
   ASSERT_EQ(gossipod_set_tags(bert, &tag, 1, &error), 0) << said(error);

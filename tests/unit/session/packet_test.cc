@@ -106,6 +106,21 @@ TEST(Packet, IsCompressedOnlyIfThatIsShorter) {
   EXPECT_GT(compressed, 200u);
 }
 
+TEST(Packet, AnIncompressibleMulticastFrameSuspendsCompressionOfFrames) {
+  Config config = plain_config();
+  config.compression = true;
+  Bench a{config};
+  const auto nack = static_cast<std::uint8_t>(wire::Type::nack);
+  Octets noise(200);
+  for (std::size_t i = 0; i < noise.size(); ++i) noise[i] = static_cast<std::uint8_t>(nack + i);
+  const Octets frame(200, nack);
+  EXPECT_LT(packet_of(a, frame).size(), frame.size());
+  EXPECT_EQ(packet_of(a, noise), noise);
+  EXPECT_LT(packet_of(a, Octets(200, std::uint8_t{8})).size(), 200U);
+  for (int skipped = 0; skipped < 7; ++skipped) EXPECT_EQ(packet_of(a, frame), frame);
+  EXPECT_LT(packet_of(a, frame).size(), frame.size());
+}
+
 TEST(Packet, DropsAreCountedAndToldWithTheirSource) {
   Config config = plain_config();
   config.label = "blah";

@@ -1,5 +1,5 @@
 gossipod_test(unit_wire
   USES wire
-  SOURCES codec_test.cc lzw_test.cc multicast_frame_test.cc packet_builder_test.cc reader_test.cc
+  SOURCES codec_test.cc lzw_test.cc packet_builder_test.cc reader_test.cc
     stream_reader_test.cc value_scanner_test.cc walk_test.cc writer_test.cc
   LABELS unit)

@@ -7,26 +7,23 @@
 #include <string_view>
 #include <vector>
 
+#include "golden/vectors.h"
 #include "wire/codec.h"
 
 namespace gossipod::wire {
 namespace {
 
-constexpr std::string_view golden_data = "0001cd1234a40a000001cd1f0a03070905010000000002c4026869";
-constexpr std::string_view golden_ack = "0100cd1234030709300500020301";
-constexpr std::string_view golden_relay = "02a40a000002cd1f0a0100cd1234030709300500020301";
-
 Endpoint frame_host(int last) {
   return Endpoint::from_ip("10.0.0." + std::to_string(last), 7946).value_or(Endpoint{});
 }
 
-std::vector<std::uint8_t> frame_bytes(std::string_view hex) {
-  std::vector<std::uint8_t> bytes;
-  for (std::size_t at = 0; at < hex.size(); at += 2) {
-    bytes.push_back(
-        static_cast<std::uint8_t>(std::stoul(std::string{hex.substr(at, 2)}, nullptr, 16)));
+golden::Octets golden_frame(std::string_view name) {
+  const golden::Json file = golden::load("multicast.json");
+  for (const golden::Json& one : file["cases"]) {
+    if (one["name"].get<std::string>() == name) return golden::octets(one);
   }
-  return bytes;
+  ADD_FAILURE() << "no such case: " << name;
+  return {};
 }
 
 // The frame inside a written message, as the decoder of nacks finds it.
@@ -71,10 +68,10 @@ TEST(MulticastFrame, DataMatchesTheGoldenBytes) {
                          .stable = 4});
   EXPECT_EQ(writer.add({.index = 5, .age_ms = 2, .bytes = as_bytes("hi")}), 2U);
   writer.request_ack();
-  const auto golden = frame_bytes(golden_data);
-  EXPECT_EQ(frame_in(buffer, writer.finish()), golden);
+  const auto expected = golden_frame("data");
+  EXPECT_EQ(frame_in(buffer, writer.finish()), expected);
 
-  const auto frame = decoded_as<DataFrame>(golden);
+  const auto frame = decoded_as<DataFrame>(expected);
   EXPECT_TRUE(frame.wants_ack && !frame.relayed && !frame.from_peer);
   EXPECT_EQ(frame.origin, frame_host(1));
   EXPECT_EQ(frame.time_ms, 9U);
@@ -91,13 +88,13 @@ TEST(MulticastFrame, AckAndRelayMatchTheGoldenBytes) {
   std::vector<std::uint8_t> buffer(100);
   FrameWriter direct{buffer, std::nullopt};
   direct.write(example_ack());
-  EXPECT_EQ(frame_in(buffer, direct.finish()), frame_bytes(golden_ack));
+  EXPECT_EQ(frame_in(buffer, direct.finish()), golden_frame("ack"));
   FrameWriter relayed{buffer, frame_host(2)};
   relayed.write(example_ack());
-  const auto golden = frame_bytes(golden_relay);
-  EXPECT_EQ(frame_in(buffer, relayed.finish()), golden);
+  const auto expected = golden_frame("relay");
+  EXPECT_EQ(frame_in(buffer, relayed.finish()), expected);
 
-  const auto relay = decoded_as<RelayFrame>(golden);
+  const auto relay = decoded_as<RelayFrame>(expected);
   EXPECT_EQ(relay.to, frame_host(2));
   const auto ack = decoded_as<AckFrame>({relay.inner.begin(), relay.inner.end()});
   EXPECT_EQ(std::tuple(ack.next, ack.window, ack.range_count), std::tuple(5U, 48U, 2U));
@@ -141,7 +138,7 @@ TEST(MulticastFrame, MalformedFramesAreRejectedWhole) {
            "02a40a000002cd1f0a",                                          // nothing to relay
            "02a40a000002cd1f0a02a40a000002cd1f0a01",                      // nested relay
        }) {
-    EXPECT_FALSE(decode_frame(frame_bytes(hex))) << hex;
+    EXPECT_FALSE(decode_frame(golden::unhex(hex))) << hex;
   }
 }
 
