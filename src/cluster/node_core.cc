@@ -285,19 +285,21 @@ void NodeCore::broadcast(const PendingPointer<void>& pending, const std::string&
   if (auto checked = check_message(data); !checked) return pending->tell(checked);
   if (!bridge_) return operate(outcome_to(pending), &swim::Node::broadcast, as_bytes(data));
   if (loop_ == nullptr) return pending->tell(stopped());
+  pending->tell(add_to_custom_queue(data));
+}
+
+Result<void> NodeCore::add_to_custom_queue(const std::string& data) {
   auto added = parts_.user_broadcasts->add(data);
   if (added) published_.counters().add(Counter::user_messages_sent);
-  pending->tell(std::move(added));
+  return added;
 }
 
 void NodeCore::broadcast_within(const PendingPointer<void>& pending, const std::string& data,
                                 Duration longest) {
   if (auto checked = check_message(data); !checked) return pending->tell(checked);
   send_within(pending, longest, [this, data] {
-    if (!bridge_) return machine().try_broadcast(loop_->loop().now(), as_bytes(data));
-    auto added = parts_.user_broadcasts->add(data);
-    if (added) published_.counters().add(Counter::user_messages_sent);
-    return added;
+    return bridge_ ? add_to_custom_queue(data)
+                   : machine().try_broadcast(loop_->loop().now(), as_bytes(data));
   });
 }
 

@@ -167,6 +167,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   void end_operation(const swim::Event& event);
   void hand_out_events();
   void retry_sends_later();
+  Result<void> add_to_custom_queue(const std::string& data);
   void notice_serf(TimePoint now, const swim::Identity& member);
   void tell_started(TimePoint now, const Config& config);
   // Where we find out ourselves what others are told to reach us by.

@@ -2,21 +2,12 @@
 
 #include <gossipod/limits.h>
 
-#include <string>
 #include <utility>
 
 #include "swim/gossip/broadcast_number.h"
 #include "swim/multicast/gossip_number.h"
 
 namespace gossipod::swim {
-namespace {
-
-Error message_too_large(std::size_t bytes, std::size_t bytes_max) {
-  return {Errc::too_large, "data",
-          std::to_string(bytes) + " bytes; at most " + std::to_string(bytes_max) + " fit"};
-}
-
-}  // namespace
 
 // --- Sending
 

@@ -40,4 +40,9 @@ void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t
   events.push(std::move(event));
 }
 
+Error message_too_large(std::size_t bytes, std::size_t bytes_max) {
+  return {Errc::too_large, "data",
+          std::to_string(bytes) + " bytes; at most " + std::to_string(bytes_max) + " fit"};
+}
+
 }  // namespace gossipod::swim

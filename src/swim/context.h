@@ -155,4 +155,11 @@ struct Context {
   bool mass_start = false;   // hundreds are, and all of them catch up by push-pull: see Formation
 };
 
+// True if packets to this member get a checksum. `peer` may be null.
+[[nodiscard]] inline bool wants_crc(const IdentityRef& peer) {
+  return peer && peer->versions().protocol_max >= 5;
+}
+
+[[nodiscard]] Error message_too_large(std::size_t bytes, std::size_t bytes_max);
+
 }  // namespace gossipod::swim

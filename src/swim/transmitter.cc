@@ -356,8 +356,4 @@ std::optional<Transmit> Transmitter::write_direct(TimePoint now, MutableBytes ou
                   .wants_crc = wants_crc(polled_->peer)};
 }
 
-bool Transmitter::wants_crc(const IdentityRef& peer) {
-  return peer && peer->versions().protocol_max >= 5;
-}
-
 }  // namespace gossipod::swim

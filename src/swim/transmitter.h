@@ -109,7 +109,6 @@ class Transmitter {
   // False: it does not fit.
   template <class M>
   bool add(TimePoint now, wire::PacketBuilder& packet, const M& message, const Endpoint& to);
-  [[nodiscard]] static bool wants_crc(const IdentityRef& peer);
 
   Context& context_;
   MemberTable& table_;

@@ -2,7 +2,6 @@
 
 #include <gossipod/limits.h>
 
-#include <string>
 #include <utility>
 
 #include "wire/codec.h"
@@ -51,9 +50,7 @@ IdentityRef UserMessages::known(const Peer& peer) const {
 }
 
 void UserMessages::refuse(OperationId operation, std::size_t bytes, std::size_t bytes_max) {
-  context_.done(operation, Error{Errc::too_large, "data",
-                                 std::to_string(bytes) + " bytes; at most " +
-                                     std::to_string(bytes_max) + " fit"});
+  context_.done(operation, message_too_large(bytes, bytes_max));
 }
 
 }  // namespace gossipod::swim

@@ -104,7 +104,7 @@ std::optional<Transmit> Multicast::poll(TimePoint now, MutableBytes out) {
   polled_ = std::move(frame->peer);
   return Transmit{.to = {frame->to, polled_ ? polled_->name() : std::string_view{}},
                   .bytes = frame->bytes,
-                  .wants_crc = polled_ && polled_->versions().protocol_max >= 5};
+                  .wants_crc = wants_crc(polled_)};
 }
 
 std::optional<WrittenFrame> Multicast::poll_outbox(TimePoint now, MutableBytes out) {

@@ -63,8 +63,6 @@ struct ServiceDiscovery::State final : EventHandler {
   void on_event(const Event& event) override { services->dispatcher.on_event(event, event_time); }
   void post(std::function<void()> call) { asio::post(io, std::move(call)); }
 
-  asio::io_context& agent_io;
-  Log& log;
   // Tells the event streams how many user events did not reach them.
   void report_missed() {
     Event notice;
@@ -73,6 +71,8 @@ struct ServiceDiscovery::State final : EventHandler {
     if (notice.missed > 0) services->dispatcher.on_event(notice, std::chrono::steady_clock::now());
   }
 
+  asio::io_context& agent_io;
+  Log& log;
   const Settings& settings;
   asio::io_context io{1};
   std::shared_ptr<NoticeQueue> notices;
