@@ -91,7 +91,7 @@ class Delivery : public testing::Test {
     world->run_for(2s);
     expect_exactly_once();
     const std::uint64_t sent = total(Counter::packets_sent_bytes) - before;
-    EXPECT_LE(sent, 2 * 100 * world->received().size());
+    EXPECT_LE(sent, world->received().size() * 100 * 2);
     EXPECT_EQ(world->false_positives(), 0U);
     RecordProperty("bytes_per_delivery", std::to_string(sent / world->received().size()));
   }

@@ -135,7 +135,7 @@ TEST_F(SerfDelivery, AMemberWithoutMulticastGetsEveryAcceptedEvent) {
   const auto packets = [&] { return n(5).node().stats()[Counter::packets_received]; };
   const std::uint64_t before = packets();
   for (int i = 0; i < 10'000; ++i, pass(1ms)) send(1);
-  EXPECT_LE(packets() - before, 10 * (limits::serf_direct_rate + 4 * 15));
+  EXPECT_LE(packets() - before, 10 * (limits::serf_direct_rate + std::size_t{4} * 15));
   EXPECT_GE(sent, 1'400 + 10 * limits::serf_direct_rate);
   pass(1min);
   expect_all_events_at(5);

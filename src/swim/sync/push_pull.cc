@@ -379,7 +379,7 @@ void PushPull::take_some(wire::Records& records, std::vector<wire::Record>& some
     auto record = records.next();
     if (!record) break;
     names[some.size()] = record->name;
-    some.push_back(std::move(*record));
+    some.push_back(*record);
   }
   table_.expect(std::span{names}.first(some.size()));
 }
