@@ -37,6 +37,10 @@ class DeliveryRun {
         check_pair(sender, receiver, steady);
       }
     }
+    for (const std::size_t sender :
+         list_of(schedule_.checked() & ~truth_.epochs().back().running)) {
+      for (const std::size_t receiver : list_of(steady)) check_orphans(sender, receiver, steady);
+    }
     for (const Missed& notice : world_.missed()) outcome_.missed += notice.count;
     return std::move(outcome_);
   }
@@ -90,6 +94,33 @@ class DeliveryRun {
     });
   }
 
+  [[nodiscard]] std::uint64_t reported_missed(std::size_t sender, std::size_t receiver) const {
+    std::uint64_t reported = 0;
+    for (const Missed& notice : world_.missed()) {
+      if (notice.by == receiver && notice.from == world_.address_of(sender)) {
+        reported += notice.count;
+      }
+    }
+    return reported;
+  }
+
+  // The sender has stopped. What a neighbour of the receiver got must reach the
+  // receiver too, or be reported.
+  void check_orphans(std::size_t sender, std::size_t receiver, Members steady) {
+    const Members neighbours = truth_.epochs().back().udp[receiver] & steady;
+    std::uint64_t lacking = 0;
+    for (std::size_t message = 0; message < senders_.size(); ++message) {
+      if (senders_[message] != sender || delivered_.contains({receiver, message})) continue;
+      const auto got = [&](std::size_t other) { return delivered_.contains({other, message}); };
+      if (std::ranges::any_of(list_of(neighbours), got)) ++lacking;
+    }
+    if (const std::uint64_t reported = reported_missed(sender, receiver); reported < lacking) {
+      add(Check::silent_loss, World::name_of(receiver) + " lacks " + std::to_string(lacking) +
+                                  " messages from the stopped " + World::name_of(sender) +
+                                  " and reported " + std::to_string(reported));
+    }
+  }
+
   void check_pair(std::size_t sender, std::size_t receiver, Members steady) {
     std::uint64_t sent = 0;
     std::uint64_t lacking = 0;
@@ -98,12 +129,7 @@ class DeliveryRun {
       ++sent;
       if (!delivered_.contains({receiver, message})) ++lacking;
     }
-    std::uint64_t reported = 0;
-    for (const Missed& notice : world_.missed()) {
-      if (notice.by == receiver && notice.from == world_.address_of(sender)) {
-        reported += notice.count;
-      }
-    }
+    const std::uint64_t reported = reported_missed(sender, receiver);
     const auto connected = [&](const Epoch& epoch) {
       return has_route(epoch, sender, receiver, steady);
     };

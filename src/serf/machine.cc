@@ -200,8 +200,8 @@ void Machine::on_message(const swim::Event& event) {
 
 void Machine::on_missed(const swim::Event& event) {
   std::string sender = to_string(event.from);
-  for (const swim::Identity* other : context_.others()) {
-    if (other->endpoint() == event.from) sender = other->name();
+  for (const Member& member : roster_.list()) {
+    if (member.endpoint == event.from) sender = member.name;
   }
   context_.emit({.kind = Event::Kind::missed, .from = std::move(sender), .missed = event.missed});
 }

@@ -59,9 +59,10 @@ Result<void> Broadcasts::accept(TimePoint now, StoredMessage message, bool also_
 }
 
 void Broadcasts::settle(TimePoint now) {
-  Outbox* const outbox = multicast_ ? multicast_->outbox() : nullptr;
+  if (!multicast_) return;
+  multicast_->watch(now);
+  Outbox* const outbox = multicast_->outbox();
   if (outbox == nullptr) return;
-  outbox->watch(now);
   while (const auto index = outbox->poll_gossip()) {
     const StoredMessage& message = outbox->message(*index);
     const bool queued =

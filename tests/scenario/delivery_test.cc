@@ -205,6 +205,48 @@ TEST_F(Delivery, AMemberCatchesUpAfterAShortPartition) {
   expect_exactly_once();
 }
 
+TEST_F(Delivery, AMemberCatchesUpIfTheSenderCrashedDuringItsOutage) {
+  for (const Duration outage : {Duration{6s}, Duration{10s}, Duration{20s}}) {
+    start({.members = 5});
+    world->split(4);
+    send_at_rate(100, 1s, 1);
+    world->kill(0);
+    world->run_for(outage);
+    world->heal();
+    world->run_for(20s);
+    expect_exactly_once();
+  }
+}
+
+// The others have freed the messages by then, so it can only be told.
+TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatIsGone) {
+  for (const bool knows_sender : {true, false}) {
+    for (const bool restarts : {true, false}) {
+      SCOPED_TRACE(testing::Message() << knows_sender << restarts);
+      start({.members = 5});
+      ASSERT_TRUE(!knows_sender || send(0));
+      world->run_for(1s);
+      world->split(4);
+      send_at_rate(10, 10s, 1);
+      world->kill(0);
+      world->run_for(2s);
+      if (restarts) {
+        world->start(0);
+        world->join(0, 1);
+      }
+      world->run_for(2min);
+      world->heal();
+      world->run_for(20min);
+      EXPECT_EQ(lacking(4), 100U);
+      EXPECT_EQ(reported_by(4), 100U);
+      EXPECT_EQ(world->missed().size(), 1U);
+      const std::uint64_t before = world->counter(1, Counter::packets_sent);
+      world->run_for(10min);
+      EXPECT_LE(world->counter(1, Counter::packets_sent) - before, 2U * 610);
+    }
+  }
+}
+
 TEST_F(Delivery, AMemberIsToldWhatItMissedInALongPartition) {
   start({.members = 5});
   world->split(4);

@@ -20,6 +20,10 @@ constexpr Duration give_up_after = multicast_retention + 5s;
 // Gossiped copies can circulate for minutes. Frames of the origin end much sooner.
 constexpr Duration session_lifetime = 30min;
 constexpr Duration crowded_session_lifetime = 2 * multicast_retention;
+// For a session whose origin is gone.
+constexpr Duration orphan_repair_interval = 1s;
+constexpr Duration orphan_notice_interval_max = 2min;
+constexpr Duration orphan_notice_period = session_lifetime / 2;
 constexpr Duration inbox_review_interval = 50ms;
 
 }  // namespace
@@ -29,15 +33,36 @@ Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
     return &found->second;
   }
   if (origins_.size() >= limits::multicast_sessions_spare + 2 * table_.size()) return nullptr;
-  // Messages that were lost before this process started were not meant for it.
-  const bool was_running = now - context_.started >= std::chrono::milliseconds{frame.lost_age_ms};
-  Origin& origin =
-      origins_.try_emplace(frame.session, was_running ? frame.base : frame.floor, bytes_)
-          .first->second;
+  const MessageIndex start = ran_before_loss(now, frame) ? frame.base : frame.floor;
+  Origin& origin = origins_.try_emplace(frame.session, start, bytes_).first->second;
   origin.endpoint = frame.origin;
+  origin.orphaned = is_absent(frame.origin);
   origin.heard_at = now;
-  if (frame.from_peer) origin.assumed_start = frame.floor;
+  if (frame.from_peer) origin.assumed_start = start;
   return &origin;
+}
+
+// Messages that were lost before this process started were not meant for it.
+bool Inbox::ran_before_loss(TimePoint now, const wire::DataFrame& frame) const {
+  return now - context_.started >= std::chrono::milliseconds{frame.lost_age_ms};
+}
+
+void Inbox::skip_lost(TimePoint now, Origin& origin, const wire::DataFrame& frame) {
+  const MessageIndex start = std::max(std::exchange(origin.assumed_start, 0), frame.base);
+  const std::uint64_t before_start = ran_before_loss(now, frame) ? start - frame.base : 0;
+  report_missed(now, origin, before_start + origin.messages.skip_to(frame.floor));
+}
+
+bool Inbox::is_absent(const Endpoint& endpoint) const {
+  const auto member = table_.find(endpoint);
+  return !member || is_gone(table_[*member].state);
+}
+
+void Inbox::watch() {
+  if (std::exchange(epoch_, table_.epoch()) == table_.epoch()) return;
+  for (auto& [session, origin] : origins_) {
+    origin.orphaned = origin.orphaned || is_absent(origin.endpoint);
+  }
 }
 
 void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame) {
@@ -51,8 +76,12 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   if (!frame.from_peer) {
     origin->endpoint = frame.origin;
     count_sender(now, *origin);
-    const MessageIndex start = std::max(std::exchange(origin->assumed_start, 0), frame.base);
-    report_missed(now, *origin, start - frame.base + messages.skip_to(frame.floor));
+    origin->origin_heard_at = now;
+    origin->orphaned = is_absent(frame.origin);
+    origin->orphan_offer_at = now + 2 * orphan_repair_interval;
+    skip_lost(now, *origin, frame);
+  } else if (frame.floor > frame.base && origin->origin_heard_at < now - origin_silence) {
+    skip_lost(now, *origin, frame);
   }
   bool new_gap = messages.expect(frame.sent);
   bool progressed = false;
@@ -76,7 +105,7 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   if (asks && messages.has_gaps()) {
     acknowledge(now, arrival.from, frame, *origin);
   } else if (asks && messages.first_stored(frame.sent) < messages.end()) {
-    peers_.offer_to(now, arrival.from, {frame.session, origin->endpoint, messages});
+    peers_.offer_to(now, arrival.from, origin->subject(frame.session));
   }
 }
 
@@ -123,7 +152,7 @@ void Inbox::on_peer_ack(TimePoint now, const Endpoint& from, const wire::AckFram
   if (found == origins_.end() || !table_.find(from)) {
     return context_.reporter.count(Counter::drop_unexpected);
   }
-  peers_.repair(now, from, {ack.session, found->second.endpoint, found->second.messages}, ack);
+  peers_.repair(now, from, found->second.subject(ack.session), ack);
 }
 
 void Inbox::acknowledge(TimePoint now, const Endpoint& from, const wire::DataFrame& frame,
@@ -155,6 +184,22 @@ void Inbox::report_missed(TimePoint now, const Origin& origin, std::uint64_t cou
   if (count > 0) receiver_.on_missed(now, origin.endpoint, count);
 }
 
+// A member that was unreachable when the origin went away depends on these offers. They bring it
+// the messages while those are stored, and then tell it what it has missed.
+void Inbox::offer_if_orphaned(TimePoint now, std::uint64_t session, Origin& origin) {
+  if (!origin.orphaned || now < origin.orphan_offer_at) return;
+  const bool only_notice = origin.messages.is_settled();
+  const auto freed = origin.messages.last_freed();
+  if (only_notice && (!freed || now - *freed > orphan_notice_period || now < notice_from_)) return;
+  peers_.offer(now, origin.subject(session));
+  if (only_notice) {
+    notice_from_ = now + orphan_repair_interval;
+    origin.orphan_offer_at = now + std::min(now - origin.heard_at, orphan_notice_interval_max);
+  } else {
+    origin.orphan_offer_at = now + orphan_repair_interval;
+  }
+}
+
 // Expiry needs no deadline of its own, because the node's other timers are frequent enough.
 void Inbox::on_deadline(TimePoint now) {
   if (review_at_ > now && now - reviewed_at_ < 1s) return;
@@ -166,12 +211,13 @@ void Inbox::on_deadline(TimePoint now) {
     ReceivedSession& messages = origin.messages;
     const Duration silence = now - origin.heard_at;
     if (origin.offer_at <= now) {
-      peers_.offer(now, {at->first, origin.endpoint, messages});
+      peers_.offer(now, origin.subject(at->first));
       const bool again = --origin.offers_left > 0;
       // The rounds slow down, so that they outlast a short outage.
       const auto rounds = static_cast<Duration::rep>(offer_rounds - origin.offers_left);
       origin.offer_at = again ? now + rounds * context_.config.gossip_interval : never;
     }
+    if (origin.offer_at == never) offer_if_orphaned(now, at->first, origin);
     if (silence >= give_up_after && origin.offer_at == never && !messages.is_settled()) {
       report_missed(now, origin, messages.skip_to(messages.end()));
       messages.discard();

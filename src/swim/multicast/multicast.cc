@@ -80,6 +80,11 @@ bool Multicast::on_gossip(TimePoint now, std::int64_t number, Bytes payload) {
   return inbox_.on_gossip(now, number, payload);
 }
 
+void Multicast::watch(TimePoint now) {
+  inbox_.watch();
+  if (outbox_) outbox_->watch(now);
+}
+
 void Multicast::on_deadline(TimePoint now) {
   if (resume_at_ <= now) resume_at_ = never;
   inbox_.on_deadline(now);

@@ -26,6 +26,8 @@ class Multicast {
   void on_frame(TimePoint now, const Arrival& arrival, Bytes encoded);
   // Handles a gossiped broadcast. Returns false if it is no copy of a known session's message.
   bool on_gossip(TimePoint now, std::int64_t number, Bytes payload);
+  // Notices changes of the member table.
+  void watch(TimePoint now);
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
 

@@ -7,15 +7,19 @@ namespace {
 
 constexpr std::size_t repair_frames_max = 16;  // in response to one ack
 
-wire::DataFrame peer_header(const PeerRepair::Subject& subject) {
-  const MessageIndex base = std::min(subject.messages.stable(), subject.messages.next());
+wire::DataFrame peer_header(TimePoint now, const PeerRepair::Subject& subject) {
+  const ReceivedSession& messages = subject.messages;
+  const MessageIndex floor = messages.kept_from();
+  const MessageIndex base = subject.orphaned ? messages.first() : floor;
+  const auto freed = messages.last_freed();
   return {.from_peer = true,
           .session = subject.session,
           .origin = subject.origin,
           .base = base,
-          .floor = base,
-          .sent = subject.messages.end(),
-          .stable = base};
+          .floor = floor,
+          .sent = messages.end(),
+          .stable = base,
+          .lost_age_ms = freed ? to_wire_milliseconds(now - *freed) : UINT32_MAX};
 }
 
 }  // namespace
@@ -37,7 +41,7 @@ void PeerRepair::offer(TimePoint now, const Subject& subject) {
 void PeerRepair::offer_to(TimePoint now, const Endpoint& member, const Subject& subject) {
   if (!context_.config.relay_broadcasts && !subject.messages.has_gaps()) return;
   frames_.add(now, member, std::nullopt, [&](wire::FrameWriter& frame) {
-    frame.write(peer_header(subject));
+    frame.write(peer_header(now, subject));
     frame.request_ack();
   });
 }
@@ -46,7 +50,7 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, const Subject& su
                         const wire::AckFrame& ack) {
   if (!context_.config.relay_broadcasts) return;
   const ReceivedSession& messages = subject.messages;
-  const wire::DataFrame header = peer_header(subject);
+  const wire::DataFrame header = peer_header(now, subject);
   auto missing = ack.missing();
   SendPosition position{header.floor};
   // Moves to the next stored message that the member lacks. Returns false if there is none.

@@ -1,6 +1,7 @@
 // PeerRepair: receivers repair each other when an origin falls silent before all members have its
 // messages, as in Bimodal Multicast. A receiver offers its position to a few random members. One
 // that is behind responds with an ack, and gets the messages that the ack lists as missing.
+// Once the origin is gone, an offer also says which messages are no longer available.
 #pragma once
 
 #include <chrono>
@@ -19,6 +20,7 @@ class PeerRepair {
     std::uint64_t session;
     const Endpoint& origin;
     const ReceivedSession& messages;
+    bool orphaned;  // the origin is gone
   };
 
   PeerRepair(Context& context, MemberTable& table, FrameQueue& frames)

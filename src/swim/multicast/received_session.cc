@@ -74,9 +74,17 @@ void ReceivedSession::set_stable(MessageIndex stable) {
   erase_before(std::min(stable_, next_));
 }
 
+void ReceivedSession::discard() {
+  erase_before(UINT64_MAX);
+  kept_from_ = next_;
+}
+
 void ReceivedSession::erase_before(MessageIndex index) {
+  kept_from_ = std::max(kept_from_, index);
   while (!stored_.empty() && stored_.begin()->first < index) {
-    bytes_ -= StoredMessage::cost(stored_.begin()->second.message.payload.size());
+    const Slot& slot = stored_.begin()->second;
+    if (slot.complete) last_freed_ = slot.message.accepted;
+    bytes_ -= StoredMessage::cost(slot.message.payload.size());
     stored_.erase(stored_.begin());
   }
 }

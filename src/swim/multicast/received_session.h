@@ -15,7 +15,8 @@ namespace gossipod::swim {
 class ReceivedSession {
  public:
   // `bytes` counts the memory of all sessions, and must outlive this one.
-  ReceivedSession(MessageIndex from, std::size_t& bytes) : next_{from}, end_{from}, bytes_{bytes} {}
+  ReceivedSession(MessageIndex from, std::size_t& bytes)
+      : first_{from}, kept_from_{from}, next_{from}, end_{from}, bytes_{bytes} {}
   ~ReceivedSession() { erase_before(UINT64_MAX); }
   ReceivedSession(const ReceivedSession&) = delete;
   ReceivedSession& operator=(const ReceivedSession&) = delete;
@@ -34,16 +35,19 @@ class ReceivedSession {
   void set_stable(MessageIndex stable);
 
   // Frees all stored messages. There must be no gaps.
-  void discard() { erase_before(UINT64_MAX); }
+  void discard();
 
   // Fills in `next` and the missing ranges.
   void describe(wire::AckFrame& ack) const;
   [[nodiscard]] const StoredMessage* find(MessageIndex index) const;
   // The first complete message that is stored at or after `index`, or end().
   [[nodiscard]] MessageIndex first_stored(MessageIndex index) const;
+  [[nodiscard]] MessageIndex first() const { return first_; }
+  [[nodiscard]] MessageIndex kept_from() const { return kept_from_; }  // earlier ones are freed
+  // When the origin accepted the newest message that was freed.
+  [[nodiscard]] std::optional<TimePoint> last_freed() const { return last_freed_; }
   [[nodiscard]] MessageIndex next() const { return next_; }  // all before it have arrived
   [[nodiscard]] MessageIndex end() const { return end_; }    // of the messages known to exist
-  [[nodiscard]] MessageIndex stable() const { return stable_; }
   [[nodiscard]] bool has_gaps() const { return next_ < end_; }
   [[nodiscard]] bool is_settled() const { return !has_gaps() && stored_.empty(); }
 
@@ -56,6 +60,9 @@ class ReceivedSession {
   void erase_before(MessageIndex index);
 
   std::map<MessageIndex, Slot> stored_;
+  std::optional<TimePoint> last_freed_;
+  MessageIndex first_;
+  MessageIndex kept_from_;
   MessageIndex next_;
   MessageIndex end_;
   MessageIndex stable_ = 0;
