@@ -2,6 +2,8 @@
 
 #include <gossipod/limits.h>
 
+#include <algorithm>
+
 namespace gossipod::serf {
 
 bool GossipFallback::sends_directly() const {
@@ -12,14 +14,15 @@ bool GossipFallback::sends_directly() const {
 void GossipFallback::add(Bytes message, LamportTime ltime, TimePoint deadline) {
   if (message.size() > context_.message_bytes_max) return;  // only a push-pull can carry it
   context_.enqueue(queue_, message, {}, deadline);
-  if (!sends_directly()) return;
   // Gossip is slower than the direct path, and more messages would be too old when they are sent.
-  queue_.shrink_to(limits::serf_history);
+  if (sends_directly() || !reachable_) queue_.shrink_to(limits::serf_history);
+  if (!sends_directly()) return;
   if (waiting_.size() >= limits::serf_history) waiting_.pop_front();
   waiting_.push_back({std::string{as_text(message)}, ltime, deadline});
 }
 
 void GossipFallback::flush() {
+  if (queue_.size() >= check_from && check_at_ <= context_.now) check_reachability();
   if (waiting_.empty() || !rate_.covers(context_.now)) return;
   flushed_at_ = context_.now;
   const std::vector<const swim::Identity*> members = context_.node.members_without_multicast();
@@ -34,6 +37,22 @@ void GossipFallback::flush() {
   }
 }
 
+// A member behind a firewall that blocks UDP sends no acks either, and TCP pings keep it alive.
+// Backpressure cannot help it, so that applies only while one of the members answers a UDP ping.
+void GossipFallback::check_reachability() {
+  const std::vector<const swim::Identity*> members = context_.node.members_without_multicast();
+  check_at_ = members.empty() ? context_.now + check_interval : never;
+  if (members.empty()) return;
+  const auto on_result = [this, count = members.size()](const Result<void>& answered) {
+    failed_checks_ = answered ? 0 : failed_checks_ + 1;
+    reachable_ = failed_checks_ < std::max(failed_checks_min, count);
+    if (!answered) ++checked_;
+    check_at_ = context_.now + (answered || !reachable_ ? check_interval : Duration{0});
+  };
+  context_.node.ping(context_.now, context_.operation(on_result),
+                     members[checked_ % members.size()]->name());
+}
+
 TimePoint GossipFallback::next_deadline() const {
   return waiting_.empty() ? never : flushed_at_ + gap;
 }
@@ -41,7 +60,7 @@ TimePoint GossipFallback::next_deadline() const {
 bool GossipFallback::is_overloaded(LamportTime ltime) const {
   if (queue_.size() < limits::serf_history || context_.live_members() <= 1) return false;
   if (!context_.node.uses_multicast()) return true;
-  if (!context_.node.needs_gossip()) return false;
+  if (!context_.node.needs_gossip() || !reachable_) return false;
   if (!sends_directly()) return true;
   return !waiting_.empty() && ltime - waiting_.front().ltime >= limits::serf_history;
 }

@@ -29,6 +29,9 @@ class GossipFallback {
  private:
   static constexpr Duration gap = std::chrono::microseconds{1'000'000 / limits::serf_direct_rate};
   static constexpr std::uint32_t burst = 16;
+  static constexpr std::size_t check_from = 64;  // messages in the gossip queue
+  static constexpr std::size_t failed_checks_min = 5;
+  static constexpr Duration check_interval = std::chrono::seconds{1};
 
   struct Waiting {
     std::string message;
@@ -36,12 +39,17 @@ class GossipFallback {
     TimePoint deadline;
   };
   [[nodiscard]] bool sends_directly() const;
+  void check_reachability();
 
   Context& context_;
   BroadcastQueue& queue_;
   std::deque<Waiting> waiting_;
   swim::TokenBucket rate_{burst, gap};
   TimePoint flushed_at_{};
+  TimePoint check_at_{};           // never while a ping is outstanding
+  std::size_t checked_ = 0;        // selects the member to ping
+  std::size_t failed_checks_ = 0;  // in a row
+  bool reachable_ = true;
 };
 
 }  // namespace gossipod::serf

@@ -7,6 +7,16 @@
 #include "swim/gossip/broadcast_number.h"
 
 namespace gossipod::serf {
+namespace {
+
+constexpr std::size_t ring_size = limits::serf_early_max;
+
+// It differs between laps of the ring, and is never 0.
+std::uint8_t mark_of(LamportTime ltime) {
+  return static_cast<std::uint8_t>(ltime / ring_size % UINT8_MAX + 1);
+}
+
+}  // namespace
 
 std::size_t History::cost(const Item& item) {
   constexpr std::size_t overhead = 128;
@@ -18,12 +28,13 @@ History::Verdict History::add(LamportTime clock, LamportTime ltime, std::string_
   const bool multicast = path == Path::multicast;
   if (ltime < (multicast ? multicast_from_.value_or(wanted_from_) : wanted_from_)) return {};
   if (clock > limits::serf_history) kept_from_ = std::max(kept_from_, clock - limits::serf_history);
+  if (multicast || path == Path::local) note_reliable(ltime);
   const auto early = [&] {
     const auto name_hash = static_cast<std::uint32_t>(swim::broadcast_number(0, as_bytes(name)));
     return Early{ltime, swim::broadcast_number(name_hash, as_bytes(payload))};
   };
   if (multicast && !early_.empty() && early_.erase(early()) > 0) return {};
-  if (ltime < kept_from_) return {.deliver = multicast, .too_old = !multicast};
+  if (ltime < kept_from_) return {.deliver = multicast, .too_old = !was_reliable(ltime)};
 
   const auto [at, first] = slots_[ltime].try_emplace(Item{name, payload}, multicast);
   if (!first) {
@@ -38,6 +49,17 @@ History::Verdict History::add(LamportTime clock, LamportTime ltime, std::string_
     if (early_.size() > limits::serf_early_max) early_.erase(early_.begin());
   }
   return {.deliver = true, .forward = path == Path::gossip};
+}
+
+void History::note_reliable(LamportTime ltime) {
+  const auto at = static_cast<std::size_t>(ltime % ring_size);
+  if (at >= reliable_.size()) reliable_.resize(at + 1);
+  reliable_[at] = mark_of(ltime);
+}
+
+bool History::was_reliable(LamportTime ltime) const {
+  const auto at = static_cast<std::size_t>(ltime % ring_size);
+  return at < reliable_.size() && reliable_[at] == mark_of(ltime);
 }
 
 void History::drop_old_slots() {

@@ -13,6 +13,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace gossipod::serf {
 
@@ -44,9 +45,14 @@ class History {
 
   [[nodiscard]] static std::size_t cost(const Item& item);
   void drop_old_slots();
+  void note_reliable(LamportTime ltime);
+  [[nodiscard]] bool was_reliable(LamportTime ltime) const;
 
   Slots slots_;
   std::set<Early> early_;  // delivered by gossip or a push-pull; multicast may still bring them
+  // A ring with a mark for each recent Lamport time of a local or multicast message. Late gossip
+  // with such a time is a copy, so it is no loss.
+  std::vector<std::uint8_t> reliable_;
   LamportTime wanted_from_ = 0;
   std::optional<LamportTime> multicast_from_;
   LamportTime kept_from_ = 0;

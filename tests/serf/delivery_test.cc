@@ -141,6 +141,26 @@ TEST_F(SerfDelivery, AMemberWithoutMulticastGetsEveryAcceptedEvent) {
   expect_all_events_at(5);
 }
 
+TEST_F(SerfDelivery, AMemberWithBlockedUdpNeitherThrottlesASenderNorCausesWarnings) {
+  for (const bool known : {true, false}) {
+    nodes.clear();
+    sent = 0;
+    start_cluster(4);
+    ASSERT_TRUE(!known || send(1));
+    pass(1s);
+    for (int member = 1; member < 4; ++member) {
+      loop->cut_datagrams(seen(1, member).endpoint, seen(1, 4).endpoint);
+    }
+    for (int i = 0; i < 9'000; ++i, pass(3ms)) send(1);
+    EXPECT_GE(sent, 9'000U - 5 * 333);  // it may be busy for 5 s
+    ASSERT_EQ(seen(1, 4).status, Status::alive);
+    pass(1min);
+    expect_all_events_at(3);
+    for (int member = 1; member < 4; ++member) EXPECT_EQ(n(member).stats().dropped, 0U);
+    loop->heal_all();
+  }
+}
+
 TEST_F(SerfDelivery, ALeaveWaitsForTheLastEvents) {
   options.leave_propagate_delay = 0s;
   config.with_broadcast_bandwidth(200'000);
