@@ -91,8 +91,11 @@ async def test_a_sender_can_wait_for_capacity(fleet: Options) -> None:
                 await anna.send_event("fill", bytes(400))
         await anna.send_event_within("last", b"", 60)
         await anna.broadcast_within(b"x", 60)
-        events = [await await_event(bert, UserEvent | gossipod.Message) for _ in range(sent + 2)]
-        assert sum(isinstance(event, UserEvent) for event in events) == sent + 1
+        due: dict[type, int] = {UserEvent: sent + 1, Message: 1}
+        while any(due.values()):
+            if (kind := type(await await_event(bert, object))) in due:
+                due[kind] -= 1
+                assert due[kind] >= 0
 
 
 async def test_a_full_event_queue_reports_what_it_dropped(fleet: Options) -> None:
@@ -100,8 +103,8 @@ async def test_a_full_event_queue_reports_what_it_dropped(fleet: Options) -> Non
         for _ in range(100):
             await anna.send_event("fill", bytes(400))
         delivered = 0
-        while isinstance(event := await await_event(anna, UserEvent | gossipod.Missed), UserEvent):
-            delivered += 1
+        while not isinstance(event := await await_event(anna, object), gossipod.Missed):
+            delivered += isinstance(event, UserEvent)
         assert event == gossipod.Missed("", 100 - delivered)
 
 
