@@ -63,7 +63,9 @@ class DeliveryRun {
     constexpr std::size_t fragmented = 1320;  // fits a packet as a broadcast, but not in one frame
     std::string data = std::to_string(senders_.size()) + " ";
     data.resize(below(16) == 0 ? fragmented : 8 + below(200), 'x');
-    if (world_.broadcast(sender, data)) senders_.push_back(sender);
+    if (!world_.broadcast(sender, data)) return;
+    senders_.push_back(sender);
+    after_restart_.push_back(truth_.started(sender, injector_.now()) != Duration{0});
   }
 
   void count_deliveries() {
@@ -111,6 +113,7 @@ class DeliveryRun {
     std::uint64_t lacking = 0;
     for (std::size_t message = 0; message < senders_.size(); ++message) {
       if (senders_[message] != sender || delivered_.contains({receiver, message})) continue;
+      if (after_restart_[message]) continue;  // the sender may not have joined yet
       const auto got = [&](std::size_t other) { return delivered_.contains({other, message}); };
       if (std::ranges::any_of(list_of(neighbours), got)) ++lacking;
     }
@@ -160,6 +163,7 @@ class DeliveryRun {
   Injector injector_;
   std::mt19937_64 rng_;
   std::vector<std::size_t> senders_;                         // by message
+  std::vector<bool> after_restart_;                          // by message
   std::set<std::pair<std::size_t, std::size_t>> delivered_;  // receiver and message
   DeliveryOutcome outcome_;
 };

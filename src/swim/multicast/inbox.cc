@@ -35,8 +35,7 @@ Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
   if (origins_.size() >= limits::multicast_sessions_spare + 2 * table_.size()) return nullptr;
   const MessageIndex start = ran_before_loss(now, frame) ? frame.base : frame.floor;
   Origin& origin = origins_.try_emplace(frame.session, start, bytes_).first->second;
-  origin.endpoint = frame.origin;
-  origin.orphaned = is_absent(frame.origin);
+  identify(origin, frame.origin);
   origin.heard_at = now;
   if (frame.from_peer) origin.assumed_start = start;
   return &origin;
@@ -48,20 +47,32 @@ bool Inbox::ran_before_loss(TimePoint now, const wire::DataFrame& frame) const {
 }
 
 void Inbox::skip_lost(TimePoint now, Origin& origin, const wire::DataFrame& frame) {
-  const MessageIndex start = std::max(std::exchange(origin.assumed_start, 0), frame.base);
-  const std::uint64_t before_start = ran_before_loss(now, frame) ? start - frame.base : 0;
+  std::uint64_t before_start = 0;
+  if (frame.base < origin.assumed_start && ran_before_loss(now, frame)) {
+    before_start = std::exchange(origin.assumed_start, frame.base) - frame.base;
+  }
   report_missed(now, origin, before_start + origin.messages.skip_to(frame.floor));
 }
 
-bool Inbox::is_absent(const Endpoint& endpoint) const {
-  const auto member = table_.find(endpoint);
+void Inbox::identify(Origin& origin, const Endpoint& endpoint) {
+  origin.endpoint = endpoint;
+  if (!origin.member) {
+    const auto member = table_.find(endpoint);
+    if (member && !is_gone(table_[*member].state)) origin.member = table_[*member].identity;
+  }
+  origin.orphaned = is_absent(origin);
+}
+
+// By name, because another member may have taken the address.
+bool Inbox::is_absent(const Origin& origin) const {
+  const auto member = origin.member ? table_.find(origin.member->name()) : std::nullopt;
   return !member || is_gone(table_[*member].state);
 }
 
 void Inbox::watch() {
   if (std::exchange(epoch_, table_.epoch()) == table_.epoch()) return;
   for (auto& [session, origin] : origins_) {
-    origin.orphaned = origin.orphaned || is_absent(origin.endpoint);
+    origin.orphaned = origin.orphaned || is_absent(origin);
   }
 }
 
@@ -74,10 +85,9 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   if (origin == nullptr) return context_.drop_overload(now);
   ReceivedSession& messages = origin->messages;
   if (!frame.from_peer) {
-    origin->endpoint = frame.origin;
+    identify(*origin, frame.origin);
     count_sender(now, *origin);
     origin->origin_heard_at = now;
-    origin->orphaned = is_absent(frame.origin);
     origin->orphan_offer_at = now + 2 * orphan_repair_interval;
     skip_lost(now, *origin, frame);
   } else if (frame.floor > frame.base && origin->origin_heard_at < now - origin_silence) {

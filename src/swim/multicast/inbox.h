@@ -45,6 +45,7 @@ class Inbox {
 
     ReceivedSession messages;
     Endpoint endpoint;
+    IdentityRef member;    // null until it is in the member table
     TimePoint heard_at{};  // the last frame of the origin, or new message from a peer
     TimePoint origin_heard_at = TimePoint::min();
     TimePoint offer_at = never;  // see PeerRepair
@@ -63,7 +64,8 @@ class Inbox {
   // Gives up on the messages before the frame's floor, and reports them.
   void skip_lost(TimePoint now, Origin& origin, const wire::DataFrame& frame);
   [[nodiscard]] bool ran_before_loss(TimePoint now, const wire::DataFrame& frame) const;
-  [[nodiscard]] bool is_absent(const Endpoint& endpoint) const;
+  void identify(Origin& origin, const Endpoint& endpoint);
+  [[nodiscard]] bool is_absent(const Origin& origin) const;
   void offer_if_orphaned(TimePoint now, std::uint64_t session, Origin& origin);
   void on_news(TimePoint now, Origin& origin, Duration offer_delay);
   void acknowledge(TimePoint now, const Endpoint& from, const wire::DataFrame& frame,
