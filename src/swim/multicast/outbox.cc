@@ -91,7 +91,9 @@ void Outbox::on_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& a
 }
 
 void Outbox::watch(TimePoint now) {
-  if (!recipients_.is_current() && !window_.empty()) review_by(now);
+  if (recipients_.is_current() || window_.empty()) return;
+  review_by(now);
+  if (review_at_ <= now) review(now);  // the change may itself come from a timer
 }
 
 void Outbox::on_deadline(TimePoint now) {
