@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "fuzz/input.h"
+#include "input.h"
 #include "wire/codec.h"
 #include "wire/multicast_frame.h"
 
@@ -54,7 +54,8 @@ class MulticastTarget {
         pass(std::chrono::milliseconds{amount * amount});
         break;
       case 1:
-        static_cast<void>(node_.try_broadcast(now_, as_bytes(std::string(amount * 5U, 'x'))));
+        static_cast<void>(
+            node_.try_broadcast(now_, as_bytes(std::string(std::size_t{amount} * 5, 'x'))));
         break;
       case 2:
         acknowledge(from, in);

@@ -36,7 +36,7 @@ SecondProcess::SecondProcess() {
   }}.detach();
 }
 
-void SecondProcess::send(const std::string& line) {
+void SecondProcess::send(const std::string& line) const {
   const std::string text = line + '\n';
   for (std::size_t sent = 0; sent < text.size();) {
     const ssize_t more = ::send(socket_, text.data() + sent, text.size() - sent, MSG_NOSIGNAL);

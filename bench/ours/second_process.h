@@ -15,7 +15,7 @@ class SecondProcess {
   SecondProcess& operator=(const SecondProcess&) = delete;
 
   [[nodiscard]] bool is_second() const { return is_second_; }
-  void send(const std::string& line);
+  void send(const std::string& line) const;
   // Waits for a line from the other process. If that has given up, so does this one.
   [[nodiscard]] std::string receive();
 
