@@ -114,7 +114,7 @@ std::optional<Frame> decode_frame(Bytes frame) {
   } else {
     const Endpoint to = read_endpoint(in);
     const Bytes inner = in.ok() ? frame.subspan(in.consumed()) : Bytes{};
-    if (inner.empty() || inner[0] > ack_frame) return std::nullopt;
+    if (inner.empty() || inner[0] > ack_frame || !decode_frame(inner)) return std::nullopt;
     decoded = RelayFrame{to, inner};
   }
   return in.ok() ? decoded : std::nullopt;

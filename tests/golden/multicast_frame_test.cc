@@ -136,7 +136,8 @@ TEST(MulticastFrame, MalformedFramesAreRejectedWhole) {
            "0001cd1234a40a000001cd1f0a030709050100000800020302c4026869",  // fragment past the end
            "0100cd12340307093005000203",                                  // half a range
            "02a40a000002cd1f0a",                                          // nothing to relay
-           "02a40a000002cd1f0a02a40a000002cd1f0a01",                      // nested relay
+           "02a40a000002cd1f0a0100cd1234",            // relay of a truncated ack
+           "02a40a000002cd1f0a02a40a000002cd1f0a01",  // nested relay
        }) {
     EXPECT_FALSE(decode_frame(golden::unhex(hex))) << hex;
   }
