@@ -138,6 +138,7 @@ void ClusterRun::rest() {
     streams = cluster_.traffic().streams;
     std::this_thread::sleep_for(3s);
   }
+  std::this_thread::sleep_for(3s);  // a node notices a closed incoming bond only after up to 5 s
 }
 
 void ClusterRun::idle() {
@@ -218,8 +219,11 @@ void ClusterRun::broadcasts() {
     for (const double delay : delays) all.push_back(1000 * delay);
     settle();
   }
+  std::this_thread::sleep_for(500ms);  // for the frames that report that all members have them
   cost.report("broadcast", static_cast<double>(broadcasts), nodes_);
   figures_.spread("broadcast_ms", all);
+  // A member that joins within 5 s would get these broadcasts too.
+  if (options_.count("joins", 0) > 0) std::this_thread::sleep_for(5s);
 }
 
 void ClusterRun::joins() {
