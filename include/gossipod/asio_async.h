@@ -94,6 +94,15 @@ class AsioGossipod {
     return call<void>(longest, std::forward<Token>(token), Async::set_metadata,
                       std::move(metadata));
   }
+  // void(Result<Stamp>)
+  template <class Token>
+  auto async_update_state(StateBatch batch, Token&& token) const {
+    return call<Stamp>(forever, std::forward<Token>(token), Async::update_state, std::move(batch));
+  }
+  template <class Token>
+  auto async_sync_state(Token&& token, Duration longest = forever) const {
+    return call<void>(longest, std::forward<Token>(token), Async::sync_state);
+  }
   // void(Result<Duration>): the round trip.
   template <class Token>
   auto async_ping(std::string member, Token&& token) const {

@@ -37,6 +37,9 @@ class GOSSIPOD_EXPORT Async {
                                const std::stop_token& cancel, Done<void> done);
   static void set_metadata(const Gossipod& node, std::string_view metadata, std::stop_token cancel,
                            Done<void> done);
+  static void update_state(const Gossipod& node, const StateBatch& batch,
+                           const std::stop_token& cancel, Done<Stamp> done);
+  static void sync_state(const Gossipod& node, const std::stop_token& cancel, Done<void> done);
   static void ping(const Gossipod& node, std::string_view member, std::stop_token cancel,
                    Done<Duration> done);
   // Also one that is forgotten.

@@ -154,6 +154,14 @@ struct Config {
   // Asked for the addresses of seeds that are host names. None: the system's (/etc/resolv.conf).
   std::vector<Endpoint> dns_servers;
 
+  // --- Replicated state (gossipod/state.h)
+
+  bool state = false;  // own a key-value map, and replicate the maps of the other members
+  // Total size of the keys and values that are held for other members.
+  std::size_t state_bytes = 256 << 20;
+  // Orders this start after earlier ones with the same name. 0: milliseconds of the wall clock.
+  std::uint64_t state_generation = 0;
+
   // --- The wire
 
   std::string label;  // separates clusters; at most limits::label_bytes_max bytes
@@ -261,6 +269,10 @@ class GOSSIPOD_EXPORT ConfigBuilder {
   ConfigBuilder& with_join_retry(Duration interval);
   ConfigBuilder& with_dns_servers(std::string_view list);  // "10.0.0.53, [::1]:5353"
 
+  ConfigBuilder& with_state(bool on);
+  ConfigBuilder& with_state_bytes(std::size_t bytes);
+  ConfigBuilder& with_state_generation(std::uint64_t counter);
+
   ConfigBuilder& with_label(std::string_view label);
   ConfigBuilder& with_skip_inbound_label_check(bool on);
   ConfigBuilder& with_compression(bool on);
@@ -310,8 +322,9 @@ class GOSSIPOD_EXPORT ConfigBuilder {
         incarnation_from_clock, skip_inbound_label_check, compression, verify_incoming,
         verify_outgoing, filter_sources, refuse_encryption_v0, answer_members_only,
         adaptive_ack_timeout, early_verdict, private_checks, self_doubt, refusals, verification,
-        staggered_probes, flap_damping, memberlist_detector;
-    std::optional<std::size_t> packet_bytes, event_queue_bytes, socket_buffer_bytes;
+        staggered_probes, flap_damping, memberlist_detector, state;
+    std::optional<std::size_t> packet_bytes, event_queue_bytes, socket_buffer_bytes, state_bytes;
+    std::optional<std::uint64_t> state_generation;
     // As given, so that the first stays the first; build() decodes the texts.
     std::vector<std::variant<std::vector<std::uint8_t>, std::string>> keys;
   } named_;

@@ -9,6 +9,7 @@
 #include <gossipod/cause.h>
 #include <gossipod/export.h>
 #include <gossipod/member.h>
+#include <gossipod/state.h>
 
 #include <cstdint>
 #include <string>
@@ -36,6 +37,9 @@ struct Event {
     // Up to `missed` broadcasts will never be delivered. Either this node fell behind the retention
     // of their sender, `from`, or its own event queue was full and `from` is unspecified.
     missed = 11,
+    // The replicated map of `member`, which may be this node, has changed: see `state`. Requires
+    // Config::state. While one waits, later changes of that member are merged into it.
+    state_changed = 12,
   };
   Kind kind = Kind::join;
   Member member;                       // not for message and missed
@@ -49,6 +53,7 @@ struct Event {
   std::string data;  // message: any bytes
   bool reliable = false;     // message: came by stream
   std::uint64_t missed = 0;  // missed: the number of messages
+  StateChanged state;        // state_changed
 };
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Event::Kind kind);
 
@@ -97,6 +102,8 @@ class EventHandler {
         return on_reconnected();
       case Event::Kind::missed:
         return on_missed(event.from, event.missed);
+      case Event::Kind::state_changed:
+        return on_state_changed(event.state);
     }
   }
 
@@ -104,6 +111,7 @@ class EventHandler {
   virtual void on_isolated() {}
   virtual void on_reconnected() {}
   virtual void on_missed(const Endpoint& /*from*/, std::uint64_t /*count*/) {}
+  virtual void on_state_changed(const StateChanged& /*change*/) {}
 };
 
 }  // namespace gossipod::inline v0

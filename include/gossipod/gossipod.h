@@ -15,6 +15,7 @@
 #include <gossipod/loop.h>
 #include <gossipod/members.h>
 #include <gossipod/observer.h>
+#include <gossipod/state.h>
 #include <gossipod/stats.h>
 #include <gossipod/swim/delegate.h>
 
@@ -139,6 +140,23 @@ class GOSSIPOD_EXPORT Gossipod {
   Result<void> set_metadata(std::string_view metadata, Duration longest);
   // Round trip to a member, directly. unknown_member, timed_out.
   Result<Duration> ping(std::string_view member);
+
+  // Replicated state, which requires Config::state: see gossipod/state.h. A write returns its stamp
+  // once state() shows it on this node. One that changes nothing keeps the stamp, and one that
+  // fails changes nothing. Errors: too_large, invalid_config (an empty key), unsupported (state is
+  // off), left.
+  Result<Stamp> update_state(const StateBatch& batch);
+  Result<Stamp> set_state(std::string_view key, std::string_view value);
+  Result<Stamp> erase_state(std::string_view key);
+  // The map of a live member, which may be this node. Never waits for the protocol. Returns nullopt
+  // if the member is unknown, dead or without the feature, if its map has not arrived yet, and
+  // after stop().
+  [[nodiscard]] std::optional<State> state(std::string_view member) const;
+  [[nodiscard]] States states() const;  // all maps that this node holds
+  // Waits until this node has everything that one other member held at the time of the call, as a
+  // program may want to after join(). Succeeds if no other member has the feature. Errors:
+  // timed_out, connection_failed, busy, unsupported, left.
+  Result<void> sync_state(Duration longest);
 
   // The next event, if no handler was given: at once, or nothing; or waits for one.
   [[nodiscard]] std::optional<Event> next_event();

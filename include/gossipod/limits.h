@@ -204,6 +204,38 @@ inline constexpr std::size_t multicast_replies_max = 4096;
 // calls: waiting for capacity in `broadcast_within` and `event_within`. If exceeded: `busy`.
 inline constexpr std::size_t sends_waiting_max = 4096;
 
+// --- Replicated state
+//
+// The first four are part of the protocol: a received record that exceeds one is malformed.
+
+// bytes: one key, which must not be empty. If exceeded: `too_large`, and the batch changes nothing.
+inline constexpr std::size_t state_key_bytes_max = 255;
+// bytes: one value. If exceeded: `too_large`, and the batch changes nothing.
+inline constexpr std::size_t state_value_bytes_max = 64 << 10;
+// keys: one member's map. If exceeded: `too_large`, and the batch changes nothing.
+inline constexpr std::size_t state_keys_max = 4096;
+// bytes: all keys and values of one member's map. If exceeded: `too_large`, and the batch changes
+// nothing.
+inline constexpr std::size_t state_map_bytes_max = 256 << 10;
+// bytes: the option `state_bytes`. If exceeded: `invalid_config`.
+inline constexpr std::size_t state_bytes_max = 4'000'000'000;
+// number: the option `state_generation`. If exceeded: `invalid_config`.
+inline constexpr std::uint64_t state_generation_max = 4'398'046'511'104;
+// members: dead or left owners whose last stamp is remembered. If exceeded: the oldest is
+// forgotten, and if that owner returns, an older copy of its map may be read first.
+inline constexpr std::size_t state_stamps_max = 65'536;
+// packets per second: updates that one owner sends to all members together, with bursts of one
+// second. If exceeded: later writes are combined into one update.
+inline constexpr std::uint32_t state_updates_per_second_max = 2000;
+// bytes: one response to a pull. If exceeded: it ends after a complete map, and the next pull
+// continues there.
+inline constexpr std::size_t state_response_bytes_max = 1 << 20;
+// bytes per second: responses to pulls, with bursts of two seconds. If exceeded: the requester
+// retries with another member.
+inline constexpr std::uint32_t state_serving_bytes_max = 16 << 20;
+// connections: concurrent pulls by one node. If exceeded: the next one waits.
+inline constexpr std::size_t state_pulls_max = 4;
+
 // --- Logs and events
 
 // records per second: for each log record that an untrusted peer can trigger, so that it cannot

@@ -24,8 +24,9 @@ struct Fact {
   // The comment above each is its row in docs/metrics.md: "level: fields. When". `python3
   // tools/doc_tables.py` regenerates that page.
   enum class Id : std::uint16_t {
-    // trace: message (`PING`, `PING-REQ`, `ACK`, `NACK`, `USER`, `MULTICAST`, or `BROADCAST` and
-    // one of `JOIN`, `ALIVE`, `SUSPECT`, `CONFIRM`, `LEAVE`, `USER`), peer, member, then sequence,
+    // trace: message (`PING`, `PING-REQ`, `ACK`, `NACK`, `USER`, `MULTICAST`, `STATE`, or
+    // `BROADCAST` and one of `JOIN`, `ALIVE`, `SUSPECT`, `CONFIRM`, `LEAVE`, `USER`), peer, member,
+    // then sequence,
     // incarnation, bytes or id, and piggyback (1 if not the first message of its packet). A message
     // was sent in a packet.
     message_sent = 1,
@@ -135,6 +136,12 @@ struct Fact {
     name_released = 42,
     // warning: peer, count. This node fell behind the sender's retention and missed messages.
     messages_missed = 43,
+    // warning, limited: member, bytes. The member's map reads as absent, because it does not fit
+    // into `with_state_bytes`.
+    state_refused = 44,
+    // error, limited: generation. A member knows a stamp for this node's map that cannot be
+    // exceeded, so other members ignore its writes. Restart the node under another name.
+    state_exhausted = 45,
   };
   using Value = std::variant<std::uint64_t, std::int64_t, std::string_view>;
   using Field = std::pair<std::string_view, Value>;

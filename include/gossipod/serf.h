@@ -132,6 +132,19 @@ class GOSSIPOD_EXPORT Serf {
   // timeout expires. KeyReport::error reports partial failures.
   Result<serf::KeyReport> keys(serf::KeyAction action, Bytes key = {});
 
+  // Replicated state, like the same functions of Gossipod. Changes arrive as
+  // serf::Event::Kind::state_changed. For the non-blocking versions, pass node() to Async.
+  Result<Stamp> update_state(const StateBatch& batch) { return node().update_state(batch); }
+  Result<Stamp> set_state(std::string_view key, std::string_view value) {
+    return node().set_state(key, value);
+  }
+  Result<Stamp> erase_state(std::string_view key) { return node().erase_state(key); }
+  [[nodiscard]] std::optional<State> state(std::string_view member) const {
+    return node().state(member);
+  }
+  [[nodiscard]] States states() const { return node().states(); }
+  Result<void> sync_state(Duration longest) { return node().sync_state(longest); }
+
   // Like the same functions of Gossipod. Config::event_queue_bytes limits the event buffer.
   [[nodiscard]] std::optional<serf::Event> next_event(Duration longest = {});
   [[nodiscard]] int event_descriptor() const;

@@ -120,6 +120,13 @@ enum class Counter : std::uint16_t {
   user_messages_dropped,
   handler_exceptions,
   facts_suppressed,
+  // Replicated state
+  state_updates_sent,
+  state_updates_retransmitted,
+  state_pulls,
+  state_pulls_failed,
+  state_maps_refused,
+  state_refutations,
   count_
 };
 inline constexpr std::size_t counter_count = static_cast<std::size_t>(Counter::count_);
@@ -141,6 +148,8 @@ struct Stats {
   std::uint64_t primary_key_seals = 0;
   std::string_view body;  // which transport: "io_uring", "asio", "virtual", or a loop of your own
   std::uint64_t isolated = 0;  // 1 while no other member answers
+  std::uint64_t state_maps = 0;
+  std::uint64_t state_bytes = 0;
 
   [[nodiscard]] std::uint64_t operator[](Counter counter) const {
     return counters[static_cast<std::size_t>(counter)];

@@ -264,6 +264,25 @@ inline constexpr auto counter_table = std::to_array<CounterRow>({
      "exceptions caught from the application's event handler"},
     {Counter::facts_suppressed, "facts_suppressed", "facts",
      "log records suppressed by the rate limit"},
+
+    // --- Replicated state
+
+    // One per member for each write, or for each group of writes that were combined.
+    {Counter::state_updates_sent, "state_updates_sent", "packets",
+     "updates of this node's map sent to other members"},
+    // A member without the feature causes two when it joins.
+    {Counter::state_updates_retransmitted, "state_updates_retransmitted", "packets",
+     "updates of this node's map sent again for lack of an ack"},
+    {Counter::state_pulls, "state_pulls", "times", "requests for other members' maps, over TCP"},
+    // A steady rate means that TCP is blocked, or that the other members are overloaded.
+    {Counter::state_pulls_failed, "state_pulls_failed", "times",
+     "requests for maps that failed or were refused"},
+    // Raise `with_state_bytes`.
+    {Counter::state_maps_refused, "state_maps_refused", "times",
+     "maps that began to read as absent because they exceed state_bytes"},
+    // Expected after a restart with the clock set back.
+    {Counter::state_refutations, "state_refutations", "times",
+     "times that this node republished its map because a member knew a higher stamp"},
 });
 
 inline constexpr auto gauge_table = std::to_array<GaugeRow>({
@@ -288,6 +307,9 @@ inline constexpr auto gauge_table = std::to_array<GaugeRow>({
      "packets and stream frames encrypted with the primary key"},
     // A network partition has cut this node off, or all other members have failed.
     {&Stats::isolated, "isolated", "", "1 while no other member answers this node"},
+    {&Stats::state_maps, "state_maps", "maps", "replicated maps held, including this node's"},
+    // `with_state_bytes` limits it.
+    {&Stats::state_bytes, "state_bytes", "bytes", "keys and values held for other members"},
 });
 
 // Row by row as the enumerators, so that a counter's row is found by its number.

@@ -94,6 +94,7 @@ constexpr Name<Event::Kind> event_names[] = {
     {Event::Kind::isolated, "isolated"},
     {Event::Kind::reconnected, "reconnected"},
     {Event::Kind::missed, "missed"},
+    {Event::Kind::state_changed, "state_changed"},
 };
 static_assert(gapless(event_names));
 
@@ -147,6 +148,8 @@ constexpr Name<Fact::Id> fact_names[] = {
     {Fact::Id::name_in_use, "name_in_use"},
     {Fact::Id::name_released, "name_released"},
     {Fact::Id::messages_missed, "messages_missed"},
+    {Fact::Id::state_refused, "state_refused"},
+    {Fact::Id::state_exhausted, "state_exhausted"},
 };
 static_assert(gapless(fact_names));
 

@@ -74,6 +74,15 @@ OPTION(incarnation_from_clock, gossip, any,
        "Start the incarnation number at the Unix time, so that a restarted member supersedes its "
        "old state at once. Needs a clock that never goes back")
 
+OPTION(state, state, any,
+       "Own a key-value map that other members read, and keep a copy of each of their maps")
+OPTION(state_bytes, state, between(1, limits::state_bytes_max),
+       "Total size of the keys and values held for other members; a map that does not fit reads "
+       "as absent")
+OPTION(state_generation, state, between(0, limits::state_generation_max),
+       "A counter that grows with each start of this member, for hosts whose clock may go back; 0 "
+       "uses the clock")
+
 OPTION(reconnect_interval, reconnection, long_timeout(zero_or_from(1ms)),
        "Time between attempts to reach a failed member or a seed; 0 disables them")
 OPTION(reconnect_timeout, reconnection, long_timeout(from(0s)),

@@ -23,6 +23,7 @@ namespace group {
 inline constexpr const char* common = "Common options";
 inline constexpr const char* detection = "Failure detection";
 inline constexpr const char* gossip = "Gossip and anti-entropy";
+inline constexpr const char* state = "Replicated state";
 inline constexpr const char* reconnection = "Reconnection";
 inline constexpr const char* security = "Encryption and access control";
 inline constexpr const char* network = "Network protocol";

@@ -9,7 +9,8 @@ gossipod_layer(cluster
     loop/dispatcher.cc loop/shared_loop.cc
     members/leader.cc members/members.cc members/members_builder.cc members/rendezvous.cc
     monitoring/member_monitor.cc monitoring/prometheus.cc
-    serf/serf.cc serf/serf_core.cc serf/serf_members.cc serf/state_files.cc)
+    serf/serf.cc serf/serf_core.cc serf/serf_members.cc serf/state_files.cc
+    state/state_calls.cc)
 
 # Objects of their own: a program that has no Serf links neither that layer nor RE2.
 set_source_files_properties(

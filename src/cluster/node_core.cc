@@ -90,6 +90,10 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   node.keeps_streams = link_->keeps_streams();
   node.pool = shared.pool();
   if (config.incarnation_from_clock) node.incarnation = clock_incarnation();
+  if (config.state) {
+    node.wall_clock = now.time_since_epoch() + loop.wall_clock_ahead().value_or(Duration{0});
+    states_ = std::make_unique<PublishedStates>();
+  }
   node.delegate = delegate();
   node.observer = parts_.observer.get();
   node.counters = &counters;
@@ -192,9 +196,11 @@ void NodeCore::close() {
   published_.set_running(false);
   tell(shared.loop().now(), Fact::Level::info, Fact::Id::stopped, {});
   driver_->part();
+  if (queue_state_events() && runner_ != nullptr) runner_->wake();
   abandon();
   if (layer_) layer_->close();
   members_ = MembersBuilder{nullptr};
+  if (states_) states_->clear();
   events_->close(handled_);
   std::erase(shared.nodes(), this);
   sources_.clear();
@@ -320,6 +326,10 @@ void NodeCore::retry_sends_later() {
     waiting_sends_->retry(loop_->loop().now());
     retry_sends_later();
   });
+}
+
+void NodeCore::sync_state(const PendingPointer<void>& pending) {
+  operate(outcome_to(pending), &swim::Node::sync_state);
 }
 
 void NodeCore::remove(const PendingPointer<void>& pending, const std::string& member) {
@@ -516,6 +526,7 @@ void NodeCore::publish(TimePoint now) {
   loop_->pool()->collect();
   events_->reclaim();
   // First the members, then what happened to them: who hears of it can look.
+  if (states_) publish_states();
   if (members_.update(machine())) {
     published_.set_members(members_.current());
     std::erase_if(watches_, [&](const Watch& watch) { return watch.told(members_.current()); });
@@ -547,6 +558,7 @@ void NodeCore::publish(TimePoint now) {
     }
     arrived = true;
   }
+  arrived = queue_state_events() || arrived;
   if (machine().poll_seeds()) {
     loop_->post([weak = weak_from_this()] {
       if (const auto core = weak.lock()) core->sources_.ask();

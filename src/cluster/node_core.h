@@ -34,6 +34,7 @@
 #include "cluster/own_address.h"
 #include "cluster/pending.h"
 #include "cluster/protocol.h"
+#include "cluster/state/published_states.h"
 #include "runtime/alarm.h"
 #include "runtime/driver.h"
 
@@ -74,6 +75,8 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   void broadcast(const PendingPointer<void>& pending, const std::string& data);
   void broadcast_within(const PendingPointer<void>& pending, const std::string& data,
                         Duration longest);
+  void update_state(const PendingPointer<Stamp>& pending, const StateBatch& batch);
+  void sync_state(const PendingPointer<void>& pending);
   void remove(const PendingPointer<void>& pending, const std::string& member);
   void set_seeds(const PendingPointer<void>& pending, const std::vector<Seed>& seeds);
   void ping(const PendingPointer<Duration>& pending, const std::string& member);
@@ -142,6 +145,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   [[nodiscard]] static Error stopped() { return {Errc::stopped, {}, "the node has stopped"}; }
   [[nodiscard]] bool handles_here() const { return handled_here_; }
   [[nodiscard]] Published& published() { return published_; }
+  [[nodiscard]] const PublishedStates* states() const { return states_.get(); }  // may be null
   [[nodiscard]] EventQueue& events() { return *events_; }
   [[nodiscard]] bool has_handler() const { return handled_; }
   [[nodiscard]] std::uint16_t bind_port() const { return bind_port_; }
@@ -164,6 +168,8 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   [[nodiscard]] swim::Delegate* delegate();
   void tell_seeds(std::vector<Endpoint> all);
   void publish(TimePoint now);
+  void publish_states();
+  bool queue_state_events();  // returns false if there are none
   void end_operation(const swim::Event& event);
   void hand_out_events();
   void retry_sends_later();
@@ -189,6 +195,8 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   const bool handled_;
   bool handled_here_ = false;  // on the loop that our callers turn
   Published published_;
+  std::unique_ptr<PublishedStates> states_;  // null without Config::state
+  std::vector<WaitingEvent> state_events_;   // they follow the membership events of their turn
   std::uint16_t bind_port_ = 0;
   std::shared_ptr<EventQueue> events_;
   std::shared_ptr<HandlerRunner> runner_;  // none: no handler, or not begun

@@ -38,6 +38,8 @@ class Layer {
   virtual std::optional<swim::Event> poll_event() = 0;
   // Called at the end of each loop iteration.
   virtual void publish() = 0;
+  // Called after publish().
+  virtual void on_state_changed(const StateChanged& change) = 0;
   // After close(), on any thread but the loop's: delivers pending events and flushes files.
   virtual void finish() = 0;
 

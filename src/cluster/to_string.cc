@@ -53,6 +53,10 @@ std::string to_string(const Event& event) {
   if (event.kind == Event::Kind::refuted) {
     append_field(out, "incarnation", std::to_string(event.member.incarnation.value()));
   }
+  if (event.kind == Event::Kind::state_changed) {
+    const std::optional<State>& map = event.state.after;
+    append_field(out, "keys", map ? std::to_string(map->size()) : "absent");
+  }
   if (event.cause != Cause::unknown) append_field(out, "cause", to_string(event.cause));
   if (!event.by.empty()) append_field(out, "by", event.by);
   if (!event.accuser.empty()) append_field(out, "accuser", event.accuser);

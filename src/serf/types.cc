@@ -11,9 +11,9 @@ const char* to_string(Status status) {
 }
 
 const char* to_string(Event::Kind kind) {
-  constexpr std::array names{"member-join",   "member-leave", "member-failed",
-                             "member-update", "member-reap",  "user",
-                             "query",         "name-lost",    "missed"};
+  constexpr std::array names{"member-join", "member-leave", "member-failed", "member-update",
+                             "member-reap", "user",         "query",         "name-lost",
+                             "missed",      "state-changed"};
   const auto at = static_cast<std::size_t>(kind);
   return at < names.size() ? names[at] : "unknown";
 }

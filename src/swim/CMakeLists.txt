@@ -11,6 +11,8 @@ gossipod_layer(swim
           gossip/retransmission.cc gossip/user_messages.cc
           multicast/inbox.cc multicast/multicast.cc multicast/outbox.cc multicast/peer_repair.cc
           multicast/received_session.cc multicast/recipient.cc multicast/recipients.cc
+          state/change_log.cc state/own_map.cc state/publisher.cc state/pull_server.cc
+          state/puller.cc state/records.cc state/replicas.cc state/replicator.cc
           sync/catch_up.cc sync/comparison.cc sync/exchanges.cc sync/join_retries.cc
           sync/push_pull.cc sync/recent_changes.cc sync/reconnect.cc sync/seeds.cc
           sync/stream_handler.cc)

@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string_view>
 #include <utility>
 
@@ -143,9 +144,10 @@ struct Context {
   Duration lateness{};
   void on_turn(Duration late) { lateness = std::max(late, lateness - lateness / 8); }
   MemberIndex self;
-  const std::uint16_t bind_port;  // what a claim without a port means
-  const bool keeps_streams;       // the link does
-  bool answers_find_us;           // what is sent back to where our datagrams come from
+  const std::uint16_t bind_port;              // what a claim without a port means
+  const bool keeps_streams;                   // the link does
+  bool answers_find_us;                       // what is sent back to where our datagrams come from
+  std::optional<std::uint64_t> state_digest;  // set by Replicas, with Config::state
   TimePoint started;
   TimePoint refuted_at = TimePoint::min();
   bool leaving = false;      // from leave() on, for good

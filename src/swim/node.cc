@@ -25,6 +25,7 @@
 #include "swim/members/member_table.h"
 #include "swim/members/own_identity.h"
 #include "swim/members/reaper.h"
+#include "swim/state/replicator.h"
 #include "swim/sync/comparison.h"
 #include "swim/sync/exchanges.h"
 #include "swim/sync/push_pull.h"
@@ -44,6 +45,8 @@ Error unknown_member(std::string_view name) {
   return {Errc::unknown_member, std::string{name}, "no member of that name is known"};
 }
 
+Error state_is_off() { return {Errc::unsupported, "state", "replicated state is not enabled"}; }
+
 }  // namespace
 
 // The parts, in the order in which they need one another.
@@ -61,6 +64,10 @@ struct Node::Parts {
     push_pull.begin(now);
     reconnect.begin(now);
     reaper.begin(now);
+    if (config.state) {
+      state = std::make_unique<Replicator>(Replicator::Parts{context, table, exchanges, probes},
+                                           now, given.wall_clock);
+    }
   }
 
   [[nodiscard]] bool alone() const {
@@ -87,7 +94,8 @@ struct Node::Parts {
                      responder.next_deadline(), claims.next_deadline(), push_pull.next_deadline(),
                      transmitter.next_deadline(), reconnect.next_deadline(), seeds.next_deadline(),
                      reaper.next_deadline(), streams.next_deadline(), join_retries.next_deadline(),
-                     exchanges.next_deadline(), broadcasts.next_deadline()});
+                     exchanges.next_deadline(), broadcasts.next_deadline(),
+                     state ? state->next_deadline() : never});
   }
 
   // The datagram may have been in the socket for so long that the others have moved on. Not every
@@ -159,6 +167,7 @@ struct Node::Parts {
     isolation_watch.update(now);
     if (claims.move_leave_sent()) claims.schedule_arrival(now, dissemination.finished());
     broadcasts.settle(now);
+    if (state) state->settle(now);
     if (!dissemination.finished().empty()) finish_operations(now);
   }
 
@@ -201,6 +210,7 @@ struct Node::Parts {
                         recent_broadcasts, reconnect};
   StreamHandler streams{context, table,  exchanges, push_pull, join_retries,
                         seeds,   probes, responder, bonds,     user_messages};
+  std::unique_ptr<Replicator> state;  // null without Config::state
 };
 
 Node::Node(const Config& config, const NodeContext& context, TimePoint now)
@@ -232,6 +242,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     void operator()(const wire::Ping& m) const {
       p.responder.on_ping(now, arrival.from, m);
       p.push_pull.on_ping(arrival.from, m);
+      if (p.state) p.state->on_ping(now, m);
     }
     void operator()(const wire::IndirectPing& m) const {
       p.responder.on_indirect_ping(now, arrival.from, m);
@@ -242,10 +253,16 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       p.skips_packet = p.join_retries.on_ack(now, m.sequence);
       if (p.skips_packet) return;
       p.compare(now, m.sequence, arrival.from, m.digest, m.broadcasts);
-      if (p.probes.on_ack(now, arrival, m) || p.responder.on_ack(now, m.sequence)) return;
+      const bool known = p.probes.on_ack(now, arrival, m) || p.responder.on_ack(now, m.sequence);
+      if (p.state && p.prober.answered()) p.state->on_probe_ack(now, *p.prober.answered(), m);
+      if (known) return;
       p.context.reporter.count(Counter::drop_unexpected);
     }
     void operator()(const wire::Nack& m) const {
+      if (!m.state_frame.empty()) {
+        if (p.state) p.state->on_frame(now, arrival.from, m.state_frame);
+        return;
+      }
       if (p.broadcasts.on_nack(now, arrival, m)) return;
       p.context.reporter.count(Counter::nacks_received);
       p.compare(now, m.sequence, arrival.from, m.digest);
@@ -290,23 +307,29 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
 void Node::expect_streams(std::size_t unheard) { parts_->streams.expect(unheard); }
 
 void Node::on_stream_opened(TimePoint now, StreamId stream) {
-  parts_->streams.on_opened(stream);
-  parts_->settle(now);
+  Parts& p = *parts_;
+  if (!p.state || !p.state->on_stream_opened(stream)) p.streams.on_opened(stream);
+  p.settle(now);
 }
 
 void Node::on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,
                              const wire::StreamMessage& message) {
-  parts_->transmitter.on_input(now);
-  parts_->streams.on_message(now, stream, from, message);
-  parts_->settle(now);
+  Parts& p = *parts_;
+  p.transmitter.on_input(now);
+  if (!p.state || !p.state->on_stream_message(now, stream, message)) {
+    p.streams.on_message(now, stream, from, message);
+  }
+  p.settle(now);
 }
 
 void Node::on_stream_refused(TimePoint, StreamId stream) { parts_->streams.on_refused(stream); }
 
 void Node::on_stream_closed(TimePoint now, StreamId stream, const Error* why) {
-  parts_->transmitter.on_input(now);
-  parts_->streams.on_closed(now, stream, why);
-  parts_->settle(now);
+  Parts& p = *parts_;
+  p.transmitter.on_input(now);
+  if (!p.state || !p.state->on_stream_closed(now, stream, why))
+    p.streams.on_closed(now, stream, why);
+  p.settle(now);
 }
 
 void Node::on_deadline(TimePoint now) {
@@ -437,6 +460,23 @@ std::vector<const Identity*> Node::members_without_multicast() const {
   return outbox != nullptr ? outbox->unconfirmed_members() : std::vector<const Identity*>{};
 }
 
+Result<Stamp> Node::update_state(TimePoint now, const StateBatch& batch) {
+  if (!parts_->state) return state_is_off();
+  return parts_->state->update(now, batch);
+}
+
+void Node::sync_state(TimePoint now, OperationId operation) {
+  if (!parts_->state) return parts_->context.done(operation, state_is_off());
+  parts_->state->sync(now, operation);
+}
+
+std::optional<State> Node::state(std::string_view member) const {
+  if (!parts_->state) return std::nullopt;
+  const Replicas& replicas = parts_->state->replicas();
+  const auto index = replicas.find_live(member);
+  return index ? replicas[*index].map : std::nullopt;
+}
+
 void Node::ping(TimePoint now, OperationId operation, std::string_view name) {
   Parts& p = *parts_;
   const auto member = p.table.find(name);
@@ -483,6 +523,7 @@ void Node::stop_looking_for(std::string_view name) {
 
 std::optional<Transmit> Node::poll_transmit(TimePoint now, MutableBytes out) {
   auto transmit = parts_->transmitter.poll(now, out);
+  if (!transmit && parts_->state) transmit = parts_->state->poll(now, out);
   if (!transmit) transmit = parts_->broadcasts.poll(now, out);
   if (parts_->context.leaving) parts_->release_alone();
   const bool told = !parts_->dissemination.finished().empty() || parts_->claims.move_leave_sent() ||
@@ -497,6 +538,10 @@ std::optional<StreamOrder> Node::poll_stream() {
 }
 
 std::optional<Event> Node::poll_event() { return parts_->context.next_event(); }
+
+std::optional<StateUpdate> Node::poll_state_update() {
+  return parts_->state ? parts_->state->replicas().poll_update() : std::nullopt;
+}
 
 bool Node::poll_seeds() { return parts_->seeds.poll_sources(); }
 
@@ -528,6 +573,8 @@ void Node::fill(Stats& stats) const {
   stats.members_suspect = p.table.count(MemberState::suspect);
   stats.members_dead = p.table.count(MemberState::dead);
   stats.members_left = p.table.count(MemberState::left);
+  stats.state_maps = p.state ? p.state->replicas().maps() : 0;
+  stats.state_bytes = p.state ? p.state->replicas().bytes() : 0;
 }
 
 void Node::check_invariants() const {
@@ -555,6 +602,7 @@ void Node::check_invariants() const {
   GOSSIPOD_ASSERT(known == p.table.size());
   GOSSIPOD_ASSERT(known <= p.context.config.members_max);
   GOSSIPOD_ASSERT(suspects == p.suspicions.size());
+  if (p.state) p.state->replicas().check_invariants();
 }
 
 }  // namespace gossipod::swim

@@ -22,6 +22,7 @@ Fields summary_of(const wire::IndirectPing& m) {
 Fields summary_of(const wire::Ack& m) { return {"ACK", {}, m.sequence.value(), "sequence"}; }
 Fields summary_of(const wire::Nack& m) {
   if (!m.frame.empty()) return {"MULTICAST", {}, m.frame.size(), "bytes"};
+  if (!m.state_frame.empty()) return {"STATE", {}, m.state_frame.size(), "bytes"};
   const std::int64_t id = m.broadcast != 0 ? m.broadcast : m.broadcast_id;
   if (id == 0) return {"NACK", {}, m.sequence.value(), "sequence"};
   return {"BROADCAST USER", {}, static_cast<std::uint64_t>(id), "id"};

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "swim/formulas.h"
+#include "swim/state/state_digest.h"
 #include "swim/trace.h"
 
 namespace gossipod::swim {
@@ -201,8 +202,10 @@ void Transmitter::add_ping(TimePoint now, wire::PacketBuilder& packet, const Int
   ping.uptime = intention.uptime ? 1 : 0;
   ping.digest = digest.bytes();
   if (!ping.digest.empty()) ping.broadcasts = broadcasts_.ids(now);
+  const StateDigest state{context_.state_digest};
+  ping.state_digest = state.bytes();
   if (add(now, packet, ping, intention.to)) return;
-  ping.digest = ping.broadcasts = {};
+  ping.digest = ping.broadcasts = ping.state_digest = {};
   ping.uptime = 0;
   add(now, packet, ping, intention.to);
 }
@@ -210,6 +213,7 @@ void Transmitter::add_ping(TimePoint now, wire::PacketBuilder& packet, const Int
 void Transmitter::add_ack(TimePoint now, wire::PacketBuilder& packet, const Intention& intention) {
   const DigestField digest = comparison_.answer(intention.digest);
   wire::Ack ack{.sequence = intention.sequence, .digest = digest.bytes()};
+  ack.state_match = intention.state_match;
   if (context_.delegate != nullptr) ack.payload = context_.delegate->ack_payload();
   if (intention.uptime) ack.uptime = 1 + (now - context_.started) / std::chrono::milliseconds{1};
   const bool asks = intention.missed.we_lack && !digest.bytes().empty();
@@ -217,6 +221,7 @@ void Transmitter::add_ack(TimePoint now, wire::PacketBuilder& packet, const Inte
   if (add(now, packet, ack, intention.to)) return;
   ack.digest = ack.broadcasts = {};
   ack.uptime = 0;
+  ack.state_match = 0;
   if (add(now, packet, ack, intention.to)) return;
   ack.payload = {};  // better an ack without it than none, and a member lost
   add(now, packet, ack, intention.to);

@@ -43,11 +43,12 @@ struct Intention {
   SequenceNumber sequence;
   Incarnation incarnation;  // ping with buddy: at which it is suspected
   bool buddy = false;
-  bool nack = false;         // indirect ping: the receiver understands nacks
-  bool refusal = false;      // indirect ping: and is to ask by stream as well
-  bool relayed = false;      // ping: for somebody else; a suspect is told so all the same
-  bool uptime = false;       // ping: ask for it; ack: it was asked for
-  std::uint8_t refused = 0;  // nack: see wire::Nack
+  bool nack = false;             // indirect ping: the receiver understands nacks
+  bool refusal = false;          // indirect ping: and is to ask by stream as well
+  bool relayed = false;          // ping: for somebody else; a suspect is told so all the same
+  bool uptime = false;           // ping: ask for it; ack: it was asked for
+  std::uint8_t refused = 0;      // nack: see wire::Nack
+  std::uint8_t state_match = 0;  // ack: see wire::Ack
   std::optional<std::uint32_t> digest{};  // theirs: of whom we answer, if it has one
   RecentBroadcasts::Difference missed{};  // of broadcasts, by them or by us
   std::vector<std::uint8_t> payload;      // user

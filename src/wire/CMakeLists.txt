@@ -1,4 +1,4 @@
 gossipod_layer(wire
   USES base
-  SOURCES codec.cc lzw.cc multicast_frame.cc packet_builder.cc reader.cc stream_reader.cc
-          value_scanner.cc walk.cc)
+  SOURCES codec.cc lzw.cc multicast_frame.cc packet_builder.cc reader.cc state_frame.cc
+          stream_reader.cc value_scanner.cc walk.cc)

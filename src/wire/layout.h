@@ -17,7 +17,9 @@ inline constexpr auto fields_of<Ping> =
                field("D", &Ping::digest, Presence::extension),
                field("H", &Ping::broadcasts, Presence::extension),
                field("Keep", &Ping::keep, Presence::extension),
-               field("Uptime", &Ping::uptime, Presence::extension)};
+               field("Uptime", &Ping::uptime, Presence::extension),
+               field("S", &Ping::state_digest, Presence::extension),
+               field("P", &Ping::state_request, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<IndirectPing> =
@@ -39,7 +41,9 @@ inline constexpr auto fields_of<Ack> =
                field("D", &Ack::digest, Presence::extension),
                field("H", &Ack::broadcasts, Presence::extension),
                field("Keep", &Ack::keep, Presence::extension),
-               field("Uptime", &Ack::uptime, Presence::extension)};
+               field("Uptime", &Ack::uptime, Presence::extension),
+               field("S", &Ack::state_match, Presence::extension),
+               field("K", &Ack::state_response, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<Nack> =
@@ -48,7 +52,8 @@ inline constexpr auto fields_of<Nack> =
                field("B", &Nack::broadcast_id, Presence::extension),
                field("D", &Nack::digest, Presence::extension),
                field("F", &Nack::frame, Presence::extension),
-               field("Refused", &Nack::refused, Presence::extension)};
+               field("Refused", &Nack::refused, Presence::extension),
+               field("K", &Nack::state_frame, Presence::extension)};
 
 // A nack that is none, and so has no sequence number.
 struct BroadcastMark {

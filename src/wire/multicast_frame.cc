@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "wire/endpoint_codec.h"
+
 namespace gossipod::wire {
 namespace {
 
@@ -26,18 +28,6 @@ std::uint32_t read_u32(Reader& in) {
 
 std::uint16_t read_u16(Reader& in) {
   return static_cast<std::uint16_t>(in.unsigned_integer(UINT16_MAX));
-}
-
-Endpoint read_endpoint(Reader& in) {
-  const Bytes address = in.blob();
-  const std::uint16_t port = read_u16(in);
-  const auto endpoint = Endpoint::from_address(address, port);
-  if (!endpoint) in.reject();
-  return endpoint.value_or(Endpoint{});
-}
-
-void write_endpoint(Writer& out, const Endpoint& endpoint) {
-  out.blob(endpoint.address()).unsigned_integer(endpoint.port);
 }
 
 DataFrame read_data_frame(Reader& in, Bytes bytes) {

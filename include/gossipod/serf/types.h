@@ -5,6 +5,7 @@
 #include <gossipod/error.h>
 #include <gossipod/export.h>
 #include <gossipod/member.h>
+#include <gossipod/state.h>
 #include <gossipod/time.h>
 
 #include <chrono>
@@ -58,6 +59,7 @@ struct Event {
     // Up to `missed` events or queries will never be delivered. Either this node fell behind the
     // retention of their sender, `from`, or its own event queue was full and `from` is empty.
     missed = 8,
+    state_changed = 9,  // as gossipod::Event::Kind::state_changed
   };
   Kind kind = Kind::member_join;
   std::vector<Member> members{};     // one member, or several if coalesced
@@ -71,6 +73,7 @@ struct Event {
   std::vector<std::string> nodes{};  // query: its node filter; empty means all
   TimePoint at{};                    // when it was queued, on the clock of Fact::at
   std::uint64_t missed = 0;          // missed: the number of messages
+  StateChanged state{};              // state_changed
 };
 // Serf's name for the event kind, such as "member-join" or "user".
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Event::Kind kind);

@@ -103,6 +103,13 @@ class GOSSIPOD_EXPORT Node {
   // The live members that have not responded to multicast yet. Valid until the next input.
   [[nodiscard]] std::vector<const Identity*> members_without_multicast() const;
 
+  // --- Replicated state, like the same functions of Gossipod
+  Result<Stamp> update_state(TimePoint now, const StateBatch& batch);
+  void sync_state(TimePoint now, OperationId operation);
+  [[nodiscard]] std::optional<State> state(std::string_view member) const;
+  // An output: with Config::state it must be polled until it is empty, like poll_event().
+  [[nodiscard]] std::optional<StateUpdate> poll_state_update();
+
   // Whom to try again like a member that has failed, and whom not. Nobody else hears of it.
   void look_for(TimePoint now, const Peer& lost);
   void stop_looking_for(std::string_view name);

@@ -9,6 +9,7 @@
 #include <gossipod/member.h>
 #include <gossipod/numbers.h>
 #include <gossipod/observer.h>
+#include <gossipod/state.h>
 #include <gossipod/stats.h>
 #include <gossipod/swim/delegate.h>
 #include <gossipod/swim/identity.h>
@@ -34,6 +35,7 @@ struct NodeContext {
   Observer* observer = nullptr;  // may be null; must outlive the node
   Counters* counters = nullptr;  // must outlive the node
   bool retries_seeds = true;     // retry each join() seed while no live member is there
+  Duration wall_clock{};         // time since 1970 at the start; see Config::state_generation
 };
 
 // Chosen by the caller to match a result to its request. 0 means no request.
@@ -71,6 +73,14 @@ struct MulticastOptions {
 struct GossipCopy {
   std::vector<std::uint8_t> payload;
   TimePoint deadline = never;
+};
+
+// The new replicated map of a member, which may be this node.
+struct StateUpdate {
+  IdentityRef who;
+  Incarnation incarnation;
+  MemberState member_state = MemberState::alive;
+  std::optional<State> map;  // nullopt: the map is gone
 };
 
 struct Event {

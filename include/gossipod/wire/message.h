@@ -43,6 +43,8 @@ struct Ping {
   Bytes broadcasts{};
   std::uint8_t keep = 0;    // ours, on a stream: 1: let it stay open, in silence
   std::uint8_t uptime = 0;  // ours: 1: the ack is to carry the uptime of its sender
+  Bytes state_digest{};     // gossipod: 8 bytes that summarize the sender's replicated maps
+  Bytes state_request{};    // gossipod, on a stream: a pull of replicated maps
 };
 
 struct IndirectPing {
@@ -68,6 +70,8 @@ struct Ack {
   std::uint8_t keep = 0;  // as in a ping: it stays open
   // Ours, if the ping asked for it: milliseconds since the sender started, at least 1.
   std::int64_t uptime = 0;
+  std::uint8_t state_match = 0;  // gossipod, to a ping with a state digest: 1: equal; 2: different
+  Bytes state_response{};        // gossipod, on a stream: the response to a pull
 };
 
 struct Nack {
@@ -84,6 +88,8 @@ struct Nack {
   std::uint8_t refused = 0;
   // gossipod: the message is no nack, but carries a frame of the multicast protocol.
   Bytes frame{};
+  // gossipod: the same for a frame of replicated state.
+  Bytes state_frame{};
 };
 
 struct Suspect {

@@ -57,6 +57,7 @@ fmt::terminal_color colour_of(Event::Kind kind) {
       return doubtful;
     case Event::Kind::leave:
     case Event::Kind::update:
+    case Event::Kind::state_changed:
     case Event::Kind::message:
       return calm;
   }

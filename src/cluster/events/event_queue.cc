@@ -1,10 +1,12 @@
 #include "cluster/events/event_queue.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "cluster/events/merge_waiting.h"
 #include "cluster/pending.h"
+#include "cluster/state/merge_changes.h"
 
 namespace gossipod::cluster {
 
@@ -29,6 +31,31 @@ bool EventQueue::push(WaitingEvent event) {
     ++messages_;
     message_bytes_waiting_ += cost(event);
   }
+  append(std::move(event));
+  return fits;
+}
+
+void EventQueue::push_state(WaitingEvent event) {
+  const Lock lock{mutex_};
+  if (closed_) return;
+  StateChanged& change = *event.more->change;
+  if (const auto found = changes_.find(change.member); found != changes_.end()) {
+    StateChanged* const waiting = found->second;
+    const Merged merged = merge_changes(*waiting, std::move(change));
+    if (merged == Merged::in_place) return;
+    changes_.erase(found);
+    const auto older = std::find_if(events_.rbegin(), events_.rend(), [&](const WaitingEvent& one) {
+      return one.more && one.more->change.get() == waiting;
+    });
+    event.more->change = std::move(older->more->change);
+    events_.erase(std::next(older).base());
+    if (merged == Merged::nothing) return show_readiness();
+  }
+  changes_.emplace(event.more->change->member, event.more->change.get());
+  append(std::move(event));
+}
+
+void EventQueue::append(WaitingEvent event) {
   if (events_.size() == events_.capacity() && next_ > events_.size() / 2) drop_taken();
   events_.push_back(std::move(event));
   if (events_.size() - next_ - messages_ > merge_at_) {
@@ -38,7 +65,6 @@ bool EventQueue::push(WaitingEvent event) {
   }
   show_readiness();
   arrived_.notify_one();
-  return fits;
 }
 
 // The application must learn of a dropped multicast message. Returns true if `event` has become a
@@ -82,6 +108,7 @@ void EventQueue::close(bool keep) {
   const Lock lock{mutex_};
   closed_ = true;
   last_.clear();
+  changes_.clear();
   for (; keep && next_ < events_.size(); ++next_) {
     last_.push_back(to_event(events_[next_]));
     events_[next_] = {};  // a message may be large
@@ -113,6 +140,7 @@ std::optional<Event> EventQueue::take(Lock lock) {
   taken_any_.store(true, std::memory_order_relaxed);
   if (empty()) merge_at_ = merge_above_;
   show_readiness();
+  if (waiting.kind == Event::Kind::state_changed) changes_.erase(waiting.more->change->member);
   if (!waiting.is_about_messages()) return to_event(waiting);
   --messages_;
   message_bytes_waiting_ -= cost(waiting);

@@ -17,8 +17,10 @@
 #include <condition_variable>
 #include <cstddef>
 #include <list>
+#include <map>
 #include <mutex>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "cluster/events/waiting_event.h"
@@ -36,6 +38,8 @@ class EventQueue {
   // False: a message for which there is no room. If it came by multicast, a `missed` event counts
   // it.
   [[nodiscard]] bool push(WaitingEvent event);
+  // A state change is merged into the one that waits for the same member, and is never dropped.
+  void push_state(WaitingEvent event);
   // Gives up the references that were taken out. Cheap if there are none.
   void reclaim() {
     if (taken_any_.load(std::memory_order_relaxed)) reclaim_taken();
@@ -55,6 +59,7 @@ class EventQueue {
   [[nodiscard]] static std::size_t cost(const WaitingEvent& event);
   [[nodiscard]] bool empty() const { return next_ == events_.size() && last_.empty(); }
   [[nodiscard]] bool replace_with_notice(WaitingEvent& event);
+  void append(WaitingEvent event);
   std::optional<Event> take(Lock lock);
   void reclaim_taken();
   void drop_taken();
@@ -72,6 +77,7 @@ class EventQueue {
   std::atomic<bool> taken_any_{false};
   std::size_t messages_ = 0;  // how many of those that wait are
   std::size_t message_bytes_waiting_ = 0;
+  std::map<std::string_view, StateChanged*> changes_;  // those that wait, by member
   std::size_t merge_at_;
   runtime::ReadyFlag readable_;
   bool closed_ = false;

@@ -6,12 +6,16 @@
 
 #include <cstddef>
 #include <deque>
+#include <list>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <string>
 #include <utility>
 
 #include "cluster/pending.h"
+#include "cluster/state/merge_changes.h"
 #include "runtime/posix/ready_flag.h"
 
 namespace gossipod::cluster {
@@ -24,19 +28,39 @@ class Mailbox {
     {
       const std::lock_guard lock{mutex_};
       bytes += sizeof(T);
-      if (!values_.empty() && bytes_ + bytes > most) return false;
+      if (bytes_ > 0 && bytes_ + bytes > most) return false;
       bytes_ += bytes;
-      values_.emplace_back(std::move(value), bytes);
+      values_.push_back({std::move(value), bytes, {}});
       readable_.set(true);
     }
     dispatch();
     return true;
   }
+  // Queues at most one value for each key, outside the limit. `merge(waiting, next)` returns
+  // Merged.
+  template <class Merge>
+  void push_merged(const std::string& key, T value, Merge merge) {
+    {
+      const std::lock_guard lock{mutex_};
+      const auto [found, is_new] = keyed_.try_emplace(key);
+      if (is_new) {
+        found->second = values_.insert(values_.end(), {std::move(value), 0, key});
+      } else if (const Merged merged = merge(found->second->value, std::move(value));
+                 merged == Merged::to_back) {
+        values_.splice(values_.end(), values_, found->second);
+      } else if (merged == Merged::nothing) {
+        values_.erase(found->second);
+        keyed_.erase(found);
+      }
+      readable_.set(!values_.empty());
+    }
+    dispatch();
+  }
   // Lets `amend` change the newest queued value. Returns its result, or false if there is no value.
   template <class Amend>
   [[nodiscard]] bool amend_last(Amend amend) {
     const std::lock_guard lock{mutex_};
-    return !values_.empty() && amend(values_.back().first);
+    return !values_.empty() && amend(values_.back().value);
   }
   // Ends the input. Queued values can still be read.
   void close() {
@@ -50,8 +74,9 @@ class Mailbox {
   [[nodiscard]] std::optional<T> pop() {
     const std::lock_guard lock{mutex_};
     if (values_.empty()) return std::nullopt;
-    std::optional<T> value{std::move(values_.front().first)};
-    bytes_ -= values_.front().second;
+    std::optional<T> value{std::move(values_.front().value)};
+    bytes_ -= values_.front().bytes;
+    keyed_.erase(values_.front().key);
     values_.pop_front();
     readable_.set(!values_.empty());
     return value;
@@ -88,6 +113,12 @@ class Mailbox {
   }
 
  private:
+  struct Queued {
+    T value;
+    std::size_t bytes = 0;
+    std::string key;  // empty, except from push_merged()
+  };
+
   // Dequeues a value only for a waiter that is still pending, and completes it without the lock.
   void dispatch() {
     std::unique_lock lock{mutex_};
@@ -108,7 +139,8 @@ class Mailbox {
   }
 
   mutable std::mutex mutex_;
-  std::deque<std::pair<T, std::size_t>> values_;
+  std::list<Queued> values_;
+  std::map<std::string, typename std::list<Queued>::iterator> keyed_;
   std::deque<PendingPointer<T>> waiters_;
   std::size_t bytes_ = 0;
   runtime::ReadyFlag readable_;

@@ -121,12 +121,16 @@ std::vector<WaitingEvent> merged_isolation(std::vector<WaitingEvent>& events, Pl
   return kept;
 }
 
+bool is_kept_as_is(const WaitingEvent& event) {
+  return event.is_about_messages() || event.kind == Kind::state_changed;
+}
+
 }  // namespace
 
 void merge_waiting(std::vector<WaitingEvent>& events) {
   // A member can join again only after another event. So the joins of a new node need no merging.
   const auto stays = [](const WaitingEvent& one) {
-    return one.kind == Kind::join || one.is_about_messages();
+    return one.kind == Kind::join || is_kept_as_is(one);
   };
   if (std::ranges::all_of(events, stays)) return;
   std::vector<std::size_t> order;
@@ -136,7 +140,7 @@ void merge_waiting(std::vector<WaitingEvent>& events) {
     const Kind kind = events[i].kind;
     if (kind == Kind::isolated || kind == Kind::reconnected) {
       isolation.push_back(i);
-    } else if (!events[i].is_about_messages()) {
+    } else if (!is_kept_as_is(events[i])) {
       order.push_back(i);
     }
   }
@@ -157,7 +161,7 @@ void merge_waiting(std::vector<WaitingEvent>& events) {
   for (std::size_t i = 0; i < events.size(); ++i) {
     if (const auto told = told_at.find(i); told != told_at.end()) {
       std::ranges::move(told->second, std::back_inserter(next));
-    } else if (events[i].is_about_messages()) {
+    } else if (is_kept_as_is(events[i])) {
       next.push_back(std::move(events[i]));
     }
   }

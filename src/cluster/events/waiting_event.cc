@@ -88,6 +88,7 @@ Event to_event(const WaitingEvent& waiting) {
   event.data = as_text(more.data);
   event.reliable = more.reliable;
   event.missed = more.missed;
+  if (more.change) event.state = *more.change;
   return event;
 }
 

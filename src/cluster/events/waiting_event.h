@@ -27,6 +27,7 @@ struct WaitingEvent {
     Endpoint from;
     std::vector<std::uint8_t> data;
     std::uint64_t missed = 0;
+    std::unique_ptr<StateChanged> change;
     bool reliable = false;
     bool multicast = false;
   };

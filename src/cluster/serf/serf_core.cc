@@ -184,6 +184,17 @@ void SerfCore::publish() {
   for (const auto& callback : std::exchange(outcomes_, {})) callback();
 }
 
+void SerfCore::on_state_changed(const StateChanged& change) {
+  const auto merge = [](serf::Event& waiting, serf::Event&& next) {
+    return merge_changes(waiting.state, std::move(next.state));
+  };
+  events_->push_merged(
+      change.member,
+      {.kind = serf::Event::Kind::state_changed, .at = loop_->loop().now(), .state = change},
+      merge);
+  if (runner_ != nullptr) runner_->wake();
+}
+
 void SerfCore::deliver_events() {
   files_.append_snapshot(machine_->take_snapshot_lines());
   bool any = false;

@@ -44,6 +44,7 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   [[nodiscard]] TimePoint next_deadline() const override { return machine_->next_deadline(); }
   std::optional<swim::Event> poll_event() override;
   void publish() override;
+  void on_state_changed(const StateChanged& change) override;
   void finish() override;
   Result<void> begin_join(bool replay, std::function<bool()> running) override;
   void leave(const PendingPointer<void>& pending) override;

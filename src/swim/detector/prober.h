@@ -42,6 +42,7 @@ class Prober final : private ProbeOwner {
   // Returns the target or helper of the running probe that has this address.
   [[nodiscard]] std::optional<MemberIndex> asked(SequenceNumber sequence, const Endpoint& at) const;
   // Returns the member that answered a probe directly since the last call, if any.
+  [[nodiscard]] const IdentityRef& answered() const { return answered_; }
   [[nodiscard]] IdentityRef take_answered() { return std::exchange(answered_, IdentityRef{}); }
 
   // Sends one ping for the application. The result does not affect failure detection.

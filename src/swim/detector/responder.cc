@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "swim/state/state_digest.h"
+
 namespace gossipod::swim {
 namespace {
 
@@ -58,6 +60,7 @@ void Responder::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& p
   const auto digest = digest_of(to, ping.digest);
   RecentBroadcasts::Difference missed;
   if (digest) missed = broadcasts_.compare(now, ping.broadcasts);
+  const std::uint8_t state_match = StateDigest{context_.state_digest}.match(ping.state_digest);
   transmitter_.queue(now, {.kind = Intention::Kind::ack,
                            .to = to,
                            .peer = {},
@@ -65,6 +68,7 @@ void Responder::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& p
                            .sequence = ping.sequence,
                            .incarnation = {},
                            .uptime = ping.uptime != 0,
+                           .state_match = state_match,
                            .digest = digest,
                            .missed = missed,
                            .payload = {}});

@@ -91,6 +91,7 @@ MemberIndex MemberTable::add(IdentityRef identity, Belief belief, TimePoint now)
   }
   digest_ += part_of_digest(row);
   touch(index);
+  if (listener_ != nullptr && !is_gone(belief.state)) listener_->on_liveness(now, index, true);
   return index;
 }
 
@@ -143,13 +144,15 @@ void MemberTable::set_state(MemberIndex index, MemberState state, TimePoint now)
   --counts_[static_cast<std::size_t>(row.state)];
   ++counts_[static_cast<std::size_t>(state)];
   if (is_gone(row.state) && !is_gone(state)) index_endpoint(index);
-  if (is_gone(row.state) != is_gone(state)) ++passages_;
+  const bool passes = is_gone(row.state) != is_gone(state);
+  if (passes) ++passages_;
   digest_ -= part_of_digest(row);
   row.state = state;
   row.local = false;
   digest_ += part_of_digest(row);
   row.changed = now;
   touch(index);
+  if (passes && listener_ != nullptr) listener_->on_liveness(now, index, !is_gone(state));
 }
 
 std::optional<MemberIndex> MemberTable::find_unmoved(const Identity& who) const {

@@ -55,9 +55,19 @@ struct Row {
 };
 static_assert(sizeof(Row) <= 32 && limits::members_max < Row::no_place);
 
+// Is told when a member starts or stops being alive or suspect. It must not change the table.
+class LivenessListener {
+ public:
+  virtual void on_liveness(TimePoint now, MemberIndex member, bool live) = 0;
+
+ protected:
+  ~LivenessListener() = default;
+};
+
 class MemberTable {
  public:
   MemberTable(IdentityPool& pool, Rng& rng) : pool_{pool}, rng_{rng} {}
+  void set_listener(LivenessListener* listener) { listener_ = listener; }
 
   [[nodiscard]] std::optional<MemberIndex> find(std::string_view name) const;
   // Whose datagrams come from there, or who has to be told what is sent there.
@@ -124,6 +134,7 @@ class MemberTable {
 
   IdentityPool& pool_;
   Rng& rng_;
+  LivenessListener* listener_ = nullptr;
   PagedVector<Row> rows_;
   RowIndex by_name_;
   RowIndex by_endpoint_;  // who was heard of last at each

@@ -9,14 +9,6 @@
 #include "wire/codec.h"
 
 namespace gossipod::swim {
-namespace {
-
-// After a burst the event loop gets to read, so probes are answered and acks do not pile up.
-constexpr std::uint32_t burst_frames = 48;
-constexpr Duration burst_pause = std::chrono::microseconds{100};
-static_assert(burst_frames < limits::datagrams_a_turn);
-
-}  // namespace
 
 Multicast::Multicast(Context& context, MemberTable& table, MulticastReceiver& receiver)
     : context_{context},
@@ -86,13 +78,14 @@ void Multicast::watch(TimePoint now) {
 }
 
 void Multicast::on_deadline(TimePoint now) {
-  if (resume_at_ <= now) resume_at_ = never;
+  pacer_.on_deadline(now);
   inbox_.on_deadline(now);
   if (outbox_) outbox_->on_deadline(now);
 }
 
 TimePoint Multicast::next_deadline() const {
-  return std::min({resume_at_, inbox_.next_deadline(), outbox_ ? outbox_->next_deadline() : never});
+  return std::min(
+      {pacer_.next_deadline(), inbox_.next_deadline(), outbox_ ? outbox_->next_deadline() : never});
 }
 
 std::optional<Transmit> Multicast::poll(TimePoint now, MutableBytes out) {
@@ -113,19 +106,15 @@ std::optional<Transmit> Multicast::poll(TimePoint now, MutableBytes out) {
 }
 
 std::optional<WrittenFrame> Multicast::poll_outbox(TimePoint now, MutableBytes out) {
-  if (resume_at_ <= now) resume_at_ = never;
-  if (!outbox_ || !outbox_->has_frames() || resume_at_ != never) {
-    burst_ = 0;
+  pacer_.on_deadline(now);
+  if (!outbox_ || !outbox_->has_frames()) {
+    pacer_.on_idle();
     return std::nullopt;
   }
-  if (burst_ == burst_frames || !bandwidth_.allows(now)) {
-    burst_ = 0;
-    resume_at_ = std::max(now + burst_pause, bandwidth_.allows_from());
-    return std::nullopt;
-  }
+  if (!pacer_.allows(now, bandwidth_.allows_from())) return std::nullopt;
   auto frame = outbox_->poll(now, out);
   if (frame) {
-    ++burst_;
+    pacer_.on_sent();
     bandwidth_.spend(now, frame->bytes + context_.config.packet_bytes - context_.packet_room);
   }
   return frame;

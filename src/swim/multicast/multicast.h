@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 
+#include "swim/multicast/burst_pacer.h"
 #include "swim/multicast/byte_budget.h"
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/inbox.h"
@@ -48,9 +49,8 @@ class Multicast {
   Inbox inbox_;
   std::unique_ptr<Outbox> outbox_;
   ByteBudget bandwidth_;
-  std::uint32_t burst_ = 0;      // frames sent since the last pause
-  TimePoint resume_at_ = never;  // the end of the current pause
-  IdentityRef polled_;           // keeps alive the name that the last Transmit borrows
+  BurstPacer pacer_;
+  IdentityRef polled_;  // keeps alive the name that the last Transmit borrows
 };
 
 }  // namespace gossipod::swim

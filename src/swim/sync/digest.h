@@ -29,13 +29,18 @@ inline constexpr std::uint64_t golden_ratio = 0x9e37'79b9'7f4a'7c15u;
   return (hash ^ (hash >> 31)) * golden_ratio;
 }
 
+// The output function of SplitMix64.
+[[nodiscard]] constexpr std::uint64_t split_mix(std::uint64_t x) {
+  x = (x ^ (x >> 30)) * 0xbf58'476d'1ce4'e5b9u;
+  x = (x ^ (x >> 27)) * 0x94d0'49bb'1331'11ebu;
+  return x ^ (x >> 31);
+}
+
 // Mixed with SplitMix64. Otherwise an incarnation increment would change the digest by the same
 // amount for every member.
 [[nodiscard]] constexpr std::uint32_t digest_part(std::string_view name, Incarnation incarnation) {
-  std::uint64_t x = (common_hash(name) >> 32) * golden_ratio + incarnation.value();
-  x = (x ^ (x >> 30)) * 0xbf58'476d'1ce4'e5b9u;
-  x = (x ^ (x >> 27)) * 0x94d0'49bb'1331'11ebu;
-  return static_cast<std::uint32_t>((x ^ (x >> 31)) >> 16);
+  const std::uint64_t x = (common_hash(name) >> 32) * golden_ratio + incarnation.value();
+  return static_cast<std::uint32_t>(split_mix(x) >> 16);
 }
 
 // The big-endian wire encoding.

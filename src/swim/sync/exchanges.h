@@ -19,7 +19,7 @@
 namespace gossipod::swim {
 
 struct Exchange {
-  enum class Kind : std::uint8_t { push_pull, user, ping };
+  enum class Kind : std::uint8_t { push_pull, user, ping, state };  // state: see Replicator
   Kind kind = Kind::push_pull;
   StreamId stream{};
   Endpoint to{};

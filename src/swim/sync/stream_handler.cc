@@ -33,6 +33,8 @@ void StreamHandler::on_opened(StreamId stream) {
     case Exchange::Kind::push_pull:
       exchanges_.write(stream, push_pull_.question(*exchange));
       break;
+    case Exchange::Kind::state:
+      break;
     case Exchange::Kind::user:
       exchanges_.write(stream, exchange->message);
       exchanges_.finish(stream);

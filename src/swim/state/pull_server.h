@@ -1,0 +1,26 @@
+// PullServer: answers a pull with a record for each listed owner whose map is newer here.
+#pragma once
+
+#include <gossipod/limits.h>
+
+#include <chrono>
+
+#include "swim/multicast/byte_budget.h"
+#include "swim/state/replicas.h"
+#include "wire/state_frame.h"
+
+namespace gossipod::swim {
+
+class PullServer {
+ public:
+  explicit PullServer(const Replicas& replicas) : replicas_{replicas} {}
+
+  // The response borrows from the request and the replicas.
+  [[nodiscard]] wire::PullResponse respond(TimePoint now, const wire::PullRequest& request);
+
+ private:
+  const Replicas& replicas_;
+  ByteBudget budget_{limits::state_serving_bytes_max, std::chrono::seconds{2}};
+};
+
+}  // namespace gossipod::swim

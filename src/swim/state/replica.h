@@ -1,0 +1,46 @@
+// Replica: what this node knows of the replicated map of one live member, which may be itself.
+#pragma once
+
+#include <gossipod/state.h>
+#include <gossipod/time.h>
+
+#include <cstdint>
+#include <optional>
+
+#include "swim/state/change_log.h"
+#include "wire/state_frame.h"
+
+namespace gossipod::swim {
+
+struct Replica {
+  // Whether the member runs with replicated state.
+  enum class Support : std::uint8_t {
+    unknown,  // it is being asked by UDP
+    silent,   // it did not respond, but UDP may be blocked
+    no,
+    yes,
+  };
+
+  bool live = false;
+  Support support = Support::no;
+  bool doubted = false;  // it has a map, but its last ack had no digest
+  Stamp stamp{};         // of the last map that was accepted; nothing older is accepted again
+  Stamp announced{};     // the highest that this node has heard of; at least `stamp`
+  std::optional<State> map{};
+  std::optional<std::uint32_t> refused_bytes{};  // its size, if it exceeds Config::state_bytes
+  ChangeLog log{};
+
+  std::uint32_t fetches = 0;  // pulls for this map since it last advanced
+  TimePoint fetch_at{};       // the earliest time for the next one
+
+  // True if the stamp is part of the digest.
+  [[nodiscard]] bool counts() const { return map || refused_bytes; }
+  [[nodiscard]] std::size_t bytes() const { return map ? map->bytes() : refused_bytes.value_or(0); }
+  // True if a pull is needed.
+  [[nodiscard]] bool is_wanted() const {
+    if (support != Support::yes || wire::is_closed(announced)) return false;
+    return doubted || !counts() || stamp < announced;
+  }
+};
+
+}  // namespace gossipod::swim

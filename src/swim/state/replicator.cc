@@ -1,0 +1,230 @@
+#include "swim/state/replicator.h"
+
+#include <algorithm>
+#include <chrono>
+#include <memory>
+#include <utility>
+#include <variant>
+
+#include "swim/state/state_digest.h"
+#include "wire/codec.h"
+
+namespace gossipod::swim {
+namespace {
+
+// For a stamp that a third member mentions: the owner's own update is probably on its way.
+constexpr Duration second_hand_delay = std::chrono::milliseconds{50};
+
+Error state_has_ended() { return {Errc::left, {}, "this node has left the cluster"}; }
+
+}  // namespace
+
+Replicator::Replicator(const Parts& parts, TimePoint now, Duration wall_clock)
+    : context_{parts.context},
+      table_{parts.table},
+      exchanges_{parts.exchanges},
+      publisher_{context_, table_, replicas_, parts.probes},
+      puller_{context_, table_, replicas_, exchanges_, now} {
+  table_.set_listener(this);
+  replicas_.on_live(context_.self);
+  own_map_.begin(wall_clock);
+}
+
+// --- The application
+
+Result<Stamp> Replicator::update(TimePoint now, const StateBatch& batch) {
+  if (!replicas_.own().live) return state_has_ended();
+  Result<Stamp> stamp = own_map_.update(batch);
+  settle(now);
+  return stamp;
+}
+
+void Replicator::sync(TimePoint now, OperationId operation) {
+  if (!replicas_.own().live) return context_.done(operation, state_has_ended());
+  puller_.sync(now, operation);
+  settle(now);
+}
+
+// --- Members and their replicas
+
+void Replicator::on_liveness(TimePoint now, MemberIndex member, bool live) {
+  if (!live) return replicas_.on_gone(member);
+  replicas_.on_live(member);
+  publisher_.greet(member);
+  puller_.want(now, member, second_hand_delay);
+}
+
+void Replicator::on_capable(TimePoint now, MemberIndex member) {
+  Replica& replica = replicas_[member];
+  replica.doubted = false;
+  on_changed(now, member, std::exchange(replica.support, Replica::Support::yes), {});
+}
+
+void Replicator::on_changed(TimePoint now, MemberIndex member, Replica::Support before,
+                            Duration delay) {
+  const bool was_skipped = before == Replica::Support::silent || before == Replica::Support::no;
+  if (was_skipped && replicas_.is_capable_peer(member)) publisher_.greet(member);
+  puller_.want(now, member, delay);
+}
+
+bool Replicator::apply(TimePoint now, MemberIndex member, const wire::StateRecord& record) {
+  if (member == context_.self) {
+    own_map_.on_stamp(now, record.stamp);
+    return true;
+  }
+  const Replica::Support before = replicas_[member].support;
+  if (!replicas_.apply(now, member, record)) return false;
+  on_changed(now, member, before, {});
+  return true;
+}
+
+void Replicator::announce(TimePoint now, MemberIndex member, Stamp stamp) {
+  if (member == context_.self) return own_map_.on_stamp(now, stamp);
+  const Replica::Support before = replicas_[member].support;
+  replicas_.announce(member, stamp);
+  on_changed(now, member, before, second_hand_delay);
+}
+
+// --- Packets
+
+void Replicator::on_frame(TimePoint now, const Endpoint& from, Bytes encoded) {
+  const auto frame = wire::decode_state_frame(encoded);
+  if (!frame) return context_.drop(now, Counter::drop_malformed, from);
+  // A frame can overtake its sender's alive message. The sender repeats it.
+  if (const auto* ack = std::get_if<wire::UpdateAck>(&*frame)) {
+    const auto member = replicas_.find_peer(ack->reader);
+    if (!member) return;
+    on_capable(now, *member);
+    publisher_.on_ack(*member, ack->stamp);
+    own_map_.on_stamp(now, ack->stamp);
+  } else if (const auto* update = std::get_if<wire::UpdateFrame>(&*frame)) {
+    const auto member = replicas_.find_peer({update->record.owner, update->endpoint});
+    if (!member) return;
+    if (!apply(now, *member, update->record)) {
+      return context_.drop(now, Counter::drop_malformed, from);
+    }
+    on_capable(now, *member);
+    publisher_.owe_ack(*member);
+  }
+}
+
+void Replicator::on_ping(TimePoint now, const wire::Ping& ping) {
+  if (ping.state_digest.empty()) return;
+  const auto member = replicas_.find_live(ping.source_node);
+  if (member && *member != context_.self) on_capable(now, *member);
+}
+
+void Replicator::on_probe_ack(TimePoint now, const Identity& target, const wire::Ack& ack) {
+  const auto member = replicas_.find_peer({target.name(), target.endpoint()});
+  if (!member) return;
+  puller_.on_datagram_answered();
+  if (ack.state_match != 0) {
+    on_capable(now, *member);
+    return puller_.on_digest(now, *member, ack.state_match == StateDigest::same);
+  }
+  // It may have restarted without the feature, or the digest did not fit. A pull finds out.
+  Replica& replica = replicas_[*member];
+  replica.doubted = replica.announced != Stamp{} && !wire::is_closed(replica.announced);
+  replica.support = replica.doubted ? Replica::Support::yes : Replica::Support::no;
+  puller_.want(now, *member);
+}
+
+// --- Streams
+
+template <class Message>
+void Replicator::write(StreamId stream, const Message& message) {
+  wire::Writer counter{MutableBytes{}};
+  wire::encode(counter, message);
+  LargeBytes bytes(counter.needed());
+  wire::Writer writer{bytes};
+  wire::encode(writer, message);
+  exchanges_.write(stream, std::make_shared<const LargeBytes>(std::move(bytes)));
+}
+
+bool Replicator::on_stream_opened(StreamId stream) {
+  Pull* const pull = puller_.find(stream);
+  if (pull == nullptr) return false;
+  const LargeBytes request = wire::state_bytes_of(puller_.request_of(*pull));
+  write(stream, wire::Ping{.node = pull->peer->name(), .state_request = request});
+  return true;
+}
+
+bool Replicator::on_stream_message(TimePoint now, StreamId stream,
+                                   const wire::StreamMessage& message) {
+  if (const Pull* const pull = puller_.find(stream)) {
+    exchanges_.finish(stream);
+    on_response(now, *pull, message);
+    return true;
+  }
+  const auto* ping = std::get_if<wire::Ping>(&message);
+  if (ping == nullptr || ping->state_request.empty() || ping->node != replicas_.sender().name) {
+    return false;
+  }
+  on_request(now, stream, *ping);
+  exchanges_.finish(stream);
+  return true;
+}
+
+bool Replicator::on_stream_closed(TimePoint now, StreamId stream, const Error* why) {
+  if (puller_.find(stream) == nullptr) return false;
+  const Error early{
+      Errc::connection_failed, {}, "the peer closed the connection without responding"};
+  puller_.on_failure(now, stream, why != nullptr ? *why : early);
+  return true;
+}
+
+void Replicator::on_request(TimePoint now, StreamId stream, const wire::Ping& ping) {
+  const auto request = wire::decode_pull_request(ping.state_request);
+  if (!request) return context_.reporter.count(Counter::stream_drop_malformed);
+  // The request also shows what this node lacks, unless it comes from a duplicate of a name.
+  if (const auto sender = replicas_.find_peer(request->sender)) {
+    for (const wire::PullEntry& entry : request->entries) {
+      if (const auto member = replicas_.find_live(entry.owner)) announce(now, *member, entry.stamp);
+    }
+    on_capable(now, *sender);
+  }
+  const LargeBytes response = wire::state_bytes_of(server_.respond(now, *request));
+  write(stream, wire::Ack{.sequence = ping.sequence, .state_response = response});
+}
+
+void Replicator::on_response(TimePoint now, const Pull& pull, const wire::StreamMessage& message) {
+  const auto* ack = std::get_if<wire::Ack>(&message);
+  if (ack != nullptr && ack->state_response.empty())
+    return puller_.on_unsupported(now, pull.stream);
+  const auto response =
+      ack != nullptr ? wire::decode_pull_response(ack->state_response) : std::nullopt;
+  if (!response) {
+    context_.reporter.count(Counter::stream_drop_malformed);
+    return puller_.on_failure(now, pull.stream,
+                              {Errc::protocol, {}, "the peer sent an unexpected response"});
+  }
+  if (response->status == wire::PullResponse::Status::busy) {
+    return puller_.on_failure(now, pull.stream, {Errc::busy, {}, "the peer serves too many pulls"});
+  }
+  const std::uint64_t digest = replicas_.digest();
+  for (const wire::StateRecord& record : response->records) {
+    const auto member = replicas_.find_live(record.owner);
+    if (member && !apply(now, *member, record)) {
+      context_.reporter.count(Counter::stream_drop_malformed);
+    }
+  }
+  if (const auto peer = replicas_.find_peer({pull.peer->name(), pull.peer->endpoint()})) {
+    on_capable(now, *peer);
+  }
+  puller_.on_response(now, pull.stream, *response, digest != replicas_.digest());
+}
+
+// --- Time
+
+void Replicator::settle(TimePoint now) {
+  own_map_.on_deadline(now);
+  if (replicas_.reconsider_refused()) puller_.want_any(now);
+  publisher_.settle(now);
+  puller_.settle(now);
+}
+
+TimePoint Replicator::next_deadline() const {
+  return std::min({own_map_.next_deadline(), publisher_.next_deadline(), puller_.next_deadline()});
+}
+
+}  // namespace gossipod::swim

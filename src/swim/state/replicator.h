@@ -1,0 +1,78 @@
+// Replicator: replicated state as one part of a node. It decodes the messages and routes them to
+// the other classes of this folder. It exists only with Config::state, and only reads the
+// membership.
+#pragma once
+
+#include <gossipod/state.h>
+#include <gossipod/swim/types.h>
+#include <gossipod/wire/message.h>
+
+#include <optional>
+#include <string_view>
+
+#include "swim/state/own_map.h"
+#include "swim/state/publisher.h"
+#include "swim/state/pull_server.h"
+#include "swim/state/puller.h"
+#include "swim/state/replicas.h"
+
+namespace gossipod::swim {
+
+class Replicator final : private LivenessListener {
+ public:
+  struct Parts {
+    Context& context;
+    MemberTable& table;
+    Exchanges& exchanges;
+    const Probes& probes;
+  };
+  Replicator(const Parts& parts, TimePoint now, Duration wall_clock);
+
+  // --- The application
+  Result<Stamp> update(TimePoint now, const StateBatch& batch);
+  void sync(TimePoint now, OperationId operation);
+  [[nodiscard]] Replicas& replicas() { return replicas_; }
+
+  // --- Packets
+  void on_frame(TimePoint now, const Endpoint& from, Bytes encoded);
+  void on_ping(TimePoint now, const wire::Ping& ping);
+  // The target of a probe has answered directly.
+  void on_probe_ack(TimePoint now, const Identity& target, const wire::Ack& ack);
+  [[nodiscard]] std::optional<Transmit> poll(TimePoint now, MutableBytes out) {
+    return publisher_.poll(now, out);
+  }
+
+  // --- Streams. Each returns false if the stream is not a pull.
+  [[nodiscard]] bool on_stream_opened(StreamId stream);
+  [[nodiscard]] bool on_stream_message(TimePoint now, StreamId stream,
+                                       const wire::StreamMessage& message);
+  [[nodiscard]] bool on_stream_closed(TimePoint now, StreamId stream, const Error* why);
+
+  // Runs whatever is due. Call after each input.
+  void settle(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const;
+
+ private:
+  void on_liveness(TimePoint now, MemberIndex member, bool live) override;
+  void on_capable(TimePoint now, MemberIndex member);
+  void on_request(TimePoint now, StreamId stream, const wire::Ping& ping);
+  void on_response(TimePoint now, const Pull& pull, const wire::StreamMessage& message);
+  // Returns false if the record is malformed.
+  bool apply(TimePoint now, MemberIndex member, const wire::StateRecord& record);
+  void announce(TimePoint now, MemberIndex member, Stamp stamp);
+  // Follows up on a change of the replica, which had the given support before.
+  void on_changed(TimePoint now, MemberIndex member, Replica::Support before, Duration delay);
+  template <class Message>
+  void write(StreamId stream, const Message& message);
+
+  Context& context_;
+  MemberTable& table_;
+  Exchanges& exchanges_;
+  Replicas replicas_{context_, table_};
+  OwnMap own_map_{context_, replicas_};
+  PullServer server_{replicas_};
+  Publisher publisher_;
+  Puller puller_;
+};
+
+}  // namespace gossipod::swim
