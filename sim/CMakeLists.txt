@@ -1,5 +1,5 @@
 # The simulator: production code in virtual time. Not part of the library.
-add_library(gossipod_sim STATIC experiments/variant.cc valve.cc world.cc)
+add_library(gossipod_sim STATIC experiments/variant.cc state_checker.cc valve.cc world.cc)
 gossipod_quick(gossipod_sim)
 target_include_directories(gossipod_sim PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(gossipod_sim PUBLIC gossipod_runtime PRIVATE gossipod_options)
@@ -25,8 +25,8 @@ endif()
 # Seeded combinations of faults, and the detector's guarantees under them: docs/testing.md.
 add_library(gossipod_schedules STATIC
   schedules/bounds.cc schedules/death_checks.cc schedules/delivery.cc schedules/generator.cc
-  schedules/history.cc schedules/injector.cc schedules/isolation_checks.cc schedules/run.cc
-  schedules/schedule.cc schedules/summary.cc schedules/trial.cc schedules/truth.cc
+  schedules/history.cc schedules/injector.cc schedules/isolation_checks.cc schedules/replication.cc
+  schedules/run.cc schedules/schedule.cc schedules/summary.cc schedules/trial.cc schedules/truth.cc
   schedules/warm_up.cc)
 gossipod_quick(gossipod_schedules)
 target_include_directories(gossipod_schedules PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/experiments)

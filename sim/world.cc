@@ -84,6 +84,8 @@ void World::start(std::size_t index) {
   Observer* const observer = options_.observer ? options_.observer(index) : nullptr;
   // Each life of each member has dice of its own.
   const std::uint64_t dice = seed_ * 1'000'003 + index * 1009 + member.lives++;
+  const Duration ahead = options_.wall_clock ? options_.wall_clock(index) : Duration{0};
+  if (options_.on_start) options_.on_start(index, config);
   const swim::NodeContext context{.seed = dice,
                                   .local = link.local(),
                                   .sends_from_local = link.sends_from_local(),
@@ -91,7 +93,8 @@ void World::start(std::size_t index) {
                                   .pool = shared_->pool,
                                   .delegate = nullptr,
                                   .observer = observer,
-                                  .counters = &node->counters};
+                                  .counters = &node->counters,
+                                  .wall_clock = now().time_since_epoch() + ahead};
   const session::SessionContext around{.entropy = &loop_.entropy(),
                                        .scratch = &shared_->scratch,
                                        .observer = observer,
@@ -159,6 +162,12 @@ bool World::broadcast(std::size_t member, std::string_view data) {
   const bool accepted = machine(member).try_broadcast(now(), as_bytes(data)).has_value();
   touch(member);
   return accepted;
+}
+
+Result<Stamp> World::update_state(std::size_t member, const StateBatch& batch) {
+  Result<Stamp> stamp = machine(member).update_state(now(), batch);
+  touch(member);
+  return stamp;
 }
 
 void World::kill(std::size_t member) {
@@ -295,6 +304,9 @@ Stats World::gauges(std::size_t member) const {
 void World::on_turn(std::size_t index, TimePoint now) {
   Running& running = *members_[index].node;
   listen(index, now);
+  while (const auto update = running.session->machine().poll_state_update()) {
+    if (options_.on_state) options_.on_state(index, *update);
+  }
   if (running.session->machine().poll_seeds()) look_up_seeds(index);
   // Nothing stays due in the past, but for the few turns in which a flood comes first.
   const bool overdue = running.session->machine().next_deadline() <= now;

@@ -35,6 +35,11 @@ struct WorldOptions {
   std::function<std::vector<Endpoint>(std::size_t)> seeds{};
   // Who hears the facts of member i; may give none. Must outlive the world.
   std::function<Observer*(std::size_t)> observer{};
+  // How far the wall clock of member i is ahead when it starts, for its state generation.
+  std::function<Duration(std::size_t)> wall_clock{};
+  // Called when member i starts, and for each change of a replicated map that it holds.
+  std::function<void(std::size_t, const Config&)> on_start{};
+  std::function<void(std::size_t, const swim::StateUpdate&)> on_state{};
   // Invariants of one member in so many of its turns are checked in full; the cheap ones always.
   std::uint32_t check_every = 16;
 };
@@ -80,7 +85,8 @@ class World {
   // Its address changes: for a member that is bound to all of them.
   void move(std::size_t member, const Endpoint& to);
   bool broadcast(std::size_t member, std::string_view data);  // false if it is refused
-  void kill(std::size_t member);                              // gone, without a word
+  Result<Stamp> update_state(std::size_t member, const StateBatch& batch);
+  void kill(std::size_t member);  // gone, without a word
   // Power loss: its connections stay half-open, and its address is silent until the host boots or
   // a member starts there.
   void lose_host(std::size_t member);

@@ -15,6 +15,7 @@
 
 #include "delivery.h"
 #include "generator.h"
+#include "replication.h"
 #include "summary.h"
 
 namespace gossipod::sim::schedules {
@@ -27,6 +28,7 @@ struct Options {
   std::string family;
   bool only_ours = false;
   bool broadcasts = false;
+  bool state = false;
   std::size_t shown = 10;
 };
 
@@ -79,6 +81,43 @@ int check_deliveries(const Options& options) {
   return failed == 0 ? 0 : 1;
 }
 
+void run_on_threads(unsigned threads, const std::function<void()>& work) {
+  std::vector<std::jthread> workers;
+  for (unsigned i = 1; i < threads; ++i) workers.emplace_back(work);
+  work();
+}
+
+int check_replication(const Options& options) {
+  const std::vector<std::uint64_t> seeds = seeds_of(options);
+  std::atomic<std::size_t> next = 0;
+  std::mutex mutex;  // protects the output and the three variables below
+  ReplicationOutcome total;
+  std::vector<Duration> times;
+  std::size_t failed = 0;
+  run_on_threads(options.threads, [&] {
+    for (std::size_t i = next++; i < seeds.size(); i = next++) {
+      const Schedule schedule = generate(seeds[i]);
+      const ReplicationOutcome outcome = run_with_state(schedule);
+      const std::lock_guard lock{mutex};
+      total.reads += outcome.reads;
+      total.converged += outcome.converged;
+      times.push_back(outcome.convergence);
+      if (outcome.violations.empty() || ++failed > options.shown) continue;
+      print(describe(schedule));
+      for (const Violation& violation : outcome.violations) print(violation.text() + "\n\n");
+    }
+  });
+  if (times.empty()) return 0;
+  std::ranges::sort(times);
+  print(std::to_string(failed) + " of " + std::to_string(seeds.size()) +
+        " schedules violate a guarantee of replicated state; " + std::to_string(total.reads) +
+        " reads were checked; " + std::to_string(total.converged) +
+        " copies converged, in 99 % of the schedules within " +
+        seconds_text(times[times.size() * 99 / 100]) + " and in all within " +
+        seconds_text(times.back()) + "\n");
+  return failed == 0 ? 0 : 1;
+}
+
 int run_many(const Options& options) {
   const std::vector<std::uint64_t> seeds = seeds_of(options);
   std::atomic<std::size_t> next = 0;
@@ -101,10 +140,7 @@ int run_many(const Options& options) {
       if (i > 0 && i % 10'000 == 0) std::fprintf(stderr, "schedules: %zu, %zu failed\n", i, failed);
     }
   };
-  std::vector<std::jthread> workers;
-  for (unsigned i = 1; i < options.threads; ++i) workers.emplace_back(work);
-  work();
-  workers.clear();
+  run_on_threads(options.threads, work);
 
   print(summary.table());
   for (const auto& [check, by_seed] : violations) {
@@ -148,6 +184,7 @@ int main(int argc, char** argv) {
       ->check(CLI::IsMember(families));
   app.add_flag("--only-ours", options.only_ours, "Skip the comparison with memberlist's rules");
   app.add_flag("--broadcasts", options.broadcasts, "Check the delivery of broadcasts instead");
+  app.add_flag("--state", options.state, "Check replicated state instead");
   app.add_option("--show", options.shown, "Violations to list for each check (default: 10)");
   const CLI::Option* explain =
       app.add_option("--explain", seed, "Print the schedule and the events of this seed");
@@ -156,6 +193,7 @@ int main(int argc, char** argv) {
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : 2;
   }
+  if (options.state) return schedules::check_replication(options);
   if (options.broadcasts) return schedules::check_deliveries(options);
   return explain->count() > 0 ? schedules::explain(seed, options) : schedules::run_many(options);
 }

@@ -24,11 +24,15 @@ enum class Check : std::uint8_t {
   duplicate_delivery,
   lost_message,
   silent_loss,
+  wrong_state,
+  state_regression,
+  state_diverged,
 };
 inline constexpr auto check_names = std::to_array<std::string_view>(
     {"completeness", "slow_detection", "death_in_short_outage", "isolated_verdict_spread",
      "isolation_missed", "reconnection_missed", "false_isolation", "isolation_gauge", "bonds",
-     "reference_completeness", "duplicate_delivery", "lost_message", "silent_loss"});
+     "reference_completeness", "duplicate_delivery", "lost_message", "silent_loss", "wrong_state",
+     "state_regression", "state_diverged"});
 
 struct Violation {
   Check check{};
