@@ -40,6 +40,7 @@ typedef struct gossipod_config gossipod_config;    // not thread-safe
 typedef struct gossipod_node gossipod_node;        // thread-safe
 typedef struct gossipod_members gossipod_members;  // cursor over a snapshot; not thread-safe
 typedef struct gossipod_stats gossipod_stats;      // cursor over metrics; not thread-safe
+typedef struct gossipod_state gossipod_state;      // a replicated map; immutable and thread-safe
 
 // --- Constants. Values are never reused, and later releases may add new ones.
 
@@ -86,7 +87,8 @@ enum {  // gossipod::Event::Kind, documented in event.h
   GOSSIPOD_EVENT_MESSAGE = 8,
   GOSSIPOD_EVENT_ISOLATED = 9,
   GOSSIPOD_EVENT_RECONNECTED = 10,
-  GOSSIPOD_EVENT_MISSED = 11
+  GOSSIPOD_EVENT_MISSED = 11,
+  GOSSIPOD_EVENT_STATE_CHANGED = 12
 };
 enum {  // gossipod::Cause, documented in cause.h
   GOSSIPOD_CAUSE_UNKNOWN = 0,
@@ -141,6 +143,13 @@ typedef struct gossipod_member {  // allocated by the library
   uint8_t delegate[3];
 } gossipod_member;
 
+typedef struct gossipod_state_change {  // allocated by the library
+  size_t struct_size;
+  gossipod_bytes member;         // the owner's name
+  const gossipod_state* before;  // NULL: this node held no map for the member
+  const gossipod_state* after;   // NULL: the map is gone, usually with its owner
+} gossipod_state_change;
+
 typedef struct gossipod_event {  // allocated by the library
   size_t struct_size;
   int32_t kind;
@@ -154,6 +163,8 @@ typedef struct gossipod_event {  // allocated by the library
   int32_t reliable;               // message: 1 if it arrived over TCP
   int32_t evidence;               // dead: how this node detected the failure
   uint64_t missed;                // missed: the number of messages
+  // state_changed; NULL for other kinds
+  const gossipod_state_change* state;
 } gossipod_event;
 
 typedef struct gossipod_done {  // result of an asynchronous operation; allocated by the library
@@ -357,6 +368,106 @@ GOSSIPOD_EXPORT gossipod_stats* gossipod_stats_take(const gossipod_node* node);
 GOSSIPOD_EXPORT const gossipod_metric* gossipod_stats_next(gossipod_stats* stats);  // or NULL
 GOSSIPOD_EXPORT void gossipod_stats_free(gossipod_stats* stats);
 
+// --- Replicated state, for plain and Serf members. It requires the option "state". Keys and values
+// are arbitrary bytes. See gossipod/state.h and docs/state.md.
+
+// Cursors, which are not thread-safe. Each may outlive the node and the snapshots it came from.
+typedef struct gossipod_states gossipod_states;
+typedef struct gossipod_state_entries gossipod_state_entries;
+typedef struct gossipod_state_differences gossipod_state_differences;
+
+enum {  // the methods of gossipod::StateBatch
+  GOSSIPOD_STATE_SET = 0,
+  GOSSIPOD_STATE_ERASE = 1,
+  GOSSIPOD_STATE_CLEAR = 2  // erases all keys, except those that are set afterwards
+};
+
+typedef struct gossipod_state_edit {  // a size may be GOSSIPOD_TEXT
+  int32_t action;
+  gossipod_bytes key;    // for set and erase
+  gossipod_bytes value;  // for set
+} gossipod_state_edit;
+
+typedef struct gossipod_stamp {  // ordered by generation, then by version
+  uint64_t generation;           // changes when the owner restarts
+  uint64_t version;              // incremented by each batch that changes the map
+} gossipod_stamp;
+
+typedef struct gossipod_state_entry {
+  gossipod_bytes key;
+  gossipod_bytes value;
+} gossipod_state_entry;
+
+typedef struct gossipod_state_difference {
+  gossipod_bytes key;
+  const gossipod_bytes* before;  // NULL: the key was added
+  const gossipod_bytes* after;   // NULL: the key was erased
+} gossipod_state_difference;
+
+// Applies the edits to this node's map in order, as one atomic batch. A batch that fails changes
+// nothing. `stamp` may be NULL.
+GOSSIPOD_EXPORT gossipod_status gossipod_update_state(gossipod_node* node,
+                                                      const gossipod_state_edit* edits,
+                                                      size_t count, gossipod_stamp* stamp,
+                                                      gossipod_error* error);
+GOSSIPOD_EXPORT gossipod_status gossipod_set_state(gossipod_node* node, const char* key,
+                                                   size_t size, const void* value,
+                                                   size_t value_size, gossipod_stamp* stamp,
+                                                   gossipod_error* error);
+GOSSIPOD_EXPORT gossipod_status gossipod_erase_state(gossipod_node* node, const char* key,
+                                                     size_t size, gossipod_stamp* stamp,
+                                                     gossipod_error* error);
+// Blocks until this node has everything that one other member held at the time of the call.
+GOSSIPOD_EXPORT gossipod_status gossipod_sync_state(gossipod_node* node, int64_t longest,
+                                                    gossipod_error* error);
+// Asynchronous versions. Their results arrive through gossipod_next_done.
+GOSSIPOD_EXPORT void gossipod_begin_update_state(gossipod_node* node,
+                                                 const gossipod_state_edit* edits, size_t count,
+                                                 uint64_t tag);
+GOSSIPOD_EXPORT void gossipod_begin_sync_state(gossipod_node* node, uint64_t tag);
+// The stamp of a successful update, or NULL for any other result.
+GOSSIPOD_EXPORT const gossipod_stamp* gossipod_done_stamp(const gossipod_done* done);
+
+// Takes a snapshot of a member's map without blocking. If this node holds none, the call succeeds
+// and *state is NULL. It fails only if out of memory.
+GOSSIPOD_EXPORT gossipod_status gossipod_state_take(const gossipod_node* node, const char* member,
+                                                    size_t size, gossipod_state** state,
+                                                    gossipod_error* error);
+// Keeps a borrowed snapshot, without copying its entries. Returns NULL if out of memory.
+GOSSIPOD_EXPORT gossipod_state* gossipod_state_copy(const gossipod_state* state);
+GOSSIPOD_EXPORT void gossipod_state_free(gossipod_state* state);  // may outlive the node
+GOSSIPOD_EXPORT gossipod_stamp gossipod_state_stamp(const gossipod_state* state);
+GOSSIPOD_EXPORT size_t gossipod_state_count(const gossipod_state* state);  // the number of keys
+GOSSIPOD_EXPORT size_t gossipod_state_bytes(const gossipod_state* state);  // of keys and values
+// Returns 1 if the key exists, and writes `value` unless it is NULL. The value points into `state`.
+GOSSIPOD_EXPORT int32_t gossipod_state_get(const gossipod_state* state, const char* key,
+                                           size_t size, gossipod_bytes* value);
+
+// The entries whose keys start with `prefix`, sorted bytewise. An empty prefix selects all. Returns
+// NULL if out of memory.
+GOSSIPOD_EXPORT gossipod_state_entries* gossipod_state_entries_take(const gossipod_state* state,
+                                                                    const char* prefix,
+                                                                    size_t size);
+GOSSIPOD_EXPORT const gossipod_state_entry* gossipod_state_entries_next(
+    gossipod_state_entries* entries);  // or NULL
+GOSSIPOD_EXPORT void gossipod_state_entries_free(gossipod_state_entries* entries);
+
+// The keys that start with `prefix` and differ between two snapshots, sorted bytewise. A NULL
+// snapshot counts as empty. Returns NULL if out of memory.
+GOSSIPOD_EXPORT gossipod_state_differences* gossipod_state_differences_take(
+    const gossipod_state* before, const gossipod_state* after, const char* prefix, size_t size);
+GOSSIPOD_EXPORT const gossipod_state_difference* gossipod_state_differences_next(
+    gossipod_state_differences* differences);  // or NULL
+GOSSIPOD_EXPORT void gossipod_state_differences_free(gossipod_state_differences* differences);
+
+// All maps that this node holds, sorted by member name. Returns NULL if out of memory.
+GOSSIPOD_EXPORT gossipod_states* gossipod_states_take(const gossipod_node* node);
+// Returns the next map, or NULL at the end. Writes its owner's name to `member` unless that is
+// NULL. Both are valid until the next call on this cursor.
+GOSSIPOD_EXPORT const gossipod_state* gossipod_states_next(gossipod_states* states,
+                                                           gossipod_bytes* member);
+GOSSIPOD_EXPORT void gossipod_states_free(gossipod_states* states);
+
 // --- Serf members: full members of a fleet of agents. See gossipod/serf.h and docs/serf.md.
 //
 // A Serf member is a gossipod_node, so all functions above accept it, with these differences:
@@ -385,7 +496,8 @@ enum {  // gossipod::serf::Event::Kind, documented in serf/types.h
   GOSSIPOD_SERF_EVENT_USER = 5,
   GOSSIPOD_SERF_EVENT_QUERY = 6,
   GOSSIPOD_SERF_EVENT_NAME_LOST = 7,
-  GOSSIPOD_SERF_EVENT_MISSED = 8
+  GOSSIPOD_SERF_EVENT_MISSED = 8,
+  GOSSIPOD_SERF_EVENT_STATE_CHANGED = 9
 };
 enum {  // gossipod::serf::KeyAction, documented in serf/types.h
   GOSSIPOD_KEYS_INSTALL = 0,
@@ -424,6 +536,8 @@ typedef struct gossipod_serf_event {  // allocated by the library
   gossipod_bytes from;     // query, missed: the sender's name
   int64_t timeout;         // query: the time to respond, from its arrival
   uint64_t missed;         // missed: the number of messages
+  // state_changed; NULL for other kinds
+  const gossipod_state_change* state;
 } gossipod_serf_event;
 
 // Allocated by the caller. Set struct_size to its size. Other fields may be 0.

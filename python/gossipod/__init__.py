@@ -73,6 +73,7 @@ from gossipod.serf import (
     UserEvent,
 )
 from gossipod.sharing import Rendezvous, candidacy, leader_hint
+from gossipod.state import Stamp, StateBatch, StateChanged, StateDifference, StateSnapshot
 
 __all__ = [
     "AddressInUse",
@@ -121,7 +122,12 @@ __all__ = [
     "Serf",
     "SerfEvent",
     "SerfMember",
+    "Stamp",
     "State",
+    "StateBatch",
+    "StateChanged",
+    "StateDifference",
+    "StateSnapshot",
     "Status",
     "Stopped",
     "Suspected",

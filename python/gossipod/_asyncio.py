@@ -8,10 +8,11 @@ from types import TracebackType
 from typing import Any, Self
 
 from gossipod import _library
-from gossipod._core import Core, Done, E, leaves_gracefully, listed
+from gossipod._core import Core, Done, E, leaves_gracefully, listed, stamp_of, state_update
 from gossipod._library import Data, lib
 from gossipod.errors import Stopped
 from gossipod.options import to_number
+from gossipod.state import Stamp, StateBatch
 
 EVENT_BATCH = 64  # yield to other tasks after this many events
 
@@ -79,6 +80,20 @@ class AsyncCore(Core[E]):
         """Returns the round-trip time to a member, in seconds."""
         name = _library.encoded(member)
         return (await self._run(lib.gossipod_begin_ping, name, len(name))).number / 1e9
+
+    async def update_state(self, batch: StateBatch) -> Stamp:
+        """Changes this node's map atomically, and returns once state() shows the result."""
+        return stamp_of(await self._run(state_update(batch)))
+
+    async def set_state(self, key: str | Data, value: str | Data) -> Stamp:
+        return await self.update_state(StateBatch().set(key, value))
+
+    async def erase_state(self, key: str | Data) -> Stamp:
+        return await self.update_state(StateBatch().erase(key))
+
+    async def sync_state(self) -> None:
+        """Waits until this node has everything that one other member held at the call."""
+        await self._run(lib.gossipod_begin_sync_state)
 
     def events(self) -> AsyncIterator[E]:
         """Yields all events from the node's start until it stops. Only one task may wait at a time.

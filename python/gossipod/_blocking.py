@@ -10,10 +10,11 @@ from types import TracebackType
 from typing import Any, Self
 
 from gossipod import _library
-from gossipod._core import Core, Done, E, leaves_gracefully, listed
+from gossipod._core import Core, Done, E, leaves_gracefully, listed, stamp_of, state_update
 from gossipod._library import Data, lib
 from gossipod.errors import Stopped, TimedOut
 from gossipod.options import to_number
+from gossipod.state import Stamp, StateBatch
 
 SLICE = 0.2  # seconds between checks for signals while waiting for events
 
@@ -74,6 +75,20 @@ class BlockingCore(Core[E]):
         """Returns the round-trip time to a member, in seconds."""
         name = _library.encoded(member)
         return self._run(timeout, lib.gossipod_begin_ping, name, len(name)).number / 1e9
+
+    def update_state(self, batch: StateBatch, timeout: float | None = None) -> Stamp:
+        """Changes this node's map atomically, and returns once state() shows the result."""
+        return stamp_of(self._run(timeout, state_update(batch)))
+
+    def set_state(self, key: str | Data, value: str | Data, timeout: float | None = None) -> Stamp:
+        return self.update_state(StateBatch().set(key, value), timeout)
+
+    def erase_state(self, key: str | Data, timeout: float | None = None) -> Stamp:
+        return self.update_state(StateBatch().erase(key), timeout)
+
+    def sync_state(self, timeout: float | None = None) -> None:
+        """Waits until this node has everything that one other member held at the call."""
+        self._run(timeout, lib.gossipod_begin_sync_state)
 
     def events(self, timeout: float | None = None) -> Iterator[E]:
         """Yields all events from the node's start until it stops, or until no event has arrived for

@@ -5,15 +5,16 @@ import itertools
 import os
 import warnings
 from collections import deque
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any, Generic, TypeVar, Unpack
 
-from gossipod import _library, _serf_values, options
-from gossipod._library import Data, check, ffi, lib
+from gossipod import _event_values, _library, _serf_values, options
+from gossipod._library import Data, Handle, check, ffi, lib
 from gossipod.errors import ConfigError, Error, Stopped
 from gossipod.events import Event
 from gossipod.members import Members
 from gossipod.serf import ClusterKeysFailed, Reply
+from gossipod.state import Stamp, StateBatch, StateSnapshot
 
 DEFAULT_BIND = "127.0.0.1:7946"
 LEAVE_TIMEOUT = 10.0  # seconds; how long the end of a `with` block waits for a graceful leave
@@ -58,6 +59,8 @@ class Done:
         self.number: int = done.number
         self.reply = _serf_values.to_reply(lib.gossipod_done_reply(done))
         self.report = _serf_values.to_report(lib.gossipod_done_key_report(done))
+        stamp = lib.gossipod_done_stamp(done)
+        self.stamp = Stamp(stamp.generation, stamp.version) if stamp else None
         query = lib.gossipod_done_take_query(done)
         self.query = ffi.gc(query, lib.gossipod_query_free) if query else None
         self._error: Error | None = None
@@ -73,18 +76,23 @@ class Done:
         return self
 
 
-class _Handle:
-    """Frees a gossipod_node with the last reference, so never during a call from another thread.
-    Unlike ffi.gc it then clears the pointer: in a reference cycle, other finalizers may run later.
-    """
+def state_update(batch: StateBatch) -> Callable[[Any, int], None]:
+    """Returns a function that starts the update, given the node and a tag."""
+    if not isinstance(batch, StateBatch):
+        raise TypeError(f"batch: expected a StateBatch, not {type(batch).__name__}")
 
-    def __init__(self, pointer: Any) -> None:
-        self.pointer = pointer
-        self._free = lib.gossipod_node_free
+    def begin(node: Any, tag: int) -> None:
+        made = _serf_values.Arguments()
+        rows = [(action, made.data(key), made.data(value)) for action, key, value in batch._edits]
+        edits = made.array("gossipod_state_edit", rows)
+        lib.gossipod_begin_update_state(node, edits, len(rows), tag)
 
-    def __del__(self) -> None:
-        pointer, self.pointer = self.pointer, None
-        self._free(pointer)
+    return begin
+
+
+def stamp_of(done: Done) -> Stamp:
+    assert done.stamp is not None
+    return done.stamp
 
 
 class Core(Generic[E]):
@@ -92,7 +100,7 @@ class Core(Generic[E]):
 
     name: str
     _leave_timeout = LEAVE_TIMEOUT
-    _handle: _Handle | None = None
+    _handle: Handle | None = None
 
     def _configure(
         self,
@@ -147,7 +155,7 @@ class Core(Generic[E]):
             raise RuntimeError(f"{self!r} was already started: create a new node")
         node, error = ffi.new("gossipod_node**"), _library.new_error()
         check(self._launch(node, error), error)
-        self._handle = _Handle(node[0])
+        self._handle = Handle(node[0], lib.gossipod_node_free)
         self._process = os.getpid()
         self._config = None
 
@@ -214,6 +222,26 @@ class Core(Generic[E]):
         error = _library.new_error()
         data = _library.bytes_of("data", data)
         check(lib.gossipod_broadcast(self._started(), data, len(data), error), error)
+
+    # --- Replicated state
+
+    def state(self, member: str) -> StateSnapshot | None:
+        """The map of a live member, which may be this node, or None if this node holds none."""
+        error, name = _library.new_error(), _library.encoded(member)
+        taken = ffi.new("gossipod_state**")
+        check(lib.gossipod_state_take(self._started(), name, len(name), taken, error), error)
+        return StateSnapshot(Handle(taken[0], lib.gossipod_state_free)) if taken[0] else None
+
+    def states(self) -> dict[str, StateSnapshot]:
+        """All maps that this node holds, by member name."""
+        taken = _library.allocated(lib.gossipod_states_take(self._started()))
+        try:
+            found, name = {}, ffi.new("gossipod_bytes*")
+            while state := lib.gossipod_states_next(taken, name):
+                found[_library.text(_library.bytes_at(name))] = StateSnapshot._copy_of(state)
+            return found
+        finally:
+            lib.gossipod_states_free(taken)
 
     # --- Key rotation
 
@@ -282,7 +310,7 @@ class Core(Generic[E]):
         if not event:
             return None
         try:
-            return _library.to_event(event)
+            return _event_values.to_event(event)
         finally:
             lib.gossipod_event_free(event)
 

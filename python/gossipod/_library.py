@@ -6,32 +6,29 @@ wait by polling its descriptors.
 """
 
 import os
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any, TypeAlias
 
 from gossipod._declarations import ffi as ffi
 from gossipod.errors import Error, error_of
-from gossipod.events import (
-    Cause,
-    Conflict,
-    Event,
-    Evidence,
-    Failed,
-    Isolated,
-    Joined,
-    Left,
-    Message,
-    Missed,
-    Reconnected,
-    Recovered,
-    Refuted,
-    Suspected,
-    Updated,
-)
 from gossipod.members import Member, State, Versions
 
 Data: TypeAlias = bytes | bytearray | memoryview
+
+
+class Handle:
+    """Frees a C object with the last reference, so never during a call from another thread.
+    Unlike ffi.gc it then clears the pointer: in a reference cycle, other finalizers may run later.
+    """
+
+    def __init__(self, pointer: Any, free: Callable[[Any], None]) -> None:
+        self.pointer = pointer
+        self._free = free
+
+    def __del__(self) -> None:
+        pointer, self.pointer = self.pointer, None
+        self._free(pointer)
 
 
 def _load() -> Any:
@@ -94,6 +91,13 @@ def c_texts(what: str, values: Iterable[str]) -> tuple[Any, list[Any]]:
     return ffi.new("char*[]", kept), kept
 
 
+def allocated(pointer: Any) -> Any:
+    """Checks the result of a function that returns NULL if out of memory."""
+    if not pointer:
+        raise MemoryError
+    return pointer
+
+
 def new_error() -> Any:
     return ffi.new("gossipod_error*")
 
@@ -118,45 +122,6 @@ def to_member(member: Any) -> Member:
         protocol=Versions(*member.protocol),
         delegate=Versions(*member.delegate),
     )
-
-
-def to_event(event: Any) -> Event:
-    """Converts a gossipod_event."""
-    if event.kind == lib.GOSSIPOD_EVENT_MESSAGE:
-        return Message(_from(event), bytes_at(event.data), bool(event.reliable))
-    if event.kind == lib.GOSSIPOD_EVENT_MISSED:
-        return Missed(_from(event), event.missed)
-    member = to_member(event.member)
-    by = text(bytes_at(event.by))
-    cause = Cause(event.cause)
-    match event.kind:
-        case lib.GOSSIPOD_EVENT_JOIN:
-            return Joined(member)
-        case lib.GOSSIPOD_EVENT_LEAVE:
-            return Left(member, by, cause)
-        case lib.GOSSIPOD_EVENT_DEAD:
-            accuser = text(bytes_at(event.accuser))
-            evidence = Evidence(event.evidence)
-            return Failed(member, by, accuser, cause, event.confirmations, evidence)
-        case lib.GOSSIPOD_EVENT_SUSPECT:
-            return Suspected(member, by, cause)
-        case lib.GOSSIPOD_EVENT_ALIVE:
-            return Recovered(member)
-        case lib.GOSSIPOD_EVENT_UPDATE:
-            return Updated(member)
-        case lib.GOSSIPOD_EVENT_REFUTED:
-            return Refuted(member.incarnation, by, cause)
-        case lib.GOSSIPOD_EVENT_CONFLICT:
-            return Conflict(member, _from(event))
-        case lib.GOSSIPOD_EVENT_ISOLATED:
-            return Isolated(member)
-        case lib.GOSSIPOD_EVENT_RECONNECTED:
-            return Reconnected(member)
-    raise NotImplementedError(f"unknown event kind {event.kind}")
-
-
-def _from(event: Any) -> str:
-    return text(bytes_at(getattr(event, "from")))  # `from` is a Python keyword
 
 
 lib = _load()

@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from gossipod import serf
+from gossipod._event_values import to_state_changed
 from gossipod._library import bytes_at, encoded, ffi, lib, text
 from gossipod.events import Missed
 from gossipod.members import Versions
@@ -71,6 +72,8 @@ def to_events(event: Any) -> list[serf.SerfEvent]:
             return [serf.NameLost()]
         case lib.GOSSIPOD_SERF_EVENT_MISSED:
             return [Missed(_sender(event), event.missed)]
+        case lib.GOSSIPOD_SERF_EVENT_STATE_CHANGED:
+            return [to_state_changed(event.state)]
     raise NotImplementedError(f"unknown event kind {event.kind}")
 
 

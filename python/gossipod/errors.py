@@ -57,7 +57,7 @@ class Error(Exception):
 
 
 class ConfigError(Error, ValueError):
-    """An option is invalid or conflicts with another. The node was not started."""
+    """An option or argument is invalid, or two options conflict."""
 
     _usual = Code.INVALID_CONFIG
 
@@ -135,7 +135,7 @@ class KeyInUse(Error, ValueError):
 
 
 class Unsupported(Error):
-    """The kernel or this build does not support the feature."""
+    """The feature is disabled, or the kernel or this build does not support it."""
 
     _usual = Code.UNSUPPORTED
 

@@ -5,6 +5,7 @@ from enum import IntEnum
 from typing import TypeAlias
 
 from gossipod.members import Member
+from gossipod.state import StateChanged
 
 
 class Cause(IntEnum):
@@ -139,4 +140,5 @@ Event: TypeAlias = (
     | Isolated
     | Reconnected
     | Missed
+    | StateChanged
 )

@@ -49,6 +49,11 @@ class Options(TypedDict, total=False):
     push_pull_interval: Time
     incarnation_from_clock: bool
 
+    # Replicated state
+    state: bool
+    state_bytes: int
+    state_generation: int
+
     # Reconnection
     reconnect_interval: Time
     reconnect_timeout: Time

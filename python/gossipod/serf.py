@@ -7,6 +7,7 @@ from typing import Any, Literal, TypeAlias
 from gossipod.errors import Error
 from gossipod.events import Isolated, Message, Missed, Reconnected
 from gossipod.members import Versions
+from gossipod.state import StateChanged
 
 
 class Status(IntEnum):
@@ -106,6 +107,7 @@ SerfEvent: TypeAlias = (
     | Isolated
     | Reconnected
     | Missed
+    | StateChanged
 )
 
 

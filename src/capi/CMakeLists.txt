@@ -6,7 +6,8 @@ gossipod_layer(capi
   USES cluster
   SOURCES
     begin.cc callbacks.cc config.cc events.cc failures.cc keys.cc members.cc messages.cc names.cc
-    node.cc operations.cc stats.cc texts.cc views.cc ${serf_sources})
+    node.cc operations.cc state_snapshots.cc state_updates.cc state_views.cc stats.cc texts.cc
+    views.cc ${serf_sources})
 
 # Separate objects: a program without a Serf member links neither that layer nor RE2.
 get_target_property(sources gossipod_capi_objects SOURCES)

@@ -63,6 +63,7 @@ static_assert(GOSSIPOD_EVENT_MESSAGE == number(Event::Kind::message));
 static_assert(GOSSIPOD_EVENT_ISOLATED == number(Event::Kind::isolated));
 static_assert(GOSSIPOD_EVENT_RECONNECTED == number(Event::Kind::reconnected));
 static_assert(GOSSIPOD_EVENT_MISSED == number(Event::Kind::missed));
+static_assert(GOSSIPOD_EVENT_STATE_CHANGED == number(Event::Kind::state_changed));
 
 static_assert(GOSSIPOD_CAUSE_UNKNOWN == number(Cause::unknown));
 static_assert(GOSSIPOD_CAUSE_OWN_PROBE == number(Cause::own_probe));

@@ -13,6 +13,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <stop_token>
 
 #include "runtime/posix/ready_flag.h"
@@ -24,6 +25,7 @@ struct Attachment {
   std::shared_ptr<const gossipod_reply> reply{};
   std::shared_ptr<const gossipod_key_report> key_report{};
   std::unique_ptr<gossipod_query, void (*)(gossipod_query*)> query{nullptr, nullptr};
+  std::optional<gossipod_stamp> stamp{};
 };
 
 struct Outcome : gossipod_done {

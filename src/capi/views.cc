@@ -51,6 +51,7 @@ EventView::EventView(const Event& event) : gossipod_event{}, subject_{event.memb
   reliable = event.reliable ? 1 : 0;
   missed = event.missed;
   evidence = static_cast<std::int32_t>(event.evidence);
+  if (event.kind == Event::Kind::state_changed) state = &change_.emplace(event.state);
 }
 
 }  // namespace gossipod::capi

@@ -5,7 +5,10 @@
 #include <gossipod/event.h>
 #include <gossipod/members.h>
 
+#include <optional>
 #include <string>
+
+#include "capi/state_views.h"
 
 namespace gossipod::capi {
 
@@ -33,6 +36,7 @@ struct EventView : gossipod_event {
  private:
   MemberView subject_;
   std::string from_;
+  std::optional<StateChangeView> change_;
 };
 
 }  // namespace gossipod::capi

@@ -1,7 +1,7 @@
 gossipod_test(capi
   USES capi
   SOURCES callbacks_test.cc errors_test.cc fork_test.cc node_test.cc operations_test.cc
-          options_test.cc serf_test.cc
+          options_test.cc serf_test.cc state_test.cc
   LABELS unit threads)
 target_compile_definitions(capi PRIVATE
   GOSSIPOD_CONFIG_HEADER="${PROJECT_SOURCE_DIR}/include/gossipod/config.h")

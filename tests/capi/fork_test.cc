@@ -57,6 +57,16 @@ int check_copy(gossipod_node* node) {
   ++check;
   if (gossipod_keys(node, nullptr, 0) != 0) return check;
   ++check;
+  if (!refused(gossipod_set_state(node, "k", 1, "v", 1, nullptr, &error))) return check;
+  ++check;
+  if (!refused(gossipod_sync_state(node, patience, &error))) return check;
+  ++check;
+  gossipod_state* state = nullptr;
+  if (gossipod_state_take(node, "anna", 4, &state, &error) != 0 || state != nullptr) return check;
+  ++check;
+  const Own<gossipod_states> states{gossipod_states_take(node)};
+  if (gossipod_states_next(states.get(), nullptr) != nullptr) return check;
+  ++check;
   if (gossipod_next_done(node) != nullptr) return check;  // results belong to the parent
   ++check;
   gossipod_begin_leave(node, 5);
@@ -90,6 +100,21 @@ TEST(CFork, AnInheritedNodeRejectsCalls) {
   join(bert.get(), anna.get());
   anna.reset();
   EXPECT_EQ(ends, 1);
+}
+
+TEST(CFork, TheChildKeepsSnapshotsButCannotUseTheNodesState) {
+  const auto config = quick("anna");
+  set(config.get(), "state", "on");
+  const auto node = started(config.get());
+  ASSERT_EQ(gossipod_set_state(node.get(), "k", 1, "v", 1, nullptr, nullptr), 0);
+  gossipod_state* taken = nullptr;
+  ASSERT_EQ(gossipod_state_take(node.get(), "anna", 4, &taken, nullptr), 0);
+  const Own<gossipod_state> state{taken};
+  EXPECT_EQ(in_child([&] {
+              const int failed = check_copy(node.get());
+              return gossipod_state_get(state.get(), "k", 1, nullptr) == 1 ? failed : 99;
+            }),
+            0);
 }
 
 TEST(CFork, TheChildDoesNotWaitForInheritedLocks) {

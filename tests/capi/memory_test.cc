@@ -128,6 +128,36 @@ TEST(CMemory, NodeCallsReportAllocationFailureAndRecover) {
   EXPECT_EQ(gossipod_leave(at, patience, nullptr), GOSSIPOD_OK);
 }
 
+TEST(CMemory, StateCallsReportAllocationFailure) {
+  const auto config = quick("anna");
+  set(config.get(), "state", "on");
+  const auto node = started(config.get());
+  starve("set_state", [&](gossipod_error* error) {
+    return gossipod_set_state(node.get(), long_name, GOSSIPOD_TEXT, "v", 1, nullptr, error);
+  });
+  starve("sync_state",
+         [&](gossipod_error* error) { return gossipod_sync_state(node.get(), patience, error); });
+  gossipod_state* taken = nullptr;
+  starve("state", [&](gossipod_error* error) {
+    return gossipod_state_take(node.get(), "anna", 4, &taken, error);
+  });
+  const Own<gossipod_state> state{taken};
+  ASSERT_NE(state, nullptr);
+  starve("copy", [&] { return Own<gossipod_state>{gossipod_state_copy(taken)} != nullptr; });
+  starve("states",
+         [&] { return Own<gossipod_states>{gossipod_states_take(node.get())} != nullptr; });
+  starve("entries", [&] {
+    const Own<gossipod_state_entries> entries{
+        gossipod_state_entries_take(taken, long_name, GOSSIPOD_TEXT)};
+    return entries != nullptr && gossipod_state_entries_next(entries.get()) != nullptr;
+  });
+  starve("differences", [&] {
+    const Own<gossipod_state_differences> all{
+        gossipod_state_differences_take(nullptr, taken, nullptr, 0)};
+    return all != nullptr && gossipod_state_differences_next(all.get()) != nullptr;
+  });
+}
+
 // Each operation has exactly one result, even if it runs out of memory.
 TEST(CMemory, OperationsCompleteAfterAllocationFailure) {
   const auto node = started("anna");

@@ -46,6 +46,7 @@ std::string described(const Config& config) {
       config.push_pull_interval.count(), config.reconnect_interval.count(),
       config.reconnect_timeout.count(), config.join_retry.count());
   for (const Endpoint& server : config.dns_servers) add(to_string(server));
+  add(config.state, config.state_bytes, config.state_generation);
   add(config.label, config.skip_inbound_label_check, config.compression, config.packet_bytes,
       config.stream_timeout.count());
   for (const auto& key : config.keys) add(std::string{key.begin(), key.end()});
@@ -130,6 +131,10 @@ std::vector<Row> rows() {
        "10.0.0.53, [::1]:5353",
        [](B& b) { b.with_dns_servers("10.0.0.53, [::1]:5353"); },
        {}},
+      {"state", "on", [](B& b) { b.with_state(true); }, 1},
+      {"state_bytes", "65536", [](B& b) { b.with_state_bytes(65536); }, 65536},
+      {"state_generation", "5000000000", [](B& b) { b.with_state_generation(5'000'000'000); },
+       5'000'000'000},
       {"label", "blue", [](B& b) { b.with_label("blue"); }, {}},
       {"skip_inbound_label_check", "1", [](B& b) { b.with_skip_inbound_label_check(true); }, 1},
       {"compression", "false", [](B& b) { b.with_compression(false); }, 0},

@@ -28,6 +28,10 @@ struct Free {
   void operator()(gossipod_serf_event* event) const { gossipod_serf_event_free(event); }
   void operator()(gossipod_query* query) const { gossipod_query_free(query); }
   void operator()(gossipod_rendezvous* work) const { gossipod_rendezvous_free(work); }
+  void operator()(gossipod_state* state) const { gossipod_state_free(state); }
+  void operator()(gossipod_states* states) const { gossipod_states_free(states); }
+  void operator()(gossipod_state_entries* entries) const { gossipod_state_entries_free(entries); }
+  void operator()(gossipod_state_differences* all) const { gossipod_state_differences_free(all); }
 };
 template <class T>
 using Own = std::unique_ptr<T, Free>;

@@ -9,7 +9,7 @@ from gossipod._library import ffi
 
 STRUCTS = ["bytes", "key", "error", "member", "event", "done", "metric", "handlers", "tag",
            "serf_member", "serf_event", "query_options", "reply", "key_usage", "key_report",
-           "participant"]
+           "participant", "stamp", "state_change", "state_edit", "state_entry", "state_difference"]
 
 
 def test_struct_layouts_match_the_compiler(tmp_path: Path) -> None:
@@ -36,6 +36,7 @@ def test_struct_layouts_match_the_compiler(tmp_path: Path) -> None:
 def test_each_struct_is_compared() -> None:
     _, structs, _ = ffi.list_types()
     named = set(ffi.list_types()[0])
-    opaque = {"config", "node", "members", "stats", "serf_members", "query", "rendezvous"}
+    opaque = {"config", "node", "members", "stats", "serf_members", "query", "rendezvous",
+              "state", "states", "state_entries", "state_differences"}
     assert {name.removeprefix("gossipod_") for name in named | set(structs)} == {
         *STRUCTS, *opaque, "status", "serf_callback", "weigh"}

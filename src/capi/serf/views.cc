@@ -23,6 +23,7 @@ static_assert(GOSSIPOD_SERF_EVENT_USER == static_cast<int>(SerfKind::user));
 static_assert(GOSSIPOD_SERF_EVENT_QUERY == static_cast<int>(SerfKind::query));
 static_assert(GOSSIPOD_SERF_EVENT_NAME_LOST == static_cast<int>(SerfKind::name_lost));
 static_assert(GOSSIPOD_SERF_EVENT_MISSED == static_cast<int>(SerfKind::missed));
+static_assert(GOSSIPOD_SERF_EVENT_STATE_CHANGED == static_cast<int>(SerfKind::state_changed));
 
 SerfMemberView::SerfMemberView(const serf::Member& member)
     : gossipod_serf_member{}, address_{to_string(member.endpoint)} {
@@ -54,6 +55,7 @@ SerfEventView::SerfEventView(const serf::Event& event) : gossipod_serf_event{} {
   from = bytes_of(event.from);
   timeout = event.timeout.count();
   missed = event.missed;
+  if (event.kind == SerfKind::state_changed) state = &change_.emplace(event.state);
 }
 
 }  // namespace gossipod::capi
@@ -64,6 +66,6 @@ const char* gossipod_serf_status_name(int32_t status) {
 }
 
 const char* gossipod_serf_event_name(int32_t kind) {
-  if (kind < 0 || kind > GOSSIPOD_SERF_EVENT_MISSED) return "unknown";
+  if (kind < 0 || kind > GOSSIPOD_SERF_EVENT_STATE_CHANGED) return "unknown";
   return to_string(static_cast<gossipod::serf::Event::Kind>(kind));
 }

@@ -5,8 +5,11 @@
 #include <gossipod/serf/types.h>
 
 #include <deque>
+#include <optional>
 #include <string>
 #include <vector>
+
+#include "capi/state_views.h"
 
 namespace gossipod::capi {
 
@@ -30,6 +33,7 @@ struct SerfEventView : gossipod_serf_event {
  private:
   std::deque<SerfMemberView> views_;
   std::vector<const gossipod_serf_member*> pointers_;
+  std::optional<StateChangeView> change_;
 };
 
 }  // namespace gossipod::capi
