@@ -227,6 +227,19 @@ def multicast_steps():
     yield b"\1\x10\1\xff" * 12 + b"\2\0\1\4\x08\1\0\2\1\1\0\0" + wait + b"\0\xff"
 
 
+def state_steps():
+    """Steps of fuzz_state.cc: an action, an amount, and a frame, a request or a response."""
+    actions = {"frame": 6, "request": 3, "response": 4}
+    file = load("state.json")
+    steps = {case["name"]: bytes([actions[case["kind"]], len(data)]) + data
+             for case, data in each_hex(file["cases"])}
+    older = steps["snapshot"].replace(b"\x12\x34\x07", b"\x12\x34\x05")
+    wait = b"\0\x20"
+    yield from (step + wait for step in steps.values())
+    yield older + steps["delta"] + b"\2\1\2\0" + wait + b"\4\0"
+    yield older + steps["notice"] + steps["response"] + b"\1\xff\5\0\4\1\0" + wait
+
+
 def seeds():
     return {
         "fuzz_msgpack": [bytes([KINDS.index(kind)]) + body for kind, body in bodies()],
@@ -239,6 +252,7 @@ def seeds():
         "fuzz_stream_session": list(session_streams()),
         "fuzz_machine": list(machine_steps()),
         "fuzz_multicast": list(multicast_steps()),
+        "fuzz_state": list(state_steps()),
         "fuzz_serf": list(serf_steps()),
         "fuzz_config": list(configurations()),
         "fuzz_command": list(commands()),

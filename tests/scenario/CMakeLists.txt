@@ -18,6 +18,9 @@ if(GOSSIPOD_SIM)
     USES schedules SOURCES schedule_checks_test.cc schedules_test.cc LABELS scenario TIMEOUT 600)
   gossipod_test(scenario_delivery
     USES schedules SOURCES delivery_test.cc LABELS scenario TIMEOUT 900)
+  gossipod_test(scenario_state
+    USES schedules SOURCES state_cost_test.cc state_faults_test.cc LABELS scenario TIMEOUT 900)
+  gossipod_test(scenario_state_crowd USES sim SOURCES state_crowd_test.cc LABELS theory TIMEOUT 900)
   gossipod_test(scenario_steady_state
     USES sim LINKS gossipod_heap_calls SOURCES steady_state_test.cc LABELS scenario)
 endif()
