@@ -81,6 +81,7 @@ bench pngquant            pngquant     -              compresses the picture of 
 bench libbenchmark-dev    -            benchmark      Google Benchmark
 bench openssl             openssl      -              "openssl speed", for comparison
 bench golang-go           go           -              builds bench/peer
+bench cargo-web|cargo     cargo        -              builds bench/chitchat
 bench strace              strace       -              counts system calls
 bench serf                serf         -              a real Serf agent
 bench nftables            nft          -              packet loss
