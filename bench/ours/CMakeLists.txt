@@ -19,6 +19,9 @@ add_executable(measure
   process.cc
   reliable_run.cc
   second_process.cc
+  state_cluster.cc
+  state_deliveries.cc
+  state_run.cc
   view_run.cc
   watch.cc)
 gossipod_quick(measure)

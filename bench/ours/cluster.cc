@@ -75,6 +75,12 @@ void set_bandwidth(AnyConfig& config, [[maybe_unused]] std::size_t bytes_per_sec
   }
 }
 
+// The baseline commit has no replicated state.
+template <class AnyConfig>
+void enable_state(AnyConfig& config) {
+  if constexpr (requires { config.state; }) config.state = true;
+}
+
 }  // namespace
 
 std::string name_of(std::size_t node) { return "node-" + std::to_string(node); }
@@ -93,6 +99,7 @@ void Cluster::start_node(std::shared_ptr<EventHandler> handler) {
   auto config = options_.config(name_of(first_name_ + nodes_.size())).build();
   if (!config) give_up("failed", to_string(config.error()));
   if (options_.given("bandwidth")) set_bandwidth(*config, options_.count("bandwidth", 0));
+  if (options_.count("state-keys", 0) > 0) enable_state(*config);
   Parts parts;
   parts.handler = handler ? std::move(handler) : watch_.handler_of(nodes_.size());
   parts.observer = std::make_shared<Silent>();

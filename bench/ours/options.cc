@@ -10,7 +10,7 @@ namespace gossipod::bench {
 namespace {
 
 constexpr std::string_view usage =
-    "usage: measure cluster|pair|broadcast|load|reliable|decode|seal|packet|view|crowd\n"
+    "usage: measure cluster|pair|broadcast|load|reliable|decode|seal|packet|view|crowd|state\n"
     "               [--name value]...\n"
     "  all:      --body asio|io_uring --loops N --keys 0|1 --push-pull SECONDS --patience SECONDS\n"
     "            --bonds N\n"
@@ -19,6 +19,8 @@ constexpr std::string_view usage =
     "  pair:     --nodes N --at-once N --idle SECONDS (--loops is per process)\n"
     "  broadcast: --nodes N --senders N --rate PER_SECOND --seconds SECONDS --bytes N\n"
     "            --bandwidth BYTES_PER_SECOND --idle SECONDS --drain SECONDS --kill 0|1\n"
+    "  state:    --nodes N --state-keys N (0: state is off) --idle SECONDS --changes N\n"
+    "            --seconds OF_WRITING --joins N --kill N\n"
     "  reliable: --messages N --bytes N --compress 0|1\n"
     "  decode:   --packet FILE --seconds SECONDS        seal: --seconds SECONDS\n"
     "  packet:   --packet FILE\n"
@@ -27,11 +29,12 @@ constexpr std::string_view usage =
     "  load:     --crowd CONTROL_PORT --nodes N\n"
     "  crowd:    --members N --port PORT --seconds OF_A_FLOOD\n";
 
-constexpr std::array names{"body",      "keys",    "push-pull", "patience",   "nodes",   "at-once",
-                           "idle",      "hold",    "changes",   "broadcasts", "joins",   "kill",
-                           "messages",  "bytes",   "compress",  "packet",     "seconds", "crowd",
-                           "exchanges", "members", "port",      "every",      "loops",   "apart",
-                           "bonds",     "senders", "rate",      "bandwidth",  "drain"};
+constexpr std::array names{"body",    "keys",    "push-pull", "patience",  "nodes",
+                           "at-once", "idle",    "hold",      "changes",   "broadcasts",
+                           "joins",   "kill",    "messages",  "bytes",     "compress",
+                           "packet",  "seconds", "crowd",     "exchanges", "members",
+                           "port",    "every",   "loops",     "apart",     "bonds",
+                           "senders", "rate",    "bandwidth", "drain",     "state-keys"};
 
 }  // namespace
 
