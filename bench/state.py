@@ -94,7 +94,7 @@ def measure_scenario(args: argparse.Namespace, plan: Plan) -> Scenario:
     results = {}
     for column, command in commands.items():
         begin = time.monotonic()
-        results[column] = run(command, 60 + 5 * timeout)
+        results[column] = run(command, 60 + 6 * timeout)
         say(f"{plan.nodes} nodes, {plan.keys} keys, {column}: {time.monotonic() - begin:.0f} s")
     return {"nodes": plan.nodes, "keys": plan.keys, "targets": plan.targets, "results": results}
 

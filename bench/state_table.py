@@ -10,6 +10,7 @@ OURS, STATE_OFF = "gossipod", "gossipod, state off"
 CHITCHAT = {"chitchat, 1 s": 1.0, "chitchat, 100 ms": 0.1}  # column: gossip interval in seconds
 REFERENCE = next(iter(CHITCHAT))
 CRASH_TOLERANCE = 1.25  # for the variation between runs
+QUICK_NOTE = "This is a smoke test. The targets do not apply to clusters as small as these."
 
 Figures = dict[str, float | str]  # a text says why a figure, or with "failed" the run, is missing
 
@@ -138,7 +139,7 @@ def table(heading: str, columns: list[str], lines: Iterator[Line]) -> str:
 
 
 def render(record: Record) -> str:
-    parts = [record["warning"], "This is a smoke test with small clusters." * record["quick"],
+    parts = [record["warning"], QUICK_NOTE if record["quick"] else "",
              "\n".join(f"* {name}: {text}" for name, text in record["setup"].items())]
     parts += [table(f"{scenario['nodes']} nodes, {scenario['keys']:,} keys each",
                     ["Measurement", *CHITCHAT, OURS, "chitchat ÷ gossipod", "Target, at most"],

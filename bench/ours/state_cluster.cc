@@ -46,17 +46,18 @@ class StateCluster::Handler final : public EventHandler {
 StateCluster::StateCluster(const Options& options, std::size_t nodes, std::size_t keys)
     : nodes_{nodes}, keys_{keys}, deliveries_{nodes}, cluster_{options} {}
 
-void StateCluster::add_node() {
+void StateCluster::start_node() {
   const std::size_t node = cluster_.size();
   cluster_.start_node(std::make_shared<Handler>(*this, node));
-  if (keys_ > 0) {
-    StateBatch batch;
-    for (std::size_t key = 0; key < keys_; ++key) batch.set(state_key(key), random_value());
-    const auto stamp = cluster_.node(node).update_state(batch);
-    if (!stamp) give_up("failed", to_string(stamp.error()));
-  }
-  if (node == 0) return;
-  const Joins joins = cluster_.join(node, node + 1, 1);
+  if (keys_ == 0) return;
+  StateBatch batch;
+  for (std::size_t key = 0; key < keys_; ++key) batch.set(state_key(key), random_value());
+  const auto stamp = cluster_.node(node).update_state(batch);
+  if (!stamp) give_up("failed", to_string(stamp.error()));
+}
+
+void StateCluster::join(std::size_t first) {
+  const Joins joins = cluster_.join(first, cluster_.size(), cluster_.size());
   if (joins.failed > 0) give_up("failed", joins.why);
 }
 

@@ -20,8 +20,9 @@ class StateCluster {
   // `nodes` is the size of the cluster before later joins. Without `keys`, state is off.
   StateCluster(const Options& options, std::size_t nodes, std::size_t keys);
 
-  // Starts a node, fills its map and joins the first node.
-  void add_node();
+  void start_node();  // with a full map
+  // The nodes from number `first` on join node 0 concurrently.
+  void join(std::size_t first);
   // Replaces the value of the owner's next key. Does nothing if the owner was killed.
   void write(std::size_t owner, bool timed);
   void kill(std::size_t node);

@@ -59,6 +59,7 @@ class StateRun {
   void crashes();
   [[noreturn]] void finish();
 
+  [[nodiscard]] bool converge(Clock::time_point begin);
   std::size_t write_for(Duration duration, bool timed);
   [[nodiscard]] Usage usage();
   double report_usage(const std::string& phase, const Usage& before, const Usage& after);
@@ -93,10 +94,10 @@ void StateRun::start() {
   auto due = begin;
   for (std::size_t node = 0; node < nodes_; ++node, due += turn_) {
     std::this_thread::sleep_until(due);
-    cluster_.add_node();
+    cluster_.start_node();
   }
-  for (std::size_t reader = 0; reader < nodes_; ++reader) {
-    if (wait_for(begin, [&] { return cluster_.has_everything(reader); })) continue;
+  cluster_.join(1);
+  if (!converge(begin)) {
     figures_.note("failed", "not converged in " + timeout_text());
     finish();
   }
@@ -152,11 +153,13 @@ void StateRun::writing() {
 }
 
 void StateRun::joins() {
+  if (!converge(Clock::now())) return figures_.note("join_s", "not converged after the writes");
   std::vector<double> seconds;
   for (std::size_t join = 0; join < options_.count("joins", 0); ++join) {
     std::this_thread::sleep_for(join_pause);
     const auto begin = Clock::now();
-    cluster_.add_node();
+    cluster_.start_node();
+    cluster_.join(nodes_ + join);
     if (!wait_for(begin, [&] { return cluster_.has_everything(nodes_ + join); })) {
       return report_timeout("join_s");
     }
@@ -179,7 +182,10 @@ void StateRun::crashes() {
     members.watch().expect(Event::Kind::dead, name_of(victim), victim);
     cluster_.kill(victim);
     const std::vector<double> delays = members.watch().wait(others, members.patience());
-    if (delays.size() < others) return report_timeout("crash_s");
+    if (delays.size() < others) {
+      return figures_.note("crash_s", "only " + std::to_string(delays.size()) + " of " +
+                                          std::to_string(others) + " in " + timeout_text());
+    }
     seconds.push_back(delays.back());
   }
   figures_.spread("crash_s", std::move(seconds));
@@ -189,6 +195,14 @@ void StateRun::finish() {
   figures_.set("false_suspicions", static_cast<double>(cluster_.false_suspicions()));
   figures_.print();
   std::_Exit(0);  // stopping the nodes one by one would start a failure detection for each
+}
+
+// Waits until each original node has everything. Returns false on a timeout.
+bool StateRun::converge(Clock::time_point begin) {
+  for (std::size_t reader = 0; reader < nodes_; ++reader) {
+    if (!wait_for(begin, [&] { return cluster_.has_everything(reader); })) return false;
+  }
+  return true;
 }
 
 // The nodes write in turn, each once per second. Returns the number of writes.

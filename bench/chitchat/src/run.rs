@@ -64,11 +64,9 @@ impl Run {
             sleep_until(begin + self.options.interval.mul_f64(node as f64 / nodes as f64)).await;
             self.cluster.start_node().await?;
         }
-        for reader in 0..nodes {
-            if !self.wait_for_maps(reader, begin).await {
-                self.figures.note("failed", &format!("not converged in {}", self.timeout_text()));
-                return Ok(false);
-            }
+        if !self.converge(begin).await {
+            self.figures.note("failed", &format!("not converged in {}", self.timeout_text()));
+            return Ok(false);
         }
         self.figures.set("start_s", begin.elapsed().as_secs_f64());
         Ok(true)
@@ -127,6 +125,10 @@ impl Run {
     }
 
     async fn joins(&mut self) -> Result<()> {
+        if !self.converge(Instant::now()).await {
+            self.figures.note("join_s", "not converged after the writes");
+            return Ok(());
+        }
         let mut seconds = Vec::new();
         for join in 0..self.options.joins {
             sleep(JOIN_PAUSE).await;
@@ -140,6 +142,16 @@ impl Run {
         }
         self.figures.spread("join_s", seconds);
         Ok(())
+    }
+
+    /// Waits until each original node has everything. False on a timeout.
+    async fn converge(&self, begin: Instant) -> bool {
+        for reader in 0..self.options.nodes {
+            if !self.wait_for_maps(reader, begin).await {
+                return false;
+            }
+        }
+        true
     }
 
     /// Waits until the reader has the current map of each original node. False on a timeout.
