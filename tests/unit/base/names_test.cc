@@ -38,7 +38,8 @@ TEST(Names, OfStatesAndEvents) {
   EXPECT_STREQ(to_string(Event::Kind::isolated), "isolated");
   EXPECT_STREQ(to_string(Event::Kind::reconnected), "reconnected");
   EXPECT_STREQ(to_string(Event::Kind::missed), "missed");
-  EXPECT_STREQ(to_string(Event::Kind{12}), "unknown");
+  EXPECT_STREQ(to_string(Event::Kind::state_changed), "state_changed");
+  EXPECT_STREQ(to_string(Event::Kind{13}), "unknown");
 }
 
 TEST(Names, OfFacts) {
