@@ -37,6 +37,7 @@ gossipod_example(metadata)
 gossipod_example(custom_transport)
 gossipod_example(custom_broadcast_queue)
 gossipod_example(consistent_hashing)
+gossipod_example(shard_router)
 gossipod_example(own_loop)
 gossipod_example(own_machine)
 

@@ -132,6 +132,12 @@ class Examples(unittest.TestCase):
             "bert goes: (?:2015 of 10000 keys move; anna 2488 carl 2515 dora 2496 emil 2501|"
             "1927 of 10000 keys move; anna 2561 carl 2375 dora 2576 emil 2488)"])
 
+    def test_shard_router(self):
+        self.prints("shard_router", [
+            "started: shard/1=east shard/2=west shard/3=west",
+            "west crashed: shard/1=east",
+            "east took over: shard/1=east shard/2=east shard/3=east"])
+
     def test_own_loop(self):
         self.prints("own_loop", ["anna: join anna", "anna: join bert", "anna: leave bert",
                                  "bert: join anna", "bert: join bert", "bert: leave bert"],
