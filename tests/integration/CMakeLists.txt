@@ -9,6 +9,11 @@ gossipod_test(integration_faults
           restart_test.cc signals_test.cc
   BODIES ${gossipod_bodies}
   LABELS integration threads)
+gossipod_test(integration_state
+  USES cluster
+  SOURCES state_calls_test.cc state_events_test.cc state_faults_test.cc state_replication_test.cc
+  BODIES ${gossipod_bodies}
+  LABELS integration threads)
 gossipod_test(integration_steady_state
   USES cluster
   LINKS gossipod_heap_calls
@@ -40,7 +45,7 @@ if(GOSSIPOD_WITH_ASIO)
   # On the caller's io_context, so on that body only.
   gossipod_test(integration_asio
     USES cluster
-    SOURCES asio_async_test.cc asio_coroutine_test.cc asio_test.cc
+    SOURCES asio_async_test.cc asio_coroutine_test.cc asio_state_test.cc asio_test.cc
     LINKS gossipod_test_body
     LABELS integration threads)
 endif()
