@@ -31,6 +31,12 @@ if(TARGET gossipod_command)
   add_dependencies(tests_interop gossipod_interop_node)
 endif()
 
+add_executable(gossipod_interop_state_member ours/state_member.cc)
+set_target_properties(gossipod_interop_state_member PROPERTIES
+  OUTPUT_NAME state_member RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/interop)
+target_link_libraries(gossipod_interop_state_member PRIVATE gossipod_options gossipod_cluster)
+add_dependencies(tests_interop gossipod_interop_state_member)
+
 # gossipod_interop_test(name script.py arguments...): waits mostly, so ctest may run others beside.
 function(gossipod_interop_test name script)
   add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B ${interop_folder}/${script} ${ARGN})
@@ -41,6 +47,8 @@ gossipod_interop_test(tool_test_ports steady_ports_test.py)
 set_tests_properties(tool_test_ports PROPERTIES LABELS tool)
 gossipod_interop_test(interop_harness memberlist_test.py
   --seed peer --joiner peer --peer ${peer})
+gossipod_interop_test(interop_state state_test.py
+  --member $<TARGET_FILE:gossipod_interop_state_member> --peer ${peer} --serf "${GOSSIPOD_SERF}")
 if(TARGET gossipod_command)
   add_dependencies(tests_interop gossipod_command)
   add_dependencies(tests_integration gossipod_command)

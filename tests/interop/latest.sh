@@ -43,6 +43,8 @@ run memberlist_test.py "${peer[@]}" --seed peer --joiner ours
 run memberlist_test.py "${peer[@]}" --seed ours --joiner peer
 run matrix_test.py --peer "$folder/peer_latest" --peer-labels --ours "$build/interop/ours"
 run serf_test.py --command "$command" --serf "$folder/serf"
+run state_test.py --member "$build/interop/state_member" --peer "$folder/peer_latest" \
+  --serf "$folder/serf"
 GOSSIPOD_COMMAND=$command run ../rpc/serf_command_test.py "$folder/serf"
 GOSSIPOD_COMMAND=$command run ../agent/differential_test.py --serf "$folder/serf"
 echo "--- client_libraries_test.py"
