@@ -10,7 +10,7 @@ _gossipod() {
   fi
   for ((i = 1; i < COMP_CWORD; ++i)); do
     case ${COMP_WORDS[i]} in
-      node | run | demo | keygen | agent | help | event | explain | force-leave | info | join | keys | leave | maint | members | monitor | query | reach | reachability | rtt | services | tags | version) subcommand=${COMP_WORDS[i]} && break ;;
+      node | run | demo | keygen | agent | help | event | explain | force-leave | info | join | keys | leave | maint | members | monitor | query | reach | reachability | rtt | services | state | tags | version) subcommand=${COMP_WORDS[i]} && break ;;
     esac
   done
   case $subcommand:$before in
@@ -38,6 +38,8 @@ _gossipod() {
       node:--dead-reclaim-time | \
       node:--broadcast-bandwidth | \
       node:--push-pull-interval | \
+      node:--state-bytes | \
+      node:--state-generation | \
       node:--reconnect-interval | \
       node:--reconnect-timeout | \
       node:--join-retry | \
@@ -86,6 +88,8 @@ _gossipod() {
       run:--dead-reclaim-time | \
       run:--broadcast-bandwidth | \
       run:--push-pull-interval | \
+      run:--state-bytes | \
+      run:--state-generation | \
       run:--reconnect-interval | \
       run:--reconnect-timeout | \
       run:--join-retry | \
@@ -166,6 +170,8 @@ _gossipod() {
       agent:-dead-reclaim-time | \
       agent:-broadcast-bandwidth | \
       agent:-push-pull-interval | \
+      agent:-state-bytes | \
+      agent:-state-generation | \
       agent:-members-max | \
       agent:-members-per-source-max | \
       agent:-event-queue-bytes | \
@@ -213,6 +219,10 @@ _gossipod() {
       rtt:-rpc-auth | \
       services:-rpc-addr | \
       services:-rpc-auth | \
+      state:-node | \
+      state:-delete | \
+      state:-rpc-addr | \
+      state:-rpc-auth | \
       tags:-set | \
       tags:-delete | \
       tags:-rpc-addr | \
@@ -235,7 +245,8 @@ _gossipod() {
       agent:-sd-file | \
       agent:-maintenance-file | \
       agent:-syslog-socket | \
-      agent:-tags-file)
+      agent:-tags-file | \
+      state:-file)
       COMPREPLY=($(compgen -f -- "$word")); return ;;
     node:--log | \
       run:--log)
@@ -310,14 +321,16 @@ _gossipod() {
       members:-format | \
       query:-format | \
       reach:-format | \
-      services:-format)
+      services:-format | \
+      state:-format)
       COMPREPLY=($(compgen -W 'text json' -- "$word")); return ;;
   esac
   case $subcommand in
     '')
       COMPREPLY=($(compgen -W '
         node run demo keygen agent help event explain force-leave info join keys leave maint
-        members monitor query reach reachability rtt services tags version --version --help
+        members monitor query reach reachability rtt services state tags version --version
+        --help
       ' -- "$word")) ;;
     node)
       COMPREPLY=($(compgen -W '
@@ -327,15 +340,16 @@ _gossipod() {
         --suspicion-max-multiplier --health-max-multiplier --gossip-interval --gossip-nodes
         --eager-gossip --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time
         --relay-broadcasts --broadcast-bandwidth --push-pull-interval --incarnation-from-clock
-        --reconnect-interval --reconnect-timeout --join-retry --dns-servers --key
-        --verify-incoming --verify-outgoing --refuse-encryption-v0 --cidr --filter-sources
-        --answer-members-only --label --skip-inbound-label-check --compression --packet-bytes
-        --stream-timeout --protocol --delegate-protocol --no-compress --transport --members-max
-        --members-per-source-max --event-queue-bytes --socket-buffer-bytes --memberlist-detector
-        --refusals --private-checks --self-doubt --verification --staggered-probes
-        --flap-damping --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback
-        --buddy --lha-probe --lha-suspicion --on-own-death --level --probe-order
-        --drain-before-judging --excuse-late-turns --help
+        --state --state-bytes --state-generation --reconnect-interval --reconnect-timeout
+        --join-retry --dns-servers --key --verify-incoming --verify-outgoing
+        --refuse-encryption-v0 --cidr --filter-sources --answer-members-only --label
+        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
+        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
+        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
+        --private-checks --self-doubt --verification --staggered-probes --flap-damping
+        --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback --buddy
+        --lha-probe --lha-suspicion --on-own-death --level --probe-order --drain-before-judging
+        --excuse-late-turns --help
       ' -- "$word")) ;;
     run)
       COMPREPLY=($(compgen -W '
@@ -347,15 +361,16 @@ _gossipod() {
         --suspicion-max-multiplier --health-max-multiplier --gossip-interval --gossip-nodes
         --eager-gossip --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time
         --relay-broadcasts --broadcast-bandwidth --push-pull-interval --incarnation-from-clock
-        --reconnect-interval --reconnect-timeout --join-retry --dns-servers --key
-        --verify-incoming --verify-outgoing --refuse-encryption-v0 --cidr --filter-sources
-        --answer-members-only --label --skip-inbound-label-check --compression --packet-bytes
-        --stream-timeout --protocol --delegate-protocol --no-compress --transport --members-max
-        --members-per-source-max --event-queue-bytes --socket-buffer-bytes --memberlist-detector
-        --refusals --private-checks --self-doubt --verification --staggered-probes
-        --flap-damping --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback
-        --buddy --lha-probe --lha-suspicion --on-own-death --level --probe-order
-        --drain-before-judging --excuse-late-turns --help
+        --state --state-bytes --state-generation --reconnect-interval --reconnect-timeout
+        --join-retry --dns-servers --key --verify-incoming --verify-outgoing
+        --refuse-encryption-v0 --cidr --filter-sources --answer-members-only --label
+        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
+        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
+        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
+        --private-checks --self-doubt --verification --staggered-probes --flap-damping
+        --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback --buddy
+        --lha-probe --lha-suspicion --on-own-death --level --probe-order --drain-before-judging
+        --excuse-late-turns --help
       ' -- "$word")) ;;
     demo)
       COMPREPLY=($(compgen -W '
@@ -385,12 +400,13 @@ _gossipod() {
         -refused-timeout -bonds -suspicious-timeout -suspicion-multiplier
         -suspicion-max-multiplier -health-max-multiplier -gossip-interval -gossip-nodes
         -eager-gossip -retransmit-multiplier -gossip-to-the-dead -dead-reclaim-time
-        -relay-broadcasts -broadcast-bandwidth -push-pull-interval -incarnation-from-clock -body
-        -members-max -members-per-source-max -event-queue-bytes -socket-buffer-bytes
-        -memberlist-detector -refusals -private-checks -self-doubt -verification
-        -staggered-probes -flap-damping -early-verdict -adaptive-ack-timeout -last-calls
-        -stream-fallback -buddy-system -lha-probe -lha-suspicion -on-own-death -level
-        -probe-order -drain-before-judging -excuse-late-turns
+        -relay-broadcasts -broadcast-bandwidth -push-pull-interval -incarnation-from-clock
+        -state -state-bytes -state-generation -body -members-max -members-per-source-max
+        -event-queue-bytes -socket-buffer-bytes -memberlist-detector -refusals -private-checks
+        -self-doubt -verification -staggered-probes -flap-damping -early-verdict
+        -adaptive-ack-timeout -last-calls -stream-fallback -buddy-system -lha-probe
+        -lha-suspicion -on-own-death -level -probe-order -drain-before-judging
+        -excuse-late-turns
       ' -- "$word")) ;;
     help)
       COMPREPLY=($(compgen -W '
@@ -455,6 +471,10 @@ _gossipod() {
     services)
       COMPREPLY=($(compgen -W '
         -all -format -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    state)
+      COMPREPLY=($(compgen -W '
+        -node -all -file -delete -clear -prefix -format -rpc-addr -rpc-auth
       ' -- "$word")) ;;
     tags)
       COMPREPLY=($(compgen -W '

@@ -16,11 +16,12 @@ from resource_cases import Reads, Writes
 from runner import run
 from service_cases import Services
 from start_cases import Start
+from state_cases import ReplicatedState
 from target_cases import Targets
 from text_cases import OddText
 from token_file_cases import TokenFiles
 
 if __name__ == "__main__":
     sys.exit(run([Writes, Reach, Explain, Targets, Isolation, BlindState, Health, OddText, Metrics,
-                  Events, Start, Reads, Access, Origins, Protocol, TokenFiles, Services],
-                 6, *sys.argv[1:]))
+                  Events, Start, Reads, Access, Origins, Protocol, TokenFiles, Services,
+                  ReplicatedState], 6, *sys.argv[1:]))

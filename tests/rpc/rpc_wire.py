@@ -11,7 +11,8 @@ LENGTHS = {0xc4: (bytes, 1), 0xc5: (bytes, 2), 0xc6: (bytes, 4), 0xd9: (str, 1),
            0xdb: (str, 4), 0xdc: (list, 2), 0xdd: (list, 4), 0xde: (dict, 2), 0xdf: (dict, 4)}
 CONSTANTS = {0xc0: None, 0xc2: False, 0xc3: True}
 ANSWERED_WITH_BODY = {"join", "members", "members-filtered", "install-key", "use-key", "remove-key",
-                      "list-keys", "stats", "get-coordinate"}
+                      "list-keys", "stats", "get-coordinate", "gossipod-state",
+                      "gossipod-update-state", "gossipod-watch-state"}
 
 
 def pack(value):

@@ -96,7 +96,8 @@ Result<void> Agent::start_log() {
 }
 
 Result<std::string> Agent::start_rpc() {
-  server_.emplace(io_, node_, static_cast<rpc::Backend&>(*this), log_, settings_.rpc_auth);
+  server_.emplace(io_, node_, setup_.config, static_cast<rpc::Backend&>(*this), log_,
+                  settings_.rpc_auth);
   const auto listen_error = [&](const std::string& key, const Error& error) {
     return settings_.complaint(key, "Error starting RPC listener: " + to_string(error));
   };
@@ -203,6 +204,10 @@ bool Agent::take_event() {
   if (event->kind == serf::Event::Kind::name_lost) {
     log_.warn("serf: minority in name conflict resolution, quiting");  // as Serf spells it
     shut_down();
+    return true;
+  }
+  if (event->kind == serf::Event::Kind::state_changed) {  // only for clients that watch state
+    if (server_) server_->on_state_changed(event->state);
     return true;
   }
   if (discovery_.take(*event)) return true;

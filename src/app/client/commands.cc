@@ -13,6 +13,7 @@ struct Command {
   std::string_view usage;
   std::string_view summary;
   int (*run)(Invocation&);
+  std::string_view details{};  // follows the summary in the command's own help
 };
 
 constexpr std::array commands{
@@ -34,6 +35,10 @@ constexpr std::array commands{
     Command{"rtt", " [options] NODE [NODE]", "Estimate the round-trip time between two members",
             run_rtt},
     Command{"services", " [options] [NAME]", "List the services of the cluster", run_services},
+    Command{"state", " ACTION [options] [ARGUMENT...]", "Read, change or watch replicated state",
+            run_state,
+            "\nActions: get KEY, set KEY VALUE..., delete KEY..., list [PREFIX], watch [PREFIX].\n"
+            "Exits with 3 if the key does not exist, and with 4 if the member has no map."},
     Command{"tags", " [options]", "Change an agent's tags", run_tags},
     Command{"version", "", "Print the gossipod and Serf protocol versions", run_version},
 };
@@ -51,9 +56,9 @@ std::optional<int> run(std::span<const std::string> words) {
   if (words.empty()) return std::nullopt;
   const auto* const command = std::ranges::find(commands, words.front(), &Command::name);
   if (command == commands.end()) return std::nullopt;
-  Invocation invocation{
-      Flags{words.front() + std::string{command->usage}, std::string{command->summary} + "."},
-      words.subspan(1)};
+  Invocation invocation{Flags{words.front() + std::string{command->usage},
+                              std::string{command->summary} + "." + std::string{command->details}},
+                        words.subspan(1)};
   return command->run(invocation);
 }
 

@@ -45,6 +45,18 @@ std::optional<int> Invocation::parse_own_flags() {
   return std::nullopt;
 }
 
+std::optional<int> Invocation::parse_with_action() {
+  if (const auto code = parse(); code || arguments_.empty()) return code;
+  action_ = arguments_.front();
+  words_ = words_.last(arguments_.size() - 1);
+  return parse_own_flags();
+}
+
+bool Invocation::arguments_are_literal() const {
+  const auto flags = words_.first(words_.size() - arguments_.size());
+  return !flags.empty() && flags.back() == "--";
+}
+
 int Invocation::usage_error(std::string_view message) const {
   return fail(trimmed(std::string{message} + "\n\n" + flags_.help()));
 }

@@ -24,7 +24,12 @@ class Invocation {
   [[nodiscard]] std::optional<int> parse();
   // Like parse(), for a command that does not contact an agent.
   [[nodiscard]] std::optional<int> parse_own_flags();
+  // Like parse(), but the first argument is an action, which more flags may follow.
+  [[nodiscard]] std::optional<int> parse_with_action();
+  [[nodiscard]] const std::string& action() const { return action_; }
   [[nodiscard]] const std::vector<std::string>& arguments() const { return arguments_; }
+  // True if `--` precedes the arguments.
+  [[nodiscard]] bool arguments_are_literal() const;
   // Prints the message and the help, and returns the exit code.
   [[nodiscard]] int usage_error(std::string_view message) const;
 
@@ -45,6 +50,7 @@ class Invocation {
  private:
   Flags flags_;
   std::span<const std::string> words_;
+  std::string action_;
   std::vector<std::string> arguments_;
   std::string address_;
   std::string token_;
@@ -66,6 +72,7 @@ int run_reach(Invocation& invocation);
 int run_reachability(Invocation& invocation);
 int run_rtt(Invocation& invocation);
 int run_services(Invocation& invocation);
+int run_state(Invocation& invocation);
 int run_tags(Invocation& invocation);
 int run_version(Invocation& invocation);
 

@@ -21,7 +21,7 @@ int show_report(const Invocation& invocation, const std::string& format, const R
   const auto response = client->call(request);
   // Serf's RPC protocol has no error codes; this text is part of the protocol.
   if (!response && response.error().detail == rpc::unsupported_command)
-    return fail("This agent does not support the command; it requires a recent gossipod agent");
+    return unsupported_command();
   if (!response) return fail(failure, response.error());
   try {
     const Report report = Report::parse(response->json);

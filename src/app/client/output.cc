@@ -48,6 +48,10 @@ int unknown_format(std::string_view format) {
   return fail("Encoding error: Invalid output format " + gossipod::quote(format));
 }
 
+int unsupported_command() {
+  return fail("This agent does not support the command; it requires a recent gossipod agent");
+}
+
 std::string columns(std::vector<Row> rows) {
   std::vector<std::size_t> widths;
   for (Row& row : rows) {

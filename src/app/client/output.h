@@ -18,6 +18,7 @@ void print_line(std::string_view text);
 int fail(std::string_view text);
 int fail(std::string_view what, const Error& error);
 int unknown_format(std::string_view format);
+int unsupported_command();
 
 // Cells are escaped, trimmed, and padded to the width of their column.
 using Row = std::vector<std::string>;

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "app/text/event_json.h"
+#include "app/text/state_json.h"
 #include "app/text/text.h"
 #include "base/key_text.h"
 
@@ -95,6 +96,14 @@ std::string JsonLines::removed(std::string_view node, const Result<void>& result
   Json json = json_of_kind("removed");
   json["node"] = node;
   json["error"] = problem(result);
+  return json_line(json);
+}
+
+std::string JsonLines::state(std::string_view node, const State& state) const {
+  Json json = json_of_kind("state");
+  json.update(state_summary_json(node, summary_of(state)));
+  Json& entries = json["entries"] = Json::array();
+  for (const StateEntry entry : state) entries.push_back(state_entry_json(entry));
   return json_line(json);
 }
 

@@ -21,6 +21,7 @@ class JsonLines final : public Presenter {
   [[nodiscard]] std::string keys(std::span<const std::vector<std::uint8_t>> keys) const override;
   [[nodiscard]] std::string removed(std::string_view node,
                                     const Result<void>& result) const override;
+  [[nodiscard]] std::string state(std::string_view node, const State& state) const override;
   [[nodiscard]] std::string trace(const Fact& fact) const override;
   [[nodiscard]] std::string failed(std::string_view command, std::string_view why) const override;
 };

@@ -118,6 +118,27 @@ void NodeConsole::print_members() {
   output_.write(presenter_.members(members));
 }
 
+// Success is reported by the event `state_changed`.
+void NodeConsole::change_state(std::string_view command, std::string_view arguments) {
+  const auto [word, rest] = split_word(arguments);
+  const auto [key, value] = split_quoted(arguments).value_or(std::pair{std::string{word}, rest});
+  const bool sets = command == "state-set";
+  if (!sets && !value.empty()) return fail(command, "expected one KEY; quote a key with spaces");
+  const auto result = sets ? node_.set_state(key, value) : node_.erase_state(key);
+  if (!result) fail(command, to_string(result.error()));
+}
+
+void NodeConsole::print_state(std::string_view arguments) {
+  const std::string self = node_.local_member().name;
+  const std::string member = arguments.empty() ? self : whole(arguments);
+  if (const auto state = node_.state(member)) {
+    output_.write(presenter_.state(member, *state));
+  } else {
+    fail("state", node_.state(self) ? "this node holds no map for that member"
+                                    : "this node holds no maps; it needs --state");
+  }
+}
+
 bool NodeConsole::obey(std::string_view line) {
   const auto [command, arguments] = split_word(line);
   if (command.empty()) return true;
@@ -143,6 +164,10 @@ bool NodeConsole::obey(std::string_view line) {
     change_key(command, arguments);
   } else if (command == "keys") {
     print_keys();
+  } else if (command == "state") {
+    print_state(arguments);
+  } else if (command == "state-set" || command == "state-erase") {
+    change_state(command, arguments);
   } else if (command == "stats") {
     output_.write(presenter_.stats(node_.stats()));
   } else if (command == "leave") {
@@ -155,7 +180,8 @@ bool NodeConsole::obey(std::string_view line) {
     fail(key_from_text(command) ? "" : command,
          "no such command; use one of: members, join ADDR..., send NODE TEXT, send-reliable NODE "
          "TEXT, send-size NODE BYTES, broadcast TEXT, meta TEXT, ping NODE, remove NODE, keys, "
-         "key-add KEY, key-use KEY, key-remove KEY, stats, leave, quit");
+         "key-add KEY, key-use KEY, key-remove KEY, state [NODE], state-set KEY TEXT, "
+         "state-erase KEY, stats, leave, quit");
   }
   return true;
 }

@@ -50,6 +50,8 @@ class NodeConsole {
   void change_key(std::string_view command, std::string_view text);
   void print_keys();
   void print_members();
+  void change_state(std::string_view command, std::string_view arguments);
+  void print_state(std::string_view arguments);
 
   Gossipod& node_;
   const Presenter& presenter_;

@@ -87,6 +87,26 @@ std::string shown_message(const Event& event) {
   return fmt::format("from {}: {}", from, escaped(event.data));
 }
 
+std::string shown_entry(const StateEntry& entry) {
+  if (entry.value.size() <= shown_message_bytes)
+    return fmt::format("{} = \"{}\"", escaped(entry.key), escaped(entry.value));
+  return fmt::format("{} = {} bytes, fnv1a {}", escaped(entry.key), entry.value.size(),
+                     digest(entry.value));
+}
+
+std::vector<std::string> shown_changes(const StateChanged& change) {
+  std::vector<std::string> lines;
+  if (change.after &&
+      (!change.before || change.before->stamp().generation != change.after->stamp().generation))
+    lines.emplace_back("start");
+  for (const StateDifference& each : change.differences()) {
+    lines.push_back(each.after ? "set " + shown_entry({each.key, *each.after})
+                               : "delete " + escaped(each.key));
+  }
+  if (!change.after) lines.emplace_back("end");
+  return lines;
+}
+
 }  // namespace
 
 std::string members_table(std::span<const Member> members, bool coloured) {
@@ -146,6 +166,10 @@ std::string PeopleLines::event(const Event& event) const {
     case Event::Kind::message:
       rest = shown_message(event);
       break;
+    case Event::Kind::state_changed:
+      for (const std::string& line : shown_changes(event.state))
+        rest += news("state", calm, padded(escaped(event.state.member), name_width) + "  " + line);
+      return rest;
     case Event::Kind::refuted:
       rest =
           fmt::format("this node is alive, incarnation {}{}", event.member.incarnation.value(), by);
@@ -227,6 +251,13 @@ std::string PeopleLines::keys(std::span<const std::vector<std::uint8_t>> keys) c
 
 std::string PeopleLines::removed(std::string_view node, const Result<void>& result) const {
   return result ? news("removed", calm, escaped(node)) : problem("remove", result.error());
+}
+
+std::string PeopleLines::state(std::string_view node, const State& state) const {
+  std::string text = fmt::format("{}: version {}, {} keys, {} bytes\n", escaped(node),
+                                 state.stamp().version, state.size(), state.bytes());
+  for (const StateEntry entry : state) text += shown_entry(entry) + "\n";
+  return text;
 }
 
 std::string PeopleLines::trace(const Fact& fact) const {

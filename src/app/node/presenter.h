@@ -31,6 +31,7 @@ class Presenter {
   [[nodiscard]] virtual std::string keys(std::span<const std::vector<std::uint8_t>> keys) const = 0;
   [[nodiscard]] virtual std::string removed(std::string_view node,
                                             const Result<void>& result) const = 0;
+  [[nodiscard]] virtual std::string state(std::string_view node, const State& state) const = 0;
   // Of message_sent or message_received: one message of a packet.
   [[nodiscard]] virtual std::string trace(const Fact& fact) const = 0;
   [[nodiscard]] virtual std::string failed(std::string_view command,

@@ -22,7 +22,7 @@ void FleetEvents::on_event(const Event& event) {
     return;
   }
   Json json = event_json(shown);
-  if (json.contains("node")) json["tags"] = tags;
+  if (json.contains("addr")) json["tags"] = tags;
   context_.output.write(json_line(json));
 }
 

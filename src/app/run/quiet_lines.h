@@ -27,6 +27,7 @@ class QuietLines final : public Presenter {
   [[nodiscard]] std::string removed(std::string_view, const Result<void>&) const override {
     return {};
   }
+  [[nodiscard]] std::string state(std::string_view, const State&) const override { return {}; }
   [[nodiscard]] std::string trace(const Fact&) const override { return {}; }
 };
 

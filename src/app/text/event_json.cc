@@ -1,5 +1,6 @@
 #include "app/text/event_json.h"
 
+#include "app/text/state_json.h"
 #include "app/text/text.h"
 
 namespace gossipod::app {
@@ -51,6 +52,10 @@ Json event_json(const Event& event, std::size_t data_bytes_max) {
     case Event::Kind::missed:
       if (event.from != Endpoint{}) json["from"] = to_string(event.from);
       json["count"] = event.missed;
+      break;
+    case Event::Kind::state_changed:
+      json = state_event_json(event.state.member, summary_of(event.state.after));
+      json["changes"] = state_changes_json(event.state.differences());
       break;
     case Event::Kind::refuted:
       json["incarnation"] = event.member.incarnation.value();

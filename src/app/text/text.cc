@@ -5,6 +5,7 @@
 #include <gossipod/bytes.h>
 
 #include <array>
+#include <charconv>
 #include <cstdint>
 #include <ctime>
 
@@ -77,6 +78,18 @@ std::string plain_text(std::string_view bytes) {
 
 std::string to_hex(std::string_view bytes) {
   return fmt::format("{:02x}", fmt::join(as_bytes(bytes), ""));
+}
+
+std::optional<std::string> from_hex(std::string_view text) {
+  std::string bytes;
+  for (; text.size() >= 2; text.remove_prefix(2)) {
+    std::uint8_t byte = 0;
+    const char* const end = text.data() + 2;
+    if (std::from_chars(text.data(), end, byte, 16).ptr != end) return std::nullopt;
+    bytes += static_cast<char>(byte);
+  }
+  if (!text.empty()) return std::nullopt;
+  return bytes;
 }
 
 std::string digest(std::string_view bytes) {

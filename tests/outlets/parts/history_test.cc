@@ -226,5 +226,24 @@ TEST(EventStream, ALaggingReaderIsResetOnlyForSelectedKinds) {
   EXPECT_PRED_FORMAT2(IsSubstring, "event: reset", log.follow({.after = "p-1"})->read());
 }
 
+TEST(EventStream, KeepsOnlyTheLatestUnreadStateEventOfEachMember) {
+  Histogram delays{1s};
+  EventLog log{"p", delays};
+  const auto all = log.follow({}), deaths = log.follow({.kinds = {"dead"}});
+  log.add({{"kind", "join"}}, {});
+  log.send_latest("b", {{"kind", "state"}, {"b", 1}});
+  for (std::size_t i = 0; i <= client_limits::events; ++i)
+    log.send_latest("a", {{"kind", "state"}, {"a", i}});
+  const std::string join = "id: p-1\nevent: join\ndata: {\"kind\":\"join\"}\n\n";
+  const std::string expected = join +
+                               "event: state\ndata: {\"kind\":\"state\",\"a\":4096}\n\n"
+                               "event: state\ndata: {\"kind\":\"state\",\"b\":1}\n\n";
+  EXPECT_EQ(all->unread(), expected.size());
+  EXPECT_EQ(all->read(), expected);
+  EXPECT_EQ(all->unread(), 0U);
+  EXPECT_EQ(deaths->read(), "");
+  EXPECT_EQ(log.follow({.after = "0"})->read(), join);
+}
+
 }  // namespace
 }  // namespace gossipod::app::agent

@@ -67,7 +67,8 @@ TEST(DiscoveryThread, RespondsWhileTheProtocolHangs) {
   Parts parts;
   parts.observer = blocker;
   ServiceDiscovery discovery{io, log, settings, parts};
-  const Config config = *ConfigBuilder{}.with_name("a").with_addr("127.0.0.1").with_port(0).build();
+  const Config config =
+      *ConfigBuilder{}.with_name("a").with_addr("127.0.0.1").with_port(0).with_state(true).build();
   Serf node = *Serf::start(config, {}, nullptr, parts);
   const std::string address = discovery.start(node, config, backend)->front().second;
   EXPECT_EQ(status_of(address, "/livez"), "200");
@@ -75,7 +76,8 @@ TEST(DiscoveryThread, RespondsWhileTheProtocolHangs) {
   blocker->on = true;
   SerfAsync::set_tags(node, {{"a", "b"}}, {}, [](const auto&) {});  // emits a log record
   EXPECT_TRUE(becomes(address, "503"));
-  for (const char* path : {"/metrics", "/v1/members", "/v1/self", "/sd/prometheus", "/ui/"})
+  for (const char* path : {"/metrics", "/v1/members", "/v1/self", "/sd/prometheus", "/ui/",
+                           "/v1/state", "/v1/state/a"})
     EXPECT_EQ(status_of(address, path), "200") << path;
   blocker->on = false;
   EXPECT_TRUE(becomes(address, "200"));

@@ -70,6 +70,11 @@ void get_targets(const Call& call);
 void get_services(const Call& call);
 void get_checks(const Call& call);
 void post_maintenance(const Call& call);
+// state.cc
+void get_states(const Call& call);
+void get_state(const Call& call);
+void get_own_state(const Call& call);
+void patch_state(const Call& call);
 // writes.cc
 void delete_member(const Call& call);
 void post_join(const Call& call);

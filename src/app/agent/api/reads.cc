@@ -18,7 +18,8 @@ namespace {
 
 constexpr auto event_kinds = std::to_array<std::string_view>(
     {"join", "leave", "dead", "suspect", "alive", "update", "refuted", "conflict", "message",
-     "isolated", "reconnected", "leaving", "reap", "user", "missed", "service", "reset"});
+     "isolated", "reconnected", "leaving", "reap", "user", "missed", "service", "state_changed",
+     "reset"});
 
 // The query parameters of all routes. The router has already rejected those a route does not take.
 struct Parameters {
@@ -108,6 +109,7 @@ void get_self(const Call& call) {
   json["leaving"] = context.leaving.load();
   json["label"] = context.config.label;
   json["encrypted"] = !context.config.keys.empty();
+  json["replicates_state"] = context.config.state;
   json["writable"] = !call.request.peer || !context.settings.http_token_file.empty();
   json["started"] = epoch_seconds(context.started);
   json["t"] = epoch_seconds(std::chrono::system_clock::now());

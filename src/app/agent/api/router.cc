@@ -8,6 +8,7 @@
 #include <array>
 #include <set>
 
+#include "app/agent/catalog/limits.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent::api {
@@ -31,6 +32,7 @@ struct Route {
 };
 
 constexpr std::string_view no_route = "other";
+constexpr std::string_view own_state = "/v1/self/state";
 constexpr auto routes = std::to_array<Route>({
     {"GET", "/livez", Right::health, 200, get_live, "*"},
     {"GET", "/healthz", Right::health, 200, get_live, "*"},
@@ -48,6 +50,10 @@ constexpr auto routes = std::to_array<Route>({
     {"DELETE", "/v1/members/{name}", Right::write, 204, delete_member, "prune"},
     {"GET", "/v1/services", Right::read, 200, get_services, "name, all, limit, after"},
     {"GET", "/v1/checks", Right::read, 200, get_checks},
+    {"GET", "/v1/state", Right::read, 200, get_states},
+    {"GET", "/v1/state/{name}", Right::read, 200, get_state, "prefix, key"},
+    {"GET", own_state, Right::read, 200, get_own_state, "prefix, key"},
+    {"PATCH", own_state, Right::write, 200, patch_state},
     {"POST", "/v1/maintenance", Right::write, 200, post_maintenance},
     {"POST", "/v1/join", Right::write, 200, post_join},
     {"POST", "/v1/messages", Right::write, 202, post_message},
@@ -184,6 +190,16 @@ void Router::watch_loop() {
 }
 
 void Router::on_unreadable(int status) { ++resources_.requests[{no_route, status}]; }
+
+// Only an authorized client may make the agent buffer a large body.
+http::BodyLimit Router::body_limit(const http::Request& header) {
+  if (header.method != "PATCH" || header.path() != own_state) return {};
+  auto refusal = access_.refuse_origin(header, Right::write);
+  if (!refusal)
+    refusal = access_.refuse_caller(header, Right::write, std::chrono::steady_clock::now());
+  if (refusal) return {.refusal = std::move(refusal)};
+  return {.bytes = client_limits::state_body_bytes};
+}
 
 void Router::on_request(const http::Request& request, const http::Reply& send) {
   const std::string_view path = request.path();

@@ -23,6 +23,7 @@ class Router final : private http::Server {
 
  private:
   void on_request(const http::Request& request, const http::Reply& send) override;
+  http::BodyLimit body_limit(const http::Request& header) override;
   void on_unreadable(int status) override;
   Result<std::string> open(const std::string& address);
   void watch_loop();

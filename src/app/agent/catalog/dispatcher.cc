@@ -4,6 +4,7 @@
 #include "app/agent/catalog/member_json.h"
 #include "app/agent/catalog/service_json.h"
 #include "app/net/on_io.h"
+#include "app/text/state_json.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent {
@@ -49,6 +50,7 @@ void Dispatcher::take_notices() {
 
 void Dispatcher::on_event(const Event& event, EventLog::Time happened) {
   take_notices();
+  if (event.kind == Event::Kind::state_changed) return publish(event.state);
   happened_ = happened;
   if (event.kind == Event::Kind::isolated) {
     guard_.on_isolated(std::chrono::steady_clock::now());
@@ -95,6 +97,11 @@ void Dispatcher::publish(std::string_view kind, const MemberRecord& member) {
   set_member(json, "node", member);
   if (kind != "reap") json["member"] = member_json(member, context_.monitor);
   events_.add(json, std::chrono::steady_clock::now());
+}
+
+void Dispatcher::publish(const StateChanged& change) {
+  if (context_.settings.http_addr.empty()) return;
+  events_.send_latest(change.member, state_event_json(change.member, summary_of(change.after)));
 }
 
 void Dispatcher::update_services(const std::string& node, EventLog::Time happened) {

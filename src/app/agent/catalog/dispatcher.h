@@ -27,6 +27,7 @@ class Dispatcher {
  private:
   void publish(const Event& event, const MemberRecord* member);
   void publish(std::string_view kind, const MemberRecord& member);
+  void publish(const StateChanged& change);
   void update_services(const std::string& node, EventLog::Time happened);
   void count_members(bool graceful_leave);
   void update_blind_state();

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "app/agent/catalog/limits.h"
@@ -20,12 +21,19 @@ class EventLog::Reader final : public http::Stream {
       : log_{log}, kinds_{std::move(kinds)}, next_{next}, first_live_{log.end_} {}
 
   void on_added(const Entry& entry) {
-    if (wants(entry)) {
+    if (wants(entry.kind)) {
       unread_ += entry.text.size();
       wake();
     } else if (next_ + 1 == log_.end_) {
       ++next_;
     }
+  }
+
+  void on_latest(const std::string& subject, std::string_view kind, const std::string& text) {
+    if (!wants(kind)) return;
+    latest_bytes_ += text.size();
+    latest_bytes_ -= std::exchange(latest_[subject], text).size();
+    wake();
   }
 
   std::string read() override {
@@ -38,21 +46,28 @@ class EventLog::Reader final : public http::Stream {
     std::string text;
     for (; next_ < log_.end_ && text.size() < bytes_at_once; ++next_) {
       const Entry& entry = log_.entries_[static_cast<std::size_t>(next_ - log_.first())];
-      if (!wants(entry)) continue;
+      if (!wants(entry.kind)) continue;
       text += entry.text;
       if (next_ < first_live_) continue;
       unread_ -= entry.text.size();
       log_.delays_.observe(std::chrono::steady_clock::now() - entry.happened);
     }
+    while (!latest_.empty() && text.size() < bytes_at_once) {
+      auto event = latest_.upper_bound(last_subject_);  // in turn, so that no subject starves
+      if (event == latest_.end()) event = latest_.begin();
+      text += event->second;
+      latest_bytes_ -= event->second.size();
+      last_subject_ = std::move(latest_.extract(event).key());
+    }
     return text;
   }
 
-  [[nodiscard]] std::size_t unread() const override { return unread_; }
+  [[nodiscard]] std::size_t unread() const override { return unread_ + latest_bytes_; }
   [[nodiscard]] bool ended() const override { return false; }
 
  private:
-  [[nodiscard]] bool wants(const Entry& entry) const {
-    return kinds_.empty() || std::ranges::count(kinds_, entry.kind) > 0;
+  [[nodiscard]] bool wants(std::string_view kind) const {
+    return kinds_.empty() || std::ranges::count(kinds_, kind) > 0;
   }
 
   EventLog& log_;
@@ -60,6 +75,9 @@ class EventLog::Reader final : public http::Stream {
   std::uint64_t next_;
   std::uint64_t first_live_;  // replayed events are excluded from delays and from unread_
   std::size_t unread_ = 0;
+  std::map<std::string, std::string> latest_;  // unread events that are not in the log, by subject
+  std::size_t latest_bytes_ = 0;
+  std::string last_subject_;
 };
 
 std::string EventLog::id(std::uint64_t number) const {
@@ -77,6 +95,14 @@ void EventLog::add(const Json& event, Time happened) {
   while (entries_.size() > client_limits::events || bytes_ > client_limits::event_bytes) {
     bytes_ -= sizeof(Entry) + entries_.front().text.size();
     entries_.pop_front();
+  }
+}
+
+void EventLog::send_latest(const std::string& subject, const Json& event) {
+  const auto& kind = event["kind"].get_ref<const std::string&>();
+  const std::string text = stream_event(kind, event);
+  for (const auto& weak : readers_) {
+    if (const auto reader = weak.lock()) reader->on_latest(subject, kind, text);
   }
 }
 

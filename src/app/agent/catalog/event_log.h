@@ -1,5 +1,5 @@
 // EventLog: recent events, encoded as text/event-stream, and their subscribers. All streams read
-// from the same buffer, so a slow subscriber uses no extra memory.
+// from the same buffer, so a slow subscriber uses no extra memory for them.
 #pragma once
 
 #include <gossipod/histogram.h>
@@ -33,6 +33,9 @@ class EventLog {
       : process_{std::move(process)}, delays_{delays} {}
 
   void add(const Json& event, Time happened);
+  // Sends the event to the open streams only, without an id, so that it evicts no other event. It
+  // replaces an unread event with the same `subject`.
+  void send_latest(const std::string& subject, const Json& event);
   [[nodiscard]] std::string last_id() const { return id(end_ - 1); }
   // The start of a stream. Its id lets a client resume even if it has received no event.
   [[nodiscard]] std::string opening(const Selection& selection) const;

@@ -13,6 +13,7 @@ inline constexpr std::size_t http_connections = 256;
 inline constexpr std::size_t header_bytes = 8 * kib;
 inline constexpr std::size_t header_lines = 100;
 inline constexpr std::size_t body_bytes = 64 * kib;
+inline constexpr std::size_t state_body_bytes = kib * kib;            // fits a full map in hex
 inline constexpr std::size_t unsent_response_bytes = 16 * kib * kib;  // total for all connections
 inline constexpr std::chrono::seconds request_time{10};
 inline constexpr std::chrono::seconds idle_time{60};

@@ -8,8 +8,6 @@
 #include <cerrno>
 #include <utility>
 
-#include "app/agent/catalog/limits.h"
-
 namespace gossipod::app::agent::http {
 namespace {
 
@@ -26,8 +24,7 @@ Connection::Connection(asio::posix::stream_descriptor socket, std::optional<Endp
     : socket_{std::move(socket)}, timer_{socket_.get_executor()}, peer_{peer}, owner_{owner} {}
 
 void Connection::start() {
-  parser_.emplace();
-  set_timer(client_limits::request_time, &Connection::close);
+  begin_request();
   read();
 }
 
@@ -64,6 +61,16 @@ bool Connection::receive() {
   return true;
 }
 
+void Connection::begin_request() {
+  body_limit_ = {};
+  parser_.emplace([this](Request header) {
+    header.peer = peer_;
+    body_limit_ = owner_.body_limit(header);
+    return body_limit_.bytes;
+  });
+  set_timer(client_limits::request_time, &Connection::close);
+}
+
 void Connection::read() { receive() ? parse() : close(); }
 
 void Connection::parse() {
@@ -71,8 +78,7 @@ void Connection::parse() {
   if (!parser_) {
     input_.erase(0, input_.find_first_not_of("\r\n"));  // some clients send CRLF after a body
     if (input_.empty()) return socket_.async_wait(Wait::wait_read, handler_for(&Connection::read));
-    parser_.emplace();
-    set_timer(client_limits::request_time, &Connection::close);
+    begin_request();
   }
   switch (parser_->parse(input_)) {
     case Status::more_after_continue: {
@@ -91,8 +97,8 @@ void Connection::parse() {
                             fmt::format("the header exceeds {} bytes or {} lines",
                                         client_limits::header_bytes, client_limits::header_lines)));
     case Status::body_too_large:
-      return refuse(problem(413, "body",
-                            fmt::format("the body exceeds {} bytes", client_limits::body_bytes)));
+      return refuse(body_limit_.refusal.value_or(
+          problem(413, "body", fmt::format("the body exceeds {} bytes", body_limit_.bytes))));
     case Status::done:
       break;
   }

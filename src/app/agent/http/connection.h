@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 
+#include "app/agent/catalog/limits.h"
 #include "app/agent/http/request_parser.h"
 
 namespace gossipod::app::agent::http {
@@ -18,12 +19,19 @@ namespace gossipod::app::agent::http {
 // Call once, immediately or later. The client may have disconnected by handler_for.
 using Reply = std::function<void(Response)>;
 
+struct BodyLimit {
+  std::size_t bytes = client_limits::body_bytes;
+  std::optional<Response> refusal{};  // replaces the 413 for a larger body
+};
+
 class Connection : public std::enable_shared_from_this<Connection> {
  public:
   class Owner {
    public:
     virtual ~Owner() = default;
     virtual void on_request(const Request& request, const Reply& reply) = 0;
+    // Called before the body is read, if it may exceed the default limit.
+    virtual BodyLimit body_limit(const Request& header) = 0;
     virtual void on_unreadable(int status) = 0;
     virtual void on_stalled(const Connection& connection) = 0;  // it has unsent bytes
     virtual void on_closed(const Connection& connection) = 0;
@@ -45,6 +53,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void defer(Action action);
   void set_timer(std::chrono::seconds time, Action action);
   bool receive();
+  void begin_request();
   void read();
   void parse();
   void refuse(Response response);
@@ -67,6 +76,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
 
   std::string input_;
   std::optional<RequestParser> parser_;  // empty between requests
+  BodyLimit body_limit_;
   bool keep_alive_ = false;
   bool head_only_ = false;
 

@@ -52,14 +52,27 @@ class RequestParser::Beast final : public beast::http::request_parser<beast::htt
   }
 };
 
-RequestParser::RequestParser() : beast_{std::make_unique<Beast>()} {
+RequestParser::RequestParser(BodyBytesMax body_bytes_max)
+    : body_bytes_max_{std::move(body_bytes_max)}, beast_{std::make_unique<Beast>()} {
   beast_->header_limit(client_limits::header_bytes);
-  beast_->body_limit(client_limits::body_bytes);
+  beast_->body_limit(UINT64_MAX);  // until limit_body()
 }
 
 RequestParser::~RequestParser() = default;
 
 Request& RequestParser::request() { return request_; }
+
+// Call when the header is complete. Returns false if it announces a body that is too large.
+bool RequestParser::limit_body() {
+  const std::uint64_t announced = beast_->content_length().value_or(0);
+  std::size_t limit = client_limits::body_bytes;
+  if (body_bytes_max_ && (announced > limit || beast_->chunked())) {
+    Request header = request_;
+    if (normalize_target(header)) limit = body_bytes_max_(std::move(header));
+  }
+  beast_->body_limit(limit);
+  return announced <= limit;
+}
 
 RequestParser::Status RequestParser::parse(std::string& input) {
   using beast::http::error;
@@ -75,6 +88,7 @@ RequestParser::Status RequestParser::parse(std::string& input) {
     if (!in_header || count == 0) continue;
     header_bytes_ += count;
     beast_->copy_header(request_);
+    if (!failure && beast_->is_header_done() && !limit_body()) failure = error::body_limit;
   }
   input.erase(0, taken);
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -22,7 +23,10 @@ class RequestParser {
     body_too_large,
   };
 
-  RequestParser();
+  // Returns the limit for a body that may exceed the default limit.
+  using BodyBytesMax = std::function<std::size_t(Request header)>;
+
+  explicit RequestParser(BodyBytesMax body_bytes_max = {});
   ~RequestParser();
   RequestParser(const RequestParser&) = delete;
   RequestParser& operator=(const RequestParser&) = delete;
@@ -33,6 +37,9 @@ class RequestParser {
 
  private:
   class Beast;
+  [[nodiscard]] bool limit_body();
+
+  BodyBytesMax body_bytes_max_;
   std::unique_ptr<Beast> beast_;
   Request request_;
   std::size_t header_bytes_ = 0;

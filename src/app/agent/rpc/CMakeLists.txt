@@ -1,2 +1,2 @@
 gossipod_app_sources(agent
-  connection.cc records.cc request_reader.cc server.cc session.cc value_buffer.cc)
+  connection.cc records.cc request_reader.cc server.cc session.cc state_watch.cc value_buffer.cc)

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -25,6 +26,7 @@ inline constexpr std::string_view unsupported_command = "Unsupported command";
 
 using Strings = std::vector<std::string>;
 using KeyCounts = std::map<std::string, std::int64_t>;
+using StateEntries = std::vector<std::pair<Blob, Blob>>;  // encoded as a map
 
 struct RequestHeader {
   std::string command{};
@@ -320,7 +322,7 @@ struct CoordinateRequest {
   static constexpr std::tuple fields{field("Node", &CoordinateRequest::node)};
 };
 
-// The remaining commands are gossipod extensions. They return the same JSON as the HTTP interface.
+// The remaining commands are gossipod extensions. Most return the same JSON as the HTTP interface.
 struct JsonResponse {
   std::string json{};
   static constexpr std::tuple fields{field("JSON", &JsonResponse::json)};
@@ -361,16 +363,75 @@ struct MaintenanceRequest {
                                      field("Service", &MaintenanceRequest::service)};
 };
 
+// One member's map, or its changes since the previous record of a watch.
+struct StateRecord {
+  std::string code{};  // in an error response: a code of StateProblem, or empty
+  std::string node{};
+  bool present = false;  // false if the agent holds no map for the member
+  std::uint64_t generation = 0;
+  std::uint64_t version = 0;
+  std::uint64_t keys = 0;   // of the whole map
+  std::uint64_t bytes = 0;  // of the whole map
+  StateEntries set{};
+  std::vector<Blob> remove{};
+  using M = StateRecord;
+  static constexpr std::tuple fields{
+      field("Code", &M::code),       field("Node", &M::node),
+      field("Present", &M::present), field("Generation", &M::generation),
+      field("Version", &M::version), field("Keys", &M::keys),
+      field("Bytes", &M::bytes),     field("Set", &M::set),
+      field("Delete", &M::remove)};
+};
+
+struct StateRequest {
+  static constexpr std::string_view command = "gossipod-state";
+  using Response = StateRecord;
+  std::string node{};  // empty means the agent itself
+  Blob prefix{};
+  Blob key{};  // unless empty, it replaces the prefix
+  using M = StateRequest;
+  static constexpr std::tuple fields{field("Node", &M::node), field("Prefix", &M::prefix),
+                                     field("Key", &M::key)};
+};
+
+// The response has only the node and the stamp.
+struct UpdateStateRequest {
+  static constexpr std::string_view command = "gossipod-update-state";
+  using Response = StateRecord;
+  bool clear = false;
+  std::vector<Blob> remove{};
+  StateEntries set{};
+  using M = UpdateStateRequest;
+  static constexpr std::tuple fields{field("Clear", &M::clear), field("Delete", &M::remove),
+                                     field("Set", &M::set)};
+};
+
+// The response has only the code. Each NextStateRequest permits one record.
+struct WatchStateRequest {
+  static constexpr std::string_view command = "gossipod-watch-state";
+  using Response = StateRecord;
+  std::string node{};  // empty means the agent itself
+  bool all = false;    // replaces the node
+  Blob prefix{};
+  using M = WatchStateRequest;
+  static constexpr std::tuple fields{field("Node", &M::node), field("All", &M::all),
+                                     field("Prefix", &M::prefix)};
+};
+
+struct NextStateRequest : NoBody {
+  static constexpr std::string_view command = "gossipod-next-state";
+  using Response = NoBody;
+};
+
 // An unknown command may or may not have a body, so the rest of the stream cannot be parsed.
 struct UnknownRequest : NoBody {};
 
-using RequestBody =
-    std::variant<UnknownRequest, HandshakeRequest, AuthRequest, EventRequest, ForceLeaveRequest,
-                 JoinRequest, MembersRequest, FilteredMembersRequest, TagsRequest, StreamRequest,
-                 MonitorRequest, StopRequest, LeaveRequest, QueryRequest, RespondRequest,
-                 InstallKeyRequest, UseKeyRequest, RemoveKeyRequest, ListKeysRequest, StatsRequest,
-                 CoordinateRequest, ExplainRequest, ReachRequest, ServicesRequest,
-                 MaintenanceRequest>;
+using RequestBody = std::variant<
+    UnknownRequest, HandshakeRequest, AuthRequest, EventRequest, ForceLeaveRequest, JoinRequest,
+    MembersRequest, FilteredMembersRequest, TagsRequest, StreamRequest, MonitorRequest, StopRequest,
+    LeaveRequest, QueryRequest, RespondRequest, InstallKeyRequest, UseKeyRequest, RemoveKeyRequest,
+    ListKeysRequest, StatsRequest, CoordinateRequest, ExplainRequest, ReachRequest, ServicesRequest,
+    MaintenanceRequest, StateRequest, UpdateStateRequest, WatchStateRequest, NextStateRequest>;
 
 struct Request {
   std::uint64_t seq = 0;

@@ -144,4 +144,23 @@ EventRecord event_record(const serf::Event& event) {
   return record;
 }
 
+StateRecord state_record(const StateChanged& change, std::string_view prefix) {
+  const State state = change.after.value_or(State{});
+  StateRecord record{.node = change.member,
+                     .present = change.after.has_value(),
+                     .generation = state.stamp().generation,
+                     .version = state.stamp().version,
+                     .keys = state.size(),
+                     .bytes = state.bytes()};
+  for (StateDifference& difference : change.differences(prefix)) {
+    Blob key{std::move(difference.key)};
+    if (difference.after) {
+      record.set.emplace_back(std::move(key), Blob{*std::move(difference.after)});
+    } else {
+      record.remove.push_back(std::move(key));
+    }
+  }
+  return record;
+}
+
 }  // namespace gossipod::app::agent::rpc

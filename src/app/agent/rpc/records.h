@@ -17,5 +17,6 @@ namespace gossipod::app::agent::rpc {
                                            std::map<std::string, std::string> event_handlers);
 // Leaves out the ID of a query, because each connection assigns its own.
 [[nodiscard]] EventRecord event_record(const serf::Event& event);
+[[nodiscard]] StateRecord state_record(const StateChanged& change, std::string_view prefix);
 
 }  // namespace gossipod::app::agent::rpc

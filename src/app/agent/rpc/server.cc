@@ -52,13 +52,13 @@ bool Server::State::evict_if_full() {
   return true;
 }
 
-Server::Server(asio::io_context& io, Serf& node, Backend& backend, Log& log,
+Server::Server(asio::io_context& io, Serf& node, const Config& config, Backend& backend, Log& log,
                std::string auth_token) {
   const auto forget = [this](const Session& ended) {
     std::erase_if(state_->sessions, [&](const auto& each) { return each.get() == &ended; });
   };
   state_ = std::make_shared<State>(
-      Session::Context{io, node, backend, log, std::move(auth_token), forget});
+      Session::Context{io, node, config, backend, log, std::move(auth_token), forget});
 }
 
 Server::~Server() = default;
@@ -90,6 +90,13 @@ void Server::on_event(const serf::Event& event) {
 
 void Server::on_service_change(const ServiceChange& change) {
   for (const auto& session : state_->sessions) session->on_service_change(change);
+}
+
+void Server::on_state_changed(const StateChanged& change) {
+  States& states = state_->context.reported_states;
+  states.erase(change.member);
+  if (change.after) states.emplace(change.member, *change.after);
+  for (const auto& session : state_->sessions) session->on_state_changed(change.member);
 }
 
 Server::Counts Server::counts() const { return state_->context.counts; }

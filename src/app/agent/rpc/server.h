@@ -60,8 +60,9 @@ class Server {
     std::uint64_t commands = 0;
   };
 
-  // The four references must outlive the server.
-  Server(asio::io_context& io, Serf& node, Backend& backend, Log& log, std::string auth_token);
+  // The five references must outlive the server.
+  Server(asio::io_context& io, Serf& node, const Config& config, Backend& backend, Log& log,
+         std::string auth_token);
   ~Server();  // closes all connections and removes its Unix sockets
   Server(const Server&) = delete;
   Server& operator=(const Server&) = delete;
@@ -71,6 +72,7 @@ class Server {
   // Forwards an event to the clients that stream events.
   void on_event(const serf::Event& event);
   void on_service_change(const ServiceChange& change);
+  void on_state_changed(const StateChanged& change);
   [[nodiscard]] Counts counts() const;
 
  private:

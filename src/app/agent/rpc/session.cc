@@ -1,5 +1,6 @@
 #include "app/agent/rpc/session.h"
 
+#include <gossipod/async.h>
 #include <gossipod/limits.h>
 
 #include <algorithm>
@@ -23,6 +24,11 @@ std::string base64_error(std::string_view text) {
       text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/");
   if (at == std::string_view::npos) at = text.size() / 4 * 4;
   return "illegal base64 data at input byte " + std::to_string(at);
+}
+
+bool knows_member(const Serf& node, const std::string& name) {
+  const auto members = node.members();
+  return std::ranges::find(members, name, &serf::Member::name) != members.end();
 }
 
 }  // namespace
@@ -147,8 +153,7 @@ void Session::handle(const ForceLeaveRequest& request) {
   context_.log.info(
       (request.prune ? "agent: Force leaving node (prune): " : "agent: Force leaving node: ") +
       request.node);
-  const auto members = context_.node.members();
-  if (std::ranges::find(members, request.node, &serf::Member::name) == members.end()) {
+  if (!knows_member(context_.node, request.node)) {
     context_.log.warn("agent: no known member is named " + request.node);
   }
   SerfAsync::force_leave(context_.node, request.node, request.prune, {},
@@ -256,7 +261,76 @@ void Session::handle(const MonitorRequest& request) {
 void Session::handle(const StopRequest& request) {
   streams_.erase(request.seq);
   if (request.seq == monitor_seq_) monitor_.reset();
+  if (request.seq == watch_seq_) watch_.reset();
   answer();
+}
+
+// --- Replicated state
+
+void Session::handle(const StateRequest& request) {
+  if (!context_.config.state) return refuse(StateProblem::off());
+  const std::string& member = request.node.empty() ? context_.config.name : request.node;
+  const auto state = context_.node.state(member);
+  if (!state) return refuse(StateProblem::missing(member, knows_member(context_.node, member)));
+  const std::string& key = request.key.bytes;
+  StateRecord record = state_record({member, {}, state}, key.empty() ? request.prefix.bytes : key);
+  if (!key.empty())
+    std::erase_if(record.set, [&](const auto& entry) { return entry.first.bytes != key; });
+  answer({}, record);
+}
+
+void Session::handle(const UpdateStateRequest& request) {
+  if (!context_.config.state) return refuse(StateProblem::off());
+  StateBatch batch;
+  if (request.clear) batch.clear();
+  for (const Blob& key : request.remove) batch.erase(key.bytes);
+  for (const auto& [key, value] : request.set) batch.set(key.bytes, value.bytes);
+  auto done = resume<Stamp>([this](const Result<Stamp>& stamp) {
+    if (!stamp) return answer(gossipod::to_string(stamp.error()), StateRecord{});
+    answer({}, StateRecord{.node = context_.config.name,
+                           .present = true,
+                           .generation = stamp->generation,
+                           .version = stamp->version});
+  });
+  Async::update_state(context_.node.node(), batch, {}, std::move(done));
+}
+
+void Session::handle(const WatchStateRequest& request) {
+  if (!context_.config.state) return refuse(StateProblem::off());
+  if (watch_) return answer("Watch already exists", StateRecord{});
+  std::optional<std::string> member;
+  if (!request.all) member = request.node.empty() ? context_.config.name : request.node;
+  if (member && !knows_member(context_.node, *member))
+    return refuse(StateProblem::missing(*member, false));
+  watch_.emplace(member, request.prefix.bytes, context_.reported_states);
+  watch_seq_ = seq_;
+  wants_state_record_ = false;
+  answer({}, StateRecord{});
+}
+
+void Session::handle(const NextStateRequest&) {
+  if (!watch_) return answer("No watch exists");
+  answer();
+  wants_state_record_ = true;
+  send_state_record();
+}
+
+void Session::on_state_changed(const std::string& member) {
+  if (!watch_) return;
+  watch_->on_changed(member);
+  send_state_record();
+}
+
+void Session::send_state_record() {
+  if (!watch_ || !wants_state_record_) return;
+  const auto record = watch_->next();
+  if (!record) return;
+  wants_state_record_ = false;
+  send_record(watch_seq_, *record);
+}
+
+void Session::refuse(const StateProblem& problem) {
+  answer(problem.detail, StateRecord{.code = std::string{problem.code}});
 }
 
 // --- Queries

@@ -18,7 +18,9 @@
 
 #include "app/agent/rpc/connection.h"
 #include "app/agent/rpc/server.h"
+#include "app/agent/rpc/state_watch.h"
 #include "app/agent/scripts/event_filter.h"
+#include "app/agent/state_problem.h"
 
 namespace gossipod::app::agent::rpc {
 
@@ -28,11 +30,15 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   struct Context {
     asio::io_context& io;
     Serf& node;
+    const Config& config;
     Backend& backend;
     Log& log;
     std::string auth_token;
     std::function<void(const Session&)> on_ended;
     Server::Counts counts{};
+    // The maps as of the latest events. A watch that read the node instead could see a map that
+    // appears and ends without any event.
+    States reported_states{};
   };
 
   Session(Context& context, std::shared_ptr<Connection> connection, std::string peer);
@@ -41,6 +47,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   [[nodiscard]] bool admitted() const { return connection_->admitted(); }
   void on_event(const serf::Event& event);
   void on_service_change(const ServiceChange& change);
+  void on_state_changed(const std::string& member);
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -77,12 +84,18 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   void handle(const ReachRequest& request);
   void handle(const ServicesRequest& request);
   void handle(const MaintenanceRequest& request);
+  void handle(const StateRequest& request);
+  void handle(const UpdateStateRequest& request);
+  void handle(const WatchStateRequest& request);
+  void handle(const NextStateRequest& request);
   SerfAsync::Done<std::string> answer_json();
 
   void await_disconnect();
   void run_key_action(serf::KeyAction action, std::string base64);
   void forward_replies(std::uint64_t seq, const Serf::Query& query);
   std::uint64_t remember_query(const serf::Event& query);
+  void refuse(const StateProblem& problem);
+  void send_state_record();
 
   template <class Body = NoBody>
   void answer(std::string_view error = {}, const Body& body = {});
@@ -103,6 +116,9 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   std::map<std::uint64_t, std::vector<EventFilter>> streams_;  // by Seq
   Log::Subscription monitor_;
   std::uint64_t monitor_seq_ = 0;
+  std::optional<StateWatch> watch_;
+  std::uint64_t watch_seq_ = 0;
+  bool wants_state_record_ = false;
   std::map<std::uint64_t, PendingQuery> pending_queries_;  // by the ID sent to the client
   std::uint64_t last_query_id_ = 0;
   std::stop_source ended_;
