@@ -14,6 +14,7 @@ from page_case import PageCase
 from proxy_cases import WithProxy  # noqa: F401
 from service_cases import WithServices  # noqa: F401
 from stand_in_cases import WithStandIn  # noqa: F401
+from state_cases import WithState  # noqa: F401
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 sys.path.append(str(ROOT / "tests" / "chaos"))

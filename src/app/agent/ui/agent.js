@@ -27,7 +27,7 @@ function dropAdvice(name) {
 }
 
 export class AgentPanel {
-  /** @param {import('./app.js').Page} page */
+  /** @param {Page} page */
   constructor(page) {
     this.page = page;
     byId('keys-check').onclick = () => this.#checkKeys();
@@ -77,7 +77,7 @@ export class AgentPanel {
     const show = (...lines) => fill(byId('keys'), ...lines.map((line) => el('li', {}, line)));
     show(say`Querying all members…`);
     try {
-      /** @type {import('./api.js').Keys} */
+      /** @type {Keys} */
       const answer = await token.authorized(() => api.json('keys'));
       const {keys, nodes, silent, errors} = cluster.keys = answer;
       const lines = keys.map(({id, members, primary, missing}) => el('span', {},

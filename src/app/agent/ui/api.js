@@ -1,26 +1,6 @@
 // Client for the agent's JSON API. URLs are relative, so that a proxy may add a path prefix.
 
-/**
- * @typedef {'alive' | 'suspect' | 'dead' | 'left'} State
- * @typedef {{name: string, name_hex?: string, addr: string, state: State, leaving: boolean,
- *   tags?: Record<string, string>, meta?: string, meta_hex?: string, incarnation: number,
- *   since: ?number, by: ?string, accuser: ?string, confirmations: ?number, rtt_us: ?number,
- *   answered: ?number, lost: ?number, probes: ?number}} Member
- * @typedef {Member & {estimated_rtt_us: ?number, explanation: string,
- *   history: {t: number, kind: string, text: string}[]}} Report
- * @typedef {{name: string, addr: string, version: string, body: string, health_score: number,
- *   blind: boolean, label: ?string, t: number, started: number, writable: boolean,
- *   encrypted: boolean}} Self
- * @typedef {{t: number, stats: Record<string, number>}} Stats
- * @typedef {{name: string, node: string, address: string, port: ?number,
- *   health: string}} Instance
- * @typedef {{kind: string, t: number, node?: string, member?: Member, by?: string,
- *   accuser?: string, other?: string, name?: string, from?: string, count?: number} &
- *   Partial<Instance>} ClusterEvent
- * @typedef {{keys: {id: string, members: number, primary: number, missing: string[]}[],
- *   nodes: number, silent: string[], errors: Record<string, string>}} Keys
- * @typedef {{method?: string, body?: object, signal?: AbortSignal}} Options
- */
+/** @typedef {{method?: string, body?: object, signal?: AbortSignal}} Options */
 
 const TIMEOUT_MS = 30000;
 const BASE = location.origin + location.pathname;  // fetch() rejects user:password@
@@ -45,9 +25,9 @@ export const describe = (error) =>
   error instanceof Problem ? error.message : 'the agent did not respond';
 
 /** @param {string} name */
-export function memberPath(name) {
+export function memberPath(name, list = 'members') {
   if (/^\.\.?$/.test(name)) throw new Problem('this name cannot be used in a URL');
-  return `members/${encodeURIComponent(name)}`;
+  return `${list}/${encodeURIComponent(name)}`;
 }
 
 export class Api {

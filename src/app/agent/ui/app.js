@@ -54,7 +54,10 @@ export class Page {
         this.api.token = '';
         this.draw();
       },
-      refresh: () => { this.#refresh(); },
+      refresh: () => this.#refresh(),
+      state: (name) => {
+        if (this.table.details?.name === name) this.table.details.reloader.stale = true;
+      },
     });
     this.summary = new Summary(this);
     this.table = new MemberTable(this);

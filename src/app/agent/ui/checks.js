@@ -22,7 +22,7 @@ const result = (check) => el('div', {class: 'check'},
 export class Checks {
   empty = true;
 
-  /** @param {import('./app.js').Page} page */
+  /** @param {Page} page */
   constructor(page) {
     this.reloader = new Reloader(async () => {
       this.#draw(await page.api.json('checks'));

@@ -1,6 +1,5 @@
 // The page's model of the cluster.
 
-/** @typedef {import('./api.js').Member} Member */
 /** @typedef {ReturnType<typeof toEntry>} Entry */
 
 const RECENT_SECONDS = 600;
@@ -32,11 +31,11 @@ function toEntry(member) {
 }
 
 export class Cluster {
-  /** @type {?import('./api.js').Self} */ self = null;
-  /** @type {?import('./api.js').Keys} */ keys = null;
+  /** @type {?Self} */ self = null;
+  /** @type {?Keys} */ keys = null;
   /** @type {Map<string, Entry>} */ members = new Map();
   /** Increases when members change. */ revision = 0;
-  /** @type {import('./api.js').Stats[]} */ #samples = [];
+  /** @type {Stats[]} */ #samples = [];
   /** @type {Map<string, number>} */ #conflicts = new Map();
   #clockOffset = 0;
   #totals = {revision: -1, ...this.#count()};
@@ -44,7 +43,7 @@ export class Cluster {
   /** Uses the agent's clock, since the browser's may differ. */
   now() { return Date.now() / 1000 + this.#clockOffset; }
 
-  /** @param {import('./api.js').Self} self */
+  /** @param {Self} self */
   setSelf(self) {
     if (self.started !== this.self?.started) this.#samples = [];
     this.self = self;
@@ -69,7 +68,7 @@ export class Cluster {
     this.revision++;
   }
 
-  /** @param {import('./api.js').ClusterEvent} event @param {boolean} past */
+  /** @param {ClusterEvent} event @param {boolean} past */
   apply({kind, t, node = '', member}, past) {
     if (kind === 'conflict') this.#conflicts.set(node, t);
     if (past) return;
@@ -80,7 +79,7 @@ export class Cluster {
   }
 
   // Keeps just over a minute of samples.
-  /** @param {import('./api.js').Stats} sample */
+  /** @param {Stats} sample */
   addStats(sample) {
     this.#samples = [...this.#samples.filter(({t}) => sample.t - t < 66), sample];
   }

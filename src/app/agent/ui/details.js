@@ -1,20 +1,35 @@
-// An expanded row: the member's history and the available actions.
-import {describe, memberPath} from './api.js';
+// An expanded row: the member's history, its state and the available actions.
+import {Problem, describe, memberPath} from './api.js';
 import {el, fill, untrusted, printable, say, set} from './dom.js';
-import {clock, duration, props, millis, timestamp} from './format.js';
+import {clock, count, duration, props, millis, timestamp} from './format.js';
+import {Reloader} from './reloader.js';
+
+const STATE_ROWS = 100;
+const CHARACTERS = 300;
+
+/** @param {string} text */
+const shortened = (text) =>
+  untrusted(text.slice(0, CHARACTERS) + (text.length > CHARACTERS ? '…' : ''));
+
+/** @param {Record<string, string>} entry */
+const stateRow = ({key, key_hex, value, value_hex}) => [
+  el('dt', {}, shortened(key ?? `hex ${key_hex}`)),
+  el('dd', {}, shortened(value ?? `hex ${value_hex}`))];
 
 export class Details {
   #history = el('div', {}, 'Loading…');
   #props = el('dl', {class: 'props'});
   #result = el('span', {id: 'action-result', role: 'status'});
   #actions = el('div', {class: 'actions'});
-  element = el('tr', {id: 'details'},
-    el('td', {}, el('div', {class: 'report'}, this.#history, this.#props), this.#actions));
-  /** @type {?import('./cluster.js').Entry} */ #member = null;
-  /** @type {?import('./api.js').Report} */ #report = null;
+  #state = el('div', {id: 'state'});
+  element = el('tr', {id: 'details'}, el('td', {},
+    el('div', {class: 'report'}, this.#history, this.#props), this.#actions, this.#state));
+  reloader = new Reloader(() => this.#loadState());
+  /** @type {?Entry} */ #member = null;
+  /** @type {?Detail} */ #report = null;
   #requests = 0;
 
-  /** @param {import('./app.js').Page} page @param {string} name */
+  /** @param {Page} page @param {string} name */
   constructor(page, name) {
     this.page = page;
     this.name = name;
@@ -35,7 +50,7 @@ export class Details {
     this.#actions.append(ping, typed, remove, this.#result);
   }
 
-  /** @param {import('./cluster.js').Entry} member @param {number} columns */
+  /** @param {Entry} member @param {number} columns */
   draw(member, columns) {
     const {api, cluster} = this.page;
     if (member !== this.#member) {
@@ -43,6 +58,7 @@ export class Details {
       this.refresh();
     }
     set(this.element.cells[0], 'colspan', columns);
+    if (cluster.self?.replicates_state) this.reloader.run();
     this.#actions.hidden = !api.token || !cluster.self?.writable;
     const {answered, lost, probes, incarnation} = this.#report ?? member;
     fill(this.#props, ...props({
@@ -59,8 +75,9 @@ export class Details {
 
   async refresh() {
     const request = ++this.#requests;
+    this.reloader.stale = true;
     try {
-      /** @type {import('./api.js').Report} */
+      /** @type {Detail} */
       const report = await this.page.api.json(memberPath(this.name));
       if (request !== this.#requests) return;
       this.#report = report;
@@ -71,6 +88,20 @@ export class Details {
       if (request === 1) this.#reveal();
     } catch (error) {
       if (!this.#report) fill(this.#history, say`Cannot load the history: ${describe(error)}.`);
+    }
+  }
+
+  async #loadState() {
+    try {
+      const {keys, bytes, entries} = await this.page.api.json(memberPath(this.name, 'state'));
+      fill(this.#state, `State: ${count(keys)} ${keys === 1 ? 'key' : 'keys'}`,
+        keys > STATE_ROWS ? `, the first ${STATE_ROWS} shown` : '',
+        el('dl', {class: 'props'}, ...entries.slice(0, STATE_ROWS).flatMap(stateRow)));
+      return bytes / 100;  // limits the load on the agent
+    } catch (error) {
+      if (!(error instanceof Problem)) throw error;
+      fill(this.#state, untrusted(error.message));
+      return 0;
     }
   }
 

@@ -4,7 +4,6 @@ import {HEALTH_STATES, bold, clock, count, duration, sign, timestamp} from './fo
 
 /**
  * A line represents `times` events, from `first` to `t`. Its kind may also be flap or flood.
- * @typedef {import('./api.js').ClusterEvent} ClusterEvent
  * @typedef {ClusterEvent & {first: number, times: number, element?: HTMLElement}} Line
  */
 
@@ -19,7 +18,7 @@ const minuteOf = (t) => Math.floor(t / 60);
 /** @param {number} minute */
 const minuteText = (minute) => clock(minute * 60).slice(0, 5);
 
-/** @param {Line} line @returns {[import('./api.js').State, Node]} */
+/** @param {Line} line @returns {[State, Node]} */
 function sentence(line) {
   const who = bold(line.node ?? '');
   const accuser = line.accuser || line.by;
@@ -75,7 +74,7 @@ export class EventList {
   #drawnMinute = 0;
   #changed = true;
 
-  /** @param {import('./app.js').Page} page */
+  /** @param {Page} page */
   constructor(page) {
     this.page = page;
     byId('bars').append(...this.#bars);

@@ -2,8 +2,8 @@
 import {needsToken} from './api.js';
 
 /**
- * @typedef {{changed(): void, event(event: import('./api.js').ClusterEvent): void,
- *   refused(): void, refresh(): void}} Listener
+ * @typedef {{changed(): void, event(event: ClusterEvent): void, refused(): void,
+ *   refresh(): void, state(name: string): void}} Listener
  */
 
 const POLL_MS = 2000;
@@ -26,10 +26,7 @@ export class Feed {
   #lastResponse = performance.now();
   #lastId = '';
 
-  /**
-   * @param {import('./api.js').Api} api @param {import('./cluster.js').Cluster} cluster
-   * @param {Listener} listener
-   */
+  /** @param {Api} api @param {Cluster} cluster @param {Listener} listener */
   constructor(api, cluster, listener) {
     this.api = api;
     this.cluster = cluster;
@@ -96,6 +93,10 @@ export class Feed {
     let known = await this.#load(signal);
     const after = parseId(this.#lastId).process === known.process ? this.#lastId : '0&last=500';
     for await (const {id, event, data} of this.api.stream(`events?after=${after}`, {signal})) {
+      if (event === 'state_changed') {  // It has no id and is not listed.
+        this.listener.state(data.node);
+        continue;
+      }
       const {number} = parseId(id);
       if (event === 'reset' || number > known.number + 1) known = await this.#load(signal);
       if (event === 'reset') continue;

@@ -1,8 +1,6 @@
 // Formatting of states, times, numbers and lists.
 import {el, untrusted} from './dom.js';
 
-/** @typedef {import('./api.js').State} State */
-
 export const STATE_WORDS = {alive: 'alive', suspect: 'suspected', dead: 'failed', left: 'left'};
 export const SIGNS = {alive: '●', suspect: '▲', dead: '✕', left: '○'};
 // Worst first.

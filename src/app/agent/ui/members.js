@@ -3,8 +3,6 @@ import {Details} from './details.js';
 import {arrange, byId, el, fill, untrusted, printable, set} from './dom.js';
 import {STATE_WORDS, bold, count, duration, exactTime, millis, sign} from './format.js';
 
-/** @typedef {import('./cluster.js').Entry} Entry */
-
 const ROW_PX = 28;  // as in style.css
 const MARGIN_ROWS = 20;
 const ALL_ROWS_UP_TO = 250;
@@ -55,7 +53,7 @@ export class MemberTable {
   #detailsPx = 0;
   /** The row that is the tab stop. */ #current = '';
 
-  /** @param {import('./app.js').Page} page */
+  /** @param {Page} page */
   constructor(page) {
     this.page = page;
     this.#filter.oninput = () => page.view.setFilter(this.#filter.value);

@@ -40,7 +40,7 @@ export class Reach {
   #tested = false;
   #running = false;
 
-  /** @param {import('./app.js').Page} page */
+  /** @param {Page} page */
   constructor(page) {
     this.page = page;
     this.#button.onclick = () => this.#test();
@@ -100,7 +100,7 @@ export class Reach {
     const {cluster, view} = this.page;
     const tag = this.#choice.value;
     if (tag) {
-      /** @type {Map<string, import('./cluster.js').Entry>} */
+      /** @type {Map<string, Entry>} */
       const byValue = new Map();
       for (const member of view.members) {
         const value = member.tags?.[tag];

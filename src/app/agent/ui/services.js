@@ -5,7 +5,6 @@ import {arrange, byId, el, fill, say, untrusted} from './dom.js';
 import {HEALTH_STATES, bold, count, health, sign} from './format.js';
 import {Reloader} from './reloader.js';
 
-/** @typedef {import('./api.js').Instance} Instance */
 /** @typedef {ReturnType<typeof toEntry>} Entry */
 
 const ROWS = 100;  // of services, and of each service's instances
@@ -33,7 +32,7 @@ export class Services {
   /** @type {Map<string, HTMLDetailsElement>} */ #rows = new Map();
   #filter = /** @type {HTMLInputElement} */ (byId('service-filter'));
 
-  /** @param {import('./app.js').Page} page */
+  /** @param {Page} page */
   constructor(page) {
     this.#filter.oninput = () => this.#draw();
     this.reloader = new Reloader(async () => {

@@ -2,12 +2,9 @@
 import {byId, el, fill, printable, say, set} from './dom.js';
 import {SIGNS, STATE_WORDS, bold, clock, count, few, sign} from './format.js';
 
-/** @typedef {import('./app.js').Page} Page */
-/** @typedef {import('./api.js').State} State */
-
 const ANNOUNCE_MS = 10000;
 
-/** @param {import('./cluster.js').Entry} member */
+/** @param {Entry} member */
 function suspicion({name, suspectedBy, confirmations}) {
   if (!suspectedBy) return bold(name);
   const confirmed = confirmations ? `, confirmed by ${confirmations} more` : '';

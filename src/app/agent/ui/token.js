@@ -5,7 +5,7 @@ import {byId, fill} from './dom.js';
 export class TokenDialog {
   #dialog = /** @type {HTMLDialogElement} */ (byId('token-dialog'));
 
-  /** @param {import('./api.js').Api} api @param {() => void} entered */
+  /** @param {Api} api @param {() => void} entered */
   constructor(api, entered) {
     this.api = api;
     const input = /** @type {HTMLInputElement} */ (byId('token'));

@@ -2,8 +2,6 @@
 import {compare, natural} from './cluster.js';
 import {STATE_WORDS} from './format.js';
 
-/** @typedef {import('./cluster.js').Entry} Entry */
-
 const STATE_ORDER = {suspect: 0, dead: 1, alive: 2, left: 3};
 
 /** @type {Record<string, (member: Entry) => string | number>} */
@@ -53,7 +51,7 @@ export class View {
   /** @type {Entry[]} */ #members = [];
   #revision = -1;
 
-  /** @param {import('./cluster.js').Cluster} cluster @param {() => void} changed */
+  /** @param {Cluster} cluster @param {() => void} changed */
   constructor(cluster, changed) {
     this.cluster = cluster;
     this.changed = changed;
