@@ -70,6 +70,18 @@ TEST_F(StateCost, AChangeLargerThanAPacketIsPulled) {
   EXPECT_LT(bytes_sent() - bytes, 19U * 15'000);
 }
 
+TEST_F(StateCost, ReadersDoNotAllConnectAtOnce) {
+  start({.members = 150, .check_every = 256});
+  set(3, "blob", noise(10'000));
+  std::uint64_t most = 0;
+  for (int step = 0; step < 250; ++step) {
+    world->run_for(100us);
+    most = std::max(most, world->gauges(3).streams_open);
+  }
+  EXPECT_TRUE(has_spread(3));
+  EXPECT_LT(most, 40U);
+}
+
 TEST_F(StateCost, TrafficFollowsTheChangesAndNotTheSizeOfTheMaps) {
   start_filled(30, 100);
   const std::uint64_t usual = write_once_a_second(100, 10);

@@ -14,6 +14,8 @@ namespace {
 
 // For a stamp that a third member mentions: the owner's own update is probably on its way.
 constexpr Duration second_hand_delay = std::chrono::milliseconds{50};
+// All readers get a notice at the same time, and must not all connect to its owner at once.
+constexpr Duration fetch_spread_per_reader = std::chrono::microseconds{100};
 
 Error state_has_ended() { return {Errc::left, {}, "this node has left the cluster"}; }
 
@@ -54,10 +56,10 @@ void Replicator::on_liveness(TimePoint now, MemberIndex member, bool live) {
   puller_.want(now, member, second_hand_delay);
 }
 
-void Replicator::on_capable(TimePoint now, MemberIndex member) {
+void Replicator::on_capable(TimePoint now, MemberIndex member, Duration fetch_delay) {
   Replica& replica = replicas_[member];
   replica.doubted = false;
-  on_changed(now, member, std::exchange(replica.support, Replica::Support::yes), {});
+  on_changed(now, member, std::exchange(replica.support, Replica::Support::yes), fetch_delay);
 }
 
 void Replicator::on_changed(TimePoint now, MemberIndex member, Replica::Support before,
@@ -67,14 +69,15 @@ void Replicator::on_changed(TimePoint now, MemberIndex member, Replica::Support 
   puller_.want(now, member, delay);
 }
 
-bool Replicator::apply(TimePoint now, MemberIndex member, const wire::StateRecord& record) {
+bool Replicator::apply(TimePoint now, MemberIndex member, const wire::StateRecord& record,
+                       Duration fetch_delay) {
   if (member == context_.self) {
     own_map_.on_stamp(now, record.stamp);
     return true;
   }
   const Replica::Support before = replicas_[member].support;
   if (!replicas_.apply(now, member, record)) return false;
-  on_changed(now, member, before, {});
+  on_changed(now, member, before, fetch_delay);
   return true;
 }
 
@@ -100,10 +103,12 @@ void Replicator::on_frame(TimePoint now, const Endpoint& from, Bytes encoded) {
   } else if (const auto* update = std::get_if<wire::UpdateFrame>(&*frame)) {
     const auto member = replicas_.find_peer({update->record.owner, update->endpoint});
     if (!member) return;
-    if (!apply(now, *member, update->record)) {
+    const auto readers = static_cast<Duration::rep>(std::max<std::size_t>(table_.live(), 2) - 2);
+    const Duration delay = context_.rng.below(fetch_spread_per_reader * readers);
+    if (!apply(now, *member, update->record, delay)) {
       return context_.drop(now, Counter::drop_malformed, from);
     }
-    on_capable(now, *member);
+    on_capable(now, *member, delay);
     publisher_.owe_ack(*member);
   }
 }
