@@ -105,11 +105,13 @@ void encode(Writer& out, const StateRecord& record) {
 void encode(Writer& out, const UpdateFrame& frame) {
   write_endpoint(out.byte(update_frame), frame.endpoint);
   encode(out, frame.record);
+  out.unsigned_integer(frame.time_ms);
 }
 
 void encode(Writer& out, const UpdateAck& ack) {
   write_sender(out.byte(update_ack), ack.reader);
   write_stamp(out, ack.stamp);
+  out.unsigned_integer(ack.time_ms);
 }
 
 void encode(Writer& out, const PullRequest& request) {
@@ -132,10 +134,12 @@ std::optional<StateFrame> decode_state_frame(Bytes bytes) {
   if (read_enum(in, update_ack) == update_ack) {
     const StateSender reader = read_sender(in);
     const Stamp stamp = read_stamp(in);
-    return if_valid<StateFrame>(in, UpdateAck{reader, stamp});
+    const auto time_ms = static_cast<std::uint16_t>(in.unsigned_integer(UINT16_MAX));
+    return if_valid<StateFrame>(in, UpdateAck{reader, stamp, time_ms});
   }
   UpdateFrame frame{.endpoint = read_endpoint(in)};
   frame.record = read_record(in);
+  frame.time_ms = static_cast<std::uint16_t>(in.unsigned_integer(UINT16_MAX));
   return if_valid<StateFrame>(in, std::move(frame));
 }
 

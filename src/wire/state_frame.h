@@ -51,12 +51,14 @@ struct StateRecord {
 struct UpdateFrame {
   Endpoint endpoint{};
   StateRecord record{};
+  std::uint16_t time_ms = 0;  // the owner's clock, which the ack repeats
 };
 
 // The reader's response: the highest stamp that it has heard of for that owner.
 struct UpdateAck {
   StateSender reader{};
   Stamp stamp{};
+  std::uint16_t time_ms = 0;
 };
 
 using StateFrame = std::variant<UpdateFrame, UpdateAck>;

@@ -44,11 +44,11 @@ TEST(StateFrame, EncodersWriteTheGoldenBytes) {
   const StateSender reader{"b", state_host(2)};
   const StateRecord delta{Kind::delta, "a", stamp, 3, 5, {{"k", "hi"}, {"l", std::nullopt}}};
   const std::vector<Octets> written{
-      state_octets(UpdateFrame{state_host(1), {Kind::notice, "a", stamp, 2048}}),
-      state_octets(
-          UpdateFrame{state_host(1), {Kind::snapshot, "a", stamp, 4, 0, {{"k", "hi"}, {"l", ""}}}}),
-      state_octets(UpdateFrame{state_host(1), delta}),
-      state_octets(UpdateAck{reader, stamp}),
+      state_octets(UpdateFrame{state_host(1), {Kind::notice, "a", stamp, 2048}, 9}),
+      state_octets(UpdateFrame{
+          state_host(1), {Kind::snapshot, "a", stamp, 4, 0, {{"k", "hi"}, {"l", ""}}}, 9}),
+      state_octets(UpdateFrame{state_host(1), delta, 9}),
+      state_octets(UpdateAck{reader, stamp, 9}),
       state_octets(PullRequest{reader, 0xabcd, {{"a", {0x1234, 5}, PullEntry::Holds::map}, {"c"}}}),
       state_octets(PullResponse{PullResponse::Status::other_digest,
                                 2,

@@ -104,6 +104,30 @@ TEST_F(StateCost, FrequentWritesAreCombined) {
             limits::state_updates_per_second_max * 6 + 200);
 }
 
+// The reader runs for an instant every 100 ms, so its acks are late like those from behind a queue.
+TEST_F(StateCost, OwnersBackOffFromASlowReaderOnly) {
+  start_filled(10, 10);
+  const auto write_for = [&](int steps) {
+    for (int step = 0; step < steps; ++step) {
+      if (step % 10 == 0) world->stall(9, 99ms);
+      for (std::size_t owner = 0; owner < 9; ++owner) set(owner, "load", noise(8));
+      world->run_for(10ms);
+      ASSERT_TRUE(has_spread(0, 9));
+    }
+  };
+  write_for(200);
+  const std::uint64_t received = world->counter(9, Counter::packets_received);
+  write_for(1000);
+  // The others get 9,000 updates in this time.
+  EXPECT_LT(world->counter(9, Counter::packets_received) - received, 900U);
+  EXPECT_TRUE(converges_within(3s));
+  world->run_for(10s);
+  for (int i = 0; i < 3; ++i) {
+    set(0, "load", noise(8));
+    EXPECT_TRUE(spreads_within(0, 10ms));
+  }
+}
+
 TEST_F(StateCost, AJoinerGetsEachMapAboutOnce) {
   constexpr std::size_t members = 50;
   create({.members = members + 1});

@@ -16,6 +16,10 @@ constexpr std::uint8_t update_tries = 6;  // anti-entropy repairs the rest
 constexpr std::uint64_t notice_cost = 5;  // in packets, because it causes a TCP connection
 constexpr std::size_t state_nack_overhead = 13;
 
+std::uint16_t update_time(TimePoint now) {
+  return static_cast<std::uint16_t>(now.time_since_epoch() / std::chrono::milliseconds{1});
+}
+
 }  // namespace
 
 void Publisher::greet(MemberIndex member) {
@@ -25,13 +29,23 @@ void Publisher::greet(MemberIndex member) {
   greets_ = true;
 }
 
-void Publisher::on_ack(MemberIndex member, Stamp stamp) {
+void Publisher::on_ack(TimePoint now, MemberIndex member, const wire::UpdateAck& ack) {
+  if (ack.stamp > replicas_.own().stamp) return;
   Reader& reader = readers_[member.value()];
-  if (stamp <= replicas_.own().stamp) reader.acked = std::max(reader.acked, stamp);
+  reader.acked = std::max(reader.acked, ack.stamp);
+  if (reader.tries == 0 || ack.stamp < reader.sent) return;
+  const auto elapsed = static_cast<std::uint16_t>(update_time(now) - ack.time_ms);
+  reader.pace.add_sample(std::chrono::milliseconds{elapsed}, context_.config.ack_timeout / 2);
+  reader.tries = 0;
+  reader.next_at = now + reader.pace.pause();
+  if (is_behind(member)) next_at_ = std::min(next_at_, reader.next_at);
 }
 
-void Publisher::owe_ack(MemberIndex member) {
-  if (!std::exchange(readers_[member.value()].owed_ack, true)) acks_.push(member);
+void Publisher::owe_ack(MemberIndex member, std::uint16_t time_ms) {
+  std::optional<std::uint16_t>& owed = readers_[member.value()].owed_ack;
+  if (owed) return;
+  owed = time_ms;
+  acks_.push(member);
 }
 
 // --- Rounds
@@ -42,13 +56,13 @@ void Publisher::settle(TimePoint now) {
   if (!round_.empty() || !replicas_.own().live) return;
   const bool has_news = greets_ || published_ != replicas_.own().stamp;
   const TimePoint due =
-      std::max({has_news ? now : retry_at_, last_round_ + update_round_gap, budget_.allows_from()});
+      std::max({has_news ? now : next_at_, last_round_ + update_round_gap, budget_.allows_from()});
   if (due > now) {
     round_at_ = due;
     return;
   }
   start_round(now);
-  if (round_.empty()) round_at_ = retry_at_;
+  if (round_.empty()) round_at_ = next_at_;
 }
 
 TimePoint Publisher::next_deadline() const { return std::min(round_at_, pacer_.next_deadline()); }
@@ -63,20 +77,18 @@ bool Publisher::is_behind(MemberIndex member) const {
 void Publisher::start_round(TimePoint now) {
   published_ = replicas_.own().stamp;
   greets_ = false;
-  encoded_ = {};
-  retry_at_ = never;
+  update_ = {};
+  next_at_ = never;
   for (std::uint32_t slot = 0; slot < replicas_.slots(); ++slot) {
     const MemberIndex member{slot};
     if (!is_behind(member)) continue;
     Reader& reader = readers_[slot];
     Replica::Support& support = replicas_[member].support;
     const bool capable = support == Replica::Support::yes;
-    if (capable && reader.sent < published_) {
-      reader.tries = 0;
-      round_.push(member);
-    } else if (reader.retry_at > now) {
-      retry_at_ = std::min(retry_at_, reader.retry_at);
-    } else if (reader.tries < (capable ? update_tries : greeting_tries)) {
+    if (reader.next_at > now) {
+      next_at_ = std::min(next_at_, reader.next_at);
+    } else if (capable ? reader.tries < update_tries || reader.sent < published_
+                       : reader.tries < greeting_tries) {
       round_.push(member);
     } else if (!capable) {
       support = Replica::Support::silent;
@@ -85,19 +97,21 @@ void Publisher::start_round(TimePoint now) {
   if (!round_.empty()) last_round_ = now;
 }
 
-Duration Publisher::ack_timeout() const {
+Duration Publisher::ack_timeout(const Reader& reader) const {
   const Duration least = std::chrono::milliseconds{25};
-  const Duration measured = 3 * std::max(probes_.round_trip(), context_.lateness);
-  return std::max(least, std::min(measured, context_.config.ack_timeout));
+  const Duration measured =
+      3 * std::max({probes_.round_trip(), context_.lateness, reader.pace.round_trip()});
+  return std::max(least, std::min(measured, 2 * context_.config.ack_timeout));
 }
 
 // --- Packets
 
 std::optional<Transmit> Publisher::poll(TimePoint now, MutableBytes out) {
   while (const auto member = acks_.pop()) {
-    readers_[member->value()].owed_ack = false;
+    const auto time_ms = std::exchange(readers_[member->value()].owed_ack, std::nullopt);
     if (!replicas_[*member].live) continue;
-    const wire::UpdateAck ack{replicas_.sender(), replicas_[*member].announced};
+    const wire::UpdateAck ack{replicas_.sender(), replicas_[*member].announced,
+                              time_ms.value_or(0)};
     if (auto transmit = write(now, *member, wire::state_bytes_of(ack), out)) return transmit;
   }
   if (round_.empty()) pacer_.on_idle();
@@ -116,35 +130,37 @@ std::optional<Transmit> Publisher::poll(TimePoint now, MutableBytes out) {
 std::optional<Transmit> Publisher::write_update(TimePoint now, MemberIndex member,
                                                 MutableBytes out) {
   Reader& reader = readers_[member.value()];
-  encode_update(reader, std::min(out.size(), context_.packet_room));
-  context_.reporter.count(reader.tries == 0 ? Counter::state_updates_sent
-                                            : Counter::state_updates_retransmitted);
-  budget_.spend(now, encoded_.is_notice && reader.acked != Stamp{} ? notice_cost : 1);
-  reader.sent = encoded_.stamp;
-  reader.retry_at = now + ack_timeout() * (1 << reader.tries++);
-  retry_at_ = std::min(retry_at_, reader.retry_at);
-  return write(now, member, encoded_.bytes, out);
+  const Stamp stamp = replicas_.own().stamp;
+  if (update_.frame.record.stamp != stamp || update_.base != reader.acked) {
+    build_update(reader.acked, std::min(out.size(), context_.packet_room));
+  }
+  context_.reporter.count(reader.sent == stamp ? Counter::state_updates_retransmitted
+                                               : Counter::state_updates_sent);
+  const bool is_notice = update_.frame.record.kind == wire::StateRecord::Kind::notice;
+  budget_.spend(now, is_notice && reader.acked != Stamp{} ? notice_cost : 1);
+  reader.sent = stamp;
+  reader.next_at = now + ack_timeout(reader) * (1 << reader.tries);
+  if (reader.tries < update_tries) ++reader.tries;
+  next_at_ = std::min(next_at_, reader.next_at);
+  const wire::StateSender self = replicas_.sender();
+  update_.frame.endpoint = self.endpoint;
+  update_.frame.record.owner = self.name;
+  update_.frame.time_ms = update_time(now);
+  return write(now, member, wire::state_bytes_of(update_.frame), out);
 }
 
-void Publisher::encode_update(const Reader& reader, std::size_t room) {
+void Publisher::build_update(Stamp base, std::size_t room) {
   const Replica& own = replicas_.own();
-  if (encoded_.stamp == own.stamp && encoded_.acked == reader.acked &&
-      encoded_.sent == reader.sent) {
-    return;
-  }
   const wire::StateSender self = replicas_.sender();
-  wire::UpdateFrame frame{self.endpoint, {}};
+  update_ = {base, {self.endpoint, {}, UINT16_MAX}};
   const auto take = [&](std::optional<wire::StateRecord> record) {
     if (!record) return false;
-    frame.record = *std::move(record);
-    return wire::state_size_of(frame) + state_nack_overhead <= room;
+    update_.frame.record = *std::move(record);
+    return wire::state_size_of(update_.frame) + state_nack_overhead <= room;
   };
-  // The second choice helps only if the previous update arrives, but usually it does.
-  const bool has_changes =
-      take(delta_of(self.name, own, reader.acked)) || take(delta_of(self.name, own, reader.sent)) ||
-      (own.map && own.bytes() < room && take(snapshot_of(self.name, *own.map)));
-  if (!has_changes) frame.record = notice_of(self.name, own);
-  encoded_ = {own.stamp, reader.acked, reader.sent, wire::state_bytes_of(frame), !has_changes};
+  if (take(delta_of(self.name, own, base))) return;
+  if (own.map && own.bytes() < room && take(snapshot_of(self.name, *own.map))) return;
+  update_.frame.record = notice_of(self.name, own);
 }
 
 std::optional<Transmit> Publisher::write(TimePoint now, MemberIndex member, Bytes frame,

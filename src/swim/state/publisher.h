@@ -1,6 +1,7 @@
 // Publisher: tells each member directly of this node's newest stamp, until it acknowledges it. The
 // datagram has the changes since that member's last ack if they fit, and otherwise only a notice,
-// which makes the member pull. Nothing is queued per write, so frequent writes are combined.
+// which makes the member pull. A member has at most one update in transit, and nothing is
+// queued per write, so frequent writes are combined.
 //
 // A new member gets the same datagram, which also finds out whether it has replicated state.
 #pragma once
@@ -17,6 +18,7 @@
 #include "swim/detector/probes.h"
 #include "swim/multicast/burst_pacer.h"
 #include "swim/multicast/byte_budget.h"
+#include "swim/state/reader_pace.h"
 #include "swim/state/replicas.h"
 
 namespace gossipod::swim {
@@ -28,9 +30,9 @@ class Publisher {
 
   // The member is new, or has just shown that it has replicated state.
   void greet(MemberIndex member);
-  void on_ack(MemberIndex member, Stamp stamp);
+  void on_ack(TimePoint now, MemberIndex member, const wire::UpdateAck& ack);
   // The member has sent an update.
-  void owe_ack(MemberIndex member);
+  void owe_ack(MemberIndex member, std::uint16_t time_ms);
   // Starts a round if one is due. Call after each input.
   void settle(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
@@ -40,21 +42,21 @@ class Publisher {
   struct Reader {
     Stamp acked{};
     Stamp sent{};
-    TimePoint retry_at{};
-    std::uint8_t tries = 0;  // transmissions of `sent`
-    bool owed_ack = false;
+    TimePoint next_at{};  // the earliest time for the next transmission
+    ReaderPace pace{};
+    std::uint8_t tries = 0;                   // transmissions since its last ack
+    std::optional<std::uint16_t> owed_ack{};  // the time to repeat in it
   };
-  // The frame that was encoded last, which most readers of a round share.
-  struct Encoded {
-    Stamp stamp{}, acked{}, sent{};
-    LargeBytes bytes{};
-    bool is_notice = false;
+  // The update that was built last, which most readers of a round share.
+  struct Update {
+    Stamp base{};
+    wire::UpdateFrame frame{};
   };
 
   void start_round(TimePoint now);
   [[nodiscard]] bool is_behind(MemberIndex member) const;
-  [[nodiscard]] Duration ack_timeout() const;
-  void encode_update(const Reader& reader, std::size_t room);
+  [[nodiscard]] Duration ack_timeout(const Reader& reader) const;
+  void build_update(Stamp base, std::size_t room);
   [[nodiscard]] std::optional<Transmit> write_update(TimePoint now, MemberIndex member,
                                                      MutableBytes out);
   [[nodiscard]] std::optional<Transmit> write(TimePoint now, MemberIndex member, Bytes frame,
@@ -67,10 +69,10 @@ class Publisher {
   std::vector<Reader> readers_;  // by member
   Fifo<MemberIndex> acks_;
   Fifo<MemberIndex> round_;
-  Encoded encoded_;
+  Update update_;      // borrows from the local map, so it is valid only for its stamp
   Stamp published_{};  // at the start of the last round
   bool greets_ = false;
-  TimePoint retry_at_ = never;  // the earliest of all readers
+  TimePoint next_at_ = never;   // the earliest of all readers
   TimePoint round_at_ = never;  // when the next round starts
   TimePoint last_round_ = TimePoint::min();
   ByteBudget budget_{limits::state_updates_per_second_max, std::chrono::seconds{1}};  // in packets

@@ -13,7 +13,9 @@ namespace gossipod::swim {
 namespace {
 
 // For a stamp that a third member mentions: the owner's own update is probably on its way.
-constexpr Duration second_hand_delay = std::chrono::milliseconds{50};
+constexpr Duration second_hand_delay = std::chrono::seconds{1};
+// A returning member's greeting may bring its map.
+constexpr Duration greeting_delay = std::chrono::milliseconds{50};
 // All readers get a notice at the same time, and must not all connect to its owner at once.
 constexpr Duration fetch_spread_per_reader = std::chrono::microseconds{100};
 
@@ -53,13 +55,14 @@ void Replicator::on_liveness(TimePoint now, MemberIndex member, bool live) {
   if (!live) return replicas_.on_gone(member);
   replicas_.on_live(member);
   publisher_.greet(member);
-  puller_.want(now, member, second_hand_delay);
+  puller_.want(now, member, greeting_delay);
 }
 
-void Replicator::on_capable(TimePoint now, MemberIndex member, Duration fetch_delay) {
+void Replicator::on_capable(TimePoint now, MemberIndex member) {
   Replica& replica = replicas_[member];
   replica.doubted = false;
-  on_changed(now, member, std::exchange(replica.support, Replica::Support::yes), fetch_delay);
+  const Replica::Support before = std::exchange(replica.support, Replica::Support::yes);
+  if (before != Replica::Support::yes) on_changed(now, member, before, {});
 }
 
 void Replicator::on_changed(TimePoint now, MemberIndex member, Replica::Support before,
@@ -98,7 +101,7 @@ void Replicator::on_frame(TimePoint now, const Endpoint& from, Bytes encoded) {
     const auto member = replicas_.find_peer(ack->reader);
     if (!member) return;
     on_capable(now, *member);
-    publisher_.on_ack(*member, ack->stamp);
+    publisher_.on_ack(now, *member, *ack);
     own_map_.on_stamp(now, ack->stamp);
   } else if (const auto* update = std::get_if<wire::UpdateFrame>(&*frame)) {
     const auto member = replicas_.find_peer({update->record.owner, update->endpoint});
@@ -108,8 +111,8 @@ void Replicator::on_frame(TimePoint now, const Endpoint& from, Bytes encoded) {
     if (!apply(now, *member, update->record, delay)) {
       return context_.drop(now, Counter::drop_malformed, from);
     }
-    on_capable(now, *member, delay);
-    publisher_.owe_ack(*member);
+    on_capable(now, *member);
+    publisher_.owe_ack(*member, update->time_ms);
   }
 }
 
@@ -209,7 +212,8 @@ void Replicator::on_response(TimePoint now, const Pull& pull, const wire::Stream
   const std::uint64_t digest = replicas_.digest();
   for (const wire::StateRecord& record : response->records) {
     const auto member = replicas_.find_live(record.owner);
-    if (member && !apply(now, *member, record)) {
+    const Duration delay = pull.kind == Pull::Kind::fetch ? Duration{0} : second_hand_delay;
+    if (member && !apply(now, *member, record, delay)) {
       context_.reporter.count(Counter::stream_drop_malformed);
     }
   }

@@ -54,12 +54,12 @@ class Replicator final : private LivenessListener {
 
  private:
   void on_liveness(TimePoint now, MemberIndex member, bool live) override;
-  void on_capable(TimePoint now, MemberIndex member, Duration fetch_delay = {});
+  void on_capable(TimePoint now, MemberIndex member);
   void on_request(TimePoint now, StreamId stream, const wire::Ping& ping);
   void on_response(TimePoint now, const Pull& pull, const wire::StreamMessage& message);
   // Returns false if the record is malformed.
   bool apply(TimePoint now, MemberIndex member, const wire::StateRecord& record,
-             Duration fetch_delay = {});
+             Duration fetch_delay);
   void announce(TimePoint now, MemberIndex member, Stamp stamp);
   // Follows up on a change of the replica, which had the given support before.
   void on_changed(TimePoint now, MemberIndex member, Replica::Support before, Duration delay);
