@@ -41,7 +41,7 @@ void EventQueue::push_state(WaitingEvent event) {
   StateChanged& change = *event.more->change;
   if (const auto found = changes_.find(change.member); found != changes_.end()) {
     StateChanged* const waiting = found->second;
-    const Merged merged = merge_changes(*waiting, std::move(change));
+    const Merged merged = merge_changes(*waiting, std::move(change), changes_.size());
     if (merged == Merged::in_place) return;
     changes_.erase(found);
     const auto older = std::find_if(events_.rbegin(), events_.rend(), [&](const WaitingEvent& one) {

@@ -36,16 +36,16 @@ class Mailbox {
     dispatch();
     return true;
   }
-  // Queues at most one value for each key, outside the limit. `merge(waiting, next)` returns
-  // Merged.
-  template <class Merge>
-  void push_merged(const std::string& key, T value, Merge merge) {
+  // For an event with a StateChanged. At most one waits for each member, outside the limit.
+  void push_state(T value) {
+    const std::string key = value.state.member;
     {
       const std::lock_guard lock{mutex_};
       const auto [found, is_new] = keyed_.try_emplace(key);
       if (is_new) {
         found->second = values_.insert(values_.end(), {std::move(value), 0, key});
-      } else if (const Merged merged = merge(found->second->value, std::move(value));
+      } else if (const Merged merged = merge_changes(found->second->value.state,
+                                                     std::move(value.state), keyed_.size());
                  merged == Merged::to_back) {
         values_.splice(values_.end(), values_, found->second);
       } else if (merged == Merged::nothing) {
@@ -116,7 +116,7 @@ class Mailbox {
   struct Queued {
     T value;
     std::size_t bytes = 0;
-    std::string key;  // empty, except from push_merged()
+    std::string key;  // empty, except from push_state()
   };
 
   // Dequeues a value only for a waiter that is still pending, and completes it without the lock.

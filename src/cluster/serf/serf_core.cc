@@ -185,13 +185,8 @@ void SerfCore::publish() {
 }
 
 void SerfCore::on_state_changed(const StateChanged& change) {
-  const auto merge = [](serf::Event& waiting, serf::Event&& next) {
-    return merge_changes(waiting.state, std::move(next.state));
-  };
-  events_->push_merged(
-      change.member,
-      {.kind = serf::Event::Kind::state_changed, .at = loop_->loop().now(), .state = change},
-      merge);
+  events_->push_state(
+      {.kind = serf::Event::Kind::state_changed, .at = loop_->loop().now(), .state = change});
   if (runner_ != nullptr) runner_->wake();
 }
 

@@ -3,6 +3,7 @@
 
 #include <gossipod/state.h>
 
+#include <cstddef>
 #include <cstdint>
 #include <utility>
 
@@ -11,14 +12,19 @@ namespace gossipod::cluster {
 enum class Merged : std::uint8_t {
   in_place,  // the merged event keeps its place in the queue
   to_back,   // it moves behind the join, leave or death that made the map appear or disappear
-  nothing,   // a map appeared and disappeared unseen, so no event remains
+  nothing,   // no event remains
 };
 
-inline Merged merge_changes(StateChanged& waiting, StateChanged&& next) {
+// `members` is the number of members for which a change waits.
+inline Merged merge_changes(StateChanged& waiting, StateChanged&& next, std::size_t members) {
+  // A map that came and went is still reported, because the application may have read it. The limit
+  // is for applications that never fetch events, while members come and go under new names.
+  constexpr std::size_t members_reported_max = 16'384;
   const bool same_presence = waiting.after.has_value() == next.after.has_value();
   waiting.after = std::move(next.after);
   if (same_presence) return Merged::in_place;
-  return waiting.before || waiting.after ? Merged::to_back : Merged::nothing;
+  const bool reported = waiting.before || waiting.after || members <= members_reported_max;
+  return reported ? Merged::to_back : Merged::nothing;
 }
 
 }  // namespace gossipod::cluster

@@ -46,9 +46,7 @@ struct SerfQueue {
     Event event;
     event.kind = Event::Kind::state_changed;
     event.state = next;
-    queue.push_merged(next.member, event, [](Event& waiting, Event&& newer) {
-      return cluster::merge_changes(waiting.state, std::move(newer.state));
-    });
+    queue.push_state(event);
   }
   void membership(Event::Kind kind) {
     Event event;
@@ -89,12 +87,18 @@ TYPED_TEST(StateEvents, ANewMapFollowsTheJoinOfItsOwner) {
   EXPECT_EQ(this->drain(), "dead join a16 ");
 }
 
-TYPED_TEST(StateEvents, AMapThatCameAndWentUnseenLeavesNoEvent) {
+TYPED_TEST(StateEvents, AMapThatCameAndWentIsReportedAsGone) {
   this->change(change_of("a", 0, 1));
   this->change(change_of("a", 1, 0));
-  EXPECT_EQ(this->queue.size(), 0U);
-  this->change(change_of("a", 0, 2));
-  EXPECT_EQ(this->drain(), "a02 ");
+  EXPECT_EQ(this->drain(), "a00 ");
+}
+
+TYPED_TEST(StateEvents, MembersThatComeAndGoDoNotFillAQueueThatNobodyReads) {
+  for (int i = 0; i < 17'000; ++i) {
+    this->change(change_of(std::to_string(i), 0, 1));
+    this->change(change_of(std::to_string(i), 1, 0));
+  }
+  EXPECT_EQ(this->queue.size(), 16'384U);
 }
 
 TEST(StateEventQueue, ChangesSurviveTheMergingOfMembershipEvents) {
