@@ -26,11 +26,19 @@ LargeBytes compressed(Bytes message) {
   return out;
 }
 
+// Only replicated state makes a ping or an ack this long. Compressing it would take longer than
+// sending it, and would delay probes when many members pull.
+bool is_large_pull(Bytes message) {
+  const wire::Type type{message[0]};
+  return (type == wire::Type::ping || type == wire::Type::ack) && message.size() > 1024;
+}
+
 }  // namespace
 
 SharedBytes StreamOutput::wrap(const SharedBytes& message, const Endpoint& to, bool with_label) {
   GOSSIPOD_ASSERT(message != nullptr && !message->empty());
-  const bool pays = compression_ && (message->size() < copied_from || !to.is_loopback());
+  const bool pays = compression_ && !is_large_pull(*message) &&
+                    (message->size() < copied_from || !to.is_loopback());
   SharedBytes inner = pays ? compress(message) : message;
   const bool label = with_label && !envelope_.settings().label.empty();
   if (!envelope_.seals() && !label) return inner;

@@ -66,8 +66,7 @@ TEST_F(StateCost, AChangeLargerThanAPacketIsPulled) {
   const std::uint64_t bytes = bytes_sent();
   set(3, "blob", noise(10'000));
   EXPECT_TRUE(spreads_within(3, 10ms));
-  // Compression expands random bytes by a third. The rest of the map is not sent.
-  EXPECT_LT(bytes_sent() - bytes, 19U * 15'000);
+  EXPECT_LT(bytes_sent() - bytes, 19U * 10'500) << "the rest of the map is not sent";
 }
 
 TEST_F(StateCost, ReadersDoNotAllConnectAtOnce) {
@@ -117,11 +116,13 @@ TEST_F(StateCost, OwnersBackOffFromASlowReaderOnly) {
   };
   write_for(200);
   const std::uint64_t received = world->counter(9, Counter::packets_received);
+  const std::uint64_t pulls = world->counter(9, Counter::state_pulls);
   write_for(1000);
   // The others get 9,000 updates in this time.
   EXPECT_LT(world->counter(9, Counter::packets_received) - received, 900U);
+  EXPECT_LT(world->counter(9, Counter::state_pulls) - pulls, 10U) << "less than one per probe";
   EXPECT_TRUE(converges_within(3s));
-  world->run_for(10s);
+  world->run_for(1min);
   for (int i = 0; i < 3; ++i) {
     set(0, "load", noise(8));
     EXPECT_TRUE(spreads_within(0, 10ms));
@@ -143,7 +144,7 @@ TEST_F(StateCost, AJoinerGetsEachMapAboutOnce) {
   EXPECT_TRUE(converges_within(500ms));
   const std::uint64_t payload = world->gauges(members).state_bytes;
   EXPECT_GT(payload, 5 * limits::state_response_bytes_max);
-  EXPECT_LT(world->counter(members, Counter::streams_received_bytes), payload * 3 / 2);
+  EXPECT_LT(world->counter(members, Counter::streams_received_bytes), payload * 11 / 10);
 }
 
 TEST_F(StateCost, WritersDoNotSlowDownFailureDetection) {

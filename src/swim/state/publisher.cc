@@ -35,7 +35,7 @@ void Publisher::on_ack(TimePoint now, MemberIndex member, const wire::UpdateAck&
   reader.acked = std::max(reader.acked, ack.stamp);
   if (reader.tries == 0 || ack.stamp < reader.sent) return;
   const auto elapsed = static_cast<std::uint16_t>(update_time(now) - ack.time_ms);
-  reader.pace.add_sample(std::chrono::milliseconds{elapsed}, context_.config.ack_timeout / 2);
+  reader.pace.add_sample(now, std::chrono::milliseconds{elapsed}, context_.config.ack_timeout / 2);
   reader.tries = 0;
   reader.next_at = now + reader.pace.pause();
   if (is_behind(member)) next_at_ = std::min(next_at_, reader.next_at);

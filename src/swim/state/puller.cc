@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "swim/state/reader_pace.h"
 #include "swim/state/records.h"
 
 namespace gossipod::swim {
@@ -80,7 +81,7 @@ void Puller::settle(TimePoint now) {
     }
     rate_.spend(now);
     context_.reporter.count(Counter::state_pulls);
-    pull->started = now;
+    pull->started = last_pull_ = now;
     pull->peer_stamp = replicas_[*member].announced;
     pull->stream = exchanges_.open(
         now + context_.config.stream_timeout,
@@ -109,17 +110,20 @@ std::optional<Pull> Puller::next_pull(TimePoint now) {
   }
   if (auto pull = next_sync(now)) return pull;
   if (context_.leaving) return std::nullopt;
-  if (planned_) return std::exchange(planned_, std::nullopt);
-  return next_fetch(now);
+  // A node whose timers run late pulls rarely, so that each pull covers more changes.
+  const TimePoint resume_at = last_pull_ + overload_pause(context_.lateness);
+  if (resume_at <= now) return planned_ ? std::exchange(planned_, std::nullopt) : next_fetch(now);
+  due_ = std::min({due_, resume_at, now + 2 * pull_retry_min});
+  auto fetch = late_fetches_.covers(now) ? next_fetch(now) : std::nullopt;
+  if (fetch) late_fetches_.spend(now);
+  return fetch;
 }
 
 std::optional<Pull> Puller::next_sync(TimePoint now) {
   if (sync_.syncs.empty()) return std::nullopt;
   auto member = choose(Replica::Support::yes);
-  const auto may_answer_soon = [&](const Pull& pull) { return pull.kind != Pull::Kind::check; };
-  if (!member && !context_.leaving &&
-      (choose(Replica::Support::unknown) || std::ranges::any_of(running_, may_answer_soon))) {
-    due_ = now + pull_retry_min / 10;
+  if (!member && !context_.leaving && choose(Replica::Support::unknown)) {
+    due_ = now + pull_retry_min / 10;  // the greetings are still under way
     return std::nullopt;
   }
   if (!member && !running_.empty()) return std::nullopt;

@@ -84,10 +84,12 @@ class Puller {
   Pull sync_{.kind = Pull::Kind::comparison};  // collects the calls for the next one
   TimePoint due_ = never;
   TimePoint check_at_;
+  TimePoint last_pull_ = TimePoint::min();
   TimePoint compare_at_ = TimePoint::min();  // no comparison starts before this
   Duration backoff_{};
   bool udp_works_ = false;  // a probe was answered since the last check
   TokenBucket rate_{32, std::chrono::milliseconds{20}};
+  TokenBucket late_fetches_{8, std::chrono::seconds{10}};  // a brief stall does not delay these
 };
 
 }  // namespace gossipod::swim

@@ -10,26 +10,33 @@
 
 namespace gossipod::swim {
 
+// How long state traffic yields when messages or timers are delayed that much.
+[[nodiscard]] inline Duration overload_pause(Duration delay) {
+  constexpr Duration tolerated = std::chrono::milliseconds{15};
+  return std::clamp<Duration>(50 * (delay - tolerated), {}, std::chrono::seconds{10});
+}
+
 class ReaderPace {
  public:
   // `baseline_max` bounds what can count as the path's own round trip.
-  void add_sample(Duration round_trip, Duration baseline_max) {
+  void add_sample(TimePoint now, Duration round_trip, Duration baseline_max) {
     // The baseline rises slowly, so that it follows a change of the route.
     baseline_ = std::min({round_trip, baseline_max, baseline_ + std::chrono::microseconds{500}});
-    sustained_ = std::min(round_trip, last_);  // one late ack is no queue
+    const Duration sustained = std::min(round_trip, last_);  // one late ack is no queue
+    // It shrinks gradually, or all owners would resume at once and fill the queue again.
+    pause_ = std::max(overload_pause(sustained - baseline_ * 3 / 2), pause_ - (now - last_at_) / 8);
     last_ = round_trip;
+    last_at_ = now;
   }
   [[nodiscard]] Duration round_trip() const { return last_; }
   // The time to wait after an ack.
-  [[nodiscard]] Duration pause() const {
-    const Duration tolerated = baseline_ * 3 / 2 + std::chrono::milliseconds{15};
-    return std::clamp<Duration>(50 * (sustained_ - tolerated), {}, std::chrono::seconds{10});
-  }
+  [[nodiscard]] Duration pause() const { return pause_; }
 
  private:
   Duration baseline_ = std::chrono::hours{1};
   Duration last_{};
-  Duration sustained_{};
+  TimePoint last_at_{};
+  Duration pause_{};
 };
 
 }  // namespace gossipod::swim
