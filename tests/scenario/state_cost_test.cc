@@ -103,12 +103,12 @@ TEST_F(StateCost, FrequentWritesAreCombined) {
             limits::state_updates_per_second_max * 6 + 200);
 }
 
-// The reader runs for an instant every 100 ms, so its acks are late like those from behind a queue.
+// The reader runs for an instant every 130 ms, so its acks are late like those from behind a queue.
 TEST_F(StateCost, OwnersBackOffFromASlowReaderOnly) {
   start_filled(10, 10);
   const auto write_for = [&](int steps) {
     for (int step = 0; step < steps; ++step) {
-      if (step % 10 == 0) world->stall(9, 99ms);
+      if (step % 13 == 0) world->stall(9, 129ms);
       for (std::size_t owner = 0; owner < 9; ++owner) set(owner, "load", noise(8));
       world->run_for(10ms);
       ASSERT_TRUE(has_spread(0, 9));
