@@ -36,8 +36,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
     std::string auth_token;
     std::function<void(const Session&)> on_ended;
     Server::Counts counts{};
-    // The maps as of the latest events. A watch that read the node instead could see a map that
-    // appears and ends without any event.
+    // The maps as of the latest events, which the watches follow.
     States reported_states{};
   };
 
