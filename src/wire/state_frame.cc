@@ -111,7 +111,7 @@ void encode(Writer& out, const UpdateFrame& frame) {
 void encode(Writer& out, const UpdateAck& ack) {
   write_sender(out.byte(update_ack), ack.reader);
   write_stamp(out, ack.stamp);
-  out.unsigned_integer(ack.time_ms);
+  out.unsigned_integer(ack.time_ms).byte(ack.lacks_map ? 1 : 0);
 }
 
 void encode(Writer& out, const PullRequest& request) {
@@ -135,7 +135,7 @@ std::optional<StateFrame> decode_state_frame(Bytes bytes) {
     const StateSender reader = read_sender(in);
     const Stamp stamp = read_stamp(in);
     const auto time_ms = static_cast<std::uint16_t>(in.unsigned_integer(UINT16_MAX));
-    return if_valid<StateFrame>(in, UpdateAck{reader, stamp, time_ms});
+    return if_valid<StateFrame>(in, UpdateAck{reader, stamp, time_ms, in.unsigned_integer(1) == 1});
   }
   UpdateFrame frame{.endpoint = read_endpoint(in)};
   frame.record = read_record(in);

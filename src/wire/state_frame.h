@@ -59,6 +59,7 @@ struct UpdateAck {
   StateSender reader{};
   Stamp stamp{};
   std::uint16_t time_ms = 0;
+  bool lacks_map = false;  // it does not hold the map at that stamp, and wants it
 };
 
 using StateFrame = std::variant<UpdateFrame, UpdateAck>;

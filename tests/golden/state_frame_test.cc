@@ -48,7 +48,7 @@ TEST(StateFrame, EncodersWriteTheGoldenBytes) {
       state_octets(UpdateFrame{
           state_host(1), {Kind::snapshot, "a", stamp, 4, 0, {{"k", "hi"}, {"l", ""}}}, 9}),
       state_octets(UpdateFrame{state_host(1), delta, 9}),
-      state_octets(UpdateAck{reader, stamp, 9}),
+      state_octets(UpdateAck{reader, stamp, 9, true}),
       state_octets(PullRequest{reader, 0xabcd, {{"a", {0x1234, 5}, PullEntry::Holds::map}, {"c"}}}),
       state_octets(PullResponse{PullResponse::Status::other_digest,
                                 2,

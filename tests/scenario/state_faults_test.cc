@@ -128,6 +128,22 @@ TEST_F(StateFaults, AMemberWithoutUdpReadsAndWritesOverTcp) {
   EXPECT_TRUE(converges_within(10s));
 }
 
+TEST_F(StateFaults, WithoutTcpAMapArrivesAsSoonAsItFitsIntoAPacket) {
+  start({.members = 2});
+  world->loop().cut_streams(world->address_of(0), world->address_of(1));
+  world->loop().cut_streams(world->address_of(1), world->address_of(0));
+  set(0, "large", noise(5000));
+  EXPECT_FALSE(spreads_within(0, 1s));
+  write(0, StateBatch{}.erase("large").set("small", "1"));
+  EXPECT_TRUE(spreads_within(0, 100ms));
+
+  const std::uint64_t updates = total(Counter::state_updates_sent);
+  set(0, "small", "2");
+  EXPECT_TRUE(spreads_within(0, 100ms));
+  world->run_for(10s);
+  EXPECT_EQ(total(Counter::state_updates_sent), updates + 1);
+}
+
 TEST_F(StateFaults, TwoMembersFindEachOtherAmongManyWithoutTheFeature) {
   constexpr std::size_t members = 100;
   create({.members = members, .configure = [](std::size_t member, Config& config) {

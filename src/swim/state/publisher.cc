@@ -37,6 +37,10 @@ void Publisher::on_ack(TimePoint now, MemberIndex member, const wire::UpdateAck&
   const auto elapsed = static_cast<std::uint16_t>(update_time(now) - ack.time_ms);
   reader.pace.add_sample(now, std::chrono::milliseconds{elapsed}, context_.config.ack_timeout / 2);
   reader.tries = 0;
+  // It lacks the delta's base. A small map is sent whole, which works even if TCP is blocked.
+  if (ack.lacks_map && reader.sent_delta && replicas_.own().bytes() < context_.packet_room) {
+    reader.acked = {};
+  }
   reader.next_at = now + reader.pace.pause();
   if (is_behind(member)) next_at_ = std::min(next_at_, reader.next_at);
 }
@@ -109,9 +113,10 @@ Duration Publisher::ack_timeout(const Reader& reader) const {
 std::optional<Transmit> Publisher::poll(TimePoint now, MutableBytes out) {
   while (const auto member = acks_.pop()) {
     const auto time_ms = std::exchange(readers_[member->value()].owed_ack, std::nullopt);
-    if (!replicas_[*member].live) continue;
-    const wire::UpdateAck ack{replicas_.sender(), replicas_[*member].announced,
-                              time_ms.value_or(0)};
+    const Replica& replica = replicas_[*member];
+    if (!replica.live) continue;
+    const wire::UpdateAck ack{replicas_.sender(), replica.announced, time_ms.value_or(0),
+                              replica.is_wanted()};
     if (auto transmit = write(now, *member, wire::state_bytes_of(ack), out)) return transmit;
   }
   if (round_.empty()) pacer_.on_idle();
@@ -139,6 +144,7 @@ std::optional<Transmit> Publisher::write_update(TimePoint now, MemberIndex membe
   const bool is_notice = update_.frame.record.kind == wire::StateRecord::Kind::notice;
   budget_.spend(now, is_notice && reader.acked != Stamp{} ? notice_cost : 1);
   reader.sent = stamp;
+  reader.sent_delta = update_.frame.record.kind == wire::StateRecord::Kind::delta;
   reader.next_at = now + ack_timeout(reader) * (1 << reader.tries);
   if (reader.tries < update_tries) ++reader.tries;
   next_at_ = std::min(next_at_, reader.next_at);

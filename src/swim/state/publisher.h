@@ -45,6 +45,7 @@ class Publisher {
     TimePoint next_at{};  // the earliest time for the next transmission
     ReaderPace pace{};
     std::uint8_t tries = 0;                   // transmissions since its last ack
+    bool sent_delta = false;                  // in the last transmission
     std::optional<std::uint16_t> owed_ack{};  // the time to repeat in it
   };
   // The update that was built last, which most readers of a round share.
