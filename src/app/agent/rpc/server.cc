@@ -93,9 +93,6 @@ void Server::on_service_change(const ServiceChange& change) {
 }
 
 void Server::on_state_changed(const StateChanged& change) {
-  States& states = state_->context.reported_states;
-  states.erase(change.member);
-  if (change.after) states.emplace(change.member, *change.after);
   for (const auto& session : state_->sessions) session->on_state_changed(change.member);
 }
 

@@ -196,7 +196,9 @@ SerfAsync::Done<std::string> Session::answer_json() {
 }
 
 void Session::handle(const StatsRequest&) {
-  answer({}, stats_response(context_.node, context_.backend.event_handlers()));
+  StatsResponse stats = stats_response(context_.node, context_.backend.event_handlers());
+  if (context_.config.state) stats["agent"]["replicates_state"] = "true";
+  answer({}, stats);
 }
 
 void Session::handle(const CoordinateRequest& request) {
@@ -302,7 +304,7 @@ void Session::handle(const WatchStateRequest& request) {
   if (!request.all) member = request.node.empty() ? context_.config.name : request.node;
   if (member && !knows_member(context_.node, *member))
     return refuse(StateProblem::missing(*member, false));
-  watch_.emplace(member, request.prefix.bytes, context_.reported_states);
+  watch_.emplace(member, request.prefix.bytes, context_.node);
   watch_seq_ = seq_;
   wants_state_record_ = false;
   answer({}, StateRecord{});

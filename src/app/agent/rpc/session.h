@@ -36,8 +36,6 @@ class Session final : public Connection::Handler, public std::enable_shared_from
     std::string auth_token;
     std::function<void(const Session&)> on_ended;
     Server::Counts counts{};
-    // The maps as of the latest events, which the watches follow.
-    States reported_states{};
   };
 
   Session(Context& context, std::shared_ptr<Connection> connection, std::string peer);

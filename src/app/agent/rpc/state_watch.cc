@@ -13,10 +13,10 @@ std::optional<std::uint64_t> generation_of(const std::optional<State>& state) {
 
 }  // namespace
 
-StateWatch::StateWatch(std::optional<std::string> member, std::string prefix, const States& current)
-    : member_{std::move(member)}, prefix_{std::move(prefix)}, current_{current} {
+StateWatch::StateWatch(std::optional<std::string> member, std::string prefix, const Serf& node)
+    : member_{std::move(member)}, prefix_{std::move(prefix)}, node_{node} {
   if (member_) on_changed(*member_);
-  for (const auto& held : current_) on_changed(held.first);
+  for (const auto& held : node_.states()) on_changed(held.first);
 }
 
 void StateWatch::on_changed(const std::string& member) {
@@ -30,10 +30,8 @@ std::optional<StateRecord> StateWatch::next() {
     queue_.pop_front();
     queued_.erase(change.member);
     if (auto seen = seen_.extract(change.member)) change.before = std::move(seen.mapped());
-    if (const auto held = current_.find(change.member); held != current_.end()) {
-      change.after = held->second;
-      seen_.insert(*held);
-    }
+    change.after = node_.state(change.member);  // the events may lag behind a completed write
+    if (change.after) seen_.emplace(change.member, *change.after);
 
     StateRecord record = state_record(change, prefix_);
     const bool is_first = member_ && !std::exchange(started_, true);  // sent even without a map

@@ -4,6 +4,7 @@
 // client therefore skips versions, but needs no queue and always reaches the latest content.
 #pragma once
 
+#include <gossipod/serf.h>
 #include <gossipod/state.h>
 
 #include <deque>
@@ -17,8 +18,8 @@ namespace gossipod::app::agent::rpc {
 
 class StateWatch {
  public:
-  // Without `member`, it watches all members. Borrows `current`.
-  StateWatch(std::optional<std::string> member, std::string prefix, const States& current);
+  // Without `member`, it watches all members. Borrows `node`.
+  StateWatch(std::optional<std::string> member, std::string prefix, const Serf& node);
 
   void on_changed(const std::string& member);
   // Returns nullopt if the client is up to date.
@@ -27,7 +28,7 @@ class StateWatch {
  private:
   std::optional<std::string> member_;
   std::string prefix_;
-  const States& current_;
+  const Serf& node_;
   bool started_ = false;
   States seen_;
   std::deque<std::string> queue_;  // in order of arrival, so that a busy member starves no other
