@@ -43,6 +43,7 @@ gossipod_example(own_machine)
 
 gossipod_c_example(member)
 gossipod_c_example(fleet_member)
+gossipod_c_example(shards)
 
 # The C version has the same file name.
 add_executable(example_fleet_member_cpp fleet_member.cc)

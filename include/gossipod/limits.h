@@ -208,7 +208,7 @@ inline constexpr std::size_t sends_waiting_max = 4096;
 //
 // The first four are part of the protocol: a received record that exceeds one is malformed.
 
-// bytes: one key, which must not be empty. If exceeded: `too_large`, and the batch changes nothing.
+// bytes: one key. If exceeded: `too_large`, and the batch changes nothing.
 inline constexpr std::size_t state_key_bytes_max = 255;
 // bytes: one value. If exceeded: `too_large`, and the batch changes nothing.
 inline constexpr std::size_t state_value_bytes_max = 64 << 10;

@@ -118,7 +118,7 @@ struct Fact {
     // A probe succeeded.
     probe_answered = 35,
     // debug: member, state, by, cause, confirmations, evidence (numeric values of `MemberState`,
-    // `Cause` and `Evidence`). A member's state changed.
+    // `Cause` and `Evidence`). A member's status changed, for example from alive to suspect.
     state_changed = 36,
     // debug: member. A dead or left member was removed from `Members::everyone`.
     forgotten = 37,

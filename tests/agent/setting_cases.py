@@ -45,7 +45,7 @@ def other_value(option):
     if option["kind"] == "flag":
         return default == "off"
     if option["kind"] == "number":
-        return int(default) - 1 if option["name"] != "protocol_version" else 3
+        return abs(int(default) - 1) if option["name"] != "protocol_version" else 3
     if option["kind"] == "choice":
         return next(name for name in option["choices"] if name not in (default, "basic"))
     return "750ms" if option["kind"] == "time" else TEXTS[option["name"]]

@@ -34,6 +34,16 @@ class Member(unittest.TestCase):
         self.assertEqual(0, member.end(), member.lines)
         command.wait_for(r".*leave.*bert.*")
 
+    def test_prints_the_shards_of_all_members(self):
+        command = self.started("gossipod", "node", "--name=anna", "--bind=127.0.0.1:0", "--state")
+        address = command.wait_for(r".*?(127\.0\.0\.1:\d+).*").group(1)
+        print("state-set shard/3 primary", file=command.program.stdin, flush=True)
+        command.wait_for(r".*shard/3.*")
+        member = self.started("shards", "bert", "127.0.0.1:0", address)
+        self.assertEqual(0, member.end(), member.lines)
+        self.assertEqual(["anna shard/3", "bert shard/7"], member.lines)
+        self.assertEqual(1, self.started("shards", "bert", "no address", address).end())
+
     def test_reports_isolation(self):
         command = self.started("gossipod", "node", "--name", "anna", "--bind", "127.0.0.1:0")
         address = command.wait_for(r".*?(127\.0\.0\.1:\d+).*").group(1)
@@ -119,8 +129,9 @@ class Member(unittest.TestCase):
 
     def test_matches_the_manual(self):
         page = (ROOT / "docs" / "c.md").read_text(encoding="utf-8")
-        program = (ROOT / "examples" / "member.c").read_text(encoding="utf-8")
-        self.assertEqual([program], re.findall(r"^```c\n(.*?)^```", page, re.M | re.S))
+        programs = [(ROOT / "examples" / name).read_text(encoding="utf-8")
+                    for name in ("member.c", "shards.c")]
+        self.assertEqual(programs, re.findall(r"^```c\n(.*?)^```", page, re.M | re.S))
 
 
 if __name__ == "__main__":

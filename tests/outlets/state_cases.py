@@ -26,7 +26,9 @@ class ReplicatedState(HttpCase):
         self.wait_for_equal(lambda: b.wait_for_answer(path).json(), a.get(OWN))
         self.assertEqual(b.get("/v1/state")["maps"][0], summary)
         for query, wanted in (("prefix=s/", entries[:2]), ("key=s%2F1%25", entries[:1]),
-                              ("key=%ff&key=t&key=s", entries[2:]), ("key=", [])):
+                              ("key=%ff&key=t&key=s", entries[2:]), ("key=", []),
+                              ("prefix=s/&prefix=t&prefix=s", entries[:3]),
+                              ("prefix=s/2&key=t", entries[1:3])):
             self.assertEqual(b.get(f"{path}?{query}")["entries"], wanted)
         after = write(a, delete=["s/1%", "s/2", "t"], delete_hex=["ff"], set={"t": "y"})
         self.assertEqual(after, stamp | {"version": stamp["version"] + 1})

@@ -101,6 +101,8 @@ class StateCommands(StateCase):
         self.output(a, "set", "-file=-", "--", "-=\x1b\t", input=b"\x1b[2J\n\0\xff")
         self.assertEqual(self.output(a, "list", "--", "-"),
                          rb"-=\x1b\x09" + b"\t" + rb"\x1b[2J\x0a\x00\xff" + b"\n")
+        self.output(a, "set", "path", "C:\\x0a\\d\\\n")
+        self.assertEqual(self.output(a, "list", "path"), b"path\t" + rb"C:\x5cx0a\d\\x0a" + b"\n")
         screen, terminal = pty.openpty()
         self.addCleanup(os.close, screen)
         self.addCleanup(os.close, terminal)
@@ -125,6 +127,7 @@ class StateCommands(StateCase):
         for words, text in (
                 ("", "one of get"), ("put k v", "one of get"), ("get", "one KEY"),
                 ("get k -node b", "one KEY"), ("set k", "VALUE"), ("set a=1 b=2", "not KEY=VALUE"),
+                ("set a=1", "not KEY=VALUE"),
                 ("set k v -format json", "must precede"), ("delete kept -node b", "must precede"),
                 ("delete -node b kept", "own map"), ("delete", "either"),
                 ("delete -all", "only for list"), ("delete -clear kept", "either"),
@@ -132,6 +135,7 @@ class StateCommands(StateCase):
                 ("list a b", "one PREFIX"), ("list -node=", "invalid value"),
                 ("set -format=xml k v", "Invalid output format")):
             self.assert_fails(a, words.split(), text)
+        self.assert_fails(a, ["get", ""], "must not be empty")
         self.assert_fails(a, ["delete", "-prefix", ""], "must not be empty")
         self.assertEqual(self.output(a, "list"), b"kept\t1\n")
         self.output(a, "set", "-clear", *pairs(4096))
@@ -142,9 +146,11 @@ class StateCommands(StateCase):
         with Agent("a") as a:
             for words in ("get k", "set k v", "delete k", "list", "list -all", "watch"):
                 self.assert_fails(a, words.split(), "start the agent with -state")
+            self.assertNotIn("replicates_state", a.ask("info").stdout)
         for options in ({"config": {"state": True}}, {"env": {"GOSSIPOD_STATE": "on"}}):
             with Agent("a", **options) as a:
                 self.output(a, "set", "k", "v")
+                self.assertIn("replicates_state = true", a.ask("info").stdout)
         with Agent("a", "-state=false", config={"state": True}) as a:
             self.assert_fails(a, ["list"], "state is off")
 

@@ -71,11 +71,11 @@ std::string take_state_pairs(const Invocation& invocation, const StateFlags& giv
   std::vector<std::string> words = invocation.arguments();
   if (given.file && words.size() != 1) return "With -file, give exactly one KEY";
   if (given.file) words.emplace_back();
-  if (words.empty() || words.size() % 2 != 0) return "Give a VALUE for each KEY, or use -file";
   for (std::size_t i = 0; i < words.size(); i += 2) {
     if (auto error = check_state_key(invocation, words[i]); !error.empty()) return error;
-    update.set.push_back({{words[i]}, {words[i + 1]}});
+    if (i + 1 < words.size()) update.set.push_back({{words[i]}, {words[i + 1]}});
   }
+  if (words.empty() || words.size() % 2 != 0) return "Give a VALUE for each KEY, or use -file";
   for (const std::string& key : given.deleted) update.remove.push_back({key});
   return {};
 }
@@ -93,8 +93,10 @@ std::string take_state_arguments(const Invocation& invocation, const StateFlags&
     return {};
   }
   if (!words.empty()) options.selector = words.front();
-  if (invocation.action() == "get" && (words.size() != 1 || options.selector.empty()))
-    return "Give exactly one KEY, after the options";
+  if (invocation.action() == "get") {
+    if (words.size() != 1) return "Give exactly one KEY, after the options";
+    return check_state_key(invocation, options.selector);
+  }
   return words.size() > 1 ? "Give at most one PREFIX, after the options" : "";
 }
 

@@ -18,9 +18,20 @@ void print_state_json(const Json& json, int indent = 2) {
   print_line(json.dump(indent, ' ', true, Json::error_handler_t::replace));
 }
 
+// Afterwards, every "\x" in the output is an escape sequence.
+void escape_state_backslashes(std::string& cell) {
+  std::string text;
+  for (std::size_t at = 0; at < cell.size(); ++at) {
+    text += cell[at];
+    if (std::string_view{cell}.substr(at).starts_with("\\x")) text += "x5c";
+  }
+  cell = std::move(text);
+}
+
 // Scripts get fields that are separated by tabs and keep their spaces.
 void print_state_rows(std::vector<Row> rows) {
   if (rows.empty()) return;
+  for (Row& row : rows) std::ranges::for_each(row, escape_state_backslashes);
   if (::isatty(STDOUT_FILENO) != 0) return print_line(columns(std::move(rows)));
   std::string text;
   for (const Row& row : rows) {

@@ -1,8 +1,10 @@
 // Routes for replicated state. Reads use snapshots and never wait for the protocol thread.
 #include <gossipod/async.h>
 
+#include <algorithm>
 #include <set>
 #include <utility>
+#include <vector>
 
 #include "app/agent/api/body.h"
 #include "app/agent/api/call.h"
@@ -29,15 +31,20 @@ void answer_map(const Call& call, const std::string& member) {
         StateProblem::missing(member, call.context.directory.find(member) != nullptr);
     return call.reply(http::problem(404, problem.code, problem.detail));
   }
-  std::string prefix;
+  std::vector<std::string_view> prefixes;
   std::set<std::string_view> keys;
   for (const auto& [name, value] : call.query) {
-    if (name == "prefix") prefix = value;
+    if (name == "prefix") prefixes.emplace_back(value);
     if (name == "key") keys.insert(value);
   }
+  if (keys.empty() && prefixes.empty()) prefixes.emplace_back();
+  const auto is_selected = [&](std::string_view key) {
+    const auto matches = [key](std::string_view prefix) { return key.starts_with(prefix); };
+    return keys.contains(key) || std::ranges::any_of(prefixes, matches);
+  };
   Json entries = Json::array();
-  for (const StateEntry entry : state->prefix(prefix)) {
-    if (keys.empty() || keys.contains(entry.key)) entries.push_back(state_entry_json(entry));
+  for (const StateEntry entry : *state) {
+    if (is_selected(entry.key)) entries.push_back(state_entry_json(entry));
   }
   Json json = state_summary_json(member, summary_of(state));
   json["entries"] = std::move(entries);
