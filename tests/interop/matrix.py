@@ -64,7 +64,7 @@ class Cell(Story):
 
     def settings(self):
         cell = self.cell
-        more = {"protocol": cell["protocol"], "state_bytes": STATE_BYTES}
+        more = {"protocol": cell["protocol"], "push_pull_bytes": STATE_BYTES}
         if KEYS[cell["key"]]:
             more["key"] = KEYS[cell["key"]]
         if cell["compression"] == "off":

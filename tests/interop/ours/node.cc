@@ -1,5 +1,5 @@
 // `gossipod node` with what the command has no use for, for the interop tests: a delegate whose
-// state rides on every push-pull (--state-bytes), as the Go peer's does.
+// state rides on every push-pull (--push-pull-bytes), as the Go peer's does.
 #include <unistd.h>
 
 #include <chrono>
@@ -67,7 +67,7 @@ int main(int argc, char** argv) {
   gossipod::app::NodeArguments arguments;
   arguments.declare(app);
   std::size_t state_bytes = 0;
-  app.add_option("--state-bytes", state_bytes, "That much state rides on a push-pull");
+  app.add_option("--push-pull-bytes", state_bytes, "That much state rides on a push-pull");
   CLI11_PARSE(app, argc, argv);
   auto options = arguments.options();
   if (!options) {

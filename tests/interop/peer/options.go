@@ -58,7 +58,7 @@ func parseOptions() options {
 	flag.StringVar(&o.meta, "meta", "", "metadata")
 	flag.Var(&o.keys, "key", "key, hex or base64; the first one seals")
 	flag.IntVar(&o.protocol, "protocol", 2, "as memberlist's ProtocolVersion")
-	flag.IntVar(&o.stateBytes, "state-bytes", 0, "that much state rides on a push-pull")
+	flag.IntVar(&o.stateBytes, "push-pull-bytes", 0, "that much state rides on a push-pull")
 	flag.BoolVar(&o.plain, "no-compress", false, "not memberlist's EnableCompression")
 	flag.DurationVar(&o.probingInterval, "probing-interval", 0, "as memberlist's ProbeInterval")
 	flag.DurationVar(&o.ackTimeout, "ack-timeout", 0, "as memberlist's ProbeTimeout")
