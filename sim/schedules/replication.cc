@@ -110,8 +110,8 @@ class ReplicationRun {
 
   // --- Convergence
 
-  [[nodiscard]] bool is_member(std::size_t reader, std::size_t other) const {
-    const auto seen = world_.sees(reader, other);
+  [[nodiscard]] bool is_member(std::size_t observer, std::size_t other) const {
+    const auto seen = world_.sees(observer, other);
     return seen == MemberState::alive || seen == MemberState::suspect;
   }
 

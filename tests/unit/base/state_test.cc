@@ -27,6 +27,7 @@ State edited(const State& state, const StateBatch& batch) {
 template <class Range>
 std::vector<std::string> keys_in(const Range& range) {
   std::vector<std::string> keys;
+  // NOLINTNEXTLINE(performance-inefficient-vector-operation): the range has no size
   for (const auto& [key, value] : range) keys.emplace_back(key);
   return keys;
 }

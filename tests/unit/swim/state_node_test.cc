@@ -37,7 +37,9 @@ class StateNode : public testing::Test, private Observer {
   }
   void receive_record(const wire::StateRecord& record) { receive(wire::UpdateFrame{peer, record}); }
   Result<Stamp> write(const StateBatch& batch) { return node.update_state(now, batch); }
-  State map_of(std::string_view member) const { return node.state(member).value_or(State{}); }
+  [[nodiscard]] State map_of(std::string_view member) const {
+    return node.state(member).value_or(State{});
+  }
 
   // Opens the next stream that the node asks for.
   StreamId accept_stream() {
