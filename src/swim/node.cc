@@ -167,6 +167,8 @@ struct Node::Parts {
     isolation_watch.update(now);
     if (claims.move_leave_sent()) claims.schedule_arrival(now, dissemination.finished());
     broadcasts.settle(now);
+    const IdentityRef indirect = prober.take_answered_indirectly();
+    if (state && indirect) state->on_indirect_answer(now, *indirect);
     if (state) state->settle(now);
     if (!dissemination.finished().empty()) finish_operations(now);
   }

@@ -144,6 +144,51 @@ TEST_F(StateFaults, WithoutTcpAMapArrivesAsSoonAsItFitsIntoAPacket) {
   EXPECT_EQ(total(Counter::state_updates_sent), updates + 1);
 }
 
+TEST_F(StateFaults, TwoGroupsWithoutUdpBetweenThemExchangeMapsOverTcp) {
+  for (const bool from_the_start : {false, true}) {
+    SCOPED_TRACE(from_the_start);
+    create({.members = 4});
+    for (std::size_t member = 0; member < 4; ++member) world->start(member);
+    const auto block = [&] {
+      for (const std::size_t one : {0U, 1U}) {
+        for (const std::size_t other : {2U, 3U}) {
+          world->loop().cut_datagrams(world->address_of(one), world->address_of(other));
+          world->loop().cut_datagrams(world->address_of(other), world->address_of(one));
+        }
+      }
+    };
+    if (from_the_start) block();
+    for (std::size_t member = 1; member < 4; ++member) world->join(member, 0);
+    world->run_for(1min);
+    block();
+    set(0, "a", "1");
+    set(3, "b", "2");
+    EXPECT_TRUE(converges_within(10s));
+  }
+}
+
+TEST_F(StateFaults, PullsThatTimeOutDoNotDelayThoseFromReachableMembers) {
+  constexpr std::size_t members = 12;
+  start({.members = members});
+  for (std::size_t member = 2; member < members; ++member) {
+    for (const std::size_t one : {0U, 1U}) {
+      world->loop().cut_streams(world->address_of(one), world->address_of(member));
+      world->loop().cut_streams(world->address_of(member), world->address_of(one));
+    }
+    set(member, "large", noise(5000));
+  }
+  world->run_for(1min);
+  for (int round = 0; round < 10; ++round) {
+    set(1, "large", noise(5000));
+    world->run_for(1s);
+    EXPECT_TRUE(checker.is_current(0, 1)) << round;
+    world->run_for(2700ms);
+  }
+
+  world->heal();
+  EXPECT_TRUE(converges_within(20s));
+}
+
 TEST_F(StateFaults, TwoMembersFindEachOtherAmongManyWithoutTheFeature) {
   constexpr std::size_t members = 100;
   create({.members = members, .configure = [](std::size_t member, Config& config) {
@@ -273,6 +318,16 @@ TEST(StateSchedules, GeneratedSchedulesKeepTheGuarantees) {
   }
   EXPECT_GT(reads, 100'000U);
   EXPECT_GT(converged, 3000U);
+}
+
+TEST(StateSchedules, RareSchedulesKeepTheGuarantees) {
+  // Comparisons that time out compete with a fetch; two groups that only TCP connects.
+  for (const std::uint64_t seed : {11080U, 13404U}) {
+    const schedules::Schedule schedule = schedules::generate(seed);
+    for (const schedules::Violation& violation : schedules::run_with_state(schedule).violations) {
+      ADD_FAILURE() << describe(schedule) << violation.text();
+    }
+  }
 }
 
 }  // namespace

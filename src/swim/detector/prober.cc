@@ -131,6 +131,7 @@ void Prober::succeed(TimePoint now, const Probe& probe, Duration took) {
                          {{"member", probe.target->name()},
                           {"took_ns", std::int64_t{took.count()}},
                           {"direct", std::uint64_t{!probe.asked_helpers}}});
+  if (probe.asked_helpers || probe.stream_acked) answered_indirectly_ = probe.target;
   end(now);
   context_.improve_health(now);
   detector_.on_probe_answered(now, probe);

@@ -44,6 +44,10 @@ class Prober final : private ProbeOwner {
   // Returns the member that answered a probe directly since the last call, if any.
   [[nodiscard]] const IdentityRef& answered() const { return answered_; }
   [[nodiscard]] IdentityRef take_answered() { return std::exchange(answered_, IdentityRef{}); }
+  // The same for an answer that came late, through a helper or over TCP.
+  [[nodiscard]] IdentityRef take_answered_indirectly() {
+    return std::exchange(answered_indirectly_, IdentityRef{});
+  }
 
   // Sends one ping for the application. The result does not affect failure detection.
   void ping(TimePoint now, OperationId operation, const IdentityRef& target);
@@ -75,6 +79,7 @@ class Prober final : private ProbeOwner {
   ProbeSchedule schedule_;
   std::optional<Running> running_;
   IdentityRef answered_;
+  IdentityRef answered_indirectly_;
   std::vector<MemberIndex> picked_;  // scratch
   TimePoint tick_at_ = never;
 };

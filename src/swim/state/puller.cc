@@ -55,14 +55,16 @@ void Puller::sync(TimePoint now, OperationId operation) {
   want_any(now);
 }
 
-// Most probes go to members without the feature, or UDP is blocked.
+void Puller::check(TimePoint now, MemberIndex member) {
+  if (planned_ || is_asked(member)) return;
+  planned_ = {.kind = Pull::Kind::check, .peer = table_[member].identity};
+  want_any(now);
+}
+
+// Most probes go to members without the feature.
 void Puller::schedule_check(TimePoint now) {
   check_at_ = now + check_interval();
-  auto member = choose(Replica::Support::yes);
-  if (!std::exchange(udp_works_, false) && !member) member = choose(Replica::Support::silent);
-  if (!member || planned_) return;
-  planned_ = {.kind = Pull::Kind::check, .peer = table_[*member].identity};
-  want_any(now);
+  if (const auto member = choose(Replica::Support::yes)) check(now, *member);
 }
 
 // --- Starting pulls
@@ -112,7 +114,7 @@ std::optional<Pull> Puller::next_pull(TimePoint now) {
   if (context_.leaving) return std::nullopt;
   // A node whose timers run late pulls rarely, so that each pull covers more changes.
   const TimePoint resume_at = last_pull_ + overload_pause(context_.lateness);
-  if (resume_at <= now) return planned_ ? std::exchange(planned_, std::nullopt) : next_fetch(now);
+  if (resume_at <= now) return next_planned_or_fetch(now);
   due_ = std::min({due_, resume_at, now + 2 * pull_retry_min});
   auto fetch = late_fetches_.covers(now) ? next_fetch(now) : std::nullopt;
   if (fetch) late_fetches_.spend(now);
@@ -137,6 +139,18 @@ std::optional<Pull> Puller::next_sync(TimePoint now) {
   return std::nullopt;
 }
 
+// Comparisons come first, but slow ones must not keep fetches from starting.
+std::optional<Pull> Puller::next_planned_or_fetch(TimePoint now) {
+  const auto peer = planned_ ? replicas_.find_live(planned_->peer->name()) : std::nullopt;
+  if (!peer || !has_slot_for(*peer)) planned_.reset();
+  const bool compares = std::ranges::any_of(
+      running_, [](const Pull& pull) { return pull.kind != Pull::Kind::fetch; });
+  if (!planned_ || compares) {
+    if (auto fetch = next_fetch(now)) return fetch;
+  }
+  return std::exchange(planned_, std::nullopt);
+}
+
 std::optional<Pull> Puller::next_fetch(TimePoint now) {
   const std::uint32_t slots = replicas_.slots();
   const std::uint32_t offset = context_.rng.below(slots);
@@ -148,7 +162,10 @@ std::optional<Pull> Puller::next_fetch(TimePoint now) {
       // The owner may be unreachable or overloaded, so every second attempt asks another member.
       std::optional<MemberIndex> source;
       if (replica.fetches % 2 == 1 || is_asked(member)) source = choose(Replica::Support::yes);
-      if (!source && !is_asked(member)) source = member;
+      if (!source && !is_asked(member)) {
+        if (!has_slot_for(member)) continue;  // until a pull ends
+        source = member;
+      }
       const Duration backoff = pull_retry_min * (1 << std::min(replica.fetches++, 10U));
       replica.fetch_at = now + std::min(backoff, pull_backoff_max);
       if (source) return Pull{.peer = table_[*source].identity, .first_slot = member.value()};
@@ -163,13 +180,18 @@ bool Puller::is_asked(MemberIndex member) const {
   return std::ranges::any_of(running_, [&](const Pull& pull) { return pull.peer->name() == name; });
 }
 
+// Where TCP is dropped, each pull holds its slot until the timeout.
+bool Puller::has_slot_for(MemberIndex member) const {
+  return !replicas_[member].stalled || running_.size() < limits::state_pulls_max / 2;
+}
+
 std::optional<MemberIndex> Puller::choose(Replica::Support support) {
   std::optional<MemberIndex> chosen;
   std::uint32_t candidates = 0;
   for (std::uint32_t slot = 0; slot < replicas_.slots(); ++slot) {
     const MemberIndex member{slot};
-    if (member == context_.self || replicas_[member].support != support || is_asked(member))
-      continue;
+    if (member == context_.self || replicas_[member].support != support) continue;
+    if (is_asked(member) || !has_slot_for(member)) continue;
     if (context_.rng.below(++candidates) == 0) chosen = member;
   }
   return chosen;
@@ -203,11 +225,14 @@ wire::PullRequest Puller::request_of(Pull& pull) const {
   return request;
 }
 
-Pull Puller::take(TimePoint now, StreamId stream) {
+Pull Puller::take(TimePoint now, StreamId stream, bool failed) {
   const auto found = std::ranges::find(running_, stream, &Pull::stream);
   Pull pull = std::move(*found);
   running_.erase(found);
   exchanges_.end(now, stream);
+  if (const auto member = replicas_.find_live(pull.peer->name())) {
+    replicas_[*member].stalled = failed && now - pull.started > context_.config.ack_timeout;
+  }
   want_any(now);
   return pull;
 }
@@ -251,7 +276,7 @@ void Puller::on_unsupported(TimePoint now, StreamId stream) {
 
 void Puller::on_failure(TimePoint now, StreamId stream, const Error& why) {
   context_.reporter.count(Counter::state_pulls_failed);
-  Pull pull = take(now, stream);
+  Pull pull = take(now, stream, /*failed=*/true);
   retry_syncs(pull, why);
 }
 

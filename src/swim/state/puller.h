@@ -2,7 +2,7 @@
 //
 //   fetch       lists the maps that are known to be outdated, and goes to one of their owners
 //   comparison  lists all members, after a digest differed or for sync_state()
-//   check       carries only the digest, where pings have not compared it for a while
+//   check       carries only the digest, where pings cannot compare it
 #pragma once
 
 #include <gossipod/error.h>
@@ -45,7 +45,8 @@ class Puller {
   void want_any(TimePoint now) { due_ = std::min(due_, now); }
   // The result of comparing digests with a member.
   void on_digest(TimePoint now, MemberIndex member, bool same);
-  void on_datagram_answered() { udp_works_ = true; }
+  // Compares digests with the member over TCP.
+  void check(TimePoint now, MemberIndex member);
   void sync(TimePoint now, OperationId operation);
 
   // --- Running pulls
@@ -66,12 +67,14 @@ class Puller {
   [[nodiscard]] bool may_start(TimePoint now);
   [[nodiscard]] std::optional<Pull> next_pull(TimePoint now);
   [[nodiscard]] std::optional<Pull> next_sync(TimePoint now);
+  [[nodiscard]] std::optional<Pull> next_planned_or_fetch(TimePoint now);
   [[nodiscard]] std::optional<Pull> next_fetch(TimePoint now);
   void schedule_check(TimePoint now);
   [[nodiscard]] bool is_asked(MemberIndex member) const;
-  // A random other member with that support that is not being asked.
+  [[nodiscard]] bool has_slot_for(MemberIndex member) const;
+  // A random other member with that support that can be asked now.
   [[nodiscard]] std::optional<MemberIndex> choose(Replica::Support support);
-  [[nodiscard]] Pull take(TimePoint now, StreamId stream);
+  [[nodiscard]] Pull take(TimePoint now, StreamId stream, bool failed = false);
   void retry_syncs(Pull& pull, const std::optional<Error>& outcome);
 
   Context& context_;
@@ -87,7 +90,6 @@ class Puller {
   TimePoint last_pull_ = TimePoint::min();
   TimePoint compare_at_ = TimePoint::min();  // no comparison starts before this
   Duration backoff_{};
-  bool udp_works_ = false;  // a probe was answered since the last check
   TokenBucket rate_{32, std::chrono::milliseconds{20}};
   TokenBucket late_fetches_{8, std::chrono::seconds{10}};  // a brief stall does not delay these
 };

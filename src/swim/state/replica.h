@@ -24,6 +24,7 @@ struct Replica {
   bool live = false;
   Support support = Support::no;
   bool doubted = false;  // it has a map, but its last ack had no digest
+  bool stalled = false;  // the last pull from this member failed after a long wait
   Stamp stamp{};         // of the last map that was accepted; nothing older is accepted again
   Stamp announced{};     // the highest that this node has heard of; at least `stamp`
   std::optional<State> map{};

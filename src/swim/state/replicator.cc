@@ -125,7 +125,6 @@ void Replicator::on_ping(TimePoint now, const wire::Ping& ping) {
 void Replicator::on_probe_ack(TimePoint now, const Identity& target, const wire::Ack& ack) {
   const auto member = replicas_.find_peer({target.name(), target.endpoint()});
   if (!member) return;
-  puller_.on_datagram_answered();
   if (ack.state_match != 0) {
     on_capable(now, *member);
     return puller_.on_digest(now, *member, ack.state_match == StateDigest::same);
@@ -135,6 +134,11 @@ void Replicator::on_probe_ack(TimePoint now, const Identity& target, const wire:
   replica.doubted = replica.announced != Stamp{} && !wire::is_closed(replica.announced);
   replica.support = replica.doubted ? Replica::Support::yes : Replica::Support::no;
   puller_.want(now, *member);
+}
+
+void Replicator::on_indirect_answer(TimePoint now, const Identity& target) {
+  const auto member = replicas_.find_peer({target.name(), target.endpoint()});
+  if (member && replicas_[*member].support != Replica::Support::no) puller_.check(now, *member);
 }
 
 // --- Streams

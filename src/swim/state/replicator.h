@@ -38,6 +38,8 @@ class Replicator final : private LivenessListener {
   void on_ping(TimePoint now, const wire::Ping& ping);
   // The target of a probe has answered directly.
   void on_probe_ack(TimePoint now, const Identity& target, const wire::Ack& ack);
+  // It has answered after the direct ping timed out, so no digests were compared.
+  void on_indirect_answer(TimePoint now, const Identity& target);
   [[nodiscard]] std::optional<Transmit> poll(TimePoint now, MutableBytes out) {
     return publisher_.poll(now, out);
   }
