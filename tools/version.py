@@ -109,6 +109,16 @@ def abi(version: str) -> str:
     return f"0.{minor}" if major == 0 else str(major)
 
 
+def entry_date(debian: str, version: str, day: str) -> str:
+    """Noon of that day, or just after its last release: lintian requires increasing dates."""
+    times = [datetime.datetime.fromisoformat(f"{day}T12:00:00+00:00")]
+    for entry in ENTRY.finditer(debian):
+        time = email.utils.parsedate_to_datetime(entry["date"])
+        if entry["version"] != version and time.date().isoformat() == day:
+            times.append(time + datetime.timedelta(minutes=1))
+    return email.utils.format_datetime(max(times))
+
+
 def write(root: Path, version: str, today: str) -> None:
     """Sets the version everywhere. Writes nothing if any file has an unexpected format."""
     parts = numbers(version)
@@ -122,8 +132,7 @@ def write(root: Path, version: str, today: str) -> None:
     newest = ENTRY.match(debian)
     if newest is None:
         raise VersionError(f"{DEBIAN} does not start with a gossipod version")
-    noon = datetime.datetime.fromisoformat(f"{day}T12:00:00+00:00")
-    date = email.utils.format_datetime(noon)
+    date = entry_date(debian, version, day)
     if newest["version"] == version:
         debian = debian[:newest.start("date")] + date + debian[newest.end("date"):]
     else:
