@@ -4,6 +4,7 @@
 Also checks the bill of materials and Debian's build dependencies.
 """
 
+import email.utils
 import json
 import re
 import shutil
@@ -117,6 +118,16 @@ class Release(unittest.TestCase):
         control = (self.clone / "debian/control").read_text()
         self.assertEqual({str(major)}, set(re.findall(r"libgossipod([\d.]+)", control)))
         self.assertTrue((self.clone / f"debian/libgossipod{major}.install").is_file())
+
+    def test_two_releases_of_one_day_have_increasing_dates(self):
+        major = int(self.version.split(".")[0])
+        for step in (1, 2):
+            self.add_changes()
+            self.must("tools/version.py", "--set", f"{major + step}.0.0")
+        text = (self.clone / "debian/changelog").read_text()
+        newest, previous = map(email.utils.parsedate_to_datetime,
+                               re.findall(r"(?m)^ -- .*>  (.*)$", text)[:2])
+        self.assertGreater(newest, previous)
 
     def test_invalid_next_versions_are_rejected(self):
         self.add_changes()
