@@ -142,9 +142,9 @@ class GOSSIPOD_EXPORT Gossipod {
   Result<Duration> ping(std::string_view member);
 
   // Replicated state, which requires Config::state: see gossipod/state.h. A write returns its stamp
-  // once state() shows it on this node. One that changes nothing keeps the stamp, and one that
-  // fails changes nothing. Errors: too_large, invalid_config (an empty key), unsupported (state is
-  // off), left.
+  // once state() shows it on this node and its event is queued. One that changes nothing keeps the
+  // stamp, and one that fails changes nothing. Errors: too_large, invalid_config (an empty key),
+  // unsupported (state is off), left.
   Result<Stamp> update_state(const StateBatch& batch);
   Result<Stamp> set_state(std::string_view key, std::string_view value);
   Result<Stamp> erase_state(std::string_view key);
@@ -154,8 +154,8 @@ class GOSSIPOD_EXPORT Gossipod {
   [[nodiscard]] std::optional<State> state(std::string_view member) const;
   [[nodiscard]] States states() const;  // all maps that this node holds
   // Waits until this node has everything that one other member held at the time of the call, as a
-  // program may want to after join(). Succeeds if no other member has the feature. Errors:
-  // timed_out, connection_failed, busy, unsupported, left.
+  // program may want to after join(), and until the events for it are queued. Succeeds if no other
+  // member has the feature. Errors: timed_out, connection_failed, busy, unsupported, left.
   Result<void> sync_state(Duration longest);
 
   // The next event, if no handler was given: at once, or nothing; or waits for one.

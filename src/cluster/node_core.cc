@@ -197,6 +197,7 @@ void NodeCore::close() {
   tell(shared.loop().now(), Fact::Level::info, Fact::Id::stopped, {});
   driver_->part();
   if (queue_state_events() && runner_ != nullptr) runner_->wake();
+  complete_state_writes();
   abandon();
   if (layer_) layer_->close();
   members_ = MembersBuilder{nullptr};
@@ -539,9 +540,10 @@ void NodeCore::publish(TimePoint now) {
   gauges.primary_key_seals = session_->keys().primary_seals();
   published_.set_gauges(gauges);
   bool arrived = false;
+  std::vector<swim::Event> ended;
   while (auto event = session_->poll_event()) {
     if (event->kind == swim::Event::Kind::done || event->kind == swim::Event::Kind::pong) {
-      end_operation(*event);
+      ended.push_back(*std::move(event));
       continue;
     }
     if (event->kind == swim::Event::Kind::delayed) {
@@ -559,6 +561,9 @@ void NodeCore::publish(TimePoint now) {
     arrived = true;
   }
   arrived = queue_state_events() || arrived;
+  // Calls complete last, so that a caller finds the events of what its call has done.
+  complete_state_writes();
+  for (const swim::Event& event : ended) end_operation(event);
   if (machine().poll_seeds()) {
     loop_->post([weak = weak_from_this()] {
       if (const auto core = weak.lock()) core->sources_.ask();

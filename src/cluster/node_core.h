@@ -170,6 +170,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   void publish(TimePoint now);
   void publish_states();
   bool queue_state_events();  // returns false if there are none
+  void complete_state_writes();
   void end_operation(const swim::Event& event);
   void hand_out_events();
   void retry_sends_later();
@@ -197,6 +198,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   Published published_;
   std::unique_ptr<PublishedStates> states_;  // null without Config::state
   std::vector<WaitingEvent> state_events_;   // they follow the membership events of their turn
+  std::vector<std::pair<PendingPointer<Stamp>, Result<Stamp>>> state_writes_;  // of this turn
   std::uint16_t bind_port_ = 0;
   std::shared_ptr<EventQueue> events_;
   std::shared_ptr<HandlerRunner> runner_;  // none: no handler, or not begun

@@ -1,4 +1,5 @@
 // Event::Kind::state_changed, by next_event() and by handler.
+#include <gossipod/async.h>
 #include <gossipod/gossipod.h>
 #include <gtest/gtest.h>
 
@@ -61,6 +62,28 @@ TEST(StateEvents, ReportLocalWrites) {
   EXPECT_EQ(next_change(a, "a").differences(), (Differences{{"key", std::nullopt, "value"}}));
 }
 
+TEST(StateEvents, AreQueuedWhenAWriteReturns) {
+  Gossipod a = started(built(with_state("a")));
+  ASSERT_TRUE(next_change(a, "a").after);
+  for (int i = 0; i < 1000; ++i) {
+    const Stamp stamp = a.set_state("count", std::to_string(i)).value();
+    ASSERT_EQ(stamp_of(a.next_event().value_or(Event{}).state.after), stamp) << i;
+  }
+}
+
+TEST(StateEvents, AWriteJustBeforeStopCompletesAndIsReported) {
+  const auto recorder = std::make_shared<Recorder>();
+  Parts parts;
+  parts.handler = recorder;
+  Gossipod a = started(built(with_state("a")), parts);
+  std::atomic<bool> written = false;
+  Async::update_state(a, StateBatch{}.set("key", "value"), {},
+                      [&](const Result<Stamp>& stamp) { written = stamp.has_value(); });
+  a.stop();
+  EXPECT_TRUE(written);
+  EXPECT_EQ(contents(recorded_changes(*recorder, "a").back().after), (Contents{{"key", "value"}}));
+}
+
 TEST(StateEvents, AMapDisappearsWhenItsOwnerLeaves) {
   Gossipod a = started(built(with_state("a")));
   ASSERT_TRUE(a.set_state("key", "value"));
@@ -86,7 +109,7 @@ TEST(StateEvents, AreMergedWhileTheHandlerIsBlocked) {
   parts.handler = recorder;
   Gossipod a = started(built(with_state("a")));
   ASSERT_TRUE(a.set_state("erased", "value"));
-  const Gossipod b = joined_to(a, with_state("b"), parts);
+  Gossipod b = joined_to(a, with_state("b"), parts);
   ASSERT_TRUE(recorder->await(Event::Kind::state_changed, "a"));
 
   for (int i = 1; i <= 20; ++i) {
@@ -94,6 +117,8 @@ TEST(StateEvents, AreMergedWhileTheHandlerIsBlocked) {
     ASSERT_TRUE(a.update_state(replace_with(next)));
     ASSERT_TRUE(reads(b, "a", next));
   }
+  // A snapshot is visible before its event is queued, so reading it is not enough.
+  ASSERT_TRUE(b.sync_state(patience));
   released = true;
   ASSERT_TRUE(recorder->await(Event::Kind::state_changed, "a", 2));
   const auto changes = recorded_changes(*recorder, "a");

@@ -1,4 +1,5 @@
 // Replicated state on Serf members, and serf::Event::Kind::state_changed.
+#include <gossipod/async.h>
 #include <gossipod/serf.h>
 #include <gtest/gtest.h>
 
@@ -6,6 +7,7 @@
 #include <memory>
 #include <string>
 
+#include "support/readable.h"
 #include "virtual_fleet.h"
 
 namespace gossipod::serf::test {
@@ -77,6 +79,33 @@ TEST_F(SerfState, AJoinerHasEverythingAfterSync) {
   join(3);
   ASSERT_TRUE(n(3).sync_state(1s));
   EXPECT_EQ(n(3).state("n2").value_or(gossipod::State{}).get("a"), "1");
+}
+
+TEST_F(SerfState, AWriteCompletesAfterItsEventIsQueued) {
+  start_cluster(1);
+  const int events = n(1).event_descriptor();
+  bool queued = false;
+  Async::update_state(n(1).node(), StateBatch{}.set("a", "1"), {}, [&](const Result<Stamp>& done) {
+    queued = done && gossipod::test::is_readable(events);
+  });
+  pass(1s);
+  EXPECT_TRUE(queued);
+  EXPECT_EQ(changes_at(1), Texts{"n1 a:->1"});
+}
+
+TEST_F(SerfState, ASyncCompletesAfterItsEventsAreQueued) {
+  start_cluster(2);
+  const std::string larger_than_a_packet(10'000, 'v');  // so only the sync's response carries it
+  ASSERT_TRUE(n(1).set_state("a", larger_than_a_packet));
+  const int events = n(2).event_descriptor();
+  ASSERT_FALSE(gossipod::test::is_readable(events));
+  bool queued = false;
+  Async::sync_state(n(2).node(), {}, [&](const Result<void>& done) {
+    queued = done && gossipod::test::is_readable(events);
+  });
+  pass(1s);
+  EXPECT_TRUE(queued);
+  EXPECT_EQ(changes_at(2), Texts{"n1 a:->" + larger_than_a_packet});
 }
 
 TEST_F(SerfState, WaitingEventsAreMergedPerMember) {
