@@ -148,11 +148,14 @@ TEST_F(SerfState, AFullEventQueueDoesNotDropStateEvents) {
 
   Changes changes;
   std::uint64_t missed = 0;
+  int notices = 0;
   while (const auto event = n(3).next_event()) {
     changes.on_event(*event);
     missed += event->missed;
+    notices += event->kind == Event::Kind::missed ? 1 : 0;
   }
   EXPECT_GT(missed, 0U);
+  EXPECT_EQ(notices, 1);  // one for each change would grow without bound
   EXPECT_EQ(changes.texts, (Texts{"n1 before:->1", "n2 during:->" + larger_than_the_queue}));
 }
 

@@ -30,6 +30,7 @@ bool EventQueue::push(WaitingEvent event) {
     if (!fits && !replace_with_notice(event)) return false;
     ++messages_;
     message_bytes_waiting_ += cost(event);
+    last_notice_ = event.kind == Event::Kind::missed ? event.more.get() : nullptr;
   }
   append(std::move(event));
   return fits;
@@ -72,9 +73,9 @@ void EventQueue::append(WaitingEvent event) {
 bool EventQueue::replace_with_notice(WaitingEvent& event) {
   if (event.kind == Event::Kind::message && !event.more->multicast) return false;
   const std::uint64_t count = event.kind == Event::Kind::missed ? event.more->missed : 1;
-  if (WaitingEvent& last = events_.back(); last.kind == Event::Kind::missed) {
-    last.more->from = {};
-    last.more->missed += count;
+  if (last_notice_ != nullptr) {
+    last_notice_->from = {};
+    last_notice_->missed += count;
     return false;
   }
   event.kind = Event::Kind::missed;
@@ -109,6 +110,7 @@ void EventQueue::close(bool keep) {
   closed_ = true;
   last_.clear();
   changes_.clear();
+  last_notice_ = nullptr;
   for (; keep && next_ < events_.size(); ++next_) {
     last_.push_back(to_event(events_[next_]));
     events_[next_] = {};  // a message may be large
@@ -142,6 +144,7 @@ std::optional<Event> EventQueue::take(Lock lock) {
   show_readiness();
   if (waiting.kind == Event::Kind::state_changed) changes_.erase(waiting.more->change->member);
   if (!waiting.is_about_messages()) return to_event(waiting);
+  if (last_notice_ == waiting.more.get()) last_notice_ = nullptr;
   --messages_;
   message_bytes_waiting_ -= cost(waiting);
   const WaitingEvent message = std::move(waiting);

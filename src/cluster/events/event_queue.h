@@ -77,6 +77,7 @@ class EventQueue {
   std::atomic<bool> taken_any_{false};
   std::size_t messages_ = 0;  // how many of those that wait are
   std::size_t message_bytes_waiting_ = 0;
+  WaitingEvent::More* last_notice_ = nullptr;          // a waiting `missed` that no message follows
   std::map<std::string_view, StateChanged*> changes_;  // those that wait, by member
   std::size_t merge_at_;
   runtime::ReadyFlag readable_;

@@ -31,6 +31,7 @@ class Mailbox {
       if (bytes_ > 0 && bytes_ + bytes > most) return false;
       bytes_ += bytes;
       values_.push_back({std::move(value), bytes, {}});
+      last_pushed_ = &values_.back().value;
       readable_.set(true);
     }
     dispatch();
@@ -56,11 +57,11 @@ class Mailbox {
     }
     dispatch();
   }
-  // Lets `amend` change the newest queued value. Returns its result, or false if there is no value.
+  // Lets `amend` change the newest value from push(). Returns its result, or false without one.
   template <class Amend>
   [[nodiscard]] bool amend_last(Amend amend) {
     const std::lock_guard lock{mutex_};
-    return !values_.empty() && amend(values_.back().value);
+    return last_pushed_ != nullptr && amend(*last_pushed_);
   }
   // Ends the input. Queued values can still be read.
   void close() {
@@ -75,6 +76,7 @@ class Mailbox {
     const std::lock_guard lock{mutex_};
     if (values_.empty()) return std::nullopt;
     std::optional<T> value{std::move(values_.front().value)};
+    if (last_pushed_ == &values_.front().value) last_pushed_ = nullptr;
     bytes_ -= values_.front().bytes;
     keyed_.erase(values_.front().key);
     values_.pop_front();
@@ -140,6 +142,7 @@ class Mailbox {
 
   mutable std::mutex mutex_;
   std::list<Queued> values_;
+  T* last_pushed_ = nullptr;  // null once it was taken
   std::map<std::string, typename std::list<Queued>::iterator> keyed_;
   std::deque<PendingPointer<T>> waiters_;
   std::size_t bytes_ = 0;

@@ -212,7 +212,7 @@ void SerfCore::deliver_events() {
   if (any && runner_ != nullptr) runner_->wake();
 }
 
-// Consecutive drops share one notice, so the notices are bounded by the other events.
+// Consecutive drops share one notice, so the notices are bounded by the events that fit.
 void SerfCore::report_dropped(std::uint64_t count) {
   const bool merged = events_->amend_last([&](serf::Event& last) {
     if (last.kind != serf::Event::Kind::missed) return false;
