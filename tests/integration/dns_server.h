@@ -37,6 +37,7 @@ class DnsServer {
     for (int tries = 0; tries < 100 && !both; ++tries) both = bind_both(where);
     EXPECT_TRUE(both);
     EXPECT_EQ(::listen(listener_, 8), 0);
+    endpoint_ = *Endpoint::from_ip("127.0.0.1", ntohs(where.sin_port));
     address_ = "127.0.0.1:" + std::to_string(ntohs(where.sin_port));
     thread_ = std::thread{[this] { serve(); }};
   }
@@ -50,6 +51,7 @@ class DnsServer {
   DnsServer& operator=(const DnsServer&) = delete;
 
   [[nodiscard]] const std::string& address() const { return address_; }
+  [[nodiscard]] const Endpoint& endpoint() const { return endpoint_; }
   // From now on `name` has these addresses.
   void set(const std::string& name, std::vector<std::string> ips, Manner manner = Manner::answer) {
     const std::lock_guard lock{mutex_};
@@ -172,10 +174,13 @@ class DnsServer {
     std::string name;
     std::size_t at = header_bytes;
     while (at < query.size() && query[at] != 0) {
+      if (at + query[at] >= query.size()) return std::nullopt;
       if (!name.empty()) name += '.';
       name.append(reinterpret_cast<const char*>(&query[at + 1]), query[at]);
       at += 1u + query[at];
     }
+    // Not a query: nodes of other tests still gossip to whoever had this port before.
+    if (at + 5 > query.size()) return std::nullopt;
     const auto type = static_cast<std::uint16_t>(query[at + 1] << 8 | query[at + 2]);
     at += 5;  // the empty label, type and class
 
@@ -228,6 +233,7 @@ class DnsServer {
   int datagrams_ = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   const int listener_ = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
   const int end_ = ::eventfd(0, EFD_CLOEXEC);
+  Endpoint endpoint_;
   std::string address_;
   mutable std::mutex mutex_;
   std::map<std::string, Name> names_;

@@ -84,6 +84,17 @@ TEST_F(SeedNames, LeadToBothKinds) {
   EXPECT_EQ(b.members().size(), 2u);
 }
 
+TEST_F(SeedNames, TheTestServerIgnoresGossip) {
+  dns.set("a.test", {"127.0.0.1"});
+  Gossipod a = started(built(quick("a")));
+  Gossipod b = started(built(asking("b").with_label("")));
+  ASSERT_TRUE(b.send_to(dns.endpoint(), "x"));
+  ASSERT_TRUE(b.send_to(dns.endpoint(), std::string(40, 'x')));
+  Gossipod c = started(built(asking("c")));
+  EXPECT_TRUE(c.join({at("a.test", a)}, patience));
+  EXPECT_EQ(dns.asked(""), 0u);
+}
+
 TEST_F(SeedNames, WhoIsSilentAboutOneKindIsNotWaitedFor) {
   dns.set("a.test", {"127.0.0.1"}, Manner::no_v6);
   Gossipod a = started(built(quick("a")));
