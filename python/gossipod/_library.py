@@ -61,6 +61,8 @@ def text(data: bytes) -> str:
 
 
 def encoded(value: str) -> bytes:
+    if not isinstance(value, str):
+        raise TypeError(f"expected str, not {type(value).__name__}")
     return value.encode("utf-8", "surrogateescape")
 
 

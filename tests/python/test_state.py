@@ -175,6 +175,8 @@ def test_wrong_types(anna: sync.Node, wrong: Any) -> None:
         anna.set_state("a", wrong)
     with pytest.raises(TypeError, match="batch: expected a StateBatch"):
         anna.update_state(wrong)
+    with pytest.raises(TypeError, match="expected str"):
+        anna.state(wrong)
 
 
 def test_snapshots_and_events_outlive_the_node(options: Options) -> None:
