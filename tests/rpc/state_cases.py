@@ -142,6 +142,13 @@ class StateCommands(StateCase):
         self.output(a, "delete", "-prefix", *"0123456789")
         self.assertEqual(self.output(a, "list"), b"")
 
+    def test_the_error_for_a_refused_map_names_the_option(self):
+        a = self.agent("a")
+        self.output(a, "set", "k", "x" * 5000)
+        b = self.agent("b", "-state-bytes=1000", "-join", a.address)
+        wait_until(lambda: "state_refused" in b.output(), b.output)
+        self.assert_fails(b, ["get", "-node=a", "k"], "-state-bytes", 4)
+
     def test_state_is_off_unless_it_is_enabled(self):
         with Agent("a") as a:
             for words in ("get k", "set k v", "delete k", "list", "list -all", "watch"):
@@ -229,6 +236,26 @@ class StateWatches(StateCase):
                 watch.kill()
         self.assertEqual(lines[-2], "a\tdelete\tk\n")
         self.assertLess(len(lines), 50)
+
+    def piped(self, words):
+        process = self.enterContext(subprocess.Popen(words, stdout=subprocess.PIPE))
+        self.addCleanup(process.kill)
+        return process
+
+    def test_ends_when_its_reader_has_gone(self):
+        a = self.agent("a")
+        watch = self.piped(command(a, "watch"))
+        self.assertEqual(watch.stdout.readline(), b"a\tstart\n")
+        watch.stdout.close()
+        self.assertEqual(watch.wait(PATIENCE), 0)
+
+    def test_ends_on_sigint_while_its_output_is_blocked(self):
+        a = self.agent("a")
+        self.output(a, "set", *[word for key in "abc" for word in (key, "x" * FULL_VALUE)])
+        watch = self.piped(command(a, "watch"))
+        self.assertEqual(watch.stdout.readline(), b"a\tstart\n")
+        watch.send_signal(signal.SIGINT)
+        self.assertEqual(watch.wait(PATIENCE), 0)
 
     def test_each_request_permits_one_record(self):
         with Connection(self.agent("a")) as client:

@@ -20,7 +20,7 @@ struct StateProblem {
     if (!is_known) return {unknown_member, "unknown member " + gossipod::quote(member)};
     return {no_state, gossipod::quote(member) +
                           " has no state here: it has failed or left, runs without state, or its "
-                          "map has not been received"};
+                          "map has not been received or does not fit into -state-bytes"};
   }
 
   std::string_view code;

@@ -2,9 +2,11 @@
 
 #include <poll.h>
 #include <sys/time.h>
+#include <unistd.h>
 
 #include <array>
 #include <cerrno>
+#include <csignal>
 
 #include "app/net/socket_address.h"
 
@@ -45,6 +47,12 @@ Result<Client> Client::connect(std::string_view address, const std::string& toke
   return client;
 }
 
+void Client::begin_endless_output() {
+  std::signal(SIGINT, [](int) { ::_exit(0); });
+  Signals::unblock(Signals::Set::interrupt);
+  output_ = STDOUT_FILENO;
+}
+
 Result<std::optional<rpc::QueryRecord>> Client::next_reply() {
   if (const auto header = receive<rpc::ResponseHeader>(); !header) return header.error();
   auto record = receive<rpc::QueryRecord>();
@@ -75,12 +83,14 @@ Result<Bytes> Client::next_value() {
     if (!value || !value->empty()) return value;
 
     std::array watched{pollfd{socket_.get(), POLLIN, 0},
-                       pollfd{interrupt_ ? interrupt_->descriptor() : -1, POLLIN, 0}};
+                       pollfd{interrupt_ ? interrupt_->descriptor() : -1, POLLIN, 0},
+                       pollfd{output_, 0, 0}};
     const int timeout_ms = connected_ ? -1 : static_cast<int>(limits::rpc_patience_seconds * 1000);
     const int ready = ::poll(watched.data(), watched.size(), timeout_ms);
     if (ready < 0 && errno == EINTR) continue;
     if (ready == 0) return io_timeout();
-    if (watched[1].revents != 0) return Error{Errc::cancelled, "", "interrupted"};
+    if (watched[1].revents != 0 || watched[2].revents != 0)
+      return Error{Errc::cancelled, "", "interrupted"};
 
     std::array<char, 16384> chunk{};
     const ssize_t size = ::recv(socket_.get(), chunk.data(), chunk.size(), 0);

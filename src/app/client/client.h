@@ -26,6 +26,9 @@ class Client {
 
   // Makes SIGINT cancel a wait for the agent (Errc::cancelled) instead of killing the process.
   void catch_interrupt() { interrupt_.emplace(Signals::Set::interrupt); }
+  // For commands that print without end. SIGINT exits with 0, even while the output is blocked, and
+  // a wait for the agent is cancelled when the reader of the output has gone.
+  void begin_endless_output();
 
   // Requires that no stream is open. Errc::remote is the agent's error; `response` may have
   // details.
@@ -79,6 +82,7 @@ class Client {
   std::optional<Signals> interrupt_;
   rpc::ValueBuffer values_{limits::rpc_response_items_max};
   std::uint64_t seq_ = 0;
+  int output_ = -1;         // watched for a hangup
   bool connected_ = false;  // after the handshake, reads have no timeout
 };
 

@@ -96,7 +96,7 @@ int run_monitor(Invocation& invocation) {
   if (const auto code = invocation.parse()) return *code;
   auto client = invocation.connect();
   if (!client) return 1;
-  client->catch_interrupt();
+  client->begin_endless_output();
   const auto streaming = client->call(rpc::StreamRequest{"*"});
   if (!streaming) return fail("Error starting stream", streaming.error());
   const auto seq = client->send(request);

@@ -107,7 +107,7 @@ int watch_state(Client& client, const StateOptions& options) {
   const rpc::WatchStateRequest request{options.node, options.all, {options.selector}};
   if (const auto started = client.call(request, response); !started)
     return fail_state(failure, started.error(), response);
-  client.catch_interrupt();
+  client.begin_endless_output();
   std::map<std::string, std::uint64_t> generations;
   auto record = next_state_record(client);
   for (; record; record = next_state_record(client)) {
