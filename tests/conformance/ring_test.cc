@@ -140,8 +140,9 @@ TEST_F(Rings, StreamsThatNobodyReadsKeepNoBuffers) {
   const auto a = node();
   const auto b = node();
   constexpr std::uint32_t count = 40;
+  const auto bytes = shared(pattern(300'000));  // slow under sanitizers, so not while time counts
   b->sink.accepted = [&](StreamId stream) {
-    b->link->write(stream, shared(pattern(300'000)));
+    b->link->write(stream, bytes);
     b->link->finish(stream);
   };
   for (std::uint32_t i = 1; i <= count; ++i) a->link->open(StreamId{i}, {b->link->local(), {}});
