@@ -3,7 +3,6 @@
 
 #include <gossipod/c.h>
 #include <gtest/gtest.h>
-#include <poll.h>
 #include <unistd.h>
 
 #include <array>
@@ -14,6 +13,8 @@
 #include <string_view>
 #include <thread>
 #include <vector>
+
+#include "support/readable.h"
 
 namespace gossipod::test {
 
@@ -82,11 +83,6 @@ inline void join(gossipod_node* node, const gossipod_node* seed) {
   gossipod_error error;
   ASSERT_EQ(gossipod_join(node, seeds.data(), 1, patience, nullptr, &error), GOSSIPOD_OK)
       << said(error);
-}
-
-inline bool readable(int descriptor, int milliseconds = 0) {
-  pollfd wait{descriptor, POLLIN, 0};
-  return ::poll(&wait, 1, milliseconds) == 1;
 }
 
 // Skips to the next event of this kind about this member. Returns null on timeout.

@@ -86,7 +86,7 @@ TEST_F(SerfState, AWriteCompletesAfterItsEventIsQueued) {
   const int events = n(1).event_descriptor();
   bool queued = false;
   Async::update_state(n(1).node(), StateBatch{}.set("a", "1"), {}, [&](const Result<Stamp>& done) {
-    queued = done && gossipod::test::is_readable(events);
+    queued = done && gossipod::test::readable(events);
   });
   pass(1s);
   EXPECT_TRUE(queued);
@@ -98,10 +98,10 @@ TEST_F(SerfState, ASyncCompletesAfterItsEventsAreQueued) {
   const std::string larger_than_a_packet(10'000, 'v');  // so only the sync's response carries it
   ASSERT_TRUE(n(1).set_state("a", larger_than_a_packet));
   const int events = n(2).event_descriptor();
-  ASSERT_FALSE(gossipod::test::is_readable(events));
+  ASSERT_FALSE(gossipod::test::readable(events));
   bool queued = false;
   Async::sync_state(n(2).node(), {}, [&](const Result<void>& done) {
-    queued = done && gossipod::test::is_readable(events);
+    queued = done && gossipod::test::readable(events);
   });
   pass(1s);
   EXPECT_TRUE(queued);

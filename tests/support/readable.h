@@ -1,13 +1,13 @@
-// Checks a file descriptor without waiting.
+// Checks whether a file descriptor is readable, by default without waiting.
 #pragma once
 
 #include <poll.h>
 
 namespace gossipod::test {
 
-inline bool is_readable(int descriptor) {
+inline bool readable(int descriptor, int milliseconds = 0) {
   pollfd request{.fd = descriptor, .events = POLLIN, .revents = 0};
-  return ::poll(&request, 1, 0) == 1;
+  return ::poll(&request, 1, milliseconds) == 1;
 }
 
 }  // namespace gossipod::test

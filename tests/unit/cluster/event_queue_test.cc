@@ -1,13 +1,13 @@
 #include "cluster/events/event_queue.h"
 
 #include <gtest/gtest.h>
-#include <poll.h>
 
 #include <chrono>
 #include <map>
 #include <string>
 #include <thread>
 
+#include "support/readable.h"
 #include "unit/cluster/people.h"
 
 namespace gossipod {
@@ -16,10 +16,7 @@ namespace {
 using cluster::EventQueue;
 using Kind = Event::Kind;
 
-bool readable(int descriptor) {
-  pollfd wait{descriptor, POLLIN, 0};
-  return ::poll(&wait, 1, 0) == 1;
-}
+using test::readable;
 
 TEST(EventQueue, TellsInOrderAsText) {
   test::People people;
