@@ -1,4 +1,6 @@
-// asio_serf.h: the arguments and result type of each operation. It only has to compile.
+// asio_serf.h, and later additions to asio_async.h: the arguments and result type of each
+// operation. It only has to compile.
+#include <gossipod/asio_async.h>
 #include <gossipod/asio_serf.h>
 
 namespace {
@@ -23,6 +25,16 @@ using Takes = void (*)(Result<T>);
   on.async_keys(serf::KeyAction::list, std::vector<std::uint8_t>{}, Takes<serf::KeyReport>{});
   on.async_next_event(Takes<serf::Event>{});
   on.async_next_event(Takes<serf::Event>{}, AsioSerf::forever);
+  on.async_event_within("deploy", "v42", true, Duration{1}, Takes<void>{});
+  on.async_leave_for_restart(Takes<void>{});
+  on.async_leave_for_restart(Takes<void>{}, AsioSerf::forever);
+}
+
+[[maybe_unused]] inline void later_operations(const AsioGossipod& on) {
+  on.async_broadcast_within("hello", Duration{1}, Takes<void>{});
+  on.async_update_state(StateBatch{}, Takes<Stamp>{});
+  on.async_sync_state(Takes<void>{});
+  on.async_sync_state(Takes<void>{}, Duration{1});
 }
 
 }  // namespace

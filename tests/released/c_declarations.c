@@ -1,12 +1,5 @@
 // The declarations of c.h: constants, struct layouts and signatures. Checked at compile time.
-#include <gossipod/c.h>
-
-#define HOLDS(condition)     _Static_assert(condition, #condition)
-#define SAME_TYPE(a, b)      __builtin_types_compatible_p(__typeof__(a), __typeof__(b))
-#define FUNCTION(name, type) HOLDS(SAME_TYPE(name, type))
-#define FIELD(name, field)                                                  \
-  HOLDS(offsetof(gossipod_##name, field) == offsetof(struct name, field) && \
-        SAME_TYPE(((gossipod_##name*)0)->field, ((struct name*)0)->field))
+#include "c_layout.inc"
 
 HOLDS(SAME_TYPE(gossipod_status, int32_t));
 HOLDS(GOSSIPOD_TEXT + 1 == 0);

@@ -1,45 +1,9 @@
-// c_test OPTIONS: a C program that calls every function of c.h. OPTIONS is options.txt.
-#include <gossipod/c.h>
-
-#include <poll.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
+// c_test OPTIONS: a C program that calls the functions of c.h in 0.2.0. OPTIONS is options.txt.
 #include <unistd.h>
 
-#define CHECK(condition) check(condition, #condition, __LINE__)
-#define OK(call)         check((call) == GOSSIPOD_OK, #call, __LINE__)
-#define TIMEOUT          GOSSIPOD_SECONDS(60)
+#include "c_checks.inc"
 
 static const char first_key[] = "000102030405060708090a0b0c0d0e0f";
-static gossipod_error error;
-
-static void check(int holds, const char* what, int line) {
-  if (holds) return;
-  fprintf(stderr, "c_test.c:%d: failed: %s (last error: %s: %s)\n", line, what, error.field,
-          error.detail);
-  exit(1);
-}
-
-static int same(const char* a, const char* b) { return strcmp(a, b) == 0; }
-
-static int has_text(gossipod_bytes bytes, const char* text) {
-  return bytes.size == strlen(text) && memcmp(bytes.data, text, bytes.size) == 0;
-}
-
-static void wait_readable(int descriptor) {
-  struct pollfd polled = {descriptor, POLLIN, 0};
-  CHECK(poll(&polled, 1, 60000) == 1);
-}
-
-// `names` are those of 0, 1, 2 and so on.
-static void check_names(const char* (*name_of)(int32_t), const char* names) {
-  char name[32];
-  int used = 0;
-  for (int32_t number = 0; sscanf(names, "%31s%n", name, &used) == 1; ++number, names += used) {
-    check(same(name_of(number), name), name, __LINE__);
-  }
-}
 
 static void test_names(void) {
   CHECK(gossipod_version() == GOSSIPOD_VERSION);

@@ -7,18 +7,10 @@ from http_agent import HttpCase
 from http_cases import EXPLAINED
 from http_wire import Stream
 from patterns import expect
-from released_case import ask_json
-from rpc_wire import Connection
+from released_case import ask_json, by_rpc
 
 NAMES = ["a", "b"]
 ROW = {"from": "a", "us": [None, int]}
-
-
-def by_rpc(agent, command, **body):
-    with Connection(agent) as rpc:
-        rpc.send(command, **body)
-        expect(rpc.read(), {"Error": ""})
-        return json.loads(rpc.read()["JSON"])
 
 
 class ExplainAndReach(HttpCase):
@@ -55,3 +47,8 @@ class ExplainAndReach(HttpCase):
     def test_reach_by_subcommand(self):
         self.assert_reaches(
             lambda a: json.loads(a.ask("reach", "-format=json", *NAMES, check=False).stdout))
+
+    def test_members_that_are_not_asked(self):
+        a = self.agent("a")
+        self.stand_ins(a, {"b": {}})
+        expect(a.call("POST", "/v1/reach", {"members": NAMES}).json(), {"not_asked": ["b"]})

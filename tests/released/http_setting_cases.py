@@ -28,6 +28,11 @@ class HttpKeys(ReleasedCase):
             expect(a.call_tcp("GET", "/v1/self", None, headers).status, read)
             expect(a.call_tcp("POST", "/v1/user-events", {"name": "x"}, headers).status, write)
 
+    def test_token_header(self):
+        a = self.start("a", http_token_file="token")
+        expect(a.call_tcp("POST", "/v1/user-events", {"name": "x"}, {"X-Gossipod-Token": TOKEN})
+               .status, 202)
+
     def test_target_file(self):
         a = self.start("a", sd_file="targets.json", sd_port=9100)
         expect(wait_until(lambda: json.loads(a.read("targets.json") or "[]"), "targets"),

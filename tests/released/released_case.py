@@ -3,6 +3,7 @@
 import json
 
 from agents import Agent, wait_until
+from patterns import expect
 from rpc_case import Case
 from rpc_wire import Connection
 
@@ -81,6 +82,13 @@ def wait_for_file(agent, name):
 
 def ask_json(agent, command, *words):
     return json.loads(agent.ask(command, "-format", "json", *words).stdout)
+
+
+def by_rpc(agent, command, **body):
+    with Connection(agent) as rpc:
+        rpc.send(command, **body)
+        expect(rpc.read(), {"Error": ""})
+        return json.loads(rpc.read()["JSON"])
 
 
 def port_of(address):
