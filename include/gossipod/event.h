@@ -34,7 +34,7 @@ struct Event {
     // The isolation has ended: a member answered, or none is expected to any more. `member` is this
     // node. The two kinds alternate, starting with `isolated`.
     reconnected = 10,
-    // Up to `missed` broadcasts will never be delivered. Either this node fell behind the retention
+    // Up to `missed` messages will never be delivered. Either this node fell behind the retention
     // of their sender, `from`, or its own event queue was full and `from` is unspecified.
     missed = 11,
     // The replicated map of `member`, which may be this node, has changed: see `state`. Requires

@@ -145,7 +145,10 @@ class GOSSIPOD_EXPORT Serf {
   [[nodiscard]] States states() const { return node().states(); }
   Result<void> sync_state(Duration longest) { return node().sync_state(longest); }
 
-  // Like the same functions of Gossipod. Config::event_queue_bytes limits the event buffer.
+  // Like the same functions of Gossipod. Config::event_queue_bytes limits the queued user events
+  // and queries; membership events are coalesced instead. A query that expires in the queue is
+  // skipped, also for a handler, so next_event() may return nothing although the descriptor was
+  // readable.
   [[nodiscard]] std::optional<serf::Event> next_event(Duration longest = {});
   [[nodiscard]] int event_descriptor() const;
 

@@ -120,6 +120,8 @@ class SerfCore(Core[SerfEvent]):
             return self._pending.popleft()  # another thread may have taken it
         except IndexError:
             plain = self._next_plain_event()
+            while isinstance(plain, Missed) and plain.sender:  # Serf's queue reports it by name
+                plain = self._next_plain_event()
             assert plain is None or isinstance(plain, Message | Missed | Isolated | Reconnected)
             return plain
 

@@ -121,7 +121,7 @@ class Reconnected:
 
 @dataclass(frozen=True, slots=True)
 class Missed:
-    """Up to `count` broadcasts, user events or queries will never be delivered to this node."""
+    """Up to `count` messages, user events or queries will never be delivered to this node."""
 
     sender: str  # an address, or a Serf member's name; empty if the local event queue was full
     count: int

@@ -3,10 +3,10 @@ gossipod_layer(cluster
   LINKS Threads::Threads
   SOURCES
     async.cc gossipod.cc host.cc node_config.cc node_core.cc own_address.cc to_string.cc
-    events/event_queue.cc events/handler_call.cc events/handler_runner.cc events/merge_waiting.cc
+    events/handler_call.cc events/handler_runner.cc events/merge_waiting.cc events/serf_queue.cc
     events/waiting_event.cc
     join/join.cc join/lookups.cc join/seed_sources.cc join/seeds.cc
-    loop/dispatcher.cc loop/shared_loop.cc
+    loop/dispatcher.cc loop/loop_clock.cc loop/shared_loop.cc
     members/leader.cc members/members.cc members/members_builder.cc members/rendezvous.cc
     monitoring/member_monitor.cc monitoring/prometheus.cc
     serf/serf.cc serf/serf_core.cc serf/serf_members.cc serf/state_files.cc

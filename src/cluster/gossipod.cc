@@ -240,12 +240,9 @@ std::optional<Event> Gossipod::next_event() {
 std::optional<Event> Gossipod::next_event(Duration longest) {
   const auto impl = impl_;
   if (impl->forked() || impl->core().has_handler()) return std::nullopt;
-  cluster::EventQueue& events = impl->core().events();
-  if (!impl->loop().turned_by_caller()) return events.pop(longest);
-  const cluster::Published& published = impl->core().published();
-  cluster::TimeLeft{impl->loop(), longest}.turn_until(
-      [&] { return events.size() > 0 || !published.running(); });
-  return events.pop();
+  // Even a call that need not wait advances a loop that is driven by its callers.
+  if (impl->loop().turned_by_caller()) impl->loop().turn(Duration{0});
+  return impl->core().events().pop(impl->loop(), longest);
 }
 
 int Gossipod::event_descriptor() const {

@@ -202,7 +202,6 @@ void NodeCore::close() {
   if (layer_) layer_->close();
   members_ = MembersBuilder{nullptr};
   if (states_) states_->clear();
-  events_->close(handled_);
   std::erase(shared.nodes(), this);
   sources_.clear();
   address_.reset();
@@ -211,7 +210,7 @@ void NodeCore::close() {
   calls_.clear();
   if (waiting_sends_) waiting_sends_->fail_all(stopped());
   for (const auto& [id, operation] : std::exchange(operations_, {})) operation.done(stopped());
-  for (const auto& pending : std::exchange(event_waiters_, {})) pending->tell(stopped());
+  events_->close(handled_);
   for (const Watch& watch : std::exchange(watches_, {})) watch.pending->tell(stopped());
 }
 
@@ -377,8 +376,7 @@ void NodeCore::next_event(const PendingPointer<Event>& pending) {
   if (loop_ == nullptr) return pending->tell(stopped());
   if (handled_)
     return pending->tell(Error{Errc::unsupported, {}, "events are delivered to a handler"});
-  event_waiters_.push_back(pending);
-  hand_out_events();
+  events_->async_pop(pending);
 }
 
 void NodeCore::wait_until(const PendingPointer<Members>& pending,
@@ -396,7 +394,6 @@ bool NodeCore::Watch::told(const Members& members) const {
 }
 
 void NodeCore::sweep() {
-  std::erase_if(event_waiters_, [](const auto& pending) { return pending->over(); });
   std::erase_if(watches_, [](const Watch& watch) { return watch.pending->over(); });
   lookups_.sweep();
 }
@@ -554,8 +551,7 @@ void NodeCore::publish(TimePoint now) {
       continue;
     }
     if (event->kind == swim::Event::Kind::join) notice_serf(now, *event->who);
-    const bool is_message = event->kind == swim::Event::Kind::message;
-    if (!events_->push(to_waiting(std::move(*event))) && is_message) {
+    if (!events_->push(to_waiting(std::move(*event)))) {
       published_.counters().add(Counter::user_messages_dropped);
     }
     arrived = true;
@@ -570,7 +566,7 @@ void NodeCore::publish(TimePoint now) {
     });
   }
   if (arrived && runner_ != nullptr) runner_->wake();
-  if (arrived) hand_out_events();
+  if (arrived) events_->serve_waiters();
   follow_wall_clock(now);
   if (address_) {
     const Counters& counters = published_.counters();
@@ -586,20 +582,6 @@ void NodeCore::follow_wall_clock(TimePoint now) {
   look_at_wall_clock_at_ = now + rarely;
   if (const auto ahead = loop_->loop().wall_clock_ahead()) {
     machine().on_wall_clock(*ahead);
-  }
-}
-
-// To those who wait for one, in order. An event is taken for one who still waits, and not taken
-// away from him again.
-void NodeCore::hand_out_events() {
-  while (!event_waiters_.empty()) {
-    const bool over = event_waiters_.front()->complete_if([&]() -> std::optional<Result<Event>> {
-      auto event = events_->pop();
-      if (!event) return std::nullopt;
-      return *std::move(event);
-    });
-    if (!over) return;
-    event_waiters_.pop_front();
   }
 }
 

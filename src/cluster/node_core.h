@@ -12,7 +12,6 @@
 #include <cstdint>
 #include <functional>
 #include <initializer_list>
-#include <list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -172,7 +171,6 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   bool queue_state_events();  // returns false if there are none
   void complete_state_writes();
   void end_operation(const swim::Event& event);
-  void hand_out_events();
   void retry_sends_later();
   Result<void> add_to_custom_queue(const std::string& data);
   void notice_serf(TimePoint now, const swim::Identity& member);
@@ -211,7 +209,6 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   std::optional<Session> session_;
   std::map<swim::OperationId, Operation> operations_;
   swim::OperationId last_operation_ = 0;
-  std::list<PendingPointer<Event>> event_waiters_;
   std::vector<Watch> watches_;
   std::unique_ptr<CapacityQueue> waiting_sends_;           // null unless a retry is scheduled
   std::multimap<TimePoint, std::function<void()>> calls_;  // see call_in()

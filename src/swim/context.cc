@@ -1,6 +1,7 @@
 #include "swim/context.h"
 
 #include <string>
+#include <utility>
 
 namespace gossipod::swim {
 
@@ -16,6 +17,7 @@ void Context::deliver(TimePoint now, const UserMessage& message) {
   if (undelivered_bytes > 0 &&
       undelivered_bytes + bytes > (message.multicast_at ? 3 * most : most)) {
     reporter.count(Counter::user_messages_dropped);
+    ++dropped_messages;
     return tell_overload(now);
   }
   undelivered_bytes += bytes;
@@ -38,6 +40,18 @@ void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t
   event.from = origin;
   event.missed = count;
   events.push(std::move(event));
+}
+
+std::optional<Event> Context::next_event() {
+  std::optional<Event> event = events.pop();
+  if (event && event->kind == Event::Kind::message) {
+    undelivered_bytes -= cost_of(event->payload.size());
+  } else if (!event && dropped_messages > 0) {
+    event = Event{};
+    event->kind = Event::Kind::missed;
+    event->missed = std::exchange(dropped_messages, 0);
+  }
+  return event;
 }
 
 Error message_too_large(std::size_t bytes, std::size_t bytes_max) {

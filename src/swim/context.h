@@ -78,13 +78,7 @@ struct Context {
   // Passes a message to the delegate or the application.
   void deliver(TimePoint now, const UserMessage& message);
   void report_missed(TimePoint now, const Endpoint& origin, std::uint64_t count);
-  [[nodiscard]] std::optional<Event> next_event() {
-    std::optional<Event> event = events.pop();
-    if (event && event->kind == Event::Kind::message) {
-      undelivered_bytes -= cost_of(event->payload.size());
-    }
-    return event;
-  }
+  [[nodiscard]] std::optional<Event> next_event();
   // An empty message takes memory too.
   [[nodiscard]] static std::size_t cost_of(std::size_t payload) { return sizeof(Event) + payload; }
 
@@ -138,8 +132,9 @@ struct Context {
   LossWatch losses;
   Isolation isolation;
   History history;
-  Fifo<Event, 0> events;              // in the steady state there are none
-  std::size_t undelivered_bytes = 0;  // of them, the messages
+  Fifo<Event, 0> events;               // in the steady state there are none
+  std::size_t undelivered_bytes = 0;   // of them, the messages
+  std::uint64_t dropped_messages = 0;  // by deliver(), and not yet reported
   // How late our turns have been of late. Others on this machine answer as late.
   Duration lateness{};
   void on_turn(Duration late) { lateness = std::max(late, lateness - lateness / 8); }

@@ -41,10 +41,11 @@ TEST_F(SerfQueries, AreAcknowledgedAndAnsweredOnce) {
   EXPECT_EQ(text_of(event) + " " + event.from, "query load now n1");
   EXPECT_TRUE(n(2).respond(event.query, "0.5"));
   EXPECT_EQ(n(2).respond(event.query, "0.6").error().detail, "response already sent");
+  const QueryId unanswered = asked(1);
   EXPECT_EQ(replies(query), (Texts{"n1", "n2", "n2=0.5"}));
   EXPECT_EQ(loop->now() - begun, 3200ms);
   EXPECT_EQ(replies(n(1).query("load", "")), Texts{});
-  EXPECT_EQ(n(1).respond(asked(1), "").error().detail, "response is past the deadline");
+  EXPECT_EQ(n(1).respond(unanswered, "").error().detail, "response is past the deadline");
 }
 
 TEST_F(SerfQueries, FiltersSelectTheRecipients) {

@@ -59,6 +59,22 @@ TEST(SerfSockets, ManyThreadsAHandlerAndFiles) {
   EXPECT_NE(read_file(folder / "k").find("MDEyMzQ1Njc4OWFiY2RlZg=="), std::string::npos);
 }
 
+// A stopped node has no loop that could tell the time, like one whose process was paused.
+TEST(SerfSockets, AQueryExpiresInTheQueueWithoutTheLoop) {
+  Serf node = *Serf::start(keyed("a"));
+  Serf::Query brief = *node.query("brief", "", {.timeout = 50ms});
+  ASSERT_TRUE(node.query("lasting", "", {.timeout = 1h}));
+  const auto queued = std::chrono::steady_clock::now();
+  node.stop();
+  EXPECT_FALSE(brief.next());
+  // The margin is for the estimate of the loop's clock, which may lag by one loop iteration.
+  ASSERT_TRUE(
+      gossipod::test::eventually([&] { return std::chrono::steady_clock::now() > queued + 1s; }));
+  std::string names;
+  while (const auto event = node.next_event()) names += event->name;
+  EXPECT_EQ(names, "lasting");
+}
+
 TEST(SerfSockets, PendingCallsCompleteOnCancelAndOnStop) {
   std::optional<Serf> node{*Serf::start(keyed("a"))};
   pollfd readable{node->event_descriptor(), POLLIN, 0};

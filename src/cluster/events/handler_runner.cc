@@ -112,6 +112,6 @@ void BasicHandlerRunner<Handler, Queue>::stop(bool here) {
 }
 
 template class BasicHandlerRunner<EventHandler, EventQueue>;
-template class BasicHandlerRunner<serf::Handler, Mailbox<serf::Event>>;
+template class BasicHandlerRunner<serf::Handler, SerfQueue>;
 
 }  // namespace gossipod::cluster

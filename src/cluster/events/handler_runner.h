@@ -21,7 +21,7 @@
 #include <thread>
 
 #include "cluster/events/event_queue.h"
-#include "cluster/events/mailbox.h"
+#include "cluster/events/serf_queue.h"
 
 namespace gossipod::cluster {
 
@@ -70,6 +70,6 @@ class BasicHandlerRunner : public std::enable_shared_from_this<BasicHandlerRunne
 };
 
 using HandlerRunner = BasicHandlerRunner<EventHandler, EventQueue>;
-using SerfHandlerRunner = BasicHandlerRunner<serf::Handler, Mailbox<serf::Event>>;
+using SerfHandlerRunner = BasicHandlerRunner<serf::Handler, SerfQueue>;
 
 }  // namespace gossipod::cluster

@@ -61,7 +61,6 @@ WaitingEvent to_waiting(swim::Event&& event) {
     waiting.more->from = event.from;
     waiting.more->data = std::move(event.payload);
     waiting.more->reliable = event.reliable;
-    waiting.more->multicast = event.multicast_at.has_value();
     waiting.more->missed = event.missed;
   }
   return waiting;

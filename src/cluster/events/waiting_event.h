@@ -29,7 +29,6 @@ struct WaitingEvent {
     std::uint64_t missed = 0;
     std::unique_ptr<StateChanged> change;
     bool reliable = false;
-    bool multicast = false;
   };
   swim::IdentityRef who;
   std::unique_ptr<More> more;

@@ -12,7 +12,7 @@
 namespace gossipod::inline v0 {
 
 struct Serf::Query::State {
-  cluster::Mailbox<serf::Reply> replies;
+  cluster::ReplyQueue replies{limits::serf_replies_bytes_max};
   std::weak_ptr<Gossipod::Impl> node;
 };
 
@@ -120,15 +120,15 @@ class Serf::Impl {
     query.state_->node = node_.impl_;
     return [query, name = std::string{name}, payload = std::string{payload}, options](
                serf::Machine& machine, const Done<Query>& done) {
-      const auto state = finally(query.state_, [](Query::State& over) { over.replies.close(); });
-      const auto asked = machine.query(
-          name, payload, options, [state, &machine](std::optional<serf::Reply> reply) {
-            if (!reply) return;
-            const std::size_t bytes = reply->from.size() + reply->payload.size();
-            if (!state->replies.push(*std::move(reply), bytes, limits::serf_replies_bytes_max)) {
-              machine.on_overflow("response");
-            }
-          });
+      const auto state =
+          finally(query.state_, [](Query::State& over) { over.replies.close(/*keep=*/true); });
+      const auto asked = machine.query(name, payload, options,
+                                       [state, &machine](std::optional<serf::Reply> reply) {
+                                         if (!reply) return;
+                                         if (!state->replies.offer(*std::move(reply)))
+                                           machine.on_overflow("response");
+                                         state->replies.serve_waiters();
+                                       });
       done(asked ? Result<Query>{query} : asked.error());
     };
   }
@@ -299,12 +299,11 @@ int Serf::event_descriptor() const {
 
 namespace {
 
-template <class T>
-void tell_next(cluster::Mailbox<T>& mailbox, const std::stop_token& cancel,
-               SerfAsync::Done<T> done) {
+template <class T, class Queue>
+void tell_next(Queue& queue, const std::stop_token& cancel, SerfAsync::Done<T> done) {
   auto pending = std::make_shared<cluster::Pending<T>>(std::move(done));
   pending->cancel_with(cancel, [] {});
-  mailbox.tell_next(std::move(pending));
+  queue.async_pop(std::move(pending));
 }
 
 }  // namespace

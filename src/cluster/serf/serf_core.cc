@@ -11,17 +11,6 @@
 namespace gossipod::cluster {
 namespace {
 
-std::size_t bytes_in(const serf::Event& event) {
-  constexpr std::size_t tag_overhead = 96;
-  std::size_t bytes = event.name.size() + event.payload.size() + event.from.size();
-  for (const std::string& node : event.nodes) bytes += sizeof(std::string) + node.size();
-  for (const serf::Member& member : event.members) {
-    bytes += sizeof member + member.name.size();
-    for (const auto& [key, value] : member.tags) bytes += tag_overhead + key.size() + value.size();
-  }
-  return bytes;
-}
-
 using KeyList = std::vector<std::vector<std::uint8_t>>;  // the primary key first
 
 // Applies an order to a copy of the keyring, and returns whether that changed it. Uses Serf's error
@@ -58,10 +47,7 @@ Result<void> change_keyring(session::Keys& keys, const serf::KeyOrder& order) {
 }  // namespace
 
 SerfCore::SerfCore(serf::Options options, std::shared_ptr<serf::Handler> handler)
-    : options_{std::move(options)},
-      handler_{std::move(handler)},
-      events_{std::make_shared<Mailbox<serf::Event>>()},
-      files_{options_} {}
+    : options_{std::move(options)}, handler_{std::move(handler)}, files_{options_} {}
 
 // --- Startup and shutdown
 
@@ -76,7 +62,9 @@ swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& confi
                            const swim::NodeContext& context, TimePoint now) {
   core_ = &core;
   loop_ = &loop;
-  event_bytes_ = config.event_queue_bytes;
+  clock_ = std::make_shared<LoopClock>(loop.loop());
+  events_ = std::make_shared<SerfQueue>(config.event_queue_bytes, limits::events_merged_above,
+                                        SerfEventPolicy{clock_});
   const StateFiles::Loaded loaded = std::exchange(loaded_, {});
   if (!loaded.warning.empty()) {
     log_file_problem(Fact::Level::warning, options_.snapshot_path, loaded.warning);
@@ -99,7 +87,7 @@ void SerfCore::close() {
   machine_.reset();
   outcomes_.clear();
   key_orders_.clear();
-  events_->close();
+  events_->close(/*keep=*/true);
 }
 
 void SerfCore::finish() {
@@ -170,8 +158,8 @@ std::optional<swim::Event> SerfCore::poll_event() {
   while (auto event = machine_->poll_node_event()) {
     // Without a handler, nobody may ever fetch membership events, which Serf's events duplicate.
     using Kind = swim::Event::Kind;
-    const bool unique = event->kind == Kind::message || event->kind == Kind::isolated ||
-                        event->kind == Kind::reconnected;
+    const bool unique = event->kind == Kind::message || event->kind == Kind::missed ||
+                        event->kind == Kind::isolated || event->kind == Kind::reconnected;
     if (event->operation != 0 || unique || core_->has_handler()) return event;
   }
   return std::nullopt;
@@ -185,45 +173,27 @@ void SerfCore::publish() {
 }
 
 void SerfCore::on_state_changed(const StateChanged& change) {
-  events_->push_state(
-      {.kind = serf::Event::Kind::state_changed, .at = loop_->loop().now(), .state = change});
+  events_->push_state(std::make_unique<serf::Event>(serf::Event{
+      .kind = serf::Event::Kind::state_changed, .at = loop_->loop().now(), .state = change}));
+  events_->serve_waiters();
   if (runner_ != nullptr) runner_->wake();
 }
 
 void SerfCore::deliver_events() {
   files_.append_snapshot(machine_->take_snapshot_lines());
+  clock_->update();
   bool any = false;
   while (auto event = machine_->poll_event()) {
     any = true;
     event->at = loop_->loop().now();
-    // Membership events get a larger limit, so that user events cannot displace them.
-    std::size_t most = event->members.empty() ? event_bytes_ : 2 * event_bytes_;
-    if (event->kind == serf::Event::Kind::name_lost) {
-      most = SIZE_MAX;
-      post([this] { core_->close(); });
+    if (event->kind == serf::Event::Kind::name_lost) post([this] { core_->close(); });
+    if (!events_->push(std::make_unique<serf::Event>(*std::move(event)))) {
+      machine_->on_overflow("event");
     }
-    const std::size_t bytes = bytes_in(*event);
-    const bool is_message = event->members.empty();
-    const std::uint64_t count = event->kind == serf::Event::Kind::missed ? event->missed : 1;
-    if (events_->push(*std::move(event), bytes, most)) continue;
-    machine_->on_overflow("event");
-    if (is_message) report_dropped(count);
+    // After each event, because a callback that asks for the next one would otherwise recurse.
+    events_->serve_waiters();
   }
   if (any && runner_ != nullptr) runner_->wake();
-}
-
-// Consecutive drops share one notice, so the notices are bounded by the events that fit.
-void SerfCore::report_dropped(std::uint64_t count) {
-  const bool merged = events_->amend_last([&](serf::Event& last) {
-    if (last.kind != serf::Event::Kind::missed) return false;
-    last.from.clear();
-    last.missed += count;
-    return true;
-  });
-  if (merged) return;
-  static_cast<void>(
-      events_->push({.kind = serf::Event::Kind::missed, .at = loop_->loop().now(), .missed = count},
-                    0, SIZE_MAX));
 }
 
 // --- Key orders. They run one at a time, and change the file before the keyring, so that a key

@@ -14,7 +14,8 @@
 #include <vector>
 
 #include "cluster/events/handler_runner.h"
-#include "cluster/events/mailbox.h"
+#include "cluster/events/serf_queue.h"
+#include "cluster/loop/loop_clock.h"
 #include "cluster/protocol.h"
 #include "cluster/serf/state_files.h"
 #include "serf/machine.h"
@@ -27,7 +28,7 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
 
   // --- Any thread but the loop's own
   [[nodiscard]] Result<void> load();  // before any other call
-  [[nodiscard]] Mailbox<serf::Event>& events() { return *events_; }
+  [[nodiscard]] SerfQueue& events() { return *events_; }
   [[nodiscard]] bool has_handler() const { return runner_ != nullptr; }
 
   // For a command between event-loop iterations. Null after close().
@@ -64,7 +65,6 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   // Any thread, until finish() returns: runs `task` on the loop, unless the node has closed.
   void post(std::function<void()> task);
   void deliver_events();
-  void report_dropped(std::uint64_t count);
   void take_key_order(serf::KeyOrder order);
   void begin_key_order();
   void end_key_order(const Result<void>& outcome);
@@ -72,9 +72,9 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
 
   const serf::Options options_;
   std::shared_ptr<serf::Handler> handler_;  // until the runner has it
-  const std::shared_ptr<Mailbox<serf::Event>> events_;
+  std::shared_ptr<LoopClock> clock_;
+  std::shared_ptr<SerfQueue> events_;
   std::shared_ptr<SerfHandlerRunner> runner_;
-  std::size_t event_bytes_ = 0;
   NodeCore* core_ = nullptr;
   SharedLoop* loop_ = nullptr;
   std::unique_ptr<serf::Machine> machine_;

@@ -86,7 +86,7 @@ TEST(EventQueue, BoundsMessagesInBytes) {
   EXPECT_FALSE(queue.push(people.message(500)));
   EXPECT_TRUE(queue.push(people.message(900, true)));  // reliable ones have twice the room
   EXPECT_FALSE(queue.push(people.message(900, true)));
-  EXPECT_EQ(queue.size(), 3u);
+  EXPECT_EQ(queue.size(), 6u);  // with a `missed` event for each run of drops
 
   std::size_t empty = 0;  // these take memory too
   EventQueue other{1000};

@@ -1,8 +1,7 @@
-// How EventQueue reports the broadcasts that it has no room for.
+// How EventQueue reports the messages that it has no room for.
 #include <gtest/gtest.h>
 
 #include <cstdint>
-#include <utility>
 #include <vector>
 
 #include "cluster/events/event_queue.h"
@@ -15,12 +14,8 @@ class MissedNotices : public testing::Test {
  protected:
   using Counts = std::vector<std::uint64_t>;
 
-  // The queue has room for one broadcast.
-  bool push_broadcast() {
-    cluster::WaitingEvent event = people.message(100);
-    event.more->multicast = true;
-    return queue.push(std::move(event));
-  }
+  // The queue has room for one message.
+  bool push_message(bool reliable = false) { return queue.push(people.message(100, reliable)); }
   Counts drain() {
     Counts counts;
     while (const auto event = queue.pop()) {
@@ -34,9 +29,9 @@ class MissedNotices : public testing::Test {
 };
 
 TEST_F(MissedNotices, DoNotAccumulateBetweenMembershipEvents) {
-  ASSERT_TRUE(push_broadcast());
+  ASSERT_TRUE(push_message());
   for (int i = 0; i < 10'000; ++i) {
-    ASSERT_FALSE(push_broadcast());
+    ASSERT_FALSE(push_message());
     ASSERT_TRUE(
         queue.push(people.event(i % 2 == 0 ? Event::Kind::suspect : Event::Kind::alive, "a")));
   }
@@ -45,10 +40,17 @@ TEST_F(MissedNotices, DoNotAccumulateBetweenMembershipEvents) {
 
 TEST_F(MissedNotices, ADropAfterTheNoticeWasTakenGetsANewOne) {
   for (int round = 0; round < 2; ++round) {
-    ASSERT_TRUE(push_broadcast());
-    ASSERT_FALSE(push_broadcast());
+    ASSERT_TRUE(push_message());
+    ASSERT_FALSE(push_message());
     EXPECT_EQ(drain(), Counts{1});
   }
+}
+
+TEST_F(MissedNotices, CountDirectAndReliableMessagesToo) {
+  ASSERT_TRUE(push_message());
+  ASSERT_FALSE(push_message(false));
+  ASSERT_FALSE(push_message(true));
+  EXPECT_EQ(drain(), Counts{2});
 }
 
 }  // namespace

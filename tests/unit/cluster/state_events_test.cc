@@ -1,12 +1,13 @@
 // How both event queues merge the state changes of a member.
 #include <gtest/gtest.h>
 
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "base/state_editor.h"
 #include "cluster/events/event_queue.h"
-#include "cluster/events/mailbox.h"
+#include "cluster/events/serf_queue.h"
 #include "unit/cluster/people.h"
 
 namespace gossipod {
@@ -21,8 +22,11 @@ StateChanged change_of(const std::string& member, std::uint64_t before, std::uin
   return {member, at(before), at(after)};
 }
 
-std::string summary_of(const Event& event) {
-  if (event.kind != Event::Kind::state_changed) return to_string(event.kind);
+template <class AnyEvent>
+std::string summary_of(const AnyEvent& event) {
+  if (event.kind != AnyEvent::Kind::state_changed) {
+    return event.kind == typename AnyEvent::Kind{} ? "join" : "dead";
+  }
   const auto version = [](const std::optional<State>& map) {
     return std::to_string(map.value_or(State{}).stamp().version);
   };
@@ -42,18 +46,17 @@ struct PlainQueue {
 };
 
 struct SerfQueue {
+  using Kind = serf::Event::Kind;
   void change(const StateChanged& next) {
-    Event event;
-    event.kind = Event::Kind::state_changed;
-    event.state = next;
-    queue.push_state(event);
+    queue.push_state(
+        std::make_unique<serf::Event>(serf::Event{.kind = Kind::state_changed, .state = next}));
   }
   void membership(Event::Kind kind) {
-    Event event;
-    event.kind = kind;
-    EXPECT_TRUE(queue.push(event, 0, SIZE_MAX));
+    EXPECT_TRUE(queue.push(std::make_unique<serf::Event>(
+        serf::Event{.kind = kind == Event::Kind::join ? Kind::member_join : Kind::member_failed,
+                    .members = {{.name = "a"}}})));
   }
-  cluster::Mailbox<Event> queue;
+  cluster::SerfQueue queue{1};
 };
 
 template <class Queue>

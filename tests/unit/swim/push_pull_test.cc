@@ -179,7 +179,13 @@ TEST(UserMessagesTest, WhatArrivesInOneTurnIsBounded) {
                                  message);
   }
   std::size_t messages = 0;
-  while (const auto event = bench.node.poll_event()) ++messages;
+  std::uint64_t missed = 0;
+  const auto count = [&](const Event& event, std::size_t& delivered) {
+    delivered += event.kind == Event::Kind::message ? 1 : 0;
+    missed += event.missed;
+  };
+  while (const auto event = bench.node.poll_event()) count(*event, messages);
+  EXPECT_EQ(missed, 100 - messages);
   EXPECT_EQ(messages, 2 * limits::undelivered_bytes_max / large.size());  // reliable ones
   EXPECT_EQ(bench.counters[Counter::user_messages_dropped], 100 - messages);
   // Of small ones it is not the bytes that count.
@@ -188,7 +194,8 @@ TEST(UserMessagesTest, WhatArrivesInOneTurnIsBounded) {
                           wire::User{.payload = as_bytes("x")});
   }
   std::size_t more = 0;
-  while (const auto event = bench.node.poll_event()) ++more;
+  while (const auto event = bench.node.poll_event()) count(*event, more);
+  EXPECT_EQ(messages + more + missed, 500'100U);
   EXPECT_LE(more * sizeof(Event), limits::undelivered_bytes_max);
   EXPECT_GT(more, 1000u);
 }

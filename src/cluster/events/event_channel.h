@@ -1,0 +1,346 @@
+// EventChannel: a queue from the protocol to the application, which can poll it, block on it, watch
+// its descriptor or leave a callback. It never blocks the protocol, and its memory is bounded:
+//
+// * Messages are limited in bytes. A `missed` event counts those that do not fit.
+// * Membership events are never dropped. Above `merge_above` they are coalesced per member.
+// * At most one state change waits for each member.
+//
+// The policy describes the queued `Item` and the `Value` that the application gets. It is called
+// with the lock held, except for to_value() of a message, and needs only what the caller uses:
+//
+//   role(item), cost(item)    bytes for a message, otherwise the number of members it is about
+//   to_value(item)            may move from the item
+//   released_on_loop          items refer to members, which only the loop's thread may release
+//   expired(item)             optional: the message must not be handed out any more
+//   Notice, notice_of(item)   for push(): the part of an item that has `from` and `missed`,
+//   make_notice(item, count)    which must keep its address when the item moves
+//   coalesce(items)           for push(): shortens the membership events
+//   change_of(item)           for push_state(): the StateChanged, also at a fixed address
+//
+// Threads: the producer's functions on the loop's, all others on any.
+#pragma once
+
+#include <gossipod/limits.h>
+#include <gossipod/loop.h>
+#include <gossipod/time.h>
+
+#include <algorithm>
+#include <atomic>
+#include <condition_variable>
+#include <cstddef>
+#include <cstdint>
+#include <iterator>
+#include <list>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "cluster/pending.h"
+#include "cluster/state/merge_changes.h"
+#include "runtime/posix/ready_flag.h"
+
+namespace gossipod::cluster {
+
+enum class Role : std::uint8_t {
+  message,
+  reliable_message,  // may use twice the limit
+  notice,            // a `missed` event, with the same limit
+  membership,
+  state,
+};
+
+template <class Policy>
+class EventChannel {
+ public:
+  using Item = typename Policy::Item;
+  using Value = typename Policy::Value;
+
+  explicit EventChannel(std::size_t message_bytes,
+                        std::size_t merge_above = limits::events_merged_above, Policy policy = {})
+      : policy_{std::move(policy)},
+        message_bytes_max_{message_bytes},
+        merge_above_{merge_above},
+        merge_at_{merge_above} {}
+  EventChannel(const EventChannel&) = delete;
+  EventChannel& operator=(const EventChannel&) = delete;
+  ~EventChannel() = default;
+
+  // --- Producer
+
+  // Returns false if a message was dropped.
+  [[nodiscard]] bool push(Item item) {
+    const Lock lock{mutex_};
+    if (closed_) return true;
+    const Role role = Policy::role(item);
+    if (!is_limited(role)) {
+      append(std::move(item));
+      if (members_ > merge_at_) coalesce();
+      return true;
+    }
+    if (has_room(item)) {
+      last_notice_ = role == Role::notice ? &Policy::notice_of(item) : nullptr;
+      append(std::move(item));
+      return true;
+    }
+    // Consecutive drops share one notice, so the notices are bounded by the messages that fit.
+    const std::uint64_t count = role == Role::notice ? Policy::notice_of(item).missed : 1;
+    if (last_notice_ != nullptr) {
+      last_notice_->from = {};
+      last_notice_->missed += count;
+    } else {
+      Policy::make_notice(item, count);
+      last_notice_ = &Policy::notice_of(item);
+      append(std::move(item));
+    }
+    return role == Role::notice;
+  }
+
+  // For messages that have no `missed` event. Returns false if there is no room.
+  [[nodiscard]] bool offer(Item message) {
+    const Lock lock{mutex_};
+    if (closed_) return true;
+    if (!has_room(message)) return false;
+    append(std::move(message));
+    return true;
+  }
+
+  void push_state(Item item) {
+    const Lock lock{mutex_};
+    if (closed_) return;
+    StateChanged& change = Policy::change_of(item);
+    if (const auto found = changes_.find(change.member); found != changes_.end()) {
+      StateChanged* const waiting = found->second;
+      const Merged merged = merge_changes(*waiting, std::move(change), changes_.size());
+      if (merged == Merged::in_place) return;
+      const auto older = std::find_if(items_.rbegin(), items_.rend(), [&](Item& other) {
+        return Policy::role(other) == Role::state && &Policy::change_of(other) == waiting;
+      });
+      discount(*older);
+      change = std::move(*waiting);
+      items_.erase(std::next(older).base());
+      if (merged == Merged::nothing) return show_readiness();
+    }
+    changes_.emplace(change.member, &change);
+    append(std::move(item));
+  }
+
+  // Runs the callbacks of async_pop(). It is separate from pushing, so that the producer decides
+  // when the application's code runs. Takes no lock if there are none.
+  void serve_waiters() {
+    if (has_waiters_) serve(Lock{mutex_});
+  }
+
+  // Releases the items that were taken. Takes no lock if there are none.
+  void reclaim() {
+    if (!taken_any_.load(std::memory_order_relaxed)) return;
+    const Lock lock{mutex_};
+    taken_any_.store(false, std::memory_order_relaxed);
+    if (empty()) return free_all();  // most of a thousand nodes in a process have an empty queue
+    for (; released_ < next_; ++released_) items_[released_] = {};
+  }
+
+  // Ends the input. With `keep`, what is queued can still be read.
+  void close(bool keep = false) {
+    Lock lock{mutex_};
+    closed_ = true;
+    if (!keep) kept_.clear();
+    if (!keep || Policy::released_on_loop) {
+      for (; next_ < items_.size(); ++next_) {
+        discount(items_[next_]);
+        if (keep) kept_.push_back(policy_.to_value(items_[next_]));
+        items_[next_] = {};  // a message may be large
+      }
+      free_all();
+    }
+    show_readiness();
+    arrived_.notify_all();
+    serve(std::move(lock));
+  }
+
+  // --- Consumers
+
+  [[nodiscard]] std::optional<Value> pop() { return take(Lock{mutex_}); }
+
+  // Blocks while another thread runs the loop. Returns nullopt on timeout, or once it is closed.
+  [[nodiscard]] std::optional<Value> pop(Duration longest) {
+    Lock lock{mutex_};
+    if (longest > Duration{0}) {
+      arrived_.wait_for(lock, bounded(longest), [this] { return is_ready(); });
+    }
+    return take(std::move(lock));
+  }
+
+  // The same for any loop: it runs one that is driven by its callers.
+  [[nodiscard]] std::optional<Value> pop(Loop& loop, Duration longest) {
+    if (!loop.turned_by_caller()) return pop(longest);
+    const auto ready = [this] {
+      const Lock lock{mutex_};
+      return is_ready();
+    };
+    if (longest <= Duration{0}) return pop();
+    if (auto value = pop()) return value;
+    if (!ready()) TimeLeft{loop, longest}.turn_until(ready);
+    return pop();
+  }
+
+  // Completes `pending` with the next value, or with `stopped` if it is closed and empty.
+  void async_pop(PendingPointer<Value> pending) {
+    Lock lock{mutex_};
+    std::erase_if(waiters_, [](const auto& waiter) { return waiter->given_up(); });
+    waiters_.push_back(std::move(pending));
+    serve(std::move(lock));
+  }
+
+  // Includes expired messages that no consumer has reached yet.
+  [[nodiscard]] std::size_t size() const {
+    const Lock lock{mutex_};
+    return items_.size() - next_ + kept_.size();
+  }
+
+  // Readable while size() is not 0. It is opened on first use; -1 if descriptors are exhausted.
+  [[nodiscard]] int descriptor() {
+    const Lock lock{mutex_};
+    if (readable_.descriptor() < 0) readable_ = runtime::ReadyFlag::open();
+    skip_expired();
+    return readable_.descriptor();
+  }
+
+ private:
+  using Lock = std::unique_lock<std::mutex>;
+  static constexpr std::size_t idle_capacity_max = 64;
+
+  [[nodiscard]] static bool is_limited(Role role) {
+    return role != Role::membership && role != Role::state;
+  }
+  [[nodiscard]] bool empty() const { return next_ == items_.size() && kept_.empty(); }
+  void show_readiness() { readable_.set(!empty()); }
+  [[nodiscard]] bool is_ready() {
+    skip_expired();
+    return closed_ || !empty();
+  }
+
+  // A single message always fits. Otherwise a large one would be lost each time it is sent.
+  [[nodiscard]] bool has_room(const Item& message) {
+    const std::size_t most = message_bytes_max_ * (Policy::role(message) == Role::message ? 1 : 2);
+    const std::size_t cost = Policy::cost(message);
+    if (message_bytes_ + cost > most) skip_expired();
+    return message_bytes_ == 0 || message_bytes_ + cost <= most;
+  }
+
+  void append(Item item) {
+    if (items_.size() == items_.capacity() && next_ > items_.size() / 2) erase_taken();
+    (is_limited(Policy::role(item)) ? message_bytes_ : members_) += Policy::cost(item);
+    items_.push_back(std::move(item));
+    show_readiness();
+    arrived_.notify_one();
+  }
+
+  // Undoes the accounting for an item that leaves the queue.
+  void discount(Item& item) {
+    const Role role = Policy::role(item);
+    (is_limited(role) ? message_bytes_ : members_) -= Policy::cost(item);
+    if (message_bytes_ == 0) last_notice_ = nullptr;
+    if (members_ == 0) merge_at_ = merge_above_;
+    if constexpr (requires { Policy::change_of(item); }) {
+      if (role == Role::state) changes_.erase(Policy::change_of(item).member);
+    }
+  }
+
+  void coalesce() {
+    erase_taken();
+    policy_.coalesce(items_);
+    members_ = 0;
+    for (const Item& item : items_) {
+      if (!is_limited(Policy::role(item))) members_ += Policy::cost(item);
+    }
+    merge_at_ = std::max(merge_above_, 2 * members_);  // keeps the work per event constant
+    show_readiness();
+  }
+
+  void skip_expired() {
+    if constexpr (requires { policy_.expired(items_.front()); }) {
+      for (; next_ < items_.size() && policy_.expired(items_[next_]); ++next_) {
+        discount(items_[next_]);
+        items_[next_] = {};
+      }
+    }
+    show_readiness();
+  }
+
+  std::optional<Value> take(Lock lock) {
+    skip_expired();
+    if (empty()) return std::nullopt;
+    if (!kept_.empty()) {
+      std::optional<Value> value{std::move(kept_.front())};
+      kept_.pop_front();
+      show_readiness();
+      return value;
+    }
+    Item& item = items_[next_++];
+    discount(item);
+    show_readiness();
+    taken_any_.store(true, std::memory_order_relaxed);
+    const bool is_message = is_limited(Policy::role(item));
+    if (Policy::released_on_loop && !is_message) return policy_.to_value(item);
+    Item taken = std::move(item);
+    if (!Policy::released_on_loop && empty() && items_.capacity() > idle_capacity_max) free_all();
+    if (is_message) lock.unlock();  // it may be large
+    return policy_.to_value(taken);
+  }
+
+  // Dequeues a value only for a waiter that is still pending, and completes it without the lock.
+  void serve(Lock lock) {
+    while (!waiters_.empty() && (closed_ || !empty())) {
+      PendingPointer<Value> waiter = std::move(waiters_.front());
+      waiters_.erase(waiters_.begin());
+      const bool closed = closed_;
+      has_waiters_ = !waiters_.empty();
+      lock.unlock();
+      const bool completed = waiter->complete_if([&]() -> std::optional<Result<Value>> {
+        if (auto value = pop()) return *std::move(value);
+        if (closed) return Error{Errc::stopped, {}, "the node has stopped"};
+        return std::nullopt;
+      });
+      if (completed) waiter = nullptr;
+      lock.lock();
+      if (!completed) waiters_.insert(waiters_.begin(), std::move(waiter));
+    }
+    has_waiters_ = !waiters_.empty();
+  }
+
+  void erase_taken() {
+    items_.erase(items_.begin(), items_.begin() + static_cast<std::ptrdiff_t>(next_));
+    next_ = released_ = 0;
+  }
+
+  // Not shrink_to_fit(), which does nothing where exceptions are not compiled.
+  void free_all() {
+    std::vector<Item>{}.swap(items_);
+    next_ = released_ = 0;
+  }
+
+  [[no_unique_address]] Policy policy_;
+  const std::size_t message_bytes_max_;
+  const std::size_t merge_above_;
+  mutable std::mutex mutex_;
+  std::condition_variable arrived_;
+  std::vector<Item> items_;
+  std::size_t next_ = 0;      // the items before it were taken,
+  std::size_t released_ = 0;  // and those before this one refer to no member any more
+  std::list<Value> kept_;     // replaces items_ after close(), if they are released on the loop
+  std::size_t message_bytes_ = 0;
+  std::size_t members_ = 0;  // the cost of membership and state events
+  std::size_t merge_at_;
+  typename Policy::Notice* last_notice_ = nullptr;     // a queued one that no message follows
+  std::map<std::string_view, StateChanged*> changes_;  // the queued ones, by member
+  std::vector<PendingPointer<Value>> waiters_;
+  runtime::ReadyFlag readable_;
+  std::atomic<bool> has_waiters_{false};
+  std::atomic<bool> taken_any_{false};
+  bool closed_ = false;
+};
+
+}  // namespace gossipod::cluster
