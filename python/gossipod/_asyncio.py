@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import inspect
+from collections import deque
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from types import TracebackType
 from typing import Any, Self
@@ -12,6 +13,7 @@ from gossipod._core import Core, Done, E, leaves_gracefully, listed, stamp_of, s
 from gossipod._library import Data, lib
 from gossipod.errors import Stopped
 from gossipod.options import to_number
+from gossipod.serf import Reply
 from gossipod.state import Stamp, StateBatch
 
 EVENT_BATCH = 64  # yield to other tasks after this many events
@@ -24,6 +26,8 @@ class AsyncCore(Core[E]):
         self._loop: asyncio.AbstractEventLoop | None = None  # the loop of the waiters below
         self._waiting: dict[int, asyncio.Future[Done]] = {}
         self._event_waiter: asyncio.Future[None] | None = None
+        # Where the reply of an operation goes, by tag, even if its caller no longer waits.
+        self._inboxes: dict[int, deque[Reply]] = {}
 
     async def __aenter__(self) -> Self:
         """Starts the node and joins its seeds, if any."""
@@ -150,7 +154,12 @@ class AsyncCore(Core[E]):
                 loop.remove_reader(descriptor)
 
     def _collect_results(self) -> None:
-        for done in self._completed():
+        while fetched := lib.gossipod_next_done(self._started()):
+            done = Done(fetched)
+            lib.gossipod_done_free(fetched)
+            inbox = self._inboxes.pop(done.tag, None)
+            if inbox is not None and done.reply is not None:
+                inbox.append(done.reply)
             waiting = self._waiting.get(done.tag)
             if waiting is not None and not waiting.done():
                 waiting.set_result(done)

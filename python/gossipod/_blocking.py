@@ -1,10 +1,6 @@
 """Waits for a node's operations and events by blocking the calling thread."""
 
 import contextlib
-import math
-import select
-import threading
-import time
 from collections.abc import Callable, Iterable, Iterator
 from types import TracebackType
 from typing import Any, Self
@@ -12,20 +8,17 @@ from typing import Any, Self
 from gossipod import _library
 from gossipod._core import Core, Done, E, leaves_gracefully, listed, stamp_of, state_update
 from gossipod._library import Data, lib
+from gossipod._waiting import Deadline, Results, wait_readable
 from gossipod.errors import Stopped, TimedOut
 from gossipod.options import to_number
 from gossipod.state import Stamp, StateBatch
-
-SLICE = 0.2  # seconds between checks for signals while waiting for events
 
 
 class BlockingCore(Core[E]):
     """The blocking methods that sync.Node and sync.Serf share."""
 
     def _prepare(self) -> None:
-        self._changed = threading.Condition()
-        self._waiting: dict[int, Done | None] = {}
-        self._polling = False
+        self._results = Results()
 
     def __enter__(self) -> Self:
         """Starts the node and joins its seeds, if any."""
@@ -95,62 +88,26 @@ class BlockingCore(Core[E]):
         `timeout` seconds. Events are queued until they are read.
         """
         while True:
-            deadline = _Deadline(timeout)
+            deadline = Deadline(timeout)
             while True:
                 over = self._over()  # checked first, so that no final event is missed
-                if event := self._next_event(round(min(deadline.left(), SLICE) * 1e9)):
+                if event := self._next_event():
                     break
-                if over or deadline.left() <= 0:
+                if over or deadline.passed():
                     return
+                wait_readable(self._event_descriptors(), deadline)
             yield event
 
     def _run(self, timeout: float | None, begin: Callable[..., None], *arguments: Any) -> Done:
         """Starts an operation and waits for its result."""
         node = self._own()
         tag = next(self._tags)
-        with self._changed:
-            self._waiting[tag] = None
         try:
-            begin(node, *arguments, tag)
-            done = self._wait(tag, _Deadline(timeout))
+            done = self._results.run(node, tag, lambda: begin(node, *arguments, tag),
+                                     Deadline(timeout))
             if done is None:
                 raise TimedOut(f"timed out after {timeout} s")
-            return done.checked()
+            return Done(done).checked()
         except BaseException:
             lib.gossipod_cancel(node, tag)  # ignored if it has completed
             raise
-        finally:
-            with self._changed:
-                del self._waiting[tag]
-
-    def _wait(self, tag: int, deadline: "_Deadline") -> Done | None:
-        """One thread polls and hands results to the other waiting threads."""
-        polled = select.poll()
-        polled.register(lib.gossipod_done_descriptor(self._own()), select.POLLIN)
-        while True:
-            with self._changed:
-                done = self._waiting[tag]
-                left = deadline.left()
-                if done is not None or left <= 0:
-                    return done
-                if self._polling:
-                    self._changed.wait(None if left == math.inf else left)
-                    continue
-                self._polling = True
-            try:
-                polled.poll(None if left == math.inf else math.ceil(left * 1000))
-            finally:
-                with self._changed:
-                    self._polling = False
-                    for ended in self._completed():
-                        if ended.tag in self._waiting:
-                            self._waiting[ended.tag] = ended
-                    self._changed.notify_all()
-
-
-class _Deadline:
-    def __init__(self, timeout: float | None) -> None:
-        self._end = math.inf if timeout is None else time.monotonic() + timeout
-
-    def left(self) -> float:
-        return self._end - time.monotonic()

@@ -4,7 +4,6 @@ import asyncio
 import itertools
 import os
 import warnings
-from collections import deque
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, Generic, TypeVar, Unpack
 
@@ -13,7 +12,7 @@ from gossipod._library import Data, Handle, check, ffi, lib
 from gossipod.errors import ConfigError, Error, Stopped
 from gossipod.events import Event
 from gossipod.members import Members
-from gossipod.serf import ClusterKeysFailed, Reply
+from gossipod.serf import ClusterKeysFailed
 from gossipod.state import Stamp, StateBatch, StateSnapshot
 
 DEFAULT_BIND = "127.0.0.1:7946"
@@ -114,8 +113,6 @@ class Core(Generic[E]):
         self._begin_leave = lib.gossipod_begin_leave  # also for the end of a `with` block
         self._process = 0  # PID of the process that started the node
         self._tags = itertools.count(1)
-        # Where the reply of an operation goes, by tag, even if its caller no longer waits.
-        self._inboxes: dict[int, deque[Reply]] = {}
         self._seeds = listed(seeds)
         self.name = name
 
@@ -143,8 +140,8 @@ class Core(Generic[E]):
         """One of them is readable while an event is queued."""
         return [lib.gossipod_event_descriptor(self._own())]
 
-    def _next_event(self, longest: int = 0) -> E | None:
-        """Waits for at most `longest` nanoseconds."""
+    def _next_event(self) -> E | None:
+        """Does not wait."""
         raise NotImplementedError
 
     # --- Lifecycle
@@ -305,25 +302,14 @@ class Core(Generic[E]):
         """True if no more events will arrive."""
         return self._stopped or self._process != os.getpid()
 
-    def _next_plain_event(self, longest: int = 0) -> Event | None:
-        event = lib.gossipod_next_event(self._started(), longest)
+    def _next_plain_event(self) -> Event | None:
+        event = lib.gossipod_next_event(self._started(), 0)
         if not event:
             return None
         try:
             return _event_values.to_event(event)
         finally:
             lib.gossipod_event_free(event)
-
-    def _completed(self) -> list[Done]:
-        """Returns the operations that have completed since the last call."""
-        found = []
-        while done := lib.gossipod_next_done(self._started()):
-            found.append(Done(done))
-            lib.gossipod_done_free(done)
-            inbox = self._inboxes.pop(found[-1].tag, None)
-            if inbox is not None and found[-1].reply is not None:
-                inbox.append(found[-1].reply)
-        return found
 
 
 class NodeCore(Core[Event]):
@@ -368,5 +354,5 @@ class NodeCore(Core[Event]):
     def _launch(self, node: Any, error: Any) -> int:
         return int(lib.gossipod_start(self._config, ffi.NULL, node, error))
 
-    def _next_event(self, longest: int = 0) -> Event | None:
-        return self._next_plain_event(longest)
+    def _next_event(self) -> Event | None:
+        return self._next_plain_event()

@@ -1,13 +1,15 @@
 """The plain node and the Serf member for asyncio."""
 
 import contextlib
+from collections import deque
 from collections.abc import AsyncIterator, Iterable, Mapping
+from typing import Any
 
 from gossipod import _library, _serf_core
 from gossipod._asyncio import AsyncCore
-from gossipod._core import NodeCore
+from gossipod._core import Done, NodeCore
 from gossipod._library import Data, lib
-from gossipod._serf_core import ReplyCursor, SerfCore
+from gossipod._serf_core import SerfCore
 from gossipod.errors import Stopped
 from gossipod.events import Event
 from gossipod.serf import KeyAction, KeyReport, Query, Reply, SerfEvent
@@ -76,7 +78,7 @@ class Serf(AsyncCore[SerfEvent], SerfCore):
         grows with the cluster. `nodes` and `tags` (regular expressions) select the recipients.
         """
         begin = _serf_core.query(name, payload, nodes, tags, acks, relay_factor, timeout)
-        return _Replies(self, ReplyCursor(self, await self._run(begin)))
+        return _Replies(self, await self._run(begin))
 
     async def respond(self, query: Query, payload: Data) -> None:
         """Responds to a query, at most once and before its timeout."""
@@ -92,16 +94,24 @@ class Serf(AsyncCore[SerfEvent], SerfCore):
 class _Replies(AsyncIterator[Reply]):
     """Not a generator, which a timeout or a cancellation would end. Only one task may wait."""
 
-    def __init__(self, node: Serf, cursor: ReplyCursor) -> None:
+    def __init__(self, node: Serf, sent: Done) -> None:
         self._node = node
-        self._cursor = cursor
+        self._query = sent.query
+        self._inbox: deque[Reply] = deque()
+        self._tag = 0  # of the latest fetch
 
     async def __anext__(self) -> Reply:
         with contextlib.suppress(Stopped):
-            if self._cursor.tag in self._node._inboxes:  # it may still deliver a reply
-                await self._node._await_cancelled(self._cursor.tag)
-            if not self._cursor.inbox:
-                await self._node._run(self._cursor.fetch)
-        if not self._cursor.inbox:
+            if self._tag in self._node._inboxes:  # it may still deliver a reply
+                await self._node._await_cancelled(self._tag)
+            if not self._inbox:
+                await self._node._run(self._fetch)
+        if not self._inbox:
             raise StopAsyncIteration
-        return self._cursor.inbox.popleft()
+        return self._inbox.popleft()
+
+    def _fetch(self, node: Any, tag: int) -> None:
+        """Adds the next reply, if any, to the inbox."""
+        self._tag = tag
+        self._node._inboxes[tag] = self._inbox
+        lib.gossipod_begin_query_next(node, self._query, tag)

@@ -5,7 +5,6 @@ functions that prepare the operations that each waits for in its own way.
 import json
 import math
 import os
-import select
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
@@ -22,7 +21,6 @@ from gossipod.serf import (
     KeyReport,
     NameLost,
     Query,
-    Reply,
     SerfEvent,
     SerfMember,
     Status,
@@ -97,14 +95,8 @@ class SerfCore(Core[SerfEvent]):
     def _event_descriptors(self) -> list[int]:
         return [*super()._event_descriptors(), lib.gossipod_serf_event_descriptor(self._own())]
 
-    def _next_event(self, longest: int = 0) -> SerfEvent | None:
+    def _next_event(self) -> SerfEvent | None:
         event = self._queued_event()
-        if event is None and longest > 0 and not self._over():
-            polled = select.poll()
-            for descriptor in self._event_descriptors():
-                polled.register(descriptor, select.POLLIN)
-            polled.poll(math.ceil(longest / 1e6))
-            event = self._queued_event()
         if isinstance(event, NameLost):
             self.stop()
         return event
@@ -124,21 +116,6 @@ class SerfCore(Core[SerfEvent]):
                 plain = self._next_plain_event()
             assert plain is None or isinstance(plain, Message | Missed | Isolated | Reconnected)
             return plain
-
-
-class ReplyCursor:
-    """The replies to one query. The operation `fetch` adds the next one, if any, to `inbox`."""
-
-    def __init__(self, node: SerfCore, sent: Done) -> None:
-        self.inbox: deque[Reply] = deque()
-        self.tag = 0  # of the latest fetch
-        self._inboxes = node._inboxes
-        self._query = sent.query
-
-    def fetch(self, node: Any, tag: int) -> None:
-        self.tag = tag
-        self._inboxes[tag] = self.inbox
-        lib.gossipod_begin_query_next(node, self._query, tag)
 
 
 def _stored_keys(path: str | os.PathLike[str]) -> list[str]:

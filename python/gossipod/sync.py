@@ -3,7 +3,8 @@
     with gossipod.sync.Node("anna", bind="10.0.0.1:7946", seeds=["10.0.0.2"]) as node:
         for event in node.events(): ...
 
-Blocking calls take a `timeout` in seconds and raise `TimedOut`. Ctrl-C interrupts them.
+Blocking calls take a `timeout` in seconds and raise `TimedOut`. Ctrl-C interrupts them, and a
+signal handler may call any method meanwhile.
 """
 
 import contextlib
@@ -11,9 +12,9 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from gossipod import _library, _serf_core
 from gossipod._blocking import BlockingCore
-from gossipod._core import NodeCore
+from gossipod._core import Done, NodeCore
 from gossipod._library import Data, lib
-from gossipod._serf_core import ReplyCursor, SerfCore
+from gossipod._serf_core import SerfCore
 from gossipod.errors import Stopped
 from gossipod.events import Event
 from gossipod.serf import KeyAction, KeyReport, Query, Reply, SerfEvent
@@ -83,7 +84,7 @@ class Serf(BlockingCore[SerfEvent], SerfCore):
         grows with the cluster. `nodes` and `tags` (regular expressions) select the recipients.
         """
         begin = _serf_core.query(name, payload, nodes, tags, acks, relay_factor, timeout)
-        return self._replies(ReplyCursor(self, self._run(None, begin)))
+        return self._replies(self._run(None, begin))
 
     def respond(self, query: Query, payload: Data, timeout: float | None = None) -> None:
         """Responds to a query, at most once and before its timeout."""
@@ -98,7 +99,7 @@ class Serf(BlockingCore[SerfEvent], SerfCore):
         """Runs a keyring operation on all members. Raises ClusterKeysFailed unless all succeed."""
         return _serf_core.report_of(self._run(timeout, _serf_core.cluster_keys(action, key)))
 
-    def _replies(self, cursor: ReplyCursor) -> Iterator[Reply]:
+    def _replies(self, sent: Done) -> Iterator[Reply]:
         with contextlib.suppress(Stopped):
-            while self._run(None, cursor.fetch).reply is not None:
-                yield cursor.inbox.popleft()
+            while reply := self._run(None, lib.gossipod_begin_query_next, sent.query).reply:
+                yield reply
