@@ -246,7 +246,10 @@ GOSSIPOD_EXPORT gossipod_status gossipod_join(gossipod_node* node, const char* c
 // Replaces the seeds that the node uses to rejoin a lost cluster. Does not block.
 GOSSIPOD_EXPORT gossipod_status gossipod_set_seeds(gossipod_node* node, const char* const* seeds,
                                                    size_t count, gossipod_error* error);
-// Leaves the cluster gracefully. Blocks until the leave message has been gossiped. Idempotent.
+// Leaves the cluster gracefully. Succeeds once a member has acknowledged that and all live members
+// have this node's broadcasts, or if no member is left. Otherwise it fails with GOSSIPOD_TIMED_OUT,
+// possibly before `longest`, and the error's detail says what is missing. So does the detail of a
+// cancelled gossipod_begin_leave. Idempotent.
 GOSSIPOD_EXPORT gossipod_status gossipod_leave(gossipod_node* node, int64_t longest,
                                                gossipod_error* error);
 // Removes a member that has failed permanently.
@@ -302,7 +305,7 @@ GOSSIPOD_EXPORT gossipod_status gossipod_send(gossipod_node* node, const char* m
 GOSSIPOD_EXPORT gossipod_status gossipod_send_to(gossipod_node* node, const char* address,
                                                  const void* data, size_t data_size,
                                                  gossipod_error* error);
-// Sends a message over TCP.
+// Sends a message over TCP. GOSSIPOD_BUSY: too many earlier messages are still queued.
 GOSSIPOD_EXPORT gossipod_status gossipod_send_reliable(gossipod_node* node, const char* member,
                                                        size_t size, const void* data,
                                                        size_t data_size, int64_t longest,
@@ -534,7 +537,7 @@ typedef struct gossipod_serf_event {  // allocated by the library
   uint64_t ltime;          // user, query: Lamport time
   uint64_t query;          // query: for gossipod_respond
   gossipod_bytes from;     // query, missed: the sender's name
-  int64_t timeout;         // query: the time to respond, from its arrival
+  int64_t timeout;         // query: the time left to respond; expired queries are skipped
   uint64_t missed;         // missed: the number of messages
   // state_changed; NULL for other kinds
   const gossipod_state_change* state;

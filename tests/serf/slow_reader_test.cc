@@ -90,6 +90,7 @@ TEST_F(SlowReader, NextEventSkipsAnExpiredQuery) {
   EXPECT_EQ(event->name, "lasting");
   EXPECT_LT(event->at, sent + 1s);  // waiting changes neither field
   EXPECT_GT(event->timeout, 59s);
+  EXPECT_EQ(event->remaining, event->at + event->timeout - loop->now());
   EXPECT_FALSE(n(2).next_event());
 }
 

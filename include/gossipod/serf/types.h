@@ -74,6 +74,7 @@ struct Event {
   TimePoint at{};                    // when it was queued, on the clock of Fact::at
   std::uint64_t missed = 0;          // missed: the number of messages
   StateChanged state{};              // state_changed
+  Duration remaining{};              // query: the time left to respond when it was handed out
 };
 // Serf's name for the event kind, such as "member-join" or "user".
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Event::Kind kind);

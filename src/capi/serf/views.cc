@@ -53,7 +53,7 @@ SerfEventView::SerfEventView(const serf::Event& event) : gossipod_serf_event{} {
   ltime = event.ltime;
   query = event.query;
   from = bytes_of(event.from);
-  timeout = event.timeout.count();
+  timeout = event.remaining.count();
   missed = event.missed;
   if (event.kind == SerfKind::state_changed) state = &change_.emplace(event.state);
 }

@@ -73,6 +73,10 @@ serf::Event SerfEventPolicy::to_value(Item& item) {
   for (const serf::Member& member : item->members) {
     set_listed(member.name, item->kind != serf::Event::Kind::member_reap);
   }
+  if (item->kind == serf::Event::Kind::query) {
+    const Duration waited = clock_ != nullptr ? clock_->now() - item->at : Duration{0};
+    item->remaining = std::max(item->timeout - std::max(waited, Duration{0}), Duration{0});
+  }
   return std::move(*item);
 }
 
