@@ -127,7 +127,7 @@ class GOSSIPOD_EXPORT Gossipod {
   // The same to an address, whoever is there: also to one that is no member. invalid_address.
   Result<void> send_to(const Endpoint& to, std::string_view data);
   // By stream; success: the bytes are with the operating system. unknown_member, too_large,
-  // connection_failed, timed_out.
+  // connection_failed, timed_out, busy (too much is queued: limits::reliable_queue_bytes_max).
   Result<void> send_reliable(std::string_view member, std::string_view data, Duration longest);
   // Sends to all other members. Each connected member of this release delivers it exactly once;
   // for others it is best effort (docs/delivery.md). Errors: too_large (it does not fit a packet),

@@ -150,8 +150,12 @@ inline constexpr std::size_t answers_per_packet_max = 8;
 inline constexpr std::size_t relays_max = 4096;
 // pings: indirect pings in flight per requesting IP address. If exceeded: `drop_source_relays`.
 inline constexpr std::size_t relays_per_source_max = 1024;
-// bytes: outgoing user messages in the queue. If exceeded: `too_large` or `drop_overload`.
+// bytes: queued user datagrams; also queued broadcasts, and the reliable messages to one member. If
+// exceeded: `busy` or `drop_overload`.
 inline constexpr std::size_t user_queue_bytes_max = 64 << 20;
+// bytes: queued reliable messages to all members. A member's backlog may grow only while three
+// times its size is free, so four stalled members leave room for any message. If exceeded: `busy`.
+inline constexpr std::size_t reliable_queue_bytes_max = 256 << 20;
 // broadcasts: in the gossip queue, of any size; relayed ones may use half. If exceeded: members
 // without multicast do not get them, `drop_overload`; `busy` if `eager_gossip` is off.
 inline constexpr std::size_t user_broadcasts_max = 16'384;

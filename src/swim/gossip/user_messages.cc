@@ -28,20 +28,21 @@ void UserMessages::send_reliable(TimePoint now, OperationId operation, const Pee
     return refuse(operation, payload.size(), limits::user_message_max);
   }
   constexpr std::size_t header_bytes_max = 32;
+  if (auto room = exchanges_.check_room(to.endpoint, header_bytes_max + payload.size()); !room) {
+    return context_.done(operation, room.error());
+  }
   LargeBytes message = exchanges_.buffer(header_bytes_max + payload.size());
   wire::Writer writer{message};
   wire::encode(writer, wire::UserHeader{.length = static_cast<std::int64_t>(payload.size())});
   writer.raw(payload);
   message.resize(writer.size());
-  const bool queued =
-      exchanges_.send_user(now, {.kind = Exchange::Kind::user,
-                                 .stream = {},
-                                 .to = to.endpoint,
-                                 .peer = known(to),
-                                 .operation = operation,
-                                 .sequence = {},
-                                 .message = std::make_shared<LargeBytes>(std::move(message))});
-  if (!queued) refuse(operation, payload.size(), limits::user_queue_bytes_max);
+  exchanges_.send_user(now, {.kind = Exchange::Kind::user,
+                             .stream = {},
+                             .to = to.endpoint,
+                             .peer = known(to),
+                             .operation = operation,
+                             .sequence = {},
+                             .message = std::make_shared<LargeBytes>(std::move(message))});
 }
 
 IdentityRef UserMessages::known(const Peer& peer) const {

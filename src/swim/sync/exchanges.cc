@@ -3,8 +3,15 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
+#include <string>
 
 namespace gossipod::swim {
+namespace {
+
+// An empty message takes memory too.
+std::size_t cost(std::size_t size) { return sizeof(Exchange) + size; }
+
+}  // namespace
 
 StreamId Exchanges::open(TimePoint deadline, Exchange exchange) {
   exchange.stream = StreamId{next_stream_++ & ~StreamId::incoming_bit};
@@ -34,19 +41,47 @@ LargeBytes Exchanges::buffer(std::size_t size) {
   return bytes;
 }
 
-bool Exchanges::send_user(TimePoint now, Exchange exchange) {
-  const std::size_t bytes = exchange.message->size();
-  if (user_bytes_ + bytes > limits::user_queue_bytes_max) return false;
-  user_bytes_ += bytes;
-  const bool busy = std::ranges::any_of(running_, [&](const Exchange& other) {
-    return other.kind == Exchange::Kind::user && other.to == exchange.to;
-  });
-  if (busy) {
-    waiting_.push_back(std::move(exchange));
-  } else {
-    open(now + context_.config.stream_timeout, std::move(exchange));
+Result<void> Exchanges::check_room(const Endpoint& to, std::size_t size) const {
+  const auto found = backlogs_.find(to);
+  const std::size_t own = found == backlogs_.end() ? 0 : found->second.bytes;
+  // The more a peer holds, the more it must leave free for the others.
+  const std::size_t reserve = 3 * own;
+  if (own + cost(size) <= limits::user_queue_bytes_max &&
+      user_bytes_ + cost(size) + reserve <= limits::reliable_queue_bytes_max) {
+    return {};
   }
-  return true;
+  return Error{Errc::busy,
+               {},
+               "the queue of reliable messages is full: " + std::to_string(own) +
+                   " bytes wait for this member and " + std::to_string(user_bytes_ - own) +
+                   " for others"};
+}
+
+void Exchanges::send_user(TimePoint now, Exchange exchange) {
+  const auto [at, idle] = backlogs_.try_emplace(exchange.to);
+  Backlog& backlog = at->second;
+  backlog.bytes += cost(exchange.message->size());
+  user_bytes_ += cost(exchange.message->size());
+  if (idle) {
+    open(now + context_.config.stream_timeout, std::move(exchange));
+  } else {
+    backlog.waiting.push_back(std::move(exchange));
+  }
+}
+
+void Exchanges::fail_waiting(const Exchange& failed, const Error& why) {
+  Backlog& backlog = backlogs_[failed.to];
+  backlog.waiting.remove_if([&](const Exchange& next) {
+    if (!next.peer || next.peer->name() != failed.peer->name()) return false;
+    release(backlog, next);
+    context_.done(next.operation, why);
+    return true;
+  });
+}
+
+void Exchanges::release(Backlog& backlog, const Exchange& exchange) {
+  backlog.bytes -= cost(exchange.message->size());
+  user_bytes_ -= cost(exchange.message->size());
 }
 
 Exchange* Exchanges::find(StreamId stream) {
@@ -60,14 +95,16 @@ void Exchanges::end(TimePoint now, StreamId stream) {
   const Exchange over = std::move(*found);
   running_.erase(found);
   if (over.kind != Exchange::Kind::user) return;
-  user_bytes_ -= over.message->size();
+  Backlog& backlog = backlogs_[over.to];
+  release(backlog, over);
   // After a failure, the link may still be reading it.
   if (over.message.use_count() == 1) spares_.keep(now, std::move(*over.message));
-  const auto next = std::ranges::find(waiting_, over.to, &Exchange::to);
-  if (next == waiting_.end()) return;
-  Exchange turn = std::move(*next);
-  waiting_.erase(next);
-  open(now + context_.config.stream_timeout, std::move(turn));
+  if (backlog.waiting.empty()) {
+    backlogs_.erase(over.to);
+    return;
+  }
+  open(now + context_.config.stream_timeout, std::move(backlog.waiting.front()));
+  backlog.waiting.pop_front();
 }
 
 void Exchanges::write(StreamId stream, SharedBytes bytes) {

@@ -1,13 +1,16 @@
 // Exchanges: the streams we opened, and what each is for: comparing everything, a user's message,
 // or a ping whose datagram went unanswered. One stream serves one exchange.
 //
-// Reliable messages to one peer go out one after another, in the order in which they were sent.
-// Threads: none.
+// Reliable messages to one peer go out one after another, in the order in which they were sent. So
+// a stalled peer takes one connection, and its backlog takes only a share of the memory. Threads:
+// none.
 #pragma once
 
 #include <gossipod/swim/types.h>
 
 #include <cstddef>
+#include <list>
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -54,8 +57,11 @@ class Exchanges {
                 Exchange::Asks asks);
   // A buffer of that size for a user message, with unspecified contents.
   [[nodiscard]] LargeBytes buffer(std::size_t size);
-  // False: too much is waiting already.
-  bool send_user(TimePoint now, Exchange exchange);
+  // Fails with `busy` unless a user message of that size may be queued.
+  [[nodiscard]] Result<void> check_room(const Endpoint& to, std::size_t size) const;
+  void send_user(TimePoint now, Exchange exchange);
+  // Fails the user messages to the same member that wait behind `failed`.
+  void fail_waiting(const Exchange& failed, const Error& why);
   [[nodiscard]] Exchange* find(StreamId stream);
   // It is over; the next message to the same peer may go.
   void end(TimePoint now, StreamId stream);
@@ -75,12 +81,19 @@ class Exchanges {
     StreamOrder order;
     IdentityRef peer;  // whose name the order borrows
   };
+  // The user messages to one peer. It exists while one of them is running.
+  struct Backlog {
+    std::list<Exchange> waiting;
+    std::size_t bytes = 0;  // includes the running one
+  };
+  void release(Backlog& backlog, const Exchange& exchange);
+
   Context& context_;
   Fifo<Ordered, 0> orders_;
   Ordered polled_;
   std::vector<Exchange> running_;
-  std::vector<Exchange> waiting_;  // user messages behind others to the same peer
-  std::size_t user_bytes_ = 0;     // of both
+  std::map<Endpoint, Backlog> backlogs_;
+  std::size_t user_bytes_ = 0;  // of all backlogs
   SpareBuffers spares_;
   std::uint32_t next_stream_ = 0;
 };

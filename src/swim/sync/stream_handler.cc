@@ -214,6 +214,11 @@ void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* wh
   }
   if (exchange.kind == Exchange::Kind::push_pull) seeds_.on_end(now, exchange.to, why == nullptr);
   context_.done(exchange.operation, why == nullptr ? std::nullopt : std::optional{*why});
+  if (exchange.kind == Exchange::Kind::user && why != nullptr && exchange.peer) {
+    // The backlog of a dead member would hold its memory for one timeout per message.
+    const auto member = table_.find(exchange.peer->name());
+    if (!member || is_gone(table_[*member].state)) exchanges_.fail_waiting(exchange, *why);
+  }
   if (!is_ping) return exchanges_.end(now, exchange.stream);
   const Exchange over = exchange;  // whoever hears of it may begin another
   exchanges_.end(now, over.stream);
