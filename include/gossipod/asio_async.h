@@ -179,7 +179,7 @@ class AsioGossipod {
     // The time was over, nobody cancelled.
     static void say_late(Result<T>& result) {
       if (!result && result.error().code == Errc::cancelled) {
-        result = Error{Errc::timed_out, result.error().field, "the operation may still complete"};
+        result = Error{Errc::timed_out, result.error().field, result.error().detail};
       }
       if constexpr (std::is_same_v<T, JoinReport>) {
         if (!result) return;

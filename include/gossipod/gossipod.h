@@ -90,8 +90,9 @@ class GOSSIPOD_EXPORT Gossipod {
   // the others count all the same.
   Result<void> set_seeds(std::span<const std::string> seeds);
 
-  // Says goodbye and waits until the word is out, or nobody is left to hear it. The node keeps
-  // answering until it is stopped, and cannot join again. Safe to call twice.
+  // Leaves gracefully. Succeeds once a member has acknowledged that and all live members have this
+  // node's broadcasts, or if no member is left. timed_out: the detail says what is missing. The
+  // node keeps answering until it is stopped, and cannot join again. Safe to call twice.
   Result<void> leave(Duration longest);
 
   // The same, but what the others hear is that we are dead, at once: for who watches over a service
@@ -136,7 +137,7 @@ class GOSSIPOD_EXPORT Gossipod {
   Result<void> broadcast(std::string_view data);
   // The same, but waits up to `longest` for capacity. After `busy` the message is never sent.
   Result<void> broadcast_within(std::string_view data, Duration longest);
-  // Changes our metadata, at most limits::metadata_bytes_max, and waits as leave() does.
+  // Changes our metadata, at most limits::metadata_bytes_max, and waits until it is gossiped.
   Result<void> set_metadata(std::string_view metadata, Duration longest);
   // Round trip to a member, directly. unknown_member, timed_out.
   Result<Duration> ping(std::string_view member);

@@ -192,8 +192,8 @@ inline constexpr std::size_t multicast_window_bytes = 8 << 20;
 // seconds: time without progress for which a member can make a sender `busy`. If exceeded: its
 // messages are dropped when the space is needed, and it gets a `missed` event.
 inline constexpr std::size_t multicast_stall_seconds = 5;
-// seconds: retention of a message for a member that is unresponsive or dead. If exceeded: the
-// member gets a `missed` event when it returns.
+// seconds: outage from which an unresponsive or dead member catches up; messages are kept 10 s
+// longer. If exceeded: the member gets a `missed` event when it returns.
 inline constexpr std::size_t multicast_retention_seconds = 30;
 // messages: in flight from one sender to one member. If exceeded: the rest wait.
 inline constexpr std::size_t multicast_reorder_max = 16'384;

@@ -83,8 +83,8 @@ class GOSSIPOD_EXPORT Serf {
                           serf::Replay replay = serf::Replay::no);
   Result<JoinReport> join(std::span<const std::string> seeds, const JoinOptions& options,
                           serf::Replay replay = serf::Replay::no);
-  // Leaves gracefully, so that other members report a leave and not a failure. Takes at most twice
-  // Options::broadcast_timeout plus Options::leave_propagate_delay. Safe to call twice.
+  // Leaves gracefully, so that other members report a leave and not a failure. Like
+  // Gossipod::leave, and adds Options::leave_propagate_delay to a success.
   Result<void> leave(Duration longest);
   // The same, but the snapshot keeps its members, so that the next start rejoins them.
   Result<void> leave_for_restart(Duration longest);

@@ -18,7 +18,7 @@ void Async::join(const Gossipod& node, std::span<const std::string> seeds,
 }
 
 void Async::leave(const Gossipod& node, std::stop_token cancel, Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::leave);
+  node.impl_->call(cancel, std::move(done), &NodeCore::leave, false);
 }
 
 void Async::send(const Gossipod& node, std::string_view member, std::string_view data,

@@ -187,7 +187,9 @@ std::vector<cluster::Seed> Gossipod::Impl::parse(std::span<const std::string> se
   return parsed;
 }
 
-Result<void> Gossipod::leave(Duration longest) { return impl_->call(longest, &NodeCore::leave); }
+Result<void> Gossipod::leave(Duration longest) {
+  return impl_->call(longest, &NodeCore::leave, false);
+}
 
 Result<void> Gossipod::fail(std::string_view by, Duration longest) {
   return impl_->call(longest, &NodeCore::fail, std::string{by});

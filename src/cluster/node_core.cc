@@ -246,14 +246,25 @@ Result<void> NodeCore::check_message(std::string_view data) const {
   return open_layer() != nullptr ? layer_->check_message(data) : Result<void>{};
 }
 
-void NodeCore::leave(const PendingPointer<void>& pending) {
+void NodeCore::leave(const PendingPointer<void>& pending, bool for_restart) {
   sources_.clear();
-  if (Layer* const layer = open_layer()) return layer->leave(pending);
+  leaves_.push_back(pending);
+  if (Layer* const layer = open_layer()) return layer->leave(pending, for_restart);
   operate(outcome_to(pending), &swim::Node::leave);
 }
 
 void NodeCore::fail(const PendingPointer<void>& pending, const std::string& by) {
+  leaves_.push_back(pending);
   operate(outcome_to(pending), &swim::Node::fail, by);
+}
+
+// The caller's timeout can end a leave at any time, and its error must give the reason.
+void NodeCore::explain_leaves() {
+  std::erase_if(leaves_, [](const auto& pending) { return pending->over(); });
+  const std::string_view obstacle = machine().leave_obstacle();
+  for (const auto& pending : leaves_) {
+    pending->explain(obstacle.empty() ? "the leave is still being gossiped" : obstacle);
+  }
 }
 
 void NodeCore::set_metadata(const PendingPointer<void>& pending, const std::string& metadata) {
@@ -567,6 +578,7 @@ void NodeCore::publish(TimePoint now) {
   }
   if (arrived && runner_ != nullptr) runner_->wake();
   if (arrived) events_->serve_waiters();
+  if (!leaves_.empty()) explain_leaves();
   follow_wall_clock(now);
   if (address_) {
     const Counters& counters = published_.counters();

@@ -65,7 +65,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   // --- Commands of the application, for Gossipod::Impl to start; join/join.h is one more. Closed,
   // they end with `stopped`
   void join(const std::shared_ptr<Join>& request, bool replay = false);
-  void leave(const PendingPointer<void>& pending);
+  void leave(const PendingPointer<void>& pending, bool for_restart);  // see Serf
   void fail(const PendingPointer<void>& pending, const std::string& by);
   void set_metadata(const PendingPointer<void>& pending, const std::string& metadata);
   void send(const PendingPointer<void>& pending, const std::string& member, const std::string& data,
@@ -171,6 +171,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   bool queue_state_events();  // returns false if there are none
   void complete_state_writes();
   void end_operation(const swim::Event& event);
+  void explain_leaves();
   void retry_sends_later();
   Result<void> add_to_custom_queue(const std::string& data);
   void notice_serf(TimePoint now, const swim::Identity& member);
@@ -210,6 +211,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   std::map<swim::OperationId, Operation> operations_;
   swim::OperationId last_operation_ = 0;
   std::vector<Watch> watches_;
+  std::vector<PendingPointer<void>> leaves_;
   std::unique_ptr<CapacityQueue> waiting_sends_;           // null unless a retry is scheduled
   std::multimap<TimePoint, std::function<void()>> calls_;  // see call_in()
   std::optional<runtime::Alarm> next_call_;

@@ -17,6 +17,8 @@
 #include <mutex>
 #include <optional>
 #include <stop_token>
+#include <string>
+#include <string_view>
 #include <utility>
 
 namespace gossipod::cluster {
@@ -86,6 +88,11 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
     }
     return true;
   }
+  // Sets the error's detail in case the command ends early.
+  void explain(std::string_view why) {
+    const std::lock_guard lock{mutex_};
+    explanation_ = why;
+  }
   // Completes the command early with timed_out, cancelled or stopped.
   void give_up(Errc reason) {
     complete_if([&] {
@@ -121,7 +128,8 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
  protected:
   // The result of a command that ends early. Called with the lock held.
   [[nodiscard]] virtual Result<T> unfinished(Errc reason) {
-    return Error{reason, {}, "the operation may still complete"};
+    return Error{
+        reason, {}, explanation_.empty() ? "the operation may still complete" : explanation_};
   }
 
  private:
@@ -135,6 +143,7 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
   std::condition_variable completed_;
   Done done_;                        // empty if the caller uses wait()
   std::optional<Result<T>> result_;  // for wait()
+  std::string explanation_;
   std::atomic<Errc> given_up_{Errc{}};
   bool over_ = false;
   // Not accessed again until destruction: it may run during its construction, on any thread.

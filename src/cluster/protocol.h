@@ -33,6 +33,8 @@ class Layer {
   // Consumes the node's events and runs due work. `answered` is true right after a response on an
   // outgoing stream.
   virtual void settle(TimePoint now, bool answered) = 0;
+  // Called before the node may ask the layer for messages, whose ages depend on the time.
+  virtual void set_time(TimePoint now) = 0;
   [[nodiscard]] virtual TimePoint next_deadline() const = 0;
   // Returns the node's events that the layer passes through.
   virtual std::optional<swim::Event> poll_event() = 0;
@@ -46,7 +48,7 @@ class Layer {
   // --- Commands of the node that the layer must take part in. Only before close().
   // The join counts as in progress while `running` returns true.
   virtual Result<void> begin_join(bool replay, std::function<bool()> running) = 0;
-  virtual void leave(const PendingPointer<void>& pending) = 0;
+  virtual void leave(const PendingPointer<void>& pending, bool for_restart) = 0;
   virtual void remove(const PendingPointer<void>& pending, const std::string& member) = 0;
   // Persists the keyring after a local change.
   virtual void store_keys(const PendingPointer<void>& pending) = 0;
@@ -69,7 +71,10 @@ class Protocol {
   void on_message(TimePoint now, const Arrival& arrival, const wire::Message& message) {
     node_.on_message(now, arrival, message);
   }
-  void on_stream_opened(TimePoint now, StreamId stream) { node_.on_stream_opened(now, stream); }
+  void on_stream_opened(TimePoint now, StreamId stream) {
+    set_time(now);
+    node_.on_stream_opened(now, stream);
+  }
   void on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,
                          const wire::StreamMessage& message) {
     settle(now);
@@ -84,6 +89,7 @@ class Protocol {
   void on_deadline(TimePoint now) { node_.on_deadline(now); }
 
   std::optional<swim::Transmit> poll_transmit(TimePoint now, MutableBytes out) {
+    set_time(now);
     auto transmit = node_.poll_transmit(now, out);
     if (transmit || layer_ == nullptr) return transmit;
     settle(now);  // deferred until here, so that it does not delay acks
@@ -96,6 +102,9 @@ class Protocol {
   }
 
  private:
+  void set_time(TimePoint now) {
+    if (layer_ != nullptr) layer_->set_time(now);
+  }
   void settle(TimePoint now, bool answered = false) {
     if (layer_ != nullptr) layer_->settle(now, answered);
   }

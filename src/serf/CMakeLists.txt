@@ -6,9 +6,9 @@ gossipod_layer(serf
   USES base wire swim
   LINKS ${re2}
   SOURCES
-    broadcast_queue.cc coalescer.cc context.cc gossip_fallback.cc history.cc key_manager.cc
-    machine.cc messages.cc name_vote.cc pattern.cc queries.cc rejoin.cc roster.cc snapshot.cc
-    types.cc user_events.cc vivaldi.cc)
+    broadcast_queue.cc coalescer.cc context.cc cutoff.cc gossip_fallback.cc history.cc
+    key_manager.cc machine.cc message_age.cc messages.cc name_vote.cc pattern.cc queries.cc
+    rejoin.cc roster.cc snapshot.cc types.cc user_events.cc vivaldi.cc)
 if(GOSSIPOD_WITH_RE2)
   target_compile_definitions(gossipod_serf_objects PRIVATE GOSSIPOD_WITH_RE2)
 endif()

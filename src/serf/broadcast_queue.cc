@@ -8,10 +8,11 @@
 
 namespace gossipod::serf {
 
-bool BroadcastQueue::add(std::string message, std::function<void()> on_sent, TimePoint deadline) {
+bool BroadcastQueue::add(std::string message, std::function<void()> on_sent, TimePoint deadline,
+                         std::optional<Sending> sending) {
   const bool full = size() >= limits::serf_queue_max;
   shrink_to(limits::serf_queue_max - 1);
-  waiting_[{0, ++added_}] = {std::move(message), std::move(on_sent), deadline};
+  waiting_[{0, ++added_}] = {std::move(message), std::move(on_sent), deadline, sending};
   first_deadline_ = std::min(first_deadline_, deadline);
   return !full;
 }
@@ -35,18 +36,21 @@ void BroadcastQueue::begin_packet() {
   wipe(current_);  // it may be a query that carries a key
 }
 
-Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare) {
+Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare, TimePoint now,
+                           const Endpoint& self) {
   while (!is_short() && !waiting_.empty() && waiting_.rbegin()->first.first >= limit) {
     waiting_.erase(std::prev(waiting_.end()));
   }
   auto at = waiting_.begin();
   for (std::size_t seen = 0; at != waiting_.end() && seen < scan_max; ++at, ++seen) {
     if (at->first.first >= limit && !spare) break;
-    if (at->second.message.size() > room) continue;
+    if (at->second.message.size() + (at->second.sending ? AgeTrailer::bytes_max : 0) > room)
+      continue;
     auto taken = waiting_.extract(at);
     Item& item = taken.mapped();
     wipe(current_);
     current_ = item.message;
+    if (item.sending) append_age(current_, now, *item.sending, self);
     const std::uint32_t transmits = ++taken.key().first;
     if (transmits >= limit && item.on_sent) std::exchange(item.on_sent, nullptr)();
     if (transmits < limit + (is_short() ? extra_transmits : 0)) in_packet_.insert(std::move(taken));

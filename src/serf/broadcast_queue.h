@@ -8,8 +8,11 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
+
+#include "serf/message_age.h"
 
 namespace gossipod::serf {
 
@@ -17,7 +20,8 @@ class BroadcastQueue {
  public:
   // next() calls `on_sent` at the `limit`th transmission. Returns false if the queue was full and
   // the most transmitted message was evicted.
-  bool add(std::string message, std::function<void()> on_sent = {}, TimePoint deadline = never);
+  bool add(std::string message, std::function<void()> on_sent = {}, TimePoint deadline = never,
+           std::optional<Sending> sending = {});
   // Removes the messages whose deadline has passed.
   void expire(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const { return first_deadline_; }
@@ -26,8 +30,10 @@ class BroadcastQueue {
 
   void begin_packet();
   // Returns a message that fits and is not yet in this packet, or nil. Valid until the next call.
-  // With `spare` (the room is otherwise unused), messages past `limit` also qualify.
-  [[nodiscard]] Bytes next(std::size_t room, std::uint32_t limit, bool spare);
+  // With `spare` (the room is otherwise unused), messages past `limit` also qualify. One whose
+  // sending is known gets its age at `now`, written by `self`.
+  [[nodiscard]] Bytes next(std::size_t room, std::uint32_t limit, bool spare, TimePoint now = {},
+                           const Endpoint& self = {});
 
   [[nodiscard]] std::size_t size() const { return waiting_.size() + in_packet_.size(); }
   // True if the queue is short enough that packets have spare room.
@@ -44,6 +50,7 @@ class BroadcastQueue {
     std::string message;
     std::function<void()> on_sent;
     TimePoint deadline;
+    std::optional<Sending> sending;
   };
   using Items = std::map<std::pair<std::uint32_t, std::uint64_t>, Item>;  // by transmits, age
 

@@ -32,7 +32,7 @@ template <class M>
 [[nodiscard]] std::string encode(const M& message) {
   return wire::write_string([&](wire::Writer& out) {
     wire::write_value<dialect>(out.byte(M::type), content_of(message));
-    if constexpr (std::same_as<M, Relay>) out.raw(message.rest);
+    if constexpr (requires { message.rest; }) out.raw(message.rest);
   });
 }
 
@@ -44,7 +44,7 @@ template <class M>
   wire::Reader in{bytes.subspan(1)};
   wire::Decoder<dialect>{in}.read(content_of(message));
   if (!in.ok()) return std::nullopt;
-  if constexpr (std::same_as<M, Relay>) message.rest = bytes.subspan(1 + in.consumed());
+  if constexpr (requires { message.rest; }) message.rest = bytes.subspan(1 + in.consumed());
   return message;
 }
 

@@ -67,16 +67,25 @@ bool Context::on_outcome(const swim::Event& event) {
   return true;
 }
 
-void Context::enqueue(BroadcastQueue& queue, Bytes message, Done done, TimePoint deadline) {
+void Context::enqueue(BroadcastQueue& queue, Bytes message, Done done, TimePoint deadline,
+                      std::optional<Sending> sending) {
   if (message.size() > message_bytes_max) return;  // it would never fit in a packet
+  if (!fits_with_age(message)) sending.reset();
   std::function<void()> on_sent;
   if (done) {  // deferred, because next() runs while the node writes a packet
     on_sent = [this, done = std::move(done)] { call_in({}, [done] { done({}); }); };
   }
-  if (!queue.add(std::string{as_text(message)}, std::move(on_sent), deadline)) {
+  if (!queue.add(std::string{as_text(message)}, std::move(on_sent), deadline, sending)) {
     drop("gossip", "the broadcast queue is full");
   }
   has_new_broadcast = has_new_broadcast || queue.is_short();
+}
+
+void Context::forward(BroadcastQueue& queue, Bytes message, Bytes rest, const Copy& copy,
+                      TimePoint deadline) {
+  const auto sending = copy.sending();
+  enqueue(queue, sending ? message.first(message.size() - rest.size()) : message, {}, deadline,
+          sending);
 }
 
 void Context::originate(BroadcastQueue& queue, const std::string& message, Done done,
@@ -94,7 +103,7 @@ void Context::originate(BroadcastQueue& queue, const std::string& message, Done 
 Result<void> Context::multicast(BroadcastQueue& queue, const std::string& message,
                                 TimePoint deadline) {
   if (!node.uses_multicast()) {
-    enqueue(queue, as_bytes(message), {}, deadline);
+    enqueue(queue, as_bytes(message), {}, deadline, Sending{now});
     return {};
   }
   // An occasional message is gossiped too, which masks a lost packet without a timeout.

@@ -14,6 +14,7 @@
 #include "base/rng.h"
 #include "serf/broadcast_queue.h"
 #include "serf/coalescer.h"
+#include "serf/copy.h"
 #include "serf/snapshot.h"
 
 namespace gossipod::serf {
@@ -40,7 +41,14 @@ class Context {
   bool on_outcome(const swim::Event& event);
 
   // --- Gossip
-  void enqueue(BroadcastQueue& queue, Bytes message, Done done = {}, TimePoint deadline = never);
+  void enqueue(BroadcastQueue& queue, Bytes message, Done done = {}, TimePoint deadline = never,
+               std::optional<Sending> sending = {});
+  // Gossips a received message. `rest` is the part that follows its map.
+  void forward(BroadcastQueue& queue, Bytes message, Bytes rest, const Copy& copy,
+               TimePoint deadline = never);
+  [[nodiscard]] bool fits_with_age(Bytes message) const {
+    return message.size() + AgeTrailer::bytes_max <= message_bytes_max;
+  }
   // Gossips a local message. Small clusters also get it directly, so that no member misses it.
   void originate(BroadcastQueue& queue, const std::string& message, Done done = {},
                  TimePoint deadline = never);

@@ -11,14 +11,16 @@ bool GossipFallback::sends_directly() const {
          context_.live_members() <= limits::serf_told_directly_max;
 }
 
-void GossipFallback::add(Bytes message, LamportTime ltime, TimePoint deadline) {
+void GossipFallback::add(const swim::GossipCopy& copy, LamportTime ltime) {
+  const Bytes message = copy.payload;
+  const Sending sending{.at = copy.accepted, .by_multicast = true};
   if (message.size() > context_.message_bytes_max) return;  // only a push-pull can carry it
-  context_.enqueue(queue_, message, {}, deadline);
+  context_.enqueue(queue_, message, {}, copy.deadline, sending);
   // Gossip is slower than the direct path, and more messages would be too old when they are sent.
   if (sends_directly() || !reachable_) queue_.shrink_to(limits::serf_history);
   if (!sends_directly()) return;
   if (waiting_.size() >= limits::serf_history) waiting_.pop_front();
-  waiting_.push_back({std::string{as_text(message)}, ltime, deadline});
+  waiting_.push_back({std::string{as_text(message)}, ltime, copy.deadline, sending});
 }
 
 void GossipFallback::flush() {
@@ -30,9 +32,12 @@ void GossipFallback::flush() {
   for (; !waiting_.empty(); waiting_.pop_front()) {
     if (waiting_.front().deadline <= context_.now) continue;
     if (!rate_.take(context_.now)) return;
+    std::string& message = waiting_.front().message;
+    if (context_.fits_with_age(as_bytes(message))) {
+      append_age(message, context_.now, waiting_.front().sending, context_.endpoint());
+    }
     for (const swim::Identity* member : members) {
-      context_.node.send(context_.now, 0, {member->endpoint(), member->name()},
-                         as_bytes(waiting_.front().message));
+      context_.node.send(context_.now, 0, {member->endpoint(), member->name()}, as_bytes(message));
     }
   }
 }

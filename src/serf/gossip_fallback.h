@@ -19,7 +19,7 @@ class GossipFallback {
  public:
   GossipFallback(Context& context, BroadcastQueue& queue) : context_{context}, queue_{queue} {}
 
-  void add(Bytes message, LamportTime ltime, TimePoint deadline);
+  void add(const swim::GossipCopy& copy, LamportTime ltime);
   // Sends what the rate limit allows.
   void flush();
   [[nodiscard]] TimePoint next_deadline() const;
@@ -37,6 +37,7 @@ class GossipFallback {
     std::string message;
     LamportTime ltime = 0;
     TimePoint deadline;
+    Sending sending;
   };
   [[nodiscard]] bool sends_directly() const;
   void check_reachability();

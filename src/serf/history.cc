@@ -24,9 +24,9 @@ std::size_t History::cost(const Item& item) {
 }
 
 History::Verdict History::add(LamportTime clock, LamportTime ltime, std::string_view name,
-                              std::string_view payload, Path path) {
+                              std::string_view payload, const Copy& copy, bool wanted) {
+  const Path path = copy.path;
   const bool multicast = path == Path::multicast;
-  if (ltime < (multicast ? multicast_from_.value_or(wanted_from_) : wanted_from_)) return {};
   if (clock > limits::serf_history) kept_from_ = std::max(kept_from_, clock - limits::serf_history);
   if (multicast || path == Path::local) note_reliable(ltime);
   const auto early = [&] {
@@ -34,21 +34,30 @@ History::Verdict History::add(LamportTime clock, LamportTime ltime, std::string_
     return Early{ltime, swim::broadcast_number(name_hash, as_bytes(payload))};
   };
   if (multicast && !early_.empty() && early_.erase(early()) > 0) return {};
-  if (ltime < kept_from_) return {.deliver = multicast, .too_old = !was_reliable(ltime)};
-
-  const auto [at, first] = slots_[ltime].try_emplace(Item{name, payload}, multicast);
-  if (!first) {
-    // Members without multicast depend on every member forwarding the gossiped copy.
-    return {.deliver = multicast,
-            .forward = path == Path::gossip && std::exchange(at->second, false)};
+  if (ltime < kept_from_) {
+    const bool is_spare = was_reliable(ltime) || (copy.age && copy.age->sending.by_multicast);
+    return {.deliver = multicast, .too_old = wanted && !is_spare};
   }
-  bytes_ += cost(at->first);
-  drop_old_slots();
-  if (path == Path::gossip || path == Path::push_pull) {
+
+  const auto [at, first] = slots_[ltime].try_emplace(Item{name, payload});
+  Seen& seen = at->second;
+  if (const auto sending = copy.sending()) {
+    seen.sent_at = std::min(seen.sent_at.value_or(never), sending->at);
+  }
+  // Members without multicast depend on every member forwarding the gossiped copy.
+  const Verdict verdict{.deliver = wanted && (multicast || !seen.delivered),
+                        .forward = path == Path::gossip && !seen.forwarded};
+  seen.delivered = seen.delivered || wanted;
+  seen.forwarded = seen.forwarded || verdict.forward || (first && !multicast);
+  if (first) {
+    bytes_ += cost(at->first);
+    drop_old_slots();
+  }
+  if (verdict.deliver && (path == Path::gossip || path == Path::push_pull)) {
     early_.insert(early());
     if (early_.size() > limits::serf_early_max) early_.erase(early_.begin());
   }
-  return {.deliver = true, .forward = path == Path::gossip};
+  return verdict;
 }
 
 void History::note_reliable(LamportTime ltime) {
@@ -66,11 +75,9 @@ void History::drop_old_slots() {
   while (!slots_.empty() &&
          (slots_.begin()->first < kept_from_ || bytes_ > limits::serf_history_bytes_max)) {
     const auto oldest = slots_.extract(slots_.begin());
-    for (const auto& [item, unforwarded] : oldest.mapped()) bytes_ -= cost(item);
+    for (const auto& [item, seen] : oldest.mapped()) bytes_ -= cost(item);
     kept_from_ = std::max(kept_from_, oldest.key() + 1);
   }
 }
-
-void History::skip_to(LamportTime ltime) { wanted_from_ = std::max(wanted_from_, ltime); }
 
 }  // namespace gossipod::serf

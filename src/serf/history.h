@@ -15,29 +15,28 @@
 #include <utility>
 #include <vector>
 
-namespace gossipod::serf {
+#include "serf/copy.h"
 
-// How a message reached this node.
-enum class Path : std::uint8_t { local, gossip, push_pull, multicast };
+namespace gossipod::serf {
 
 class History {
  public:
   using Item = std::pair<std::string, std::string>;  // name and payload
-  // For each item, whether its next gossiped copy is still to be forwarded.
-  using Slots = std::map<LamportTime, std::map<Item, bool>>;
+  struct Seen {
+    std::optional<TimePoint> sent_at;
+    bool delivered = false;
+    bool forwarded = false;  // a gossiped copy
+  };
+  using Slots = std::map<LamportTime, std::map<Item, Seen>>;
   struct Verdict {
     bool deliver = false;
     bool forward = false;
     bool too_old = false;
   };
 
-  // `clock` must already have witnessed `ltime`.
+  // `clock` must already have witnessed `ltime`. A copy that is not `wanted` is only remembered.
   [[nodiscard]] Verdict add(LamportTime clock, LamportTime ltime, std::string_view name,
-                            std::string_view payload, Path path);
-  // Treats everything before `ltime` as already seen.
-  void skip_to(LamportTime ltime);
-  // From now on skip_to() does not apply to multicast, which never repeats old messages.
-  void on_joined() { multicast_from_ = multicast_from_.value_or(wanted_from_); }
+                            std::string_view payload, const Copy& copy, bool wanted);
   [[nodiscard]] const Slots& slots() const { return slots_; }
 
  private:
@@ -53,8 +52,6 @@ class History {
   // A ring with a mark for each recent Lamport time of a local or multicast message. Late gossip
   // with such a time is a copy, so it is no loss.
   std::vector<std::uint8_t> reliable_;
-  LamportTime wanted_from_ = 0;
-  std::optional<LamportTime> multicast_from_;
   LamportTime kept_from_ = 0;
   std::size_t bytes_ = 0;
 };

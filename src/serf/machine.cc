@@ -74,7 +74,7 @@ Machine::Machine(const Config& config, const Options& options, const Snapshot& s
     : vetoes_{given.delegate},
       context_{config, options, with_delegate(given, this), now},
       roster_{context_, vivaldi_, snapshot.member_time},
-      events_{context_, event_fallback_, snapshot.event_time},
+      events_{context_, event_fallback_, snapshot},
       queries_{context_, roster_, snapshot.query_time,
                [this](Event query) { on_query(std::move(query)); }} {
   if (options.coordinates) ack_ = encode_coordinate(vivaldi_.own());
@@ -110,9 +110,9 @@ TimePoint Machine::next_deadline() const {
 void Machine::send_gossip_copies() {
   while (const auto copy = node().poll_gossip_copy()) {
     if (const auto event = decode<UserEvent>(copy->payload)) {
-      event_fallback_.add(copy->payload, event->ltime, copy->deadline);
+      event_fallback_.add(*copy, event->ltime);
     } else if (const auto query = decode<Query>(copy->payload)) {
-      query_fallback_.add(copy->payload, query->ltime, copy->deadline);
+      query_fallback_.add(*copy, query->ltime);
     }
   }
   event_fallback_.flush();
@@ -170,7 +170,9 @@ bool Machine::offer(Bytes message, Part& part, BroadcastQueue* queue) {
 }
 
 bool Machine::awaits_first_join() const {
-  const auto skips_old = [](const Joining& one) { return !one.replay && one.running(); };
+  const auto skips_old = [](const Joining& one) {
+    return one.skip != UserEvents::Skip::nothing && one.running();
+  };
   return !merged_ && std::ranges::any_of(joins_, skips_old);
 }
 
@@ -186,11 +188,14 @@ void Machine::on_message(const swim::Event& event) {
   ++context_.stats.messages_received;
   context_.stats.messages_received_bytes += message.size();
   if (too_early && !event.multicast_at) return;
-  const Path path = event.multicast_at ? Path::multicast : Path::gossip;
+  const auto copy = [&](Bytes rest) {
+    if (event.multicast_at) return Copy::of(Path::multicast, event.multicast_at);
+    return Copy{Path::gossip, read_age(rest, event.arrived, event.from)};
+  };
   if (const auto user = decode<UserEvent>(message)) {
-    if (events_.take(*user, path)) context_.enqueue(context_.event_queue, message);
+    events_.take(*user, message, copy(user->rest));
   } else if (const auto query = decode<Query>(message)) {
-    queries_.take(*query, message, path, event.multicast_at.value_or(context_.now));
+    queries_.take(*query, message, copy(query->rest));
   } else if (!offer<JoinIntent>(message, roster_, &context_.intent_queue) &&
              !offer<LeaveIntent>(message, roster_, &context_.intent_queue) &&
              !offer<QueryResponse>(message, queries_) && !offer<Relay>(message, queries_)) {
@@ -215,18 +220,21 @@ void Machine::on_query(Event query) {
 void Machine::merge(Bytes remote, bool we_join) {
   const auto state = decode<State>(remote);
   if (!state) return context_.drop("state", "malformed, or not sent by a Serf node");
-  std::optional<bool> replay;  // empty if the application did not request this join
+  using Skip = UserEvents::Skip;
+  std::optional<Skip> skip;  // empty if the application did not request this join
   if (we_join) {
-    replay = std::exchange(retry_replays_, std::nullopt);
-    for (const Joining& one : joins_) {
-      if (one.running()) replay = one.replay;
+    skip = std::exchange(retry_skip_, std::nullopt);
+    for (Joining& one : joins_) {
+      if (!one.running()) continue;
+      skip = one.skip;
+      one.skip = std::min(one.skip, Skip::history);  // for the replies of its other seeds
     }
   }
   merged_ = true;
   roster_.merge(*state);
   queries_.merge(*state);
-  events_.merge(*state, replay.has_value(), !replay.value_or(true));
-  if (replay.has_value()) roster_.announce_join();
+  events_.merge(*state, skip.value_or(Skip::nothing));
+  if (skip) roster_.announce_join();
 }
 
 // --- Commands
@@ -234,30 +242,34 @@ void Machine::merge(Bytes remote, bool we_join) {
 Result<void> Machine::begin_join(bool replay, std::function<bool()> running) {
   if (context_.leaving) return Error{Errc::left, {}, "Serf can't Join after Leave or Shutdown"};
   std::erase_if(joins_, [](const Joining& one) { return !one.running(); });
-  joins_.push_back({replay, std::move(running)});
-  if (context_.config.join_retry > Duration{0}) retry_replays_ = replay;
+  using Skip = UserEvents::Skip;
+  // If this node has a cluster already, two clusters merge, and all of them get the same events.
+  const Skip without_replay = roster_.size() == 1 ? Skip::everything : Skip::history;
+  const Skip skip = replay ? Skip::nothing : without_replay;
+  if (replay) events_.allow_replay();
+  joins_.push_back({skip, std::move(running)});
+  if (context_.config.join_retry > Duration{0}) retry_skip_ = skip;
   return {};
 }
 
 // Send the intent first, because Serf agents treat a SWIM leave without one as a failure.
 void Machine::leave(Done done, Peers peers) {
   if (peers == Peers::forget) context_.snapshot_lines += Snapshot::leave_line;
-  if (left_) return done({});
   wait_for_leave_.push_back(std::move(done));
-  if (std::exchange(context_.leaving, true)) return;
+  if (wait_for_leave_.size() > 1) return;
+  if (std::exchange(context_.leaving, true)) return leave_swim();
   roster_.announce_leave(context_.config.name, false, [this](const auto&) { leave_swim(); });
 }
 
 void Machine::leave_swim() {
-  const auto linger = [this](const Result<void>&) {
-    const Duration delay =
-        context_.live_members() > 0 ? context_.options.leave_propagate_delay : Duration{0};
-    context_.call_in(delay, [this] {
-      left_ = true;
-      for (const Done& done : std::exchange(wait_for_leave_, {})) done({});
+  const auto linger = [this](const Result<void>& outcome) {
+    const bool waits = outcome && !left_ && context_.live_members() > 0;
+    context_.call_in(waits ? context_.options.leave_propagate_delay : Duration{0}, [this, outcome] {
+      left_ = left_ || outcome;
+      for (const Done& done : std::exchange(wait_for_leave_, {})) done(outcome);
     });
   };
-  node().leave(context_.now, context_.operation(context_.within_timeout(linger, "")));
+  node().leave(context_.now, context_.operation(linger));
 }
 
 void Machine::force_leave(const std::string& member, bool prune, Done done) {
@@ -304,7 +316,8 @@ std::string Machine::refuse_merge(const wire::PushPull& remote) noexcept {
 Bytes Machine::local_state(bool /*join*/) noexcept {
   State state{.query_time = queries_.time()};
   roster_.write(state);
-  events_.write(state);
+  const std::string ages = events_.write(state);
+  state.rest = as_bytes(ages);
   state_ = encode(state);
   return as_bytes(state_);
 }
@@ -339,7 +352,7 @@ Bytes Machine::next_broadcast(std::size_t room) noexcept {
   const auto limit = swim::retransmit_limit(context_.config.retransmit_multiplier, roster_.size());
   for (const bool spare : {false, true}) {
     for (BroadcastQueue* queue : queues()) {
-      const Bytes message = queue->next(room, limit, spare);
+      const Bytes message = queue->next(room, limit, spare, context_.now, context_.endpoint());
       if (message.empty()) continue;
       ++context_.stats.messages_sent;
       context_.stats.messages_sent_bytes += message.size();

@@ -42,6 +42,8 @@ class Machine final : private swim::Delegate {
   // Processes the node's events and expired timers. `answered` is true if the node has just
   // received the reply on an outgoing stream.
   void settle(TimePoint now, bool answered = false);
+  // Only updates the time, for the ages of the messages that the node asks for next.
+  void set_time(TimePoint now) { context_.now = now; }
   [[nodiscard]] TimePoint next_deadline() const;  // excludes the node's own deadlines
 
   // --- Commands
@@ -80,7 +82,7 @@ class Machine final : private swim::Delegate {
 
  private:
   struct Joining {
-    bool replay = false;
+    UserEvents::Skip skip = UserEvents::Skip::nothing;
     std::function<bool()> running;
   };
 
@@ -123,7 +125,8 @@ class Machine final : private swim::Delegate {
   std::vector<std::pair<std::string, bool>> remote_states_;  // state, and its join flag
   std::vector<Joining> joins_;
   std::vector<swim::Event> before_join_;  // multicast events that overtook the first join reply
-  std::optional<bool> retry_replays_;     // Config::join_retry continues after a join call ends
+  std::optional<UserEvents::Skip>
+      retry_skip_;  // Config::join_retry continues after a join call ends
   std::vector<Done> wait_for_leave_;
   bool passes_other_messages_ = false;
   bool merged_ = false;  // true once any remote state was merged

@@ -65,6 +65,7 @@ struct State {
   Map<LamportTime> status_times{};
   List<std::string_view> left{};
   List<std::optional<EventSlot>> events{};
+  Bytes rest{};  // what follows the map: see message_age.h
   using M = State;
   static constexpr std::tuple fields{
       field("EventLTime", &M::event_time), field("Events", &M::events),
@@ -78,6 +79,7 @@ struct UserEvent {
   std::string_view name{};
   Bytes payload{};
   bool coalesce = false;
+  Bytes rest{};  // as in State
   using M = UserEvent;
   static constexpr std::tuple fields{field("CC", &M::coalesce), field("LTime", &M::ltime),
                                      field("Name", &M::name), field("Payload", &M::payload)};
@@ -97,6 +99,7 @@ struct Query {
   std::int64_t timeout_ns = 0;
   std::string_view name{};
   Bytes payload{};
+  Bytes rest{};  // as in State
   using M = Query;
   static constexpr std::tuple fields{field("Addr", &M::address),
                                      field("Filters", &M::filters),

@@ -52,7 +52,7 @@ Queries::Queries(Context& context, const Roster& roster, LamportTime remembered,
                  std::function<void(Event)> on_query)
     : context_{context}, roster_{roster}, on_query_{std::move(on_query)} {
   clock_.advance_to(remembered + 1);
-  history_.skip_to(clock_.time());
+  cutoff_.skip_to(clock_.time());
 }
 
 // --- Outgoing queries
@@ -98,7 +98,7 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
   context_.call_in(timeout, [this, ltime = query.ltime] {
     outgoing_.extract(ltime).mapped().on_reply(std::nullopt);
   });
-  take(query, {}, Path::local, context_.now);
+  take(query, {}, Copy::of(Path::local, context_.now));
   return {};
 }
 
@@ -127,20 +127,24 @@ void Queries::take(const QueryResponse& response) {
 
 // --- Incoming queries
 
-void Queries::take(const Query& query, Bytes encoded, Path path, TimePoint sent_at) {
+void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   const auto endpoint = Endpoint::from_address(query.address, query.port);
   if (!endpoint || query.source.size() > limits::name_bytes_max || has_large_filters(query) ||
       !clock_.witness(query.ltime)) {
     return context_.drop("query", "invalid source, filters or Lamport time");
   }
+  const Cutoff::Verdict cut = cutoff_.judge(query.ltime, copy);
+  if (cut == Cutoff::Verdict::ignore) return;
   const History::Verdict verdict =
-      history_.add(clock_.time(), query.ltime, std::to_string(query.id), {}, path);
+      history_.add(clock_.time(), query.ltime, std::to_string(query.id), {}, copy,
+                   cut == Cutoff::Verdict::deliver);
   if (verdict.too_old) context_.drop("query", "too old");
+  const TimePoint sent_at = copy.age ? copy.age->sending.at : context_.now;
   const TimePoint deadline =
       sent_at + std::clamp(Duration{query.timeout_ns}, Duration{0}, max_timeout);
   if (verdict.forward && (query.flags & Query::no_broadcast) == 0) {
-    context_.enqueue(is_internal(query.name) ? context_.internal_queue : context_.query_queue,
-                     encoded, {}, deadline);
+    context_.forward(is_internal(query.name) ? context_.internal_queue : context_.query_queue,
+                     encoded, query.rest, copy, deadline);
   }
   if (!verdict.deliver) return;
   ++context_.stats.queries;

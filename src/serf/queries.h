@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "serf/context.h"
+#include "serf/cutoff.h"
 #include "serf/history.h"
 #include "serf/lamport_clock.h"
 #include "serf/messages.h"
@@ -35,8 +36,8 @@ class Queries {
                    OnReply on_reply);
   Result<void> respond(QueryId query, std::string_view payload);
 
-  // Queues a new gossiped query for forwarding. Its timeout counts from `sent_at`.
-  void take(const Query& query, Bytes encoded, Path path, TimePoint sent_at);
+  // Queues a new gossiped query for forwarding. Its timeout includes its age.
+  void take(const Query& query, Bytes encoded, const Copy& copy);
   void take(const QueryResponse& response);
   void take(const Relay& relay);
 
@@ -73,6 +74,7 @@ class Queries {
   const Roster& roster_;
   std::function<void(Event)> on_query_;
   LamportClock clock_;
+  Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
   History history_;
   std::map<LamportTime, Outgoing> outgoing_;
   std::map<QueryId, Incoming> incoming_;

@@ -8,10 +8,12 @@
 
 namespace gossipod::serf {
 
-UserEvents::UserEvents(Context& context, const GossipFallback& fallback, LamportTime remembered)
+UserEvents::UserEvents(Context& context, const GossipFallback& fallback, const Snapshot& snapshot)
     : context_{context}, fallback_{fallback} {
-  clock_.advance_to(remembered + 1);
+  clock_.advance_to(snapshot.event_time + 1);
   skip_to(clock_.time());
+  // The snapshot shows which events are new, including those sent while the member was down.
+  if (snapshot.event_time > 0 || !snapshot.members.empty()) allow_replay();
 }
 
 Result<void> UserEvents::send(std::string_view name, std::string_view payload, bool coalesce) {
@@ -30,28 +32,32 @@ Result<void> UserEvents::send(std::string_view name, std::string_view payload, b
     return Error{Errc::busy, {}, "too many events are queued for gossip; lower the event rate"};
   }
   auto sent = context_.multicast(context_.event_queue, message, never);
-  if (sent) take(event, Path::local);
+  if (sent) deliver(event, Copy::of(Path::local, context_.now));
   return sent;
 }
 
-bool UserEvents::take(const UserEvent& event, Path path) {
-  const History::Verdict verdict = deliver(event, path);
+void UserEvents::take(const UserEvent& event, Bytes encoded, const Copy& copy) {
+  const History::Verdict verdict = deliver(event, copy);
   if (verdict.too_old) context_.drop("event", "too old");
-  return verdict.forward;
+  if (verdict.forward) context_.forward(context_.event_queue, encoded, event.rest, copy);
 }
 
-History::Verdict UserEvents::deliver(const UserEvent& event, Path path) {
+History::Verdict UserEvents::deliver(const UserEvent& event, const Copy& copy) {
   const bool large = event.name.size() + event.payload.size() > limits::serf_event_bytes_max;
   if (large || !clock_.witness(event.ltime)) {
     context_.drop("event", large ? "too large" : "Lamport time too far ahead");
     return {};
   }
+  const Cutoff::Verdict cut = cutoff_.judge(event.ltime, copy);
+  // Also if it is not delivered, so that it is not replayed after a restart.
+  context_.record(Snapshot::Clock::event, event.ltime);
+  if (cut == Cutoff::Verdict::ignore) return {};
   const History::Verdict verdict =
-      history_.add(clock_.time(), event.ltime, event.name, as_text(event.payload), path);
+      history_.add(clock_.time(), event.ltime, event.name, as_text(event.payload), copy,
+                   cut == Cutoff::Verdict::deliver);
   if (!verdict.deliver) return verdict;
   context_.last_message_at = context_.now;
   ++context_.stats.events;
-  context_.record(Snapshot::Clock::event, event.ltime);
   context_.emit({.kind = Event::Kind::user,
                  .name = std::string{event.name},
                  .payload = std::string{as_text(event.payload)},
@@ -63,34 +69,45 @@ History::Verdict UserEvents::deliver(const UserEvent& event, Path path) {
 // Also recorded in the snapshot, so that the skipped events are not delivered after a restart.
 void UserEvents::skip_to(LamportTime ltime) {
   if (ltime == 0 || ltime > clock_.time()) return;
-  history_.skip_to(ltime);
+  cutoff_.skip_to(ltime);
   context_.record(Snapshot::Clock::event, ltime - 1);
 }
 
-void UserEvents::write(State& state) const {
+std::string UserEvents::write(State& state) const {
   state.event_time = clock_.time();
   state.events.emplace();
-  for (const auto& [ltime, seen] : history_.slots()) {
+  SendTimes times;
+  for (const auto& [ltime, slot] : history_.slots()) {
     std::vector<PastEvent> events;
-    events.reserve(seen.size());
-    for (const auto& [item, unforwarded] : seen)
+    events.reserve(slot.size());
+    for (const auto& [item, seen] : slot) {
       events.push_back({item.first, payload_of(item.second)});
+      times.push_back(seen.sent_at);
+    }
     state.events->emplace_back(EventSlot{ltime, std::move(events)});
   }
+  return encode_ages(times, context_.now);
 }
 
-void UserEvents::merge(const State& state, bool joined, bool skip_old) {
+void UserEvents::merge(const State& state, Skip skip) {
   clock_.advance_to(state.event_time);
-  if (skip_old) skip_to(state.event_time);
-  if (joined) history_.on_joined();
-  std::multimap<LamportTime, const EventSlot*> in_order;  // Serf sends its ring buffer unsorted
-  for (const auto& slot : items(state.events)) {
-    if (slot) in_order.emplace(slot->ltime, &*slot);
+  if (state.event_time <= clock_.time()) {
+    cutoff_.on_peer_clock(state.event_time);
+    if (skip == Skip::everything) cutoff_.skip_multicast_to(context_.now, state.event_time);
   }
-  for (const auto& [ltime, slot] : in_order) {
+  if (skip != Skip::nothing) skip_to(state.event_time);
+  // With their positions. Serf sends its ring buffer unsorted.
+  std::multimap<LamportTime, std::pair<const PastEvent*, std::size_t>> in_order;
+  for (const auto& slot : items(state.events)) {
+    if (!slot) continue;
     for (const PastEvent& past : items(slot->events)) {
-      deliver({ltime, past.name, past.payload}, Path::push_pull);
+      in_order.emplace(slot->ltime, std::pair{&past, in_order.size()});
     }
+  }
+  const SendTimes times = read_ages(state.rest, context_.now, in_order.size());
+  for (const auto& [ltime, entry] : in_order) {
+    const auto [past, position] = entry;
+    deliver({ltime, past->name, past->payload}, Copy::of(Path::push_pull, times[position]));
   }
 }
 

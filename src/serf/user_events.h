@@ -2,9 +2,11 @@
 // recent events, so a member that depends on gossip and missed it receives them later.
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "serf/context.h"
+#include "serf/cutoff.h"
 #include "serf/gossip_fallback.h"
 #include "serf/history.h"
 #include "serf/lamport_clock.h"
@@ -14,24 +16,31 @@ namespace gossipod::serf {
 
 class UserEvents {
  public:
-  UserEvents(Context& context, const GossipFallback& fallback, LamportTime remembered);
+  UserEvents(Context& context, const GossipFallback& fallback, const Snapshot& snapshot);
 
   Result<void> send(std::string_view name, std::string_view payload, bool coalesce);
-  // Returns true if the event should be gossiped further.
-  bool take(const UserEvent& event, Path path);
+  // Queues a new gossiped event for forwarding.
+  void take(const UserEvent& event, Bytes encoded, const Copy& copy);
+  void allow_replay() { cutoff_.allow_replay(); }
 
-  void write(State& state) const;
-  // `joined` is true if the state is the reply to a join that the application requested.
-  void merge(const State& state, bool joined, bool skip_old);
+  // Returns the bytes for State::rest.
+  [[nodiscard]] std::string write(State& state) const;
+  enum class Skip : std::uint8_t {
+    nothing,
+    history,     // the peer's events, except those that still come by multicast
+    everything,  // those too
+  };
+  void merge(const State& state, Skip skip);
   [[nodiscard]] LamportTime time() const { return clock_.time(); }
 
  private:
-  History::Verdict deliver(const UserEvent& event, Path path);
+  History::Verdict deliver(const UserEvent& event, const Copy& copy);
   void skip_to(LamportTime ltime);
 
   Context& context_;
   const GossipFallback& fallback_;
   LamportClock clock_;
+  Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
   History history_;
 };
 

@@ -1,6 +1,6 @@
 gossipod_layer(swim
   USES base wire
-  SOURCES broadcasts.cc context.cc node.cc trace.cc transmitter.cc
+  SOURCES broadcasts.cc context.cc departure.cc node.cc trace.cc transmitter.cc
           members/claim_checks.cc members/claims.cc members/compatibility.cc members/identity.cc
           members/member_table.cc members/moving.cc members/own_identity.cc members/reaper.cc
           members/refutation.cc
@@ -11,6 +11,7 @@ gossipod_layer(swim
           gossip/retransmission.cc gossip/user_messages.cc
           multicast/inbox.cc multicast/multicast.cc multicast/outbox.cc multicast/peer_repair.cc
           multicast/received_session.cc multicast/recipient.cc multicast/recipients.cc
+          multicast/route_finder.cc
           state/change_log.cc state/own_map.cc state/publisher.cc state/pull_server.cc
           state/puller.cc state/records.cc state/replicas.cc state/replicator.cc
           sync/catch_up.cc sync/comparison.cc sync/exchanges.cc sync/join_retries.cc

@@ -2,6 +2,7 @@
 
 #include <gossipod/limits.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "swim/gossip/broadcast_number.h"
@@ -22,7 +23,7 @@ Result<void> Broadcasts::broadcast(TimePoint now, Bytes payload) {
     while (broadcast_id(number) == 0 && context_.config.level != Level::basic) {
       number = broadcast_number(static_cast<std::uint32_t>(context_.rng.next() >> 33U), payload);
     }
-    if (!gossip(now, number, payload)) {
+    if (!gossip(now, {number, payload, now})) {
       context_.reporter.count(Counter::broadcasts_refused);
       return Error{Errc::busy, {}, "the gossip queue is full; send less"};
     }
@@ -51,8 +52,9 @@ Multicast& Broadcasts::open_multicast() {
 
 Result<void> Broadcasts::accept(TimePoint now, StoredMessage message, bool also_gossip) {
   message.accepted = now;
-  auto accepted =
-      open_multicast().open_outbox(reconnect_).accept(now, std::move(message), also_gossip);
+  auto accepted = open_multicast()
+                      .open_outbox(reconnect_, probes_)
+                      .accept(now, std::move(message), also_gossip);
   if (!accepted) context_.reporter.count(Counter::broadcasts_refused);
   settle(now);
   return accepted;
@@ -65,23 +67,29 @@ void Broadcasts::settle(TimePoint now) {
   if (outbox == nullptr) return;
   while (const auto index = outbox->poll_gossip()) {
     const StoredMessage& message = outbox->message(*index);
-    const bool queued =
-        message.content == wire::Content::layer
-            ? gossip_copies_.size() < limits::user_broadcasts_max
-            : gossip(now, GossipNumber::of(outbox->session(), *index), message.payload);
+    const bool queued = message.content == wire::Content::layer
+                            ? gossip_copies_.size() < limits::user_broadcasts_max
+                            : gossip(now, {GossipNumber::of(outbox->session(), *index),
+                                           message.payload, message.accepted});
     if (!queued) {
       context_.drop_overload(now);
     } else if (message.content == wire::Content::layer) {
-      gossip_copies_.push({message.payload, message.deadline});
+      gossip_copies_.push({message.payload, message.deadline, message.accepted});
     }
   }
 }
 
-bool Broadcasts::gossip(TimePoint now, std::int64_t number, Bytes payload) {
-  const auto ticket = dissemination_.tell_user(payload, limits::user_queue_bytes_max, number);
-  if (ticket && number != 0) {
-    log_.add_ours(number, now);
-    keep(now, number, ticket, payload);
+std::optional<Dissemination::Ticket> Broadcasts::enqueue(const GossipedBroadcast& broadcast,
+                                                         std::uint8_t transmissions) {
+  return dissemination_.tell_user(broadcast.payload, limits::user_queue_bytes_max, broadcast.number,
+                                  transmissions, broadcast.sent_at);
+}
+
+bool Broadcasts::gossip(TimePoint now, const GossipedBroadcast& broadcast) {
+  const auto ticket = enqueue(broadcast);
+  if (ticket && broadcast.number != 0) {
+    log_.add_ours(broadcast.number, now);
+    keep(now, broadcast, ticket);
   }
   return ticket.has_value();
 }
@@ -95,7 +103,8 @@ bool Broadcasts::on_nack(TimePoint now, const Arrival& arrival, const wire::Nack
   }
   if (nack.broadcast == 0 && nack.broadcast_id == 0) return false;
   marker_ = {arrival.from, arrival.at, nack.broadcast,
-             static_cast<std::uint32_t>(nack.broadcast_id)};
+             static_cast<std::uint32_t>(nack.broadcast_id),
+             wire::decode_age(std::min(arrival.at, now), nack.age)};
   if (marker_.id != 0) comparison_.on_short_mark(arrival.from);
   return true;
 }
@@ -113,22 +122,25 @@ bool Broadcasts::on_user_message(TimePoint now, const Arrival& arrival, Bytes pa
     return true;
   }
   // Before it is logged, because on_multicast() skips logged numbers.
-  const bool in_session = multicast_ && multicast_->on_gossip(now, number, payload);
+  const GossipedBroadcast broadcast{number, payload, marker.sent_at};
+  const auto copy = multicast_ ? multicast_->on_gossip(now, broadcast) : Inbox::Copy::unknown;
+  if (copy == Inbox::Copy::ignored) return true;
   if (log_.add(number, arrival.at) == BroadcastLog::Seen::full) {
     context_.drop_overload(now);
     return true;
   }
-  forward(now, arrival.from, number, payload);
-  if (!in_session) context_.deliver(now, {.from = arrival.from, .payload = payload});
+  forward(now, arrival.from, broadcast);
+  // An earlier process of this member may have received what is older than this one.
+  if (copy == Inbox::Copy::unknown && marker.sent_at.value_or(now) >= context_.started) {
+    context_.deliver(now, {.from = arrival.from, .payload = payload});
+  }
   return true;
 }
 
-void Broadcasts::forward(TimePoint now, const Endpoint& from, std::int64_t number, Bytes payload) {
+void Broadcasts::forward(TimePoint now, const Endpoint& from, const GossipedBroadcast& broadcast) {
   std::optional<Dissemination::Ticket> ticket;
   if (context_.config.relay_broadcasts && context_.config.level != Level::basic) {
-    if (dissemination_.users() < limits::user_broadcasts_max / 2) {
-      ticket = dissemination_.tell_user(payload, limits::user_queue_bytes_max, number);
-    }
+    if (dissemination_.users() < limits::user_broadcasts_max / 2) ticket = enqueue(broadcast);
     if (ticket) {
       context_.reporter.count(Counter::broadcasts_relayed);
       dissemination_.on_heard(*ticket, from);
@@ -136,18 +148,19 @@ void Broadcasts::forward(TimePoint now, const Endpoint& from, std::int64_t numbe
       context_.drop_overload(now);
     }
   }
-  keep(now, number, ticket, payload);
+  keep(now, broadcast, ticket);
 }
 
-void Broadcasts::keep(TimePoint now, std::int64_t number,
-                      const std::optional<Dissemination::Ticket>& ticket, Bytes payload) {
+void Broadcasts::keep(TimePoint now, const GossipedBroadcast& broadcast,
+                      const std::optional<Dissemination::Ticket>& ticket) {
   if (!comparison_.on()) return;
-  recent_.add(now, number, ticket.value_or(Dissemination::Ticket{}), payload);
+  recent_.add(now, broadcast.number, ticket.value_or(Dissemination::Ticket{}), broadcast.payload,
+              broadcast.sent_at);
   while (const auto gone = recent_.poll_evicted()) {
     const bool told_rarely = comparison_.repairs_quickly() && gone->ticket.id != 0;
     if (!told_rarely || dissemination_.tell_more_often(gone->ticket)) continue;
-    const auto again = dissemination_.tell_user(gone->payload, limits::user_queue_bytes_max,
-                                                gone->number, Dissemination::told_where_mended);
+    const auto again =
+        enqueue({gone->number, gone->payload, gone->sent_at}, Dissemination::told_where_mended);
     if (again) dissemination_.tell_more_often(*again);
   }
 }

@@ -27,14 +27,15 @@ class Broadcasts final : private MulticastReceiver {
  public:
   Broadcasts(Context& context, MemberTable& table, Dissemination& dissemination,
              Comparison& comparison, BroadcastLog& log, RecentBroadcasts& recent,
-             const Reconnect& reconnect)
+             const Reconnect& reconnect, Probes& probes)
       : context_{context},
         table_{table},
         dissemination_{dissemination},
         comparison_{comparison},
         log_{log},
         recent_{recent},
-        reconnect_{reconnect} {}
+        reconnect_{reconnect},
+        probes_{probes} {}
 
   // --- Sending. Errors: too_large, busy.
   Result<void> broadcast(TimePoint now, Bytes payload);
@@ -68,6 +69,7 @@ class Broadcasts final : private MulticastReceiver {
     TimePoint at;
     std::int64_t number = 0;
     std::uint32_t id = 0;  // of a short marker
+    std::optional<TimePoint> sent_at{};
   };
 
   void on_multicast(TimePoint now, const Endpoint& origin, std::int64_t number,
@@ -77,11 +79,13 @@ class Broadcasts final : private MulticastReceiver {
   [[nodiscard]] Multicast& open_multicast();
   Result<void> accept(TimePoint now, StoredMessage message, bool also_gossip);
   // Returns false if the gossip queue is full.
-  bool gossip(TimePoint now, std::int64_t number, Bytes payload);
-  void forward(TimePoint now, const Endpoint& from, std::int64_t number, Bytes payload);
+  bool gossip(TimePoint now, const GossipedBroadcast& broadcast);
+  void forward(TimePoint now, const Endpoint& from, const GossipedBroadcast& broadcast);
+  [[nodiscard]] std::optional<Dissemination::Ticket> enqueue(const GossipedBroadcast& broadcast,
+                                                             std::uint8_t transmissions = 0);
   // Stores a gossiped broadcast for members whose pings show that they missed it.
-  void keep(TimePoint now, std::int64_t number, const std::optional<Dissemination::Ticket>& ticket,
-            Bytes payload);
+  void keep(TimePoint now, const GossipedBroadcast& broadcast,
+            const std::optional<Dissemination::Ticket>& ticket);
 
   Context& context_;
   MemberTable& table_;
@@ -90,6 +94,7 @@ class Broadcasts final : private MulticastReceiver {
   BroadcastLog& log_;
   RecentBroadcasts& recent_;
   const Reconnect& reconnect_;
+  Probes& probes_;
   Marker marker_;
   std::unique_ptr<Multicast> multicast_;
   Fifo<GossipCopy, 0> gossip_copies_;

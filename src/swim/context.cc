@@ -1,5 +1,6 @@
 #include "swim/context.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -27,6 +28,7 @@ void Context::deliver(TimePoint now, const UserMessage& message) {
   event.payload.assign(message.payload.begin(), message.payload.end());
   event.reliable = message.reliable;
   event.multicast_at = message.multicast_at;
+  event.arrived = std::min(message.arrived.value_or(now), now);
   events.push(std::move(event));
 }
 

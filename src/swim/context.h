@@ -74,6 +74,7 @@ struct Context {
     Bytes payload;
     bool reliable = false;
     std::optional<TimePoint> multicast_at{};
+    std::optional<TimePoint> arrived{};  // if it may have waited in the socket
   };
   // Passes a message to the delegate or the application.
   void deliver(TimePoint now, const UserMessage& message);
@@ -81,6 +82,9 @@ struct Context {
   [[nodiscard]] std::optional<Event> next_event();
   // An empty message takes memory too.
   [[nodiscard]] static std::size_t cost_of(std::size_t payload) { return sizeof(Event) + payload; }
+
+  // The failure detector runs until a leave is over, because dead members must not delay it.
+  [[nodiscard]] bool has_left() const { return leaving && !departing; }
 
   // There are ticks at which something is told.
   [[nodiscard]] bool gossips() const {
@@ -146,6 +150,7 @@ struct Context {
   TimePoint started;
   TimePoint refuted_at = TimePoint::min();
   bool leaving = false;      // from leave() on, for good
+  bool departing = false;    // a leave is in progress: see Departure
   bool moving = false;       // others hear our goodbye from the old address
   bool catching_up = false;  // thousands are starting: see CatchUp
   bool in_a_crowd = false;   // hundreds are, or more

@@ -10,6 +10,7 @@
 
 #include "swim/broadcasts.h"
 #include "swim/context.h"
+#include "swim/departure.h"
 #include "swim/detector/bonds.h"
 #include "swim/detector/detector.h"
 #include "swim/detector/isolation_watch.h"
@@ -95,7 +96,8 @@ struct Node::Parts {
                      transmitter.next_deadline(), reconnect.next_deadline(), seeds.next_deadline(),
                      reaper.next_deadline(), streams.next_deadline(), join_retries.next_deadline(),
                      exchanges.next_deadline(), broadcasts.next_deadline(),
-                     state ? state->next_deadline() : never});
+                     state ? state->next_deadline() : never,
+                     departure ? departure->next_deadline() : never});
   }
 
   // The datagram may have been in the socket for so long that the others have moved on. Not every
@@ -138,45 +140,35 @@ struct Node::Parts {
   // In our own name, or as a death that `by` tells.
   void leave(TimePoint now, OperationId operation, std::string_view by) {
     transmitter.on_input(now);
-    // With nobody to tell there is nothing to wait for.
-    const bool nobody = alone();
-    claims.leave(now, nobody ? 0 : operation, by);
+    IdentityRef from = claims.leave(now, by);
     bonds.leave();
-    if (nobody) context.done(operation);
+    if (!departure) {
+      departure =
+          std::make_unique<Departure>(Departure::Parts{context, table, dissemination, piggyback,
+                                                       broadcasts, reconnect, probes, detector},
+                                      std::move(from));
+    }
+    departure->begin(now, operation);
     settle(now);
-  }
-
-  // With nobody left to hear it, what we say of ourselves is out. Whoever leaves together with us
-  // may still be there, and wait for us: our goodbye is told once.
-  void release_alone() {
-    if (!alone()) return;
-    const bool told_first = context.leaving && table.size() > 1 && context.gossips();
-    dissemination.release(context.self, told_first ? 1 : 0);
   }
 
   // After an input: what one part left for another.
   void settle(TimePoint now) {
     seeds.watch(now, reconnect.lost());
-    release_alone();
+    if (alone()) dissemination.release(context.self);  // nobody is left to hear it
     push_pull.watch(now);
     if (IdentityRef answered = prober.take_answered()) push_pull.on_reached(std::move(answered));
     if (const auto other = comparison.take_partner()) push_pull.compare_all(now, *other);
     while (const auto death = claims.take_deferred_death()) {
       detector.challenge(now, death->who, death->incarnation);
     }
-    isolation_watch.update(now);
     if (claims.move_leave_sent()) claims.schedule_arrival(now, dissemination.finished());
     broadcasts.settle(now);
+    if (departure) departure->settle(now);
+    isolation_watch.update(now);
     const IdentityRef indirect = prober.take_answered_indirectly();
     if (state && indirect) state->on_indirect_answer(now, *indirect);
     if (state) state->settle(now);
-    if (!dissemination.finished().empty()) finish_operations(now);
-  }
-
-  // The process may exit once its leave is done, so that waits for the last multicast messages.
-  void finish_operations(TimePoint now) {
-    const Outbox* const outbox = broadcasts.outbox();
-    if (context.leaving && outbox != nullptr && !outbox->is_drained(now)) return;
     for (const OperationId operation : dissemination.finished()) context.done(operation);
     dissemination.finished().clear();
   }
@@ -208,11 +200,12 @@ struct Node::Parts {
   UptimeQueries uptime_queries{context, table, probes};
   Responder responder{context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds};
   UserMessages user_messages{context, table, transmitter, exchanges};
-  Broadcasts broadcasts{context,           table,    dissemination, comparison, broadcast_log,
-                        recent_broadcasts, reconnect};
+  Broadcasts broadcasts{context,           table,     dissemination, comparison, broadcast_log,
+                        recent_broadcasts, reconnect, probes};
   StreamHandler streams{context, table,  exchanges, push_pull, join_retries,
                         seeds,   probes, responder, bonds,     user_messages};
-  std::unique_ptr<Replicator> state;  // null without Config::state
+  std::unique_ptr<Replicator> state;     // null without Config::state
+  std::unique_ptr<Departure> departure;  // null until the node leaves
 };
 
 Node::Node(const Config& config, const NodeContext& context, TimePoint now)
@@ -289,7 +282,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     }
     void operator()(const wire::User& m) const {
       if (p.broadcasts.on_user_message(now, arrival, m.payload)) return;
-      p.user_messages.deliver(now, arrival.from, m.payload, false);
+      p.context.deliver(now, {.from = arrival.from, .payload = m.payload, .arrived = arrival.at});
     }
   };
   if (p.context.reporter.wants(Fact::Level::trace)) {
@@ -379,6 +372,10 @@ void Node::on_seeds(TimePoint now, std::span<const Endpoint> all) {
 void Node::on_wall_clock(Duration ahead) { parts_->prober.on_wall_clock(ahead); }
 
 void Node::leave(TimePoint now, OperationId operation) { parts_->leave(now, operation, {}); }
+
+std::string_view Node::leave_obstacle() const {
+  return parts_->departure ? parts_->departure->obstacle() : std::string_view{};
+}
 
 void Node::fail(TimePoint now, OperationId operation, std::string_view by) {
   Parts& p = *parts_;
@@ -527,9 +524,8 @@ std::optional<Transmit> Node::poll_transmit(TimePoint now, MutableBytes out) {
   auto transmit = parts_->transmitter.poll(now, out);
   if (!transmit && parts_->state) transmit = parts_->state->poll(now, out);
   if (!transmit) transmit = parts_->broadcasts.poll(now, out);
-  if (parts_->context.leaving) parts_->release_alone();
   const bool told = !parts_->dissemination.finished().empty() || parts_->claims.move_leave_sent() ||
-                    parts_->comparison.has_partner();
+                    parts_->comparison.has_partner() || parts_->context.departing;
   if (told) parts_->settle(now);
   return transmit;
 }

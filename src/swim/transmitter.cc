@@ -216,6 +216,7 @@ void Transmitter::add_ack(TimePoint now, wire::PacketBuilder& packet, const Inte
   ack.state_match = intention.state_match;
   if (context_.delegate != nullptr) ack.payload = context_.delegate->ack_payload();
   if (intention.uptime) ack.uptime = 1 + (now - context_.started) / std::chrono::milliseconds{1};
+  ack.multicast = intention.uptime && comparison_.on() ? 1 : 0;
   const bool asks = intention.missed.we_lack && !digest.bytes().empty();
   if (asks) ack.broadcasts = broadcasts_.ids_or_none(now);
   if (add(now, packet, ack, intention.to)) return;
@@ -247,6 +248,15 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
 
   switch (intention.kind) {
     case Intention::Kind::ping:
+      if (intention.leave_by) {
+        // The leave comes first, so that the ack confirms it.
+        const Row& self = table_[context_.self];
+        add(now, packet,
+            wire::Dead{.incarnation = self.incarnation,
+                       .node = self.identity->name(),
+                       .from = intention.leave_by->name()},
+            to);
+      }
       add_ping(now, packet, intention);
       if (const auto accused = accused_at(intention)) {
         // Lifeguard's buddy system: the suspect learns it from whoever pings it, and from nothing
@@ -257,7 +267,7 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
                           .from = table_[context_.self].identity->name()},
             to);
         transmit.wants_crc = wants_crc(intention.peer);
-      } else {
+      } else if (!intention.leave_by) {
         piggyback_.on_ping(now, packet, to);
       }
       break;

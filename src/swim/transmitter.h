@@ -52,6 +52,7 @@ struct Intention {
   std::optional<std::uint32_t> digest{};  // theirs: of whom we answer, if it has one
   RecentBroadcasts::Difference missed{};  // of broadcasts, by them or by us
   std::vector<std::uint8_t> payload;      // user
+  IdentityRef leave_by{};                 // ping: see ProbePlan
 };
 
 class Transmitter {

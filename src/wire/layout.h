@@ -43,7 +43,8 @@ inline constexpr auto fields_of<Ack> =
                field("Keep", &Ack::keep, Presence::extension),
                field("Uptime", &Ack::uptime, Presence::extension),
                field("S", &Ack::state_match, Presence::extension),
-               field("K", &Ack::state_response, Presence::extension)};
+               field("K", &Ack::state_response, Presence::extension),
+               field("M", &Ack::multicast, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<Nack> =
@@ -53,14 +54,20 @@ inline constexpr auto fields_of<Nack> =
                field("D", &Nack::digest, Presence::extension),
                field("F", &Nack::frame, Presence::extension),
                field("Refused", &Nack::refused, Presence::extension),
-               field("K", &Nack::state_frame, Presence::extension)};
+               field("K", &Nack::state_frame, Presence::extension),
+               field("A", &Nack::age, Presence::extension)};
 
 // A nack that is none, and so has no sequence number.
 struct BroadcastMark {
+  std::int64_t number = 0;
   std::int64_t id = 0;
+  std::uint32_t age = 0;
 };
 template <>
-inline constexpr auto fields_of<BroadcastMark> = std::tuple{field("B", &BroadcastMark::id)};
+inline constexpr auto fields_of<BroadcastMark> =
+    std::tuple{field("Broadcast", &BroadcastMark::number, Presence::omit_zero),
+               field("B", &BroadcastMark::id, Presence::omit_zero),
+               field("A", &BroadcastMark::age, Presence::omit_zero)};
 
 template <>
 inline constexpr auto fields_of<Suspect> =

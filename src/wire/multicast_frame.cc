@@ -12,6 +12,7 @@ namespace {
 
 enum FrameType : std::uint8_t { data_frame = 0, ack_frame = 1, relay_frame = 2 };
 constexpr std::uint8_t flag_wants_ack = 1, flag_relayed = 2, flag_from_peer = 4;
+constexpr std::uint8_t flag_complete = 8, flag_incomplete = 16;
 constexpr std::uint8_t piece_content = 3, piece_has_lifetime = 4, piece_is_fragment = 8;
 constexpr std::uint8_t flags_max = 0x7f;
 // No sum of the indices and distances in a frame can overflow.
@@ -36,6 +37,8 @@ DataFrame read_data_frame(Reader& in, Bytes bytes) {
   frame.wants_ack = (flags & flag_wants_ack) != 0;
   frame.relayed = (flags & flag_relayed) != 0;
   frame.from_peer = (flags & flag_from_peer) != 0;
+  if ((flags & flag_complete) != 0) frame.coverage = Coverage::complete;
+  if ((flags & flag_incomplete) != 0) frame.coverage = Coverage::incomplete;
   frame.session = in.unsigned_integer(UINT64_MAX);
   frame.origin = read_endpoint(in);
   frame.token = read_u32(in);
@@ -153,7 +156,9 @@ void FrameWriter::write(const DataFrame& frame) {
   flags_at_ = out_.byte(data_frame).size();
   out_.unsigned_integer((frame.wants_ack ? flag_wants_ack : 0U) |
                         (frame.relayed ? flag_relayed : 0U) |
-                        (frame.from_peer ? flag_from_peer : 0U));
+                        (frame.from_peer ? flag_from_peer : 0U) |
+                        (frame.coverage == Coverage::complete ? flag_complete : 0U) |
+                        (frame.coverage == Coverage::incomplete ? flag_incomplete : 0U));
   write_endpoint(out_.unsigned_integer(frame.session), frame.origin);
   out_.unsigned_integer(frame.token).unsigned_integer(frame.serial).unsigned_integer(frame.time_ms);
   out_.unsigned_integer(frame.base)

@@ -48,10 +48,14 @@ struct MessagePiece {
   [[nodiscard]] bool is_last() const { return offset + bytes.size() == size; }
 };
 
+// Whether the origin knows of a member that lacks messages before `stable`.
+enum class Coverage : std::uint8_t { unknown = 0, complete = 1, incomplete = 2 };
+
 struct DataFrame {
   bool wants_ack = false;
   bool relayed = false;    // the ack must take the same route
   bool from_peer = false;  // sent by another receiver, not by the origin
+  Coverage coverage = Coverage::unknown;
   std::uint64_t session = 0;
   Endpoint origin{};
   std::uint32_t token = 0;        // the origin's name for the receiver; echoed in acks

@@ -354,6 +354,116 @@ TEST_F(Delivery, MembersWithoutMulticastGetGossipAndAreNotFlooded) {
   for (std::size_t member = 0; member < 6; ++member) EXPECT_EQ(lacking(member), 0U);
 }
 
+TEST_F(Delivery, AMemberWithoutMulticastNeverMakesASenderBusy) {
+  start({.members = 3, .configure = [](std::size_t member, Config& config) {
+           config.eager_gossip = member < 2;
+         }});
+  send_at_rate(10, 1s, 1);
+  for (int i = 0; i < 10'000; ++i, world->run_for(200us)) ASSERT_TRUE(send(0, 1'000));
+}
+
+TEST_F(Delivery, ARestartedMemberIgnoresOldGossipForAMemberWithoutMulticast) {
+  start({.members = 4, .configure = [](std::size_t member, Config& config) {
+           config.eager_gossip = member < 3;
+         }});
+  send_at_rate(1'000, 3s, 1);
+  world->run_for(100ms);
+  ASSERT_EQ(lacking(1), 0U);
+  for (const std::size_t member : {1U, 3U}) {
+    world->kill(member);
+    world->start(member);
+    world->join(member, 2);
+  }
+  world->forget_received();
+  world->run_for(2min);
+  EXPECT_EQ(lacking(1), senders.size());
+  EXPECT_EQ(lacking(3), senders.size());
+}
+
+TEST_F(Delivery, AMemberHasEverythingFiveSecondsAfterAnOutage) {
+  for (const bool only_udp : {true, false}) {
+    for (const Duration outage : {12s, 17s, 23s, 29s}) {
+      SCOPED_TRACE(testing::Message() << only_udp << " " << outage / 1s);
+      start({.members = 4});
+      send_at_rate(10, 1s, 4);
+      if (only_udp) {
+        world->deafen(3);
+      } else {
+        world->split(2);
+      }
+      send_at_rate(400, outage, 4);
+      world->heal();
+      world->run_for(5s);
+      expect_exactly_once();
+    }
+  }
+}
+
+TEST_F(Delivery, AGatewayCarriesTheMessagesOfAMemberWithNoOtherRoute) {
+  for (const std::size_t members : {14U, 50U}) {
+    start({.members = members});
+    for (std::size_t other = 2; other < members; ++other) {
+      world->loop().cut_datagrams(world->address_of(0), world->address_of(other));
+      world->loop().cut_datagrams(world->address_of(other), world->address_of(0));
+    }
+    send_at_rate(10, 30s, members);
+    world->run_for(1s);
+    expect_exactly_once();
+  }
+}
+
+TEST_F(Delivery, ARelayWithSmallerPacketsCarriesEverything) {
+  start({.members = 3, .configure = [](std::size_t member, Config& config) {
+           if (member == 1) config.packet_bytes = limits::packet_bytes_min;
+         }});
+  world->cut(0, 2);
+  for (int i = 0; i < 1'000; ++i) ASSERT_TRUE(send(0, i % 100 == 0 ? 1'350 : 100));
+  world->run_for(2s);
+  expect_exactly_once();
+}
+
+// The others never see the sender absent.
+TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatRestartedAtOnce) {
+  start({.members = 5});
+  world->deafen(4);
+  send_at_rate(10, 10s, 1);
+  world->kill(0);
+  world->start(0);
+  world->join(0, 1);
+  world->run_for(5min);
+  world->heal();
+  world->run_for(2min);
+  EXPECT_EQ(lacking(4), 100U);
+  EXPECT_EQ(reported_by(4), 100U);
+}
+
+// The others have freed the messages and have declared the sender dead, but it still has them.
+TEST_F(Delivery, AnOutageOfTheSenderDoesNotMakeAMemberGiveUp) {
+  start({.members = 5});
+  world->deafen(3);
+  send_at_rate(10, 8s, 1);
+  world->heal();
+  world->loop().set_group(world->address_of(0), 1);
+  world->run_for(18s);
+  world->heal();
+  world->run_for(5s);
+  expect_exactly_once();
+}
+
+TEST_F(Delivery, AMemberThatJoinsLaterIsNotToldOfASenderThatLeftCompletely) {
+  world = std::make_unique<World>(1, WorldOptions{.members = 4});
+  for (std::size_t member = 0; member < 4; ++member) world->start(member);
+  for (std::size_t member = 1; member < 3; ++member) world->join(member, 0);
+  world->run_for(5s);
+  send_at_rate(10, 1s, 1);
+  world->leave(0);
+  world->run_for(10s);
+  world->kill(0);
+  world->join(3, 1);
+  world->run_for(20min);
+  EXPECT_TRUE(world->missed().empty());
+}
+
 TEST_F(Delivery, TrafficReturnsToTheIdleLevel) {
   start({.members = 10});
   world->set_weather({.loss_per_thousand = 100});

@@ -127,7 +127,7 @@ struct Coalescing {
 struct Options {
   Tags tags{};
   std::uint8_t protocol = 5;  // Serf protocol: 2 supports only the tag "role"; queries need 4
-  // Timeout for gossiping a leave, a force-leave or new tags.
+  // Timeout for gossiping a leave intent, a force-leave or new tags.
   Duration broadcast_timeout = std::chrono::seconds{5};
   // How long the node keeps answering probes after a graceful leave, while the leave propagates.
   Duration leave_propagate_delay = std::chrono::seconds{1};

@@ -89,6 +89,10 @@ class GOSSIPOD_EXPORT Node {
   // force-leave
   void remove(TimePoint now, OperationId operation, std::string_view name);
 
+  // Why a leave is not done, such as the member that lacks messages. Empty if it only waits for
+  // gossip. Valid until the next input.
+  [[nodiscard]] std::string_view leave_obstacle() const;
+
   // The same as broadcast(), with the outcome as the result. Errors: too_large, busy.
   Result<void> try_broadcast(TimePoint now, Bytes payload);
 

@@ -73,6 +73,7 @@ struct MulticastOptions {
 struct GossipCopy {
   std::vector<std::uint8_t> payload;
   TimePoint deadline = never;
+  TimePoint accepted{};
 };
 
 // The new replicated map of a member, which may be this node.
@@ -119,6 +120,7 @@ struct Event {
   // message: when its sender accepted it, if it came by multicast and therefore comes only once
   std::optional<TimePoint> multicast_at;
   std::uint64_t missed = 0;
+  TimePoint arrived{};  // message: before it waited in the socket
 };
 
 }  // namespace gossipod::swim

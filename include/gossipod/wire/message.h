@@ -72,6 +72,7 @@ struct Ack {
   std::int64_t uptime = 0;
   std::uint8_t state_match = 0;  // gossipod, to a ping with a state digest: 1: equal; 2: different
   Bytes state_response{};        // gossipod, on a stream: the response to a pull
+  std::uint8_t multicast = 0;    // gossipod, if the ping asked for the uptime: 1: it has multicast
 };
 
 struct Nack {
@@ -90,6 +91,9 @@ struct Nack {
   Bytes frame{};
   // gossipod: the same for a frame of replicated state.
   Bytes state_frame{};
+  // gossipod, with `broadcast` or `broadcast_id`: milliseconds since the broadcast was sent, plus
+  // one. With it the message has nothing else.
+  std::uint32_t age = 0;
 };
 
 struct Suspect {

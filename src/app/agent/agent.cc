@@ -274,9 +274,23 @@ void Agent::change_tags(serf::Tags set, std::vector<std::string> remove,
   tags_.change({std::move(set), std::move(remove), std::move(done)});
 }
 
-void Agent::leave(SerfAsync::Done<void> done) {
+void Agent::leave(SerfAsync::Done<void> done) { leave_cluster(false, std::move(done)); }
+
+void Agent::leave_cluster(bool for_restart, SerfAsync::Done<void> done) {
+  if (phase_ == Phase::running) {
+    const serf::Options& options = setup_.options;
+    const Duration step = std::clamp<Duration>(options.broadcast_timeout, std::chrono::seconds{1},
+                                               std::chrono::hours{1});
+    call_after(leave_timer_, 2 * step + options.leave_propagate_delay,
+               [this] { leave_timeout_.request_stop(); });
+  }
   begin_leaving();
-  SerfAsync::leave(node_, {}, on_io(io_, std::move(done)));
+  const auto on_left = on_io<void>(io_, [done = std::move(done)](const Result<void>& left) {
+    const bool is_late = !left && left.error().code == Errc::cancelled;
+    done(is_late ? Error{Errc::timed_out, {}, left.error().detail} : left);
+  });
+  const auto begin = for_restart ? SerfAsync::leave_for_restart : SerfAsync::leave;
+  begin(node_, leave_timeout_.get_token(), on_left);
 }
 
 void Agent::shut_down() {
@@ -347,12 +361,10 @@ void Agent::on_stop_signal(bool graceful) {
   if (stop_requests_.on_signal() == StopRequests::Kind::force || !graceful) return finish(1);
   if (phase_ != Phase::running) return;
   console_.say("Gracefully shutting down agent...");
-  begin_leaving();
-  const auto on_left = [this](const Result<void>& left) {
+  leave_cluster(true, [this](const Result<void>& left) {
     if (!left) log_.warn("agent: error leaving: " + to_string(left.error()));
     drain();
-  };
-  SerfAsync::leave_for_restart(node_, {}, on_io<void>(io_, on_left));
+  });
 }
 
 void Agent::reload() {

@@ -87,6 +87,7 @@ class Agent final : private rpc::Backend {
 
   void begin_stopping();
   void begin_leaving();
+  void leave_cluster(bool for_restart, SerfAsync::Done<void> done);
   void stop_node();
   void drain();
   void finish(int exit_code);
@@ -121,6 +122,8 @@ class Agent final : private rpc::Backend {
   asio::posix::stream_descriptor pending_signals_;
   asio::posix::stream_descriptor events_;
   asio::steady_timer drain_timer_;
+  asio::steady_timer leave_timer_{io_};
+  std::stop_source leave_timeout_;
   std::optional<rpc::Server> server_;
 };
 

@@ -1,4 +1,5 @@
 // Serf and SerfAsync: each command is defined once, and runs either blocking or with a callback.
+#include <gossipod/async.h>
 #include <gossipod/limits.h>
 #include <gossipod/serf.h>
 
@@ -38,11 +39,11 @@ class Serf::Impl {
 
   // No timeout: the state machine completes the operation itself.
   template <class T>
-  Result<T> wait(Command<T> command, Duration longest = Duration::max()) const {
+  Result<T> wait(Command<T> command) const {
     const auto below = node_.impl_;  // another thread may destroy the Serf meanwhile
     const auto pending = std::make_shared<cluster::Pending<T>>();
     begin(pending, {}, std::move(command));
-    return below->wait(*pending, longest);
+    return below->wait(*pending, Duration::max());
   }
   template <class T>
   void tell(Command<T> command, const std::stop_token& cancel, Done<T> done) const {
@@ -87,10 +88,11 @@ class Serf::Impl {
     return below->wait(*pending, Duration::max());
   }
 
-  // --- Commands
-  static Command<void> leave(serf::Machine::Peers peers) {
-    return [peers](auto& machine, const auto& done) { machine.leave(done, peers); };
+  void leave_for_restart(const std::stop_token& cancel, Done<void> done) const {
+    node_.impl_->call(cancel, std::move(done), &cluster::NodeCore::leave, true);
   }
+
+  // --- Commands
   static Command<void> force_leave(std::string_view member, bool prune) {
     return [member = std::string{member}, prune](auto& machine, const auto& done) {
       machine.force_leave(member, prune, done);
@@ -243,12 +245,10 @@ Result<JoinReport> Serf::join(std::span<const std::string> seeds, const JoinOpti
   return below->wait(*impl_->join(seeds, options, replay, {}), options.longest);
 }
 
-Result<void> Serf::leave(Duration longest) {
-  return impl_->wait(Impl::leave(serf::Machine::Peers::forget), longest);
-}
+Result<void> Serf::leave(Duration longest) { return node().leave(longest); }
 
 Result<void> Serf::leave_for_restart(Duration longest) {
-  return impl_->wait(Impl::leave(serf::Machine::Peers::keep), longest);
+  return node().impl_->call(longest, &cluster::NodeCore::leave, true);
 }
 
 Result<void> Serf::force_leave(std::string_view member, bool prune) {
@@ -314,12 +314,12 @@ void SerfAsync::join(const Serf& node, std::span<const std::string> seeds,
 }
 
 void SerfAsync::leave(const Serf& node, const std::stop_token& cancel, Done<void> done) {
-  node.impl_->tell(Serf::Impl::leave(serf::Machine::Peers::forget), cancel, std::move(done));
+  Async::leave(node.node(), cancel, std::move(done));
 }
 
 void SerfAsync::leave_for_restart(const Serf& node, const std::stop_token& cancel,
                                   Done<void> done) {
-  node.impl_->tell(Serf::Impl::leave(serf::Machine::Peers::keep), cancel, std::move(done));
+  node.impl_->leave_for_restart(cancel, std::move(done));
 }
 
 void SerfAsync::force_leave(const Serf& node, std::string_view member, bool prune,

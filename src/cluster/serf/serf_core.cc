@@ -125,7 +125,10 @@ Result<void> SerfCore::begin_join(bool replay, std::function<bool()> running) {
   return command()->begin_join(replay, std::move(running));
 }
 
-void SerfCore::leave(const PendingPointer<void>& pending) { command()->leave(completion(pending)); }
+void SerfCore::leave(const PendingPointer<void>& pending, bool for_restart) {
+  using Peers = serf::Machine::Peers;
+  command()->leave(completion(pending), for_restart ? Peers::keep : Peers::forget);
+}
 
 void SerfCore::remove(const PendingPointer<void>& pending, const std::string& member) {
   if (command()->roster().find(member) == nullptr) {

@@ -42,13 +42,14 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
                    const swim::NodeContext& context, TimePoint now) override;
   void close() override;
   void settle(TimePoint now, bool answered) override { machine_->settle(now, answered); }
+  void set_time(TimePoint now) override { machine_->set_time(now); }
   [[nodiscard]] TimePoint next_deadline() const override { return machine_->next_deadline(); }
   std::optional<swim::Event> poll_event() override;
   void publish() override;
   void on_state_changed(const StateChanged& change) override;
   void finish() override;
   Result<void> begin_join(bool replay, std::function<bool()> running) override;
-  void leave(const PendingPointer<void>& pending) override;
+  void leave(const PendingPointer<void>& pending, bool for_restart) override;
   void remove(const PendingPointer<void>& pending, const std::string& member) override;
   void store_keys(const PendingPointer<void>& pending) override;
   [[nodiscard]] Result<void> check_message(std::string_view data) const override;

@@ -58,7 +58,7 @@ std::size_t Detector::room() const {
 
 Detector::Case* Detector::open(TimePoint now, MemberIndex member, Trigger trigger) {
   const Row& row = table_[member];
-  if (context_.leaving || member == context_.self || !row.identity || is_gone(row.state)) {
+  if (context_.has_left() || member == context_.self || !row.identity || is_gone(row.state)) {
     return nullptr;
   }
   if (Case* const known = find(row.identity->name())) {

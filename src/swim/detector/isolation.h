@@ -23,8 +23,13 @@ class Isolation {
   void on_answer(TimePoint now, const Endpoint& from) {
     answered_at_ = now;
     answered_by_ = from;
+    unexplained_loss_ = false;
     if (next_at_ != never) restart(now);
   }
+  // This node has declared a member dead only because it was silent.
+  void on_unexplained_loss() { unexplained_loss_ = true; }
+  // True if nobody has answered since then, so that the fault may be this node's own.
+  [[nodiscard]] bool has_unexplained_loss() const { return unexplained_loss_; }
   // From now on answers are expected.
   void restart(TimePoint now) {
     next_at_ = now + quiet_intervals * interval_;
@@ -67,6 +72,7 @@ class Isolation {
   Endpoint answered_by_;
   TimePoint next_at_ = never;
   std::uint32_t silent_steps_ = 0;
+  bool unexplained_loss_ = false;
   StallShift shift_;
   std::optional<TimePoint> since_;
 };

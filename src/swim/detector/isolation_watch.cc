@@ -14,14 +14,13 @@ constexpr std::size_t lost_pinged = 3;
 
 }  // namespace
 
-bool IsolationWatch::has_others() const { return table_.live() > 1; }
+bool IsolationWatch::has_others() const { return table_.live() > (context_.leaving ? 0U : 1U); }
 
 void IsolationWatch::update(TimePoint now) {
   if (!context_.config.self_doubt) return;
   Isolation& isolation = context_.isolation;
-  if (context_.leaving) return isolation.stop();
   // Failed members are expected to return, unlike those that left or were removed.
-  if (!has_others() && !reconnect_.has_recent_loss(now)) {
+  if (context_.has_left() || (!has_others() && !reconnect_.has_recent_loss(now))) {
     if (isolation.isolated()) end(now);
     return isolation.stop();
   }
@@ -36,7 +35,9 @@ void IsolationWatch::on_deadline(TimePoint now) {
   if (isolation.next_deadline() > now) return;
   if (isolation.step(now) && !isolation.isolated()) begin(now);
   check_others(now, isolation.isolated() ? checked_when_isolated : checked_in_doubt);
-  if (!isolation.isolated() || context_.config.reconnect_interval == Duration{0}) return;
+  if (!isolation.isolated() || context_.leaving ||
+      context_.config.reconnect_interval == Duration{0})
+    return;
   for (std::size_t left = std::min(reconnect_.lost(), lost_pinged); left > 0; --left) {
     probes_.start(now, *this, reconnect_.next_in_turn(),
                   {.valid_for = 2 * context_.config.ack_timeout});
@@ -90,7 +91,7 @@ void IsolationWatch::end(TimePoint now) {
   emit(Event::Kind::reconnected);
   detector_.on_reconnected(now);
   // Members that were declared dead meanwhile must learn of it in order to refute it.
-  if (table_.count(MemberState::dead) == 0) return;
+  if (context_.leaving || table_.count(MemberState::dead) == 0) return;
   if (const auto partner = table_.find(context_.isolation.answered_by())) {
     push_pull_.compare_all(now, *partner);
   }

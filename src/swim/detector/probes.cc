@@ -111,8 +111,9 @@ void Probes::ping(TimePoint now, const Probe& probe) {
                            .sequence = probe.sequence,
                            .incarnation = accused.value_or(Incarnation{}),
                            .buddy = accused.has_value(),
-                           .uptime = probe.asks_uptime,
-                           .payload = {}});
+                           .uptime = probe.asks_uptime || probe.plan.asks_support,
+                           .payload = {},
+                           .leave_by = probe.plan.leave_by});
 }
 
 void Probes::ping_by_stream(TimePoint now, Probe& probe) {
@@ -191,6 +192,7 @@ bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack)
   // The time of arrival counts: the ack may have waited in our socket during a stall.
   Probe* const found = find_valid(arrival.at, ack.sequence);
   if (found == nullptr) return false;
+  found->has_multicast = ack.multicast != 0;
   const Probe probe = take(*found);
   context_.isolation.on_answer(now, arrival.from);
   probe.owner->on_ack(now, probe, std::max(arrival.at, probe.started), ack.payload);

@@ -50,6 +50,8 @@ struct ProbePlan {
   Duration repeat_max{};
   bool repeats_all = false;  // the stream and unanswered indirect pings are repeated too
   OperationId operation = 0;
+  bool asks_support = false;  // for Probe::has_multicast
+  IdentityRef leave_by{};     // the ping carries this node's leave, in that member's name
 };
 
 struct Probe {
@@ -71,10 +73,11 @@ struct Probe {
   std::vector<Helper> helpers{};
   bool asks_uptime = false;
   bool asked_helpers = false;
-  bool listens = false;       // the TCP connection was accepted
-  bool stream_acked = false;  // with awaits_datagram
-  bool refused = false;       // the TCP connection was refused
-  bool bond_open = false;     // a helper was refused, but its bond to the target is open
+  bool listens = false;        // the TCP connection was accepted
+  bool stream_acked = false;   // with awaits_datagram
+  bool refused = false;        // the TCP connection was refused
+  bool has_multicast = false;  // according to its ack
+  bool bond_open = false;      // a helper was refused, but its bond to the target is open
 
   [[nodiscard]] std::size_t nacks() const {
     return static_cast<std::size_t>(std::ranges::count(helpers, true, &Helper::nacked));

@@ -11,7 +11,7 @@ namespace gossipod::swim {
 void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) {
   const Row& row = table_[member];
   if (context_.config.level != Level::suspicion) {
-    return mark_dead(now, member, row.incarnation, self(), {Cause::own_probe}, 0);
+    return mark_dead(now, member, row.incarnation, self(), {Cause::own_probe});
   }
   if (finding.local && row.state == MemberState::alive) {
     begin_suspicion(now, member, row.incarnation, self(), std::max(now, finding.suspect_at));
@@ -75,7 +75,7 @@ void Claims::conclude_dead(TimePoint now, MemberIndex member, Evidence evidence,
   const Suspicions::Outcome outcome = suspicions_.outcome(row.suspicion);
   const bool local = context_.config.self_doubt && !witnessed;
   mark_dead(now, member, row.incarnation, self(),
-            {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence, local}, 0);
+            {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence, local});
 }
 
 // A dead message normally follows its suspicion after a delay. If both arrive together, and the

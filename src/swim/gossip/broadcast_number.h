@@ -7,13 +7,16 @@
 #pragma once
 
 #include <gossipod/bytes.h>
+#include <gossipod/time.h>
 #include <gossipod/wire/message.h>
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 
 #include "swim/sync/digest.h"
+#include "wire/age.h"
 
 namespace gossipod::swim {
 
@@ -40,9 +43,12 @@ namespace gossipod::swim {
   return id != 0 && id <= 0x7fff'ffffu && number == broadcast_number(id, payload);
 }
 
-[[nodiscard]] constexpr wire::Nack mark_of(std::int64_t number, bool short_one) {
-  if (!short_one) return {.broadcast = number};
-  return {.broadcast_id = broadcast_id(number)};
+// `sent_at` is unknown for a broadcast that an older release has sent or forwarded.
+[[nodiscard]] constexpr wire::Nack mark_of(std::int64_t number, bool short_one, TimePoint now = {},
+                                           std::optional<TimePoint> sent_at = {}) {
+  const std::uint32_t age = wire::encode_age(now, sent_at);
+  if (!short_one) return {.broadcast = number, .age = age};
+  return {.broadcast_id = broadcast_id(number), .age = age};
 }
 
 }  // namespace gossipod::swim

@@ -79,7 +79,8 @@ void Dissemination::queue_accusation(MemberIndex about, Kind kind, Rank rank,
 
 std::optional<Dissemination::Ticket> Dissemination::tell_user(Bytes payload, std::size_t bytes_max,
                                                               std::int64_t broadcast,
-                                                              std::uint8_t told) {
+                                                              std::uint8_t told,
+                                                              std::optional<TimePoint> sent_at) {
   if (user_bytes_ + payload.size() > bytes_max) return std::nullopt;
   if (users_live_ >= limits::user_broadcasts_max) return std::nullopt;  // they may be empty
   user_bytes_ += payload.size();
@@ -89,6 +90,7 @@ std::optional<Dissemination::Ticket> Dissemination::tell_user(Bytes payload, std
       static_cast<std::uint16_t>(payload.size() + (broadcast == 0 ? 1 : broadcast_overhead));
   Extra& extra = extra_of(item);
   extra.broadcast = broadcast;
+  extra.sent_at = sent_at;
   extra.short_mark = broadcast != 0 && has_short_mark(broadcast, payload);
   const std::uint32_t slot = queue(std::move(item), payload, 0);
   return Ticket{slot, items_[slot].id};
@@ -126,9 +128,9 @@ bool Dissemination::wait_for(MemberIndex about, OperationId operation) {
   return true;
 }
 
-void Dissemination::release(MemberIndex about, std::uint32_t told) {
+void Dissemination::release(MemberIndex about) {
   const std::uint32_t slot = table_[about].told;
-  if (slot == no_slot || items_[slot].extra == no_slot || items_[slot].told < told) return;
+  if (slot == no_slot || items_[slot].extra == no_slot) return;
   std::vector<OperationId>& operations = extras_[items_[slot].extra].operations;
   finished_.insert(finished_.end(), operations.begin(), operations.end());
   operations.clear();
@@ -249,7 +251,7 @@ std::size_t Dissemination::take_from(Rank rank, wire::PacketBuilder& packet, std
       const std::uint64_t hears = to.member ? bit_of(*to.member, item) : 0;
       const bool known = (item.knows & hears) != 0;
       known_seen_ += known && to.asked_for ? 1 : 0;
-      if (!known && add_to(packet, item, trace, to.compares)) {
+      if (!known && add_to(packet, item, trace, to)) {
         item.knows |= hears;
         taken_.push_back(*at);
         used = std::min(room - packet.room(), bytes_max);
@@ -436,7 +438,7 @@ bool Dissemination::add_directly(wire::PacketBuilder& packet, const Item& item, 
 }
 
 bool Dissemination::add_to(wire::PacketBuilder& packet, const Item& item, const PacketTrace* trace,
-                           bool short_mark) const {
+                           const Listener& to) const {
   switch (item.kind) {
     case Kind::alive: {
       wire::Alive message = alive_of(item);
@@ -461,7 +463,10 @@ bool Dissemination::add_to(wire::PacketBuilder& packet, const Item& item, const 
       // Both or neither: the item's length leaves room for the two.
       if (packet.parts() + 2 > limits::compound_parts_max) return false;
       if (extra.broadcast != 0 &&
-          !add_traced(packet, mark_of(extra.broadcast, short_mark && extra.short_mark), trace)) {
+          !add_traced(
+              packet,
+              mark_of(extra.broadcast, to.compares && extra.short_mark, to.now, extra.sent_at),
+              trace)) {
         return false;
       }
       return add_traced(packet, wire::User{.payload = extra.payload}, trace);

@@ -46,6 +46,7 @@ struct Listener {                       // who hears a packet
   bool repairs_quickly = false;
   // Anybody may have asked for the packet: of a queue that the member knows not all is looked at.
   bool asked_for = false;
+  TimePoint now{};  // for the ages of broadcasts
 };
 
 class Dissemination {
@@ -69,7 +70,7 @@ class Dissemination {
     std::uint64_t id = 0;
   };
   std::optional<Ticket> tell_user(Bytes payload, std::size_t bytes_max, std::int64_t broadcast = 0,
-                                  std::uint8_t told = 0);
+                                  std::uint8_t told = 0, std::optional<TimePoint> sent_at = {});
   // How often a broadcast is told where whoever misses it is soon given it.
   static constexpr std::uint8_t told_where_mended = 4;
   // Nobody will be given that broadcast who misses it now: so it is told more often. False: it is
@@ -89,9 +90,14 @@ class Dissemination {
   }
   // Another operation waits for what is being told about the member; false: nothing is.
   bool wait_for(MemberIndex about, OperationId operation);
+  // How often the update about the member has been sent, or nullopt if none is queued.
+  [[nodiscard]] std::optional<std::uint32_t> transmissions(MemberIndex about) const {
+    const std::uint32_t slot = table_[about].told;
+    return slot == no_slot ? std::nullopt : std::optional<std::uint32_t>{items_[slot].told};
+  }
 
-  // Who waits for what is told about the member need not wait longer, if it was told so often.
-  void release(MemberIndex about, std::uint32_t told);
+  // Who waits for what is told about the member need not wait longer.
+  void release(MemberIndex about);
 
   // Adds to the packet what fits and is due; `limit`: how often each is told in all. A delegate has
   // its own broadcasts, which share the users' room. What is told is traced, if somebody gives a
@@ -164,6 +170,7 @@ class Dissemination {
     std::vector<std::uint8_t> payload;
     std::vector<OperationId> operations;  // that are over when it has been told
     std::int64_t broadcast = 0;
+    std::optional<TimePoint> sent_at;
     bool short_mark = false;  // it has one
   };
   using Tier = std::vector<std::uint32_t>;  // slots of items told equally often, in order
@@ -209,7 +216,7 @@ class Dissemination {
   // After a burst, when all is told: there may be hundreds of nodes in this process.
   void give_up_memory();
   bool add_to(wire::PacketBuilder& packet, const Item& item, const PacketTrace* trace,
-              bool short_mark = false) const;
+              const Listener& to = {}) const;
   bool add_directly(wire::PacketBuilder& packet, const Item& item, MemberIndex to,
                     const PacketTrace* trace) const;
   void insert(std::uint32_t slot);  // into the tier for how often it was told

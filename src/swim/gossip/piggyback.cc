@@ -68,10 +68,11 @@ void Piggyback::add(TimePoint now, wire::PacketBuilder& packet, const To& to, co
                       {.member = passes_over ? to.member : std::nullopt,
                        .compares = to.member && comparison_.compares(*to.member),
                        .repairs_quickly = comparison_.repairs_quickly(),
-                       .asked_for = asked_for});
+                       .asked_for = asked_for,
+                       .now = now});
   const std::size_t resent =
       dissemination_.retransmit(now, packet, changes_, changes, to.member, trace) +
-      add_broadcasts(packet, broadcasts, trace);
+      add_broadcasts(now, packet, broadcasts, trace);
   if (missed.certainly) context_.reporter.count(Counter::changes_told_again, resent);
   context_.reporter.count(Counter::messages_sent, packet.parts() - before);
 }
@@ -90,8 +91,8 @@ RecentBroadcasts::Set Piggyback::not_queued(RecentBroadcasts::Set set,
   return set;
 }
 
-std::size_t Piggyback::add_broadcasts(wire::PacketBuilder& packet, RecentBroadcasts::Set set,
-                                      const PacketTrace* trace) {
+std::size_t Piggyback::add_broadcasts(TimePoint now, wire::PacketBuilder& packet,
+                                      RecentBroadcasts::Set set, const PacketTrace* trace) {
   std::size_t added = 0;
   for (const RecentBroadcasts::Kept& one : broadcasts_.all()) {
     const bool lacking = (set & 1) != 0;
@@ -100,7 +101,9 @@ std::size_t Piggyback::add_broadcasts(wire::PacketBuilder& packet, RecentBroadca
     const bool fits = packet.parts() + 2 <= limits::compound_parts_max &&
                       packet.room() >= one.payload.size() + Dissemination::broadcast_overhead;
     if (!lacking || !fits) continue;
-    add_traced(packet, mark_of(one.number, has_short_mark(one.number, one.payload)), trace);
+    add_traced(packet,
+               mark_of(one.number, has_short_mark(one.number, one.payload), now, one.sent_at),
+               trace);
     add_traced(packet, wire::User{.payload = one.payload}, trace);
     ++added;
   }

@@ -78,7 +78,7 @@ class Piggyback {
   // Returns the broadcasts of `set` that the gossip queue will not send.
   [[nodiscard]] RecentBroadcasts::Set not_queued(RecentBroadcasts::Set set,
                                                  std::optional<MemberIndex> missed_by);
-  std::size_t add_broadcasts(wire::PacketBuilder& packet, RecentBroadcasts::Set set,
+  std::size_t add_broadcasts(TimePoint now, wire::PacketBuilder& packet, RecentBroadcasts::Set set,
                              const PacketTrace* trace);
 
   Context& context_;

@@ -415,7 +415,7 @@ void Claims::apply_death(TimePoint now, MemberIndex member, Incarnation incarnat
     reason.accuser = std::move(before.accuser);
     reason.confirmations = before.confirmations;
   }
-  mark_dead(now, member, incarnation, from, reason, 0);
+  mark_dead(now, member, incarnation, from, reason);
 }
 
 bool Claims::remove(TimePoint now, std::string_view name) {
@@ -428,7 +428,7 @@ bool Claims::remove(TimePoint now, std::string_view name) {
   if (table_[*member].state == MemberState::dead) {
     mark_dead_as_left(now, *member, incarnation);
   } else {
-    mark_dead(now, *member, incarnation, from, {Cause::removal}, 0);
+    mark_dead(now, *member, incarnation, from, {Cause::removal});
   }
   if (context_.config.level == Level::basic) {  // this node originates the removal
     dissemination_.tell_accusation(*member, MemberState::left, from);
@@ -459,15 +459,14 @@ void Claims::mark_dead_as_left(TimePoint now, MemberIndex member, Incarnation in
 }
 
 void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnation,
-                       const IdentityRef& given, const Reason& reason, OperationId operation) {
+                       const IdentityRef& given, const Reason& reason) {
   // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): `given` may change below
   const IdentityRef from = given;
   const Row& row = table_[member];
   const bool self_reported = from->name() == row.identity->name();
   const MemberState gone = self_reported ? MemberState::left : MemberState::dead;
   if (!overrides({gone, incarnation}, row.belief())) {
-    context_.reporter.count(Counter::claims_stale);
-    return context_.done(operation);
+    return context_.reporter.count(Counter::claims_stale);
   }
   if (member == context_.self && !context_.leaving) {
     if (context_.config.on_own_death == OwnDeath::leave) return give_up(now, from->name());
@@ -482,10 +481,11 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   table_.set_state(member, gone, now);
   remember(now, member, from);
   if (member == context_.self) {
-    dissemination_.tell_farewell(member, operation, from);
+    dissemination_.tell_farewell(member, 0, from);
   } else {
     if (!self_reported) {
       reconnect_.on_lost(now, row.identity, incarnation);
+      if (reason.evidence == Evidence::silence) context_.isolation.on_unexplained_loss();
       // Without a witness the link that flapped may be our own, unless there is no other.
       const bool flapped = was_silent && (!reason.local || table_.size() == 2);
       if (flapped && context_.config.flap_damping) {
@@ -503,22 +503,20 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   tell(self_reported ? Event::Kind::leave : Event::Kind::dead, member, from, reason);
 }
 
-void Claims::leave(TimePoint now, OperationId operation, std::string_view by) {
+IdentityRef Claims::leave(TimePoint now, std::string_view by) {
   context_.leaving = true;
-  if (is_gone(table_[context_.self].state)) {
-    // Already leaving: complete when the first leave message has been gossiped.
-    if (!dissemination_.wait_for(context_.self, operation)) context_.done(operation);
-    return;
+  IdentityRef from = by.empty() ? self() : accuser(by);
+  if (!is_gone(table_[context_.self].state)) {
+    mark_dead(now, context_.self, table_[context_.self].incarnation, from,
+              {by.empty() ? Cause::goodbye : Cause::claim});
   }
-  mark_dead(now, context_.self, table_[context_.self].incarnation,
-            by.empty() ? self() : accuser(by), {by.empty() ? Cause::goodbye : Cause::claim},
-            operation);
+  return from;
 }
 
 // The cluster declared this node dead, and Config::on_own_death says to leave.
 void Claims::give_up(TimePoint now, std::string_view accuser) {
   context_.reporter.tell(now, Fact::Level::warning, Fact::Id::gave_up, {{"by", accuser}});
-  leave(now, 0);
+  leave(now);
 }
 
 // --- Events and log records

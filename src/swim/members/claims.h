@@ -80,8 +80,8 @@ class Claims {
   void suspect(TimePoint now, MemberIndex member, const Finding& finding);
   // Ends a suspicion of ours early. Without a witness others are not told.
   void conclude_dead(TimePoint now, MemberIndex member, Evidence evidence, bool witnessed);
-  // A goodbye; or, if somebody else is named who says so, that we are dead.
-  void leave(TimePoint now, OperationId operation, std::string_view by = {});
+  // A goodbye; or, if somebody else is named who says so, that we are dead. Returns who says so.
+  IdentityRef leave(TimePoint now, std::string_view by = {});
   void announce(TimePoint now, IdentityRef identity, OperationId operation);  // our new identity
   // As if it had left. False: nobody of that name is known, nor looked for.
   [[nodiscard]] bool remove(TimePoint now, std::string_view name);
@@ -172,7 +172,7 @@ class Claims {
 
   // --- It failed, or left
   void mark_dead(TimePoint now, MemberIndex member, Incarnation incarnation,
-                 const IdentityRef& given, const Reason& reason, OperationId operation);
+                 const IdentityRef& given, const Reason& reason);
   void apply_death(TimePoint now, MemberIndex member, Incarnation incarnation,
                    const IdentityRef& from, Reason reason);
   void give_up(TimePoint now, std::string_view accuser);

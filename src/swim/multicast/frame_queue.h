@@ -25,15 +25,19 @@ struct WrittenFrame {
 
 class FrameQueue {
  public:
+  enum class Size : std::uint8_t { largest, smallest };  // the latter passes any route
+
   FrameQueue(Context& context, const MemberTable& table) : context_{context}, table_{table} {}
 
   // Queues the frame that `write` puts into a wire::FrameWriter. With `relay_to`, the member at
   // `to` is asked to forward it there.
   template <class Write>
-  void add(TimePoint now, const Endpoint& to, const std::optional<Endpoint>& relay_to,
-           Write write) {
+  void add(TimePoint now, const Endpoint& to, const std::optional<Endpoint>& relay_to, Write write,
+           Size size = Size::largest) {
     if (frames_.size() >= limits::multicast_replies_max) return context_.drop_overload(now);
-    std::vector<std::uint8_t> bytes(context_.packet_room);
+    const std::size_t unused =
+        size == Size::smallest ? context_.config.packet_bytes - limits::packet_bytes_min : 0;
+    std::vector<std::uint8_t> bytes(context_.packet_room - unused);
     wire::FrameWriter frame{bytes, relay_to};
     write(frame);
     bytes.resize(frame.finish());

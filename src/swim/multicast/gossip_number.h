@@ -3,11 +3,21 @@
 // copy however late it arrives. Older releases forward the number unchanged.
 #pragma once
 
+#include <gossipod/bytes.h>
+#include <gossipod/time.h>
+
 #include <cstdint>
+#include <optional>
 
 #include "wire/multicast_frame.h"
 
 namespace gossipod::swim {
+
+struct GossipedBroadcast {
+  std::int64_t number = 0;
+  Bytes payload{};
+  std::optional<TimePoint> sent_at{};  // unknown if an older release has sent or forwarded it
+};
 
 struct GossipNumber {
   static constexpr unsigned index_bits = 24;

@@ -7,8 +7,9 @@
 #include <optional>
 
 #include "swim/multicast/frame_queue.h"
+#include "swim/multicast/gossip_number.h"
 #include "swim/multicast/peer_repair.h"
-#include "swim/multicast/received_session.h"
+#include "swim/multicast/received_origin.h"
 
 namespace gossipod::swim {
 
@@ -29,44 +30,29 @@ class Inbox {
   void on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame);
   // An ack for a frame that this node sent as a peer.
   void on_peer_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& ack);
-  // Handles a gossiped broadcast. Returns false if it belongs to no known session.
-  bool on_gossip(TimePoint now, std::int64_t number, Bytes payload);
+  enum class Copy : std::uint8_t {
+    unknown,  // it belongs to no known session
+    handled,  // it is delivered now, or was earlier
+    ignored,  // it is left to multicast, usually because its age is unknown
+  };
+  [[nodiscard]] Copy on_gossip(TimePoint now, const GossipedBroadcast& broadcast);
   // Notices changes of the member table.
   void watch();
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const { return review_at_; }
 
  private:
-  struct Origin {
-    Origin(MessageIndex from, std::size_t& bytes) : messages{from, bytes} {}
-    [[nodiscard]] PeerRepair::Subject subject(std::uint64_t session) const {
-      return {session, endpoint, messages, orphaned};
-    }
-
-    ReceivedSession messages;
-    Endpoint endpoint;
-    IdentityRef member;    // null until it is in the member table
-    TimePoint heard_at{};  // the last frame of the origin, or new message from a peer
-    TimePoint origin_heard_at = TimePoint::min();
-    TimePoint offer_at = never;  // see PeerRepair
-    TimePoint orphan_offer_at{};
-    std::uint32_t offers_left = 0;  // rounds
-    std::uint64_t counted_in = 0;   // the last period in which it counted as an active sender
-    // Where a peer's frame made the session begin. The origin may turn out to owe earlier messages.
-    MessageIndex assumed_start = 0;
-    bool orphaned = false;  // the origin has left or died since its last frame
-  };
+  using Origin = ReceivedOrigin;
 
   [[nodiscard]] Origin* find_or_add(TimePoint now, const wire::DataFrame& frame);
   // Returns true if the piece completed a message.
-  bool add(TimePoint now, TimePoint arrived, std::uint64_t session, Origin& origin,
-           const wire::MessagePiece& piece);
-  // Gives up on the messages before the frame's floor, and reports them.
-  void skip_lost(TimePoint now, Origin& origin, const wire::DataFrame& frame);
-  [[nodiscard]] bool ran_before_loss(TimePoint now, const wire::DataFrame& frame) const;
+  bool add(TimePoint now, TimePoint arrived, Origin& origin, const wire::MessagePiece& piece);
+  // Both apply the header of a frame, and report the messages that it shows to be lost.
+  void on_origin_header(TimePoint now, Origin& origin, const wire::DataFrame& frame);
+  void on_peer_header(TimePoint now, Origin& origin, const wire::DataFrame& frame);
+  [[nodiscard]] MessageIndex first_owed(TimePoint now, const wire::DataFrame& frame) const;
   void identify(Origin& origin, const Endpoint& endpoint);
   [[nodiscard]] bool is_absent(const Origin& origin) const;
-  void offer_if_orphaned(TimePoint now, std::uint64_t session, Origin& origin);
   void on_news(TimePoint now, Origin& origin, Duration offer_delay);
   void acknowledge(TimePoint now, const Endpoint& from, const wire::DataFrame& frame,
                    const Origin& origin);
@@ -83,7 +69,6 @@ class Inbox {
   std::uint64_t epoch_ = 0;                  // of the member table
   TimePoint review_at_ = never;
   TimePoint reviewed_at_{};
-  TimePoint notice_from_{};  // limits the offers that only report missed messages
 
   // The origins that sent frames in the current and the previous second share the socket buffer.
   std::uint64_t period_ = 1;

@@ -16,8 +16,8 @@ Multicast::Multicast(Context& context, MemberTable& table, MulticastReceiver& re
       inbox_{context, table, replies_, receiver},
       bandwidth_{context.config.broadcast_bandwidth, std::chrono::milliseconds{100}} {}
 
-Outbox& Multicast::open_outbox(const Reconnect& failed) {
-  if (!outbox_) outbox_ = std::make_unique<Outbox>(context_, table_, failed);
+Outbox& Multicast::open_outbox(const Reconnect& failed, Probes& probes) {
+  if (!outbox_) outbox_ = std::make_unique<Outbox>(context_, table_, failed, probes);
   return *outbox_;
 }
 
@@ -28,9 +28,10 @@ void Multicast::on_frame(TimePoint now, const Arrival& arrival, Bytes encoded) {
     trace_broadcasts(now, Fact::Id::message_received, arrival.from, encoded);
   }
   if (const auto* data = std::get_if<wire::DataFrame>(&*frame)) {
-    if (!is_own(data->session)) inbox_.on_data(now, arrival, *data);
+    if (!is_own(data->session)) return inbox_.on_data(now, arrival, *data);
+    if (data->from_peer) outbox_->on_inquiry(arrival.from);
   } else if (const auto* relay = std::get_if<wire::RelayFrame>(&*frame)) {
-    forward(now, arrival.from, *relay);
+    forward(now, arrival, *relay);
   } else if (const auto& ack = *std::get_if<wire::AckFrame>(&*frame); is_own(ack.session)) {
     outbox_->on_ack(now, arrival.from, ack);
   } else {
@@ -52,11 +53,13 @@ void Multicast::trace_broadcasts(TimePoint now, Fact::Id id, const Endpoint& pee
 }
 
 // Only between members, so that the node cannot be used to reach other hosts.
-void Multicast::forward(TimePoint now, const Endpoint& from, const wire::RelayFrame& frame) {
+void Multicast::forward(TimePoint now, const Arrival& arrival, const wire::RelayFrame& frame) {
   if (!context_.config.relay_broadcasts) return;
-  if (!table_.find(from) || !table_.find(frame.to)) {
+  if (!table_.find(arrival.from) || !table_.find(frame.to)) {
     return context_.reporter.count(Counter::drop_stranger);
   }
+  // The ages in a frame that has waited here would be wrong. Its origin retransmits.
+  if (now - arrival.at > std::chrono::milliseconds{250}) return;
   if (bandwidth_.allows_from() > now + std::chrono::seconds{1}) return context_.drop_overload(now);
   bandwidth_.spend(now, frame.inner.size());
   context_.reporter.count(Counter::broadcasts_relayed);
@@ -64,12 +67,12 @@ void Multicast::forward(TimePoint now, const Endpoint& from, const wire::RelayFr
                [&](wire::FrameWriter& out) { out.write_encoded(frame.inner); });
 }
 
-bool Multicast::on_gossip(TimePoint now, std::int64_t number, Bytes payload) {
-  if (outbox_ && GossipNumber::parse(number).session_prefix ==
+Inbox::Copy Multicast::on_gossip(TimePoint now, const GossipedBroadcast& broadcast) {
+  if (outbox_ && GossipNumber::parse(broadcast.number).session_prefix ==
                      outbox_->session() >> GossipNumber::session_shift) {
-    return true;
+    return Inbox::Copy::handled;
   }
-  return inbox_.on_gossip(now, number, payload);
+  return inbox_.on_gossip(now, broadcast);
 }
 
 void Multicast::watch(TimePoint now) {

@@ -21,12 +21,11 @@ class Multicast {
   Multicast(Context& context, MemberTable& table, MulticastReceiver& receiver);
 
   // Creates the outbox at first use.
-  [[nodiscard]] Outbox& open_outbox(const Reconnect& failed);
+  [[nodiscard]] Outbox& open_outbox(const Reconnect& failed, Probes& probes);
   [[nodiscard]] Outbox* outbox() const { return outbox_.get(); }  // null if nothing was sent
 
   void on_frame(TimePoint now, const Arrival& arrival, Bytes encoded);
-  // Handles a gossiped broadcast. Returns false if it is no copy of a known session's message.
-  bool on_gossip(TimePoint now, std::int64_t number, Bytes payload);
+  [[nodiscard]] Inbox::Copy on_gossip(TimePoint now, const GossipedBroadcast& broadcast);
   // Notices changes of the member table.
   void watch(TimePoint now);
   void on_deadline(TimePoint now);
@@ -40,7 +39,7 @@ class Multicast {
   }
   // Traces each broadcast of a frame like a gossiped one: its number, then its size.
   void trace_broadcasts(TimePoint now, Fact::Id id, const Endpoint& peer, Bytes encoded);
-  void forward(TimePoint now, const Endpoint& from, const wire::RelayFrame& frame);
+  void forward(TimePoint now, const Arrival& arrival, const wire::RelayFrame& frame);
   [[nodiscard]] std::optional<WrittenFrame> poll_outbox(TimePoint now, MutableBytes out);
 
   Context& context_;

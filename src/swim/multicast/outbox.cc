@@ -13,7 +13,6 @@ constexpr std::uint32_t unbatched_burst = 16;  // messages that are sent without
 constexpr std::size_t piece_bytes_typical = 8;
 constexpr std::size_t header_bytes_typical = 48;
 constexpr Duration stable_delay = 250ms;  // without messages, before `stable` is sent on its own
-constexpr Duration relay_period = 1s;
 
 // Both grow with the cluster, because a batch and a review each cost O(members).
 Duration batch_interval(std::size_t members) {
@@ -23,13 +22,18 @@ Duration review_interval(std::size_t members) {
   return std::max<Duration>(static_cast<Duration::rep>(members) * 10us, 5ms);
 }
 
+std::optional<Endpoint> relayed_to(const Recipient& recipient, const IdentityRef& relay) {
+  return relay ? std::optional{recipient.who->endpoint()} : std::nullopt;
+}
+
 }  // namespace
 
-Outbox::Outbox(Context& context, const MemberTable& table, const Reconnect& failed)
+Outbox::Outbox(Context& context, const MemberTable& table, const Reconnect& failed, Probes& probes)
     : context_{context},
       table_{table},
       session_{context.rng.next()},
       recipients_{context, table, failed},
+      support_{context, probes, recipients_},
       admission_{context.config.broadcast_bandwidth, 1s},
       releases_{unbatched_burst, batch_interval(0)} {}
 
@@ -50,7 +54,10 @@ Result<void> Outbox::accept(TimePoint now, StoredMessage message, bool also_goss
   if (also_gossip || recipients_.live() == 0) gossip_once_ = window_.end();
   window_.push(std::move(message));
   if (needs_gossip_) to_gossip_.end = window_.end();
-  if (recipients_.live() == 0) stable_ = window_.end();
+  if (recipients_.live() == 0) {
+    stable_ = window_.end();
+    complete_ = false;
+  }
   accepted_at_ = now;
 
   batch_bytes_ += size + piece_bytes_typical;
@@ -79,15 +86,22 @@ void Outbox::on_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& a
   Recipient* const recipient = ack.session == session_ ? recipients_.find(ack.token) : nullptr;
   if (recipient == nullptr) return context_.reporter.count(Counter::drop_unexpected);
   const bool changes_review = recipient->acked() <= stable_ || recipient->needs_gossip();
-  recipient->on_ack(now, ack, window_);
   if (!ack.relayed) {
-    recipient->relay = {};
-  } else if (const auto relay = table_.find(from); relay && !recipient->relay) {
-    recipient->relay = table_[*relay].identity;
-    recipient->relay_until = now + relay_period;
+    RouteFinder::on_ack(now, *recipient, {});
+  } else if (const auto relay = table_.find(from)) {
+    RouteFinder::on_ack(now, *recipient, table_[*relay].identity);
   }
+  recipient->on_ack(now, ack, window_, context_.config.packet_bytes);
   queue_if_ready(*recipient);
   review_by(changes_review ? now : recipient->next_deadline());
+}
+
+void Outbox::on_inquiry(const Endpoint& from) {
+  for (Recipient& one : recipients_.all()) {
+    if (one.who->endpoint() != from) continue;
+    one.request_frame();
+    queue_if_ready(one);
+  }
 }
 
 void Outbox::watch(TimePoint now) {
@@ -118,30 +132,32 @@ void Outbox::review(TimePoint now) {
   review_at_ = never;
   stable_ = window_.end();
   MessageIndex wanted_from = window_.end();
+  MessageIndex complete_to = window_.end();
   std::optional<MessageIndex> gossip_from;
   for (Recipient& one : recipients_.all()) {
-    if (!one.is_live()) {
-      if (now - one.gone_since() < multicast_retention) {
-        wanted_from = std::min(wanted_from, one.acked());
-      }
-      continue;
+    if (one.is_live()) one.on_row(table_[one.row]);
+    if (one.on_deadline(now, window_)) {
+      routes_.on_timeout(now, one);
+      support_.on_timeout(now, one);
     }
-    one.set_probably_unsupported(table_[one.row].compares == Row::Compares::no);
-    if (one.on_deadline(now, window_)) choose_route(now, one);
-    wanted_from = std::min(wanted_from, one.acked());
+    if (one.is_served()) wanted_from = std::min(wanted_from, one.acked());
+    if (one.is_live() ? !one.lacks_multicast() : now - one.gone_since() < multicast_notice_period) {
+      complete_to = std::min(complete_to, one.acked());
+    }
     if (one.holds_window(now)) stable_ = std::min(stable_, one.acked());
     if (one.needs_gossip()) {
       gossip_from =
           std::min(gossip_from.value_or(window_.end()), std::max(one.gossip_from, one.acked()));
     }
   }
+  complete_ = complete_to >= stable_;
   needs_gossip_ = gossip_from.has_value();
   if (gossip_from) to_gossip_ = {std::max(to_gossip_.begin, *gossip_from), window_.end()};
 
   const bool idle = now - accepted_at_ >= stable_delay;
   if (!idle) review_by(accepted_at_ + stable_delay);
   for (Recipient& one : recipients_.all()) {
-    if (idle && stable_ == window_.end()) one.announce_stable(stable_);
+    if (idle && stable_ == window_.end()) one.announce_stable(stable_, complete_);
     queue_if_ready(one);
     review_by(one.next_deadline());
   }
@@ -157,23 +173,6 @@ void Outbox::drop_old_messages(TimePoint now, MessageIndex wanted_from) {
   }
 }
 
-// After repeated timeouts, attempts alternate between a random relay and the direct route.
-void Outbox::choose_route(TimePoint now, Recipient& recipient) {
-  if (recipient.timeouts() < 2) return;
-  recipient.relay = {};
-  if (recipient.timeouts() % 2 != 0) return;
-  const std::vector<Recipient>& all = recipients_.all();
-  constexpr std::size_t candidates_max = 256;
-  const std::size_t start = context_.rng.below(static_cast<std::uint32_t>(all.size()));
-  for (std::size_t step = 0; step < std::min(all.size(), candidates_max); ++step) {
-    const Recipient& candidate = all[(start + step) % all.size()];
-    if (!candidate.is_confirmed() || candidate.timeouts() >= 2 || candidate.relay) continue;
-    recipient.relay = candidate.who;
-    recipient.relay_until = now + std::max(relay_period, 2 * context_.config.ack_timeout);
-    return;
-  }
-}
-
 // --- Output
 
 void Outbox::queue_if_ready(Recipient& recipient) {
@@ -182,25 +181,48 @@ void Outbox::queue_if_ready(Recipient& recipient) {
   ready_.push(recipient.token());
 }
 
+wire::DataFrame Outbox::header_for(const IdentityRef& relay) const {
+  return {.relayed = static_cast<bool>(relay),
+          .coverage = complete_ ? wire::Coverage::complete : wire::Coverage::incomplete,
+          .session = session_,
+          .origin = table_[context_.self].identity->endpoint(),
+          .stable = stable_};
+}
+
+std::optional<WrittenFrame> Outbox::poll_trial(TimePoint now, MutableBytes out) {
+  while (const auto trial = routes_.poll()) {
+    const Recipient* const recipient = recipients_.find(trial->token);
+    if (recipient == nullptr) continue;
+    wire::FrameWriter frame{out, relayed_to(*recipient, trial->relay)};
+    wire::DataFrame header = header_for(trial->relay);
+    header.wants_ack = true;
+    recipient->describe(now, header, window_);
+    frame.write(header);
+    const IdentityRef& peer = trial->relay ? trial->relay : recipient->who;
+    return WrittenFrame{peer->endpoint(), peer, frame.finish()};
+  }
+  return std::nullopt;
+}
+
 std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out) {
+  if (routes_.has_trials()) {
+    if (auto trial = poll_trial(now, out)) return trial;
+  }
   while (const auto token = ready_.pop()) {
     Recipient* const recipient = recipients_.find(*token);
     if (recipient == nullptr) continue;
     recipient->queued = false;
     if (!recipient->has_frame(window_, released_)) continue;
-    if (now >= recipient->relay_until) recipient->relay = {};
-    const bool relayed = static_cast<bool>(recipient->relay);
-    wire::FrameWriter frame{out,
-                            relayed ? std::optional{recipient->who->endpoint()} : std::nullopt};
-    const wire::DataFrame header{.relayed = relayed,
-                                 .session = session_,
-                                 .origin = table_[context_.self].identity->endpoint(),
-                                 .stable = stable_};
+    const IdentityRef& relay = recipient->route.relay;
+    const std::size_t unused = recipient->frame_size().reduction(now, context_.config.packet_bytes);
+    wire::FrameWriter frame{out.first(out.size() - std::min(unused, out.size())),
+                            relayed_to(*recipient, relay)};
     context_.reporter.count(Counter::broadcasts_retransmitted,
-                            recipient->write(now, frame, header, window_, released_));
+                            recipient->write(now, frame, header_for(relay), window_, released_));
+    routes_.on_sent(now, *recipient);
     queue_if_ready(*recipient);
     review_by(recipient->next_deadline());
-    const IdentityRef& peer = relayed ? recipient->relay : recipient->who;
+    const IdentityRef& peer = relay ? relay : recipient->who;
     if (const std::size_t bytes = frame.finish(); bytes > 0) {
       return WrittenFrame{peer->endpoint(), peer, bytes};
     }
@@ -218,12 +240,14 @@ std::optional<MessageIndex> Outbox::poll_gossip() {
   return std::nullopt;
 }
 
-bool Outbox::is_drained(TimePoint now) const {
-  constexpr std::uint32_t timeouts_max = 8;  // after that, peer repair must serve the member
-  return std::ranges::none_of(recipients_.all(), [&](const Recipient& one) {
-    return one.acked() < window_.end() && one.holds_window(now) && !one.needs_gossip() &&
-           one.timeouts() < timeouts_max;
-  });
+std::vector<Outbox::Laggard> Outbox::laggards() const {
+  std::vector<Laggard> members;
+  for (const Recipient& one : recipients_.all()) {
+    if (one.is_live() && !one.lacks_multicast() && one.acked() < window_.end()) {
+      members.push_back({one.who, window_.end() - one.acked(), one.progress_at()});
+    }
+  }
+  return members;
 }
 
 std::vector<const Identity*> Outbox::unconfirmed_members() const {

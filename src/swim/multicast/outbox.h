@@ -12,31 +12,40 @@
 #include "swim/multicast/byte_budget.h"
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/recipients.h"
+#include "swim/multicast/route_finder.h"
+#include "swim/multicast/support_check.h"
 #include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 
 class Outbox {
  public:
-  Outbox(Context& context, const MemberTable& table, const Reconnect& failed);
+  Outbox(Context& context, const MemberTable& table, const Reconnect& failed, Probes& probes);
 
   // With `also_gossip`, poll_gossip() returns it even if no member needs that. Errors: busy.
   Result<void> accept(TimePoint now, StoredMessage message, bool also_gossip);
   void on_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& ack);
+  // A receiver asks whether this node still serves the session.
+  void on_inquiry(const Endpoint& from);
   // Notices changes of the member table.
   void watch(TimePoint now);
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const { return std::min(review_at_, release_at_); }
 
-  [[nodiscard]] bool has_frames() const { return !ready_.empty(); }
+  [[nodiscard]] bool has_frames() const { return !ready_.empty() || routes_.has_trials(); }
   [[nodiscard]] std::optional<WrittenFrame> poll(TimePoint now, MutableBytes out);
   // The next message that must also be gossiped, for members that may not implement multicast.
   [[nodiscard]] std::optional<MessageIndex> poll_gossip();
 
   [[nodiscard]] std::uint64_t session() const { return session_; }
   [[nodiscard]] const StoredMessage& message(MessageIndex index) const { return window_[index]; }
-  // True if all responsive members have all messages.
-  [[nodiscard]] bool is_drained(TimePoint now) const;
+  // The live members that may have multicast and have not acknowledged all messages.
+  struct Laggard {
+    IdentityRef who;
+    std::uint64_t messages = 0;
+    TimePoint progress_at{};
+  };
+  [[nodiscard]] std::vector<Laggard> laggards() const;
   [[nodiscard]] bool needs_gossip() const { return needs_gossip_; }
   [[nodiscard]] std::vector<const Identity*> unconfirmed_members() const;
 
@@ -44,7 +53,8 @@ class Outbox {
   void review(TimePoint now);
   void review_by(TimePoint time);
   void drop_old_messages(TimePoint now, MessageIndex wanted_from);
-  void choose_route(TimePoint now, Recipient& recipient);
+  [[nodiscard]] wire::DataFrame header_for(const IdentityRef& relay) const;
+  [[nodiscard]] std::optional<WrittenFrame> poll_trial(TimePoint now, MutableBytes out);
   void release(TimePoint now);
   void queue_if_ready(Recipient& recipient);
 
@@ -53,6 +63,8 @@ class Outbox {
   const std::uint64_t session_;
   SendWindow window_;
   Recipients recipients_;
+  RouteFinder routes_{recipients_};
+  SupportCheck support_;
   Fifo<std::uint32_t> ready_;  // tokens of the recipients that have a frame
 
   ByteBudget admission_;
@@ -64,6 +76,7 @@ class Outbox {
 
   // The results of the last review.
   MessageIndex stable_ = 0;  // no message from here on may be dropped
+  bool complete_ = true;     // no member lacks messages before it
   bool needs_gossip_ = false;
   TimePoint reviewed_at_{};
   TimePoint review_at_ = never;

@@ -5,16 +5,41 @@
 namespace gossipod::swim {
 namespace {
 
-constexpr std::size_t repair_frames_max = 16;  // in response to one ack
+using namespace std::chrono_literals;
 
-wire::DataFrame peer_header(TimePoint now, const PeerRepair::Subject& subject) {
-  const ReceivedSession& messages = subject.messages;
+constexpr std::size_t repair_frames_max = 32;  // in response to one ack
+constexpr std::uint32_t offer_rounds = 6;
+constexpr Duration resume_delay = 100ms;
+constexpr std::uint32_t resumes_max = 8;
+constexpr std::uint32_t inquiries_max = 5;
+constexpr Duration follow_up_interval = 500ms;
+constexpr std::uint32_t offers_per_follow_up = 8;
+// Once no message is stored, between inquiries and between passes through the members.
+constexpr Duration notice_interval = 20s;
+
+bool is_orphaned(const ReceivedOrigin& origin) {
+  return origin.absent || origin.inquiries > inquiries_max;
+}
+
+// True if another member may depend on this one for the origin's messages, or for a notice.
+bool needs_follow_up(TimePoint now, const ReceivedOrigin& origin) {
+  if (!origin.complete_to && !origin.absent) return false;  // it would not answer an inquiry
+  if (!origin.messages.is_settled()) return true;
+  const auto freed = origin.messages.last_freed();
+  return origin.complete_to.value_or(0) < origin.messages.end() && freed &&
+         now - *freed < multicast_notice_period;
+}
+
+wire::DataFrame peer_header(TimePoint now, const ReceivedOrigin& origin) {
+  const ReceivedSession& messages = origin.messages;
   const MessageIndex floor = messages.kept_from();
-  const MessageIndex base = subject.orphaned ? messages.first() : floor;
+  const MessageIndex base =
+      is_orphaned(origin) ? std::clamp(origin.complete_to.value_or(0), messages.first(), floor)
+                          : floor;
   const auto freed = messages.last_freed();
   return {.from_peer = true,
-          .session = subject.session,
-          .origin = subject.origin,
+          .session = origin.session,
+          .origin = origin.endpoint,
           .base = base,
           .floor = floor,
           .sent = messages.end(),
@@ -24,33 +49,91 @@ wire::DataFrame peer_header(TimePoint now, const PeerRepair::Subject& subject) {
 
 }  // namespace
 
-void PeerRepair::offer(TimePoint now, const Subject& subject) {
+// --- When to offer
+
+void PeerRepair::restart(TimePoint now, ReceivedOrigin& origin, Duration delay) {
+  const bool settled = origin.messages.is_settled();
+  origin.offers_left = offer_rounds;
+  origin.offer_at = settled ? never : now + delay;
+  origin.follow_up_at = now + (settled ? notice_interval : delay);
+}
+
+TimePoint PeerRepair::next_deadline(const ReceivedOrigin& origin) {
+  return std::min(origin.offer_at, origin.resume_at);
+}
+
+void PeerRepair::on_deadline(TimePoint now, ReceivedOrigin& origin) {
+  if (origin.resume_at <= now) {
+    offer_to(now, origin.repairing, origin);
+    origin.resume_at = --origin.resumes_left > 0 ? now + resume_delay : never;
+  }
+  if (origin.offer_at <= now) {
+    offer_to_some(now, origin);
+    const bool again = --origin.offers_left > 0;
+    // The rounds slow down, so that they outlast a short outage.
+    const auto rounds = static_cast<Duration::rep>(offer_rounds - origin.offers_left);
+    origin.offer_at = again ? now + rounds * context_.config.gossip_interval : never;
+  }
+  if (origin.follow_up_at <= now && needs_follow_up(now, origin)) follow_up(now, origin);
+}
+
+// The member table does not show a quick restart of the origin, but its silence does.
+void PeerRepair::follow_up(TimePoint now, ReceivedOrigin& origin) {
+  if (!follow_ups_.covers(now)) return;
+  origin.follow_up_at = now + follow_up_interval;
+  if (!is_orphaned(origin)) {
+    ++origin.inquiries;
+    follow_ups_.spend(now);
+    offer_to(now, origin.endpoint, origin);
+  }
+  if (is_orphaned(origin)) offer_in_turn(now, origin);
+}
+
+void PeerRepair::offer_in_turn(TimePoint now, ReceivedOrigin& origin) {
+  for (std::uint32_t sent = 0; origin.next_slot < table_.slots(); ++origin.next_slot) {
+    const MemberIndex member{origin.next_slot};
+    if (!gets_offers(member, origin)) continue;
+    if (sent++ == offers_per_follow_up || !follow_ups_.take(now)) return;
+    offer_to(now, table_[member].identity->endpoint(), origin);
+  }
+  origin.next_slot = 0;
+  if (!origin.absent) offer_to(now, origin.endpoint, origin);  // it may only have been cut off
+  if (origin.messages.is_settled()) origin.follow_up_at = now + notice_interval;
+}
+
+// --- Offers and repairs
+
+bool PeerRepair::gets_offers(MemberIndex member, const ReceivedOrigin& origin) const {
+  const Row& row = table_[member];
+  return row.identity && member != context_.self && !is_gone(row.state) &&
+         row.identity->endpoint() != origin.endpoint;
+}
+
+void PeerRepair::offer_to_some(TimePoint now, const ReceivedOrigin& origin) {
   table_.pick(
       context_.config.gossip_nodes,
       [&](MemberIndex member) {
-        const Row& row = table_[member];
-        return member != context_.self && row.state == MemberState::alive &&
-               row.compares != Row::Compares::no && row.identity->endpoint() != subject.origin;
+        return gets_offers(member, origin) && table_[member].compares != Row::Compares::no;
       },
       chosen_);
   for (const MemberIndex member : chosen_) {
-    offer_to(now, table_[member].identity->endpoint(), subject);
+    offer_to(now, table_[member].identity->endpoint(), origin);
   }
 }
 
-void PeerRepair::offer_to(TimePoint now, const Endpoint& member, const Subject& subject) {
-  if (!context_.config.relay_broadcasts && !subject.messages.has_gaps()) return;
+void PeerRepair::offer_to(TimePoint now, const Endpoint& member, const ReceivedOrigin& origin) {
+  if (!context_.config.relay_broadcasts && !origin.messages.has_gaps()) return;
   frames_.add(now, member, std::nullopt, [&](wire::FrameWriter& frame) {
-    frame.write(peer_header(now, subject));
+    frame.write(peer_header(now, origin));
     frame.request_ack();
   });
 }
 
-void PeerRepair::repair(TimePoint now, const Endpoint& member, const Subject& subject,
+void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& origin,
                         const wire::AckFrame& ack) {
   if (!context_.config.relay_broadcasts) return;
-  const ReceivedSession& messages = subject.messages;
-  const wire::DataFrame header = peer_header(now, subject);
+  const ReceivedSession& messages = origin.messages;
+  const wire::DataFrame header = peer_header(now, origin);
   auto missing = ack.missing();
   SendPosition position{header.floor};
   // Moves to the next stored message that the member lacks. Returns false if there is none.
@@ -64,21 +147,30 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, const Subject& su
     }
     return false;
   };
+  if (!seek()) return;
+  // The exchange ends if the budget is used up, or if its last frame is lost.
+  origin.repairing = member;
+  origin.resume_at = now + resume_delay;
+  origin.resumes_left = resumes_max;
   // The last message may need more frames than the limit, or it could never be completed.
   for (std::size_t sent = 0; seek() && (sent < repair_frames_max || position.offset != 0); ++sent) {
     if (position.offset == 0 && !budget_.allows(now)) return;
     bool added = false;
-    frames_.add(now, member, std::nullopt, [&](wire::FrameWriter& frame) {
-      frame.write(header);
-      const SendPosition before = position;
-      while (seek() && position.add_to(frame, now, *messages.find(position.index))) {
-        context_.reporter.count(Counter::broadcasts_relayed);
-      }
-      added = position.index != before.index || position.offset != before.offset;
-      if (!seek() || (sent + 1 >= repair_frames_max && position.offset == 0)) frame.request_ack();
-    });
+    frames_.add(
+        now, member, std::nullopt,
+        [&](wire::FrameWriter& frame) {
+          frame.write(header);
+          const SendPosition before = position;
+          while (seek() && position.add_to(frame, now, *messages.find(position.index))) {
+            context_.reporter.count(Counter::broadcasts_relayed);
+          }
+          added = position.index != before.index || position.offset != before.offset;
+          if (!seek() || (sent + 1 >= repair_frames_max && position.offset == 0))
+            frame.request_ack();
+        },
+        FrameQueue::Size::smallest);
     if (!added) return;
-    budget_.spend(now, context_.packet_room);
+    budget_.spend(now, limits::packet_bytes_min);
   }
 }
 

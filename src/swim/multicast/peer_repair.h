@@ -1,7 +1,10 @@
 // PeerRepair: receivers repair each other when an origin falls silent before all members have its
 // messages, as in Bimodal Multicast. A receiver offers its position to a few random members. One
 // that is behind responds with an ack, and gets the messages that the ack lists as missing.
-// Once the origin is gone, an offer also says which messages are no longer available.
+//
+// If a member may still lack messages after that, the receiver asks the origin whether it still
+// runs. If not, it goes through all members repeatedly, for the sake of those that are unreachable.
+// These offers also say which messages are no longer available.
 #pragma once
 
 #include <chrono>
@@ -10,18 +13,14 @@
 
 #include "swim/multicast/byte_budget.h"
 #include "swim/multicast/frame_queue.h"
-#include "swim/multicast/received_session.h"
+#include "swim/multicast/received_origin.h"
+#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 
 class PeerRepair {
  public:
-  struct Subject {
-    std::uint64_t session;
-    const Endpoint& origin;
-    const ReceivedSession& messages;
-    bool orphaned;  // the origin is gone
-  };
+  static constexpr Duration origin_silence = std::chrono::milliseconds{1500};  // until it begins
 
   PeerRepair(Context& context, MemberTable& table, FrameQueue& frames)
       : context_{context},
@@ -29,16 +28,29 @@ class PeerRepair {
         frames_{frames},
         budget_{context.config.broadcast_bandwidth / 4, std::chrono::milliseconds{100}} {}
 
-  void offer(TimePoint now, const Subject& subject);
-  void offer_to(TimePoint now, const Endpoint& member, const Subject& subject);
-  void repair(TimePoint now, const Endpoint& member, const Subject& subject,
+  // A frame of the origin or something new has arrived. Offers begin after `delay`.
+  static void restart(TimePoint now, ReceivedOrigin& origin, Duration delay);
+  // Sends the offers that are due.
+  void on_deadline(TimePoint now, ReceivedOrigin& origin);
+  // Later offers need no deadline of their own, because the node's other timers are frequent
+  // enough.
+  [[nodiscard]] static TimePoint next_deadline(const ReceivedOrigin& origin);
+
+  void offer_to(TimePoint now, const Endpoint& member, const ReceivedOrigin& origin);
+  void repair(TimePoint now, const Endpoint& member, ReceivedOrigin& origin,
               const wire::AckFrame& ack);
 
  private:
+  [[nodiscard]] bool gets_offers(MemberIndex member, const ReceivedOrigin& origin) const;
+  void offer_to_some(TimePoint now, const ReceivedOrigin& origin);
+  void follow_up(TimePoint now, ReceivedOrigin& origin);
+  void offer_in_turn(TimePoint now, ReceivedOrigin& origin);
+
   Context& context_;
   MemberTable& table_;
   FrameQueue& frames_;
   ByteBudget budget_;
+  TokenBucket follow_ups_{64, std::chrono::milliseconds{30}};  // frames, for all origins
   std::vector<MemberIndex> chosen_;
 };
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 namespace gossipod::swim {
 
@@ -50,7 +51,6 @@ void ReceivedSession::advance() {
 }
 
 bool ReceivedSession::expect(MessageIndex end) {
-  end = std::min(end, next_ + limits::multicast_reorder_max);
   if (end <= end_) return false;
   end_ = end;
   return true;
@@ -69,10 +69,21 @@ std::uint64_t ReceivedSession::skip_to(MessageIndex index) {
   return missed;
 }
 
-void ReceivedSession::set_stable(MessageIndex stable) {
-  stable_ = std::max(stable_, stable);
-  erase_before(std::min(stable_, next_));
+std::uint64_t ReceivedSession::extend_back(MessageIndex index) {
+  const MessageIndex before = std::exchange(first_, index);
+  // Freed messages could no longer be told from missing ones.
+  if (kept_from_ != before) return before - index;
+  kept_from_ = next_ = index;
+  return 0;
 }
+
+void ReceivedSession::begin_at(MessageIndex index) {
+  if (index <= next_) return;
+  skip_to(index);
+  first_ = index;
+}
+
+void ReceivedSession::set_stable(MessageIndex stable) { erase_before(std::min(stable, next_)); }
 
 void ReceivedSession::discard() {
   erase_before(UINT64_MAX);

@@ -31,6 +31,11 @@ class ReceivedSession {
   bool expect(MessageIndex end);
   // Gives up on the messages before `index`. Returns how many of them had not arrived.
   std::uint64_t skip_to(MessageIndex index);
+  // Makes the session begin at `index`, before first(). Returns how many of the earlier messages
+  // it cannot accept any more.
+  std::uint64_t extend_back(MessageIndex index);
+  // The messages before `index` were never meant for this node.
+  void begin_at(MessageIndex index);
   // No other member needs the messages before `stable`.
   void set_stable(MessageIndex stable);
 
@@ -65,7 +70,6 @@ class ReceivedSession {
   MessageIndex kept_from_;
   MessageIndex next_;
   MessageIndex end_;
-  MessageIndex stable_ = 0;
   std::size_t& bytes_;
 };
 

@@ -14,12 +14,17 @@ constexpr Duration ack_interval = 150ms;     // between ack requests while data 
 constexpr Duration poll_delay = 250ms;       // from the last request to a frame that only asks
 constexpr Duration ack_timeout_min = 15ms;
 constexpr Duration round_trip_max = 1s;
-constexpr Duration confirmed_backoff_max = 1s;
-constexpr Duration unconfirmed_backoff_max = 20s;  // less than multicast_retention
+// The longest timeouts. They bound how late a member's return is noticed.
+constexpr Duration live_backoff_max = 500ms;
+constexpr Duration dead_backoff_max = 1s;
+constexpr Duration notice_backoff_max = 2s;  // no message is left, so it can only be told that
+constexpr Duration unsupported_backoff_max = 20s;
+// A dead member is owed the messages of one outage, each for its retention.
+constexpr Duration dead_service = multicast_outage_max + multicast_retention;
 // A live member that stops answering may have restarted as an older release.
 constexpr Duration confirmation_timeout = 10s;
 constexpr Duration stall_timeout = std::chrono::seconds{limits::multicast_stall_seconds};
-// A route may pass short frames and lose long ones. Retransmissions then continue at a low rate.
+// If even the shortest frames with data are lost, retransmissions continue at a low rate.
 constexpr std::uint32_t fruitless_repairs_max = 8;
 
 std::uint16_t wire_time(TimePoint now) {
@@ -39,37 +44,49 @@ Recipient::Recipient(IdentityRef member, std::uint32_t id, MessageIndex from,
       acked_{from},
       fresh_{from},
       stable_sent_{from},
+      complete_sent_{from},
       initial_timeout_{initial_timeout},
       window_{initial_window} {}
 
 // --- Membership
 
 void Recipient::on_return(TimePoint now) {
-  live_ = true;
+  live_ = served_ = true;
+  awaits_ack_ = answered_without_support_ = false;
+  timeouts_ = fruitless_repairs_ = 0;
+  timer_ = never;
   progress_at_ = now;
   answered_ = serial_;
   poll_due_ = fresh_.index > acked_;
 }
 
-void Recipient::on_gone(TimePoint now) {
-  live_ = confirmed_ = awaits_ack_ = poll_due_ = stable_due_ = false;
-  timeouts_ = fruitless_repairs_ = 0;
+void Recipient::on_gone(TimePoint since) {
+  served_ = !lacks_multicast();
+  live_ = confirmed_ = false;
   window_ = initial_window;
-  progress_at_ = now;
-  timer_ = never;
-  repairs_ = {};
-  relay = {};
+  gone_since_ = since;
+}
+
+void Recipient::on_row(const Row& member) {
+  const bool unsupported = member.compares == Row::Compares::no;
+  // It may have been upgraded.
+  if (member.incarnation != incarnation_ || (probably_unsupported_ && !unsupported)) {
+    answered_without_support_ = false;
+  }
+  incarnation_ = member.incarnation;
+  probably_unsupported_ = unsupported;
 }
 
 bool Recipient::holds_window(TimePoint now) const {
   // Elapsed time alone proves nothing, because this process may have been suspended.
   const bool unresponsive = timeouts_ >= 3 || fruitless_repairs_ >= fruitless_repairs_max;
-  return live_ && !(unresponsive && now - progress_at_ >= stall_timeout);
+  return live_ && !lacks_multicast() && !(unresponsive && now - progress_at_ >= stall_timeout);
 }
 
 // --- Input
 
-void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window) {
+void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
+                       std::size_t packet_bytes) {
   if (!is_at_or_after(serial_, ack.serial)) return;
   const MessageIndex next = std::min(ack.next, window.end());
   const bool progressed = next > acked_;
@@ -77,19 +94,23 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
     acked_ = next;
     progress_at_ = now;
     fruitless_repairs_ = 0;
+    frame_size_.on_progress();
     if (fresh_.index < acked_) fresh_ = {acked_};
   }
-  if (!live_ || !is_at_or_after(ack.serial, answered_)) return;
+  if (!served_ || !is_at_or_after(ack.serial, answered_)) return;
   measure(now, ack.time_ms);
+  if (!progressed) count_failure(now, ack, packet_bytes);
   confirmed_ = true;
+  answered_without_support_ = false;
   timeouts_ = 0;
   answered_ = ack.serial;
   window_ = std::max<std::uint32_t>(ack.window, 1);
   if (is_at_or_after(ack.serial, last_request_)) awaits_ack_ = false;
-  plan_repairs(now, ack, progressed);
+  if (is_at_or_after(ack.serial, last_repair_)) repaired_ = false;
+  plan_repairs(now, ack);
   if (awaits_ack_) {
     first_requested_at_ = last_requested_at_;
-    timer_ = now + timeout();
+    timer_ = now + timeout(window);
   } else {
     schedule_poll(now, window);
   }
@@ -108,16 +129,22 @@ void Recipient::measure(TimePoint now, std::uint16_t echoed) {
   }
 }
 
-void Recipient::plan_repairs(TimePoint now, const wire::AckFrame& ack, bool progressed) {
-  if (ack.missing().empty() || now < repair_from_) return;
-  // An ack can tell whether a retransmission arrived only if it answers a frame sent after it.
-  if (repairs_.empty() && is_at_or_after(ack.serial, last_repair_)) {
-    repairs_end_ = 0;
-    if (!progressed && ++fruitless_repairs_ >= fruitless_repairs_max) {
-      fruitless_repairs_ = fruitless_repairs_max;
-      repair_from_ = now + poll_delay;
-    }
+// An ack can tell whether a retransmission arrived only if it answers a frame sent after it.
+void Recipient::count_failure(TimePoint now, const wire::AckFrame& ack, std::size_t packet_bytes) {
+  if (ack.missing().empty() || !repaired_ || !is_at_or_after(ack.serial, last_repair_)) return;
+  if (!repairs_.empty() && timeouts_ == 0) return;  // the rest of this round may be arriving
+  if (frame_size_.on_failure(now, packet_bytes)) {
+    fruitless_repairs_ = 0;
+    repairs_.clear();
+  } else if (++fruitless_repairs_ >= fruitless_repairs_max) {
+    fruitless_repairs_ = fruitless_repairs_max;
+    repair_from_ = now + poll_delay;
   }
+}
+
+void Recipient::plan_repairs(TimePoint now, const wire::AckFrame& ack) {
+  if (ack.missing().empty() || now < repair_from_) return;
+  if (repairs_.empty() && is_at_or_after(ack.serial, last_repair_)) repairs_end_ = 0;
   if (repairs_.empty()) repair_offset_ = 0;
   for (const wire::IndexRange& missing : ack.missing()) {
     const wire::IndexRange range{std::max({missing.begin, repairs_end_, acked_}),
@@ -129,15 +156,18 @@ void Recipient::plan_repairs(TimePoint now, const wire::AckFrame& ack, bool prog
 }
 
 bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
-  if (poll_due_) {
+  served_ = served_ && (live_ || now - gone_since_ < dead_service);
+  if (!served_) repairs_ = {};
+  if (poll_due_ || !served_) {
     timer_ = never;  // the request will set it
     return false;
   }
-  // An older release never answers. Once no message is left for it, the requests only serve to
-  // report missed messages, and become ever rarer.
+  // The timeout depends on the window. An older release never answers, so once no message is left
+  // for it, the requests become ever rarer.
   if (awaits_ack_ && !confirmed_ && timeouts_ >= 3) {
-    const Duration rarely = window.empty() ? (last_requested_at_ - first_requested_at_) / 2 : 0s;
-    timer_ = last_requested_at_ + std::max(timeout(), rarely);
+    const bool rare = window.empty() && lacks_multicast();
+    const Duration rarely = rare ? (last_requested_at_ - first_requested_at_) / 2 : 0s;
+    timer_ = last_requested_at_ + std::max(timeout(window), rarely);
   }
   if (timer_ > now) return false;
   timer_ = never;
@@ -148,13 +178,15 @@ bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
   return awaits_ack_;
 }
 
-Duration Recipient::timeout() const {
+Duration Recipient::timeout(const SendWindow& window) const {
   const Duration first =
       round_trip_ < Duration{0} ? initial_timeout_ : 2 * round_trip_ + ack_timeout_min;
   // It doubles with every second timeout, because loss is likelier than congestion.
   const bool fast = probably_unsupported_ && !confirmed_;
   const std::uint32_t doublings = std::min(fast ? 3 + timeouts_ : timeouts_ / 2, 16U);
-  const Duration most = confirmed_ ? confirmed_backoff_max : unconfirmed_backoff_max;
+  Duration most = live_ ? live_backoff_max : dead_backoff_max;
+  if (window.empty()) most = notice_backoff_max;
+  if (lacks_multicast()) most = unsupported_backoff_max;
   return std::max(first, std::min(first * (1 << doublings), most));
 }
 
@@ -174,15 +206,27 @@ MessageIndex Recipient::send_limit(const SendWindow& window, MessageIndex releas
 }
 
 bool Recipient::has_frame(const SendWindow& window, MessageIndex released) const {
-  if (!live_) return false;
+  if (!served_) return false;
   if (poll_due_ || stable_due_) return true;
   const bool unsent = fresh_.index < send_limit(window, released);
   if (is_window_open()) return unsent || !repairs_.empty();
   return !awaits_ack_ && (unsent || !repairs_.empty());  // only an ack can open it
 }
 
-void Recipient::announce_stable(MessageIndex stable) {
-  if (confirmed_ && acked_ == stable && stable_sent_ < stable) stable_due_ = true;
+void Recipient::announce_stable(MessageIndex stable, bool complete) {
+  const bool is_news = (complete ? complete_sent_ : stable_sent_) < stable;
+  if (confirmed_ && acked_ == stable && is_news) stable_due_ = true;
+}
+
+void Recipient::describe(TimePoint now, wire::DataFrame& header, const SendWindow& window) const {
+  header.token = token_;
+  header.serial = serial_;
+  header.time_ms = wire_time(now);
+  header.base = acked_;
+  header.floor = std::max(acked_, window.begin());
+  header.lost_age_ms = to_wire_milliseconds(now - window.last_dropped());
+  header.sent = std::max(fresh_.index, header.floor);
+  header.stable = std::min(header.stable, acked_);
 }
 
 std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::DataFrame header,
@@ -190,15 +234,11 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
   const bool idle = acked_ == fresh_.index && fresh_.offset == 0 && !awaits_ack_;
   if (idle) progress_at_ = now;
   const bool open = is_window_open();
-  header.token = token_;
-  header.serial = ++serial_;
-  header.time_ms = wire_time(now);
-  header.base = acked_;
-  header.floor = std::max(acked_, window.begin());
-  header.lost_age_ms = to_wire_milliseconds(now - window.last_dropped());
+  ++serial_;
+  describe(now, header, window);
   if (fresh_.index < header.floor) fresh_ = {header.floor};
-  header.sent = fresh_.index;
-  header.stable = stable_sent_ = std::min(header.stable, acked_);
+  stable_sent_ = header.stable;
+  if (header.coverage == wire::Coverage::complete) complete_sent_ = header.stable;
   frame.write(header);
 
   const bool repairs = open && !repairs_.empty();
@@ -219,7 +259,7 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
                        2 * (serial_ - last_request_) >= window_;
   if (request) {
     frame.request_ack();
-    on_request(now);
+    on_request(now, window);
   } else if (!awaits_ack_) {
     schedule_poll(now, window);
   }
@@ -229,6 +269,7 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
 std::size_t Recipient::add_repairs(TimePoint now, wire::FrameWriter& frame,
                                    const SendWindow& window) {
   last_repair_ = serial_;
+  repaired_ = true;
   std::size_t added = 0;
   while (!repairs_.empty()) {
     wire::IndexRange& range = repairs_.back();
@@ -246,11 +287,11 @@ std::size_t Recipient::add_repairs(TimePoint now, wire::FrameWriter& frame,
   return added;
 }
 
-void Recipient::on_request(TimePoint now) {
+void Recipient::on_request(TimePoint now, const SendWindow& window) {
   last_request_ = serial_;
   last_requested_at_ = now;
   if (!awaits_ack_) first_requested_at_ = now;
-  if (!awaits_ack_ || timer_ == never) timer_ = now + timeout();
+  if (!awaits_ack_ || timer_ == never) timer_ = now + timeout(window);
   awaits_ack_ = true;
 }
 

@@ -11,6 +11,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "swim/members/member_table.h"
+#include "swim/multicast/frame_size.h"
 #include "swim/multicast/send_window.h"
 
 namespace gossipod::swim {
@@ -24,20 +26,25 @@ class Recipient {
   // --- Membership
   // The member was gone and is back, possibly as another process of another release.
   void on_return(TimePoint now);
-  void on_gone(TimePoint now);
-  // Its last ping or ack had no digest, so it probably does not implement multicast.
-  void set_probably_unsupported(bool probably) { probably_unsupported_ = probably; }
+  void on_gone(TimePoint since);
+  // Call with its current row while it is live.
+  void on_row(const Row& member);
+  void on_answer_without_support() { answered_without_support_ = true; }
 
   // --- Input
-  void on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window);
+  void on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
+              std::size_t packet_bytes);
   // Returns true if an ack has just become overdue.
   bool on_deadline(TimePoint now, const SendWindow& window);
   [[nodiscard]] TimePoint next_deadline() const { return timer_; }
 
   // --- Output. Messages before `released` may be sent, and `stable` is as in wire::DataFrame.
   [[nodiscard]] bool has_frame(const SendWindow& window, MessageIndex released) const;
-  // Requests a frame that reports that all members have the member's messages.
-  void announce_stable(MessageIndex stable);
+  // Requests a frame if the member has not been told that much yet.
+  void announce_stable(MessageIndex stable, bool complete);
+  void request_frame() { stable_due_ = true; }
+  // Completes `header` for a frame without messages. It does not count as a frame of its own.
+  void describe(TimePoint now, wire::DataFrame& header, const SendWindow& window) const;
   // Completes `header` and writes the frame. Returns the number of retransmitted messages.
   std::size_t write(TimePoint now, wire::FrameWriter& frame, wire::DataFrame header,
                     const SendWindow& window, MessageIndex released);
@@ -46,7 +53,12 @@ class Recipient {
   [[nodiscard]] std::uint32_t token() const { return token_; }
   [[nodiscard]] MessageIndex acked() const { return acked_; }
   [[nodiscard]] bool is_live() const { return live_; }
-  [[nodiscard]] TimePoint gone_since() const { return progress_at_; }  // if not live
+  // True if it gets frames. A dead member does for a while, because it may only be cut off.
+  [[nodiscard]] bool is_served() const { return served_; }
+  [[nodiscard]] TimePoint gone_since() const { return gone_since_; }  // if not live
+  // Since when it has acknowledged nothing new, if it lacks messages.
+  [[nodiscard]] TimePoint progress_at() const { return progress_at_; }
+  [[nodiscard]] const FrameSize& frame_size() const { return frame_size_; }
   [[nodiscard]] std::uint32_t timeouts() const { return timeouts_; }
   // True if it has sent an ack, and so implements multicast.
   [[nodiscard]] bool is_confirmed() const { return confirmed_; }
@@ -54,24 +66,32 @@ class Recipient {
   [[nodiscard]] bool needs_gossip() const {
     return live_ && !confirmed_ && (probably_unsupported_ || timeouts_ >= 3);
   }
+  // True if it answers pings, but not as a member with multicast does.
+  [[nodiscard]] bool lacks_multicast() const { return answered_without_support_ && needs_gossip(); }
   // True if the origin refuses new messages rather than drop those that this member lacks.
   [[nodiscard]] bool holds_window(TimePoint now) const;
 
+  struct Route {          // see RouteFinder
+    IdentityRef relay{};  // the member that forwards its frames, if any
+    TimePoint try_direct_at{};
+    std::uint32_t trials = 0;
+  };
+
   IdentityRef who;
+  Route route;
   MemberIndex row;               // valid while it is live and the member table is unchanged
-  IdentityRef relay;             // the member that forwards its frames, if any
-  TimePoint relay_until{};       // when the direct route is tried again
   MessageIndex gossip_from = 0;  // the first message that it needs by gossip, if it needs any
   bool queued = false;           // in the outbox's queue of members with a frame
 
  private:
-  [[nodiscard]] Duration timeout() const;
+  [[nodiscard]] Duration timeout(const SendWindow& window) const;
   [[nodiscard]] bool is_window_open() const;
   [[nodiscard]] MessageIndex send_limit(const SendWindow& window, MessageIndex released) const;
   void measure(TimePoint now, std::uint16_t echoed);
-  void plan_repairs(TimePoint now, const wire::AckFrame& ack, bool progressed);
+  void count_failure(TimePoint now, const wire::AckFrame& ack, std::size_t packet_bytes);
+  void plan_repairs(TimePoint now, const wire::AckFrame& ack);
   std::size_t add_repairs(TimePoint now, wire::FrameWriter& frame, const SendWindow& window);
-  void on_request(TimePoint now);
+  void on_request(TimePoint now, const SendWindow& window);
   void schedule_poll(TimePoint now, const SendWindow& window);
 
   std::uint32_t token_;
@@ -81,6 +101,9 @@ class Recipient {
   std::uint32_t repair_offset_ = 0;        // within the first message of repairs_.back()
   MessageIndex repairs_end_ = 0;           // missing messages before it are being retransmitted
   MessageIndex stable_sent_;
+  MessageIndex complete_sent_;  // the last `stable` with Coverage::complete
+  FrameSize frame_size_;
+  Incarnation incarnation_;
 
   // Serial numbers of frames. They wrap around.
   std::uint32_t serial_ = 0;        // the last one sent
@@ -91,6 +114,7 @@ class Recipient {
   TimePoint first_requested_at_{};  // the oldest unanswered request
   TimePoint last_requested_at_ = TimePoint::min();
   TimePoint progress_at_{};  // since when it has had unacknowledged messages without progress
+  TimePoint gone_since_{};
   TimePoint repair_from_{};  // no retransmissions before this time
   TimePoint timer_ = never;
   Duration initial_timeout_;
@@ -100,8 +124,11 @@ class Recipient {
   std::uint32_t window_;  // frames
 
   bool live_ = true;
+  bool served_ = true;
   bool confirmed_ = false;
-  bool probably_unsupported_ = false;
+  bool probably_unsupported_ = false;  // its last ping or ack had no digest
+  bool answered_without_support_ = false;
+  bool repaired_ = false;  // something was retransmitted since the last ack
   bool awaits_ack_ = false;
   bool poll_due_ = false;
   bool stable_due_ = false;

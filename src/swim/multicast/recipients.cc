@@ -28,7 +28,7 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
       return true;
     if (member) known[member->value()] = true;
     if (!member || is_gone(table_[*member].state)) {
-      if (one.is_live()) one.on_gone(now);
+      if (one.is_live()) one.on_gone(member ? table_[*member].changed : now);
       return false;
     }
     one.row = *member;
@@ -40,16 +40,15 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
     return false;
   });
 
-  const MessageIndex from = window.first_accepted_after(now - join_grace);
   for (const MemberIndex member : table_.order()) {
     const Row& row = table_[member];
     if (known[member.value()] || member == context_.self || row.state == MemberState::left)
       continue;
-    Recipient& added = add(row.identity, from);
-    if (is_gone(row.state)) added.on_gone(now);
+    Recipient& added = add(row.identity, window.first_accepted_after(row.changed - join_grace));
+    if (is_gone(row.state)) added.on_gone(row.changed);
     added.row = member;
     added.gossip_from = gossip_from;
-    added.set_probably_unsupported(row.compares == Row::Compares::no);
+    added.on_row(row);
   }
   live_ = static_cast<std::size_t>(std::ranges::count_if(all_, &Recipient::is_live));
   forget_oldest_dead();

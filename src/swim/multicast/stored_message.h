@@ -16,9 +16,14 @@ namespace gossipod::swim {
 
 using wire::MessageIndex;
 
-// How long a message is kept for a member that does not respond.
-inline constexpr Duration multicast_retention =
+// The longest outage that a member catches up from.
+inline constexpr Duration multicast_outage_max =
     std::chrono::seconds{limits::multicast_retention_seconds};
+// How long a message is kept for a member that does not respond. It includes the time to notice
+// that the member is back.
+inline constexpr Duration multicast_retention = multicast_outage_max + std::chrono::seconds{10};
+// How long receivers report the messages of an origin that is gone.
+inline constexpr Duration multicast_notice_period = std::chrono::minutes{18};
 
 [[nodiscard]] inline std::uint32_t to_wire_milliseconds(Duration span) {
   return static_cast<std::uint32_t>(

@@ -318,6 +318,7 @@ TEST_F(ClaimsTest, LeavingWaitsUntilTheWordIsOutAndIgnoresTheRest) {
   bench.node.leave(bench.now, 5);
   EXPECT_EQ(bench.belief("a"), "left/1");
   EXPECT_EQ(bench.story(), "leave a");
+  bench.answer_pings();
   EXPECT_EQ(told(), "dead a/1 by a");
   EXPECT_EQ(told(), "dead a/1 by a");
   bench.node.leave(bench.now, 6);  // a second one waits for the same

@@ -35,6 +35,7 @@ TEST_F(DeathNotice, IsNotAGracefulLeave) {
   bench.node.fail(bench.now, 5, "watchdog");
   EXPECT_EQ(bench.belief("a"), "dead/1");
   EXPECT_EQ(bench.story(), "dead a");
+  bench.answer_pings();
   for (int i = 0; i < 4; ++i) EXPECT_EQ(next_updates(), "dead a/1 by watchdog");
   EXPECT_EQ(next_updates(), "");
   EXPECT_EQ(bench.story(), "done");
@@ -60,6 +61,7 @@ TEST_F(DeathNotice, ALaterLeaveWaitsForIt) {
   bench.node.fail(bench.now, 5, "watchdog");
   bench.node.leave(bench.now, 6);
   EXPECT_EQ(bench.belief("a"), "dead/1");
+  bench.answer_pings();
   for (int i = 0; i < 4; ++i) EXPECT_EQ(next_updates(), "dead a/1 by watchdog");
   EXPECT_EQ(bench.story(), "dead a, done, done");
 }

@@ -148,7 +148,7 @@ TEST(GossipSkipping, ALeaveIsRetransmittedFully) {
   bench.node.leave(bench.now, 1);
   int times = 0;
   for (const auto& packet : bench.live(5s)) times += packet->first<wire::Dead>() != nullptr ? 1 : 0;
-  EXPECT_EQ(times, 4);
+  EXPECT_EQ(times, 4 + 1);  // and the ping that asks for an acknowledgement
 }
 
 }  // namespace

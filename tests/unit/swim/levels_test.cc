@@ -94,7 +94,15 @@ TEST_F(Basic, ALeaveIsOverWhenEachWasTold) {
   bench.sent();
   bench.story();
   bench.node.leave(bench.now, 77);
-  EXPECT_EQ(told<wire::Dead>(bench), (std::multiset{2, 3, 4}));
+  std::multiset<int> receivers;
+  for (const auto& packet : bench.sent()) {
+    if (const auto* ping = packet->first<wire::Ping>()) {
+      bench.hear(wire::Ack{.sequence = ping->sequence}, packet->to);
+    } else if (packet->first<wire::Dead>() != nullptr) {
+      receivers.insert(packet->to.ip[15]);
+    }
+  }
+  EXPECT_EQ(receivers, (std::multiset{2, 3, 4}));
   EXPECT_EQ(bench.story(), "leave a, done");
 }
 

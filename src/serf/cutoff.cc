@@ -1,0 +1,43 @@
+#include "serf/cutoff.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace gossipod::serf {
+namespace {
+
+// An age excludes the time in transit, which TCP's retransmissions can make long.
+constexpr Duration push_pull_delay = std::chrono::seconds{2};
+
+}  // namespace
+
+void Cutoff::skip_to(LamportTime ltime) { skipped_to_ = std::max(skipped_to_, ltime); }
+
+void Cutoff::skip_multicast_to(TimePoint now, LamportTime ltime) {
+  multicast_skipped_to_ = ltime;
+  multicast_skipped_at_ = now;
+}
+
+Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
+  if (copy.path == Path::local) return Verdict::deliver;
+  // Multicast itself drops what was sent before the start.
+  if (copy.path == Path::multicast) {
+    const bool skipped =
+        ltime < multicast_skipped_to_ && copy.age && copy.age->sending.at <= multicast_skipped_at_;
+    return skipped ? Verdict::ignore : Verdict::deliver;
+  }
+  if (ltime < skipped_to_) return Verdict::ignore;
+  if (replays_) return Verdict::deliver;
+  const bool seen_by_first_peer = ltime < first_clock_.value_or(0);
+  if (!copy.age) return seen_by_first_peer ? Verdict::withhold : Verdict::deliver;
+
+  const AgeTrailer& age = *copy.age;
+  const bool doubtful = seen_by_first_peer && copy.path == Path::push_pull;
+  if (age.sending.at < started_ + (doubtful ? push_pull_delay : Duration{0}))
+    return Verdict::withhold;
+  const bool comes_by_multicast = age.sending.by_multicast && has_multicast_;
+  return age.stale && (comes_by_multicast || seen_by_first_peer) ? Verdict::withhold
+                                                                 : Verdict::deliver;
+}
+
+}  // namespace gossipod::serf

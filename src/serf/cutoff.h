@@ -1,0 +1,47 @@
+// Cutoff: separates new events or queries from those that precede this process, which an earlier
+// process of the member may have delivered. A copy's age decides. Lamport times are only the
+// fallback, because the clocks of clusters that merge are unrelated.
+#pragma once
+
+#include <gossipod/serf/types.h>
+
+#include <cstdint>
+#include <optional>
+
+#include "serf/copy.h"
+
+namespace gossipod::serf {
+
+class Cutoff {
+ public:
+  enum class Verdict : std::uint8_t {
+    deliver,
+    withhold,  // it is remembered and forwarded, and another copy may be delivered
+    ignore,
+  };
+
+  Cutoff(TimePoint started, bool has_multicast)
+      : started_{started}, has_multicast_{has_multicast} {}
+
+  // Messages from before the start are wanted, unless they are skipped.
+  void allow_replay() { replays_ = true; }
+  // Ignores everything before `ltime` that gossip or a push-pull brings.
+  void skip_to(LamportTime ltime);
+  // Also ignores what multicast brings, if it is before `ltime` and was sent before now.
+  void skip_multicast_to(TimePoint now, LamportTime ltime);
+  // A peer's clock. What the first peer has seen counts as old, unless its age shows otherwise.
+  void on_peer_clock(LamportTime ltime) { first_clock_ = first_clock_.value_or(ltime); }
+
+  [[nodiscard]] Verdict judge(LamportTime ltime, const Copy& copy) const;
+
+ private:
+  TimePoint started_;
+  bool has_multicast_;
+  bool replays_ = false;
+  LamportTime skipped_to_ = 0;
+  LamportTime multicast_skipped_to_ = 0;
+  TimePoint multicast_skipped_at_{};
+  std::optional<LamportTime> first_clock_;
+};
+
+}  // namespace gossipod::serf

@@ -1,0 +1,148 @@
+#include "swim/departure.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace gossipod::swim {
+namespace {
+
+constexpr Duration departure_round = std::chrono::milliseconds{100};
+constexpr std::size_t announcements_min = 3;  // per round
+constexpr std::size_t announcements_max = 64;
+constexpr std::size_t rounds_per_pass = 8;  // until every member has been tried
+// Even a member that has long been unreachable gets that much time.
+constexpr Duration departure_wait_min = std::chrono::seconds{limits::multicast_stall_seconds};
+
+constexpr const char* leave_unacknowledged =
+    "no member has acknowledged the leave; this node may be cut off";
+
+std::string messages_unacknowledged(const std::vector<Outbox::Laggard>& laggards) {
+  const Outbox::Laggard& first = laggards.front();
+  std::string detail = "member " + std::string{first.who->name()} + " has not acknowledged " +
+                       std::to_string(first.messages) +
+                       (first.messages == 1 ? " message" : " messages");
+  if (laggards.size() > 1) {
+    detail += "; " + std::to_string(laggards.size()) + " members may lack messages";
+  }
+  return detail;
+}
+
+}  // namespace
+
+Departure::Departure(const Parts& parts, IdentityRef by)
+    : parts_{parts},
+      by_{std::move(by)},
+      next_slot_{parts.context.rng.below(static_cast<std::uint32_t>(parts.table.slots()))} {}
+
+void Departure::begin(TimePoint now, OperationId operation) {
+  operations_.push_back(operation);
+  parts_.context.departing = true;
+  had_members_ = parts_.table.live() > 0;
+  began_ = round_at_ = now;
+  rounds_ = 0;
+}
+
+void Departure::settle(TimePoint now) {
+  if (operations_.empty()) return;
+  if (parts_.table.live() == 0) {
+    // Members that leave at the same time may still wait for this node's leave.
+    const bool unsent = parts_.dissemination.transmissions(parts_.context.self) == 0U;
+    if (!had_members_ || !unsent || is_gossiped(now)) {
+      const bool cut_off = parts_.context.isolation.has_unexplained_loss() &&
+                           parts_.reconnect.lost() > 0 && !acknowledged_;
+      obstacle_ = leave_unacknowledged;
+      return finish(!cut_off);
+    }
+  }
+  // Looking for laggards costs O(members), which is too much for each packet.
+  if (acknowledged_ && is_gossiped(now) && (now > checked_at_ || round_at_ <= now)) {
+    checked_at_ =
+        now + static_cast<Duration::rep>(parts_.table.live()) * std::chrono::microseconds{1};
+    if (laggards().empty()) return finish(true);
+  }
+  if (round_at_ <= now) run_round(now);
+}
+
+void Departure::run_round(TimePoint now) {
+  round_at_ = now + departure_round;
+  ++rounds_;
+  const std::vector<Outbox::Laggard> behind = laggards();
+  obstacle_.clear();
+  TimePoint give_up_at = never;
+  if (!acknowledged_) {
+    announce(now);
+    obstacle_ = leave_unacknowledged;
+    give_up_at = began_ + multicast_retention;
+  }
+  if (!behind.empty()) {
+    obstacle_ = messages_unacknowledged(behind);
+    const TimePoint progress_at =
+        std::ranges::max(behind, {}, &Outbox::Laggard::progress_at).progress_at;
+    give_up_at = std::max(progress_at + multicast_retention, began_ + departure_wait_min);
+  }
+  if (now >= give_up_at) return finish(false);
+  for (const Outbox::Laggard& one : behind) {
+    const auto member = parts_.table.find(one.who->name());
+    if (member && one.progress_at <= began_) check(now, *member);
+  }
+}
+
+void Departure::announce(TimePoint now) {
+  const MemberTable& table = parts_.table;
+  std::size_t left =
+      std::clamp(table.live() / rounds_per_pass, announcements_min, announcements_max);
+  for (std::size_t seen = 0; left > 0 && seen < table.slots(); ++seen) {
+    const MemberIndex member{next_slot_++ % static_cast<std::uint32_t>(table.slots())};
+    const Row& row = table[member];
+    if (!row.identity || is_gone(row.state)) continue;
+    --left;
+    parts_.probes.start(now, *this, row.identity,
+                        {.valid_for = 4 * parts_.context.config.ack_timeout, .leave_by = by_});
+    check(now, member);
+  }
+}
+
+// A member that has crashed must not delay the leave until its regular probe. So those that have
+// not responded in the first round are checked once.
+void Departure::check(TimePoint now, MemberIndex member) {
+  const bool wanted = rounds_ == 2 && parts_.context.config.private_checks &&
+                      parts_.table[member].state == MemberState::alive;
+  if (wanted && parts_.detector.room() > 0) {
+    parts_.detector.check(now, member, Detector::Trigger::silence);
+  }
+}
+
+void Departure::on_ack(TimePoint /*now*/, const Probe& /*probe*/, TimePoint /*arrived*/,
+                       Bytes /*payload*/) {
+  acknowledged_ = true;
+}
+
+// Broadcasts for members without multicast share the packets of the leave message. A long queue of
+// them can hold it back, so it gets no more time than it needs on its own.
+bool Departure::is_gossiped(TimePoint now) const {
+  const Context& context = parts_.context;
+  if (!parts_.dissemination.transmissions(context.self)) return true;
+  return context.gossips() &&
+         now - began_ >= context.config.gossip_interval * parts_.piggyback.limit();
+}
+
+std::vector<Outbox::Laggard> Departure::laggards() const {
+  const Outbox* const outbox = parts_.broadcasts.outbox();
+  return outbox != nullptr ? outbox->laggards() : std::vector<Outbox::Laggard>{};
+}
+
+void Departure::finish(bool succeeded) {
+  std::optional<Error> error;
+  if (!succeeded) error = Error{Errc::timed_out, {}, obstacle_};
+  obstacle_.clear();
+  round_at_ = never;
+  parts_.context.departing = false;
+  for (const OperationId operation : std::exchange(operations_, {})) {
+    parts_.context.done(operation, error);
+  }
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,68 @@
+// Departure: completes a leave. The process may exit right afterwards, so a leave succeeds only
+// once a member has acknowledged it and every live member has this node's multicast messages.
+//
+// Threads: not thread-safe.
+#pragma once
+
+#include <gossipod/swim/types.h>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "swim/broadcasts.h"
+#include "swim/context.h"
+#include "swim/detector/detector.h"
+#include "swim/detector/probes.h"
+#include "swim/gossip/dissemination.h"
+#include "swim/gossip/piggyback.h"
+#include "swim/sync/reconnect.h"
+
+namespace gossipod::swim {
+
+class Departure final : private ProbeOwner {
+ public:
+  struct Parts {
+    Context& context;
+    MemberTable& table;
+    const Dissemination& dissemination;
+    const Piggyback& piggyback;
+    const Broadcasts& broadcasts;
+    const Reconnect& reconnect;
+    Probes& probes;
+    Detector& detector;
+  };
+  // `by` is the member in whose name the leave is announced.
+  Departure(const Parts& parts, IdentityRef by);
+
+  // Call for each request to leave, after the leave message has been queued.
+  void begin(TimePoint now, OperationId operation);
+  // Call after each input and each packet.
+  void settle(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const { return round_at_; }
+  // What the leave waits for besides gossip, as of the last round. Empty if nothing.
+  [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
+
+ private:
+  void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
+  void run_round(TimePoint now);
+  void announce(TimePoint now);
+  void check(TimePoint now, MemberIndex member);
+  [[nodiscard]] bool is_gossiped(TimePoint now) const;
+  [[nodiscard]] std::vector<Outbox::Laggard> laggards() const;
+  void finish(bool succeeded);
+
+  Parts parts_;
+  IdentityRef by_;
+  std::vector<OperationId> operations_;
+  std::string obstacle_;
+  TimePoint began_{};
+  TimePoint round_at_ = never;
+  TimePoint checked_at_ = TimePoint::min();
+  std::uint32_t rounds_ = 0;     // since the last request
+  std::uint32_t next_slot_ = 0;  // in the member table
+  bool acknowledged_ = false;
+  bool had_members_ = false;
+};
+
+}  // namespace gossipod::swim

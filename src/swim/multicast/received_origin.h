@@ -1,0 +1,39 @@
+// ReceivedOrigin: a receiver's state for one session of another member.
+#pragma once
+
+#include <gossipod/swim/identity.h>
+
+#include <cstdint>
+#include <optional>
+
+#include "swim/multicast/received_session.h"
+
+namespace gossipod::swim {
+
+struct ReceivedOrigin {
+  ReceivedOrigin(std::uint64_t id, MessageIndex from, std::size_t& bytes)
+      : session{id}, messages{from, bytes} {}
+
+  std::uint64_t session;
+  ReceivedSession messages;
+  Endpoint endpoint;
+  IdentityRef member;    // null until it is in the member table
+  TimePoint heard_at{};  // the last frame of the origin, or new message from a peer
+  TimePoint origin_heard_at = TimePoint::min();
+  std::uint64_t counted_in = 0;  // the last period in which it counted as an active sender
+  // The origin has reported that all members have the messages before this. Older releases do not.
+  std::optional<MessageIndex> complete_to;
+  bool absent = false;  // the origin has left or died since its last frame
+
+  // The schedule of PeerRepair.
+  TimePoint offer_at = never;
+  std::uint32_t offers_left = 0;  // rounds
+  TimePoint follow_up_at = never;
+  std::uint32_t inquiries = 0;  // since the origin's last frame
+  std::uint32_t next_slot = 0;  // in the member table
+  Endpoint repairing;           // the last member that asked for messages
+  TimePoint resume_at = never;
+  std::uint32_t resumes_left = 0;
+};
+
+}  // namespace gossipod::swim

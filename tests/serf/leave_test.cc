@@ -1,0 +1,149 @@
+// What the result of leave() promises, for plain and Serf members in virtual time.
+#include <gtest/gtest.h>
+
+#include <optional>
+#include <string>
+
+#include "virtual_fleet.h"
+
+namespace gossipod::serf::test {
+namespace {
+
+class Leave : public VirtualFleet, public testing::WithParamInterface<bool> {
+ protected:
+  static bool is_serf() { return GetParam(); }
+  static Endpoint at(int i) { return *Endpoint::from_ip(address(i), 7946); }
+  Gossipod& member(int i) { return is_serf() ? n(i).node() : plain.at(i); }
+
+  void add(int i) {
+    if (is_serf()) {
+      start(i);
+    } else {
+      const auto built = config.with_name(name(i)).with_addr(address(i)).build();
+      plain.emplace(i, *Gossipod::start(*built, parts));
+    }
+    if (i > 1) {
+      EXPECT_TRUE(member(i).join(address(1), 5s));
+    }
+  }
+  void add_members(int count) {
+    for (int i = 1; i <= count; ++i) add(i);
+    pass(10s);
+  }
+  void send(int count) {
+    for (int i = 0; i < count; ++i) {
+      const std::string data = std::string(100, 'x') + std::to_string(i);
+      ASSERT_TRUE(is_serf() ? n(1).event("e", data) : member(1).broadcast(data));
+    }
+  }
+  std::uint64_t received_by(int i) {
+    return is_serf() ? n(i).stats().events : member(i).stats()[Counter::user_messages_received];
+  }
+  // Member 1 leaves and stops.
+  Result<void> leave(Duration timeout) {
+    const TimePoint began = loop->now();
+    auto left = member(1).leave(timeout);
+    took = loop->now() - began - (is_serf() && left ? options.leave_propagate_delay : 0s);
+    member(1).stop();
+    return left;
+  }
+  static void expect_timeout(const Result<void>& left, const std::string& reason) {
+    ASSERT_FALSE(left);
+    EXPECT_EQ(left.error().code, Errc::timed_out);
+    EXPECT_NE(left.error().detail.find(reason), std::string::npos) << left.error().detail;
+  }
+
+  std::map<int, Gossipod> plain;
+  Duration took{};
+};
+
+TEST_P(Leave, WaitsForAPausedMember) {
+  add_members(2);
+  loop->stall(at(2), 2s);
+  send(500);
+  EXPECT_TRUE(leave(5s));
+  pass(3s);
+  EXPECT_EQ(received_by(2), 500U);
+}
+
+TEST_P(Leave, UsesItsTimeoutAndNamesTheMemberThatLacksMessages) {
+  add_members(3);
+  for (const int from : {1, 2}) loop->cut_datagrams(at(from), at(3));
+  send(7);
+  expect_timeout(leave(20s), "member n3 has not acknowledged 7 messages");
+  EXPECT_EQ(took, 20s);
+}
+
+TEST_P(Leave, GivesUpSoonOnAMemberThatHasLongBeenUnreachable) {
+  add_members(3);
+  for (const int from : {1, 2}) loop->cut_datagrams(at(from), at(3));
+  send(1);
+  pass(5min);
+  expect_timeout(leave(1min), "member n3 has not acknowledged 1 message");
+  EXPECT_LT(took, 7s);
+}
+
+TEST_P(Leave, IsNotDelayedByAMemberThatHasCrashed) {
+  for (const Duration since : {0ms, 10'000ms}) {
+    nodes.clear();
+    plain.clear();
+    add_members(2);
+    member(2).stop();
+    send(10);
+    pass(since);
+    EXPECT_TRUE(leave(30s));
+    EXPECT_LT(took, 2s);
+  }
+}
+
+TEST_P(Leave, DoesNotWaitForTheGossipQueue) {
+  add_members(2);
+  config.with_eager_gossip(false);
+  add(3);
+  pass(10s);
+  for (int i = 0; i < 5'000; ++i) ASSERT_TRUE(member(1).broadcast(std::string(100, 'x')));
+  EXPECT_TRUE(leave(5s));
+  EXPECT_LT(took, 3s);
+}
+
+TEST_P(Leave, FailsWhileCutOff) {
+  for (const Duration since : {0s, 5s, 120s}) {
+    SCOPED_TRACE(since / 1s);
+    nodes.clear();
+    plain.clear();
+    loop->heal_all();
+    add_members(3);
+    loop->set_group(at(1), 1);
+    pass(since);
+    expect_timeout(member(1).leave(3s), "no member has acknowledged the leave");
+    pass(1min);
+    EXPECT_FALSE(member(1).isolated());
+  }
+}
+
+TEST_P(Leave, SucceedsWhenItIsRepeatedAfterTheOutage) {
+  add_members(3);
+  loop->set_group(at(1), 1);
+  send(3);
+  EXPECT_FALSE(member(1).leave(2s));
+  loop->heal_all();
+  EXPECT_TRUE(leave(5s));
+  EXPECT_EQ(received_by(2), 3U);
+  EXPECT_EQ(member(2).members().find("n1")->state(), MemberState::left);
+}
+
+TEST_P(Leave, IsAcknowledgedThroughTheOnlyReachableMember) {
+  add_members(14);
+  for (int other = 2; other <= 14; ++other) {
+    if (other != 9) loop->cut_datagrams(at(1), at(other));
+  }
+  send(100);
+  EXPECT_TRUE(leave(5s));
+  for (int other = 2; other <= 14; ++other) EXPECT_EQ(received_by(other), 100U);
+}
+
+INSTANTIATE_TEST_SUITE_P(Members, Leave, testing::Bool(),
+                         [](const auto& kind) { return kind.param ? "Serf" : "Plain"; });
+
+}  // namespace
+}  // namespace gossipod::serf::test

@@ -1,0 +1,152 @@
+// Which events are new to a process: after restarts, and when clusters with other clocks merge.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "lone_machine.h"
+#include "serf/message_age.h"
+#include "virtual_fleet.h"
+
+namespace gossipod::serf::test {
+namespace {
+
+class SerfOldEvents : public VirtualFleet {
+ protected:
+  Texts user_events_of(int i) {
+    Texts all = events_of(i);
+    std::erase_if(all, [](const std::string& text) { return !text.starts_with("user "); });
+    std::ranges::sort(all);
+    return all;
+  }
+  // 1 and 2 have a much later clock than 4 and 5. 3 and 6 join them after their events.
+  void start_two_groups() {
+    start_cluster(2);
+    for (int i = 0; i < 700; ++i) ASSERT_TRUE(n(1).event("past", ""));
+    pass(10s);
+    for (const int i : {3, 4, 5, 6}) start(i);
+    join(3, 1);
+    join(5, 4);
+    join(6, 4);
+    pass(10s);
+    for (int i = 1; i <= 6; ++i) events_of(i);
+  }
+};
+
+TEST_F(SerfOldEvents, AllRunAnEventOfTheYoungerGroupAfterAMerge) {
+  start_two_groups();
+  join(4, 1);
+  EXPECT_TRUE(n(6).event("deploy", ""));
+  pass(2min);
+  for (int i = 1; i <= 6; ++i) EXPECT_EQ(user_events_of(i), Texts{"user deploy"}) << i;
+}
+
+TEST_F(SerfOldEvents, AllRunTheEventsOfBothGroupsFromJustBeforeAMerge) {
+  start_two_groups();
+  EXPECT_TRUE(n(2).event("a", ""));
+  EXPECT_TRUE(n(4).event("b", ""));
+  pass(1s);
+  join(4, 1);
+  pass(2min);
+  for (int i = 1; i <= 6; ++i) EXPECT_EQ(user_events_of(i), (Texts{"user a", "user b"})) << i;
+}
+
+TEST_F(SerfOldEvents, AllRunAnEventThatALoneMemberSentJustBeforeItsJoin) {
+  start_two_groups();
+  EXPECT_TRUE(start(7).event("hello", ""));
+  join(7, 1);
+  pass(2min);
+  for (const int i : {1, 2, 3, 7}) EXPECT_EQ(user_events_of(i), Texts{"user hello"}) << i;
+}
+
+TEST_F(SerfOldEvents, AFirstHostThatIsFoundAgainRunsOnlyNewEvents) {
+  for (const Duration downtime : {10ms, 60'000ms}) {
+    nodes.clear();
+    start_cluster(3);
+    for (const char* version : {"1", "2", "3"}) EXPECT_TRUE(n(2).event("deploy", version));
+    pass(10ms);
+    EXPECT_EQ(user_events_of(1).size(), 3U);
+    n(1).stop();
+    pass(downtime);
+    start(1);
+    pass(3min);
+    ASSERT_EQ(seen(1, 2).status, Status::alive);
+    EXPECT_TRUE(n(3).event("deploy", "4"));
+    pass(2min);
+    EXPECT_EQ(user_events_of(1), Texts{"user deploy 4"});
+  }
+}
+
+TEST_F(SerfOldEvents, HostsThatRestartTogetherRunNoOldEvent) {
+  start_cluster(3);
+  EXPECT_TRUE(n(3).event("deploy", ""));
+  pass(10s);
+  start(1);
+  start(2);
+  join(2, 1);
+  pass(5min);
+  ASSERT_EQ(seen(1, 3).status, Status::alive);
+  for (const int i : {1, 2}) EXPECT_EQ(user_events_of(i), Texts{});
+}
+
+TEST_F(SerfOldEvents, AReplayBringsWhatAnIncomingJoinWithheld) {
+  EXPECT_TRUE(start(1).event("old", ""));
+  pass(1s);
+  start(2);
+  join(1, 2);
+  pass(10s);
+  EXPECT_EQ(user_events_of(2), Texts{});
+  join(2, 1, Replay::yes);
+  pass(2min);
+  EXPECT_EQ(user_events_of(2), Texts{"user old"});
+}
+
+TEST(SerfAges, WithoutThemTheFirstPeersEventsAreOld) {
+  LoneMachine lone;
+  const auto state_with = [](LamportTime ltime) {
+    const EventSlot slot{ltime, std::vector<PastEvent>{{"deploy"}}};
+    return encode(
+        State{.event_time = ltime + 1, .events = std::vector<std::optional<EventSlot>>{slot}});
+  };
+  lone.merge(as_bytes(state_with(7)));
+  lone.receive(UserEvent{6, "deploy"});
+  EXPECT_EQ(lone.machine.stats().events, 0U);
+  lone.merge(as_bytes(state_with(8)));
+  EXPECT_EQ(lone.machine.stats().events, 1U);
+}
+
+TEST(SerfAges, ACopyThatSerfHasForwardedIsLeftToMulticast) {
+  LoneMachine lone;
+  lone.pass(1min);
+  const auto receive_from_writer = [&](std::uint8_t writer) {
+    std::string message = encode(UserEvent{1, "deploy"});
+    append_age(message, lone.now, {.at = lone.now, .by_multicast = true}, LoneMachine::at(writer));
+    lone.receive_bytes(as_bytes(message));  // from 10.0.0.9
+  };
+  receive_from_writer(2);
+  EXPECT_EQ(lone.machine.stats().events, 0U);
+  EXPECT_EQ(lone.queued(), 1U);
+  receive_from_writer(9);
+  EXPECT_EQ(lone.machine.stats().events, 1U);
+}
+
+TEST(SerfAges, HaveTheDocumentedBytes) {
+  const TimePoint now{1h};
+  std::string trailer;
+  append_age(trailer, now, {.at = now - 4ms, .by_multicast = true}, LoneMachine::at(1));
+  EXPECT_EQ(trailer, std::string("\x05\xcd\x2b\x9e\x01", 5));
+  const auto age = read_age(as_bytes(trailer), now, LoneMachine::at(1));
+  ASSERT_TRUE(age);
+  EXPECT_TRUE(age && age->sending.at == now - 4ms && age->sending.by_multicast && !age->stale);
+  EXPECT_FALSE(read_age(as_bytes(trailer).first(4), now, LoneMachine::at(1)));
+
+  const SendTimes times{now - 299ms, std::nullopt};
+  const std::string ages = encode_ages(times, now);
+  EXPECT_EQ(ages, std::string("\xcd\x01\x2c\x00", 4));
+  EXPECT_EQ(read_ages(as_bytes(ages), now, 2), times);
+  EXPECT_EQ(read_ages(as_bytes(ages), now, 3), SendTimes(3));
+}
+
+}  // namespace
+}  // namespace gossipod::serf::test
