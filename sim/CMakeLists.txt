@@ -39,3 +39,5 @@ if(GOSSIPOD_COMMAND)
 endif()
 
 set_target_properties(gossipod_sim PROPERTIES GOSSIPOD_NOT_FUZZED ON)
+
+add_subdirectory(contract)

@@ -1,0 +1,325 @@
+// Guarantees 1, 2 and 4 of docs/delivery.md: which messages a process must deliver or report, and
+// by when.
+#include <algorithm>
+
+#include "bounds.h"
+#include "checks.h"
+
+namespace gossipod::sim::contract {
+namespace {
+
+// A message that was not delivered in time, so that a `missed` event must count it.
+struct Lack {
+  Obligation obligation;
+  const Message* message;
+};
+
+// Why the contract covers a process for one message.
+struct Standing {
+  bool is_recipient = false;  // otherwise the sender has declared it dead earlier
+  bool joins_later = false;
+  Seconds since = 0;  // the end of the call, or that join
+};
+
+std::string label(const Message& message) {
+  return "message " + std::to_string(message.call->id) + " of " + std::string{message.sender->id};
+}
+
+bool is_from(const Record& missed, const Process& sender) {
+  return missed.name == sender.name || missed.name == sender.settings.addr;
+}
+
+// Assigns each lacking message to an event that may count it, the most urgent message first.
+void match(const Model& model, const Process& receiver, std::vector<Lack> lacks, Report& report) {
+  std::ranges::stable_sort(lacks, {}, [](const Lack& lack) { return lack.obligation.period.end; });
+  std::vector<std::pair<const Record*, std::uint64_t>> unused;
+  for (const Record* missed : receiver.missed) {
+    if (missed->count > 0) unused.emplace_back(missed, missed->count);
+  }
+  for (const Lack& lack : lacks) {
+    const Span period = lack.obligation.period;
+    auto found = std::ranges::find_if(unused, [&](const auto& entry) {
+      const Record& missed = *entry.first;
+      return missed.t >= period.begin && missed.t <= period.end &&
+             is_from(missed, *lack.message->sender);
+    });
+    if (found == unused.end()) {
+      found = std::ranges::find_if(unused, [&](const auto& entry) {
+        return entry.first->name.empty() && entry.first->t <= period.end;
+      });
+    }
+    report.await(found != unused.end(), lack.obligation, model.header().end, [&] {
+      return "lacks " + label(*lack.message) + " at " + text_of(period.end) +
+             ", and no `missed` counts it";
+    });
+    if (found != unused.end() && --found->second == 0) unused.erase(found);
+  }
+}
+
+class Receiver {
+ public:
+  Receiver(const Model& model, const Process& self, Report& report)
+      : model_{model}, self_{self}, report_{report} {
+    for (const Record* join : self.joins) {
+      const bool may_succeed = join->ok() || join->result == "unknown";
+      if (may_succeed && !join->details->replay && !self.in_company.covers(join->t, join->t)) {
+        skips_until_ = std::max(skips_until_, join->t2);
+      }
+    }
+    if (could_fill_queue()) {
+      for (const Record* missed : self.missed) {
+        if (missed->name.empty()) overflows_.push_back(missed);
+      }
+    }
+  }
+
+  void check() {
+    for (const Process& sender : model_.processes()) {
+      if (sender.settings.multicast && overlap(sender, self_)) check_sender(sender);
+    }
+    match(model_, self_, std::move(lacks_), report_);
+    match(model_, self_, std::move(lacks_at_leave_), report_);
+  }
+
+ private:
+  void check_sender(const Process& sender) {
+    if (sender.sends.empty()) return;
+    connection_ = &model_.connection(sender, self_);
+    reunited_ = connection_->any & connection_->mutual;
+    backlog_full_ = backlog_full(sender);
+    Seconds recipient_until = forever;  // of every message since this process started
+    for (const Record* call : sender.sends) {
+      if (!self_.running.covers(call->t, call->t)) continue;
+      const std::optional<Standing> standing = standing_for(sender, *call);
+      if (!standing || !standing->is_recipient) recipient_until = std::min(recipient_until, call->t);
+      if (!standing || !call->ok() || !is_addressed(*call)) continue;
+      const Message& message = model_.message(call->id);
+      check_at_leave(message);
+      if (standing->is_recipient && (check_in_time(message, *standing) || check_passed_on(message))) {
+        continue;
+      }
+      check_reported(message, *standing);
+    }
+    if (self_.is_restart) check_no_missed(sender, recipient_until);
+  }
+
+  // --- Who is covered
+
+  [[nodiscard]] bool is_addressed(const Record& call) const {
+    if (self_.settings.serf != (call.kind != Kind::broadcast)) return false;
+    if (call.kind == Kind::event && call.t <= skips_until_) return false;  // exception 10
+    return !call.details || !call.details->to ||
+           std::ranges::count(*call.details->to, self_.name) > 0;
+  }
+
+  [[nodiscard]] std::optional<Standing> standing_for(const Process& sender,
+                                                     const Record& call) const {
+    if (&sender == &self_) {
+      if (call.kind == Kind::broadcast) return std::nullopt;
+      return Standing{true, false, call.t2};
+    }
+    const Listing& listing = sender.listing(self_.name);
+    if (listing.recent.covers(call.t, call.t2)) return Standing{true, false, call.t2};
+    const Span* next = listing.alive.next(call.t2);
+    if (next != nullptr && next->begin <= call.t + bounds::late_join) {
+      if (!backlog_full_.touches(call.t, next->begin)) {
+        return Standing{true, true, std::max(call.t2, next->begin)};
+      }
+    }
+    if (listing.known.covers(call.t, call.t2)) return Standing{false, false, call.t2};
+    return std::nullopt;
+  }
+
+  // Nothing if the process ends or calls `leave` first, or if the query has expired by then (exception 10).
+  [[nodiscard]] std::optional<Obligation> obligation(Check check, const Message& message,
+                                                     Seconds deadline) const {
+    const Record& call = *message.call;
+    const Seconds due = self_.due(deadline);
+    const Seconds leaves = self_.leaves.empty() ? forever : self_.leaves.front()->t;
+    if (due >= leaves || (call.kind == Kind::query && due >= call.t + call.timeout)) {
+      return std::nullopt;
+    }
+    return Obligation{check, self_.id, message.sender->name, {call.t, due}, call.id};
+  }
+
+  // --- Exception 8
+
+  [[nodiscard]] bool could_fill_queue() const {
+    std::uint64_t bytes = 0;
+    for (const Process& sender : model_.processes()) {
+      if (self_.missed.empty() || !overlap(sender, self_)) continue;
+      for (const Record* call : sender.sends) bytes += call->bytes + bounds::event_bytes;
+    }
+    return bytes > self_.settings.queue_bytes;
+  }
+
+  [[nodiscard]] bool queue_was_full(const Span& period) const {
+    const auto next = std::ranges::lower_bound(overflows_, period.begin, {}, &Record::t);
+    return next != overflows_.end() && self_.earliest(**next) <= period.end;
+  }
+
+  // A message counts from its call until it is delivered, or until the next `missed`.
+  [[nodiscard]] Spans backlog_full(const Process& sender) const {
+    std::uint64_t total = 0;
+    for (const Record* call : sender.sends) total += call->bytes;
+    if (total <= bounds::backlog_bytes) return {};
+    Records reports;
+    for (const Record* missed : self_.missed) {
+      if (is_from(*missed, sender)) reports.push_back(missed);
+    }
+    std::vector<std::pair<Seconds, std::int64_t>> steps;
+    for (const Record* call : sender.sends) {
+      if (!call->ok() && call->result != "unknown") continue;
+      Seconds until = model_.message(call->id).delivered_at(self_);
+      if (until == forever) {
+        if (call->t2 < self_.start->t) continue;
+        const auto next = std::ranges::lower_bound(reports, call->t2, {}, &Record::t);
+        if (next != reports.end()) until = (*next)->t;
+      }
+      steps.emplace_back(call->t, static_cast<std::int64_t>(call->bytes));
+      steps.emplace_back(until, -static_cast<std::int64_t>(call->bytes));
+    }
+    std::ranges::sort(steps);
+    std::vector<Span> full;
+    std::int64_t bytes = 0;
+    for (std::size_t i = 0; i + 1 < steps.size(); ++i) {
+      bytes += steps[i].second;
+      if (std::cmp_greater(bytes, bounds::backlog_bytes)) {
+        full.push_back({steps[i].first, steps[i + 1].first});
+      }
+    }
+    return Spans{std::move(full)};
+  }
+
+  // --- The obligations. Those that return true have settled the message.
+
+  bool require_delivery(Check check, const Message& message, Seconds deadline) {
+    const std::optional<Obligation> due = obligation(check, message, deadline);
+    if (!due) return false;
+    const Seconds delivered = message.delivered_at(self_);
+    const bool met = delivered <= due->period.end;
+    if (!met && (queue_was_full(due->period) ||
+                 backlog_full_.touches(due->period.begin, due->period.end))) {
+      return false;
+    }
+    report_.await(met, *due, model_.header().end, [&] {
+      return "lacks " + label(message) + " at " + text_of(due->period.end) +
+             "; delivered: " + text_of(delivered);
+    });
+    return met;
+  }
+
+  bool check_in_time(const Message& message, const Standing& standing) {
+    const Seconds latest = message.call->t + bounds::outage;
+    const Seconds deadline =
+        std::min(connection_->good.after_period(bounds::delivery, standing.since, latest),
+                 connection_->any.after_period(bounds::degraded_delivery, standing.since, latest));
+    Check check = self_.is_restart ? Check::member_restarts : Check::exactly_once;
+    if (!connection_->any.covers(standing.since, deadline)) check = Check::short_outage;
+    if (standing.joins_later) check = Check::member_joins;
+    return require_delivery(check, message, deadline);
+  }
+
+  // The earliest deadline that a member which has delivered the message sets, once its sender has
+  // ended.
+  template <class Deadline>
+  [[nodiscard]] Seconds by_holders(const Message& message, const Deadline& deadline_of) const {
+    Seconds deadline = forever;
+    if (message.sender->stop == nullptr) return deadline;
+    for (const auto& [holder, delivery] : message.deliveries) {
+      if (holder == &self_ || holder == message.sender || !holder->settings.multicast) continue;
+      const Seconds since = std::max(message.sender->stop->t2, delivery->t);
+      deadline = std::min(deadline, deadline_of(model_.connection(*holder, self_), since));
+    }
+    return deadline;
+  }
+
+  bool check_passed_on(const Message& message) {
+    const Seconds deadline = by_holders(message, [&](const Connection& holder, Seconds since) {
+      const Seconds end = since + bounds::passing_on;
+      return holder.direct.covers(message.call->t, end) ? end : forever;
+    });
+    return require_delivery(Check::sender_crashes, message, deadline);
+  }
+
+  void require_report(Check check, const Message& message, Seconds deadline,
+                      std::vector<Lack>& lacks) {
+    std::optional<Obligation> due = obligation(check, message, deadline);
+    if (!due) return;
+    if (message.delivered_at(self_) <= due->period.end) {
+      return report_.require(true, *due, [] { return ""; });
+    }
+    if (check == Check::no_silent_loss && !self_.reading.covers(message.call->t, message.call->t) &&
+        self_.active.covers(message.call->t, message.call->t)) {
+      due->check = Check::slow_reader_gets_missed;
+    }
+    lacks.push_back({*due, &message});
+  }
+
+  void check_reported(const Message& message, const Standing& standing) {
+    const Seconds sent = message.call->t;
+    const Seconds by_sender = reunited_.after_period(bounds::report, standing.since);
+    if (by_sender != forever) {
+      return require_report(Check::no_silent_loss, message, by_sender, lacks_);
+    }
+    if (standing.joins_later || !self_.in_company.touches(-forever, sent)) return;  // exception 9
+    const Seconds by_others = by_holders(message, [&](const Connection& holder, Seconds since) {
+      return (holder.direct & holder.mutual)
+          .after_period(bounds::report_by_others, since, sent + bounds::longest_outage);
+    });
+    require_report(Check::no_silent_loss_after_sender_ends, message, by_others, lacks_);
+  }
+
+  void check_at_leave(const Message& message) {
+    const Process& sender = *message.sender;
+    const auto leave = std::ranges::find_if(sender.leaves, &Record::ok);
+    if (leave == sender.leaves.end()) return;
+    const Seconds left = (*leave)->t2;
+    // A call can return well after the node has completed it.
+    if (message.call->t2 >= left - sender.lag && message.call->t2 > (*leave)->t) return;
+    if (!sender.listing(self_.name).alive.covers(left - sender.lag, left)) return;
+    require_report(Check::leave_delivers, message, left, lacks_at_leave_);
+  }
+
+  void check_no_missed(const Process& sender, Seconds recipient_until) {
+    if (&sender == &self_ || sender.is_restart) return;  // an event names no process
+    const Seconds from = std::max(self_.start->t2, sender.start->t2);
+    const Span* connected = connection_->any.next(from);
+    if (connected == nullptr || connected->begin > from) return;
+    const Span* full = backlog_full_.next(from);
+    const Seconds until =
+        std::min({connected->end, recipient_until, full != nullptr ? full->begin : forever});
+    const auto missed = std::ranges::find_if(self_.missed, [&](const Record* event) {
+      return event->t < until && is_from(*event, sender);
+    });
+    const bool met = missed == self_.missed.end();
+    const Span period{from, met ? until : (*missed)->t};
+    report_.require(met, {Check::restart_causes_no_missed, self_.id, sender.name, period}, [&] {
+      return "got `missed` at " + text_of(period.end) + ", although " + std::string{sender.id} +
+             " stayed connected";
+    });
+  }
+
+  const Model& model_;
+  const Process& self_;
+  Report& report_;
+  Seconds skips_until_ = -forever;
+  Records overflows_;  // the `missed` events that a full queue explains
+  std::vector<Lack> lacks_;
+  std::vector<Lack> lacks_at_leave_;
+
+  // With the sender that is being checked.
+  const Connection* connection_ = nullptr;
+  Spans reunited_;  // they are connected and list each other
+  Spans backlog_full_;
+};
+
+}  // namespace
+
+void check_deliveries(const Model& model, Report& report) {
+  for (const Process& process : model.processes()) {
+    if (process.settings.multicast) Receiver{model, process, report}.check();
+  }
+}
+
+}  // namespace gossipod::sim::contract

@@ -1,0 +1,92 @@
+// What docs/delivery.md forbids: duplicates, messages that are old, expired or were never sent, and
+// calls that give up early.
+#include <algorithm>
+
+#include "bounds.h"
+#include "checks.h"
+
+namespace gossipod::sim::contract {
+namespace {
+
+// Exception 11: an age excludes the time in transit.
+Seconds transit(const Model& model, const Record& call, const Record& delivery) {
+  return bounds::hops * model.highest_latency(call.t, delivery.t);
+}
+
+bool wants_old_messages(const Process& process, Seconds time) {
+  return process.settings.snapshot || std::ranges::any_of(process.joins, [&](const Record* join) {
+           return join->details->replay && join->t <= time;
+         });
+}
+
+void check_delivery(const Model& model, const Process& process, const Record& delivery,
+                    Report& report) {
+  const Message& message = model.message(delivery.id);
+  const Record* call = message.call;
+  const auto require = [&](Check check, bool met, const char* problem) {
+    const Obligation obligation{check, process.id, call != nullptr ? message.sender->name : Text{},
+                                {call != nullptr ? call->t : delivery.t, delivery.t}, delivery.id};
+    report.require(met, obligation, [&] {
+      return "delivered message " + std::to_string(delivery.id) + " at " + text_of(delivery.t) +
+             ", " + problem;
+    });
+  };
+  const bool was_sent =
+      call != nullptr && call->t <= delivery.t && (call->ok() || call->result == "unknown");
+  require(Check::only_sent_messages, was_sent, "which was not sent");
+  if (!was_sent) return;
+  if (call->details && call->details->to) {
+    require(Check::only_sent_messages, std::ranges::count(*call->details->to, process.name) > 0,
+            "although it does not match the filters");
+  }
+  if (!message.sender->settings.foreign || call->kind != Kind::broadcast) {
+    const auto first = std::ranges::find(message.deliveries, &process, &Delivery::by);
+    require(Check::never_twice, first->record == &delivery, "for the second time");
+  }
+  if (!message.sender->settings.multicast) return;  // its messages have no age
+  if (!wants_old_messages(process, delivery.t)) {
+    const Seconds age = process.start->t - call->t2;
+    require(Check::nothing_old, age <= 0 || age <= transit(model, *call, delivery),
+            "which was sent before it started");
+  }
+  if (call->kind == Kind::query) {
+    const Seconds excess = process.earliest(delivery) - (call->t2 + call->timeout);
+    require(Check::query_deadline, excess <= 0 || excess <= transit(model, *call, delivery),
+            "after its timeout");
+  }
+}
+
+void check_waiting_calls(const Process& sender, Report& report) {
+  constexpr Seconds rounding = 1e-6;
+  const Record* last_to_return = nullptr;
+  for (const Record* call : sender.sends) {
+    if (call->wait == 0 || call->result == "unknown") continue;
+    const auto require = [&](bool met, const char* problem) {
+      report.require(met, {Check::backpressure, sender.id, {}, {call->t, call->t2}, call->id},
+                     [&] { return "sent message " + std::to_string(call->id) + ": " + problem; });
+    };
+    const Seconds timeout = call->t + call->wait;
+    require(call->result != "busy" || call->t2 >= timeout - rounding, "`busy` before the timeout");
+    require(call->t2 <= sender.active.after_period(sender.lag + bounds::at_once, timeout),
+            "the call outlasted its timeout");
+    if (!call->ok()) continue;
+    const bool overtook = last_to_return != nullptr && last_to_return->t < call->t - sender.lag &&
+                          last_to_return->t2 > sender.active.after_period(sender.lag, call->t2);
+    require(!overtook, "it overtook a call that was waiting");
+    if (last_to_return == nullptr || call->t2 > last_to_return->t2) last_to_return = call;
+  }
+}
+
+}  // namespace
+
+void check_messages(const Model& model, Report& report) {
+  for (const Process& process : model.processes()) {
+    if (!process.settings.multicast) continue;
+    for (const Record* delivery : process.deliveries) {
+      check_delivery(model, process, *delivery, report);
+    }
+    check_waiting_calls(process, report);
+  }
+}
+
+}  // namespace gossipod::sim::contract

@@ -1,0 +1,95 @@
+#include "process_loop.h"
+
+#include <utility>
+
+namespace gossipod::sim::contract {
+
+class ProcessLoop::WatchedSink final : public Sink {
+ public:
+  WatchedSink(Sink& node, const Hooks& hooks) : node_{node}, hooks_{hooks} {}
+  [[nodiscard]] bool watches(const Sink& sink) const { return &sink == &node_; }
+
+  void on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept override {
+    node_.on_packets(now, batch);
+  }
+  void on_stream_accepted(TimePoint now, StreamId stream, const Endpoint& from) noexcept override {
+    node_.on_stream_accepted(now, stream, from);
+  }
+  void on_stream_opened(TimePoint now, StreamId stream) noexcept override {
+    node_.on_stream_opened(now, stream);
+  }
+  void on_stream_bytes(TimePoint now, StreamId stream, Bytes bytes) noexcept override {
+    node_.on_stream_bytes(now, stream, bytes);
+  }
+  void on_stream_written(TimePoint now, StreamId stream) noexcept override {
+    node_.on_stream_written(now, stream);
+  }
+  void on_stream_peer_finished(TimePoint now, StreamId stream) noexcept override {
+    node_.on_stream_peer_finished(now, stream);
+  }
+  void on_stream_refused(TimePoint now, StreamId stream) noexcept override {
+    node_.on_stream_refused(now, stream);
+  }
+  void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept override {
+    node_.on_stream_closed(now, stream, why);
+  }
+  void on_turn(TimePoint now, bool drained) noexcept override {
+    node_.on_turn(now, drained);
+    hooks_.on_turn();
+  }
+  [[nodiscard]] TimePoint next_deadline() const noexcept override { return node_.next_deadline(); }
+
+ private:
+  Sink& node_;
+  const Hooks& hooks_;
+};
+
+class ProcessLoop::NarrowLink final : public Link {
+ public:
+  NarrowLink(std::unique_ptr<Link> link, const Hooks& hooks)
+      : link_{std::move(link)}, hooks_{hooks} {}
+
+  std::size_t send(std::span<const TxDatagram> batch) override {
+    for (const TxDatagram& datagram : batch) {
+      if (hooks_.fits(datagram)) link_->send({&datagram, 1});
+    }
+    return batch.size();
+  }
+
+  [[nodiscard]] Endpoint local() const override { return link_->local(); }
+  [[nodiscard]] std::size_t datagram_bytes_max() const override {
+    return link_->datagram_bytes_max();
+  }
+  [[nodiscard]] bool secured() const override { return link_->secured(); }
+  [[nodiscard]] bool sends_from_local() const override { return link_->sends_from_local(); }
+  [[nodiscard]] bool keeps_streams() const override { return link_->keeps_streams(); }
+  void open(StreamId stream, const Peer& to) override { link_->open(stream, to); }
+  void write(StreamId stream, SharedBytes bytes) override { link_->write(stream, std::move(bytes)); }
+  void finish(StreamId stream) override { link_->finish(stream); }
+  void close(StreamId stream) override { link_->close(stream); }
+  void reset(StreamId stream) override { link_->reset(stream); }
+  void pause(StreamId stream, bool paused) override { link_->pause(stream, paused); }
+  bool keep(StreamId stream) override { return link_->keep(stream); }
+
+ private:
+  std::unique_ptr<Link> link_;
+  const Hooks& hooks_;
+};
+
+ProcessLoop::ProcessLoop(VirtualLoop& shared, Duration wall_clock_ahead, Hooks hooks)
+    : shared_{shared}, ahead_{wall_clock_ahead}, hooks_{std::move(hooks)} {}
+
+ProcessLoop::~ProcessLoop() = default;
+
+Result<std::unique_ptr<Link>> ProcessLoop::attach(const LinkOptions& options, Sink& sink) {
+  sink_ = std::make_unique<WatchedSink>(sink, hooks_);
+  auto link = shared_.attach(options, *sink_);
+  if (!link) return link.error();
+  return std::unique_ptr<Link>{std::make_unique<NarrowLink>(std::move(*link), hooks_)};
+}
+
+void ProcessLoop::reschedule(Sink& sink) {
+  shared_.reschedule(sink_ != nullptr && sink_->watches(sink) ? *sink_ : sink);
+}
+
+}  // namespace gossipod::sim::contract

@@ -1,0 +1,58 @@
+// Schedule: what happens in one run, as timed steps on a Cluster.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "application.h"
+#include "contract/checker/report.h"
+
+namespace gossipod::sim::contract {
+
+class Cluster {
+ public:
+  Cluster(std::uint64_t seed, Stage::Log log) : stage{seed, std::move(log)} {}
+  ~Cluster();
+  Cluster(const Cluster&) = delete;
+  Cluster& operator=(const Cluster&) = delete;
+
+  // Kills the process that runs on that host, if any.
+  Application& start(const Setup& setup);
+  // The newest process on the host, which may have stopped; null if there was none.
+  [[nodiscard]] Application* on(std::size_t host) const;
+  void run_until(Duration time);
+
+  Stage stage;
+
+ private:
+  std::deque<Application> applications_;
+  std::map<std::size_t, Application*> newest_;
+  std::map<std::string, int> starts_;
+};
+
+struct Step {
+  Duration at{};
+  std::string text;
+  std::function<void(Cluster&)> run;
+};
+
+struct Schedule {
+  std::uint64_t seed = 0;
+  std::string summary;
+  std::vector<Step> steps;
+  Duration quiet{};  // the least time for which the run continues after the last step
+};
+
+[[nodiscard]] Schedule generate(std::uint64_t seed);
+[[nodiscard]] std::string describe(const Schedule& schedule);
+
+struct Run {
+  History history;
+  Report report;
+};
+// Continues until no obligation is pending. `log` gets the log records of all nodes.
+[[nodiscard]] Run run(const Schedule& schedule, Stage::Log log = {});
+
+}  // namespace gossipod::sim::contract
