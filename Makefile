@@ -8,7 +8,7 @@ export JOBS
 
 .PHONY: help deps build examples reference test check check-slow nightly demo demo-page bench \
         experiments fuzz schedules coverage mutants interop-latest soak format format-check tidy lint \
-        install deb deb-check release portability clean
+        chaos install deb deb-check release portability clean
 .DEFAULT_GOAL := help
 
 help:  ## list the targets
@@ -110,6 +110,11 @@ soak:  ## run the soak tests: 30 members, 500 seeds, then socket tests for T sec
 	@tools/build.sh dev tests_scenario tests_theory tests_conformance tests_threads tests_integration \
 	  tests_interop
 	@tools/soak.sh $(T)
+
+chaos:  ## check real processes under faults against the contract, for MINUTES (default 60)
+	@tools/deps.sh check
+	@tools/build.sh dev tests_chaos
+	@python3 -B tests/chaos/contract/contract_test.py --minutes $(or $(MINUTES),60)
 
 format:  ## format all sources in place with clang-format
 	@python3 tools/format.py

@@ -28,6 +28,15 @@ if(TARGET gossipod_command)
   set_tests_properties(chaos_ours chaos_mixed chaos_detection chaos_completeness
     PROPERTIES COST 300 TIMEOUT 300)
 endif()
+
+if(TARGET gossipod_command)
+  add_executable(contract_member contract/member.cc)
+  set_target_properties(contract_member PROPERTIES
+    RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
+  target_link_libraries(contract_member
+    PRIVATE gossipod_options gossipod_cluster nlohmann_json::nlohmann_json)
+  add_dependencies(tests_chaos contract_member)
+endif()
 if(TARGET gossipod_interop_peer)
   add_dependencies(tests_chaos gossipod_interop_peer)
 endif()
