@@ -8,7 +8,7 @@ export JOBS
 
 .PHONY: help deps build examples reference test check check-slow nightly demo demo-page bench \
         experiments fuzz schedules coverage mutants interop-latest soak format format-check tidy lint \
-        chaos install deb deb-check release portability clean
+        chaos contract install deb deb-check release portability clean
 .DEFAULT_GOAL := help
 
 help:  ## list the targets
@@ -77,6 +77,11 @@ experiments:  ## simulate failures and write docs/experiments.md (45 minutes on 
 	@build/experiments/bin/experiments --keep build/experiments/runs.json \
 	  --plots build/experiments/plots.json --write docs/experiments.md
 	@python3 -B bench/plot.py build/experiments/plots.json
+
+contract:  ## check the guarantees of delivery and state with 20,000 schedules
+	@tools/deps.sh test
+	@tools/build.sh experiments contract
+	@build/experiments/bin/contract --count 20000
 
 schedules:  ## check the failure detector with 100,000 fault schedules (10 minutes on 2 cores)
 	@tools/deps.sh test

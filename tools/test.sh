@@ -115,7 +115,8 @@ for stage in "${stages[@]}"; do
     peers)
       tools/build.sh dev tests_interop tests_chaos
       build_ahead
-      required="chaos_sandbox chaos_ours chaos_mixed" run_ctest peers dev -L '^(interop|chaos)$'
+      required="chaos_sandbox chaos_ours chaos_mixed chaos_contract" \
+        run_ctest peers dev -L '^(interop|chaos)$'
       ;;
     builds)
       tools/build.sh dev tests_builds

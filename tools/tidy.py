@@ -71,7 +71,8 @@ PUBLIC_ONLY = {
                 "base/utf8.h", "base/value_text.h", "serf/machine.h", "serf/messages.h",
                 "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/struct_codec.h",
                 "wire/value_scanner.h"],
-    "sim": ["sim/", "runtime/virtual/", "runtime/driver.h", "runtime/turn_buffers.h"],
+    "sim": ["sim/", "contract/", "schedules/", "runtime/virtual/", "runtime/driver.h",
+            "runtime/turn_buffers.h"],
     "examples": [],
 }
 

@@ -8,10 +8,10 @@
 #include <mutex>
 #include <thread>
 
-#include "checker/checks.h"
-#include "checker/json_lines.h"
-#include "checker/shrink.h"
-#include "generator/schedule.h"
+#include "contract/checker/checks.h"
+#include "contract/checker/json_lines.h"
+#include "contract/checker/shrink.h"
+#include "contract/generator/schedule.h"
 
 namespace gossipod::sim::contract {
 namespace {
@@ -41,7 +41,8 @@ void print_violations(const History& history, const Report& report, const Option
   for (const Violation& violation : report.violations()) {
     const std::string check{name_of(violation.obligation.check)};
     if (!options.only.empty() && check != options.only) continue;
-    print("\n" + (options.brief ? check + ": " + violation.text + "\n" : explain(history, violation)));
+    print("\n" +
+          (options.brief ? check + ": " + violation.text + "\n" : explain(history, violation)));
   }
 }
 
@@ -89,7 +90,8 @@ int run_seeds(const Options& options) {
         violations[violation.obligation.check][options.first + i] = violation.text;
       }
       if (i > 0 && i % 2000 == 0) {
-        std::fprintf(stderr, "contract: %s schedules, %zu failed\n", std::to_string(i).c_str(), failed);
+        std::fprintf(stderr, "contract: %s schedules, %zu failed\n", std::to_string(i).c_str(),
+                     failed);
       }
     }
   };
@@ -100,7 +102,8 @@ int run_seeds(const Options& options) {
 
   print(total.table());
   for (const auto& [check, by_seed] : violations) {
-    print("\n" + std::string{name_of(check)} + ": " + std::to_string(by_seed.size()) + " schedules\n");
+    print("\n" + std::string{name_of(check)} + ": " + std::to_string(by_seed.size()) +
+          " schedules\n");
     std::size_t left = options.shown;
     for (const auto& [seed, text] : by_seed) {
       if (left-- == 0) break;
@@ -122,13 +125,15 @@ int main(int argc, char** argv) {
   contract::Options options;
   std::string path;
   std::uint64_t seed = 0;
-  app.add_option("--check", path, "Check this history instead of generated ones")->check(CLI::ExistingFile);
+  app.add_option("--check", path, "Check this history instead of generated ones")
+      ->check(CLI::ExistingFile);
   app.add_option("--first", options.first, "The first seed (default: 1)");
   app.add_option("--count", options.count, "Number of schedules (default: 1000)");
-  app.add_option("--threads", options.threads, "Default: one for each core")->check(CLI::PositiveNumber);
+  app.add_option("--threads", options.threads, "Default: one for each core")
+      ->check(CLI::PositiveNumber);
   app.add_option("--show", options.shown, "Seeds to list for each check (default: 5)");
-  CLI::Option* explain =
-      app.add_option("--explain", seed, "Print this seed's schedule and its shortest violating histories");
+  CLI::Option* explain = app.add_option(
+      "--explain", seed, "Print this seed's schedule and its shortest violating histories");
   app.add_flag("--dump", options.dump, "Print its whole history instead")->needs(explain);
   app.add_flag("--log", options.log, "Also print the log records of its nodes")->needs(explain);
   app.add_option("--only", options.only, "Explain only this check")->check(CLI::IsMember(checks));
@@ -139,5 +144,6 @@ int main(int argc, char** argv) {
     return app.exit(error) == 0 ? 0 : 2;
   }
   if (!path.empty()) return contract::check_file(path, options);
-  return explain->count() > 0 ? contract::explain_seed(seed, options) : contract::run_seeds(options);
+  return explain->count() > 0 ? contract::explain_seed(seed, options)
+                              : contract::run_seeds(options);
 }

@@ -13,7 +13,6 @@
 #include <thread>
 #include <vector>
 
-#include "delivery.h"
 #include "generator.h"
 #include "replication.h"
 #include "summary.h"
@@ -27,7 +26,6 @@ struct Options {
   unsigned threads = std::max(1U, std::thread::hardware_concurrency());
   std::string family;
   bool only_ours = false;
-  bool broadcasts = false;
   bool state = false;
   std::size_t shown = 10;
 };
@@ -62,23 +60,6 @@ std::vector<std::uint64_t> seeds_of(const Options& options) {
     }
   }
   return seeds;
-}
-
-int check_deliveries(const Options& options) {
-  std::uint64_t guaranteed = 0;
-  std::size_t failed = 0;
-  for (const std::uint64_t seed : seeds_of(options)) {
-    const Schedule schedule = generate(seed);
-    const DeliveryOutcome outcome = run_with_broadcasts(schedule);
-    guaranteed += outcome.guaranteed;
-    if (outcome.violations.empty() || ++failed > options.shown) continue;
-    print(describe(schedule));
-    for (const Violation& violation : outcome.violations) print(violation.text() + "\n\n");
-  }
-  print(std::to_string(failed) + " of " + std::to_string(options.count) +
-        " schedules violate the delivery contract; " + std::to_string(guaranteed) +
-        " deliveries were guaranteed\n");
-  return failed == 0 ? 0 : 1;
 }
 
 void run_on_threads(unsigned threads, const std::function<void()>& work) {
@@ -183,7 +164,6 @@ int main(int argc, char** argv) {
   app.add_option("--family", options.family, "Only schedules that contain this fault family")
       ->check(CLI::IsMember(families));
   app.add_flag("--only-ours", options.only_ours, "Skip the comparison with memberlist's rules");
-  app.add_flag("--broadcasts", options.broadcasts, "Check the delivery of broadcasts instead");
   app.add_flag("--state", options.state, "Check replicated state instead");
   app.add_option("--show", options.shown, "Violations to list for each check (default: 10)");
   const CLI::Option* explain =
@@ -194,6 +174,5 @@ int main(int argc, char** argv) {
     return app.exit(error) == 0 ? 0 : 2;
   }
   if (options.state) return schedules::check_replication(options);
-  if (options.broadcasts) return schedules::check_deliveries(options);
   return explain->count() > 0 ? schedules::explain(seed, options) : schedules::run_many(options);
 }

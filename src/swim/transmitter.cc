@@ -199,7 +199,7 @@ void Transmitter::add_ping(TimePoint now, wire::PacketBuilder& packet, const Int
   const DigestField digest = comparison_.ours();
   auto ping =
       asked_by_us(wire::Ping{.sequence = intention.sequence, .node = intention.subject->name()});
-  ping.uptime = intention.uptime ? 1 : 0;
+  ping.uptime = intention.uptime;
   ping.digest = digest.bytes();
   if (!ping.digest.empty()) ping.broadcasts = broadcasts_.ids(now);
   const StateDigest state{context_.state_digest};
@@ -215,8 +215,10 @@ void Transmitter::add_ack(TimePoint now, wire::PacketBuilder& packet, const Inte
   wire::Ack ack{.sequence = intention.sequence, .digest = digest.bytes()};
   ack.state_match = intention.state_match;
   if (context_.delegate != nullptr) ack.payload = context_.delegate->ack_payload();
-  if (intention.uptime) ack.uptime = 1 + (now - context_.started) / std::chrono::milliseconds{1};
-  ack.multicast = intention.uptime && comparison_.on() ? 1 : 0;
+  if (intention.uptime != 0) {
+    ack.uptime = 1 + (now - context_.started) / std::chrono::milliseconds{1};
+  }
+  ack.multicast = intention.uptime == support_query && comparison_.on() ? 1 : 0;
   const bool asks = intention.missed.we_lack && !digest.bytes().empty();
   if (asks) ack.broadcasts = broadcasts_.ids_or_none(now);
   if (add(now, packet, ack, intention.to)) return;

@@ -25,6 +25,10 @@
 
 namespace gossipod::swim {
 
+// The values of Ping::uptime.
+inline constexpr std::uint8_t uptime_query = 1;
+inline constexpr std::uint8_t support_query = 2;  // also asks whether the member has multicast
+
 struct Intention {
   enum class Kind : std::uint8_t {
     ping,           // piggybacks; to a suspect with `buddy`: the suspicion instead of gossip
@@ -46,7 +50,7 @@ struct Intention {
   bool nack = false;             // indirect ping: the receiver understands nacks
   bool refusal = false;          // indirect ping: and is to ask by stream as well
   bool relayed = false;          // ping: for somebody else; a suspect is told so all the same
-  bool uptime = false;           // ping: ask for it; ack: it was asked for
+  std::uint8_t uptime = 0;       // as in the ping; in an ack, as in the ping that it answers
   std::uint8_t refused = 0;      // nack: see wire::Nack
   std::uint8_t state_match = 0;  // ack: see wire::Ack
   std::optional<std::uint32_t> digest{};  // theirs: of whom we answer, if it has one

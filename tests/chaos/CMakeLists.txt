@@ -29,13 +29,17 @@ if(TARGET gossipod_command)
     PROPERTIES COST 300 TIMEOUT 300)
 endif()
 
-if(TARGET gossipod_command)
+if(TARGET gossipod_command AND TARGET contract)
   add_executable(contract_member contract/member.cc)
   set_target_properties(contract_member PROPERTIES
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
   target_link_libraries(contract_member
     PRIVATE gossipod_options gossipod_cluster nlohmann_json::nlohmann_json)
-  add_dependencies(tests_chaos contract_member)
+  add_dependencies(tests_chaos contract_member contract)
+  gossipod_chaos_test(chaos_contract contract/contract_test.py --peer ${peer}
+    --build $<TARGET_FILE_DIR:contract_member> --checker $<TARGET_FILE:contract>
+    --histories ${CMAKE_BINARY_DIR}/histories)
+  set_tests_properties(chaos_contract PROPERTIES COST 300)
 endif()
 if(TARGET gossipod_interop_peer)
   add_dependencies(tests_chaos gossipod_interop_peer)

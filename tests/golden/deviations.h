@@ -85,8 +85,14 @@ struct OtherWords {
   const char* recorded;
   const char* ours;
   const char* reason;
+  bool adds = false;  // `ours` is sent besides the recorded packets
 };
 inline constexpr OtherWords scenario_deviations[] = {
+    {"leave", "", "",
+     "10.0.0.2:7946 0583a446726f6da161ab496e6361726e6174696f6e01a44e6f6465a161 "
+     "0086a144a4a93cafa6a44e6f6465a162a55365714e6f01aa536f7572636541646472a40a000001aa536f757263"
+     "654e6f6465a161aa536f75726365506f7274cd1f0a",
+     "a leave is confirmed by the ack of a ping that carries it", true},
     {"gossip-similar-", "Q11", "6e6361726e6174696f6e00", "6e6361726e6174696f6e01",
      "nothing is known, and so nothing told, of a member at incarnation 0"},
     {"ip-named-node", "", " crc", "",

@@ -84,6 +84,43 @@ TEST(MulticastFrame, DataMatchesTheGoldenBytes) {
   EXPECT_FALSE(pieces.next());
 }
 
+TEST(MulticastFrame, CoverageMatchesTheGoldenBytes) {
+  for (const auto& [name, coverage] :
+       {std::pair{"data with complete coverage", Coverage::complete},
+        std::pair{"data with incomplete coverage", Coverage::incomplete}}) {
+    const auto expected = golden_frame(name);
+    const auto frame = decoded_as<DataFrame>(expected);
+    EXPECT_EQ(frame.coverage, coverage);
+    std::vector<std::uint8_t> buffer(100);
+    FrameWriter writer{buffer, std::nullopt};
+    writer.write(frame);
+    EXPECT_EQ(frame_in(buffer, writer.finish()), expected);
+  }
+  EXPECT_EQ(decoded_as<DataFrame>(golden_frame("data")).coverage, Coverage::unknown);
+}
+
+// Decodes the golden message, and expects the same bytes from encoding it.
+template <class M>
+M round_trip(const golden::Octets& bytes) {
+  Reader in{Bytes{bytes}.subspan(1)};
+  M message;
+  EXPECT_TRUE(decode(in, message));
+  golden::Octets buffer(100);
+  Writer out{buffer};
+  encode(out, message);
+  buffer.resize(out.size());
+  EXPECT_EQ(buffer, bytes);
+  return message;
+}
+
+TEST(MulticastFrame, MarkersAndTheSupportFlagMatchTheGoldenBytes) {
+  const auto short_marker = round_trip<Nack>(golden_frame("short marker"));
+  EXPECT_EQ(std::tuple(short_marker.age, short_marker.broadcast_id), std::tuple(5U, 0x12345678));
+  const auto long_marker = round_trip<Nack>(golden_frame("long marker"));
+  EXPECT_EQ(std::tuple(long_marker.age, long_marker.broadcast), std::tuple(5U, 0x1234567800000001));
+  EXPECT_EQ(round_trip<Ack>(golden_frame("ack with support")).multicast, 1U);
+}
+
 TEST(MulticastFrame, AckAndRelayMatchTheGoldenBytes) {
   std::vector<std::uint8_t> buffer(100);
   FrameWriter direct{buffer, std::nullopt};

@@ -220,6 +220,10 @@ Words recorded_words(const Json& one, const Config& config, std::size_t& deviati
     const std::string name = one["name"].get<std::string>();
     if (exact ? name != other.name : !name.starts_with(other.name)) continue;
     ++deviations;
+    if (other.adds) {
+      words.emplace_back(other.ours);
+      continue;
+    }
     if (*other.recorded == '\0') {
       words = other.ours == nullptr ? Words{} : Words{other.ours};
       continue;
@@ -253,7 +257,7 @@ TEST(Scenarios, OursSendsTheSame) {
     EXPECT_EQ(ours, recorded_words(one, config, deviations));
   }
   EXPECT_EQ(file["scenarios"].size(), 51u);
-  EXPECT_EQ(deviations, 5 + 6u);  // one of them stands for six scenarios
+  EXPECT_EQ(deviations, 6 + 6u);  // one of them stands for six scenarios
 }
 
 // The same ping with what its sender believes of a, b and c: all releases say it with these bytes.

@@ -16,8 +16,9 @@ if(GOSSIPOD_SIM)
   endif()
   gossipod_test(scenario_schedules
     USES schedules SOURCES schedule_checks_test.cc schedules_test.cc LABELS scenario TIMEOUT 600)
-  gossipod_test(scenario_delivery
-    USES schedules SOURCES delivery_test.cc LABELS scenario TIMEOUT 900)
+  gossipod_test(scenario_contract
+    USES contract SOURCES contract_checks_test.cc contract_test.cc LABELS scenario TIMEOUT 900)
+  gossipod_test(scenario_delivery USES sim SOURCES delivery_test.cc LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_state
     USES schedules SOURCES state_cost_test.cc state_faults_test.cc LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_state_crowd USES sim SOURCES state_crowd_test.cc LABELS theory TIMEOUT 900)

@@ -1,6 +1,4 @@
 // The delivery contract of docs/delivery.md for broadcasts, in virtual time.
-#include "schedules/delivery.h"
-
 #include <gossipod/limits.h>
 #include <gtest/gtest.h>
 
@@ -11,7 +9,6 @@
 #include <vector>
 
 #include "base/rng.h"
-#include "schedules/generator.h"
 #include "world.h"
 
 namespace gossipod::sim {
@@ -473,22 +470,6 @@ TEST_F(Delivery, TrafficReturnsToTheIdleLevel) {
   const std::uint64_t before = total(Counter::packets_sent);
   world->run_for(60s);
   EXPECT_LE(total(Counter::packets_sent) - before, 10U * 2 * 61);
-}
-
-TEST(DeliverySchedules, GeneratedSchedulesKeepTheContract) {
-  std::uint64_t guaranteed = 0;
-  std::uint64_t missed = 0;
-  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
-    const schedules::Schedule schedule = schedules::generate(seed);
-    const schedules::DeliveryOutcome outcome = schedules::run_with_broadcasts(schedule);
-    for (const schedules::Violation& violation : outcome.violations) {
-      ADD_FAILURE() << describe(schedule) << violation.text();
-    }
-    guaranteed += outcome.guaranteed;
-    missed += outcome.missed;
-  }
-  EXPECT_GT(guaranteed, 100'000U);
-  EXPECT_GT(missed, 0U);
 }
 
 }  // namespace

@@ -13,7 +13,7 @@ void check_leaves(const Model& model, Report& report);       // the results of `
 void check_events(const Model& model, Report& report);       // events lead to what polls show
 void check_reads(const Model& model, Report& report);        // which maps a reader may see
 void check_convergence(const Model& model, Report& report);  // and which it must
-void check_syncs(const Model& model, Report& report);  // the results of `sync_state`
+void check_syncs(const Model& model, Report& report);        // the results of `sync_state`
 
 [[nodiscard]] inline Report check(const Header& header, const Records& records,
                                   Report report = {}) {

@@ -55,10 +55,12 @@ class Owner {
     for (;;) {
       Chains longer = all.back();
       for (auto& [reader, spans] : longer) {
-        const Spans wanted = (reader->listing(self_.name).alive & reader->active & self_.active) - spans;
+        const Spans wanted =
+            (reader->listing(self_.name).alive & reader->active & self_.active) - spans;
         if (wanted.empty()) continue;
         for (const auto& [source, reached] : all.back()) {
-          if (source != reader) spans = spans | (wanted & reached & links_.between(*source, *reader));
+          if (source != reader)
+            spans = spans | (wanted & reached & links_.between(*source, *reader));
         }
       }
       if (longer == all.back()) return all;
@@ -81,11 +83,13 @@ class Owner {
     const Records& reads = records_of(reader.maps(), self_.name);
     const Record* held = latest_at(reads, due);
     const bool met = satisfies(held, write) || satisfies(latest_at(reads, period.end), write);
-    report_.await(met, {check, reader.id, self_.name, {period.begin, due}}, model_.header().end, [&] {
-      return "holds " + text_of(held != nullptr ? held->details->stamp : std::nullopt) + " of " +
-             std::string{self_.id} + " at " + text_of(due) + ", instead of " +
-             (write != nullptr ? text_of(write->details->stamp) : "what that process started with");
-    });
+    report_.await(
+        met, {check, reader.id, self_.name, {period.begin, due}}, model_.header().end, [&] {
+          return "holds " + text_of(held != nullptr ? held->details->stamp : std::nullopt) +
+                 " of " + std::string{self_.id} + " at " + text_of(due) + ", instead of " +
+                 (write != nullptr ? text_of(write->details->stamp)
+                                   : "what that process started with");
+        });
   }
 
   [[nodiscard]] const Record* last_write(Seconds time) const {
@@ -127,7 +131,8 @@ class Owner {
     const auto join = std::ranges::find_if(self_.joins, &Record::ok);
     if (!replaces_map_ || clock_went_back_ || join == self_.joins.end()) return;
     const Span period{(*join)->t2, (*join)->t2 + bounds::write_without_faults};
-    const Spans faultless = links_.between(self_, reader) - model_.during([](const Fault&) { return true; });
+    const Spans faultless =
+        links_.between(self_, reader) - model_.during([](const Fault&) { return true; });
     if (faultless.covers(period.begin, period.end + reader.lag)) {
       require(Check::owner_restarts, reader, nullptr, period);
     }
@@ -162,8 +167,9 @@ class Owner {
 
   [[nodiscard]] Seconds arrival(const Process& reader, const Record& write) const {
     const Records& reads = records_of(reader.maps(), self_.name);
-    const auto found = std::find_if(std::ranges::lower_bound(reads, write.t, {}, &Record::t),
-                                    reads.end(), [&](const Record* read) { return satisfies(read, &write); });
+    const auto found =
+        std::find_if(std::ranges::lower_bound(reads, write.t, {}, &Record::t), reads.end(),
+                     [&](const Record* read) { return satisfies(read, &write); });
     return found == reads.end() ? forever : reader.earliest(**found);
   }
 
@@ -190,7 +196,8 @@ void check_convergence(const Model& model, Report& report) {
     if (too_lossy || delays.size() < bounds::samples_for_median) continue;
     std::ranges::sort(delays);
     const Seconds median = delays[delays.size() / 2];
-    const Obligation obligation{Check::state_under_loss, owner.id, owner.name, {owner.start->t, model.header().end}};
+    const Obligation obligation{
+        Check::state_under_loss, owner.id, owner.name, {owner.start->t, model.header().end}};
     report.require(median <= bounds::median_write_under_loss, obligation, [&] {
       return "wrote small changes under loss, whose median delay was " + text_of(median);
     });

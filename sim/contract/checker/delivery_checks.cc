@@ -91,11 +91,13 @@ class Receiver {
     for (const Record* call : sender.sends) {
       if (!self_.running.covers(call->t, call->t)) continue;
       const std::optional<Standing> standing = standing_for(sender, *call);
-      if (!standing || !standing->is_recipient) recipient_until = std::min(recipient_until, call->t);
+      if (!standing || !standing->is_recipient)
+        recipient_until = std::min(recipient_until, call->t);
       if (!standing || !call->ok() || !is_addressed(*call)) continue;
       const Message& message = model_.message(call->id);
       check_at_leave(message);
-      if (standing->is_recipient && (check_in_time(message, *standing) || check_passed_on(message))) {
+      if (standing->is_recipient &&
+          (check_in_time(message, *standing) || check_passed_on(message))) {
         continue;
       }
       check_reported(message, *standing);
@@ -130,7 +132,8 @@ class Receiver {
     return std::nullopt;
   }
 
-  // Nothing if the process ends or calls `leave` first, or if the query has expired by then (exception 10).
+  // Nothing if the process ends or calls `leave` first, or if the query has expired by then
+  // (exception 10).
   [[nodiscard]] std::optional<Obligation> obligation(Check check, const Message& message,
                                                      Seconds deadline) const {
     const Record& call = *message.call;

@@ -21,8 +21,8 @@ void compare_with_polls(const Model& model, const Process& process, Check check,
       const std::string seen = summary(latest_at(records_of(events, name), due));
       const Obligation obligation{check, process.id, name, {changes[i]->t, due}};
       report.require(seen == expected, obligation, [&] {
-        return "has read all events at " + text_of(due) + "; for " + std::string{obligation.member} +
-               " they show " + seen + " instead of " + expected;
+        return "has read all events at " + text_of(due) + "; for " +
+               std::string{obligation.member} + " they show " + seen + " instead of " + expected;
       });
     }
   }
@@ -30,17 +30,18 @@ void compare_with_polls(const Model& model, const Process& process, Check check,
 
 void check_chain(const Process& process, Report& report) {
   const bool records_before = std::ranges::any_of(process.state_events, [](const auto& entry) {
-    return std::ranges::any_of(entry.second,
-                               [](const Record* event) { return event->details->before.has_value(); });
+    return std::ranges::any_of(
+        entry.second, [](const Record* event) { return event->details->before.has_value(); });
   });
   if (!records_before) return;
   for (const auto& [name, events] : process.state_events) {
     const Record* previous = nullptr;
     for (const Record* event : events) {
-      const std::optional<Stamp> after = previous != nullptr ? previous->details->stamp : std::nullopt;
+      const std::optional<Stamp> after =
+          previous != nullptr ? previous->details->stamp : std::nullopt;
       const Span period{previous != nullptr ? previous->t : process.start->t, event->t};
-      report.require(event->details->before == after, {Check::state_events, process.id, name, period},
-                     [&] {
+      report.require(event->details->before == after,
+                     {Check::state_events, process.id, name, period}, [&] {
                        return "got an event whose `before` is " + text_of(event->details->before) +
                               ", but the previous `after` was " + text_of(after);
                      });
@@ -53,7 +54,8 @@ void check_chain(const Process& process, Report& report) {
 
 void check_events(const Model& model, Report& report) {
   const auto membership = [](const Record* record) -> std::string {
-    return record != nullptr && record->status == Status::alive ? "a live member" : "no live member";
+    return record != nullptr && record->status == Status::alive ? "a live member"
+                                                                : "no live member";
   };
   const auto stamp = [](const Record* record) {
     return text_of(record != nullptr ? record->details->stamp : std::nullopt);

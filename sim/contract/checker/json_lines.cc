@@ -13,10 +13,10 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 constexpr auto names_of(Type /*unused*/) {
-  return std::to_array<Text>({"start", "stop", "pause", "resume", "stop_reading", "resume_reading",
-                              "fault", "heal", "send", "join", "leave", "write", "sync_state",
-                              "deliver", "missed", "member", "isolated", "reconnected", "state",
-                              "lists", "holds"});
+  return std::to_array<Text>(
+      {"start",  "stop",   "pause",    "resume",      "stop_reading", "resume_reading", "fault",
+       "heal",   "send",   "join",     "leave",       "write",        "sync_state",     "deliver",
+       "missed", "member", "isolated", "reconnected", "state",        "lists",          "holds"});
 }
 constexpr auto names_of(Kind /*unused*/) {
   return std::to_array<Text>({"broadcast", "event", "query"});

@@ -20,8 +20,8 @@ class Leave {
   }
 
   void check() {
-    const bool has_result = call_.result != "unknown" && call_.result != "stopped" &&
-                            call_.result != "cancelled";
+    const bool has_result =
+        call_.result != "unknown" && call_.result != "stopped" && call_.result != "cancelled";
     const bool gives_up = listed_.empty() && knows_others_ && is_isolated();
     const bool cut_off = knows_others_ && is_cut_off();
     if (has_result && (gives_up || cut_off)) {
@@ -31,9 +31,9 @@ class Leave {
     }
     if (!cut_off && !has_only_dead_members()) check_success(has_result);
     if (call_.ok() && still_lists_) {
-      require(Check::leave_is_heard, std::ranges::any_of(listed_, [&](Text name) {
-                return may_have_heard(name);
-              }), "but no member that it lists has heard it");
+      require(Check::leave_is_heard,
+              std::ranges::any_of(listed_, [&](Text name) { return may_have_heard(name); }),
+              "but no member that it lists has heard it");
     }
     if (has_result && !call_.ok()) check_failure();
   }
@@ -41,8 +41,8 @@ class Leave {
  private:
   void require(Check check, bool met, const char* problem) {
     report_.require(met, {check, self_.id, {}, {call_.t, call_.t2}}, [&] {
-      return "called `leave` at " + text_of(call_.t) + ": " + std::string{call_.result} + " after " +
-             text_of(call_.t2 - call_.t) + ", " + problem;
+      return "called `leave` at " + text_of(call_.t) + ": " + std::string{call_.result} +
+             " after " + text_of(call_.t2 - call_.t) + ", " + problem;
     });
   }
 
@@ -60,7 +60,8 @@ class Leave {
   }
 
   [[nodiscard]] bool runs_during_call(const Process& other) const {
-    return &other != &self_ && other.lifetime().begin <= call_.t2 && other.lifetime().end >= call_.t;
+    return &other != &self_ && other.lifetime().begin <= call_.t2 &&
+           other.lifetime().end >= call_.t;
   }
 
   [[nodiscard]] bool is_severed(const Process& other) const {
@@ -116,7 +117,8 @@ class Leave {
     const Seconds since = call_.t2 - bounds::leave_without_progress;
     return std::ranges::any_of(listed_, [&](Text name) {
       return std::ranges::none_of(model_.named(name), [&](const Process* other) {
-        return model_.connection(self_, *other).lossless.after_period(bounds::delivery, since) <= call_.t2;
+        return model_.connection(self_, *other).lossless.after_period(bounds::delivery, since) <=
+               call_.t2;
       });
     });
   }

@@ -10,7 +10,8 @@ Links::Links(const Model& model)
     : model_{model},
       tcp_blocked_{model.during([](const Fault& fault) { return fault.tcp; })},
       lossy_{model.during([](const Fault& fault) { return fault.loss > 0; })},
-      too_lossy_{model.during([](const Fault& fault) { return fault.loss > bounds::highest_loss; })} {
+      too_lossy_{
+          model.during([](const Fault& fault) { return fault.loss > bounds::highest_loss; })} {
   std::map<Text, std::uint64_t> largest;
   for (const Process& process : model.processes()) {
     std::uint64_t& bytes = largest[process.name];

@@ -24,8 +24,11 @@ void check_delivery(const Model& model, const Process& process, const Record& de
   const Message& message = model.message(delivery.id);
   const Record* call = message.call;
   const auto require = [&](Check check, bool met, const char* problem) {
-    const Obligation obligation{check, process.id, call != nullptr ? message.sender->name : Text{},
-                                {call != nullptr ? call->t : delivery.t, delivery.t}, delivery.id};
+    const Obligation obligation{check,
+                                process.id,
+                                call != nullptr ? message.sender->name : Text{},
+                                {call != nullptr ? call->t : delivery.t, delivery.t},
+                                delivery.id};
     report.require(met, obligation, [&] {
       return "delivered message " + std::to_string(delivery.id) + " at " + text_of(delivery.t) +
              ", " + problem;

@@ -85,8 +85,8 @@ const Path& Model::path(const Process& from, const Process& to) const {
     if (forward && udp) udp_severed.push_back(certain);
     if (forward && tcp) tcp_severed.push_back(certain);
   }
-  return entry->second = {~Spans{no_udp}, ~Spans{no_tcp}, Spans{lossy}, Spans{slow}, Spans{narrow},
-                          Spans{udp_severed} & Spans{tcp_severed}};
+  return entry->second = {~Spans{no_udp}, ~Spans{no_tcp}, Spans{lossy},
+                          Spans{slow},    Spans{narrow},  Spans{udp_severed} & Spans{tcp_severed}};
 }
 
 const Connection& Model::connection(const Process& a, const Process& b) const {

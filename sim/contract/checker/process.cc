@@ -47,7 +47,8 @@ Listing listing_from(const Process& process, const Records& changes) {
       recent.back().end = earliest + bounds::outage;
     }
     // Reaping a dead member does not undo that it was declared dead.
-    if (is_known && (change->status == Status::left || (is_alive && change->status == Status::gone))) {
+    if (is_known &&
+        (change->status == Status::left || (is_alive && change->status == Status::gone))) {
       known.back().end = earliest;
       is_known = false;
     }
@@ -116,8 +117,8 @@ void Process::add(const Record& record) {
 
 void Process::finish(Seconds declared_lag) {
   lag = declared_lag;
-  for (Records* records :
-       {&sends, &joins, &leaves, &writes, &syncs, &deliveries, &missed, &isolation, &interruptions}) {
+  for (Records* records : {&sends, &joins, &leaves, &writes, &syncs, &deliveries, &missed,
+                           &isolation, &interruptions}) {
     sort_by_time(*records);
   }
   for (RecordsByName* all : {&member_events, &state_events, &lists, &holds}) {

@@ -34,7 +34,9 @@ struct Process {
   // When the node had this event or poll at the earliest.
   [[nodiscard]] Seconds earliest(const Record& record) const;
   [[nodiscard]] const Listing& listing(Text member) const;
-  [[nodiscard]] const RecordsByName& members() const { return settings.polls ? lists : member_events; }
+  [[nodiscard]] const RecordsByName& members() const {
+    return settings.polls ? lists : member_events;
+  }
   [[nodiscard]] const RecordsByName& maps() const { return settings.polls ? holds : state_events; }
   [[nodiscard]] Span lifetime() const { return {start->t, stop != nullptr ? stop->t2 : forever}; }
 
@@ -50,8 +52,8 @@ struct Process {
   RecordsByName member_events, state_events, lists, holds;
 
   Spans running;
-  Spans active;   // and not paused
-  Spans reading;  // and its application reads events
+  Spans active;      // and not paused
+  Spans reading;     // and its application reads events
   Spans in_company;  // it lists another member as alive
   std::map<Text, Listing> listings;
 };

@@ -87,10 +87,11 @@ void check_order(const Process& reader, Text name, const Records& reads, Report&
     if (!read->details->stamp) continue;
     if (highest != nullptr) {
       const bool met = !(*read->details->stamp < *highest->details->stamp);
-      report.require(met, {Check::stamp_never_decreases, reader.id, name, {highest->t, read->t}}, [&] {
-        return "read " + std::string{name} + " at " + text_of(read->details->stamp) + " after " +
-               text_of(highest->details->stamp);
-      });
+      report.require(met, {Check::stamp_never_decreases, reader.id, name, {highest->t, read->t}},
+                     [&] {
+                       return "read " + std::string{name} + " at " + text_of(read->details->stamp) +
+                              " after " + text_of(highest->details->stamp);
+                     });
       if (!met) continue;
     }
     highest = read;
@@ -100,8 +101,8 @@ void check_order(const Process& reader, Text name, const Records& reads, Report&
 void check_owner_is_listed(const Model& model, const Process& reader, Text name,
                            const Records& reads, Report& report) {
   const Spans unlisted = reader.active - reader.listing(name).maybe_alive;
-  const Seconds end = reader.active.before_period(
-      reader.lag, std::min(model.header().end, reader.lifetime().end));
+  const Seconds end =
+      reader.active.before_period(reader.lag, std::min(model.header().end, reader.lifetime().end));
   for (std::size_t i = 0; i < reads.size(); ++i) {
     if (!reads[i]->details->stamp) continue;
     const Spans held{reads[i]->t, i + 1 < reads.size() ? reader.earliest(*reads[i + 1]) : end};

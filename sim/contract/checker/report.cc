@@ -44,8 +44,9 @@ std::string Report::table() const {
   std::string text = table_row("check", {"verified", "violated", "pending"});
   for (std::size_t i = 0; i < tallies_.size(); ++i) {
     const Tally& tally = tallies_[i];
-    text += table_row(check_names[i], {std::to_string(tally.verified),
-                                       std::to_string(tally.violated), std::to_string(tally.pending)});
+    text +=
+        table_row(check_names[i], {std::to_string(tally.verified), std::to_string(tally.violated),
+                                   std::to_string(tally.pending)});
   }
   return text;
 }

@@ -50,16 +50,42 @@ enum class Check : std::uint8_t {
   owner_restarts_without_state,
   tcp_is_blocked,
 };
-inline constexpr auto check_names = std::to_array<Text>({
-    "exactly_once", "never_twice", "only_sent_messages", "no_silent_loss",
-    "no_silent_loss_after_sender_ends", "nothing_old", "leave_delivers", "leave_is_heard",
-    "leave_waits_for_timeout", "backpressure", "query_deadline", "member_joins", "short_outage",
-    "member_restarts", "restart_causes_no_missed", "sender_leaves", "sender_leaves_cut_off",
-    "sender_crashes", "slow_reader_gets_missed", "events_never_dropped", "stamp_identifies_content",
-    "whole_map", "stamp_never_decreases", "maps_only_of_live_members", "linked_reader_has_write", "chained_reader_has_write", "sync_state_is_complete", "sync_state_succeeds",
-    "state_events", "state_under_loss", "state_with_small_mtu", "partition_heals",
-    "owner_restarts", "generation_goes_back", "owner_restarts_without_state",
-    "tcp_is_blocked"});
+inline constexpr auto check_names = std::to_array<Text>({"exactly_once",
+                                                         "never_twice",
+                                                         "only_sent_messages",
+                                                         "no_silent_loss",
+                                                         "no_silent_loss_after_sender_ends",
+                                                         "nothing_old",
+                                                         "leave_delivers",
+                                                         "leave_is_heard",
+                                                         "leave_waits_for_timeout",
+                                                         "backpressure",
+                                                         "query_deadline",
+                                                         "member_joins",
+                                                         "short_outage",
+                                                         "member_restarts",
+                                                         "restart_causes_no_missed",
+                                                         "sender_leaves",
+                                                         "sender_leaves_cut_off",
+                                                         "sender_crashes",
+                                                         "slow_reader_gets_missed",
+                                                         "events_never_dropped",
+                                                         "stamp_identifies_content",
+                                                         "whole_map",
+                                                         "stamp_never_decreases",
+                                                         "maps_only_of_live_members",
+                                                         "linked_reader_has_write",
+                                                         "chained_reader_has_write",
+                                                         "sync_state_is_complete",
+                                                         "sync_state_succeeds",
+                                                         "state_events",
+                                                         "state_under_loss",
+                                                         "state_with_small_mtu",
+                                                         "partition_heals",
+                                                         "owner_restarts",
+                                                         "generation_goes_back",
+                                                         "owner_restarts_without_state",
+                                                         "tcp_is_blocked"});
 static_assert(check_names.size() == static_cast<std::size_t>(Check::tcp_is_blocked) + 1);
 [[nodiscard]] constexpr Text name_of(Check check) {
   return check_names[static_cast<std::size_t>(check)];
@@ -115,7 +141,7 @@ class Report {
     return tallies_[static_cast<std::size_t>(check)];
   }
   [[nodiscard]] Tally total() const;
-  [[nodiscard]] std::vector<Violation> violations() const;  // the first of each check
+  [[nodiscard]] std::vector<Violation> violations() const;                // the first of each check
   [[nodiscard]] Seconds last_deadline() const { return last_deadline_; }  // of those pending
   [[nodiscard]] std::string table() const;
 

@@ -72,7 +72,8 @@ class Grouper {
     const bool is_early = last != last_before_.end() && record.t < last->second;
     const bool is_late = record.t > period_.end;
     const bool is_between_parties =
-        (record.p == violated_.process && (violated_.member.empty() || record.name == violated_.member)) ||
+        (record.p == violated_.process &&
+         (violated_.member.empty() || record.name == violated_.member)) ||
         (is_party(record.p) && record.name == starts_.at(violated_.process)->name);
     put(record, {record.type, record.p, record.name, is_early ? 0 : 1 + std::uint64_t{is_late}},
         !is_early && !is_late && is_between_parties && matters(record));
@@ -140,7 +141,8 @@ Records shrink(const History& history, const Obligation& violated) {
   const auto without = [&](std::size_t from, std::size_t to) {
     Records records = kept;
     for (std::size_t i = 0; i < left.size(); ++i) {
-      if (i < from || i >= to) records.insert(records.end(), left[i]->records.begin(), left[i]->records.end());
+      if (i < from || i >= to)
+        records.insert(records.end(), left[i]->records.begin(), left[i]->records.end());
     }
     std::ranges::sort(records, std::less<>{});  // their original order
     return records;

@@ -2,8 +2,8 @@
 
 #include <gossipod/async.h>
 
-#include <charconv>
 #include <algorithm>
+#include <charconv>
 #include <cstring>
 
 namespace gossipod::sim::contract {
@@ -47,7 +47,8 @@ class Logger final : public Observer {
   }
   void on_fact(const Fact& fact) noexcept override {
     if (!stage_.log) return;
-    stage_.log(std::to_string(seconds_of(stage_.now())) + " " + std::string{id_} + " " + to_string(fact));
+    stage_.log(std::to_string(seconds_of(stage_.now())) + " " + std::string{id_} + " " +
+               to_string(fact));
   }
 
  private:
@@ -77,20 +78,30 @@ Config config_of(const Setup& setup) {
 
 Application::Application(Stage& stage, const Setup& setup, const std::string& id)
     : stage_{stage}, setup_{setup}, id_{stage.history.intern(id)} {
-  ProcessLoop::Hooks hooks{
-      .turn = [this](Duration longest) { stage_.step(longest); },
-      .on_turn =
-          [this] {
-            if (!std::exchange(has_turned_, true)) stage_.after_turn([this] { observe(); });
-          },
-      .fits = [this](const TxDatagram& datagram) { return stage_.network.fits(setup_.host, datagram); }};
+  ProcessLoop::Hooks hooks{.turn =
+                               [this](Duration longest) {
+                                 // Other blocking calls take no time, and must not be interrupted
+                                 // by the schedule.
+                                 if (is_leaving_ && running_) return stage_.step(longest);
+                                 stage_.network.loop().turn(longest);
+                               },
+                           .on_turn =
+                               [this] {
+                                 if (!std::exchange(has_turned_, true))
+                                   stage_.after_turn([this] { observe(); });
+                               },
+                           .fits =
+                               [this](const TxDatagram& datagram) {
+                                 return stage_.network.fits(setup_.host, datagram);
+                               }};
   loop_ = std::make_shared<ProcessLoop>(stage.network.loop(), std::chrono::years{50} + setup.clock,
                                         std::move(hooks));
   const Config config = config_of(setup);
   Parts parts;
   parts.loop = loop_;
   parts.observer = std::make_shared<Logger>(stage, id_);
-  const serf::Options options{.tags = {{"name", setup.name}}, .user_event_size_limit = largest_event};
+  const serf::Options options{.tags = {{"name", setup.name}},
+                              .user_event_size_limit = largest_event};
   record_details(Type::start, setup.name).settings = {
       .addr = stage.history.intern(Network::address_of(setup.host)),
       .serf = setup.serf,
@@ -146,7 +157,8 @@ std::stop_token Application::cancel_after(Duration timeout) {
   return source.get_token();
 }
 
-void Application::join(const std::vector<std::size_t>& hosts, bool replay, const Stage::Action& then) {
+void Application::join(const std::vector<std::size_t>& hosts, bool replay,
+                       const Stage::Action& then) {
   if (!can_call()) return;
   std::vector<std::string> seeds(hosts.size());
   std::ranges::transform(hosts, seeds.begin(), Network::address_of);
@@ -163,8 +175,8 @@ void Application::join(const std::vector<std::size_t>& hosts, bool replay, const
   }
 }
 
-// Only the blocking call has a timeout. It runs the rest of the schedule while it waits, so a second
-// one would delay its return, and is made asynchronously.
+// Only the blocking call has a timeout. It runs the rest of the schedule while it waits, so a
+// second one would delay its return, and is made asynchronously.
 void Application::leave(Duration timeout, const Stage::Action& then) {
   if (!can_call()) return;
   const auto details = std::make_shared<Details>();
@@ -179,9 +191,9 @@ void Application::leave(Duration timeout, const Stage::Action& then) {
     if (serf_) return SerfAsync::leave(*serf_, cancel_after(timeout), done);
     return Async::leave(*plain_, cancel_after(timeout), done);
   }
-  stage_.in_blocking_call = true;
+  stage_.in_blocking_call = is_leaving_ = true;
   done(serf_ ? serf_->leave(timeout) : plain_->leave(timeout));
-  stage_.in_blocking_call = false;
+  stage_.in_blocking_call = is_leaving_ = false;
 }
 
 void Application::send(const Burst& burst) {
@@ -190,7 +202,8 @@ void Application::send(const Burst& burst) {
   if (serf_ && !burst.only_to.empty()) {
     details = std::make_shared<Details>();
     details->to.emplace();
-    for (const std::string& name : burst.only_to) details->to->push_back(stage_.history.intern(name));
+    for (const std::string& name : burst.only_to)
+      details->to->push_back(stage_.history.intern(name));
   }
   for (std::size_t i = 0; i < burst.count; ++i) send_one(burst, details);
 }
@@ -240,7 +253,8 @@ void Application::write(const StateBatch& batch) {
   const auto details = std::make_shared<Details>(
       Details{.digest = stage_.history.intern(digest_of(map)), .change = change});
   const std::size_t call = begin_call(Type::write, details);
-  for (const auto& [key, value] : map) stage_.history.records[call].bytes += key.size() + value.size();
+  for (const auto& [key, value] : map)
+    stage_.history.records[call].bytes += key.size() + value.size();
   map_ = std::move(map);
   Async::update_state(node(), batch, {}, [this, call, details](const Result<Stamp>& stamp) {
     end_call(call, stamp);
@@ -252,14 +266,15 @@ void Application::sync_state(Duration timeout) {
   if (!can_call() || !setup_.state) return;
   const auto details = std::make_shared<Details>();
   const std::size_t call = begin_call(Type::sync_state, details);
-  Async::sync_state(node(), cancel_after(timeout), [this, call, details](const Result<void>& result) {
-    stage_.after_turn([this, call, details, result] {
-      end_call(call, result);
-      for (const auto& [name, map] : node().states()) {
-        details->maps[stage_.history.intern(name)] = map.stamp();
-      }
-    });
-  });
+  Async::sync_state(node(), cancel_after(timeout),
+                    [this, call, details](const Result<void>& result) {
+                      stage_.after_turn([this, call, details, result] {
+                        end_call(call, result);
+                        for (const auto& [name, map] : node().states()) {
+                          details->maps[stage_.history.intern(name)] = map.stamp();
+                        }
+                      });
+                    });
 }
 
 // --- Faults

@@ -89,6 +89,7 @@ class Application {
   std::shared_ptr<ProcessLoop> loop_;
   bool running_ = true;
   bool reading_ = true;
+  bool is_leaving_ = false;  // in the blocking call
   bool has_turned_ = false;  // since the last observation
   Duration paused_until_{};
   std::map<std::string, std::string> map_;  // what its writes should have produced

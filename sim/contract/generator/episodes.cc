@@ -34,7 +34,8 @@ NetworkFault cut_off(const Plan& plan, Hosts hosts) {
 }
 
 void pause(Plan& plan, Duration at, std::size_t host, Duration span) {
-  plan.act(at, host, "is paused for " + text_of(span), [span](Application& paused) { paused.pause(span); });
+  plan.act(at, host, "is paused for " + text_of(span),
+           [span](Application& paused) { paused.pause(span); });
 }
 
 // --- The network
@@ -55,7 +56,8 @@ void udp_outage(Plan& plan, Duration at) {
 
 void tcp_outage(Plan& plan, Duration at) {
   const Hosts from = plan.one_or_some();
-  NetworkFault fault{.from = from, .to = plan.all() & ~from, .tcp = plan.pick({Tcp::drop, Tcp::reset})};
+  NetworkFault fault{
+      .from = from, .to = plan.all() & ~from, .tcp = plan.pick({Tcp::drop, Tcp::reset})};
   if (plan.percent(30)) fault.from = fault.to = plan.all();
   if (plan.percent(40)) fault.to = only(plan.one_of(fault.to));
   inject_under_traffic(plan, at, length_or_for_ever(plan), fault);
@@ -85,7 +87,8 @@ void gateway(Plan& plan, Duration at) {
 
 void small_mtu(Plan& plan, Duration at) {
   const Hosts from = plan.percent(50) ? plan.all() : plan.one_or_some();
-  const NetworkFault fault{.from = from, .to = plan.all(), .mtu = plan.pick<std::size_t>({512, 1000, 1280})};
+  const NetworkFault fault{
+      .from = from, .to = plan.all(), .mtu = plan.pick<std::size_t>({512, 1000, 1280})};
   inject_under_traffic(plan, at, length_or_for_ever(plan), fault);
   plan.send(at + 100ms, plan.one_of(from), {.count = 30 + plan.setups.size() % 3 * 150});
 }
@@ -102,8 +105,9 @@ void loss(Plan& plan, Duration at) {
 
 void latency(Plan& plan, Duration at) {
   const Duration longest = plan.setups.front().profile == NetworkType::wan ? 1500ms : 250ms;
-  const NetworkFault fault{.duplicate_per_thousand = plan.pick<std::uint32_t>({0, 200}),
-                           .latency = plan.percent(40) ? plan.between(5ms, 50ms) : plan.between(50ms, longest)};
+  const NetworkFault fault{
+      .duplicate_per_thousand = plan.pick<std::uint32_t>({0, 200}),
+      .latency = plan.percent(40) ? plan.between(5ms, 50ms) : plan.between(50ms, longest)};
   inject_under_traffic(plan, at, length_or_for_ever(plan), fault);
 }
 
@@ -117,14 +121,15 @@ void middlebox(Plan& plan, Duration at) {
   constexpr std::array<const char*, 3> texts{"forgotten flows", "idle timeout", "proxy"};
   const std::size_t writer = plan.one_of(hosts);
   plan.write(at, writer, plan.large_batch());  // to lose a connection during a transfer
-  plan.add(at + plan.between(0s, 6ms), texts[kind] + (" at " + names_of(hosts)), [=](Cluster& cluster) {
-    VirtualLoop& loop = cluster.stage.network.loop();
-    for (const std::size_t host : list_of(hosts)) {
-      if (kind == 0) loop.forget_flows(Network::endpoint_of(host), then);
-      if (kind == 1) loop.set_flow_timeout(Network::endpoint_of(host), 10s, then);
-      if (kind == 2) loop.set_proxy(Network::endpoint_of(host), proxy);
-    }
-  });
+  plan.add(at + plan.between(0s, 6ms), texts[kind] + (" at " + names_of(hosts)),
+           [=](Cluster& cluster) {
+             VirtualLoop& loop = cluster.stage.network.loop();
+             for (const std::size_t host : list_of(hosts)) {
+               if (kind == 0) loop.forget_flows(Network::endpoint_of(host), then);
+               if (kind == 1) loop.set_flow_timeout(Network::endpoint_of(host), 10s, then);
+               if (kind == 2) loop.set_proxy(Network::endpoint_of(host), proxy);
+             }
+           });
   if (kind == 2) plan.end(at + 1s, plan.one_of(hosts), Ending::kill);
 }
 
@@ -141,17 +146,20 @@ void periodic_stalls(Plan& plan, Duration at) {
   const Duration span = plan.between(period * 3 / 10, period * 8 / 10);
   const Duration end = at + plan.between(10s, 28s);
   for (const std::size_t host : list_of(plan.one_or_some())) {
-    for (Duration next = at + plan.between(0s, period); next < end; next += period) pause(plan, next, host, span);
+    for (Duration next = at + plan.between(0s, period); next < end; next += period)
+      pause(plan, next, host, span);
   }
   plan.traffic(at, end - at, plan.all(), 10);
 }
 
 void slow_reader(Plan& plan, Duration at) {
   const std::size_t host = plan.any();
-  if (plan.percent(80)) plan.setups[host].queue_bytes = plan.pick<std::size_t>({4 << 10, 4 << 10, 64 << 10});
+  if (plan.percent(80))
+    plan.setups[host].queue_bytes = plan.pick<std::size_t>({4 << 10, 4 << 10, 64 << 10});
   const Duration from = plan.percent(40) ? 150ms : at;  // while the others join
   const Duration span = at - from + plan.between(2s, 25s);
-  plan.act(from, host, "reads nothing for " + text_of(span), [span](Application& reader) { reader.stop_reading(span); });
+  plan.act(from, host, "reads nothing for " + text_of(span),
+           [span](Application& reader) { reader.stop_reading(span); });
   plan.traffic(at, 5s, plan.all(), 15);
 }
 
@@ -170,7 +178,8 @@ void backlog(Plan& plan, Duration at) {
   const std::size_t bytes = plan.setups.front().serf ? 8000 : 1300;
   const std::size_t total = plan.pick<std::size_t>({6 << 20, 10 << 20});
   const std::size_t sender = plan.other_than(absent);
-  plan.send(at + 100ms, sender, {.count = total / bytes, .bytes = bytes, .wait = plan.pick<Duration>({2s, 20s})});
+  plan.send(at + 100ms, sender,
+            {.count = total / bytes, .bytes = bytes, .wait = plan.pick<Duration>({2s, 20s})});
 }
 
 // --- Processes that end
@@ -202,7 +211,8 @@ void crash(Plan& plan, Duration at) {
   const Duration last = at + plan.between(0s, 2s);
   plan.traffic(at, 2s, only(host), 4);
   plan.send(last, host, flood(plan, 600));
-  plan.end(last + plan.between(0s, 10ms), host, plan.pick({Ending::stop, Ending::kill, Ending::lost_host}));
+  plan.end(last + plan.between(0s, 10ms), host,
+           plan.pick({Ending::stop, Ending::kill, Ending::lost_host}));
 }
 
 void restart(Plan& plan, Duration at) {
@@ -232,13 +242,14 @@ void leave(Plan& plan, Duration at) {
   plan.send(call, host, plan.percent(60) ? flood(plan, 2000) : plan.burst());
   const Duration timeout = plan.pick<Duration>({1s, 5s, 10s, 10s, 30s});
   const Duration lingers = plan.percent(80) ? 0s : plan.between(0s, 10s);
-  plan.add(call, names_of(only(host)) + " leaves within " + text_of(timeout), [=](Cluster& cluster) {
-    Application* leaver = cluster.on(host);
-    if (leaver == nullptr) return;
-    leaver->leave(timeout, [&cluster, leaver, lingers] {
-      cluster.stage.after(lingers, [leaver] { leaver->end(Ending::stop); });
-    });
-  });
+  plan.add(call, names_of(only(host)) + " leaves within " + text_of(timeout),
+           [=](Cluster& cluster) {
+             Application* leaver = cluster.on(host);
+             if (leaver == nullptr) return;
+             leaver->leave(timeout, [&cluster, leaver, lingers] {
+               cluster.stage.after(lingers, [leaver] { leaver->end(Ending::stop); });
+             });
+           });
   plan.traffic(call, 3s, plan.all(), 4);
   if (plan.percent(25)) restart_at(plan, call + timeout + plan.between(1ms, 5s), host);
 }
@@ -247,10 +258,11 @@ void leave(Plan& plan, Duration at) {
 
 void add_episode(Plan& plan, Duration at) {
   if (plan.percent(2)) return backlog(plan, at);
-  plan.pick<void (*)(Plan&, Duration)>({partition, partition, udp_outage, udp_outage, tcp_outage, one_way,
-                                        gateway, gateway, small_mtu, loss, loss, latency, middlebox,
-                                        long_pause, periodic_stalls, slow_reader, large_burst, crash, crash,
-                                        restart, restart, restart, leave, leave, leave})(plan, at);
+  plan.pick<void (*)(Plan&, Duration)>(
+      {partition,       partition,   udp_outage,  udp_outage, tcp_outage, one_way,   gateway,
+       gateway,         small_mtu,   loss,        loss,       latency,    middlebox, long_pause,
+       periodic_stalls, slow_reader, large_burst, crash,      crash,      restart,   restart,
+       restart,         leave,       leave,       leave})(plan, at);
 }
 
 }  // namespace gossipod::sim::contract

@@ -14,12 +14,12 @@ void choose_members(Plan& plan) {
   std::size_t count = 2 + plan.below(5);
   if (plan.percent(15)) count = 7 + plan.below(10);
   if (plan.below(200) == 0) count = 17 + plan.below(34);
-  const Setup common{
-      .profile = plan.pick({NetworkType::local, NetworkType::lan, NetworkType::lan, NetworkType::lan, NetworkType::wan}),
-      .serf = plan.percent(50),
-      .state = plan.percent(40),
-      .encrypted = plan.percent(25),
-      .compression = plan.percent(25)};  // it takes most of the time of a run
+  const Setup common{.profile = plan.pick({NetworkType::local, NetworkType::lan, NetworkType::lan,
+                                           NetworkType::lan, NetworkType::wan}),
+                     .serf = plan.percent(50),
+                     .state = plan.percent(40),
+                     .encrypted = plan.percent(25),
+                     .compression = plan.percent(25)};  // it takes most of the time of a run
   plan.setups.assign(count, common);
   for (std::size_t host = 0; host < count; ++host) {
     plan.setups[host].host = host;
@@ -33,7 +33,8 @@ void choose_members(Plan& plan) {
   if (plan.percent(15)) plan.setups[plan.any()].state = false;
   if (plan.percent(10)) {
     const auto bytes = plan.pick<std::size_t>({512, 800, 1200});
-    for (const std::size_t host : list_of(plan.one_or_some())) plan.setups[host].packet_bytes = bytes;
+    for (const std::size_t host : list_of(plan.one_or_some()))
+      plan.setups[host].packet_bytes = bytes;
   }
   plan.schedule.summary = std::to_string(count) + (common.serf ? " Serf members, " : " members, ") +
                           std::string{schedules::name_of(common.profile)} +
@@ -71,7 +72,8 @@ Hosts join_together(Plan& plan, Duration at) {
   const Hosts early = plan.all() & ~late;
   form(plan, early);
   if (plan.percent(50)) {
-    for (const std::size_t host : list_of(early & first_members(8))) plan.write(2s, host, plan.large_batch());
+    for (const std::size_t host : list_of(early & first_members(8)))
+      plan.write(2s, host, plan.large_batch());
   }
   for (const std::size_t host : list_of(late)) {
     if (plan.percent(30)) plan.send(at + 1ms, host, plan.burst());  // alone

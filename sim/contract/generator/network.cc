@@ -12,7 +12,9 @@ std::size_t host_of(const Endpoint& endpoint) { return endpoint.ip.back() - 1U; 
 
 }  // namespace
 
-std::string Network::address_of(std::size_t host) { return ip_of(host) + ":" + std::to_string(port); }
+std::string Network::address_of(std::size_t host) {
+  return ip_of(host) + ":" + std::to_string(port);
+}
 Endpoint Network::endpoint_of(std::size_t host) { return *Endpoint::from_ip(ip_of(host), port); }
 
 std::uint64_t Network::inject(const NetworkFault& fault) {
@@ -31,7 +33,8 @@ std::uint64_t Network::inject(const NetworkFault& fault) {
 
 void Network::heal(std::uint64_t id) {
   for (const std::uint64_t direction : {id, id + 1}) {
-    if (const auto fault = active_.extract(direction)) record(Type::heal, direction, fault.mapped());
+    if (const auto fault = active_.extract(direction))
+      record(Type::heal, direction, fault.mapped());
   }
   apply_all();
 }

@@ -6,7 +6,8 @@ using namespace std::chrono_literals;
 
 std::string names_of(Hosts hosts) {
   std::string text;
-  for (const std::size_t host : list_of(hosts)) text += (text.empty() ? "n" : ",n") + std::to_string(host + 1);
+  for (const std::size_t host : list_of(hosts))
+    text += (text.empty() ? "n" : ",n") + std::to_string(host + 1);
   return text;
 }
 
@@ -35,9 +36,12 @@ void Plan::start(Duration at, const Setup& setup) {
   std::string text = setup.name + " starts";
   if (!setup.multicast) text += ", with memberlist's rules";
   if (setup.state) text += ", with state";
-  if (setup.packet_bytes != usual.packet_bytes) text += ", packet_bytes " + std::to_string(setup.packet_bytes);
-  if (setup.queue_bytes != usual.queue_bytes) text += ", event_queue_bytes " + std::to_string(setup.queue_bytes);
-  if (setup.bandwidth != usual.bandwidth) text += ", broadcast_bandwidth " + std::to_string(setup.bandwidth);
+  if (setup.packet_bytes != usual.packet_bytes)
+    text += ", packet_bytes " + std::to_string(setup.packet_bytes);
+  if (setup.queue_bytes != usual.queue_bytes)
+    text += ", event_queue_bytes " + std::to_string(setup.queue_bytes);
+  if (setup.bandwidth != usual.bandwidth)
+    text += ", broadcast_bandwidth " + std::to_string(setup.bandwidth);
   if (setup.clock != usual.clock) text += ", clock offset " + text_of(setup.clock);
   add(at, text, [setup](Cluster& cluster) { cluster.start(setup); });
 }
@@ -56,16 +60,19 @@ void Plan::join(Duration at, std::size_t host, const Joining& joining) {
 
 void Plan::end(Duration at, std::size_t host, Ending how) {
   constexpr std::array<const char*, 3> texts{"calls stop", "is killed", "loses its host"};
-  act(at, host, texts[static_cast<std::size_t>(how)], [how](Application& application) { application.end(how); });
+  act(at, host, texts[static_cast<std::size_t>(how)],
+      [how](Application& application) { application.end(how); });
 }
 
 void Plan::inject(Duration at, Duration span, const NetworkFault& fault) {
   std::string text = "fault";
-  if (fault.from != 0) text += " " + names_of(fault.from) + (fault.both_ways ? " <-> " : " -> ") + names_of(fault.to);
+  if (fault.from != 0)
+    text += " " + names_of(fault.from) + (fault.both_ways ? " <-> " : " -> ") + names_of(fault.to);
   if (fault.drops_udp) text += ", no UDP";
   if (fault.tcp != Tcp::pass) text += fault.tcp == Tcp::drop ? ", no TCP" : ", TCP is reset";
   if (fault.mtu > 0) text += ", MTU " + std::to_string(fault.mtu);
-  if (fault.loss_per_thousand > 0) text += ", loss " + std::to_string(fault.loss_per_thousand / 10) + " %";
+  if (fault.loss_per_thousand > 0)
+    text += ", loss " + std::to_string(fault.loss_per_thousand / 10) + " %";
   if (fault.duplicate_per_thousand > 0) text += ", duplication";
   if (fault.latency > 0s) text += ", latency " + text_of(fault.latency);
   if (span > 0s) text += ", until " + text_of(at + span);
@@ -78,8 +85,10 @@ void Plan::inject(Duration at, Duration span, const NetworkFault& fault) {
 }
 
 void Plan::send(Duration at, std::size_t host, const Burst& burst) {
-  const std::string text = "sends " + std::to_string(burst.count) + " x " + std::to_string(burst.bytes) + " bytes";
-  act(at, host, burst.count > 20 ? text : "", [burst](Application& application) { application.send(burst); });
+  const std::string text =
+      "sends " + std::to_string(burst.count) + " x " + std::to_string(burst.bytes) + " bytes";
+  act(at, host, burst.count > 20 ? text : "",
+      [burst](Application& application) { application.send(burst); });
 }
 
 void Plan::write(Duration at, std::size_t host, const StateBatch& batch) {
@@ -150,7 +159,8 @@ void Plan::traffic(Duration from, Duration span, Hosts hosts, std::size_t steps)
       if (percent(25)) at += between(0s, 8ms);
     }
     if (percent(10)) {
-      act(at, other_than(host), "calls sync_state", [](Application& reader) { reader.sync_state(40s); });
+      act(at, other_than(host), "calls sync_state",
+          [](Application& reader) { reader.sync_state(40s); });
     }
   }
 }

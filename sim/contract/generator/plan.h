@@ -32,7 +32,8 @@ class Plan {
 
   // --- Steps. Those without a text are not described.
   void add(Duration at, std::string text, std::function<void(Cluster&)> run);
-  void act(Duration at, std::size_t host, const std::string& text, std::function<void(Application&)> run);
+  void act(Duration at, std::size_t host, const std::string& text,
+           std::function<void(Application&)> run);
   struct Joining {
     std::vector<std::size_t> seeds{};
     bool replay = false;

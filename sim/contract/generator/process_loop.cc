@@ -64,7 +64,9 @@ class ProcessLoop::NarrowLink final : public Link {
   [[nodiscard]] bool sends_from_local() const override { return link_->sends_from_local(); }
   [[nodiscard]] bool keeps_streams() const override { return link_->keeps_streams(); }
   void open(StreamId stream, const Peer& to) override { link_->open(stream, to); }
-  void write(StreamId stream, SharedBytes bytes) override { link_->write(stream, std::move(bytes)); }
+  void write(StreamId stream, SharedBytes bytes) override {
+    link_->write(stream, std::move(bytes));
+  }
   void finish(StreamId stream) override { link_->finish(stream); }
   void close(StreamId stream) override { link_->close(stream); }
   void reset(StreamId stream) override { link_->reset(stream); }

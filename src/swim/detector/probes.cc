@@ -104,6 +104,7 @@ void Probes::ping(TimePoint now, const Probe& probe) {
   if (member && table_[*member].shared_state() == MemberState::suspect) {
     accused = table_[*member].incarnation;
   }
+  const std::uint8_t uptime = probe.asks_uptime ? uptime_query : 0;
   transmitter_.queue(now, {.kind = Intention::Kind::ping,
                            .to = probe.target->endpoint(),
                            .peer = probe.target,
@@ -111,7 +112,7 @@ void Probes::ping(TimePoint now, const Probe& probe) {
                            .sequence = probe.sequence,
                            .incarnation = accused.value_or(Incarnation{}),
                            .buddy = accused.has_value(),
-                           .uptime = probe.asks_uptime || probe.plan.asks_support,
+                           .uptime = probe.plan.asks_support ? support_query : uptime,
                            .payload = {},
                            .leave_by = probe.plan.leave_by});
 }

@@ -67,7 +67,7 @@ void Responder::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& p
                            .subject = {},
                            .sequence = ping.sequence,
                            .incarnation = {},
-                           .uptime = ping.uptime != 0,
+                           .uptime = ping.uptime,
                            .state_match = state_match,
                            .digest = digest,
                            .missed = missed,

@@ -92,7 +92,7 @@ def main():
     parser.add_argument("--other-build", type=Path, metavar="FOLDER",
                         help="the same of another release, for every third host of a seed")
     parser.add_argument("--checker", default=BUILD / "bin/contract")
-    parser.add_argument("--peer", default=BUILD / "interop/peer", help="the Go program on memberlist")
+    parser.add_argument("--peer", default=BUILD / "interop/peer", help="a memberlist program")
     parser.add_argument("--serf", default="/usr/bin/serf")
     parser.add_argument("--histories", type=Path, default=BUILD / "histories", metavar="FOLDER",
                         help="receives the histories and logs of failures")

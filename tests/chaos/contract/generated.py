@@ -129,7 +129,7 @@ class Plan:
                        **pick([{}, {}, {"to": names}]))
         else:
             sizes = [None, 20, 20, 200, 3000]
-            # An agent's watch skips a version that has the same content, so `serial` always changes.
+            # An agent's watch skips a version with the same content, so `serial` always changes.
             changes = {f"key/{self.random.randrange(8)}": pick(sizes) for _ in range(3)}
             self._call(at, host, "write", changes | {"serial": 12})
 

@@ -70,7 +70,7 @@ class Testbed:
 
     def restart(self, host):
         self.members[host].kill()
-        # The kernel closes the sockets of an io_uring some milliseconds after the process has ended.
+        # The kernel closes the sockets of an io_uring some milliseconds after the process ends.
         until(lambda: self._port_is_free(host), "the port is free", pause=0.005)
         kind, other_build, settings = self._kinds[host]
         return self.start(host, kind, other_build, **settings)
