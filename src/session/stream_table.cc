@@ -224,7 +224,7 @@ StreamNews StreamTable::order(TimePoint now, const swim::StreamOrder& order) {
     case swim::StreamOrder::Kind::write:
       if (const auto full = write(now, *stream, order.bytes)) {
         return give_up(now, *stream, *full,
-                       {Errc::too_large, {}, "too many bytes are waiting to be written"});
+                       {Errc::busy, {}, "too many bytes are waiting to be written"});
       }
       return {};
     case swim::StreamOrder::Kind::finish:

@@ -167,7 +167,7 @@ TEST(StreamCaps, AnswersWaitingToBeWrittenAreCapped) {
   for (std::size_t i = 0; i < 12; ++i) orders[i] += " " + std::to_string(i + 1);
   orders.emplace_back("reset 13");
   EXPECT_EQ(b.poll(), orders);
-  EXPECT_EQ(b.told(), Lines{"closed: too_large"});
+  EXPECT_EQ(b.told(), Lines{"closed: busy"});
   EXPECT_EQ(b.drops(), (Drops{{"stream_drop_bytes", 1}}));
   EXPECT_EQ(b.counters[Counter::seals], 13u);
   EXPECT_EQ(b.session.keys().primary_seals(), 13u);

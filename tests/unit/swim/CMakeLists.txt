@@ -11,5 +11,6 @@ gossipod_test(unit_swim
           push_pull_test.cc quirk_answers_test.cc quirk_claims_test.cc quirk_delegates_test.cc
           quirk_probe_test.cc recent_broadcasts_test.cc reconnect_test.cc ring_test.cc seeds_test.cc
           suspicions_test.cc trace_test.cc incremental_sync_test.cc
-          detector_test.cc isolation_test.cc old_deaths_test.cc detector_details_test.cc)
+          detector_test.cc isolation_test.cc old_deaths_test.cc detector_details_test.cc
+          reliable_queue_test.cc)
 gossipod_test(unit_swim_state USES swim SOURCES state_node_test.cc LABELS unit)

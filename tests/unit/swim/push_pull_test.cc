@@ -388,7 +388,7 @@ TEST(UserMessagesTest, WhatCannotBeSentIsRefused) {
   for (const Event& event : bench.events) EXPECT_EQ(event.error->code, Errc::too_large);
 }
 
-TEST(UserMessagesTest, MoreThanTheQueueHoldsIsRefused) {
+TEST(UserMessagesTest, AnOversizedMessageAndTooManyBroadcastsAreRefused) {
   MachineBench bench;
   bench.collect();
   bench.events.clear();
