@@ -204,6 +204,8 @@ void Machine::on_message(const swim::Event& event) {
 }
 
 void Machine::on_missed(const swim::Event& event) {
+  // Without a sender it counts an overflow of the node's own messages, and the node reports that.
+  if (event.from == Endpoint{}) return;
   std::string sender = to_string(event.from);
   for (const Member& member : roster_.list()) {
     if (member.endpoint == event.from) sender = member.name;

@@ -23,6 +23,21 @@ TEST_F(SerfEvents, ReachAllMembersImmediatelyAndExactlyOnce) {
   EXPECT_EQ(facts->count[Fact::Id::late_turn], 0);
 }
 
+TEST(SerfMissed, AnOverflowOfTheNodesMessagesIsReportedOnce) {
+  LoneMachine lone;
+  lone.machine.pass_other_messages();
+  const std::string large(limits::undelivered_bytes_max / 2 + 1, 'x');
+  for (int i = 0; i < 2; ++i) {
+    lone.machine.node().on_message(lone.now, {LoneMachine::at(9), lone.now},
+                                   wire::User{as_bytes(large)});
+  }
+  lone.pass(0s);
+  std::uint64_t missed = 0;
+  while (const auto event = lone.machine.poll_node_event()) missed += event->missed;
+  EXPECT_EQ(missed, 1U);
+  while (const auto event = lone.machine.poll_event()) EXPECT_NE(event->kind, Event::Kind::missed);
+}
+
 TEST_F(SerfEvents, AreForwardedImmediately) {
   start_cluster(4);
   loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 4).endpoint);

@@ -81,14 +81,14 @@ class EventChannel {
       return true;
     }
     if (has_room(item)) {
-      last_notice_ = role == Role::notice ? &Policy::notice_of(item) : nullptr;
+      // A notice keeps its sender, by which a reader of two queues recognizes its copy.
+      last_notice_ = nullptr;
       append(std::move(item));
       return true;
     }
     // Consecutive drops share one notice, so the notices are bounded by the messages that fit.
     const std::uint64_t count = role == Role::notice ? Policy::notice_of(item).missed : 1;
     if (last_notice_ != nullptr) {
-      last_notice_->from = {};
       last_notice_->missed += count;
     } else {
       Policy::make_notice(item, count);
@@ -334,7 +334,7 @@ class EventChannel {
   std::size_t message_bytes_ = 0;
   std::size_t members_ = 0;  // the cost of membership and state events
   std::size_t merge_at_;
-  typename Policy::Notice* last_notice_ = nullptr;     // a queued one that no message follows
+  typename Policy::Notice* last_notice_ = nullptr;     // one of drops that no message follows
   std::map<std::string_view, StateChanged*> changes_;  // the queued ones, by member
   std::vector<PendingPointer<Value>> waiters_;
   runtime::ReadyFlag readable_;

@@ -61,8 +61,6 @@ std::size_t SerfEventPolicy::cost(const Item& item) {
   if (kind == Role::membership || kind == Role::state) {
     return std::max<std::size_t>(item->members.size(), 1);
   }
-  // A notice has a fixed cost, because merging clears its sender.
-  if (kind == Role::notice) return sizeof(serf::Event);
   std::size_t bytes =
       sizeof(serf::Event) + item->name.size() + item->payload.size() + item->from.size();
   for (const std::string& node : item->nodes) bytes += sizeof(std::string) + node.size();

@@ -53,5 +53,19 @@ TEST_F(MissedNotices, CountDirectAndReliableMessagesToo) {
   EXPECT_EQ(drain(), Counts{2});
 }
 
+TEST_F(MissedNotices, ADropIsNotAddedToTheNoticeOfASender) {
+  cluster::EventQueue roomy{4096};
+  auto notice = people.message(0);
+  notice.kind = Event::Kind::missed;
+  notice.more->from = *Endpoint::from_ip("10.0.0.2", 7946);
+  notice.more->missed = 7;
+  ASSERT_TRUE(roomy.push(std::move(notice)));
+  ASSERT_FALSE(roomy.push(people.message(4096)));
+  EXPECT_EQ(to_string(roomy.pop().value().from), "10.0.0.2:7946");
+  const Event dropped = roomy.pop().value();
+  EXPECT_EQ(dropped.from, Endpoint{});
+  EXPECT_EQ(dropped.missed, 1U);
+}
+
 }  // namespace
 }  // namespace gossipod
