@@ -70,7 +70,7 @@ PUBLIC_ONLY = {
     "src/app": ["app/", "base/key_text.h", "base/option_table.h", "base/secret.h", "base/text.h",
                 "base/utf8.h", "base/value_text.h", "serf/machine.h", "serf/messages.h",
                 "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/struct_codec.h",
-                "wire/value_scanner.h"],
+                "wire/value_scanner.h", "cluster/events/serf_queue.h"],
     "sim": ["sim/", "contract/", "schedules/", "runtime/virtual/", "runtime/driver.h",
             "runtime/turn_buffers.h"],
     "examples": [],

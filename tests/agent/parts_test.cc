@@ -141,7 +141,8 @@ TEST(AgentScripts, AFullQueueStillTakesMembershipEvents) {
     for (std::size_t i = 0; i < ScriptQueue::events_max; ++i) {
       ASSERT_TRUE(queue.push(job_of("a", kind, ++number)));
     }
-    EXPECT_FALSE(queue.push(job_of("a", kind, ++number)));
+    EXPECT_FALSE(queue.push(job_of("a", Kind::user, ++number)));
+    EXPECT_EQ(queue.has_room_for_membership(), kind == Kind::user);
   }
   EXPECT_TRUE(queue.push(job_of("b", Kind::member_join, ++number)));
   for (std::size_t i = 0; i < 2 * ScriptQueue::events_max; ++i) {
@@ -179,15 +180,58 @@ TEST(AgentScripts, AQueryThatExpiresInTheQueueIsNotRun) {
   Settings settings;
   settings.event_handlers = {"sleep 0.01"};
   scripts.configure(settings);
-  scripts.on_event({.kind = Kind::query, .name = "first", .timeout = 1h});
-  scripts.on_event({.kind = Kind::query, .name = "expired", .timeout = 1ms});
-  scripts.on_event({.kind = Kind::query, .name = "last", .timeout = 1h});
+  // The second one has spent most of its time in the node's queue.
+  scripts.on_event({.kind = Kind::query, .name = "first", .timeout = 1h, .remaining = 1h});
+  scripts.on_event({.kind = Kind::query, .name = "expired", .timeout = 1h, .remaining = 1ms});
+  scripts.on_event({.kind = Kind::query, .name = "last", .timeout = 1h, .remaining = 1h});
   while (!scripts.idle()) {
     io.restart();
     io.run_for(5ms);
     scripts.reap();
   }
   EXPECT_EQ(started, (Texts{"first", "last"}));
+}
+
+TEST(AgentScripts, MembershipEventsAreCoalescedWhileAHandlerIsBehind) {
+  asio::io_context io;
+  Log log;
+  std::size_t runs = 0;
+  std::map<std::string, Kind> latest;
+  const auto started = [&](const serf::Event& event) {
+    ++runs;
+    for (const serf::Member& member : event.members) latest[member.name] = event.kind;
+  };
+  // A tag with a zero byte prevents the start of a process, so that only the first run takes time.
+  const auto self = [&] { return serf::Member{.tags = {{"t", runs == 0 ? "" : "\0"s}}}; };
+  Scripts scripts{io,
+                  log,
+                  {.self = self,
+                   .respond = [](const auto&, const auto&) {},
+                   .started = started,
+                   .ran = [](const auto&, Duration) {},
+                   .idle = [] {}}};
+  Settings settings;
+  settings.event_handlers = {"cat"};
+  scripts.configure(settings);
+  const auto report = [&](Kind kind, const char* name) {
+    scripts.on_event({.kind = kind, .members = {{.name = name}}});
+  };
+  report(Kind::member_join, "a");
+  report(Kind::member_join, "b");
+  for (std::size_t i = 0; i < 4 * ScriptQueue::events_max; ++i) {
+    report(Kind::member_update, "a");
+    if (i == 2 * ScriptQueue::events_max) report(Kind::member_failed, "b");
+  }
+  report(Kind::member_join, "c");
+  while (!scripts.idle()) {
+    io.restart();
+    io.run_for(5ms);
+    scripts.reap();
+  }
+  EXPECT_EQ(latest,
+            (std::map<std::string, Kind>{
+                {"a", Kind::member_update}, {"b", Kind::member_failed}, {"c", Kind::member_join}}));
+  EXPECT_LE(runs, 2 * ScriptQueue::events_max);
 }
 
 TEST(AgentScripts, InputLargerThanAPipeBlocksNothing) {

@@ -1,12 +1,14 @@
-// HTTP keeps responding while the protocol thread hangs, and /livez reports the hang.
+// What the agent does while the protocol thread or the service discovery thread hangs.
 #include <gtest/gtest.h>
 #include <sys/socket.h>
 
 #include <array>
 #include <atomic>
+#include <future>
 #include <thread>
 
 #include "app/agent/catalog/service_discovery.h"
+#include "app/agent/diagnostics/reach_tester.h"
 #include "app/net/socket_address.h"
 #include "runtime/sockets/fd.h"
 
@@ -81,6 +83,35 @@ TEST(DiscoveryThread, RespondsWhileTheProtocolHangs) {
     EXPECT_EQ(status_of(address, path), "200") << path;
   blocker->on = false;
   EXPECT_TRUE(becomes(address, "200"));
+  node.stop();
+  discovery.stop();
+}
+
+TEST(DiscoveryThread, ABacklogOfEventsDoesNotDisplaceAReachQuery) {
+  asio::io_context io;
+  Log log;
+  NoAgent backend;
+  Settings settings;
+  settings.http_addr = {"0"};
+  Parts parts;
+  parts.observer = std::make_shared<Blocker>();  // stays off
+  ServiceDiscovery discovery{io, log, settings, parts};
+  const Config config = *ConfigBuilder{}.with_name("a").with_addr("127.0.0.1").with_port(0).build();
+  Serf node = *Serf::start(config, {}, nullptr, parts);
+  ASSERT_TRUE(discovery.start(node, config, backend));
+  auto asked = node.query(reach_query, "", {.nodes = {"a"}, .timeout = 60s});
+  std::optional<serf::Event> query = node.next_event(60s);
+  while (query && query->kind != serf::Event::Kind::query) query = node.next_event(60s);
+  ASSERT_TRUE(asked && query);
+
+  std::promise<void> resume;
+  parts.executor([resumed = resume.get_future().share()] { resumed.wait(); });
+  for (int i = 0; i < 5000; ++i) discovery.take({.kind = serf::Event::Kind::user});
+  // If this one ran, the tester would ignore the next one.
+  discovery.take({.kind = query->kind, .name = query->name, .nodes = {"a"}, .remaining = -1s});
+  EXPECT_TRUE(discovery.take(*query));
+  resume.set_value();
+  EXPECT_TRUE(asked->next());
   node.stop();
   discovery.stop();
 }

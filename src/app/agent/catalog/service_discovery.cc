@@ -82,6 +82,7 @@ struct ServiceDiscovery::State final : EventHandler {
   std::optional<Services> services;
   EventLog::Time event_time;
   std::atomic<std::size_t> waiting_events = 0;
+  std::atomic<std::size_t> waiting_queries = 0;
   std::atomic<std::uint64_t> missed_events = 0;
   std::thread thread;
 };
@@ -158,11 +159,19 @@ bool ServiceDiscovery::take(const serf::Event& event) {
   const bool is_reach = event.kind == serf::Event::Kind::query && event.name == reach_query &&
                         !first_interface(s.settings).empty();
   const bool streamed = event.kind == serf::Event::Kind::user && !s.settings.http_addr.empty();
-  if ((is_reach || streamed) && s.waiting_events < waiting_max) {
+  // The tester answers one query per interval, so it would ignore those above the limit anyway.
+  if (is_reach && s.waiting_queries < waiting_max) {
+    ++s.waiting_queries;
+    s.post([&s, event, taken = std::chrono::steady_clock::now()] {
+      --s.waiting_queries;
+      if (std::chrono::steady_clock::now() - taken <= event.remaining)
+        s.services->reach.on_query(event);
+    });
+  } else if (streamed && s.waiting_events < waiting_max) {
     ++s.waiting_events;
-    s.post([&s, event, is_reach] {
+    s.post([&s, event] {
       --s.waiting_events;
-      is_reach ? s.services->reach.on_query(event) : s.services->dispatcher.on_user_event(event);
+      s.services->dispatcher.on_user_event(event);
       s.report_missed();
     });
   } else if (streamed) {

@@ -377,7 +377,7 @@ std::uint64_t Session::remember_query(const serf::Event& query) {
   if (pending_queries_.size() == limits::rpc_pending_queries_max) {
     pending_queries_.erase(pending_queries_.begin());
   }
-  const Duration left = std::min(query.timeout, Clock::time_point::max() - now);
+  const Duration left = std::min(query.remaining, Clock::time_point::max() - now);
   pending_queries_[++last_query_id_] = {query.query, now + left};
   return last_query_id_;
 }

@@ -21,7 +21,6 @@ bool ScriptQueue::push(ScriptJob job) {
     }
   }
   if (is_membership_job(job)) {
-    if (command.membership_jobs >= events_max) return false;
     ++command.membership_jobs;
     membership_events_.insert(job.event_number);
   } else if (command.entries.size() - command.membership_jobs >= events_max) {
@@ -29,6 +28,11 @@ bool ScriptQueue::push(ScriptJob job) {
   }
   command.entries.push_back({std::move(job), next_position_++});
   return true;
+}
+
+bool ScriptQueue::has_room_for_membership() const {
+  return std::ranges::all_of(
+      commands_, [](const auto& command) { return command.second.membership_jobs < events_max; });
 }
 
 bool ScriptQueue::may_start(const Command& command) const {

@@ -24,9 +24,9 @@ namespace gossipod::app::agent {
 
 struct ScriptJob {
   std::string command;
-  std::shared_ptr<const serf::Event> event;  // null if the job has `services`
-  std::uint64_t event_number = 0;            // increases with each event
-  std::chrono::steady_clock::time_point received{};
+  std::shared_ptr<const serf::Event> event;          // null if the job has `services`
+  std::uint64_t event_number = 0;                    // increases with each event
+  std::chrono::steady_clock::time_point received{};  // a query's `remaining` counts from here
   std::vector<ServiceChange> services{};
 };
 
@@ -39,7 +39,9 @@ class ScriptQueue {
   void set_serial(bool serial) { serial_ = serial; }
 
   // Returns false if the limit is reached. Service changes join those that are still waiting.
+  // Membership events are always accepted, so the caller holds them back while there is no room.
   [[nodiscard]] bool push(ScriptJob job);
+  [[nodiscard]] bool has_room_for_membership() const;
   // Returns a job that may start now. It counts as running until finish().
   [[nodiscard]] std::optional<ScriptJob> start_next();
   void finish(const std::string& command);

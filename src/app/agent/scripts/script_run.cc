@@ -139,8 +139,8 @@ std::optional<Duration> ScriptRun::reap() {
 void ScriptRun::await_output() {
   Duration longest = late_output_wait;
   // The response to a query must still arrive in time.
-  const Duration timeout = job_.event ? job_.event->timeout : Duration{};
-  const Duration left = job_.received + timeout - std::chrono::steady_clock::now();
+  const Duration remaining = job_.event ? job_.event->remaining : Duration{};
+  const Duration left = remaining - (std::chrono::steady_clock::now() - job_.received);
   if (left > Duration{}) longest = std::min(longest, left / 2);
   after(short_timer_, next_script_wait, [this] { advance_to(State::lingering); });
   after(long_timer_, longest, [this] {

@@ -13,7 +13,7 @@ namespace {
 bool is_expired_query(const ScriptJob& job) {
   return job.event && job.event->kind == serf::Event::Kind::query &&
          job.event->timeout > Duration{} &&
-         std::chrono::steady_clock::now() > job.received + job.event->timeout;
+         std::chrono::steady_clock::now() - job.received > job.event->remaining;
 }
 
 }  // namespace
@@ -29,6 +29,15 @@ void Scripts::configure(const Settings& settings) {
 }
 
 void Scripts::on_event(const serf::Event& event) {
+  if (event.members.empty()) {
+    enqueue(event);
+  } else {
+    static_cast<void>(membership_.push(std::make_unique<serf::Event>(event)));  // never drops
+  }
+  start_ready();
+}
+
+void Scripts::enqueue(const serf::Event& event) {
   ++events_;
   std::shared_ptr<const serf::Event> shared;
   for (const auto& [filter, command] : scripts_) {
@@ -36,7 +45,6 @@ void Scripts::on_event(const serf::Event& event) {
     if (!shared) shared = std::make_shared<serf::Event>(event);
     enqueue({command, shared, events_, std::chrono::steady_clock::now()});
   }
-  start_ready();
 }
 
 void Scripts::on_service_changes(const std::vector<ServiceChange>& changes) {
@@ -65,6 +73,7 @@ void Scripts::reap() {
 }
 
 void Scripts::abandon() {
+  while (const auto event = membership_.pop()) enqueue(*event);  // so that they are counted
   for (Active& active : std::exchange(active_, {})) {
     if (active.run->state() != ScriptRun::State::running) conclude(active);
   }
@@ -73,8 +82,17 @@ void Scripts::abandon() {
   }
 }
 
+std::optional<ScriptJob> Scripts::next_job() {
+  while (queue_.has_room_for_membership()) {
+    const auto event = membership_.pop();
+    if (!event) break;
+    enqueue(*event);
+  }
+  return queue_.start_next();
+}
+
 void Scripts::start_ready() {
-  while (auto job = queue_.start_next()) {
+  while (auto job = next_job()) {
     if (is_expired_query(*job)) {
       log_.warn(
           fmt::format("agent: Script '{}' skipped a query whose timeout had passed", job->command));

@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,7 @@
 #include "app/agent/log/log.h"
 #include "app/agent/scripts/event_script.h"
 #include "app/agent/scripts/script_queue.h"
+#include "cluster/events/serf_queue.h"
 
 namespace gossipod::app::agent {
 
@@ -49,7 +51,9 @@ class Scripts {
     bool queued = true;  // other jobs still wait for it
   };
 
+  void enqueue(const serf::Event& event);
   void enqueue(ScriptJob job);
+  std::optional<ScriptJob> next_job();
   void start_ready();
   void advance();
   void conclude(Active& active);
@@ -60,6 +64,8 @@ class Scripts {
   Hooks hooks_;
   std::vector<EventScript> scripts_;
   Duration timeout_{};
+  // Every membership event passes through here, and is coalesced while queue_ has no room for it.
+  cluster::SerfQueue membership_{0};
   ScriptQueue queue_;
   std::vector<Active> active_;  // running, or waiting for the end of their output
   std::uint64_t events_ = 0;
