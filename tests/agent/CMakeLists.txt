@@ -16,6 +16,7 @@ endfunction()
 gossipod_test(unit_agent USES app LABELS unit SOURCES parts_test.cc service_tag_test.cc)
 gossipod_agent_test(integration_agent integration agent_test.py)
 gossipod_agent_test(integration_agent_services integration service_test.py)
+gossipod_agent_test(integration_failed_leave integration leave_test.py)
 gossipod_agent_test(integration_node_state integration node_state_test.py)
 gossipod_agent_test(integration_agent_seeds integration seed_test.py
   $<$<BOOL:${GOSSIPOD_WITH_OUTLETS}>:--http>)

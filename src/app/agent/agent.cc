@@ -285,9 +285,12 @@ void Agent::leave_cluster(bool for_restart, SerfAsync::Done<void> done) {
                [this] { leave_timeout_.request_stop(); });
   }
   begin_leaving();
-  const auto on_left = on_io<void>(io_, [done = std::move(done)](const Result<void>& left) {
-    const bool is_late = !left && left.error().code == Errc::cancelled;
-    done(is_late ? Error{Errc::timed_out, {}, left.error().detail} : left);
+  const auto on_left = on_io<void>(io_, [this, done = std::move(done)](const Result<void>& left) {
+    if (left) return done(left);
+    Error error = left.error();
+    if (error.code == Errc::cancelled) error.code = Errc::timed_out;
+    log_.warn("agent: error leaving: " + to_string(error));
+    done(error);
   });
   const auto begin = for_restart ? SerfAsync::leave_for_restart : SerfAsync::leave;
   begin(node_, leave_timeout_.get_token(), on_left);
@@ -361,10 +364,7 @@ void Agent::on_stop_signal(bool graceful) {
   if (stop_requests_.on_signal() == StopRequests::Kind::force || !graceful) return finish(1);
   if (phase_ != Phase::running) return;
   console_.say("Gracefully shutting down agent...");
-  leave_cluster(true, [this](const Result<void>& left) {
-    if (!left) log_.warn("agent: error leaving: " + to_string(left.error()));
-    drain();
-  });
+  leave_cluster(true, [this](const Result<void>&) { drain(); });
 }
 
 void Agent::reload() {
