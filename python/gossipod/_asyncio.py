@@ -9,7 +9,16 @@ from types import TracebackType
 from typing import Any, Self
 
 from gossipod import _library
-from gossipod._core import Core, Done, E, leaves_gracefully, listed, stamp_of, state_update
+from gossipod._core import (
+    Core,
+    Done,
+    E,
+    leaves_gracefully,
+    listed,
+    stamp_of,
+    state_update,
+    timed_out,
+)
 from gossipod._library import Data, lib
 from gossipod.errors import Stopped
 from gossipod.options import to_number
@@ -46,7 +55,7 @@ class AsyncCore(Core[E]):
         exception: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        """Leaves gracefully. After an error, stops without notifying peers."""
+        """Leaves gracefully and ignores a timeout. After an error, only stops."""
         try:
             if leaves_gracefully(exception) and _may_await(exception, traceback):
                 with contextlib.suppress(Stopped, TimeoutError):
@@ -66,9 +75,11 @@ class AsyncCore(Core[E]):
         texts, kept = _library.c_texts("seeds", listed(seeds))
         return (await self._run(lib.gossipod_begin_join, texts, len(kept))).number
 
-    async def leave(self) -> None:
-        """Leaves gracefully and waits until the leave message has been gossiped. Idempotent."""
-        await self._run(lib.gossipod_begin_leave)
+    async def leave(self, timeout: float | None = None) -> None:
+        """Leaves gracefully. Raises TimedOut with the reason unless a member has acknowledged that,
+        and all live members have this node's broadcasts. Idempotent.
+        """
+        await self._leave(lib.gossipod_begin_leave, timeout)
 
     async def send_reliable(self, member: str, data: Data) -> None:
         """Sends a message over TCP. Returns once the operating system has accepted it."""
@@ -104,6 +115,16 @@ class AsyncCore(Core[E]):
         Events are queued until they are read.
         """
         return _Events(self)
+
+    async def _leave(self, begin: Callable[..., None], timeout: float | None) -> None:
+        """Has a timeout of its own, because asyncio.timeout would discard the reason."""
+        tag = next(self._tags)
+        with self._operation(begin, tag=tag) as done:
+            await asyncio.wait([done], timeout=timeout)
+            if not done.done():
+                lib.gossipod_cancel(self._own(), tag)
+                raise timed_out(timeout, await done)
+            done.result().checked()
 
     async def _leave_despite_cancellation(self) -> None:
         """Defers cancellation, because asyncio.run also cancels tasks that are already leaving."""

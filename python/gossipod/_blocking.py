@@ -6,7 +6,16 @@ from types import TracebackType
 from typing import Any, Self
 
 from gossipod import _library
-from gossipod._core import Core, Done, E, leaves_gracefully, listed, stamp_of, state_update
+from gossipod._core import (
+    Core,
+    Done,
+    E,
+    leaves_gracefully,
+    listed,
+    stamp_of,
+    state_update,
+    timed_out,
+)
 from gossipod._library import Data, lib
 from gossipod._waiting import Deadline, Results, wait_readable
 from gossipod.errors import Stopped, TimedOut
@@ -37,7 +46,7 @@ class BlockingCore(Core[E]):
         exception: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        """Leaves gracefully. After an error, stops without notifying peers."""
+        """Leaves gracefully and ignores a timeout. After an error, only stops."""
         try:
             if leaves_gracefully(exception):
                 with contextlib.suppress(Stopped, TimedOut):
@@ -51,7 +60,9 @@ class BlockingCore(Core[E]):
         return self._run(timeout, lib.gossipod_begin_join, texts, len(kept)).number
 
     def leave(self, timeout: float | None = None) -> None:
-        """Leaves gracefully and waits until the leave message has been gossiped. Idempotent."""
+        """Leaves gracefully. Raises TimedOut with the reason unless a member has acknowledged that,
+        and all live members have this node's broadcasts. Idempotent.
+        """
         self._run(timeout, lib.gossipod_begin_leave)
 
     def send_reliable(self, member: str, data: Data, timeout: float | None = None) -> None:
@@ -103,10 +114,10 @@ class BlockingCore(Core[E]):
         node = self._own()
         tag = next(self._tags)
         try:
-            done = self._results.run(node, tag, lambda: begin(node, *arguments, tag),
-                                     Deadline(timeout))
-            if done is None:
-                raise TimedOut(f"timed out after {timeout} s")
+            done, in_time = self._results.run(node, tag, lambda: begin(node, *arguments, tag),
+                                              Deadline(timeout))
+            if not in_time:
+                raise timed_out(timeout, None if done is None else Done(done))
             return Done(done).checked()
         except BaseException:
             lib.gossipod_cancel(node, tag)  # ignored if it has completed

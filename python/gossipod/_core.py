@@ -9,7 +9,7 @@ from typing import Any, Generic, TypeVar, Unpack
 
 from gossipod import _event_values, _library, _serf_values, options
 from gossipod._library import Data, Handle, check, ffi, lib
-from gossipod.errors import ConfigError, Error, Stopped
+from gossipod.errors import ConfigError, Error, Stopped, TimedOut
 from gossipod.events import Event
 from gossipod.members import Members
 from gossipod.serf import ClusterKeysFailed
@@ -73,6 +73,12 @@ class Done:
         if self._error is not None:
             raise self._error
         return self
+
+
+def timed_out(timeout: float | None, cancelled: Done | None) -> TimedOut:
+    """The error of an operation that was cancelled at its timeout, with the library's reason."""
+    reason = f": {cancelled._error.detail}" if cancelled and cancelled._error else ""
+    return TimedOut(f"timed out after {timeout} s{reason}")
 
 
 def state_update(batch: StateBatch) -> Callable[[Any, int], None]:

@@ -41,9 +41,9 @@ class Serf(AsyncCore[SerfEvent], SerfCore):
         """Like Node.join. With `replay`, recent user events from before the join are delivered."""
         return (await self._run(_serf_core.join(seeds, replay))).number
 
-    async def leave(self, *, restart: bool = False) -> None:
+    async def leave(self, timeout: float | None = None, *, restart: bool = False) -> None:
         """Like Node.leave. With `restart`, the snapshot keeps its members for the next start."""
-        await self._run(self._choose_leave(restart))
+        await self._leave(self._choose_leave(restart), timeout)
 
     async def force_leave(self, member: str, *, prune: bool = False) -> None:
         """Marks a failed member as left on all members. `prune` also removes it from the lists."""

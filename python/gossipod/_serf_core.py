@@ -3,7 +3,6 @@ functions that prepare the operations that each waits for in its own way.
 """
 
 import json
-import math
 import os
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
@@ -32,8 +31,6 @@ Begin: TypeAlias = Callable[[Any, int], None]  # starts an operation, given the 
 class SerfCore(Core[SerfEvent]):
     """A member with the Serf layer."""
 
-    _leave_timeout = math.inf  # the options broadcast_timeout and leave_propagate_delay bound it
-
     def __init__(
         self,
         name: str,
@@ -55,6 +52,9 @@ class SerfCore(Core[SerfEvent]):
         for option, value in more.items():
             if option in own:
                 options.apply(self._config, option, value, serf=True)
+        # As in the agent: one broadcast_timeout for the leave intent, and one for the leave.
+        self._leave_timeout = (2 * max(options.seconds(more.get("broadcast_timeout", 5)), 1)
+                               + options.seconds(more.get("leave_propagate_delay", 1)))
         error = _library.new_error()
         for key, text in _serf_values.encoded_tags({} if tags is None else tags):
             check(lib.gossipod_config_set_tag(self._config, key, len(key), text, len(text), error),

@@ -65,20 +65,21 @@ class Results:
         self._poller: _Call | None = None
         self._fetched: list[Any] = []  # results that have not been handed over yet
 
-    def run(self, node: Any, tag: int, begin: Callable[[], None], deadline: Deadline) -> Any:
-        """Calls `begin`, and returns the gossipod_done of that tag, or None after the deadline."""
+    def run(self, node: Any, tag: int, begin: Callable[[], None],
+            deadline: Deadline) -> tuple[Any, bool]:
+        """Calls `begin`, and returns the gossipod_done of that tag and whether it came in time. At
+        the deadline it cancels the operation. The result is then that of the cancellation, or None.
+        """
         call = _Call()
         try:
             self._calls[tag] = call
             begin()
-            while call.done is None and not deadline.passed():
-                if self._becomes_poller(call):
-                    if not self._fetched:
-                        wait_readable([lib.gossipod_done_descriptor(node)], deadline)
-                    self._hand_over(node)
-                else:
-                    call.sleep(deadline)
-            return call.done
+            self._wait(node, call, deadline)
+            if call.done is not None:
+                return call.done, True
+            lib.gossipod_cancel(node, tag)
+            self._wait(node, call, Deadline(3 * SLICE))  # enough to replace an interrupted poller
+            return call.done, False
         finally:
             self._calls.pop(tag, None)
             if self._poller is call:
@@ -86,6 +87,15 @@ class Results:
             if self._poller is None:
                 for successor in list(self._calls.values())[:1]:
                     successor.wake()
+
+    def _wait(self, node: Any, call: _Call, deadline: Deadline) -> None:
+        while call.done is None and not deadline.passed():
+            if self._becomes_poller(call):
+                if not self._fetched:
+                    wait_readable([lib.gossipod_done_descriptor(node)], deadline)
+                self._hand_over(node)
+            else:
+                call.sleep(deadline)
 
     def _becomes_poller(self, call: _Call) -> bool:
         """Replaces a poller that is on this thread or overdue: a signal has interrupted it."""

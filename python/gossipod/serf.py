@@ -84,7 +84,7 @@ class Query:
     name: str
     payload: bytes
     sender: str  # a member's name
-    timeout: float  # seconds to respond, from the query's arrival
+    timeout: float  # seconds left to respond when it was read; expired queries are skipped
     ltime: int
     id: int
 

@@ -132,6 +132,29 @@ TEST_F(CSerf, AsynchronousQueryLosesNoReplyToCancellation) {
   EXPECT_EQ(gossipod_done_reply(end.get()), nullptr);
 }
 
+TEST_F(CSerf, ExpiredQueriesAreSkippedAndTheTimeoutIsWhatIsLeft) {
+  const auto ask = [&](const char* name, std::int64_t timeout) {
+    gossipod_query_options options{};
+    options.struct_size = sizeof options;
+    options.timeout = timeout;
+    gossipod_query* query = nullptr;
+    EXPECT_EQ(gossipod_send_query(anna, name, whole, "", 0, &options, &query, &error), 0);
+    return Own<gossipod_query>{query};
+  };
+  // Anna's own copies are queued before each call returns.
+  const std::int64_t brief = GOSSIPOD_SECONDS(1) / 20;
+  ask("expired", brief);
+  const auto lasting = ask("lasting", patience);
+  const auto clock = ask("clock", 2 * brief);
+  gossipod_begin_query_next(anna, clock.get(), 1);
+  done_of(anna);
+
+  const auto event = serf_event_of(anna, GOSSIPOD_SERF_EVENT_QUERY);
+  EXPECT_EQ(text(event->name), "lasting");
+  EXPECT_GT(event->timeout, 0);
+  EXPECT_LT(event->timeout, patience - brief);
+}
+
 TEST_F(CSerf, KeyReportsDescribeSuccessAndFailure) {
   const gossipod_key old = key_filled_with(1), fresh = key_filled_with(2);
   gossipod_key_report* report = nullptr;
