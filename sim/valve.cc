@@ -20,8 +20,13 @@ void Valve::release(TimePoint now) {
 // --- From the sink
 
 std::size_t Valve::send(std::span<const TxDatagram> batch) {
-  if (!shut_) return link_->send(batch);
+  if (!shut_ && datagram_limit_ == SIZE_MAX) return link_->send(batch);
   for (const TxDatagram& datagram : batch) {
+    if (datagram.bytes.size() > datagram_limit_) continue;
+    if (!shut_) {
+      link_->send({&datagram, 1});
+      continue;
+    }
     std::vector<std::uint8_t> bytes{datagram.bytes.begin(), datagram.bytes.end()};
     sent_.emplace_back([this, to = datagram.to.endpoint, bytes = std::move(bytes)] {
       const TxDatagram again{{to, {}}, bytes};
@@ -66,6 +71,8 @@ void Valve::enqueue(StreamId stream, std::function<void(TimePoint)> deliver) {
 }
 
 void Valve::on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept {
+  const auto is_long = [&](const RxDatagram& one) { return one.bytes.size() > datagram_limit_; };
+  batch = batch.first(batch.size() - std::ranges::remove_if(batch, is_long).size());
   if (!shut_) return sink_.on_packets(now, batch);
   for (const RxDatagram& datagram : batch) {
     std::vector<std::uint8_t> bytes{datagram.bytes.begin(), datagram.bytes.end()};

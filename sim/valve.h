@@ -7,6 +7,7 @@
 
 #include <gossipod/link.h>
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <span>
@@ -31,6 +32,8 @@ class Valve final : public Sink, public Link {
   }
   // Delivers all queued traffic in order. Call Loop::reschedule afterwards.
   void release(TimePoint now);
+  // Drops longer datagrams in both directions.
+  void limit_datagrams(std::size_t bytes) { datagram_limit_ = bytes; }
 
   // --- Link
   [[nodiscard]] Endpoint local() const override { return link_->local(); }
@@ -76,6 +79,7 @@ class Valve final : public Sink, public Link {
 
   Sink& sink_;
   std::unique_ptr<Link> link_;
+  std::size_t datagram_limit_ = SIZE_MAX;
   bool shut_ = false;
   bool frozen_ = false;
   std::function<bool()> is_stuck_;

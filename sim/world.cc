@@ -170,6 +170,17 @@ Result<Stamp> World::update_state(std::size_t member, const StateBatch& batch) {
   return stamp;
 }
 
+swim::OperationId World::sync_state(std::size_t member) {
+  outcomes_.emplace_back();
+  machine(member).sync_state(now(), outcomes_.size());
+  touch(member);
+  return outcomes_.size();
+}
+
+std::optional<Result<void>> World::outcome(swim::OperationId operation) const {
+  return outcomes_[operation - 1];
+}
+
 void World::kill(std::size_t member) {
   GOSSIPOD_ASSERT(runs(member));
   loop_.kill(address_of(member));
@@ -222,6 +233,10 @@ void World::mute(std::size_t member) {
   for (std::size_t other = 0; other < members_.size(); ++other) {
     if (other != member) loop_.cut_datagrams(address_of(member), address_of(other));
   }
+}
+
+void World::limit_datagrams(std::size_t member, std::size_t bytes) {
+  members_[member].node->valve->limit_datagrams(bytes);
 }
 
 void World::split(std::size_t first_of_second_half) {
@@ -323,6 +338,9 @@ void World::listen(std::size_t index, TimePoint now) {
     }
     if (event->kind == swim::Event::Kind::missed)
       missed_.push_back({index, event->from, event->missed});
+    if (event->kind == swim::Event::Kind::done && event->operation <= outcomes_.size()) {
+      outcomes_[event->operation - 1] = event->error ? Result<void>{*event->error} : Result<void>{};
+    }
     if (!event->who) continue;
     Heard& heard = heard_.emplace_back();
     heard.at = now;

@@ -86,6 +86,8 @@ class World {
   void move(std::size_t member, const Endpoint& to);
   bool broadcast(std::size_t member, std::string_view data);  // false if it is refused
   Result<Stamp> update_state(std::size_t member, const StateBatch& batch);
+  // Returns the operation, for outcome().
+  swim::OperationId sync_state(std::size_t member);
   void kill(std::size_t member);  // gone, without a word
   // Power loss: its connections stay half-open, and its address is silent until the host boots or
   // a member starts there.
@@ -103,6 +105,8 @@ class World {
   void cut(std::size_t from, std::size_t to);  // one direction only
   void deafen(std::size_t member);             // hears no datagrams; streams pass
   void mute(std::size_t member);               // nobody hears its datagrams; streams pass
+  // Longer datagrams from and to this process are dropped.
+  void limit_datagrams(std::size_t member, std::size_t bytes);
   // A datagram of the script's own making, from that member's socket.
   void say(std::size_t member, std::size_t to, Bytes datagram);
   void split(std::size_t first_of_second_half);  // the members from that one on, by themselves
@@ -130,6 +134,8 @@ class World {
   void forget_heard() { heard_.clear(); }
   [[nodiscard]] const std::vector<Received>& received() const { return received_; }
   [[nodiscard]] const std::vector<Missed>& missed() const { return missed_; }
+  // Nothing while the operation is in progress.
+  [[nodiscard]] std::optional<Result<void>> outcome(swim::OperationId operation) const;
   void forget_received() { received_.clear(); }
   [[nodiscard]] std::size_t count(swim::Event::Kind kind) const;
   // Deaths told of members that were running, and not stalled, when they were told.
@@ -172,6 +178,7 @@ class World {
   std::vector<Heard> heard_;
   std::vector<Received> received_;
   std::vector<Missed> missed_;
+  std::vector<std::optional<Result<void>>> outcomes_;  // by operation, from 1
   std::uint64_t false_positives_ = 0;
 };
 

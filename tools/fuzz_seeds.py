@@ -238,6 +238,8 @@ def state_steps():
     yield from (step + wait for step in steps.values())
     yield older + steps["delta"] + b"\2\1\2\0" + wait + b"\4\0"
     yield older + steps["notice"] + steps["response"] + b"\1\xff\5\0\4\1\0" + wait
+    yield b"\1\1" + steps["request for an update"] + wait
+    yield steps["snapshot"] + b"\5\0" + steps["members without state"] + wait
 
 
 def seeds():

@@ -73,7 +73,7 @@ int check_replication(const Options& options) {
   std::atomic<std::size_t> next = 0;
   std::mutex mutex;  // protects the output and the three variables below
   ReplicationOutcome total;
-  std::vector<std::pair<Duration, std::uint64_t>> times;  // with their seeds
+  std::vector<std::pair<int, std::uint64_t>> times;  // with their seeds
   std::size_t failed = 0;
   run_on_threads(options.threads, [&] {
     for (std::size_t i = next++; i < seeds.size(); i = next++) {
@@ -82,7 +82,7 @@ int check_replication(const Options& options) {
       const std::lock_guard lock{mutex};
       total.reads += outcome.reads;
       total.converged += outcome.converged;
-      times.emplace_back(outcome.convergence, seeds[i]);
+      times.emplace_back(static_cast<int>(100 * outcome.time_used), seeds[i]);
       if (outcome.violations.empty() || ++failed > options.shown) continue;
       print(describe(schedule));
       for (const Violation& violation : outcome.violations) print(violation.text() + "\n\n");
@@ -94,8 +94,9 @@ int check_replication(const Options& options) {
         " schedules violate a guarantee of replicated state; " + std::to_string(total.reads) +
         " reads were checked; " + std::to_string(total.converged) +
         " copies converged, in 99 % of the schedules within " +
-        seconds_text(times[times.size() * 99 / 100].first) + " and in all within " +
-        seconds_text(times.back().first) + " (seed " + std::to_string(times.back().second) + ")\n");
+        std::to_string(times[times.size() * 99 / 100].first) +
+        " % of the allowed time and in all within " + std::to_string(times.back().first) +
+        " % (seed " + std::to_string(times.back().second) + ")\n");
   return failed == 0 ? 0 : 1;
 }
 

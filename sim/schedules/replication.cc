@@ -4,7 +4,6 @@
 #include <array>
 #include <chrono>
 #include <random>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -115,56 +114,101 @@ class ReplicationRun {
     return seen == MemberState::alive || seen == MemberState::suspect;
   }
 
-  // The members with the feature that can get the owner's map by TCP, directly or from each other.
-  [[nodiscard]] Members readers_of(std::size_t owner) const {
+  [[nodiscard]] bool is_linked(std::size_t one, std::size_t other) const {
     const Epoch& epoch = truth_.epochs().back();
-    const Members candidates = epoch.running & capable_;
-    Members reached = only(owner);
-    for (Members before = 0; before != reached;) {
-      before = reached;
-      for (const std::size_t reader : list_of(candidates & ~before)) {
-        // That a member has lost the feature is noticed by a probe, and confirmed by TCP.
-        const Members sources = before & epoch.tcp[reader] & (capable_ | epoch.udp[reader]);
-        const auto is_source = [&](std::size_t source) {
-          return has(epoch.tcp[source], reader) && is_member(reader, source) &&
-                 is_member(source, reader);
-        };
-        if (is_member(reader, owner) && std::ranges::any_of(list_of(sources), is_source)) {
-          reached |= only(reader);
-        }
-      }
-    }
-    return reached & capable_;
+    return has(epoch.tcp[one], other) && has(epoch.tcp[other], one) && is_member(one, other) &&
+           is_member(other, one);
   }
 
-  // Permanent faults can make members die and return for ever, so a pair counts once it has been
-  // current, and is excused once it has been disconnected.
+  // Since when the condition has held at each observation, or `forever`.
+  static void observe(Duration& since, bool holds, Duration now) {
+    since = holds ? std::min(since, now) : forever;
+  }
+
+  void observe_members(Duration now) {
+    const std::vector<std::size_t> running = list_of(truth_.epochs().back().running);
+    for (const std::size_t one : running) {
+      for (const std::size_t other : running) {
+        observe(lists_since_[one][other], is_member(one, other), now);
+        observe(linked_since_[one][other], is_linked(one, other), now);
+      }
+    }
+    // Gaps between two observations.
+    for (const Heard& heard : world_.heard()) {
+      if (heard.kind != swim::Event::Kind::join) continue;
+      const std::size_t other = std::stoul(heard.about.substr(1));
+      for (Duration* since : {&lists_since_[heard.by][other], &linked_since_[heard.by][other],
+                              &linked_since_[other][heard.by]}) {
+        *since = std::max(*since, now);
+      }
+    }
+    world_.forget_heard();
+  }
+
+  // The time that guarantee 5 allows for one link.
+  [[nodiscard]] Duration link_time() const {
+    const Epoch& epoch = truth_.epochs().back();
+    const bool blocked = std::ranges::any_of(list_of(epoch.running), [&](std::size_t member) {
+      return (epoch.tcp[member] | only(member)) != epoch.running;
+    });
+    const auto intervals = static_cast<Duration::rep>(30 + (blocked ? 2 * schedule_.size() : 0));
+    const Fault* const loss = schedule_.find(Family::loss);
+    const Duration::rep factor = loss != nullptr && loss->is_active(epoch.begin) ? 4 : 1;
+    return truth_.bounds().with_stalls(factor * intervals * truth_.bounds().interval);
+  }
+
+  // By member: when it must have the owner's newest map if the current links last, or `forever`.
+  [[nodiscard]] std::vector<Duration> deadlines_for(std::size_t owner, Duration per_link) const {
+    const std::vector<std::size_t> readers = list_of(truth_.epochs().back().running & capable_);
+    std::vector<Duration> deadlines(schedule_.size(), forever);
+    deadlines[owner] = {};
+    for (std::vector<std::size_t> sources{owner}; !sources.empty();) {
+      const std::size_t source = sources.back();
+      sources.pop_back();
+      for (const std::size_t reader : readers) {
+        const Duration from = std::max(
+            {deadlines[source], linked_since_[reader][source], lists_since_[reader][owner]});
+        if (from + per_link >= deadlines[reader]) continue;
+        deadlines[reader] = from + per_link;
+        sources.push_back(reader);
+      }
+    }
+    return deadlines;
+  }
+
+  // Permanent faults can make members die and return for ever, and then their time starts anew.
   void await_convergence() {
     const Duration begin = injector_.now();
-    const Duration interval = truth_.bounds().interval;
-    std::set<std::pair<std::size_t, std::size_t>> behind;  // owner and reader
-    for (const std::size_t owner : list_of(truth_.epochs().back().running)) {
-      for (const std::size_t reader : list_of(capable_)) behind.emplace(owner, reader);
-    }
-    injector_.run_until(begin + 5 * interval);  // for the joins after restarts
-    while (!behind.empty() && injector_.now() - begin < std::chrono::minutes{5} + 200 * interval) {
-      std::vector<Members> readers(schedule_.size());
-      for (const auto& [owner, reader] : behind) {
-        if (readers[owner] == 0) readers[owner] = readers_of(owner);
+    const Duration per_link = link_time();
+    const Members running = truth_.epochs().back().running;
+    const Duration observed_max = per_link * static_cast<Duration::rep>(schedule_.size() + 1);
+    for (bool waits = true; waits && injector_.now() - begin < observed_max;) {
+      const Duration now = injector_.now();
+      observe_members(now);
+      waits = false;
+      outcome_.converged = 0;
+      for (const std::size_t owner : list_of(running)) {
+        const std::vector<Duration> deadlines = deadlines_for(owner, per_link);
+        for (const std::size_t reader : list_of(running & capable_)) {
+          const Duration deadline = deadlines[reader];
+          if (reader == owner || checker_.is_current(reader, owner)) {
+            ++outcome_.converged;
+            continue;
+          }
+          if (now >= deadline) {
+            return add(Check::state_diverged, World::name_of(reader) + " lacks the newest map of " +
+                                                  World::name_of(owner) + " after " +
+                                                  seconds_text(now - begin));
+          }
+          // Members that are not linked yet get some time to find each other.
+          waits = waits || deadline != forever || now - begin < per_link;
+          if (deadline == forever) continue;
+          const double used = 1 - std::chrono::duration<double>{deadline - now} / per_link;
+          outcome_.time_used = std::max(outcome_.time_used, used);
+        }
       }
-      std::erase_if(behind, [&](const auto& pair) {
-        if (!has(readers[pair.first], pair.second)) return true;
-        const bool current = checker_.is_current(pair.second, pair.first);
-        outcome_.converged += current ? 1 : 0;
-        return current;
-      });
-      outcome_.convergence = injector_.now() - begin;
-      injector_.run_until(injector_.now() + interval);
+      injector_.run_until(now + truth_.bounds().interval);
     }
-    if (behind.empty()) return;
-    add(Check::state_diverged, World::name_of(behind.begin()->second) +
-                                   " lacks the newest map of " +
-                                   World::name_of(behind.begin()->first));
   }
 
   const Schedule& schedule_;
@@ -172,6 +216,9 @@ class ReplicationRun {
   std::mt19937_64 rng_;
   Members capable_;                    // their next or current process has replicated state
   std::vector<Duration> clock_steps_;  // by member
+  using ByPair = std::vector<std::vector<Duration>>;
+  ByPair lists_since_ = ByPair(schedule_.size(), std::vector(schedule_.size(), forever));
+  ByPair linked_since_ = lists_since_;
   StateChecker checker_;
   World world_;
   Injector injector_;

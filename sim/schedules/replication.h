@@ -14,8 +14,8 @@ namespace gossipod::sim::schedules {
 struct ReplicationOutcome {
   std::vector<Violation> violations;
   std::uint64_t reads = 0;      // maps that were checked against their owner's history
-  std::uint64_t converged = 0;  // pairs of reader and owner that had to converge, and did
-  Duration convergence{};       // from the last write or change of the network, for all of them
+  std::uint64_t converged = 0;  // pairs of reader and owner with the same map at the end
+  double time_used = 0;         // the largest share of guarantee 5's time that a last link took
 };
 
 [[nodiscard]] ReplicationOutcome run_with_state(const Schedule& schedule);

@@ -112,6 +112,7 @@ void encode(Writer& out, const UpdateAck& ack) {
   write_sender(out.byte(update_ack), ack.reader);
   write_stamp(out, ack.stamp);
   out.unsigned_integer(ack.time_ms).byte(ack.lacks_map ? 1 : 0);
+  if (ack.stamp == Stamp{}) write_stamp(out, ack.held);
 }
 
 void encode(Writer& out, const PullRequest& request) {
@@ -127,6 +128,9 @@ void encode(Writer& out, const PullResponse& response) {
   out.byte(static_cast<std::uint8_t>(response.status)).unsigned_integer(response.covered);
   out.unsigned_integer(response.records.size());
   for (const StateRecord& record : response.records) encode(out, record);
+  if (response.stateless.empty()) return;
+  out.unsigned_integer(response.stateless.size());
+  for (const std::uint32_t index : response.stateless) out.unsigned_integer(index);
 }
 
 std::optional<StateFrame> decode_state_frame(Bytes bytes) {
@@ -135,7 +139,9 @@ std::optional<StateFrame> decode_state_frame(Bytes bytes) {
     const StateSender reader = read_sender(in);
     const Stamp stamp = read_stamp(in);
     const auto time_ms = static_cast<std::uint16_t>(in.unsigned_integer(UINT16_MAX));
-    return if_valid<StateFrame>(in, UpdateAck{reader, stamp, time_ms, in.unsigned_integer(1) == 1});
+    UpdateAck ack{reader, stamp, time_ms, in.unsigned_integer(1) == 1};
+    if (stamp == Stamp{} && in.consumed() < bytes.size()) ack.held = read_stamp(in);
+    return if_valid<StateFrame>(in, ack);
   }
   UpdateFrame frame{.endpoint = read_endpoint(in)};
   frame.record = read_record(in);
@@ -164,6 +170,12 @@ std::optional<PullResponse> decode_pull_response(Bytes bytes) {
   response.covered = static_cast<std::uint32_t>(in.unsigned_integer(pull_entries_max));
   const std::uint64_t count = in.unsigned_integer(response.covered);
   while (in.ok() && response.records.size() < count) response.records.push_back(read_record(in));
+  const bool has_more = in.ok() && in.consumed() < bytes.size();
+  const std::uint64_t stateless = has_more ? in.unsigned_integer(response.covered) : 0;
+  while (in.ok() && response.stateless.size() < stateless) {
+    response.stateless.push_back(
+        static_cast<std::uint32_t>(in.unsigned_integer(response.covered - 1)));
+  }
   return if_valid(in, std::move(response));
 }
 

@@ -54,12 +54,14 @@ struct UpdateFrame {
   std::uint16_t time_ms = 0;  // the owner's clock, which the ack repeats
 };
 
-// The reader's response: the highest stamp that it has heard of for that owner.
+// The reader's response: the highest stamp that it has heard of for that owner. Without a stamp, it
+// asks for an update, because its pull does not get through.
 struct UpdateAck {
   StateSender reader{};
   Stamp stamp{};
   std::uint16_t time_ms = 0;
   bool lacks_map = false;  // it does not hold the map at that stamp, and wants it
+  Stamp held{};            // only without a stamp: that of its map, if it has one
 };
 
 using StateFrame = std::variant<UpdateFrame, UpdateAck>;
@@ -86,6 +88,7 @@ struct PullResponse {
   Status status = Status::same_digest;
   std::uint32_t covered = 0;  // the number of leading entries of the request that were considered
   std::vector<StateRecord> records{};
+  std::vector<std::uint32_t> stateless{};  // indexes of entries whose members run without state
 };
 
 void encode(Writer& out, const StateRecord& record);

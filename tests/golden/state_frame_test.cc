@@ -52,7 +52,9 @@ TEST(StateFrame, EncodersWriteTheGoldenBytes) {
       state_octets(PullRequest{reader, 0xabcd, {{"a", {0x1234, 5}, PullEntry::Holds::map}, {"c"}}}),
       state_octets(PullResponse{PullResponse::Status::other_digest,
                                 2,
-                                {delta, {Kind::notice, "c", {9, closed_version}}}})};
+                                {delta, {Kind::notice, "c", {9, closed_version}}}}),
+      state_octets(UpdateAck{.reader = reader, .lacks_map = true, .held = {0x1234, 5}}),
+      state_octets(PullResponse{PullResponse::Status::other_digest, 3, {}, {0, 2}})};
   const golden::Json cases = golden::load("state.json")["cases"];
   ASSERT_EQ(cases.size(), written.size());
   for (std::size_t i = 0; i < written.size(); ++i) {
@@ -66,7 +68,9 @@ TEST(StateFrame, DecodersReadTheGoldenBytesAndRejectEveryTruncation) {
     const Octets bytes = golden::octets(one);
     EXPECT_EQ(state_round_trip(one["kind"], bytes), bytes) << one["name"];
     for (std::size_t size = 0; size < bytes.size(); ++size) {
-      EXPECT_TRUE(state_round_trip(one["kind"], Bytes{bytes}.first(size)).empty())
+      // Older releases end the message before the optional values.
+      const bool is_complete = size + one.value("optional_bytes", 0U) == bytes.size();
+      EXPECT_NE(state_round_trip(one["kind"], Bytes{bytes}.first(size)).empty(), is_complete)
           << one["name"] << " cut at " << size;
     }
   }

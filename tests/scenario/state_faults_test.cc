@@ -144,6 +144,24 @@ TEST_F(StateFaults, WithoutTcpAMapArrivesAsSoonAsItFitsIntoAPacket) {
   EXPECT_EQ(total(Counter::state_updates_sent), updates + 1);
 }
 
+TEST_F(StateFaults, WithoutTcpASmallMapReachesARestartedReaderAndOutlastsAnOutage) {
+  start({.members = 2, .configure = [](std::size_t, Config& config) {
+           config.probing_interval = config.indirect_ack_timeout = 20s;
+         }});
+  set(0, "key", "1");
+  ASSERT_TRUE(converges_within(1s));
+  world->restart(1);
+  world->loop().reject_streams(world->address_of(1), world->address_of(0));
+  world->join(0, 1);
+  EXPECT_TRUE(converges_within(1s));
+
+  world->deafen(1);
+  set(0, "key", "2");
+  world->run_for(5s);
+  world->loop().heal(world->address_of(0), world->address_of(1));
+  EXPECT_TRUE(converges_within(20s));
+}
+
 TEST_F(StateFaults, TwoGroupsWithoutUdpBetweenThemExchangeMapsOverTcp) {
   for (const bool from_the_start : {false, true}) {
     SCOPED_TRACE(from_the_start);
@@ -197,6 +215,50 @@ TEST_F(StateFaults, TwoMembersFindEachOtherAmongManyWithoutTheFeature) {
   world->start_all_joined();
   fill(49, 100);
   EXPECT_TRUE(world->until([&] { return get(99, 49, "key/1") && read(49, 99); }, 2s));
+}
+
+TEST_F(StateFaults, TwoMembersWithoutUdpBetweenThemFindEachOtherAmongManyWithoutTheFeature) {
+  create({.members = 100, .configure = [](std::size_t member, Config& config) {
+            config.state = member % 50 == 49;
+          }});
+  world->loop().cut_datagrams(world->address_of(49), world->address_of(99));
+  world->loop().cut_datagrams(world->address_of(99), world->address_of(49));
+  world->start_all_joined();
+  EXPECT_TRUE(world->until([&] { return read(99, 49) && read(49, 99); }, 5s));
+}
+
+TEST_F(StateFaults, ALargeChangeCrossesAChainOfTcpLinks) {
+  constexpr std::size_t members = 12;
+  start({.members = members});
+  for (std::size_t one = 0; one < members; ++one) {
+    for (std::size_t other = 0; other < members; ++other) {
+      if (one == other + 1 || other == one + 1 || one == other) continue;
+      world->loop().cut_streams(world->address_of(one), world->address_of(other));
+    }
+  }
+  for (int round = 0; round < 3; ++round) {
+    set(0, "large", noise(5000));
+    for (std::size_t reader = 1; reader < members; ++reader) {
+      ASSERT_TRUE(world->until([&] { return checker.is_current(reader, 0); }, 30s + members * 2s))
+          << reader;
+    }
+  }
+}
+
+TEST_F(StateFaults, DifferentMemberListsDoNotDelayARepair) {
+  // Member 2 never admits member 3, so its digest always differs. It gets no datagrams either.
+  create({.members = 4, .configure = [](std::size_t member, Config& config) {
+            if (member == 2) config.members_max = 3;
+          }});
+  world->start_all_joined();
+  world->deafen(2);
+  world->run_for(2min);
+  ASSERT_EQ(world->sees(2, 3), std::nullopt);
+  for (int round = 0; round < 10; ++round) {
+    set(0, "key", std::to_string(round));
+    EXPECT_TRUE(world->until([&] { return checker.is_current(2, 0); }, 8s)) << round;
+    world->run_for(67s);
+  }
 }
 
 TEST_F(StateFaults, ARestartReplacesTheMapWhateverTheClockSays) {

@@ -194,6 +194,7 @@ bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack)
   Probe* const found = find_valid(arrival.at, ack.sequence);
   if (found == nullptr) return false;
   found->has_multicast = ack.multicast != 0;
+  found->has_state = ack.state_match != 0;
   const Probe probe = take(*found);
   context_.isolation.on_answer(now, arrival.from);
   probe.owner->on_ack(now, probe, std::max(arrival.at, probe.started), ack.payload);

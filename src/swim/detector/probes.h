@@ -77,6 +77,7 @@ struct Probe {
   bool stream_acked = false;   // with awaits_datagram
   bool refused = false;        // the TCP connection was refused
   bool has_multicast = false;  // according to its ack
+  bool has_state = false;      // likewise
   bool bond_open = false;      // a helper was refused, but its bond to the target is open
 
   [[nodiscard]] std::size_t nacks() const {

@@ -10,9 +10,13 @@
 namespace gossipod::swim {
 namespace {
 
-constexpr Duration update_round_gap = std::chrono::milliseconds{5};
 constexpr std::uint8_t greeting_tries = 3;
-constexpr std::uint8_t update_tries = 6;  // anti-entropy repairs the rest
+constexpr std::uint8_t update_timeouts_max = 5;  // then the reader must show that it is reachable
+constexpr std::uint8_t update_window = 6;  // random loss rarely leaves so many in a row unanswered
+// Updates that are closer together count as one, or frequent writes would fill the window often.
+constexpr Duration update_window_gap = std::chrono::milliseconds{5};
+// After this silence, every second transmission is short, because the path may drop long datagrams.
+constexpr Duration short_update_delay = std::chrono::milliseconds{150};
 constexpr std::uint64_t notice_cost = 5;  // in packets, because it causes a TCP connection
 constexpr std::size_t state_nack_overhead = 13;
 
@@ -25,24 +29,47 @@ std::uint16_t update_time(TimePoint now) {
 void Publisher::greet(MemberIndex member) {
   readers_.resize(replicas_.slots());
   Reader& reader = readers_[member.value()];
-  reader = {.owed_ack = reader.owed_ack};
+  reader = {.owed_request = reader.owed_request, .owed_ack = reader.owed_ack};
+  greets_ = true;
+}
+
+void Publisher::resume(MemberIndex member) {
+  Reader& reader = readers_[member.value()];
+  if (!std::exchange(reader.given_up, false)) return;
+  reader.timeouts = std::min<std::uint8_t>(reader.timeouts, update_timeouts_max - 1);
   greets_ = true;
 }
 
 void Publisher::on_ack(TimePoint now, MemberIndex member, const wire::UpdateAck& ack) {
+  if (ack.stamp == Stamp{}) return on_request(now, member, ack.held);
   if (ack.stamp > replicas_.own().stamp) return;
   Reader& reader = readers_[member.value()];
-  reader.acked = std::max(reader.acked, ack.stamp);
-  if (reader.tries == 0 || ack.stamp < reader.sent) return;
+  if (ack.stamp <= reader.acked) return;
+  reader.acked = ack.stamp;
   const auto elapsed = static_cast<std::uint16_t>(update_time(now) - ack.time_ms);
   reader.pace.add_sample(now, std::chrono::milliseconds{elapsed}, context_.config.ack_timeout / 2);
-  reader.tries = 0;
+  reader.unanswered = reader.timeouts = 0;
+  reader.given_up = false;
+  reader.paused_until = now + reader.pace.pause();
+  reader.retry_at = std::min(reader.retry_at, now + ack_timeout(reader));
   // It lacks the delta's base. A small map is sent whole, which works even if TCP is blocked.
-  if (ack.lacks_map && reader.sent_delta && replicas_.own().bytes() < context_.packet_room) {
+  if (ack.lacks_map && ack.stamp >= reader.sent && reader.sent_delta &&
+      replicas_.own().bytes() < context_.packet_room) {
     reader.acked = {};
+    reader.retry_at = now;
   }
-  reader.next_at = now + reader.pace.pause();
-  if (is_behind(member)) next_at_ = std::min(next_at_, reader.next_at);
+  if (is_behind(member)) next_at_ = std::min(next_at_, due_at(member));
+}
+
+void Publisher::on_request(TimePoint now, MemberIndex member, Stamp held) {
+  if (!replicas_.own().live || held >= replicas_.own().stamp) return;
+  build_update(held, context_.packet_room);
+  if (update_.frame.record.kind == wire::StateRecord::Kind::notice) return;
+  Reader& reader = readers_[member.value()];
+  reader.acked = held;
+  reader.retry_at = now;
+  reader.unanswered = reader.timeouts = 0;
+  next_at_ = std::min(next_at_, due_at(member));
 }
 
 void Publisher::owe_ack(MemberIndex member, std::uint16_t time_ms) {
@@ -50,6 +77,10 @@ void Publisher::owe_ack(MemberIndex member, std::uint16_t time_ms) {
   if (owed) return;
   owed = time_ms;
   acks_.push(member);
+}
+
+void Publisher::request_update(MemberIndex member) {
+  if (!std::exchange(readers_[member.value()].owed_request, true)) acks_.push(member);
 }
 
 // --- Rounds
@@ -60,7 +91,7 @@ void Publisher::settle(TimePoint now) {
   if (!round_.empty() || !replicas_.own().live) return;
   const bool has_news = greets_ || published_ != replicas_.own().stamp;
   const TimePoint due =
-      std::max({has_news ? now : next_at_, last_round_ + update_round_gap, budget_.allows_from()});
+      std::max({has_news ? now : next_at_, rounds_.allows_from(), budget_.allows_from()});
   if (due > now) {
     round_at_ = due;
     return;
@@ -78,6 +109,18 @@ bool Publisher::is_behind(MemberIndex member) const {
          readers_[member.value()].acked < replicas_.own().stamp;
 }
 
+// True if the member gets the newest stamp without waiting for an ack or a timeout.
+bool Publisher::sends_ahead(MemberIndex member) const {
+  const Reader& reader = readers_[member.value()];
+  const bool keeps_up = replicas_.is_capable_peer(member) && reader.pace.pause() == Duration{0};
+  return reader.sent < replicas_.own().stamp && reader.unanswered < (keeps_up ? update_window : 1);
+}
+
+TimePoint Publisher::due_at(MemberIndex member) const {
+  const Reader& reader = readers_[member.value()];
+  return sends_ahead(member) ? reader.paused_until : std::max(reader.paused_until, reader.retry_at);
+}
+
 void Publisher::start_round(TimePoint now) {
   published_ = replicas_.own().stamp;
   greets_ = false;
@@ -87,24 +130,24 @@ void Publisher::start_round(TimePoint now) {
     const MemberIndex member{slot};
     if (!is_behind(member)) continue;
     Reader& reader = readers_[slot];
-    Replica::Support& support = replicas_[member].support;
-    const bool capable = support == Replica::Support::yes;
-    if (reader.next_at > now) {
-      next_at_ = std::min(next_at_, reader.next_at);
-    } else if (capable ? reader.tries < update_tries || reader.sent < published_
-                       : reader.tries < greeting_tries) {
+    reader.given_up = replicas_.is_capable_peer(member)
+                          ? reader.timeouts >= update_timeouts_max && reader.sent == published_
+                          : reader.unanswered >= greeting_tries;
+    if (reader.given_up) continue;
+    if (const TimePoint due = due_at(member); due > now) {
+      next_at_ = std::min(next_at_, due);
+    } else {
       round_.push(member);
-    } else if (!capable) {
-      support = Replica::Support::silent;
     }
   }
-  if (!round_.empty()) last_round_ = now;
+  if (!round_.empty()) rounds_.spend(now, 1);
 }
 
 Duration Publisher::ack_timeout(const Reader& reader) const {
   const Duration least = std::chrono::milliseconds{25};
-  const Duration measured =
-      3 * std::max({probes_.round_trip(), context_.lateness, reader.pace.round_trip()});
+  // The probes' estimate includes their repetitions, so loss inflates it.
+  const Duration round_trip = reader.pace.round_trip().value_or(probes_.round_trip());
+  const Duration measured = 3 * std::max(round_trip, context_.lateness);
   return std::max(least, std::min(measured, 2 * context_.config.ack_timeout));
 }
 
@@ -112,12 +155,7 @@ Duration Publisher::ack_timeout(const Reader& reader) const {
 
 std::optional<Transmit> Publisher::poll(TimePoint now, MutableBytes out) {
   while (const auto member = acks_.pop()) {
-    const auto time_ms = std::exchange(readers_[member->value()].owed_ack, std::nullopt);
-    const Replica& replica = replicas_[*member];
-    if (!replica.live) continue;
-    const wire::UpdateAck ack{replicas_.sender(), replica.announced, time_ms.value_or(0),
-                              replica.is_wanted()};
-    if (auto transmit = write(now, *member, wire::state_bytes_of(ack), out)) return transmit;
+    if (auto transmit = write_ack(now, *member, out)) return transmit;
   }
   if (round_.empty()) pacer_.on_idle();
   while (!round_.empty() && pacer_.allows(now)) {
@@ -132,22 +170,44 @@ std::optional<Transmit> Publisher::poll(TimePoint now, MutableBytes out) {
   return std::nullopt;
 }
 
+std::optional<Transmit> Publisher::write_ack(TimePoint now, MemberIndex member, MutableBytes out) {
+  Reader& reader = readers_[member.value()];
+  const Replica& replica = replicas_[member];
+  wire::UpdateAck ack{.reader = replicas_.sender(), .lacks_map = replica.is_wanted()};
+  if (const auto time_ms = std::exchange(reader.owed_ack, std::nullopt)) {
+    ack.stamp = replica.announced;
+    ack.time_ms = *time_ms;
+  } else {
+    reader.owed_request = false;
+    if (replica.map) ack.held = replica.stamp;
+  }
+  return replica.live ? write(now, member, wire::state_bytes_of(ack), out) : std::nullopt;
+}
+
 std::optional<Transmit> Publisher::write_update(TimePoint now, MemberIndex member,
                                                 MutableBytes out) {
   Reader& reader = readers_[member.value()];
   const Stamp stamp = replicas_.own().stamp;
-  if (update_.frame.record.stamp != stamp || update_.base != reader.acked) {
-    build_update(reader.acked, std::min(out.size(), context_.packet_room));
+  const Duration timeout = ack_timeout(reader);
+  if (reader.unanswered == 0) reader.silent_since = now;
+  if (!sends_ahead(member) && reader.timeouts < update_timeouts_max) ++reader.timeouts;
+  const bool counts = now - reader.silent_since >= reader.unanswered * update_window_gap;
+  if (counts && reader.unanswered < update_window) ++reader.unanswered;
+  reader.sent_short =
+      !reader.sent_short && now - reader.silent_since >= std::max(short_update_delay, timeout);
+  std::size_t room = context_.packet_room;
+  if (reader.sent_short) {
+    room -= std::min(room, context_.config.packet_bytes - limits::packet_bytes_min);
   }
+  build_update(reader.acked, std::min(out.size(), room));
   context_.reporter.count(reader.sent == stamp ? Counter::state_updates_retransmitted
                                                : Counter::state_updates_sent);
   const bool is_notice = update_.frame.record.kind == wire::StateRecord::Kind::notice;
   budget_.spend(now, is_notice && reader.acked != Stamp{} ? notice_cost : 1);
   reader.sent = stamp;
   reader.sent_delta = update_.frame.record.kind == wire::StateRecord::Kind::delta;
-  reader.next_at = now + ack_timeout(reader) * (1 << reader.tries);
-  if (reader.tries < update_tries) ++reader.tries;
-  next_at_ = std::min(next_at_, reader.next_at);
+  reader.retry_at = now + timeout * (1 << reader.timeouts);
+  next_at_ = std::min(next_at_, reader.retry_at);
   const wire::StateSender self = replicas_.sender();
   update_.frame.endpoint = self.endpoint;
   update_.frame.record.owner = self.name;
@@ -157,8 +217,10 @@ std::optional<Transmit> Publisher::write_update(TimePoint now, MemberIndex membe
 
 void Publisher::build_update(Stamp base, std::size_t room) {
   const Replica& own = replicas_.own();
+  if (update_.frame.record.stamp == own.stamp && update_.base == base && update_.room == room)
+    return;
   const wire::StateSender self = replicas_.sender();
-  update_ = {base, {self.endpoint, {}, UINT16_MAX}};
+  update_ = {base, room, {self.endpoint, {}, UINT16_MAX}};
   const auto take = [&](std::optional<wire::StateRecord> record) {
     if (!record) return false;
     update_.frame.record = *std::move(record);

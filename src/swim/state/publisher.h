@@ -1,7 +1,7 @@
 // Publisher: tells each member directly of this node's newest stamp, until it acknowledges it. The
 // datagram has the changes since that member's last ack if they fit, and otherwise only a notice,
-// which makes the member pull. A member has at most one update in transit, and nothing is
-// queued per write, so frequent writes are combined.
+// which makes the member pull. Each update replaces the earlier ones, so it does not wait for their
+// acks, and nothing is queued per write.
 //
 // A new member gets the same datagram, which also finds out whether it has replicated state.
 #pragma once
@@ -30,9 +30,13 @@ class Publisher {
 
   // The member is new, or has just shown that it has replicated state.
   void greet(MemberIndex member);
+  // The member is reachable, so an update that was given up gets another try.
+  void resume(MemberIndex member);
   void on_ack(TimePoint now, MemberIndex member, const wire::UpdateAck& ack);
   // The member has sent an update.
   void owe_ack(MemberIndex member, std::uint16_t time_ms);
+  // Asks the member for the changes that this node lacks, in case they fit into a packet.
+  void request_update(MemberIndex member);
   // Starts a round if one is due. Call after each input.
   void settle(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
@@ -42,22 +46,34 @@ class Publisher {
   struct Reader {
     Stamp acked{};
     Stamp sent{};
-    TimePoint next_at{};  // the earliest time for the next transmission
+    TimePoint paused_until{};
+    TimePoint retry_at{};      // when the last transmission counts as lost
+    TimePoint silent_since{};  // the first of the unanswered transmissions
     ReaderPace pace{};
-    std::uint8_t tries = 0;                   // transmissions since its last ack
-    bool sent_delta = false;                  // in the last transmission
+    std::uint8_t unanswered = 0;  // transmissions since its last ack
+    std::uint8_t timeouts = 0;    // likewise
+    bool given_up = false;
+    bool sent_delta = false;  // in the last transmission
+    bool sent_short = false;  // likewise
+    bool owed_request = false;
     std::optional<std::uint16_t> owed_ack{};  // the time to repeat in it
   };
   // The update that was built last, which most readers of a round share.
   struct Update {
     Stamp base{};
+    std::size_t room = 0;
     wire::UpdateFrame frame{};
   };
 
   void start_round(TimePoint now);
   [[nodiscard]] bool is_behind(MemberIndex member) const;
+  void on_request(TimePoint now, MemberIndex member, Stamp held);
+  [[nodiscard]] bool sends_ahead(MemberIndex member) const;
+  [[nodiscard]] TimePoint due_at(MemberIndex member) const;
   [[nodiscard]] Duration ack_timeout(const Reader& reader) const;
   void build_update(Stamp base, std::size_t room);
+  [[nodiscard]] std::optional<Transmit> write_ack(TimePoint now, MemberIndex member,
+                                                  MutableBytes out);
   [[nodiscard]] std::optional<Transmit> write_update(TimePoint now, MemberIndex member,
                                                      MutableBytes out);
   [[nodiscard]] std::optional<Transmit> write(TimePoint now, MemberIndex member, Bytes frame,
@@ -73,9 +89,9 @@ class Publisher {
   Update update_;      // borrows from the local map, so it is valid only for its stamp
   Stamp published_{};  // at the start of the last round
   bool greets_ = false;
-  TimePoint next_at_ = never;   // the earliest of all readers
-  TimePoint round_at_ = never;  // when the next round starts
-  TimePoint last_round_ = TimePoint::min();
+  TimePoint next_at_ = never;                             // the earliest of all readers
+  TimePoint round_at_ = never;                            // when the next round starts
+  ByteBudget rounds_{500, std::chrono::milliseconds{8}};  // in rounds
   ByteBudget budget_{limits::state_updates_per_second_max, std::chrono::seconds{1}};  // in packets
   BurstPacer pacer_;
   IdentityRef polled_;  // keeps alive the name that the last Transmit borrows

@@ -26,6 +26,9 @@ wire::PullResponse PullServer::respond(TimePoint now, const wire::PullRequest& r
       bytes += size;
       response.records.push_back(*std::move(record));
     }
+    if (member && entry.stamp == Stamp{} && replicas_[*member].support == Replica::Support::no) {
+      response.stateless.push_back(response.covered);
+    }
     ++response.covered;
   }
   budget_.spend(now, bytes);

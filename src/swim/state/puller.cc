@@ -12,83 +12,91 @@ namespace gossipod::swim {
 namespace {
 
 constexpr Duration pull_retry_min = std::chrono::milliseconds{50};
-constexpr Duration pull_backoff_max = std::chrono::seconds{30};
+constexpr Duration repeat_backoff_max = std::chrono::seconds{30};
 constexpr std::size_t fetch_entries_max = 1024;
-constexpr std::uint32_t sync_attempts_max = 3;
+
+// In probing intervals. The time bound in docs/state.md depends on these.
+constexpr int check_intervals = 3;
+constexpr int detour_intervals_max = 4;
+constexpr int retry_intervals_max = 8;
+
+// Counts an attempt, and returns the time until the next one.
+Duration next_pull_backoff(std::uint8_t& attempts, Duration longest) {
+  constexpr std::uint8_t attempts_max = 16;
+  const Duration backoff = std::min(pull_retry_min * (1 << attempts), longest);
+  if (attempts < attempts_max) ++attempts;
+  return backoff;
+}
 
 }  // namespace
 
-Puller::Puller(Context& context, MemberTable& table, Replicas& replicas, Exchanges& exchanges,
-               TimePoint now)
-    : context_{context},
-      table_{table},
-      replicas_{replicas},
-      exchanges_{exchanges},
-      check_at_{now + check_interval()} {}
+Puller::Puller(const Parts& parts, TimePoint now)
+    : context_{parts.context},
+      table_{parts.table},
+      replicas_{parts.replicas},
+      exchanges_{parts.exchanges},
+      publisher_{parts.publisher},
+      syncs_{parts.syncs},
+      check_at_{now + intervals(check_intervals)} {}
 
 // --- Reasons to pull
 
 void Puller::want(TimePoint now, MemberIndex member, Duration delay) {
   Replica& replica = replicas_[member];
   if (!replica.is_wanted()) return;
-  if (replica.fetches == 0) {
-    const bool waits = replica.fetch_at != TimePoint{};
-    replica.fetch_at = waits ? std::min(replica.fetch_at, now + delay) : now + delay;
-  }
+  const bool waits = replica.fetch_at != TimePoint{};
+  replica.fetch_at = waits ? std::min(replica.fetch_at, now + delay) : now + delay;
   due_ = std::min(due_, std::max(now, replica.fetch_at));
 }
 
 void Puller::on_digest(TimePoint now, MemberIndex member, bool same) {
-  check_at_ = now + check_interval();
+  check_at_ = now + intervals(check_intervals);
+  PullSource& source = replicas_[member].source;
   if (same) {
-    backoff_ = {};
-    compare_at_ = std::min(compare_at_, now + context_.config.probing_interval / 2);
-  } else if (compare_at_ <= now) {
-    compare_at_ = now + context_.config.probing_interval / 2;
-    planned_ = {.kind = Pull::Kind::comparison, .peer = table_[member].identity};
-    want_any(now);
+    repeat_backoff_ = {};
+    repeat_at_ = now;
+    source.planned.reset();
+  } else if (repeat_at_ <= now || source.compared != replicas_.digest()) {
+    plan(now, member, Pull::Kind::comparison);
   }
 }
 
-void Puller::sync(TimePoint now, OperationId operation) {
-  sync_.syncs.push_back(operation);
+void Puller::plan(TimePoint now, MemberIndex member, Pull::Kind kind) {
+  // An overloaded node must not collect comparisons faster than it runs them.
+  if (kind == Pull::Kind::comparison && overload_pause(context_.lateness) > Duration{0}) {
+    for (std::uint32_t slot = 0; slot < replicas_.slots(); ++slot) {
+      PullSource& other = replicas_[MemberIndex{slot}].source;
+      if (other.planned == kind) other.planned.reset();
+    }
+  }
+  std::optional<Pull::Kind>& planned = replicas_[member].source.planned;
+  if (planned != Pull::Kind::comparison) planned = kind;
   want_any(now);
 }
 
-void Puller::check(TimePoint now, MemberIndex member) {
-  if (planned_ || is_asked(member)) return;
-  planned_ = {.kind = Pull::Kind::check, .peer = table_[member].identity};
-  want_any(now);
-}
-
-// Most probes go to members without the feature.
-void Puller::schedule_check(TimePoint now) {
-  check_at_ = now + check_interval();
-  if (const auto member = choose(Replica::Support::yes)) check(now, *member);
+void Puller::forget_failures() {
+  for (std::uint32_t slot = 0; slot < replicas_.slots(); ++slot) {
+    PullSource& source = replicas_[MemberIndex{slot}].source;
+    source.errors = 0;
+    source.failures = std::min<std::uint8_t>(source.failures, 1);
+    source.retry_at = TimePoint::min();
+  }
 }
 
 // --- Starting pulls
 
 void Puller::settle(TimePoint now) {
-  if (check_at_ <= now) schedule_check(now);
+  if (check_at_ <= now) {  // most probes go to members without the feature
+    check_at_ = now + intervals(check_intervals);
+    if (const auto member = choose(now, /*prefers_working=*/false)) check(now, *member);
+  }
+  due_ = std::min(due_, syncs_.compare_at());
   while (due_ <= now) {
     due_ = never;
     auto pull = may_start(now) ? next_pull(now) : std::nullopt;
     if (!pull) return;
     due_ = now;
-    const auto member = replicas_.find_peer({pull->peer->name(), pull->peer->endpoint()});
-    if (!member) {
-      retry_syncs(*pull, Error{Errc::connection_failed, {}, "the member that was asked is gone"});
-      continue;
-    }
-    rate_.spend(now);
-    context_.reporter.count(Counter::state_pulls);
-    pull->started = last_pull_ = now;
-    pull->peer_stamp = replicas_[*member].announced;
-    pull->stream = exchanges_.open(
-        now + context_.config.stream_timeout,
-        {.kind = Exchange::Kind::state, .to = pull->peer->endpoint(), .peer = pull->peer});
-    running_.push_back(*std::move(pull));
+    start(now, *std::move(pull));
   }
 }
 
@@ -97,11 +105,25 @@ bool Puller::may_start(TimePoint now) {
   if (running_.size() == limits::state_pulls_max) return false;
   if (!running_.empty()) {
     const Duration patience = context_.config.ack_timeout / 4 * (1 << running_.size());
-    due_ = running_.back().started + patience;
-    if (due_ > now) return false;
+    if (!has_come(now, running_.back().started + patience)) return false;
   }
   due_ = rate_.covers(now) ? never : now + pull_retry_min / 2;
   return due_ == never;
+}
+
+void Puller::start(TimePoint now, Pull pull) {
+  Replica* const peer = peer_of(pull);
+  if (peer == nullptr) return;
+  rate_.spend(now);
+  context_.reporter.count(Counter::state_pulls);
+  pull.started = peer->source.asked_at = now;
+  if (pull.kind != Pull::Kind::check) last_pull_ = now;
+  asked_silent_ = peer->support == Replica::Support::silent;
+  pull.peer_stamp = peer->announced;
+  pull.stream = exchanges_.open(
+      now + context_.config.stream_timeout,
+      {.kind = Exchange::Kind::state, .to = pull.peer->endpoint(), .peer = pull.peer});
+  running_.push_back(std::move(pull));
 }
 
 std::optional<Pull> Puller::next_pull(TimePoint now) {
@@ -110,69 +132,81 @@ std::optional<Pull> Puller::next_pull(TimePoint now) {
     continued_.pop_back();
     return pull;
   }
-  if (auto pull = next_sync(now)) return pull;
   if (context_.leaving) return std::nullopt;
+  if (has_come(now, syncs_.compare_at())) {
+    const auto member = choose(now, /*prefers_working=*/true);
+    if (member) return pull_from(now, *member, Pull::Kind::comparison);
+  }
   // A node whose timers run late pulls rarely, so that each pull covers more changes.
-  const TimePoint resume_at = last_pull_ + overload_pause(context_.lateness);
-  if (resume_at <= now) return next_planned_or_fetch(now);
-  due_ = std::min({due_, resume_at, now + 2 * pull_retry_min});
-  auto fetch = late_fetches_.covers(now) ? next_fetch(now) : std::nullopt;
-  if (fetch) late_fetches_.spend(now);
-  return fetch;
+  const bool late = !has_come(now, last_pull_ + overload_pause(context_.lateness));
+  if (late) due_ = std::min(due_, now + 2 * pull_retry_min);
+  const bool fetches = !late || late_fetches_.covers(now);
+  auto pull = fetches ? next_detour(now) : std::nullopt;
+  if (!pull) pull = next_direct(now, !late, fetches);
+  if (late && pull && pull->kind == Pull::Kind::fetch) late_fetches_.spend(now);
+  return pull;
 }
 
-std::optional<Pull> Puller::next_sync(TimePoint now) {
-  if (sync_.syncs.empty()) return std::nullopt;
-  auto member = choose(Replica::Support::yes);
-  if (!member && !context_.leaving && choose(Replica::Support::unknown)) {
-    due_ = now + pull_retry_min / 10;  // the greetings are still under way
-    return std::nullopt;
+// The maps of owners that are slow or have failed are requested by UDP and from another member.
+std::optional<Pull> Puller::next_detour(TimePoint now) {
+  std::optional<MemberIndex> first;
+  for (std::uint32_t slot = 0; slot < replicas_.slots(); ++slot) {
+    const MemberIndex member{slot};
+    Replica& replica = replicas_[member];
+    if (member == context_.self || !replica.is_wanted()) continue;
+    if (replica.source.failures == 0 && !is_asked(member)) continue;
+    if (!has_come(now, std::max(replica.fetch_at, replica.detour_at))) continue;
+    replica.detour_at = now + next_pull_backoff(replica.detours, intervals(detour_intervals_max));
+    due_ = std::min(due_, replica.detour_at);
+    if (!replica.doubted) publisher_.request_update(member);
+    first = first.value_or(member);
   }
-  if (!member && !running_.empty()) return std::nullopt;
-  if (!member) member = choose(Replica::Support::silent);
-  Pull pull = std::exchange(sync_, {.kind = Pull::Kind::comparison});
-  if (member) {
-    pull.peer = table_[*member].identity;
-    return pull;
-  }
-  for (const OperationId operation : pull.syncs) context_.done(operation);
-  return std::nullopt;
+  const auto source = first ? choose(now, /*prefers_working=*/true) : std::nullopt;
+  if (!source) return std::nullopt;
+  return Pull{.peer = table_[*source].identity, .first_slot = first->value()};
 }
 
-// Comparisons come first, but slow ones must not keep fetches from starting.
-std::optional<Pull> Puller::next_planned_or_fetch(TimePoint now) {
-  const auto peer = planned_ ? replicas_.find_live(planned_->peer->name()) : std::nullopt;
-  if (!peer || !has_slot_for(*peer)) planned_.reset();
-  const bool compares = std::ranges::any_of(
-      running_, [](const Pull& pull) { return pull.kind != Pull::Kind::fetch; });
-  if (!planned_ || compares) {
-    if (auto fetch = next_fetch(now)) return fetch;
-  }
-  return std::exchange(planned_, std::nullopt);
-}
-
-std::optional<Pull> Puller::next_fetch(TimePoint now) {
+std::optional<Pull> Puller::next_direct(TimePoint now, bool compares, bool fetches) {
+  const auto reason = [&](const Replica& replica) -> std::optional<Pull::Kind> {
+    if (replica.support == Replica::Support::silent) return Pull::Kind::check;
+    if (replica.support != Replica::Support::yes) return std::nullopt;
+    if (compares && replica.source.planned == Pull::Kind::comparison) return replica.source.planned;
+    if (fetches && replica.is_wanted() && has_come(now, replica.fetch_at)) return Pull::Kind::fetch;
+    return replica.source.planned == Pull::Kind::check ? replica.source.planned : std::nullopt;
+  };
+  // A joiner without UDP has many members to ask for the first time. They get every second turn.
+  const auto rank = [&](MemberIndex member) {
+    const Replica& replica = replicas_[member];
+    const bool is_new = replica.support == Replica::Support::silent && replica.source.failures == 0;
+    return std::pair{is_new && asked_silent_, replica.source.asked_at};
+  };
+  std::optional<std::pair<MemberIndex, Pull::Kind>> best;
   const std::uint32_t slots = replicas_.slots();
   const std::uint32_t offset = context_.rng.below(slots);
   for (std::uint32_t i = 0; i < slots; ++i) {
     const MemberIndex member{(offset + i) % slots};
-    Replica& replica = replicas_[member];
-    if (member == context_.self || !replica.is_wanted()) continue;
-    if (replica.fetch_at <= now) {
-      // The owner may be unreachable or overloaded, so every second attempt asks another member.
-      std::optional<MemberIndex> source;
-      if (replica.fetches % 2 == 1 || is_asked(member)) source = choose(Replica::Support::yes);
-      if (!source && !is_asked(member)) {
-        if (!has_slot_for(member)) continue;  // until a pull ends
-        source = member;
-      }
-      const Duration backoff = pull_retry_min * (1 << std::min(replica.fetches++, 10U));
-      replica.fetch_at = now + std::min(backoff, pull_backoff_max);
-      if (source) return Pull{.peer = table_[*source].identity, .first_slot = member.value()};
-    }
-    due_ = std::min(due_, replica.fetch_at);
+    const auto kind = member != context_.self ? reason(replicas_[member]) : std::nullopt;
+    if (!kind || (best && rank(best->first) <= rank(member))) continue;
+    if (is_ready(now, member)) best = {member, *kind};
   }
-  return std::nullopt;
+  return best ? std::optional{pull_from(now, best->first, best->second)} : std::nullopt;
+}
+
+Pull Puller::pull_from(TimePoint now, MemberIndex member, Pull::Kind kind) {
+  Pull pull{.kind = kind, .peer = table_[member].identity};
+  if (kind == Pull::Kind::fetch) {
+    pull.first_slot = member.value();
+    return pull;
+  }
+  replicas_[member].source.planned.reset();
+  pull.digest = replicas_.digest();
+  if (kind == Pull::Kind::comparison) pull.last_sync = syncs_.on_comparison_started(now);
+  return pull;
+}
+
+bool Puller::has_come(TimePoint now, TimePoint time) {
+  if (time > now) due_ = std::min(due_, time);
+  return time <= now;
 }
 
 bool Puller::is_asked(MemberIndex member) const {
@@ -180,19 +214,26 @@ bool Puller::is_asked(MemberIndex member) const {
   return std::ranges::any_of(running_, [&](const Pull& pull) { return pull.peer->name() == name; });
 }
 
-// Where TCP is dropped, each pull holds its slot until the timeout.
-bool Puller::has_slot_for(MemberIndex member) const {
-  return !replicas_[member].stalled || running_.size() < limits::state_pulls_max / 2;
+bool Puller::is_ready(TimePoint now, MemberIndex member) {
+  const Replica& replica = replicas_[member];
+  // Where TCP is dropped, each pull holds its slot until the timeout.
+  const bool may_stall = replica.source.stalled || replica.support == Replica::Support::silent;
+  if (may_stall && running_.size() >= limits::state_pulls_max / 2) return false;
+  return !is_asked(member) && has_come(now, replica.source.retry_at);
 }
 
-std::optional<MemberIndex> Puller::choose(Replica::Support support) {
+std::optional<MemberIndex> Puller::choose(TimePoint now, bool prefers_working) {
   std::optional<MemberIndex> chosen;
-  std::uint32_t candidates = 0;
+  std::pair<bool, TimePoint> best{true, never};
+  std::uint32_t ties = 0;
   for (std::uint32_t slot = 0; slot < replicas_.slots(); ++slot) {
     const MemberIndex member{slot};
-    if (member == context_.self || replicas_[member].support != support) continue;
-    if (is_asked(member) || !has_slot_for(member)) continue;
-    if (context_.rng.below(++candidates) == 0) chosen = member;
+    const PullSource& source = replicas_[member].source;
+    const std::pair rank{prefers_working && source.failures > 0, source.asked_at};
+    if (!replicas_.is_capable_peer(member) || rank > best || !is_ready(now, member)) continue;
+    ties = rank < best ? 1 : ties + 1;
+    best = rank;
+    if (context_.rng.below(ties) == 0) chosen = member;
   }
   return chosen;
 }
@@ -215,8 +256,8 @@ wire::PullRequest Puller::request_of(Pull& pull) const {
     const MemberIndex member{(pull.first_slot + i) % slots};
     const Replica& replica = replicas_[member];
     // Listing the members that have not responded yet gives a joiner everything in one pull.
-    const bool wanted = member != context_.self &&
-                        (replica.is_wanted() || replica.support == Replica::Support::unknown);
+    const bool wanted =
+        member != context_.self && (replica.is_wanted() || replica.is_support_open());
     if (!replica.live || (!all && !wanted)) continue;
     pull.listed.push_back(member);
     request.entries.push_back(pull_entry_of(table_[member].identity->name(), replica));
@@ -225,45 +266,69 @@ wire::PullRequest Puller::request_of(Pull& pull) const {
   return request;
 }
 
-Pull Puller::take(TimePoint now, StreamId stream, bool failed) {
+Replica* Puller::peer_of(const Pull& pull) {
+  const auto member = replicas_.find_peer({pull.peer->name(), pull.peer->endpoint()});
+  return member ? &replicas_[*member] : nullptr;
+}
+
+Pull Puller::take(TimePoint now, StreamId stream) {
   const auto found = std::ranges::find(running_, stream, &Pull::stream);
   Pull pull = std::move(*found);
   running_.erase(found);
   exchanges_.end(now, stream);
-  if (const auto member = replicas_.find_live(pull.peer->name())) {
-    replicas_[*member].stalled = failed && now - pull.started > context_.config.ack_timeout;
-  }
   want_any(now);
   return pull;
 }
 
+void Puller::back_off(const Pull& pull, PullSource& source) const {
+  source.retry_at =
+      pull.started + next_pull_backoff(source.failures, intervals(retry_intervals_max));
+}
+
 void Puller::on_response(TimePoint now, StreamId stream, const wire::PullResponse& response,
                          bool advanced) {
-  Pull pull = take(now, stream);
-  if (pull.kind == Pull::Kind::check) {
-    const bool same = response.status == wire::PullResponse::Status::same_digest;
-    if (const auto member = replicas_.find_live(pull.peer->name())) on_digest(now, *member, same);
+  const Pull pull = take(now, stream);
+  for (const std::uint32_t index : response.stateless) {
+    if (index < pull.listed.size()) replicas_[pull.listed[index]].reported_stateless = true;
   }
-  if (pull.kind != Pull::Kind::comparison) return;
-  const std::size_t covered = std::min<std::size_t>(response.covered, pull.listed.size());
-  if (covered > 0 && (covered < pull.listed.size() || covered == wire::pull_entries_max)) {
+  if (pull.kind == Pull::Kind::comparison) on_comparison(now, pull, response.covered, advanced);
+  const auto member = replicas_.find_peer({pull.peer->name(), pull.peer->endpoint()});
+  if (!member) return;
+  Replica& peer = replicas_[*member];
+  peer.source.stalled = false;
+  peer.source.errors = 0;
+  if (pull.kind == Pull::Kind::fetch && !advanced && peer.is_wanted()) {
+    return back_off(pull, peer.source);
+  }
+  peer.source.failures = 0;
+  if (pull.kind == Pull::Kind::check) {
+    on_digest(now, *member, response.status == wire::PullResponse::Status::same_digest);
+  }
+}
+
+void Puller::on_comparison(TimePoint now, const Pull& pull, std::size_t covered, bool advanced) {
+  covered = std::min(covered, pull.listed.size());
+  const bool finished = covered == pull.listed.size() && covered < wire::pull_entries_max;
+  if (!finished && covered == 0) return;
+  syncs_.on_compared(now, pull.last_sync, finished);
+  if (!finished) {
     return continued_.push_back({.kind = pull.kind,
                                  .peer = pull.peer,
                                  .first_slot = pull.listed[covered - 1].value() + 1,
-                                 .syncs = std::move(pull.syncs)});
+                                 .last_sync = pull.last_sync,
+                                 .digest = pull.digest});
   }
-  for (const OperationId operation : pull.syncs) context_.done(operation);
-  if (!pull.syncs.empty()) return;
+  if (Replica* const peer = peer_of(pull)) peer->source.compared = pull.digest;
   // Member lists can differ permanently, and then so do the digests.
-  backoff_ = advanced ? Duration{0}
-                      : std::min(std::max(2 * backoff_, context_.config.probing_interval),
-                                 pull_backoff_max);
-  compare_at_ = std::max(compare_at_, now + backoff_);
+  repeat_backoff_ = advanced
+                        ? Duration{0}
+                        : std::min(std::max(2 * repeat_backoff_, intervals(1)), repeat_backoff_max);
+  repeat_at_ = now + repeat_backoff_;
 }
 
 void Puller::on_unsupported(TimePoint now, StreamId stream) {
-  Pull pull = take(now, stream);
-  retry_syncs(pull, std::nullopt);
+  const Pull pull = take(now, stream);
+  if (pull.kind == Pull::Kind::comparison) syncs_.on_comparison_failed(now);
   const auto member = replicas_.find_peer({pull.peer->name(), pull.peer->endpoint()});
   if (!member) return;
   Replica& replica = replicas_[*member];
@@ -272,24 +337,19 @@ void Puller::on_unsupported(TimePoint now, StreamId stream) {
   replicas_.announce(*member, {generation, wire::closed_version});
   replica.support = Replica::Support::no;
   replica.doubted = false;
+  replica.source = {};
 }
 
 void Puller::on_failure(TimePoint now, StreamId stream, const Error& why) {
   context_.reporter.count(Counter::state_pulls_failed);
-  Pull pull = take(now, stream, /*failed=*/true);
-  retry_syncs(pull, why);
-}
-
-void Puller::retry_syncs(Pull& pull, const std::optional<Error>& outcome) {
-  if (pull.syncs.empty()) return;
-  const bool tries_again = pull.attempts + 1 < sync_attempts_max ||
-                           (!outcome && choose(Replica::Support::yes).has_value());
-  if (tries_again) {
-    sync_.attempts = pull.attempts + 1;
-    sync_.syncs.insert(sync_.syncs.end(), pull.syncs.begin(), pull.syncs.end());
-    return;
-  }
-  for (const OperationId operation : pull.syncs) context_.done(operation, outcome);
+  const Pull pull = take(now, stream);
+  syncs_.on_error(why);
+  if (pull.kind == Pull::Kind::comparison) syncs_.on_comparison_failed(now);
+  Replica* const peer = peer_of(pull);
+  if (peer == nullptr) return;
+  back_off(pull, peer->source);
+  peer->source.stalled = now - pull.started > context_.config.ack_timeout;
+  if (why.code != Errc::busy && peer->source.errors < UINT8_MAX) ++peer->source.errors;
 }
 
 }  // namespace gossipod::swim

@@ -1,8 +1,6 @@
-// Puller: decides when to pull maps over TCP, from whom, and which. There are three kinds of pull:
-//
-//   fetch       lists the maps that are known to be outdated, and goes to one of their owners
-//   comparison  lists all members, after a digest differed or for sync_state()
-//   check       carries only the digest, where pings cannot compare it
+// Puller: decides when to pull maps over TCP, from whom, and which. A reason to ask a member stays
+// until that member is asked, and the one that was asked longest ago goes first. So unreachable
+// members delay a pull only by a bounded time.
 #pragma once
 
 #include <gossipod/error.h>
@@ -14,19 +12,21 @@
 #include <vector>
 
 #include "swim/context.h"
+#include "swim/state/publisher.h"
 #include "swim/state/replicas.h"
+#include "swim/state/sync_calls.h"
 #include "swim/sync/exchanges.h"
 #include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 
 struct Pull {
-  enum class Kind : std::uint8_t { fetch, comparison, check };
+  using Kind = PullKind;
   Kind kind = Kind::fetch;
   IdentityRef peer{};
-  std::uint32_t first_slot = 0;      // the list of members starts here
-  std::vector<OperationId> syncs{};  // the calls of sync_state() that wait for it
-  std::uint32_t attempts = 0;        // earlier pulls that failed for these calls
+  std::uint32_t first_slot = 0;  // the list of members starts here
+  std::uint64_t last_sync = 0;   // a comparison serves the calls of sync_state() up to this one
+  std::uint64_t digest = 0;      // the local one when a comparison began
 
   StreamId stream{};
   TimePoint started{};
@@ -36,8 +36,15 @@ struct Pull {
 
 class Puller {
  public:
-  Puller(Context& context, MemberTable& table, Replicas& replicas, Exchanges& exchanges,
-         TimePoint now);
+  struct Parts {
+    Context& context;
+    MemberTable& table;
+    Replicas& replicas;
+    Exchanges& exchanges;
+    Publisher& publisher;
+    SyncCalls& syncs;
+  };
+  Puller(const Parts& parts, TimePoint now);
 
   // --- Reasons to pull
   // Call when the replica may have become wanted. `delay` leaves time for an update in transit.
@@ -46,8 +53,9 @@ class Puller {
   // The result of comparing digests with a member.
   void on_digest(TimePoint now, MemberIndex member, bool same);
   // Compares digests with the member over TCP.
-  void check(TimePoint now, MemberIndex member);
-  void sync(TimePoint now, OperationId operation);
+  void check(TimePoint now, MemberIndex member) { plan(now, member, Pull::Kind::check); }
+  // Ends the backoff of all members.
+  void forget_failures();
 
   // --- Running pulls
   [[nodiscard]] Pull* find(StreamId stream);
@@ -63,33 +71,43 @@ class Puller {
   [[nodiscard]] TimePoint next_deadline() const { return std::min(due_, check_at_); }
 
  private:
-  [[nodiscard]] Duration check_interval() const { return 3 * context_.config.probing_interval; }
+  [[nodiscard]] Duration intervals(int count) const {
+    return count * context_.config.probing_interval;
+  }
+  void plan(TimePoint now, MemberIndex member, Pull::Kind kind);
   [[nodiscard]] bool may_start(TimePoint now);
+  void start(TimePoint now, Pull pull);
+
+  // Each of these lowers `due_` to the time at which its result may change.
   [[nodiscard]] std::optional<Pull> next_pull(TimePoint now);
-  [[nodiscard]] std::optional<Pull> next_sync(TimePoint now);
-  [[nodiscard]] std::optional<Pull> next_planned_or_fetch(TimePoint now);
-  [[nodiscard]] std::optional<Pull> next_fetch(TimePoint now);
-  void schedule_check(TimePoint now);
+  [[nodiscard]] std::optional<Pull> next_detour(TimePoint now);
+  [[nodiscard]] std::optional<Pull> next_direct(TimePoint now, bool compares, bool fetches);
+  [[nodiscard]] bool has_come(TimePoint now, TimePoint time);
+  [[nodiscard]] bool is_ready(TimePoint now, MemberIndex member);
+  // The next other member with state in turn. `prefers_working` puts those that have failed last.
+  [[nodiscard]] std::optional<MemberIndex> choose(TimePoint now, bool prefers_working);
+
+  [[nodiscard]] Pull pull_from(TimePoint now, MemberIndex member, Pull::Kind kind);
   [[nodiscard]] bool is_asked(MemberIndex member) const;
-  [[nodiscard]] bool has_slot_for(MemberIndex member) const;
-  // A random other member with that support that can be asked now.
-  [[nodiscard]] std::optional<MemberIndex> choose(Replica::Support support);
-  [[nodiscard]] Pull take(TimePoint now, StreamId stream, bool failed = false);
-  void retry_syncs(Pull& pull, const std::optional<Error>& outcome);
+  [[nodiscard]] Replica* peer_of(const Pull& pull);
+  [[nodiscard]] Pull take(TimePoint now, StreamId stream);
+  void back_off(const Pull& pull, PullSource& source) const;
+  void on_comparison(TimePoint now, const Pull& pull, std::size_t covered, bool advanced);
 
   Context& context_;
   MemberTable& table_;
   Replicas& replicas_;
   Exchanges& exchanges_;
-  std::vector<Pull> running_;                  // oldest first
-  std::vector<Pull> continued_;                // comparisons whose response was truncated
-  std::optional<Pull> planned_;                // a comparison or a check
-  Pull sync_{.kind = Pull::Kind::comparison};  // collects the calls for the next one
+  Publisher& publisher_;
+  SyncCalls& syncs_;
+  std::vector<Pull> running_;    // oldest first
+  std::vector<Pull> continued_;  // comparisons whose response was truncated
   TimePoint due_ = never;
   TimePoint check_at_;
-  TimePoint last_pull_ = TimePoint::min();
-  TimePoint compare_at_ = TimePoint::min();  // no comparison starts before this
-  Duration backoff_{};
+  TimePoint last_pull_ = TimePoint::min();  // other than a check
+  TimePoint repeat_at_ = TimePoint::min();  // no comparison without news starts before this
+  Duration repeat_backoff_{};
+  bool asked_silent_ = false;  // with the last pull
   TokenBucket rate_{32, std::chrono::milliseconds{20}};
   TokenBucket late_fetches_{8, std::chrono::seconds{10}};  // a brief stall does not delay these
 };

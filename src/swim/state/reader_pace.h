@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <optional>
 
 namespace gossipod::swim {
 
@@ -20,6 +21,8 @@ class ReaderPace {
  public:
   // `baseline_max` bounds what can count as the path's own round trip.
   void add_sample(TimePoint now, Duration round_trip, Duration baseline_max) {
+    // Updates that were in transit together waited for the same reason, and count once.
+    if (round_trip > now - last_at_ + resolution) return;
     // The baseline rises slowly, so that it follows a change of the route.
     baseline_ = std::min({round_trip, baseline_max, baseline_ + std::chrono::microseconds{500}});
     const Duration sustained = std::min(round_trip, last_);  // one late ack is no queue
@@ -28,11 +31,15 @@ class ReaderPace {
     last_ = round_trip;
     last_at_ = now;
   }
-  [[nodiscard]] Duration round_trip() const { return last_; }
+  [[nodiscard]] std::optional<Duration> round_trip() const {
+    return last_at_ == TimePoint{} ? std::nullopt : std::optional{last_};
+  }
   // The time to wait after an ack.
   [[nodiscard]] Duration pause() const { return pause_; }
 
  private:
+  static constexpr Duration resolution = std::chrono::milliseconds{1};  // of the samples
+
   Duration baseline_ = std::chrono::hours{1};
   Duration last_{};
   TimePoint last_at_{};

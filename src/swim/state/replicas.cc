@@ -140,8 +140,8 @@ void Replicas::replace(MemberIndex member, Content content) {
   replica.refused_bytes = content.refused_bytes;
   digest_ += digest_part(member);
   context_.state_digest = digest_;
-  replica.fetches = 0;
-  replica.fetch_at = {};
+  replica.fetch_at = replica.detour_at = {};
+  replica.detours = 0;
   if (!replica.map) replica.log.reset(0);
   const Row& row = table_[member];
   if (visible) updates_.push_back({row.identity, row.incarnation, row.state, replica.map});

@@ -3,6 +3,7 @@
 // the application.
 #pragma once
 
+#include <gossipod/error.h>
 #include <gossipod/state.h>
 #include <gossipod/swim/types.h>
 
@@ -19,6 +20,10 @@
 #include "swim/state/retired_stamps.h"
 
 namespace gossipod::swim {
+
+[[nodiscard]] inline Error state_has_ended() {
+  return {Errc::left, {}, "this node has left the cluster"};
+}
 
 class Replicas {
  public:

@@ -19,7 +19,8 @@ constexpr Duration greeting_delay = std::chrono::milliseconds{50};
 // All readers get a notice at the same time, and must not all connect to its owner at once.
 constexpr Duration fetch_spread_per_reader = std::chrono::microseconds{100};
 
-Error state_has_ended() { return {Errc::left, {}, "this node has left the cluster"}; }
+// With longer names and ack payload together, a ping or its ack may have no room for the digest.
+constexpr std::size_t ping_content_max = limits::packet_bytes_min / 2;
 
 }  // namespace
 
@@ -28,7 +29,8 @@ Replicator::Replicator(const Parts& parts, TimePoint now, Duration wall_clock)
       table_{parts.table},
       exchanges_{parts.exchanges},
       publisher_{context_, table_, replicas_, parts.probes},
-      puller_{context_, table_, replicas_, exchanges_, now} {
+      finder_{context_, table_, replicas_, parts.probes, *this},
+      puller_{{context_, table_, replicas_, exchanges_, publisher_, syncs_}, now} {
   table_.set_listener(this);
   replicas_.on_live(context_.self);
   own_map_.begin(wall_clock);
@@ -44,8 +46,9 @@ Result<Stamp> Replicator::update(TimePoint now, const StateBatch& batch) {
 }
 
 void Replicator::sync(TimePoint now, OperationId operation) {
-  if (!replicas_.own().live) return context_.done(operation, state_has_ended());
-  puller_.sync(now, operation);
+  syncs_.add(now, operation);
+  finder_.hurry(now);
+  puller_.forget_failures();
   settle(now);
 }
 
@@ -55,6 +58,7 @@ void Replicator::on_liveness(TimePoint now, MemberIndex member, bool live) {
   if (!live) return replicas_.on_gone(member);
   replicas_.on_live(member);
   publisher_.greet(member);
+  finder_.add(now, member);
   puller_.want(now, member, greeting_delay);
 }
 
@@ -68,7 +72,10 @@ void Replicator::on_capable(TimePoint now, MemberIndex member) {
 void Replicator::on_changed(TimePoint now, MemberIndex member, Replica::Support before,
                             Duration delay) {
   const bool was_skipped = before == Replica::Support::silent || before == Replica::Support::no;
-  if (was_skipped && replicas_.is_capable_peer(member)) publisher_.greet(member);
+  if (before != Replica::Support::yes && replicas_.is_capable_peer(member)) {
+    if (was_skipped) publisher_.greet(member);
+    publisher_.resume(member);
+  }
   puller_.want(now, member, delay);
 }
 
@@ -112,6 +119,7 @@ void Replicator::on_frame(TimePoint now, const Endpoint& from, Bytes encoded) {
       return context_.drop(now, Counter::drop_malformed, from);
     }
     on_capable(now, *member);
+    publisher_.resume(*member);
     publisher_.owe_ack(*member, update->time_ms);
   }
 }
@@ -119,26 +127,52 @@ void Replicator::on_frame(TimePoint now, const Endpoint& from, Bytes encoded) {
 void Replicator::on_ping(TimePoint now, const wire::Ping& ping) {
   if (ping.state_digest.empty()) return;
   const auto member = replicas_.find_live(ping.source_node);
-  if (member && *member != context_.self) on_capable(now, *member);
+  if (member && *member != context_.self) on_ping_answer(now, *member, /*has_state=*/true, {});
 }
 
 void Replicator::on_probe_ack(TimePoint now, const Identity& target, const wire::Ack& ack) {
   const auto member = replicas_.find_peer({target.name(), target.endpoint()});
   if (!member) return;
-  if (ack.state_match != 0) {
-    on_capable(now, *member);
-    return puller_.on_digest(now, *member, ack.state_match == StateDigest::same);
+  on_ping_answer(now, *member, ack.state_match != 0, ack.payload);
+  if (ack.state_match != 0) puller_.on_digest(now, *member, ack.state_match == StateDigest::same);
+}
+
+void Replicator::on_ack(TimePoint now, const Probe& probe, TimePoint /*arrived*/, Bytes payload) {
+  const auto member = replicas_.find_peer({probe.target->name(), probe.target->endpoint()});
+  if (!member) return on_timeout(now, probe);
+  if (replicas_[*member].is_support_open()) on_ping_answer(now, *member, probe.has_state, payload);
+}
+
+void Replicator::on_timeout(TimePoint now, const Probe& probe) {
+  const auto member = replicas_.find_live(probe.target->name());
+  if (!member || replicas_[*member].support != Replica::Support::unknown) return;
+  replicas_[*member].support = Replica::Support::silent;
+  puller_.want_any(now);
+}
+
+void Replicator::on_ping_answer(TimePoint now, MemberIndex member, bool has_state, Bytes payload) {
+  if (has_state) {
+    on_capable(now, member);
+    return publisher_.resume(member);
   }
+  Replica& replica = replicas_[member];
+  const std::size_t content =
+      payload.size() + table_[member].identity->name().size() + replicas_.sender().name.size();
   // It may have restarted without the feature, or the digest did not fit. A pull finds out.
-  Replica& replica = replicas_[*member];
-  replica.doubted = replica.announced != Stamp{} && !wire::is_closed(replica.announced);
-  replica.support = replica.doubted ? Replica::Support::yes : Replica::Support::no;
-  puller_.want(now, *member);
+  if (replica.announced != Stamp{} && !wire::is_closed(replica.announced)) {
+    replica.doubted = true;
+    puller_.want(now, member);
+  } else if (content <= ping_content_max) {
+    replica.support = Replica::Support::no;
+  } else if (replica.support == Replica::Support::unknown) {
+    replica.support = Replica::Support::silent;
+    puller_.want_any(now);
+  }
 }
 
 void Replicator::on_indirect_answer(TimePoint now, const Identity& target) {
   const auto member = replicas_.find_peer({target.name(), target.endpoint()});
-  if (member && replicas_[*member].support != Replica::Support::no) puller_.check(now, *member);
+  if (member && replicas_.is_capable_peer(*member)) puller_.check(now, *member);
 }
 
 // --- Streams
@@ -233,11 +267,14 @@ void Replicator::settle(TimePoint now) {
   own_map_.on_deadline(now);
   if (replicas_.reconsider_refused()) puller_.want_any(now);
   publisher_.settle(now);
+  finder_.settle(now);
+  syncs_.settle(now);
   puller_.settle(now);
 }
 
 TimePoint Replicator::next_deadline() const {
-  return std::min({own_map_.next_deadline(), publisher_.next_deadline(), puller_.next_deadline()});
+  return std::min({own_map_.next_deadline(), publisher_.next_deadline(), finder_.next_deadline(),
+                   syncs_.next_deadline(), puller_.next_deadline()});
 }
 
 }  // namespace gossipod::swim

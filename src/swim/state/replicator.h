@@ -15,16 +15,18 @@
 #include "swim/state/pull_server.h"
 #include "swim/state/puller.h"
 #include "swim/state/replicas.h"
+#include "swim/state/support_finder.h"
+#include "swim/state/sync_calls.h"
 
 namespace gossipod::swim {
 
-class Replicator final : private LivenessListener {
+class Replicator final : private LivenessListener, private ProbeOwner {
  public:
   struct Parts {
     Context& context;
     MemberTable& table;
     Exchanges& exchanges;
-    const Probes& probes;
+    Probes& probes;
   };
   Replicator(const Parts& parts, TimePoint now, Duration wall_clock);
 
@@ -56,6 +58,10 @@ class Replicator final : private LivenessListener {
 
  private:
   void on_liveness(TimePoint now, MemberIndex member, bool live) override;
+  // The pings of SupportFinder.
+  void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
+  void on_timeout(TimePoint now, const Probe& probe) override;
+  void on_ping_answer(TimePoint now, MemberIndex member, bool has_state, Bytes payload);
   void on_capable(TimePoint now, MemberIndex member);
   void on_request(TimePoint now, StreamId stream, const wire::Ping& ping);
   void on_response(TimePoint now, const Pull& pull, const wire::StreamMessage& message);
@@ -75,6 +81,8 @@ class Replicator final : private LivenessListener {
   OwnMap own_map_{context_, replicas_};
   PullServer server_{replicas_};
   Publisher publisher_;
+  SupportFinder finder_;
+  SyncCalls syncs_{context_, table_, replicas_};
   Puller puller_;
 };
 

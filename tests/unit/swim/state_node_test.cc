@@ -204,11 +204,28 @@ TEST_F(StateNode, SyncFailsAfterThreeAttempts) {
   admit_peer();
   receive_record({RecordKind::snapshot, "b", {9, 1}});
   node.sync_state(now, 1);
+  const Error refused{Errc::connection_failed, {}, "refused"};
   for (int attempt = 0; attempt < 3; ++attempt) {
     EXPECT_FALSE(next_outcome());
-    respond(accept_stream(), {.status = wire::PullResponse::Status::busy});
+    node.on_stream_closed(now, accept_stream(), &refused);
+    node.on_deadline(now += 100ms);
   }
-  EXPECT_EQ(next_outcome().value_or(Event{}).error.value_or(Error{}).code, Errc::busy);
+  EXPECT_EQ(next_outcome().value_or(Event{}).error.value_or(Error{}).code, refused.code);
+}
+
+TEST_F(StateNode, SyncOutlastsABusyMember) {
+  admit_peer();
+  receive_record({RecordKind::snapshot, "b", {9, 1}});
+  node.sync_state(now, 1);
+  for (int attempt = 0; attempt < 3; ++attempt) {
+    respond(accept_stream(), {.status = wire::PullResponse::Status::busy});
+    EXPECT_FALSE(next_outcome());
+    node.on_deadline(now += 50ms * (1 << attempt));
+  }
+  respond(accept_stream(), {.covered = 2});
+  const Event outcome = next_outcome().value_or(Event{});
+  EXPECT_EQ(outcome.operation, 1U);
+  EXPECT_FALSE(outcome.error);
 }
 
 TEST(RetiredStamps, TheOldestIsForgottenFirst) {
