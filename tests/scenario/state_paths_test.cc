@@ -107,6 +107,29 @@ TEST_F(StatePaths, OneStallOfAReaderDoesNotSlowDownLaterWrites) {
   }
 }
 
+TEST_F(StatePaths, ARiseInLatencyDoesNotSlowDownOccasionalWrites) {
+  start({.members = 4});
+  world->set_weather({.latency_min = 45ms, .latency_max = 45ms});
+  for (int i = 0; i < 50; ++i) {
+    set(0, "key", std::to_string(i));
+    ASSERT_TRUE(spreads_within(0, 50ms)) << i;
+    world->run_for(150ms);
+  }
+}
+
+TEST_F(StatePaths, EarlierStallsDoNotDelayAChangeThatIsTooLongForThePath) {
+  start({.members = 2});
+  world->limit_datagrams(1, 512);
+  for (int i = 0; i < 10; ++i) {
+    world->stall(1, 900ms);
+    set(0, "key", std::to_string(i));
+    world->run_for(20s);
+    set(0, "key", noise(1000));
+    ASSERT_TRUE(spreads_within(0, 500ms)) << i;
+    world->run_for(1s);
+  }
+}
+
 TEST_F(StatePaths, ChangesCrossAPathThatDropsLargeDatagrams) {
   for (const std::size_t limit : {1280U, 512U}) {
     start({.members = 8});

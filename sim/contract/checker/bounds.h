@@ -26,12 +26,13 @@ inline constexpr double intervals_per_member = 2;  // if TCP is blocked somewher
 inline constexpr double loss_factor = 4;
 inline constexpr double highest_loss = 0.3;
 inline constexpr Seconds change_with_small_mtu = 1;
+inline constexpr Seconds write_without_faults = 1;
+inline constexpr Seconds median_write_under_loss = 0.1;
 
 // Where the manual has no number. ../README.md lists these readings.
 inline constexpr Seconds at_once = 0.1;
-inline constexpr Seconds write_without_faults = 1;
-inline constexpr Seconds median_write_under_loss = 0.1;
 inline constexpr std::size_t samples_for_median = 60;
+inline constexpr Seconds same_sample = 0.01;
 inline constexpr Seconds usual_latency = 0.001;     // without a fault that adds some
 inline constexpr double hops = 3;                   // to a member that passes it on through a relay
 inline constexpr std::uint64_t event_bytes = 1024;  // the most that an event adds to its payload

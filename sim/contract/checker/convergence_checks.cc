@@ -157,12 +157,24 @@ class Owner {
         &write == last_write(write.t2 + longest) && write.bytes <= bounds::small_map_bytes) {
       require(Check::tcp_is_blocked, reader, &write, {write.t, write.t2 + longest});
     }
-    const bool is_small = write.details->change.value_or(write.bytes) <= bounds::small_map_bytes;
-    if (is_small && lasts(path.lossy, second) && lasts(connection.direct, second) &&
+    if (lasts(path.lossy, second) && lasts(connection.direct, second) &&
         lasts(connection.mutual, second) && lasts(path.tcp, second) &&
-        !path.slow.touches(-forever, write.t2 + second) && reader.settings.polls) {
+        !path.slow.touches(-forever, write.t2 + second) && reader.settings.polls && is_sample(reader, write)) {
       delays.push_back(arrival(reader, write) - write.t2);
     }
+  }
+
+  // True if all changes that the reader lacks fit into a packet. Writes in quick succession share
+  // their fate, so only the last one counts.
+  [[nodiscard]] bool is_sample(const Process& reader, const Record& write) const {
+    if (&write != last_write(write.t2 + bounds::same_sample)) return false;
+    const Record* held = latest_at(records_of(reader.maps(), self_.name), write.t);
+    std::uint64_t bytes = 0;
+    for (const Record* earlier : writes_) {
+      if (!satisfies(held, earlier)) bytes += earlier->details->change.value_or(earlier->bytes);
+      if (earlier == &write) break;
+    }
+    return bytes <= bounds::small_map_bytes;
   }
 
   [[nodiscard]] Seconds arrival(const Process& reader, const Record& write) const {

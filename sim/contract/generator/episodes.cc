@@ -1,4 +1,5 @@
 // The faults and changes of membership from which a schedule is composed.
+#include <algorithm>
 #include <array>
 
 #include "plan.h"
@@ -189,7 +190,11 @@ void restart_at(Plan& plan, Duration at, std::size_t host) {
   if (plan.percent(25)) {
     setup.clock = plan.pick<Duration>({-1h, std::chrono::years{30}, -std::chrono::years{49}});
   }
-  if (setup.state && plan.percent(15)) setup.state = false;
+  if (setup.state) {
+    setup.state = !plan.percent(15);
+  } else {
+    setup.state = setup.multicast && std::ranges::any_of(plan.setups, &Setup::state);
+  }
   if (plan.percent(5)) setup.name = "new" + std::to_string(plan.schedule.steps.size());
   plan.start(at, setup);
   if (plan.percent(50)) plan.write(at, host, plan.batch());

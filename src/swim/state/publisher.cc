@@ -17,6 +17,8 @@ constexpr std::uint8_t update_window = 6;  // random loss rarely leaves so many 
 constexpr Duration update_window_gap = std::chrono::milliseconds{5};
 // After this silence, every second transmission is short, because the path may drop long datagrams.
 constexpr Duration short_update_delay = std::chrono::milliseconds{150};
+// The first short one waits no longer, because the last round trip may have included a stall.
+constexpr Duration short_update_delay_max = std::chrono::milliseconds{400};
 constexpr std::uint64_t notice_cost = 5;  // in packets, because it causes a TCP connection
 constexpr std::size_t state_nack_overhead = 13;
 
@@ -50,7 +52,7 @@ void Publisher::on_ack(TimePoint now, MemberIndex member, const wire::UpdateAck&
   reader.pace.add_sample(now, std::chrono::milliseconds{elapsed}, context_.config.ack_timeout / 2);
   reader.unanswered = reader.timeouts = 0;
   reader.given_up = false;
-  reader.paused_until = now + reader.pace.pause();
+  reader.paused_until = now + pause_of(reader);
   reader.retry_at = std::min(reader.retry_at, now + ack_timeout(reader));
   // It lacks the delta's base. A small map is sent whole, which works even if TCP is blocked.
   if (ack.lacks_map && ack.stamp >= reader.sent && reader.sent_delta &&
@@ -87,6 +89,7 @@ void Publisher::request_update(MemberIndex member) {
 
 void Publisher::settle(TimePoint now) {
   pacer_.on_deadline(now);
+  paces_ = load_.is_high(now);
   round_at_ = never;
   if (!round_.empty() || !replicas_.own().live) return;
   const bool has_news = greets_ || published_ != replicas_.own().stamp;
@@ -112,7 +115,7 @@ bool Publisher::is_behind(MemberIndex member) const {
 // True if the member gets the newest stamp without waiting for an ack or a timeout.
 bool Publisher::sends_ahead(MemberIndex member) const {
   const Reader& reader = readers_[member.value()];
-  const bool keeps_up = replicas_.is_capable_peer(member) && reader.pace.pause() == Duration{0};
+  const bool keeps_up = replicas_.is_capable_peer(member) && pause_of(reader) == Duration{0};
   return reader.sent < replicas_.own().stamp && reader.unanswered < (keeps_up ? update_window : 1);
 }
 
@@ -193,13 +196,12 @@ std::optional<Transmit> Publisher::write_update(TimePoint now, MemberIndex membe
   if (!sends_ahead(member) && reader.timeouts < update_timeouts_max) ++reader.timeouts;
   const bool counts = now - reader.silent_since >= reader.unanswered * update_window_gap;
   if (counts && reader.unanswered < update_window) ++reader.unanswered;
-  reader.sent_short =
-      !reader.sent_short && now - reader.silent_since >= std::max(short_update_delay, timeout);
-  std::size_t room = context_.packet_room;
-  if (reader.sent_short) {
-    room -= std::min(room, context_.config.packet_bytes - limits::packet_bytes_min);
-  }
-  build_update(reader.acked, std::min(out.size(), room));
+  const Duration patience = std::clamp(timeout, short_update_delay, short_update_delay_max);
+  reader.sent_short = !reader.sent_short && now - reader.silent_since >= patience;
+  const std::size_t room = context_.packet_room;
+  const std::size_t short_room =
+      room - std::min(room, context_.config.packet_bytes - limits::packet_bytes_min);
+  build_update(reader.acked, std::min(out.size(), reader.sent_short ? short_room : room));
   context_.reporter.count(reader.sent == stamp ? Counter::state_updates_retransmitted
                                                : Counter::state_updates_sent);
   const bool is_notice = update_.frame.record.kind == wire::StateRecord::Kind::notice;
@@ -207,6 +209,10 @@ std::optional<Transmit> Publisher::write_update(TimePoint now, MemberIndex membe
   reader.sent = stamp;
   reader.sent_delta = update_.frame.record.kind == wire::StateRecord::Kind::delta;
   reader.retry_at = now + timeout * (1 << reader.timeouts);
+  const TimePoint shorten_at = reader.silent_since + patience;
+  if (update_.bytes > short_room && now < shorten_at) {
+    reader.retry_at = std::min(reader.retry_at, shorten_at);
+  }
   next_at_ = std::min(next_at_, reader.retry_at);
   const wire::StateSender self = replicas_.sender();
   update_.frame.endpoint = self.endpoint;
@@ -224,11 +230,12 @@ void Publisher::build_update(Stamp base, std::size_t room) {
   const auto take = [&](std::optional<wire::StateRecord> record) {
     if (!record) return false;
     update_.frame.record = *std::move(record);
-    return wire::state_size_of(update_.frame) + state_nack_overhead <= room;
+    update_.bytes = wire::state_size_of(update_.frame) + state_nack_overhead;
+    return update_.bytes <= room;
   };
   if (take(delta_of(self.name, own, base))) return;
   if (own.map && own.bytes() < room && take(snapshot_of(self.name, *own.map))) return;
-  update_.frame.record = notice_of(self.name, own);
+  take(notice_of(self.name, own));
 }
 
 std::optional<Transmit> Publisher::write(TimePoint now, MemberIndex member, Bytes frame,

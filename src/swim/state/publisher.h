@@ -37,6 +37,8 @@ class Publisher {
   void owe_ack(MemberIndex member, std::uint16_t time_ms);
   // Asks the member for the changes that this node lacks, in case they fit into a packet.
   void request_update(MemberIndex member);
+  // Any member has written so many batches.
+  void on_writes(TimePoint now, std::uint64_t count) { load_.add(now, count); }
   // Starts a round if one is due. Call after each input.
   void settle(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
@@ -63,11 +65,15 @@ class Publisher {
     Stamp base{};
     std::size_t room = 0;
     wire::UpdateFrame frame{};
+    std::size_t bytes = 0;
   };
 
   void start_round(TimePoint now);
   [[nodiscard]] bool is_behind(MemberIndex member) const;
   void on_request(TimePoint now, MemberIndex member, Stamp held);
+  [[nodiscard]] Duration pause_of(const Reader& reader) const {
+    return paces_ ? reader.pace.pause() : Duration{0};
+  }
   [[nodiscard]] bool sends_ahead(MemberIndex member) const;
   [[nodiscard]] TimePoint due_at(MemberIndex member) const;
   [[nodiscard]] Duration ack_timeout(const Reader& reader) const;
@@ -89,6 +95,8 @@ class Publisher {
   Update update_;      // borrows from the local map, so it is valid only for its stamp
   Stamp published_{};  // at the start of the last round
   bool greets_ = false;
+  WriteLoad load_;
+  bool paces_ = false;  // the load is high
   TimePoint next_at_ = never;                             // the earliest of all readers
   TimePoint round_at_ = never;                            // when the next round starts
   ByteBudget rounds_{500, std::chrono::milliseconds{8}};  // in rounds
