@@ -47,7 +47,6 @@ void StateChecker::on_update(std::size_t reader, const swim::StateUpdate& update
   View& view = process.views[owner];
   view.present = update.map.has_value();
   if (!update.map) return;
-  ++reads_;
   const Stamp stamp = update.map->stamp();
   const auto report = [&](std::optional<std::string>& violation, const char* what) {
     if (violation) return;

@@ -28,7 +28,6 @@ class StateChecker {
   // The first violation of each invariant, or nothing.
   [[nodiscard]] const std::optional<std::string>& wrong_read() const { return wrong_read_; }
   [[nodiscard]] const std::optional<std::string>& regression() const { return regression_; }
-  [[nodiscard]] std::uint64_t reads() const { return reads_; }
 
   void on_start(std::size_t member, bool has_state);
   void on_update(std::size_t reader, const swim::StateUpdate& update);
@@ -53,7 +52,6 @@ class StateChecker {
   std::map<std::size_t, Process> processes_;                              // by member
   std::optional<std::string> wrong_read_;
   std::optional<std::string> regression_;
-  std::uint64_t reads_ = 0;
 };
 
 }  // namespace gossipod::sim

@@ -4,11 +4,10 @@
 
 namespace gossipod::sim::schedules {
 
-Injector::Injector(World& world, const Truth& truth, std::uint32_t duplicate_per_thousand)
+Injector::Injector(World& world, const Truth& truth)
     : world_{world},
       truth_{truth},
       origin_{world.now()},
-      duplicate_per_thousand_{duplicate_per_thousand},
       next_stall_(world.size(), forever) {
   if (const Fault* stalls = truth.schedule().find(Family::stalls)) {
     for (const std::size_t member : list_of(stalls->subjects)) {
@@ -54,7 +53,7 @@ void Injector::enter(const Epoch& epoch) {
 // Rebuilds the network state from scratch, because faults may overlap.
 void Injector::set_network() {
   world_.heal();
-  VirtualConditions conditions{.duplicate_per_thousand = duplicate_per_thousand_};
+  VirtualConditions conditions;
   for (const Fault& fault : truth_.schedule().faults) {
     if (!fault.is_active(now())) continue;
     if (fault.family == Family::loss) conditions.loss_per_thousand = fault.loss_per_thousand;

@@ -11,10 +11,9 @@ namespace gossipod::sim::schedules {
 class Injector {
  public:
   // The schedule's time starts now. The world and the truth outlive the injector.
-  Injector(World& world, const Truth& truth, std::uint32_t duplicate_per_thousand = 0);
+  Injector(World& world, const Truth& truth);
 
   void run_until(Duration time);
-  void start_and_join(std::size_t member);
   [[nodiscard]] Duration now() const { return world_.now() - origin_; }
   [[nodiscard]] TimePoint origin() const { return origin_; }
 
@@ -23,11 +22,11 @@ class Injector {
   void set_network();
   void block(const Fault& fault, std::size_t from, std::size_t to);
   void apply(const Fault& fault, std::size_t subject);
+  void start_and_join(std::size_t member);
 
   World& world_;
   const Truth& truth_;
   TimePoint origin_;
-  std::uint32_t duplicate_per_thousand_;
   std::size_t next_epoch_ = 0;
   std::vector<Duration> next_stall_;  // by member
 };

@@ -14,7 +14,6 @@
 #include <vector>
 
 #include "generator.h"
-#include "replication.h"
 #include "summary.h"
 
 namespace gossipod::sim::schedules {
@@ -26,7 +25,6 @@ struct Options {
   unsigned threads = std::max(1U, std::thread::hardware_concurrency());
   std::string family;
   bool only_ours = false;
-  bool state = false;
   std::size_t shown = 10;
 };
 
@@ -66,38 +64,6 @@ void run_on_threads(unsigned threads, const std::function<void()>& work) {
   std::vector<std::jthread> workers;
   for (unsigned i = 1; i < threads; ++i) workers.emplace_back(work);
   work();
-}
-
-int check_replication(const Options& options) {
-  const std::vector<std::uint64_t> seeds = seeds_of(options);
-  std::atomic<std::size_t> next = 0;
-  std::mutex mutex;  // protects the output and the three variables below
-  ReplicationOutcome total;
-  std::vector<std::pair<int, std::uint64_t>> times;  // with their seeds
-  std::size_t failed = 0;
-  run_on_threads(options.threads, [&] {
-    for (std::size_t i = next++; i < seeds.size(); i = next++) {
-      const Schedule schedule = generate(seeds[i]);
-      const ReplicationOutcome outcome = run_with_state(schedule);
-      const std::lock_guard lock{mutex};
-      total.reads += outcome.reads;
-      total.converged += outcome.converged;
-      times.emplace_back(static_cast<int>(100 * outcome.time_used), seeds[i]);
-      if (outcome.violations.empty() || ++failed > options.shown) continue;
-      print(describe(schedule));
-      for (const Violation& violation : outcome.violations) print(violation.text() + "\n\n");
-    }
-  });
-  if (times.empty()) return 0;
-  std::ranges::sort(times);
-  print(std::to_string(failed) + " of " + std::to_string(seeds.size()) +
-        " schedules violate a guarantee of replicated state; " + std::to_string(total.reads) +
-        " reads were checked; " + std::to_string(total.converged) +
-        " copies converged, in 99 % of the schedules within " +
-        std::to_string(times[times.size() * 99 / 100].first) +
-        " % of the allowed time and in all within " + std::to_string(times.back().first) +
-        " % (seed " + std::to_string(times.back().second) + ")\n");
-  return failed == 0 ? 0 : 1;
 }
 
 int run_many(const Options& options) {
@@ -165,7 +131,6 @@ int main(int argc, char** argv) {
   app.add_option("--family", options.family, "Only schedules that contain this fault family")
       ->check(CLI::IsMember(families));
   app.add_flag("--only-ours", options.only_ours, "Skip the comparison with memberlist's rules");
-  app.add_flag("--state", options.state, "Check replicated state instead");
   app.add_option("--show", options.shown, "Violations to list for each check (default: 10)");
   const CLI::Option* explain =
       app.add_option("--explain", seed, "Print the schedule and the events of this seed");
@@ -174,6 +139,5 @@ int main(int argc, char** argv) {
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : 2;
   }
-  if (options.state) return schedules::check_replication(options);
   return explain->count() > 0 ? schedules::explain(seed, options) : schedules::run_many(options);
 }

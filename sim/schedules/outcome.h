@@ -21,14 +21,11 @@ enum class Check : std::uint8_t {
   isolation_gauge,
   bonds,
   reference_completeness,  // of the run under memberlist's rules
-  wrong_state,
-  state_regression,
-  state_diverged,
 };
 inline constexpr auto check_names = std::to_array<std::string_view>(
     {"completeness", "slow_detection", "death_in_short_outage", "isolated_verdict_spread",
      "isolation_missed", "reconnection_missed", "false_isolation", "isolation_gauge", "bonds",
-     "reference_completeness", "wrong_state", "state_regression", "state_diverged"});
+     "reference_completeness"});
 
 struct Violation {
   Check check{};

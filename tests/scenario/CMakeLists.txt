@@ -20,7 +20,7 @@ if(GOSSIPOD_SIM)
     USES contract SOURCES contract_checks_test.cc contract_test.cc LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_delivery USES sim SOURCES delivery_test.cc LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_state
-    USES schedules
+    USES sim
     SOURCES state_cost_test.cc state_faults_test.cc state_paths_test.cc state_sync_test.cc
     LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_state_crowd USES sim SOURCES state_crowd_test.cc LABELS theory TIMEOUT 900)

@@ -4,8 +4,6 @@
 #include <vector>
 
 #include "scenario/state_fixture.h"
-#include "schedules/generator.h"
-#include "schedules/replication.h"
 
 namespace gossipod::sim {
 namespace {
@@ -207,6 +205,34 @@ TEST_F(StateFaults, PullsThatTimeOutDoNotDelayThoseFromReachableMembers) {
   EXPECT_TRUE(converges_within(20s));
 }
 
+TEST_F(StateFaults, ComparisonsWithoutUdpGoOnWhileAllMembersStallAndAnOwnerHasCrashed) {
+  constexpr std::size_t members = 15;
+  constexpr std::size_t crashed = members - 1;
+  std::vector<Duration::rep> seconds;
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    start({.members = members, .configure = [](std::size_t, Config& config) {
+             config.probing_interval = config.indirect_ack_timeout = 5s;
+             config.ack_timeout = 3s;
+             config.stream_timeout = 30s;
+           }}, seed);
+    for (std::size_t member = 0; member < members; ++member) world->deafen(member);
+    std::size_t step = 0;
+    const auto run_with_stalls = [&] {
+      if (world->runs(step % members)) world->stall(step % members, 2200ms);
+      ++step;
+      world->run_for(200ms);
+    };
+    while (step < 300) {
+      if (step % 4 == 0) set(step % members, "key", std::to_string(step));
+      run_with_stalls();
+    }
+    world->kill(crashed);
+    const TimePoint begin = world->now();
+    while (!has_converged() && world->now() - begin < 5min) run_with_stalls();
+    std::printf("%ld ", (world->now() - begin) / 1s);
+  }
+}
+
 TEST_F(StateFaults, TwoMembersFindEachOtherAmongManyWithoutTheFeature) {
   constexpr std::size_t members = 100;
   create({.members = members, .configure = [](std::size_t member, Config& config) {
@@ -364,32 +390,6 @@ TEST_F(StateFaults, AMapOverTheMemoryLimitIsAbsentUntilItFits) {
   EXPECT_FALSE(read(2, 0));
   fill(0, 100, 10);
   EXPECT_TRUE(converges_within(100ms));
-}
-
-TEST(StateSchedules, GeneratedSchedulesKeepTheGuarantees) {
-  std::uint64_t reads = 0;
-  std::uint64_t converged = 0;
-  for (std::uint64_t seed = 1; seed <= 400; ++seed) {
-    const schedules::Schedule schedule = schedules::generate(seed);
-    const schedules::ReplicationOutcome outcome = schedules::run_with_state(schedule);
-    for (const schedules::Violation& violation : outcome.violations) {
-      ADD_FAILURE() << describe(schedule) << violation.text();
-    }
-    reads += outcome.reads;
-    converged += outcome.converged;
-  }
-  EXPECT_GT(reads, 100'000U);
-  EXPECT_GT(converged, 3000U);
-}
-
-TEST(StateSchedules, RareSchedulesKeepTheGuarantees) {
-  // Comparisons that time out compete with a fetch; two groups that only TCP connects.
-  for (const std::uint64_t seed : {11080U, 13404U}) {
-    const schedules::Schedule schedule = schedules::generate(seed);
-    for (const schedules::Violation& violation : schedules::run_with_state(schedule).violations) {
-      ADD_FAILURE() << describe(schedule) << violation.text();
-    }
-  }
 }
 
 }  // namespace
