@@ -420,7 +420,7 @@ GOSSIPOD_EXPORT gossipod_status gossipod_set_state(gossipod_node* node, const ch
 GOSSIPOD_EXPORT gossipod_status gossipod_erase_state(gossipod_node* node, const char* key,
                                                      size_t size, gossipod_stamp* stamp,
                                                      gossipod_error* error);
-// Blocks until this node has everything that one other member held at the time of the call.
+// Blocks until this node has the map of every member that it listed at the time of the call.
 GOSSIPOD_EXPORT gossipod_status gossipod_sync_state(gossipod_node* node, int64_t longest,
                                                     gossipod_error* error);
 // Asynchronous versions. Their results arrive through gossipod_next_done.

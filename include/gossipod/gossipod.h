@@ -154,7 +154,7 @@ class GOSSIPOD_EXPORT Gossipod {
   // after stop().
   [[nodiscard]] std::optional<State> state(std::string_view member) const;
   [[nodiscard]] States states() const;  // all maps that this node holds
-  // Waits until this node has everything that one other member held at the time of the call, as a
+  // Waits until this node has the map of every member that it listed at the time of the call, as a
   // program may want to after join(), and until the events for it are queued. Succeeds if no other
   // member has the feature. Errors: timed_out, connection_failed, busy, unsupported, left.
   Result<void> sync_state(Duration longest);

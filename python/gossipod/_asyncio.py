@@ -107,7 +107,7 @@ class AsyncCore(Core[E]):
         return await self.update_state(StateBatch().erase(key))
 
     async def sync_state(self) -> None:
-        """Waits until this node has everything that one other member held at the call."""
+        """Waits until this node has the map of every member that it listed at the call."""
         await self._run(lib.gossipod_begin_sync_state)
 
     def events(self) -> AsyncIterator[E]:

@@ -91,7 +91,7 @@ class BlockingCore(Core[E]):
         return self.update_state(StateBatch().erase(key), timeout)
 
     def sync_state(self, timeout: float | None = None) -> None:
-        """Waits until this node has everything that one other member held at the call."""
+        """Waits until this node has the map of every member that it listed at the call."""
         self._run(timeout, lib.gossipod_begin_sync_state)
 
     def events(self, timeout: float | None = None) -> Iterator[E]:

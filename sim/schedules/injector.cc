@@ -5,10 +5,7 @@
 namespace gossipod::sim::schedules {
 
 Injector::Injector(World& world, const Truth& truth)
-    : world_{world},
-      truth_{truth},
-      origin_{world.now()},
-      next_stall_(world.size(), forever) {
+    : world_{world}, truth_{truth}, origin_{world.now()}, next_stall_(world.size(), forever) {
   if (const Fault* stalls = truth.schedule().find(Family::stalls)) {
     for (const std::size_t member : list_of(stalls->subjects)) {
       next_stall_[member] = stalls->first_stall(member);

@@ -205,16 +205,17 @@ TEST_F(StateFaults, PullsThatTimeOutDoNotDelayThoseFromReachableMembers) {
   EXPECT_TRUE(converges_within(20s));
 }
 
-TEST_F(StateFaults, ComparisonsWithoutUdpGoOnWhileAllMembersStallAndAnOwnerHasCrashed) {
+TEST_F(StateFaults, StallsDoNotHoldBackComparisonsOverTcp) {
   constexpr std::size_t members = 15;
-  constexpr std::size_t crashed = members - 1;
-  std::vector<Duration::rep> seconds;
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
-    start({.members = members, .configure = [](std::size_t, Config& config) {
-             config.probing_interval = config.indirect_ack_timeout = 5s;
-             config.ack_timeout = 3s;
-             config.stream_timeout = 30s;
-           }}, seed);
+    start({.members = members,
+           .configure =
+               [](std::size_t, Config& config) {
+                 config.probing_interval = config.indirect_ack_timeout = 5s;
+                 config.ack_timeout = 3s;
+                 config.stream_timeout = 30s;
+               }},
+          seed);
     for (std::size_t member = 0; member < members; ++member) world->deafen(member);
     std::size_t step = 0;
     const auto run_with_stalls = [&] {
@@ -226,10 +227,10 @@ TEST_F(StateFaults, ComparisonsWithoutUdpGoOnWhileAllMembersStallAndAnOwnerHasCr
       if (step % 4 == 0) set(step % members, "key", std::to_string(step));
       run_with_stalls();
     }
-    world->kill(crashed);
+    world->kill(members - 1);
     const TimePoint begin = world->now();
-    while (!has_converged() && world->now() - begin < 5min) run_with_stalls();
-    std::printf("%ld ", (world->now() - begin) / 1s);
+    while (!has_converged() && world->now() - begin < 45s) run_with_stalls();
+    EXPECT_TRUE(has_converged()) << seed;
   }
 }
 

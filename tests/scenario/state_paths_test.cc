@@ -17,11 +17,12 @@ class StatePaths : public StateCluster {
     std::size_t writes = 0;
     Duration gap{};
     std::size_t burst = 0;  // so many writes at once precede every tenth, and are not measured
+    std::size_t members = 5;
   };
 
   // Member 0 writes or broadcasts. Returns the sorted latencies at all others, in microseconds.
   std::vector<Duration::rep> latencies(const Pattern& pattern, bool broadcasts) {
-    start({.members = 5, .check_every = 256});
+    start({.members = pattern.members, .check_every = 256});
     world->set_weather({.loss_per_thousand = 250});
     sent_.clear();
     seen_.assign(world->size(), 0);
@@ -86,7 +87,8 @@ TEST_F(StatePaths, WritesUnderLossAreAsFastAsBroadcasts) {
        {Pattern{"single", 200, 1700ms}, Pattern{"10 per second", 500, 100ms},
         Pattern{"50 per second", 1000, 20ms}, Pattern{"250 per second", 2000, 4ms},
         Pattern{"500 per second", 3000, 2ms}, Pattern{"1,000 per second", 3000, 1ms},
-        Pattern{"5,000 per second", 5000, 200us}, Pattern{"after bursts", 300, 100ms, 200}}) {
+        Pattern{"5,000 per second", 5000, 200us}, Pattern{"after bursts", 300, 100ms, 200},
+        Pattern{"30 members", 200, 100ms, 0, 30}}) {
     const auto writes = latencies(pattern, false);
     const auto broadcasts = latencies(pattern, true);
     for (const std::size_t percent : {50U, 90U}) {

@@ -159,7 +159,8 @@ class Owner {
     }
     if (lasts(path.lossy, second) && lasts(connection.direct, second) &&
         lasts(connection.mutual, second) && lasts(path.tcp, second) &&
-        !path.slow.touches(-forever, write.t2 + second) && reader.settings.polls && is_sample(reader, write)) {
+        !path.slow.touches(-forever, write.t2 + second) && reader.settings.polls &&
+        is_sample(reader, write)) {
       delays.push_back(arrival(reader, write) - write.t2);
     }
   }

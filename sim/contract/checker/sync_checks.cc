@@ -15,7 +15,7 @@ const Process* process_during(const Model& model, Text name, const Record& call)
   return nullptr;
 }
 
-// Exception 10: an earlier process had no state, and the reader has not seen a map since.
+// A restart on its way: an earlier process had no state, and the reader has not seen a map since.
 bool turned_state_on(const Model& model, const Process& owner, const Process& reader,
                      const Record& call) {
   const auto all = model.named(owner.name);

@@ -89,7 +89,7 @@ void Publisher::request_update(MemberIndex member) {
 
 void Publisher::settle(TimePoint now) {
   pacer_.on_deadline(now);
-  paces_ = load_.is_high(now);
+  paces_ = replicas_.load().is_high(now);
   round_at_ = never;
   if (!round_.empty() || !replicas_.own().live) return;
   const bool has_news = greets_ || published_ != replicas_.own().stamp;

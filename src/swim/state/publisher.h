@@ -37,8 +37,6 @@ class Publisher {
   void owe_ack(MemberIndex member, std::uint16_t time_ms);
   // Asks the member for the changes that this node lacks, in case they fit into a packet.
   void request_update(MemberIndex member);
-  // Any member has written so many batches.
-  void on_writes(TimePoint now, std::uint64_t count) { load_.add(now, count); }
   // Starts a round if one is due. Call after each input.
   void settle(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
@@ -95,8 +93,7 @@ class Publisher {
   Update update_;      // borrows from the local map, so it is valid only for its stamp
   Stamp published_{};  // at the start of the last round
   bool greets_ = false;
-  WriteLoad load_;
-  bool paces_ = false;  // the load is high
+  bool paces_ = false;                                    // the write load is high
   TimePoint next_at_ = never;                             // the earliest of all readers
   TimePoint round_at_ = never;                            // when the next round starts
   ByteBudget rounds_{500, std::chrono::milliseconds{8}};  // in rounds

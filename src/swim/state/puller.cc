@@ -63,7 +63,7 @@ void Puller::on_digest(TimePoint now, MemberIndex member, bool same) {
 
 void Puller::plan(TimePoint now, MemberIndex member, Pull::Kind kind) {
   // An overloaded node must not collect comparisons faster than it runs them.
-  if (kind == Pull::Kind::comparison && overload_pause(context_.lateness) > Duration{0}) {
+  if (kind == Pull::Kind::comparison && pause(now) > Duration{0}) {
     for (std::uint32_t slot = 0; slot < replicas_.slots(); ++slot) {
       PullSource& other = replicas_[MemberIndex{slot}].source;
       if (other.planned == kind) other.planned.reset();
@@ -137,8 +137,7 @@ std::optional<Pull> Puller::next_pull(TimePoint now) {
     const auto member = choose(now, /*prefers_working=*/true);
     if (member) return pull_from(now, *member, Pull::Kind::comparison);
   }
-  // A node whose timers run late pulls rarely, so that each pull covers more changes.
-  const bool late = !has_come(now, last_pull_ + overload_pause(context_.lateness));
+  const bool late = !has_come(now, last_pull_ + pause(now));
   if (late) due_ = std::min(due_, now + 2 * pull_retry_min);
   const bool fetches = !late || late_fetches_.covers(now);
   auto pull = fetches ? next_detour(now) : std::nullopt;
@@ -202,6 +201,11 @@ Pull Puller::pull_from(TimePoint now, MemberIndex member, Pull::Kind kind) {
   pull.digest = replicas_.digest();
   if (kind == Pull::Kind::comparison) pull.last_sync = syncs_.on_comparison_started(now);
   return pull;
+}
+
+// A node whose timers run late pulls rarely, so that each pull covers more changes.
+Duration Puller::pause(TimePoint now) const {
+  return replicas_.load().is_high(now) ? overload_pause(context_.lateness) : Duration{0};
 }
 
 bool Puller::has_come(TimePoint now, TimePoint time) {

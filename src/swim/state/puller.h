@@ -74,6 +74,7 @@ class Puller {
   [[nodiscard]] Duration intervals(int count) const {
     return count * context_.config.probing_interval;
   }
+  [[nodiscard]] Duration pause(TimePoint now) const;
   void plan(TimePoint now, MemberIndex member, Pull::Kind kind);
   [[nodiscard]] bool may_start(TimePoint now);
   void start(TimePoint now, Pull pull);

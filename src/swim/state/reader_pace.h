@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdint>
 #include <optional>
 
 namespace gossipod::swim {
@@ -17,25 +16,6 @@ namespace gossipod::swim {
   constexpr Duration tolerated = std::chrono::milliseconds{15};
   return std::clamp<Duration>(50 * (delay - tolerated), {}, std::chrono::seconds{10});
 }
-
-// The rate of the writes in the whole cluster. If it is low, they are not what delays a reader, and
-// a pause would not help it.
-class WriteLoad {
- public:
-  void add(TimePoint now, std::uint64_t writes) {
-    const auto counted = static_cast<Duration::rep>(std::min(writes, counted_max));
-    high_until_ = std::min(std::max(high_until_, now - burst) + counted * gap, now + memory);
-  }
-  [[nodiscard]] bool is_high(TimePoint now) const { return now < high_until_; }
-
- private:
-  static constexpr Duration gap = std::chrono::milliseconds{20};
-  static constexpr Duration burst = std::chrono::seconds{2};
-  static constexpr Duration memory = std::chrono::seconds{10};
-  static constexpr std::uint64_t counted_max = 16;  // of those that arrive together
-
-  TimePoint high_until_ = TimePoint::min();
-};
 
 class ReaderPace {
  public:

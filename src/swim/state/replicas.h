@@ -18,6 +18,7 @@
 #include "swim/members/member_table.h"
 #include "swim/state/replica.h"
 #include "swim/state/retired_stamps.h"
+#include "swim/state/write_load.h"
 
 namespace gossipod::swim {
 
@@ -57,6 +58,7 @@ class Replicas {
   [[nodiscard]] wire::StateSender sender() const;
   // The sum of a hash of name and stamp over all maps that are held or refused.
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
+  [[nodiscard]] WriteLoad& load() { return load_; }
 
   [[nodiscard]] std::optional<StateUpdate> poll_update();
   [[nodiscard]] std::size_t maps() const { return maps_; }
@@ -78,6 +80,7 @@ class Replicas {
   const MemberTable& table_;
   std::vector<Replica> replicas_;
   RetiredStamps retired_;
+  WriteLoad load_;
   std::list<StateUpdate> updates_;
   std::uint64_t digest_ = 0;
   std::size_t maps_ = 0;

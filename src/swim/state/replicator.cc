@@ -41,7 +41,7 @@ Replicator::Replicator(const Parts& parts, TimePoint now, Duration wall_clock)
 Result<Stamp> Replicator::update(TimePoint now, const StateBatch& batch) {
   if (!replicas_.own().live) return state_has_ended();
   Result<Stamp> stamp = own_map_.update(batch);
-  publisher_.on_writes(now, 1);
+  replicas_.load().add(now, 1);
   settle(now);
   return stamp;
 }
@@ -89,9 +89,9 @@ bool Replicator::apply(TimePoint now, MemberIndex member, const wire::StateRecor
   const Replica::Support before = replicas_[member].support;
   const Stamp known = replicas_[member].stamp;
   if (!replicas_.apply(now, member, record)) return false;
-  if (const Stamp stamp = replicas_[member].stamp; stamp.generation == known.generation) {
-    publisher_.on_writes(now, stamp.version - known.version);
-  }
+  const Stamp stamp = replicas_[member].stamp;
+  replicas_.load().add(now,
+                       stamp.generation == known.generation ? stamp.version - known.version : 1);
   on_changed(now, member, before, fetch_delay);
   return true;
 }
