@@ -130,7 +130,10 @@ class Owner {
   void check_restart(const Process& reader) {
     const auto join = std::ranges::find_if(self_.joins, &Record::ok);
     if (!replaces_map_ || clock_went_back_ || join == self_.joins.end()) return;
-    const Span period{(*join)->t2, (*join)->t2 + bounds::write_without_faults};
+    const Span* link = links_.between(self_, reader).next((*join)->t2);
+    if (link == nullptr) return;
+    const Seconds since = std::max((*join)->t2, link->begin);
+    const Span period{since, since + bounds::write_without_faults};
     const Spans faultless =
         links_.between(self_, reader) - model_.during([](const Fault&) { return true; });
     if (faultless.covers(period.begin, period.end + reader.lag)) {
