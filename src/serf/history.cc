@@ -41,7 +41,8 @@ History::Verdict History::add(LamportTime clock, LamportTime ltime, std::string_
 
   const auto [at, first] = slots_[ltime].try_emplace(Item{name, payload});
   Seen& seen = at->second;
-  if (const auto sending = copy.sending()) {
+  // Each push-pull can make an event look older, which must not accumulate.
+  if (const auto sending = copy.sending(); sending && (path != Path::push_pull || !seen.sent_at)) {
     seen.sent_at = std::min(seen.sent_at.value_or(never), sending->at);
   }
   // Members without multicast depend on every member forwarding the gossiped copy.

@@ -13,6 +13,8 @@ namespace gossipod::serf {
 namespace {
 
 constexpr std::uint8_t oldest_protocol = 2, newest_protocol = 5;
+// How long events wait for the first join reply. The seed may be unreachable.
+constexpr Duration join_reply_wait = std::chrono::seconds{2};
 
 bool is_valid_name(std::string_view name) {
   constexpr std::string_view allowed =
@@ -86,14 +88,13 @@ Machine::Machine(const Config& config, const Options& options, const Snapshot& s
 
 void Machine::settle(TimePoint now, bool answered) {
   context_.now = now;
+  events_.on_turn();
   do {
     while (auto event = node().poll_event()) on_node_event(*std::move(event));
     // Merge Serf's state only after the membership updates of the same push-pull.
     for (const auto& [state, join] : std::exchange(remote_states_, {}))
       merge(as_bytes(state), join && answered);
-    if (!before_join_.empty() && !awaits_first_join()) {
-      for (const swim::Event& event : std::exchange(before_join_, {})) on_message(event);
-    }
+    if (!before_join_.empty() && !awaits_first_join()) release_early_events();
   } while (context_.call_next());
   send_gossip_copies();
   for (BroadcastQueue* queue : queues()) queue->expire(now);
@@ -183,11 +184,21 @@ void Machine::on_message(const swim::Event& event) {
   // new ones, but multicast does not.
   const bool too_early = message[0] == UserEvent::type && awaits_first_join();
   if (too_early && event.multicast_at && before_join_.size() < limits::serf_queue_max) {
+    if (before_join_.empty()) context_.call_in(join_reply_wait, [this] { release_early_events(); });
     return before_join_.push_back(event);
   }
+  take_message(event, too_early && !event.multicast_at);
+}
+
+void Machine::release_early_events() {
+  for (const swim::Event& event : std::exchange(before_join_, {})) take_message(event, false);
+}
+
+void Machine::take_message(const swim::Event& event, bool only_count) {
+  const Bytes message = event.payload;
   ++context_.stats.messages_received;
   context_.stats.messages_received_bytes += message.size();
-  if (too_early && !event.multicast_at) return;
+  if (only_count) return;
   const auto copy = [&](Bytes rest) {
     if (event.multicast_at) return Copy::of(Path::multicast, event.multicast_at);
     return Copy{Path::gossip, read_age(rest, event.arrived, event.from)};
@@ -264,12 +275,15 @@ void Machine::leave(Done done, Peers peers) {
 }
 
 void Machine::leave_swim() {
-  const auto linger = [this](const Result<void>& outcome) {
-    const bool waits = outcome && !left_ && context_.live_members() > 0;
-    context_.call_in(waits ? context_.options.leave_propagate_delay : Duration{0}, [this, outcome] {
-      left_ = left_ || outcome;
-      for (const Done& done : std::exchange(wait_for_leave_, {})) done(outcome);
-    });
+  const auto finish = [this](const Result<void>& outcome) {
+    left_ = left_ || outcome;
+    for (const Done& done : std::exchange(wait_for_leave_, {})) done(outcome);
+  };
+  const auto linger = [this, finish](const Result<void>& outcome) {
+    if (!outcome || left_ || context_.live_members() == 0) return finish(outcome);
+    // The second leave waits for the messages that were sent during the delay.
+    context_.call_in(context_.options.leave_propagate_delay,
+                     [this, finish] { node().leave(context_.now, context_.operation(finish)); });
   };
   node().leave(context_.now, context_.operation(linger));
 }

@@ -104,7 +104,8 @@ void UserEvents::merge(const State& state, Skip skip) {
       in_order.emplace(slot->ltime, std::pair{&past, in_order.size()});
     }
   }
-  const SendTimes times = read_ages(state.rest, context_.now, in_order.size());
+  const SendTimes times =
+      read_ages(state.rest, context_.now - stream_delay_.at_most(), in_order.size());
   for (const auto& [ltime, entry] : in_order) {
     const auto [past, position] = entry;
     deliver({ltime, past->name, past->payload}, Copy::of(Path::push_pull, times[position]));

@@ -11,6 +11,7 @@
 #include "serf/history.h"
 #include "serf/lamport_clock.h"
 #include "serf/messages.h"
+#include "serf/stream_delay.h"
 
 namespace gossipod::serf {
 
@@ -21,6 +22,8 @@ class UserEvents {
   Result<void> send(std::string_view name, std::string_view payload, bool coalesce);
   // Queues a new gossiped event for forwarding.
   void take(const UserEvent& event, Bytes encoded, const Copy& copy);
+  // Call at the beginning of each turn of the event loop.
+  void on_turn() { stream_delay_.on_turn(context_.now); }
   void allow_replay() { cutoff_.allow_replay(); }
 
   // Returns the bytes for State::rest.
@@ -42,6 +45,7 @@ class UserEvents {
   LamportClock clock_;
   Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
   History history_;
+  StreamDelay stream_delay_{context_.now};
 };
 
 }  // namespace gossipod::serf

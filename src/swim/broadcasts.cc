@@ -52,9 +52,10 @@ Multicast& Broadcasts::open_multicast() {
 
 Result<void> Broadcasts::accept(TimePoint now, StoredMessage message, bool also_gossip) {
   message.accepted = now;
-  auto accepted = open_multicast()
-                      .open_outbox(reconnect_, probes_)
-                      .accept(now, std::move(message), also_gossip);
+  Outbox& outbox = open_multicast().open_outbox(reconnect_, probes_);
+  const Result<void> accepted =
+      now < refuses_from_ ? outbox.accept(now, std::move(message), also_gossip)
+                          : Error{Errc::busy, {}, "a leave is waiting for the earlier messages"};
   if (!accepted) context_.reporter.count(Counter::broadcasts_refused);
   settle(now);
   return accepted;

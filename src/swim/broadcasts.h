@@ -40,6 +40,8 @@ class Broadcasts final : private MulticastReceiver {
   // --- Sending. Errors: too_large, busy.
   Result<void> broadcast(TimePoint now, Bytes payload);
   Result<void> multicast(TimePoint now, Bytes payload, const MulticastOptions& options);
+  // Multicast is `busy` from then on, so that a leave can complete.
+  void refuse_from(TimePoint time) { refuses_from_ = time; }
   [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy() { return gossip_copies_.pop(); }
 
   // --- Input
@@ -96,6 +98,7 @@ class Broadcasts final : private MulticastReceiver {
   const Reconnect& reconnect_;
   Probes& probes_;
   Marker marker_;
+  TimePoint refuses_from_ = never;
   std::unique_ptr<Multicast> multicast_;
   Fifo<GossipCopy, 0> gossip_copies_;
 };

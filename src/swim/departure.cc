@@ -13,6 +13,8 @@ constexpr Duration departure_round = std::chrono::milliseconds{100};
 constexpr std::size_t announcements_min = 3;  // per round
 constexpr std::size_t announcements_max = 64;
 constexpr std::size_t rounds_per_pass = 8;  // until every member has been tried
+// After this, new messages are refused, because a steady stream is never all acknowledged.
+constexpr Duration sending_grace = std::chrono::seconds{1};
 // Even a member that has long been unreachable gets that much time.
 constexpr Duration departure_wait_min = std::chrono::seconds{limits::multicast_stall_seconds};
 
@@ -38,6 +40,7 @@ Departure::Departure(const Parts& parts, IdentityRef by)
       next_slot_{parts.context.rng.below(static_cast<std::uint32_t>(parts.table.slots()))} {}
 
 void Departure::begin(TimePoint now, OperationId operation) {
+  if (operations_.empty()) parts_.broadcasts.refuse_from(now + sending_grace);
   operations_.push_back(operation);
   parts_.context.departing = true;
   had_members_ = parts_.table.live() > 0;
@@ -140,6 +143,7 @@ void Departure::finish(bool succeeded) {
   obstacle_.clear();
   round_at_ = never;
   parts_.context.departing = false;
+  parts_.broadcasts.refuse_from(never);
   for (const OperationId operation : std::exchange(operations_, {})) {
     parts_.context.done(operation, error);
   }

@@ -27,7 +27,7 @@ class Departure final : private ProbeOwner {
     MemberTable& table;
     const Dissemination& dissemination;
     const Piggyback& piggyback;
-    const Broadcasts& broadcasts;
+    Broadcasts& broadcasts;
     const Reconnect& reconnect;
     Probes& probes;
     Detector& detector;

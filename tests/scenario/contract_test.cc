@@ -28,6 +28,14 @@ TEST(Contract, GeneratedSchedulesKeepIt) {
   }
 }
 
+// Rare situations that the seeds above do not reach.
+TEST(Contract, AnEventSentDuringTheLeaveDelayArrives) { expect_no_violation(2116); }
+TEST(Contract, APushPullThatWaitedDuringAPauseBringsNothingOld) { expect_no_violation(894); }
+TEST(Contract, AJoinThatHangsDelaysNoEventForLong) { expect_no_violation(1459); }
+TEST(Contract, ALateAckOfAnEarlierProcessCausesNoNotice) { expect_no_violation(1487); }
+TEST(Contract, ASmallMtuIsFoundOverLongRoundTrips) { expect_no_violation(3528); }
+TEST(Contract, AProcessThatListsNobodyYetIsRepairedByPeers) { expect_no_violation(2812); }
+
 TEST(Contract, TheSameSeedGivesTheSameHistory) {
   const auto lines = [](std::uint64_t seed) {
     const History history = run(generate(seed)).history;

@@ -174,6 +174,27 @@ TEST_F(SerfDelivery, ALeaveWaitsForTheLastEvents) {
   EXPECT_EQ(read(3).events, sent);
 }
 
+TEST_F(SerfDelivery, ALeaveSucceedsWhileTheApplicationKeepsSending) {
+  start_cluster(4);
+  std::optional<Result<void>> left;
+  SerfAsync::leave(n(1), {}, [&](const Result<void>& outcome) { left = outcome; });
+  for (const TimePoint limit = loop->now() + 6s; !left && loop->now() < limit; pass(500us)) {
+    send(1, 20);
+  }
+  ASSERT_TRUE(left && *left);
+  n(1).stop();
+  expect_all_events_at(4);
+}
+
+TEST_F(SerfDelivery, TheFragmentsOfAnEventMayArriveInAnyOrder) {
+  options.user_event_size_limit = 9'000;
+  start_cluster(2);
+  loop->set_conditions({.latency_min = 100us, .latency_max = 1ms});
+  for (int i = 0; i < 800; ++i) ASSERT_TRUE(send(1, 8'000));
+  pass(1s);
+  expect_all_events_at(2);
+}
+
 TEST_F(SerfDelivery, ExpiredQueriesHoldUpNeitherNewQueriesNorKeyOperations) {
   config.with_key(std::string(32, 'a'));
   for (const bool eager : {true, false}) {

@@ -20,6 +20,11 @@ inline constexpr Seconds longest_outage = 15 * 60;
 inline constexpr Seconds leave = 5;
 inline constexpr std::uint64_t smallest_mtu = 512;
 inline constexpr std::uint64_t backlog_bytes = 8 << 20;
+inline constexpr std::uint64_t stored_bytes = 96;  // per message
+inline constexpr Seconds free_backlog_time = 1;
+inline constexpr double shared_window = 96;
+inline constexpr double window_min = 8;
+inline constexpr double window_max = 48;
 inline constexpr Seconds leave_without_progress = 40;
 inline constexpr double link_intervals = 30;
 inline constexpr double intervals_per_member = 2;  // if TCP is blocked somewhere
@@ -36,6 +41,10 @@ inline constexpr Seconds same_sample = 0.01;
 inline constexpr Seconds usual_latency = 0.001;     // without a fault that adds some
 inline constexpr double hops = 3;                   // to a member that passes it on through a relay
 inline constexpr std::uint64_t event_bytes = 1024;  // the most that an event adds to its payload
+inline constexpr double wire_overhead = 1.25;       // of full packets
+inline constexpr std::uint64_t message_bytes =
+    64;                                      // what a message adds to its payload in a packet
+inline constexpr double packet_bytes = 400;  // of messages, in the smallest packet
 inline constexpr std::uint64_t small_map_bytes = 200;  // fits into any packet
 
 }  // namespace gossipod::sim::contract::bounds

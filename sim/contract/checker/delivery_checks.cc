@@ -25,6 +25,11 @@ std::string label(const Message& message) {
   return "message " + std::to_string(message.call->id) + " of " + std::string{message.sender->id};
 }
 
+std::uint64_t stored_size(const Record& call) {
+  return call.bytes + bounds::stored_bytes +
+         (call.kind == Kind::broadcast ? 0 : bounds::message_bytes);
+}
+
 bool is_from(const Record& missed, const Process& sender) {
   return missed.name == sender.name || missed.name == sender.settings.addr;
 }
@@ -87,6 +92,7 @@ class Receiver {
     connection_ = &model_.connection(sender, self_);
     reunited_ = connection_->any & connection_->mutual;
     backlog_full_ = backlog_full(sender);
+    backlog_times_.clear();
     Seconds recipient_until = forever;  // of every message since this process started
     for (const Record* call : sender.sends) {
       if (!self_.running.covers(call->t, call->t)) continue;
@@ -164,7 +170,7 @@ class Receiver {
   // A message counts from its call until it is delivered, or until the next `missed`.
   [[nodiscard]] Spans backlog_full(const Process& sender) const {
     std::uint64_t total = 0;
-    for (const Record* call : sender.sends) total += call->bytes;
+    for (const Record* call : sender.sends) total += stored_size(*call);
     if (total <= bounds::backlog_bytes) return {};
     Records reports;
     for (const Record* missed : self_.missed) {
@@ -179,8 +185,8 @@ class Receiver {
         const auto next = std::ranges::lower_bound(reports, call->t2, {}, &Record::t);
         if (next != reports.end()) until = (*next)->t;
       }
-      steps.emplace_back(call->t, static_cast<std::int64_t>(call->bytes));
-      steps.emplace_back(until, -static_cast<std::int64_t>(call->bytes));
+      steps.emplace_back(call->t, static_cast<std::int64_t>(stored_size(*call)));
+      steps.emplace_back(until, -static_cast<std::int64_t>(stored_size(*call)));
     }
     std::ranges::sort(steps);
     std::vector<Span> full;
@@ -192,6 +198,38 @@ class Receiver {
       }
     }
     return Spans{std::move(full)};
+  }
+
+  // What a running member still lacks in `period`, in bytes on the wire.
+  [[nodiscard]] double backlog(const Process& sender, const Process& member,
+                               const Span& period) const {
+    if (!model_.connection(sender, member).any.touches(period.begin, period.end)) return 0;
+    std::uint64_t bytes = 0;
+    for (const Record* call : sender.sends) {
+      const bool lacks = call->ok() && call->t <= period.end && call->t >= member.start->t &&
+                         model_.message(call->id).delivered_at(member) > period.begin;
+      if (lacks) bytes += call->bytes + bounds::message_bytes;
+    }
+    return bounds::wire_overhead * static_cast<double>(bytes);
+  }
+
+  // The time that the sender's bandwidth and the round trips add.
+  [[nodiscard]] Seconds backlog_time(const Process& sender, const Span& period) const {
+    double bytes = 0;
+    double senders = 0;
+    for (const Process& member : model_.processes()) {
+      bytes += backlog(sender, member, period);
+      if (!member.sends.empty() && member.running.touches(period.begin, period.end)) ++senders;
+    }
+    const double window = std::clamp(bounds::shared_window / std::max(senders, 1.0),
+                                     bounds::window_min, bounds::window_max);
+    const Seconds latency =
+        model_.highest_latency(period.begin, period.end) - bounds::usual_latency;
+    const double hops = connection_->direct.covers(period.begin, period.end) ? 2 : 4;
+    const Seconds time =
+        std::max(bytes / static_cast<double>(sender.settings.bandwidth),
+                 backlog(sender, self_, period) / bounds::packet_bytes / window * hops * latency);
+    return time > bounds::free_backlog_time ? time : 0;
   }
 
   // --- The obligations. Those that return true have settled the message.
@@ -214,23 +252,55 @@ class Receiver {
 
   bool check_in_time(const Message& message, const Standing& standing) {
     const Seconds latest = message.call->t + bounds::outage;
-    const Seconds deadline =
-        std::min(connection_->good.after_period(bounds::delivery, standing.since, latest),
-                 connection_->any.after_period(bounds::degraded_delivery, standing.since, latest));
+    const auto deadline_with = [&](Seconds extra) {
+      return std::min(
+          connection_->good.after_period(bounds::delivery + extra, standing.since, latest),
+          connection_->any.after_period(bounds::degraded_delivery + extra, standing.since, latest));
+    };
+    Seconds deadline = deadline_with(0);
+    if (message.delivered_at(self_) > deadline) {
+      const auto [extra, is_new] = backlog_times_.try_emplace(deadline);
+      if (is_new)
+        extra->second = backlog_time(*message.sender, {deadline - bounds::delivery, deadline});
+      deadline = deadline_with(extra->second);
+    }
     Check check = self_.is_restart ? Check::member_restarts : Check::exactly_once;
     if (!connection_->any.covers(standing.since, deadline)) check = Check::short_outage;
     if (standing.joins_later) check = Check::member_joins;
     return require_delivery(check, message, deadline);
   }
 
-  // The earliest deadline that a member which has delivered the message sets, once its sender has
-  // ended.
+  // The members that have received the message over UDP, from its sender or from each other.
+  [[nodiscard]] std::vector<Delivery> holders(const Message& message) const {
+    std::vector<Delivery> in_order = message.deliveries;
+    std::ranges::stable_sort(in_order, {}, [](const Delivery& one) { return one.record->t; });
+    std::vector<Delivery> found;
+    for (const Delivery& one : in_order) {
+      const Process& member = *one.by;
+      if (&member == message.sender || !member.settings.multicast) continue;
+      const Seconds to = one.record->t;
+      const Seconds from =
+          member.earliest(*one.record) - bounds::hops * model_.highest_latency(message.call->t, to);
+      const auto could_pass = [&](const Delivery& earlier) {
+        return model_.connection(*earlier.by, member).direct.covers(message.call->t, to);
+      };
+      // Only events also travel over TCP.
+      if (message.call->kind != Kind::event ||
+          model_.connection(*message.sender, member).any.touches(from, to) ||
+          std::ranges::any_of(found, could_pass)) {
+        found.push_back(one);
+      }
+    }
+    return found;
+  }
+
+  // The earliest deadline that a holder of the message sets, once its sender has ended.
   template <class Deadline>
   [[nodiscard]] Seconds by_holders(const Message& message, const Deadline& deadline_of) const {
     Seconds deadline = forever;
     if (message.sender->stop == nullptr) return deadline;
-    for (const auto& [holder, delivery] : message.deliveries) {
-      if (holder == &self_ || holder == message.sender || !holder->settings.multicast) continue;
+    for (const auto& [holder, delivery] : holders(message)) {
+      if (holder == &self_) continue;
       const Seconds since = std::max(message.sender->stop->t2, delivery->t);
       deadline = std::min(deadline, deadline_of(model_.connection(*holder, self_), since));
     }
@@ -315,6 +385,7 @@ class Receiver {
   const Connection* connection_ = nullptr;
   Spans reunited_;  // they are connected and list each other
   Spans backlog_full_;
+  std::map<Seconds, Seconds> backlog_times_;  // by deadline
 };
 
 }  // namespace

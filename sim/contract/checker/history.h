@@ -58,6 +58,7 @@ struct Settings {
   bool polls = false;
   std::uint64_t state_bytes = 256 << 20;
   std::uint64_t queue_bytes = 8 << 20;
+  std::uint64_t bandwidth = 16 << 20;
   Seconds interval = 1;
   Seconds leave_delay = 1;
   Seconds clock = 0;

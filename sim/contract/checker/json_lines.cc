@@ -47,6 +47,7 @@ void fields(Codec& io, Record& record, Details& details) {
       io.optional("polls", settings.polls);
       io.optional("state_bytes", settings.state_bytes, usual.state_bytes);
       io.optional("queue_bytes", settings.queue_bytes, usual.queue_bytes);
+      io.optional("bandwidth", settings.bandwidth, usual.bandwidth);
       io.optional("interval", settings.interval, usual.interval);
       io.optional("leave_delay", settings.leave_delay, usual.leave_delay);
       io.optional("clock", settings.clock);

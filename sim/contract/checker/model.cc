@@ -12,6 +12,10 @@ bool affects(const Fault& fault, Text from, Text to) {
          (!fault.to || std::ranges::count(*fault.to, to) > 0);
 }
 
+Spans mutual(const Process& a, const Process& b) {
+  return a.listing(b.name).alive & b.listing(a.name).alive;
+}
+
 }  // namespace
 
 Seconds Message::delivered_at(const Process& process) const {
@@ -109,8 +113,8 @@ Connection Model::connect(const Process& a, const Process& b) const {
     if (!relay.settings.multicast || !overlap(relay, a)) continue;
     const Path& first = path(a, relay);
     const Path& second = path(relay, b);
-    const Spans relayed = blocked & relay.active & first.udp & second.udp &
-                          relay.listing(a.name).alive & relay.listing(b.name).alive;
+    const Spans relayed =
+        blocked & relay.active & first.udp & second.udp & mutual(a, relay) & mutual(relay, b);
     if (relayed.empty()) continue;
     result.any = result.any | relayed;
     lossy = lossy | (relayed & (first.lossy | second.lossy));
@@ -118,7 +122,7 @@ Connection Model::connect(const Process& a, const Process& b) const {
   }
   result.lossless = result.any - lossy;
   result.good = result.lossless - slow;
-  result.mutual = a.listing(b.name).alive & b.listing(a.name).alive;
+  result.mutual = mutual(a, b);
   return result;
 }
 

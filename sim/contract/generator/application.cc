@@ -109,6 +109,7 @@ Application::Application(Stage& stage, const Setup& setup, const std::string& id
       .state = setup.state,
       .polls = true,
       .queue_bytes = setup.queue_bytes,
+      .bandwidth = setup.bandwidth,
       .interval = seconds_of(config.probing_interval),
       .leave_delay = seconds_of(options.leave_propagate_delay),
       .clock = seconds_of(setup.clock)};

@@ -25,10 +25,15 @@ class FrameSize {
   // changed.
   bool on_failure(TimePoint now, std::size_t packet_bytes) {
     const std::size_t current = packet_bytes - reduction(now, packet_bytes);
-    if (++failures_ < failures_max) return false;
+    if (failures_++ == 0) failing_since_ = now;
+    // Where round trips are long, there is no time to try each step.
+    const Duration took = now - failing_since_;
+    const bool hurries = took >= patience;
+    if (failures_ < failures_max && !hurries) return false;
     failures_ = 0;
-    reduced_until_ = now + retry_after;
+    reduced_until_ = now + std::clamp<Duration>(30 * took, retry_after_min, retry_after_max);
     const auto* next = std::ranges::find_if(steps, [&](std::size_t one) { return one < current; });
+    if (hurries) next = &steps.back();
     limit_ = static_cast<std::uint16_t>(next == steps.end() ? current : *next);
     return limit_ != current;
   }
@@ -38,9 +43,12 @@ class FrameSize {
   static constexpr std::array<std::size_t, 3> steps{limits::packet_bytes, 1232,
                                                     limits::packet_bytes_min};
   static constexpr std::uint8_t failures_max = 4;  // in a row; fewer are common with random loss
-  static constexpr Duration retry_after = std::chrono::seconds{10};
+  static constexpr Duration patience = std::chrono::seconds{1};
+  static constexpr Duration retry_after_min = std::chrono::seconds{10};
+  static constexpr Duration retry_after_max = std::chrono::minutes{2};
 
   TimePoint reduced_until_ = TimePoint::min();
+  TimePoint failing_since_{};
   std::uint16_t limit_ = 0;
   std::uint8_t failures_ = 0;
 };

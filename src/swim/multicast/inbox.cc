@@ -55,6 +55,7 @@ void Inbox::on_origin_header(TimePoint now, Origin& origin, const wire::DataFram
     const bool complete = frame.coverage == wire::Coverage::complete;
     origin.complete_to = std::max(origin.complete_to.value_or(0), complete ? frame.stable : 0);
   }
+  messages.begin_at(frame.base);  // a late ack of an earlier process can advance it
   report_missed(now, origin, lost + messages.skip_to(frame.floor));
 }
 
@@ -98,8 +99,7 @@ void Inbox::watch() {
 }
 
 void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame) {
-  const bool from_member = table_.find(arrival.from).has_value();
-  if (!from_member && (frame.from_peer || context_.config.answer_members_only)) {
+  if (context_.config.answer_members_only && !table_.find(arrival.from)) {
     return context_.drop(now, Counter::drop_stranger, arrival.from);
   }
   // An inquiry for an earlier process at this address.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <utility>
 
 namespace gossipod::swim {
@@ -18,18 +19,11 @@ ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::Messa
   const auto [at, is_new] = stored_.try_emplace(piece.index);
   Slot& slot = at->second;
   if (slot.complete) return {Outcome::duplicate};
-  std::vector<std::uint8_t>& payload = slot.message.payload;
-  if (is_new) bytes_ += StoredMessage::cost(0);
-  bytes_ -= payload.size();
-  if (piece.content == wire::Content::expired || payload.size() > piece.size) payload.clear();
-  // Fragments count only in order. Retransmissions repeat them all, so the prefix keeps growing.
-  if (piece.offset <= payload.size() && piece.offset + piece.bytes.size() > payload.size()) {
-    const Bytes added = piece.bytes.subspan(payload.size() - piece.offset);
-    payload.insert(payload.end(), added.begin(), added.end());
-  }
-  bytes_ += payload.size();
+  if (!is_new) bytes_ -= slot.cost();
+  slot.add(piece);
+  bytes_ += slot.cost();
   if (piece.is_last()) end_ = std::max(end_, piece.index + 1);
-  if (payload.size() < piece.size) return {Outcome::incomplete};
+  if (slot.message.payload.size() < piece.size) return {Outcome::incomplete};
 
   slot.complete = true;
   end_ = std::max(end_, piece.index + 1);
@@ -41,6 +35,38 @@ ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::Messa
   }
   advance();
   return {Outcome::complete, &message};
+}
+
+void ReceivedSession::Slot::add(const wire::MessagePiece& piece) {
+  std::vector<std::uint8_t>& payload = message.payload;
+  if (piece.content == wire::Content::expired || payload.size() > piece.size) payload.clear();
+  if (piece.offset > payload.size()) {
+    const auto at =
+        std::ranges::lower_bound(early, piece.offset, std::greater{}, &Fragment::offset);
+    const bool is_known = at != early.end() && at->offset == piece.offset;
+    // Retransmissions may split the message differently, and are not needed for progress.
+    if (!is_known && cost() < 2 * StoredMessage::cost(piece.size)) {
+      early.insert(at, {piece.offset, {piece.bytes.begin(), piece.bytes.end()}});
+    }
+    return;
+  }
+  const auto append = [&](std::size_t offset, Bytes bytes) {
+    const std::size_t end = std::min<std::size_t>(offset + bytes.size(), piece.size);
+    if (end <= payload.size()) return;
+    const Bytes added = bytes.subspan(payload.size() - offset, end - payload.size());
+    payload.insert(payload.end(), added.begin(), added.end());
+  };
+  append(piece.offset, piece.bytes);
+  for (; !early.empty() && early.back().offset <= payload.size(); early.pop_back()) {
+    append(early.back().offset, early.back().bytes);
+  }
+  if (payload.size() == piece.size) early.clear();
+}
+
+std::size_t ReceivedSession::Slot::cost() const {
+  std::size_t bytes = StoredMessage::cost(message.payload.size());
+  for (const Fragment& fragment : early) bytes += StoredMessage::cost(fragment.bytes.size());
+  return bytes;
 }
 
 void ReceivedSession::advance() {
@@ -95,7 +121,7 @@ void ReceivedSession::erase_before(MessageIndex index) {
   while (!stored_.empty() && stored_.begin()->first < index) {
     const Slot& slot = stored_.begin()->second;
     if (slot.complete) last_freed_ = slot.message.accepted;
-    bytes_ -= StoredMessage::cost(slot.message.payload.size());
+    bytes_ -= slot.cost();
     stored_.erase(stored_.begin());
   }
 }

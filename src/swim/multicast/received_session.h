@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <vector>
 
 #include "swim/multicast/stored_message.h"
 
@@ -57,9 +58,17 @@ class ReceivedSession {
   [[nodiscard]] bool is_settled() const { return !has_gaps() && stored_.empty(); }
 
  private:
+  struct Fragment {
+    std::uint32_t offset = 0;
+    std::vector<std::uint8_t> bytes;
+  };
   struct Slot {
     StoredMessage message;
+    std::vector<Fragment> early;  // beyond the end of the payload, by descending offset
     bool complete = false;
+
+    void add(const wire::MessagePiece& piece);
+    [[nodiscard]] std::size_t cost() const;
   };
   void advance();
   void erase_before(MessageIndex index);
