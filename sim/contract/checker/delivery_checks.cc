@@ -232,6 +232,14 @@ class Receiver {
     return time > bounds::free_backlog_time ? time : 0;
   }
 
+  // The same for the `length` before a deadline. It is only computed for a message that is late.
+  [[nodiscard]] Seconds extra_time(const Message& message, Seconds deadline, Seconds length) {
+    if (deadline == forever || message.delivered_at(self_) <= deadline) return 0;
+    const auto [time, is_new] = backlog_times_.try_emplace({deadline, length});
+    if (is_new) time->second = backlog_time(*message.sender, {deadline - length, deadline});
+    return time->second;
+  }
+
   // --- The obligations. Those that return true have settled the message.
 
   bool require_delivery(Check check, const Message& message, Seconds deadline) {
@@ -257,13 +265,7 @@ class Receiver {
           connection_->good.after_period(bounds::delivery + extra, standing.since, latest),
           connection_->any.after_period(bounds::degraded_delivery + extra, standing.since, latest));
     };
-    Seconds deadline = deadline_with(0);
-    if (message.delivered_at(self_) > deadline) {
-      const auto [extra, is_new] = backlog_times_.try_emplace(deadline);
-      if (is_new)
-        extra->second = backlog_time(*message.sender, {deadline - bounds::delivery, deadline});
-      deadline = deadline_with(extra->second);
-    }
+    const Seconds deadline = deadline_with(extra_time(message, deadline_with(0), bounds::delivery));
     Check check = self_.is_restart ? Check::member_restarts : Check::exactly_once;
     if (!connection_->any.covers(standing.since, deadline)) check = Check::short_outage;
     if (standing.joins_later) check = Check::member_joins;
@@ -333,7 +335,9 @@ class Receiver {
     const Seconds sent = message.call->t;
     const Seconds by_sender = reunited_.after_period(bounds::report, standing.since);
     if (by_sender != forever) {
-      return require_report(Check::no_silent_loss, message, by_sender, lacks_);
+      const Seconds extra = extra_time(message, by_sender, bounds::report);
+      return require_report(Check::no_silent_loss, message,
+                            reunited_.after_period(bounds::report + extra, standing.since), lacks_);
     }
     if (standing.joins_later || !self_.in_company.touches(-forever, sent)) return;  // exception 9
     const Seconds by_others = by_holders(message, [&](const Connection& holder, Seconds since) {
@@ -385,7 +389,7 @@ class Receiver {
   const Connection* connection_ = nullptr;
   Spans reunited_;  // they are connected and list each other
   Spans backlog_full_;
-  std::map<Seconds, Seconds> backlog_times_;  // by deadline
+  std::map<std::pair<Seconds, Seconds>, Seconds> backlog_times_;
 };
 
 }  // namespace
