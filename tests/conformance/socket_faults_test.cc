@@ -2,15 +2,18 @@
 // connections at once than anybody should take. Each body on sockets counts it, and neither spins
 // nor stays deaf. Somebody else's sockets are found by their ports.
 #include <fcntl.h>
+#include <gossipod/limits.h>
 #include <linux/errqueue.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <chrono>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "conformance/world.h"
@@ -43,6 +46,28 @@ TEST_P(SocketFaults, AListenerThatGivesErrorsIsAskedEverLessOften) {
   // The neighbour's is none of that.
   connect(*a, *b);
   ASSERT_EQ(::listen(listener, 10), 0);
+}
+
+// More than one turn can take, as after a pause of the process.
+TEST_P(SocketFaults, DatagramsKeepTheirTimeOfArrivalInABacklog) {
+  const auto a = node();
+  const auto b = node();
+  const std::size_t count = 2 * limits::datagrams_a_turn;
+  const auto payload = pattern(10);
+  // The kernel starts to take timestamps a moment after the first socket asks for them.
+  ASSERT_TRUE(until([&] {
+    const auto& got = b->sink.packets;
+    a->send(b->at(), payload);
+    return !got.empty() && got.back().arrival.at < got.back().now;
+  }));
+  const std::vector<std::uint8_t> marked = pattern(11);
+  const std::vector<TxDatagram> batch(count, {{b->at(), "b"}, marked});
+  ASSERT_EQ(a->link->send(batch), count);
+  const auto is_marked = [&](const Recorder::Packet& packet) { return packet.bytes == marked; };
+  ASSERT_TRUE(until(
+      [&] { return std::cmp_equal(std::ranges::count_if(b->sink.packets, is_marked), count); }));
+  const auto first = std::ranges::find_if(b->sink.packets, is_marked);
+  EXPECT_LT(b->sink.packets.back().arrival.at, first->now);
 }
 
 // News about what was sent, such as that nobody has the port. We do not ask for such news, so the

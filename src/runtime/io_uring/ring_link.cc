@@ -12,7 +12,6 @@
 #include "runtime/io_uring/ring_loop.h"
 #include "runtime/io_uring/ring_stream.h"
 #include "runtime/sockets/address.h"
-#include "runtime/sockets/arrival_time.h"
 
 namespace gossipod::runtime {
 namespace {
@@ -125,13 +124,10 @@ bool RingLink::take_datagrams(TimePoint now) {
   while (left > 0 && sink() != nullptr) {
     const std::size_t count = std::min(left, batch_max);
     left -= count;
+    const ArrivalClock& clock = read_arrival_clock();
     for (std::size_t i = 0; i < count; ++i) {
       const ReceivedDatagrams::Item& item = received.front(waiting_);
-      Duration age{};
-      if (item.stamp) {
-        age = clamped_age(difference(loop.wall(), *item.stamp), now - std::min(last_turn(), now));
-      }
-      batch[i] = {{item.from, now - age, false}, item.bytes, item.truncated};
+      batch[i] = {{item.from, clock.arrival(item.stamp, now), false}, item.bytes, item.truncated};
       buffers[i] = received.pop(waiting_);
     }
     sink()->on_packets(now, std::span{batch}.first(count));
@@ -143,7 +139,7 @@ bool RingLink::take_datagrams(TimePoint now) {
 // Others have had all buffers. Among thousands of links it may be so in every turn.
 bool RingLink::take_directly(TimePoint now) {
   Datagrams& spare = ring_loop().spare_datagrams();
-  const auto batch = spare.receive(sockets().datagrams.get(), std::min(last_turn(), now), now);
+  const auto batch = receive_batch(spare, now);
   errors_ += spare.take_errors();
   if (!batch.empty() && sink() != nullptr) sink()->on_packets(now, batch);
   return batch.size() < Datagrams::batch;

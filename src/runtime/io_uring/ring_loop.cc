@@ -96,7 +96,6 @@ void RingLoop::turn(Duration timeout) {
   close_retired();
 
   const Turn on{*this};
-  wall_known_ = false;
   reap();
   read_the_rest();
   // Each of these may end the loop.
@@ -190,11 +189,6 @@ void RingLoop::settle(const RingUser& user) {
 }
 
 // --- For the links
-
-const timespec& RingLoop::wall() {
-  if (!std::exchange(wall_known_, true)) ::clock_gettime(CLOCK_REALTIME, &wall_);
-  return wall_;
-}
 
 const msghdr* RingLoop::copy(int family, const TxDatagram& datagram) {
   if (ring_->empty()) slots_.clear();

@@ -71,8 +71,6 @@ class RingLoop final : private Reactor, public SocketLoop {
   // For links that found no buffer there.
   [[nodiscard]] Datagrams& spare_datagrams() { return spare_; }
   [[nodiscard]] BufferPool& stream_buffers() { return stream_buffers_; }
-  // By the system's clock, read once a turn.
-  [[nodiscard]] const timespec& wall();
   // Null if there is no room even after what is there was submitted.
   [[nodiscard]] const msghdr* copy(int family, const TxDatagram& datagram);
   [[nodiscard]] const SendSlots& slots() const { return slots_; }
@@ -114,8 +112,6 @@ class RingLoop final : private Reactor, public SocketLoop {
   std::vector<std::shared_ptr<RingUser>> called_;
   std::vector<std::shared_ptr<RingLink>> last_;
   std::uint64_t overflows_ = 0;
-  timespec wall_{};
-  bool wall_known_ = false;
 };
 
 }  // namespace gossipod::runtime

@@ -65,8 +65,7 @@ bool ReactorLink::take_datagrams(TimePoint now) {
   failing_ = false;
   for (std::size_t taken = 0; taken < limits::datagrams_a_turn; taken += Datagrams::batch) {
     Datagrams& datagrams = engine_.datagrams();
-    const auto batch =
-        datagrams.receive(sockets().datagrams.get(), std::min(last_turn(), now), now);
+    const auto batch = receive_batch(datagrams, now);
     if (const auto times = datagrams.take_errors(); times > 0) {
       sink()->on_trouble(Trouble::receive_failed, times);
     }

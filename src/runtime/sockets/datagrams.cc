@@ -6,7 +6,6 @@
 #include <cerrno>
 
 #include "runtime/sockets/address.h"
-#include "runtime/sockets/arrival_time.h"
 
 namespace gossipod::runtime {
 namespace {
@@ -18,7 +17,7 @@ constexpr int errors_in_a_row_max = 16;
 Datagrams::Datagrams()
     : memory_{std::make_unique_for_overwrite<std::uint8_t[]>(batch * limits::datagram_bytes_max)} {}
 
-std::span<RxDatagram> Datagrams::receive(int descriptor, TimePoint before, TimePoint now) {
+std::span<RxDatagram> Datagrams::receive(int descriptor) {
   for (std::size_t i = 0; i < batch; ++i) {
     pieces_[i] = {memory_.get() + i * limits::datagram_bytes_max, limits::datagram_bytes_max};
     msghdr& header = headers_[i].msg_hdr;
@@ -41,15 +40,10 @@ std::span<RxDatagram> Datagrams::receive(int descriptor, TimePoint before, TimeP
   gave_up_ = tries == errors_in_a_row_max;
   if (count <= 0) return {};
 
-  timespec wall{};
-  ::clock_gettime(CLOCK_REALTIME, &wall);
   const auto taken = static_cast<std::size_t>(count);
   for (std::size_t i = 0; i < taken; ++i) {
     const msghdr& header = headers_[i].msg_hdr;
-    const auto stamp = stamp_of(header);
-    const Duration old =
-        clamped_age(stamp ? difference(wall, *stamp) : Duration::zero(), now - before);
-    received_[i].arrival = {from_sockaddr(addresses_[i]), now - old};
+    received_[i].arrival = {from_sockaddr(addresses_[i]), {}};
     received_[i].bytes = {static_cast<std::uint8_t*>(pieces_[i].iov_base),
                           static_cast<std::size_t>(headers_[i].msg_len)};
     received_[i].truncated = (header.msg_flags & MSG_TRUNC) != 0;

@@ -31,9 +31,12 @@ class Datagrams {
   Datagrams(const Datagrams&) = delete;
   Datagrams& operator=(const Datagrams&) = delete;
 
-  // At most a batch, until the next call; fewer if that was all. `before` is the time of the turn
-  // before: nothing arrived earlier than that, whatever the wall clock says.
-  std::span<RxDatagram> receive(int descriptor, TimePoint before, TimePoint now);
+  // At most a batch, until the next call; fewer if that was all. Their times of arrival are not
+  // set.
+  std::span<RxDatagram> receive(int descriptor);
+  [[nodiscard]] std::optional<timespec> stamp(std::size_t received) const {
+    return stamp_of(headers_[received].msg_hdr);
+  }
 
   // Errors of receive() since this was asked last.
   [[nodiscard]] std::uint64_t take_errors() { return std::exchange(errors_, 0); }

@@ -32,6 +32,23 @@ SocketLink::SocketLink(SocketLoop& loop, Sink& sink, Sockets sockets, std::uint3
       sockets_{std::move(sockets)},
       last_turn_{loop.now()} {}
 
+const ArrivalClock& SocketLink::read_arrival_clock() {
+  timespec wall{};
+  ::clock_gettime(CLOCK_REALTIME, &wall);
+  if (loop_ != nullptr) arrival_clock_.read(wall, loop_->read_clock(), last_turn_);
+  return arrival_clock_;
+}
+
+std::span<RxDatagram> SocketLink::receive_batch(Datagrams& datagrams, TimePoint now) {
+  const std::span<RxDatagram> batch = datagrams.receive(sockets_.datagrams.get());
+  if (batch.empty()) return batch;
+  const ArrivalClock& clock = read_arrival_clock();
+  for (std::size_t i = 0; i < batch.size(); ++i) {
+    batch[i].arrival.at = clock.arrival(datagrams.stamp(i), now);
+  }
+  return batch;
+}
+
 void SocketLink::detach() {
   if (loop_ == nullptr) return;
   // Kept streams end with a FIN, as when the process ends: peers take a reset for a network fault.

@@ -21,6 +21,8 @@
 #include <span>
 #include <vector>
 
+#include "runtime/sockets/arrival_time.h"
+#include "runtime/sockets/datagrams.h"
 #include "runtime/sockets/socket_stream.h"
 #include "runtime/sockets/sockets.h"
 #include "runtime/sockets/turnable.h"
@@ -77,7 +79,10 @@ class SocketLink : public SocketStream::Owner, public Turnable {
   // A turn of its own, at that time.
   void call_again(TimePoint at) { again_ = at; }
   [[nodiscard]] bool attached() const { return loop_ != nullptr; }
-  [[nodiscard]] TimePoint last_turn() const { return last_turn_; }
+  // Call after receiving datagrams, to convert their timestamps.
+  [[nodiscard]] const ArrivalClock& read_arrival_clock();
+  // At most a batch, with their times of arrival.
+  [[nodiscard]] std::span<RxDatagram> receive_batch(Datagrams& datagrams, TimePoint now);
   [[nodiscard]] Sockets& sockets() { return sockets_; }
 
  private:
@@ -105,6 +110,7 @@ class SocketLink : public SocketStream::Owner, public Turnable {
   bool in_turn_ = false;
   bool turn_requested_ = false;
   TimePoint last_turn_;
+  ArrivalClock arrival_clock_{last_turn_};
   TimePoint again_ = never;
   TimePoint accept_again_ = never;  // after running out of descriptors
   unsigned accept_errors_ = 0;      // in a row

@@ -23,5 +23,18 @@ TEST(ArrivalAge, AWallClockThatJumpsHasNoEffect) {
   EXPECT_EQ(clamped_age(1h, -1ms), 0ms);
 }
 
+TEST(ArrivalClock, BelievesTimestampsUntilTheWallClockIsStepped) {
+  const auto at = [](Duration since_start) { return TimePoint{since_start}; };
+  ArrivalClock clock{at(0s)};
+  clock.read({1'001, 0}, at(1s), at(0s));
+  clock.read({1'030, 0}, at(30s), at(29s));
+  EXPECT_EQ(clock.arrival(timespec{1'005, 0}, at(30s)), at(5s));
+  EXPECT_EQ(clock.arrival(std::nullopt, at(30s)), at(30s));
+  clock.read({9'000, 0}, at(40s), at(39s));
+  EXPECT_EQ(clock.arrival(timespec{1'040, 0}, at(40s)), at(39s));
+  clock.read({500, 0}, at(50s), at(49s));
+  EXPECT_EQ(clock.arrival(timespec{9'010, 0}, at(50s)), at(50s));
+}
+
 }  // namespace
 }  // namespace gossipod::runtime
