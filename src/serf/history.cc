@@ -61,6 +61,14 @@ History::Verdict History::add(LamportTime clock, LamportTime ltime, std::string_
   return verdict;
 }
 
+std::optional<TimePoint> History::sent_at(LamportTime ltime, std::string_view name,
+                                          std::string_view payload) const {
+  const auto slot = slots_.find(ltime);
+  if (slot == slots_.end()) return std::nullopt;
+  const auto found = slot->second.find(Item{name, payload});
+  return found == slot->second.end() ? std::nullopt : found->second.sent_at;
+}
+
 void History::note_reliable(LamportTime ltime) {
   const auto at = static_cast<std::size_t>(ltime % ring_size);
   if (at >= reliable_.size()) reliable_.resize(at + 1);

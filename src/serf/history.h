@@ -37,6 +37,9 @@ class History {
   // `clock` must already have witnessed `ltime`. A copy that is not `wanted` is only remembered.
   [[nodiscard]] Verdict add(LamportTime clock, LamportTime ltime, std::string_view name,
                             std::string_view payload, const Copy& copy, bool wanted);
+  // What earlier copies have shown.
+  [[nodiscard]] std::optional<TimePoint> sent_at(LamportTime ltime, std::string_view name,
+                                                 std::string_view payload) const;
   [[nodiscard]] const Slots& slots() const { return slots_; }
 
  private:

@@ -48,7 +48,10 @@ History::Verdict UserEvents::deliver(const UserEvent& event, const Copy& copy) {
     context_.drop("event", large ? "too large" : "Lamport time too far ahead");
     return {};
   }
-  const Cutoff::Verdict cut = cutoff_.judge(event.ltime, copy);
+  const auto known = copy.sending()
+                         ? std::nullopt
+                         : history_.sent_at(event.ltime, event.name, as_text(event.payload));
+  const Cutoff::Verdict cut = cutoff_.judge(event.ltime, known ? Copy::of(copy.path, known) : copy);
   // Also if it is not delivered, so that it is not replayed after a restart.
   context_.record(Snapshot::Clock::event, event.ltime);
   if (cut == Cutoff::Verdict::ignore) return {};

@@ -116,6 +116,19 @@ TEST(SerfAges, WithoutThemTheFirstPeersEventsAreOld) {
   EXPECT_EQ(lone.machine.stats().events, 1U);
 }
 
+TEST(SerfAges, AnAgeFromAnEarlierCopyCounts) {
+  LoneMachine lone;
+  lone.merge(as_bytes(encode(State{.event_time = 1})));  // the first peer is new too
+  const EventSlot slot{7, std::vector<PastEvent>{{"deploy"}}};
+  State state{.event_time = 8, .events = std::vector<std::optional<EventSlot>>{slot}};
+  const std::string without_ages = encode(state);
+  const std::string ages = encode_ages(SendTimes{lone.now - 1min}, lone.now);
+  state.rest = as_bytes(ages);
+  lone.merge(as_bytes(encode(state)));
+  lone.merge(as_bytes(without_ages));
+  EXPECT_EQ(lone.machine.stats().events, 0U);
+}
+
 TEST(SerfAges, ACopyThatSerfHasForwardedIsLeftToMulticast) {
   LoneMachine lone;
   lone.pass(1min);
