@@ -34,17 +34,16 @@ inline constexpr Seconds change_with_small_mtu = 1;
 inline constexpr Seconds write_without_faults = 1;
 inline constexpr Seconds median_write_under_loss = 0.1;
 
-// Where the manual has no number. ../README.md lists these readings.
+// Where the manual has no number.
 inline constexpr Seconds at_once = 0.1;
 inline constexpr std::size_t samples_for_median = 60;
 inline constexpr Seconds same_sample = 0.01;
 inline constexpr Seconds usual_latency = 0.001;     // without a fault that adds some
 inline constexpr double hops = 3;                   // to a member that passes it on through a relay
 inline constexpr std::uint64_t event_bytes = 1024;  // the most that an event adds to its payload
+inline constexpr std::uint64_t message_bytes = 64;  // what a message adds to its payload when sent
 inline constexpr double wire_overhead = 1.25;       // of full packets
-inline constexpr std::uint64_t message_bytes =
-    64;                                      // what a message adds to its payload in a packet
-inline constexpr double packet_bytes = 400;  // of messages, in the smallest packet
+inline constexpr double packet_bytes = 400;         // of messages, in the smallest packet
 inline constexpr std::uint64_t small_map_bytes = 200;  // fits into any packet
 
 }  // namespace gossipod::sim::contract::bounds

@@ -8,6 +8,8 @@
 namespace gossipod::sim::contract {
 namespace {
 
+constexpr Seconds rounding = 1e-6;
+
 class Leave {
  public:
   Leave(const Model& model, const Process& self, const Record& call, Report& report)
@@ -83,7 +85,8 @@ class Leave {
         call_.t + bounds::leave + (self_.settings.serf ? self_.settings.leave_delay : 0);
     const bool had_less_time = !has_result || call_.t + call_.timeout <= limit;
     if (!call_.ok() && had_less_time && call_.t2 <= limit + self_.lag) return;
-    const Seconds until = std::min(call_.t2, limit);
+    // The process may stop at the instant at which the call returns.
+    const Seconds until = std::max(call_.t, std::min(call_.t2, limit) - rounding);
     const bool connected = std::ranges::all_of(listed_, [&](Text name) {
       return std::ranges::any_of(model_.named(name), [&](const Process* other) {
         return model_.connection(self_, *other).lossless.covers(call_.t, until);
@@ -124,7 +127,6 @@ class Leave {
   }
 
   void check_failure() {
-    constexpr Seconds rounding = 1e-6;
     const Seconds timeout = call_.t + call_.timeout;
     const Seconds took = call_.t2 - call_.t + rounding;
     const bool waited = took >= std::min(call_.timeout, bounds::leave_without_progress) ||
