@@ -36,6 +36,7 @@ inline constexpr Seconds median_write_under_loss = 0.1;
 
 // Where the manual has no number.
 inline constexpr Seconds at_once = 0.1;
+inline constexpr Seconds rounding = 1e-6;
 inline constexpr std::size_t samples_for_median = 60;
 inline constexpr Seconds same_sample = 0.01;
 inline constexpr Seconds usual_latency = 0.001;     // without a fault that adds some

@@ -8,8 +8,6 @@
 namespace gossipod::sim::contract {
 namespace {
 
-constexpr Seconds rounding = 1e-6;
-
 class Leave {
  public:
   Leave(const Model& model, const Process& self, const Record& call, Report& report)
@@ -86,7 +84,7 @@ class Leave {
     const bool had_less_time = !has_result || call_.t + call_.timeout <= limit;
     if (!call_.ok() && had_less_time && call_.t2 <= limit + self_.lag) return;
     // The process may stop at the instant at which the call returns.
-    const Seconds until = std::max(call_.t, std::min(call_.t2, limit) - rounding);
+    const Seconds until = std::max(call_.t, std::min(call_.t2, limit) - bounds::rounding);
     const bool connected = std::ranges::all_of(listed_, [&](Text name) {
       return std::ranges::any_of(model_.named(name), [&](const Process* other) {
         return model_.connection(self_, *other).lossless.covers(call_.t, until);
@@ -128,7 +126,7 @@ class Leave {
 
   void check_failure() {
     const Seconds timeout = call_.t + call_.timeout;
-    const Seconds took = call_.t2 - call_.t + rounding;
+    const Seconds took = call_.t2 - call_.t + bounds::rounding;
     const bool waited = took >= std::min(call_.timeout, bounds::leave_without_progress) ||
                         (took >= bounds::leave && has_long_outage()) || has_only_dead_members();
     require(Check::leave_waits_for_timeout,

@@ -60,7 +60,6 @@ void check_delivery(const Model& model, const Process& process, const Record& de
 }
 
 void check_waiting_calls(const Process& sender, Report& report) {
-  constexpr Seconds rounding = 1e-6;
   const Record* last_to_return = nullptr;
   for (const Record* call : sender.sends) {
     if (call->wait == 0 || call->result == "unknown") continue;
@@ -69,7 +68,8 @@ void check_waiting_calls(const Process& sender, Report& report) {
                      [&] { return "sent message " + std::to_string(call->id) + ": " + problem; });
     };
     const Seconds timeout = call->t + call->wait;
-    require(call->result != "busy" || call->t2 >= timeout - rounding, "`busy` before the timeout");
+    require(call->result != "busy" || call->t2 >= timeout - bounds::rounding,
+            "`busy` before the timeout");
     require(call->t2 <= sender.active.after_period(sender.lag + bounds::at_once, timeout),
             "the call outlasted its timeout");
     if (!call->ok()) continue;
