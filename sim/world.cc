@@ -142,9 +142,11 @@ void World::join(std::size_t member, std::size_t seed) {
   touch(member);
 }
 
-void World::leave(std::size_t member) {
-  machine(member).leave(now(), 0);
+swim::OperationId World::leave(std::size_t member) {
+  outcomes_.emplace_back();
+  machine(member).leave(now(), outcomes_.size());
   touch(member);
+  return outcomes_.size();
 }
 
 void World::set_metadata(std::size_t member, std::string_view metadata) {

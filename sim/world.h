@@ -80,7 +80,7 @@ class World {
   void start(std::size_t member);  // bound, alone
   void start_all_joined();         // one after another, each joins the first
   void join(std::size_t member, std::size_t seed);
-  void leave(std::size_t member);
+  swim::OperationId leave(std::size_t member);  // for outcome()
   void set_metadata(std::size_t member, std::string_view metadata);
   // Its address changes: for a member that is bound to all of them.
   void move(std::size_t member, const Endpoint& to);

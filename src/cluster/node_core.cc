@@ -260,7 +260,17 @@ void NodeCore::fail(const PendingPointer<void>& pending, const std::string& by) 
 
 // The caller's timeout can end a leave at any time, and its error must give the reason.
 void NodeCore::explain_leaves() {
-  std::erase_if(leaves_, [](const auto& pending) { return pending->over(); });
+  bool ended = false;
+  std::erase_if(leaves_, [&](const auto& pending) {
+    const bool over = pending->over();
+    ended = ended || (over && !pending->given_up());
+    return over;
+  });
+  // The process may stop now, so they would succeed and then be lost.
+  if (ended && waiting_sends_) {
+    waiting_sends_->fail_all(Error{Errc::left, {}, "the node left while this call was waiting"});
+  }
+  if (leaves_.empty() || loop_ == nullptr) return;
   const std::string_view obstacle = machine().leave_obstacle();
   for (const auto& pending : leaves_) {
     pending->explain(obstacle.empty() ? "the leave is still being gossiped" : obstacle);
@@ -334,6 +344,8 @@ void NodeCore::retry_sends_later() {
   touch();
   if (waiting_sends_->empty()) return waiting_sends_.reset();
   call_in(std::chrono::milliseconds{2}, [this] {
+    explain_leaves();
+    if (loop_ == nullptr) return;
     waiting_sends_->retry(loop_->loop().now());
     retry_sends_later();
   });

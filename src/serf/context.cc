@@ -8,6 +8,7 @@
 
 #include "base/packet_overhead.h"
 #include "base/secret.h"
+#include "serf/messages.h"
 #include "swim/members/merge_rule.h"
 
 namespace gossipod::serf {
@@ -67,9 +68,14 @@ bool Context::on_outcome(const swim::Event& event) {
   return true;
 }
 
+bool Context::can_gossip(Bytes message, const std::optional<Sending>& sending) const {
+  const bool needs_age = sending && sending->by_multicast && message.front() == UserEvent::type;
+  return needs_age ? fits_with_age(message) : message.size() <= message_bytes_max;
+}
+
 void Context::enqueue(BroadcastQueue& queue, Bytes message, Done done, TimePoint deadline,
                       std::optional<Sending> sending) {
-  if (message.size() > message_bytes_max) return;  // it would never fit in a packet
+  if (!can_gossip(message, sending)) return;
   if (!fits_with_age(message)) sending.reset();
   std::function<void()> on_sent;
   if (done) {  // deferred, because next() runs while the node writes a packet
@@ -84,6 +90,9 @@ void Context::enqueue(BroadcastQueue& queue, Bytes message, Done done, TimePoint
 void Context::forward(BroadcastQueue& queue, Bytes message, Bytes rest, const Copy& copy,
                       TimePoint deadline) {
   const auto sending = copy.sending();
+  // A stale age that was written at this address would look fresh when it comes from here.
+  const auto as_ours = sending ? std::nullopt : read_age(rest, now, endpoint());
+  if (as_ours && !as_ours->stale) return;
   enqueue(queue, sending ? message.first(message.size() - rest.size()) : message, {}, deadline,
           sending);
 }

@@ -49,6 +49,8 @@ class Context {
   [[nodiscard]] bool fits_with_age(Bytes message) const {
     return message.size() + AgeTrailer::bytes_max <= message_bytes_max;
   }
+  // False if only a push-pull can carry it. An event of multicast is not gossiped without its age.
+  [[nodiscard]] bool can_gossip(Bytes message, const std::optional<Sending>& sending) const;
   // Gossips a local message. Small clusters also get it directly, so that no member misses it.
   void originate(BroadcastQueue& queue, const std::string& message, Done done = {},
                  TimePoint deadline = never);

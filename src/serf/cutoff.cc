@@ -32,7 +32,7 @@ Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
   if (!copy.age) return seen_by_first_peer ? Verdict::withhold : Verdict::deliver;
 
   const AgeTrailer& age = *copy.age;
-  const bool doubtful = seen_by_first_peer && copy.path == Path::push_pull;
+  const bool doubtful = (seen_by_first_peer || has_multicast_) && copy.path == Path::push_pull;
   if (age.sending.at < started_ + (doubtful ? push_pull_delay : Duration{0}))
     return Verdict::withhold;
   const bool comes_by_multicast = age.sending.by_multicast && has_multicast_;

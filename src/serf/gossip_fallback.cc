@@ -14,7 +14,7 @@ bool GossipFallback::sends_directly() const {
 void GossipFallback::add(const swim::GossipCopy& copy, LamportTime ltime) {
   const Bytes message = copy.payload;
   const Sending sending{.at = copy.accepted, .by_multicast = true};
-  if (message.size() > context_.message_bytes_max) return;  // only a push-pull can carry it
+  if (!context_.can_gossip(message, sending)) return;
   context_.enqueue(queue_, message, {}, copy.deadline, sending);
   // Gossip is slower than the direct path, and more messages would be too old when they are sent.
   if (sends_directly() || !reachable_) queue_.shrink_to(limits::serf_history);

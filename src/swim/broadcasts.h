@@ -63,6 +63,9 @@ class Broadcasts final : private MulticastReceiver {
     return multicast_ ? multicast_->poll(now, out) : std::nullopt;
   }
   [[nodiscard]] const Outbox* outbox() const { return multicast_ ? multicast_->outbox() : nullptr; }
+  [[nodiscard]] std::vector<IdentityRef> waiting_origins() const {
+    return multicast_ ? multicast_->inbox().waiting_origins() : std::vector<IdentityRef>{};
+  }
   [[nodiscard]] bool uses_multicast() const { return comparison_.on() && context_.gossips(); }
 
  private:

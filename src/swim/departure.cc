@@ -57,14 +57,14 @@ void Departure::settle(TimePoint now) {
       const bool cut_off = parts_.context.isolation.has_unexplained_loss() &&
                            parts_.reconnect.lost() > 0 && !acknowledged_;
       obstacle_ = leave_unacknowledged;
-      return finish(!cut_off);
+      return finish(now, !cut_off);
     }
   }
   // Looking for laggards costs O(members), which is too much for each packet.
   if (acknowledged_ && is_gossiped(now) && (now > checked_at_ || round_at_ <= now)) {
     checked_at_ =
         now + static_cast<Duration::rep>(parts_.table.live()) * std::chrono::microseconds{1};
-    if (laggards().empty()) return finish(true);
+    if (laggards().empty()) return finish(now, true);
   }
   if (round_at_ <= now) run_round(now);
 }
@@ -86,7 +86,7 @@ void Departure::run_round(TimePoint now) {
         std::ranges::max(behind, {}, &Outbox::Laggard::progress_at).progress_at;
     give_up_at = std::max(progress_at + multicast_retention, began_ + departure_wait_min);
   }
-  if (now >= give_up_at) return finish(false);
+  if (now >= give_up_at) return finish(now, false);
   for (const Outbox::Laggard& one : behind) {
     const auto member = parts_.table.find(one.who->name());
     if (member && one.progress_at <= began_) check(now, *member);
@@ -102,10 +102,14 @@ void Departure::announce(TimePoint now) {
     const Row& row = table[member];
     if (!row.identity || is_gone(row.state)) continue;
     --left;
-    parts_.probes.start(now, *this, row.identity,
-                        {.valid_for = 4 * parts_.context.config.ack_timeout, .leave_by = by_});
+    announce_to(now, row.identity);
     check(now, member);
   }
+}
+
+void Departure::announce_to(TimePoint now, const IdentityRef& member) {
+  parts_.probes.start(now, *this, member,
+                      {.valid_for = 4 * parts_.context.config.ack_timeout, .leave_by = by_});
 }
 
 // A member that has crashed must not delay the leave until its regular probe. So those that have
@@ -137,7 +141,11 @@ std::vector<Outbox::Laggard> Departure::laggards() const {
   return outbox != nullptr ? outbox->laggards() : std::vector<Outbox::Laggard>{};
 }
 
-void Departure::finish(bool succeeded) {
+void Departure::finish(TimePoint now, bool succeeded) {
+  // A sender that leaves too gets no gossip any more, and would wait for this node's ack.
+  for (const IdentityRef& origin : parts_.broadcasts.waiting_origins()) {
+    if (succeeded) announce_to(now, origin);
+  }
   std::optional<Error> error;
   if (!succeeded) error = Error{Errc::timed_out, {}, obstacle_};
   obstacle_.clear();

@@ -47,10 +47,11 @@ class Departure final : private ProbeOwner {
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
   void run_round(TimePoint now);
   void announce(TimePoint now);
+  void announce_to(TimePoint now, const IdentityRef& member);
   void check(TimePoint now, MemberIndex member);
   [[nodiscard]] bool is_gossiped(TimePoint now) const;
   [[nodiscard]] std::vector<Outbox::Laggard> laggards() const;
-  void finish(bool succeeded);
+  void finish(TimePoint now, bool succeeded);
 
   Parts parts_;
   IdentityRef by_;

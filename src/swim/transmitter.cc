@@ -269,7 +269,8 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
                           .from = table_[context_.self].identity->name()},
             to);
         transmit.wants_crc = wants_crc(intention.peer);
-      } else if (!intention.leave_by) {
+      } else if (!intention.leave_by && intention.uptime != support_query) {
+        // Those two must also pass a path that drops large datagrams.
         piggyback_.on_ping(now, packet, to);
       }
       break;

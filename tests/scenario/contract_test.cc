@@ -35,6 +35,10 @@ TEST(Contract, AJoinThatHangsDelaysNoEventForLong) { expect_no_violation(1459); 
 TEST(Contract, ALateAckOfAnEarlierProcessCausesNoNotice) { expect_no_violation(1487); }
 TEST(Contract, ASmallMtuIsFoundOverLongRoundTrips) { expect_no_violation(3528); }
 TEST(Contract, AProcessThatListsNobodyYetIsRepairedByPeers) { expect_no_violation(2812); }
+TEST(Contract, ALateLeaveOfAnEarlierProcessLosesNothing) { expect_no_violation(11438); }
+TEST(Contract, AnEventThatFillsAPacketIsNotRunAgain) { expect_no_violation(7195); }
+TEST(Contract, ASlowPushPullBringsNothingOld) { expect_no_violation(8896); }
+TEST(Contract, OldMessagesThatExpireAtARestartCauseNoNotice) { expect_no_violation(6610); }
 
 TEST(Contract, TheSameSeedGivesTheSameHistory) {
   const auto lines = [](std::uint64_t seed) {

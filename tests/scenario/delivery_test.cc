@@ -419,6 +419,28 @@ TEST_F(Delivery, ARelayWithSmallerPacketsCarriesEverything) {
   expect_exactly_once();
 }
 
+TEST_F(Delivery, EverythingCrossesAPathThatDropsLargeDatagrams) {
+  for (const std::size_t bytes : {1'280U, 512U}) {
+    start({.members = 3});
+    world->limit_datagrams(1, bytes);
+    for (int i = 0; i < 1'000; ++i) ASSERT_TRUE(send(0, i % 100 == 0 ? 1'350 : 100));
+    world->run_for(2s);
+    expect_exactly_once();
+  }
+}
+
+TEST_F(Delivery, AMemberWithoutMulticastBehindSuchAPathDoesNotDelayALeave) {
+  start({.members = 3, .configure = [](std::size_t member, Config& config) {
+           config.eager_gossip = member < 2;
+         }});
+  world->limit_datagrams(0, 1'280);
+  for (int i = 0; i < 1'000; ++i) ASSERT_TRUE(send(0));
+  const auto leave = world->leave(0);
+  world->run_for(2s);
+  EXPECT_TRUE(world->outcome(leave).value_or(Error{}));
+  EXPECT_EQ(lacking(1), 0U);
+}
+
 // The others never see the sender absent.
 TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatRestartedAtOnce) {
   start({.members = 5});

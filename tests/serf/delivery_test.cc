@@ -186,6 +186,25 @@ TEST_F(SerfDelivery, ALeaveSucceedsWhileTheApplicationKeepsSending) {
   expect_all_events_at(4);
 }
 
+TEST_F(SerfDelivery, ASendThatStillWaitsFailsWhenTheLeaveEnds) {
+  config.with_broadcast_bandwidth(4'096);
+  start_cluster(2);
+  saturate();
+  std::vector<Errc> refusals;
+  for (std::size_t i = 0; i < 100; ++i) {
+    SerfAsync::event_within(n(1), "e", numbered(1'000 + i), false, 1min, {}, [&](auto outcome) {
+      if (!outcome) return refusals.push_back(outcome.error().code);
+      ++sent;
+    });
+  }
+  ASSERT_TRUE(n(1).leave(15s));
+  loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 2).endpoint);
+  pass(1s);
+  EXPECT_EQ(read(2).events, sent);
+  ASSERT_FALSE(refusals.empty());
+  EXPECT_EQ(refusals, std::vector(refusals.size(), Errc::left));
+}
+
 TEST_F(SerfDelivery, TheFragmentsOfAnEventMayArriveInAnyOrder) {
   options.user_event_size_limit = 9'000;
   start_cluster(2);

@@ -1,4 +1,5 @@
 // What the result of leave() promises, for plain and Serf members in virtual time.
+#include <gossipod/async.h>
 #include <gtest/gtest.h>
 
 #include <optional>
@@ -56,6 +57,20 @@ class Leave : public VirtualFleet, public testing::WithParamInterface<bool> {
   std::map<int, Gossipod> plain;
   Duration took{};
 };
+
+TEST_P(Leave, IsNotDelayedByAMemberThatLeavesInResponse) {
+  options.leave_propagate_delay = 0s;
+  add_members(2);
+  send(50);
+  std::optional<Result<void>> left;
+  Async::leave(member(1), {}, [&](const Result<void>& outcome) { left = outcome; });
+  while (member(2).members().size() > 1) pass(100us);
+  EXPECT_TRUE(member(2).leave(5s));
+  member(2).stop();
+  pass(1500ms);
+  EXPECT_TRUE(left && *left);
+  EXPECT_FALSE(member(1).isolated());
+}
 
 TEST_P(Leave, WaitsForAPausedMember) {
   add_members(2);

@@ -144,6 +144,14 @@ TEST(SerfAges, ACopyThatSerfHasForwardedIsLeftToMulticast) {
   EXPECT_EQ(lone.machine.stats().events, 1U);
 }
 
+TEST(SerfAges, ACopyWithAStaleAgeOfThisAddressIsNotForwarded) {
+  LoneMachine lone;
+  std::string message = encode(UserEvent{1, "deploy"});
+  append_age(message, lone.now, {.at = lone.now, .by_multicast = true}, LoneMachine::at(1));
+  lone.receive_bytes(as_bytes(message));
+  EXPECT_EQ(lone.queued(), 0U);
+}
+
 TEST(SerfAges, HaveTheDocumentedBytes) {
   const TimePoint now{1h};
   std::string trailer;

@@ -25,6 +25,7 @@ inline constexpr Seconds free_backlog_time = 1;
 inline constexpr double shared_window = 96;
 inline constexpr double window_min = 8;
 inline constexpr double window_max = 48;
+inline constexpr std::size_t waiting_calls = 4096;
 inline constexpr Seconds leave_without_progress = 40;
 inline constexpr double link_intervals = 30;
 inline constexpr double intervals_per_member = 2;  // if TCP is blocked somewhere

@@ -1,6 +1,7 @@
 // What docs/delivery.md forbids: duplicates, messages that are old, expired or were never sent, and
 // calls that give up early.
 #include <algorithm>
+#include <set>
 
 #include "bounds.h"
 #include "checks.h"
@@ -11,6 +12,29 @@ namespace {
 // Exception 11: an age excludes the time in transit.
 Seconds transit(const Model& model, const Record& call, const Record& delivery) {
   return bounds::hops * model.highest_latency(call.t, delivery.t);
+}
+
+// Exception 11: Serf and older releases pass events on without an age. Such an event counts as new
+// unless the first member with which the process exchanges state knows it, and any member may be
+// that.
+bool may_count_as_new(const Model& model, const Process& process, const Message& message,
+                      Seconds delivered) {
+  bool lacks_age = false;
+  bool is_unknown = false;
+  const Seconds start = process.start->t;
+  for (const Process& other : model.processes()) {
+    if (&other == &process || !other.running.touches(message.call->t, delivered)) continue;
+    lacks_age = lacks_age || other.settings.foreign;
+    if (!other.running.touches(start, delivered)) continue;
+    if (other.settings.foreign) {  // its deliveries are not recorded
+      const Path& path = model.path(*message.sender, other);
+      const Spans reachable = (path.udp & other.active) - path.lossy - path.narrow;
+      is_unknown = is_unknown || !reachable.covers(message.call->t, start);
+    } else {
+      is_unknown = is_unknown || message.delivered_at(other) > start;
+    }
+  }
+  return message.call->kind == Kind::event && lacks_age && is_unknown;
 }
 
 bool wants_old_messages(const Process& process, Seconds time) {
@@ -49,7 +73,9 @@ void check_delivery(const Model& model, const Process& process, const Record& de
   if (!message.sender->settings.multicast) return;  // its messages have no age
   if (!wants_old_messages(process, delivery.t)) {
     const Seconds age = process.start->t - call->t2;
-    require(Check::nothing_old, age <= 0 || age <= transit(model, *call, delivery),
+    require(Check::nothing_old,
+            age <= 0 || age <= transit(model, *call, delivery) ||
+                may_count_as_new(model, process, message, delivery.t),
             "which was sent before it started");
   }
   if (call->kind == Kind::query) {
@@ -61,14 +87,18 @@ void check_delivery(const Model& model, const Process& process, const Record& de
 
 void check_waiting_calls(const Process& sender, Report& report) {
   const Record* last_to_return = nullptr;
+  std::multiset<Seconds> waiting;  // the ends of the calls
   for (const Record* call : sender.sends) {
     if (call->wait == 0 || call->result == "unknown") continue;
+    waiting.erase(waiting.begin(), waiting.lower_bound(call->t));
+    const bool too_many = waiting.size() >= bounds::waiting_calls;
+    waiting.insert(call->t2);
     const auto require = [&](bool met, const char* problem) {
       report.require(met, {Check::backpressure, sender.id, {}, {call->t, call->t2}, call->id},
                      [&] { return "sent message " + std::to_string(call->id) + ": " + problem; });
     };
     const Seconds timeout = call->t + call->wait;
-    require(call->result != "busy" || call->t2 >= timeout - bounds::rounding,
+    require(call->result != "busy" || too_many || call->t2 >= timeout - bounds::rounding,
             "`busy` before the timeout");
     require(call->t2 <= sender.active.after_period(sender.lag + bounds::at_once, timeout),
             "the call outlasted its timeout");

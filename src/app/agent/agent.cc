@@ -293,7 +293,11 @@ void Agent::leave_cluster(bool for_restart, SerfAsync::Done<void> done) {
     done(error);
   });
   const auto begin = for_restart ? SerfAsync::leave_for_restart : SerfAsync::leave;
-  begin(node_, leave_timeout_.get_token(), on_left);
+  begin(node_, leave_timeout_.get_token(),
+        [ended = leave_ended_, on_left](const Result<void>& left) mutable {
+          ended.request_stop();
+          on_left(left);
+        });
 }
 
 void Agent::shut_down() {

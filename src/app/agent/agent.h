@@ -52,6 +52,7 @@ class Agent final : private rpc::Backend {
   void change_tags(serf::Tags set, std::vector<std::string> remove,
                    SerfAsync::Done<void> done) override;
   void leave(SerfAsync::Done<void> done) override;
+  [[nodiscard]] std::stop_token leave_ended() const override { return leave_ended_.get_token(); }
   void shut_down() override;
   void maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done) override;
   [[nodiscard]] std::string local_services() const override;
@@ -124,6 +125,7 @@ class Agent final : private rpc::Backend {
   asio::steady_timer drain_timer_;
   asio::steady_timer leave_timer_{io_};
   std::stop_source leave_timeout_;
+  std::stop_source leave_ended_;
   std::optional<rpc::Server> server_;
 };
 

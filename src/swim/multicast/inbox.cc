@@ -32,7 +32,7 @@ Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
   return &origin;
 }
 
-// Messages that were lost before this process started were not meant for it.
+// Messages that an earlier process acknowledged, or that are older than this one, are not owed.
 MessageIndex Inbox::first_owed(TimePoint now, const wire::DataFrame& frame) const {
   const bool ran = now - context_.started >= std::chrono::milliseconds{frame.lost_age_ms};
   return ran ? frame.base : frame.floor;
@@ -41,11 +41,10 @@ MessageIndex Inbox::first_owed(TimePoint now, const wire::DataFrame& frame) cons
 void Inbox::on_origin_header(TimePoint now, Origin& origin, const wire::DataFrame& frame) {
   ReceivedSession& messages = origin.messages;
   std::uint64_t lost = 0;
-  if (origin.origin_heard_at == TimePoint::min()) {
-    // A peer cannot know where the origin's duty to this node begins.
-    const MessageIndex first = first_owed(now, frame);
-    if (first < messages.first()) lost = messages.extend_back(first);
-    messages.begin_at(first);
+  const MessageIndex first = first_owed(now, frame);
+  // A peer cannot know where the origin's duty to this node begins.
+  if (origin.origin_heard_at == TimePoint::min() && first < messages.first()) {
+    lost = messages.extend_back(first);
   }
   identify(origin, frame.origin);
   count_sender(now, origin);
@@ -55,7 +54,7 @@ void Inbox::on_origin_header(TimePoint now, Origin& origin, const wire::DataFram
     const bool complete = frame.coverage == wire::Coverage::complete;
     origin.complete_to = std::max(origin.complete_to.value_or(0), complete ? frame.stable : 0);
   }
-  messages.begin_at(frame.base);  // a late ack of an earlier process can advance it
+  messages.begin_at(first);
   report_missed(now, origin, lost + messages.skip_to(frame.floor));
 }
 
@@ -89,6 +88,14 @@ void Inbox::identify(Origin& origin, const Endpoint& endpoint) {
 bool Inbox::is_absent(const Origin& origin) const {
   const auto member = origin.member ? table_.find(origin.member->name()) : std::nullopt;
   return !member || is_gone(table_[*member].state);
+}
+
+std::vector<IdentityRef> Inbox::waiting_origins() const {
+  std::vector<IdentityRef> members;
+  for (const auto& [session, origin] : origins_) {
+    if (origin.member && !origin.messages.is_settled()) members.push_back(origin.member);
+  }
+  return members;
 }
 
 void Inbox::watch() {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <vector>
 
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/gossip_number.h"
@@ -36,6 +37,8 @@ class Inbox {
     ignored,  // it is left to multicast, usually because its age is unknown
   };
   [[nodiscard]] Copy on_gossip(TimePoint now, const GossipedBroadcast& broadcast);
+  // The members that may still wait for an ack of this node.
+  [[nodiscard]] std::vector<IdentityRef> waiting_origins() const;
   // Notices changes of the member table.
   void watch();
   void on_deadline(TimePoint now);

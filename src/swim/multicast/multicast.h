@@ -23,6 +23,7 @@ class Multicast {
   // Creates the outbox at first use.
   [[nodiscard]] Outbox& open_outbox(const Reconnect& failed, Probes& probes);
   [[nodiscard]] Outbox* outbox() const { return outbox_.get(); }  // null if nothing was sent
+  [[nodiscard]] const Inbox& inbox() const { return inbox_; }
 
   void on_frame(TimePoint now, const Arrival& arrival, Bytes encoded);
   [[nodiscard]] Inbox::Copy on_gossip(TimePoint now, const GossipedBroadcast& broadcast);

@@ -48,6 +48,8 @@ class History:
         """A call is added with the result `unknown`, and again when it has returned."""
         with self._lock:
             if record.get("result") == "unknown":
+                if broken := self._calls.get(record["p"]):  # the process was killed in that call
+                    self._lines.append(self._line(broken | {"t2": record["t"]}))
                 self._calls[record["p"]] = record
                 return
             if "result" in record:

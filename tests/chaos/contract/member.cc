@@ -18,6 +18,7 @@
 #include <iostream>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
@@ -219,6 +220,7 @@ class Application {
         if (!left) entry["reason"] = left.error().detail;
         return left;
       });
+      poll(true);  // the process may stop before the next one
     } else if (name == "sync_state") {
       call({{"type", name}, {"maps", Json::object()}}, [&](Json& entry) {
         auto synced = node_.sync_state(timeout);
@@ -324,8 +326,9 @@ class Application {
     return event.has_value();
   }
 
-  void poll() {
-    if (!polls_ || std::chrono::steady_clock::now() < next_poll_) return;
+  void poll(bool at_once = false) {
+    const std::lock_guard lock{poll_mutex_};
+    if (!polls_ || (!at_once && std::chrono::steady_clock::now() < next_poll_)) return;
     next_poll_ = std::chrono::steady_clock::now() + poll_interval;
     std::map<std::string, std::string> listed;
     const auto members = node_.members();
@@ -358,7 +361,7 @@ class Application {
   const bool polls_;
   std::atomic<bool> wants_events_ = true;
   std::map<std::string, std::string> map_;  // main thread: the expected local map
-  // Reader thread: the previous poll.
+  std::mutex poll_mutex_;                   // protects the previous poll:
   std::map<std::string, std::string> listed_;
   gossipod::States held_;
   std::chrono::steady_clock::time_point next_poll_;

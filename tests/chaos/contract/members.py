@@ -326,7 +326,7 @@ class SerfAgent(Member):
             entry["result"] = "busy"  # RPC has no error codes
 
     def _leave(self, _timeout):
-        with self._call({"type": "leave", "timeout": 5}) as entry:  # its broadcast_timeout
+        with self._call({"type": "leave", "timeout": 11}) as entry:  # as docs/agent.md says
             if error := self._calls.error("leave"):
                 entry.update(result="timed_out", reason=error)
 

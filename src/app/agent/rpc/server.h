@@ -35,6 +35,8 @@ class Backend {
   virtual void change_tags(serf::Tags set, std::vector<std::string> remove,
                            SerfAsync::Done<void> done) = 0;
   virtual void leave(SerfAsync::Done<void> done) = 0;
+  // Stopped once a leave has ended. An event that is accepted after that may be lost.
+  [[nodiscard]] virtual std::stop_token leave_ended() const { return {}; }
   // Called after a client that requested a leave has received its response or disconnected.
   virtual void shut_down() = 0;
   // Completes once the change is stored and gossiped. Errors: unknown_member (no such service),

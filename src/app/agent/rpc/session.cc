@@ -212,7 +212,8 @@ void Session::handle(const EventRequest& request) {
   // Serf never refuses an event, so its clients do not retry. Slow them down instead.
   constexpr std::chrono::seconds capacity_timeout{5};
   SerfAsync::event_within(context_.node, request.name, request.payload.bytes, request.coalesce,
-                          capacity_timeout, {}, answer_outcome("send user event"));
+                          capacity_timeout, context_.backend.leave_ended(),
+                          answer_outcome("send user event"));
 }
 
 void Session::handle(const StreamRequest& request) {
