@@ -53,7 +53,7 @@ Multicast& Broadcasts::open_multicast() {
 Result<void> Broadcasts::accept(TimePoint now, StoredMessage message, bool also_gossip) {
   message.accepted = now;
   Outbox& outbox = open_multicast().open_outbox(reconnect_, probes_);
-  const Result<void> accepted =
+  Result<void> accepted =
       now < refuses_from_ ? outbox.accept(now, std::move(message), also_gossip)
                           : Error{Errc::busy, {}, "a leave is waiting for the earlier messages"};
   if (!accepted) context_.reporter.count(Counter::broadcasts_refused);

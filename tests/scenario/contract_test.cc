@@ -39,6 +39,9 @@ TEST(Contract, ALateLeaveOfAnEarlierProcessLosesNothing) { expect_no_violation(1
 TEST(Contract, AnEventThatFillsAPacketIsNotRunAgain) { expect_no_violation(7195); }
 TEST(Contract, ASlowPushPullBringsNothingOld) { expect_no_violation(8896); }
 TEST(Contract, OldMessagesThatExpireAtARestartCauseNoNotice) { expect_no_violation(6610); }
+TEST(Contract, ALateLeaveDoesNotInterruptACatchUp) { expect_no_violation(18668); }
+TEST(Contract, AGapThatOnlyPeersHaveShownCausesNoNotice) { expect_no_violation(15988); }
+TEST(Contract, AWriteDoesNotWaitForTheBackoffOfAnEarlierProcess) { expect_no_violation(16463); }
 
 TEST(Contract, TheSameSeedGivesTheSameHistory) {
   const auto lines = [](std::uint64_t seed) {

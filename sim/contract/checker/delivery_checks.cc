@@ -67,8 +67,11 @@ class Receiver {
       : model_{model}, self_{self}, report_{report} {
     for (const Record* join : self.joins) {
       const bool may_succeed = join->ok() || join->result == "unknown";
-      if (may_succeed && !join->details->replay && !self.in_company.covers(join->t, join->t)) {
-        skips_until_ = std::max(skips_until_, join->t2);
+      if (join->details->replay || self.in_company.covers(join->t, join->t)) continue;
+      // After a failure, a retry is what ends its time alone.
+      const Span* company = self.in_company.next(join->t2);
+      if (may_succeed || company != nullptr) {
+        skips_until_ = std::max(skips_until_, may_succeed ? join->t2 : company->begin);
       }
     }
     if (could_fill_queue()) {
@@ -310,6 +313,16 @@ class Receiver {
   }
 
   bool check_passed_on(const Message& message) {
+    const Process& sender = *message.sender;
+    const Seconds sent = message.call->t;
+    if (sender.stop == nullptr) return false;
+    const Seconds outage_end =
+        (~connection_->any).after_period(bounds::sender_patience, sent - bounds::sender_patience);
+    if (outage_end <= sender.stop->t ||
+        !sender.listing(self_.name)
+             .alive.covers(sent, std::max(sent, sender.stop->t - bounds::rounding))) {
+      return false;  // the sender had stopped waiting for it
+    }
     const Seconds deadline = by_holders(message, [&](const Connection& holder, Seconds since) {
       const Seconds end = since + bounds::passing_on;
       return holder.direct.covers(message.call->t, end) ? end : forever;

@@ -10,8 +10,15 @@ namespace gossipod::sim::contract {
 namespace {
 
 // Exception 11: an age excludes the time in transit.
-Seconds transit(const Model& model, const Record& call, const Record& delivery) {
-  return bounds::hops * model.highest_latency(call.t, delivery.t);
+Seconds transit(const Model& model, const Process& process, const Message& message, Seconds end) {
+  const Seconds sent = message.call->t;
+  // Gossip can pass through every member that has it earlier.
+  const auto earlier = std::ranges::count_if(
+      message.deliveries, [&](const Delivery& one) { return one.record->t < end; });
+  const double hops = std::max(bounds::hops, static_cast<double>(earlier));
+  const bool relayed =
+      !model.path(*message.sender, process).udp.covers(sent - bounds::delivery, end);
+  return hops * model.highest_latency(sent, end) + (relayed ? bounds::time_in_relay : 0);
 }
 
 // Exception 11: Serf and older releases pass events on without an age. Such an event counts as new
@@ -74,13 +81,14 @@ void check_delivery(const Model& model, const Process& process, const Record& de
   if (!wants_old_messages(process, delivery.t)) {
     const Seconds age = process.start->t - call->t2;
     require(Check::nothing_old,
-            age <= 0 || age <= transit(model, *call, delivery) ||
+            age <= 0 || age <= transit(model, process, message, delivery.t) ||
                 may_count_as_new(model, process, message, delivery.t),
             "which was sent before it started");
   }
   if (call->kind == Kind::query) {
     const Seconds excess = process.earliest(delivery) - (call->t2 + call->timeout);
-    require(Check::query_deadline, excess <= 0 || excess <= transit(model, *call, delivery),
+    require(Check::query_deadline,
+            excess <= 0 || excess <= transit(model, process, message, delivery.t),
             "after its timeout");
   }
 }

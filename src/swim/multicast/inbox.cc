@@ -46,6 +46,8 @@ void Inbox::on_origin_header(TimePoint now, Origin& origin, const wire::DataFram
   if (origin.origin_heard_at == TimePoint::min() && first < messages.first()) {
     lost = messages.extend_back(first);
   }
+  if (first < origin.unreported_end) lost += origin.unreported;
+  origin.unreported = 0;
   identify(origin, frame.origin);
   count_sender(now, origin);
   origin.origin_heard_at = now;
@@ -65,6 +67,9 @@ void Inbox::on_peer_header(TimePoint now, Origin& origin, const wire::DataFrame&
   if (origin.origin_heard_at == TimePoint::min() && first < messages.first()) {
     lost = messages.extend_back(first);
     on_news(now, origin, context_.config.gossip_interval);
+  }
+  if (first < std::min(frame.floor, origin.unreported_end)) {
+    lost += std::exchange(origin.unreported, 0);
   }
   // An origin that is only cut off may still deliver the younger ones.
   const bool expired = std::chrono::milliseconds{frame.lost_age_ms} >= multicast_retention;
@@ -236,7 +241,13 @@ void Inbox::on_deadline(TimePoint now) {
     const Duration silence = now - origin.heard_at;
     peers_.on_deadline(now, origin);
     if (silence >= multicast_retention && origin.offer_at == never && !messages.is_settled()) {
-      report_missed(now, origin, messages.skip_to(messages.end()));
+      const std::uint64_t lost = messages.skip_to(messages.end());
+      if (origin.origin_heard_at == TimePoint::min()) {
+        origin.unreported += lost;
+        origin.unreported_end = messages.end();
+      } else {
+        report_missed(now, origin, lost);
+      }
       messages.discard();
     }
     if (const TimePoint next = PeerRepair::next_deadline(origin); next != never) {

@@ -23,6 +23,10 @@ struct ReceivedOrigin {
   std::uint64_t counted_in = 0;  // the last period in which it counted as an active sender
   // The origin has reported that all members have the messages before this. Older releases do not.
   std::optional<MessageIndex> complete_to;
+  // Gaps that were given up before any frame of the origin. They may precede this process, so they
+  // are reported only once a frame shows that it is owed messages before `unreported_end`.
+  std::uint64_t unreported = 0;
+  MessageIndex unreported_end = 0;
   bool absent = false;  // the origin has left or died since its last frame
 
   // The schedule of PeerRepair.

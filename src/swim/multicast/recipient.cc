@@ -52,7 +52,7 @@ Recipient::Recipient(IdentityRef member, std::uint32_t id, MessageIndex from,
 
 void Recipient::on_return(TimePoint now) {
   live_ = served_ = true;
-  awaits_ack_ = answered_without_support_ = false;
+  awaits_ack_ = answered_without_support_ = ends_with_silence_ = false;
   timeouts_ = fruitless_repairs_ = 0;
   timer_ = never;
   progress_at_ = now;
@@ -157,6 +157,7 @@ void Recipient::plan_repairs(TimePoint now, const wire::AckFrame& ack) {
 
 bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
   served_ = served_ && (live_ || now - gone_since_ < dead_service);
+  if (ends_with_silence_ && (timeouts_ >= 3 || acked_ == window.end())) served_ = false;
   if (!served_) repairs_ = {};
   if (poll_due_ || !served_) {
     timer_ = never;  // the request will set it

@@ -24,10 +24,10 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
   std::vector<bool> known(table_.slots());
   std::erase_if(all_, [&](Recipient& one) {
     const auto member = table_.find(one.who->name());
-    // If it was unreachable, the leave may be old, and a new process may already run there.
     const bool has_left = member && table_[*member].state == MemberState::left;
-    const bool was_cut_off = one.acked() < window.end() && (!one.is_live() || one.timeouts() >= 3);
-    if ((has_left && !was_cut_off) || (member && known[member->value()])) return true;
+    if (one.is_forgotten() || (has_left && one.acked() == window.end())) return true;
+    if (member && known[member->value()]) return true;
+    if (has_left) one.on_leave();
     if (member) known[member->value()] = true;
     if (!member || is_gone(table_[*member].state)) {
       if (one.is_live()) one.on_gone(member ? table_[*member].changed : now);

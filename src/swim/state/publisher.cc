@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::uint8_t greeting_tries = 3;
 constexpr std::uint8_t update_timeouts_max = 5;  // then the reader must show that it is reachable
+constexpr std::uint8_t long_backoff_timeouts = 4;
 constexpr std::uint8_t update_window = 6;  // random loss rarely leaves so many in a row unanswered
 // Updates that are closer together count as one, or frequent writes would fill the window often.
 constexpr Duration update_window_gap = std::chrono::milliseconds{5};
@@ -37,7 +38,8 @@ void Publisher::greet(MemberIndex member) {
 
 void Publisher::resume(MemberIndex member) {
   Reader& reader = readers_[member.value()];
-  if (!std::exchange(reader.given_up, false)) return;
+  if (!std::exchange(reader.given_up, false) && reader.timeouts < long_backoff_timeouts) return;
+  reader.retry_at = {};
   reader.timeouts = std::min<std::uint8_t>(reader.timeouts, update_timeouts_max - 1);
   greets_ = true;
 }
@@ -210,8 +212,8 @@ std::optional<Transmit> Publisher::write_update(TimePoint now, MemberIndex membe
   reader.sent_delta = update_.frame.record.kind == wire::StateRecord::Kind::delta;
   reader.retry_at = now + timeout * (1 << reader.timeouts);
   const TimePoint shorten_at = reader.silent_since + patience;
-  if (update_.bytes > short_room && now < shorten_at) {
-    reader.retry_at = std::min(reader.retry_at, shorten_at);
+  if (update_.bytes > short_room) {
+    reader.retry_at = std::min(reader.retry_at, now < shorten_at ? shorten_at : now + patience);
   }
   next_at_ = std::min(next_at_, reader.retry_at);
   const wire::StateSender self = replicas_.sender();

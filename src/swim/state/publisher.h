@@ -30,7 +30,7 @@ class Publisher {
 
   // The member is new, or has just shown that it has replicated state.
   void greet(MemberIndex member);
-  // The member is reachable, so an update that was given up gets another try.
+  // The member is reachable, so an update that was given up or waits long gets another try.
   void resume(MemberIndex member);
   void on_ack(TimePoint now, MemberIndex member, const wire::UpdateAck& ack);
   // The member has sent an update.
