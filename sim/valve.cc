@@ -72,7 +72,7 @@ void Valve::enqueue(StreamId stream, std::function<void(TimePoint)> deliver) {
 
 void Valve::on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept {
   const auto is_long = [&](const RxDatagram& one) { return one.bytes.size() > datagram_limit_; };
-  batch = batch.first(batch.size() - std::ranges::remove_if(batch, is_long).size());
+  batch = {batch.begin(), std::remove_if(batch.begin(), batch.end(), is_long)};
   if (!shut_) return sink_.on_packets(now, batch);
   for (const RxDatagram& datagram : batch) {
     std::vector<std::uint8_t> bytes{datagram.bytes.begin(), datagram.bytes.end()};

@@ -21,8 +21,9 @@ void compare_with_polls(const Model& model, const Process& process, Check check,
       const std::string seen = summary(latest_at(records_of(events, name), due));
       const Obligation obligation{check, process.id, name, {changes[i]->t, due}};
       report.require(seen == expected, obligation, [&] {
-        return "has read all events at " + text_of(due) + "; for " +
-               std::string{obligation.member} + " they show " + seen + " instead of " + expected;
+        std::string text = "has read all events at " + text_of(due) + "; for ";
+        text.append(obligation.member).append(" they show ").append(seen);
+        return text.append(" instead of ").append(expected);
       });
     }
   }
