@@ -104,9 +104,9 @@ class AsioSerf {
 
  private:
   template <class T, class Token, class Command, class... Arguments>
-  auto call(Duration longest, Token&& token, Command command, Arguments... arguments) const {
+  auto call(Duration limit, Token&& token, Command command, Arguments... arguments) const {
     return below_.call<T>(
-        longest, std::forward<Token>(token),
+        limit, std::forward<Token>(token),
         [node = node_, command](const Gossipod&, auto&&... rest) {
           command(*node, std::forward<decltype(rest)>(rest)...);
         },

@@ -8,6 +8,8 @@ namespace {
 
 // An age excludes the time in transit, which TCP's retransmissions can make long.
 constexpr Duration push_pull_delay = std::chrono::seconds{2};
+// A join can be retried for long, while other members already count this one as a recipient.
+constexpr Duration skip_after_call = std::chrono::seconds{1};
 
 }  // namespace
 
@@ -15,7 +17,7 @@ void Cutoff::skip_to(LamportTime ltime) { skipped_to_ = std::max(skipped_to_, lt
 
 void Cutoff::skip_multicast_to(TimePoint now, LamportTime ltime) {
   multicast_skipped_to_ = ltime;
-  multicast_skipped_at_ = now;
+  multicast_skipped_at_ = std::min(now, join_called_at_ + skip_after_call);
 }
 
 Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {

@@ -27,7 +27,9 @@ class Cutoff {
   void allow_replay() { replays_ = true; }
   // Ignores everything before `ltime` that gossip or a push-pull brings.
   void skip_to(LamportTime ltime);
-  // Also ignores what multicast brings, if it is before `ltime` and was sent before now.
+  void on_join_call(TimePoint now) { join_called_at_ = now; }
+  // Also ignores what multicast brings, if it is before `ltime` and was sent before now, and not
+  // long after the call.
   void skip_multicast_to(TimePoint now, LamportTime ltime);
   // A peer's clock. What the first peer has seen counts as old, unless its age shows otherwise.
   void on_peer_clock(LamportTime ltime) { first_clock_ = first_clock_.value_or(ltime); }
@@ -41,6 +43,7 @@ class Cutoff {
   LamportTime skipped_to_ = 0;
   LamportTime multicast_skipped_to_ = 0;
   TimePoint multicast_skipped_at_{};
+  TimePoint join_called_at_{};
   std::optional<LamportTime> first_clock_;
 };
 

@@ -260,6 +260,7 @@ Result<void> Machine::begin_join(bool replay, std::function<bool()> running) {
   const Skip without_replay = roster_.size() == 1 ? Skip::everything : Skip::history;
   const Skip skip = replay ? Skip::nothing : without_replay;
   if (replay) events_.allow_replay();
+  if (skip == Skip::everything) events_.on_join_call();
   joins_.push_back({skip, std::move(running)});
   if (context_.config.join_retry > Duration{0}) retry_skip_ = skip;
   return {};

@@ -24,6 +24,7 @@ class UserEvents {
   void take(const UserEvent& event, Bytes encoded, const Copy& copy);
   // Call at the beginning of each turn of the event loop.
   void on_turn() { stream_delay_.on_turn(context_.now); }
+  void on_join_call() { cutoff_.on_join_call(context_.now); }
   void allow_replay() { cutoff_.allow_replay(); }
 
   // Returns the bytes for State::rest.

@@ -90,6 +90,21 @@ TEST_F(SerfOldEvents, HostsThatRestartTogetherRunNoOldEvent) {
   for (const int i : {1, 2}) EXPECT_EQ(user_events_of(i), Texts{});
 }
 
+TEST_F(SerfOldEvents, AJoinThatSucceedsLateSkipsOnlyWhatPrecededItsCall) {
+  start_cluster(2);
+  start(3);
+  loop->cut_streams(seen(3, 3).endpoint, seen(1, 1).endpoint);
+  const std::vector<std::string> seeds{address(1)};
+  SerfAsync::join(n(3), seeds, {}, Replay::no, [](const Result<JoinReport>&) {});
+  pass(2s);
+  EXPECT_TRUE(n(2).event("deploy", ""));
+  pass(100ms);
+  loop->heal_all();
+  pass(1min);
+  ASSERT_EQ(seen(3, 2).status, Status::alive);
+  EXPECT_EQ(user_events_of(3), Texts{"user deploy"});
+}
+
 TEST_F(SerfOldEvents, AReplayBringsWhatAnIncomingJoinWithheld) {
   EXPECT_TRUE(start(1).event("old", ""));
   pass(1s);

@@ -28,6 +28,7 @@ inline constexpr double window_max = 48;
 inline constexpr std::size_t waiting_calls = 4096;
 inline constexpr Seconds time_in_relay = 0.25;
 inline constexpr Seconds sender_patience = 5;
+inline constexpr Seconds skip_after_join_call = 1;
 inline constexpr Seconds leave_without_progress = 40;
 inline constexpr double link_intervals = 30;
 inline constexpr double intervals_per_member = 2;  // if TCP is blocked somewhere

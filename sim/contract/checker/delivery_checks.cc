@@ -66,13 +66,11 @@ class Receiver {
   Receiver(const Model& model, const Process& self, Report& report)
       : model_{model}, self_{self}, report_{report} {
     for (const Record* join : self.joins) {
-      const bool may_succeed = join->ok() || join->result == "unknown";
       if (join->details->replay || self.in_company.covers(join->t, join->t)) continue;
-      // After a failure, a retry is what ends its time alone.
-      const Span* company = self.in_company.next(join->t2);
-      if (may_succeed || company != nullptr) {
-        skips_until_ = std::max(skips_until_, may_succeed ? join->t2 : company->begin);
-      }
+      const Seconds latest =
+          self.active.after_period(self.lag, join->t) + bounds::skip_after_join_call;
+      // After a failure, a retry may succeed.
+      skips_until_ = std::max(skips_until_, join->ok() ? std::min(join->t2, latest) : latest);
     }
     if (could_fill_queue()) {
       for (const Record* missed : self.missed) {

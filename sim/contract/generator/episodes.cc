@@ -177,7 +177,7 @@ void backlog(Plan& plan, Duration at) {
   const std::size_t absent = plan.any();
   plan.inject(at, plan.between(3s, 25s), cut_off(plan, only(absent)));
   const std::size_t bytes = plan.setups.front().serf ? 8000 : 1300;
-  const std::size_t total = plan.pick<std::size_t>({6 << 20, 10 << 20});
+  const auto total = plan.pick<std::size_t>({6 << 20, 10 << 20});
   const std::size_t sender = plan.other_than(absent);
   plan.send(at + 100ms, sender,
             {.count = total / bytes, .bytes = bytes, .wait = plan.pick<Duration>({2s, 20s})});
@@ -245,7 +245,7 @@ void leave(Plan& plan, Duration at) {
     plan.end(at - 1s, plan.other_than(host), Ending::kill);
   }
   plan.send(call, host, plan.percent(60) ? flood(plan, 2000) : plan.burst());
-  const Duration timeout = plan.pick<Duration>({1s, 5s, 10s, 10s, 30s});
+  const auto timeout = plan.pick<Duration>({1s, 5s, 10s, 10s, 30s});
   const Duration lingers = plan.percent(80) ? 0s : plan.between(0s, 10s);
   plan.add(call, names_of(only(host)) + " leaves within " + text_of(timeout),
            [=](Cluster& cluster) {
