@@ -72,6 +72,19 @@ TEST_P(Leave, IsNotDelayedByAMemberThatLeavesInResponse) {
   EXPECT_FALSE(member(1).isolated());
 }
 
+TEST_P(Leave, ARemovedMemberThatReturnsIsToldWhatItMissed) {
+  add_members(3);
+  send(1);
+  pass(1s);
+  loop->stall(at(2), 15s);
+  EXPECT_TRUE(member(1).remove(name(2)));
+  pass(1s);
+  send(20);
+  pass(1min);
+  ASSERT_EQ(member(1).members().size(), 3U);
+  EXPECT_GE(received_by(2) + member(2).stats()[Counter::broadcasts_missed], 21U);
+}
+
 TEST_P(Leave, WaitsForAPausedMember) {
   add_members(2);
   loop->stall(at(2), 2s);

@@ -140,7 +140,7 @@ void Outbox::review(TimePoint now) {
       routes_.on_timeout(now, one);
       support_.on_timeout(now, one);
     }
-    if (one.is_forgotten()) continue;
+    if (one.has_left()) continue;
     if (one.is_served()) wanted_from = std::min(wanted_from, one.acked());
     if (one.is_live() ? !one.lacks_multicast() : now - one.gone_since() < multicast_notice_period) {
       complete_to = std::min(complete_to, one.acked());

@@ -30,6 +30,7 @@ class Recipient {
   // Call before on_gone(). It still gets what it lacks, because the leave may be old news, and a
   // new process may already run there.
   void on_leave() { ends_with_silence_ = ends_with_silence_ || (live_ && timeouts_ < 3); }
+  void stop_serving() { served_ = false; }
   // Call with its current row while it is live.
   void on_row(const Row& member);
   void on_answer_without_support() { answered_without_support_ = true; }
@@ -58,8 +59,9 @@ class Recipient {
   [[nodiscard]] bool is_live() const { return live_; }
   // True if it gets frames. A dead member does for a while, because it may only be cut off.
   [[nodiscard]] bool is_served() const { return served_; }
-  // True if it was reachable when it left, and has stopped answering since.
-  [[nodiscard]] bool is_forgotten() const { return ends_with_silence_ && !served_; }
+  // True if it has left and gets no more frames. It may only have been removed, so if it returns,
+  // it is still told what it missed.
+  [[nodiscard]] bool has_left() const { return ends_with_silence_ && !served_; }
   [[nodiscard]] TimePoint gone_since() const { return gone_since_; }  // if not live
   // Since when it has acknowledged nothing new, if it lacks messages.
   [[nodiscard]] TimePoint progress_at() const { return progress_at_; }

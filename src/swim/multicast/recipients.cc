@@ -24,10 +24,9 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
   std::vector<bool> known(table_.slots());
   std::erase_if(all_, [&](Recipient& one) {
     const auto member = table_.find(one.who->name());
-    const bool has_left = member && table_[*member].state == MemberState::left;
-    if (one.is_forgotten() || (has_left && one.acked() == window.end())) return true;
+    if (!member && one.has_left() && now - one.gone_since() >= multicast_notice_period) return true;
     if (member && known[member->value()]) return true;
-    if (has_left) one.on_leave();
+    if (member && table_[*member].state == MemberState::left) one.on_leave();
     if (member) known[member->value()] = true;
     if (!member || is_gone(table_[*member].state)) {
       if (one.is_live()) one.on_gone(member ? table_[*member].changed : now);
@@ -44,10 +43,11 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
 
   for (const MemberIndex member : table_.order()) {
     const Row& row = table_[member];
-    if (known[member.value()] || member == context_.self || row.state == MemberState::left)
-      continue;
+    if (known[member.value()] || member == context_.self) continue;
     Recipient& added = add(row.identity, window.first_accepted_after(row.changed - join_grace));
+    if (row.state == MemberState::left) added.on_leave();
     if (is_gone(row.state)) added.on_gone(row.changed);
+    if (row.state == MemberState::left) added.stop_serving();
     added.row = member;
     added.gossip_from = gossip_from;
     added.on_row(row);
