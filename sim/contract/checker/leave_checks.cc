@@ -23,7 +23,7 @@ class Leave {
     const bool has_result =
         call_.result != "unknown" && call_.result != "stopped" && call_.result != "cancelled";
     const bool gives_up = listed_.empty() && knows_others_ && is_isolated();
-    const bool cut_off = knows_others_ && is_cut_off();
+    const bool cut_off = knows_others_ && is_cut_off() && (still_lists_ || !last_contact_ended());
     if (has_result && (gives_up || cut_off)) {
       require(Check::sender_leaves_cut_off,
               call_.result == "timed_out" && (!gives_up || returns_by(call_.t + bounds::at_once)),
@@ -76,6 +76,21 @@ class Leave {
       any = true;
     }
     return any;
+  }
+
+  // True if the last member that it reached has left or crashed.
+  [[nodiscard]] bool last_contact_ended() const {
+    Seconds last = -forever;
+    bool ended = false;
+    for (const Process& other : model_.processes()) {
+      if (&other == &self_) continue;
+      for (const Span& span : model_.connection(self_, other).any) {
+        if (span.end > call_.t || span.end <= last) continue;
+        last = span.end;
+        ended = other.stop != nullptr && other.stop->t <= last;
+      }
+    }
+    return ended;
   }
 
   void check_success(bool has_result) {

@@ -138,7 +138,7 @@ void Outbox::review(TimePoint now) {
     if (one.is_live()) one.on_row(table_[one.row]);
     if (one.on_deadline(now, window_)) {
       routes_.on_timeout(now, one);
-      support_.on_timeout(now, one);
+      support_.on_overdue_ack(now, one);
     }
     if (one.has_left()) continue;
     if (one.is_served()) wanted_from = std::min(wanted_from, one.acked());

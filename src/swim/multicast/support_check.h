@@ -15,7 +15,7 @@ class SupportCheck final : private ProbeOwner {
   SupportCheck(const Context& context, Probes& probes, Recipients& recipients)
       : context_{context}, probes_{probes}, recipients_{recipients} {}
 
-  void on_timeout(TimePoint now, const Recipient& recipient) {
+  void on_overdue_ack(TimePoint now, const Recipient& recipient) {
     const bool unknown = !recipient.is_confirmed() && !recipient.lacks_multicast();
     if (!unknown || !recipient.is_live() || recipient.timeouts() % 2 == 0 || !rate_.take(now)) {
       return;
