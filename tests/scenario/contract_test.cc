@@ -42,6 +42,7 @@ TEST(Contract, OldMessagesThatExpireAtARestartCauseNoNotice) { expect_no_violati
 TEST(Contract, ALateLeaveDoesNotInterruptACatchUp) { expect_no_violation(18668); }
 TEST(Contract, AGapThatOnlyPeersHaveShownCausesNoNotice) { expect_no_violation(15988); }
 TEST(Contract, AWriteDoesNotWaitForTheBackoffOfAnEarlierProcess) { expect_no_violation(16463); }
+TEST(Contract, WritesDoNotWaitLongAfterASeriesOfLostAcks) { expect_no_violation(11244); }
 
 TEST(Contract, TheSameSeedGivesTheSameHistory) {
   const auto lines = [](std::uint64_t seed) {

@@ -16,6 +16,9 @@ constexpr std::uint8_t long_backoff_timeouts = 4;
 constexpr std::uint8_t update_window = 6;  // random loss rarely leaves so many in a row unanswered
 // Updates that are closer together count as one, or frequent writes would fill the window often.
 constexpr Duration update_window_gap = std::chrono::milliseconds{5};
+// Heavy loss does fill the window at times. New writes then go out at this gap, for a while.
+constexpr Duration full_window_gap = std::chrono::milliseconds{100};
+constexpr Duration full_window_patience = std::chrono::seconds{2};
 // After this silence, every second transmission is short, because the path may drop long datagrams.
 constexpr Duration short_update_delay = std::chrono::milliseconds{150};
 // The first short one waits no longer, because the last round trip may have included a stall.
@@ -117,13 +120,21 @@ bool Publisher::is_behind(MemberIndex member) const {
 // True if the member gets the newest stamp without waiting for an ack or a timeout.
 bool Publisher::sends_ahead(MemberIndex member) const {
   const Reader& reader = readers_[member.value()];
-  const bool keeps_up = replicas_.is_capable_peer(member) && pause_of(reader) == Duration{0};
-  return reader.sent < replicas_.own().stamp && reader.unanswered < (keeps_up ? update_window : 1);
+  return reader.sent < replicas_.own().stamp &&
+         reader.unanswered < (keeps_up(member) ? update_window : 1);
+}
+
+bool Publisher::keeps_up(MemberIndex member) const {
+  return replicas_.is_capable_peer(member) && pause_of(readers_[member.value()]) == Duration{0};
 }
 
 TimePoint Publisher::due_at(MemberIndex member) const {
   const Reader& reader = readers_[member.value()];
-  return sends_ahead(member) ? reader.paused_until : std::max(reader.paused_until, reader.retry_at);
+  if (sends_ahead(member)) return reader.paused_until;
+  const bool hurries = reader.sent < replicas_.own().stamp && keeps_up(member) &&
+                       reader.sent_at - reader.silent_since < full_window_patience;
+  const TimePoint news_at = hurries ? reader.sent_at + full_window_gap : never;
+  return std::max(reader.paused_until, std::min(reader.retry_at, news_at));
 }
 
 void Publisher::start_round(TimePoint now) {
@@ -209,6 +220,7 @@ std::optional<Transmit> Publisher::write_update(TimePoint now, MemberIndex membe
   const bool is_notice = update_.frame.record.kind == wire::StateRecord::Kind::notice;
   budget_.spend(now, is_notice && reader.acked != Stamp{} ? notice_cost : 1);
   reader.sent = stamp;
+  reader.sent_at = now;
   reader.sent_delta = update_.frame.record.kind == wire::StateRecord::Kind::delta;
   reader.retry_at = now + timeout * (1 << reader.timeouts);
   const TimePoint shorten_at = reader.silent_since + patience;

@@ -46,6 +46,7 @@ class Publisher {
   struct Reader {
     Stamp acked{};
     Stamp sent{};
+    TimePoint sent_at{};
     TimePoint paused_until{};
     TimePoint retry_at{};      // when the last transmission counts as lost
     TimePoint silent_since{};  // the first of the unanswered transmissions
@@ -73,6 +74,7 @@ class Publisher {
     return paces_ ? reader.pace.pause() : Duration{0};
   }
   [[nodiscard]] bool sends_ahead(MemberIndex member) const;
+  [[nodiscard]] bool keeps_up(MemberIndex member) const;
   [[nodiscard]] TimePoint due_at(MemberIndex member) const;
   [[nodiscard]] Duration ack_timeout(const Reader& reader) const;
   void build_update(Stamp base, std::size_t room);
