@@ -53,6 +53,7 @@ struct Settings {
   bool serf = false;
   bool multicast = true;
   bool foreign = false;
+  bool older = false;
   bool state = false;
   bool snapshot = false;
   bool polls = false;

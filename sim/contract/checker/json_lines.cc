@@ -41,6 +41,7 @@ void fields(Codec& io, Record& record, Details& details) {
       io.required("addr", settings.addr);
       io.optional("serf", settings.serf);
       io.optional("foreign", settings.foreign);
+      io.optional("older", settings.older);
       io.optional("multicast", settings.multicast, !settings.foreign);
       io.optional("state", settings.state);
       io.optional("snapshot", settings.snapshot);

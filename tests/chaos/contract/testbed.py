@@ -53,7 +53,7 @@ class Testbed:
             "serf_agent": (SerfAgent, options.serf, {"foreign": True, "serf": True}),
         }[kind]
         if other_build:
-            implied["multicast"] = False  # the contract does not cover it
+            implied.update(multicast=False, older=True)  # the contract does not cover it
         self._kinds[host] = (kind, other_build, settings)
         self._runs[host] += 1
         member = member_class(self.history, self.network, host, self._runs[host], str(program),
