@@ -84,7 +84,8 @@ class Leave {
     bool ended = false;
     for (const Process& other : model_.processes()) {
       if (&other == &self_) continue;
-      for (const Span& span : model_.connection(self_, other).any) {
+      const Spans by_tcp = model_.path(self_, other).tcp & self_.active & other.active;
+      for (const Span& span : model_.connection(self_, other).any | by_tcp) {
         if (span.end > call_.t || span.end <= last) continue;
         last = span.end;
         ended = other.stop != nullptr && other.stop->t <= last;
