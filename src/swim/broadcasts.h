@@ -62,7 +62,7 @@ class Broadcasts final : private MulticastReceiver {
   [[nodiscard]] std::optional<Transmit> poll(TimePoint now, MutableBytes out) {
     return multicast_ ? multicast_->poll(now, out) : std::nullopt;
   }
-  [[nodiscard]] const Outbox* outbox() const { return multicast_ ? multicast_->outbox() : nullptr; }
+  [[nodiscard]] Outbox* outbox() const { return multicast_ ? multicast_->outbox() : nullptr; }
   [[nodiscard]] std::vector<IdentityRef> waiting_origins() const {
     return multicast_ ? multicast_->inbox().waiting_origins() : std::vector<IdentityRef>{};
   }

@@ -23,6 +23,7 @@
 #include "swim/detector/local_health.h"
 #include "swim/detector/loss_watch.h"
 #include "swim/fifo.h"
+#include "swim/members/absences.h"
 #include "swim/members/own_identity.h"
 
 namespace gossipod::swim {
@@ -136,6 +137,7 @@ struct Context {
   LossWatch losses;
   Isolation isolation;
   History history;
+  Absences absences;
   Fifo<Event, 0> events;               // in the steady state there are none
   std::size_t undelivered_bytes = 0;   // of them, the messages
   std::uint64_t dropped_messages = 0;  // by deliver(), and not yet reported

@@ -64,7 +64,7 @@ void Departure::settle(TimePoint now) {
   if (acknowledged_ && is_gossiped(now) && (now > checked_at_ || round_at_ <= now)) {
     checked_at_ =
         now + static_cast<Duration::rep>(parts_.table.live()) * std::chrono::microseconds{1};
-    if (laggards().empty()) return finish(now, true);
+    if (laggards(now).empty()) return finish(now, true);
   }
   if (round_at_ <= now) run_round(now);
 }
@@ -72,7 +72,7 @@ void Departure::settle(TimePoint now) {
 void Departure::run_round(TimePoint now) {
   round_at_ = now + departure_round;
   ++rounds_;
-  const std::vector<Outbox::Laggard> behind = laggards();
+  const std::vector<Outbox::Laggard> behind = laggards(now);
   obstacle_.clear();
   TimePoint give_up_at = never;
   if (!acknowledged_) {
@@ -136,18 +136,19 @@ bool Departure::is_gossiped(TimePoint now) const {
          now - began_ >= context.config.gossip_interval * parts_.piggyback.limit();
 }
 
-std::vector<Outbox::Laggard> Departure::laggards() const {
-  const Outbox* const outbox = parts_.broadcasts.outbox();
-  return outbox != nullptr ? outbox->laggards() : std::vector<Outbox::Laggard>{};
+std::vector<Outbox::Laggard> Departure::laggards(TimePoint now) const {
+  Outbox* const outbox = parts_.broadcasts.outbox();
+  return outbox != nullptr ? outbox->laggards(now) : std::vector<Outbox::Laggard>{};
 }
 
 void Departure::finish(TimePoint now, bool succeeded) {
-  // A sender that leaves too gets no gossip any more, and would wait for this node's ack.
-  for (const IdentityRef& origin : parts_.broadcasts.waiting_origins()) {
-    if (succeeded) announce_to(now, origin);
-  }
   std::optional<Error> error;
-  if (!succeeded) error = Error{Errc::timed_out, {}, obstacle_};
+  if (succeeded) {
+    // A sender that leaves too gets no gossip any more, and would wait for this node's ack.
+    for (const IdentityRef& origin : parts_.broadcasts.waiting_origins()) announce_to(now, origin);
+  } else {
+    error = Error{Errc::timed_out, {}, obstacle_};
+  }
   obstacle_.clear();
   round_at_ = never;
   parts_.context.departing = false;

@@ -50,7 +50,7 @@ class Departure final : private ProbeOwner {
   void announce_to(TimePoint now, const IdentityRef& member);
   void check(TimePoint now, MemberIndex member);
   [[nodiscard]] bool is_gossiped(TimePoint now) const;
-  [[nodiscard]] std::vector<Outbox::Laggard> laggards() const;
+  [[nodiscard]] std::vector<Outbox::Laggard> laggards(TimePoint now) const;
   void finish(TimePoint now, bool succeeded);
 
   Parts parts_;

@@ -12,7 +12,7 @@ namespace {
 
 enum FrameType : std::uint8_t { data_frame = 0, ack_frame = 1, relay_frame = 2 };
 constexpr std::uint8_t flag_wants_ack = 1, flag_relayed = 2, flag_from_peer = 4;
-constexpr std::uint8_t flag_complete = 8, flag_incomplete = 16;
+constexpr std::uint8_t flag_complete = 8, flag_incomplete = 16, flag_to_newcomer = 32;
 constexpr std::uint8_t piece_content = 3, piece_has_lifetime = 4, piece_is_fragment = 8;
 constexpr std::uint8_t flags_max = 0x7f;
 // No sum of the indices and distances in a frame can overflow.
@@ -37,6 +37,7 @@ DataFrame read_data_frame(Reader& in, Bytes bytes) {
   frame.wants_ack = (flags & flag_wants_ack) != 0;
   frame.relayed = (flags & flag_relayed) != 0;
   frame.from_peer = (flags & flag_from_peer) != 0;
+  frame.to_newcomer = (flags & flag_to_newcomer) != 0;
   if ((flags & flag_complete) != 0) frame.coverage = Coverage::complete;
   if ((flags & flag_incomplete) != 0) frame.coverage = Coverage::incomplete;
   frame.session = in.unsigned_integer(UINT64_MAX);
@@ -154,11 +155,11 @@ void FrameWriter::write(const AckFrame& frame) {
 
 void FrameWriter::write(const DataFrame& frame) {
   flags_at_ = out_.byte(data_frame).size();
-  out_.unsigned_integer((frame.wants_ack ? flag_wants_ack : 0U) |
-                        (frame.relayed ? flag_relayed : 0U) |
-                        (frame.from_peer ? flag_from_peer : 0U) |
-                        (frame.coverage == Coverage::complete ? flag_complete : 0U) |
-                        (frame.coverage == Coverage::incomplete ? flag_incomplete : 0U));
+  out_.unsigned_integer(
+      (frame.wants_ack ? flag_wants_ack : 0U) | (frame.relayed ? flag_relayed : 0U) |
+      (frame.from_peer ? flag_from_peer : 0U) | (frame.to_newcomer ? flag_to_newcomer : 0U) |
+      (frame.coverage == Coverage::complete ? flag_complete : 0U) |
+      (frame.coverage == Coverage::incomplete ? flag_incomplete : 0U));
   write_endpoint(out_.unsigned_integer(frame.session), frame.origin);
   out_.unsigned_integer(frame.token).unsigned_integer(frame.serial).unsigned_integer(frame.time_ms);
   out_.unsigned_integer(frame.base)

@@ -53,8 +53,9 @@ enum class Coverage : std::uint8_t { unknown = 0, complete = 1, incomplete = 2 }
 
 struct DataFrame {
   bool wants_ack = false;
-  bool relayed = false;    // the ack must take the same route
-  bool from_peer = false;  // sent by another receiver, not by the origin
+  bool relayed = false;      // the ack must take the same route
+  bool from_peer = false;    // sent by another receiver, not by the origin
+  bool to_newcomer = false;  // the messages before `floor` precede the receiver's join
   Coverage coverage = Coverage::unknown;
   std::uint64_t session = 0;
   Endpoint origin{};

@@ -99,6 +99,17 @@ TEST(MulticastFrame, CoverageMatchesTheGoldenBytes) {
   EXPECT_EQ(decoded_as<DataFrame>(golden_frame("data")).coverage, Coverage::unknown);
 }
 
+TEST(MulticastFrame, AFrameForANewcomerMatchesTheGoldenBytes) {
+  const auto expected = golden_frame("data for a newcomer");
+  const auto frame = decoded_as<DataFrame>(expected);
+  EXPECT_EQ(std::tuple(frame.to_newcomer, frame.base, frame.floor, frame.lost_age_ms),
+            std::tuple(true, 0U, 5U, 6000U));
+  std::vector<std::uint8_t> buffer(100);
+  FrameWriter writer{buffer, std::nullopt};
+  writer.write(frame);
+  EXPECT_EQ(frame_in(buffer, writer.finish()), expected);
+}
+
 // Decodes the golden message, and expects the same bytes from encoding it.
 template <class M>
 M round_trip(const golden::Octets& bytes) {

@@ -28,21 +28,40 @@ TEST(Contract, GeneratedSchedulesKeepIt) {
   }
 }
 
-// Rare situations that the seeds above do not reach.
-TEST(Contract, AnEventSentDuringTheLeaveDelayArrives) { expect_no_violation(2116); }
-TEST(Contract, APushPullThatWaitedDuringAPauseBringsNothingOld) { expect_no_violation(894); }
-TEST(Contract, AJoinThatHangsDelaysNoEventForLong) { expect_no_violation(1459); }
-TEST(Contract, ALateAckOfAnEarlierProcessCausesNoNotice) { expect_no_violation(1487); }
-TEST(Contract, ASmallMtuIsFoundOverLongRoundTrips) { expect_no_violation(3528); }
-TEST(Contract, AProcessThatListsNobodyYetIsRepairedByPeers) { expect_no_violation(2812); }
-TEST(Contract, ALateLeaveOfAnEarlierProcessLosesNothing) { expect_no_violation(11438); }
-TEST(Contract, AnEventThatFillsAPacketIsNotRunAgain) { expect_no_violation(7195); }
-TEST(Contract, ASlowPushPullBringsNothingOld) { expect_no_violation(8896); }
-TEST(Contract, OldMessagesThatExpireAtARestartCauseNoNotice) { expect_no_violation(6610); }
-TEST(Contract, ALateLeaveDoesNotInterruptACatchUp) { expect_no_violation(18668); }
-TEST(Contract, AGapThatOnlyPeersHaveShownCausesNoNotice) { expect_no_violation(15988); }
-TEST(Contract, AWriteDoesNotWaitForTheBackoffOfAnEarlierProcess) { expect_no_violation(16463); }
-TEST(Contract, WritesDoNotWaitLongAfterASeriesOfLostAcks) { expect_no_violation(11244); }
+// Rare situations that the seeds above do not reach. A change to the generator must keep these
+// schedules, which the checksum of their description shows.
+void expect_no_violation(std::uint64_t seed, std::uint32_t checksum) {
+  std::uint32_t sum = 0;
+  for (const char letter : describe(generate(seed)))
+    sum = sum * 31 + static_cast<std::uint8_t>(letter);
+  ASSERT_EQ(sum, checksum) << "seed " << seed << " now gives another schedule";
+  expect_no_violation(seed);
+}
+
+TEST(Contract, AnEventSentDuringTheLeaveDelayArrives) { expect_no_violation(2116, 0x0846015b); }
+TEST(Contract, APushPullThatWaitedDuringAPauseBringsNothingOld) {
+  expect_no_violation(894, 0x76247eb5);
+}
+TEST(Contract, AJoinThatHangsDelaysNoEventForLong) { expect_no_violation(1459, 0x0abdfb8a); }
+TEST(Contract, ALateAckOfAnEarlierProcessCausesNoNotice) { expect_no_violation(1487, 0x60bf4087); }
+TEST(Contract, ASmallMtuIsFoundOverLongRoundTrips) { expect_no_violation(3528, 0x4566a36b); }
+TEST(Contract, AProcessThatListsNobodyYetIsRepairedByPeers) {
+  expect_no_violation(2812, 0xd5d0e4d5);
+}
+TEST(Contract, ALateLeaveOfAnEarlierProcessLosesNothing) { expect_no_violation(11438, 0x8700864b); }
+TEST(Contract, AnEventThatFillsAPacketIsNotRunAgain) { expect_no_violation(7195, 0xb0c9e08e); }
+TEST(Contract, ASlowPushPullBringsNothingOld) { expect_no_violation(8896, 0x99c2f382); }
+TEST(Contract, OldMessagesThatExpireAtARestartCauseNoNotice) {
+  expect_no_violation(6610, 0x0fe22f01);
+}
+TEST(Contract, ALateLeaveDoesNotInterruptACatchUp) { expect_no_violation(18668, 0x9dd6fbff); }
+TEST(Contract, AGapThatOnlyPeersHaveShownCausesNoNotice) { expect_no_violation(15988, 0x446b70be); }
+TEST(Contract, AWriteDoesNotWaitForTheBackoffOfAnEarlierProcess) {
+  expect_no_violation(16463, 0xfe69f490);
+}
+TEST(Contract, WritesDoNotWaitLongAfterASeriesOfLostAcks) {
+  expect_no_violation(11244, 0x3eac1f91);
+}
 
 TEST(Contract, TheSameSeedGivesTheSameHistory) {
   const auto lines = [](std::uint64_t seed) {

@@ -271,6 +271,42 @@ TEST_F(Delivery, AMemberThatFailedBeforeTheFirstBroadcastIsToldToo) {
   }
 }
 
+TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatNeverListedIt) {
+  for (const bool sender_ends : {false, true}) {
+    start({.members = 5});
+    world->split(4);
+    world->run_for(1min);
+    world->kill(0);
+    world->start(0);
+    world->join(0, 1);
+    world->run_for(1s);
+    send_at_rate(10, 1s, 1);
+    world->run_for(1min);
+    if (sender_ends) world->kill(0);
+    world->heal();
+    ASSERT_TRUE(world->until([&] { return world->settled(); }, 5min));
+    world->run_for(sender_ends ? 2min : 5s);
+    EXPECT_EQ(reported_by(4), 10U) << sender_ends;
+    EXPECT_EQ(world->missed().size(), 1U);
+  }
+}
+
+TEST_F(Delivery, OnlyAMemberThatKnewOthersIsToldOfMessagesBeforeItsJoin) {
+  world = std::make_unique<World>(1, WorldOptions{.members = 5});
+  for (std::size_t member = 0; member < 5; ++member) world->start(member);
+  world->join(1, 0);
+  world->join(3, 2);
+  world->run_for(5s);
+  send_at_rate(10, 1s, 1);
+  world->run_for(1min);
+  world->join(2, 0);
+  world->join(4, 0);
+  world->run_for(20min);
+  EXPECT_EQ(reported_by(2), 10U);
+  EXPECT_EQ(reported_by(3), 10U);
+  EXPECT_EQ(world->missed().size(), 2U);
+}
+
 TEST_F(Delivery, AMemberThatOnlyTcpKeptAliveIsToldWhatItMissed) {
   start({.members = 3});
   world->deafen(2);
@@ -480,6 +516,25 @@ TEST_F(Delivery, AMemberThatJoinsLaterIsNotToldOfASenderThatLeftCompletely) {
   world->kill(0);
   world->join(3, 1);
   world->run_for(20min);
+  EXPECT_TRUE(world->missed().empty());
+}
+
+TEST_F(Delivery, ARollingRestartOfSendersCausesNoNoticesAndNoLastingTraffic) {
+  start({.members = 10});
+  for (std::size_t member = 0; member < 10; ++member) {
+    world->leave(member);
+    world->run_for(2s);
+    ASSERT_TRUE(send((member + 1) % 10));
+    world->run_for(1s);
+    world->kill(member);
+    world->start(member);
+    world->join(member, (member + 1) % 10);
+    world->run_for(5s);
+  }
+  world->run_for(2min);
+  const std::uint64_t before = total(Counter::packets_sent);
+  world->run_for(60s);
+  EXPECT_LE(total(Counter::packets_sent) - before, 10U * 2 * 61);
   EXPECT_TRUE(world->missed().empty());
 }
 

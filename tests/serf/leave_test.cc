@@ -85,6 +85,19 @@ TEST_P(Leave, ARemovedMemberThatReturnsIsToldWhatItMissed) {
   EXPECT_GE(received_by(2) + member(2).stats()[Counter::broadcasts_missed], 21U);
 }
 
+TEST_P(Leave, ARemovedMemberIsAlsoToldIfTheSenderHasEnded) {
+  add_members(3);
+  loop->stall(at(2), 15s);
+  EXPECT_TRUE(member(1).remove(name(2)));
+  pass(1s);
+  send(20);
+  pass(1s);
+  member(1).stop();
+  pass(3min);
+  ASSERT_EQ(member(3).members().size(), 2U);
+  EXPECT_GE(received_by(2) + member(2).stats()[Counter::broadcasts_missed], 20U);
+}
+
 TEST_P(Leave, WaitsForAPausedMember) {
   add_members(2);
   loop->stall(at(2), 2s);

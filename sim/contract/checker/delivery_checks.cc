@@ -16,9 +16,9 @@ struct Lack {
 
 // Why the contract covers a process for one message.
 struct Standing {
-  bool is_recipient = false;  // otherwise the sender has declared it dead earlier
-  bool joins_later = false;
-  Seconds since = 0;  // the end of the call, or that join
+  bool is_recipient = false;  // otherwise only guarantee 2 applies
+  bool is_new = false;        // the sender did not list it as alive or dead at the call
+  Seconds since = 0;          // the end of the call, or the join of a new recipient
 };
 
 std::string label(const Message& message) {
@@ -136,6 +136,7 @@ class Receiver {
       }
     }
     if (listing.known.covers(call.t, call.t2)) return Standing{false, false, call.t2};
+    if (self_.in_company.touches(-forever, call.t)) return Standing{false, true, call.t2};
     return std::nullopt;
   }
 
@@ -269,7 +270,7 @@ class Receiver {
     const Seconds deadline = deadline_with(extra_time(message, deadline_with(0), bounds::delivery));
     Check check = self_.is_restart ? Check::member_restarts : Check::exactly_once;
     if (!connection_->any.covers(standing.since, deadline)) check = Check::short_outage;
-    if (standing.joins_later) check = Check::member_joins;
+    if (standing.is_new) check = Check::member_joins;
     return require_delivery(check, message, deadline);
   }
 
@@ -305,7 +306,7 @@ class Receiver {
     for (const auto& [holder, delivery] : holders(message)) {
       if (holder == &self_) continue;
       const Seconds since = std::max(message.sender->stop->t2, delivery->t);
-      deadline = std::min(deadline, deadline_of(model_.connection(*holder, self_), since));
+      deadline = std::min(deadline, deadline_of(*holder, since));
     }
     return deadline;
   }
@@ -321,9 +322,9 @@ class Receiver {
              .alive.covers(sent, std::max(sent, sender.stop->t - bounds::rounding))) {
       return false;  // the sender had stopped waiting for it
     }
-    const Seconds deadline = by_holders(message, [&](const Connection& holder, Seconds since) {
+    const Seconds deadline = by_holders(message, [&](const Process& holder, Seconds since) {
       const Seconds end = since + bounds::passing_on;
-      return holder.direct.covers(message.call->t, end) ? end : forever;
+      return model_.connection(holder, self_).direct.covers(sent, end) ? end : forever;
     });
     return require_delivery(Check::sender_crashes, message, deadline);
   }
@@ -350,9 +351,12 @@ class Receiver {
       return require_report(Check::no_silent_loss, message,
                             reunited_.after_period(bounds::report + extra, standing.since), lacks_);
     }
-    if (standing.joins_later || !self_.in_company.touches(-forever, sent)) return;  // exception 9
-    const Seconds by_others = by_holders(message, [&](const Connection& holder, Seconds since) {
-      return (holder.direct & holder.mutual)
+    // Exception 9.
+    if (!self_.in_company.touches(-forever, sent)) return;
+    const Seconds by_others = by_holders(message, [&](const Process& holder, Seconds since) {
+      if (standing.is_new && !holder.listing(self_.name).lost.covers(sent, sent)) return forever;
+      const Connection& connection = model_.connection(holder, self_);
+      return (connection.direct & connection.mutual)
           .after_period(bounds::report_by_others, since, sent + bounds::longest_outage);
     });
     require_report(Check::no_silent_loss_after_sender_ends, message, by_others, lacks_);

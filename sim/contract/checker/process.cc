@@ -27,7 +27,7 @@ Spans between(const Records& records, Type begin, Type end) {
 }
 
 Listing listing_from(const Process& process, const Records& changes) {
-  std::vector<Span> alive, maybe_alive, recent, known;
+  std::vector<Span> alive, maybe_alive, recent, known, lost;
   bool is_alive = false;
   bool is_known = false;
   for (const Record* change : changes) {
@@ -37,6 +37,7 @@ Listing listing_from(const Process& process, const Records& changes) {
       alive.push_back({change->t, forever});
       maybe_alive.push_back({earliest, forever});
       recent.push_back({change->t, forever});
+      if (!lost.empty()) lost.back().end = earliest;
       if (!is_known) known.push_back({change->t, forever});
       is_alive = is_known = true;
       continue;
@@ -44,6 +45,7 @@ Listing listing_from(const Process& process, const Records& changes) {
     if (is_alive) {
       alive.back().end = earliest;
       maybe_alive.back().end = change->t;
+      lost.push_back({change->t, forever});
       recent.back().end = earliest + bounds::outage;
     }
     // Reaping a dead member does not undo that it was declared dead.
@@ -54,7 +56,8 @@ Listing listing_from(const Process& process, const Records& changes) {
     }
     is_alive = false;
   }
-  return {Spans{alive}, Spans{maybe_alive}, Spans{recent} & Spans{known}, Spans{known}};
+  return {Spans{alive}, Spans{maybe_alive}, Spans{recent} & Spans{known}, Spans{known},
+          Spans{lost}};
 }
 
 }  // namespace

@@ -21,6 +21,7 @@ struct Listing {
   Spans maybe_alive{};  // possibly
   Spans recent{};       // alive, suspect, or declared dead within the last 30 s
   Spans known{};        // alive, suspect, or declared dead at any time
+  Spans lost{};         // certainly declared dead, left or removed
 };
 
 struct Process {

@@ -197,6 +197,13 @@ void Application::leave(Duration timeout, const Stage::Action& then) {
   stage_.in_blocking_call = is_leaving_ = false;
 }
 
+// The history shows only its effect on the member lists.
+void Application::remove(const std::string& member) {
+  if (!can_call()) return;
+  static_cast<void>(node().remove(member));
+  observe();
+}
+
 void Application::send(const Burst& burst) {
   if (!can_call()) return;
   std::shared_ptr<Details> details;

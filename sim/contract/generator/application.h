@@ -53,6 +53,7 @@ class Application {
   // `then` runs when the call has returned.
   void join(const std::vector<std::size_t>& hosts, bool replay, const Stage::Action& then);
   void leave(Duration timeout, const Stage::Action& then);
+  void remove(const std::string& member);
   void send(const Burst& burst);
   void write(const StateBatch& batch);
   void sync_state(Duration timeout);

@@ -261,6 +261,32 @@ void leave(Plan& plan, Duration at) {
 
 }  // namespace
 
+void add_forgotten_member(Plan& plan, Duration at) {
+  const std::size_t absent = plan.any();
+  const std::size_t sender = plan.other_than(absent);
+  const Duration span = plan.percent(50) ? plan.between(10s, 30s) : plan.between(30s, 120s);
+  if (plan.percent(30)) {
+    pause(plan, at, absent, span);
+  } else {
+    plan.inject(at, span, cut_off(plan, only(absent)));
+  }
+  const Duration forgets = at + plan.between(0s, span);
+  if (plan.percent(50)) {
+    restart_at(plan, forgets, sender);
+  } else {
+    const std::string name = plan.setups[absent].name;
+    plan.act(forgets, plan.percent(70) ? sender : plan.other_than(absent), "removes " + name,
+             [name](Application& remover) { remover.remove(name); });
+  }
+  const Duration sends = plan.between(1s, 10s);
+  plan.traffic(forgets + 500ms, sends, only(sender), 4);
+  if (plan.percent(50)) {
+    const Duration end = forgets + sends + plan.between(0s, 10s);
+    plan.end(end, sender, plan.pick({Ending::stop, Ending::kill, Ending::lost_host}));
+  }
+  if (plan.percent(70)) plan.join(at + span + 1ms, absent, {.seeds = {plan.other_than(absent)}});
+}
+
 void add_episode(Plan& plan, Duration at) {
   if (plan.percent(2)) return backlog(plan, at);
   plan.pick<void (*)(Plan&, Duration)>(

@@ -67,5 +67,7 @@ class Plan {
 
 // Adds one random fault or change of membership, and calls that are likely to suffer from it.
 void add_episode(Plan& plan, Duration at);
+// Adds an outage during which a sender forgets the absent member, by a restart or by `remove`.
+void add_forgotten_member(Plan& plan, Duration at);
 
 }  // namespace gossipod::sim::contract

@@ -205,6 +205,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   if (is_gone(before)) {
     ++learned_;
     reconnect_.on_found(*table_[member].identity);
+    if (member != context_.self) context_.absences.on_join(now, *table_[member].identity);
     context_.reporter.count(Counter::joins);
     note(now, Fact::Id::joined, member);
     return tell(Event::Kind::join, member);
@@ -492,6 +493,7 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
         context_.history.add_flap(now, row.identity, suspected_at);
       }
     }
+    context_.absences.on_gone(now, *row.identity);
     context_.history.on_death(row.identity->name());
     table_.set_local(member, reason.local);
     if (!reason.local) spread_accusation(member, gone, from);

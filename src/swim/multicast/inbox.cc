@@ -32,10 +32,11 @@ Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
   return &origin;
 }
 
-// Messages that an earlier process acknowledged, or that are older than this one, are not owed.
+// Messages that an earlier process acknowledged, or that are older than this one, are not owed. Nor
+// are those from before a first join. After that, this node may be new only to the origin.
 MessageIndex Inbox::first_owed(TimePoint now, const wire::DataFrame& frame) const {
-  const bool ran = now - context_.started >= std::chrono::milliseconds{frame.lost_age_ms};
-  return ran ? frame.base : frame.floor;
+  const TimePoint since = frame.to_newcomer ? context_.absences.first_join() : context_.started;
+  return now - std::chrono::milliseconds{frame.lost_age_ms} >= since ? frame.base : frame.floor;
 }
 
 void Inbox::on_origin_header(TimePoint now, Origin& origin, const wire::DataFrame& frame) {
@@ -43,9 +44,7 @@ void Inbox::on_origin_header(TimePoint now, Origin& origin, const wire::DataFram
   std::uint64_t lost = 0;
   const MessageIndex first = first_owed(now, frame);
   // A peer cannot know where the origin's duty to this node begins.
-  if (origin.origin_heard_at == TimePoint::min() && first < messages.first()) {
-    lost = messages.extend_back(first);
-  }
+  if (!origin.was_heard() && first < messages.first()) lost = messages.extend_back(first);
   if (first < origin.unreported_end) lost += origin.unreported;
   origin.unreported = 0;
   identify(origin, frame.origin);
@@ -55,6 +54,7 @@ void Inbox::on_origin_header(TimePoint now, Origin& origin, const wire::DataFram
   if (frame.coverage != wire::Coverage::unknown) {
     const bool complete = frame.coverage == wire::Coverage::complete;
     origin.complete_to = std::max(origin.complete_to.value_or(0), complete ? frame.stable : 0);
+    if (complete) origin.complete_at = now;
   }
   messages.begin_at(first);
   report_missed(now, origin, lost + messages.skip_to(frame.floor));
@@ -64,7 +64,7 @@ void Inbox::on_peer_header(TimePoint now, Origin& origin, const wire::DataFrame&
   ReceivedSession& messages = origin.messages;
   std::uint64_t lost = 0;
   const MessageIndex first = first_owed(now, frame);
-  if (origin.origin_heard_at == TimePoint::min() && first < messages.first()) {
+  if (!origin.was_heard() && first < messages.first()) {
     lost = messages.extend_back(first);
     on_news(now, origin, context_.config.gossip_interval);
   }
@@ -105,8 +105,11 @@ std::vector<IdentityRef> Inbox::waiting_origins() const {
 
 void Inbox::watch() {
   if (std::exchange(epoch_, table_.epoch()) == table_.epoch()) return;
+  const TimePoint returned = context_.absences.last_return();
+  const bool is_new_return = std::exchange(last_return_, returned) != returned;
   for (auto& [session, origin] : origins_) {
     origin.absent = origin.absent || is_absent(origin);
+    if (is_new_return) PeerRepair::on_return(returned, origin);
   }
 }
 
@@ -242,11 +245,11 @@ void Inbox::on_deadline(TimePoint now) {
     peers_.on_deadline(now, origin);
     if (silence >= multicast_retention && origin.offer_at == never && !messages.is_settled()) {
       const std::uint64_t lost = messages.skip_to(messages.end());
-      if (origin.origin_heard_at == TimePoint::min()) {
+      if (origin.was_heard()) {
+        report_missed(now, origin, lost);
+      } else {
         origin.unreported += lost;
         origin.unreported_end = messages.end();
-      } else {
-        report_missed(now, origin, lost);
       }
       messages.discard();
     }

@@ -70,6 +70,7 @@ class Inbox {
   std::size_t bytes_ = 0;                    // stored in all sessions
   std::map<std::uint64_t, Origin> origins_;  // by session
   std::uint64_t epoch_ = 0;                  // of the member table
+  TimePoint last_return_ = TimePoint::min();
   TimePoint review_at_ = never;
   TimePoint reviewed_at_{};
 

@@ -141,14 +141,14 @@ void Outbox::review(TimePoint now) {
       support_.on_overdue_ack(now, one);
     }
     if (one.has_left()) continue;
-    if (one.is_served()) wanted_from = std::min(wanted_from, one.acked());
+    if (one.is_served()) wanted_from = std::min(wanted_from, one.needs_from());
     if (one.is_live() ? !one.lacks_multicast() : now - one.gone_since() < multicast_notice_period) {
       complete_to = std::min(complete_to, one.acked());
     }
-    if (one.holds_window(now)) stable_ = std::min(stable_, one.acked());
+    if (one.holds_window(now)) stable_ = std::min(stable_, one.needs_from());
     if (one.needs_gossip()) {
-      gossip_from =
-          std::min(gossip_from.value_or(window_.end()), std::max(one.gossip_from, one.acked()));
+      gossip_from = std::min(gossip_from.value_or(window_.end()),
+                             std::max(one.gossip_from, one.needs_from()));
     }
   }
   complete_ = complete_to >= stable_;
@@ -241,7 +241,8 @@ std::optional<MessageIndex> Outbox::poll_gossip() {
   return std::nullopt;
 }
 
-std::vector<Outbox::Laggard> Outbox::laggards() const {
+std::vector<Outbox::Laggard> Outbox::laggards(TimePoint now) {
+  if (!recipients_.is_current()) review(now);
   std::vector<Laggard> members;
   for (const Recipient& one : recipients_.all()) {
     if (one.is_live() && !one.lacks_multicast() && one.acked() < window_.end()) {

@@ -45,7 +45,7 @@ class Outbox {
     std::uint64_t messages = 0;
     TimePoint progress_at{};
   };
-  [[nodiscard]] std::vector<Laggard> laggards() const;
+  [[nodiscard]] std::vector<Laggard> laggards(TimePoint now);
   [[nodiscard]] bool needs_gossip() const { return needs_gossip_; }
   [[nodiscard]] std::vector<const Identity*> unconfirmed_members() const;
 

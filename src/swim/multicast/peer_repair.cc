@@ -16,26 +16,44 @@ constexpr Duration follow_up_interval = 500ms;
 constexpr std::uint32_t offers_per_follow_up = 8;
 // Once no message is stored, between inquiries and between passes through the members.
 constexpr Duration notice_interval = 20s;
+// How much earlier an origin may have lost a member than this node, and how much later found it.
+constexpr Duration loss_skew = 1s;
+constexpr Duration return_skew = 2s;
 
 bool is_orphaned(const ReceivedOrigin& origin) {
   return origin.absent || origin.inquiries > inquiries_max;
 }
 
+}  // namespace
+
+// --- What other members may lack
+
+// An origin's report does not cover a member that it never listed, or that was removed. So it does
+// not count once a member returns that was absent while the origin was sending.
+MessageIndex PeerRepair::complete_to(const ReceivedOrigin& origin) const {
+  const auto is_uncovered = [&](const Absences::Absence& absence) {
+    return absence.until != never && absence.from <= origin.heard_at + loss_skew &&
+           origin.complete_at < absence.until + return_skew &&
+           !(origin.member && origin.member->name_hash() == absence.name_hash);
+  };
+  if (std::ranges::any_of(context_.absences.all(), is_uncovered)) return 0;
+  return origin.complete_to.value_or(0);
+}
+
 // True if another member may depend on this one for the origin's messages, or for a notice.
-bool needs_follow_up(TimePoint now, const ReceivedOrigin& origin) {
+bool PeerRepair::needs_follow_up(TimePoint now, const ReceivedOrigin& origin) const {
   if (!origin.complete_to && !origin.absent) return false;  // it would not answer an inquiry
   if (!origin.messages.is_settled()) return true;
   const auto freed = origin.messages.last_freed();
-  return origin.complete_to.value_or(0) < origin.messages.end() && freed &&
-         now - *freed < multicast_notice_period;
+  return freed && now - *freed < multicast_notice_period &&
+         complete_to(origin) < origin.messages.end();
 }
 
-wire::DataFrame peer_header(TimePoint now, const ReceivedOrigin& origin) {
+wire::DataFrame PeerRepair::peer_header(TimePoint now, const ReceivedOrigin& origin) const {
   const ReceivedSession& messages = origin.messages;
   const MessageIndex floor = messages.kept_from();
   const MessageIndex base =
-      is_orphaned(origin) ? std::clamp(origin.complete_to.value_or(0), messages.first(), floor)
-                          : floor;
+      is_orphaned(origin) ? std::clamp(complete_to(origin), messages.first(), floor) : floor;
   const auto freed = messages.last_freed();
   return {.from_peer = true,
           .session = origin.session,
@@ -47,8 +65,6 @@ wire::DataFrame peer_header(TimePoint now, const ReceivedOrigin& origin) {
           .lost_age_ms = freed ? to_wire_milliseconds(now - *freed) : UINT32_MAX};
 }
 
-}  // namespace
-
 // --- When to offer
 
 void PeerRepair::restart(TimePoint now, ReceivedOrigin& origin, Duration delay) {
@@ -56,6 +72,10 @@ void PeerRepair::restart(TimePoint now, ReceivedOrigin& origin, Duration delay) 
   origin.offers_left = offer_rounds;
   origin.offer_at = settled ? never : now + delay;
   origin.follow_up_at = now + (settled ? notice_interval : delay);
+}
+
+void PeerRepair::on_return(TimePoint now, ReceivedOrigin& origin) {
+  origin.follow_up_at = std::min(origin.follow_up_at, now + return_skew);
 }
 
 TimePoint PeerRepair::next_deadline(const ReceivedOrigin& origin) {
@@ -74,7 +94,9 @@ void PeerRepair::on_deadline(TimePoint now, ReceivedOrigin& origin) {
     const auto rounds = static_cast<Duration::rep>(offer_rounds - origin.offers_left);
     origin.offer_at = again ? now + rounds * context_.config.gossip_interval : never;
   }
-  if (origin.follow_up_at <= now && needs_follow_up(now, origin)) follow_up(now, origin);
+  if (origin.follow_up_at > now) return;
+  if (needs_follow_up(now, origin)) return follow_up(now, origin);
+  if (origin.messages.is_settled()) origin.follow_up_at = now + notice_interval;
 }
 
 // The member table does not show a quick restart of the origin, but its silence does.

@@ -30,6 +30,8 @@ class PeerRepair {
 
   // A frame of the origin or something new has arrived. Offers begin after `delay`.
   static void restart(TimePoint now, ReceivedOrigin& origin, Duration delay);
+  // A member has returned, which the origin may not know.
+  static void on_return(TimePoint now, ReceivedOrigin& origin);
   // Sends the offers that are due.
   void on_deadline(TimePoint now, ReceivedOrigin& origin);
   // Later offers need no deadline of their own, because the node's other timers are frequent
@@ -41,6 +43,9 @@ class PeerRepair {
               const wire::AckFrame& ack);
 
  private:
+  [[nodiscard]] MessageIndex complete_to(const ReceivedOrigin& origin) const;
+  [[nodiscard]] bool needs_follow_up(TimePoint now, const ReceivedOrigin& origin) const;
+  [[nodiscard]] wire::DataFrame peer_header(TimePoint now, const ReceivedOrigin& origin) const;
   [[nodiscard]] bool gets_offers(MemberIndex member, const ReceivedOrigin& origin) const;
   void offer_to_some(TimePoint now, const ReceivedOrigin& origin);
   void follow_up(TimePoint now, ReceivedOrigin& origin);

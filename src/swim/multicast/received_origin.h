@@ -14,6 +14,9 @@ struct ReceivedOrigin {
   ReceivedOrigin(std::uint64_t id, MessageIndex from, std::size_t& bytes)
       : session{id}, messages{from, bytes} {}
 
+  // False if only other receivers have sent frames of this session.
+  [[nodiscard]] bool was_heard() const { return origin_heard_at != TimePoint::min(); }
+
   std::uint64_t session;
   ReceivedSession messages;
   Endpoint endpoint;
@@ -23,6 +26,7 @@ struct ReceivedOrigin {
   std::uint64_t counted_in = 0;  // the last period in which it counted as an active sender
   // The origin has reported that all members have the messages before this. Older releases do not.
   std::optional<MessageIndex> complete_to;
+  TimePoint complete_at = TimePoint::min();  // the last such report
   // Gaps that were given up before any frame of the origin. They may precede this process, so they
   // are reported only once a frame shows that it is owed messages before `unreported_end`.
   std::uint64_t unreported = 0;

@@ -37,16 +37,16 @@ bool is_at_or_after(std::uint32_t serial, std::uint32_t other) {
 
 }  // namespace
 
-Recipient::Recipient(IdentityRef member, std::uint32_t id, MessageIndex from,
-                     Duration initial_timeout)
+Recipient::Recipient(IdentityRef member, std::uint32_t id, Start start, Duration initial_timeout)
     : who{std::move(member)},
       token_{id},
-      acked_{from},
-      fresh_{from},
-      stable_sent_{from},
-      complete_sent_{from},
+      start_{start},
+      fresh_{start.index},
+      stable_sent_{start.index},
+      complete_sent_{start.index},
       initial_timeout_{initial_timeout},
-      window_{initial_window} {}
+      window_{initial_window},
+      poll_due_{start.index > 0} {}
 
 // --- Membership
 
@@ -60,7 +60,8 @@ void Recipient::on_return(TimePoint now) {
   poll_due_ = fresh_.index > acked_;
 }
 
-void Recipient::on_gone(TimePoint since) {
+void Recipient::on_gone(TimePoint since, bool left) {
+  ends_with_silence_ = left && timeouts_ < 3;
   served_ = !lacks_multicast();
   live_ = confirmed_ = false;
   window_ = initial_window;
@@ -203,7 +204,7 @@ void Recipient::schedule_poll(TimePoint now, const SendWindow& window) {
 bool Recipient::is_window_open() const { return serial_ - answered_ < window_; }
 
 MessageIndex Recipient::send_limit(const SendWindow& window, MessageIndex released) const {
-  return std::min(released, std::max(acked_, window.begin()) + limits::multicast_reorder_max);
+  return std::min(released, std::max(needs_from(), window.begin()) + limits::multicast_reorder_max);
 }
 
 bool Recipient::has_frame(const SendWindow& window, MessageIndex released) const {
@@ -224,8 +225,11 @@ void Recipient::describe(TimePoint now, wire::DataFrame& header, const SendWindo
   header.serial = serial_;
   header.time_ms = wire_time(now);
   header.base = acked_;
-  header.floor = std::max(acked_, window.begin());
-  header.lost_age_ms = to_wire_milliseconds(now - window.last_dropped());
+  header.to_newcomer = acked_ < start_.index;
+  header.floor = header.to_newcomer ? start_.index : std::max(acked_, window.begin());
+  header.lost_age_ms =
+      to_wire_milliseconds(now - (header.to_newcomer ? start_.previous_accepted
+                                                     : window.accepted_before(window.begin())));
   header.sent = std::max(fresh_.index, header.floor);
   header.stable = std::min(header.stable, acked_);
 }
@@ -236,8 +240,8 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
   if (idle) progress_at_ = now;
   const bool open = is_window_open();
   ++serial_;
+  if (fresh_.index < window.begin()) fresh_ = {window.begin()};
   describe(now, header, window);
-  if (fresh_.index < header.floor) fresh_ = {header.floor};
   stable_sent_ = header.stable;
   if (header.coverage == wire::Coverage::complete) complete_sent_ = header.stable;
   frame.write(header);
@@ -274,7 +278,7 @@ std::size_t Recipient::add_repairs(TimePoint now, wire::FrameWriter& frame,
   std::size_t added = 0;
   while (!repairs_.empty()) {
     wire::IndexRange& range = repairs_.back();
-    const MessageIndex floor = std::max(acked_, window.begin());
+    const MessageIndex floor = std::max(needs_from(), window.begin());
     SendPosition position =
         range.begin < floor ? SendPosition{floor} : SendPosition{range.begin, repair_offset_};
     while (position.index < range.end && position.add_to(frame, now, window[position.index])) {

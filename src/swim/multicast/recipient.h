@@ -8,6 +8,7 @@
 
 #include <gossipod/swim/identity.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -19,18 +20,20 @@ namespace gossipod::swim {
 
 class Recipient {
  public:
-  // The member is owed the messages from `from` on. `initial_timeout` applies until the first
-  // round-trip time is known.
-  Recipient(IdentityRef member, std::uint32_t id, MessageIndex from, Duration initial_timeout);
+  // Where the member's messages begin. It is only told of earlier ones.
+  struct Start {
+    MessageIndex index = 0;
+    TimePoint previous_accepted{};
+  };
+  // `initial_timeout` applies until the first round-trip time is known.
+  Recipient(IdentityRef member, std::uint32_t id, Start start, Duration initial_timeout);
 
   // --- Membership
   // The member was gone and is back, possibly as another process of another release.
   void on_return(TimePoint now);
-  void on_gone(TimePoint since);
-  // Call before on_gone(). It still gets what it lacks, because the leave may be old news, and a
-  // new process may already run there.
-  void on_leave() { ends_with_silence_ = ends_with_silence_ || (live_ && timeouts_ < 3); }
-  void stop_serving() { served_ = false; }
+  // After a leave it still gets what it lacks, because the leave may be old news, and a new process
+  // may already run there.
+  void on_gone(TimePoint since, bool left = false);
   // Call with its current row while it is live.
   void on_row(const Row& member);
   void on_answer_without_support() { answered_without_support_ = true; }
@@ -56,11 +59,12 @@ class Recipient {
   // --- Queries
   [[nodiscard]] std::uint32_t token() const { return token_; }
   [[nodiscard]] MessageIndex acked() const { return acked_; }
+  // The first message that it should still get.
+  [[nodiscard]] MessageIndex needs_from() const { return std::max(acked_, start_.index); }
   [[nodiscard]] bool is_live() const { return live_; }
   // True if it gets frames. A dead member does for a while, because it may only be cut off.
   [[nodiscard]] bool is_served() const { return served_; }
-  // True if it has left and gets no more frames. It may only have been removed, so if it returns,
-  // it is still told what it missed.
+  // True if it has left and gets no more frames.
   [[nodiscard]] bool has_left() const { return ends_with_silence_ && !served_; }
   [[nodiscard]] TimePoint gone_since() const { return gone_since_; }  // if not live
   // Since when it has acknowledged nothing new, if it lacks messages.
@@ -102,7 +106,8 @@ class Recipient {
   void schedule_poll(TimePoint now, const SendWindow& window);
 
   std::uint32_t token_;
-  MessageIndex acked_;
+  Start start_;
+  MessageIndex acked_ = 0;
   SendPosition fresh_;                     // the first message that was never sent
   std::vector<wire::IndexRange> repairs_;  // descending
   std::uint32_t repair_offset_ = 0;        // within the first message of repairs_.back()
@@ -138,7 +143,7 @@ class Recipient {
   bool answered_without_support_ = false;
   bool repaired_ = false;  // something was retransmitted since the last ack
   bool awaits_ack_ = false;
-  bool poll_due_ = false;
+  bool poll_due_;
   bool stable_due_ = false;
 };
 

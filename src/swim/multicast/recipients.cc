@@ -6,13 +6,13 @@ namespace gossipod::swim {
 
 Recipients::Recipients(const Context& context, const MemberTable& table, const Reconnect& failed)
     : context_{context}, table_{table} {
-  for (const Reconnect::Lost& lost : failed.all()) add(lost.who, 0).on_gone(lost.since);
+  for (const Reconnect::Lost& lost : failed.all()) add(lost.who, {}).on_gone(lost.since);
 }
 
-Recipient& Recipients::add(const IdentityRef& member, MessageIndex from) {
+Recipient& Recipients::add(const IdentityRef& member, Recipient::Start start) {
   const Duration initial_timeout =
       std::max<Duration>(context_.config.gossip_interval / 8, std::chrono::milliseconds{10});
-  return all_.emplace_back(member, ++last_token_, from, initial_timeout);
+  return all_.emplace_back(member, ++last_token_, start, initial_timeout);
 }
 
 void Recipients::update(TimePoint now, const SendWindow& window) {
@@ -24,12 +24,14 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
   std::vector<bool> known(table_.slots());
   std::erase_if(all_, [&](Recipient& one) {
     const auto member = table_.find(one.who->name());
-    if (!member && one.has_left() && now - one.gone_since() >= multicast_notice_period) return true;
-    if (member && known[member->value()]) return true;
-    if (member && table_[*member].state == MemberState::left) one.on_leave();
-    if (member) known[member->value()] = true;
-    if (!member || is_gone(table_[*member].state)) {
-      if (one.is_live()) one.on_gone(member ? table_[*member].changed : now);
+    if (member ? known[member->value()] : one.has_left()) return true;
+    if (!member) {
+      if (one.is_live()) one.on_gone(now);
+      return false;
+    }
+    known[member->value()] = true;
+    if (const Row& row = table_[*member]; is_gone(row.state)) {
+      if (one.is_live()) one.on_gone(row.changed, row.state == MemberState::left);
       return false;
     }
     one.row = *member;
@@ -43,11 +45,11 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
 
   for (const MemberIndex member : table_.order()) {
     const Row& row = table_[member];
-    if (known[member.value()] || member == context_.self) continue;
-    Recipient& added = add(row.identity, window.first_accepted_after(row.changed - join_grace));
-    if (row.state == MemberState::left) added.on_leave();
+    if (known[member.value()] || member == context_.self || row.state == MemberState::left)
+      continue;
+    const MessageIndex from = window.first_accepted_after(row.changed - join_grace);
+    Recipient& added = add(row.identity, {from, window.accepted_before(from)});
     if (is_gone(row.state)) added.on_gone(row.changed);
-    if (row.state == MemberState::left) added.stop_serving();
     added.row = member;
     added.gossip_from = gossip_from;
     added.on_row(row);

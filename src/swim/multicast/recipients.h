@@ -30,7 +30,7 @@ class Recipients {
   [[nodiscard]] std::size_t live() const { return live_; }
 
  private:
-  Recipient& add(const IdentityRef& member, MessageIndex from);
+  Recipient& add(const IdentityRef& member, Recipient::Start start);
   void forget_oldest_dead();
 
   const Context& context_;

@@ -21,8 +21,10 @@ class SendWindow {
   [[nodiscard]] bool has_room(std::size_t size) const {
     return bytes_ + StoredMessage::cost(size) <= limits::multicast_window_bytes;
   }
-  // When the message before begin() was accepted.
-  [[nodiscard]] TimePoint last_dropped() const { return last_dropped_; }
+  // When the message before `index` was accepted. `index` is between begin() and end().
+  [[nodiscard]] TimePoint accepted_before(MessageIndex index) const {
+    return index > begin_ ? (*this)[index - 1].accepted : last_dropped_;
+  }
   [[nodiscard]] MessageIndex first_accepted_after(TimePoint time) const {
     const auto found = std::ranges::upper_bound(messages_, time, {}, &StoredMessage::accepted);
     return begin_ + static_cast<MessageIndex>(found - messages_.begin());

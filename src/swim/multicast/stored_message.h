@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "swim/members/absences.h"
 #include "wire/multicast_frame.h"
 
 namespace gossipod::swim {
@@ -23,7 +24,7 @@ inline constexpr Duration multicast_outage_max =
 // that the member is back.
 inline constexpr Duration multicast_retention = multicast_outage_max + std::chrono::seconds{10};
 // How long receivers report the messages of an origin that is gone.
-inline constexpr Duration multicast_notice_period = std::chrono::minutes{18};
+inline constexpr Duration multicast_notice_period = Absences::memory;
 
 [[nodiscard]] inline std::uint32_t to_wire_milliseconds(Duration span) {
   return static_cast<std::uint32_t>(

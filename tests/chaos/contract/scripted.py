@@ -17,9 +17,18 @@ def cluster(bed, hosts, kind="plain", **settings):
     return bed.form([bed.start(host, kind, **settings) for host in hosts])
 
 
+def warm_up(bed, sender):
+    """Afterwards the sender knows that the others have multicast, and does not gossip for them."""
+    sender.send()
+    bed.wait_until(lambda: all(member.delivered for member in bed.running() if member != sender),
+                   "the first message arrives")
+    sleep(1)
+
+
 @scenario(hosts=2, obligations=1500)
 def leave_while_peer_is_paused(bed):
     sender, peer = cluster(bed, range(2))
+    warm_up(bed, sender)
     peer.pause()
     sender.send(500)
     sender.leave()
@@ -85,6 +94,7 @@ def restart_beside_memberlist(bed):
 
 def udp_outage(bed, seconds):
     sender, *_, member = cluster(bed, range(4))
+    warm_up(bed, sender)
     bed.fault(targets=[member.host], udp=True)
     sender.send(50 * seconds, size=1000, gap=0.019)
     sleep(seconds)
@@ -119,6 +129,7 @@ def large_datagrams_are_dropped(bed):
 def relay_with_smaller_packets(bed):
     sender, *_ = bed.form([bed.start(0, "plain"), bed.start(1, "plain", packet_bytes=600),
                            bed.start(2, "plain")])
+    warm_up(bed, sender)
     bed.separate([0], [2], udp=True)
     sender.send(1000)
 
@@ -126,9 +137,25 @@ def relay_with_smaller_packets(bed):
 @scenario(hosts=2, obligations=9000)
 def leave_after_a_burst(bed):
     sender, peer = cluster(bed, range(2))
+    peer.pause()  # so that the sender also queues them for gossip
     sender.send(3000)
+    sleep(0.5)
+    peer.resume()
     bed.wait_until(lambda: peer.delivered >= 3000, "the broadcasts arrive")
     sender.leave()
+
+
+@scenario(hosts=3, obligations=30)
+def sender_restarts_while_a_member_is_dead(bed):
+    sender, absent, other = cluster(bed, range(3))
+    absent.pause()
+    bed.wait_until(lambda: absent.name not in sender.listed | other.listed, "it is declared dead")
+    sender = bed.restart(sender.host)
+    sender.join(other.address)
+    sender.send(5)
+    sleep(7)  # a newcomer gets the messages of the last 5 s
+    absent.resume()
+    bed.wait_for_reunion()
 
 
 @scenario(hosts=4, obligations=2)

@@ -1,0 +1,56 @@
+// Absences: when this node first listed another member, and which members it lost recently and got
+// back. Multicast uses both to decide who is told about missed messages.
+#pragma once
+
+#include <gossipod/limits.h>
+#include <gossipod/swim/identity.h>
+#include <gossipod/time.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <vector>
+
+namespace gossipod::swim {
+
+class Absences {
+ public:
+  static constexpr Duration memory = std::chrono::minutes{18};
+
+  struct Absence {
+    std::uint32_t name_hash = 0;
+    TimePoint from{};
+    TimePoint until = never;
+  };
+
+  // Another member died, left or was removed.
+  void on_gone(TimePoint now, const Identity& member) {
+    forget_old(now);
+    if (all_.size() >= limits::lost_members_max) all_.erase(all_.begin());
+    all_.push_back({.name_hash = member.name_hash(), .from = now});
+  }
+
+  // Another member joined or returned.
+  void on_join(TimePoint now, const Identity& member) {
+    first_join_ = std::min(first_join_, now);
+    forget_old(now);
+    for (Absence& one : all_) {
+      if (one.name_hash == member.name_hash() && one.until == never) one.until = last_return_ = now;
+    }
+  }
+
+  [[nodiscard]] TimePoint first_join() const { return first_join_; }  // or `never`
+  [[nodiscard]] TimePoint last_return() const { return last_return_; }
+  [[nodiscard]] const std::vector<Absence>& all() const { return all_; }
+
+ private:
+  void forget_old(TimePoint now) {
+    all_.erase(all_.begin(), std::ranges::upper_bound(all_, now - memory, {}, &Absence::from));
+  }
+
+  std::vector<Absence> all_;  // by `from`
+  TimePoint first_join_ = never;
+  TimePoint last_return_ = TimePoint::min();
+};
+
+}  // namespace gossipod::swim
