@@ -258,18 +258,22 @@ void NodeCore::fail(const PendingPointer<void>& pending, const std::string& by) 
   operate(outcome_to(pending), &swim::Node::fail, by);
 }
 
-// The caller's timeout can end a leave at any time, and its error must give the reason.
-void NodeCore::explain_leaves() {
+// A call that still waits for capacity would succeed and then be lost, as the process may stop now.
+// A leave can end in the node or in a layer, so this looks at its result.
+void NodeCore::fail_sends_after_leave() {
   bool ended = false;
   std::erase_if(leaves_, [&](const auto& pending) {
     const bool over = pending->over();
     ended = ended || (over && !pending->given_up());
     return over;
   });
-  // The process may stop now, so they would succeed and then be lost.
   if (ended && waiting_sends_) {
     waiting_sends_->fail_all(Error{Errc::left, {}, "the node left while this call was waiting"});
   }
+}
+
+// The caller's timeout can end a leave at any time, and its error must give the reason.
+void NodeCore::explain_leaves() {
   if (leaves_.empty() || loop_ == nullptr) return;
   const std::string_view obstacle = machine().leave_obstacle();
   for (const auto& pending : leaves_) {
@@ -344,7 +348,7 @@ void NodeCore::retry_sends_later() {
   touch();
   if (waiting_sends_->empty()) return waiting_sends_.reset();
   call_in(std::chrono::milliseconds{2}, [this] {
-    explain_leaves();
+    fail_sends_after_leave();
     if (loop_ == nullptr) return;
     waiting_sends_->retry(loop_->loop().now());
     retry_sends_later();
@@ -590,7 +594,8 @@ void NodeCore::publish(TimePoint now) {
   }
   if (arrived && runner_ != nullptr) runner_->wake();
   if (arrived) events_->serve_waiters();
-  if (!leaves_.empty()) explain_leaves();
+  fail_sends_after_leave();
+  explain_leaves();
   follow_wall_clock(now);
   if (address_) {
     const Counters& counters = published_.counters();

@@ -171,6 +171,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   bool queue_state_events();  // returns false if there are none
   void complete_state_writes();
   void end_operation(const swim::Event& event);
+  void fail_sends_after_leave();
   void explain_leaves();
   void retry_sends_later();
   Result<void> add_to_custom_queue(const std::string& data);

@@ -187,18 +187,22 @@ void Machine::on_message(const swim::Event& event) {
     if (before_join_.empty()) context_.call_in(join_reply_wait, [this] { release_early_events(); });
     return before_join_.push_back(event);
   }
-  take_message(event, too_early && !event.multicast_at);
+  if (too_early && !event.multicast_at) return count_message(message);
+  take_message(event);
 }
 
 void Machine::release_early_events() {
-  for (const swim::Event& event : std::exchange(before_join_, {})) take_message(event, false);
+  for (const swim::Event& event : std::exchange(before_join_, {})) take_message(event);
 }
 
-void Machine::take_message(const swim::Event& event, bool only_count) {
-  const Bytes message = event.payload;
+void Machine::count_message(Bytes message) {
   ++context_.stats.messages_received;
   context_.stats.messages_received_bytes += message.size();
-  if (only_count) return;
+}
+
+void Machine::take_message(const swim::Event& event) {
+  const Bytes message = event.payload;
+  count_message(message);
   const auto copy = [&](Bytes rest) {
     if (event.multicast_at) return Copy::of(Path::multicast, event.multicast_at);
     return Copy{Path::gossip, read_age(rest, event.arrived, event.from)};

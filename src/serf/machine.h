@@ -99,7 +99,8 @@ class Machine final : private swim::Delegate {
 
   void on_node_event(swim::Event event);
   void on_message(const swim::Event& event);
-  void take_message(const swim::Event& event, bool only_count);
+  void count_message(Bytes message);
+  void take_message(const swim::Event& event);
   void release_early_events();
   void on_missed(const swim::Event& event);
   void send_gossip_copies();

@@ -24,8 +24,7 @@ Links::Links(const Model& model)
 const Spans& Links::between(const Process& a, const Process& b) const {
   const auto [entry, is_new] = cache_.try_emplace(std::minmax(&a, &b, std::less<>{}));
   if (is_new && overlap(a, b)) {
-    entry->second = a.active & b.active & a.listing(b.name).alive & b.listing(a.name).alive &
-                    model_.path(a, b).tcp;
+    entry->second = a.active & b.active & model_.connection(a, b).mutual & model_.path(a, b).tcp;
   }
   return entry->second;
 }
