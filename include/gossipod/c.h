@@ -604,6 +604,8 @@ GOSSIPOD_EXPORT gossipod_status gossipod_config_set_serf_number(gossipod_config*
                                                                 const char* option, int64_t value,
                                                                 gossipod_error* error);
 GOSSIPOD_EXPORT const char* gossipod_config_serf_option(size_t index, const char** kind);
+// A timeout for gossipod_leave that suits these options. The agent uses the same.
+GOSSIPOD_EXPORT int64_t gossipod_config_serf_leave_timeout(const gossipod_config* config);
 
 // Receives the `user` of gossipod_handlers, and runs like on_event, on the same thread.
 typedef void (*gossipod_serf_callback)(void* user, const gossipod_serf_event* event);

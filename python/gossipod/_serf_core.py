@@ -52,9 +52,7 @@ class SerfCore(Core[SerfEvent]):
         for option, value in more.items():
             if option in own:
                 options.apply(self._config, option, value, serf=True)
-        # As in the agent: one broadcast_timeout for the leave intent, and one for the leave.
-        self._leave_timeout = (2 * max(options.seconds(more.get("broadcast_timeout", 5)), 1)
-                               + options.seconds(more.get("leave_propagate_delay", 1)))
+        self._leave_timeout = lib.gossipod_config_serf_leave_timeout(self._config) / 1e9
         error = _library.new_error()
         for key, text in _serf_values.encoded_tags({} if tags is None else tags):
             check(lib.gossipod_config_set_tag(self._config, key, len(key), text, len(text), error),

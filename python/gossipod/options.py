@@ -2,7 +2,6 @@
 
 import functools
 import os
-import re
 from datetime import timedelta
 from typing import Any, Literal, TypeAlias, TypedDict
 
@@ -175,15 +174,6 @@ def apply(config: Any, name: str, value: object, *, serf: bool = False) -> None:
     if not -(2**63) <= number < 2**63:
         raise ConfigError(f"{value} is too large", name)
     _library.check(set_number(config, option, number, error), error)
-
-
-def seconds(duration: object) -> float:
-    """Converts the value of a duration option that the library has accepted."""
-    if not isinstance(duration, str | bytes):
-        return to_number("duration", "time", duration) / 1e9
-    units = {"h": 3600, "m": 60, "s": 1, "ms": 1e-3, "ns": 1e-9}  # the rest spell microseconds
-    parts = re.findall(r"([\d.]+)([^\d.]+)", os.fsdecode(duration))
-    return sum(float(number) * units.get(unit.strip(), 1e-6) for number, unit in parts)
 
 
 def to_number(name: str, kind: str, value: object) -> int:

@@ -8,6 +8,7 @@
 #include <gossipod/state.h>
 #include <gossipod/time.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -148,6 +149,14 @@ struct Options {
   bool rejoin_after_leave = false;
   // Written when the keyring changes, but never read: a JSON list of base64 keys, primary first.
   std::string keyring_path{};
+
+  // A timeout for Serf::leave: one broadcast_timeout for the leave intent, one for the leave, and
+  // the delay.
+  [[nodiscard]] Duration leave_timeout() const {
+    const Duration step =
+        std::clamp<Duration>(broadcast_timeout, std::chrono::seconds{1}, std::chrono::hours{1});
+    return 2 * step + std::min<Duration>(leave_propagate_delay, std::chrono::years{1});
+  }
 };
 
 struct Stats {

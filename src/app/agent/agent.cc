@@ -278,10 +278,7 @@ void Agent::leave(SerfAsync::Done<void> done) { leave_cluster(false, std::move(d
 
 void Agent::leave_cluster(bool for_restart, SerfAsync::Done<void> done) {
   if (phase_ == Phase::running) {
-    const serf::Options& options = setup_.options;
-    const Duration step = std::clamp<Duration>(options.broadcast_timeout, std::chrono::seconds{1},
-                                               std::chrono::hours{1});
-    call_after(leave_timer_, 2 * step + options.leave_propagate_delay,
+    call_after(leave_timer_, setup_.options.leave_timeout(),
                [this] { leave_timeout_.request_stop(); });
   }
   begin_leaving();

@@ -156,3 +156,9 @@ const char* gossipod_config_serf_option(size_t index, const char** kind) {
   if (kind != nullptr) *kind = name_of(serf_options[index].kind);
   return serf_options[index].name;
 }
+
+int64_t gossipod_config_serf_leave_timeout(const gossipod_config* config) {
+  GOSSIPOD_ASSERT(config != nullptr);
+  const auto timeout = config->serf ? config->serf->leave_timeout() : Options{}.leave_timeout();
+  return std::chrono::nanoseconds{timeout}.count();
+}
