@@ -62,6 +62,7 @@ TEST(Contract, AWriteDoesNotWaitForTheBackoffOfAnEarlierProcess) {
 TEST(Contract, WritesDoNotWaitLongAfterASeriesOfLostAcks) {
   expect_no_violation(11244, 0x3eac1f91);
 }
+TEST(Contract, AGossipedCopyDoesNotOvertakeItsBatch) { expect_no_violation(2931, 0x29124a6d); }
 
 TEST(Contract, TheSameSeedGivesTheSameHistory) {
   const auto lines = [](std::uint64_t seed) {

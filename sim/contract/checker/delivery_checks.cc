@@ -354,7 +354,9 @@ class Receiver {
     // Exception 9.
     if (!self_.in_company.touches(-forever, sent)) return;
     const Seconds by_others = by_holders(message, [&](const Process& holder, Seconds since) {
-      if (standing.is_new && !holder.listing(self_.name).lost.covers(sent, sent)) return forever;
+      const bool knows_absence = holder.listing(self_.name).lost.covers(sent, sent) &&
+                                 message.sender->listing(holder.name).alive.covers(sent, sent);
+      if (standing.is_new && !knows_absence) return forever;
       const Connection& connection = model_.connection(holder, self_);
       return (connection.direct & connection.mutual)
           .after_period(bounds::report_by_others, since, sent + bounds::longest_outage);

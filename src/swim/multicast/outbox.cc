@@ -232,9 +232,12 @@ std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out) {
   return std::nullopt;
 }
 
+// A copy must not overtake its batch. If this node crashed in between, some members would have a
+// message that is in no session, and nobody would repair or report it.
 std::optional<MessageIndex> Outbox::poll_gossip() {
-  while (gossip_once_ || to_gossip_.begin < to_gossip_.end) {
-    const bool in_order = to_gossip_.begin < to_gossip_.end;
+  const MessageIndex end = recipients_.live() == 0 ? window_.end() : released_;
+  while (gossip_once_.value_or(end) < end || to_gossip_.begin < std::min(to_gossip_.end, end)) {
+    const bool in_order = to_gossip_.begin < std::min(to_gossip_.end, end);
     const MessageIndex index = in_order ? to_gossip_.begin++ : *std::exchange(gossip_once_, {});
     if (index >= window_.begin() && !std::exchange(window_[index].gossiped, true)) return index;
   }
