@@ -120,8 +120,9 @@ void Puller::start(TimePoint now, Pull pull) {
   if (pull.kind != Pull::Kind::check) last_pull_ = now;
   asked_silent_ = peer->support == Replica::Support::silent;
   pull.peer_stamp = peer->announced;
+  // The connect and the transfer each have the timeout.
   pull.stream = exchanges_.open(
-      now + context_.config.stream_timeout,
+      now + 2 * context_.config.stream_timeout,
       {.kind = Exchange::Kind::state, .to = pull.peer->endpoint(), .peer = pull.peer});
   running_.push_back(std::move(pull));
 }
