@@ -63,6 +63,11 @@ TEST(Contract, WritesDoNotWaitLongAfterASeriesOfLostAcks) {
   expect_no_violation(11244, 0x3eac1f91);
 }
 TEST(Contract, AGossipedCopyDoesNotOvertakeItsBatch) { expect_no_violation(2931, 0x29124a6d); }
+TEST(Contract, ALeaveWaitsForAMemberThatHasJustJoined) { expect_no_violation(13967, 0xe7b0bde0); }
+TEST(Contract, AGapFromBeforeARestartCausesNoNotice) { expect_no_violation(4901, 0x46c536f6); }
+TEST(Contract, APullHasTheTimeoutForItsConnectAndForItsTransfer) {
+  expect_no_violation(18701, 0x8a2b3ec3);
+}
 
 TEST(Contract, TheSameSeedGivesTheSameHistory) {
   const auto lines = [](std::uint64_t seed) {

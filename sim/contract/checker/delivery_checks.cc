@@ -30,8 +30,12 @@ std::uint64_t stored_size(const Record& call) {
          (call.kind == Kind::broadcast ? 0 : bounds::message_bytes);
 }
 
-bool is_from(const Record& missed, const Process& sender) {
-  return missed.name == sender.name || missed.name == sender.settings.addr;
+// An event has the sender's address, or the name that the receiver lists for that address.
+bool is_from(const Model& model, const Record& missed, const Process& sender) {
+  return missed.name == sender.settings.addr ||
+         std::ranges::any_of(model.named(missed.name), [&](const Process* named) {
+           return named->settings.addr == sender.settings.addr;
+         });
 }
 
 // Assigns each lacking message to an event that may count it, the most urgent message first.
@@ -46,7 +50,7 @@ void match(const Model& model, const Process& receiver, std::vector<Lack> lacks,
     auto found = std::ranges::find_if(unused, [&](const auto& entry) {
       const Record& missed = *entry.first;
       return missed.t >= period.begin && missed.t <= period.end &&
-             is_from(missed, *lack.message->sender);
+             is_from(model, missed, *lack.message->sender);
     });
     if (found == unused.end()) {
       found = std::ranges::find_if(unused, [&](const auto& entry) {
@@ -176,7 +180,7 @@ class Receiver {
     if (total <= bounds::backlog_bytes) return {};
     Records reports;
     for (const Record* missed : self_.missed) {
-      if (is_from(*missed, sender)) reports.push_back(missed);
+      if (is_from(model_, *missed, sender)) reports.push_back(missed);
     }
     std::vector<std::pair<Seconds, std::int64_t>> steps;
     for (const Record* call : sender.sends) {
@@ -384,7 +388,7 @@ class Receiver {
     const Seconds until =
         std::min({connected->end, recipient_until, full != nullptr ? full->begin : forever});
     const auto missed = std::ranges::find_if(self_.missed, [&](const Record* event) {
-      return event->t < until && is_from(*event, sender);
+      return event->t < until && is_from(model_, *event, sender);
     });
     const bool met = missed == self_.missed.end();
     const Span period{from, met ? until : (*missed)->t};

@@ -82,7 +82,7 @@ Application::Application(Stage& stage, const Setup& setup, const std::string& id
                                [this](Duration longest) {
                                  // Other blocking calls take no time, and must not be interrupted
                                  // by the schedule.
-                                 if (is_leaving_ && running_) return stage_.step(longest);
+                                 if (is_blocked_ && running_) return stage_.step(longest);
                                  stage_.network.loop().turn(longest);
                                },
                            .on_turn =
@@ -192,15 +192,19 @@ void Application::leave(Duration timeout, const Stage::Action& then) {
     if (serf_) return SerfAsync::leave(*serf_, cancel_after(timeout), done);
     return Async::leave(*plain_, cancel_after(timeout), done);
   }
-  stage_.in_blocking_call = is_leaving_ = true;
-  done(serf_ ? serf_->leave(timeout) : plain_->leave(timeout));
-  stage_.in_blocking_call = is_leaving_ = false;
+  block([&] { done(serf_ ? serf_->leave(timeout) : plain_->leave(timeout)); });
+}
+
+void Application::block(const Stage::Action& call) {
+  stage_.in_blocking_call = is_blocked_ = true;
+  call();
+  stage_.in_blocking_call = is_blocked_ = false;
 }
 
 // The history shows only its effect on the member lists.
 void Application::remove(const std::string& member) {
-  if (!can_call()) return;
-  static_cast<void>(node().remove(member));
+  if (!can_call() || stage_.in_blocking_call) return;
+  block([&] { static_cast<void>(node().remove(member)); });
   observe();
 }
 
@@ -416,6 +420,13 @@ void Application::on_state(const StateChanged& change) {
   describe(change.after, details);
 }
 
+// The Serf layer lists a member as left that was removed before SWIM declared it dead.
+bool Application::is_removed_in_serf(Text name) const {
+  return serf_ && std::ranges::any_of(serf_->members(), [&](const serf::Member& member) {
+           return member.name == name && member.status == serf::Status::left;
+         });
+}
+
 void Application::poll_members() {
   const Members members = node().members();
   if (std::exchange(epoch_, members.epoch()) == members.epoch()) return;
@@ -426,7 +437,8 @@ void Application::poll_members() {
   }
   for (auto& [name, previous] : listed_) {
     const MemberEntry* member = members.find(name);
-    const Status status = member != nullptr ? status_of(member->state()) : Status::gone;
+    Status status = member != nullptr ? status_of(member->state()) : Status::gone;
+    if (status == Status::dead && is_removed_in_serf(name)) status = Status::left;
     if (std::exchange(previous, status) == status) continue;
     Record& change = record(Type::lists);
     change.name = name;

@@ -73,6 +73,8 @@ class Application {
   template <class T>
   void end_call(std::size_t call, const Result<T>& result);
   [[nodiscard]] std::stop_token cancel_after(Duration timeout);
+  // Runs the rest of the schedule while the call waits.
+  void block(const Stage::Action& call);
   void send_one(const Burst& burst, const std::shared_ptr<const Details>& details);
 
   void read_events();
@@ -80,6 +82,7 @@ class Application {
   void on_event(const serf::Event& event);
   void on_message(std::string_view payload, Seconds queued);
   void on_state(const StateChanged& change);
+  [[nodiscard]] bool is_removed_in_serf(Text name) const;
   void poll_members();
   void poll_maps();
   void describe(const std::optional<State>& map, Details& details);
@@ -90,7 +93,7 @@ class Application {
   std::shared_ptr<ProcessLoop> loop_;
   bool running_ = true;
   bool reading_ = true;
-  bool is_leaving_ = false;  // in the blocking call
+  bool is_blocked_ = false;  // in a call that takes time
   bool has_turned_ = false;  // since the last observation
   Duration paused_until_{};
   std::map<std::string, std::string> map_;  // what its writes should have produced

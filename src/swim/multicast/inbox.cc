@@ -68,16 +68,24 @@ void Inbox::on_peer_header(TimePoint now, Origin& origin, const wire::DataFrame&
     lost = messages.extend_back(first);
     on_news(now, origin, context_.config.gossip_interval);
   }
-  if (first < std::min(frame.floor, origin.unreported_end)) {
-    lost += std::exchange(origin.unreported, 0);
-  }
   // An origin that is only cut off may still deliver the younger ones.
   const bool expired = std::chrono::milliseconds{frame.lost_age_ms} >= multicast_retention;
   if (frame.floor > frame.base && expired &&
       origin.origin_heard_at < now - PeerRepair::origin_silence) {
-    lost += messages.skip_to(frame.floor);
+    lost += give_up(origin, frame.floor);
+  }
+  if (first < std::min(frame.floor, origin.unreported_end)) {
+    lost += std::exchange(origin.unreported, 0);
   }
   report_missed(now, origin, lost);
+}
+
+std::uint64_t Inbox::give_up(Origin& origin, MessageIndex end) {
+  const std::uint64_t lost = origin.messages.skip_to(end);
+  if (origin.was_heard() || lost == 0) return lost;
+  origin.unreported += lost;
+  origin.unreported_end = end;
+  return 0;
 }
 
 void Inbox::identify(Origin& origin, const Endpoint& endpoint) {
@@ -244,13 +252,7 @@ void Inbox::on_deadline(TimePoint now) {
     const Duration silence = now - origin.heard_at;
     peers_.on_deadline(now, origin);
     if (silence >= multicast_retention && origin.offer_at == never && !messages.is_settled()) {
-      const std::uint64_t lost = messages.skip_to(messages.end());
-      if (origin.was_heard()) {
-        report_missed(now, origin, lost);
-      } else {
-        origin.unreported += lost;
-        origin.unreported_end = messages.end();
-      }
+      report_missed(now, origin, give_up(origin, messages.end()));
       messages.discard();
     }
     if (const TimePoint next = PeerRepair::next_deadline(origin); next != never) {

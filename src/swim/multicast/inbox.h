@@ -54,6 +54,8 @@ class Inbox {
   void on_origin_header(TimePoint now, Origin& origin, const wire::DataFrame& frame);
   void on_peer_header(TimePoint now, Origin& origin, const wire::DataFrame& frame);
   [[nodiscard]] MessageIndex first_owed(TimePoint now, const wire::DataFrame& frame) const;
+  // Stops waiting for the messages before `end`. Returns how many are to be reported now.
+  [[nodiscard]] static std::uint64_t give_up(Origin& origin, MessageIndex end);
   void identify(Origin& origin, const Endpoint& endpoint);
   [[nodiscard]] bool is_absent(const Origin& origin) const;
   void on_news(TimePoint now, Origin& origin, Duration offer_delay);

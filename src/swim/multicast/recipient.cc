@@ -45,12 +45,11 @@ Recipient::Recipient(IdentityRef member, std::uint32_t id, Start start, Duration
       stable_sent_{start.index},
       complete_sent_{start.index},
       initial_timeout_{initial_timeout},
-      window_{initial_window},
-      poll_due_{start.index > 0} {}
+      window_{initial_window} {}
 
 // --- Membership
 
-void Recipient::on_return(TimePoint now) {
+void Recipient::on_join(TimePoint now) {
   live_ = served_ = true;
   awaits_ack_ = answered_without_support_ = ends_with_silence_ = false;
   timeouts_ = fruitless_repairs_ = 0;

@@ -29,8 +29,8 @@ class Recipient {
   Recipient(IdentityRef member, std::uint32_t id, Start start, Duration initial_timeout);
 
   // --- Membership
-  // The member was gone and is back, possibly as another process of another release.
-  void on_return(TimePoint now);
+  // The member is new or is back, possibly as another process of another release.
+  void on_join(TimePoint now);
   // After a leave it still gets what it lacks, because the leave may be old news, and a new process
   // may already run there.
   void on_gone(TimePoint since, bool left = false);
@@ -143,7 +143,7 @@ class Recipient {
   bool answered_without_support_ = false;
   bool repaired_ = false;  // something was retransmitted since the last ack
   bool awaits_ack_ = false;
-  bool poll_due_;
+  bool poll_due_ = false;
   bool stable_due_ = false;
 };
 

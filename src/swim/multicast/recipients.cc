@@ -37,7 +37,7 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
     one.row = *member;
     one.who = table_[*member].identity;
     if (!one.is_live()) {
-      one.on_return(now);
+      one.on_join(now);
       one.gossip_from = gossip_from;
     }
     return false;
@@ -49,6 +49,7 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
       continue;
     const MessageIndex from = window.first_accepted_after(row.changed - join_grace);
     Recipient& added = add(row.identity, {from, window.accepted_before(from)});
+    added.on_join(now);
     if (is_gone(row.state)) added.on_gone(row.changed);
     added.row = member;
     added.gossip_from = gossip_from;
