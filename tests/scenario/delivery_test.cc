@@ -307,6 +307,46 @@ TEST_F(Delivery, OnlyAMemberThatKnewOthersIsToldOfMessagesBeforeItsJoin) {
   EXPECT_EQ(world->missed().size(), 2U);
 }
 
+TEST_F(Delivery, AMemberIsToldOfASenderThatCameAndWentWhileItWasSuspect) {
+  world = std::make_unique<World>(1, WorldOptions{.members = 4});
+  for (std::size_t member = 0; member < 3; ++member) world->start(member);
+  for (std::size_t member = 1; member < 3; ++member) world->join(member, 0);
+  world->run_for(10s);
+  world->hold(2);
+  ASSERT_TRUE(world->until([&] { return world->everyone_sees(2, MemberState::suspect); }, 10s));
+  world->start(3);
+  world->join(3, 0);
+  world->run_for(10ms);
+  ASSERT_TRUE(send(3));
+  world->run_for(400ms);
+  ASSERT_FALSE(world->sees(3, 2));
+  world->kill(3);
+  ASSERT_TRUE(world->everyone_sees(2, MemberState::suspect));
+  world->release(2);
+  world->run_for(2min);
+  EXPECT_EQ(lacking(2), 1U);
+  EXPECT_EQ(reported_by(2), 1U);
+}
+
+TEST_F(Delivery, AProcessThatJoinsLongAfterItsStartGetsNoNotice) {
+  for (const bool sender_ends : {false, true}) {
+    start({.members = 5});
+    if (sender_ends) world->kill(3);  // so that the receivers send notices
+    ASSERT_TRUE(send(0));
+    world->leave(4);
+    world->run_for(3s);
+    world->kill(4);
+    world->start(4);
+    world->run_for(1s);
+    ASSERT_TRUE(send(0));
+    world->run_for(7s);
+    if (sender_ends) world->kill(0);
+    world->join(4, 1);
+    world->run_for(5min);
+    EXPECT_TRUE(world->missed().empty()) << sender_ends;
+  }
+}
+
 TEST_F(Delivery, AMemberThatOnlyTcpKeptAliveIsToldWhatItMissed) {
   start({.members = 3});
   world->deafen(2);

@@ -1,5 +1,5 @@
-// Absences: when this node first listed another member, and which members it lost recently and got
-// back. Multicast uses both to decide who is told about missed messages.
+// Absences: when this node first listed another member, and which members it has recently suspected
+// or lost. Multicast uses both to decide who is told about missed messages.
 #pragma once
 
 #include <gossipod/limits.h>
@@ -23,20 +23,23 @@ class Absences {
     TimePoint until = never;
   };
 
-  // Another member died, left or was removed.
-  void on_gone(TimePoint now, const Identity& member) {
+  // Another member is suspect, has died or has left. A member that joins now does not learn of it.
+  void on_absent(TimePoint now, const Identity& member) {
     forget_old(now);
-    if (all_.size() >= limits::lost_members_max) all_.erase(all_.begin());
+    if (find_open(member) != all_.end()) return;
+    if (all_.size() >= limits::lost_members_max) {
+      const auto ended =
+          std::ranges::find_if(all_, [](const Absence& one) { return one.until != never; });
+      all_.erase(ended != all_.end() ? ended : all_.begin());
+    }
     all_.push_back({.name_hash = member.name_hash(), .from = now});
   }
 
-  // Another member joined or returned.
-  void on_join(TimePoint now, const Identity& member) {
+  // Another member has joined, or is alive again.
+  void on_alive(TimePoint now, const Identity& member) {
     first_join_ = std::min(first_join_, now);
     forget_old(now);
-    for (Absence& one : all_) {
-      if (one.name_hash == member.name_hash() && one.until == never) one.until = last_return_ = now;
-    }
+    if (const auto open = find_open(member); open != all_.end()) open->until = last_return_ = now;
   }
 
   [[nodiscard]] TimePoint first_join() const { return first_join_; }  // or `never`
@@ -44,6 +47,11 @@ class Absences {
   [[nodiscard]] const std::vector<Absence>& all() const { return all_; }
 
  private:
+  std::vector<Absence>::iterator find_open(const Identity& member) {
+    return std::ranges::find_if(all_, [&](const Absence& one) {
+      return one.name_hash == member.name_hash() && one.until == never;
+    });
+  }
   void forget_old(TimePoint now) {
     all_.erase(all_.begin(), std::ranges::upper_bound(all_, now - memory, {}, &Absence::from));
   }

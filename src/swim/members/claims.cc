@@ -205,7 +205,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   if (is_gone(before)) {
     ++learned_;
     reconnect_.on_found(*table_[member].identity);
-    if (member != context_.self) context_.absences.on_join(now, *table_[member].identity);
+    if (member != context_.self) context_.absences.on_alive(now, *table_[member].identity);
     context_.reporter.count(Counter::joins);
     note(now, Fact::Id::joined, member);
     return tell(Event::Kind::join, member);
@@ -329,6 +329,7 @@ void Claims::begin_suspicion(TimePoint now, MemberIndex member, Incarnation inca
                              const IdentityRef& from, TimePoint start) {
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, MemberState::suspect, now);
+  context_.absences.on_absent(now, *table_[member].identity);
   table_.row(member).suspicion = suspicions_.begin(member, from, usual_course(now, member), start);
 }
 
@@ -348,6 +349,7 @@ void Claims::report_suspect(TimePoint now, MemberIndex member, const IdentityRef
 
 void Claims::report_alive_again(TimePoint now, MemberIndex member) {
   context_.losses.on_sign(now);
+  context_.absences.on_alive(now, *table_[member].identity);
   note(now, Fact::Id::alive_again, member);
   tell(Event::Kind::alive, member);
 }
@@ -493,7 +495,7 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
         context_.history.add_flap(now, row.identity, suspected_at);
       }
     }
-    context_.absences.on_gone(now, *row.identity);
+    context_.absences.on_absent(now, *row.identity);
     context_.history.on_death(row.identity->name());
     table_.set_local(member, reason.local);
     if (!reason.local) spread_accusation(member, gone, from);

@@ -33,9 +33,10 @@ Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
 }
 
 // Messages that an earlier process acknowledged, or that are older than this one, are not owed. Nor
-// are those from before a first join. After that, this node may be new only to the origin.
+// are those from before its first join, unless the origin says that they were meant for it.
 MessageIndex Inbox::first_owed(TimePoint now, const wire::DataFrame& frame) const {
-  const TimePoint since = frame.to_newcomer ? context_.absences.first_join() : context_.started;
+  const bool is_recipient = !frame.to_newcomer && !frame.from_peer;
+  const TimePoint since = is_recipient ? context_.started : context_.absences.first_join();
   return now - std::chrono::milliseconds{frame.lost_age_ms} >= since ? frame.base : frame.floor;
 }
 

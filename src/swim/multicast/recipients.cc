@@ -24,7 +24,8 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
   std::vector<bool> known(table_.slots());
   std::erase_if(all_, [&](Recipient& one) {
     const auto member = table_.find(one.who->name());
-    if (member ? known[member->value()] : one.has_left()) return true;
+    // After a leave it would return as a new member.
+    if (one.has_left() || (member && known[member->value()])) return true;
     if (!member) {
       if (one.is_live()) one.on_gone(now);
       return false;
