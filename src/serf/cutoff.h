@@ -20,8 +20,7 @@ class Cutoff {
     ignore,
   };
 
-  Cutoff(TimePoint started, bool has_multicast)
-      : started_{started}, has_multicast_{has_multicast} {}
+  Cutoff(TimePoint started, bool has_multicast, Duration stream_timeout);
 
   // Messages from before the start are wanted, unless they are skipped.
   void allow_replay() { replays_ = true; }
@@ -39,6 +38,7 @@ class Cutoff {
  private:
   TimePoint started_;
   bool has_multicast_;
+  Duration push_pull_delay_;
   bool replays_ = false;
   LamportTime skipped_to_ = 0;
   LamportTime multicast_skipped_to_ = 0;

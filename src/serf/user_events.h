@@ -44,7 +44,7 @@ class UserEvents {
   Context& context_;
   const GossipFallback& fallback_;
   LamportClock clock_;
-  Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
+  Cutoff cutoff_{context_.now, context_.node.uses_multicast(), context_.config.stream_timeout};
   History history_;
   StreamDelay stream_delay_{context_.now};
 };

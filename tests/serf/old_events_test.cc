@@ -90,6 +90,20 @@ TEST_F(SerfOldEvents, HostsThatRestartTogetherRunNoOldEvent) {
   for (const int i : {1, 2}) EXPECT_EQ(user_events_of(i), Texts{});
 }
 
+TEST_F(SerfOldEvents, APushPullThatIsLongInTransitBringsNoOldEvent) {
+  EXPECT_TRUE(start(1).event("deploy", ""));
+  pass(100ms);
+  start(2);
+  loop->cut_datagrams(*Endpoint::from_ip(address(1), 7946), *Endpoint::from_ip(address(2), 7946));
+  loop->set_conditions({.latency_min = 100ms, .latency_max = 100ms});
+  SerfAsync::join(n(1), Texts{address(2)}, {}, Replay::no, [](const Result<JoinReport>&) {});
+  pass(150ms);  // it is about to connect
+  loop->set_conditions({.latency_min = 4s, .latency_max = 4s});
+  pass(10s);
+  ASSERT_EQ(n(2).members().size(), 2U);
+  EXPECT_EQ(user_events_of(2), Texts{});
+}
+
 TEST_F(SerfOldEvents, AJoinThatSucceedsLateSkipsOnlyWhatPrecededItsCall) {
   start_cluster(2);
   start(3);
