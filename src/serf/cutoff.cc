@@ -6,17 +6,18 @@
 namespace gossipod::serf {
 namespace {
 
-constexpr Duration push_pull_delay_min = std::chrono::seconds{2};
+// An age excludes the time in transit. TCP's retransmissions can extend that to the stream timeout,
+// which is allowed for if the Lamport time also suggests an old message.
+constexpr Duration usual_push_pull_delay = std::chrono::seconds{2};
 // A join can be retried for long, while other members already count this one as a recipient.
 constexpr Duration skip_after_call = std::chrono::seconds{1};
 
 }  // namespace
 
-// An age excludes the time in transit, which TCP's retransmissions can extend to the timeout.
 Cutoff::Cutoff(TimePoint started, bool has_multicast, Duration stream_timeout)
     : started_{started},
       has_multicast_{has_multicast},
-      push_pull_delay_{std::max(stream_timeout, push_pull_delay_min)} {}
+      longest_push_pull_delay_{std::max(stream_timeout, usual_push_pull_delay)} {}
 
 void Cutoff::skip_to(LamportTime ltime) { skipped_to_ = std::max(skipped_to_, ltime); }
 
@@ -39,9 +40,10 @@ Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
   if (!copy.age) return seen_by_first_peer ? Verdict::withhold : Verdict::deliver;
 
   const AgeTrailer& age = *copy.age;
-  const bool doubtful = (seen_by_first_peer || has_multicast_) && copy.path == Path::push_pull;
-  if (age.sending.at < started_ + (doubtful ? push_pull_delay_ : Duration{0}))
-    return Verdict::withhold;
+  Duration doubt{};
+  if (copy.path == Path::push_pull && has_multicast_) doubt = usual_push_pull_delay;
+  if (copy.path == Path::push_pull && seen_by_first_peer) doubt = longest_push_pull_delay_;
+  if (age.sending.at < started_ + doubt) return Verdict::withhold;
   const bool comes_by_multicast = age.sending.by_multicast && has_multicast_;
   return age.stale && (comes_by_multicast || seen_by_first_peer) ? Verdict::withhold
                                                                  : Verdict::deliver;

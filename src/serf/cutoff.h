@@ -38,7 +38,7 @@ class Cutoff {
  private:
   TimePoint started_;
   bool has_multicast_;
-  Duration push_pull_delay_;
+  Duration longest_push_pull_delay_;
   bool replays_ = false;
   LamportTime skipped_to_ = 0;
   LamportTime multicast_skipped_to_ = 0;

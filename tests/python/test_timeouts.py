@@ -13,7 +13,6 @@ import gossipod
 import pytest
 from conftest import PATIENCE
 from gossipod import Query, sync
-from gossipod.options import seconds
 
 Options = dict[str, Any]
 PEER = """
@@ -81,8 +80,9 @@ def test_the_options_of_a_serf_member_bound_the_end_of_its_block(peer: Peer, kin
 
 @pytest.mark.parametrize("duration", [90.5, timedelta(seconds=90.5), "1m30.5s", b"90 s 500 ms",
                                       "0.025h500000us"])
-def test_durations(duration: object) -> None:
-    assert seconds(duration) == pytest.approx(90.5)
+def test_the_leave_timeout_follows_the_options(duration: Any) -> None:
+    node = sync.Serf("anna", broadcast_timeout=duration, leave_propagate_delay=3)
+    assert node._leave_timeout == pytest.approx(2 * 90.5 + 3)
 
 
 def test_expired_queries_are_skipped_and_the_timeout_is_what_is_left(options: Options) -> None:

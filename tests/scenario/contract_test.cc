@@ -68,6 +68,9 @@ TEST(Contract, AGapFromBeforeARestartCausesNoNotice) { expect_no_violation(4901,
 TEST(Contract, APullHasTheTimeoutForItsConnectAndForItsTransfer) {
   expect_no_violation(18701, 0x8a2b3ec3);
 }
+TEST(Contract, APushPullBringsAnEventThatOnlyGossipHadCarried) {
+  expect_no_violation(1736, 0x3f00d3c3);
+}
 
 TEST(Contract, TheSameSeedGivesTheSameHistory) {
   const auto lines = [](std::uint64_t seed) {

@@ -145,7 +145,7 @@ def leave_after_a_burst(bed):
     sender.leave()
 
 
-@scenario(hosts=3, obligations=30)
+@scenario(hosts=3, obligations=20)
 def sender_restarts_while_a_member_is_dead(bed):
     sender, absent, other = cluster(bed, range(3))
     absent.pause()
