@@ -69,7 +69,7 @@ TEST(Contract, APullHasTheTimeoutForItsConnectAndForItsTransfer) {
   expect_no_violation(18701, 0x8a2b3ec3);
 }
 TEST(Contract, APushPullBringsAnEventThatOnlyGossipHadCarried) {
-  expect_no_violation(1736, 0x3f00d3c3);
+  expect_no_violation(1736, 0x08fc2978);
 }
 
 TEST(Contract, TheSameSeedGivesTheSameHistory) {
