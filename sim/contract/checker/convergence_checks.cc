@@ -173,6 +173,7 @@ class Owner {
   [[nodiscard]] bool is_sample(const Process& reader, const Record& write) const {
     if (&write != last_write(write.t2 + bounds::same_sample)) return false;
     const Record* held = latest_at(records_of(reader.maps(), self_.name), write.t);
+    if (satisfies(held, &write)) return false;  // the write has changed nothing
     std::uint64_t bytes = 0;
     for (const Record* earlier : writes_) {
       if (!satisfies(held, earlier)) bytes += earlier->details->change.value_or(earlier->bytes);
