@@ -60,6 +60,11 @@ class MulticastTarget {
       case 2:
         acknowledge(from, in);
         break;
+      case 3:
+        node_.on_gossip_copy(now_, {.payload = {action},
+                                    .accepted = now_,
+                                    .id = std::string{as_text(in.bytes(amount % 32))}});
+        break;
       default:
         receive(from, in.bytes(amount));
     }

@@ -12,7 +12,7 @@ bool BroadcastQueue::add(std::string message, std::function<void()> on_sent, Tim
                          std::optional<Sending> sending) {
   const bool full = size() >= limits::serf_queue_max;
   shrink_to(limits::serf_queue_max - 1);
-  waiting_[{0, ++added_}] = {std::move(message), std::move(on_sent), deadline, sending};
+  waiting_[{0, ++added_}] = {std::move(message), std::move(on_sent), deadline, std::move(sending)};
   first_deadline_ = std::min(first_deadline_, deadline);
   return !full;
 }
@@ -44,8 +44,8 @@ Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare, Ti
   auto at = waiting_.begin();
   for (std::size_t seen = 0; at != waiting_.end() && seen < scan_max; ++at, ++seen) {
     if (at->first.first >= limit && !spare) break;
-    if (at->second.message.size() + (at->second.sending ? AgeTrailer::bytes_max : 0) > room)
-      continue;
+    const std::optional<Sending>& sending = at->second.sending;
+    if (at->second.message.size() + (sending ? sending->trailer_bytes_max() : 0) > room) continue;
     auto taken = waiting_.extract(at);
     Item& item = taken.mapped();
     wipe(current_);

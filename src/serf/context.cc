@@ -68,20 +68,28 @@ bool Context::on_outcome(const swim::Event& event) {
   return true;
 }
 
+std::optional<Sending> Context::fitting(Bytes message, std::optional<Sending> sending) const {
+  const auto fits = [&] {
+    return message.size() + sending->trailer_bytes_max() <= message_bytes_max;
+  };
+  if (sending && !fits()) sending->id.clear();
+  return sending && fits() ? sending : std::nullopt;
+}
+
 bool Context::can_gossip(Bytes message, const std::optional<Sending>& sending) const {
   const bool needs_age = sending && sending->by_multicast && message.front() == UserEvent::type;
-  return needs_age ? fits_with_age(message) : message.size() <= message_bytes_max;
+  return needs_age ? fitting(message, sending).has_value() : message.size() <= message_bytes_max;
 }
 
 void Context::enqueue(BroadcastQueue& queue, Bytes message, Done done, TimePoint deadline,
                       std::optional<Sending> sending) {
   if (!can_gossip(message, sending)) return;
-  if (!fits_with_age(message)) sending.reset();
   std::function<void()> on_sent;
   if (done) {  // deferred, because next() runs while the node writes a packet
     on_sent = [this, done = std::move(done)] { call_in({}, [done] { done({}); }); };
   }
-  if (!queue.add(std::string{as_text(message)}, std::move(on_sent), deadline, sending)) {
+  if (!queue.add(std::string{as_text(message)}, std::move(on_sent), deadline,
+                 fitting(message, std::move(sending)))) {
     drop("gossip", "the broadcast queue is full");
   }
   has_new_broadcast = has_new_broadcast || queue.is_short();
@@ -95,6 +103,13 @@ void Context::forward(BroadcastQueue& queue, Bytes message, Bytes rest, const Co
   if (as_ours && !as_ours->stale) return;
   enqueue(queue, sending ? message.first(message.size() - rest.size()) : message, {}, deadline,
           sending);
+}
+
+void Context::adopt(Bytes message, Bytes rest, const Copy& copy, TimePoint deadline) {
+  const auto sending = copy.sending();
+  if (!sending || sending->id.empty()) return;
+  const Bytes payload = message.first(message.size() - rest.size());
+  node.on_gossip_copy(now, {{payload.begin(), payload.end()}, deadline, sending->at, sending->id});
 }
 
 void Context::originate(BroadcastQueue& queue, const std::string& message, Done done,

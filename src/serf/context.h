@@ -46,9 +46,11 @@ class Context {
   // Gossips a received message. `rest` is the part that follows its map.
   void forward(BroadcastQueue& queue, Bytes message, Bytes rest, const Copy& copy,
                TimePoint deadline = never);
-  [[nodiscard]] bool fits_with_age(Bytes message) const {
-    return message.size() + AgeTrailer::bytes_max <= message_bytes_max;
-  }
+  // Hands a gossiped copy that was just delivered to multicast, which passes it on if its sender
+  // fails. It comes back as a multicast message, which History recognizes.
+  void adopt(Bytes message, Bytes rest, const Copy& copy, TimePoint deadline = never);
+  // As much of `sending` as fits into a packet with the message.
+  [[nodiscard]] std::optional<Sending> fitting(Bytes message, std::optional<Sending> sending) const;
   // False if only a push-pull can carry it. An event of multicast is not gossiped without its age.
   [[nodiscard]] bool can_gossip(Bytes message, const std::optional<Sending>& sending) const;
   // Gossips a local message. Small clusters also get it directly, so that no member misses it.

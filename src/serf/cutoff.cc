@@ -6,18 +6,10 @@
 namespace gossipod::serf {
 namespace {
 
-// An age excludes the time in transit. TCP's retransmissions can extend that to the stream timeout,
-// which is allowed for if the Lamport time also suggests an old message.
-constexpr Duration usual_push_pull_delay = std::chrono::seconds{2};
 // A join can be retried for long, while other members already count this one as a recipient.
 constexpr Duration skip_after_call = std::chrono::seconds{1};
 
 }  // namespace
-
-Cutoff::Cutoff(TimePoint started, bool has_multicast, Duration stream_timeout)
-    : started_{started},
-      has_multicast_{has_multicast},
-      longest_push_pull_delay_{std::max(stream_timeout, usual_push_pull_delay)} {}
 
 void Cutoff::skip_to(LamportTime ltime) { skipped_to_ = std::max(skipped_to_, ltime); }
 
@@ -35,18 +27,21 @@ Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
     return skipped ? Verdict::ignore : Verdict::deliver;
   }
   if (ltime < skipped_to_) return Verdict::ignore;
+  if (leaves_to_multicast(copy)) return Verdict::withhold;
   if (replays_) return Verdict::deliver;
   const bool seen_by_first_peer = ltime < first_clock_.value_or(0);
   if (!copy.age) return seen_by_first_peer ? Verdict::withhold : Verdict::deliver;
 
-  const AgeTrailer& age = *copy.age;
-  Duration doubt{};
-  if (copy.path == Path::push_pull && has_multicast_) doubt = usual_push_pull_delay;
-  if (copy.path == Path::push_pull && seen_by_first_peer) doubt = longest_push_pull_delay_;
-  if (age.sending.at < started_ + doubt) return Verdict::withhold;
-  const bool comes_by_multicast = age.sending.by_multicast && has_multicast_;
-  return age.stale && (comes_by_multicast || seen_by_first_peer) ? Verdict::withhold
-                                                                 : Verdict::deliver;
+  const bool may_be_late = copy.path == Path::push_pull && (has_multicast_ || seen_by_first_peer);
+  const TimePoint new_from = started_ + (may_be_late ? push_pull_delay_max_ : Duration{0});
+  const bool is_old = copy.age->sending.at < new_from || (copy.age->stale && seen_by_first_peer);
+  return is_old ? Verdict::withhold : Verdict::deliver;
+}
+
+bool Cutoff::leaves_to_multicast(const Copy& copy) const {
+  if (!has_multicast_ || !copy.age || !copy.age->sending.by_multicast) return false;
+  // Multicast brings nothing from before the start, not even for a replay.
+  return copy.age->sending.at >= started_ && (copy.age->stale || copy.age->sending.id.empty());
 }
 
 }  // namespace gossipod::serf

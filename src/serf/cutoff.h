@@ -20,7 +20,11 @@ class Cutoff {
     ignore,
   };
 
-  Cutoff(TimePoint started, bool has_multicast, Duration stream_timeout);
+  // An age excludes the time in transit, which TCP can extend to `push_pull_delay_max`.
+  Cutoff(TimePoint started, bool has_multicast, Duration push_pull_delay_max = {})
+      : started_{started},
+        has_multicast_{has_multicast},
+        push_pull_delay_max_{push_pull_delay_max} {}
 
   // Messages from before the start are wanted, unless they are skipped.
   void allow_replay() { replays_ = true; }
@@ -34,11 +38,14 @@ class Cutoff {
   void on_peer_clock(LamportTime ltime) { first_clock_ = first_clock_.value_or(ltime); }
 
   [[nodiscard]] Verdict judge(LamportTime ltime, const Copy& copy) const;
+  // True for a gossiped copy of a multicast message that this node could not pass on, because its
+  // age is stale or its ID is missing.
+  [[nodiscard]] bool leaves_to_multicast(const Copy& copy) const;
 
  private:
   TimePoint started_;
   bool has_multicast_;
-  Duration longest_push_pull_delay_;
+  Duration push_pull_delay_max_;
   bool replays_ = false;
   LamportTime skipped_to_ = 0;
   LamportTime multicast_skipped_to_ = 0;

@@ -13,7 +13,7 @@ bool GossipFallback::sends_directly() const {
 
 void GossipFallback::add(const swim::GossipCopy& copy, LamportTime ltime) {
   const Bytes message = copy.payload;
-  const Sending sending{.at = copy.accepted, .by_multicast = true};
+  const Sending sending{.at = copy.accepted, .by_multicast = true, .id = copy.id};
   if (!context_.can_gossip(message, sending)) return;
   context_.enqueue(queue_, message, {}, copy.deadline, sending);
   // Gossip is slower than the direct path, and more messages would be too old when they are sent.
@@ -33,8 +33,8 @@ void GossipFallback::flush() {
     if (waiting_.front().deadline <= context_.now) continue;
     if (!rate_.take(context_.now)) return;
     std::string& message = waiting_.front().message;
-    if (context_.fits_with_age(as_bytes(message))) {
-      append_age(message, context_.now, waiting_.front().sending, context_.endpoint());
+    if (const auto sending = context_.fitting(as_bytes(message), waiting_.front().sending)) {
+      append_age(message, context_.now, *sending, context_.endpoint());
     }
     for (const swim::Identity* member : members) {
       context_.node.send(context_.now, 0, {member->endpoint(), member->name()}, as_bytes(message));

@@ -8,6 +8,7 @@
 #include "base/long_timeouts.h"
 #include "serf/codec.h"
 #include "swim/formulas.h"
+#include "swim/multicast/session_number.h"
 
 namespace gossipod::serf {
 namespace {
@@ -223,7 +224,8 @@ void Machine::on_missed(const swim::Event& event) {
   if (event.from == Endpoint{}) return;
   std::string sender = to_string(event.from);
   for (const Member& member : roster_.list()) {
-    if (member.endpoint == event.from) sender = member.name;
+    const bool matches = !event.session || swim::is_session_of(*event.session, member.name);
+    if (member.endpoint == event.from && matches) sender = member.name;
   }
   context_.emit({.kind = Event::Kind::missed, .from = std::move(sender), .missed = event.missed});
 }

@@ -19,10 +19,13 @@ namespace gossipod::serf {
 struct Sending {
   TimePoint at{};
   bool by_multicast = false;  // too
+  std::string id{};           // of swim::GossipCopy; empty if the packet had no room for it
+
+  [[nodiscard]] std::size_t trailer_bytes_max() const;
 };
 
 struct AgeTrailer {
-  static constexpr std::size_t bytes_max = 9;
+  static constexpr std::size_t bytes_max = 9;  // without an ID
   Sending sending;
   bool stale = false;  // the message was sent at `sending.at` or earlier
 };

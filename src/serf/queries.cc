@@ -147,6 +147,7 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
                      encoded, query.rest, copy, deadline);
   }
   if (!verdict.deliver) return;
+  context_.adopt(encoded, query.rest, copy, deadline);
   ++context_.stats.queries;
   context_.last_message_at = context_.now;
   context_.record(Snapshot::Clock::query, query.ltime);

@@ -74,7 +74,7 @@ class Queries {
   const Roster& roster_;
   std::function<void(Event)> on_query_;
   LamportClock clock_;
-  Cutoff cutoff_{context_.now, context_.node.uses_multicast(), context_.config.stream_timeout};
+  Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
   History history_;
   std::map<LamportTime, Outgoing> outgoing_;
   std::map<QueryId, Incoming> incoming_;

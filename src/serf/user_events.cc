@@ -40,6 +40,7 @@ void UserEvents::take(const UserEvent& event, Bytes encoded, const Copy& copy) {
   const History::Verdict verdict = deliver(event, copy);
   if (verdict.too_old) context_.drop("event", "too old");
   if (verdict.forward) context_.forward(context_.event_queue, encoded, event.rest, copy);
+  if (verdict.deliver) context_.adopt(encoded, event.rest, copy);
 }
 
 History::Verdict UserEvents::deliver(const UserEvent& event, const Copy& copy) {
@@ -48,7 +49,7 @@ History::Verdict UserEvents::deliver(const UserEvent& event, const Copy& copy) {
     context_.drop("event", large ? "too large" : "Lamport time too far ahead");
     return {};
   }
-  const auto known = copy.sending()
+  const auto known = copy.sending() || cutoff_.leaves_to_multicast(copy)
                          ? std::nullopt
                          : history_.sent_at(event.ltime, event.name, as_text(event.payload));
   const Cutoff::Verdict cut = cutoff_.judge(event.ltime, known ? Copy::of(copy.path, known) : copy);

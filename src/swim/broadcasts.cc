@@ -23,7 +23,7 @@ Result<void> Broadcasts::broadcast(TimePoint now, Bytes payload) {
     while (broadcast_id(number) == 0 && context_.config.level != Level::basic) {
       number = broadcast_number(static_cast<std::uint32_t>(context_.rng.next() >> 33U), payload);
     }
-    if (!gossip(now, {number, payload, now})) {
+    if (!gossip(now, {number, payload, {now}})) {
       context_.reporter.count(Counter::broadcasts_refused);
       return Error{Errc::busy, {}, "the gossip queue is full; send less"};
     }
@@ -68,22 +68,28 @@ void Broadcasts::settle(TimePoint now) {
   if (outbox == nullptr) return;
   while (const auto index = outbox->poll_gossip()) {
     const StoredMessage& message = outbox->message(*index);
-    const bool queued = message.content == wire::Content::layer
-                            ? gossip_copies_.size() < limits::user_broadcasts_max
-                            : gossip(now, {GossipNumber::of(outbox->session(), *index),
-                                           message.payload, message.accepted});
-    if (!queued) {
+    std::string id = wire::encode_message_id(
+        {outbox->session(), *index, table_[context_.self].identity->endpoint()});
+    if (message.content != wire::Content::layer) {
+      const GossipedBroadcast copy{GossipNumber::of(outbox->session(), *index),
+                                   message.payload,
+                                   {message.accepted, std::move(id)}};
+      if (!gossip(now, copy)) context_.drop_overload(now);
+    } else if (gossip_copies_.size() < limits::user_broadcasts_max) {
+      gossip_copies_.push({message.payload, message.deadline, message.accepted, std::move(id)});
+    } else {
       context_.drop_overload(now);
-    } else if (message.content == wire::Content::layer) {
-      gossip_copies_.push({message.payload, message.deadline, message.accepted});
     }
   }
 }
 
 std::optional<Dissemination::Ticket> Broadcasts::enqueue(const GossipedBroadcast& broadcast,
                                                          std::uint8_t transmissions) {
+  Provenance provenance = broadcast.provenance;
+  const std::size_t bytes = broadcast.payload.size() + Dissemination::broadcast_overhead;
+  if (bytes + provenance.id_bytes() > context_.packet_room) provenance.message_id.clear();
   return dissemination_.tell_user(broadcast.payload, limits::user_queue_bytes_max, broadcast.number,
-                                  transmissions, broadcast.sent_at);
+                                  transmissions, provenance);
 }
 
 bool Broadcasts::gossip(TimePoint now, const GossipedBroadcast& broadcast) {
@@ -103,9 +109,14 @@ bool Broadcasts::on_nack(TimePoint now, const Arrival& arrival, const wire::Nack
     return true;
   }
   if (nack.broadcast == 0 && nack.broadcast_id == 0) return false;
-  marker_ = {arrival.from, arrival.at, nack.broadcast,
+  marker_ = {arrival.from,
+             arrival.at,
+             nack.broadcast,
              static_cast<std::uint32_t>(nack.broadcast_id),
-             wire::decode_age(std::min(arrival.at, now), nack.age)};
+             {wire::decode_age(std::min(arrival.at, now), nack.age)}};
+  if (wire::decode_message_id(nack.message_id)) {
+    marker_.provenance.message_id = as_text(nack.message_id);
+  }
   if (marker_.id != 0) comparison_.on_short_mark(arrival.from);
   return true;
 }
@@ -123,8 +134,8 @@ bool Broadcasts::on_user_message(TimePoint now, const Arrival& arrival, Bytes pa
     return true;
   }
   // Before it is logged, because on_multicast() skips logged numbers.
-  const GossipedBroadcast broadcast{number, payload, marker.sent_at};
-  const auto copy = multicast_ ? multicast_->on_gossip(now, broadcast) : Inbox::Copy::unknown;
+  const GossipedBroadcast broadcast{number, payload, marker.provenance};
+  const auto copy = offer_to_multicast(now, broadcast);
   if (copy == Inbox::Copy::ignored) return true;
   if (log_.add(number, arrival.at) == BroadcastLog::Seen::full) {
     context_.drop_overload(now);
@@ -132,10 +143,33 @@ bool Broadcasts::on_user_message(TimePoint now, const Arrival& arrival, Bytes pa
   }
   forward(now, arrival.from, broadcast);
   // An earlier process of this member may have received what is older than this one.
-  if (copy == Inbox::Copy::unknown && marker.sent_at.value_or(now) >= context_.started) {
+  if (copy == Inbox::Copy::unknown && marker.provenance.sent_at.value_or(now) >= context_.started) {
     context_.deliver(now, {.from = arrival.from, .payload = payload});
   }
   return true;
+}
+
+Inbox::Copy Broadcasts::offer_to_multicast(TimePoint now, const GossipedBroadcast& broadcast) {
+  if (!comparison_.on()) return Inbox::Copy::unknown;
+  const auto& [sent_at, encoded_id] = broadcast.provenance;
+  auto id = wire::decode_message_id(as_bytes(encoded_id));
+  if (!id && multicast_) id = multicast_->identify(broadcast.number);
+  if (id && sent_at) {
+    return open_multicast().on_copy(
+        now, *id,
+        {.payload = {broadcast.payload.begin(), broadcast.payload.end()}, .accepted = *sent_at});
+  }
+  if (id) return open_multicast().has(*id) ? Inbox::Copy::handled : Inbox::Copy::ignored;
+  // Without a session, this node could not tell others that they lack the message.
+  const bool was_multicast = sent_at && !has_short_mark(broadcast.number, broadcast.payload);
+  return was_multicast ? Inbox::Copy::ignored : Inbox::Copy::unknown;
+}
+
+void Broadcasts::on_gossip_copy(TimePoint now, const GossipCopy& copy) {
+  const auto id = wire::decode_message_id(as_bytes(copy.id));
+  if (!id || !comparison_.on()) return;
+  open_multicast().on_copy(now, *id,
+                           {copy.payload, copy.accepted, copy.deadline, wire::Content::layer});
 }
 
 void Broadcasts::forward(TimePoint now, const Endpoint& from, const GossipedBroadcast& broadcast) {
@@ -156,12 +190,12 @@ void Broadcasts::keep(TimePoint now, const GossipedBroadcast& broadcast,
                       const std::optional<Dissemination::Ticket>& ticket) {
   if (!comparison_.on()) return;
   recent_.add(now, broadcast.number, ticket.value_or(Dissemination::Ticket{}), broadcast.payload,
-              broadcast.sent_at);
+              broadcast.provenance);
   while (const auto gone = recent_.poll_evicted()) {
     const bool told_rarely = comparison_.repairs_quickly() && gone->ticket.id != 0;
     if (!told_rarely || dissemination_.tell_more_often(gone->ticket)) continue;
     const auto again =
-        enqueue({gone->number, gone->payload, gone->sent_at}, Dissemination::told_where_mended);
+        enqueue({gone->number, gone->payload, gone->provenance}, Dissemination::told_where_mended);
     if (again) dissemination_.tell_more_often(*again);
   }
 }
@@ -176,8 +210,9 @@ void Broadcasts::on_multicast(TimePoint now, const Endpoint& origin, std::int64_
                    {.from = origin, .payload = message.payload, .multicast_at = message.accepted});
 }
 
-void Broadcasts::on_missed(TimePoint now, const Endpoint& origin, std::uint64_t count) {
-  context_.report_missed(now, origin, count);
+void Broadcasts::on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) {
+  context_.report_missed(now, origin.endpoint, count,
+                         origin.is_named() ? std::optional{origin.session} : std::nullopt);
 }
 
 }  // namespace gossipod::swim

@@ -49,6 +49,7 @@ class Broadcasts final : private MulticastReceiver {
   bool on_nack(TimePoint now, const Arrival& arrival, const wire::Nack& nack);
   // Returns false if the user message has no marker.
   bool on_user_message(TimePoint now, const Arrival& arrival, Bytes payload);
+  void on_gossip_copy(TimePoint now, const GossipCopy& copy);
   // Call after each input.
   void settle(TimePoint now);
   void on_deadline(TimePoint now) {
@@ -74,17 +75,23 @@ class Broadcasts final : private MulticastReceiver {
     TimePoint at;
     std::int64_t number = 0;
     std::uint32_t id = 0;  // of a short marker
-    std::optional<TimePoint> sent_at{};
+    Provenance provenance{};
+  };
+  struct GossipedBroadcast {
+    std::int64_t number = 0;
+    Bytes payload{};
+    Provenance provenance{};
   };
 
   void on_multicast(TimePoint now, const Endpoint& origin, std::int64_t number,
                     const StoredMessage& message) override;
-  void on_missed(TimePoint now, const Endpoint& origin, std::uint64_t count) override;
+  void on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) override;
 
   [[nodiscard]] Multicast& open_multicast();
   Result<void> accept(TimePoint now, StoredMessage message, bool also_gossip);
   // Returns false if the gossip queue is full.
   bool gossip(TimePoint now, const GossipedBroadcast& broadcast);
+  [[nodiscard]] Inbox::Copy offer_to_multicast(TimePoint now, const GossipedBroadcast& broadcast);
   void forward(TimePoint now, const Endpoint& from, const GossipedBroadcast& broadcast);
   [[nodiscard]] std::optional<Dissemination::Ticket> enqueue(const GossipedBroadcast& broadcast,
                                                              std::uint8_t transmissions = 0);

@@ -32,7 +32,8 @@ void Context::deliver(TimePoint now, const UserMessage& message) {
   events.push(std::move(event));
 }
 
-void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t count) {
+void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t count,
+                            std::optional<std::uint64_t> session) {
   reporter.count(Counter::broadcasts_missed, count);
   const std::string peer = to_string(origin);
   reporter.tell_limited(now, Fact::Level::warning, Fact::Id::messages_missed,
@@ -41,6 +42,7 @@ void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t
   event.kind = Event::Kind::missed;
   event.from = origin;
   event.missed = count;
+  event.session = session;
   events.push(std::move(event));
 }
 

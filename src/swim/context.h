@@ -79,7 +79,8 @@ struct Context {
   };
   // Passes a message to the delegate or the application.
   void deliver(TimePoint now, const UserMessage& message);
-  void report_missed(TimePoint now, const Endpoint& origin, std::uint64_t count);
+  void report_missed(TimePoint now, const Endpoint& origin, std::uint64_t count,
+                     std::optional<std::uint64_t> session);
   [[nodiscard]] std::optional<Event> next_event();
   // An empty message takes memory too.
   [[nodiscard]] static std::size_t cost_of(std::size_t payload) { return sizeof(Event) + payload; }

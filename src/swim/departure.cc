@@ -15,6 +15,8 @@ constexpr std::size_t announcements_max = 64;
 constexpr std::size_t rounds_per_pass = 8;  // until every member has been tried
 // After this, new messages are refused, because a steady stream is never all acknowledged.
 constexpr Duration sending_grace = std::chrono::seconds{1};
+constexpr std::uint32_t udp_check_rounds = 10;  // with one ping each
+constexpr std::size_t udp_checks_max = 16;      // at a time
 // Even a member that has long been unreachable gets that much time.
 constexpr Duration departure_wait_min = std::chrono::seconds{limits::multicast_stall_seconds};
 
@@ -46,6 +48,7 @@ void Departure::begin(TimePoint now, OperationId operation) {
   had_members_ = parts_.table.live() > 0;
   began_ = round_at_ = now;
   rounds_ = 0;
+  without_udp_.clear();
 }
 
 void Departure::settle(TimePoint now) {
@@ -91,6 +94,7 @@ void Departure::run_round(TimePoint now) {
     const auto member = parts_.table.find(one.who->name());
     if (member && one.progress_at <= began_) check(now, *member);
   }
+  if (rounds_ % udp_check_rounds == 2) check_udp(now, behind);
 }
 
 void Departure::announce(TimePoint now) {
@@ -122,9 +126,29 @@ void Departure::check(TimePoint now, MemberIndex member) {
   }
 }
 
-void Departure::on_ack(TimePoint /*now*/, const Probe& /*probe*/, TimePoint /*arrived*/,
+// A member that has joined after the last message is owed only a `missed` event. If it has no UDP
+// it cannot get that, which must not fail the leave.
+void Departure::check_udp(TimePoint now, const std::vector<Outbox::Laggard>& behind) {
+  std::size_t started = 0;
+  for (const Outbox::Laggard& one : behind) {
+    if (!one.joined_later || ++started > udp_checks_max) continue;
+    parts_.probes.start(now, *this, one.who,
+                        {.timeout = udp_check_rounds * departure_round,
+                         .helpers_after = Duration{0},
+                         .stream = true,
+                         .awaits_datagram = true,
+                         .repeat_after = departure_round,
+                         .repeat_max = departure_round});
+  }
+}
+
+void Departure::on_ack(TimePoint /*now*/, const Probe& probe, TimePoint /*arrived*/,
                        Bytes /*payload*/) {
-  acknowledged_ = true;
+  if (probe.plan.leave_by) acknowledged_ = true;
+}
+
+void Departure::on_timeout(TimePoint /*now*/, const Probe& probe) {
+  if (probe.stream_acked) without_udp_.push_back(probe.target);
 }
 
 // Broadcasts for members without multicast share the packets of the leave message. A long queue of
@@ -138,7 +162,12 @@ bool Departure::is_gossiped(TimePoint now) const {
 
 std::vector<Outbox::Laggard> Departure::laggards(TimePoint now) const {
   Outbox* const outbox = parts_.broadcasts.outbox();
-  return outbox != nullptr ? outbox->laggards(now) : std::vector<Outbox::Laggard>{};
+  if (outbox == nullptr) return {};
+  std::vector<Outbox::Laggard> behind = outbox->laggards(now);
+  std::erase_if(behind, [&](const Outbox::Laggard& one) {
+    return one.joined_later && std::ranges::find(without_udp_, one.who) != without_udp_.end();
+  });
+  return behind;
 }
 
 void Departure::finish(TimePoint now, bool succeeded) {

@@ -45,10 +45,12 @@ class Departure final : private ProbeOwner {
 
  private:
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
+  void on_timeout(TimePoint now, const Probe& probe) override;
   void run_round(TimePoint now);
   void announce(TimePoint now);
   void announce_to(TimePoint now, const IdentityRef& member);
   void check(TimePoint now, MemberIndex member);
+  void check_udp(TimePoint now, const std::vector<Outbox::Laggard>& behind);
   [[nodiscard]] bool is_gossiped(TimePoint now) const;
   [[nodiscard]] std::vector<Outbox::Laggard> laggards(TimePoint now) const;
   void finish(TimePoint now, bool succeeded);
@@ -56,6 +58,7 @@ class Departure final : private ProbeOwner {
   Parts parts_;
   IdentityRef by_;
   std::vector<OperationId> operations_;
+  std::vector<IdentityRef> without_udp_;  // they have answered only over TCP since the request
   std::string obstacle_;
   TimePoint began_{};
   TimePoint round_at_ = never;

@@ -449,6 +449,11 @@ Result<void> Node::multicast(TimePoint now, Bytes payload, const MulticastOption
 
 std::optional<GossipCopy> Node::poll_gossip_copy() { return parts_->broadcasts.poll_gossip_copy(); }
 
+void Node::on_gossip_copy(TimePoint now, const GossipCopy& copy) {
+  parts_->transmitter.on_input(now);
+  parts_->broadcasts.on_gossip_copy(now, copy);
+}
+
 bool Node::needs_gossip() const {
   const Outbox* const outbox = parts_->broadcasts.outbox();
   return outbox != nullptr && outbox->needs_gossip();

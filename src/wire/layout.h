@@ -55,19 +55,22 @@ inline constexpr auto fields_of<Nack> =
                field("F", &Nack::frame, Presence::extension),
                field("Refused", &Nack::refused, Presence::extension),
                field("K", &Nack::state_frame, Presence::extension),
-               field("A", &Nack::age, Presence::extension)};
+               field("A", &Nack::age, Presence::extension),
+               field("I", &Nack::message_id, Presence::extension)};
 
 // A nack that is none, and so has no sequence number.
 struct BroadcastMark {
   std::int64_t number = 0;
   std::int64_t id = 0;
   std::uint32_t age = 0;
+  Bytes message_id{};
 };
 template <>
 inline constexpr auto fields_of<BroadcastMark> =
     std::tuple{field("Broadcast", &BroadcastMark::number, Presence::omit_zero),
                field("B", &BroadcastMark::id, Presence::omit_zero),
-               field("A", &BroadcastMark::age, Presence::omit_zero)};
+               field("A", &BroadcastMark::age, Presence::omit_zero),
+               field("I", &BroadcastMark::message_id, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<Suspect> =

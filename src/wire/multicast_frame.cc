@@ -14,9 +14,8 @@ enum FrameType : std::uint8_t { data_frame = 0, ack_frame = 1, relay_frame = 2 }
 constexpr std::uint8_t flag_wants_ack = 1, flag_relayed = 2, flag_from_peer = 4;
 constexpr std::uint8_t flag_complete = 8, flag_incomplete = 16, flag_to_newcomer = 32;
 constexpr std::uint8_t piece_content = 3, piece_has_lifetime = 4, piece_is_fragment = 8;
+constexpr auto placeholder_flags = static_cast<std::uint8_t>(Content::expired);
 constexpr std::uint8_t flags_max = 0x7f;
-// No sum of the indices and distances in a frame can overflow.
-constexpr MessageIndex message_index_max = MessageIndex{1} << 48U;
 constexpr std::uint64_t piece_step_max = UINT32_MAX;
 
 // A nack with the single field "F", up to the 16-bit length of its value.
@@ -50,6 +49,13 @@ DataFrame read_data_frame(Reader& in, Bytes bytes) {
   frame.floor = frame.base + in.unsigned_integer(message_index_max);
   frame.sent = frame.floor + in.unsigned_integer(message_index_max);
   if (frame.floor > frame.base) frame.lost_age_ms = read_u32(in);
+  if (frame.to_newcomer) {  // see FrameWriter::write()
+    const bool has_placeholder = in.unsigned_integer(flags_max) == placeholder_flags &&
+                                 in.unsigned_integer(piece_step_max) == 0;
+    frame.lost_age_ms = read_u32(in);
+    if (!has_placeholder || !in.blob().empty() || frame.sent < ++frame.floor) in.reject();
+    frame.base = frame.stable = 0;
+  }
   if (!in.ok()) return frame;
   frame.pieces = bytes.subspan(in.consumed());
   MessagePieces pieces{frame};
@@ -162,12 +168,17 @@ void FrameWriter::write(const DataFrame& frame) {
       (frame.coverage == Coverage::incomplete ? flag_incomplete : 0U));
   write_endpoint(out_.unsigned_integer(frame.session), frame.origin);
   out_.unsigned_integer(frame.token).unsigned_integer(frame.serial).unsigned_integer(frame.time_ms);
-  out_.unsigned_integer(frame.base)
-      .unsigned_integer(frame.base - frame.stable)
-      .unsigned_integer(frame.floor - frame.base);
-  out_.unsigned_integer(frame.sent - frame.floor);
-  if (frame.floor > frame.base) out_.unsigned_integer(frame.lost_age_ms);
   previous_ = frame.floor;
+  // Older releases ignore the flag, and would report everything between `base` and `floor`. So the
+  // frame begins one message earlier, with a placeholder that has the age.
+  const MessageIndex floor = frame.to_newcomer ? frame.floor - 1 : frame.floor;
+  const MessageIndex base = frame.to_newcomer ? floor : frame.base;
+  out_.unsigned_integer(base).unsigned_integer(base - frame.stable).unsigned_integer(floor - base);
+  out_.unsigned_integer(frame.sent - floor);
+  if (floor > base) out_.unsigned_integer(frame.lost_age_ms);
+  if (frame.to_newcomer) {
+    out_.byte(placeholder_flags).byte(0).unsigned_integer(frame.lost_age_ms).bin({});
+  }
 }
 
 void FrameWriter::request_ack() {

@@ -21,6 +21,8 @@ namespace gossipod::wire {
 
 // The position of a message in its sender's session, from 0.
 using MessageIndex = std::uint64_t;
+// No sum of the indices and distances in a frame can overflow.
+inline constexpr MessageIndex message_index_max = MessageIndex{1} << 48U;
 
 // The messages from `begin` up to, but not including, `end`.
 struct IndexRange {
@@ -55,7 +57,7 @@ struct DataFrame {
   bool wants_ack = false;
   bool relayed = false;      // the ack must take the same route
   bool from_peer = false;    // sent by another receiver, not by the origin
-  bool to_newcomer = false;  // the messages before `floor` precede the receiver's join
+  bool to_newcomer = false;  // those before `floor` precede the receiver's join; `base` is 0
   Coverage coverage = Coverage::unknown;
   std::uint64_t session = 0;
   Endpoint origin{};

@@ -9,6 +9,7 @@
 
 #include "golden/vectors.h"
 #include "wire/codec.h"
+#include "wire/message_id.h"
 
 namespace gossipod::wire {
 namespace {
@@ -87,7 +88,8 @@ TEST(MulticastFrame, DataMatchesTheGoldenBytes) {
 TEST(MulticastFrame, CoverageMatchesTheGoldenBytes) {
   for (const auto& [name, coverage] :
        {std::pair{"data with complete coverage", Coverage::complete},
-        std::pair{"data with incomplete coverage", Coverage::incomplete}}) {
+        std::pair{"data with incomplete coverage", Coverage::incomplete},
+        std::pair{"data for a newcomer", Coverage::unknown}}) {
     const auto expected = golden_frame(name);
     const auto frame = decoded_as<DataFrame>(expected);
     EXPECT_EQ(frame.coverage, coverage);
@@ -99,15 +101,27 @@ TEST(MulticastFrame, CoverageMatchesTheGoldenBytes) {
   EXPECT_EQ(decoded_as<DataFrame>(golden_frame("data")).coverage, Coverage::unknown);
 }
 
-TEST(MulticastFrame, AFrameForANewcomerMatchesTheGoldenBytes) {
-  const auto expected = golden_frame("data for a newcomer");
-  const auto frame = decoded_as<DataFrame>(expected);
+TEST(MulticastFrame, OlderReleasesSeeNoLossInAFrameForANewcomer) {
+  auto bytes = golden_frame("data for a newcomer");
+  const auto frame = decoded_as<DataFrame>(bytes);
   EXPECT_EQ(std::tuple(frame.to_newcomer, frame.base, frame.floor, frame.lost_age_ms),
             std::tuple(true, 0U, 5U, 6000U));
-  std::vector<std::uint8_t> buffer(100);
-  FrameWriter writer{buffer, std::nullopt};
-  writer.write(frame);
-  EXPECT_EQ(frame_in(buffer, writer.finish()), expected);
+
+  bytes[1] = 0;  // the flag that they ignore
+  const auto as_older = decoded_as<DataFrame>(bytes);
+  EXPECT_EQ(std::tuple(as_older.base, as_older.floor, as_older.sent), std::tuple(4U, 4U, 5U));
+  const auto piece = MessagePieces{as_older}.next().value_or(MessagePiece{});
+  EXPECT_EQ(std::tuple(piece.index, piece.content), std::tuple(4U, Content::expired));
+}
+
+TEST(MulticastFrame, AMessageIdMatchesTheGoldenBytes) {
+  const auto bytes = golden_frame("message ID");
+  EXPECT_EQ(encode_message_id({0x1234, 5, frame_host(1)}), as_text(bytes));
+  const MessageId id = decode_message_id(bytes).value_or(MessageId{});
+  EXPECT_EQ(std::tuple(id.session, id.index, id.origin), std::tuple(0x1234U, 5U, frame_host(1)));
+  for (std::size_t size = 0; size < bytes.size(); ++size) {
+    EXPECT_FALSE(decode_message_id(Bytes{bytes}.first(size))) << size;
+  }
 }
 
 // Decodes the golden message, and expects the same bytes from encoding it.
@@ -129,6 +143,8 @@ TEST(MulticastFrame, MarkersAndTheSupportFlagMatchTheGoldenBytes) {
   EXPECT_EQ(std::tuple(short_marker.age, short_marker.broadcast_id), std::tuple(5U, 0x12345678));
   const auto long_marker = round_trip<Nack>(golden_frame("long marker"));
   EXPECT_EQ(std::tuple(long_marker.age, long_marker.broadcast), std::tuple(5U, 0x1234567800000001));
+  const auto with_id = golden_frame("marker with an ID");
+  EXPECT_TRUE(decode_message_id(round_trip<Nack>(with_id).message_id));
   EXPECT_EQ(round_trip<Ack>(golden_frame("ack with support")).multicast, 1U);
 }
 

@@ -2,7 +2,9 @@
 // fails, run `contract --explain SEED`.
 #include <gtest/gtest.h>
 
+#include <array>
 #include <cstdint>
+#include <string>
 
 #include "contract/checker/json_lines.h"
 #include "contract/generator/schedule.h"
@@ -30,46 +32,48 @@ TEST(Contract, GeneratedSchedulesKeepIt) {
 
 // Rare situations that the seeds above do not reach. A change to the generator must keep these
 // schedules, which the checksum of their description shows.
-void expect_no_violation(std::uint64_t seed, std::uint32_t checksum) {
-  std::uint32_t sum = 0;
-  for (const char letter : describe(generate(seed)))
-    sum = sum * 31 + static_cast<std::uint8_t>(letter);
-  ASSERT_EQ(sum, checksum) << "seed " << seed << " now gives another schedule";
-  expect_no_violation(seed);
-}
+struct RareSchedule {
+  std::uint64_t seed;
+  std::uint32_t checksum;
+  const char* name;
+};
+constexpr auto rare_schedules = std::to_array<RareSchedule>({
+    {2116, 0x0846015b, "AnEventSentDuringTheLeaveDelayArrives"},
+    {894, 0x76247eb5, "APushPullThatWaitedDuringAPauseBringsNothingOld"},
+    {1459, 0x0abdfb8a, "AJoinThatHangsDelaysNoEventForLong"},
+    {1487, 0x60bf4087, "ALateAckOfAnEarlierProcessCausesNoNotice"},
+    {3528, 0x4566a36b, "ASmallMtuIsFoundOverLongRoundTrips"},
+    {2812, 0xd5d0e4d5, "AProcessThatListsNobodyYetIsRepairedByPeers"},
+    {11438, 0x8700864b, "ALateLeaveOfAnEarlierProcessLosesNothing"},
+    {7195, 0xb0c9e08e, "AnEventThatFillsAPacketIsNotRunAgain"},
+    {8896, 0x99c2f382, "ASlowPushPullBringsNothingOld"},
+    {6610, 0x0fe22f01, "OldMessagesThatExpireAtARestartCauseNoNotice"},
+    {18668, 0x9dd6fbff, "ALateLeaveDoesNotInterruptACatchUp"},
+    {15988, 0x446b70be, "AGapThatOnlyPeersHaveShownCausesNoNotice"},
+    {16463, 0xfe69f490, "AWriteDoesNotWaitForTheBackoffOfAnEarlierProcess"},
+    {11244, 0x3eac1f91, "WritesDoNotWaitLongAfterASeriesOfLostAcks"},
+    {2931, 0x29124a6d, "AGossipedCopyDoesNotOvertakeItsBatch"},
+    {13967, 0xe7b0bde0, "ALeaveWaitsForAMemberThatHasJustJoined"},
+    {4901, 0x46c536f6, "AGapFromBeforeARestartCausesNoNotice"},
+    {18701, 0x8a2b3ec3, "APullHasTheTimeoutForItsConnectAndForItsTransfer"},
+    {1736, 0x08fc2978, "AnEventThatOnlyGossipHadCarriedIsNotLost"},
+    {2401, 0xd119699b, "AMemberThatTheSenderNeverListedReportsItsMessage"},
+    {3491, 0x223c29bd, "AMemberWithOnlyAGossipedCopyReportsIt"},
+    {4591, 0x8628eea3, "MissedNamesTheSenderAfterItsAddressIsReused"},
+    {15776, 0x74ed2cd5, "MissedDoesNotNameAnotherUserOfTheAddress"},
+});
 
-TEST(Contract, AnEventSentDuringTheLeaveDelayArrives) { expect_no_violation(2116, 0x0846015b); }
-TEST(Contract, APushPullThatWaitedDuringAPauseBringsNothingOld) {
-  expect_no_violation(894, 0x76247eb5);
-}
-TEST(Contract, AJoinThatHangsDelaysNoEventForLong) { expect_no_violation(1459, 0x0abdfb8a); }
-TEST(Contract, ALateAckOfAnEarlierProcessCausesNoNotice) { expect_no_violation(1487, 0x60bf4087); }
-TEST(Contract, ASmallMtuIsFoundOverLongRoundTrips) { expect_no_violation(3528, 0x4566a36b); }
-TEST(Contract, AProcessThatListsNobodyYetIsRepairedByPeers) {
-  expect_no_violation(2812, 0xd5d0e4d5);
-}
-TEST(Contract, ALateLeaveOfAnEarlierProcessLosesNothing) { expect_no_violation(11438, 0x8700864b); }
-TEST(Contract, AnEventThatFillsAPacketIsNotRunAgain) { expect_no_violation(7195, 0xb0c9e08e); }
-TEST(Contract, ASlowPushPullBringsNothingOld) { expect_no_violation(8896, 0x99c2f382); }
-TEST(Contract, OldMessagesThatExpireAtARestartCauseNoNotice) {
-  expect_no_violation(6610, 0x0fe22f01);
-}
-TEST(Contract, ALateLeaveDoesNotInterruptACatchUp) { expect_no_violation(18668, 0x9dd6fbff); }
-TEST(Contract, AGapThatOnlyPeersHaveShownCausesNoNotice) { expect_no_violation(15988, 0x446b70be); }
-TEST(Contract, AWriteDoesNotWaitForTheBackoffOfAnEarlierProcess) {
-  expect_no_violation(16463, 0xfe69f490);
-}
-TEST(Contract, WritesDoNotWaitLongAfterASeriesOfLostAcks) {
-  expect_no_violation(11244, 0x3eac1f91);
-}
-TEST(Contract, AGossipedCopyDoesNotOvertakeItsBatch) { expect_no_violation(2931, 0x29124a6d); }
-TEST(Contract, ALeaveWaitsForAMemberThatHasJustJoined) { expect_no_violation(13967, 0xe7b0bde0); }
-TEST(Contract, AGapFromBeforeARestartCausesNoNotice) { expect_no_violation(4901, 0x46c536f6); }
-TEST(Contract, APullHasTheTimeoutForItsConnectAndForItsTransfer) {
-  expect_no_violation(18701, 0x8a2b3ec3);
-}
-TEST(Contract, APushPullBringsAnEventThatOnlyGossipHadCarried) {
-  expect_no_violation(1736, 0x08fc2978);
+class RareSchedules : public testing::TestWithParam<RareSchedule> {};
+INSTANTIATE_TEST_SUITE_P(Contract, RareSchedules, testing::ValuesIn(rare_schedules),
+                         [](const auto& one) { return std::string{one.param.name}; });
+
+TEST_P(RareSchedules, KeepIt) {
+  std::uint32_t sum = 0;
+  for (const char letter : describe(generate(GetParam().seed))) {
+    sum = sum * 31 + static_cast<std::uint8_t>(letter);
+  }
+  ASSERT_EQ(sum, GetParam().checksum) << "the seed now gives another schedule";
+  expect_no_violation(GetParam().seed);
 }
 
 TEST(Contract, TheSameSeedGivesTheSameHistory) {

@@ -9,6 +9,10 @@
 #include <vector>
 
 #include "base/rng.h"
+#include "swim/gossip/broadcast_number.h"
+#include "swim/multicast/session_number.h"
+#include "wire/message_id.h"
+#include "wire/packet_builder.h"
 #include "world.h"
 
 namespace gossipod::sim {
@@ -515,6 +519,65 @@ TEST_F(Delivery, AMemberWithoutMulticastBehindSuchAPathDoesNotDelayALeave) {
   world->run_for(2s);
   EXPECT_TRUE(world->outcome(leave).value_or(Error{}));
   EXPECT_EQ(lacking(1), 0U);
+}
+
+TEST_F(Delivery, AMemberWithoutUdpThatJoinsAfterTheLastMessageDoesNotFailALeave) {
+  world = std::make_unique<World>(1, WorldOptions{.members = 3});
+  for (std::size_t member = 0; member < 3; ++member) world->start(member);
+  world->join(1, 0);
+  world->run_for(1s);
+  ASSERT_TRUE(send(0));
+  world->run_for(12s);
+  world->deafen(2);
+  world->mute(2);
+  world->join(2, 0);
+  world->run_for(2s);
+  ASSERT_EQ(world->sees(0, 2), MemberState::alive);
+  const auto leave = world->leave(0);
+  world->run_for(2s);
+  EXPECT_TRUE(world->outcome(leave).value_or(Error{}));
+}
+
+TEST_F(Delivery, ARestartedProcessThatListsNobodyPassesMessagesOn) {
+  start({.members = 3,
+         .configure = [](std::size_t, Config& config) { config.push_pull_interval = 0s; }});
+  ASSERT_TRUE(send(0));
+  world->run_for(1s);
+  world->kill(1);
+  world->start(1);
+  // Each gets one of two messages.
+  for (const std::size_t deaf : {2U, 1U}) {
+    world->cut(0, deaf);
+    for (const std::size_t member : {1U, 2U}) world->cut(member, 0);
+    ASSERT_TRUE(send(0));
+    world->run_for(10ms);
+    world->heal();
+  }
+  world->kill(0);
+  world->run_for(10s);
+  ASSERT_FALSE(world->sees(1, 2));
+  EXPECT_EQ(lacking(2), 0U);
+}
+
+TEST_F(Delivery, AMemberThatHasOnlyTheGossipedCopyReportsIt) {
+  start({.members = 3});
+  world->deafen(2);
+  const std::uint64_t session = swim::session_number(rng.next(), World::name_of(0));
+  const std::string id = wire::encode_message_id({session, 0, world->address_of(0)});
+  std::vector<std::uint8_t> datagram(200);
+  wire::PacketBuilder packet{datagram};
+  ASSERT_TRUE(
+      packet.add(swim::mark_of(swim::GossipNumber::of(session, 0), false, {}, {TimePoint{}, id})));
+  ASSERT_TRUE(packet.add(wire::User{as_bytes("0")}));
+  world->say(0, 1, Bytes{datagram}.first(packet.finish()));
+  senders.push_back(0);
+  world->kill(0);
+  world->run_for(2min);
+  world->heal();
+  world->run_for(2min);
+  EXPECT_EQ(lacking(1), 0U);
+  EXPECT_EQ(lacking(2), 1U);
+  EXPECT_EQ(reported_by(2), 1U);
 }
 
 // The others never see the sender absent.

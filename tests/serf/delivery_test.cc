@@ -328,6 +328,23 @@ TEST_F(SerfDelivery, AMemberIsToldWhatItMissedInAPartition) {
   EXPECT_GE(got.events, 1U);
 }
 
+TEST_F(SerfDelivery, MissedNamesTheSenderAlthoughItsAddressIsReused) {
+  config.with_push_pull_interval(0s);
+  start_cluster(3);
+  loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 3).endpoint);
+  loop->cut_datagrams(seen(1, 2).endpoint, seen(1, 3).endpoint);
+  ASSERT_TRUE(send(1));
+  pass(1s);
+  start(1, "successor");
+  join(1, 2);
+  pass(2min);
+  loop->heal_all();
+  pass(2min);
+  const Got got = read(3);
+  EXPECT_EQ(got.missed, 1U);
+  EXPECT_EQ(got.missed_from, "n1");
+}
+
 TEST_F(SerfDelivery, ASlowApplicationIsToldHowManyMessagesItsQueueDropped) {
   config.with_event_queue_bytes(64 << 10);
   start_cluster(2);

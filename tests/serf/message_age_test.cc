@@ -39,6 +39,16 @@ TEST(MessageAge, ATrailerMatchesTheGoldenBytes) {
   EXPECT_FALSE(age.stale);
 }
 
+TEST(MessageAge, ATrailerWithAnIdMatchesTheGoldenBytes) {
+  const std::string bytes = golden_ages("age with an ID");
+  const std::string id = golden_ages("message ID");
+  std::string written;
+  append_age(written, read_at, {read_at - 4ms, true, id}, age_writer("10.0.0.1"));
+  EXPECT_EQ(written, bytes);
+  const auto age = read_age(as_bytes(bytes), read_at, age_writer("10.0.0.1"));
+  EXPECT_EQ(age.value_or(AgeTrailer{}).sending.id, id);
+}
+
 TEST(MessageAge, ATrailerThatAnotherMemberForwardedIsStale) {
   const std::string bytes = golden_ages("age of an event");
   EXPECT_TRUE(

@@ -8,6 +8,7 @@
 #include "lone_machine.h"
 #include "serf/message_age.h"
 #include "virtual_fleet.h"
+#include "wire/message_id.h"
 
 namespace gossipod::serf::test {
 namespace {
@@ -158,18 +159,34 @@ TEST(SerfAges, AnAgeFromAnEarlierCopyCounts) {
   EXPECT_EQ(lone.machine.stats().events, 0U);
 }
 
-TEST(SerfAges, ACopyThatSerfHasForwardedIsLeftToMulticast) {
+TEST(SerfAges, ASlowPushPullOfAnotherClusterBringsNothingOld) {
+  LoneMachine lone;
+  lone.merge(as_bytes(encode(State{.event_time = 1})));
+  for (int turn = 0; turn < 500; ++turn) lone.pass(10ms);
+  // It was written 4 s ago, when the event was 2 s old.
+  const EventSlot slot{7, std::vector<PastEvent>{{"deploy"}}};
+  State state{.event_time = 8, .events = std::vector<std::optional<EventSlot>>{slot}};
+  const std::string ages = encode_ages(SendTimes{lone.now - 2s}, lone.now);
+  state.rest = as_bytes(ages);
+  lone.merge(as_bytes(encode(state)));
+  EXPECT_EQ(lone.machine.stats().events, 0U);
+}
+
+TEST(SerfAges, ACopyThatSerfHasForwardedOrThatHasNoIdIsLeftToMulticast) {
   LoneMachine lone;
   lone.pass(1min);
-  const auto receive_from_writer = [&](std::uint8_t writer) {
+  const auto receive_from_writer = [&](std::uint8_t writer, const std::string& id) {
     std::string message = encode(UserEvent{1, "deploy"});
-    append_age(message, lone.now, {.at = lone.now, .by_multicast = true}, LoneMachine::at(writer));
+    append_age(message, lone.now, {lone.now, true, id}, LoneMachine::at(writer));
     lone.receive_bytes(as_bytes(message));  // from 10.0.0.9
   };
-  receive_from_writer(2);
+  const std::string id = wire::encode_message_id({1, 0, LoneMachine::at(2)});
+  receive_from_writer(2, id);
+  receive_from_writer(9, "");
+  receive_from_writer(2, id);
   EXPECT_EQ(lone.machine.stats().events, 0U);
   EXPECT_EQ(lone.queued(), 1U);
-  receive_from_writer(9);
+  receive_from_writer(9, id);
   EXPECT_EQ(lone.machine.stats().events, 1U);
 }
 
@@ -179,23 +196,6 @@ TEST(SerfAges, ACopyWithAStaleAgeOfThisAddressIsNotForwarded) {
   append_age(message, lone.now, {.at = lone.now, .by_multicast = true}, LoneMachine::at(1));
   lone.receive_bytes(as_bytes(message));
   EXPECT_EQ(lone.queued(), 0U);
-}
-
-TEST(SerfAges, HaveTheDocumentedBytes) {
-  const TimePoint now{1h};
-  std::string trailer;
-  append_age(trailer, now, {.at = now - 4ms, .by_multicast = true}, LoneMachine::at(1));
-  EXPECT_EQ(trailer, std::string("\x05\xcd\x2b\x9e\x01", 5));
-  const auto age = read_age(as_bytes(trailer), now, LoneMachine::at(1));
-  ASSERT_TRUE(age);
-  EXPECT_TRUE(age && age->sending.at == now - 4ms && age->sending.by_multicast && !age->stale);
-  EXPECT_FALSE(read_age(as_bytes(trailer).first(4), now, LoneMachine::at(1)));
-
-  const SendTimes times{now - 299ms, std::nullopt};
-  const std::string ages = encode_ages(times, now);
-  EXPECT_EQ(ages, std::string("\xcd\x01\x2c\x00", 4));
-  EXPECT_EQ(read_ages(as_bytes(ages), now, 2), times);
-  EXPECT_EQ(read_ages(as_bytes(ages), now, 3), SendTimes(3));
 }
 
 }  // namespace

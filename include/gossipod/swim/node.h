@@ -102,6 +102,8 @@ class GOSSIPOD_EXPORT Node {
   // unsupported.
   Result<void> multicast(TimePoint now, Bytes payload, const MulticastOptions& options);
   [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy();
+  // Takes another member's copy as if multicast had brought it, and passes it on if necessary.
+  void on_gossip_copy(TimePoint now, const GossipCopy& copy);
   // True if a member has not responded to multicast in time.
   [[nodiscard]] bool needs_gossip() const;
   // The live members that have not responded to multicast yet. Valid until the next input.

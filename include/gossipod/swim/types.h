@@ -19,6 +19,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace gossipod::swim {
@@ -74,6 +75,7 @@ struct GossipCopy {
   std::vector<std::uint8_t> payload;
   TimePoint deadline = never;
   TimePoint accepted{};
+  std::string id{};  // opaque; it should be gossiped with the payload
 };
 
 // The new replicated map of a member, which may be this node.
@@ -121,6 +123,8 @@ struct Event {
   std::optional<TimePoint> multicast_at;
   std::uint64_t missed = 0;
   TimePoint arrived{};  // message: before it waited in the socket
+  // missed: the sender's multicast session, if its number identifies the sender's name
+  std::optional<std::uint64_t> session;
 };
 
 }  // namespace gossipod::swim

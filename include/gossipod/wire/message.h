@@ -94,6 +94,7 @@ struct Nack {
   // gossipod, with `broadcast` or `broadcast_id`: milliseconds since the broadcast was sent, plus
   // one. With it the message has nothing else.
   std::uint32_t age = 0;
+  Bytes message_id{};  // gossipod, with `age`: the broadcast's place in its multicast session
 };
 
 struct Suspect {

@@ -30,12 +30,8 @@ std::uint64_t stored_size(const Record& call) {
          (call.kind == Kind::broadcast ? 0 : bounds::message_bytes);
 }
 
-// An event has the sender's address, or the name that the receiver lists for that address.
-bool is_from(const Model& model, const Record& missed, const Process& sender) {
-  return missed.name == sender.settings.addr ||
-         std::ranges::any_of(model.named(missed.name), [&](const Process* named) {
-           return named->settings.addr == sender.settings.addr;
-         });
+bool is_from(const Record& missed, const Process& sender) {
+  return missed.name == sender.settings.addr || missed.name == sender.name;
 }
 
 // Assigns each lacking message to an event that may count it, the most urgent message first.
@@ -50,7 +46,7 @@ void match(const Model& model, const Process& receiver, std::vector<Lack> lacks,
     auto found = std::ranges::find_if(unused, [&](const auto& entry) {
       const Record& missed = *entry.first;
       return missed.t >= period.begin && missed.t <= period.end &&
-             is_from(model, missed, *lack.message->sender);
+             is_from(missed, *lack.message->sender);
     });
     if (found == unused.end()) {
       found = std::ranges::find_if(unused, [&](const auto& entry) {
@@ -106,7 +102,7 @@ class Receiver {
         recipient_until = std::min(recipient_until, call->t);
       if (!standing || !call->ok() || !is_addressed(*call)) continue;
       const Message& message = model_.message(call->id);
-      check_at_leave(message);
+      check_at_leave(message, *standing);
       if (standing->is_recipient &&
           (check_in_time(message, *standing) || check_passed_on(message))) {
         continue;
@@ -180,7 +176,7 @@ class Receiver {
     if (total <= bounds::backlog_bytes) return {};
     Records reports;
     for (const Record* missed : self_.missed) {
-      if (is_from(model_, *missed, sender)) reports.push_back(missed);
+      if (is_from(*missed, sender)) reports.push_back(missed);
     }
     std::vector<std::pair<Seconds, std::int64_t>> steps;
     for (const Record* call : sender.sends) {
@@ -358,9 +354,7 @@ class Receiver {
     // Exception 9.
     if (!self_.in_company.touches(-forever, sent)) return;
     const Seconds by_others = by_holders(message, [&](const Process& holder, Seconds since) {
-      const bool knows_absence = holder.listing(self_.name).lost.covers(sent, sent) &&
-                                 message.sender->listing(holder.name).alive.covers(sent, sent);
-      if (standing.is_new && !knows_absence) return forever;
+      if (standing.is_new && !holder.listing(self_.name).lost.covers(sent, sent)) return forever;
       const Connection& connection = model_.connection(holder, self_);
       return (connection.direct & connection.mutual)
           .after_period(bounds::report_by_others, since, sent + bounds::longest_outage);
@@ -368,7 +362,7 @@ class Receiver {
     require_report(Check::no_silent_loss_after_sender_ends, message, by_others, lacks_);
   }
 
-  void check_at_leave(const Message& message) {
+  void check_at_leave(const Message& message, const Standing& standing) {
     const Process& sender = *message.sender;
     const auto leave = std::ranges::find_if(sender.leaves, &Record::ok);
     if (leave == sender.leaves.end()) return;
@@ -376,6 +370,9 @@ class Receiver {
     // A call can return well after the node has completed it.
     if (message.call->t2 >= left - sender.lag && message.call->t2 > (*leave)->t) return;
     if (!sender.listing(self_.name).alive.covers(left - sender.lag, left)) return;
+    const bool has_udp = model_.path(sender, self_).udp.touches((*leave)->t, left) ||
+                         connection_->any.touches((*leave)->t, left);
+    if (!standing.is_recipient && !has_udp) return;  // exception 12
     require_report(Check::leave_delivers, message, left, lacks_at_leave_);
   }
 
@@ -388,7 +385,7 @@ class Receiver {
     const Seconds until =
         std::min({connected->end, recipient_until, full != nullptr ? full->begin : forever});
     const auto missed = std::ranges::find_if(self_.missed, [&](const Record* event) {
-      return event->t < until && is_from(model_, *event, sender);
+      return event->t < until && is_from(*event, sender);
     });
     const bool met = missed == self_.missed.end();
     const Span period{from, met ? until : (*missed)->t};

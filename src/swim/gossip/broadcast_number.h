@@ -14,6 +14,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 
 #include "swim/sync/digest.h"
 #include "wire/age.h"
@@ -43,12 +44,22 @@ namespace gossipod::swim {
   return id != 0 && id <= 0x7fff'ffffu && number == broadcast_number(id, payload);
 }
 
-// `sent_at` is unknown for a broadcast that an older release has sent or forwarded.
-[[nodiscard]] constexpr wire::Nack mark_of(std::int64_t number, bool short_one, TimePoint now = {},
-                                           std::optional<TimePoint> sent_at = {}) {
-  const std::uint32_t age = wire::encode_age(now, sent_at);
-  if (!short_one) return {.broadcast = number, .age = age};
-  return {.broadcast_id = broadcast_id(number), .age = age};
+// What a mark says besides the number. Older releases neither send nor forward it.
+struct Provenance {
+  std::optional<TimePoint> sent_at{};
+  std::string message_id{};  // an encoded wire::MessageId, if the broadcast was also multicast
+
+  // What the ID adds to a mark.
+  [[nodiscard]] std::size_t id_bytes() const {
+    return message_id.empty() ? 0 : message_id.size() + 5;
+  }
+};
+
+[[nodiscard]] inline wire::Nack mark_of(std::int64_t number, bool short_one, TimePoint now = {},
+                                        const Provenance& provenance = {}) {
+  const std::uint32_t age = wire::encode_age(now, provenance.sent_at);
+  if (short_one) return {.broadcast_id = broadcast_id(number), .age = age};
+  return {.broadcast = number, .age = age, .message_id = as_bytes(provenance.message_id)};
 }
 
 }  // namespace gossipod::swim

@@ -80,17 +80,17 @@ void Dissemination::queue_accusation(MemberIndex about, Kind kind, Rank rank,
 std::optional<Dissemination::Ticket> Dissemination::tell_user(Bytes payload, std::size_t bytes_max,
                                                               std::int64_t broadcast,
                                                               std::uint8_t told,
-                                                              std::optional<TimePoint> sent_at) {
+                                                              const Provenance& provenance) {
   if (user_bytes_ + payload.size() > bytes_max) return std::nullopt;
   if (users_live_ >= limits::user_broadcasts_max) return std::nullopt;  // they may be empty
   user_bytes_ += payload.size();
   ++users_live_;
   Item item{.told = told, .kind = Kind::user, .rank = Rank::user};
-  item.length =
-      static_cast<std::uint16_t>(payload.size() + (broadcast == 0 ? 1 : broadcast_overhead));
+  item.length = static_cast<std::uint16_t>(
+      payload.size() + (broadcast == 0 ? 1 : broadcast_overhead) + provenance.id_bytes());
   Extra& extra = extra_of(item);
   extra.broadcast = broadcast;
-  extra.sent_at = sent_at;
+  extra.provenance = provenance;
   extra.short_mark = broadcast != 0 && has_short_mark(broadcast, payload);
   const std::uint32_t slot = queue(std::move(item), payload, 0);
   return Ticket{slot, items_[slot].id};
@@ -465,7 +465,7 @@ bool Dissemination::add_to(wire::PacketBuilder& packet, const Item& item, const 
       if (extra.broadcast != 0 &&
           !add_traced(
               packet,
-              mark_of(extra.broadcast, to.compares && extra.short_mark, to.now, extra.sent_at),
+              mark_of(extra.broadcast, to.compares && extra.short_mark, to.now, extra.provenance),
               trace)) {
         return false;
       }

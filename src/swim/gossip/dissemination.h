@@ -32,6 +32,7 @@
 #include <utility>
 #include <vector>
 
+#include "swim/gossip/broadcast_number.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/recent_changes.h"
 #include "swim/trace.h"
@@ -70,7 +71,7 @@ class Dissemination {
     std::uint64_t id = 0;
   };
   std::optional<Ticket> tell_user(Bytes payload, std::size_t bytes_max, std::int64_t broadcast = 0,
-                                  std::uint8_t told = 0, std::optional<TimePoint> sent_at = {});
+                                  std::uint8_t told = 0, const Provenance& provenance = {});
   // How often a broadcast is told where whoever misses it is soon given it.
   static constexpr std::uint8_t told_where_mended = 4;
   // Nobody will be given that broadcast who misses it now: so it is told more often. False: it is
@@ -170,7 +171,7 @@ class Dissemination {
     std::vector<std::uint8_t> payload;
     std::vector<OperationId> operations;  // that are over when it has been told
     std::int64_t broadcast = 0;
-    std::optional<TimePoint> sent_at;
+    Provenance provenance;
     bool short_mark = false;  // it has one
   };
   using Tier = std::vector<std::uint32_t>;  // slots of items told equally often, in order

@@ -99,10 +99,11 @@ std::size_t Piggyback::add_broadcasts(TimePoint now, wire::PacketBuilder& packet
     set = static_cast<RecentBroadcasts::Set>(set >> 1);
     // Add the mark and the message together or not at all.
     const bool fits = packet.parts() + 2 <= limits::compound_parts_max &&
-                      packet.room() >= one.payload.size() + Dissemination::broadcast_overhead;
+                      packet.room() >= one.payload.size() + Dissemination::broadcast_overhead +
+                                           one.provenance.id_bytes();
     if (!lacking || !fits) continue;
     add_traced(packet,
-               mark_of(one.number, has_short_mark(one.number, one.payload), now, one.sent_at),
+               mark_of(one.number, has_short_mark(one.number, one.payload), now, one.provenance),
                trace);
     add_traced(packet, wire::User{.payload = one.payload}, trace);
     ++added;

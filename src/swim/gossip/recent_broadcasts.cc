@@ -7,13 +7,13 @@
 
 namespace gossipod::swim {
 void RecentBroadcasts::add(TimePoint now, std::int64_t number, const Dissemination::Ticket& ticket,
-                           Bytes payload, std::optional<TimePoint> sent_at) {
+                           Bytes payload, const Provenance& provenance) {
   expire(now);
   while (!kept_.empty() && (kept_.size() >= most || bytes_ + payload.size() > bytes_most)) {
     evicted_.push_back(kept_.front());
     drop_oldest();
   }
-  kept_.push_back({number, now, ticket, {payload.begin(), payload.end()}, sent_at});
+  kept_.push_back({number, now, ticket, {payload.begin(), payload.end()}, provenance});
   bytes_ += payload.size();
 }
 

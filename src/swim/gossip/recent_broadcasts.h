@@ -26,14 +26,14 @@ class RecentBroadcasts {
     TimePoint at;
     Dissemination::Ticket ticket;
     std::vector<std::uint8_t> payload;
-    std::optional<TimePoint> sent_at;
+    Provenance provenance;
   };
   using Set = std::uint16_t;  // one bit per broadcast; bit 0 is the oldest
 
   explicit RecentBroadcasts(const BroadcastLog& log) : log_{log} {}
 
   void add(TimePoint now, std::int64_t number, const Dissemination::Ticket& ticket, Bytes payload,
-           std::optional<TimePoint> sent_at = {});
+           const Provenance& provenance = {});
   // Returns a broadcast that was evicted early, and so cannot be resent from here.
   [[nodiscard]] std::optional<Kept> poll_evicted();
   [[nodiscard]] const Kept* find(std::int64_t number) const;

@@ -3,21 +3,11 @@
 // copy however late it arrives. Older releases forward the number unchanged.
 #pragma once
 
-#include <gossipod/bytes.h>
-#include <gossipod/time.h>
-
 #include <cstdint>
-#include <optional>
 
 #include "wire/multicast_frame.h"
 
 namespace gossipod::swim {
-
-struct GossipedBroadcast {
-  std::int64_t number = 0;
-  Bytes payload{};
-  std::optional<TimePoint> sent_at{};  // unknown if an older release has sent or forwarded it
-};
 
 struct GossipNumber {
   static constexpr unsigned index_bits = 24;
@@ -39,6 +29,9 @@ struct GossipNumber {
     return {(bits ^ (low << 32U)) >> index_bits, low};
   }
 
+  [[nodiscard]] constexpr bool is_of(std::uint64_t session) const {
+    return session >> session_shift == session_prefix;
+  }
   // The full index that is closest to `near`.
   [[nodiscard]] constexpr wire::MessageIndex index(wire::MessageIndex near) const {
     const std::uint64_t ahead = (short_index - near) & index_mask;

@@ -4,6 +4,8 @@
 #include <chrono>
 #include <utility>
 
+#include "swim/multicast/session_number.h"
+
 namespace gossipod::swim {
 namespace {
 
@@ -20,15 +22,21 @@ constexpr Duration inbox_review_interval = 50ms;
 }  // namespace
 
 Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
-  if (const auto found = origins_.find(frame.session); found != origins_.end()) {
-    return &found->second;
+  auto at = origins_.find(frame.session);
+  const bool is_new = at == origins_.end();
+  if (is_new) {
+    if (origins_.size() >= limits::multicast_sessions_spare + 2 * table_.size()) return nullptr;
+    at = origins_.try_emplace(frame.session, frame.session, first_owed(now, frame), bytes_).first;
+    at->second.heard_at = now;
   }
-  if (origins_.size() >= limits::multicast_sessions_spare + 2 * table_.size()) return nullptr;
-  Origin& origin =
-      origins_.try_emplace(frame.session, frame.session, first_owed(now, frame), bytes_)
-          .first->second;
-  identify(origin, frame.origin);
-  origin.heard_at = now;
+  Origin& origin = at->second;
+  const bool shows_name = frame.coverage != wire::Coverage::unknown && !origin.is_named();
+  if (shows_name) {
+    origin.complete_to = 0;
+    if (origin.member && !is_session_of(origin.session, origin.member->name())) origin.member = {};
+  }
+  if (is_new || !frame.from_peer) origin.endpoint = frame.origin;
+  if (is_new || !frame.from_peer || shows_name) find_member(origin);
   return &origin;
 }
 
@@ -48,14 +56,12 @@ void Inbox::on_origin_header(TimePoint now, Origin& origin, const wire::DataFram
   if (!origin.was_heard() && first < messages.first()) lost = messages.extend_back(first);
   if (first < origin.unreported_end) lost += origin.unreported;
   origin.unreported = 0;
-  identify(origin, frame.origin);
   count_sender(now, origin);
   origin.origin_heard_at = now;
   origin.inquiries = 0;
-  if (frame.coverage != wire::Coverage::unknown) {
-    const bool complete = frame.coverage == wire::Coverage::complete;
-    origin.complete_to = std::max(origin.complete_to.value_or(0), complete ? frame.stable : 0);
-    if (complete) origin.complete_at = now;
+  if (frame.coverage == wire::Coverage::complete) {
+    origin.complete_to = std::max(origin.complete_to.value_or(0), frame.stable);
+    origin.complete_at = now;
   }
   messages.begin_at(first);
   report_missed(now, origin, lost + messages.skip_to(frame.floor));
@@ -89,11 +95,11 @@ std::uint64_t Inbox::give_up(Origin& origin, MessageIndex end) {
   return 0;
 }
 
-void Inbox::identify(Origin& origin, const Endpoint& endpoint) {
-  origin.endpoint = endpoint;
-  if (!origin.member) {
-    const auto member = table_.find(endpoint);
-    if (member && !is_gone(table_[*member].state)) origin.member = table_[*member].identity;
+void Inbox::find_member(Origin& origin) {
+  const auto member = origin.member ? std::nullopt : table_.find(origin.endpoint);
+  if (member && !is_gone(table_[*member].state)) {
+    const IdentityRef& listed = table_[*member].identity;
+    if (!origin.is_named() || is_session_of(origin.session, listed->name())) origin.member = listed;
   }
   origin.absent = is_absent(origin);
 }
@@ -155,11 +161,9 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   if (progressed || new_gap) on_news(now, *origin, context_.config.gossip_interval);
   // Without progress, the same request would get the same response again.
   const bool asks = frame.wants_ack && (frame.pieces.empty() || progressed);
-  if (asks && messages.has_gaps()) {
-    acknowledge(now, arrival.from, frame, *origin);
-  } else if (asks && messages.first_stored(frame.sent) < messages.end()) {
-    peers_.offer_to(now, arrival.from, *origin);
-  }
+  if (!asks) return;
+  if (messages.has_gaps()) acknowledge(now, arrival.from, frame, *origin);
+  peers_.on_offer(now, arrival.from, *origin, frame);
 }
 
 bool Inbox::add(TimePoint now, TimePoint arrived, Origin& origin, const wire::MessagePiece& piece) {
@@ -184,28 +188,39 @@ void Inbox::on_news(TimePoint now, Origin& origin, Duration offer_delay) {
   review_at_ = std::min(review_at_, origin.offer_at);
 }
 
-Inbox::Copy Inbox::on_gossip(TimePoint now, const GossipedBroadcast& broadcast) {
-  const GossipNumber parsed = GossipNumber::parse(broadcast.number);
-  const auto found = origins_.lower_bound(parsed.session_prefix << GossipNumber::session_shift);
-  if (found == origins_.end() ||
-      found->first >> GossipNumber::session_shift != parsed.session_prefix) {
-    return Copy::unknown;
-  }
-  Origin& origin = found->second;
-  const ReceivedSession& messages = origin.messages;
-  const MessageIndex index = parsed.index(messages.next());
-  const wire::MessagePiece piece{.index = index,
-                                 .size = static_cast<std::uint32_t>(broadcast.payload.size()),
-                                 .bytes = broadcast.payload};
-  if (broadcast.sent_at && add(now, *broadcast.sent_at, origin, piece)) {
-    on_news(now, origin, PeerRepair::origin_silence);
-  }
-  return index < messages.next() || messages.find(index) != nullptr ? Copy::handled : Copy::ignored;
+Inbox::Copy Inbox::on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message) {
+  const wire::DataFrame header{.from_peer = true,
+                               .coverage = wire::Coverage::incomplete,
+                               .session = id.session,
+                               .origin = id.origin,
+                               .base = id.index,
+                               .floor = id.index};
+  Origin* const origin = find_or_add(now, header);
+  if (origin == nullptr) return Copy::ignored;
+  if (message.accepted >= context_.started) on_peer_header(now, *origin, header);
+  wire::MessagePiece piece = message.piece(now, id.index);
+  piece.size = static_cast<std::uint32_t>(piece.bytes.size());
+  if (!has(id) && add(now, now, *origin, piece)) on_news(now, *origin, PeerRepair::origin_silence);
+  return has(id) ? Copy::handled : Copy::ignored;
+}
+
+std::optional<wire::MessageId> Inbox::identify(const GossipNumber& number) const {
+  const auto found = origins_.lower_bound(number.session_prefix << GossipNumber::session_shift);
+  if (found == origins_.end() || !number.is_of(found->first)) return std::nullopt;
+  const Origin& origin = found->second;
+  return wire::MessageId{origin.session, number.index(origin.messages.next()), origin.endpoint};
+}
+
+bool Inbox::has(const wire::MessageId& id) const {
+  const auto found = origins_.find(id.session);
+  if (found == origins_.end()) return false;
+  const ReceivedSession& messages = found->second.messages;
+  return id.index < messages.next() || messages.find(id.index) != nullptr;
 }
 
 void Inbox::on_peer_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& ack) {
   const auto found = origins_.find(ack.session);
-  if (found == origins_.end() || !table_.find(from)) {
+  if (found == origins_.end() || !peers_.may_repair(from, ack)) {
     return context_.reporter.count(Counter::drop_unexpected);
   }
   peers_.repair(now, from, found->second, ack);
@@ -238,7 +253,7 @@ void Inbox::count_sender(TimePoint now, Origin& origin) {
 }
 
 void Inbox::report_missed(TimePoint now, const Origin& origin, std::uint64_t count) {
-  if (count > 0) receiver_.on_missed(now, origin.endpoint, count);
+  if (count > 0) receiver_.on_missed(now, origin, count);
 }
 
 // Expiry needs no deadline of its own, because the node's other timers are frequent enough.

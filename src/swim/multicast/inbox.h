@@ -11,6 +11,7 @@
 #include "swim/multicast/gossip_number.h"
 #include "swim/multicast/peer_repair.h"
 #include "swim/multicast/received_origin.h"
+#include "wire/message_id.h"
 
 namespace gossipod::swim {
 
@@ -20,7 +21,7 @@ class MulticastReceiver {
   // `number` identifies a gossiped copy of the message.
   virtual void on_multicast(TimePoint now, const Endpoint& origin, std::int64_t number,
                             const StoredMessage& message) = 0;
-  virtual void on_missed(TimePoint now, const Endpoint& origin, std::uint64_t count) = 0;
+  virtual void on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) = 0;
 };
 
 class Inbox {
@@ -34,9 +35,14 @@ class Inbox {
   enum class Copy : std::uint8_t {
     unknown,  // it belongs to no known session
     handled,  // it is delivered now, or was earlier
-    ignored,  // it is left to multicast, usually because its age is unknown
+    ignored,  // it is left to multicast, usually because its age or its ID is missing
   };
-  [[nodiscard]] Copy on_gossip(TimePoint now, const GossipedBroadcast& broadcast);
+  // Takes a gossiped copy like a message from a peer.
+  Copy on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message);
+  // For a copy without an ID. Returns nullopt if the session is unknown.
+  [[nodiscard]] std::optional<wire::MessageId> identify(const GossipNumber& number) const;
+  // True if the message has arrived, or is no longer expected.
+  [[nodiscard]] bool has(const wire::MessageId& id) const;
   // The members that may still wait for an ack of this node.
   [[nodiscard]] std::vector<IdentityRef> waiting_origins() const;
   // Notices changes of the member table.
@@ -56,7 +62,7 @@ class Inbox {
   [[nodiscard]] MessageIndex first_owed(TimePoint now, const wire::DataFrame& frame) const;
   // Stops waiting for the messages before `end`. Returns how many are to be reported now.
   [[nodiscard]] static std::uint64_t give_up(Origin& origin, MessageIndex end);
-  void identify(Origin& origin, const Endpoint& endpoint);
+  void find_member(Origin& origin);
   [[nodiscard]] bool is_absent(const Origin& origin) const;
   void on_news(TimePoint now, Origin& origin, Duration offer_delay);
   void acknowledge(TimePoint now, const Endpoint& from, const wire::DataFrame& frame,

@@ -67,12 +67,10 @@ void Multicast::forward(TimePoint now, const Arrival& arrival, const wire::Relay
                [&](wire::FrameWriter& out) { out.write_encoded(frame.inner); });
 }
 
-Inbox::Copy Multicast::on_gossip(TimePoint now, const GossipedBroadcast& broadcast) {
-  if (outbox_ && GossipNumber::parse(broadcast.number).session_prefix ==
-                     outbox_->session() >> GossipNumber::session_shift) {
-    return Inbox::Copy::handled;
-  }
-  return inbox_.on_gossip(now, broadcast);
+std::optional<wire::MessageId> Multicast::identify(std::int64_t gossip_number) const {
+  const GossipNumber number = GossipNumber::parse(gossip_number);
+  if (outbox_ && number.is_of(outbox_->session())) return wire::MessageId{outbox_->session()};
+  return inbox_.identify(number);
 }
 
 void Multicast::watch(TimePoint now) {

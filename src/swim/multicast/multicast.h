@@ -26,7 +26,15 @@ class Multicast {
   [[nodiscard]] const Inbox& inbox() const { return inbox_; }
 
   void on_frame(TimePoint now, const Arrival& arrival, Bytes encoded);
-  [[nodiscard]] Inbox::Copy on_gossip(TimePoint now, const GossipedBroadcast& broadcast);
+  // --- Gossiped copies, as in Inbox. This node's own messages count as handled.
+  [[nodiscard]] std::optional<wire::MessageId> identify(std::int64_t gossip_number) const;
+  Inbox::Copy on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message) {
+    return is_own(id.session) ? Inbox::Copy::handled : inbox_.on_copy(now, id, message);
+  }
+  [[nodiscard]] bool has(const wire::MessageId& id) const {
+    return is_own(id.session) || inbox_.has(id);
+  }
+
   // Notices changes of the member table.
   void watch(TimePoint now);
   void on_deadline(TimePoint now);

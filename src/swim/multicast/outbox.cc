@@ -4,6 +4,8 @@
 #include <chrono>
 #include <utility>
 
+#include "swim/multicast/session_number.h"
+
 namespace gossipod::swim {
 namespace {
 
@@ -31,7 +33,7 @@ std::optional<Endpoint> relayed_to(const Recipient& recipient, const IdentityRef
 Outbox::Outbox(Context& context, const MemberTable& table, const Reconnect& failed, Probes& probes)
     : context_{context},
       table_{table},
-      session_{context.rng.next()},
+      session_{session_number(context.rng.next(), context.config.name)},
       recipients_{context, table, failed},
       support_{context, probes, recipients_},
       admission_{context.config.broadcast_bandwidth, 1s},
@@ -232,12 +234,12 @@ std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out) {
   return std::nullopt;
 }
 
-// A copy must not overtake its batch. If this node crashed in between, some members would have a
-// message that is in no session, and nobody would repair or report it.
+// A copy must not overtake its batch, because older releases cannot add it to the session.
 std::optional<MessageIndex> Outbox::poll_gossip() {
   const MessageIndex end = recipients_.live() == 0 ? window_.end() : released_;
-  while (gossip_once_.value_or(end) < end || to_gossip_.begin < std::min(to_gossip_.end, end)) {
-    const bool in_order = to_gossip_.begin < std::min(to_gossip_.end, end);
+  const MessageIndex range_end = std::min(to_gossip_.end, end);
+  while (gossip_once_.value_or(end) < end || to_gossip_.begin < range_end) {
+    const bool in_order = to_gossip_.begin < range_end;
     const MessageIndex index = in_order ? to_gossip_.begin++ : *std::exchange(gossip_once_, {});
     if (index >= window_.begin() && !std::exchange(window_[index].gossiped, true)) return index;
   }
@@ -249,7 +251,8 @@ std::vector<Outbox::Laggard> Outbox::laggards(TimePoint now) {
   std::vector<Laggard> members;
   for (const Recipient& one : recipients_.all()) {
     if (one.is_live() && !one.lacks_multicast() && one.acked() < window_.end()) {
-      members.push_back({one.who, window_.end() - one.acked(), one.progress_at()});
+      members.push_back({one.who, window_.end() - one.acked(), one.progress_at(),
+                         one.needs_from() == window_.end()});
     }
   }
   return members;

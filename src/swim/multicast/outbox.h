@@ -44,6 +44,7 @@ class Outbox {
     IdentityRef who;
     std::uint64_t messages = 0;
     TimePoint progress_at{};
+    bool joined_later = false;  // it is only told of the messages
   };
   [[nodiscard]] std::vector<Laggard> laggards(TimePoint now);
   [[nodiscard]] bool needs_gossip() const { return needs_gossip_; }

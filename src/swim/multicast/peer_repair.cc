@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "swim/sync/digest.h"
+
 namespace gossipod::swim {
 namespace {
 
@@ -42,22 +44,30 @@ MessageIndex PeerRepair::complete_to(const ReceivedOrigin& origin) const {
 
 // True if another member may depend on this one for the origin's messages, or for a notice.
 bool PeerRepair::needs_follow_up(TimePoint now, const ReceivedOrigin& origin) const {
-  if (!origin.complete_to && !origin.absent) return false;  // it would not answer an inquiry
+  if (!origin.is_named() && !origin.absent) return false;  // it would not answer an inquiry
   if (!origin.messages.is_settled()) return true;
   const auto freed = origin.messages.last_freed();
   return freed && now - *freed < multicast_notice_period &&
          complete_to(origin) < origin.messages.end();
 }
 
-wire::DataFrame PeerRepair::peer_header(TimePoint now, const ReceivedOrigin& origin) const {
+std::uint32_t PeerRepair::cookie(const Endpoint& member) const {
+  const std::uint64_t address = common_hash(as_text(member.address())) + member.port;
+  return static_cast<std::uint32_t>(split_mix(split_mix(cookie_key_ ^ address) + cookie_key_));
+}
+
+wire::DataFrame PeerRepair::peer_header(TimePoint now, const Endpoint& member,
+                                        const ReceivedOrigin& origin) const {
   const ReceivedSession& messages = origin.messages;
   const MessageIndex floor = messages.kept_from();
   const MessageIndex base =
       is_orphaned(origin) ? std::clamp(complete_to(origin), messages.first(), floor) : floor;
   const auto freed = messages.last_freed();
   return {.from_peer = true,
+          .coverage = origin.is_named() ? wire::Coverage::incomplete : wire::Coverage::unknown,
           .session = origin.session,
           .origin = origin.endpoint,
+          .serial = cookie(member),
           .base = base,
           .floor = floor,
           .sent = messages.end(),
@@ -146,16 +156,25 @@ void PeerRepair::offer_to_some(TimePoint now, const ReceivedOrigin& origin) {
 void PeerRepair::offer_to(TimePoint now, const Endpoint& member, const ReceivedOrigin& origin) {
   if (!context_.config.relay_broadcasts && !origin.messages.has_gaps()) return;
   frames_.add(now, member, std::nullopt, [&](wire::FrameWriter& frame) {
-    frame.write(peer_header(now, origin));
+    frame.write(peer_header(now, member, origin));
     frame.request_ack();
   });
+}
+
+void PeerRepair::on_offer(TimePoint now, const Endpoint& member, const ReceivedOrigin& origin,
+                          const wire::DataFrame& offer) {
+  const ReceivedSession& messages = origin.messages;
+  const bool is_behind = !messages.has_gaps() && messages.first_stored(offer.sent) < messages.end();
+  // A restarted process may list nobody yet. The limit ends an exchange between two such processes.
+  const bool is_stranger = offer.pieces.empty() && !messages.is_settled() && !table_.find(member);
+  if (is_behind || (is_stranger && follow_ups_.take(now))) offer_to(now, member, origin);
 }
 
 void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& origin,
                         const wire::AckFrame& ack) {
   if (!context_.config.relay_broadcasts) return;
   const ReceivedSession& messages = origin.messages;
-  const wire::DataFrame header = peer_header(now, origin);
+  const wire::DataFrame header = peer_header(now, member, origin);
   auto missing = ack.missing();
   SendPosition position{header.floor};
   // Moves to the next stored message that the member lacks. Returns false if there is none.

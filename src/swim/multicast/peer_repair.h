@@ -38,15 +38,24 @@ class PeerRepair {
   // enough.
   [[nodiscard]] static TimePoint next_deadline(const ReceivedOrigin& origin);
 
-  void offer_to(TimePoint now, const Endpoint& member, const ReceivedOrigin& origin);
+  // Responds with an offer if the member may lack messages and would get none otherwise.
+  void on_offer(TimePoint now, const Endpoint& member, const ReceivedOrigin& origin,
+                const wire::DataFrame& offer);
+  // A stranger's ack must echo an offer, so that repairs cannot be directed at another host.
+  [[nodiscard]] bool may_repair(const Endpoint& member, const wire::AckFrame& ack) const {
+    return table_.find(member) || ack.serial == cookie(member);
+  }
   void repair(TimePoint now, const Endpoint& member, ReceivedOrigin& origin,
               const wire::AckFrame& ack);
 
  private:
   [[nodiscard]] MessageIndex complete_to(const ReceivedOrigin& origin) const;
   [[nodiscard]] bool needs_follow_up(TimePoint now, const ReceivedOrigin& origin) const;
-  [[nodiscard]] wire::DataFrame peer_header(TimePoint now, const ReceivedOrigin& origin) const;
+  [[nodiscard]] std::uint32_t cookie(const Endpoint& member) const;
+  [[nodiscard]] wire::DataFrame peer_header(TimePoint now, const Endpoint& member,
+                                            const ReceivedOrigin& origin) const;
   [[nodiscard]] bool gets_offers(MemberIndex member, const ReceivedOrigin& origin) const;
+  void offer_to(TimePoint now, const Endpoint& member, const ReceivedOrigin& origin);
   void offer_to_some(TimePoint now, const ReceivedOrigin& origin);
   void follow_up(TimePoint now, ReceivedOrigin& origin);
   void offer_in_turn(TimePoint now, ReceivedOrigin& origin);
@@ -55,6 +64,7 @@ class PeerRepair {
   MemberTable& table_;
   FrameQueue& frames_;
   ByteBudget budget_;
+  std::uint64_t cookie_key_ = context_.rng.next();
   TokenBucket follow_ups_{64, std::chrono::milliseconds{30}};  // frames, for all origins
   std::vector<MemberIndex> chosen_;
 };

@@ -16,6 +16,8 @@ struct ReceivedOrigin {
 
   // False if only other receivers have sent frames of this session.
   [[nodiscard]] bool was_heard() const { return origin_heard_at != TimePoint::min(); }
+  // True if the session's number is known to identify the origin's name.
+  [[nodiscard]] bool is_named() const { return complete_to.has_value(); }
 
   std::uint64_t session;
   ReceivedSession messages;
@@ -24,7 +26,8 @@ struct ReceivedOrigin {
   TimePoint heard_at{};  // the last frame of the origin, or new message from a peer
   TimePoint origin_heard_at = TimePoint::min();
   std::uint64_t counted_in = 0;  // the last period in which it counted as an active sender
-  // The origin has reported that all members have the messages before this. Older releases do not.
+  // The origin has reported that all members have the messages before this. It is unset for older
+  // releases, which do not report that.
   std::optional<MessageIndex> complete_to;
   TimePoint complete_at = TimePoint::min();  // the last such report
   // Gaps that were given up before any frame of the origin. They may precede this process, so they

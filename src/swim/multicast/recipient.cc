@@ -226,9 +226,8 @@ void Recipient::describe(TimePoint now, wire::DataFrame& header, const SendWindo
   header.base = acked_;
   header.to_newcomer = acked_ < start_.index;
   header.floor = header.to_newcomer ? start_.index : std::max(acked_, window.begin());
-  header.lost_age_ms =
-      to_wire_milliseconds(now - (header.to_newcomer ? start_.previous_accepted
-                                                     : window.accepted_before(window.begin())));
+  header.lost_age_ms = to_wire_milliseconds(
+      now - (header.to_newcomer ? start_.previous_accepted : window.last_dropped()));
   header.sent = std::max(fresh_.index, header.floor);
   header.stable = std::min(header.stable, acked_);
 }

@@ -21,6 +21,7 @@ class SendWindow {
   [[nodiscard]] bool has_room(std::size_t size) const {
     return bytes_ + StoredMessage::cost(size) <= limits::multicast_window_bytes;
   }
+  [[nodiscard]] TimePoint last_dropped() const { return last_dropped_; }
   // When the message before `index` was accepted. `index` is between begin() and end().
   [[nodiscard]] TimePoint accepted_before(MessageIndex index) const {
     return index > begin_ ? (*this)[index - 1].accepted : last_dropped_;
