@@ -19,6 +19,10 @@ struct Copy {
   [[nodiscard]] static Copy of(Path path, std::optional<TimePoint> sent_at) {
     return sent_at ? Copy{path, AgeTrailer{{*sent_at}}} : Copy{path};
   }
+  // See HeldCopies.
+  [[nodiscard]] bool is_stale_multicast() const {
+    return age && age->stale && age->sending.by_multicast;
+  }
   // Known unless the age is missing or stale.
   [[nodiscard]] std::optional<Sending> sending() const {
     return age && !age->stale ? std::optional{age->sending} : std::nullopt;

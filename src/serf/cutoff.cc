@@ -27,7 +27,10 @@ Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
     return skipped ? Verdict::ignore : Verdict::deliver;
   }
   if (ltime < skipped_to_) return Verdict::ignore;
-  if (leaves_to_multicast(copy)) return Verdict::withhold;
+  // Multicast brings nothing from before the start, not even for a replay.
+  if (has_multicast_ && copy.is_stale_multicast() && copy.age && copy.age->sending.at >= started_) {
+    return Verdict::withhold;
+  }
   if (replays_) return Verdict::deliver;
   const bool seen_by_first_peer = ltime < first_clock_.value_or(0);
   if (!copy.age) return seen_by_first_peer ? Verdict::withhold : Verdict::deliver;
@@ -36,12 +39,6 @@ Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
   const TimePoint new_from = started_ + (may_be_late ? push_pull_delay_max_ : Duration{0});
   const bool is_old = copy.age->sending.at < new_from || (copy.age->stale && seen_by_first_peer);
   return is_old ? Verdict::withhold : Verdict::deliver;
-}
-
-bool Cutoff::leaves_to_multicast(const Copy& copy) const {
-  if (!has_multicast_ || !copy.age || !copy.age->sending.by_multicast) return false;
-  // Multicast brings nothing from before the start, not even for a replay.
-  return copy.age->sending.at >= started_ && (copy.age->stale || copy.age->sending.id.empty());
 }
 
 }  // namespace gossipod::serf

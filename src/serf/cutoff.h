@@ -38,9 +38,6 @@ class Cutoff {
   void on_peer_clock(LamportTime ltime) { first_clock_ = first_clock_.value_or(ltime); }
 
   [[nodiscard]] Verdict judge(LamportTime ltime, const Copy& copy) const;
-  // True for a gossiped copy of a multicast message that this node could not pass on, because its
-  // age is stale or its ID is missing.
-  [[nodiscard]] bool leaves_to_multicast(const Copy& copy) const;
 
  private:
   TimePoint started_;

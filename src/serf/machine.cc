@@ -204,14 +204,16 @@ void Machine::count_message(Bytes message) {
 void Machine::take_message(const swim::Event& event) {
   const Bytes message = event.payload;
   count_message(message);
-  const auto copy = [&](Bytes rest) {
+  const auto copy_with = [&](Bytes rest) {
     if (event.multicast_at) return Copy::of(Path::multicast, event.multicast_at);
-    return Copy{Path::gossip, read_age(rest, event.arrived, event.from)};
+    Copy copy{Path::gossip, read_age(rest, event.arrived, event.from)};
+    held_.offer(message.first(message.size() - rest.size()), copy);
+    return copy;
   };
   if (const auto user = decode<UserEvent>(message)) {
-    events_.take(*user, message, copy(user->rest));
+    events_.take(*user, message, copy_with(user->rest));
   } else if (const auto query = decode<Query>(message)) {
-    queries_.take(*query, message, copy(query->rest));
+    queries_.take(*query, message, copy_with(query->rest));
   } else if (!offer<JoinIntent>(message, roster_, &context_.intent_queue) &&
              !offer<LeaveIntent>(message, roster_, &context_.intent_queue) &&
              !offer<QueryResponse>(message, queries_) && !offer<Relay>(message, queries_)) {
@@ -219,14 +221,20 @@ void Machine::take_message(const swim::Event& event) {
   }
 }
 
+void Machine::take_held(Bytes message, const Copy& copy) {
+  if (const auto user = decode<UserEvent>(message)) return events_.take(*user, message, copy);
+  if (const auto query = decode<Query>(message)) queries_.take(*query, message, copy);
+}
+
 void Machine::on_missed(const swim::Event& event) {
   // Without a sender it counts an overflow of the node's own messages, and the node reports that.
   if (event.from == Endpoint{}) return;
-  std::string sender = to_string(event.from);
+  std::vector<std::string> names;
   for (const Member& member : roster_.list()) {
     const bool matches = !event.session || swim::is_session_of(*event.session, member.name);
-    if (member.endpoint == event.from && matches) sender = member.name;
+    if (member.endpoint == event.from && matches) names.push_back(member.name);
   }
+  std::string sender = names.size() == 1 ? names.front() : to_string(event.from);
   context_.emit({.kind = Event::Kind::missed, .from = std::move(sender), .missed = event.missed});
 }
 

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "serf/context.h"
+#include "serf/held_copies.h"
 #include "serf/key_manager.h"
 #include "serf/name_vote.h"
 #include "serf/queries.h"
@@ -102,6 +103,7 @@ class Machine final : private swim::Delegate {
   void count_message(Bytes message);
   void take_message(const swim::Event& event);
   void release_early_events();
+  void take_held(Bytes message, const Copy& copy);
   void on_missed(const swim::Event& event);
   void send_gossip_copies();
   [[nodiscard]] bool awaits_first_join() const;
@@ -120,6 +122,7 @@ class Machine final : private swim::Delegate {
   GossipFallback query_fallback_{context_, context_.query_queue};
   UserEvents events_;
   Queries queries_;
+  HeldCopies held_{context_, [this](Bytes message, const Copy& copy) { take_held(message, copy); }};
   KeyManager keys_{context_, queries_};
   NameVote vote_{context_, roster_, queries_};
   Rejoin rejoin_{context_, roster_};

@@ -55,6 +55,11 @@ Queries::Queries(Context& context, const Roster& roster, LamportTime remembered,
   cutoff_.skip_to(clock_.time());
 }
 
+void Queries::merge(const State& state) {
+  clock_.advance_to(state.query_time);
+  if (state.query_time <= clock_.time()) cutoff_.on_peer_clock(state.query_time);
+}
+
 // --- Outgoing queries
 
 Result<void> Queries::ask(std::string_view name, std::string_view payload,
@@ -135,9 +140,10 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   }
   const Cutoff::Verdict cut = cutoff_.judge(query.ltime, copy);
   if (cut == Cutoff::Verdict::ignore) return;
+  // As in Serf, a query without an age is run even if it precedes the join.
+  const bool wanted = cut == Cutoff::Verdict::deliver || !copy.age;
   const History::Verdict verdict =
-      history_.add(clock_.time(), query.ltime, std::to_string(query.id), {}, copy,
-                   cut == Cutoff::Verdict::deliver);
+      history_.add(clock_.time(), query.ltime, std::to_string(query.id), {}, copy, wanted);
   if (verdict.too_old) context_.drop("query", "too old");
   const TimePoint sent_at = copy.age ? copy.age->sending.at : context_.now;
   const TimePoint deadline =

@@ -41,7 +41,7 @@ class Queries {
   void take(const QueryResponse& response);
   void take(const Relay& relay);
 
-  void merge(const State& state) { clock_.advance_to(state.query_time); }
+  void merge(const State& state);
   [[nodiscard]] LamportTime time() const { return clock_.time(); }
 
  private:

@@ -49,7 +49,7 @@ History::Verdict UserEvents::deliver(const UserEvent& event, const Copy& copy) {
     context_.drop("event", large ? "too large" : "Lamport time too far ahead");
     return {};
   }
-  const auto known = copy.sending() || cutoff_.leaves_to_multicast(copy)
+  const auto known = copy.sending() || copy.is_stale_multicast()
                          ? std::nullopt
                          : history_.sent_at(event.ltime, event.name, as_text(event.payload));
   const Cutoff::Verdict cut = cutoff_.judge(event.ltime, known ? Copy::of(copy.path, known) : copy);

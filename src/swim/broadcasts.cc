@@ -136,33 +136,32 @@ bool Broadcasts::on_user_message(TimePoint now, const Arrival& arrival, Bytes pa
   // Before it is logged, because on_multicast() skips logged numbers.
   const GossipedBroadcast broadcast{number, payload, marker.provenance};
   const auto copy = offer_to_multicast(now, broadcast);
-  if (copy == Inbox::Copy::ignored) return true;
+  if (copy == Copy::ignored) return true;
   if (log_.add(number, arrival.at) == BroadcastLog::Seen::full) {
     context_.drop_overload(now);
     return true;
   }
   forward(now, arrival.from, broadcast);
   // An earlier process of this member may have received what is older than this one.
-  if (copy == Inbox::Copy::unknown && marker.provenance.sent_at.value_or(now) >= context_.started) {
+  if (copy == Copy::unknown && marker.provenance.sent_at.value_or(now) >= context_.started) {
     context_.deliver(now, {.from = arrival.from, .payload = payload});
   }
   return true;
 }
 
-Inbox::Copy Broadcasts::offer_to_multicast(TimePoint now, const GossipedBroadcast& broadcast) {
-  if (!comparison_.on()) return Inbox::Copy::unknown;
+Broadcasts::Copy Broadcasts::offer_to_multicast(TimePoint now, const GossipedBroadcast& broadcast) {
+  if (!comparison_.on()) return Copy::unknown;
   const auto& [sent_at, encoded_id] = broadcast.provenance;
   auto id = wire::decode_message_id(as_bytes(encoded_id));
   if (!id && multicast_) id = multicast_->identify(broadcast.number);
-  if (id && sent_at) {
-    return open_multicast().on_copy(
+  if (!id) return Copy::unknown;
+  Multicast& multicast = open_multicast();
+  if (sent_at) {
+    multicast.on_copy(
         now, *id,
         {.payload = {broadcast.payload.begin(), broadcast.payload.end()}, .accepted = *sent_at});
   }
-  if (id) return open_multicast().has(*id) ? Inbox::Copy::handled : Inbox::Copy::ignored;
-  // Without a session, this node could not tell others that they lack the message.
-  const bool was_multicast = sent_at && !has_short_mark(broadcast.number, broadcast.payload);
-  return was_multicast ? Inbox::Copy::ignored : Inbox::Copy::unknown;
+  return multicast.has(*id) ? Copy::handled : Copy::ignored;
 }
 
 void Broadcasts::on_gossip_copy(TimePoint now, const GossipCopy& copy) {
@@ -170,6 +169,14 @@ void Broadcasts::on_gossip_copy(TimePoint now, const GossipCopy& copy) {
   if (!id || !comparison_.on()) return;
   open_multicast().on_copy(now, *id,
                            {copy.payload, copy.accepted, copy.deadline, wire::Content::layer});
+}
+
+bool Broadcasts::ask_for_message(TimePoint now, Bytes encoded_id) {
+  const auto id = wire::decode_message_id(encoded_id);
+  if (!id || !comparison_.on()) return true;
+  if (open_multicast().has(*id)) return false;
+  multicast_->ask_origin(now, *id);
+  return true;
 }
 
 void Broadcasts::forward(TimePoint now, const Endpoint& from, const GossipedBroadcast& broadcast) {

@@ -50,6 +50,7 @@ class Broadcasts final : private MulticastReceiver {
   // Returns false if the user message has no marker.
   bool on_user_message(TimePoint now, const Arrival& arrival, Bytes payload);
   void on_gossip_copy(TimePoint now, const GossipCopy& copy);
+  bool ask_for_message(TimePoint now, Bytes encoded_id);  // as in Node
   // Call after each input.
   void settle(TimePoint now);
   void on_deadline(TimePoint now) {
@@ -77,6 +78,11 @@ class Broadcasts final : private MulticastReceiver {
     std::uint32_t id = 0;  // of a short marker
     Provenance provenance{};
   };
+  enum class Copy : std::uint8_t {
+    unknown,  // it belongs to no known multicast session
+    handled,  // multicast delivers it now, or has done so
+    ignored,  // it is left to multicast, usually because its age is unknown
+  };
   struct GossipedBroadcast {
     std::int64_t number = 0;
     Bytes payload{};
@@ -91,7 +97,7 @@ class Broadcasts final : private MulticastReceiver {
   Result<void> accept(TimePoint now, StoredMessage message, bool also_gossip);
   // Returns false if the gossip queue is full.
   bool gossip(TimePoint now, const GossipedBroadcast& broadcast);
-  [[nodiscard]] Inbox::Copy offer_to_multicast(TimePoint now, const GossipedBroadcast& broadcast);
+  [[nodiscard]] Copy offer_to_multicast(TimePoint now, const GossipedBroadcast& broadcast);
   void forward(TimePoint now, const Endpoint& from, const GossipedBroadcast& broadcast);
   [[nodiscard]] std::optional<Dissemination::Ticket> enqueue(const GossipedBroadcast& broadcast,
                                                              std::uint8_t transmissions = 0);

@@ -454,6 +454,11 @@ void Node::on_gossip_copy(TimePoint now, const GossipCopy& copy) {
   parts_->broadcasts.on_gossip_copy(now, copy);
 }
 
+bool Node::ask_for_message(TimePoint now, Bytes id) {
+  parts_->transmitter.on_input(now);
+  return parts_->broadcasts.ask_for_message(now, id);
+}
+
 bool Node::needs_gossip() const {
   const Outbox* const outbox = parts_->broadcasts.outbox();
   return outbox != nullptr && outbox->needs_gossip();

@@ -172,22 +172,86 @@ TEST(SerfAges, ASlowPushPullOfAnotherClusterBringsNothingOld) {
   EXPECT_EQ(lone.machine.stats().events, 0U);
 }
 
-TEST(SerfAges, ACopyThatSerfHasForwardedOrThatHasNoIdIsLeftToMulticast) {
+void receive_frame(LoneMachine& lone, const wire::DataFrame& frame) {
+  constexpr std::size_t nack_bytes = 7;
+  std::array<std::uint8_t, limits::packet_bytes> packet{};
+  wire::FrameWriter out{packet, std::nullopt};
+  out.write(frame);
+  lone.receive_swim(wire::Nack{.frame = Bytes{packet}.first(out.finish()).subspan(nack_bytes)});
+}
+
+// Sent by 10.0.0.2 and forwarded by 10.0.0.9.
+template <class M>
+void receive_through_serf(LoneMachine& lone, const M& sent, wire::MessageIndex index) {
+  std::string message = encode(sent);
+  append_age(message, lone.now,
+             {lone.now, true, wire::encode_message_id({1, index, LoneMachine::at(2)})},
+             LoneMachine::at(2));
+  lone.receive_bytes(as_bytes(message));
+}
+
+TEST(SerfAges, CopiesThatSerfHasForwardedArriveIfTheirSenderIsUnreachable) {
   LoneMachine lone;
-  lone.pass(1min);
-  const auto receive_from_writer = [&](std::uint8_t writer, const std::string& id) {
-    std::string message = encode(UserEvent{1, "deploy"});
-    append_age(message, lone.now, {lone.now, true, id}, LoneMachine::at(writer));
-    lone.receive_bytes(as_bytes(message));  // from 10.0.0.9
-  };
-  const std::string id = wire::encode_message_id({1, 0, LoneMachine::at(2)});
-  receive_from_writer(2, id);
-  receive_from_writer(9, "");
-  receive_from_writer(2, id);
+  lone.merge(as_bytes(encode(State{.event_time = 1})));
+  const Endpoint sender = LoneMachine::at(2);
+  receive_through_serf(lone, UserEvent{1, "deploy"}, 2);  // it has overtaken the query
+  receive_through_serf(lone,
+                       Query{.ltime = 1,
+                             .address = sender.address(),
+                             .port = sender.port,
+                             .timeout_ns = 5'000'000'000,
+                             .name = "load"},
+                       1);
   EXPECT_EQ(lone.machine.stats().events, 0U);
-  EXPECT_EQ(lone.queued(), 1U);
-  receive_from_writer(9, id);
+  EXPECT_EQ(lone.queued(), 2U);
+  for (int turn = 0; turn < 10; ++turn) lone.pass(100ms);
   EXPECT_EQ(lone.machine.stats().events, 1U);
+  EXPECT_EQ(lone.machine.stats().queries, 1U);
+}
+
+TEST(SerfAges, AQueryThatSerfHasForwardedIsOldIfTheFirstPeerHasSeenIt) {
+  LoneMachine lone;
+  lone.merge(as_bytes(encode(State{.query_time = 3})));
+  const Endpoint sender = LoneMachine::at(2);
+  Query query{.ltime = 1,
+              .address = sender.address(),
+              .port = sender.port,
+              .timeout_ns = 5'000'000'000,
+              .name = "load"};
+  receive_through_serf(lone, query, 0);
+  for (int turn = 0; turn < 10; ++turn) lone.pass(100ms);
+  EXPECT_EQ(lone.machine.stats().queries, 0U);
+  ++query.ltime;
+  lone.receive(query);  // Serf's own
+  EXPECT_EQ(lone.machine.stats().queries, 1U);
+}
+
+TEST(SerfAges, ACopyThatSerfHasForwardedIsOldIfItsSenderSaysSo) {
+  LoneMachine lone;
+  lone.merge(as_bytes(encode(State{.event_time = 1})));
+  receive_through_serf(lone, UserEvent{1, "deploy"}, 0);
+  std::array<std::uint8_t, limits::packet_bytes> packet{};
+  const auto question = lone.machine.node().poll_transmit(lone.now, packet);
+  EXPECT_TRUE(question && question->to.endpoint == LoneMachine::at(2));
+
+  // An earlier process has acknowledged it.
+  receive_frame(lone,
+                {.session = 1, .origin = LoneMachine::at(2), .base = 1, .floor = 1, .sent = 1});
+  for (int turn = 0; turn < 10; ++turn) lone.pass(100ms);
+  EXPECT_EQ(lone.machine.stats().events, 0U);
+}
+
+TEST(SerfMissed, HasTheAddressOfAnOlderReleaseIfTwoMembersHaveUsedIt) {
+  LoneMachine lone;
+  lone.mark_alive("sender", 2);
+  lone.mark_dead("sender", "sender");
+  lone.mark_alive("successor", 2);
+  receive_frame(lone, {.session = 1, .origin = LoneMachine::at(2), .floor = 5, .sent = 5});
+  Texts senders;
+  while (const auto event = lone.machine.poll_event()) {
+    if (event->kind == Event::Kind::missed) senders.push_back(event->from);
+  }
+  EXPECT_EQ(senders, Texts{"10.0.0.2:7946"});
 }
 
 TEST(SerfAges, ACopyWithAStaleAgeOfThisAddressIsNotForwarded) {

@@ -104,6 +104,9 @@ class GOSSIPOD_EXPORT Node {
   [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy();
   // Takes another member's copy as if multicast had brought it, and passes it on if necessary.
   void on_gossip_copy(TimePoint now, const GossipCopy& copy);
+  // Asks the origin about the message with that GossipCopy::id. Returns false if multicast has
+  // already delivered or dropped it.
+  bool ask_for_message(TimePoint now, Bytes id);
   // True if a member has not responded to multicast in time.
   [[nodiscard]] bool needs_gossip() const;
   // The live members that have not responded to multicast yet. Valid until the next input.

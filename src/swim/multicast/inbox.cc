@@ -19,6 +19,15 @@ constexpr Duration session_lifetime = 30min;
 constexpr Duration crowded_session_lifetime = 2 * multicast_outage_max;
 constexpr Duration inbox_review_interval = 50ms;
 
+wire::DataFrame peer_header_for(const wire::MessageId& id) {
+  return {.from_peer = true,
+          .coverage = wire::Coverage::incomplete,
+          .session = id.session,
+          .origin = id.origin,
+          .base = id.index,
+          .floor = id.index};
+}
+
 }  // namespace
 
 Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
@@ -188,20 +197,19 @@ void Inbox::on_news(TimePoint now, Origin& origin, Duration offer_delay) {
   review_at_ = std::min(review_at_, origin.offer_at);
 }
 
-Inbox::Copy Inbox::on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message) {
-  const wire::DataFrame header{.from_peer = true,
-                               .coverage = wire::Coverage::incomplete,
-                               .session = id.session,
-                               .origin = id.origin,
-                               .base = id.index,
-                               .floor = id.index};
+void Inbox::on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message) {
+  const wire::DataFrame header = peer_header_for(id);
   Origin* const origin = find_or_add(now, header);
-  if (origin == nullptr) return Copy::ignored;
+  if (origin == nullptr) return;
   if (message.accepted >= context_.started) on_peer_header(now, *origin, header);
   wire::MessagePiece piece = message.piece(now, id.index);
   piece.size = static_cast<std::uint32_t>(piece.bytes.size());
   if (!has(id) && add(now, now, *origin, piece)) on_news(now, *origin, PeerRepair::origin_silence);
-  return has(id) ? Copy::handled : Copy::ignored;
+}
+
+void Inbox::ask_origin(TimePoint now, const wire::MessageId& id) {
+  const Origin* const origin = find_or_add(now, peer_header_for(id));
+  if (origin != nullptr) peers_.offer_to(now, origin->endpoint, *origin);
 }
 
 std::optional<wire::MessageId> Inbox::identify(const GossipNumber& number) const {
@@ -215,6 +223,8 @@ bool Inbox::has(const wire::MessageId& id) const {
   const auto found = origins_.find(id.session);
   if (found == origins_.end()) return false;
   const ReceivedSession& messages = found->second.messages;
+  // Only the origin knows where the session begins for this process.
+  if (id.index < messages.first()) return found->second.was_heard();
   return id.index < messages.next() || messages.find(id.index) != nullptr;
 }
 

@@ -32,13 +32,10 @@ class Inbox {
   void on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame);
   // An ack for a frame that this node sent as a peer.
   void on_peer_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& ack);
-  enum class Copy : std::uint8_t {
-    unknown,  // it belongs to no known session
-    handled,  // it is delivered now, or was earlier
-    ignored,  // it is left to multicast, usually because its age or its ID is missing
-  };
   // Takes a gossiped copy like a message from a peer.
-  Copy on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message);
+  void on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message);
+  // The origin's response shows whether this process is owed the message.
+  void ask_origin(TimePoint now, const wire::MessageId& id);
   // For a copy without an ID. Returns nullopt if the session is unknown.
   [[nodiscard]] std::optional<wire::MessageId> identify(const GossipNumber& number) const;
   // True if the message has arrived, or is no longer expected.

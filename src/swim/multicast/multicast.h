@@ -26,11 +26,12 @@ class Multicast {
   [[nodiscard]] const Inbox& inbox() const { return inbox_; }
 
   void on_frame(TimePoint now, const Arrival& arrival, Bytes encoded);
-  // --- Gossiped copies, as in Inbox. This node's own messages count as handled.
+  // --- Gossiped copies, as in Inbox. This node's own messages count as received.
   [[nodiscard]] std::optional<wire::MessageId> identify(std::int64_t gossip_number) const;
-  Inbox::Copy on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message) {
-    return is_own(id.session) ? Inbox::Copy::handled : inbox_.on_copy(now, id, message);
+  void on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message) {
+    if (!is_own(id.session)) inbox_.on_copy(now, id, message);
   }
+  void ask_origin(TimePoint now, const wire::MessageId& id) { inbox_.ask_origin(now, id); }
   [[nodiscard]] bool has(const wire::MessageId& id) const {
     return is_own(id.session) || inbox_.has(id);
   }

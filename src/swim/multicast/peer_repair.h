@@ -38,6 +38,7 @@ class PeerRepair {
   // enough.
   [[nodiscard]] static TimePoint next_deadline(const ReceivedOrigin& origin);
 
+  void offer_to(TimePoint now, const Endpoint& member, const ReceivedOrigin& origin);
   // Responds with an offer if the member may lack messages and would get none otherwise.
   void on_offer(TimePoint now, const Endpoint& member, const ReceivedOrigin& origin,
                 const wire::DataFrame& offer);
@@ -55,7 +56,6 @@ class PeerRepair {
   [[nodiscard]] wire::DataFrame peer_header(TimePoint now, const Endpoint& member,
                                             const ReceivedOrigin& origin) const;
   [[nodiscard]] bool gets_offers(MemberIndex member, const ReceivedOrigin& origin) const;
-  void offer_to(TimePoint now, const Endpoint& member, const ReceivedOrigin& origin);
   void offer_to_some(TimePoint now, const ReceivedOrigin& origin);
   void follow_up(TimePoint now, ReceivedOrigin& origin);
   void offer_in_turn(TimePoint now, ReceivedOrigin& origin);
