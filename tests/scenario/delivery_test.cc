@@ -559,6 +559,19 @@ TEST_F(Delivery, ARestartedProcessThatListsNobodyPassesMessagesOn) {
   EXPECT_EQ(lacking(2), 0U);
 }
 
+TEST_F(Delivery, AMemberThatDoesNotRelayStillReportsWhatOthersLack) {
+  start({.members = 3, .configure = [](std::size_t member, Config& config) {
+           config.relay_broadcasts = member != 1;
+         }});
+  world->cut(0, 2);
+  send_at_rate(5, 1s, 1);
+  world->kill(0);
+  world->run_for(2min);
+  EXPECT_EQ(lacking(1), 0U);
+  EXPECT_EQ(lacking(2), 5U);
+  EXPECT_EQ(reported_by(2), 5U);
+}
+
 TEST_F(Delivery, AMemberThatHasOnlyTheGossipedCopyReportsIt) {
   start({.members = 3});
   world->deafen(2);

@@ -154,7 +154,9 @@ void PeerRepair::offer_to_some(TimePoint now, const ReceivedOrigin& origin) {
 }
 
 void PeerRepair::offer_to(TimePoint now, const Endpoint& member, const ReceivedOrigin& origin) {
-  if (!context_.config.relay_broadcasts && !origin.messages.has_gaps()) return;
+  // Without relaying it still asks for messages, and reports those that are lost.
+  const bool offers_only = !origin.messages.has_gaps() && !origin.messages.is_settled();
+  if (!context_.config.relay_broadcasts && offers_only && member != origin.endpoint) return;
   frames_.add(now, member, std::nullopt, [&](wire::FrameWriter& frame) {
     frame.write(peer_header(now, member, origin));
     frame.request_ack();
