@@ -197,7 +197,7 @@ std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& ex
   const bool outsider = table_.live() == 1 || name_in_use_;
   const bool joins = exchange.join && (exchange.operation != 0 || outsider);
   if (!joins && !name_in_use_) return std::nullopt;
-  auto found = find_doubt(remote);
+  auto found = find_doubt(exchange.to, remote);
   const std::string_view name = claims_.self()->name();
   // A peer may contact a restarted node before its own join is answered.
   const bool is_new = now - context_.started < context_.config.stream_timeout;
@@ -211,21 +211,25 @@ std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& ex
   return joins ? std::move(found) : std::nullopt;
 }
 
-std::optional<PushPull::Doubt> PushPull::find_doubt(const wire::PushPull& remote) const {
+std::optional<PushPull::Doubt> PushPull::find_doubt(const Endpoint& seed,
+                                                    const wire::PushPull& remote) const {
   const Identity& self = *claims_.self();
   bool others = false;
   bool ours = false;
+  bool is_another_node = false;  // a seed that has left still lists this node
   wire::Records records{remote};
   while (const auto record = records.next()) {
     const bool gone = record->state == static_cast<std::int64_t>(MemberState::dead) ||
                       record->state == static_cast<std::int64_t>(MemberState::left);
-    if (record->name != self.name()) {
-      others = others || !gone;
-      continue;
-    }
     const bool no_port = record->port == 0 || context_.config.protocol_version < 2;
     const auto at =
         Endpoint::from_address(record->address, no_port ? context_.bind_port : record->port);
+    if (record->name != self.name()) {
+      others = others || !gone;
+      const bool is_seed = at == seed && seed != self.endpoint();
+      is_another_node = is_another_node || is_seed || !table_.find(record->name);
+      continue;
+    }
     const auto& former = claims_.former();
     ours = at == self.endpoint() || (former && at == former->who->endpoint());
     if (!at || ours || record->state == static_cast<std::int64_t>(MemberState::left)) continue;
@@ -238,7 +242,8 @@ std::optional<PushPull::Doubt> PushPull::find_doubt(const wire::PushPull& remote
   if (others) return std::nullopt;
   return Doubt{{Errc::no_seed_answered,
                 {},
-                ours ? std::string{own_address_reason} : "the seed reported no members"}};
+                ours && !is_another_node ? std::string{own_address_reason}
+                                         : "the seed reported no members"}};
 }
 
 Bytes PushPull::user_state(bool join) const {

@@ -114,7 +114,8 @@ class PushPull {
   static constexpr int opinions_per_interval = 16;
   static constexpr std::uint32_t left_out_most = 9;
 
-  [[nodiscard]] std::optional<Doubt> find_doubt(const wire::PushPull& remote) const;
+  [[nodiscard]] std::optional<Doubt> find_doubt(const Endpoint& seed,
+                                                const wire::PushPull& remote) const;
   void ask_again(TimePoint now);
   void remind();
   [[nodiscard]] bool uses_extensions() const { return comparison_.on() && context_.gossips(); }
