@@ -37,7 +37,9 @@ Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
 
   const bool may_be_late = copy.path == Path::push_pull && (has_multicast_ || seen_by_first_peer);
   const TimePoint new_from = started_ + (may_be_late ? push_pull_delay_max_ : Duration{0});
-  const bool is_old = copy.age->sending.at < new_from || (copy.age->stale && seen_by_first_peer);
+  // Before the first exchange of state, nothing shows that a copy with a stale age is new.
+  const bool may_be_known = seen_by_first_peer || !first_clock_;
+  const bool is_old = copy.age->sending.at < new_from || (copy.age->stale && may_be_known);
   return is_old ? Verdict::withhold : Verdict::deliver;
 }
 

@@ -559,6 +559,20 @@ TEST_F(Delivery, ARestartedProcessThatListsNobodyPassesMessagesOn) {
   EXPECT_EQ(lacking(2), 0U);
 }
 
+TEST_F(Delivery, TheLastMessagesAreKeptForASilentMemberThatMayBeBack) {
+  start({.members = 3});
+  world->deafen(2);
+  send_at_rate(1, 10s, 1);
+  ASSERT_TRUE(send(0));
+  world->run_for(500ms);
+  world->kill(0);
+  world->heal();
+  world->run_for(30s);
+  EXPECT_TRUE(std::ranges::any_of(world->received(), [](const Received& one) {
+    return one.by == 2 && one.data.starts_with("10 ");
+  }));
+}
+
 TEST_F(Delivery, AMemberThatDoesNotRelayStillReportsWhatOthersLack) {
   start({.members = 3, .configure = [](std::size_t member, Config& config) {
            config.relay_broadcasts = member != 1;

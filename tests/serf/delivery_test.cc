@@ -328,6 +328,15 @@ TEST_F(SerfDelivery, AMemberIsToldWhatItMissedInAPartition) {
   EXPECT_GE(got.events, 1U);
 }
 
+TEST_F(SerfDelivery, ASeedThatHasLeftIsNotMistakenForTheJoinerItself) {
+  start_cluster(2);
+  ASSERT_TRUE(n(1).leave(10s));
+  const auto joined = start(2).join(address(1), 1s);
+  ASSERT_FALSE(joined);
+  EXPECT_NE(joined.error().detail.find("the seed reported no members"), std::string::npos)
+      << joined.error().detail;
+}
+
 TEST_F(SerfDelivery, MissedNamesTheSenderAlthoughItsAddressIsReused) {
   config.with_push_pull_interval(0s);
   start_cluster(3);

@@ -209,6 +209,13 @@ TEST(SerfAges, CopiesThatSerfHasForwardedArriveIfTheirSenderIsUnreachable) {
   EXPECT_EQ(lone.machine.stats().queries, 1U);
 }
 
+TEST(SerfAges, ACopyThatSerfHasForwardedIsOldBeforeTheFirstJoin) {
+  LoneMachine lone;
+  receive_through_serf(lone, UserEvent{1, "deploy"}, 0);
+  for (int turn = 0; turn < 10; ++turn) lone.pass(100ms);
+  EXPECT_EQ(lone.machine.stats().events, 0U);
+}
+
 TEST(SerfAges, AQueryThatSerfHasForwardedIsOldIfTheFirstPeerHasSeenIt) {
   LoneMachine lone;
   lone.merge(as_bytes(encode(State{.query_time = 3})));

@@ -15,6 +15,8 @@ constexpr std::uint32_t unbatched_burst = 16;  // messages that are sent without
 constexpr std::size_t piece_bytes_typical = 8;
 constexpr std::size_t header_bytes_typical = 48;
 constexpr Duration stable_delay = 250ms;  // without messages, before `stable` is sent on its own
+// A silent member may be back for that long before its ack arrives. Receivers keep what is younger.
+constexpr Duration return_delay = 1s;
 
 // Both grow with the cluster, because a batch and a review each cost O(members).
 Duration batch_interval(std::size_t members) {
@@ -136,6 +138,7 @@ void Outbox::review(TimePoint now) {
   MessageIndex wanted_from = window_.end();
   MessageIndex complete_to = window_.end();
   std::optional<MessageIndex> gossip_from;
+  bool has_silent_member = false;
   for (Recipient& one : recipients_.all()) {
     if (one.is_live()) one.on_row(table_[one.row]);
     if (one.on_deadline(now, window_)) {
@@ -147,20 +150,28 @@ void Outbox::review(TimePoint now) {
     if (one.is_live() ? !one.lacks_multicast() : now - one.gone_since() < multicast_notice_period) {
       complete_to = std::min(complete_to, one.acked());
     }
-    if (one.holds_window(now)) stable_ = std::min(stable_, one.needs_from());
+    if (one.holds_window(now)) {
+      stable_ = std::min(stable_, one.needs_from());
+    } else if (one.is_live() && !one.lacks_multicast()) {
+      has_silent_member = true;
+    }
     if (one.needs_gossip()) {
       gossip_from = std::min(gossip_from.value_or(window_.end()),
                              std::max(one.gossip_from, one.needs_from()));
     }
   }
   complete_ = complete_to >= stable_;
+  announced_ = has_silent_member
+                   ? std::min(stable_, window_.first_accepted_after(now - return_delay))
+                   : stable_;
+  if (announced_ < stable_) review_by(now + stable_delay);
   needs_gossip_ = gossip_from.has_value();
   if (gossip_from) to_gossip_ = {std::max(to_gossip_.begin, *gossip_from), window_.end()};
 
   const bool idle = now - accepted_at_ >= stable_delay;
   if (!idle) review_by(accepted_at_ + stable_delay);
   for (Recipient& one : recipients_.all()) {
-    if (idle && stable_ == window_.end()) one.announce_stable(stable_, complete_);
+    if (idle && announced_ == window_.end()) one.announce_stable(stable_, complete_);
     queue_if_ready(one);
     review_by(one.next_deadline());
   }
@@ -189,7 +200,7 @@ wire::DataFrame Outbox::header_for(const IdentityRef& relay) const {
           .coverage = complete_ ? wire::Coverage::complete : wire::Coverage::incomplete,
           .session = session_,
           .origin = table_[context_.self].identity->endpoint(),
-          .stable = stable_};
+          .stable = announced_};
 }
 
 std::optional<WrittenFrame> Outbox::poll_trial(TimePoint now, MutableBytes out) {

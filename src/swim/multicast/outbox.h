@@ -76,8 +76,9 @@ class Outbox {
   TimePoint accepted_at_{};
 
   // The results of the last review.
-  MessageIndex stable_ = 0;  // no message from here on may be dropped
-  bool complete_ = true;     // no member lacks messages before it
+  MessageIndex stable_ = 0;     // no message from here on may be dropped
+  MessageIndex announced_ = 0;  // receivers may discard those before it; at most `stable_`
+  bool complete_ = true;        // no member lacks messages before `stable_`
   bool needs_gossip_ = false;
   TimePoint reviewed_at_{};
   TimePoint review_at_ = never;
