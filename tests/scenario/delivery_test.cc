@@ -561,8 +561,9 @@ TEST_F(Delivery, ARestartedProcessThatListsNobodyPassesMessagesOn) {
 
 TEST_F(Delivery, TheLastMessagesAreKeptForASilentMemberThatMayBeBack) {
   start({.members = 3});
+  send_at_rate(1, 3s, 1);
   world->deafen(2);
-  send_at_rate(1, 10s, 1);
+  send_at_rate(1, 7s, 1);  // after 10 s the sender would gossip too
   ASSERT_TRUE(send(0));
   world->run_for(500ms);
   world->kill(0);
