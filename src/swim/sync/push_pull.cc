@@ -221,11 +221,13 @@ std::optional<PushPull::Doubt> PushPull::find_doubt(const Endpoint& seed,
   while (const auto record = records.next()) {
     const bool gone = record->state == static_cast<std::int64_t>(MemberState::dead) ||
                       record->state == static_cast<std::int64_t>(MemberState::left);
+    const bool is_other = record->name != self.name();
+    others = others || (is_other && !gone);
+    if (is_other && others) continue;
     const bool no_port = record->port == 0 || context_.config.protocol_version < 2;
     const auto at =
         Endpoint::from_address(record->address, no_port ? context_.bind_port : record->port);
-    if (record->name != self.name()) {
-      others = others || !gone;
+    if (is_other) {
       const bool is_seed = at == seed && seed != self.endpoint();
       is_another_node = is_another_node || is_seed || !table_.find(record->name);
       continue;
