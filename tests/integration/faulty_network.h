@@ -6,6 +6,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <set>
 #include <span>
@@ -21,14 +22,16 @@ class FaultyNetwork {
     Parts parts;
     parts.link_factory = [this](Loop& loop, const LinkOptions& options,
                                 Sink& sink) -> Result<std::unique_ptr<Link>> {
-      auto sockets = loop.attach(options, sink);
+      auto link = std::make_unique<FaultyLink>(*this, sink);
+      auto sockets = loop.attach(options, *link);
       if (!sockets) return sockets.error();
-      return std::unique_ptr<Link>{std::make_unique<FaultyLink>(*this, *std::move(sockets))};
+      link->own(*std::move(sockets));
+      return std::unique_ptr<Link>{std::move(link)};
     };
     return parts;
   }
 
-  // Drops all datagrams and new connections between this node and the others.
+  // Drops all traffic between this node and the others, also on connections that are open.
   void isolate(const Gossipod& node) { isolated_port_ = node.local_endpoint().port; }
   // Ends each connection in the middle of its first large write.
   void truncate_streams() { truncating_ = true; }
@@ -39,10 +42,10 @@ class FaultyNetwork {
   [[nodiscard]] std::size_t truncated() const { return truncated_; }
 
  private:
-  class FaultyLink final : public Link {
+  class FaultyLink final : public Link, public Sink {
    public:
-    FaultyLink(FaultyNetwork& network, std::unique_ptr<Link> sockets)
-        : network_{network}, sockets_{std::move(sockets)} {}
+    FaultyLink(FaultyNetwork& network, Sink& sink) : network_{network}, sink_{sink} {}
+    void own(std::unique_ptr<Link> sockets) { sockets_ = std::move(sockets); }
 
     [[nodiscard]] Endpoint local() const override { return sockets_->local(); }
     [[nodiscard]] std::size_t datagram_bytes_max() const override {
@@ -54,14 +57,15 @@ class FaultyNetwork {
     std::size_t send(std::span<const TxDatagram> batch) override {
       std::vector<TxDatagram> passed;
       for (const TxDatagram& datagram : batch) {
-        if (reaches(datagram.to)) passed.push_back(datagram);
+        if (reaches(datagram.to.endpoint)) passed.push_back(datagram);
       }
       sockets_->send(passed);
       return batch.size();
     }
 
     void open(StreamId stream, const Peer& to) override {
-      if (reaches(to)) return sockets_->open(stream, to);
+      opened_to_[stream.value()] = to.endpoint;
+      if (reaches(to.endpoint)) return sockets_->open(stream, to);
       unopened_.insert(stream.value());
     }
     void write(StreamId stream, SharedBytes bytes) override {
@@ -89,21 +93,60 @@ class FaultyNetwork {
       if (!unopened_.contains(stream.value())) sockets_->pause(stream, paused);
     }
 
+    void on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept override {
+      sink_.on_packets(now, batch);
+    }
+    void on_stream_accepted(TimePoint now, StreamId stream,
+                            const Endpoint& from) noexcept override {
+      opened_to_.erase(stream.value());
+      sink_.on_stream_accepted(now, stream, from);
+    }
+    void on_stream_opened(TimePoint now, StreamId stream) noexcept override {
+      sink_.on_stream_opened(now, stream);
+    }
+    void on_stream_bytes(TimePoint now, StreamId stream, Bytes bytes) noexcept override {
+      if (!is_cut(stream)) sink_.on_stream_bytes(now, stream, bytes);
+    }
+    void on_stream_written(TimePoint now, StreamId stream) noexcept override {
+      sink_.on_stream_written(now, stream);
+    }
+    void on_stream_peer_finished(TimePoint now, StreamId stream) noexcept override {
+      sink_.on_stream_peer_finished(now, stream);
+    }
+    void on_stream_refused(TimePoint now, StreamId stream) noexcept override {
+      sink_.on_stream_refused(now, stream);
+    }
+    void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept override {
+      sink_.on_stream_closed(now, stream, why);
+    }
+    void on_turn(TimePoint now, bool drained) noexcept override { sink_.on_turn(now, drained); }
+    [[nodiscard]] TimePoint next_deadline() const noexcept override {
+      return sink_.next_deadline();
+    }
+
    private:
     static constexpr std::size_t large_write_bytes = 2000;
 
-    [[nodiscard]] bool reaches(const Peer& to) const {
+    [[nodiscard]] bool reaches(const Endpoint& to) const {
       const std::uint16_t isolated = network_.isolated_port_;
-      return (local().port == isolated) == (to.endpoint.port == isolated);
+      return (local().port == isolated) == (to.port == isolated);
+    }
+    // Only the node that opened a connection knows the other one, so it cuts both directions.
+    [[nodiscard]] bool is_cut(StreamId stream) const {
+      const auto found = opened_to_.find(stream.value());
+      return found != opened_to_.end() && !reaches(found->second);
     }
     [[nodiscard]] bool writable(StreamId stream) const {
-      return !unopened_.contains(stream.value()) && !finished_.contains(stream.value());
+      return !unopened_.contains(stream.value()) && !finished_.contains(stream.value()) &&
+             !is_cut(stream);
     }
 
     FaultyNetwork& network_;
-    std::unique_ptr<Link> sockets_;
+    Sink& sink_;
+    std::map<std::uint32_t, Endpoint> opened_to_;
     std::set<std::uint32_t> unopened_;
     std::set<std::uint32_t> finished_;
+    std::unique_ptr<Link> sockets_;
   };
 
   std::atomic<std::uint16_t> isolated_port_ = 0;
