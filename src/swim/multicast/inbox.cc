@@ -28,6 +28,13 @@ wire::DataFrame peer_header_for(const wire::MessageId& id) {
           .floor = id.index};
 }
 
+// An origin that is only cut off may still deliver the messages that have not expired. A peer that
+// never had one does not know their age, and an older release may give that of an earlier message.
+bool shows_expiry(const wire::DataFrame& offer) {
+  return offer.coverage != wire::Coverage::unknown && offer.lost_age_ms != UINT32_MAX &&
+         std::chrono::milliseconds{offer.lost_age_ms} >= multicast_retention;
+}
+
 }  // namespace
 
 Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
@@ -73,7 +80,9 @@ void Inbox::on_origin_header(TimePoint now, Origin& origin, const wire::DataFram
     origin.complete_at = now;
   }
   messages.begin_at(first);
-  report_missed(now, origin, lost + messages.skip_to(frame.floor));
+  const std::uint64_t skipped = messages.skip_to(frame.floor);
+  if (skipped > 0) messages.on_lost(now - std::chrono::milliseconds{frame.lost_age_ms});
+  report_missed(now, origin, lost + skipped);
 }
 
 void Inbox::on_peer_header(TimePoint now, Origin& origin, const wire::DataFrame& frame) {
@@ -84,9 +93,7 @@ void Inbox::on_peer_header(TimePoint now, Origin& origin, const wire::DataFrame&
     lost = messages.extend_back(first);
     on_news(now, origin, context_.config.gossip_interval);
   }
-  // An origin that is only cut off may still deliver the younger ones.
-  const bool expired = std::chrono::milliseconds{frame.lost_age_ms} >= multicast_retention;
-  if (frame.floor > frame.base && expired &&
+  if (frame.floor > frame.base && shows_expiry(frame) &&
       origin.origin_heard_at < now - PeerRepair::origin_silence) {
     lost += give_up(origin, frame.floor);
   }

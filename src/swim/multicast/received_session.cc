@@ -95,6 +95,10 @@ std::uint64_t ReceivedSession::skip_to(MessageIndex index) {
   return missed;
 }
 
+void ReceivedSession::on_lost(TimePoint accepted) {
+  if (last_freed_) last_freed_ = std::max(*last_freed_, accepted);
+}
+
 std::uint64_t ReceivedSession::extend_back(MessageIndex index) {
   const MessageIndex before = std::exchange(first_, index);
   // Freed messages could no longer be told from missing ones.

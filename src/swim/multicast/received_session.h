@@ -32,6 +32,8 @@ class ReceivedSession {
   bool expect(MessageIndex end);
   // Gives up on the messages before `index`. Returns how many of them had not arrived.
   std::uint64_t skip_to(MessageIndex index);
+  // The last skipped message takes the place of an earlier one in last_freed().
+  void on_lost(TimePoint accepted);
   // Makes the session begin at `index`, before first(). Returns how many of the earlier messages
   // it cannot accept any more.
   std::uint64_t extend_back(MessageIndex index);
