@@ -23,6 +23,10 @@ struct Copy {
   [[nodiscard]] bool is_stale_multicast() const {
     return age && age->stale && age->sending.by_multicast;
   }
+  // Without its ID, a member could neither pass the message on nor report it as missed.
+  [[nodiscard]] bool is_left_to_multicast() const {
+    return age && age->sending.by_multicast && (age->stale || age->sending.id.empty());
+  }
   // Known unless the age is missing or stale.
   [[nodiscard]] std::optional<Sending> sending() const {
     return age && !age->stale ? std::optional{age->sending} : std::nullopt;

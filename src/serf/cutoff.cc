@@ -28,7 +28,8 @@ Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
   }
   if (ltime < skipped_to_) return Verdict::ignore;
   // Multicast brings nothing from before the start, not even for a replay.
-  if (has_multicast_ && copy.is_stale_multicast() && copy.age && copy.age->sending.at >= started_) {
+  if (has_multicast_ && copy.is_left_to_multicast() && copy.age &&
+      copy.age->sending.at >= started_) {
     return Verdict::withhold;
   }
   if (replays_) return Verdict::deliver;

@@ -88,6 +88,8 @@ struct UserEvent {
 struct Query {
   static constexpr std::uint8_t type = 4;
   static constexpr std::uint32_t wants_ack = 1, no_broadcast = 2;
+  // A bit of `id` that Serf never sets. It marks a copy that has no room for a trailer.
+  static constexpr std::uint32_t by_multicast = 0x8000'0000;
   LamportTime ltime = 0;
   std::uint32_t id = 0;
   Bytes address{};

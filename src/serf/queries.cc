@@ -75,8 +75,9 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
           ? context_.config.gossip_interval * swim::retransmit_limit(timeout_multiplier, members)
           : std::clamp(options.timeout, Duration{0}, max_timeout);
   const Endpoint here = context_.endpoint();
+  const std::uint32_t mark = !internal && context_.node.uses_multicast() ? Query::by_multicast : 0;
   Query query{.ltime = clock_.time(),
-              .id = static_cast<std::uint32_t>(context_.rng.next() >> 33U),
+              .id = static_cast<std::uint32_t>(context_.rng.next() >> 33U) | mark,
               .address = here.address(),
               .port = here.port,
               .source = context_.config.name,
@@ -140,8 +141,11 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   }
   const Cutoff::Verdict cut = cutoff_.judge(query.ltime, copy);
   if (cut == Cutoff::Verdict::ignore) return;
-  // As in Serf, a query without an age is run even if it precedes the join.
-  const bool wanted = cut == Cutoff::Verdict::deliver || !copy.age;
+  // As in Serf, a query without an age is run even if it precedes the join, unless multicast has
+  // it.
+  const bool is_spare = copy.path == Path::gossip && (query.id & Query::by_multicast) != 0 &&
+                        context_.node.uses_multicast();
+  const bool wanted = copy.age ? cut == Cutoff::Verdict::deliver : !is_spare;
   const History::Verdict verdict =
       history_.add(clock_.time(), query.ltime, std::to_string(query.id), {}, copy, wanted);
   if (verdict.too_old) context_.drop("query", "too old");

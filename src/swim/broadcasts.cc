@@ -7,6 +7,7 @@
 
 #include "swim/gossip/broadcast_number.h"
 #include "swim/multicast/gossip_number.h"
+#include "swim/multicast/session_number.h"
 
 namespace gossipod::swim {
 
@@ -154,7 +155,11 @@ Broadcasts::Copy Broadcasts::offer_to_multicast(TimePoint now, const GossipedBro
   const auto& [sent_at, encoded_id] = broadcast.provenance;
   auto id = wire::decode_message_id(as_bytes(encoded_id));
   if (!id && multicast_) id = multicast_->identify(broadcast.number);
-  if (!id) return Copy::unknown;
+  if (!id) {
+    const bool is_multicast =
+        has_session_tag(broadcast.number) && !has_short_mark(broadcast.number, broadcast.payload);
+    return is_multicast ? Copy::ignored : Copy::unknown;
+  }
   Multicast& multicast = open_multicast();
   if (sent_at) {
     multicast.on_copy(
@@ -211,8 +216,10 @@ void Broadcasts::keep(TimePoint now, const GossipedBroadcast& broadcast,
 
 void Broadcasts::on_multicast(TimePoint now, const Endpoint& origin, std::int64_t number,
                               const StoredMessage& message) {
-  // Its gossiped copy was delivered before the session was known.
-  if (log_.contains(number)) return context_.reporter.count(Counter::broadcasts_repeated);
+  // The gossiped copy of an older release was delivered before the session was known.
+  if (!has_session_tag(number) && log_.contains(number)) {
+    return context_.reporter.count(Counter::broadcasts_repeated);
+  }
   context_.deliver(now,
                    {.from = origin, .payload = message.payload, .multicast_at = message.accepted});
 }

@@ -79,9 +79,9 @@ class Broadcasts final : private MulticastReceiver {
     Provenance provenance{};
   };
   enum class Copy : std::uint8_t {
-    unknown,  // it belongs to no known multicast session
+    unknown,  // it is not known to have been multicast
     handled,  // multicast delivers it now, or has done so
-    ignored,  // it is left to multicast, usually because its age is unknown
+    ignored,  // it is left to multicast, because its age or its session is unknown
   };
   struct GossipedBroadcast {
     std::int64_t number = 0;

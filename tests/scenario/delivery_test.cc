@@ -587,17 +587,22 @@ TEST_F(Delivery, AMemberThatDoesNotRelayStillReportsWhatOthersLack) {
   EXPECT_EQ(reported_by(2), 5U);
 }
 
+// A gossiped copy of the first message of a session, with the payload "0".
+std::vector<std::uint8_t> gossiped_copy(std::uint64_t session, const swim::Provenance& provenance) {
+  std::vector<std::uint8_t> datagram(200);
+  wire::PacketBuilder packet{datagram};
+  EXPECT_TRUE(packet.add(swim::mark_of(swim::GossipNumber::of(session, 0), false, {}, provenance)));
+  EXPECT_TRUE(packet.add(wire::User{as_bytes("0")}));
+  datagram.resize(packet.finish());
+  return datagram;
+}
+
 TEST_F(Delivery, AMemberThatHasOnlyTheGossipedCopyReportsIt) {
   start({.members = 3});
   world->deafen(2);
   const std::uint64_t session = swim::session_number(rng.next(), World::name_of(0));
   const std::string id = wire::encode_message_id({session, 0, world->address_of(0)});
-  std::vector<std::uint8_t> datagram(200);
-  wire::PacketBuilder packet{datagram};
-  ASSERT_TRUE(
-      packet.add(swim::mark_of(swim::GossipNumber::of(session, 0), false, {}, {TimePoint{}, id})));
-  ASSERT_TRUE(packet.add(wire::User{as_bytes("0")}));
-  world->say(0, 1, Bytes{datagram}.first(packet.finish()));
+  world->say(0, 1, gossiped_copy(session, {TimePoint{}, id}));
   senders.push_back(0);
   world->kill(0);
   world->run_for(2min);
@@ -606,6 +611,28 @@ TEST_F(Delivery, AMemberThatHasOnlyTheGossipedCopyReportsIt) {
   EXPECT_EQ(lacking(1), 0U);
   EXPECT_EQ(lacking(2), 1U);
   EXPECT_EQ(reported_by(2), 1U);
+}
+
+// An older release drops the age and the ID, and a full packet has no room for the ID.
+TEST_F(Delivery, AGossipedCopyWithoutAnIdIsLeftToMulticast) {
+  start({.members = 3, .configure = [](std::size_t member, Config& config) {
+           config.eager_gossip = member < 2;
+         }});
+  for (const swim::Provenance& provenance : {swim::Provenance{}, swim::Provenance{TimePoint{}}}) {
+    const auto copy = gossiped_copy(swim::session_number(rng.next(), "gone"), provenance);
+    for (const std::size_t member : {1U, 2U}) world->say(0, member, copy);
+  }
+  world->run_for(10s);
+  ASSERT_EQ(world->received().size(), 2U);
+  for (const Received& one : world->received()) EXPECT_EQ(one.by, 2U);
+}
+
+TEST_F(Delivery, AGossipedCopyOfAnOlderReleaseIsDeliveredWithoutItsSession) {
+  start({.members = 3});
+  world->say(0, 1, gossiped_copy(0x1234'5678'9abc'def0, {}));
+  senders.push_back(0);
+  world->run_for(10s);
+  for (const std::size_t member : {1U, 2U}) EXPECT_EQ(lacking(member), 0U);
 }
 
 // The others never see the sender absent.
@@ -621,6 +648,31 @@ TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatRestartedAtOnce) {
   world->run_for(2min);
   EXPECT_EQ(lacking(4), 100U);
   EXPECT_EQ(reported_by(4), 100U);
+}
+
+// The peer has skipped them itself, as a newcomer does. It is of this release or of an older one.
+TEST_F(Delivery, APeerThatDoesNotKnowTheAgeOfMessagesDoesNotMakeAMemberGiveUp) {
+  start({.members = 3});
+  world->kill(0);
+  const auto offer = [&](wire::DataFrame frame) {
+    frame.from_peer = true;
+    frame.session = swim::session_number(1, World::name_of(0));
+    frame.origin = world->address_of(0);
+    std::vector<std::uint8_t> datagram(200);
+    wire::FrameWriter out{datagram, std::nullopt};
+    out.write(frame);
+    world->say(2, 1, Bytes{datagram}.first(out.finish()));
+    world->run_for(1s);
+  };
+  using enum wire::Coverage;
+  offer({.coverage = incomplete, .sent = 5});
+  offer({.coverage = incomplete, .floor = 5, .sent = 5, .lost_age_ms = UINT32_MAX});
+  offer({.coverage = unknown, .floor = 5, .sent = 5, .lost_age_ms = 60'000});
+  offer({.coverage = incomplete, .floor = 5, .sent = 5});
+  EXPECT_EQ(reported_by(1), 0U);
+  world->run_for(1min);
+  offer({.coverage = incomplete, .floor = 5, .sent = 5, .lost_age_ms = 60'000});
+  EXPECT_EQ(reported_by(1), 5U);
 }
 
 // The others have freed the messages and have declared the sender dead, but it still has them.

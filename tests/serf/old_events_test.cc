@@ -209,6 +209,25 @@ TEST(SerfAges, CopiesThatSerfHasForwardedArriveIfTheirSenderIsUnreachable) {
   EXPECT_EQ(lone.machine.stats().queries, 1U);
 }
 
+TEST(SerfAges, CopiesWithoutRoomForTheirIdAreForwardedButLeftToMulticast) {
+  LoneMachine lone;
+  lone.merge(as_bytes(encode(State{.event_time = 1})));
+  std::string event = encode(UserEvent{1, "deploy"});
+  append_age(event, lone.now, {lone.now, true}, LoneMachine::at(9));
+  lone.receive_bytes(as_bytes(event));
+  const Endpoint sender = LoneMachine::at(2);
+  lone.receive(Query{.ltime = 1,
+                     .id = Query::by_multicast | 7,
+                     .address = sender.address(),
+                     .port = sender.port,
+                     .timeout_ns = 5'000'000'000,
+                     .name = "load"});
+  EXPECT_EQ(lone.queued(), 2U);
+  for (int turn = 0; turn < 10; ++turn) lone.pass(100ms);
+  EXPECT_EQ(lone.machine.stats().events, 0U);
+  EXPECT_EQ(lone.machine.stats().queries, 0U);
+}
+
 TEST(SerfAges, ACopyThatSerfHasForwardedIsOldBeforeTheFirstJoin) {
   LoneMachine lone;
   receive_through_serf(lone, UserEvent{1, "deploy"}, 0);

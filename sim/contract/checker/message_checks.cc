@@ -21,9 +21,9 @@ Seconds transit(const Model& model, const Process& process, const Message& messa
   return hops * model.highest_latency(sent, end) + (relayed ? bounds::time_in_relay : 0);
 }
 
-// Exception 11: Serf and older releases pass messages on without an age. Such an event counts as
-// new unless the first member with which the process exchanges state knows it, and any member may
-// be that.
+// Exception 11: Serf and older releases pass messages on without an age. Such a broadcast counts as
+// new at a member without multicast. Such an event counts as new unless the first member with which
+// the process exchanges state knows it, and any member may be that.
 bool may_count_as_new(const Model& model, const Process& process, const Message& message,
                       Seconds delivered) {
   bool lacks_age = false;
@@ -31,7 +31,9 @@ bool may_count_as_new(const Model& model, const Process& process, const Message&
   const Seconds start = process.start->t;
   for (const Process& other : model.processes()) {
     if (&other == &process || !other.running.touches(message.call->t, delivered)) continue;
-    if (other.settings.older && message.call->kind != Kind::event) return true;
+    if (other.settings.older && message.call->kind == Kind::broadcast &&
+        !process.settings.multicast)
+      return true;
     lacks_age = lacks_age || other.settings.older || other.settings.foreign;
     if (!other.running.touches(start, delivered)) continue;
     if (other.settings.foreign) {  // its deliveries are not recorded

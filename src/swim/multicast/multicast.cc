@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "swim/multicast/gossip_number.h"
+#include "swim/multicast/session_number.h"
 #include "swim/trace.h"
 #include "wire/codec.h"
 
@@ -17,7 +18,12 @@ Multicast::Multicast(Context& context, MemberTable& table, MulticastReceiver& re
       bandwidth_{context.config.broadcast_bandwidth, std::chrono::milliseconds{100}} {}
 
 Outbox& Multicast::open_outbox(const Reconnect& failed, Probes& probes) {
-  if (!outbox_) outbox_ = std::make_unique<Outbox>(context_, table_, failed, probes);
+  while (!outbox_) {
+    // Older releases would confuse the gossiped copies of two sessions that begin alike.
+    const std::uint64_t session = session_number(context_.rng.next(), context_.config.name);
+    if (inbox_.identify(GossipNumber::parse(GossipNumber::of(session, 0)))) continue;
+    outbox_ = std::make_unique<Outbox>(context_, table_, session, failed, probes);
+  }
   return *outbox_;
 }
 

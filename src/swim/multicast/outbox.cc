@@ -4,8 +4,6 @@
 #include <chrono>
 #include <utility>
 
-#include "swim/multicast/session_number.h"
-
 namespace gossipod::swim {
 namespace {
 
@@ -32,10 +30,11 @@ std::optional<Endpoint> relayed_to(const Recipient& recipient, const IdentityRef
 
 }  // namespace
 
-Outbox::Outbox(Context& context, const MemberTable& table, const Reconnect& failed, Probes& probes)
+Outbox::Outbox(Context& context, const MemberTable& table, std::uint64_t session,
+               const Reconnect& failed, Probes& probes)
     : context_{context},
       table_{table},
-      session_{session_number(context.rng.next(), context.config.name)},
+      session_{session},
       recipients_{context, table, failed},
       support_{context, probes, recipients_},
       admission_{context.config.broadcast_bandwidth, 1s},

@@ -20,7 +20,8 @@ namespace gossipod::swim {
 
 class Outbox {
  public:
-  Outbox(Context& context, const MemberTable& table, const Reconnect& failed, Probes& probes);
+  Outbox(Context& context, const MemberTable& table, std::uint64_t session, const Reconnect& failed,
+         Probes& probes);
 
   // With `also_gossip`, poll_gossip() returns it even if no member needs that. Errors: busy.
   Result<void> accept(TimePoint now, StoredMessage message, bool also_gossip);

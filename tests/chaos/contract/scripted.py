@@ -79,10 +79,11 @@ def seedless_first_host_restarts(bed):
     second.send()
 
 
-@scenario(hosts=3, obligations=9000)
+@scenario(hosts=4, obligations=9000)
 def restart_beside_memberlist(bed):
-    sender, receiver, _ = bed.form(
-        [bed.start(0, "plain"), bed.start(1, "plain"), bed.start(2, "memberlist")])
+    sender, receiver, *_ = bed.form(
+        [bed.start(0, "plain"), bed.start(1, "plain"), bed.start(2, "memberlist"),
+         bed.start(3, "plain", other_build=bed.options.other_build is not None)])
     sender.send(3000)
     bed.wait_until(lambda: receiver.delivered >= 3000, "the broadcasts arrive")
     sleep(1)  # exception 11 allows for the time in transit
