@@ -214,6 +214,17 @@ TEST(ContractChecks, ADeadlineAfterTheEndIsPending) {
   EXPECT_EQ(report[Check::exactly_once].pending, 1U);
 }
 
+TEST(ContractChecks, AnEventShowsADeathBetweenTwoPolls) {
+  const std::string synced = "{'type':'history','seed':0,'lag':0.5}\n" +
+                             three_members(",'state':true,'polls':true") +
+                             at("b", 10, "sync_state", "'maps':{}");
+  const auto violations = [&](const std::string& events) {
+    return check(history_of(synced + events))[Check::sync_state_is_complete].violated;
+  };
+  EXPECT_EQ(violations(""), 2U);
+  EXPECT_EQ(violations(sees("b", 9.99, "a", "dead") + sees("b", 10.01, "a", "alive")), 1U);
+}
+
 TEST(ContractChecks, ShrinkingKeepsOnlyTheRecordsOfTheViolation) {
   std::string lines = delivery_cases().front().common;
   for (int id = 2; id < 100; ++id) {

@@ -26,6 +26,18 @@ Spans between(const Records& records, Type begin, Type end) {
   return Spans{std::move(spans)};
 }
 
+// The periods in which a member that the events have shown as gone may still have been so.
+Spans deaths_in(const Process& process, const Records& events) {
+  std::vector<Span> spans;
+  for (const Record* event : events) {
+    const bool is_gone = !spans.empty() && spans.back().end == forever;
+    if (event->status != Status::alive && !is_gone)
+      spans.push_back({process.earliest(*event), forever});
+    if (event->status == Status::alive && is_gone) spans.back().end = event->t;
+  }
+  return Spans{std::move(spans)};
+}
+
 Listing listing_from(const Process& process, const Records& changes) {
   std::vector<Span> alive, maybe_alive, recent, known, lost;
   bool is_alive = false;
@@ -132,7 +144,10 @@ void Process::finish(Seconds declared_lag) {
   reading = active - between(interruptions, Type::stop_reading, Type::resume_reading);
   for (const auto& [member, changes] : members()) {
     if (member == name) continue;
-    const Listing& added = listings[member] = listing_from(*this, changes);
+    Listing& added = listings[member] = listing_from(*this, changes);
+    if (settings.polls && lag > 0) {  // real processes are polled only now and then
+      added.alive = added.alive - deaths_in(*this, records_of(member_events, member));
+    }
     in_company = in_company | added.alive;
   }
 }
