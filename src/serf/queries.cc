@@ -229,10 +229,7 @@ Result<void> Queries::reply(const Incoming& query, std::uint32_t flags, std::str
     context_.call_in({}, [this, message] { take(*decode<QueryResponse>(as_bytes(message))); });
   } else if (message.size() > limit) {
     if (!is_member(to)) return exceeds_limit("response", limit);
-    const auto sent = context_.operation([this](const Result<void>& outcome) {
-      if (!outcome) context_.drop("response", outcome.error().detail);
-    });
-    context_.node.send_reliable(context_.now, sent, to, as_bytes(message));
+    send_over_tcp(to, as_bytes(message));
   } else {
     if (!may_send_to(to)) return Error{Errc::unknown_member, query.source, "is not a member"};
     context_.node.send(context_.now, 0, to, as_bytes(message));
@@ -241,7 +238,20 @@ Result<void> Queries::reply(const Incoming& query, std::uint32_t flags, std::str
   return {};
 }
 
+void Queries::send_over_tcp(const Peer& member, Bytes message) {
+  const auto sent = context_.operation([this](const Result<void>& outcome) {
+    if (!outcome) context_.drop("response", outcome.error().detail);
+  });
+  context_.node.send_reliable(context_.now, sent, member, message);
+}
+
 // --- Relays
+
+void Queries::send_relayed(const Peer& to, Bytes message) {
+  if (message.size() > context_.message_bytes_max && is_member(to))
+    return send_over_tcp(to, message);
+  context_.node.send(context_.now, 0, to, message);
+}
 
 void Queries::relay(const Incoming& query, Bytes response) {
   const std::string message =
@@ -253,7 +263,7 @@ void Queries::relay(const Incoming& query, Bytes response) {
   context_.rng.shuffle(std::span{relays});
   relays.resize(std::min<std::size_t>(relays.size(), query.relay_factor));
   for (const swim::Identity* who : relays) {
-    context_.node.send(context_.now, 0, {who->endpoint(), who->name()}, as_bytes(message));
+    send_relayed({who->endpoint(), who->name()}, as_bytes(message));
   }
 }
 
@@ -264,9 +274,7 @@ void Queries::take(const Relay& relay) {
     return context_.drop("relay", "not a query response, or invalid destination");
   }
   if (*to == context_.endpoint()) return take(*response);
-  if (may_send_to({*to, relay.name})) {
-    context_.node.send(context_.now, 0, {*to, relay.name}, relay.rest);
-  }
+  if (may_send_to({*to, relay.name})) send_relayed({*to, relay.name}, relay.rest);
 }
 
 bool Queries::is_member(const Peer& peer) const {

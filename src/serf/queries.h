@@ -66,7 +66,9 @@ class Queries {
   void run(const Query& query, const Endpoint& source, TimePoint deadline);
   [[nodiscard]] bool passes(Bytes filter);
   Result<void> reply(const Incoming& query, std::uint32_t flags, std::string_view payload);
+  void send_over_tcp(const Peer& member, Bytes message);
   void relay(const Incoming& query, Bytes response);
+  void send_relayed(const Peer& to, Bytes message);
   [[nodiscard]] bool is_member(const Peer& peer) const;
   [[nodiscard]] bool may_send_to(const Peer& peer);
 
