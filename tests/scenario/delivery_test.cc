@@ -86,6 +86,19 @@ class Delivery : public testing::Test {
     return sum;
   }
 
+  // Member 2 sends member 1 a frame about a session of member 0.
+  void offer_as_peer(wire::DataFrame frame, const std::vector<wire::MessagePiece>& pieces = {}) {
+    frame.from_peer = true;
+    frame.session = swim::session_number(1, World::name_of(0));
+    frame.origin = world->address_of(0);
+    std::vector<std::uint8_t> datagram(200);
+    wire::FrameWriter out{datagram, std::nullopt};
+    out.write(frame);
+    for (const wire::MessagePiece& piece : pieces) ASSERT_TRUE(out.add(piece, 0));
+    world->say(2, 1, Bytes{datagram}.first(out.finish()));
+    world->run_for(1s);
+  }
+
   void expect_efficient_at(int per_second, Duration span) {
     const std::uint64_t before = total(Counter::packets_sent_bytes);
     send_at_rate(per_second, span, world->size());
@@ -654,25 +667,34 @@ TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatRestartedAtOnce) {
 TEST_F(Delivery, APeerThatDoesNotKnowTheAgeOfMessagesDoesNotMakeAMemberGiveUp) {
   start({.members = 3});
   world->kill(0);
-  const auto offer = [&](wire::DataFrame frame) {
-    frame.from_peer = true;
-    frame.session = swim::session_number(1, World::name_of(0));
-    frame.origin = world->address_of(0);
-    std::vector<std::uint8_t> datagram(200);
-    wire::FrameWriter out{datagram, std::nullopt};
-    out.write(frame);
-    world->say(2, 1, Bytes{datagram}.first(out.finish()));
-    world->run_for(1s);
-  };
   using enum wire::Coverage;
-  offer({.coverage = incomplete, .sent = 5});
-  offer({.coverage = incomplete, .floor = 5, .sent = 5, .lost_age_ms = UINT32_MAX});
-  offer({.coverage = unknown, .floor = 5, .sent = 5, .lost_age_ms = 60'000});
-  offer({.coverage = incomplete, .floor = 5, .sent = 5});
+  offer_as_peer({.coverage = incomplete, .sent = 5});
+  offer_as_peer({.coverage = incomplete, .floor = 5, .sent = 5, .lost_age_ms = UINT32_MAX});
+  offer_as_peer({.coverage = unknown, .floor = 5, .sent = 5, .lost_age_ms = 60'000});
+  offer_as_peer({.coverage = incomplete, .floor = 5, .sent = 5});
   EXPECT_EQ(reported_by(1), 0U);
   world->run_for(1min);
-  offer({.coverage = incomplete, .floor = 5, .sent = 5, .lost_age_ms = 60'000});
+  offer_as_peer({.coverage = incomplete, .floor = 5, .sent = 5, .lost_age_ms = 60'000});
   EXPECT_EQ(reported_by(1), 5U);
+}
+
+// It leaves its own pause out of an age, and takes a newcomer's placeholder for an expired message.
+TEST_F(Delivery, AnOlderReleaseRepairsOnlyMessagesThatAreKnownToBeNew) {
+  start({.members = 3});
+  world->kill(0);
+  const auto piece = [](wire::MessageIndex index, std::string_view text) {
+    return wire::MessagePiece{.index = index, .size = 1, .bytes = as_bytes(text)};
+  };
+  const wire::DataFrame older{.sent = 4};
+  const wire::DataFrame current{.coverage = wire::Coverage::incomplete, .sent = 4};
+  senders.assign(4, 0);
+  offer_as_peer(older, {piece(0, "0")});
+  offer_as_peer(current, {piece(1, "1")});
+  offer_as_peer(older,
+                {piece(0, "0"), piece(2, "2"), {.index = 3, .content = wire::Content::expired}});
+  EXPECT_EQ(lacking(1), 2U);
+  offer_as_peer(current, {piece(0, "0"), piece(3, "3")});
+  EXPECT_EQ(lacking(1), 0U);
 }
 
 // The others have freed the messages and have declared the sender dead, but it still has them.

@@ -35,6 +35,17 @@ bool shows_expiry(const wire::DataFrame& offer) {
          std::chrono::milliseconds{offer.lost_age_ms} >= multicast_retention;
 }
 
+// An older release leaves its own pause out of an age, and takes the placeholder for a newcomer for
+// an expired message. Sessions of this release accept only those of its pieces that neither
+// affects.
+bool is_reliable(const wire::MessagePiece& piece, const wire::DataFrame& frame,
+                 const ReceivedOrigin& origin) {
+  const bool from_older_peer = frame.from_peer && frame.coverage == wire::Coverage::unknown;
+  if (!from_older_peer || !has_session_tag(GossipNumber::of(frame.session, 0))) return true;
+  return piece.index > origin.first_new && piece.content != wire::Content::expired &&
+         piece.lifetime_ms == 0;
+}
+
 }  // namespace
 
 Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
@@ -162,6 +173,7 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   bool progressed = false;
   wire::MessagePieces pieces{frame};
   while (const auto piece = pieces.next()) {
+    if (!is_reliable(*piece, frame, *origin)) continue;
     const MessageIndex end = messages.end();
     const bool completed = add(now, std::min(arrival.at, now), *origin, *piece);
     progressed = progressed || completed;
@@ -192,6 +204,7 @@ bool Inbox::add(TimePoint now, TimePoint arrived, Origin& origin, const wire::Me
   const bool wanted = message->content != wire::Content::expired && now < message->deadline &&
                       message->accepted >= context_.started;
   if (wanted) {
+    origin.first_new = std::min(origin.first_new, piece.index);
     receiver_.on_multicast(now, origin.endpoint, GossipNumber::of(origin.session, piece.index),
                            *message);
   }
