@@ -227,14 +227,17 @@ Result<void> Queries::reply(const Incoming& query, std::uint32_t flags, std::str
       std::min(context_.options.query_response_size_limit, context_.message_bytes_max);
   if (to.endpoint == context_.endpoint()) {
     context_.call_in({}, [this, message] { take(*decode<QueryResponse>(as_bytes(message))); });
-  } else if (message.size() > limit) {
+    return {};
+  }
+  if (message.size() > limit) {
     if (!is_member(to)) return exceeds_limit("response", limit);
     send_over_tcp(to, as_bytes(message));
   } else {
     if (!may_send_to(to)) return Error{Errc::unknown_member, query.source, "is not a member"};
     context_.node.send(context_.now, 0, to, as_bytes(message));
-    if (query.relay_factor > 0 && is_member(to)) relay(query, as_bytes(message));
   }
+  const bool serf_would_send = message.size() <= context_.options.query_response_size_limit;
+  if (query.relay_factor > 0 && serf_would_send && is_member(to)) relay(query, as_bytes(message));
   return {};
 }
 

@@ -72,11 +72,11 @@ TEST_F(SerfQueries, RelaysBypassABrokenLink) {
   EXPECT_EQ(n(1).stats().query_duplicate_responses, 1U);
 }
 
-TEST_F(SerfQueries, ResponsesAreRelayedAlsoIfTheyFillAPacket) {
+TEST_F(SerfQueries, ResponsesAreRelayedUpToTheirSizeLimit) {
   options.query_response_size_limit = 4'000;
   start_cluster(3);
-  loop->cut_datagrams(n2, seen(1, 1).endpoint);
-  for (std::size_t size = 1'250; size < limits::packet_bytes; size += 10) {
+  loop->cut(n2, seen(1, 1).endpoint);
+  for (std::size_t size = 1'250; size < 1'500; size += 10) {
     const std::string payload(size, 'x');
     const auto query = n(1).query("q", "", {.nodes = {"n2"}, .relay_factor = 1});
     EXPECT_TRUE(n(2).respond(asked(2), payload));

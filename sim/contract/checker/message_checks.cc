@@ -47,6 +47,16 @@ bool may_count_as_new(const Model& model, const Process& process, const Message&
   return message.call->kind == Kind::event && lacks_age && is_unknown;
 }
 
+// Exception 11: Serf and older releases do not add their own pause to the age of a query.
+bool may_have_waited(const Model& model, const Message& message, Seconds delivered) {
+  return message.call->kind == Kind::query &&
+         std::ranges::any_of(model.processes(), [&](const Process& other) {
+           return (other.settings.older || other.settings.foreign) &&
+                  (other.running - other.active).touches(message.call->t, delivered) &&
+                  other.running.touches(delivered - bounds::delivery, delivered);
+         });
+}
+
 bool wants_old_messages(const Process& process, Seconds time) {
   return process.settings.snapshot || std::ranges::any_of(process.joins, [&](const Record* join) {
            return join->details->replay && join->t <= time;
@@ -85,13 +95,15 @@ void check_delivery(const Model& model, const Process& process, const Record& de
     const Seconds age = process.start->t - call->t2;
     require(Check::nothing_old,
             age <= 0 || age <= transit(model, process, message, delivery.t) ||
-                may_count_as_new(model, process, message, delivery.t),
+                may_count_as_new(model, process, message, delivery.t) ||
+                may_have_waited(model, message, delivery.t),
             "which was sent before it started");
   }
   if (call->kind == Kind::query) {
     const Seconds excess = process.earliest(delivery) - (call->t2 + call->timeout);
     require(Check::query_deadline,
-            excess <= 0 || excess <= transit(model, process, message, delivery.t),
+            excess <= 0 || excess <= transit(model, process, message, delivery.t) ||
+                may_have_waited(model, message, delivery.t),
             "after its timeout");
   }
 }
