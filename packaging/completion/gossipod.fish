@@ -256,7 +256,7 @@ complete -c gossipod -n '__fish_seen_subcommand_from agent' -o broadcast-timeout
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o tombstone-timeout -x -d 'How long members that left stay in the member list (default: 24h)'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o user-event-size-limit -x -d 'Maximum size of a user event in bytes, up to 9216 (default: 512)'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o query-size-limit -x -d 'Maximum size of a query in bytes (default: 1024)'
-complete -c gossipod -n '__fish_seen_subcommand_from agent' -o query-response-size-limit -x -d 'Maximum size of a query response in bytes; one that exceeds a packet is sent over TCP (default: 1024)'
+complete -c gossipod -n '__fish_seen_subcommand_from agent' -o query-response-size-limit -x -d 'A query response that exceeds this many bytes, or a packet, is sent over TCP (default: 1024)'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o disable-coordinates -d 'Do not compute the network coordinates that gossipod rtt uses'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o disable-name-resolution -d 'Do not resolve a name conflict by vote'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o validate-node-names -d 'Accept only member names of up to 128 letters, digits, dashes and dots'

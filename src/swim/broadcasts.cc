@@ -179,7 +179,9 @@ void Broadcasts::on_gossip_copy(TimePoint now, const GossipCopy& copy) {
 bool Broadcasts::ask_for_message(TimePoint now, Bytes encoded_id) {
   const auto id = wire::decode_message_id(encoded_id);
   if (!id || !comparison_.on()) return true;
-  if (open_multicast().has(*id)) return false;
+  // What comes from this address is this process's own, or older than it.
+  if (id->origin == table_[context_.self].identity->endpoint() || open_multicast().has(*id))
+    return false;
   multicast_->ask_origin(now, *id);
   return true;
 }

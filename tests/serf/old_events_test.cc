@@ -180,12 +180,12 @@ void receive_frame(LoneMachine& lone, const wire::DataFrame& frame) {
   lone.receive_swim(wire::Nack{.frame = Bytes{packet}.first(out.finish()).subspan(nack_bytes)});
 }
 
-// Sent by 10.0.0.2 and forwarded by 10.0.0.9.
+// Gossiped by 10.0.0.2 and forwarded by 10.0.0.9.
 template <class M>
-void receive_through_serf(LoneMachine& lone, const M& sent, wire::MessageIndex index) {
+void receive_through_serf(LoneMachine& lone, const M& sent, wire::MessageIndex index,
+                          const Endpoint& sender = LoneMachine::at(2)) {
   std::string message = encode(sent);
-  append_age(message, lone.now,
-             {lone.now, true, wire::encode_message_id({1, index, LoneMachine::at(2)})},
+  append_age(message, lone.now, {lone.now, true, wire::encode_message_id({1, index, sender})},
              LoneMachine::at(2));
   lone.receive_bytes(as_bytes(message));
 }
@@ -231,6 +231,14 @@ TEST(SerfAges, CopiesWithoutRoomForTheirIdAreForwardedButLeftToMulticast) {
 TEST(SerfAges, ACopyThatSerfHasForwardedIsOldBeforeTheFirstJoin) {
   LoneMachine lone;
   receive_through_serf(lone, UserEvent{1, "deploy"}, 0);
+  for (int turn = 0; turn < 10; ++turn) lone.pass(100ms);
+  EXPECT_EQ(lone.machine.stats().events, 0U);
+}
+
+TEST(SerfAges, ACopyThatSerfHasForwardedIsOldIfItWasSentFromThisAddress) {
+  LoneMachine lone;
+  lone.merge(as_bytes(encode(State{.event_time = 1})));
+  receive_through_serf(lone, UserEvent{1, "deploy"}, 0, LoneMachine::at(1));
   for (int turn = 0; turn < 10; ++turn) lone.pass(100ms);
   EXPECT_EQ(lone.machine.stats().events, 0U);
 }

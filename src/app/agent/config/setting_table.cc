@@ -137,7 +137,7 @@ std::vector<Setting> own_settings() {
        "Maximum size of a query in bytes"},
       {"query_response_size_limit", &S::query_response_size_limit, serf,
        "query-response-size-limit NUMBER",
-       "Maximum size of a query response in bytes; one that exceeds a packet is sent over TCP"},
+       "A query response that exceeds this many bytes, or a packet, is sent over TCP"},
       {"disable_coordinates", &S::disable_coordinates, serf, "disable-coordinates",
        "Do not compute the network coordinates that gossipod rtt uses"},
       {"disable_name_resolution", &S::disable_name_resolution, serf, "disable-name-resolution",
