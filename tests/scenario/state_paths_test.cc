@@ -132,6 +132,24 @@ TEST_F(StatePaths, EarlierStallsDoNotDelayAChangeThatIsTooLongForThePath) {
   }
 }
 
+TEST_F(StatePaths, AWriteAfterAnOutageDoesNotWaitForTheBackoffOfEarlierOnes) {
+  start({.members = 8});
+  world->limit_datagrams(1, 512);
+  world->set_weather({.latency_min = 20ms, .latency_max = 20ms});
+  for (Duration outage = 1s; outage < 6s; outage += 330ms) {
+    set(0, "key", "before");
+    world->run_for(1s);
+    world->loop().cut_datagrams(world->address_of(0), world->address_of(1));
+    world->loop().cut_datagrams(world->address_of(1), world->address_of(0));
+    set(0, "key", "during");
+    world->run_for(outage);
+    world->heal();
+    set(0, "key", noise(2000));
+    EXPECT_TRUE(spreads_within(0, 450ms)) << outage / 1ms;
+    world->run_for(20s);
+  }
+}
+
 TEST_F(StatePaths, ChangesCrossAPathThatDropsLargeDatagrams) {
   for (const std::size_t limit : {1280U, 512U}) {
     start({.members = 8});

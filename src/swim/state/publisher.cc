@@ -19,6 +19,8 @@ constexpr Duration update_window_gap = std::chrono::milliseconds{5};
 // Heavy loss does fill the window at times. New writes then go out at this gap, for a while.
 constexpr Duration full_window_gap = std::chrono::milliseconds{100};
 constexpr Duration full_window_patience = std::chrono::seconds{2};
+// From then on, because an outage can end at any time.
+constexpr Duration silent_reader_gap = std::chrono::milliseconds{250};
 // After this silence, every second transmission is short, because the path may drop long datagrams.
 constexpr Duration short_update_delay = std::chrono::milliseconds{150};
 // The first short one waits no longer, because the last round trip may have included a stall.
@@ -131,9 +133,10 @@ bool Publisher::keeps_up(MemberIndex member) const {
 TimePoint Publisher::due_at(MemberIndex member) const {
   const Reader& reader = readers_[member.value()];
   if (sends_ahead(member)) return reader.paused_until;
-  const bool hurries = reader.sent < replicas_.own().stamp && keeps_up(member) &&
-                       reader.sent_at - reader.silent_since < full_window_patience;
-  const TimePoint news_at = hurries ? reader.sent_at + full_window_gap : never;
+  const bool is_silent = reader.sent_at - reader.silent_since >= full_window_patience;
+  const bool hurries = reader.sent < replicas_.own().stamp && keeps_up(member);
+  const TimePoint news_at =
+      hurries ? reader.sent_at + (is_silent ? silent_reader_gap : full_window_gap) : never;
   return std::max(reader.paused_until, std::min(reader.retry_at, news_at));
 }
 
