@@ -179,9 +179,9 @@ void Broadcasts::on_gossip_copy(TimePoint now, const GossipCopy& copy) {
 bool Broadcasts::ask_for_message(TimePoint now, Bytes encoded_id) {
   const auto id = wire::decode_message_id(encoded_id);
   if (!id || !comparison_.on()) return true;
-  // What comes from this address is this process's own, or older than it.
-  if (id->origin == table_[context_.self].identity->endpoint() || open_multicast().has(*id))
-    return false;
+  // A message from this address is this process's own, or older than this process.
+  if (id->origin == table_[context_.self].identity->endpoint()) return false;
+  if (open_multicast().has(*id)) return false;
   multicast_->ask_origin(now, *id);
   return true;
 }

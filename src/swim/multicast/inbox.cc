@@ -35,9 +35,8 @@ bool shows_expiry(const wire::DataFrame& offer) {
          std::chrono::milliseconds{offer.lost_age_ms} >= multicast_retention;
 }
 
-// An older release leaves its own pause out of an age, and takes the placeholder for a newcomer for
-// an expired message. Sessions of this release accept only those of its pieces that neither
-// affects.
+// An older release leaves its own pause out of an age, and passes a newcomer's placeholder on as an
+// expired message. Returns false if either may have affected the piece.
 bool is_reliable(const wire::MessagePiece& piece, const wire::DataFrame& frame,
                  const ReceivedOrigin& origin) {
   const bool from_older_peer = frame.from_peer && frame.coverage == wire::Coverage::unknown;

@@ -34,8 +34,8 @@ struct ReceivedOrigin {
   // are reported only once a frame shows that it is owed messages before `unreported_end`.
   std::uint64_t unreported = 0;
   MessageIndex unreported_end = 0;
-  MessageIndex first_new =
-      UINT64_MAX;       // of those delivered; later ones do not precede this process
+  // The lowest index that was delivered. Later messages cannot be older than this process.
+  MessageIndex first_new = UINT64_MAX;
   bool absent = false;  // the origin has left or died since its last frame
 
   // The schedule of PeerRepair.

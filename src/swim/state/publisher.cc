@@ -19,7 +19,7 @@ constexpr Duration update_window_gap = std::chrono::milliseconds{5};
 // Heavy loss does fill the window at times. New writes then go out at this gap, for a while.
 constexpr Duration full_window_gap = std::chrono::milliseconds{100};
 constexpr Duration full_window_patience = std::chrono::seconds{2};
-// From then on, because an outage can end at any time.
+// After that they go out at this gap, because an outage can end at any time.
 constexpr Duration silent_reader_gap = std::chrono::milliseconds{250};
 // After this silence, every second transmission is short, because the path may drop long datagrams.
 constexpr Duration short_update_delay = std::chrono::milliseconds{150};
