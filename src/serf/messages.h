@@ -88,7 +88,7 @@ struct UserEvent {
 struct Query {
   static constexpr std::uint8_t type = 4;
   static constexpr std::uint32_t wants_ack = 1, no_broadcast = 2;
-  // A bit of `id` that Serf never sets. It marks a copy that has no room for a trailer.
+  // A bit of `id` that Serf never sets. Unlike the trailer's flag, it always has room in a packet.
   static constexpr std::uint32_t by_multicast = 0x8000'0000;
   LamportTime ltime = 0;
   std::uint32_t id = 0;

@@ -141,8 +141,8 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   }
   const Cutoff::Verdict cut = cutoff_.judge(query.ltime, copy);
   if (cut == Cutoff::Verdict::ignore) return;
-  // As in Serf, a query without an age is run even if it precedes the join, unless multicast has
-  // it.
+  // As in Serf, a query without an age is run even if it precedes the join. But a spare copy of a
+  // multicast query is left to multicast.
   const bool is_spare = copy.path == Path::gossip && (query.id & Query::by_multicast) != 0 &&
                         context_.node.uses_multicast();
   const bool wanted = copy.age ? cut == Cutoff::Verdict::deliver : !is_spare;

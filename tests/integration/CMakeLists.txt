@@ -14,6 +14,7 @@ gossipod_test(integration_state
   SOURCES state_calls_test.cc state_events_test.cc state_faults_test.cc state_replication_test.cc
   BODIES ${gossipod_bodies}
   LABELS integration threads)
+target_include_directories(integration_state PRIVATE ${PROJECT_SOURCE_DIR}/sim)
 gossipod_test(integration_steady_state
   USES cluster
   LINKS gossipod_heap_calls

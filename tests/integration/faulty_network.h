@@ -13,6 +13,8 @@
 #include <utility>
 #include <vector>
 
+#include "forwarding_sink.h"
+
 namespace gossipod::test {
 
 // Must outlive its nodes, which must all have the same IP address.
@@ -42,9 +44,9 @@ class FaultyNetwork {
   [[nodiscard]] std::size_t truncated() const { return truncated_; }
 
  private:
-  class FaultyLink final : public Link, public Sink {
+  class FaultyLink final : public Link, public sim::ForwardingSink {
    public:
-    FaultyLink(FaultyNetwork& network, Sink& sink) : network_{network}, sink_{sink} {}
+    FaultyLink(FaultyNetwork& network, Sink& sink) : ForwardingSink{sink}, network_{network} {}
     void own(std::unique_ptr<Link> sockets) { sockets_ = std::move(sockets); }
 
     [[nodiscard]] Endpoint local() const override { return sockets_->local(); }
@@ -93,35 +95,13 @@ class FaultyNetwork {
       if (!unopened_.contains(stream.value())) sockets_->pause(stream, paused);
     }
 
-    void on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept override {
-      sink_.on_packets(now, batch);
-    }
     void on_stream_accepted(TimePoint now, StreamId stream,
                             const Endpoint& from) noexcept override {
       opened_to_.erase(stream.value());
-      sink_.on_stream_accepted(now, stream, from);
-    }
-    void on_stream_opened(TimePoint now, StreamId stream) noexcept override {
-      sink_.on_stream_opened(now, stream);
+      ForwardingSink::on_stream_accepted(now, stream, from);
     }
     void on_stream_bytes(TimePoint now, StreamId stream, Bytes bytes) noexcept override {
-      if (!is_cut(stream)) sink_.on_stream_bytes(now, stream, bytes);
-    }
-    void on_stream_written(TimePoint now, StreamId stream) noexcept override {
-      sink_.on_stream_written(now, stream);
-    }
-    void on_stream_peer_finished(TimePoint now, StreamId stream) noexcept override {
-      sink_.on_stream_peer_finished(now, stream);
-    }
-    void on_stream_refused(TimePoint now, StreamId stream) noexcept override {
-      sink_.on_stream_refused(now, stream);
-    }
-    void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept override {
-      sink_.on_stream_closed(now, stream, why);
-    }
-    void on_turn(TimePoint now, bool drained) noexcept override { sink_.on_turn(now, drained); }
-    [[nodiscard]] TimePoint next_deadline() const noexcept override {
-      return sink_.next_deadline();
+      if (!is_cut(stream)) ForwardingSink::on_stream_bytes(now, stream, bytes);
     }
 
    private:
@@ -142,7 +122,6 @@ class FaultyNetwork {
     }
 
     FaultyNetwork& network_;
-    Sink& sink_;
     std::map<std::uint32_t, Endpoint> opened_to_;
     std::set<std::uint32_t> unopened_;
     std::set<std::uint32_t> finished_;

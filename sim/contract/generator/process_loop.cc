@@ -2,45 +2,20 @@
 
 #include <utility>
 
+#include "forwarding_sink.h"
+
 namespace gossipod::sim::contract {
 
-class ProcessLoop::WatchedSink final : public Sink {
+class ProcessLoop::WatchedSink final : public ForwardingSink {
  public:
-  WatchedSink(Sink& node, const Hooks& hooks) : node_{node}, hooks_{hooks} {}
-  [[nodiscard]] bool watches(const Sink& sink) const { return &sink == &node_; }
+  WatchedSink(Sink& node, const Hooks& hooks) : ForwardingSink{node}, hooks_{hooks} {}
 
-  void on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept override {
-    node_.on_packets(now, batch);
-  }
-  void on_stream_accepted(TimePoint now, StreamId stream, const Endpoint& from) noexcept override {
-    node_.on_stream_accepted(now, stream, from);
-  }
-  void on_stream_opened(TimePoint now, StreamId stream) noexcept override {
-    node_.on_stream_opened(now, stream);
-  }
-  void on_stream_bytes(TimePoint now, StreamId stream, Bytes bytes) noexcept override {
-    node_.on_stream_bytes(now, stream, bytes);
-  }
-  void on_stream_written(TimePoint now, StreamId stream) noexcept override {
-    node_.on_stream_written(now, stream);
-  }
-  void on_stream_peer_finished(TimePoint now, StreamId stream) noexcept override {
-    node_.on_stream_peer_finished(now, stream);
-  }
-  void on_stream_refused(TimePoint now, StreamId stream) noexcept override {
-    node_.on_stream_refused(now, stream);
-  }
-  void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept override {
-    node_.on_stream_closed(now, stream, why);
-  }
   void on_turn(TimePoint now, bool drained) noexcept override {
-    node_.on_turn(now, drained);
+    ForwardingSink::on_turn(now, drained);
     hooks_.on_turn();
   }
-  [[nodiscard]] TimePoint next_deadline() const noexcept override { return node_.next_deadline(); }
 
  private:
-  Sink& node_;
   const Hooks& hooks_;
 };
 
@@ -91,7 +66,7 @@ Result<std::unique_ptr<Link>> ProcessLoop::attach(const LinkOptions& options, Si
 }
 
 void ProcessLoop::reschedule(Sink& sink) {
-  shared_.reschedule(sink_ != nullptr && sink_->watches(sink) ? *sink_ : sink);
+  shared_.reschedule(sink_ != nullptr && sink_->forwards_to(sink) ? *sink_ : sink);
 }
 
 }  // namespace gossipod::sim::contract
