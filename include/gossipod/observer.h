@@ -59,7 +59,8 @@ struct Fact {
     refuted = 13,
     // warning, limited: member, known, claimed. Two addresses use the same member name.
     conflict = 14,
-    // warning, limited: peer, reason. A push-pull failed or was rejected.
+    // warning, limited: peer, reason. A push-pull failed or was rejected. Logged as info if an
+    // unreachable peer is already suspect, dead or left.
     push_pull_failed = 15,
     // warning, limited: member. The member is reachable by TCP but not by UDP.
     stream_fallback = 16,

@@ -202,7 +202,7 @@ struct Node::Parts {
   UserMessages user_messages{context, table, transmitter, exchanges};
   Broadcasts broadcasts{context,           table,     dissemination, comparison, broadcast_log,
                         recent_broadcasts, reconnect, probes};
-  StreamHandler streams{context, table,  exchanges, push_pull, join_retries,
+  StreamHandler streams{context, table,  exchanges, push_pull, join_retries, reconnect,
                         seeds,   probes, responder, bonds,     user_messages};
   std::unique_ptr<Replicator> state;     // null without Config::state
   std::unique_ptr<Departure> departure;  // null until the node leaves

@@ -3,7 +3,8 @@ if(GOSSIPOD_EXAMPLES)
   add_test(NAME examples
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/examples_test.py
     ${PROJECT_BINARY_DIR}/examples)
-  set_tests_properties(examples PROPERTIES LABELS integration TIMEOUT 180)
+  # Serial, because another test could take the port of a member that an example has stopped.
+  set_tests_properties(examples PROPERTIES LABELS integration TIMEOUT 180 RUN_SERIAL ON)
   add_dependencies(tests_integration examples)
   if(GOSSIPOD_COMMAND)
     add_test(NAME snippets

@@ -191,6 +191,18 @@ void StreamHandler::on_closed(TimePoint now, StreamId stream, const Error* why) 
   end(now, *exchange, why);
 }
 
+bool StreamHandler::is_expected(const Exchange& exchange, const Error& why) const {
+  const bool unreachable =
+      why.code == Errc::connection_failed || why.code == Errc::timed_out || why.code == Errc::busy;
+  if (!unreachable) return false;
+  if (const auto member = table_.find(exchange.to)) {
+    return table_[*member].state != MemberState::alive;
+  }
+  return std::ranges::any_of(reconnect_.all(), [&](const Reconnect::Lost& lost) {
+    return lost.who->endpoint() == exchange.to;
+  });
+}
+
 void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* why,
                         const std::optional<JoinRetries::Namesake>& namesake) {
   const bool closed = why != nullptr && why->code == Errc::busy;
@@ -207,8 +219,9 @@ void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* wh
     if (exchange.again) push_pull_.on_unanswered(now, exchange);
     // The one who asked for it is told by the operation.
     if (exchange.operation == 0) {
+      const auto level = is_expected(exchange, *why) ? Fact::Level::info : Fact::Level::warning;
       context_.reporter.tell_limited(
-          now, Fact::Level::warning, Fact::Id::push_pull_failed,
+          now, level, Fact::Id::push_pull_failed,
           {{"peer", to_string(exchange.to)}, {"reason", std::string_view{why->detail}}});
     }
   }

@@ -37,5 +37,5 @@ if(changed AND GOSSIPOD_EXAMPLES)
   add_test(NAME released_examples
     COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/examples/examples_test.py
             ${built} ${PROJECT_BINARY_DIR}/examples)
-  set_tests_properties(released_examples PROPERTIES LABELS integration TIMEOUT 180)
+  set_tests_properties(released_examples PROPERTIES LABELS integration TIMEOUT 180 RUN_SERIAL ON)
 endif()
