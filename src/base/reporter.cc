@@ -16,13 +16,13 @@ void Reporter::tell(TimePoint now, Fact::Level level, Fact::Id id,
 
 void Reporter::tell_limited(TimePoint now, Fact::Level level, Fact::Id id,
                             std::initializer_list<Fact::Field> fields) {
-  if (wants(level) && may_tell(now, id)) tell(now, level, id, fields);
+  if (wants(level) && may_tell(now, level, id)) tell(now, level, id, fields);
 }
 
 void Reporter::tell_drop(TimePoint now, Counter why, const Endpoint& from,
                          const std::function<std::string()>& detail) {
   constexpr Fact::Id id = Fact::Id::packet_dropped;
-  if (!wants(Fact::Level::warning) || !may_tell(now, id)) return;
+  if (!wants(Fact::Level::warning) || !may_tell(now, Fact::Level::warning, id)) return;
   std::string_view reason = to_string(why);
   reason.remove_prefix(std::min(reason.size(), std::string_view{"drop_"}.size()));
   const std::string sender = to_string(from);
@@ -34,13 +34,15 @@ void Reporter::tell_drop(TimePoint now, Counter why, const Endpoint& from,
   tell(now, Fact::Level::warning, id, {{"reason", reason}, by});
 }
 
-bool Reporter::may_tell(TimePoint now, Fact::Id id) {
-  auto known = std::ranges::find(windows_, id, &Window::id);
+bool Reporter::may_tell(TimePoint now, Fact::Level level, Fact::Id id) {
+  auto known = std::ranges::find_if(
+      windows_, [&](const Window& window) { return window.id == id && window.level == level; });
   if (known == windows_.end()) {
-    known = windows_.insert(known, Window{.id = id, .told = 0, .since = now});
+    known = windows_.insert(known, Window{.id = id, .level = level, .told = 0, .since = now});
   }
   Window& window = *known;
-  if (now >= window.since + std::chrono::seconds{1}) window = {.id = id, .told = 0, .since = now};
+  if (now >= window.since + std::chrono::seconds{1})
+    window = {.id = id, .level = level, .told = 0, .since = now};
   if (window.told == limits::facts_per_second_max) {
     count(Counter::facts_suppressed);
     return false;

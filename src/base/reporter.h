@@ -37,7 +37,7 @@ class Reporter {
   }
   void tell(TimePoint now, Fact::Level level, Fact::Id id,
             std::initializer_list<Fact::Field> fields);
-  // For what a stranger can cause: at most limits::facts_per_second_max of one id.
+  // For what a stranger can cause: at most limits::facts_per_second_max of one id and level.
   void tell_limited(TimePoint now, Fact::Level level, Fact::Id id,
                     std::initializer_list<Fact::Field> fields);
   // A datagram or a message of one was dropped, and counted under `why`: tells the reason and the
@@ -47,10 +47,11 @@ class Reporter {
 
  private:
   // Whether one more of these may be told within this second.
-  [[nodiscard]] bool may_tell(TimePoint now, Fact::Id id);
+  [[nodiscard]] bool may_tell(TimePoint now, Fact::Level level, Fact::Id id);
 
   struct Window {
     Fact::Id id{};
+    Fact::Level level{};
     std::uint32_t told = 0;
     TimePoint since;
   };

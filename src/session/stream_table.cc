@@ -252,6 +252,7 @@ void StreamTable::open(TimePoint now, const swim::StreamOrder& order) {
   Stream& stream = at->second;
   stream.connecting = true;
   stream.known = true;
+  stream.peer_down = order.peer_down;
   stream.latest = order.deadline;
   set_deadline(stream, std::min(stream.latest, now + timeout_));
   orders_.push({.kind = LinkOrder::Kind::open, .stream = order.stream, .peer = order.peer});
@@ -343,7 +344,9 @@ void StreamTable::keep(Stream& stream) {
 StreamNews StreamTable::give_up(TimePoint now, Stream& stream, Counter reason, Error why,
                                 std::string_view detail) {
   const StreamId id = stream.id;
-  drop(now, stream.peer, reason, detail);
+  const bool expected = stream.peer_down && (reason == Counter::stream_drop_deadline ||
+                                             reason == Counter::stream_failed);
+  drop(now, stream.peer, reason, detail, expected ? Fact::Level::info : Fact::Level::warning);
   StreamNews news{.kind = stream.known ? StreamNews::Kind::closed : StreamNews::Kind::nothing,
                   .stream = id,
                   .error = std::move(why)};
@@ -356,10 +359,10 @@ StreamNews StreamTable::give_up(TimePoint now, Stream& stream, Counter reason, E
   return news;
 }
 
-void StreamTable::drop(TimePoint now, const Endpoint& from, Counter reason,
-                       std::string_view detail) {
+void StreamTable::drop(TimePoint now, const Endpoint& from, Counter reason, std::string_view detail,
+                       Fact::Level level) {
   reporter_.count(reason);
-  if (!reporter_.wants(Fact::Level::warning)) return;
+  if (!reporter_.wants(level)) return;
   std::string_view text = to_string(reason);
   for (const std::string_view prefix : {"stream_drop_", "stream_"}) {
     if (text.starts_with(prefix)) {
@@ -372,9 +375,9 @@ void StreamTable::drop(TimePoint now, const Endpoint& from, Counter reason,
   const Fact::Field by{"from", std::string_view{peer}};
   constexpr auto id = Fact::Id::stream_dropped;
   if (detail.empty()) {
-    reporter_.tell_limited(now, Fact::Level::warning, id, {why, by});
+    reporter_.tell_limited(now, level, id, {why, by});
   } else {
-    reporter_.tell_limited(now, Fact::Level::warning, id, {why, by, {"detail", detail}});
+    reporter_.tell_limited(now, level, id, {why, by, {"detail", detail}});
   }
 }
 

@@ -98,6 +98,7 @@ class StreamTable {
     Share* share = nullptr;              // accepted: of its source
     std::vector<SharedBytes> unwritten;  // charged until the link has written everything
     bool connecting = false;
+    bool peer_down = false;  // dialed: no response is expected
     bool greeted = false;    // a label is not, or no longer, to be sent
     bool known = false;      // to the machine
     bool reading = true;     // its message is still to come
@@ -131,7 +132,8 @@ class StreamTable {
   void keep(Stream& stream);
   [[nodiscard]] StreamNews give_up(TimePoint now, Stream& stream, Counter reason, Error why,
                                    std::string_view detail = {});
-  void drop(TimePoint now, const Endpoint& from, Counter reason, std::string_view detail = {});
+  void drop(TimePoint now, const Endpoint& from, Counter reason, std::string_view detail = {},
+            Fact::Level level = Fact::Level::warning);
   void hand_over(Stream& stream, SharedBytes bytes);
   void push(LinkOrder::Kind kind, StreamId id) { orders_.push({.kind = kind, .stream = id}); }
   [[nodiscard]] TimePoint earliest_stream_deadline() const;

@@ -189,7 +189,7 @@ struct Node::Parts {
   RecentBroadcasts recent_broadcasts{broadcast_log};
   Piggyback piggyback{context, table, dissemination, changes, comparison, recent_broadcasts};
   Transmitter transmitter{context, table, dissemination, comparison, recent_broadcasts, piggyback};
-  Exchanges exchanges{context};
+  Exchanges exchanges{context, table, reconnect};
   PushPull push_pull{context, table, claims, exchanges, comparison};
   JoinRetries join_retries{context, claims, exchanges, transmitter};
   Probes probes{context, table, comparison, transmitter, exchanges};
@@ -202,7 +202,7 @@ struct Node::Parts {
   UserMessages user_messages{context, table, transmitter, exchanges};
   Broadcasts broadcasts{context,           table,     dissemination, comparison, broadcast_log,
                         recent_broadcasts, reconnect, probes};
-  StreamHandler streams{context, table,  exchanges, push_pull, join_retries, reconnect,
+  StreamHandler streams{context, table,  exchanges, push_pull, join_retries,
                         seeds,   probes, responder, bonds,     user_messages};
   std::unique_ptr<Replicator> state;     // null without Config::state
   std::unique_ptr<Departure> departure;  // null until the node leaves

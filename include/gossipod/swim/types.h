@@ -63,6 +63,7 @@ struct StreamOrder {
   Peer peer;
   TimePoint deadline;
   SharedBytes bytes;
+  bool peer_down = false;  // open: the peer is suspect, dead or left, so no response is expected
 };
 
 struct MulticastOptions {

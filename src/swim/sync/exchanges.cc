@@ -15,11 +15,14 @@ std::size_t cost(std::size_t size) { return sizeof(Exchange) + size; }
 
 StreamId Exchanges::open(TimePoint deadline, Exchange exchange) {
   exchange.stream = StreamId{next_stream_++ & ~StreamId::incoming_bit};
+  // A live member may have taken over the address of the lost one that is greeted.
+  exchange.peer_down = exchange.asks == Exchange::Asks::greeting || is_down(exchange.to);
   StreamOrder order{.kind = StreamOrder::Kind::open,
                     .stream = exchange.stream,
                     .peer = {exchange.to, {}},
                     .deadline = deadline,
-                    .bytes = {}};
+                    .bytes = {},
+                    .peer_down = exchange.peer_down};
   orders_.push({std::move(order), exchange.peer});
   running_.push_back(std::move(exchange));
   return running_.back().stream;
@@ -32,6 +35,13 @@ StreamId Exchanges::ping(TimePoint deadline, const IdentityRef& whom, SequenceNu
                          .peer = whom,
                          .sequence = sequence,
                          .asks = asks});
+}
+
+bool Exchanges::is_down(const Endpoint& endpoint) const {
+  if (const auto member = table_.find(endpoint)) return table_[*member].state != MemberState::alive;
+  return std::ranges::any_of(reconnect_.all(), [&](const Reconnect::Lost& lost) {
+    return lost.who->endpoint() == endpoint;
+  });
 }
 
 LargeBytes Exchanges::buffer(std::size_t size) {

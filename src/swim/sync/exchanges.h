@@ -18,6 +18,8 @@
 #include "base/spare_buffers.h"
 #include "swim/context.h"
 #include "swim/fifo.h"
+#include "swim/members/member_table.h"
+#include "swim/sync/reconnect.h"
 
 namespace gossipod::swim {
 
@@ -42,6 +44,7 @@ struct Exchange {
     bond,      // whether it keeps the stream, see Bonds
   };
   Asks asks = Asks::probe;      // ping
+  bool peer_down = false;       // when the stream was opened; see StreamOrder
   bool refused = false;         // nobody listens there
   bool closed_by_peer = false;  // in order, not by a reset or a timeout
 
@@ -50,11 +53,14 @@ struct Exchange {
 
 class Exchanges {
  public:
-  explicit Exchanges(Context& context) : context_{context} {}
+  Exchanges(Context& context, const MemberTable& table, const Reconnect& reconnect)
+      : context_{context}, table_{table}, reconnect_{reconnect} {}
 
   StreamId open(TimePoint deadline, Exchange exchange);
   StreamId ping(TimePoint deadline, const IdentityRef& whom, SequenceNumber sequence,
                 Exchange::Asks asks);
+  // True if the member at that address is known to be suspect, dead or left.
+  [[nodiscard]] bool is_down(const Endpoint& endpoint) const;
   // A buffer of that size for a user message, with unspecified contents.
   [[nodiscard]] LargeBytes buffer(std::size_t size);
   // Fails with `busy` unless a user message of that size may be queued.
@@ -89,6 +95,8 @@ class Exchanges {
   void release(Backlog& backlog, const Exchange& exchange);
 
   Context& context_;
+  const MemberTable& table_;
+  const Reconnect& reconnect_;
   Fifo<Ordered, 0> orders_;
   Ordered polled_;
   std::vector<Exchange> running_;

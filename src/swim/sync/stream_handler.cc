@@ -9,6 +9,15 @@
 #include "wire/codec.h"
 
 namespace gossipod::swim {
+namespace {
+
+// `busy` is a connection that the peer closed or reset before it had sent anything.
+bool is_no_response(const Error& why) {
+  return why.code == Errc::connection_failed || why.code == Errc::timed_out ||
+         why.code == Errc::busy;
+}
+
+}  // namespace
 
 template <class M>
 void StreamHandler::write(StreamId stream, const M& message) {
@@ -191,18 +200,6 @@ void StreamHandler::on_closed(TimePoint now, StreamId stream, const Error* why) 
   end(now, *exchange, why);
 }
 
-bool StreamHandler::is_expected(const Exchange& exchange, const Error& why) const {
-  const bool unreachable =
-      why.code == Errc::connection_failed || why.code == Errc::timed_out || why.code == Errc::busy;
-  if (!unreachable) return false;
-  if (const auto member = table_.find(exchange.to)) {
-    return table_[*member].state != MemberState::alive;
-  }
-  return std::ranges::any_of(reconnect_.all(), [&](const Reconnect::Lost& lost) {
-    return lost.who->endpoint() == exchange.to;
-  });
-}
-
 void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* why,
                         const std::optional<JoinRetries::Namesake>& namesake) {
   const bool closed = why != nullptr && why->code == Errc::busy;
@@ -219,9 +216,10 @@ void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* wh
     if (exchange.again) push_pull_.on_unanswered(now, exchange);
     // The one who asked for it is told by the operation.
     if (exchange.operation == 0) {
-      const auto level = is_expected(exchange, *why) ? Fact::Level::info : Fact::Level::warning;
+      const bool expected =
+          is_no_response(*why) && (exchange.peer_down || exchanges_.is_down(exchange.to));
       context_.reporter.tell_limited(
-          now, level, Fact::Id::push_pull_failed,
+          now, expected ? Fact::Level::info : Fact::Level::warning, Fact::Id::push_pull_failed,
           {{"peer", to_string(exchange.to)}, {"reason", std::string_view{why->detail}}});
     }
   }

@@ -23,7 +23,6 @@
 #include "swim/gossip/user_messages.h"
 #include "swim/sync/exchanges.h"
 #include "swim/sync/push_pull.h"
-#include "swim/sync/reconnect.h"
 #include "swim/sync/seeds.h"
 
 namespace gossipod::swim {
@@ -31,14 +30,13 @@ namespace gossipod::swim {
 class StreamHandler {
  public:
   StreamHandler(Context& context, MemberTable& table, Exchanges& exchanges, PushPull& push_pull,
-                JoinRetries& join_retries, const Reconnect& reconnect, Seeds& seeds, Probes& probes,
-                Responder& responder, Bonds& bonds, UserMessages& user_messages)
+                JoinRetries& join_retries, Seeds& seeds, Probes& probes, Responder& responder,
+                Bonds& bonds, UserMessages& user_messages)
       : context_{context},
         table_{table},
         exchanges_{exchanges},
         push_pull_{push_pull},
         join_retries_{join_retries},
-        reconnect_{reconnect},
         seeds_{seeds},
         probes_{probes},
         responder_{responder},
@@ -74,8 +72,6 @@ class StreamHandler {
                                                 const wire::StreamMessage& message);
   void on_answered(TimePoint now, const Exchange& ping);
   void on_unanswered(TimePoint now, const Exchange& ping, const Error& why);
-  // True if the peer was unreachable and is already known to be suspect, dead or left.
-  [[nodiscard]] bool is_expected(const Exchange& exchange, const Error& why) const;
   void end(TimePoint now, const Exchange& exchange, const Error* why,
            const std::optional<JoinRetries::Namesake>& namesake = {});
   void answer(StreamId stream, const PushPull::Scope& scope);
@@ -95,7 +91,6 @@ class StreamHandler {
   Exchanges& exchanges_;
   PushPull& push_pull_;
   JoinRetries& join_retries_;
-  const Reconnect& reconnect_;
   Seeds& seeds_;
   Probes& probes_;
   Responder& responder_;

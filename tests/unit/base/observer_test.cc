@@ -129,6 +129,17 @@ TEST(Reporter, HoldsBackWhatAStrangerRepeats) {
   EXPECT_EQ(counters[Counter::facts_suppressed], 5u);
 }
 
+TEST(Reporter, InfoRecordsDoNotSuppressWarnings) {
+  Listener listener{Fact::Level::info};
+  Reporter reporter{&listener, nullptr};
+  for (int i = 0; i < 8; ++i) {
+    reporter.tell_limited(at(0s), Fact::Level::info, Fact::Id::push_pull_failed, {});
+  }
+  reporter.tell_limited(at(0s), Fact::Level::warning, Fact::Id::push_pull_failed, {});
+  ASSERT_EQ(listener.lines.size(), 6u);
+  EXPECT_EQ(listener.lines.back(), "warning push_pull_failed");
+}
+
 TEST(Reporter, WhatNobodyWantsIsNotHeldBackEither) {
   Listener listener{Fact::Level::error};
   Counters counters;

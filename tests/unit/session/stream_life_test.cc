@@ -248,6 +248,25 @@ TEST(StreamLife, EveryPhaseHasItsTime) {
   EXPECT_EQ(a.session.next_deadline(), never);
 }
 
+TEST(StreamLife, SilenceIsNoWarningIfThePeerIsKnownToBeDown) {
+  for (const bool down : {false, true}) {
+    Bench a{plain_config()};
+    for (const std::uint32_t id : {1U, 2U, 3U}) {
+      a.script->open(id, peer);
+      a.script->orders.back().peer_down = down;
+    }
+    a.poll();
+    a.session.on_stream_opened(at(0s), StreamId{2});
+    a.session.on_stream_peer_finished(at(0s), StreamId{2});
+    a.session.on_stream_opened(at(5s), StreamId{3});
+    a.session.on_deadline(at(10s));
+    EXPECT_EQ(a.counters[Counter::stream_drop_deadline], 1u);
+    EXPECT_EQ(std::exchange(a.facts.lines, {}).size(), down ? 0u : 2u);
+    a.session.on_stream_bytes(at(10s), StreamId{3}, octets_of("HTTP/1.1 400 Bad Request"));
+    EXPECT_EQ(a.facts.lines.size(), 1u);  // an invalid response is always a warning
+  }
+}
+
 TEST(StreamLife, AnOverallDeadlineHoldsInEveryPhase) {
   Dialed a{plain_config(), at(3s)};
   EXPECT_EQ(a.session.next_deadline(), at(3s));

@@ -39,6 +39,7 @@ class PushPullLogTest : public testing::Test {
       bench.provoke();
       for (const StreamOrder& order : bench.streams()) {
         if (order.kind != StreamOrder::Kind::open) continue;
+        peer_down.insert(order.peer_down);
         bench.node.on_stream_closed(bench.now, order.stream, &error);
       }
     }
@@ -47,6 +48,7 @@ class PushPullLogTest : public testing::Test {
   // Starts a push-pull that no caller waits for.
   void dial(std::uint8_t host) { bench.node.join(bench.now, 0, {endpoint_of(host), {}}); }
 
+  std::set<bool> peer_down;  // of all connections so far
   FailureLog log;
   MachineBench bench{config(), nullptr, 1, &log};
 };
@@ -57,6 +59,21 @@ TEST_F(PushPullLogTest, ReconnectingToAFailedMemberIsNoWarning) {
     EXPECT_EQ(fail_connections(2min, code), Levels{Fact::Level::info});
   }
   EXPECT_GT(bench.counters[Counter::push_pulls_failed], 0U);
+  EXPECT_EQ(peer_down, std::set{true});
+}
+
+TEST_F(PushPullLogTest, ReconnectingIsNoWarningAfterAnotherMemberTookTheAddress) {
+  bench.hear_dead("b", 1, "c");
+  bench.hear_alive("d", 2, 1);
+  EXPECT_EQ(fail_connections(2min, Errc::busy), Levels{Fact::Level::info});
+  EXPECT_EQ(peer_down, std::set{true});
+}
+
+TEST_F(PushPullLogTest, AnAttemptFromBeforeThePeerCameBackCausesNoWarning) {
+  bench.hear_dead("b", 1, "c");
+  dial(2);
+  bench.hear_alive("b", 2, 2);
+  EXPECT_EQ(fail_connections(1s, Errc::timed_out), Levels{Fact::Level::info});
 }
 
 TEST_F(PushPullLogTest, RetryingAFailedSeedIsNoWarningAfterItIsReaped) {
@@ -83,6 +100,7 @@ TEST_F(PushPullLogTest, ASuspectPeerCausesNoWarning) {
 TEST_F(PushPullLogTest, AnUnreachableLiveMemberCausesAWarning) {
   dial(2);
   EXPECT_EQ(fail_connections(1s), Levels{Fact::Level::warning});
+  EXPECT_EQ(peer_down, std::set{false});
 }
 
 TEST_F(PushPullLogTest, AnUnreachableUnknownSeedCausesAWarning) {
