@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "input.h"
+#include "swim/multicast/addressed_token.h"
 #include "wire/codec.h"
 #include "wire/multicast_frame.h"
 
@@ -87,7 +88,12 @@ class MulticastTarget {
 
   // The fuzzer cannot guess the node's session.
   void acknowledge(const Endpoint& from, fuzz::Input& in) {
-    wire::AckFrame ack{.session = session_, .token = in.byte() % 3U, .serial = in.byte()};
+    const std::uint8_t choice = in.byte();
+    const std::uint32_t number = choice % 3U;
+    wire::AckFrame ack{.addressed = choice < 128,
+                       .session = session_,
+                       .token = swim::addressed_token(number, std::to_string(number + 1)),
+                       .serial = in.byte()};
     ack.window = in.byte();
     ack.next = in.byte();
     for (wire::MessageIndex at = ack.next; ack.range_count < 3; ++ack.range_count) {

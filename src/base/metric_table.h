@@ -86,7 +86,7 @@ inline constexpr auto counter_table = std::to_array<CounterRow>({
      "dropped: truncated parts of a compound message"},
     // This node has another member's former address.
     {Counter::drop_wrong_node, "drop_wrong_node", "drops",
-     "dropped: ping addressed to another node name"},
+     "dropped: ping or multicast frame addressed to another node name"},
     // Round-trip latency exceeds the ack timeout.
     {Counter::drop_unexpected, "drop_unexpected", "drops",
      "dropped: ack or nack that matches no pending probe"},

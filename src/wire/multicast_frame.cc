@@ -13,6 +13,7 @@ namespace {
 enum FrameType : std::uint8_t { data_frame = 0, ack_frame = 1, relay_frame = 2 };
 constexpr std::uint8_t flag_wants_ack = 1, flag_relayed = 2, flag_from_peer = 4;
 constexpr std::uint8_t flag_complete = 8, flag_incomplete = 16, flag_to_newcomer = 32;
+constexpr std::uint8_t flag_addressed = 64;
 constexpr std::uint8_t piece_content = 3, piece_has_lifetime = 4, piece_is_fragment = 8;
 constexpr auto placeholder_flags = static_cast<std::uint8_t>(Content::expired);
 constexpr std::uint8_t flags_max = 0x7f;
@@ -37,6 +38,7 @@ DataFrame read_data_frame(Reader& in, Bytes bytes) {
   frame.relayed = (flags & flag_relayed) != 0;
   frame.from_peer = (flags & flag_from_peer) != 0;
   frame.to_newcomer = (flags & flag_to_newcomer) != 0;
+  frame.addressed = (flags & flag_addressed) != 0;
   if ((flags & flag_complete) != 0) frame.coverage = Coverage::complete;
   if ((flags & flag_incomplete) != 0) frame.coverage = Coverage::incomplete;
   frame.session = in.unsigned_integer(UINT64_MAX);
@@ -67,7 +69,9 @@ DataFrame read_data_frame(Reader& in, Bytes bytes) {
 
 AckFrame read_ack_frame(Reader& in, Bytes bytes) {
   AckFrame frame;
-  frame.relayed = (in.unsigned_integer(flags_max) & flag_relayed) != 0;
+  const std::uint64_t flags = in.unsigned_integer(flags_max);
+  frame.relayed = (flags & flag_relayed) != 0;
+  frame.addressed = (flags & flag_addressed) != 0;
   frame.session = in.unsigned_integer(UINT64_MAX);
   frame.token = read_u32(in);
   frame.serial = read_u32(in);
@@ -149,7 +153,9 @@ FrameWriter::FrameWriter(MutableBytes out, const std::optional<Endpoint>& relay_
 }
 
 void FrameWriter::write(const AckFrame& frame) {
-  out_.byte(ack_frame).byte(frame.relayed ? flag_relayed : 0).unsigned_integer(frame.session);
+  out_.byte(ack_frame).unsigned_integer((frame.relayed ? flag_relayed : 0U) |
+                                        (frame.addressed ? flag_addressed : 0U));
+  out_.unsigned_integer(frame.session);
   out_.unsigned_integer(frame.token).unsigned_integer(frame.serial).unsigned_integer(frame.time_ms);
   out_.unsigned_integer(frame.window).unsigned_integer(frame.next);
   MessageIndex at = frame.next;
@@ -164,6 +170,7 @@ void FrameWriter::write(const DataFrame& frame) {
   out_.unsigned_integer(
       (frame.wants_ack ? flag_wants_ack : 0U) | (frame.relayed ? flag_relayed : 0U) |
       (frame.from_peer ? flag_from_peer : 0U) | (frame.to_newcomer ? flag_to_newcomer : 0U) |
+      (frame.addressed ? flag_addressed : 0U) |
       (frame.coverage == Coverage::complete ? flag_complete : 0U) |
       (frame.coverage == Coverage::incomplete ? flag_incomplete : 0U));
   write_endpoint(out_.unsigned_integer(frame.session), frame.origin);

@@ -58,6 +58,7 @@ struct DataFrame {
   bool relayed = false;      // the ack must take the same route
   bool from_peer = false;    // sent by another receiver, not by the origin
   bool to_newcomer = false;  // those before `floor` precede the receiver's join; `base` is 0
+  bool addressed = false;    // `token` contains a hash of the receiver's name
   Coverage coverage = Coverage::unknown;
   std::uint64_t session = 0;
   Endpoint origin{};
@@ -75,6 +76,7 @@ struct DataFrame {
 struct AckFrame {
   static constexpr std::size_t ranges_max = 16;
   bool relayed = false;
+  bool addressed = false;  // the receiver has checked the name in `token`
   std::uint64_t session = 0;
   std::uint32_t token = 0;  // 0 in the response to a peer
   std::uint32_t serial = 0;

@@ -101,6 +101,19 @@ TEST(MulticastFrame, CoverageMatchesTheGoldenBytes) {
   EXPECT_EQ(decoded_as<DataFrame>(golden_frame("data")).coverage, Coverage::unknown);
 }
 
+TEST(MulticastFrame, TheAddressedFlagMatchesTheGoldenBytes) {
+  const auto check = [](const auto& frame, std::string_view name) {
+    EXPECT_TRUE(frame.addressed);
+    std::vector<std::uint8_t> buffer(100);
+    FrameWriter writer{buffer, std::nullopt};
+    writer.write(frame);
+    EXPECT_EQ(frame_in(buffer, writer.finish()), golden_frame(name));
+  };
+  check(decoded_as<DataFrame>(golden_frame("addressed data")), "addressed data");
+  check(decoded_as<AckFrame>(golden_frame("addressed ack")), "addressed ack");
+  EXPECT_FALSE(decoded_as<DataFrame>(golden_frame("data")).addressed);
+}
+
 TEST(MulticastFrame, OlderReleasesSeeNoLossInAFrameForANewcomer) {
   auto bytes = golden_frame("data for a newcomer");
   const auto frame = decoded_as<DataFrame>(bytes);

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "swim/multicast/addressed_token.h"
 #include "swim/multicast/session_number.h"
 
 namespace gossipod::swim {
@@ -158,6 +159,9 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   if (context_.config.answer_members_only && !table_.find(arrival.from)) {
     return context_.drop(now, Counter::drop_stranger, arrival.from);
   }
+  if (frame.addressed && !is_token_of(frame.token, context_.config.name)) {
+    return context_.reporter.count(Counter::drop_wrong_node);
+  }
   // An inquiry for an earlier process at this address.
   if (frame.from_peer && frame.origin == table_[context_.self].identity->endpoint()) return;
   Origin* const origin = find_or_add(now, frame);
@@ -261,6 +265,7 @@ void Inbox::acknowledge(TimePoint now, const Endpoint& from, const wire::DataFra
   const std::uint32_t senders = std::max({senders_, senders_before_, 2U});
   wire::AckFrame ack{
       .relayed = frame.relayed,
+      .addressed = frame.addressed,
       .session = frame.session,
       .token = frame.from_peer ? 0 : frame.token,
       .serial = frame.serial,

@@ -4,6 +4,8 @@
 #include <chrono>
 #include <utility>
 
+#include "swim/multicast/addressed_token.h"
+
 namespace gossipod::swim {
 namespace {
 
@@ -40,6 +42,7 @@ bool is_at_or_after(std::uint32_t serial, std::uint32_t other) {
 Recipient::Recipient(IdentityRef member, std::uint32_t id, Start start, Duration initial_timeout)
     : who{std::move(member)},
       token_{id},
+      wire_token_{addressed_token(id, who->name())},
       start_{start},
       fresh_{start.index},
       stable_sent_{start.index},
@@ -85,6 +88,12 @@ bool Recipient::holds_window(TimePoint now) const {
 
 // --- Input
 
+bool Recipient::is_sender_of(const wire::AckFrame& ack) const {
+  const bool is_older_release = !checks_name_.value_or(true);
+  // A member is unconfirmed at first, and when it may have restarted as an older release.
+  return ack.addressed || is_older_release || (live_ && !confirmed_);
+}
+
 void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
                        std::size_t packet_bytes) {
   if (!is_at_or_after(serial_, ack.serial)) return;
@@ -101,6 +110,7 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
   measure(now, ack.time_ms);
   if (!progressed) count_failure(now, ack, packet_bytes);
   confirmed_ = true;
+  checks_name_ = ack.addressed;
   answered_without_support_ = false;
   timeouts_ = 0;
   answered_ = ack.serial;
@@ -220,7 +230,8 @@ void Recipient::announce_stable(MessageIndex stable, bool complete) {
 }
 
 void Recipient::describe(TimePoint now, wire::DataFrame& header, const SendWindow& window) const {
-  header.token = token_;
+  header.addressed = true;
+  header.token = wire_token_;
   header.serial = serial_;
   header.time_ms = wire_time(now);
   header.base = acked_;

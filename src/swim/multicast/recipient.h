@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "swim/members/member_table.h"
@@ -39,6 +40,8 @@ class Recipient {
   void on_answer_without_support() { answered_without_support_ = true; }
 
   // --- Input
+  // False if the ack may be that of an older release that has taken the member's address.
+  [[nodiscard]] bool is_sender_of(const wire::AckFrame& ack) const;
   void on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
               std::size_t packet_bytes);
   // Returns true if an ack has just become overdue.
@@ -58,6 +61,7 @@ class Recipient {
 
   // --- Queries
   [[nodiscard]] std::uint32_t token() const { return token_; }
+  [[nodiscard]] std::uint32_t wire_token() const { return wire_token_; }
   [[nodiscard]] MessageIndex acked() const { return acked_; }
   // The first message that it should still get.
   [[nodiscard]] MessageIndex needs_from() const { return std::max(acked_, start_.index); }
@@ -106,6 +110,7 @@ class Recipient {
   void schedule_poll(TimePoint now, const SendWindow& window);
 
   std::uint32_t token_;
+  std::uint32_t wire_token_;
   Start start_;
   MessageIndex acked_ = 0;
   SendPosition fresh_;                     // the first message that was never sent
@@ -135,6 +140,7 @@ class Recipient {
   std::uint32_t fruitless_repairs_ = 0;
   std::uint32_t window_;  // frames
 
+  std::optional<bool> checks_name_;  // according to its last ack
   bool live_ = true;
   bool served_ = true;
   bool ends_with_silence_ = false;

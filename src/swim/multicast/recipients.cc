@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "swim/multicast/addressed_token.h"
+
 namespace gossipod::swim {
 
 Recipients::Recipients(const Context& context, const MemberTable& table, const Reconnect& failed)
@@ -72,6 +74,15 @@ void Recipients::forget_oldest_dead() {
 Recipient* Recipients::find(std::uint32_t token) {
   const auto found = std::ranges::lower_bound(all_, token, {}, &Recipient::token);
   return found != all_.end() && found->token() == token ? &*found : nullptr;
+}
+
+Recipient* Recipients::find_by_wire_token(std::uint32_t wire_token) {
+  for (std::uint64_t token = wire_token & token_number_mask; token <= last_token_;
+       token += token_number_mask + 1) {
+    Recipient* const found = find(static_cast<std::uint32_t>(token));
+    if (found != nullptr && found->wire_token() == wire_token) return found;
+  }
+  return nullptr;
 }
 
 }  // namespace gossipod::swim
