@@ -90,9 +90,11 @@ class MulticastTarget {
   void acknowledge(const Endpoint& from, fuzz::Input& in) {
     const std::uint8_t choice = in.byte();
     const std::uint32_t number = choice % 3U;
-    wire::AckFrame ack{.addressed = choice < 128,
+    const bool addressed = choice < 128;
+    const auto token_for = addressed ? swim::ack_token : swim::addressed_token;
+    wire::AckFrame ack{.addressed = addressed,
                        .session = session_,
-                       .token = swim::addressed_token(number, std::to_string(number + 1)),
+                       .token = token_for(number, std::to_string(number + 1)),
                        .serial = in.byte()};
     ack.window = in.byte();
     ack.next = in.byte();

@@ -76,7 +76,7 @@ struct DataFrame {
 struct AckFrame {
   static constexpr std::size_t ranges_max = 16;
   bool relayed = false;
-  bool addressed = false;  // the receiver has checked the name in `token`
+  bool addressed = false;  // `token` contains another hash of the receiver's name
   std::uint64_t session = 0;
   std::uint32_t token = 0;  // 0 in the response to a peer
   std::uint32_t serial = 0;

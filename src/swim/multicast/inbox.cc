@@ -271,6 +271,7 @@ void Inbox::acknowledge(TimePoint now, const Endpoint& from, const wire::DataFra
       .serial = frame.serial,
       .time_ms = frame.time_ms,
       .window = static_cast<std::uint8_t>(std::max(shared_window / senders, window_min))};
+  if (frame.addressed) ack.token = ack_token(frame.token, context_.config.name);
   origin.messages.describe(ack);
   frames_.add(now, from, frame.relayed ? std::optional{frame.origin} : std::nullopt,
               [&](wire::FrameWriter& out) { out.write(ack); });

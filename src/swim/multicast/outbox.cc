@@ -86,11 +86,8 @@ void Outbox::release(TimePoint now) {
 // --- Acks and timers
 
 void Outbox::on_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& ack) {
-  Recipient* const recipient =
-      ack.session == session_ ? recipients_.find_by_wire_token(ack.token) : nullptr;
-  if (recipient == nullptr || !recipient->is_sender_of(ack)) {
-    return context_.reporter.count(Counter::drop_unexpected);
-  }
+  Recipient* const recipient = ack.session == session_ ? recipients_.find_sender(ack) : nullptr;
+  if (recipient == nullptr) return context_.reporter.count(Counter::drop_unexpected);
   const bool changes_review = recipient->acked() <= stable_ || recipient->needs_gossip();
   if (!ack.relayed) {
     RouteFinder::on_ack(now, *recipient, {});

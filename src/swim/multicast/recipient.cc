@@ -89,9 +89,10 @@ bool Recipient::holds_window(TimePoint now) const {
 // --- Input
 
 bool Recipient::is_sender_of(const wire::AckFrame& ack) const {
+  if (ack.addressed) return ack.token == ack_token(token_, who->name());
   const bool is_older_release = !checks_name_.value_or(true);
   // A member is unconfirmed at first, and when it may have restarted as an older release.
-  return ack.addressed || is_older_release || (live_ && !confirmed_);
+  return ack.token == wire_token_ && (is_older_release || (live_ && !confirmed_));
 }
 
 void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,

@@ -40,7 +40,7 @@ class Recipient {
   void on_answer_without_support() { answered_without_support_ = true; }
 
   // --- Input
-  // False if the ack may be that of an older release that has taken the member's address.
+  // False if the ack may be that of another process at the member's address.
   [[nodiscard]] bool is_sender_of(const wire::AckFrame& ack) const;
   void on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
               std::size_t packet_bytes);
@@ -61,7 +61,6 @@ class Recipient {
 
   // --- Queries
   [[nodiscard]] std::uint32_t token() const { return token_; }
-  [[nodiscard]] std::uint32_t wire_token() const { return wire_token_; }
   [[nodiscard]] MessageIndex acked() const { return acked_; }
   // The first message that it should still get.
   [[nodiscard]] MessageIndex needs_from() const { return std::max(acked_, start_.index); }

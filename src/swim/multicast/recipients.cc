@@ -76,11 +76,11 @@ Recipient* Recipients::find(std::uint32_t token) {
   return found != all_.end() && found->token() == token ? &*found : nullptr;
 }
 
-Recipient* Recipients::find_by_wire_token(std::uint32_t wire_token) {
-  for (std::uint64_t token = wire_token & token_number_mask; token <= last_token_;
+Recipient* Recipients::find_sender(const wire::AckFrame& ack) {
+  for (std::uint64_t token = ack.token & token_number_mask; token <= last_token_;
        token += token_number_mask + 1) {
     Recipient* const found = find(static_cast<std::uint32_t>(token));
-    if (found != nullptr && found->wire_token() == wire_token) return found;
+    if (found != nullptr && found->is_sender_of(ack)) return found;
   }
   return nullptr;
 }

@@ -25,7 +25,7 @@ class Recipients {
   void update(TimePoint now, const SendWindow& window);
 
   [[nodiscard]] Recipient* find(std::uint32_t token);
-  [[nodiscard]] Recipient* find_by_wire_token(std::uint32_t wire_token);
+  [[nodiscard]] Recipient* find_sender(const wire::AckFrame& ack);
   [[nodiscard]] std::vector<Recipient>& all() { return all_; }
   [[nodiscard]] const std::vector<Recipient>& all() const { return all_; }
   [[nodiscard]] std::size_t live() const { return live_; }

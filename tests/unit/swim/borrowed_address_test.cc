@@ -2,6 +2,7 @@
 // the member's multicast messages.
 #include <gtest/gtest.h>
 
+#include "swim/multicast/addressed_token.h"
 #include "unit/swim/machine_bench.h"
 
 namespace gossipod::swim::test {
@@ -66,6 +67,14 @@ TEST_F(BorrowedAddressTest, AnotherProcessNeitherDeliversNorAcknowledges) {
   origin.hear_alive("c", 3, 2);
   broadcast_to(member);
   EXPECT_EQ(member.delivered(), 3U);
+}
+
+TEST_F(BorrowedAddressTest, ANameWithTheSameHashInTheTokenCannotAcknowledge) {
+  ASSERT_EQ(addressed_token(1, "web-28891"), addressed_token(1, "c"));
+  Receiver other{"web-28891"};
+  broadcast_to(other);
+  broadcast_to(member);
+  EXPECT_EQ(member.delivered(), 2U);
 }
 
 TEST_F(BorrowedAddressTest, AnOlderReleaseCannotAcknowledgeForADeadMember) {
