@@ -90,9 +90,8 @@ bool Recipient::holds_window(TimePoint now) const {
 
 bool Recipient::is_sender_of(const wire::AckFrame& ack) const {
   if (ack.addressed) return ack.token == ack_token(token_, who->name());
-  const bool is_older_release = !checks_name_.value_or(true);
   // A member is unconfirmed at first, and when it may have restarted as an older release.
-  return ack.token == wire_token_ && (is_older_release || (live_ && !confirmed_));
+  return ack.token == wire_token_ && (is_older_release_ || (live_ && !confirmed_));
 }
 
 void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
@@ -111,7 +110,7 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
   measure(now, ack.time_ms);
   if (!progressed) count_failure(now, ack, packet_bytes);
   confirmed_ = true;
-  checks_name_ = ack.addressed;
+  is_older_release_ = !ack.addressed;
   answered_without_support_ = false;
   timeouts_ = 0;
   answered_ = ack.serial;

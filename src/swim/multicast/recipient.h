@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <optional>
 #include <vector>
 
 #include "swim/members/member_table.h"
@@ -139,7 +138,7 @@ class Recipient {
   std::uint32_t fruitless_repairs_ = 0;
   std::uint32_t window_;  // frames
 
-  std::optional<bool> checks_name_;  // according to its last ack
+  bool is_older_release_ = false;  // its last ack was not addressed
   bool live_ = true;
   bool served_ = true;
   bool ends_with_silence_ = false;
