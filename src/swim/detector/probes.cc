@@ -41,7 +41,11 @@ SequenceNumber Probes::start(TimePoint now, ProbeOwner& owner, const IdentityRef
                      .timeout_at = after(plan.timeout),
                      .asks_uptime = context_.history.has(target->name())});
   Probe& probe = probes_.back();
-  ping(now, probe);
+  if (plan.only_through) {
+    ask(now, probe, {plan.only_through});
+  } else {
+    ping(now, probe);
+  }
   if (probe.helpers_at <= now) ask_helpers(now, probe);
   return probe.sequence;
 }

@@ -13,6 +13,7 @@
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/recipients.h"
 #include "swim/multicast/route_finder.h"
+#include "swim/multicast/sender_check.h"
 #include "swim/multicast/support_check.h"
 #include "swim/token_bucket.h"
 
@@ -67,6 +68,7 @@ class Outbox {
   Recipients recipients_;
   RouteFinder routes_{recipients_};
   SupportCheck support_;
+  SenderCheck senders_;
   Fifo<std::uint32_t> ready_;  // tokens of the recipients that have a frame
 
   ByteBudget admission_;

@@ -88,10 +88,8 @@ bool Recipient::holds_window(TimePoint now) const {
 
 // --- Input
 
-bool Recipient::is_sender_of(const wire::AckFrame& ack) const {
-  if (ack.addressed) return ack.token == ack_token(token_, who->name());
-  // A member is unconfirmed at first, and when it may have restarted as an older release.
-  return ack.token == wire_token_ && (is_older_release_ || (live_ && !confirmed_));
+bool Recipient::has_token_of(const wire::AckFrame& ack) const {
+  return ack.token == (ack.addressed ? ack_token(token_, who->name()) : wire_token_);
 }
 
 void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
@@ -110,7 +108,6 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
   measure(now, ack.time_ms);
   if (!progressed) count_failure(now, ack, packet_bytes);
   confirmed_ = true;
-  is_older_release_ = !ack.addressed;
   answered_without_support_ = false;
   timeouts_ = 0;
   answered_ = ack.serial;

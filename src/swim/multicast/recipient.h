@@ -39,8 +39,7 @@ class Recipient {
   void on_answer_without_support() { answered_without_support_ = true; }
 
   // --- Input
-  // False if the ack may be that of another process at the member's address.
-  [[nodiscard]] bool is_sender_of(const wire::AckFrame& ack) const;
+  [[nodiscard]] bool has_token_of(const wire::AckFrame& ack) const;
   void on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
               std::size_t packet_bytes);
   // Returns true if an ack has just become overdue.
@@ -52,6 +51,7 @@ class Recipient {
   // Requests a frame if the member has not been told that much yet.
   void announce_stable(MessageIndex stable, bool complete);
   void request_frame() { stable_due_ = true; }
+  void request_ack() { poll_due_ = true; }
   // Completes `header` for a frame without messages. It does not count as a frame of its own.
   void describe(TimePoint now, wire::DataFrame& header, const SendWindow& window) const;
   // Completes `header` and writes the frame. Returns the number of retransmitted messages.
@@ -90,8 +90,14 @@ class Recipient {
     std::uint32_t trials = 0;
   };
 
+  struct Trust {  // see SenderCheck
+    TimePoint until = TimePoint::min();
+    TimePoint pinged_at = TimePoint::min();
+  };
+
   IdentityRef who;
   Route route;
+  Trust trust;
   MemberIndex row;               // valid while it is live and the member table is unchanged
   MessageIndex gossip_from = 0;  // the first message that it needs by gossip, if it needs any
   bool queued = false;           // in the outbox's queue of members with a frame
@@ -138,7 +144,6 @@ class Recipient {
   std::uint32_t fruitless_repairs_ = 0;
   std::uint32_t window_;  // frames
 
-  bool is_older_release_ = false;  // its last ack was not addressed
   bool live_ = true;
   bool served_ = true;
   bool ends_with_silence_ = false;

@@ -80,7 +80,7 @@ Recipient* Recipients::find_sender(const wire::AckFrame& ack) {
   for (std::uint64_t token = ack.token & token_number_mask; token <= last_token_;
        token += token_number_mask + 1) {
     Recipient* const found = find(static_cast<std::uint32_t>(token));
-    if (found != nullptr && found->is_sender_of(ack)) return found;
+    if (found != nullptr && found->has_token_of(ack)) return found;
   }
   return nullptr;
 }
