@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cstring>
+#include <functional>
 
 namespace gossipod::sim::contract {
 namespace {
@@ -70,6 +71,7 @@ Config config_of(const Setup& setup) {
                        .with_event_queue_bytes(setup.queue_bytes)
                        .with_broadcast_bandwidth(setup.bandwidth)
                        .build();
+  if (setup.advertised_host) config.advertise = Network::endpoint_of(*setup.advertised_host);
   if (setup.encrypted) config.keys = {std::vector<std::uint8_t>(16, 7)};
   return config;
 }
@@ -78,22 +80,22 @@ Config config_of(const Setup& setup) {
 
 Application::Application(Stage& stage, const Setup& setup, const std::string& id)
     : stage_{stage}, setup_{setup}, id_{stage.history.intern(id)} {
-  ProcessLoop::Hooks hooks{.turn =
-                               [this](Duration longest) {
-                                 // Other blocking calls take no time, and must not be interrupted
-                                 // by the schedule.
-                                 if (is_blocked_ && running_) return stage_.step(longest);
-                                 stage_.network.loop().turn(longest);
-                               },
-                           .on_turn =
-                               [this] {
-                                 if (!std::exchange(has_turned_, true))
-                                   stage_.after_turn([this] { observe(); });
-                               },
-                           .fits =
-                               [this](const TxDatagram& datagram) {
-                                 return stage_.network.fits(setup_.host, datagram);
-                               }};
+  ProcessLoop::Hooks hooks{
+      .turn =
+          [this](Duration longest) {
+            // Other blocking calls take no time, and must not be interrupted
+            // by the schedule.
+            if (is_blocked_ && running_) return stage_.step(longest);
+            stage_.network.loop().turn(longest);
+          },
+      .on_turn =
+          [this] {
+            if (!std::exchange(has_turned_, true)) stage_.after_turn([this] { observe(); });
+          },
+      .fits =
+          [this](const TxDatagram& datagram) { return stage_.network.fits(setup_.host, datagram); },
+      .destination = std::bind_front(&Network::destination_of, &stage.network),
+      .source = std::bind_front(&Network::apparent_source, &stage.network)};
   loop_ = std::make_shared<ProcessLoop>(stage.network.loop(), std::chrono::years{50} + setup.clock,
                                         std::move(hooks));
   const Config config = config_of(setup);

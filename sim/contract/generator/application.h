@@ -17,6 +17,7 @@ namespace gossipod::sim::contract {
 struct Setup {
   std::string name{};
   std::size_t host = 0;
+  std::optional<std::size_t> advertised_host{};  // whose address it borrows
   NetworkType profile = NetworkType::lan;
   bool serf = false;
   bool multicast = true;  // otherwise it follows memberlist's rules

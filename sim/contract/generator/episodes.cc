@@ -287,6 +287,30 @@ void add_forgotten_member(Plan& plan, Duration at) {
   if (plan.percent(70)) plan.join(at + span + 1ms, absent, {.seeds = {plan.other_than(absent)}});
 }
 
+void add_borrowed_address(Plan& plan, Duration at) {
+  const std::size_t owner = plan.any();
+  Setup borrower = plan.setups[plan.any()];
+  borrower.name = "borrower";
+  borrower.host = plan.setups.size();
+  borrower.advertised_host = owner;
+  const Duration span = outage_length(plan);
+  NetworkFault fault = cut_off(plan, only(owner));
+  fault.to |= only(borrower.host);
+  plan.inject(at, span, fault);
+
+  const Duration from = at + (plan.percent(50) ? 0s : plan.between(0s, span / 2));
+  const Duration until = plan.percent(50) ? at + span : plan.between(from + 1ms, at + span);
+  plan.add(from, "borrower takes the address of " + names_of(only(owner)),
+           [owner, borrower](Cluster& cluster) {
+             cluster.stage.network.lend_address(owner, borrower.host);
+             cluster.start(borrower);
+           });
+  if (plan.percent(30)) plan.join(from + 1ms, borrower.host, {.seeds = {plan.other_than(owner)}});
+  plan.traffic(from, until - from, plan.all(), 15);
+  plan.end(until, borrower.host, plan.pick({Ending::stop, Ending::kill, Ending::lost_host}));
+  plan.add(until, {}, [](Cluster& cluster) { cluster.stage.network.return_address(); });
+}
+
 void add_episode(Plan& plan, Duration at) {
   if (plan.percent(2)) return backlog(plan, at);
   plan.pick<void (*)(Plan&, Duration)>(

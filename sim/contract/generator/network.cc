@@ -47,6 +47,18 @@ bool Network::fits(std::size_t from, const TxDatagram& datagram) const {
   });
 }
 
+void Network::lend_address(std::size_t owner, std::size_t borrower) {
+  loan_ = {endpoint_of(owner), endpoint_of(borrower), true};
+}
+
+Endpoint Network::destination_of(const Endpoint& to) const {
+  return loan_.is_active && to == loan_.owner ? loan_.borrower : to;
+}
+
+Endpoint Network::apparent_source(const Endpoint& from) const {
+  return from == loan_.borrower ? loan_.owner : from;
+}
+
 void Network::record(Type type, std::uint64_t id, const NetworkFault& fault) {
   const auto addresses = [&](Hosts hosts) {
     std::optional<std::vector<Text>> all;

@@ -50,15 +50,29 @@ class Network {
   void heal(std::uint64_t id);
   [[nodiscard]] bool fits(std::size_t from, const TxDatagram& datagram) const;
 
+  // Until return_address(), what is sent to the owner reaches the borrower. The borrower's
+  // datagrams always seem to come from the owner.
+  void lend_address(std::size_t owner, std::size_t borrower);
+  void return_address() { loan_.is_active = false; }
+  [[nodiscard]] Endpoint destination_of(const Endpoint& to) const;
+  [[nodiscard]] Endpoint apparent_source(const Endpoint& from) const;
+
  private:
   void record(Type type, std::uint64_t id, const NetworkFault& fault);
   void apply_all();
+
+  struct Loan {
+    Endpoint owner{};
+    Endpoint borrower{};
+    bool is_active = false;
+  };
 
   History& history_;
   VirtualLoop loop_;
   TimePoint origin_ = loop_.now();
   std::map<std::uint64_t, NetworkFault> active_;
   std::uint64_t next_id_ = 1;  // the following one is for the way back
+  Loan loan_;
 };
 
 }  // namespace gossipod::sim::contract

@@ -69,5 +69,7 @@ class Plan {
 void add_episode(Plan& plan, Duration at);
 // Adds an outage during which a sender forgets the absent member, by a restart or by `remove`.
 void add_forgotten_member(Plan& plan, Duration at);
+// Adds an outage during which a process of another name has the absent member's address.
+void add_borrowed_address(Plan& plan, Duration at);
 
 }  // namespace gossipod::sim::contract

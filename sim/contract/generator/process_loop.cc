@@ -10,6 +10,11 @@ class ProcessLoop::WatchedSink final : public ForwardingSink {
  public:
   WatchedSink(Sink& node, const Hooks& hooks) : ForwardingSink{node}, hooks_{hooks} {}
 
+  void on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept override {
+    for (RxDatagram& datagram : batch) datagram.arrival.from = hooks_.source(datagram.arrival.from);
+    ForwardingSink::on_packets(now, batch);
+  }
+
   void on_turn(TimePoint now, bool drained) noexcept override {
     ForwardingSink::on_turn(now, drained);
     hooks_.on_turn();
@@ -19,13 +24,14 @@ class ProcessLoop::WatchedSink final : public ForwardingSink {
   const Hooks& hooks_;
 };
 
-class ProcessLoop::NarrowLink final : public Link {
+class ProcessLoop::FaultyLink final : public Link {
  public:
-  NarrowLink(std::unique_ptr<Link> link, const Hooks& hooks)
+  FaultyLink(std::unique_ptr<Link> link, const Hooks& hooks)
       : link_{std::move(link)}, hooks_{hooks} {}
 
   std::size_t send(std::span<const TxDatagram> batch) override {
-    for (const TxDatagram& datagram : batch) {
+    for (TxDatagram datagram : batch) {
+      datagram.to.endpoint = hooks_.destination(datagram.to.endpoint);
       if (hooks_.fits(datagram)) link_->send({&datagram, 1});
     }
     return batch.size();
@@ -38,7 +44,9 @@ class ProcessLoop::NarrowLink final : public Link {
   [[nodiscard]] bool secured() const override { return link_->secured(); }
   [[nodiscard]] bool sends_from_local() const override { return link_->sends_from_local(); }
   [[nodiscard]] bool keeps_streams() const override { return link_->keeps_streams(); }
-  void open(StreamId stream, const Peer& to) override { link_->open(stream, to); }
+  void open(StreamId stream, const Peer& to) override {
+    link_->open(stream, {hooks_.destination(to.endpoint), to.name});
+  }
   void write(StreamId stream, SharedBytes bytes) override {
     link_->write(stream, std::move(bytes));
   }
@@ -62,7 +70,7 @@ Result<std::unique_ptr<Link>> ProcessLoop::attach(const LinkOptions& options, Si
   sink_ = std::make_unique<WatchedSink>(sink, hooks_);
   auto link = shared_.attach(options, *sink_);
   if (!link) return link.error();
-  return std::unique_ptr<Link>{std::make_unique<NarrowLink>(std::move(*link), hooks_)};
+  return std::unique_ptr<Link>{std::make_unique<FaultyLink>(std::move(*link), hooks_)};
 }
 
 void ProcessLoop::reschedule(Sink& sink) {

@@ -1,5 +1,5 @@
 // ProcessLoop: one process's share of a VirtualLoop. It adds what that loop has no setting for: a
-// wall clock of its own, and paths that drop large datagrams.
+// wall clock of its own, paths that drop large datagrams, and a borrowed address.
 #pragma once
 
 #include <gossipod/loop.h>
@@ -16,6 +16,8 @@ class ProcessLoop final : public Loop {
     std::function<void(Duration)> turn;  // a blocking call waits; the rest of the run must go on
     std::function<void()> on_turn;       // the node may have new events
     std::function<bool(const TxDatagram&)> fits;
+    std::function<Endpoint(const Endpoint&)> destination;
+    std::function<Endpoint(const Endpoint&)> source;
   };
 
   ProcessLoop(VirtualLoop& shared, Duration wall_clock_ahead, Hooks hooks);
@@ -40,7 +42,7 @@ class ProcessLoop final : public Loop {
 
  private:
   class WatchedSink;
-  class NarrowLink;
+  class FaultyLink;
 
   VirtualLoop& shared_;
   Duration ahead_;
