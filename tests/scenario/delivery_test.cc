@@ -512,6 +512,17 @@ TEST_F(Delivery, ARelayWithSmallerPacketsCarriesEverything) {
   expect_exactly_once();
 }
 
+TEST_F(Delivery, TheBandwidthOfARelayDoesNotLimitWhatItForwards) {
+  start({.members = 3, .configure = [](std::size_t member, Config& config) {
+           if (member == 1) config.broadcast_bandwidth = 4096;
+         }});
+  world->cut(0, 2);
+  for (int i = 0; i < 1'000; ++i) ASSERT_TRUE(send(0, 1'000));
+  ASSERT_TRUE(send(1));
+  world->run_for(2s);
+  expect_exactly_once();
+}
+
 TEST_F(Delivery, EverythingCrossesAPathThatDropsLargeDatagrams) {
   for (const std::size_t bytes : {1'280U, 512U}) {
     start({.members = 3});

@@ -58,7 +58,8 @@ void Multicast::trace_broadcasts(TimePoint now, Fact::Id id, const Endpoint& pee
   }
 }
 
-// Only between members, so that the node cannot be used to reach other hosts.
+// Only between members, so that the node cannot be used to reach other hosts. The frame counts
+// against its origin's bandwidth, not this node's.
 void Multicast::forward(TimePoint now, const Arrival& arrival, const wire::RelayFrame& frame) {
   if (!context_.config.relay_broadcasts) return;
   if (!table_.find(arrival.from) || !table_.find(frame.to)) {
@@ -66,8 +67,6 @@ void Multicast::forward(TimePoint now, const Arrival& arrival, const wire::Relay
   }
   // The ages in a frame that has waited here would be wrong. Its origin retransmits.
   if (now - arrival.at > std::chrono::milliseconds{250}) return;
-  if (bandwidth_.allows_from() > now + std::chrono::seconds{1}) return context_.drop_overload(now);
-  bandwidth_.spend(now, frame.inner.size());
   context_.reporter.count(Counter::broadcasts_relayed);
   replies_.add(now, frame.to, std::nullopt,
                [&](wire::FrameWriter& out) { out.write_encoded(frame.inner); });
