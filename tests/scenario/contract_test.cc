@@ -61,6 +61,7 @@ constexpr auto rare_schedules = std::to_array<RareSchedule>({
     {3491, 0x223c29bd, "AMemberWithOnlyAGossipedCopyReportsIt"},
     {4591, 0x8628eea3, "MissedNamesTheSenderAfterItsAddressIsReused"},
     {15776, 0x74ed2cd5, "MissedDoesNotNameAnotherUserOfTheAddress"},
+    {76293, 0x2ad7d639, "APullFromBeforeADeathDoesNotDelayTheNextOne"},
 });
 
 class RareSchedules : public testing::TestWithParam<RareSchedule> {};

@@ -28,6 +28,8 @@ Duration next_pull_backoff(std::uint8_t& attempts, Duration longest) {
   return backoff;
 }
 
+std::string_view name_of_peer(const Pull& pull) { return pull.peer->name(); }
+
 }  // namespace
 
 Puller::Puller(const Parts& parts, TimePoint now)
@@ -216,7 +218,7 @@ bool Puller::has_come(TimePoint now, TimePoint time) {
 
 bool Puller::is_asked(MemberIndex member) const {
   const std::string_view name = table_[member].identity->name();
-  return std::ranges::any_of(running_, [&](const Pull& pull) { return pull.peer->name() == name; });
+  return std::ranges::find(running_, name, name_of_peer) != running_.end();
 }
 
 bool Puller::is_ready(TimePoint now, MemberIndex member) {
@@ -283,6 +285,13 @@ Pull Puller::take(TimePoint now, StreamId stream) {
   exchanges_.end(now, stream);
   want_any(now);
   return pull;
+}
+
+void Puller::cancel_pull_from(TimePoint now, MemberIndex member) {
+  const auto found = std::ranges::find(running_, table_[member].identity->name(), name_of_peer);
+  if (found == running_.end()) return;
+  exchanges_.reset(found->stream);
+  if (take(now, found->stream).kind == Pull::Kind::comparison) syncs_.on_comparison_failed(now);
 }
 
 void Puller::back_off(const Pull& pull, PullSource& source) const {

@@ -65,6 +65,8 @@ class Puller {
                    bool advanced);
   void on_unsupported(TimePoint now, StreamId stream);
   void on_failure(TimePoint now, StreamId stream, const Error& why);
+  // The member is live again. A pull from before it was gone may hang until its timeout.
+  void cancel_pull_from(TimePoint now, MemberIndex member);
 
   // Starts the pulls that are due. Call after each input.
   void settle(TimePoint now);

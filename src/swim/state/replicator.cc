@@ -58,6 +58,7 @@ void Replicator::sync(TimePoint now, OperationId operation) {
 void Replicator::on_liveness(TimePoint now, MemberIndex member, bool live) {
   if (!live) return replicas_.on_gone(member);
   replicas_.on_live(member);
+  puller_.cancel_pull_from(now, member);
   publisher_.greet(member);
   finder_.add(now, member);
   puller_.want(now, member, greeting_delay);

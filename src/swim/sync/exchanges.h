@@ -75,6 +75,7 @@ class Exchanges {
   void write(StreamId stream, SharedBytes bytes);
   void finish(StreamId stream) { order(StreamOrder::Kind::finish, stream); }
   void keep(StreamId stream) { order(StreamOrder::Kind::keep, stream); }
+  void reset(StreamId stream) { order(StreamOrder::Kind::reset, stream); }
   [[nodiscard]] std::optional<StreamOrder> poll();
 
   [[nodiscard]] TimePoint next_deadline() const { return spares_.next_deadline(); }
