@@ -151,6 +151,7 @@ void MemberTable::set_state(MemberIndex index, MemberState state, TimePoint now)
   row.local = false;
   digest_ += part_of_digest(row);
   row.changed = now;
+  if (passes && is_gone(state)) yield_endpoint(index);
   touch(index);
   if (passes && listener_ != nullptr) listener_->on_liveness(now, index, !is_gone(state));
 }
@@ -207,15 +208,30 @@ void MemberTable::index_endpoint(MemberIndex index) {
   const Endpoint& endpoint = rows_[index.value()].identity->endpoint();
   if (const auto before = find(endpoint)) {
     if (*before == index) return;
-    forget_endpoint(*before);
+    displaced_.erase({endpoint, index.value()});
+    if (!is_gone(rows_[before->value()].state)) displaced_.emplace(endpoint, before->value());
+    remove_from_endpoint_index(*before);
   }
   by_endpoint_.add(hash_of(endpoint), index.value(),
                    [this](std::uint32_t row) { return hash_of(rows_[row].identity->endpoint()); });
 }
 
-void MemberTable::forget_endpoint(MemberIndex index) {
+void MemberTable::yield_endpoint(MemberIndex index) {
   const Endpoint& endpoint = rows_[index.value()].identity->endpoint();
-  if (find(endpoint) != index) return;
+  if (displaced_.erase({endpoint, index.value()}) > 0) return;
+  const auto next = displaced_.lower_bound({endpoint, 0});
+  if (next == displaced_.end() || next->first != endpoint || find(endpoint) != index) return;
+  index_endpoint(MemberIndex{next->second});
+  displaced_.erase({endpoint, index.value()});
+}
+
+void MemberTable::forget_endpoint(MemberIndex index) {
+  yield_endpoint(index);
+  if (find(rows_[index.value()].identity->endpoint()) == index) remove_from_endpoint_index(index);
+}
+
+void MemberTable::remove_from_endpoint_index(MemberIndex index) {
+  const Endpoint& endpoint = rows_[index.value()].identity->endpoint();
   by_endpoint_.remove(hash_of(endpoint), index.value(), [this](std::uint32_t row) {
     return hash_of(rows_[row].identity->endpoint());
   });

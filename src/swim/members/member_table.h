@@ -17,8 +17,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/rng.h"
@@ -130,6 +132,9 @@ class MemberTable {
  private:
   [[nodiscard]] std::uint32_t hash_of(const Endpoint& endpoint) const;
   void forget_endpoint(MemberIndex index);
+  void remove_from_endpoint_index(MemberIndex index);
+  // Lets another live member at the same endpoint, if any, take its place in the index.
+  void yield_endpoint(MemberIndex index);
   void touch(MemberIndex index);
 
   IdentityPool& pool_;
@@ -137,7 +142,8 @@ class MemberTable {
   LivenessListener* listener_ = nullptr;
   PagedVector<Row> rows_;
   RowIndex by_name_;
-  RowIndex by_endpoint_;  // who was heard of last at each
+  RowIndex by_endpoint_;                                    // who was heard of last at each
+  std::set<std::pair<Endpoint, std::uint32_t>> displaced_;  // the live rows that it does not hold
   std::vector<MemberIndex> order_;
   std::vector<std::uint32_t> changed_pages_;
   std::vector<bool> page_changed_;

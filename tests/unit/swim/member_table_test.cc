@@ -62,6 +62,25 @@ TEST_F(MemberTableTest, WhoAnswersIsFoundByItsEndpoint) {
   EXPECT_EQ(table.find(endpoint), std::nullopt);
 }
 
+TEST_F(MemberTableTest, AnEndpointGoesBackToALiveMemberWhenItsLastUserIsGone) {
+  const MemberIndex owner = add("owner");
+  const Endpoint endpoint = table[owner].identity->endpoint();
+  const MemberIndex first = add("first");
+  const MemberIndex second = add("second");
+  const MemberIndex third = add("third");
+  table.set_state(first, MemberState::left, TimePoint{});
+  table.remove(second);
+  table.set_state(third, MemberState::dead, TimePoint{});
+  EXPECT_EQ(table.find(endpoint), owner);
+  table.remove(third);
+  table.remove(add("fourth"));
+  EXPECT_EQ(table.find(endpoint), owner);
+  table.set_state(owner, MemberState::dead, TimePoint{});
+  EXPECT_EQ(table.find(endpoint), owner);
+  table.remove(owner);
+  EXPECT_EQ(table.find(endpoint), std::nullopt);
+}
+
 TEST_F(MemberTableTest, ARoundVisitsEverybodyOnce) {
   for (int i = 0; i < 50; ++i) add("n" + std::to_string(i));
   const auto names = round();
