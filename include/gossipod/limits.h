@@ -242,8 +242,8 @@ inline constexpr std::size_t state_pulls_max = 4;
 
 // --- Logs and events
 
-// records per second: for each log record that an untrusted peer can trigger, so that it cannot
-// fill the disk. If exceeded: `facts_suppressed`.
+// records per second: for each record and level that an untrusted peer can trigger, so that it
+// cannot fill the disk. If exceeded: `facts_suppressed`.
 inline constexpr std::uint32_t facts_per_second_max = 5;
 // bytes: a name or text in a log line. If exceeded: it is truncated.
 inline constexpr std::size_t shown_bytes_max = 512;

@@ -37,8 +37,7 @@ struct Fact {
     // The `drop_` counter for the reason counts it.
     packet_dropped = 3,
     // warning, limited: as for `packet_dropped`. A TCP connection was dropped. The `stream_drop_`
-    // counter for the reason counts it. Logged as info if this node called a member that was
-    // already suspect, dead or left, and got no response.
+    // counter for the reason counts it. Info if a member that is not alive does not respond.
     stream_dropped = 4,
     // info: member. A probe timed out.
     probe_failed = 5,
@@ -60,8 +59,8 @@ struct Fact {
     refuted = 13,
     // warning, limited: member, known, claimed. Two addresses use the same member name.
     conflict = 14,
-    // warning, limited: peer, reason. A push-pull failed or was rejected. Logged as info if a
-    // member that is known to be suspect, dead or left does not respond.
+    // warning, limited: peer, reason. A push-pull failed or was rejected. Info if a member that is
+    // not alive does not respond.
     push_pull_failed = 15,
     // warning, limited: member. The member is reachable by TCP but not by UDP.
     stream_fallback = 16,
