@@ -523,6 +523,38 @@ TEST_F(Delivery, TheBandwidthOfARelayDoesNotLimitWhatItForwards) {
   expect_exactly_once();
 }
 
+// Member 1 has `count` messages that member 2 lacks when their sender is killed.
+class OrphanedBacklog : public Delivery {
+ protected:
+  void orphan(int count, std::size_t size) {
+    world->cut(0, 2);
+    world->cut(1, 2);
+    for (int i = 0; i < count; ++i) ASSERT_TRUE(send(0, size));
+    world->run_for(1s);
+    ASSERT_EQ(lacking(1), 0U);
+    world->kill(0);
+    world->heal();
+    world->set_weather({.latency_min = 50ms, .latency_max = 50ms});
+  }
+};
+
+TEST_F(OrphanedBacklog, AFullOneIsPassedOnInTimeOverLongRoundTrips) {
+  start({.members = 3, .configure = [](std::size_t member, Config& config) {
+           if (member == 1) config.broadcast_bandwidth = 4096;
+         }});
+  orphan(10'000, 700);
+  world->run_for(30s);
+  expect_exactly_once();
+}
+
+TEST_F(OrphanedBacklog, ItIsKeptWhileAMemberCatchesUpOverANarrowPath) {
+  start({.members = 3});
+  orphan(10'000, 700);
+  world->limit_datagrams(2, 512);
+  world->run_for(1min);
+  expect_exactly_once();
+}
+
 TEST_F(Delivery, EverythingCrossesAPathThatDropsLargeDatagrams) {
   for (const std::size_t bytes : {1'280U, 512U}) {
     start({.members = 3});

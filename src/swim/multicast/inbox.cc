@@ -19,6 +19,7 @@ constexpr std::uint32_t window_min = 8;
 constexpr Duration session_lifetime = 30min;
 constexpr Duration crowded_session_lifetime = 2 * multicast_outage_max;
 constexpr Duration inbox_review_interval = 50ms;
+constexpr Duration repair_patience = 5s;  // messages are kept while another member catches up
 
 wire::DataFrame peer_header_for(const wire::MessageId& id) {
   return {.from_peer = true,
@@ -156,8 +157,13 @@ void Inbox::watch() {
 }
 
 void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame) {
-  if (context_.config.answer_members_only && !table_.find(arrival.from)) {
-    return context_.drop(now, Counter::drop_stranger, arrival.from);
+  Endpoint reply_to = arrival.from;
+  if (context_.config.answer_members_only && !table_.find(reply_to)) {
+    // NAT may have changed the source. Like a ping, the origin's frame has a reply address.
+    reply_to = frame.origin;
+    if (frame.from_peer || frame.relayed || !table_.find(reply_to)) {
+      return context_.drop(now, Counter::drop_stranger, arrival.from);
+    }
   }
   if (frame.addressed && !is_token_of(frame.token, context_.config.name)) {
     return context_.reporter.count(Counter::drop_wrong_node);
@@ -186,7 +192,7 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   if (!frame.from_peer) {
     messages.set_stable(frame.stable);
     on_news(now, *origin, PeerRepair::origin_silence);
-    if (frame.wants_ack || new_gap) acknowledge(now, arrival.from, frame, *origin);
+    if (frame.wants_ack || new_gap) acknowledge(now, reply_to, frame, *origin);
     return;
   }
   if (progressed || new_gap) on_news(now, *origin, context_.config.gossip_interval);
@@ -302,9 +308,13 @@ void Inbox::on_deadline(TimePoint now) {
     ReceivedSession& messages = origin.messages;
     const Duration silence = now - origin.heard_at;
     peers_.on_deadline(now, origin);
-    if (silence >= multicast_retention && origin.offer_at == never && !messages.is_settled()) {
+    // Its own gaps must be reported in time.
+    const bool helps = origin.rounds.progress_at() > now - repair_patience && !messages.has_gaps();
+    const bool is_in_use = origin.offer_at != never || helps;
+    if (silence >= multicast_retention && !is_in_use && !messages.is_settled()) {
       report_missed(now, origin, give_up(origin, messages.end()));
       messages.discard();
+      origin.rounds = {};
     }
     if (const TimePoint next = PeerRepair::next_deadline(origin); next != never) {
       review_at_ = std::min(review_at_, std::max(next, now + inbox_review_interval));

@@ -58,11 +58,13 @@ void Multicast::trace_broadcasts(TimePoint now, Fact::Id id, const Endpoint& pee
   }
 }
 
-// Only between members, so that the node cannot be used to reach other hosts. The frame counts
+// Only to members, so that the node cannot be used to reach other hosts. The frame counts
 // against its origin's bandwidth, not this node's.
 void Multicast::forward(TimePoint now, const Arrival& arrival, const wire::RelayFrame& frame) {
   if (!context_.config.relay_broadcasts) return;
-  if (!table_.find(arrival.from) || !table_.find(frame.to)) {
+  // The source of a member behind NAT is not its address.
+  const bool is_refused = context_.config.answer_members_only && !table_.find(arrival.from);
+  if (is_refused || !table_.find(frame.to)) {
     return context_.reporter.count(Counter::drop_stranger);
   }
   // The ages in a frame that has waited here would be wrong. Its origin retransmits.

@@ -37,7 +37,10 @@ Outbox::Outbox(Context& context, const MemberTable& table, std::uint64_t session
       session_{session},
       recipients_{context, table, failed},
       support_{context, probes, recipients_},
-      senders_{probes, recipients_, [this](Recipient& one) { queue_if_ready(one); }},
+      senders_{probes, recipients_,
+               [this](TimePoint now, Recipient& one, MessageIndex next) {
+                 on_verified(now, one, next);
+               }},
       admission_{context.config.broadcast_bandwidth, 1s},
       releases_{unbatched_burst, batch_interval(0)} {}
 
@@ -90,13 +93,20 @@ void Outbox::on_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& a
   Recipient* const recipient = ack.session == session_ ? recipients_.find_sender(ack) : nullptr;
   if (recipient == nullptr) return context_.reporter.count(Counter::drop_unexpected);
   const auto relay_row = ack.relayed ? table_.find(from) : std::nullopt;
-  const IdentityRef relay = relay_row ? table_[*relay_row].identity : IdentityRef{};
+  IdentityRef relay = relay_row ? table_[*relay_row].identity : IdentityRef{};
+  if (ack.relayed && !relay) relay = recipient->likely_relay();
   if (!senders_.accepts(now, *recipient, ack, relay)) return;
   const bool changes_review = recipient->acked() <= stable_ || recipient->needs_gossip();
   if (!ack.relayed || relay) RouteFinder::on_ack(now, *recipient, relay);
   recipient->on_ack(now, ack, window_, context_.config.packet_bytes);
   queue_if_ready(*recipient);
   review_by(changes_review ? now : recipient->next_deadline());
+}
+
+void Outbox::on_verified(TimePoint now, Recipient& recipient, MessageIndex next) {
+  recipient.advance(std::min(next, window_.end()));
+  queue_if_ready(recipient);
+  review_by(now);
 }
 
 void Outbox::on_inquiry(const Endpoint& from) {

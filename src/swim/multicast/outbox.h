@@ -53,6 +53,7 @@ class Outbox {
   [[nodiscard]] std::vector<const Identity*> unconfirmed_members() const;
 
  private:
+  void on_verified(TimePoint now, Recipient& recipient, MessageIndex next);
   void review(TimePoint now);
   void review_by(TimePoint time);
   void drop_old_messages(TimePoint now, MessageIndex wanted_from);

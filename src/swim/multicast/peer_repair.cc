@@ -9,7 +9,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::size_t repair_frames_max = 32;  // in response to one ack
+constexpr std::size_t repair_frames_max = 48;  // in response to one ack
 constexpr std::uint32_t offer_rounds = 6;
 constexpr Duration resume_delay = 100ms;
 constexpr std::uint32_t resumes_max = 8;
@@ -68,6 +68,7 @@ wire::DataFrame PeerRepair::peer_header(TimePoint now, const Endpoint& member,
           .session = origin.session,
           .origin = origin.endpoint,
           .serial = cookie(member),
+          .time_ms = origin.rounds.number(member),
           .base = base,
           .floor = floor,
           .sent = messages.end(),
@@ -176,9 +177,8 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
                         const wire::AckFrame& ack) {
   if (!context_.config.relay_broadcasts) return;
   const ReceivedSession& messages = origin.messages;
-  const wire::DataFrame header = peer_header(now, member, origin);
   auto missing = ack.missing();
-  SendPosition position{header.floor};
+  SendPosition position{messages.kept_from()};
   // Moves to the next stored message that the member lacks. Returns false if there is none.
   const auto seek = [&] {
     for (; !missing.empty(); missing = missing.subspan(1)) {
@@ -195,6 +195,9 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
   origin.repairing = member;
   origin.resume_at = now + resume_delay;
   origin.resumes_left = resumes_max;
+  const auto size = budget_.allows(now) ? origin.rounds.begin(now, member, ack) : std::nullopt;
+  if (!size) return;
+  const wire::DataFrame header = peer_header(now, member, origin);
   // The last message may need more frames than the limit, or it could never be completed.
   for (std::size_t sent = 0; seek() && (sent < repair_frames_max || position.offset != 0); ++sent) {
     if (position.offset == 0 && !budget_.allows(now)) return;
@@ -211,9 +214,10 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
           if (!seek() || (sent + 1 >= repair_frames_max && position.offset == 0))
             frame.request_ack();
         },
-        FrameQueue::Size::smallest);
+        *size);
     if (!added) return;
-    budget_.spend(now, limits::packet_bytes_min);
+    const bool is_small = *size == FrameQueue::Size::smallest;
+    budget_.spend(now, is_small ? limits::packet_bytes_min : context_.config.packet_bytes);
   }
 }
 

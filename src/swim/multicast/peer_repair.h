@@ -7,6 +7,7 @@
 // These offers also say which messages are no longer available.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <vector>
@@ -26,7 +27,8 @@ class PeerRepair {
       : context_{context},
         table_{table},
         frames_{frames},
-        budget_{context.config.broadcast_bandwidth / 4, std::chrono::milliseconds{100}} {}
+        budget_{std::max(context.config.broadcast_bandwidth / 4, bandwidth_min),
+                std::chrono::milliseconds{100}} {}
 
   // A frame of the origin or something new has arrived. Offers begin after `delay`.
   static void restart(TimePoint now, ReceivedOrigin& origin, Duration delay);
@@ -50,6 +52,9 @@ class PeerRepair {
               const wire::AckFrame& ack);
 
  private:
+  // A low limit for this node's own messages must not slow down those of others.
+  static constexpr std::uint32_t bandwidth_min = 4 << 20;
+
   [[nodiscard]] MessageIndex complete_to(const ReceivedOrigin& origin) const;
   [[nodiscard]] bool needs_follow_up(TimePoint now, const ReceivedOrigin& origin) const;
   [[nodiscard]] std::uint32_t cookie(const Endpoint& member) const;

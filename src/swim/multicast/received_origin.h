@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "swim/multicast/received_session.h"
+#include "swim/multicast/repair_rounds.h"
 
 namespace gossipod::swim {
 
@@ -47,6 +48,7 @@ struct ReceivedOrigin {
   Endpoint repairing;           // the last member that asked for messages
   TimePoint resume_at = never;
   std::uint32_t resumes_left = 0;
+  RepairRounds rounds{};
 };
 
 }  // namespace gossipod::swim

@@ -57,6 +57,7 @@ void Recipient::on_join(TimePoint now) {
   awaits_ack_ = answered_without_support_ = ends_with_silence_ = false;
   timeouts_ = fruitless_repairs_ = 0;
   timer_ = never;
+  trust = {};
   progress_at_ = now;
   answered_ = serial_;
   poll_due_ = fresh_.index > acked_;
@@ -98,11 +99,10 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
   const MessageIndex next = std::min(ack.next, window.end());
   const bool progressed = next > acked_;
   if (progressed) {
-    acked_ = next;
+    if (ack.addressed) advance(next);
     progress_at_ = now;
     fruitless_repairs_ = 0;
     frame_size_.on_progress();
-    if (fresh_.index < acked_) fresh_ = {acked_};
   }
   if (!served_ || !is_at_or_after(ack.serial, answered_)) return;
   measure(now, ack.time_ms);
@@ -121,6 +121,11 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
   } else {
     schedule_poll(now, window);
   }
+}
+
+void Recipient::advance(MessageIndex next) {
+  acked_ = std::max(acked_, next);
+  if (fresh_.index < acked_) fresh_ = {acked_};
 }
 
 void Recipient::measure(TimePoint now, std::uint16_t echoed) {

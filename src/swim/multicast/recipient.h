@@ -42,6 +42,8 @@ class Recipient {
   [[nodiscard]] bool has_token_of(const wire::AckFrame& ack) const;
   void on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
               std::size_t packet_bytes);
+  // It has all messages before `next`. For an ack of an older release, on_ack() leaves this out.
+  void advance(MessageIndex next);
   // Returns true if an ack has just become overdue.
   bool on_deadline(TimePoint now, const SendWindow& window);
   [[nodiscard]] TimePoint next_deadline() const { return timer_; }
@@ -81,6 +83,10 @@ class Recipient {
   }
   // True if it answers pings, but not as a member with multicast does.
   [[nodiscard]] bool lacks_multicast() const { return answered_without_support_ && needs_gossip(); }
+  // For a relayed ack whose source NAT has changed. A wrong answer only causes another search.
+  [[nodiscard]] const IdentityRef& likely_relay() const {
+    return route.relay && timeouts_ < 2 ? route.relay : route.guess;
+  }
   // True if the origin refuses new messages rather than drop those that this member lacks.
   [[nodiscard]] bool holds_window(TimePoint now) const;
 
@@ -88,6 +94,7 @@ class Recipient {
     IdentityRef relay{};  // the member that forwards its frames, if any
     TimePoint try_direct_at{};
     std::uint32_t trials = 0;
+    IdentityRef guess{};  // a random one of the relays that were tried last
   };
 
   struct Trust {  // see SenderCheck

@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "swim/sync/digest.h"
+
 namespace gossipod::swim {
 namespace {
 
@@ -34,6 +36,7 @@ void RouteFinder::on_timeout(TimePoint now, Recipient& recipient) {
     }
     if (tried++ > 0) rate_.spend(now);
     trials_.push({recipient.token(), relay.who});
+    if (split_mix(recipient.route.trials) % tried == 0) recipient.route.guess = relay.who;
   }
 }
 

@@ -1,6 +1,8 @@
 // SenderCheck: decides whether an ack of an older release comes from the member. Such a process
-// acknowledges frames for any name, but answers only pings for its own. So its acks count for a
-// short time after the member has answered a ping on the same route.
+// acknowledges frames for any name, but answers only pings for its own, which take the ack's route.
+//
+// The ack drives repairs and the window if the member has answered a ping shortly before it. Its
+// messages count as received only if the member also answers the ping that the ack causes.
 #pragma once
 
 #include <chrono>
@@ -14,11 +16,11 @@ namespace gossipod::swim {
 
 class SenderCheck final : private ProbeOwner {
  public:
-  using Callback = std::function<void(Recipient&)>;
+  // The recipient has the messages before that index, and may have a frame due.
+  using OnVerified = std::function<void(TimePoint, Recipient&, MessageIndex)>;
 
-  // `on_frame_due` is called when a recipient must be asked to repeat an ack that did not count.
-  SenderCheck(Probes& probes, Recipients& recipients, Callback on_frame_due)
-      : probes_{probes}, recipients_{recipients}, on_frame_due_{std::move(on_frame_due)} {}
+  SenderCheck(Probes& probes, Recipients& recipients, OnVerified on_verified)
+      : probes_{probes}, recipients_{recipients}, on_verified_{std::move(on_verified)} {}
 
   // `relay` is the member that has forwarded the ack, if any.
   [[nodiscard]] bool accepts(TimePoint now, Recipient& recipient, const wire::AckFrame& ack,
@@ -28,33 +30,37 @@ class SenderCheck final : private ProbeOwner {
       trust = {};
       return true;
     }
-    // Renewing early keeps steady traffic from waiting for the ping.
-    const bool is_due = trust.until <= now + trust_period / 2 && trust.pinged_at <= now - ping_gap;
-    if (is_due && recipient.is_served() && ack.relayed == static_cast<bool>(relay)) {
+    const bool is_trusted = now < trust.until;
+    const bool is_due = ack.next > recipient.acked() || trust.until <= now + trust_period / 2;
+    const bool has_route = recipient.is_served() && ack.relayed == static_cast<bool>(relay);
+    if (is_due && has_route && trust.pinged_at <= now - ping_gap) {
       trust.pinged_at = now;
-      probes_.start(now, *this, recipient.who, {.valid_for = trust_period, .only_through = relay});
+      probes_.start(now, *this, recipient.who,
+                    {.valid_for = trust_period / 2,
+                     .owner_data = is_trusted ? ack.next : 0,
+                     .only_through = relay});
     }
-    return now < trust.until;
+    return is_trusted;
   }
 
  private:
-  // Too short for the member to be upgraded, and for a third process to take its address.
-  static constexpr Duration trust_period = std::chrono::seconds{2};
+  static constexpr Duration trust_period = std::chrono::seconds{4};
   static constexpr Duration ping_gap = std::chrono::milliseconds{10};
 
-  // The ack that caused the ping is not used, because the address may have changed hands since.
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes /*payload*/) override {
     for (Recipient& one : recipients_.all()) {
       if (one.who != probe.target) continue;
-      if (std::exchange(one.trust.until, arrived + trust_period) > now) return;
-      one.request_ack();
-      return on_frame_due_(one);
+      if (std::exchange(one.trust.until, arrived + trust_period) <= now) {
+        one.request_ack();  // the last one was ignored
+        one.trust.pinged_at = TimePoint::min();
+      }
+      return on_verified_(now, one, probe.plan.owner_data);
     }
   }
 
   Probes& probes_;
   Recipients& recipients_;
-  Callback on_frame_due_;
+  OnVerified on_verified_;
 };
 
 }  // namespace gossipod::swim

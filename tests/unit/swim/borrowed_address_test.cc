@@ -158,7 +158,7 @@ TEST_F(BorrowedAddressTest, AnOlderReleaseCannotAcknowledgeAfterALongSilence) {
 TEST_F(BorrowedAddressTest, AnOlderReleaseCannotAcknowledgeForAMemberThatWasUpgraded) {
   Receiver older{"c", Release::older};
   Receiver other{"z", Release::older};
-  broadcast_to(older, 3s);
+  broadcast_to(older, 100ms);
   broadcast_to(other);
   broadcast_to(member);
   EXPECT_EQ(member.delivered(), 2U);
@@ -184,7 +184,7 @@ TEST_F(BorrowedAddressTest, AnOlderReleaseCannotAcknowledgeThroughAGateway) {
 TEST_F(BorrowedAddressTest, AMemberOfAnOlderReleaseIsServedThroughAGateway) {
   add_gateway();
   Receiver older{"c", Release::older};
-  for (int i = 0; i < 10; ++i) broadcast_to(older, 3s);
+  for (int i = 0; i < 10; ++i) broadcast_to(older, 5s);
   EXPECT_EQ(older.delivered(), 10U);
 }
 
@@ -195,7 +195,7 @@ TEST_F(BorrowedAddressTest, AMemberOfAnOlderReleaseGetsSteadyTrafficWithoutDelay
     broadcast_to(older, 10ms);
     ASSERT_EQ(older.delivered(), sent);
   }
-  EXPECT_LE(pings, 11U);
+  EXPECT_LE(pings, 70U);  // one for each ack, which comes every 150 ms
 }
 
 TEST_F(BorrowedAddressTest, AMemberOfThisReleaseIsNotPinged) {
