@@ -109,8 +109,8 @@ OPTION(filter_sources, security, any,
        "Drop all traffic from outside the allowed networks. When off, only members' addresses are "
        "checked")
 OPTION(answer_members_only, security, any,
-       "Answer pings and indirect ping requests only for known members, and only at their "
-       "advertised address")
+       "Answer pings and indirect ping requests only from known members at their own address. "
+       "Members behind NAT get no answers")
 
 OPTION(label, network, bytes_up_to(limits::label_bytes_max),
        "Cluster label. Traffic with a different label is dropped")

@@ -547,6 +547,34 @@ TEST_F(OrphanedBacklog, AFullOneIsPassedOnInTimeOverLongRoundTrips) {
   expect_exactly_once();
 }
 
+TEST_F(OrphanedBacklog, AFullOneIsPassedOnInTimeUnderLoss) {
+  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+    start({.members = 3}, seed);
+    orphan(7'500, 1'000);
+    world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 250});
+    world->run_for(30s);
+    expect_exactly_once();
+  }
+}
+
+// Member 1 has discarded the older messages, because the sender had not reached member 2 for 5 s.
+TEST_F(OrphanedBacklog, ItDoesNotWaitBehindMessagesThatNobodyHas) {
+  start({.members = 3});
+  world->limit_datagrams(2, 100);
+  // More gaps than an ack can list, and more messages than may be in flight.
+  for (int i = 0; i < 40; ++i, world->run_for(20ms)) ASSERT_TRUE(send(0, i % 2 == 0 ? 200 : 8));
+  for (int i = 0; i < 17'000; ++i) ASSERT_TRUE(send(0));
+  world->run_for(8s);
+  for (int i = 0; i < 5'000; ++i) ASSERT_TRUE(send(0));
+  world->run_for(300ms);
+  world->kill(0);
+  world->limit_datagrams(2, 65'536);
+  world->run_for(5s);
+  EXPECT_LE(lacking(2), 17'040U);
+  world->run_for(1min);
+  EXPECT_EQ(reported_by(2), lacking(2));
+}
+
 TEST_F(OrphanedBacklog, ItIsKeptWhileAMemberCatchesUpOverANarrowPath) {
   start({.members = 3});
   orphan(10'000, 700);

@@ -7,18 +7,15 @@
 #include "swim/state/state_digest.h"
 
 namespace gossipod::swim {
+namespace {
 
 // Where the sender wants its answer: where it says it is, or where the datagram came from.
-template <class Request>
-Endpoint Responder::answer_to(const Endpoint& from, const Request& request) const {
-  if (request.source_port != 0) {
-    return Endpoint::from_address(request.source_address, request.source_port).value_or(from);
-  }
-  // NAT may have changed the source, which this option does not let us answer.
-  const auto member =
-      context_.config.answer_members_only ? table_.find(request.source_node) : std::nullopt;
-  return member ? table_[*member].identity->endpoint() : from;
+Endpoint answer_to(const Endpoint& from, Bytes source_address, std::uint16_t source_port) {
+  if (source_port == 0) return from;
+  return Endpoint::from_address(source_address, source_port).value_or(from);
 }
+
+}  // namespace
 
 // Whether something may be sent there on behalf of somebody else.
 bool Responder::welcome(const Endpoint& answer, std::string_view claimed_name) const {
@@ -57,7 +54,7 @@ void Responder::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& p
   if (!ping.node.empty() && ping.node != table_[context_.self].identity->name()) {
     return context_.reporter.count(Counter::drop_wrong_node);
   }
-  const Endpoint to = answer_to(from, ping);
+  const Endpoint to = answer_to(from, ping.source_address, ping.source_port);
   if (!welcome(to, ping.source_node)) return context_.drop(now, Counter::drop_stranger, from);
   if (!may_answer(now, from)) return;
   const auto digest = digest_of(to, ping.digest);
@@ -85,7 +82,7 @@ void Responder::on_indirect_ping(TimePoint now, const Endpoint& from,
   if (!target || request.node.size() > limits::name_bytes_max) {
     return context_.reporter.count(Counter::drop_malformed);
   }
-  const Endpoint requester = answer_to(from, request);
+  const Endpoint requester = answer_to(from, request.source_address, request.source_port);
   if (!welcome(requester, request.source_node) || !welcome(*target, request.node)) {
     return context_.drop(now, Counter::drop_stranger, from);
   }

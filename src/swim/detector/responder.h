@@ -69,8 +69,6 @@ class Responder {
   static constexpr Duration ends_with_its_port = std::chrono::milliseconds{50};
   [[nodiscard]] Relay* find(SequenceNumber ours);
   void say_nack(TimePoint now, const Relay& relay);
-  template <class Request>
-  [[nodiscard]] Endpoint answer_to(const Endpoint& from, const Request& request) const;
   [[nodiscard]] bool welcome(const Endpoint& answer, std::string_view claimed_name) const;
   // Why no further ping for others can be sent, if so.
   [[nodiscard]] std::optional<Counter> no_room(const Source& source) const;

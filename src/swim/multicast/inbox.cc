@@ -157,13 +157,8 @@ void Inbox::watch() {
 }
 
 void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame) {
-  Endpoint reply_to = arrival.from;
-  if (context_.config.answer_members_only && !table_.find(reply_to)) {
-    // NAT may have changed the source. Like a ping, the origin's frame has a reply address.
-    reply_to = frame.origin;
-    if (frame.from_peer || frame.relayed || !table_.find(reply_to)) {
-      return context_.drop(now, Counter::drop_stranger, arrival.from);
-    }
+  if (context_.config.answer_members_only && !table_.find(arrival.from)) {
+    return context_.drop(now, Counter::drop_stranger, arrival.from);
   }
   if (frame.addressed && !is_token_of(frame.token, context_.config.name)) {
     return context_.reporter.count(Counter::drop_wrong_node);
@@ -184,7 +179,7 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   while (const auto piece = pieces.next()) {
     if (!is_reliable(*piece, frame, *origin)) continue;
     const MessageIndex end = messages.end();
-    const bool completed = add(now, std::min(arrival.at, now), *origin, *piece);
+    const bool completed = add(now, std::min(arrival.at, now), *origin, *piece, frame.from_peer);
     progressed = progressed || completed;
     new_gap = new_gap || (!completed && messages.end() > end);
   }
@@ -192,7 +187,7 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   if (!frame.from_peer) {
     messages.set_stable(frame.stable);
     on_news(now, *origin, PeerRepair::origin_silence);
-    if (frame.wants_ack || new_gap) acknowledge(now, reply_to, frame, *origin);
+    if (frame.wants_ack || new_gap) acknowledge(now, arrival.from, frame, *origin);
     return;
   }
   if (progressed || new_gap) on_news(now, *origin, context_.config.gossip_interval);
@@ -203,9 +198,10 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   peers_.on_offer(now, arrival.from, *origin, frame);
 }
 
-bool Inbox::add(TimePoint now, TimePoint arrived, Origin& origin, const wire::MessagePiece& piece) {
+bool Inbox::add(TimePoint now, TimePoint arrived, Origin& origin, const wire::MessagePiece& piece,
+                bool from_peer) {
   using Outcome = ReceivedSession::Outcome;
-  const auto [outcome, message] = origin.messages.add(arrived, piece);
+  const auto [outcome, message] = origin.messages.add(arrived, piece, from_peer);
   if (outcome == Outcome::duplicate) context_.reporter.count(Counter::broadcasts_repeated);
   if (outcome == Outcome::refused) context_.drop_overload(now);
   if (outcome != Outcome::complete) return false;
@@ -233,7 +229,8 @@ void Inbox::on_copy(TimePoint now, const wire::MessageId& id, const StoredMessag
   if (message.accepted >= context_.started) on_peer_header(now, *origin, header);
   wire::MessagePiece piece = message.piece(now, id.index);
   piece.size = static_cast<std::uint32_t>(piece.bytes.size());
-  if (!has(id) && add(now, now, *origin, piece)) on_news(now, *origin, PeerRepair::origin_silence);
+  if (!has(id) && add(now, now, *origin, piece, /*from_peer=*/false))
+    on_news(now, *origin, PeerRepair::origin_silence);
 }
 
 void Inbox::ask_origin(TimePoint now, const wire::MessageId& id) {
@@ -278,7 +275,7 @@ void Inbox::acknowledge(TimePoint now, const Endpoint& from, const wire::DataFra
       .time_ms = frame.time_ms,
       .window = static_cast<std::uint8_t>(std::max(shared_window / senders, window_min))};
   if (frame.addressed) ack.token = ack_token(frame.token, context_.config.name);
-  origin.messages.describe(ack);
+  origin.messages.describe(ack, frame.floor);  // the sender cannot fill earlier gaps
   frames_.add(now, from, frame.relayed ? std::optional{frame.origin} : std::nullopt,
               [&](wire::FrameWriter& out) { out.write(ack); });
 }

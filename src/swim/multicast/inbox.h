@@ -52,7 +52,8 @@ class Inbox {
 
   [[nodiscard]] Origin* find_or_add(TimePoint now, const wire::DataFrame& frame);
   // Returns true if the piece completed a message.
-  bool add(TimePoint now, TimePoint arrived, Origin& origin, const wire::MessagePiece& piece);
+  bool add(TimePoint now, TimePoint arrived, Origin& origin, const wire::MessagePiece& piece,
+           bool from_peer);
   // Both apply the header of a frame, and report the messages that it shows to be lost.
   void on_origin_header(TimePoint now, Origin& origin, const wire::DataFrame& frame);
   void on_peer_header(TimePoint now, Origin& origin, const wire::DataFrame& frame);

@@ -195,7 +195,8 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
   origin.repairing = member;
   origin.resume_at = now + resume_delay;
   origin.resumes_left = resumes_max;
-  const auto size = budget_.allows(now) ? origin.rounds.begin(now, member, ack) : std::nullopt;
+  const auto size =
+      budget_.allows(now) ? origin.rounds.begin(now, member, ack, position.index) : std::nullopt;
   if (!size) return;
   const wire::DataFrame header = peer_header(now, member, origin);
   // The last message may need more frames than the limit, or it could never be completed.
@@ -211,8 +212,9 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
             context_.reporter.count(Counter::broadcasts_relayed);
           }
           added = position.index != before.index || position.offset != before.offset;
-          if (!seek() || (sent + 1 >= repair_frames_max && position.offset == 0))
-            frame.request_ack();
+          // The last two frames ask, so that a single loss does not interrupt the exchange.
+          const bool is_late = sent + 2 >= repair_frames_max && position.offset == 0;
+          if (!seek() || is_late) frame.request_ack();
         },
         *size);
     if (!added) return;

@@ -7,9 +7,10 @@
 
 namespace gossipod::swim {
 
-ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::MessagePiece& piece) {
+ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::MessagePiece& piece,
+                                            bool from_peer) {
   if (piece.index < next_) return {Outcome::duplicate};
-  if (piece.index - next_ >= limits::multicast_reorder_max) return {Outcome::refused};
+  if (!from_peer && piece.index - next_ >= limits::multicast_reorder_max) return {Outcome::refused};
   // When memory is short, each session keeps only the message that it needs next.
   if (bytes_ > limits::multicast_inbox_bytes) erase_before(next_);
   const std::size_t bytes_max = limits::multicast_inbox_bytes * (piece.index == next_ ? 2 : 1);
@@ -130,11 +131,11 @@ void ReceivedSession::erase_before(MessageIndex index) {
   }
 }
 
-void ReceivedSession::describe(wire::AckFrame& ack) const {
+void ReceivedSession::describe(wire::AckFrame& ack, MessageIndex gaps_from) const {
   ack.next = next_;
   ack.range_count = 0;
-  MessageIndex gap = next_;
-  for (auto at = stored_.lower_bound(next_); at != stored_.end(); ++at) {
+  MessageIndex gap = std::max(next_, gaps_from);
+  for (auto at = stored_.lower_bound(gap); at != stored_.end(); ++at) {
     if (!at->second.complete) continue;
     if (at->first > gap) ack.ranges[ack.range_count++] = {gap, at->first};
     if (ack.range_count == ack.ranges.size()) return;

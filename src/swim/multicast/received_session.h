@@ -27,7 +27,8 @@ class ReceivedSession {
     Outcome outcome = Outcome::refused;
     const StoredMessage* message = nullptr;  // if complete; valid until the next call
   };
-  Added add(TimePoint arrived, const wire::MessagePiece& piece);
+  // A peer may have only messages far behind a gap, so its pieces are limited by memory alone.
+  Added add(TimePoint arrived, const wire::MessagePiece& piece, bool from_peer);
   // Notes that the messages before `end` exist. Returns true if that reveals a new gap.
   bool expect(MessageIndex end);
   // Gives up on the messages before `index`. Returns how many of them had not arrived.
@@ -46,7 +47,7 @@ class ReceivedSession {
   void discard();
 
   // Fills in `next` and the missing ranges.
-  void describe(wire::AckFrame& ack) const;
+  void describe(wire::AckFrame& ack, MessageIndex gaps_from) const;
   [[nodiscard]] const StoredMessage* find(MessageIndex index) const;
   // The first complete message that is stored at or after `index`, or end().
   [[nodiscard]] MessageIndex first_stored(MessageIndex index) const;

@@ -26,21 +26,22 @@ class RepairRounds {
   [[nodiscard]] TimePoint progress_at() const { return progress_at_; }
 
   // Returns the size of the new round's frames, or nullopt if the ack precedes the last round.
+  // `first` is the first message that the member lacks and this node has.
   std::optional<FrameQueue::Size> begin(TimePoint now, const Endpoint& member,
-                                        const wire::AckFrame& ack) {
+                                        const wire::AckFrame& ack, wire::MessageIndex first) {
     const auto found = std::ranges::find(members_, member, &Member::endpoint);
     if (found == members_.end()) {
       if (members_.size() == members_max) members_.erase(members_.begin());
-      members_.push_back({.endpoint = member, .next = ack.next});
+      members_.push_back({.endpoint = member, .first = first});
       return FrameQueue::Size::smallest;  // many receivers may respond at once
     }
     if (ack.time_ms != found->round) return std::nullopt;
-    const bool progressed = ack.next > found->next;
+    const bool progressed = first > found->first;
     if (progressed) progress_at_ = now;
     if (found->was_large) {
       found->failures = progressed ? 0 : std::min(found->failures + 1, failures_max);
     }
-    found->next = ack.next;
+    found->first = first;
     ++found->round;
     found->was_large = found->failures < failures_max || found->round % retry_rounds == 0;
     return found->was_large ? FrameQueue::Size::largest : FrameQueue::Size::smallest;
@@ -49,12 +50,12 @@ class RepairRounds {
  private:
   static constexpr std::size_t members_max = 64;
   // After so many fruitless rounds in a row, the path is assumed to drop large datagrams.
-  static constexpr int failures_max = 2;
-  static constexpr int retry_rounds = 32;
+  static constexpr int failures_max = 4;
+  static constexpr int retry_rounds = 16;
 
   struct Member {
     Endpoint endpoint{};
-    wire::MessageIndex next = 0;  // in the ack that began the round
+    wire::MessageIndex first = 0;  // of the last round
     std::uint16_t round = 1;
     int failures = 0;
     bool was_large = false;

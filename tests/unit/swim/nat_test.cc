@@ -60,22 +60,6 @@ class NatTest : public testing::Test {
   std::uint8_t gateway = 0;  // the only member that the last one reaches, if any
 };
 
-TEST_F(NatTest, AnswerMembersOnlyAcceptsSuchASender) {
-  start(2, 1, /*members_only=*/true);
-  EXPECT_EQ(deliveries(), 100U);
-}
-
-TEST_F(NatTest, AnswerMembersOnlyAnswersItsPingAtItsAdvertisedAddress) {
-  start(2, 1, /*members_only=*/true);
-  MachineBench& receiver = members.back();
-  receiver.sent();
-  receiver.hear(wire::Ping{.node = "2", .source_node = "1"}, endpoint_of(99));
-  const auto sent = receiver.sent();
-  ASSERT_EQ(sent.size(), 1U);
-  EXPECT_NE(sent.front()->first<wire::Ack>(), nullptr);
-  EXPECT_EQ(sent.front()->to, endpoint_of(1));
-}
-
 TEST_F(NatTest, SuchASenderCanUseAGateway) {
   start(3, 1);
   gateway = 2;
@@ -92,6 +76,14 @@ TEST_F(NatTest, SuchAMemberCanBeTheGateway) {
   start(14, 7);
   gateway = 7;
   EXPECT_EQ(deliveries(), 100U);
+}
+
+TEST_F(NatTest, AGatewayWithAnswerMembersOnlyRefusesSuchASender) {
+  start(3, 1, /*members_only=*/true);
+  gateway = 2;
+  EXPECT_EQ(deliveries(), 0U);
+  EXPECT_EQ(members[1].counters[Counter::broadcasts_relayed], 0U);
+  EXPECT_GT(members[1].counters[Counter::drop_stranger], 0U);
 }
 
 }  // namespace
