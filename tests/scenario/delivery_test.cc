@@ -557,6 +557,15 @@ TEST_F(OrphanedBacklog, AFullOneIsPassedOnInTimeUnderLoss) {
   }
 }
 
+TEST_F(OrphanedBacklog, ItIsPassedOnInTimeOverANarrowPathWithLoss) {
+  start({.members = 3});
+  orphan(2'000, 1'000);
+  world->limit_datagrams(2, 512);
+  world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 250});
+  world->run_for(30s);
+  expect_exactly_once();
+}
+
 // Member 1 has discarded the older messages, because the sender had not reached member 2 for 5 s.
 TEST_F(OrphanedBacklog, ItDoesNotWaitBehindMessagesThatNobodyHas) {
   start({.members = 3});
@@ -581,6 +590,16 @@ TEST_F(OrphanedBacklog, ItIsKeptWhileAMemberCatchesUpOverANarrowPath) {
   world->limit_datagrams(2, 512);
   world->run_for(1min);
   expect_exactly_once();
+}
+
+TEST_F(Delivery, HeavyLossIsNotMistakenForAPathThatDropsLargeDatagrams) {
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    start({.members = 2}, seed);
+    world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 350});
+    for (int i = 0; i < 7'000; ++i) ASSERT_TRUE(send(0, 1'000));
+    world->run_for(30s + 6s);  // guarantee 1, and the backlog at 48 packets per round trip
+    expect_exactly_once();
+  }
 }
 
 TEST_F(Delivery, EverythingCrossesAPathThatDropsLargeDatagrams) {

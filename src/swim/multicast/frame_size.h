@@ -1,5 +1,7 @@
 // FrameSize: how long the frames for one member may be. A path or a relay may drop long datagrams
 // without notice, so the size steps down while only short frames arrive, and is retried later.
+// Heavy loss looks the same, so an occasional frame keeps the full size, and its ack raises the
+// limit.
 #pragma once
 
 #include <gossipod/limits.h>
@@ -10,6 +12,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <utility>
 
 namespace gossipod::swim {
 
@@ -18,6 +21,18 @@ class FrameSize {
   // By how much a datagram must be shorter than `packet_bytes`.
   [[nodiscard]] std::size_t reduction(TimePoint now, std::size_t packet_bytes) const {
     return now < reduced_until_ ? packet_bytes - limit_ : 0;
+  }
+
+  // True if the frame with this serial ignores the reduction, and must request an ack.
+  [[nodiscard]] bool is_probe(TimePoint now, std::uint32_t serial) const {
+    return now < reduced_until_ && serial % probe_interval == 0;
+  }
+  void on_probe_sent(std::uint32_t serial, std::size_t datagram_bytes) {
+    probe_serial_ = serial;
+    probe_bytes_ = static_cast<std::uint16_t>(datagram_bytes);
+  }
+  void on_arrival(std::uint32_t serial) {
+    if (serial == probe_serial_) limit_ = std::max(limit_, std::exchange(probe_bytes_, 0));
   }
 
   void on_progress() { failures_ = 0; }
@@ -43,12 +58,15 @@ class FrameSize {
   static constexpr std::array<std::size_t, 3> steps{limits::packet_bytes, 1232,
                                                     limits::packet_bytes_min};
   static constexpr std::uint8_t failures_max = 4;  // in a row; fewer are common with random loss
+  static constexpr std::uint32_t probe_interval = 64;  // frames; more than a window
   static constexpr Duration patience = std::chrono::seconds{1};
   static constexpr Duration retry_after_min = std::chrono::seconds{10};
   static constexpr Duration retry_after_max = std::chrono::minutes{2};
 
   TimePoint reduced_until_ = TimePoint::min();
   TimePoint failing_since_{};
+  std::uint32_t probe_serial_ = 0;
+  std::uint16_t probe_bytes_ = 0;
   std::uint16_t limit_ = 0;
   std::uint8_t failures_ = 0;
 };

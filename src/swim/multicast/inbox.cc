@@ -175,9 +175,11 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   }
   bool new_gap = messages.expect(frame.sent);
   bool progressed = false;
+  MessageIndex frame_end = frame.sent;
   wire::MessagePieces pieces{frame};
   while (const auto piece = pieces.next()) {
     if (!is_reliable(*piece, frame, *origin)) continue;
+    if (piece->is_last()) frame_end = std::max(frame_end, piece->index + 1);
     const MessageIndex end = messages.end();
     const bool completed = add(now, std::min(arrival.at, now), *origin, *piece, frame.from_peer);
     progressed = progressed || completed;
@@ -185,6 +187,8 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   }
 
   if (!frame.from_peer) {
+    new_gap = new_gap || frame.sent > std::max(origin->frames_end, messages.next());
+    origin->frames_end = std::max(origin->frames_end, frame_end);
     messages.set_stable(frame.stable);
     on_news(now, *origin, PeerRepair::origin_silence);
     if (frame.wants_ack || new_gap) acknowledge(now, arrival.from, frame, *origin);
@@ -192,8 +196,10 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   }
   if (progressed || new_gap) on_news(now, *origin, context_.config.gossip_interval);
   // Without progress, the same request would get the same response again.
-  const bool asks = frame.wants_ack && (frame.pieces.empty() || progressed);
-  if (!asks) return;
+  if (progressed) origin->helped_by = arrival.from;
+  const bool has_helped = origin->helped_by == arrival.from;
+  if (!frame.wants_ack || !(frame.pieces.empty() || has_helped)) return;
+  if (has_helped) origin->helped_by = {};
   if (messages.has_gaps()) acknowledge(now, arrival.from, frame, *origin);
   peers_.on_offer(now, arrival.from, *origin, frame);
 }

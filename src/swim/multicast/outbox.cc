@@ -237,7 +237,7 @@ std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out) {
     recipient->queued = false;
     if (!recipient->has_frame(window_, released_)) continue;
     const IdentityRef& relay = recipient->route.relay;
-    const std::size_t unused = recipient->frame_size().reduction(now, context_.config.packet_bytes);
+    const std::size_t unused = recipient->size_reduction(now, context_.config.packet_bytes);
     wire::FrameWriter frame{out.first(out.size() - std::min(unused, out.size())),
                             relayed_to(*recipient, relay)};
     context_.reporter.count(Counter::broadcasts_retransmitted,
@@ -247,6 +247,7 @@ std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out) {
     review_by(recipient->next_deadline());
     const IdentityRef& peer = relay ? relay : recipient->who;
     if (const std::size_t bytes = frame.finish(); bytes > 0) {
+      recipient->on_sent(now, bytes + context_.config.packet_bytes - context_.packet_room);
       return WrittenFrame{peer->endpoint(), peer, bytes};
     }
     context_.reporter.count(Counter::packets_not_sent);

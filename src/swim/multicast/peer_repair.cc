@@ -10,6 +10,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::size_t repair_frames_max = 48;  // in response to one ack
+constexpr std::size_t asking_frames = 3;       // the last ones
 constexpr std::uint32_t offer_rounds = 6;
 constexpr Duration resume_delay = 100ms;
 constexpr std::uint32_t resumes_max = 8;
@@ -212,9 +213,8 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
             context_.reporter.count(Counter::broadcasts_relayed);
           }
           added = position.index != before.index || position.offset != before.offset;
-          // The last two frames ask, so that a single loss does not interrupt the exchange.
-          const bool is_late = sent + 2 >= repair_frames_max && position.offset == 0;
-          if (!seek() || is_late) frame.request_ack();
+          // Several frames ask, so that a single loss does not interrupt the exchange.
+          if (!seek() || sent + asking_frames >= repair_frames_max) frame.request_ack();
         },
         *size);
     if (!added) return;

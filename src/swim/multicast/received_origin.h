@@ -26,6 +26,8 @@ struct ReceivedOrigin {
   IdentityRef member;    // null until it is in the member table
   TimePoint heard_at{};  // the last frame of the origin, or new message from a peer
   TimePoint origin_heard_at = TimePoint::min();
+  // How far the origin's own frames have come. Gossip or a peer may have brought later messages.
+  MessageIndex frames_end = 0;
   std::uint64_t counted_in = 0;  // the last period in which it counted as an active sender
   // The origin has reported that all members have the messages before this. It is unset for older
   // releases, which do not report that.
@@ -49,6 +51,7 @@ struct ReceivedOrigin {
   TimePoint resume_at = never;
   std::uint32_t resumes_left = 0;
   RepairRounds rounds{};
+  Endpoint helped_by;  // the last peer that has completed a message, until it gets an ack
 };
 
 }  // namespace gossipod::swim

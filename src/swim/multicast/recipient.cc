@@ -106,6 +106,8 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
   }
   if (!served_ || !is_at_or_after(ack.serial, answered_)) return;
   measure(now, ack.time_ms);
+  // After a timeout, the short trials of other routes repeat the last serial.
+  if (timeouts_ == 0 && ack.serial != answered_) frame_size_.on_arrival(ack.serial);
   if (!progressed) count_failure(now, ack, packet_bytes);
   confirmed_ = true;
   answered_without_support_ = false;
@@ -272,7 +274,8 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
   }
   const bool request = polls || !open || (repairs && repairs_.empty()) ||
                        (!confirmed_ && !awaits_ack_) || last_requested_at_ <= now - ack_interval ||
-                       2 * (serial_ - last_request_) >= window_;
+                       2 * (serial_ - last_request_) >= window_ ||
+                       frame_size_.is_probe(now, serial_);
   if (request) {
     frame.request_ack();
     on_request(now, window);

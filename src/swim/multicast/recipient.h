@@ -60,6 +60,15 @@ class Recipient {
   std::size_t write(TimePoint now, wire::FrameWriter& frame, wire::DataFrame header,
                     const SendWindow& window, MessageIndex released);
 
+  // Call after write().
+  void on_sent(TimePoint now, std::size_t datagram_bytes) {
+    if (frame_size_.is_probe(now, serial_)) frame_size_.on_probe_sent(serial_, datagram_bytes);
+  }
+  // By how much the next datagram must be shorter than `packet_bytes`.
+  [[nodiscard]] std::size_t size_reduction(TimePoint now, std::size_t packet_bytes) const {
+    return frame_size_.is_probe(now, serial_ + 1) ? 0 : frame_size_.reduction(now, packet_bytes);
+  }
+
   // --- Queries
   [[nodiscard]] std::uint32_t token() const { return token_; }
   [[nodiscard]] MessageIndex acked() const { return acked_; }
@@ -73,7 +82,6 @@ class Recipient {
   [[nodiscard]] TimePoint gone_since() const { return gone_since_; }  // if not live
   // Since when it has acknowledged nothing new, if it lacks messages.
   [[nodiscard]] TimePoint progress_at() const { return progress_at_; }
-  [[nodiscard]] const FrameSize& frame_size() const { return frame_size_; }
   [[nodiscard]] std::uint32_t timeouts() const { return timeouts_; }
   // True if it has sent an ack, and so implements multicast.
   [[nodiscard]] bool is_confirmed() const { return confirmed_; }

@@ -39,7 +39,9 @@ class RepairRounds {
     const bool progressed = first > found->first;
     if (progressed) progress_at_ = now;
     if (found->was_large) {
-      found->failures = progressed ? 0 : std::min(found->failures + 1, failures_max);
+      // The last short frames may have caused the progress, so one retry proves nothing.
+      const int after_progress = found->failures == failures_max ? failures_max - 1 : 0;
+      found->failures = progressed ? after_progress : std::min(found->failures + 1, failures_max);
     }
     found->first = first;
     ++found->round;
