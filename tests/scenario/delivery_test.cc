@@ -308,6 +308,28 @@ TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatNeverListedIt) {
   }
 }
 
+// The sender has reported that all members of its own group have the first ten.
+TEST_F(Delivery, AMergedGroupThatGetsTheLastMessagesOfACrashedSenderIsToldOfTheOthers) {
+  world = std::make_unique<World>(1, WorldOptions{.members = 4});
+  for (std::size_t member = 0; member < 4; ++member) world->start(member);
+  world->join(1, 0);
+  world->join(3, 2);
+  world->run_for(5s);
+  send_at_rate(10, 1s, 1);
+  world->run_for(1s);
+  send_at_rate(1'000, 10ms, 1);
+  world->kill(0);
+  world->run_for(1s);
+  world->join(2, 1);
+  world->run_for(2min);
+  for (const std::size_t member : {2U, 3U}) {
+    EXPECT_GE(lacking(member), 10U);
+    EXPECT_LT(lacking(member), 20U);
+    EXPECT_EQ(reported_by(member), lacking(member));
+  }
+  EXPECT_EQ(reported_by(1), 0U);
+}
+
 TEST_F(Delivery, OnlyAMemberThatKnewOthersIsToldOfMessagesBeforeItsJoin) {
   world = std::make_unique<World>(1, WorldOptions{.members = 5});
   for (std::size_t member = 0; member < 5; ++member) world->start(member);

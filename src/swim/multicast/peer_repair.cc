@@ -61,8 +61,8 @@ wire::DataFrame PeerRepair::peer_header(TimePoint now, const Endpoint& member,
                                         const ReceivedOrigin& origin) const {
   const ReceivedSession& messages = origin.messages;
   const MessageIndex floor = messages.kept_from();
-  const MessageIndex base =
-      is_orphaned(origin) ? std::clamp(complete_to(origin), messages.first(), floor) : floor;
+  // Even a complete report of the origin does not cover a group that has merged since.
+  const MessageIndex base = is_orphaned(origin) ? std::min(messages.first(), floor) : floor;
   const auto freed = messages.last_freed();
   return {.from_peer = true,
           .coverage = origin.is_named() ? wire::Coverage::incomplete : wire::Coverage::unknown,
