@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "base/rng.h"
+#include "delivery.h"
 #include "swim/gossip/broadcast_number.h"
 #include "swim/multicast/session_number.h"
 #include "wire/message_id.h"
@@ -17,103 +17,6 @@
 
 namespace gossipod::sim {
 namespace {
-
-using namespace std::chrono_literals;
-
-class Delivery : public testing::Test {
- protected:
-  void start(const WorldOptions& options, std::uint64_t seed = 1) {
-    world = std::make_unique<World>(seed, options);
-    world->start_all_joined();
-    ASSERT_TRUE(world->until([&] { return world->settled(); }, 2min));
-    world->run_for(10s);
-    senders.clear();
-  }
-
-  // The payload starts with the message's number, and the rest is incompressible.
-  bool send(std::size_t sender, std::size_t size = 100) {
-    std::string data = std::to_string(senders.size()) + " ";
-    while (data.size() < size) data.push_back(static_cast<char>(rng.next()));
-    if (!world->broadcast(sender, data)) return false;
-    senders.push_back(sender);
-    return true;
-  }
-
-  // The members before `members` take turns.
-  void send_at_rate(int per_second, Duration span, std::size_t members) {
-    const std::int64_t count = span * per_second / 1s;
-    for (std::int64_t i = 0; i < count; ++i) {
-      ASSERT_TRUE(send(senders.size() % members)) << "refused message " << i;
-      world->run_for(Duration{1s} / per_second);
-    }
-  }
-
-  // How many of the other members' messages the member lacks. It must not have any twice.
-  std::size_t lacking(std::size_t member) {
-    std::vector<int> times(senders.size());
-    for (const Received& one : world->received()) {
-      if (one.by == member) ++times[std::stoul(one.data)];
-    }
-    std::size_t count = 0;
-    std::size_t surplus = 0;
-    for (std::size_t message = 0; message < times.size(); ++message) {
-      const int due = senders[message] == member ? 0 : 1;
-      if (times[message] < due) ++count;
-      if (times[message] > due) ++surplus;
-    }
-    EXPECT_EQ(surplus, 0U) << "duplicates at member " << member;
-    return count;
-  }
-
-  void expect_exactly_once() {
-    for (std::size_t member = 0; member < world->size(); ++member) {
-      EXPECT_EQ(world->runs(member) ? lacking(member) : 0, 0U) << "member " << member;
-    }
-    EXPECT_TRUE(world->missed().empty());
-  }
-
-  std::uint64_t total(Counter counter) {
-    std::uint64_t sum = 0;
-    for (std::size_t member = 0; member < world->size(); ++member) {
-      if (world->runs(member)) sum += world->counter(member, counter);
-    }
-    return sum;
-  }
-
-  std::uint64_t reported_by(std::size_t member) {
-    std::uint64_t sum = 0;
-    for (const Missed& notice : world->missed()) sum += notice.by == member ? notice.count : 0;
-    return sum;
-  }
-
-  // Member 2 sends member 1 a frame about a session of member 0.
-  void offer_as_peer(wire::DataFrame frame, const std::vector<wire::MessagePiece>& pieces = {}) {
-    frame.from_peer = true;
-    frame.session = swim::session_number(1, World::name_of(0));
-    frame.origin = world->address_of(0);
-    std::vector<std::uint8_t> datagram(200);
-    wire::FrameWriter out{datagram, std::nullopt};
-    out.write(frame);
-    for (const wire::MessagePiece& piece : pieces) ASSERT_TRUE(out.add(piece, 0));
-    world->say(2, 1, Bytes{datagram}.first(out.finish()));
-    world->run_for(1s);
-  }
-
-  void expect_efficient_at(int per_second, Duration span) {
-    const std::uint64_t before = total(Counter::packets_sent_bytes);
-    send_at_rate(per_second, span, world->size());
-    world->run_for(2s);
-    expect_exactly_once();
-    const std::uint64_t sent = total(Counter::packets_sent_bytes) - before;
-    EXPECT_LE(sent, world->received().size() * 100 * 2);
-    EXPECT_EQ(world->false_positives(), 0U);
-    RecordProperty("bytes_per_delivery", std::to_string(sent / world->received().size()));
-  }
-
-  std::unique_ptr<World> world;
-  std::vector<std::size_t> senders;  // by message
-  Rng rng{7};
-};
 
 TEST_F(Delivery, MoreBroadcastsThanGossipCanDeduplicate) {
   start({.members = 3});
@@ -310,11 +213,7 @@ TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatNeverListedIt) {
 
 // The sender has reported that all members of its own group have the first ten.
 TEST_F(Delivery, AMergedGroupThatGetsTheLastMessagesOfACrashedSenderIsToldOfTheOthers) {
-  world = std::make_unique<World>(1, WorldOptions{.members = 4});
-  for (std::size_t member = 0; member < 4; ++member) world->start(member);
-  world->join(1, 0);
-  world->join(3, 2);
-  world->run_for(5s);
+  start_two_pairs(4);
   send_at_rate(10, 1s, 1);
   world->run_for(1s);
   send_at_rate(1'000, 10ms, 1);
@@ -331,11 +230,7 @@ TEST_F(Delivery, AMergedGroupThatGetsTheLastMessagesOfACrashedSenderIsToldOfTheO
 }
 
 TEST_F(Delivery, OnlyAMemberThatKnewOthersIsToldOfMessagesBeforeItsJoin) {
-  world = std::make_unique<World>(1, WorldOptions{.members = 5});
-  for (std::size_t member = 0; member < 5; ++member) world->start(member);
-  world->join(1, 0);
-  world->join(3, 2);
-  world->run_for(5s);
+  start_two_pairs(5);
   send_at_rate(10, 1s, 1);
   world->run_for(1min);
   world->join(2, 0);
@@ -542,75 +437,6 @@ TEST_F(Delivery, TheBandwidthOfARelayDoesNotLimitWhatItForwards) {
   for (int i = 0; i < 1'000; ++i) ASSERT_TRUE(send(0, 1'000));
   ASSERT_TRUE(send(1));
   world->run_for(2s);
-  expect_exactly_once();
-}
-
-// Member 1 has `count` messages that member 2 lacks when their sender is killed.
-class OrphanedBacklog : public Delivery {
- protected:
-  void orphan(int count, std::size_t size) {
-    world->cut(0, 2);
-    world->cut(1, 2);
-    for (int i = 0; i < count; ++i) ASSERT_TRUE(send(0, size));
-    world->run_for(1s);
-    ASSERT_EQ(lacking(1), 0U);
-    world->kill(0);
-    world->heal();
-    world->set_weather({.latency_min = 50ms, .latency_max = 50ms});
-  }
-};
-
-TEST_F(OrphanedBacklog, AFullOneIsPassedOnInTimeOverLongRoundTrips) {
-  start({.members = 3, .configure = [](std::size_t member, Config& config) {
-           if (member == 1) config.broadcast_bandwidth = 4096;
-         }});
-  orphan(10'000, 700);
-  world->run_for(30s);
-  expect_exactly_once();
-}
-
-TEST_F(OrphanedBacklog, AFullOneIsPassedOnInTimeUnderLoss) {
-  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
-    start({.members = 3}, seed);
-    orphan(7'500, 1'000);
-    world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 250});
-    world->run_for(30s);
-    expect_exactly_once();
-  }
-}
-
-TEST_F(OrphanedBacklog, ItIsPassedOnInTimeOverANarrowPathWithLoss) {
-  start({.members = 3});
-  orphan(2'000, 1'000);
-  world->limit_datagrams(2, 512);
-  world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 250});
-  world->run_for(30s);
-  expect_exactly_once();
-}
-
-// Member 1 has discarded the older messages, because the sender had not reached member 2 for 5 s.
-TEST_F(OrphanedBacklog, ItDoesNotWaitBehindMessagesThatNobodyHas) {
-  start({.members = 3});
-  world->limit_datagrams(2, 100);
-  // More gaps than an ack can list, and more messages than may be in flight.
-  for (int i = 0; i < 40; ++i, world->run_for(20ms)) ASSERT_TRUE(send(0, i % 2 == 0 ? 200 : 8));
-  for (int i = 0; i < 17'000; ++i) ASSERT_TRUE(send(0));
-  world->run_for(8s);
-  for (int i = 0; i < 5'000; ++i) ASSERT_TRUE(send(0));
-  world->run_for(300ms);
-  world->kill(0);
-  world->limit_datagrams(2, 65'536);
-  world->run_for(5s);
-  EXPECT_LE(lacking(2), 17'040U);
-  world->run_for(1min);
-  EXPECT_EQ(reported_by(2), lacking(2));
-}
-
-TEST_F(OrphanedBacklog, ItIsKeptWhileAMemberCatchesUpOverANarrowPath) {
-  start({.members = 3});
-  orphan(10'000, 700);
-  world->limit_datagrams(2, 512);
-  world->run_for(1min);
   expect_exactly_once();
 }
 

@@ -274,7 +274,8 @@ class Receiver {
     return require_delivery(check, message, deadline);
   }
 
-  // The members that have received the message over UDP, from its sender or from each other.
+  // The members that have received the message over UDP, from its sender or from each other. A
+  // history does not show push-pulls, so a copy that could have come either way counts as UDP.
   [[nodiscard]] std::vector<Delivery> holders(const Message& message) const {
     std::vector<Delivery> in_order = message.deliveries;
     std::ranges::stable_sort(in_order, {}, [](const Delivery& one) { return one.record->t; });

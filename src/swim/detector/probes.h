@@ -50,10 +50,10 @@ struct ProbePlan {
   Duration repeat_max{};
   bool repeats_all = false;  // the stream and unanswered indirect pings are repeated too
   OperationId operation = 0;
-  std::uint64_t owner_data = 0;
-  bool asks_support = false;   // for Probe::has_multicast
-  IdentityRef only_through{};  // one indirect ping through this member, instead of a direct one
-  IdentityRef leave_by{};      // the ping carries this node's leave, in that member's name
+  std::uint64_t owner_data = 0;  // any value that the owner needs with the result
+  bool asks_support = false;     // for Probe::has_multicast
+  IdentityRef only_through{};    // one indirect ping through this member, instead of a direct one
+  IdentityRef leave_by{};        // the ping carries this node's leave, in that member's name
 };
 
 struct Probe {

@@ -23,21 +23,23 @@ struct WrittenFrame {
   std::size_t bytes = 0;
 };
 
+// The size of a frame with the label, checksum and encryption around it.
+[[nodiscard]] inline std::size_t datagram_bytes(const Context& context, std::size_t frame_bytes) {
+  return frame_bytes + context.config.packet_bytes - context.packet_room;
+}
+
 class FrameQueue {
  public:
-  enum class Size : std::uint8_t { largest, smallest };  // the latter passes any route
-
   FrameQueue(Context& context, const MemberTable& table) : context_{context}, table_{table} {}
 
   // Queues the frame that `write` puts into a wire::FrameWriter. With `relay_to`, the member at
-  // `to` is asked to forward it there.
+  // `to` is asked to forward it there. The datagram is at least `reduction` bytes shorter than
+  // `packet_bytes`.
   template <class Write>
   void add(TimePoint now, const Endpoint& to, const std::optional<Endpoint>& relay_to, Write write,
-           Size size = Size::largest) {
+           std::size_t reduction = 0) {
     if (frames_.size() >= limits::multicast_replies_max) return context_.drop_overload(now);
-    const std::size_t unused =
-        size == Size::smallest ? context_.config.packet_bytes - limits::packet_bytes_min : 0;
-    std::vector<std::uint8_t> bytes(context_.packet_room - unused);
+    std::vector<std::uint8_t> bytes(context_.packet_room - reduction);
     wire::FrameWriter frame{bytes, relay_to};
     write(frame);
     bytes.resize(frame.finish());

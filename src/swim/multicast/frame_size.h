@@ -18,16 +18,18 @@ namespace gossipod::swim {
 
 class FrameSize {
  public:
-  // By how much a datagram must be shorter than `packet_bytes`.
-  [[nodiscard]] std::size_t reduction(TimePoint now, std::size_t packet_bytes) const {
-    return now < reduced_until_ ? packet_bytes - limit_ : 0;
+  // By how much the datagram with this serial must be shorter than `packet_bytes`.
+  [[nodiscard]] std::size_t reduction(TimePoint now, std::uint32_t serial,
+                                      std::size_t packet_bytes) const {
+    return now < reduced_until_ && !is_probe(now, serial) ? packet_bytes - limit_ : 0;
   }
 
   // True if the frame with this serial ignores the reduction, and must request an ack.
   [[nodiscard]] bool is_probe(TimePoint now, std::uint32_t serial) const {
     return now < reduced_until_ && serial % probe_interval == 0;
   }
-  void on_probe_sent(std::uint32_t serial, std::size_t datagram_bytes) {
+  void on_sent(TimePoint now, std::uint32_t serial, std::size_t datagram_bytes) {
+    if (!is_probe(now, serial)) return;
     probe_serial_ = serial;
     probe_bytes_ = static_cast<std::uint16_t>(datagram_bytes);
   }
@@ -39,7 +41,7 @@ class FrameSize {
   // An ack shows that the retransmissions before it were lost. Returns true if the size has
   // changed.
   bool on_failure(TimePoint now, std::size_t packet_bytes) {
-    const std::size_t current = packet_bytes - reduction(now, packet_bytes);
+    const std::size_t current = now < reduced_until_ ? limit_ : packet_bytes;
     if (failures_++ == 0) failing_since_ = now;
     // Where round trips are long, there is no time to try each step.
     const Duration took = now - failing_since_;

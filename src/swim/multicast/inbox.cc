@@ -167,41 +167,58 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
   if (frame.from_peer && frame.origin == table_[context_.self].identity->endpoint()) return;
   Origin* const origin = find_or_add(now, frame);
   if (origin == nullptr) return context_.drop_overload(now);
-  ReceivedSession& messages = origin->messages;
   if (frame.from_peer) {
-    on_peer_header(now, *origin, frame);
+    on_peer_frame(now, arrival, *origin, frame);
   } else {
-    on_origin_header(now, *origin, frame);
+    on_origin_frame(now, arrival, *origin, frame);
   }
-  bool new_gap = messages.expect(frame.sent);
-  bool progressed = false;
-  MessageIndex frame_end = frame.sent;
+}
+
+void Inbox::on_origin_frame(TimePoint now, const Arrival& arrival, Origin& origin,
+                            const wire::DataFrame& frame) {
+  on_origin_header(now, origin, frame);
+  const Pieces pieces = add_pieces(now, arrival, origin, frame);
+  // A gossiped copy may have opened the gap already, without an ack.
+  const bool skips = frame.sent > std::max(origin.frames_end, origin.messages.next());
+  origin.frames_end = std::max(origin.frames_end, pieces.end);
+  origin.messages.set_stable(frame.stable);
+  on_news(now, origin, PeerRepair::origin_silence);
+  if (frame.wants_ack || pieces.new_gap || skips) acknowledge(now, arrival.from, frame, origin);
+}
+
+void Inbox::on_peer_frame(TimePoint now, const Arrival& arrival, Origin& origin,
+                          const wire::DataFrame& frame) {
+  on_peer_header(now, origin, frame);
+  const Pieces pieces = add_pieces(now, arrival, origin, frame);
+  if (pieces.completed || pieces.new_gap) on_news(now, origin, context_.config.gossip_interval);
+  if (pieces.completed) {
+    origin.helped_by = arrival.from;
+    // An older release does not number its frames, and would begin a round for each ack.
+    origin.acks_owed = frame.time_ms == 0 ? 1 : RepairRounds::asking_frames;
+  }
+  // Without progress, the same request would get the same response again.
+  const bool has_helped = origin.helped_by == arrival.from && origin.acks_owed > 0;
+  if (!frame.wants_ack || !(frame.pieces.empty() || has_helped)) return;
+  if (has_helped) --origin.acks_owed;
+  if (origin.messages.has_gaps()) acknowledge(now, arrival.from, frame, origin);
+  peers_.on_offer(now, arrival.from, origin, frame);
+}
+
+Inbox::Pieces Inbox::add_pieces(TimePoint now, const Arrival& arrival, Origin& origin,
+                                const wire::DataFrame& frame) {
+  Pieces result{.end = frame.sent, .new_gap = origin.messages.expect(frame.sent)};
   wire::MessagePieces pieces{frame};
   while (const auto piece = pieces.next()) {
-    if (!is_reliable(*piece, frame, *origin)) continue;
-    if (piece->is_last()) frame_end = std::max(frame_end, piece->index + 1);
-    const MessageIndex end = messages.end();
-    const bool completed = add(now, std::min(arrival.at, now), *origin, *piece, frame.from_peer);
-    progressed = progressed || completed;
-    new_gap = new_gap || (!completed && messages.end() > end);
+    if (!is_reliable(*piece, frame, origin)) continue;
+    if (piece->is_last()) result.end = std::max(result.end, piece->index + 1);
+    const MessageIndex end = origin.messages.end();
+    if (add(now, std::min(arrival.at, now), origin, *piece, frame.from_peer)) {
+      result.completed = true;
+    } else if (origin.messages.end() > end) {
+      result.new_gap = true;
+    }
   }
-
-  if (!frame.from_peer) {
-    new_gap = new_gap || frame.sent > std::max(origin->frames_end, messages.next());
-    origin->frames_end = std::max(origin->frames_end, frame_end);
-    messages.set_stable(frame.stable);
-    on_news(now, *origin, PeerRepair::origin_silence);
-    if (frame.wants_ack || new_gap) acknowledge(now, arrival.from, frame, *origin);
-    return;
-  }
-  if (progressed || new_gap) on_news(now, *origin, context_.config.gossip_interval);
-  // Without progress, the same request would get the same response again.
-  if (progressed) origin->helped_by = arrival.from;
-  const bool has_helped = origin->helped_by == arrival.from;
-  if (!frame.wants_ack || !(frame.pieces.empty() || has_helped)) return;
-  if (has_helped) origin->helped_by = {};
-  if (messages.has_gaps()) acknowledge(now, arrival.from, frame, *origin);
-  peers_.on_offer(now, arrival.from, *origin, frame);
+  return result;
 }
 
 bool Inbox::add(TimePoint now, TimePoint arrived, Origin& origin, const wire::MessagePiece& piece,

@@ -50,7 +50,20 @@ class Inbox {
  private:
   using Origin = ReceivedOrigin;
 
+  // What the pieces of one frame have changed.
+  struct Pieces {
+    MessageIndex end = 0;    // after the last message that the frame shows to be sent
+    bool new_gap = false;    // a message is now known to be missing
+    bool completed = false;  // at least one message
+  };
+
   [[nodiscard]] Origin* find_or_add(TimePoint now, const wire::DataFrame& frame);
+  void on_origin_frame(TimePoint now, const Arrival& arrival, Origin& origin,
+                       const wire::DataFrame& frame);
+  void on_peer_frame(TimePoint now, const Arrival& arrival, Origin& origin,
+                     const wire::DataFrame& frame);
+  Pieces add_pieces(TimePoint now, const Arrival& arrival, Origin& origin,
+                    const wire::DataFrame& frame);
   // Returns true if the piece completed a message.
   bool add(TimePoint now, TimePoint arrived, Origin& origin, const wire::MessagePiece& piece,
            bool from_peer);

@@ -123,7 +123,7 @@ std::optional<WrittenFrame> Multicast::poll_outbox(TimePoint now, MutableBytes o
   auto frame = outbox_->poll(now, out);
   if (frame) {
     pacer_.on_sent();
-    bandwidth_.spend(now, frame->bytes + context_.config.packet_bytes - context_.packet_room);
+    bandwidth_.spend(now, datagram_bytes(context_, frame->bytes));
   }
   return frame;
 }

@@ -94,7 +94,7 @@ void Outbox::on_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& a
   if (recipient == nullptr) return context_.reporter.count(Counter::drop_unexpected);
   const auto relay_row = ack.relayed ? table_.find(from) : std::nullopt;
   IdentityRef relay = relay_row ? table_[*relay_row].identity : IdentityRef{};
-  if (ack.relayed && !relay) relay = recipient->likely_relay();
+  if (ack.relayed && !relay) relay = RouteFinder::likely_relay(*recipient);
   if (!senders_.accepts(now, *recipient, ack, relay)) return;
   const bool changes_review = recipient->acked() <= stable_ || recipient->needs_gossip();
   if (!ack.relayed || relay) RouteFinder::on_ack(now, *recipient, relay);
@@ -247,7 +247,7 @@ std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out) {
     review_by(recipient->next_deadline());
     const IdentityRef& peer = relay ? relay : recipient->who;
     if (const std::size_t bytes = frame.finish(); bytes > 0) {
-      recipient->on_sent(now, bytes + context_.config.packet_bytes - context_.packet_room);
+      recipient->on_sent(now, datagram_bytes(context_, bytes));
       return WrittenFrame{peer->endpoint(), peer, bytes};
     }
     context_.reporter.count(Counter::packets_not_sent);

@@ -10,7 +10,6 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::size_t repair_frames_max = 48;  // in response to one ack
-constexpr std::size_t asking_frames = 3;       // the last ones
 constexpr std::uint32_t offer_rounds = 6;
 constexpr Duration resume_delay = 100ms;
 constexpr std::uint32_t resumes_max = 8;
@@ -69,7 +68,7 @@ wire::DataFrame PeerRepair::peer_header(TimePoint now, const Endpoint& member,
           .session = origin.session,
           .origin = origin.endpoint,
           .serial = cookie(member),
-          .time_ms = origin.rounds.number(member),
+          .time_ms = origin.rounds.offer_number(member),
           .base = base,
           .floor = floor,
           .sent = messages.end(),
@@ -196,30 +195,33 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
   origin.repairing = member;
   origin.resume_at = now + resume_delay;
   origin.resumes_left = resumes_max;
-  const auto size =
-      budget_.allows(now) ? origin.rounds.begin(now, member, ack, position.index) : std::nullopt;
-  if (!size) return;
-  const wire::DataFrame header = peer_header(now, member, origin);
+  if (!budget_.allows(now)) return;
+  const std::size_t packet_bytes = context_.config.packet_bytes;
+  auto* const round = origin.rounds.begin(now, member, ack, position.index, packet_bytes);
+  if (round == nullptr) return;
+  wire::DataFrame header = peer_header(now, member, origin);
   // The last message may need more frames than the limit, or it could never be completed.
   for (std::size_t sent = 0; seek() && (sent < repair_frames_max || position.offset != 0); ++sent) {
     if (position.offset == 0 && !budget_.allows(now)) return;
-    bool added = false;
-    frames_.add(
-        now, member, std::nullopt,
-        [&](wire::FrameWriter& frame) {
-          frame.write(header);
-          const SendPosition before = position;
-          while (seek() && position.add_to(frame, now, *messages.find(position.index))) {
-            context_.reporter.count(Counter::broadcasts_relayed);
-          }
-          added = position.index != before.index || position.offset != before.offset;
-          // Several frames ask, so that a single loss does not interrupt the exchange.
-          if (!seek() || sent + asking_frames >= repair_frames_max) frame.request_ack();
-        },
-        *size);
-    if (!added) return;
-    const bool is_small = *size == FrameQueue::Size::smallest;
-    budget_.spend(now, is_small ? limits::packet_bytes_min : context_.config.packet_bytes);
+    header.time_ms = ++round->last_frame;
+    // The first round has short frames, because many receivers may respond at once.
+    const std::size_t reduction = round->is_first_round
+                                      ? packet_bytes - limits::packet_bytes_min
+                                      : round->size.reduction(now, header.time_ms, packet_bytes);
+    const SendPosition before = position;
+    const auto write = [&](wire::FrameWriter& frame) {
+      frame.write(header);
+      while (seek() && position.add_to(frame, now, *messages.find(position.index))) {
+        context_.reporter.count(Counter::broadcasts_relayed);
+      }
+      const bool ends_round = !seek() || sent + RepairRounds::asking_frames >= repair_frames_max;
+      if (!ends_round) round->asks_from = round->offer_number();
+      if (ends_round || round->size.is_probe(now, header.time_ms)) frame.request_ack();
+      round->size.on_sent(now, header.time_ms, datagram_bytes(context_, frame.finish()));
+    };
+    frames_.add(now, member, std::nullopt, write, reduction);
+    if (position.index == before.index && position.offset == before.offset) return;
+    budget_.spend(now, packet_bytes - reduction);
   }
 }
 

@@ -51,7 +51,8 @@ struct ReceivedOrigin {
   TimePoint resume_at = never;
   std::uint32_t resumes_left = 0;
   RepairRounds rounds{};
-  Endpoint helped_by;  // the last peer that has completed a message, until it gets an ack
+  Endpoint helped_by;          // the last peer that has completed a message
+  std::uint8_t acks_owed = 0;  // to that peer
 };
 
 }  // namespace gossipod::swim

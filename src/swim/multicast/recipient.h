@@ -62,11 +62,11 @@ class Recipient {
 
   // Call after write().
   void on_sent(TimePoint now, std::size_t datagram_bytes) {
-    if (frame_size_.is_probe(now, serial_)) frame_size_.on_probe_sent(serial_, datagram_bytes);
+    frame_size_.on_sent(now, serial_, datagram_bytes);
   }
   // By how much the next datagram must be shorter than `packet_bytes`.
   [[nodiscard]] std::size_t size_reduction(TimePoint now, std::size_t packet_bytes) const {
-    return frame_size_.is_probe(now, serial_ + 1) ? 0 : frame_size_.reduction(now, packet_bytes);
+    return frame_size_.reduction(now, serial_ + 1, packet_bytes);
   }
 
   // --- Queries
@@ -91,10 +91,6 @@ class Recipient {
   }
   // True if it answers pings, but not as a member with multicast does.
   [[nodiscard]] bool lacks_multicast() const { return answered_without_support_ && needs_gossip(); }
-  // For a relayed ack whose source NAT has changed. A wrong answer only causes another search.
-  [[nodiscard]] const IdentityRef& likely_relay() const {
-    return route.relay && timeouts_ < 2 ? route.relay : route.guess;
-  }
   // True if the origin refuses new messages rather than drop those that this member lacks.
   [[nodiscard]] bool holds_window(TimePoint now) const;
 

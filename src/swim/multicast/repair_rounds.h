@@ -1,67 +1,77 @@
 // RepairRounds: a receiver's state for the members that it repairs, for one session. A round is
-// the frames in response to one ack. Its number travels in `time_ms`, which the next ack repeats.
+// the frames in response to one ack. Each frame has a number in `time_ms`, which its ack repeats.
 #pragma once
 
 #include <gossipod/endpoint.h>
 #include <gossipod/time.h>
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <vector>
 
-#include "swim/multicast/frame_queue.h"
+#include "swim/multicast/frame_size.h"
 #include "wire/multicast_frame.h"
 
 namespace gossipod::swim {
 
 class RepairRounds {
  public:
+  // So many frames at the end of a round request an ack, so that a loss rarely interrupts the
+  // exchange.
+  static constexpr std::uint8_t asking_frames = 3;
+
+  struct Member {
+    // All offers between two rounds have this number.
+    [[nodiscard]] std::uint16_t offer_number() const {
+      return static_cast<std::uint16_t>(last_frame + 1);
+    }
+
+    Endpoint endpoint{};
+    wire::MessageIndex first = 0;  // the first message of the last round
+    FrameSize size{};
+    std::uint16_t last_frame = 0;
+    std::uint16_t asks_from = 1;  // the ack of this frame or a later one begins the next round
+    bool is_first_round = true;
+  };
+
   // 0 before the first round.
-  [[nodiscard]] std::uint16_t number(const Endpoint& member) const {
+  [[nodiscard]] std::uint16_t offer_number(const Endpoint& member) const {
     const auto found = std::ranges::find(members_, member, &Member::endpoint);
-    return found == members_.end() ? std::uint16_t{0} : found->round;
+    return found == members_.end() ? std::uint16_t{0} : found->offer_number();
   }
   // When a member last showed that a round had helped it.
   [[nodiscard]] TimePoint progress_at() const { return progress_at_; }
 
-  // Returns the size of the new round's frames, or nullopt if the ack precedes the last round.
-  // `first` is the first message that the member lacks and this node has.
-  std::optional<FrameQueue::Size> begin(TimePoint now, const Endpoint& member,
-                                        const wire::AckFrame& ack, wire::MessageIndex first) {
+  // Returns null if the ack precedes the end of the last round. `first` is the first message that
+  // the member lacks and this node has.
+  Member* begin(TimePoint now, const Endpoint& member, const wire::AckFrame& ack,
+                wire::MessageIndex first, std::size_t packet_bytes) {
     const auto found = std::ranges::find(members_, member, &Member::endpoint);
     if (found == members_.end()) {
       if (members_.size() == members_max) members_.erase(members_.begin());
-      members_.push_back({.endpoint = member, .first = first});
-      return FrameQueue::Size::smallest;  // many receivers may respond at once
+      return &members_.emplace_back(Member{.endpoint = member, .first = first});
     }
-    if (ack.time_ms != found->round) return std::nullopt;
-    const bool progressed = first > found->first;
-    if (progressed) progress_at_ = now;
-    if (found->was_large) {
-      // The last short frames may have caused the progress, so one retry proves nothing.
-      const int after_progress = found->failures == failures_max ? failures_max - 1 : 0;
-      found->failures = progressed ? after_progress : std::min(found->failures + 1, failures_max);
+    found->size.on_arrival(ack.time_ms);
+    const auto distance = [&](std::uint16_t number) {
+      return static_cast<std::uint16_t>(number - found->asks_from);
+    };
+    if (distance(ack.time_ms) > distance(found->offer_number())) return nullptr;
+    if (first > found->first) {
+      progress_at_ = now;
+      found->size.on_progress();
+    } else if (!found->is_first_round) {
+      found->size.on_failure(now, packet_bytes);
     }
     found->first = first;
-    ++found->round;
-    found->was_large = found->failures < failures_max || found->round % retry_rounds == 0;
-    return found->was_large ? FrameQueue::Size::largest : FrameQueue::Size::smallest;
+    found->is_first_round = false;
+    found->last_frame = found->offer_number();
+    found->asks_from = found->offer_number();
+    return &*found;
   }
 
  private:
   static constexpr std::size_t members_max = 64;
-  // After so many fruitless rounds in a row, the path is assumed to drop large datagrams.
-  static constexpr int failures_max = 4;
-  static constexpr int retry_rounds = 16;
-
-  struct Member {
-    Endpoint endpoint{};
-    wire::MessageIndex first = 0;  // of the last round
-    std::uint16_t round = 1;
-    int failures = 0;
-    bool was_large = false;
-  };
 
   std::vector<Member> members_;
   TimePoint progress_at_ = TimePoint::min();

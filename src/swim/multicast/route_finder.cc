@@ -45,6 +45,11 @@ void RouteFinder::try_direct(TimePoint now, Recipient& recipient) {
   trials_.push({recipient.token()});
 }
 
+const IdentityRef& RouteFinder::likely_relay(const Recipient& recipient) {
+  const Recipient::Route& route = recipient.route;
+  return route.relay && recipient.timeouts() < timeouts_before_search ? route.relay : route.guess;
+}
+
 void RouteFinder::on_ack(TimePoint now, Recipient& recipient, IdentityRef relay) {
   if (relay && recipient.timeouts() == 0) return;  // another route has answered first
   recipient.route.relay = std::move(relay);

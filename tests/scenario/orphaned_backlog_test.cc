@@ -1,0 +1,81 @@
+// Receivers pass on the backlog of a sender that has crashed, in virtual time.
+#include <gtest/gtest.h>
+
+#include "delivery.h"
+
+namespace gossipod::sim {
+namespace {
+
+// Member 1 has `count` messages that member 2 lacks when their sender is killed.
+class OrphanedBacklog : public Delivery {
+ protected:
+  void orphan(int count, std::size_t size) {
+    world->cut(0, 2);
+    world->cut(1, 2);
+    for (int i = 0; i < count; ++i) ASSERT_TRUE(send(0, size));
+    world->run_for(1s);
+    ASSERT_EQ(lacking(1), 0U);
+    world->kill(0);
+    world->heal();
+    world->set_weather({.latency_min = 50ms, .latency_max = 50ms});
+  }
+};
+
+TEST_F(OrphanedBacklog, AFullOneIsPassedOnInTimeOverLongRoundTrips) {
+  start({.members = 3, .configure = [](std::size_t member, Config& config) {
+           if (member == 1) config.broadcast_bandwidth = 4096;
+         }});
+  orphan(10'000, 700);
+  world->run_for(30s);
+  expect_exactly_once();
+}
+
+TEST_F(OrphanedBacklog, AFullOneIsPassedOnInTimeUnderLoss) {
+  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+    start({.members = 3}, seed);
+    orphan(7'500, 1'000);
+    world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 250});
+    world->run_for(30s);
+    expect_exactly_once();
+  }
+}
+
+TEST_F(OrphanedBacklog, ItIsPassedOnInTimeOverANarrowPathWithLoss) {
+  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+    start({.members = 3}, seed);
+    orphan(4'000, 1'000);
+    world->limit_datagrams(2, 512);
+    world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 250});
+    world->run_for(30s + 12s);  // and the backlog, at 48 packets per round trip
+    expect_exactly_once();
+  }
+}
+
+// Member 1 has discarded the older messages, because the sender had not reached member 2 for 5 s.
+TEST_F(OrphanedBacklog, ItDoesNotWaitBehindMessagesThatNobodyHas) {
+  start({.members = 3});
+  world->limit_datagrams(2, 100);
+  // More gaps than an ack can list, and more messages than may be in flight.
+  for (int i = 0; i < 40; ++i, world->run_for(20ms)) ASSERT_TRUE(send(0, i % 2 == 0 ? 200 : 8));
+  for (int i = 0; i < 17'000; ++i) ASSERT_TRUE(send(0));
+  world->run_for(8s);
+  for (int i = 0; i < 5'000; ++i) ASSERT_TRUE(send(0));
+  world->run_for(300ms);
+  world->kill(0);
+  world->limit_datagrams(2, 65'536);
+  world->run_for(5s);
+  EXPECT_LE(lacking(2), 17'040U);
+  world->run_for(1min);
+  EXPECT_EQ(reported_by(2), lacking(2));
+}
+
+TEST_F(OrphanedBacklog, ItIsKeptWhileAMemberCatchesUpOverANarrowPath) {
+  start({.members = 3});
+  orphan(10'000, 700);
+  world->limit_datagrams(2, 512);
+  world->run_for(1min);
+  expect_exactly_once();
+}
+
+}  // namespace
+}  // namespace gossipod::sim
