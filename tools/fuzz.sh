@@ -3,7 +3,7 @@
 # come from fuzz/corpus/<target>/ (see tools/fuzz_seeds.py); new ones are kept in
 # build/fuzz/corpus/<target>/, what fails in fuzz/found/. Any finding is a failure. For each target
 # a line says how much was tried, what that covered, and when coverage last grew; of a run of 900 s
-# or more, whether it still grew in its last third.
+# or more, whether it still grew in its last third. JOBS targets run at a time.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -15,7 +15,8 @@ fi
 [ -x "build/asan/fuzz/bin/$1" ] || { echo "fuzz.sh: no fuzz target is built" >&2 && exit 1; }
 
 mkdir -p fuzz/found
-for target in "$@"; do
+run_target() {
+  local target=$1 corpus seeds log dictionary
   corpus=build/fuzz/corpus/$target
   mkdir -p "$corpus"
   seeds=()
@@ -29,7 +30,11 @@ for target in "$@"; do
     2>&1 | tools/fuzz_report.py "$target" "$log"; then
     tail -n 100 "$log" >&2
     echo "fuzz.sh: $target failed; the input is in fuzz/found, the log in $log" >&2
-    exit 1
+    return 1
   fi
-done
+}
+
+export -f run_target
+export seconds
+printf '%s\n' "$@" | xargs -P "${JOBS:-$(nproc)}" -n 1 bash -euo pipefail -c 'run_target "$1"' fuzz
 echo "$# fuzz targets, $seconds s each, nothing found"
