@@ -98,10 +98,15 @@ class MulticastTarget {
                        .serial = in.byte()};
     ack.window = in.byte();
     ack.next = in.byte();
-    for (wire::MessageIndex at = ack.next; ack.range_count < 3; ++ack.range_count) {
-      const wire::MessageIndex begin = at + in.byte() % 8;
-      at = begin + in.byte() % 8;
-      ack.ranges[ack.range_count] = {begin, at};
+    ack.has_offsets = addressed;
+    wire::Position at{ack.next};
+    const auto next_position = [&] {
+      const std::uint8_t step = in.byte();
+      return at = std::max(at, {at.index + step % 8U, addressed ? step / 8U * 100U : 0U});
+    };
+    for (; ack.range_count < 3; ++ack.range_count) {
+      const wire::Position begin = next_position();
+      ack.ranges[ack.range_count] = {begin, next_position()};
     }
     wire::FrameWriter writer{out_, std::nullopt};
     writer.write(ack);

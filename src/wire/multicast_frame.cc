@@ -14,6 +14,7 @@ enum FrameType : std::uint8_t { data_frame = 0, ack_frame = 1, relay_frame = 2 }
 constexpr std::uint8_t flag_wants_ack = 1, flag_relayed = 2, flag_from_peer = 4;
 constexpr std::uint8_t flag_complete = 8, flag_incomplete = 16, flag_to_newcomer = 32;
 constexpr std::uint8_t flag_addressed = 64;
+constexpr std::uint8_t flag_has_offsets = 4;  // in an ack
 constexpr std::uint8_t piece_content = 3, piece_has_lifetime = 4, piece_is_fragment = 8;
 constexpr auto placeholder_flags = static_cast<std::uint8_t>(Content::expired);
 constexpr std::uint8_t flags_max = 0x7f;
@@ -72,17 +73,23 @@ AckFrame read_ack_frame(Reader& in, Bytes bytes) {
   const std::uint64_t flags = in.unsigned_integer(flags_max);
   frame.relayed = (flags & flag_relayed) != 0;
   frame.addressed = (flags & flag_addressed) != 0;
+  frame.has_offsets = (flags & flag_has_offsets) != 0;
   frame.session = in.unsigned_integer(UINT64_MAX);
   frame.token = read_u32(in);
   frame.serial = read_u32(in);
   frame.time_ms = read_u16(in);
   frame.window = static_cast<std::uint8_t>(in.unsigned_integer(UINT8_MAX));
   frame.next = in.unsigned_integer(message_index_max);
-  MessageIndex at = frame.next;
+  Position at{frame.next};
+  const auto read_position = [&] {
+    const Position next{at.index + in.unsigned_integer(message_index_max),
+                        frame.has_offsets ? read_u16(in) : 0U};
+    if (next < at) in.reject();
+    return at = next;
+  };
   while (in.ok() && in.consumed() < bytes.size() && frame.range_count < AckFrame::ranges_max) {
-    const MessageIndex begin = at + in.unsigned_integer(message_index_max);
-    at = begin + in.unsigned_integer(message_index_max);
-    frame.ranges[frame.range_count++] = {begin, at};
+    const Position begin = read_position();
+    frame.ranges[frame.range_count++] = {begin, read_position()};
   }
   return frame;
 }
@@ -154,14 +161,18 @@ FrameWriter::FrameWriter(MutableBytes out, const std::optional<Endpoint>& relay_
 
 void FrameWriter::write(const AckFrame& frame) {
   out_.byte(ack_frame).unsigned_integer((frame.relayed ? flag_relayed : 0U) |
-                                        (frame.addressed ? flag_addressed : 0U));
+                                        (frame.addressed ? flag_addressed : 0U) |
+                                        (frame.has_offsets ? flag_has_offsets : 0U));
   out_.unsigned_integer(frame.session);
   out_.unsigned_integer(frame.token).unsigned_integer(frame.serial).unsigned_integer(frame.time_ms);
   out_.unsigned_integer(frame.window).unsigned_integer(frame.next);
   MessageIndex at = frame.next;
-  for (const IndexRange& range : frame.missing()) {
-    out_.unsigned_integer(range.begin - at).unsigned_integer(range.end - range.begin);
-    at = range.end;
+  for (const Gap& gap : frame.missing()) {
+    for (const Position& position : {gap.begin, gap.end}) {
+      out_.unsigned_integer(position.index - at);
+      if (frame.has_offsets) out_.unsigned_integer(position.offset);
+      at = position.index;
+    }
   }
 }
 

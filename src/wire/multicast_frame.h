@@ -8,6 +8,7 @@
 #include <gossipod/endpoint.h>
 
 #include <array>
+#include <compare>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -29,6 +30,20 @@ struct IndexRange {
   MessageIndex begin = 0;
   MessageIndex end = 0;
   friend bool operator==(const IndexRange&, const IndexRange&) = default;
+};
+
+// A place in the messages of a session, which may be inside a fragmented message.
+struct Position {
+  MessageIndex index = 0;
+  std::uint32_t offset = 0;
+  friend auto operator<=>(const Position&, const Position&) = default;
+};
+
+// What a receiver lacks, from `begin` up to, but not including, `end`.
+struct Gap {
+  Position begin{};
+  Position end{};
+  friend bool operator==(const Gap&, const Gap&) = default;
 };
 
 enum class Content : std::uint8_t {
@@ -76,18 +91,19 @@ struct DataFrame {
 struct AckFrame {
   static constexpr std::size_t ranges_max = 16;
   bool relayed = false;
-  bool addressed = false;  // `token` contains another hash of the receiver's name
+  bool addressed = false;    // `token` contains another hash of the receiver's name
+  bool has_offsets = false;  // otherwise the ranges consist of whole messages
   std::uint64_t session = 0;
   std::uint32_t token = 0;  // 0 in the response to a peer
   std::uint32_t serial = 0;
   std::uint16_t time_ms = 0;
   std::uint8_t window = 0;  // frames that may be in flight
   MessageIndex next = 0;    // all before it have arrived
-  std::array<IndexRange, ranges_max> ranges{};
+  std::array<Gap, ranges_max> ranges{};
   std::size_t range_count = 0;
 
   // Ascending, and not before `next`.
-  [[nodiscard]] std::span<const IndexRange> missing() const { return {ranges.data(), range_count}; }
+  [[nodiscard]] std::span<const Gap> missing() const { return {ranges.data(), range_count}; }
 };
 
 // Asks the receiver to forward a data or ack frame to the member at `to`.

@@ -51,7 +51,7 @@ AckFrame example_ack() {
           .time_ms = 9,
           .window = 48,
           .next = 5,
-          .ranges = {{{5, 7}, {10, 11}}},
+          .ranges = {{{{5}, {7}}, {{10}, {11}}}},
           .range_count = 2};
 }
 
@@ -178,6 +178,19 @@ TEST(MulticastFrame, AckAndRelayMatchTheGoldenBytes) {
   EXPECT_EQ(ack.ranges, example_ack().ranges);
 }
 
+TEST(MulticastFrame, AnAckWithOffsetsMatchesTheGoldenBytes) {
+  AckFrame ack = example_ack();
+  ack.has_offsets = true;
+  ack.ranges = {{{{5, 400}, {5, 800}}, {{5, 1'200}, {7}}}};
+  std::vector<std::uint8_t> buffer(100);
+  FrameWriter writer{buffer, std::nullopt};
+  writer.write(ack);
+  const auto expected = golden_frame("ack with offsets");
+  EXPECT_EQ(frame_in(buffer, writer.finish()), expected);
+  EXPECT_TRUE(decoded_as<AckFrame>(expected).has_offsets);
+  EXPECT_EQ(decoded_as<AckFrame>(expected).ranges, ack.ranges);
+}
+
 TEST(MulticastFrame, ALongMessageIsSplitAndNoFrameExceedsItsBuffer) {
   std::string message;
   for (int i = 0; i < 300; ++i) message += std::to_string(i);
@@ -212,7 +225,8 @@ TEST(MulticastFrame, MalformedFramesAreRejectedWhole) {
            "0001cd1234a40a000001cd1f0a03070905010000030002c4026869",      // unknown content
            "0001cd1234a40a000001cd1f0a030709050100000800020302c4026869",  // fragment past the end
            "0100cd12340307093005000203",                                  // half a range
-           "02a40a000002cd1f0a",                                          // nothing to relay
+           "0104cd1234030709300500090008",            // a range that runs backwards
+           "02a40a000002cd1f0a",                      // nothing to relay
            "02a40a000002cd1f0a0100cd1234",            // relay of a truncated ack
            "02a40a000002cd1f0a02a40a000002cd1f0a01",  // nested relay
        }) {

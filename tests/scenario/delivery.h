@@ -28,6 +28,11 @@ class Delivery : public testing::Test {
     senders.clear();
   }
 
+  void start_with_packets_of(std::uint32_t bytes, std::size_t members, std::uint64_t seed = 1) {
+    const auto configure = [bytes](std::size_t, Config& config) { config.packet_bytes = bytes; };
+    start({.members = members, .configure = configure}, seed);
+  }
+
   // Members 0 and 1 form one group, and 2 and 3 another. The rest are alone.
   void start_two_pairs(std::size_t members) {
     world = std::make_unique<World>(1, WorldOptions{.members = members});

@@ -460,6 +460,30 @@ TEST_F(Delivery, EverythingCrossesAPathThatDropsLargeDatagrams) {
   }
 }
 
+TEST_F(Delivery, MessagesOfManyFragmentsCrossSuchAPath) {
+  for (const std::size_t bytes : {1'280U, 512U}) {
+    start_with_packets_of(65'000, 2);
+    world->limit_datagrams(1, bytes);
+    const std::uint64_t before = world->counter(0, Counter::packets_sent_bytes);
+    for (int i = 0; i < 100; ++i) ASSERT_TRUE(send(0, i % 2 == 0 ? 60'000 : 300));
+    world->run_for(5s);
+    expect_exactly_once();
+    EXPECT_LE(world->counter(0, Counter::packets_sent_bytes) - before, 30'000'000U);
+  }
+}
+
+TEST_F(Delivery, MessagesOfManyFragmentsCrossSuchAPathWithLoss) {
+  for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+    const std::size_t size = seed % 2 == 0 ? 60'000 : 9'000;
+    start_with_packets_of(65'000, 2, seed);
+    world->limit_datagrams(1, 512);
+    world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 300});
+    while (senders.size() * size < 3'600'000) ASSERT_TRUE(send(0, size));
+    world->run_for(30s + 9s);  // and the backlog, at 48 packets per round trip
+    expect_exactly_once();
+  }
+}
+
 TEST_F(Delivery, AMemberWithoutMulticastBehindSuchAPathDoesNotDelayALeave) {
   start({.members = 3, .configure = [](std::size_t member, Config& config) {
            config.eager_gossip = member < 2;

@@ -51,6 +51,19 @@ TEST_F(OrphanedBacklog, ItIsPassedOnInTimeOverANarrowPathWithLoss) {
   }
 }
 
+TEST_F(OrphanedBacklog, MessagesOfManyFragmentsArePassedOnOverANarrowPath) {
+  for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+    const int size = seed % 2 == 0 ? 60'000 : 9'000;
+    start_with_packets_of(65'000, 3, seed);
+    orphan(3'600'000 / size, static_cast<std::size_t>(size));
+    world->limit_datagrams(2, 512);
+    const std::uint32_t loss = seed <= 2 ? 0 : 300;
+    world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = loss});
+    world->run_for(30s + 9s);
+    expect_exactly_once();
+  }
+}
+
 // Member 1 has discarded the older messages, because the sender had not reached member 2 for 5 s.
 TEST_F(OrphanedBacklog, ItDoesNotWaitBehindMessagesThatNobodyHas) {
   start({.members = 3});

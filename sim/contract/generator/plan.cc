@@ -103,7 +103,10 @@ Burst Plan::burst() {
   if (percent(15)) burst.count = 2 + below(30);
   if (percent(2)) burst.count = 100 + below(400);
   burst.bytes = 8 + below(200);
-  if (percent(8) && burst.count < 100) burst.bytes = pick<std::size_t>({450, 900, 1320});
+  const std::size_t several_fragments = setups.front().serf ? 8000 : 900;
+  if (percent(8) && burst.count < 100) {
+    burst.bytes = pick<std::size_t>({450, several_fragments, 1320});
+  }
   if (setups.front().serf && percent(25)) {
     burst.count = std::min<std::size_t>(burst.count, 40);
     burst.query_timeout = pick<Duration>({20ms, 300ms, 2s, 10s, 40s, 200s});

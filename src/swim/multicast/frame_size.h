@@ -24,7 +24,8 @@ class FrameSize {
     return now < reduced_until_ && !is_probe(now, serial) ? packet_bytes - limit_ : 0;
   }
 
-  // True if the frame with this serial ignores the reduction, and must request an ack.
+  // True if the frame with this serial ignores the reduction, and must request an ack. It is
+  // likely to be lost, so it only carries a copy of what other frames carry.
   [[nodiscard]] bool is_probe(TimePoint now, std::uint32_t serial) const {
     return now < reduced_until_ && serial % probe_interval == 0;
   }

@@ -30,6 +30,11 @@ wire::DataFrame peer_header_for(const wire::MessageId& id) {
           .floor = id.index};
 }
 
+// Such an origin does not address its frames, and such a peer does not number them.
+bool is_of_older_release(const wire::DataFrame& frame) {
+  return frame.from_peer ? frame.time_ms == 0 : !frame.addressed;
+}
+
 // An origin that is only cut off may still deliver the messages that have not expired. A peer that
 // never had one does not know their age, and an older release may give that of an earlier message.
 bool shows_expiry(const wire::DataFrame& offer) {
@@ -190,11 +195,11 @@ void Inbox::on_peer_frame(TimePoint now, const Arrival& arrival, Origin& origin,
                           const wire::DataFrame& frame) {
   on_peer_header(now, origin, frame);
   const Pieces pieces = add_pieces(now, arrival, origin, frame);
-  if (pieces.completed || pieces.new_gap) on_news(now, origin, context_.config.gossip_interval);
-  if (pieces.completed) {
+  if (pieces.progressed || pieces.new_gap) on_news(now, origin, context_.config.gossip_interval);
+  if (pieces.progressed) {
     origin.helped_by = arrival.from;
-    // An older release does not number its frames, and would begin a round for each ack.
-    origin.acks_owed = frame.time_ms == 0 ? 1 : RepairRounds::asking_frames;
+    // An older release would begin a round for each ack.
+    origin.acks_owed = is_of_older_release(frame) ? 1 : RepairRounds::asking_frames;
   }
   // Without progress, the same request would get the same response again.
   const bool has_helped = origin.helped_by == arrival.from && origin.acks_owed > 0;
@@ -212,22 +217,19 @@ Inbox::Pieces Inbox::add_pieces(TimePoint now, const Arrival& arrival, Origin& o
     if (!is_reliable(*piece, frame, origin)) continue;
     if (piece->is_last()) result.end = std::max(result.end, piece->index + 1);
     const MessageIndex end = origin.messages.end();
-    if (add(now, std::min(arrival.at, now), origin, *piece, frame.from_peer)) {
-      result.completed = true;
-    } else if (origin.messages.end() > end) {
-      result.new_gap = true;
-    }
+    const Outcome outcome = add(now, std::min(arrival.at, now), origin, *piece, frame.from_peer);
+    if (outcome == Outcome::complete || outcome == Outcome::incomplete) result.progressed = true;
+    if (outcome != Outcome::complete && origin.messages.end() > end) result.new_gap = true;
   }
   return result;
 }
 
-bool Inbox::add(TimePoint now, TimePoint arrived, Origin& origin, const wire::MessagePiece& piece,
-                bool from_peer) {
-  using Outcome = ReceivedSession::Outcome;
+Inbox::Outcome Inbox::add(TimePoint now, TimePoint arrived, Origin& origin,
+                          const wire::MessagePiece& piece, bool from_peer) {
   const auto [outcome, message] = origin.messages.add(arrived, piece, from_peer);
   if (outcome == Outcome::duplicate) context_.reporter.count(Counter::broadcasts_repeated);
   if (outcome == Outcome::refused) context_.drop_overload(now);
-  if (outcome != Outcome::complete) return false;
+  if (outcome != Outcome::complete) return outcome;
   // An earlier process of this member may have received what is older than this one.
   const bool wanted = message->content != wire::Content::expired && now < message->deadline &&
                       message->accepted >= context_.started;
@@ -236,7 +238,7 @@ bool Inbox::add(TimePoint now, TimePoint arrived, Origin& origin, const wire::Me
     receiver_.on_multicast(now, origin.endpoint, GossipNumber::of(origin.session, piece.index),
                            *message);
   }
-  return true;
+  return outcome;
 }
 
 void Inbox::on_news(TimePoint now, Origin& origin, Duration offer_delay) {
@@ -252,8 +254,9 @@ void Inbox::on_copy(TimePoint now, const wire::MessageId& id, const StoredMessag
   if (message.accepted >= context_.started) on_peer_header(now, *origin, header);
   wire::MessagePiece piece = message.piece(now, id.index);
   piece.size = static_cast<std::uint32_t>(piece.bytes.size());
-  if (!has(id) && add(now, now, *origin, piece, /*from_peer=*/false))
+  if (!has(id) && add(now, now, *origin, piece, /*from_peer=*/false) == Outcome::complete) {
     on_news(now, *origin, PeerRepair::origin_silence);
+  }
 }
 
 void Inbox::ask_origin(TimePoint now, const wire::MessageId& id) {
@@ -292,6 +295,7 @@ void Inbox::acknowledge(TimePoint now, const Endpoint& from, const wire::DataFra
   wire::AckFrame ack{
       .relayed = frame.relayed,
       .addressed = frame.addressed,
+      .has_offsets = !is_of_older_release(frame),
       .session = frame.session,
       .token = frame.from_peer ? 0 : frame.token,
       .serial = frame.serial,

@@ -49,12 +49,13 @@ class Inbox {
 
  private:
   using Origin = ReceivedOrigin;
+  using Outcome = ReceivedSession::Outcome;
 
   // What the pieces of one frame have changed.
   struct Pieces {
-    MessageIndex end = 0;    // after the last message that the frame shows to be sent
-    bool new_gap = false;    // a message is now known to be missing
-    bool completed = false;  // at least one message
+    MessageIndex end = 0;     // after the last message that the frame shows to be sent
+    bool new_gap = false;     // a message is now known to be missing
+    bool progressed = false;  // a message or a fragment is new
   };
 
   [[nodiscard]] Origin* find_or_add(TimePoint now, const wire::DataFrame& frame);
@@ -64,9 +65,8 @@ class Inbox {
                      const wire::DataFrame& frame);
   Pieces add_pieces(TimePoint now, const Arrival& arrival, Origin& origin,
                     const wire::DataFrame& frame);
-  // Returns true if the piece completed a message.
-  bool add(TimePoint now, TimePoint arrived, Origin& origin, const wire::MessagePiece& piece,
-           bool from_peer);
+  Outcome add(TimePoint now, TimePoint arrived, Origin& origin, const wire::MessagePiece& piece,
+              bool from_peer);
   // Both apply the header of a frame, and report the messages that it shows to be lost.
   void on_origin_header(TimePoint now, Origin& origin, const wire::DataFrame& frame);
   void on_peer_header(TimePoint now, Origin& origin, const wire::DataFrame& frame);

@@ -1,6 +1,7 @@
 #include "swim/multicast/peer_repair.h"
 
 #include <algorithm>
+#include <span>
 
 #include "swim/sync/digest.h"
 
@@ -25,6 +26,37 @@ constexpr Duration return_skew = 2s;
 bool is_orphaned(const ReceivedOrigin& origin) {
   return origin.absent || origin.inquiries > inquiries_max;
 }
+
+// Goes through the stored bytes that an ack lists as missing.
+class Lacking {
+ public:
+  Lacking(const ReceivedSession& messages, const wire::AckFrame& ack)
+      : messages_{&messages}, gaps_{ack.missing()}, position_{messages.kept_from()} {}
+
+  [[nodiscard]] Position position() const { return position_; }
+  // Moves to the next of them. Returns false if there are none.
+  bool seek() {
+    for (; !gaps_.empty(); gaps_ = gaps_.subspan(1)) {
+      Position next = std::max(position_, gaps_.front().begin);
+      next = std::max(next, Position{messages_->first_stored(next.index)});
+      if (next >= std::min(gaps_.front().end, Position{messages_->end()})) continue;
+      position_ = next;
+      return true;
+    }
+    return false;
+  }
+  // Returns the number of messages that end in the frame.
+  std::size_t fill(TimePoint now, wire::FrameWriter& frame) {
+    std::size_t ended = 0;
+    while (seek() && messages_->find(position_.index)->add_to(frame, now, position_)) ++ended;
+    return ended;
+  }
+
+ private:
+  const ReceivedSession* messages_;
+  std::span<const wire::Gap> gaps_;
+  Position position_;
+};
 
 }  // namespace
 
@@ -176,51 +208,41 @@ void PeerRepair::on_offer(TimePoint now, const Endpoint& member, const ReceivedO
 void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& origin,
                         const wire::AckFrame& ack) {
   if (!context_.config.relay_broadcasts) return;
-  const ReceivedSession& messages = origin.messages;
-  auto missing = ack.missing();
-  SendPosition position{messages.kept_from()};
-  // Moves to the next stored message that the member lacks. Returns false if there is none.
-  const auto seek = [&] {
-    for (; !missing.empty(); missing = missing.subspan(1)) {
-      const MessageIndex index =
-          messages.first_stored(std::max(position.index, missing.front().begin));
-      if (index >= std::min(missing.front().end, messages.end())) continue;
-      if (index != position.index) position = {index};
-      return true;
-    }
-    return false;
-  };
-  if (!seek()) return;
+  Lacking lacking{origin.messages, ack};
+  if (!lacking.seek()) return;
   // The exchange ends if the budget is used up, or if its last frame is lost.
   origin.repairing = member;
   origin.resume_at = now + resume_delay;
   origin.resumes_left = resumes_max;
   if (!budget_.allows(now)) return;
   const std::size_t packet_bytes = context_.config.packet_bytes;
-  auto* const round = origin.rounds.begin(now, member, ack, position.index, packet_bytes);
+  auto* const round = origin.rounds.begin(now, member, ack, lacking.position(), packet_bytes);
   if (round == nullptr) return;
   wire::DataFrame header = peer_header(now, member, origin);
-  // The last message may need more frames than the limit, or it could never be completed.
-  for (std::size_t sent = 0; seek() && (sent < repair_frames_max || position.offset != 0); ++sent) {
-    if (position.offset == 0 && !budget_.allows(now)) return;
+  for (std::size_t sent = 0; lacking.seek(); ++sent) {
+    const Position before = lacking.position();
+    // Without offsets, the next round could not continue inside a message.
+    const bool may_stop = ack.has_offsets || before.offset == 0;
+    if (may_stop && (sent >= repair_frames_max || !budget_.allows(now))) return;
     header.time_ms = ++round->last_frame;
+    const bool probes = round->size.is_probe(now, header.time_ms);
     // The first round has short frames, because many receivers may respond at once.
     const std::size_t reduction = round->is_first_round
                                       ? packet_bytes - limits::packet_bytes_min
                                       : round->size.reduction(now, header.time_ms, packet_bytes);
-    const SendPosition before = position;
     const auto write = [&](wire::FrameWriter& frame) {
       frame.write(header);
-      while (seek() && position.add_to(frame, now, *messages.find(position.index))) {
-        context_.reporter.count(Counter::broadcasts_relayed);
-      }
-      const bool ends_round = !seek() || sent + RepairRounds::asking_frames >= repair_frames_max;
+      context_.reporter.count(Counter::broadcasts_relayed, probes
+                                                               ? Lacking{lacking}.fill(now, frame)
+                                                               : lacking.fill(now, frame));
+      const bool ends_round =
+          !lacking.seek() || sent + RepairRounds::asking_frames >= repair_frames_max;
       if (!ends_round) round->asks_from = round->offer_number();
-      if (ends_round || round->size.is_probe(now, header.time_ms)) frame.request_ack();
+      if (ends_round || probes) frame.request_ack();
       round->size.on_sent(now, header.time_ms, datagram_bytes(context_, frame.finish()));
     };
     frames_.add(now, member, std::nullopt, write, reduction);
-    if (position.index == before.index && position.offset == before.offset) return;
+    if (!probes && lacking.position() == before) return;
     budget_.spend(now, packet_bytes - reduction);
   }
 }

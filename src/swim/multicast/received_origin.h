@@ -51,7 +51,7 @@ struct ReceivedOrigin {
   TimePoint resume_at = never;
   std::uint32_t resumes_left = 0;
   RepairRounds rounds{};
-  Endpoint helped_by;          // the last peer that has completed a message
+  Endpoint helped_by;          // the last peer that has sent something new
   std::uint8_t acks_owed = 0;  // to that peer
 };
 

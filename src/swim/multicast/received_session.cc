@@ -21,10 +21,12 @@ ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::Messa
   Slot& slot = at->second;
   if (slot.complete) return {Outcome::duplicate};
   if (!is_new) bytes_ -= slot.cost();
-  slot.add(piece);
+  const bool has_grown = slot.add(piece);
   bytes_ += slot.cost();
   if (piece.is_last()) end_ = std::max(end_, piece.index + 1);
-  if (slot.message.payload.size() < piece.size) return {Outcome::incomplete};
+  if (slot.message.payload.size() < piece.size) {
+    return {has_grown ? Outcome::incomplete : Outcome::duplicate};
+  }
 
   slot.complete = true;
   end_ = std::max(end_, piece.index + 1);
@@ -38,19 +40,20 @@ ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::Messa
   return {Outcome::complete, &message};
 }
 
-void ReceivedSession::Slot::add(const wire::MessagePiece& piece) {
+bool ReceivedSession::Slot::add(const wire::MessagePiece& piece) {
   std::vector<std::uint8_t>& payload = message.payload;
   if (piece.content == wire::Content::expired || payload.size() > piece.size) payload.clear();
+  size = piece.size;
   if (piece.offset > payload.size()) {
     const auto at =
         std::ranges::lower_bound(early, piece.offset, std::greater{}, &Fragment::offset);
     const bool is_known = at != early.end() && at->offset == piece.offset;
     // Retransmissions may split the message differently, and are not needed for progress.
-    if (!is_known && cost() < 2 * StoredMessage::cost(piece.size)) {
-      early.insert(at, {piece.offset, {piece.bytes.begin(), piece.bytes.end()}});
-    }
-    return;
+    if (is_known || cost() >= 2 * StoredMessage::cost(piece.size)) return false;
+    early.insert(at, {piece.offset, {piece.bytes.begin(), piece.bytes.end()}});
+    return true;
   }
+  const std::size_t before = payload.size();
   const auto append = [&](std::size_t offset, Bytes bytes) {
     const std::size_t end = std::min<std::size_t>(offset + bytes.size(), piece.size);
     if (end <= payload.size()) return;
@@ -62,6 +65,7 @@ void ReceivedSession::Slot::add(const wire::MessagePiece& piece) {
     append(early.back().offset, early.back().bytes);
   }
   if (payload.size() == piece.size) early.clear();
+  return payload.size() > before;
 }
 
 std::size_t ReceivedSession::Slot::cost() const {
@@ -134,14 +138,29 @@ void ReceivedSession::erase_before(MessageIndex index) {
 void ReceivedSession::describe(wire::AckFrame& ack, MessageIndex gaps_from) const {
   ack.next = next_;
   ack.range_count = 0;
-  MessageIndex gap = std::max(next_, gaps_from);
-  for (auto at = stored_.lower_bound(gap); at != stored_.end(); ++at) {
-    if (!at->second.complete) continue;
-    if (at->first > gap) ack.ranges[ack.range_count++] = {gap, at->first};
-    if (ack.range_count == ack.ranges.size()) return;
-    gap = at->first + 1;
+  Position gap{std::max(next_, gaps_from)};
+  const auto is_full = [&] { return ack.range_count == ack.ranges.size(); };
+  const auto on_arrived = [&](Position begin, Position end) {
+    if (gap < begin && !is_full()) ack.ranges[ack.range_count++] = {gap, begin};
+    gap = std::max(gap, end);
+  };
+  for (auto at = stored_.lower_bound(gap.index); at != stored_.end() && !is_full(); ++at) {
+    const MessageIndex index = at->first;
+    const Slot& slot = at->second;
+    const auto on_bytes = [&](std::uint32_t offset, std::size_t count) {
+      const auto end = static_cast<std::uint32_t>(offset + count);
+      if (count == 0) return;
+      on_arrived({index, offset}, end < slot.size ? Position{index, end} : Position{index + 1});
+    };
+    if (slot.complete) {
+      on_arrived({index}, {index + 1});
+    } else if (ack.has_offsets) {
+      on_bytes(0, slot.message.payload.size());
+      std::for_each(slot.early.rbegin(), slot.early.rend(),
+                    [&](const Fragment& one) { on_bytes(one.offset, one.bytes.size()); });
+    }
   }
-  if (gap < end_) ack.ranges[ack.range_count++] = {gap, end_};
+  on_arrived({end_}, {end_});
 }
 
 const StoredMessage* ReceivedSession::find(MessageIndex index) const {

@@ -46,7 +46,7 @@ class ReceivedSession {
   // Frees all stored messages. There must be no gaps.
   void discard();
 
-  // Fills in `next` and the missing ranges.
+  // Fills in `next` and the missing ranges, as precisely as `has_offsets` allows.
   void describe(wire::AckFrame& ack, MessageIndex gaps_from) const;
   [[nodiscard]] const StoredMessage* find(MessageIndex index) const;
   // The first complete message that is stored at or after `index`, or end().
@@ -68,9 +68,10 @@ class ReceivedSession {
   struct Slot {
     StoredMessage message;
     std::vector<Fragment> early;  // beyond the end of the payload, by descending offset
+    std::uint32_t size = 0;       // of the whole message
     bool complete = false;
 
-    void add(const wire::MessagePiece& piece);
+    bool add(const wire::MessagePiece& piece);  // false if it kept nothing
     [[nodiscard]] std::size_t cost() const;
   };
   void advance();

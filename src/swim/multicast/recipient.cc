@@ -14,6 +14,8 @@ using namespace std::chrono_literals;
 constexpr std::uint32_t initial_window = 4;  // frames, before the first ack
 constexpr Duration ack_interval = 150ms;     // between ack requests while data flows
 constexpr Duration poll_delay = 250ms;       // from the last request to a frame that only asks
+// Between ack requests during repairs. If all acks of a window are lost, it waits for a timeout.
+constexpr std::uint32_t lossy_ack_frames = 6;
 constexpr Duration ack_timeout_min = 15ms;
 constexpr Duration round_trip_max = 1s;
 // The longest timeouts. They bound how late a member's return is noticed.
@@ -31,10 +33,6 @@ constexpr std::uint32_t fruitless_repairs_max = 8;
 
 std::uint16_t wire_time(TimePoint now) {
   return static_cast<std::uint16_t>(now.time_since_epoch() / 1ms);
-}
-
-bool is_at_or_after(std::uint32_t serial, std::uint32_t other) {
-  return serial - other < (1U << 31U);
 }
 
 }  // namespace
@@ -97,7 +95,9 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
                        std::size_t packet_bytes) {
   if (!is_at_or_after(serial_, ack.serial)) return;
   const MessageIndex next = std::min(ack.next, window.end());
-  const bool progressed = next > acked_;
+  const Position arrived = std::min(arrived_to(ack), Position{window.end()});
+  const bool progressed = next > acked_ || arrived > arrived_to_;
+  arrived_to_ = std::max(arrived_to_, arrived);
   if (progressed) {
     if (ack.addressed) advance(next);
     progress_at_ = now;
@@ -108,15 +108,16 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
   measure(now, ack.time_ms);
   // After a timeout, the short trials of other routes repeat the last serial.
   if (timeouts_ == 0 && ack.serial != answered_) frame_size_.on_arrival(ack.serial);
-  if (!progressed) count_failure(now, ack, packet_bytes);
+  // For an older release, the first gap is retransmitted only after all others.
+  const bool has_stalled = !ack.has_offsets && timeouts_ > 0 && repairs_.is_active();
+  if ((repairs_.settle(ack) || has_stalled) && !progressed) count_failure(now, packet_bytes);
   confirmed_ = true;
   answered_without_support_ = false;
   timeouts_ = 0;
   answered_ = ack.serial;
   window_ = std::max<std::uint32_t>(ack.window, 1);
   if (is_at_or_after(ack.serial, last_request_)) awaits_ack_ = false;
-  if (is_at_or_after(ack.serial, last_repair_)) repaired_ = false;
-  plan_repairs(now, ack);
+  if (now >= repair_from_) repairs_.plan(ack, fresh_);
   if (awaits_ack_) {
     first_requested_at_ = last_requested_at_;
     timer_ = now + timeout(window);
@@ -143,29 +144,13 @@ void Recipient::measure(TimePoint now, std::uint16_t echoed) {
   }
 }
 
-// An ack can tell whether a retransmission arrived only if it answers a frame sent after it.
-void Recipient::count_failure(TimePoint now, const wire::AckFrame& ack, std::size_t packet_bytes) {
-  if (ack.missing().empty() || !repaired_ || !is_at_or_after(ack.serial, last_repair_)) return;
-  if (!repairs_.empty() && timeouts_ == 0) return;  // the rest of this round may be arriving
+void Recipient::count_failure(TimePoint now, std::size_t packet_bytes) {
   if (frame_size_.on_failure(now, packet_bytes)) {
     fruitless_repairs_ = 0;
-    repairs_.clear();
+    repairs_ = {};
   } else if (++fruitless_repairs_ >= fruitless_repairs_max) {
     fruitless_repairs_ = fruitless_repairs_max;
     repair_from_ = now + poll_delay;
-  }
-}
-
-void Recipient::plan_repairs(TimePoint now, const wire::AckFrame& ack) {
-  if (ack.missing().empty() || now < repair_from_) return;
-  if (repairs_.empty() && is_at_or_after(ack.serial, last_repair_)) repairs_end_ = 0;
-  if (repairs_.empty()) repair_offset_ = 0;
-  for (const wire::IndexRange& missing : ack.missing()) {
-    const wire::IndexRange range{std::max({missing.begin, repairs_end_, acked_}),
-                                 std::min(missing.end, fresh_.index)};
-    if (range.begin >= range.end) continue;
-    repairs_.insert(repairs_.begin(), range);
-    repairs_end_ = range.end;
   }
 }
 
@@ -259,11 +244,17 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
   if (header.coverage == wire::Coverage::complete) complete_sent_ = header.stable;
   frame.write(header);
 
-  const bool repairs = open && !repairs_.empty();
-  const std::size_t retransmitted = repairs ? add_repairs(now, frame, window) : 0;
+  const MessageIndex first = std::max(needs_from(), window.begin());
+  const bool probes = frame_size_.is_probe(now, serial_);
+  const bool repairs = open && !probes && !repairs_.empty();
+  const std::size_t retransmitted =
+      repairs ? repairs_.write(now, frame, serial_, window, first) : 0;
   const MessageIndex limit = send_limit(window, released);
-  while (open && repairs_.empty() && fresh_.index < limit &&
-         fresh_.add_to(frame, now, window[fresh_.index])) {
+  if (open && probes) {
+    Position copy{first};
+    add_messages(now, frame, window, copy, limit);
+  } else if (open && repairs_.empty()) {
+    add_messages(now, frame, window, fresh_, limit);
   }
 
   stable_due_ = false;
@@ -272,10 +263,11 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
     answered_ = serial_;
     return 0;
   }
+  const std::uint32_t unasked = serial_ - last_request_;
   const bool request = polls || !open || (repairs && repairs_.empty()) ||
                        (!confirmed_ && !awaits_ack_) || last_requested_at_ <= now - ack_interval ||
-                       2 * (serial_ - last_request_) >= window_ ||
-                       frame_size_.is_probe(now, serial_);
+                       2 * unasked >= window_ ||
+                       (repairs_.is_active() && unasked >= lossy_ack_frames) || probes;
   if (request) {
     frame.request_ack();
     on_request(now, window);
@@ -285,25 +277,10 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
   return retransmitted;
 }
 
-std::size_t Recipient::add_repairs(TimePoint now, wire::FrameWriter& frame,
-                                   const SendWindow& window) {
-  last_repair_ = serial_;
-  repaired_ = true;
-  std::size_t added = 0;
-  while (!repairs_.empty()) {
-    wire::IndexRange& range = repairs_.back();
-    const MessageIndex floor = std::max(needs_from(), window.begin());
-    SendPosition position =
-        range.begin < floor ? SendPosition{floor} : SendPosition{range.begin, repair_offset_};
-    while (position.index < range.end && position.add_to(frame, now, window[position.index])) {
-      ++added;
-    }
-    range.begin = position.index;
-    repair_offset_ = position.offset;
-    if (range.begin < range.end) break;
-    repairs_.pop_back();
+void Recipient::add_messages(TimePoint now, wire::FrameWriter& frame, const SendWindow& window,
+                             Position& position, MessageIndex limit) {
+  while (position.index < limit && window[position.index].add_to(frame, now, position)) {
   }
-  return added;
 }
 
 void Recipient::on_request(TimePoint now, const SendWindow& window) {

@@ -10,10 +10,10 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <vector>
 
 #include "swim/members/member_table.h"
 #include "swim/multicast/frame_size.h"
+#include "swim/multicast/repair_plan.h"
 #include "swim/multicast/send_window.h"
 
 namespace gossipod::swim {
@@ -118,9 +118,9 @@ class Recipient {
   [[nodiscard]] bool is_window_open() const;
   [[nodiscard]] MessageIndex send_limit(const SendWindow& window, MessageIndex released) const;
   void measure(TimePoint now, std::uint16_t echoed);
-  void count_failure(TimePoint now, const wire::AckFrame& ack, std::size_t packet_bytes);
-  void plan_repairs(TimePoint now, const wire::AckFrame& ack);
-  std::size_t add_repairs(TimePoint now, wire::FrameWriter& frame, const SendWindow& window);
+  void count_failure(TimePoint now, std::size_t packet_bytes);
+  static void add_messages(TimePoint now, wire::FrameWriter& frame, const SendWindow& window,
+                           Position& position, MessageIndex limit);
   void on_request(TimePoint now, const SendWindow& window);
   void schedule_poll(TimePoint now, const SendWindow& window);
 
@@ -128,10 +128,9 @@ class Recipient {
   std::uint32_t wire_token_;
   Start start_;
   MessageIndex acked_ = 0;
-  SendPosition fresh_;                     // the first message that was never sent
-  std::vector<wire::IndexRange> repairs_;  // descending
-  std::uint32_t repair_offset_ = 0;        // within the first message of repairs_.back()
-  MessageIndex repairs_end_ = 0;           // missing messages before it are being retransmitted
+  Position arrived_to_;  // as far as its acks show
+  Position fresh_;       // the first message that was never sent
+  RepairPlan repairs_;
   MessageIndex stable_sent_;
   MessageIndex complete_sent_;  // the last `stable` with Coverage::complete
   FrameSize frame_size_;
@@ -140,7 +139,6 @@ class Recipient {
   // Serial numbers of frames. They wrap around.
   std::uint32_t serial_ = 0;        // the last one sent
   std::uint32_t answered_ = 0;      // the last one that an ack echoed
-  std::uint32_t last_repair_ = 0;   // the last one with a retransmission
   std::uint32_t last_request_ = 0;  // the last one that requested an ack
 
   TimePoint first_requested_at_{};  // the oldest unanswered request
@@ -161,7 +159,6 @@ class Recipient {
   bool confirmed_ = false;
   bool probably_unsupported_ = false;  // its last ping or ack had no digest
   bool answered_without_support_ = false;
-  bool repaired_ = false;  // something was retransmitted since the last ack
   bool awaits_ack_ = false;
   bool poll_due_ = false;
   bool stable_due_ = false;

@@ -28,25 +28,25 @@ class RepairRounds {
     }
 
     Endpoint endpoint{};
-    wire::MessageIndex first = 0;  // the first message of the last round
+    wire::Position first{};  // where the last round began
     FrameSize size{};
     std::uint16_t last_frame = 0;
     std::uint16_t asks_from = 1;  // the ack of this frame or a later one begins the next round
     bool is_first_round = true;
   };
 
-  // 0 before the first round.
+  // Before the first round it is the highest number, because 0 marks an older release.
   [[nodiscard]] std::uint16_t offer_number(const Endpoint& member) const {
     const auto found = std::ranges::find(members_, member, &Member::endpoint);
-    return found == members_.end() ? std::uint16_t{0} : found->offer_number();
+    return found == members_.end() ? std::uint16_t{UINT16_MAX} : found->offer_number();
   }
   // When a member last showed that a round had helped it.
   [[nodiscard]] TimePoint progress_at() const { return progress_at_; }
 
-  // Returns null if the ack precedes the end of the last round. `first` is the first message that
+  // Returns null if the ack precedes the end of the last round. `first` is the first position that
   // the member lacks and this node has.
   Member* begin(TimePoint now, const Endpoint& member, const wire::AckFrame& ack,
-                wire::MessageIndex first, std::size_t packet_bytes) {
+                wire::Position first, std::size_t packet_bytes) {
     const auto found = std::ranges::find(members_, member, &Member::endpoint);
     if (found == members_.end()) {
       if (members_.size() == members_max) members_.erase(members_.begin());

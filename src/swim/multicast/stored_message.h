@@ -16,6 +16,7 @@
 namespace gossipod::swim {
 
 using wire::MessageIndex;
+using wire::Position;
 
 // The longest outage that a member catches up from.
 inline constexpr Duration multicast_outage_max =
@@ -50,22 +51,24 @@ struct StoredMessage {
                 deadline == never ? 0 : std::max(to_wire_milliseconds(deadline - accepted), 1U),
             .bytes = payload};
   }
-};
 
-// A position in the messages of a session, which may be inside a fragmented message.
-struct SendPosition {
-  MessageIndex index = 0;
-  std::uint32_t offset = 0;
-
-  // Adds as much of the message at this position as fits, and advances. Returns true if the frame
-  // now holds the end of the message.
-  bool add_to(wire::FrameWriter& frame, TimePoint now, const StoredMessage& message) {
-    const wire::MessagePiece piece = message.piece(now, index);
-    const auto rest = frame.add(piece, piece.bytes.empty() ? 0 : offset);
+  // Adds as much of this message from `position` on as fits, and advances it. Returns true if the
+  // frame now holds the end of the message.
+  bool add_to(wire::FrameWriter& frame, TimePoint now, Position& position) const {
+    const wire::MessagePiece whole = piece(now, position.index);
+    // The message may have expired, and the offset may come from an ack.
+    const auto rest = frame.add(whole, position.offset < whole.bytes.size() ? position.offset : 0);
     if (!rest) return false;
-    *this = *rest == piece.bytes.size() ? SendPosition{index + 1} : SendPosition{index, *rest};
-    return offset == 0;
+    const bool is_complete = *rest == whole.bytes.size();
+    position = is_complete ? Position{position.index + 1} : Position{position.index, *rest};
+    return is_complete;
   }
 };
+
+// Everything before this position has arrived.
+[[nodiscard]] inline Position arrived_to(const wire::AckFrame& ack) {
+  const bool is_inside = !ack.missing().empty() && ack.missing().front().begin.index == ack.next;
+  return is_inside ? ack.missing().front().begin : Position{ack.next};
+}
 
 }  // namespace gossipod::swim
