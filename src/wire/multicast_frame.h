@@ -25,17 +25,11 @@ using MessageIndex = std::uint64_t;
 // No sum of the indices and distances in a frame can overflow.
 inline constexpr MessageIndex message_index_max = MessageIndex{1} << 48U;
 
-// The messages from `begin` up to, but not including, `end`.
-struct IndexRange {
-  MessageIndex begin = 0;
-  MessageIndex end = 0;
-  friend bool operator==(const IndexRange&, const IndexRange&) = default;
-};
-
 // A place in the messages of a session, which may be inside a fragmented message.
 struct Position {
   MessageIndex index = 0;
   std::uint32_t offset = 0;
+  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 misreads the implicit comparison with 0
   friend auto operator<=>(const Position&, const Position&) = default;
 };
 

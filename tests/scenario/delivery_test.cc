@@ -472,6 +472,26 @@ TEST_F(Delivery, MessagesOfManyFragmentsCrossSuchAPath) {
   }
 }
 
+TEST_F(Delivery, FramesThatSuchAPathDropsDoNotUseUpALowBandwidth) {
+  struct Case {
+    std::uint32_t packet_bytes, bandwidth, size, count;
+  };
+  for (const Case one : {Case{65'000, 70'000, 60'000, 20}, Case{65'000, 20'000, 60'000, 1},
+                         Case{65'000, 300'000, 60'000, 100}, Case{1'400, 5'000, 1'000, 100}}) {
+    SCOPED_TRACE(one.bandwidth);
+    start({.members = 2, .configure = [one](std::size_t, Config& config) {
+             config.packet_bytes = one.packet_bytes;
+             config.broadcast_bandwidth = one.bandwidth;
+           }});
+    world->limit_datagrams(1, 512);
+    // Headers add a quarter on this path.
+    const TimePoint due = world->now() + 5s + 1'250ms * one.size * one.count / one.bandwidth;
+    for (; senders.size() < one.count; world->run_for(10ms)) send(0, one.size);
+    world->run_for(due - world->now());
+    expect_exactly_once();
+  }
+}
+
 TEST_F(Delivery, MessagesOfManyFragmentsCrossSuchAPathWithLoss) {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     const std::size_t size = seed % 2 == 0 ? 60'000 : 9'000;

@@ -1,7 +1,6 @@
 // FrameSize: how long the frames for one member may be. A path or a relay may drop long datagrams
 // without notice, so the size steps down while only short frames arrive, and is retried later.
-// Heavy loss looks the same, so an occasional frame keeps the full size, and its ack raises the
-// limit.
+// Heavy loss looks the same, so an occasional frame is longer, and its ack raises the limit.
 #pragma once
 
 #include <gossipod/limits.h>
@@ -21,10 +20,12 @@ class FrameSize {
   // By how much the datagram with this serial must be shorter than `packet_bytes`.
   [[nodiscard]] std::size_t reduction(TimePoint now, std::uint32_t serial,
                                       std::size_t packet_bytes) const {
-    return now < reduced_until_ && !is_probe(now, serial) ? packet_bytes - limit_ : 0;
+    if (now >= reduced_until_) return 0;
+    const std::size_t factor = is_probe(now, serial) ? probe_factor : 1;
+    return packet_bytes - std::min(factor * limit_, packet_bytes);
   }
 
-  // True if the frame with this serial ignores the reduction, and must request an ack. It is
+  // True if the frame with this serial may exceed the limit, and must request an ack. It is
   // likely to be lost, so it only carries a copy of what other frames carry.
   [[nodiscard]] bool is_probe(TimePoint now, std::uint32_t serial) const {
     return now < reduced_until_ && serial % probe_interval == 0;
@@ -62,6 +63,7 @@ class FrameSize {
                                                     limits::packet_bytes_min};
   static constexpr std::uint8_t failures_max = 4;  // in a row; fewer are common with random loss
   static constexpr std::uint32_t probe_interval = 64;  // frames; more than a window
+  static constexpr std::size_t probe_factor = 3;  // bounds the bandwidth that lost probes waste
   static constexpr Duration patience = std::chrono::seconds{1};
   static constexpr Duration retry_after_min = std::chrono::seconds{10};
   static constexpr Duration retry_after_max = std::chrono::minutes{2};

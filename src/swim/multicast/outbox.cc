@@ -24,6 +24,13 @@ Duration review_interval(std::size_t members) {
   return std::max<Duration>(static_cast<Duration::rep>(members) * 10us, 5ms);
 }
 
+// A frame that the path drops must not cost a large part of a second's bandwidth.
+std::size_t longest_datagram(const Config& config) {
+  return std::min<std::size_t>(
+      config.packet_bytes,
+      std::max<std::size_t>(config.broadcast_bandwidth / 64, limits::packet_bytes));
+}
+
 std::optional<Endpoint> relayed_to(const Recipient& recipient, const IdentityRef& relay) {
   return relay ? std::optional{recipient.who->endpoint()} : std::nullopt;
 }
@@ -98,7 +105,7 @@ void Outbox::on_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& a
   if (!senders_.accepts(now, *recipient, ack, relay)) return;
   const bool changes_review = recipient->acked() <= stable_ || recipient->needs_gossip();
   if (!ack.relayed || relay) RouteFinder::on_ack(now, *recipient, relay);
-  recipient->on_ack(now, ack, window_, context_.config.packet_bytes);
+  recipient->on_ack(now, ack, window_, longest_datagram(context_.config));
   queue_if_ready(*recipient);
   review_by(changes_review ? now : recipient->next_deadline());
 }
@@ -237,7 +244,9 @@ std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out) {
     recipient->queued = false;
     if (!recipient->has_frame(window_, released_)) continue;
     const IdentityRef& relay = recipient->route.relay;
-    const std::size_t unused = recipient->size_reduction(now, context_.config.packet_bytes);
+    const std::size_t longest = longest_datagram(context_.config);
+    const std::size_t unused =
+        context_.config.packet_bytes - longest + recipient->size_reduction(now, longest);
     wire::FrameWriter frame{out.first(out.size() - std::min(unused, out.size())),
                             relayed_to(*recipient, relay)};
     context_.reporter.count(Counter::broadcasts_retransmitted,

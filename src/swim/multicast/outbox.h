@@ -53,6 +53,12 @@ class Outbox {
   [[nodiscard]] std::vector<const Identity*> unconfirmed_members() const;
 
  private:
+  // The messages from `begin` up to, but not including, `end`.
+  struct IndexRange {
+    MessageIndex begin = 0;
+    MessageIndex end = 0;
+  };
+
   void on_verified(TimePoint now, Recipient& recipient, MessageIndex next);
   void review(TimePoint now);
   void review_by(TimePoint time);
@@ -87,7 +93,7 @@ class Outbox {
   TimePoint reviewed_at_{};
   TimePoint review_at_ = never;
 
-  wire::IndexRange to_gossip_;
+  IndexRange to_gossip_;
   std::optional<MessageIndex> gossip_once_;
 };
 

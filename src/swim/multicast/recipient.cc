@@ -236,7 +236,8 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
                              const SendWindow& window, MessageIndex released) {
   const bool idle = acked_ == fresh_.index && fresh_.offset == 0 && !awaits_ack_;
   if (idle) progress_at_ = now;
-  const bool open = is_window_open();
+  // After a timeout the request is empty, because the path may drop longer frames.
+  const bool open = is_window_open() && !(poll_due_ && timeouts_ > 0);
   ++serial_;
   if (fresh_.index < window.begin()) fresh_ = {window.begin()};
   describe(now, header, window);
