@@ -134,7 +134,7 @@ std::vector<Setting> own_settings() {
       {"user_event_size_limit", &S::user_event_size_limit, serf, "user-event-size-limit NUMBER",
        "Maximum size of a user event in bytes, up to 9216"},
       {"query_size_limit", &S::query_size_limit, serf, "query-size-limit NUMBER",
-       "Maximum size of a query in bytes"},
+       "Maximum size of a query in bytes. It must also fit into a packet"},
       {"query_response_size_limit", &S::query_response_size_limit, serf,
        "query-response-size-limit NUMBER",
        "A query response that exceeds this many bytes, or a packet, is sent over TCP"},
