@@ -255,7 +255,7 @@ complete -c gossipod -n '__fish_seen_subcommand_from agent' -o role -x -d 'Depre
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o broadcast-timeout -x -d 'Longest wait for a leave or a tag change to be gossiped, at least 1s (default: 5s)'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o tombstone-timeout -x -d 'How long members that left stay in the member list (default: 24h)'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o user-event-size-limit -x -d 'Maximum size of a user event in bytes, up to 9216 (default: 512)'
-complete -c gossipod -n '__fish_seen_subcommand_from agent' -o query-size-limit -x -d 'Maximum size of a query in bytes (default: 1024)'
+complete -c gossipod -n '__fish_seen_subcommand_from agent' -o query-size-limit -x -d 'Maximum size of a query in bytes. It must also fit into a packet (default: 1024)'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o query-response-size-limit -x -d 'A query response that exceeds this many bytes, or a packet, is sent over TCP (default: 1024)'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o disable-coordinates -d 'Do not compute the network coordinates that gossipod rtt uses'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o disable-name-resolution -d 'Do not resolve a name conflict by vote'
