@@ -419,6 +419,25 @@ TEST_F(Delivery, AGatewayCarriesTheMessagesOfAMemberWithNoOtherRoute) {
   }
 }
 
+// The acks of the frames that have waited in its socket suggest a long round trip.
+TEST_F(Delivery, AGatewayIsFoundInTimeAfterAPause) {
+  for (std::size_t gateway = 2; gateway < 8; ++gateway) {
+    start({.members = 8});
+    world->hold(1);
+    send_at_rate(10, 2s, 1);
+    world->deafen(1);
+    send_at_rate(10, 2s, 1);
+    world->heal();
+    for (std::size_t other = 0; other < 8; ++other) {
+      if (other == 1 || other == gateway) continue;
+      world->loop().cut_datagrams(world->address_of(other), world->address_of(1));
+    }
+    world->release(1);
+    world->run_for(5s);
+    expect_exactly_once();
+  }
+}
+
 TEST_F(Delivery, ARelayWithSmallerPacketsCarriesEverything) {
   start({.members = 3, .configure = [](std::size_t member, Config& config) {
            if (member == 1) config.packet_bytes = limits::packet_bytes_min;
@@ -500,6 +519,21 @@ TEST_F(Delivery, MessagesOfManyFragmentsCrossSuchAPathWithLoss) {
     world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 300});
     while (senders.size() * size < 3'600'000) ASSERT_TRUE(send(0, size));
     world->run_for(30s + 9s);  // and the backlog, at 48 packets per round trip
+    expect_exactly_once();
+  }
+}
+
+TEST_F(Delivery, FragmentsCountAsProgressForALeave) {
+  for (const std::size_t bytes : {65'536U, 512U}) {
+    start({.members = 4, .configure = [](std::size_t, Config& config) {
+             config.packet_bytes = 65'000;
+             config.broadcast_bandwidth = 4096;
+           }});
+    world->limit_datagrams(0, bytes);
+    ASSERT_TRUE(send(0, 60'000));
+    const auto leave = world->leave(0);
+    ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 3min));
+    EXPECT_TRUE(world->outcome(leave).value_or(Error{}));
     expect_exactly_once();
   }
 }

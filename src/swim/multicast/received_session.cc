@@ -161,6 +161,8 @@ void ReceivedSession::describe(wire::AckFrame& ack, MessageIndex gaps_from) cons
     }
   }
   on_arrived({end_}, {end_});
+  // An empty range shows how far a message has arrived whose rest may not have been sent yet.
+  if (gap.offset != 0 && !is_full()) ack.ranges[ack.range_count++] = {gap, gap};
 }
 
 const StoredMessage* ReceivedSession::find(MessageIndex index) const {

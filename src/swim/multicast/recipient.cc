@@ -117,7 +117,7 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
   answered_ = ack.serial;
   window_ = std::max<std::uint32_t>(ack.window, 1);
   if (is_at_or_after(ack.serial, last_request_)) awaits_ack_ = false;
-  if (now >= repair_from_) repairs_.plan(ack, fresh_);
+  if (now >= repair_from_) repairs_.plan(ack, fresh_, ack.serial == serial_);
   if (awaits_ack_) {
     first_requested_at_ = last_requested_at_;
     timer_ = now + timeout(window);
@@ -187,7 +187,10 @@ Duration Recipient::timeout(const SendWindow& window) const {
   Duration most = live_ ? live_backoff_max : dead_backoff_max;
   if (window.empty()) most = notice_backoff_max;
   if (lacks_multicast()) most = unsupported_backoff_max;
-  return std::max(first, std::min(first * (1 << doublings), most));
+  const Duration backoff = std::min(first * (1 << doublings), most);
+  // A pause of the member inflates the round-trip time, which must not delay the search for a
+  // route.
+  return timeouts_ > 0 && round_trip_ >= Duration{0} ? backoff : std::max(first, backoff);
 }
 
 void Recipient::schedule_poll(TimePoint now, const SendWindow& window) {

@@ -27,25 +27,29 @@ class RepairPlan {
     const auto is_answered = [&](const Sent& sent) {
       return is_at_or_after(ack.serial, sent.serial);
     };
-    const bool has_failed =
-        !ack.missing().empty() && std::ranges::any_of(in_flight_, [&](const Sent& sent) {
-          const Position first = ack.missing().front().begin;
-          return is_answered(sent) && sent.span.begin <= first && first < sent.span.end;
-        });
+    const Position first = ack.missing().empty() ? Position{ack.next} : ack.missing().front().begin;
+    const bool has_failed = std::ranges::any_of(in_flight_, [&](const Sent& sent) {
+      return is_answered(sent) && sent.span.begin <= first && first < sent.span.end;
+    });
     std::erase_if(in_flight_, is_answered);
     return has_failed;
   }
 
-  // Call after settle(). Nothing from `unsent` on is planned.
-  void plan(const wire::AckFrame& ack, Position unsent) {
+  // Call after settle(). Nothing from `unsent` on is planned. `is_last`: the ack answers the last
+  // frame that was sent.
+  void plan(const wire::AckFrame& ack, Position unsent, bool is_last) {
     // Such an ack also lists the fragments that have arrived, so a long message would never end.
     if (!ack.has_offsets && is_active()) return;
     const wire::Gap last = due_.empty() ? wire::Gap{} : due_.front();
     due_.clear();
     for (const wire::Gap& gap : ack.missing()) add({gap.begin, std::min(gap.end, unsent)});
-    // A full ack says nothing about what follows its last gap.
+    const Position listed_to =
+        ack.missing().empty() ? Position{ack.next} : ack.missing().back().end;
     if (ack.missing().size() == wire::AckFrame::ranges_max) {
-      add({std::max(last.begin, ack.missing().back().end), last.end});
+      add({std::max(last.begin, listed_to), last.end});  // the ack says nothing about that
+    } else if (is_last && ack.has_offsets) {
+      // The member cannot know how much of a partly sent message it should have.
+      add({std::max(Position{unsent.index}, listed_to), unsent});
     }
     std::ranges::reverse(due_);
   }
