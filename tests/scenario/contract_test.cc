@@ -62,6 +62,7 @@ constexpr auto rare_schedules = std::to_array<RareSchedule>({
     {4591, 0x8628eea3, "MissedNamesTheSenderAfterItsAddressIsReused"},
     {15776, 0x74ed2cd5, "MissedDoesNotNameAnotherUserOfTheAddress"},
     {76293, 0x2ad7d639, "APullFromBeforeADeathDoesNotDelayTheNextOne"},
+    {15405, 0x8c397356, "AMergeThatCancelsAPullKeepsItsOwnExchange"},
 });
 
 class RareSchedules : public testing::TestWithParam<RareSchedule> {};

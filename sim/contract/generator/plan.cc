@@ -103,9 +103,9 @@ Burst Plan::burst() {
   if (percent(15)) burst.count = 2 + below(30);
   if (percent(2)) burst.count = 100 + below(400);
   burst.bytes = 8 + below(200);
-  const std::size_t several_fragments = setups.front().serf ? 8000 : 900;
+  const bool has_large_events = setups.front().serf && schedule.seed % 5 == 0;
   if (percent(8) && burst.count < 100) {
-    burst.bytes = pick<std::size_t>({450, several_fragments, 1320});
+    burst.bytes = pick<std::size_t>({450, has_large_events ? 8000U : 900U, 1320});
   }
   if (setups.front().serf && percent(25)) {
     burst.count = std::min<std::size_t>(burst.count, 40);

@@ -13,7 +13,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <vector>
 
 #include "base/spare_buffers.h"
 #include "swim/context.h"
@@ -68,6 +67,7 @@ class Exchanges {
   void send_user(TimePoint now, Exchange exchange);
   // Fails the user messages to the same member that wait behind `failed`.
   void fail_waiting(const Exchange& failed, const Error& why);
+  // The result stays valid until that exchange ends.
   [[nodiscard]] Exchange* find(StreamId stream);
   // It is over; the next message to the same peer may go.
   void end(TimePoint now, StreamId stream);
@@ -100,7 +100,7 @@ class Exchanges {
   const Reconnect& reconnect_;
   Fifo<Ordered, 0> orders_;
   Ordered polled_;
-  std::vector<Exchange> running_;
+  std::list<Exchange> running_;
   std::map<Endpoint, Backlog> backlogs_;
   std::size_t user_bytes_ = 0;  // of all backlogs
   SpareBuffers spares_;
