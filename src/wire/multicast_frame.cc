@@ -94,6 +94,13 @@ AckFrame read_ack_frame(Reader& in, Bytes bytes) {
   return frame;
 }
 
+void write_gap(Writer& out, const Gap& gap, MessageIndex previous, bool has_offsets) {
+  out.unsigned_integer(gap.begin.index - previous);
+  if (has_offsets) out.unsigned_integer(gap.begin.offset);
+  out.unsigned_integer(gap.end.index - gap.begin.index);
+  if (has_offsets) out.unsigned_integer(gap.end.offset);
+}
+
 void write_piece_head(Writer& out, const MessagePiece& piece, MessageIndex previous,
                       bool fragment) {
   out.unsigned_integer(static_cast<std::uint8_t>(piece.content) |
@@ -168,11 +175,11 @@ void FrameWriter::write(const AckFrame& frame) {
   out_.unsigned_integer(frame.window).unsigned_integer(frame.next);
   MessageIndex at = frame.next;
   for (const Gap& gap : frame.missing()) {
-    for (const Position& position : {gap.begin, gap.end}) {
-      out_.unsigned_integer(position.index - at);
-      if (frame.has_offsets) out_.unsigned_integer(position.offset);
-      at = position.index;
-    }
+    Writer counter{{}};
+    write_gap(counter, gap, at, frame.has_offsets);
+    if (counter.needed() > buffer_.size() - out_.size()) return;
+    write_gap(out_, gap, at, frame.has_offsets);
+    at = gap.end.index;
   }
 }
 

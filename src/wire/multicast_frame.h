@@ -98,6 +98,13 @@ struct AckFrame {
 
   // Ascending, and not before `next`.
   [[nodiscard]] std::span<const Gap> missing() const { return {ranges.data(), range_count}; }
+  [[nodiscard]] Position first_missing() const {
+    return range_count == 0 ? Position{next} : ranges.front().begin;
+  }
+  // Everything before this position has arrived.
+  [[nodiscard]] Position arrived_to() const {
+    return first_missing().index == next ? first_missing() : Position{next};
+  }
 };
 
 // Asks the receiver to forward a data or ack frame to the member at `to`.
@@ -131,7 +138,7 @@ class FrameWriter {
   // With `relay_to`, the frame is wrapped in a relay frame for that member.
   FrameWriter(MutableBytes out, const std::optional<Endpoint>& relay_to);
 
-  void write(const AckFrame& frame);
+  void write(const AckFrame& frame);   // with as many of its ranges as fit
   void write(const DataFrame& frame);  // ignores `pieces`; add() appends them
   void write_encoded(Bytes frame) { out_.raw(frame); }
   // Sets `wants_ack` in the data frame.

@@ -191,6 +191,25 @@ TEST(MulticastFrame, AnAckWithOffsetsMatchesTheGoldenBytes) {
   EXPECT_EQ(decoded_as<AckFrame>(expected).ranges, ack.ranges);
 }
 
+TEST(MulticastFrame, AnAckIsCutToTheRangesThatFit) {
+  AckFrame ack = example_ack();
+  ack.has_offsets = true;
+  for (ack.range_count = 0; ack.range_count < AckFrame::ranges_max; ++ack.range_count) {
+    const MessageIndex index = 1'000 * (ack.range_count + 1);
+    ack.ranges[ack.range_count] = {{index, 50'000}, {index + 500, 60'000}};
+  }
+  for (std::size_t room = 20; room < 250; ++room) {
+    std::vector<std::uint8_t> buffer(room);
+    FrameWriter writer{buffer, std::nullopt};
+    writer.write(ack);
+    const std::size_t bytes = writer.finish();
+    ASSERT_GT(bytes, 0U) << room;
+    const auto cut = decoded_as<AckFrame>(frame_in(buffer, bytes));
+    EXPECT_TRUE(std::ranges::equal(cut.missing(), ack.missing().first(cut.range_count)));
+    EXPECT_TRUE(cut.range_count == ack.range_count || room - bytes < 12) << room;
+  }
+}
+
 TEST(MulticastFrame, ALongMessageIsSplitAndNoFrameExceedsItsBuffer) {
   std::string message;
   for (int i = 0; i < 300; ++i) message += std::to_string(i);
