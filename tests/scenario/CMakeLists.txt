@@ -19,7 +19,9 @@ if(GOSSIPOD_SIM)
   gossipod_test(scenario_contract
     USES contract SOURCES contract_checks_test.cc contract_test.cc LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_delivery
-    USES sim SOURCES delivery_test.cc orphaned_backlog_test.cc LABELS scenario TIMEOUT 900)
+    USES sim
+    SOURCES catch_up_test.cc delivery_test.cc orphaned_backlog_test.cc reordering_test.cc
+    LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_state
     USES sim
     SOURCES state_cost_test.cc state_faults_test.cc state_paths_test.cc state_sync_test.cc

@@ -30,24 +30,21 @@ TEST_F(OrphanedBacklog, AFullOneIsPassedOnInTimeOverLongRoundTrips) {
   expect_exactly_once();
 }
 
-TEST_F(OrphanedBacklog, AFullOneIsPassedOnInTimeUnderLoss) {
-  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
-    start({.members = 3}, seed);
-    orphan(7'500, 1'000);
-    world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 250});
-    world->run_for(30s);
-    expect_exactly_once();
-  }
-}
-
-TEST_F(OrphanedBacklog, ItIsPassedOnInTimeOverANarrowPathWithLoss) {
-  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
-    start({.members = 3}, seed);
-    orphan(4'000, 1'000);
-    world->limit_datagrams(2, 512);
-    world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 250});
-    world->run_for(30s + 12s);  // and the backlog, at 48 packets per round trip
-    expect_exactly_once();
+TEST_F(OrphanedBacklog, ItIsPassedOnInTimeUnderLossAlsoOverANarrowPath) {
+  struct Case {
+    int count;
+    std::size_t datagram_bytes;
+    Duration backlog;  // at 48 packets per round trip
+  };
+  for (const Case one : {Case{7'500, 65'536, 0s}, Case{4'000, 512, 12s}}) {
+    for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+      start({.members = 3}, seed);
+      orphan(one.count, 1'000);
+      world->limit_datagrams(2, one.datagram_bytes);
+      world->set_weather({.latency_min = 25ms, .latency_max = 25ms, .loss_per_thousand = 250});
+      world->run_for(30s + one.backlog);
+      expect_exactly_once();
+    }
   }
 }
 

@@ -21,8 +21,8 @@ class FrameSize {
   [[nodiscard]] std::size_t reduction(TimePoint now, std::uint32_t serial,
                                       std::size_t packet_bytes) const {
     if (now >= reduced_until_) return 0;
-    const std::size_t factor = is_probe(now, serial) ? probe_factor : 1;
-    return packet_bytes - std::min(factor * limit_, packet_bytes);
+    const std::size_t bytes = is_probe(now, serial) ? probe_limit(serial) : limit_;
+    return packet_bytes - std::min(bytes, packet_bytes);
   }
 
   // True if the frame with this serial may exceed the limit, and must request an ack. It is
@@ -58,8 +58,9 @@ class FrameSize {
   }
 
  private:
-  // The default, what IPv6 guarantees, and the least that any member is configured for.
-  static constexpr std::array<std::size_t, 3> steps{limits::packet_bytes, 1232,
+  static constexpr std::size_t ipv6_bytes = 1232;  // every IPv6 path carries that much
+  // From the default to the least that any member is configured for.
+  static constexpr std::array<std::size_t, 3> steps{limits::packet_bytes, ipv6_bytes,
                                                     limits::packet_bytes_min};
   static constexpr std::uint8_t failures_max = 4;  // in a row; fewer are common with random loss
   static constexpr std::uint32_t probe_interval = 64;  // frames; more than a window
@@ -67,6 +68,12 @@ class FrameSize {
   static constexpr Duration patience = std::chrono::seconds{1};
   static constexpr Duration retry_after_min = std::chrono::seconds{10};
   static constexpr Duration retry_after_max = std::chrono::minutes{2};
+
+  // Every second probe tries the step that a hurried search has skipped.
+  [[nodiscard]] std::size_t probe_limit(std::uint32_t serial) const {
+    const bool tries_step = limit_ < ipv6_bytes && serial % (2 * probe_interval) == 0;
+    return tries_step ? ipv6_bytes : probe_factor * limit_;
+  }
 
   TimePoint reduced_until_ = TimePoint::min();
   TimePoint failing_since_{};

@@ -188,7 +188,7 @@ void Inbox::on_origin_frame(TimePoint now, const Arrival& arrival, Origin& origi
   origin.frames_end = std::max(origin.frames_end, pieces.end);
   origin.messages.set_stable(frame.stable);
   on_news(now, origin, PeerRepair::origin_silence);
-  if (frame.wants_ack || pieces.new_gap || skips) acknowledge(now, arrival.from, frame, origin);
+  if (frame.wants_ack || pieces.new_gap || skips) acknowledge(now, arrival, frame, origin);
 }
 
 void Inbox::on_peer_frame(TimePoint now, const Arrival& arrival, Origin& origin,
@@ -205,7 +205,7 @@ void Inbox::on_peer_frame(TimePoint now, const Arrival& arrival, Origin& origin,
   const bool has_helped = origin.helped_by == arrival.from && origin.acks_owed > 0;
   if (!frame.wants_ack || !(frame.pieces.empty() || has_helped)) return;
   if (has_helped) --origin.acks_owed;
-  if (origin.messages.has_gaps()) acknowledge(now, arrival.from, frame, origin);
+  if (origin.messages.has_gaps()) acknowledge(now, arrival, frame, origin);
   peers_.on_offer(now, arrival.from, origin, frame);
 }
 
@@ -220,6 +220,10 @@ Inbox::Pieces Inbox::add_pieces(TimePoint now, const Arrival& arrival, Origin& o
     const Outcome outcome = add(now, std::min(arrival.at, now), origin, *piece, frame.from_peer);
     if (outcome == Outcome::complete || outcome == Outcome::incomplete) result.progressed = true;
     if (outcome != Outcome::complete && origin.messages.end() > end) result.new_gap = true;
+  }
+  if (!frame.pieces.empty() && !is_of_older_release(frame)) {
+    const auto number = frame.from_peer ? frame.time_ms : static_cast<std::uint16_t>(frame.serial);
+    origin.reordering.on_frame(arrival.at, number);
   }
   return result;
 }
@@ -289,7 +293,7 @@ void Inbox::on_peer_ack(TimePoint now, const Endpoint& from, const wire::AckFram
   review_at_ = std::min(review_at_, PeerRepair::next_deadline(found->second));
 }
 
-void Inbox::acknowledge(TimePoint now, const Endpoint& from, const wire::DataFrame& frame,
+void Inbox::acknowledge(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame,
                         const Origin& origin) {
   const std::uint32_t senders = std::max({senders_, senders_before_, 2U});
   wire::AckFrame ack{
@@ -302,9 +306,14 @@ void Inbox::acknowledge(TimePoint now, const Endpoint& from, const wire::DataFra
       .time_ms = frame.time_ms,
       .window = static_cast<std::uint8_t>(std::max(shared_window / senders, window_min))};
   if (frame.addressed) ack.token = ack_token(frame.token, context_.config.name);
-  origin.messages.describe(ack, frame.floor);  // the sender cannot fill earlier gaps
-  frames_.add(now, from, frame.relayed ? std::optional{frame.origin} : std::nullopt,
-              [&](wire::FrameWriter& out) { out.write(ack); });
+  // The sender cannot fill gaps before its floor. A peer may have shown messages that the origin
+  // has not sent here yet, or that are on their way.
+  const MessageIndex sent = frame.from_peer ? origin.messages.end() : origin.frames_end;
+  origin.messages.describe(ack, frame.floor, sent, origin.reordering.start(arrival.at));
+  const std::size_t fit_any_path = context_.config.packet_bytes - limits::packet_bytes_min;
+  frames_.add(
+      now, arrival.from, frame.relayed ? std::optional{frame.origin} : std::nullopt,
+      [&](wire::FrameWriter& out) { out.write(ack); }, fit_any_path);
 }
 
 void Inbox::count_sender(TimePoint now, Origin& origin) {

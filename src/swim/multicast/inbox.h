@@ -76,7 +76,7 @@ class Inbox {
   void find_member(Origin& origin);
   [[nodiscard]] bool is_absent(const Origin& origin) const;
   void on_news(TimePoint now, Origin& origin, Duration offer_delay);
-  void acknowledge(TimePoint now, const Endpoint& from, const wire::DataFrame& frame,
+  void acknowledge(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame,
                    const Origin& origin);
   void count_sender(TimePoint now, Origin& origin);
   void report_missed(TimePoint now, const Origin& origin, std::uint64_t count);

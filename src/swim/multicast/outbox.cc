@@ -152,6 +152,7 @@ void Outbox::review(TimePoint now) {
   review_at_ = never;
   stable_ = window_.end();
   MessageIndex wanted_from = window_.end();
+  MessageIndex in_use_from = window_.end();
   MessageIndex complete_to = window_.end();
   std::optional<MessageIndex> gossip_from;
   bool has_silent_member = false;
@@ -163,6 +164,7 @@ void Outbox::review(TimePoint now) {
     }
     if (one.has_left()) continue;
     if (one.is_served()) wanted_from = std::min(wanted_from, one.needs_from());
+    if (one.is_catching_up(now)) in_use_from = std::min(in_use_from, one.needs_from());
     if (one.is_live() ? !one.lacks_multicast() : now - one.gone_since() < multicast_notice_period) {
       complete_to = std::min(complete_to, one.acked());
     }
@@ -191,11 +193,11 @@ void Outbox::review(TimePoint now) {
     queue_if_ready(one);
     review_by(one.next_deadline());
   }
-  drop_old_messages(now, wanted_from);
+  drop_old_messages(now, wanted_from, std::min(stable_, in_use_from));
 }
 
-void Outbox::drop_old_messages(TimePoint now, MessageIndex wanted_from) {
-  while (window_.begin() < stable_) {
+void Outbox::drop_old_messages(TimePoint now, MessageIndex wanted_from, MessageIndex end) {
+  while (window_.begin() < end) {
     const bool wanted = window_.begin() >= wanted_from;
     const Duration age = now - window_[window_.begin()].accepted;
     if (age < (wanted ? multicast_retention : Recipients::join_grace)) return;

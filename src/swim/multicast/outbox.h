@@ -62,7 +62,7 @@ class Outbox {
   void on_verified(TimePoint now, Recipient& recipient, MessageIndex next);
   void review(TimePoint now);
   void review_by(TimePoint time);
-  void drop_old_messages(TimePoint now, MessageIndex wanted_from);
+  void drop_old_messages(TimePoint now, MessageIndex wanted_from, MessageIndex end);
   [[nodiscard]] wire::DataFrame header_for(const IdentityRef& relay) const;
   [[nodiscard]] std::optional<WrittenFrame> poll_trial(TimePoint now, MutableBytes out);
   void release(TimePoint now);

@@ -224,26 +224,23 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
     // Without offsets, the next round could not continue inside a message.
     const bool may_stop = ack.has_offsets || before.offset == 0;
     if (may_stop && (sent >= repair_frames_max || !budget_.allows(now))) return;
-    header.time_ms = ++round->last_frame;
-    const bool probes = round->size.is_probe(now, header.time_ms);
-    // The first round has short frames, because many receivers may respond at once.
-    const std::size_t reduction = round->is_first_round
-                                      ? packet_bytes - limits::packet_bytes_min
-                                      : round->size.reduction(now, header.time_ms, packet_bytes);
+    const RepairRounds::Frame next = round->next_frame(now, packet_bytes);
+    header.time_ms = next.number;
     const auto write = [&](wire::FrameWriter& frame) {
       frame.write(header);
-      context_.reporter.count(Counter::broadcasts_relayed, probes
-                                                               ? Lacking{lacking}.fill(now, frame)
-                                                               : lacking.fill(now, frame));
+      if (next.is_probe) {
+        Lacking{lacking}.fill(now, frame);
+      } else {
+        context_.reporter.count(Counter::broadcasts_relayed, lacking.fill(now, frame));
+      }
       const bool ends_round =
           !lacking.seek() || sent + RepairRounds::asking_frames >= repair_frames_max;
-      if (!ends_round) round->asks_from = round->offer_number();
-      if (ends_round || probes) frame.request_ack();
-      round->size.on_sent(now, header.time_ms, datagram_bytes(context_, frame.finish()));
+      if (ends_round || next.is_probe) frame.request_ack();
+      round->on_sent(now, datagram_bytes(context_, frame.finish()), ends_round);
     };
-    frames_.add(now, member, std::nullopt, write, reduction);
-    if (!probes && lacking.position() == before) return;
-    budget_.spend(now, packet_bytes - reduction);
+    frames_.add(now, member, std::nullopt, write, next.reduction);
+    if (!next.is_probe && lacking.position() == before) return;
+    budget_.spend(now, packet_bytes - next.reduction);
   }
 }
 

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "swim/multicast/received_session.h"
+#include "swim/multicast/reorder_window.h"
 #include "swim/multicast/repair_rounds.h"
 
 namespace gossipod::swim {
@@ -28,6 +29,7 @@ struct ReceivedOrigin {
   TimePoint origin_heard_at = TimePoint::min();
   // How far the origin's own frames have come. Gossip or a peer may have brought later messages.
   MessageIndex frames_end = 0;
+  ReorderWindow reordering{};
   std::uint64_t counted_in = 0;  // the last period in which it counted as an active sender
   // The origin has reported that all members have the messages before this. It is unset for older
   // releases, which do not report that.

@@ -21,7 +21,7 @@ ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::Messa
   Slot& slot = at->second;
   if (slot.complete) return {Outcome::duplicate};
   if (!is_new) bytes_ -= slot.cost();
-  const bool has_grown = slot.add(piece);
+  const bool has_grown = slot.add(arrived, piece);
   bytes_ += slot.cost();
   if (piece.is_last()) end_ = std::max(end_, piece.index + 1);
   if (slot.message.payload.size() < piece.size) {
@@ -40,7 +40,7 @@ ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::Messa
   return {Outcome::complete, &message};
 }
 
-bool ReceivedSession::Slot::add(const wire::MessagePiece& piece) {
+bool ReceivedSession::Slot::add(TimePoint now, const wire::MessagePiece& piece) {
   std::vector<std::uint8_t>& payload = message.payload;
   if (piece.content == wire::Content::expired || payload.size() > piece.size) payload.clear();
   size = piece.size;
@@ -50,10 +50,11 @@ bool ReceivedSession::Slot::add(const wire::MessagePiece& piece) {
     const bool is_known = at != early.end() && at->offset == piece.offset;
     // Retransmissions may split the message differently, and are not needed for progress.
     if (is_known || cost() >= 2 * StoredMessage::cost(piece.size)) return false;
-    early.insert(at, {piece.offset, {piece.bytes.begin(), piece.bytes.end()}});
+    early.insert(at, {piece.offset, {piece.bytes.begin(), piece.bytes.end()}, now});
     return true;
   }
   const std::size_t before = payload.size();
+  if (before == 0) arrived = now;
   const auto append = [&](std::size_t offset, Bytes bytes) {
     const std::size_t end = std::min<std::size_t>(offset + bytes.size(), piece.size);
     if (end <= payload.size()) return;
@@ -135,32 +136,37 @@ void ReceivedSession::erase_before(MessageIndex index) {
   }
 }
 
-void ReceivedSession::describe(wire::AckFrame& ack, MessageIndex gaps_from) const {
+void ReceivedSession::describe(wire::AckFrame& ack, MessageIndex from, MessageIndex sent,
+                               TimePoint recent) const {
   ack.next = next_;
   ack.range_count = 0;
-  Position gap{std::max(next_, gaps_from)};
+  Position gap{std::max(next_, from)};
   const auto is_full = [&] { return ack.range_count == ack.ranges.size(); };
-  const auto on_arrived = [&](Position begin, Position end) {
-    if (gap < begin && !is_full()) ack.ranges[ack.range_count++] = {gap, begin};
+  const auto on_arrived = [&](Position begin, Position end, TimePoint arrived) {
+    if (gap < begin && arrived <= recent && !is_full())
+      ack.ranges[ack.range_count++] = {gap, begin};
     gap = std::max(gap, end);
   };
-  for (auto at = stored_.lower_bound(gap.index); at != stored_.end() && !is_full(); ++at) {
+  for (auto at = stored_.lower_bound(gap.index);
+       at != stored_.end() && at->first <= sent && !is_full(); ++at) {
     const MessageIndex index = at->first;
     const Slot& slot = at->second;
-    const auto on_bytes = [&](std::uint32_t offset, std::size_t count) {
+    const auto on_bytes = [&](std::uint32_t offset, std::size_t count, TimePoint arrived) {
       const auto end = static_cast<std::uint32_t>(offset + count);
       if (count == 0) return;
-      on_arrived({index, offset}, end < slot.size ? Position{index, end} : Position{index + 1});
+      on_arrived({index, offset}, end < slot.size ? Position{index, end} : Position{index + 1},
+                 arrived);
     };
     if (slot.complete) {
-      on_arrived({index}, {index + 1});
+      on_arrived({index}, {index + 1}, slot.arrived);
     } else if (ack.has_offsets) {
-      on_bytes(0, slot.message.payload.size());
-      std::for_each(slot.early.rbegin(), slot.early.rend(),
-                    [&](const Fragment& one) { on_bytes(one.offset, one.bytes.size()); });
+      on_bytes(0, slot.message.payload.size(), slot.arrived);
+      std::for_each(slot.early.rbegin(), slot.early.rend(), [&](const Fragment& one) {
+        on_bytes(one.offset, one.bytes.size(), one.arrived);
+      });
     }
   }
-  on_arrived({end_}, {end_});
+  on_arrived({sent}, {sent}, recent);
   // An empty range shows how far a message has arrived whose rest may not have been sent yet.
   if (gap.offset != 0 && !is_full()) ack.ranges[ack.range_count++] = {gap, gap};
 }

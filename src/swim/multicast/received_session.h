@@ -46,8 +46,10 @@ class ReceivedSession {
   // Frees all stored messages. There must be no gaps.
   void discard();
 
-  // Fills in `next` and the missing ranges, as precisely as `has_offsets` allows.
-  void describe(wire::AckFrame& ack, MessageIndex gaps_from) const;
+  // Fills in `next` and the missing ranges, as precisely as `has_offsets` allows. The ranges lie
+  // between the messages `from` and `sent`, and the latter may be only partly sent. A gap is left
+  // out if the piece that ends it arrived after `recent`.
+  void describe(wire::AckFrame& ack, MessageIndex from, MessageIndex sent, TimePoint recent) const;
   [[nodiscard]] const StoredMessage* find(MessageIndex index) const;
   // The first complete message that is stored at or after `index`, or end().
   [[nodiscard]] MessageIndex first_stored(MessageIndex index) const;
@@ -64,14 +66,16 @@ class ReceivedSession {
   struct Fragment {
     std::uint32_t offset = 0;
     std::vector<std::uint8_t> bytes;
+    TimePoint arrived{};
   };
   struct Slot {
     StoredMessage message;
     std::vector<Fragment> early;  // beyond the end of the payload, by descending offset
     std::uint32_t size = 0;       // of the whole message
+    TimePoint arrived{};          // its first byte
     bool complete = false;
 
-    bool add(const wire::MessagePiece& piece);  // false if it kept nothing
+    bool add(TimePoint now, const wire::MessagePiece& piece);  // false if it kept nothing
     [[nodiscard]] std::size_t cost() const;
   };
   void advance();

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "swim/multicast/addressed_token.h"
+#include "swim/multicast/serial_number.h"
 
 namespace gossipod::swim {
 namespace {
@@ -85,6 +86,10 @@ bool Recipient::holds_window(TimePoint now) const {
   return live_ && !lacks_multicast() && !(unresponsive && now - progress_at_ >= stall_timeout);
 }
 
+bool Recipient::is_catching_up(TimePoint now) const {
+  return served_ && now - progress_at_ < stall_timeout;
+}
+
 // --- Input
 
 bool Recipient::has_token_of(const wire::AckFrame& ack) const {
@@ -95,22 +100,22 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
                        std::size_t packet_bytes) {
   if (!is_at_or_after(serial_, ack.serial)) return;
   const MessageIndex next = std::min(ack.next, window.end());
-  const Position arrived = std::min(arrived_to(ack), Position{window.end()});
+  const Position arrived = std::min(ack.arrived_to(), Position{window.end()});
   const bool progressed = next > acked_ || arrived > arrived_to_;
   arrived_to_ = std::max(arrived_to_, arrived);
   if (progressed) {
     if (ack.addressed) advance(next);
     progress_at_ = now;
     fruitless_repairs_ = 0;
-    frame_size_.on_progress();
   }
+  // If only the empty request after a timeout is answered, the progress may be a peer's work.
+  const bool frames_arrive = progressed && timeouts_ == 0;
+  if (frames_arrive) frame_size_.on_progress();
   if (!served_ || !is_at_or_after(ack.serial, answered_)) return;
   measure(now, ack.time_ms);
   // After a timeout, the short trials of other routes repeat the last serial.
   if (timeouts_ == 0 && ack.serial != answered_) frame_size_.on_arrival(ack.serial);
-  // For an older release, the first gap is retransmitted only after all others.
-  const bool has_stalled = !ack.has_offsets && timeouts_ > 0 && repairs_.is_active();
-  if ((repairs_.settle(ack) || has_stalled) && !progressed) count_failure(now, packet_bytes);
+  if (repairs_.settle(ack, timeouts_ > 0) && !frames_arrive) count_failure(now, packet_bytes);
   confirmed_ = true;
   answered_without_support_ = false;
   timeouts_ = 0;
@@ -204,8 +209,12 @@ void Recipient::schedule_poll(TimePoint now, const SendWindow& window) {
 
 bool Recipient::is_window_open() const { return serial_ - answered_ < window_; }
 
+MessageIndex Recipient::send_from(const SendWindow& window) const {
+  return std::max(needs_from(), window.begin());
+}
+
 MessageIndex Recipient::send_limit(const SendWindow& window, MessageIndex released) const {
-  return std::min(released, std::max(needs_from(), window.begin()) + limits::multicast_reorder_max);
+  return std::min(released, send_from(window) + limits::multicast_reorder_max);
 }
 
 bool Recipient::has_frame(const SendWindow& window, MessageIndex released) const {
@@ -248,7 +257,7 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
   if (header.coverage == wire::Coverage::complete) complete_sent_ = header.stable;
   frame.write(header);
 
-  const MessageIndex first = std::max(needs_from(), window.begin());
+  const MessageIndex first = send_from(window);
   const bool probes = frame_size_.is_probe(now, serial_);
   const bool repairs = open && !probes && !repairs_.empty();
   const std::size_t retransmitted =

@@ -93,6 +93,8 @@ class Recipient {
   [[nodiscard]] bool lacks_multicast() const { return answered_without_support_ && needs_gossip(); }
   // True if the origin refuses new messages rather than drop those that this member lacks.
   [[nodiscard]] bool holds_window(TimePoint now) const;
+  // True if it has just made progress. It may have been declared dead nevertheless.
+  [[nodiscard]] bool is_catching_up(TimePoint now) const;
 
   struct Route {          // see RouteFinder
     IdentityRef relay{};  // the member that forwards its frames, if any
@@ -116,6 +118,7 @@ class Recipient {
  private:
   [[nodiscard]] Duration timeout(const SendWindow& window) const;
   [[nodiscard]] bool is_window_open() const;
+  [[nodiscard]] MessageIndex send_from(const SendWindow& window) const;
   [[nodiscard]] MessageIndex send_limit(const SendWindow& window, MessageIndex released) const;
   void measure(TimePoint now, std::uint16_t echoed);
   void count_failure(TimePoint now, std::size_t packet_bytes);

@@ -8,13 +8,9 @@
 #include <vector>
 
 #include "swim/multicast/send_window.h"
+#include "swim/multicast/serial_number.h"
 
 namespace gossipod::swim {
-
-// For the serial numbers of frames, which wrap around.
-[[nodiscard]] inline bool is_at_or_after(std::uint32_t serial, std::uint32_t other) {
-  return serial - other < (1U << 31U);
-}
 
 class RepairPlan {
  public:
@@ -22,17 +18,19 @@ class RepairPlan {
   [[nodiscard]] bool is_active() const { return !due_.empty() || !in_flight_.empty(); }
 
   // Forgets the frames up to the one that the ack answers. Returns true if one of them should have
-  // filled the start of the first gap.
-  bool settle(const wire::AckFrame& ack) {
+  // filled the start of the first gap. For an older release, that gap is retransmitted only after
+  // all others, so any timeout during a repair counts as such a failure.
+  bool settle(const wire::AckFrame& ack, bool follows_timeout) {
+    const bool has_stalled = !ack.has_offsets && follows_timeout && is_active();
     const auto is_answered = [&](const Sent& sent) {
       return is_at_or_after(ack.serial, sent.serial);
     };
-    const Position first = ack.missing().empty() ? Position{ack.next} : ack.missing().front().begin;
+    const Position first = ack.first_missing();
     const bool has_failed = std::ranges::any_of(in_flight_, [&](const Sent& sent) {
       return is_answered(sent) && sent.span.begin <= first && first < sent.span.end;
     });
     std::erase_if(in_flight_, is_answered);
-    return has_failed;
+    return has_failed || has_stalled;
   }
 
   // Call after settle(). Nothing from `unsent` on is planned. `is_last`: the ack answers the last

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <gossipod/endpoint.h>
+#include <gossipod/limits.h>
 #include <gossipod/time.h>
 
 #include <algorithm>
@@ -21,10 +22,27 @@ class RepairRounds {
   // exchange.
   static constexpr std::uint8_t asking_frames = 3;
 
+  struct Frame {
+    std::uint16_t number = 0;
+    std::size_t reduction = 0;  // as in FrameSize
+    bool is_probe = false;
+  };
+
   struct Member {
     // All offers between two rounds have this number.
     [[nodiscard]] std::uint16_t offer_number() const {
       return static_cast<std::uint16_t>(last_frame + 1);
+    }
+    Frame next_frame(TimePoint now, std::size_t packet_bytes) {
+      ++last_frame;
+      // The first round has short frames, because many receivers may respond at once.
+      const std::size_t reduction = is_first_round ? packet_bytes - limits::packet_bytes_min
+                                                   : size.reduction(now, last_frame, packet_bytes);
+      return {last_frame, reduction, size.is_probe(now, last_frame)};
+    }
+    void on_sent(TimePoint now, std::size_t datagram_bytes, bool ends_round) {
+      if (!ends_round) asks_from = offer_number();
+      size.on_sent(now, last_frame, datagram_bytes);
     }
 
     Endpoint endpoint{};
@@ -57,8 +75,9 @@ class RepairRounds {
       return static_cast<std::uint16_t>(number - found->asks_from);
     };
     if (distance(ack.time_ms) > distance(found->offer_number())) return nullptr;
-    if (first > found->first) {
-      progress_at_ = now;
+    if (first > found->first) progress_at_ = now;
+    // If only an offer is answered, the progress may be the work of the origin or another peer.
+    if (first > found->first && ack.time_ms != found->offer_number()) {
       found->size.on_progress();
     } else if (!found->is_first_round) {
       found->size.on_failure(now, packet_bytes);

@@ -26,7 +26,8 @@ class RouteFinder {
   void on_sent(TimePoint now, Recipient& recipient) {
     if (recipient.route.relay && recipient.route.try_direct_at <= now) try_direct(now, recipient);
   }
-  // For a relayed ack whose source NAT has changed. A wrong answer only causes another search.
+  // For a relayed ack from an address that no member has, as behind NAT. A wrong answer only causes
+  // another search.
   [[nodiscard]] static const IdentityRef& likely_relay(const Recipient& recipient);
   // `relay` is null for a direct ack. Call before the recipient handles the ack.
   static void on_ack(TimePoint now, Recipient& recipient, IdentityRef relay);

@@ -65,10 +65,4 @@ struct StoredMessage {
   }
 };
 
-// Everything before this position has arrived.
-[[nodiscard]] inline Position arrived_to(const wire::AckFrame& ack) {
-  const bool is_inside = !ack.missing().empty() && ack.missing().front().begin.index == ack.next;
-  return is_inside ? ack.missing().front().begin : Position{ack.next};
-}
-
 }  // namespace gossipod::swim

@@ -1,0 +1,86 @@
+// A member catches up with a backlog over a slow path, in virtual time.
+#include <gtest/gtest.h>
+
+#include <array>
+
+#include "delivery.h"
+#include "wire/codec.h"
+
+namespace gossipod::sim {
+namespace {
+
+class CatchUp : public Delivery {
+ protected:
+  // Member 2 misses the messages that member 1 gets, and comes back with that latency.
+  void fall_behind(int count, std::size_t size, Duration latency) {
+    ASSERT_TRUE(send(0));  // once it has acknowledged this, nothing is gossiped for it
+    world->run_for(1s);
+    world->cut(0, 2);
+    world->cut(1, 2);
+    for (int i = 0; i < count; ++i) ASSERT_TRUE(send(0, size));
+    world->run_for(1s);
+    world->heal();
+    world->set_weather({.latency_min = latency, .latency_max = latency});
+  }
+};
+
+TEST_F(CatchUp, APeersOfferDoesNotCauseRetransmissionsOfFramesInFlight) {
+  start({.members = 3});
+  fall_behind(5'000, 1'000, 50ms);
+  world->run_for(20s);
+  expect_exactly_once();
+  EXPECT_LE(world->counter(0, Counter::broadcasts_retransmitted), 100U);
+}
+
+TEST_F(CatchUp, TheProgressOfOneSourceDoesNotHideTheLongFramesOfTheOther) {
+  for (const std::uint32_t packet_bytes : {9'000U, 1'400U}) {
+    start_with_packets_of(packet_bytes, 3);
+    fall_behind(8'000, 300, 100ms);
+    world->limit_datagrams(2, 512);
+    world->run_for(8s);
+    const auto sent = [&](std::size_t member) {
+      return world->counter(member, Counter::packets_sent_bytes);
+    };
+    const std::array before{sent(0), sent(1)};
+    world->run_for(10s);
+    // A window of 512-byte frames per round trip is 1.2 MB in that time.
+    for (const std::size_t member : {0U, 1U}) {
+      EXPECT_LE(sent(member) - before[member], 1'500'000U) << "member " << member;
+    }
+    world->run_for(30s);
+    expect_exactly_once();
+  }
+}
+
+TEST_F(CatchUp, ALongPathOf1280BytesIsNotUsedAsOneOf512) {
+  start({.members = 2});
+  world->limit_datagrams(1, 1'280);
+  world->set_weather({.latency_min = 100ms, .latency_max = 100ms});
+  for (int i = 0; i < 25'000; ++i) ASSERT_TRUE(send(0));
+  world->run_for(8s);
+  const std::size_t before = lacking(1);
+  world->run_for(4s);
+  // 48 packets of 512 bytes per round trip carry at most 960 messages per second.
+  EXPECT_GE(before - lacking(1), 4 * 1'400U);
+  world->run_for(10s);
+  expect_exactly_once();
+}
+
+TEST_F(CatchUp, AFalseDeathDoesNotEndIt) {
+  start_with_packets_of(512, 3);
+  fall_behind(16'000, 300, 100ms);
+  world->run_for(42s);  // longer than messages are kept for a silent member
+  ASSERT_GT(lacking(2), 0U);
+  std::vector<std::uint8_t> datagram(100);
+  wire::Writer out{datagram};
+  const std::string accused = World::name_of(2);
+  const std::string accuser = World::name_of(1);
+  wire::encode(out, wire::Dead{world->incarnation(2), accused, accuser});
+  world->say(1, 0, Bytes{datagram}.first(out.size()));
+  ASSERT_TRUE(world->until([&] { return world->sees(0, 2) == MemberState::dead; }, 1s));
+  world->run_for(1min);
+  expect_exactly_once();
+}
+
+}  // namespace
+}  // namespace gossipod::sim
