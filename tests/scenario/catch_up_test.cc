@@ -52,18 +52,38 @@ TEST_F(CatchUp, TheProgressOfOneSourceDoesNotHideTheLongFramesOfTheOther) {
   }
 }
 
-TEST_F(CatchUp, ALongPathOf1280BytesIsNotUsedAsOneOf512) {
-  start({.members = 2});
-  world->limit_datagrams(1, 1'280);
-  world->set_weather({.latency_min = 100ms, .latency_max = 100ms});
-  for (int i = 0; i < 25'000; ++i) ASSERT_TRUE(send(0));
-  world->run_for(8s);
-  const std::size_t before = lacking(1);
-  world->run_for(4s);
-  // 48 packets of 512 bytes per round trip carry at most 960 messages per second.
-  EXPECT_GE(before - lacking(1), 4 * 1'400U);
-  world->run_for(10s);
-  expect_exactly_once();
+TEST_F(CatchUp, ItReachesAFullWindowPerRoundTrip) {
+  struct Case {
+    std::size_t datagram_bytes;
+    std::size_t messages_per_frame;
+  };
+  for (const Case one : {Case{1'400, 3}, Case{1'280, 2}, Case{512, 1}}) {
+    for (const Duration latency : {50ms, 100ms, 150ms}) {
+      SCOPED_TRACE(std::to_string(one.datagram_bytes) + " " + std::to_string(latency / 1ms));
+      start({.members = 2});
+      world->limit_datagrams(1, one.datagram_bytes);
+      world->set_weather({.latency_min = latency, .latency_max = latency});
+      for (int i = 0; i < 15'000; ++i) ASSERT_TRUE(send(0, 410));
+      world->run_for(80 * latency);  // the search for the size
+      const std::size_t before = lacking(1);
+      world->run_for(80 * latency);
+      EXPECT_GE(before - lacking(1), 40 * 48 * one.messages_per_frame * 85 / 100);
+    }
+  }
+}
+
+TEST_F(CatchUp, AnOutageOfEitherSideDoesNotEndIt) {
+  for (const std::size_t paused : {0U, 2U}) {
+    SCOPED_TRACE(paused);
+    start_with_packets_of(512, 3);
+    fall_behind(16'000, 300, 100ms);
+    world->stall(2, 10s);  // member 1 frees its copies, and can only report them as lost
+    world->run_for(45s);
+    ASSERT_GT(lacking(2), 0U);
+    world->stall(paused, 28s);
+    world->run_for(90s);
+    expect_exactly_once();
+  }
 }
 
 TEST_F(CatchUp, AFalseDeathDoesNotEndIt) {

@@ -110,8 +110,9 @@ void Inbox::on_peer_header(TimePoint now, Origin& origin, const wire::DataFrame&
     lost = messages.extend_back(first);
     on_news(now, origin, context_.config.gossip_interval);
   }
+  // The origin keeps older messages for a member that was catching up.
   if (frame.floor > frame.base && shows_expiry(frame) &&
-      origin.origin_heard_at < now - PeerRepair::origin_silence) {
+      origin.origin_heard_at < now - multicast_retention) {
     lost += give_up(origin, frame.floor);
   }
   if (first < std::min(frame.floor, origin.unreported_end)) {

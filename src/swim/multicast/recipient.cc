@@ -16,7 +16,7 @@ constexpr std::uint32_t initial_window = 4;  // frames, before the first ack
 constexpr Duration ack_interval = 150ms;     // between ack requests while data flows
 constexpr Duration poll_delay = 250ms;       // from the last request to a frame that only asks
 // Between ack requests during repairs. If all acks of a window are lost, it waits for a timeout.
-constexpr std::uint32_t lossy_ack_frames = 6;
+constexpr std::uint32_t ack_frames_min = 6;
 constexpr Duration ack_timeout_min = 15ms;
 constexpr Duration round_trip_max = 1s;
 // The longest timeouts. They bound how late a member's return is noticed.
@@ -87,7 +87,7 @@ bool Recipient::holds_window(TimePoint now) const {
 }
 
 bool Recipient::is_catching_up(TimePoint now) const {
-  return served_ && now - progress_at_ < stall_timeout;
+  return served_ && now - progress_at_ < multicast_retention;
 }
 
 // --- Input
@@ -277,11 +277,14 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
     return 0;
   }
   const std::uint32_t unasked = serial_ - last_request_;
-  const bool request = polls || !open || (repairs && repairs_.empty()) ||
-                       (!confirmed_ && !awaits_ack_) || last_requested_at_ <= now - ack_interval ||
-                       2 * unasked >= window_ ||
-                       (repairs_.is_active() && unasked >= lossy_ack_frames) || probes;
-  if (request) {
+  // Otherwise the end of a full window would stay unanswered for another round trip.
+  const bool asks_often = repairs_.is_active() || !is_window_open();
+  const bool is_due = (repairs && repairs_.empty()) || (!confirmed_ && !awaits_ack_) ||
+                      last_requested_at_ <= now - ack_interval || 2 * unasked >= window_ ||
+                      (asks_often && unasked >= ack_frames_min);
+  // A probe is likely to be lost, so its request does not take the place of a regular one.
+  if (probes) frame.request_ack();
+  if (polls || !open || (is_due && !probes)) {
     frame.request_ack();
     on_request(now, window);
   } else if (!awaits_ack_) {

@@ -93,7 +93,8 @@ class Recipient {
   [[nodiscard]] bool lacks_multicast() const { return answered_without_support_ && needs_gossip(); }
   // True if the origin refuses new messages rather than drop those that this member lacks.
   [[nodiscard]] bool holds_window(TimePoint now) const;
-  // True if it has just made progress. It may have been declared dead nevertheless.
+  // True if its last progress is so recent that even the oldest messages are kept for it. It may
+  // have been declared dead since.
   [[nodiscard]] bool is_catching_up(TimePoint now) const;
 
   struct Route {          // see RouteFinder

@@ -21,8 +21,8 @@ using wire::Position;
 // The longest outage that a member catches up from.
 inline constexpr Duration multicast_outage_max =
     std::chrono::seconds{limits::multicast_retention_seconds};
-// How long a message is kept for a member that does not respond. It includes the time to notice
-// that the member is back.
+// How long a message is kept for a member that does not respond, counted from that member's last
+// progress if that is later. It includes the time to notice that the member is back.
 inline constexpr Duration multicast_retention = multicast_outage_max + std::chrono::seconds{10};
 // How long receivers report the messages of an origin that is gone.
 inline constexpr Duration multicast_notice_period = Absences::memory;
