@@ -99,6 +99,7 @@ class MulticastTarget {
     ack.window = in.byte();
     ack.next = in.byte();
     ack.has_offsets = addressed;
+    if (choice < 32) ack.old = {ack.next, choice * 100U};
     wire::Position at{ack.next};
     const auto next_position = [&] {
       const std::uint8_t step = in.byte();

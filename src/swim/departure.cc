@@ -57,10 +57,13 @@ void Departure::settle(TimePoint now) {
     // Members that leave at the same time may still wait for this node's leave.
     const bool unsent = parts_.dissemination.transmissions(parts_.context.self) == 0U;
     if (!had_members_ || !unsent || is_gossiped(now)) {
-      const bool cut_off = parts_.context.isolation.has_unexplained_loss() &&
-                           parts_.reconnect.lost() > 0 && !acknowledged_;
-      obstacle_ = leave_unacknowledged;
-      return finish(now, !cut_off);
+      if (may_be_cut_off() && !acknowledged_) {
+        obstacle_ = leave_unacknowledged;
+        return finish(now, false);
+      }
+      const std::vector<Outbox::Laggard> behind = laggards(now);
+      if (!behind.empty()) obstacle_ = messages_unacknowledged(behind);
+      return finish(now, behind.empty());
     }
   }
   // Looking for laggards costs O(members), which is too much for each packet.
@@ -78,8 +81,8 @@ void Departure::run_round(TimePoint now) {
   const std::vector<Outbox::Laggard> behind = laggards(now);
   obstacle_.clear();
   TimePoint give_up_at = never;
+  if (!acknowledged_ || may_be_cut_off()) announce(now);
   if (!acknowledged_) {
-    announce(now);
     obstacle_ = leave_unacknowledged;
     give_up_at = began_ + multicast_retention;
   }
@@ -160,11 +163,18 @@ bool Departure::is_gossiped(TimePoint now) const {
          now - began_ >= context.config.gossip_interval * parts_.piggyback.limit();
 }
 
+bool Departure::may_be_cut_off() const {
+  return parts_.context.isolation.has_unexplained_loss() && parts_.reconnect.lost() > 0;
+}
+
+// A member that is declared dead during the leave counts until another one answers.
 std::vector<Outbox::Laggard> Departure::laggards(TimePoint now) const {
   Outbox* const outbox = parts_.broadcasts.outbox();
   if (outbox == nullptr) return {};
-  std::vector<Outbox::Laggard> behind = outbox->laggards(now);
+  std::vector<Outbox::Laggard> behind = outbox->laggards(now, may_be_cut_off() ? began_ : never);
   std::erase_if(behind, [&](const Outbox::Laggard& one) {
+    const auto member = parts_.table.find(one.who->name());
+    if (!member || parts_.table[*member].state == MemberState::left) return true;
     return one.joined_later && std::ranges::find(without_udp_, one.who) != without_udp_.end();
   });
   return behind;

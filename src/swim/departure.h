@@ -52,6 +52,7 @@ class Departure final : private ProbeOwner {
   void check(TimePoint now, MemberIndex member);
   void check_udp(TimePoint now, const std::vector<Outbox::Laggard>& behind);
   [[nodiscard]] bool is_gossiped(TimePoint now) const;
+  [[nodiscard]] bool may_be_cut_off() const;
   [[nodiscard]] std::vector<Outbox::Laggard> laggards(TimePoint now) const;
   void finish(TimePoint now, bool succeeded);
 

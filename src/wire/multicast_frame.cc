@@ -14,7 +14,7 @@ enum FrameType : std::uint8_t { data_frame = 0, ack_frame = 1, relay_frame = 2 }
 constexpr std::uint8_t flag_wants_ack = 1, flag_relayed = 2, flag_from_peer = 4;
 constexpr std::uint8_t flag_complete = 8, flag_incomplete = 16, flag_to_newcomer = 32;
 constexpr std::uint8_t flag_addressed = 64;
-constexpr std::uint8_t flag_has_offsets = 4;  // in an ack
+constexpr std::uint8_t flag_has_offsets = 4, flag_has_old = 8;  // in an ack
 constexpr std::uint8_t piece_content = 3, piece_has_lifetime = 4, piece_is_fragment = 8;
 constexpr auto placeholder_flags = static_cast<std::uint8_t>(Content::expired);
 constexpr std::uint8_t flags_max = 0x7f;
@@ -80,6 +80,8 @@ AckFrame read_ack_frame(Reader& in, Bytes bytes) {
   frame.time_ms = read_u16(in);
   frame.window = static_cast<std::uint8_t>(in.unsigned_integer(UINT8_MAX));
   frame.next = in.unsigned_integer(message_index_max);
+  if ((flags & flag_has_old) != 0)
+    frame.old = {in.unsigned_integer(message_index_max), read_u32(in)};
   Position at{frame.next};
   const auto read_position = [&] {
     const Position next{at.index + in.unsigned_integer(message_index_max),
@@ -167,12 +169,14 @@ FrameWriter::FrameWriter(MutableBytes out, const std::optional<Endpoint>& relay_
 }
 
 void FrameWriter::write(const AckFrame& frame) {
-  out_.byte(ack_frame).unsigned_integer((frame.relayed ? flag_relayed : 0U) |
-                                        (frame.addressed ? flag_addressed : 0U) |
-                                        (frame.has_offsets ? flag_has_offsets : 0U));
+  out_.byte(ack_frame).unsigned_integer(
+      (frame.relayed ? flag_relayed : 0U) | (frame.addressed ? flag_addressed : 0U) |
+      (frame.has_offsets ? flag_has_offsets : 0U) | (frame.old ? flag_has_old : 0U));
   out_.unsigned_integer(frame.session);
   out_.unsigned_integer(frame.token).unsigned_integer(frame.serial).unsigned_integer(frame.time_ms);
   out_.unsigned_integer(frame.window).unsigned_integer(frame.next);
+  if (frame.old)
+    out_.unsigned_integer(frame.old->index).unsigned_integer(frame.old->before_start_ms);
   MessageIndex at = frame.next;
   for (const Gap& gap : frame.missing()) {
     Writer counter{{}};

@@ -82,6 +82,13 @@ struct DataFrame {
   Bytes pieces{};                 // encoded, in ascending order; see MessagePieces
 };
 
+// A message that was sent before the receiver's process started.
+struct OldMessage {
+  MessageIndex index = 0;
+  std::uint32_t before_start_ms = 0;
+  friend bool operator==(const OldMessage&, const OldMessage&) = default;
+};
+
 struct AckFrame {
   static constexpr std::size_t ranges_max = 16;
   bool relayed = false;
@@ -95,6 +102,7 @@ struct AckFrame {
   MessageIndex next = 0;    // all before it have arrived
   std::array<Gap, ranges_max> ranges{};
   std::size_t range_count = 0;
+  std::optional<OldMessage> old{};
 
   // Ascending, and not before `next`.
   [[nodiscard]] std::span<const Gap> missing() const { return {ranges.data(), range_count}; }

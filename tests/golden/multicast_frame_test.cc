@@ -191,6 +191,18 @@ TEST(MulticastFrame, AnAckWithOffsetsMatchesTheGoldenBytes) {
   EXPECT_EQ(decoded_as<AckFrame>(expected).ranges, ack.ranges);
 }
 
+TEST(MulticastFrame, AnAckWithAnOldMessageMatchesTheGoldenBytes) {
+  AckFrame ack = example_ack();
+  ack.old = {.index = 4, .before_start_ms = 1'000};
+  std::vector<std::uint8_t> buffer(100);
+  FrameWriter writer{buffer, std::nullopt};
+  writer.write(ack);
+  const auto expected = golden_frame("ack with an old message");
+  EXPECT_EQ(frame_in(buffer, writer.finish()), expected);
+  EXPECT_EQ(decoded_as<AckFrame>(expected).old, ack.old);
+  EXPECT_EQ(decoded_as<AckFrame>(expected).ranges, ack.ranges);
+}
+
 TEST(MulticastFrame, AnAckIsCutToTheRangesThatFit) {
   AckFrame ack = example_ack();
   ack.has_offsets = true;

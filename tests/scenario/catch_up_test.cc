@@ -86,6 +86,22 @@ TEST_F(CatchUp, AnOutageOfEitherSideDoesNotEndIt) {
   }
 }
 
+TEST_F(CatchUp, ARestartedMemberDoesNotWaitBehindTheBacklogOfItsPredecessor) {
+  start_with_packets_of(512, 2);
+  world->set_weather({.latency_min = 45ms, .latency_max = 45ms});
+  for (int i = 0; i < 16'000; ++i) ASSERT_TRUE(send(0, 300));
+  world->run_for(1s);
+  world->restart(1);
+  world->forget_received();
+  for (int i = 0; i < 5; ++i) ASSERT_TRUE(send(0));
+  world->join(1, 0);
+  world->run_for(5s);
+  EXPECT_EQ(world->received().size(), 5U);
+  world->run_for(2min);
+  EXPECT_EQ(lacking(1), 16'000U);
+  EXPECT_TRUE(world->missed().empty());
+}
+
 TEST_F(CatchUp, AFalseDeathDoesNotEndIt) {
   start_with_packets_of(512, 3);
   fall_behind(16'000, 300, 100ms);

@@ -95,6 +95,11 @@ std::vector<Case> delivery_cases() {
        sent + b_is_cut_off + heals(50) + at("a", 11, "stop"), misses("b", 169), misses("b", 171)},
       {Check::nothing_old, delivered + starts("d", 12), "", delivers("d", 13)},
       {Check::leave_delivers, sent + b_is_cut_off + heard, leaves(16, "timed_out"), leaves(12)},
+      {Check::leave_delivers,
+       sent + b_is_cut_off + heard +
+           line("fault", 11.5, "'id':2,'from':['a'],'udp':true,'tcp':true") +
+           sees("a", 14, "b", "dead") + sees("a", 14, "c", "dead"),
+       leaves(14.5, "timed_out"), leaves(14.5)},
       {Check::leave_is_heard, three_members() + leaves(12), heard, ""},
       {Check::leave_waits_for_timeout, sent + b_is_cut_off, leaves(16, "timed_out"),
        leaves(12, "timed_out")},

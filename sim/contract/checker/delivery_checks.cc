@@ -363,6 +363,19 @@ class Receiver {
     require_report(Check::no_silent_loss_after_sender_ends, message, by_others, lacks_);
   }
 
+  // True if the sender has dropped this process during its leave, and has reached nobody since. It
+  // cannot tell that if another process has ended.
+  [[nodiscard]] bool is_lost_while_cut_off(const Process& sender, const Record& leave) const {
+    const Span* listed = sender.listing(self_.name).alive.next(leave.t + sender.lag);
+    if (listed == nullptr || listed->begin > leave.t) return false;
+    const Seconds lost = std::min(listed->end, leave.t2) - sender.lag;
+    return std::ranges::all_of(model_.processes(), [&](const Process& other) {
+      const Span lifetime = other.lifetime();
+      if (&other == &sender || lifetime.end < leave.t || lifetime.begin > leave.t2) return true;
+      return lifetime.end > leave.t2 && model_.path(sender, other).severed.covers(lost, leave.t2);
+    });
+  }
+
   void check_at_leave(const Message& message, const Standing& standing) {
     const Process& sender = *message.sender;
     const auto leave = std::ranges::find_if(sender.leaves, &Record::ok);
@@ -370,7 +383,8 @@ class Receiver {
     const Seconds left = (*leave)->t2;
     // A call can return well after the node has completed it.
     if (message.call->t2 >= left - sender.lag && message.call->t2 > (*leave)->t) return;
-    if (!sender.listing(self_.name).alive.covers(left - sender.lag, left)) return;
+    const bool is_listed = sender.listing(self_.name).alive.covers(left - sender.lag, left);
+    if (!is_listed && !is_lost_while_cut_off(sender, **leave)) return;
     const bool has_udp = model_.path(sender, self_).udp.touches((*leave)->t, left) ||
                          connection_->any.touches((*leave)->t, left);
     if (!standing.is_recipient && !has_udp) return;  // exception 12

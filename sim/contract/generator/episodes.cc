@@ -231,21 +231,10 @@ void restart(Plan& plan, Duration at) {
   restart_at(plan, end + down, host);
 }
 
-void leave(Plan& plan, Duration at) {
-  const std::size_t host = plan.any();
-  Duration call = at + plan.between(1ms, 500ms);
-  const std::size_t obstacle = plan.below(6);
-  if (obstacle <= 1) {
-    const std::size_t peer = plan.other_than(host);
-    pause(plan, at, peer, plan.between(1s, 4s));
-  } else if (obstacle == 2) {
-    plan.inject(at, 90s, cut_off(plan, only(host)));
-    if (plan.percent(50)) call += plan.between(5s, 50s);
-  } else if (obstacle == 3) {
-    plan.end(at - 1s, plan.other_than(host), Ending::kill);
-  }
+void send_and_leave(Plan& plan, Duration call, std::size_t host,
+                    std::initializer_list<Duration> timeouts) {
   plan.send(call, host, plan.percent(60) ? flood(plan, 2000) : plan.burst());
-  const auto timeout = plan.pick<Duration>({1s, 5s, 10s, 10s, 30s});
+  const auto timeout = plan.pick<Duration>(timeouts);
   const Duration lingers = plan.percent(80) ? 0s : plan.between(0s, 10s);
   plan.add(call, names_of(only(host)) + " leaves within " + text_of(timeout),
            [=](Cluster& cluster) {
@@ -259,7 +248,30 @@ void leave(Plan& plan, Duration at) {
   if (plan.percent(25)) restart_at(plan, call + timeout + plan.between(1ms, 5s), host);
 }
 
+void leave(Plan& plan, Duration at) {
+  const std::size_t host = plan.any();
+  Duration call = at + plan.between(1ms, 500ms);
+  const std::size_t obstacle = plan.below(6);
+  if (obstacle <= 1) {
+    const std::size_t peer = plan.other_than(host);
+    pause(plan, at, peer, plan.between(1s, 4s));
+  } else if (obstacle == 2) {
+    plan.inject(at, 90s, cut_off(plan, only(host)));
+    if (plan.percent(50)) call += plan.between(5s, 50s);
+  } else if (obstacle == 3) {
+    plan.end(at - 1s, plan.other_than(host), Ending::kill);
+  }
+  send_and_leave(plan, call, host, {1s, 5s, 10s, 10s, 30s});
+}
+
 }  // namespace
+
+void add_interrupted_leave(Plan& plan, Duration at) {
+  const std::size_t host = plan.any();
+  pause(plan, at, plan.other_than(host), 2s);
+  send_and_leave(plan, at + 100ms, host, {60s});
+  plan.inject(at + plan.between(200ms, 1s), 90s, cut_off(plan, only(host)));
+}
 
 void add_forgotten_member(Plan& plan, Duration at) {
   const std::size_t absent = plan.any();

@@ -110,6 +110,7 @@ Schedule generate(std::uint64_t seed) {
   plan.schedule.quiet = plan.percent(10) ? 150s : plan.between(35s, 70s);
   if (seed % 10 == 1) add_forgotten_member(plan, plan.between(formed + 1s, 25s));
   if (seed % 20 == 13) add_borrowed_address(plan, plan.between(formed + 1s, 25s));
+  if (seed % 20 == 9) add_interrupted_leave(plan, plan.between(formed + 1s, 25s));
   std::ranges::stable_sort(plan.schedule.steps, {}, &Step::at);
   return std::move(plan.schedule);
 }

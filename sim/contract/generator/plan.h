@@ -71,5 +71,7 @@ void add_episode(Plan& plan, Duration at);
 void add_forgotten_member(Plan& plan, Duration at);
 // Adds an outage during which a process of another name has the absent member's address.
 void add_borrowed_address(Plan& plan, Duration at);
+// A sender is cut off after a member has heard its leave, while another lacks its messages.
+void add_interrupted_leave(Plan& plan, Duration at);
 
 }  // namespace gossipod::sim::contract

@@ -243,6 +243,9 @@ Inbox::Outcome Inbox::add(TimePoint now, TimePoint arrived, Origin& origin,
     receiver_.on_multicast(now, origin.endpoint, GossipNumber::of(origin.session, piece.index),
                            *message);
   }
+  if (message->accepted < context_.started && !from_peer) {
+    origin.old = {piece.index, to_wire_milliseconds(context_.started - message->accepted)};
+  }
   return outcome;
 }
 
@@ -307,6 +310,7 @@ void Inbox::acknowledge(TimePoint now, const Arrival& arrival, const wire::DataF
       .time_ms = frame.time_ms,
       .window = static_cast<std::uint8_t>(std::max(shared_window / senders, window_min))};
   if (frame.addressed) ack.token = ack_token(frame.token, context_.config.name);
+  if (frame.addressed && origin.old && origin.old->index >= frame.floor) ack.old = origin.old;
   // The sender cannot fill gaps before its floor. A peer may have shown messages that the origin
   // has not sent here yet, or that are on their way.
   const MessageIndex sent = frame.from_peer ? origin.messages.end() : origin.frames_end;

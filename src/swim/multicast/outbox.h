@@ -41,14 +41,15 @@ class Outbox {
 
   [[nodiscard]] std::uint64_t session() const { return session_; }
   [[nodiscard]] const StoredMessage& message(MessageIndex index) const { return window_[index]; }
-  // The live members that may have multicast and have not acknowledged all messages.
+  // The members that may have multicast and have not acknowledged all messages. They are live, or
+  // have gone at `gone_since` or later.
   struct Laggard {
     IdentityRef who;
     std::uint64_t messages = 0;
     TimePoint progress_at{};
     bool joined_later = false;  // it is only told of the messages
   };
-  [[nodiscard]] std::vector<Laggard> laggards(TimePoint now);
+  [[nodiscard]] std::vector<Laggard> laggards(TimePoint now, TimePoint gone_since);
   [[nodiscard]] bool needs_gossip() const { return needs_gossip_; }
   [[nodiscard]] std::vector<const Identity*> unconfirmed_members() const;
 

@@ -41,7 +41,8 @@ struct ReceivedOrigin {
   MessageIndex unreported_end = 0;
   // The lowest index that was delivered. Later messages cannot be older than this process.
   MessageIndex first_new = UINT64_MAX;
-  bool absent = false;  // the origin has left or died since its last frame
+  std::optional<wire::OldMessage> old;  // the last such message that has arrived
+  bool absent = false;                  // the origin has left or died since its last frame
 
   // The schedule of PeerRepair.
   TimePoint offer_at = never;

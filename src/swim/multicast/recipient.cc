@@ -99,7 +99,9 @@ bool Recipient::has_token_of(const wire::AckFrame& ack) const {
 void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
                        std::size_t packet_bytes) {
   if (!is_at_or_after(serial_, ack.serial)) return;
-  const MessageIndex next = std::min(ack.next, window.end());
+  // A restarted member would discard the rest of its predecessor's backlog.
+  const MessageIndex first_new = ack.old ? window.first_new(*ack.old) : 0;
+  const MessageIndex next = std::clamp(ack.next, first_new, window.end());
   const Position arrived = std::min(ack.arrived_to(), Position{window.end()});
   const bool progressed = next > acked_ || arrived > arrived_to_;
   arrived_to_ = std::max(arrived_to_, arrived);

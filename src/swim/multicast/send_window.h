@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <chrono>
 #include <deque>
 #include <utility>
 
@@ -29,6 +30,15 @@ class SendWindow {
   [[nodiscard]] MessageIndex first_accepted_after(TimePoint time) const {
     const auto found = std::ranges::upper_bound(messages_, time, {}, &StoredMessage::accepted);
     return begin_ + static_cast<MessageIndex>(found - messages_.begin());
+  }
+
+  // The first message that may have been sent after the process started that has reported `old`.
+  [[nodiscard]] MessageIndex first_new(const wire::OldMessage& old) const {
+    if (old.index < begin_ || old.index >= end()) return 0;
+    // The margin allows for the rates of the two clocks, and for rounding.
+    const std::chrono::milliseconds before_start{old.before_start_ms};
+    const Duration margin = before_start / 1000 + std::chrono::milliseconds{2};
+    return first_accepted_after((*this)[old.index].accepted + before_start - margin);
   }
 
   void push(StoredMessage message) {
