@@ -47,6 +47,7 @@ void Departure::begin(TimePoint now, OperationId operation) {
   parts_.context.departing = true;
   had_members_ = parts_.table.live() > 0;
   began_ = round_at_ = now;
+  first_began_ = std::min(first_began_, now);
   rounds_ = 0;
   without_udp_.clear();
 }
@@ -171,7 +172,8 @@ bool Departure::may_be_cut_off() const {
 std::vector<Outbox::Laggard> Departure::laggards(TimePoint now) const {
   Outbox* const outbox = parts_.broadcasts.outbox();
   if (outbox == nullptr) return {};
-  std::vector<Outbox::Laggard> behind = outbox->laggards(now, may_be_cut_off() ? began_ : never);
+  std::vector<Outbox::Laggard> behind =
+      outbox->laggards(now, may_be_cut_off() ? first_began_ : never);
   std::erase_if(behind, [&](const Outbox::Laggard& one) {
     const auto member = parts_.table.find(one.who->name());
     if (!member || parts_.table[*member].state == MemberState::left) return true;

@@ -62,6 +62,7 @@ class Departure final : private ProbeOwner {
   std::vector<IdentityRef> without_udp_;  // they have answered only over TCP since the request
   std::string obstacle_;
   TimePoint began_{};
+  TimePoint first_began_ = never;  // if the request was repeated
   TimePoint round_at_ = never;
   TimePoint checked_at_ = TimePoint::min();
   std::uint32_t rounds_ = 0;     // since the last request

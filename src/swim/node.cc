@@ -141,7 +141,6 @@ struct Node::Parts {
   void leave(TimePoint now, OperationId operation, std::string_view by) {
     transmitter.on_input(now);
     IdentityRef from = claims.leave(now, by);
-    bonds.leave();
     if (!departure) {
       departure =
           std::make_unique<Departure>(Departure::Parts{context, table, dissemination, piggyback,
@@ -165,6 +164,7 @@ struct Node::Parts {
     if (claims.move_leave_sent()) claims.schedule_arrival(now, dissemination.finished());
     broadcasts.settle(now);
     if (departure) departure->settle(now);
+    if (context.has_left()) bonds.leave();  // until then they show a crash of a neighbour
     isolation_watch.update(now);
     const IdentityRef indirect = prober.take_answered_indirectly();
     if (state && indirect) state->on_indirect_answer(now, *indirect);

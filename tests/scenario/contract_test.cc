@@ -63,6 +63,7 @@ constexpr auto rare_schedules = std::to_array<RareSchedule>({
     {15776, 0x74ed2cd5, "MissedDoesNotNameAnotherUserOfTheAddress"},
     {76293, 0x2ad7d639, "APullFromBeforeADeathDoesNotDelayTheNextOne"},
     {15405, 0x8c397356, "AMergeThatCancelsAPullKeepsItsOwnExchange"},
+    {13861, 0x1cc2bc1f, "ADeathLearnedByGossipDoesNotCompleteALeaveThatIsCutOff"},
 });
 
 class RareSchedules : public testing::TestWithParam<RareSchedule> {};

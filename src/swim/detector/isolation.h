@@ -26,7 +26,7 @@ class Isolation {
     unexplained_loss_ = false;
     if (next_at_ != never) restart(now);
   }
-  // This node has declared a member dead only because it was silent.
+  // This node has declared a member dead without proof of a crash.
   void on_unexplained_loss() { unexplained_loss_ = true; }
   // True if nobody has answered since then, so that the fault may be this node's own.
   [[nodiscard]] bool has_unexplained_loss() const { return unexplained_loss_; }
