@@ -19,6 +19,8 @@ constexpr std::uint32_t udp_check_rounds = 10;  // with one ping each
 constexpr std::size_t udp_checks_max = 16;      // at a time
 // Even a member that has long been unreachable gets that much time.
 constexpr Duration departure_wait_min = std::chrono::seconds{limits::multicast_stall_seconds};
+// After an outage of this node, until the members that it has declared dead have sent an ack.
+constexpr Duration return_wait = std::chrono::seconds{3};
 
 constexpr const char* leave_unacknowledged =
     "no member has acknowledged the leave; this node may be cut off";
@@ -58,13 +60,12 @@ void Departure::settle(TimePoint now) {
     // Members that leave at the same time may still wait for this node's leave.
     const bool unsent = parts_.dissemination.transmissions(parts_.context.self) == 0U;
     if (!had_members_ || !unsent || is_gossiped(now)) {
-      if (may_be_cut_off() && !acknowledged_) {
-        obstacle_ = leave_unacknowledged;
-        return finish(now, false);
-      }
+      was_cut_off_ = was_cut_off_ || may_be_cut_off();
+      const bool unheard = was_cut_off_ && !acknowledged_;
       const std::vector<Outbox::Laggard> behind = laggards(now);
-      if (!behind.empty()) obstacle_ = messages_unacknowledged(behind);
-      return finish(now, behind.empty());
+      if (!unheard && behind.empty()) return finish(now, true);
+      obstacle_ = unheard ? leave_unacknowledged : messages_unacknowledged(behind);
+      if (unheard || may_be_cut_off()) return finish(now, false);
     }
   }
   // Looking for laggards costs O(members), which is too much for each packet.
@@ -168,15 +169,23 @@ bool Departure::may_be_cut_off() const {
   return parts_.context.isolation.has_unexplained_loss() && parts_.reconnect.lost() > 0;
 }
 
-// A member that is declared dead during the leave counts until another one answers.
+// True if a member that was declared dead may be running, and only this node was cut off.
+bool Departure::doubts_death(TimePoint now, const Row& member) const {
+  const bool has_no_witness = member.local || parts_.table.live() == 0;
+  if (may_be_cut_off()) return member.local || member.changed >= first_began_;
+  return has_no_witness && parts_.context.isolation.explained_at() > now - return_wait;
+}
+
 std::vector<Outbox::Laggard> Departure::laggards(TimePoint now) const {
   Outbox* const outbox = parts_.broadcasts.outbox();
   if (outbox == nullptr) return {};
-  std::vector<Outbox::Laggard> behind =
-      outbox->laggards(now, may_be_cut_off() ? first_began_ : never);
+  std::vector<Outbox::Laggard> behind = outbox->laggards(now);
   std::erase_if(behind, [&](const Outbox::Laggard& one) {
     const auto member = parts_.table.find(one.who->name());
-    if (!member || parts_.table[*member].state == MemberState::left) return true;
+    if (!member) return true;
+    const Row& row = parts_.table[*member];
+    if (row.state == MemberState::left) return true;
+    if (row.state == MemberState::dead && !one.responds && !doubts_death(now, row)) return true;
     return one.joined_later && std::ranges::find(without_udp_, one.who) != without_udp_.end();
   });
   return behind;

@@ -53,6 +53,7 @@ class Departure final : private ProbeOwner {
   void check_udp(TimePoint now, const std::vector<Outbox::Laggard>& behind);
   [[nodiscard]] bool is_gossiped(TimePoint now) const;
   [[nodiscard]] bool may_be_cut_off() const;
+  [[nodiscard]] bool doubts_death(TimePoint now, const Row& member) const;
   [[nodiscard]] std::vector<Outbox::Laggard> laggards(TimePoint now) const;
   void finish(TimePoint now, bool succeeded);
 
@@ -68,6 +69,7 @@ class Departure final : private ProbeOwner {
   std::uint32_t rounds_ = 0;     // since the last request
   std::uint32_t next_slot_ = 0;  // in the member table
   bool acknowledged_ = false;
+  bool was_cut_off_ = false;  // with no member left
   bool had_members_ = false;
 };
 

@@ -11,6 +11,9 @@ class InterruptedLeave : public Delivery {
   // Afterwards all members have heard the leave of member 0, and lack most of its messages.
   void begin_leave(std::size_t members) {
     start({.members = members});
+    begin_leave();
+  }
+  void begin_leave() {
     world->set_weather({.latency_min = 50ms, .latency_max = 50ms});
     for (int i = 0; i < 3'000; ++i) ASSERT_TRUE(send(0, 1'000));
     leave = world->leave(0);
@@ -22,11 +25,18 @@ class InterruptedLeave : public Delivery {
     return world->outcome(leave).value_or(Error{Errc::cancelled, {}, "it has not ended"});
   }
 
+  void reject_sender() {
+    world->mute(0);
+    for (std::size_t peer = 1; peer < world->size(); ++peer) {
+      world->loop().reject_streams(world->address_of(0), world->address_of(peer));
+    }
+  }
+
   void expect_timed_out() {
     const Result<void> result = outcome_within(1min);
     ASSERT_FALSE(result);
     EXPECT_EQ(result.error().code, Errc::timed_out);
-    EXPECT_NE(result.error().detail.find("has not acknowledged"), std::string::npos);
+    EXPECT_NE(result.error().detail.find("acknowledged"), std::string::npos);
   }
 
   swim::OperationId leave = 0;
@@ -47,12 +57,47 @@ TEST_F(InterruptedLeave, ItFailsIfAFirewallRejectsTheSender) {
   for (const std::size_t members : {2U, 3U, 4U}) {
     SCOPED_TRACE(members);
     begin_leave(members);
-    world->mute(0);
-    for (std::size_t peer = 1; peer < members; ++peer) {
-      world->loop().reject_streams(world->address_of(0), world->address_of(peer));
-    }
+    reject_sender();
     expect_timed_out();
   }
+}
+
+TEST_F(InterruptedLeave, TheBondOfAnEarlierProcessProvesNoCrash) {
+  start({.members = 2});
+  world->restart(1);
+  world->join(1, 0);
+  world->run_for(3s);
+  begin_leave();
+  reject_sender();
+  expect_timed_out();
+}
+
+TEST_F(InterruptedLeave, ARetryAfterTheOutageSucceedsOnlyIfAllHaveEverything) {
+  int successes = 0;
+  for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+    SCOPED_TRACE(seed);
+    start({.members = 2 + seed % 3}, seed);
+    world->set_weather({.latency_min = 50ms, .latency_max = 50ms});
+    const bool is_cut_off_first = seed % 2 == 0;
+    if (is_cut_off_first) world->split(1);
+    for (int i = 0; i < 1'500; ++i) ASSERT_TRUE(send(0, 1'000));
+    leave = world->leave(0);
+    world->run_for(500ms);
+    world->split(1);
+    expect_timed_out();
+    world->heal();
+    for (int attempt = 0; attempt < 40; ++attempt) {
+      world->run_for(50ms * (1 + seed % 5));
+      leave = world->leave(0);
+      if (!outcome_within(1min)) continue;
+      ++successes;
+      for (std::size_t peer = 1; peer < world->size(); ++peer) {
+        EXPECT_EQ(lacking(peer), reported_by(peer));
+      }
+      break;
+    }
+  }
+  EXPECT_GT(successes, 0);
 }
 
 TEST_F(InterruptedLeave, ItSucceedsSoonIfTheNeighboursCrash) {

@@ -198,8 +198,7 @@ void Bonds::on_accepted_end(TimePoint now, StreamId stream, const Error* why) {
   const IdentityRef holder = member ? table_[*member].identity : IdentityRef{};
   const bool closed_by_member = holder && source_of(holder->endpoint()) == found->source;
   accepted_.erase(found);
-  // A member also closes its bond when it hears that this node leaves.
-  if (closed_by_member && !context_.leaving) detector_.on_incoming_bond_closed(now, holder);
+  if (closed_by_member) detector_.on_incoming_bond_closed(now, holder);
   if (why != nullptr && why->code == Errc::system) on_descriptor_shortage(now, *why);
 }
 

@@ -104,7 +104,8 @@ void Detector::on_incoming_bond_closed(TimePoint now, const IdentityRef& holder)
 }
 
 bool Detector::take_closed_bond(TimePoint now, const Case& one) {
-  if (!one.was_refused || one.witnessed) return false;
+  // A member also closes its bond when it hears that this node leaves.
+  if (!one.was_refused || one.witnessed || context_.leaving) return false;
   return std::erase_if(closed_bonds_, [&](const ClosedBond& bond) {
            return now - bond.at <= closed_bond_time && bond.holder->name() == one.who->name();
          }) > 0;

@@ -20,16 +20,24 @@ class Isolation {
  public:
   explicit Isolation(Duration probing_interval) : interval_{probing_interval} {}
 
-  void on_answer(TimePoint now, const Endpoint& from) {
+  // `asked_at` is when the answered probe began.
+  void on_answer(TimePoint now, const Endpoint& from, TimePoint asked_at) {
     answered_at_ = now;
     answered_by_ = from;
-    unexplained_loss_ = false;
+    if (unexplained_loss_ && asked_at >= lost_at_) {
+      unexplained_loss_ = false;
+      explained_at_ = now;
+    }
     if (next_at_ != never) restart(now);
   }
   // This node has declared a member dead without proof of a crash.
-  void on_unexplained_loss() { unexplained_loss_ = true; }
-  // True if nobody has answered since then, so that the fault may be this node's own.
+  void on_unexplained_loss(TimePoint now) {
+    unexplained_loss_ = true;
+    lost_at_ = now;
+  }
+  // True if nobody has answered a later probe, so that the fault may be this node's own.
   [[nodiscard]] bool has_unexplained_loss() const { return unexplained_loss_; }
+  [[nodiscard]] TimePoint explained_at() const { return explained_at_; }  // when one last has
   // From now on answers are expected.
   void restart(TimePoint now) {
     next_at_ = now + quiet_intervals * interval_;
@@ -70,6 +78,8 @@ class Isolation {
   Duration interval_;
   TimePoint answered_at_ = TimePoint::min();
   Endpoint answered_by_;
+  TimePoint lost_at_{};
+  TimePoint explained_at_ = TimePoint::min();
   TimePoint next_at_ = never;
   std::uint32_t silent_steps_ = 0;
   bool unexplained_loss_ = false;

@@ -200,7 +200,7 @@ bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack)
   found->has_multicast = ack.multicast != 0;
   found->has_state = ack.state_match != 0;
   const Probe probe = take(*found);
-  context_.isolation.on_answer(now, arrival.from);
+  context_.isolation.on_answer(now, arrival.from, probe.started);
   probe.owner->on_ack(now, probe, std::max(arrival.at, probe.started), ack.payload);
   if (!probe.asks_uptime) return true;
   // A relayed ack has no uptime either, but says nothing about the process.
@@ -226,7 +226,7 @@ bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::Nack& nack
   if (helper == probe->helpers.end()) return true;
   helper->nacked = true;
   probe->bond_open = probe->bond_open || nack.refused == nack_bond_open;
-  context_.isolation.on_answer(now, from);
+  context_.isolation.on_answer(now, from, probe->started);
   probe->owner->on_evidence(now, Probe{*probe});
   return true;
 }
@@ -239,7 +239,7 @@ void Probes::on_stream_opened(SequenceNumber sequence) {
 void Probes::on_stream_ack(TimePoint now, SequenceNumber sequence) {
   Probe* const found = find_valid(now, sequence);
   if (found == nullptr) return;
-  context_.isolation.on_answer(now, found->target->endpoint());
+  context_.isolation.on_answer(now, found->target->endpoint(), found->started);
   found->stream_acked = true;
   if (found->plan.awaits_datagram && found->timeout_at != never) {
     return found->owner->on_evidence(now, Probe{*found});

@@ -491,7 +491,7 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
       // A leave must not rely on any verdict except a closed bond until another member answers.
       const bool is_doubtful = context_.departing ? reason.evidence != Evidence::bond_ended
                                                   : reason.evidence == Evidence::silence;
-      if (is_doubtful) context_.isolation.on_unexplained_loss();
+      if (is_doubtful) context_.isolation.on_unexplained_loss(now);
       // Without a witness the link that flapped may be our own, unless there is no other.
       const bool flapped = was_silent && (!reason.local || table_.size() == 2);
       if (flapped && context_.config.flap_damping) {

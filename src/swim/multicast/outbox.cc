@@ -278,15 +278,14 @@ std::optional<MessageIndex> Outbox::poll_gossip() {
   return std::nullopt;
 }
 
-std::vector<Outbox::Laggard> Outbox::laggards(TimePoint now, TimePoint gone_since) {
+std::vector<Outbox::Laggard> Outbox::laggards(TimePoint now) {
   if (!recipients_.is_current()) review(now);
   std::vector<Laggard> members;
   for (const Recipient& one : recipients_.all()) {
-    const bool counts =
-        one.is_live() ? !one.lacks_multicast() : one.is_served() && one.gone_since() >= gone_since;
-    if (counts && one.acked() < window_.end()) {
+    if (one.is_served() && !one.lacks_multicast() && one.acked() < window_.end()) {
       members.push_back({one.who, window_.end() - one.acked(), one.progress_at(),
-                         one.needs_from() == window_.end()});
+                         one.needs_from() == window_.end(),
+                         one.is_confirmed() && one.timeouts() < 3});
     }
   }
   return members;

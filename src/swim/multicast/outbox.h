@@ -41,15 +41,16 @@ class Outbox {
 
   [[nodiscard]] std::uint64_t session() const { return session_; }
   [[nodiscard]] const StoredMessage& message(MessageIndex index) const { return window_[index]; }
-  // The members that may have multicast and have not acknowledged all messages. They are live, or
-  // have gone at `gone_since` or later.
+  // The members that may have multicast and have not acknowledged all messages. Those that are
+  // gone are included while they get frames.
   struct Laggard {
     IdentityRef who;
     std::uint64_t messages = 0;
     TimePoint progress_at{};
     bool joined_later = false;  // it is only told of the messages
+    bool responds = false;      // it is sending acks, even if it was declared dead
   };
-  [[nodiscard]] std::vector<Laggard> laggards(TimePoint now, TimePoint gone_since);
+  [[nodiscard]] std::vector<Laggard> laggards(TimePoint now);
   [[nodiscard]] bool needs_gossip() const { return needs_gossip_; }
   [[nodiscard]] std::vector<const Identity*> unconfirmed_members() const;
 
