@@ -296,6 +296,7 @@ void Machine::leave_swim() {
   };
   const auto linger = [this, finish](const Result<void>& outcome) {
     if (!outcome || left_ || context_.live_members() == 0) return finish(outcome);
+    roster_.repeat_own_leave();
     // The second leave waits for the messages that were sent during the delay.
     context_.call_in(context_.options.leave_propagate_delay,
                      [this, finish] { node().leave(context_.now, context_.operation(finish)); });

@@ -149,6 +149,13 @@ void Roster::announce_leave(const std::string& name, bool prune, Done done) {
       context_.within_timeout(std::move(done), "timed out broadcasting node removal"));
 }
 
+void Roster::repeat_own_leave() {
+  const std::string& name = context_.config.name;
+  const Row* const row = row_of(name);
+  if (row != nullptr)
+    context_.originate(context_.intent_queue, encode(LeaveIntent{row->ltime, name}));
+}
+
 // --- Push-pulls
 
 void Roster::write(State& state) const {

@@ -31,6 +31,9 @@ class Roster {
   void announce_join();
   // Announces this node's leave or a force-leave. Calls `done` once it has been gossiped.
   void announce_leave(const std::string& name, bool prune, Done done);
+  // For members that were out of reach at first. They may have declared this node dead since, and
+  // then only the intent turns that into a leave.
+  void repeat_own_leave();
 
   void write(State& state) const;
   void merge(const State& state);

@@ -72,6 +72,22 @@ TEST_P(Leave, IsNotDelayedByAMemberThatLeavesInResponse) {
   EXPECT_FALSE(member(1).isolated());
 }
 
+using SerfLeave = VirtualFleet;
+
+TEST_F(SerfLeave, MembersThatHadDeclaredItDeadReportTheLeave) {
+  start_cluster(4);
+  pass(10s);
+  loop->set_group(*Endpoint::from_ip(address(1), 7946), 1);
+  std::optional<Result<void>> left;
+  Async::leave(n(1).node(), {}, [&](const Result<void>& outcome) { left = outcome; });
+  pass(10s);
+  for (const int i : {2, 3, 4}) ASSERT_EQ(seen(i, 1).status, Status::failed);
+  loop->heal_all();
+  pass(5s);
+  ASSERT_TRUE(left && *left);
+  for (const int i : {2, 3, 4}) EXPECT_EQ(seen(i, 1).status, Status::left);
+}
+
 TEST_P(Leave, ARemovedMemberThatReturnsIsToldWhatItMissed) {
   add_members(3);
   send(1);
