@@ -37,7 +37,8 @@ class Isolation {
   }
   // True if nobody has answered a later probe, so that the fault may be this node's own.
   [[nodiscard]] bool has_unexplained_loss() const { return unexplained_loss_; }
-  [[nodiscard]] TimePoint explained_at() const { return explained_at_; }  // when one last has
+  // When has_unexplained_loss() last became false.
+  [[nodiscard]] TimePoint explained_at() const { return explained_at_; }
   // From now on answers are expected.
   void restart(TimePoint now) {
     next_at_ = now + quiet_intervals * interval_;

@@ -41,8 +41,9 @@ struct ReceivedOrigin {
   MessageIndex unreported_end = 0;
   // The lowest index that was delivered. Later messages cannot be older than this process.
   MessageIndex first_new = UINT64_MAX;
-  std::optional<wire::OldMessage> old;  // the last such message that has arrived
-  bool absent = false;                  // the origin has left or died since its last frame
+  // The last message to arrive from the origin that is older than this process.
+  std::optional<wire::OldMessage> old;
+  bool absent = false;  // the origin has left or died since its last frame
 
   // The schedule of PeerRepair.
   TimePoint offer_at = never;

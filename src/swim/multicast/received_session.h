@@ -72,7 +72,7 @@ class ReceivedSession {
     StoredMessage message;
     std::vector<Fragment> early;  // beyond the end of the payload, by descending offset
     std::uint32_t size = 0;       // of the whole message
-    TimePoint arrived{};          // its first byte
+    TimePoint arrived{};          // the time of its first byte
     bool complete = false;
 
     bool add(TimePoint now, const wire::MessagePiece& piece);  // false if it kept nothing

@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 constexpr std::uint32_t initial_window = 4;  // frames, before the first ack
 constexpr Duration ack_interval = 150ms;     // between ack requests while data flows
 constexpr Duration poll_delay = 250ms;       // from the last request to a frame that only asks
-// Between ack requests during repairs. If all acks of a window are lost, it waits for a timeout.
+// Between ack requests during repairs, or before the one that ends a full window.
 constexpr std::uint32_t ack_frames_min = 6;
 constexpr Duration ack_timeout_min = 15ms;
 constexpr Duration round_trip_max = 1s;
@@ -279,7 +279,8 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
     return 0;
   }
   const std::uint32_t unasked = serial_ - last_request_;
-  // Otherwise the end of a full window would stay unanswered for another round trip.
+  // If all acks of a window are lost, it waits for a timeout. If the last frames of a full window
+  // request none, they stay in flight for another round trip.
   const bool asks_often = repairs_.is_active() || !is_window_open();
   const bool is_due = (repairs && repairs_.empty()) || (!confirmed_ && !awaits_ack_) ||
                       last_requested_at_ <= now - ack_interval || 2 * unasked >= window_ ||

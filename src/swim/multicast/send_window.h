@@ -32,7 +32,7 @@ class SendWindow {
     return begin_ + static_cast<MessageIndex>(found - messages_.begin());
   }
 
-  // The first message that may have been sent after the process started that has reported `old`.
+  // The first message that may be newer than the process that has reported `old`.
   [[nodiscard]] MessageIndex first_new(const wire::OldMessage& old) const {
     if (old.index < begin_ || old.index >= end()) return 0;
     // The margin allows for the rates of the two clocks, and for rounding.
