@@ -171,9 +171,11 @@ bool Departure::may_be_cut_off() const {
 
 // True if a member that was declared dead may be running, and only this node was cut off.
 bool Departure::doubts_death(TimePoint now, const Row& member) const {
+  const TimePoint answered_at = parts_.context.isolation.explained_at();
+  // The rest of the packet with that answer may be the member's refutation.
+  if (may_be_cut_off() || answered_at == now) return member.local || member.changed >= first_began_;
   const bool has_no_witness = member.local || parts_.table.live() == 0;
-  if (may_be_cut_off()) return member.local || member.changed >= first_began_;
-  return has_no_witness && parts_.context.isolation.explained_at() > now - return_wait;
+  return has_no_witness && answered_at > now - return_wait;
 }
 
 std::vector<Outbox::Laggard> Departure::laggards(TimePoint now) const {

@@ -64,6 +64,7 @@ constexpr auto rare_schedules = std::to_array<RareSchedule>({
     {76293, 0x2ad7d639, "APullFromBeforeADeathDoesNotDelayTheNextOne"},
     {15405, 0x8c397356, "AMergeThatCancelsAPullKeepsItsOwnExchange"},
     {13861, 0x1cc2bc1f, "ADeathLearnedByGossipDoesNotCompleteALeaveThatIsCutOff"},
+    {19702, 0x837d72bd, "ARefutationInThePacketThatEndsALeaveCounts"},
 });
 
 class RareSchedules : public testing::TestWithParam<RareSchedule> {};
