@@ -18,6 +18,10 @@ void Cutoff::skip_multicast_to(TimePoint now, LamportTime ltime) {
   multicast_skipped_at_ = std::min(now, join_called_at_ + skip_after_call);
 }
 
+bool Cutoff::may_skip(TimePoint sent_at) const {
+  return sent_at <= join_called_at_ + skip_after_call;
+}
+
 Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
   if (copy.path == Path::local) return Verdict::deliver;
   // Multicast itself drops what was sent before the start.

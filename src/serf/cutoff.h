@@ -34,6 +34,8 @@ class Cutoff {
   // Also ignores what multicast brings, if it is before `ltime` and was sent before now, and not
   // long after the call.
   void skip_multicast_to(TimePoint now, LamportTime ltime);
+  // False if the last join cannot skip a multicast message that was sent then.
+  [[nodiscard]] bool may_skip(TimePoint sent_at) const;
   // A peer's clock. What the first peer has seen counts as old, unless its age shows otherwise.
   void on_peer_clock(LamportTime ltime) { first_clock_ = first_clock_.value_or(ltime); }
 

@@ -184,7 +184,8 @@ void Machine::on_message(const swim::Event& event) {
   // An event can overtake the first join reply, which defines the old events. Gossip repeats the
   // new ones, but multicast does not.
   const bool too_early = message[0] == UserEvent::type && awaits_first_join();
-  if (too_early && event.multicast_at && before_join_.size() < limits::serf_queue_max) {
+  const bool may_be_skipped = event.multicast_at && events_.may_skip(*event.multicast_at);
+  if (too_early && may_be_skipped && before_join_.size() < limits::serf_queue_max) {
     if (before_join_.empty()) context_.call_in(join_reply_wait, [this] { release_early_events(); });
     return before_join_.push_back(event);
   }

@@ -25,6 +25,7 @@ class UserEvents {
   // Call at the beginning of each turn of the event loop.
   void on_turn() { stream_delay_.on_turn(context_.now); }
   void on_join_call() { cutoff_.on_join_call(context_.now); }
+  [[nodiscard]] bool may_skip(TimePoint sent_at) const { return cutoff_.may_skip(sent_at); }
   void allow_replay() { cutoff_.allow_replay(); }
 
   // Returns the bytes for State::rest.

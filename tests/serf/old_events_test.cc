@@ -120,6 +120,27 @@ TEST_F(SerfOldEvents, AJoinThatSucceedsLateSkipsOnlyWhatPrecededItsCall) {
   EXPECT_EQ(user_events_of(3), Texts{"user deploy"});
 }
 
+// The sender's leave may succeed as soon as the event is acknowledged.
+TEST_F(SerfOldEvents, AJoinThatHangsDoesNotDelayAnEventThatItCannotSkip) {
+  start_cluster(2);
+  start(3);
+  join(3);
+  pass(5s);
+  n(3).stop();
+  nodes.erase(3);
+  start(3);
+  loop->cut_streams(seen(3, 3).endpoint, seen(1, 1).endpoint);
+  loop->cut_streams(seen(3, 3).endpoint, seen(2, 2).endpoint);
+  loop->cut_streams(seen(1, 1).endpoint, seen(3, 3).endpoint);
+  loop->cut_streams(seen(2, 2).endpoint, seen(3, 3).endpoint);
+  const std::vector<std::string> seeds{address(1)};
+  SerfAsync::join(n(3), seeds, {}, Replay::no, [](const Result<JoinReport>&) {});
+  pass(2s);
+  EXPECT_TRUE(n(2).event("deploy", ""));
+  pass(500ms);
+  EXPECT_EQ(user_events_of(3), Texts{"user deploy"});
+}
+
 TEST_F(SerfOldEvents, AReplayBringsWhatAnIncomingJoinWithheld) {
   EXPECT_TRUE(start(1).event("old", ""));
   pass(1s);
