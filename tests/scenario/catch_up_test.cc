@@ -67,7 +67,7 @@ TEST_F(CatchUp, ItReachesAFullWindowPerRoundTrip) {
       world->run_for(80 * latency);  // the search for the size
       const std::size_t before = lacking(1);
       world->run_for(80 * latency);
-      EXPECT_GE(before - lacking(1), 40 * 48 * one.messages_per_frame * 85 / 100);
+      EXPECT_GE(before - lacking(1), one.messages_per_frame * 40 * 48 * 85 / 100);
     }
   }
 }
