@@ -15,11 +15,7 @@ class CatchUp : public Delivery {
   void fall_behind(int count, std::size_t size, Duration latency) {
     ASSERT_TRUE(send(0));  // once it has acknowledged this, nothing is gossiped for it
     world->run_for(1s);
-    world->cut(0, 2);
-    world->cut(1, 2);
-    for (int i = 0; i < count; ++i) ASSERT_TRUE(send(0, size));
-    world->run_for(1s);
-    world->heal();
+    build_backlog(count, size);
     world->set_weather({.latency_min = latency, .latency_max = latency});
   }
 };

@@ -51,6 +51,16 @@ class Delivery : public testing::Test {
     return true;
   }
 
+  // Member 0 sends messages that member 1 gets while member 2 is cut off for a second.
+  void build_backlog(int count, std::size_t size) {
+    world->cut(0, 2);
+    world->cut(1, 2);
+    for (int i = 0; i < count; ++i) ASSERT_TRUE(send(0, size));
+    world->run_for(1s);
+    ASSERT_EQ(lacking(1), 0U);
+    world->heal();
+  }
+
   // The members before `members` take turns.
   void send_at_rate(int per_second, Duration span, std::size_t members) {
     const std::int64_t count = span * per_second / 1s;

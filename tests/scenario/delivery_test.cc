@@ -538,6 +538,29 @@ TEST_F(Delivery, FragmentsCountAsProgressForALeave) {
   }
 }
 
+TEST_F(Delivery, ASenderThatKeepsRunningAfterItsLeaveStillDelivers) {
+  for (const Duration delay : {Duration{0s}, Duration{10s}, Duration{20min}}) {
+    for (const Duration outage : {0s, 25s}) {
+      for (const int earlier_messages : {0, 1}) {
+        SCOPED_TRACE(testing::Message() << delay / 1s << " s after the leave, outage of "
+                                        << outage / 1s << " s, " << earlier_messages << " earlier");
+        start({.members = 3});
+        for (int i = 0; i < earlier_messages; ++i) ASSERT_TRUE(send(0));
+        const swim::OperationId leave = world->leave(0);
+        ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 5s));
+        world->run_for(delay);
+        world->cut(0, 2);
+        world->cut(1, 2);
+        for (int i = 0; i < 500; ++i) ASSERT_TRUE(send(0));
+        world->run_for(outage);
+        world->heal();
+        world->run_for(5s);
+        expect_exactly_once();
+      }
+    }
+  }
+}
+
 TEST_F(Delivery, AMemberWithoutMulticastBehindSuchAPathDoesNotDelayALeave) {
   start({.members = 3, .configure = [](std::size_t member, Config& config) {
            config.eager_gossip = member < 2;

@@ -10,13 +10,8 @@ namespace {
 class OrphanedBacklog : public Delivery {
  protected:
   void orphan(int count, std::size_t size) {
-    world->cut(0, 2);
-    world->cut(1, 2);
-    for (int i = 0; i < count; ++i) ASSERT_TRUE(send(0, size));
-    world->run_for(1s);
-    ASSERT_EQ(lacking(1), 0U);
+    build_backlog(count, size);
     world->kill(0);
-    world->heal();
     world->set_weather({.latency_min = 50ms, .latency_max = 50ms});
   }
 };

@@ -25,12 +25,8 @@ class ReorderingPath : public Delivery {
   // Returns the number of packets that the others send until member 2 has everything.
   std::uint64_t packets_to_deliver(const Case& one, bool sender_crashes, Duration latency_min) {
     start_with_packets_of(one.packet_bytes, 3);
-    world->cut(0, 2);
-    world->cut(1, 2);
-    for (int i = 0; i < one.count; ++i) EXPECT_TRUE(send(0, one.size));
-    world->run_for(1s);
+    build_backlog(one.count, one.size);
     if (sender_crashes) world->kill(0);
-    world->heal();
     world->limit_datagrams(2, 1'400);
     world->set_weather({.latency_min = latency_min, .latency_max = 50ms});
     const std::uint64_t before = packets_of_senders();
