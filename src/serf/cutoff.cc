@@ -13,13 +13,11 @@ constexpr Duration skip_after_call = std::chrono::seconds{1};
 
 void Cutoff::skip_to(LamportTime ltime) { skipped_to_ = std::max(skipped_to_, ltime); }
 
+void Cutoff::on_join_call(TimePoint now) { skippable_until_ = now + skip_after_call; }
+
 void Cutoff::skip_multicast_to(TimePoint now, LamportTime ltime) {
   multicast_skipped_to_ = ltime;
-  multicast_skipped_at_ = std::min(now, join_called_at_ + skip_after_call);
-}
-
-bool Cutoff::may_skip(TimePoint sent_at) const {
-  return sent_at <= join_called_at_ + skip_after_call;
+  multicast_skipped_at_ = std::min(now, skippable_until_);
 }
 
 Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {

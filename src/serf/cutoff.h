@@ -30,12 +30,12 @@ class Cutoff {
   void allow_replay() { replays_ = true; }
   // Ignores everything before `ltime` that gossip or a push-pull brings.
   void skip_to(LamportTime ltime);
-  void on_join_call(TimePoint now) { join_called_at_ = now; }
+  void on_join_call(TimePoint now);
   // Also ignores what multicast brings, if it is before `ltime` and was sent before now, and not
   // long after the call.
   void skip_multicast_to(TimePoint now, LamportTime ltime);
   // False if the last join cannot skip a multicast message that was sent then.
-  [[nodiscard]] bool may_skip(TimePoint sent_at) const;
+  [[nodiscard]] bool may_skip(TimePoint sent_at) const { return sent_at <= skippable_until_; }
   // A peer's clock. What the first peer has seen counts as old, unless its age shows otherwise.
   void on_peer_clock(LamportTime ltime) { first_clock_ = first_clock_.value_or(ltime); }
 
@@ -49,7 +49,7 @@ class Cutoff {
   LamportTime skipped_to_ = 0;
   LamportTime multicast_skipped_to_ = 0;
   TimePoint multicast_skipped_at_{};
-  TimePoint join_called_at_{};
+  TimePoint skippable_until_{};
   std::optional<LamportTime> first_clock_;
 };
 

@@ -56,25 +56,29 @@ void Departure::begin(TimePoint now, OperationId operation) {
 
 void Departure::settle(TimePoint now) {
   if (operations_.empty()) return;
-  if (parts_.table.live() == 0) {
-    // Members that leave at the same time may still wait for this node's leave.
-    const bool unsent = parts_.dissemination.transmissions(parts_.context.self) == 0U;
-    if (!had_members_ || !unsent || is_gossiped(now)) {
-      was_cut_off_ = was_cut_off_ || may_be_cut_off();
-      const bool unheard = was_cut_off_ && !acknowledged_;
-      const std::vector<Outbox::Laggard> behind = laggards(now);
-      if (!unheard && behind.empty()) return finish(now, true);
-      obstacle_ = unheard ? leave_unacknowledged : messages_unacknowledged(behind);
-      if (unheard || may_be_cut_off()) return finish(now, false);
-    }
-  }
-  // Looking for laggards costs O(members), which is too much for each packet.
-  if (acknowledged_ && is_gossiped(now) && (now > checked_at_ || round_at_ <= now)) {
-    checked_at_ =
-        now + static_cast<Duration::rep>(parts_.table.live()) * std::chrono::microseconds{1};
-    if (laggards(now).empty()) return finish(now, true);
+  const bool alone = parts_.table.live() == 0;
+  // Members that leave at the same time may still wait for this node's leave.
+  const bool unsent = parts_.dissemination.transmissions(parts_.context.self) == 0U;
+  const bool announced =
+      alone ? !had_members_ || !unsent || is_gossiped(now) : acknowledged_ && is_gossiped(now);
+  if (announced && take_turn_to_check(now)) {
+    const bool cut_off = alone && may_be_cut_off();
+    was_cut_off_ = was_cut_off_ || cut_off;
+    const bool unheard = was_cut_off_ && !acknowledged_;
+    const std::vector<Outbox::Laggard> behind = laggards(now);
+    if (!unheard && behind.empty()) return finish(now, true);
+    obstacle_ = unheard ? leave_unacknowledged : messages_unacknowledged(behind);
+    if (unheard || cut_off) return finish(now, false);
   }
   if (round_at_ <= now) run_round(now);
+}
+
+// Looking for laggards costs O(members), which is too much for each packet.
+bool Departure::take_turn_to_check(TimePoint now) {
+  if (now <= checked_at_ && now < round_at_) return false;
+  checked_at_ =
+      now + static_cast<Duration::rep>(parts_.table.size()) * std::chrono::microseconds{1};
+  return true;
 }
 
 void Departure::run_round(TimePoint now) {
@@ -171,11 +175,9 @@ bool Departure::may_be_cut_off() const {
 
 // True if a member that was declared dead may be running, and only this node was cut off.
 bool Departure::doubts_death(TimePoint now, const Row& member) const {
-  const TimePoint answered_at = parts_.context.isolation.explained_at();
-  // The rest of the packet with that answer may be the member's refutation.
-  if (may_be_cut_off() || answered_at == now) return member.local || member.changed >= first_began_;
+  if (may_be_cut_off()) return member.local || member.changed >= first_began_;
   const bool has_no_witness = member.local || parts_.table.live() == 0;
-  return has_no_witness && answered_at > now - return_wait;
+  return has_no_witness && parts_.context.isolation.explained_at() > now - return_wait;
 }
 
 std::vector<Outbox::Laggard> Departure::laggards(TimePoint now) const {

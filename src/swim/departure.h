@@ -37,7 +37,7 @@ class Departure final : private ProbeOwner {
 
   // Call for each request to leave, after the leave message has been queued.
   void begin(TimePoint now, OperationId operation);
-  // Call after each input and each packet.
+  // Call once the inputs have been processed, and after each packet that is sent.
   void settle(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const { return round_at_; }
   // What the leave waits for besides gossip, as of the last round. Empty if nothing.
@@ -46,6 +46,7 @@ class Departure final : private ProbeOwner {
  private:
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
   void on_timeout(TimePoint now, const Probe& probe) override;
+  [[nodiscard]] bool take_turn_to_check(TimePoint now);
   void run_round(TimePoint now);
   void announce(TimePoint now);
   void announce_to(TimePoint now, const IdentityRef& member);

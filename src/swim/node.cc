@@ -148,6 +148,13 @@ struct Node::Parts {
                                       std::move(from));
     }
     departure->begin(now, operation);
+    settle_departure(now);
+  }
+
+  // Not for use between the messages of a packet, because the next one may be a refutation.
+  void settle_departure(TimePoint now) {
+    if (!context.departing) return;
+    departure->settle(now);
     settle(now);
   }
 
@@ -163,7 +170,6 @@ struct Node::Parts {
     }
     if (claims.move_leave_sent()) claims.schedule_arrival(now, dissemination.finished());
     broadcasts.settle(now);
-    if (departure) departure->settle(now);
     if (context.has_left()) bonds.leave();  // until then they show a crash of a neighbour
     isolation_watch.update(now);
     const IdentityRef indirect = prober.take_answered_indirectly();
@@ -353,6 +359,7 @@ void Node::on_deadline(TimePoint now) {
   p.broadcasts.on_deadline(now);
   p.transmitter.on_deadline(now);
   p.settle(now);
+  p.settle_departure(now);
 }
 
 // --- Inputs: what the application wants
@@ -531,11 +538,12 @@ void Node::stop_looking_for(std::string_view name) {
 // --- Outputs
 
 std::optional<Transmit> Node::poll_transmit(TimePoint now, MutableBytes out) {
+  parts_->settle_departure(now);
   auto transmit = parts_->transmitter.poll(now, out);
   if (!transmit && parts_->state) transmit = parts_->state->poll(now, out);
   if (!transmit) transmit = parts_->broadcasts.poll(now, out);
   const bool told = !parts_->dissemination.finished().empty() || parts_->claims.move_leave_sent() ||
-                    parts_->comparison.has_partner() || parts_->context.departing;
+                    parts_->comparison.has_partner();
   if (told) parts_->settle(now);
   return transmit;
 }

@@ -24,19 +24,16 @@ class Isolation {
   void on_answer(TimePoint now, const Endpoint& from, TimePoint asked_at) {
     answered_at_ = now;
     answered_by_ = from;
-    if (unexplained_loss_ && asked_at >= lost_at_) {
-      unexplained_loss_ = false;
+    if (asked_at >= lost_at_) {
+      lost_at_ = never;
       explained_at_ = now;
     }
     if (next_at_ != never) restart(now);
   }
   // This node has declared a member dead without proof of a crash.
-  void on_unexplained_loss(TimePoint now) {
-    unexplained_loss_ = true;
-    lost_at_ = now;
-  }
+  void on_unexplained_loss(TimePoint now) { lost_at_ = now; }
   // True if nobody has answered a later probe, so that the fault may be this node's own.
-  [[nodiscard]] bool has_unexplained_loss() const { return unexplained_loss_; }
+  [[nodiscard]] bool has_unexplained_loss() const { return lost_at_ != never; }
   // When has_unexplained_loss() last became false.
   [[nodiscard]] TimePoint explained_at() const { return explained_at_; }
   // From now on answers are expected.
@@ -79,11 +76,10 @@ class Isolation {
   Duration interval_;
   TimePoint answered_at_ = TimePoint::min();
   Endpoint answered_by_;
-  TimePoint lost_at_{};
+  TimePoint lost_at_ = never;  // the last unexplained loss
   TimePoint explained_at_ = TimePoint::min();
   TimePoint next_at_ = never;
   std::uint32_t silent_steps_ = 0;
-  bool unexplained_loss_ = false;
   StallShift shift_;
   std::optional<TimePoint> since_;
 };

@@ -285,7 +285,7 @@ std::vector<Outbox::Laggard> Outbox::laggards(TimePoint now) {
     if (one.is_served() && !one.lacks_multicast() && one.acked() < window_.end()) {
       members.push_back({one.who, window_.end() - one.acked(), one.progress_at(),
                          one.needs_from() == window_.end(),
-                         one.is_confirmed() && one.timeouts() < 3});
+                         one.is_confirmed() && !one.is_silent()});
     }
   }
   return members;

@@ -63,7 +63,7 @@ void Recipient::on_join(TimePoint now) {
 }
 
 void Recipient::on_gone(TimePoint since, bool left) {
-  ends_with_silence_ = left && timeouts_ < 3;
+  ends_with_silence_ = left && !is_silent();
   served_ = !lacks_multicast();
   live_ = confirmed_ = false;
   window_ = initial_window;
@@ -82,7 +82,7 @@ void Recipient::on_row(const Row& member) {
 
 bool Recipient::holds_window(TimePoint now) const {
   // Elapsed time alone proves nothing, because this process may have been suspended.
-  const bool unresponsive = timeouts_ >= 3 || fruitless_repairs_ >= fruitless_repairs_max;
+  const bool unresponsive = is_silent() || fruitless_repairs_ >= fruitless_repairs_max;
   return live_ && !lacks_multicast() && !(unresponsive && now - progress_at_ >= stall_timeout);
 }
 
@@ -163,7 +163,7 @@ void Recipient::count_failure(TimePoint now, std::size_t packet_bytes) {
 
 bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
   served_ = served_ && (live_ || now - gone_since_ < dead_service);
-  if (ends_with_silence_ && (timeouts_ >= 3 || acked_ == window.end())) served_ = false;
+  if (ends_with_silence_ && (is_silent() || acked_ == window.end())) served_ = false;
   if (!served_) repairs_ = {};
   if (poll_due_ || !served_) {
     timer_ = never;  // the request will set it
@@ -171,7 +171,7 @@ bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
   }
   // The timeout depends on the window. An older release never answers, so once no message is left
   // for it, the requests become ever rarer.
-  if (awaits_ack_ && !confirmed_ && timeouts_ >= 3) {
+  if (awaits_ack_ && !confirmed_ && is_silent()) {
     const bool rare = window.empty() && lacks_multicast();
     const Duration rarely = rare ? (last_requested_at_ - first_requested_at_) / 2 : 0s;
     timer_ = last_requested_at_ + std::max(timeout(window), rarely);
@@ -179,8 +179,8 @@ bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
   if (timer_ > now) return false;
   timer_ = never;
   if (awaits_ack_) ++timeouts_;
-  const bool silent = timeouts_ >= 3 && now - first_requested_at_ >= confirmation_timeout;
-  if (silent || (timeouts_ >= 2 && probably_unsupported_)) confirmed_ = false;
+  const bool long_silent = is_silent() && now - first_requested_at_ >= confirmation_timeout;
+  if (long_silent || (timeouts_ >= 2 && probably_unsupported_)) confirmed_ = false;
   poll_due_ = true;
   return awaits_ack_;
 }
@@ -279,8 +279,8 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
     return 0;
   }
   const std::uint32_t unasked = serial_ - last_request_;
-  // If all acks of a window are lost, it waits for a timeout. If the last frames of a full window
-  // request none, they stay in flight for another round trip.
+  // During repairs, frequent requests make it unlikely that every ack is lost, which would cost a
+  // timeout. With a full window, they free its last frames a round trip sooner.
   const bool asks_often = repairs_.is_active() || !is_window_open();
   const bool is_due = (repairs && repairs_.empty()) || (!confirmed_ && !awaits_ack_) ||
                       last_requested_at_ <= now - ack_interval || 2 * unasked >= window_ ||

@@ -83,11 +83,13 @@ class Recipient {
   // Since when it has acknowledged nothing new, if it lacks messages.
   [[nodiscard]] TimePoint progress_at() const { return progress_at_; }
   [[nodiscard]] std::uint32_t timeouts() const { return timeouts_; }
+  // True if too many acks in a row are overdue for packet loss to be the likely cause.
+  [[nodiscard]] bool is_silent() const { return timeouts_ >= 3; }
   // True if it has sent an ack, and so implements multicast.
   [[nodiscard]] bool is_confirmed() const { return confirmed_; }
   // True if it is live and may be reachable only by gossip.
   [[nodiscard]] bool needs_gossip() const {
-    return live_ && !confirmed_ && (probably_unsupported_ || timeouts_ >= 3);
+    return live_ && !confirmed_ && (probably_unsupported_ || is_silent());
   }
   // True if it answers pings, but not as a member with multicast does.
   [[nodiscard]] bool lacks_multicast() const { return answered_without_support_ && needs_gossip(); }
