@@ -17,6 +17,14 @@ bool BroadcastQueue::add(std::string message, std::function<void()> on_sent, Tim
   return !full;
 }
 
+void BroadcastQueue::release_waiters() {
+  for (Items* items : {&waiting_, &in_packet_}) {
+    for (auto& [key, item] : *items) {
+      if (item.on_sent) std::exchange(item.on_sent, nullptr)();
+    }
+  }
+}
+
 void BroadcastQueue::expire(TimePoint now) {
   if (now < first_deadline_) return;
   first_deadline_ = never;

@@ -22,6 +22,8 @@ class BroadcastQueue {
   // the most transmitted message was evicted.
   bool add(std::string message, std::function<void()> on_sent = {}, TimePoint deadline = never,
            std::optional<Sending> sending = {});
+  // Calls each `on_sent` now. The messages stay queued.
+  void release_waiters();
   // Removes the messages whose deadline has passed.
   void expire(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const { return first_deadline_; }

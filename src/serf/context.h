@@ -29,8 +29,10 @@ class Context {
 
   // --- Timers
   void call_in(Duration span, std::function<void()> what);
-  // Wraps `done` so that it fails with the text `late` after Options::broadcast_timeout.
-  [[nodiscard]] Done within_timeout(Done done, const char* late);
+  // Wraps `done` so that it fails with the text `late` after Options::broadcast_timeout, or after
+  // `longest` if that is shorter.
+  [[nodiscard]] Done within_timeout(Done done, const char* late,
+                                    Duration longest = Duration::max());
   // Runs one expired timer. Returns false if there is none.
   bool call_next();
   [[nodiscard]] TimePoint next_deadline() const;

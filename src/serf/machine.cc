@@ -141,6 +141,8 @@ void Machine::on_node_event(swim::Event event) {
     case Kind::leave:
     case Kind::dead:
       roster_.on_gone(*event.who, event.kind == Kind::leave);
+      // Gossip stops when nobody is left to hear it.
+      if (context_.live_members() <= 1) context_.intent_queue.release_waiters();
       break;
     case Kind::conflict:
       if (event.who->name() == context_.config.name) vote_.begin();
@@ -287,7 +289,12 @@ void Machine::leave(Done done, Peers peers) {
   wait_for_leave_.push_back(std::move(done));
   if (wait_for_leave_.size() > 1) return;
   if (std::exchange(context_.leaving, true)) return leave_swim();
-  roster_.announce_leave(context_.config.name, false, [this](const auto&) { leave_swim(); });
+  // Other intents can hold this one back, so it gets no more time than it needs on its own.
+  const Config& config = context_.config;
+  const bool gossips = config.gossip_nodes > 0 && config.gossip_interval > Duration{0};
+  const Duration longest = gossips ? config.gossip_interval * transmit_limit() : Duration::max();
+  roster_.announce_leave(
+      config.name, false, [this](const auto&) { leave_swim(); }, longest);
 }
 
 void Machine::leave_swim() {
@@ -377,12 +384,16 @@ std::array<BroadcastQueue*, 4> Machine::queues() {
           &context_.event_queue};
 }
 
+std::uint32_t Machine::transmit_limit() const {
+  return swim::retransmit_limit(context_.config.retransmit_multiplier, roster_.size());
+}
+
 void Machine::begin_packet() noexcept {
   for (BroadcastQueue* queue : queues()) queue->begin_packet();
 }
 
 Bytes Machine::next_broadcast(std::size_t room) noexcept {
-  const auto limit = swim::retransmit_limit(context_.config.retransmit_multiplier, roster_.size());
+  const std::uint32_t limit = transmit_limit();
   for (const bool spare : {false, true}) {
     for (BroadcastQueue* queue : queues()) {
       const Bytes message = queue->next(room, limit, spare, context_.now, context_.endpoint());

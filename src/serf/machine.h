@@ -113,6 +113,7 @@ class Machine final : private swim::Delegate {
   void merge(Bytes remote, bool we_join);
   void leave_swim();
   [[nodiscard]] std::array<BroadcastQueue*, 4> queues();
+  [[nodiscard]] std::uint32_t transmit_limit() const;
 
   swim::Delegate* const vetoes_;  // may be null
   Context context_;

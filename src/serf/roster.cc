@@ -136,7 +136,7 @@ void Roster::announce_join() {
   context_.originate(context_.intent_queue, encode(intent));
 }
 
-void Roster::announce_leave(const std::string& name, bool prune, Done done) {
+void Roster::announce_leave(const std::string& name, bool prune, Done done, Duration longest) {
   Row* const row = row_of(name);
   // Serf agents would remove a live member permanently despite its refutation, so defer the prune.
   const bool present = row != nullptr && is_present(row->member.status);
@@ -146,7 +146,7 @@ void Roster::announce_leave(const std::string& name, bool prune, Done done) {
   if (!is_new || context_.others().empty()) return done({});
   context_.originate(
       context_.intent_queue, encode(intent),
-      context_.within_timeout(std::move(done), "timed out broadcasting node removal"));
+      context_.within_timeout(std::move(done), "timed out broadcasting node removal", longest));
 }
 
 void Roster::repeat_own_leave() {

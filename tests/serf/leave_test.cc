@@ -74,6 +74,39 @@ TEST_P(Leave, IsNotDelayedByAMemberThatLeavesInResponse) {
 
 using SerfLeave = VirtualFleet;
 
+TEST_P(Leave, SucceedsSoonIfTheOnlyOtherMemberLeavesJustBefore) {
+  options.broadcast_timeout = 15s;
+  for (Duration lead = 0ms; lead <= 1s; lead += 50ms) {
+    add_members(2);
+    Async::leave(member(2), {}, [](const Result<void>&) {});
+    pass(lead);
+    EXPECT_TRUE(leave(3s)) << lead / 1ms << " ms";
+    member(2).stop();
+    plain.clear();
+  }
+}
+
+TEST_F(SerfLeave, AForceLeaveSucceedsIfTheLastOtherMemberLeavesMeanwhile) {
+  for (Duration lead = 0ms; lead <= 1s; lead += 50ms) {
+    start_cluster(2);
+    Async::leave(n(2).node(), {}, [](const Result<void>&) {});
+    pass(lead);
+    EXPECT_TRUE(n(1).force_leave("another")) << lead / 1ms << " ms";
+    nodes.clear();
+  }
+}
+
+TEST_F(SerfLeave, TheIntentsOfOtherMembersDoNotDelayIt) {
+  options.broadcast_timeout = 15s;
+  start_cluster(2);
+  for (int i = 0; i < 2'000; ++i) {
+    SerfAsync::force_leave(n(1), "member-" + std::to_string(i), false, {},
+                           [](const Result<void>&) {});
+  }
+  EXPECT_TRUE(n(1).leave(5s + options.leave_propagate_delay));
+  EXPECT_EQ(seen(2, 1).status, Status::left);
+}
+
 TEST_F(SerfLeave, MembersThatHadDeclaredItDeadReportTheLeave) {
   start_cluster(4);
   pass(10s);
