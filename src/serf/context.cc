@@ -36,13 +36,11 @@ void Context::call_in(Duration span, std::function<void()> what) {
   calls_.emplace(now + span, std::move(what));
 }
 
-Done Context::within_timeout(Done done, const char* late, Duration longest) {
+Done Context::within_timeout(Done done, const char* late) {
   Done once = [waiting = std::make_shared<Done>(std::move(done))](const Result<void>& outcome) {
     if (*waiting) std::exchange(*waiting, nullptr)(outcome);
   };
-  call_in(std::min(options.broadcast_timeout, longest), [once, late] {
-    once(Error{Errc::timed_out, {}, late});
-  });
+  call_in(options.broadcast_timeout, [once, late] { once(Error{Errc::timed_out, {}, late}); });
   return once;
 }
 

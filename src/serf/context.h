@@ -29,10 +29,8 @@ class Context {
 
   // --- Timers
   void call_in(Duration span, std::function<void()> what);
-  // Wraps `done` so that it fails with the text `late` after Options::broadcast_timeout, or after
-  // `longest` if that is shorter.
-  [[nodiscard]] Done within_timeout(Done done, const char* late,
-                                    Duration longest = Duration::max());
+  // Wraps `done` so that it fails with the text `late` after Options::broadcast_timeout.
+  [[nodiscard]] Done within_timeout(Done done, const char* late);
   // Runs one expired timer. Returns false if there is none.
   bool call_next();
   [[nodiscard]] TimePoint next_deadline() const;
@@ -81,6 +79,7 @@ class Context {
   Stats stats;
   Coalescer events;
   // In the order of priority. Internal queries, such as key operations, have their own queue.
+  BroadcastQueue own_leave_queue;  // so that other intents cannot hold this node's leave back
   BroadcastQueue intent_queue, internal_queue, query_queue, event_queue;
   std::string snapshot_lines;
   TimePoint last_message_at = TimePoint::min();  // the last event or query, sent or received

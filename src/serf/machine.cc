@@ -141,8 +141,9 @@ void Machine::on_node_event(swim::Event event) {
     case Kind::leave:
     case Kind::dead:
       roster_.on_gone(*event.who, event.kind == Kind::leave);
-      // Gossip stops when nobody is left to hear it.
-      if (context_.live_members() <= 1) context_.intent_queue.release_waiters();
+      if (context_.live_members() <= 1) {  // gossip stops when nobody is left to hear it
+        for (BroadcastQueue* queue : queues()) queue->release_waiters();
+      }
       break;
     case Kind::conflict:
       if (event.who->name() == context_.config.name) vote_.begin();
@@ -289,16 +290,13 @@ void Machine::leave(Done done, Peers peers) {
   wait_for_leave_.push_back(std::move(done));
   if (wait_for_leave_.size() > 1) return;
   if (std::exchange(context_.leaving, true)) return leave_swim();
-  // Other intents can hold this one back, so it gets no more time than it needs on its own.
-  const Config& config = context_.config;
-  const bool gossips = config.gossip_nodes > 0 && config.gossip_interval > Duration{0};
-  const Duration longest = gossips ? config.gossip_interval * transmit_limit() : Duration::max();
-  roster_.announce_leave(
-      config.name, false, [this](const auto&) { leave_swim(); }, longest);
+  roster_.announce_leave(context_.config.name, false, [this](const auto&) { leave_swim(); });
 }
 
 void Machine::leave_swim() {
+  node().begin_draining(context_.now);
   const auto finish = [this](const Result<void>& outcome) {
+    node().end_draining();
     left_ = left_ || outcome;
     for (const Done& done : std::exchange(wait_for_leave_, {})) done(outcome);
   };
@@ -379,13 +377,9 @@ void Machine::ping_complete(const swim::Identity& who, Duration round_trip,
   }
 }
 
-std::array<BroadcastQueue*, 4> Machine::queues() {
-  return {&context_.intent_queue, &context_.internal_queue, &context_.query_queue,
-          &context_.event_queue};
-}
-
-std::uint32_t Machine::transmit_limit() const {
-  return swim::retransmit_limit(context_.config.retransmit_multiplier, roster_.size());
+std::array<BroadcastQueue*, 5> Machine::queues() {
+  return {&context_.own_leave_queue, &context_.intent_queue, &context_.internal_queue,
+          &context_.query_queue, &context_.event_queue};
 }
 
 void Machine::begin_packet() noexcept {
@@ -393,7 +387,7 @@ void Machine::begin_packet() noexcept {
 }
 
 Bytes Machine::next_broadcast(std::size_t room) noexcept {
-  const std::uint32_t limit = transmit_limit();
+  const auto limit = swim::retransmit_limit(context_.config.retransmit_multiplier, roster_.size());
   for (const bool spare : {false, true}) {
     for (BroadcastQueue* queue : queues()) {
       const Bytes message = queue->next(room, limit, spare, context_.now, context_.endpoint());
@@ -423,7 +417,7 @@ Stats Machine::stats() const {
   roster_.fill(stats);
   stats.event_time = events_.time();
   stats.query_time = queries_.time();
-  stats.intent_queue = context_.intent_queue.size();
+  stats.intent_queue = context_.own_leave_queue.size() + context_.intent_queue.size();
   stats.event_queue = context_.event_queue.size();
   stats.query_queue = context_.query_queue.size() + context_.internal_queue.size();
   stats.coordinate_resets = vivaldi_.resets();

@@ -112,8 +112,7 @@ class Machine final : private swim::Delegate {
   void on_query(Event query);
   void merge(Bytes remote, bool we_join);
   void leave_swim();
-  [[nodiscard]] std::array<BroadcastQueue*, 4> queues();
-  [[nodiscard]] std::uint32_t transmit_limit() const;
+  [[nodiscard]] std::array<BroadcastQueue*, 5> queues();
 
   swim::Delegate* const vetoes_;  // may be null
   Context context_;

@@ -136,7 +136,7 @@ void Roster::announce_join() {
   context_.originate(context_.intent_queue, encode(intent));
 }
 
-void Roster::announce_leave(const std::string& name, bool prune, Done done, Duration longest) {
+void Roster::announce_leave(const std::string& name, bool prune, Done done) {
   Row* const row = row_of(name);
   // Serf agents would remove a live member permanently despite its refutation, so defer the prune.
   const bool present = row != nullptr && is_present(row->member.status);
@@ -145,15 +145,16 @@ void Roster::announce_leave(const std::string& name, bool prune, Done done, Dura
   if (prune && present && name != context_.config.name) row->prune = Prune::everywhere;
   if (!is_new || context_.others().empty()) return done({});
   context_.originate(
-      context_.intent_queue, encode(intent),
-      context_.within_timeout(std::move(done), "timed out broadcasting node removal", longest));
+      name == context_.config.name ? context_.own_leave_queue : context_.intent_queue,
+      encode(intent),
+      context_.within_timeout(std::move(done), "timed out broadcasting node removal"));
 }
 
 void Roster::repeat_own_leave() {
   const std::string& name = context_.config.name;
   const Row* const row = row_of(name);
   if (row != nullptr)
-    context_.originate(context_.intent_queue, encode(LeaveIntent{row->ltime, name}));
+    context_.originate(context_.own_leave_queue, encode(LeaveIntent{row->ltime, name}));
 }
 
 // --- Push-pulls

@@ -29,10 +29,8 @@ class Roster {
   bool take(const JoinIntent& intent);
   bool take(const LeaveIntent& intent);
   void announce_join();
-  // Announces this node's leave or a force-leave. Calls `done` once it has been gossiped, or
-  // with an error after Options::broadcast_timeout or `longest`.
-  void announce_leave(const std::string& name, bool prune, Done done,
-                      Duration longest = Duration::max());
+  // Announces this node's leave or a force-leave. Calls `done` once it has been gossiped.
+  void announce_leave(const std::string& name, bool prune, Done done);
   // For members that were out of reach at first. They may have declared this node dead since, and
   // then only the intent turns that into a leave.
   void repeat_own_leave();

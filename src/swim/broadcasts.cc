@@ -1,8 +1,10 @@
 #include "swim/broadcasts.h"
 
+#include <gossipod/assert.h>
 #include <gossipod/limits.h>
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 #include "swim/gossip/broadcast_number.h"
@@ -43,6 +45,15 @@ Result<void> Broadcasts::multicast(TimePoint now, Bytes payload, const Multicast
                  .deadline = options.deadline,
                  .content = wire::Content::layer},
                 options.also_gossip);
+}
+
+void Broadcasts::begin_draining(TimePoint now) {
+  if (drains_++ == 0) refuses_from_ = now + std::chrono::seconds{1};
+}
+
+void Broadcasts::end_draining() {
+  GOSSIPOD_ASSERT(drains_ > 0);
+  if (--drains_ == 0) refuses_from_ = never;
 }
 
 Multicast& Broadcasts::open_multicast() {

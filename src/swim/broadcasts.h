@@ -40,8 +40,10 @@ class Broadcasts final : private MulticastReceiver {
   // --- Sending. Errors: too_large, busy.
   Result<void> broadcast(TimePoint now, Bytes payload);
   Result<void> multicast(TimePoint now, Bytes payload, const MulticastOptions& options);
-  // Multicast is `busy` from then on, so that a leave can complete.
-  void refuse_from(TimePoint time) { refuses_from_ = time; }
+  // Multicast is `busy` from 1 s after a leave begins until it ends, because a steady stream is
+  // never all acknowledged. The calls nest.
+  void begin_draining(TimePoint now);
+  void end_draining();
   [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy() { return gossip_copies_.pop(); }
 
   // --- Input
@@ -115,6 +117,7 @@ class Broadcasts final : private MulticastReceiver {
   Probes& probes_;
   Marker marker_;
   TimePoint refuses_from_ = never;
+  std::uint32_t drains_ = 0;
   std::unique_ptr<Multicast> multicast_;
   Fifo<GossipCopy, 0> gossip_copies_;
 };

@@ -12,9 +12,7 @@ namespace {
 constexpr Duration departure_round = std::chrono::milliseconds{100};
 constexpr std::size_t announcements_min = 3;  // per round
 constexpr std::size_t announcements_max = 64;
-constexpr std::size_t rounds_per_pass = 8;  // until every member has been tried
-// After this, new messages are refused, because a steady stream is never all acknowledged.
-constexpr Duration sending_grace = std::chrono::seconds{1};
+constexpr std::size_t rounds_per_pass = 8;      // until every member has been tried
 constexpr std::uint32_t udp_check_rounds = 10;  // with one ping each
 constexpr std::size_t udp_checks_max = 16;      // at a time
 // Even a member that has long been unreachable gets that much time.
@@ -44,7 +42,7 @@ Departure::Departure(const Parts& parts, IdentityRef by)
       next_slot_{parts.context.rng.below(static_cast<std::uint32_t>(parts.table.slots()))} {}
 
 void Departure::begin(TimePoint now, OperationId operation) {
-  if (operations_.empty()) parts_.broadcasts.refuse_from(now + sending_grace);
+  if (operations_.empty()) parts_.broadcasts.begin_draining(now);
   operations_.push_back(operation);
   parts_.context.departing = true;
   had_members_ = parts_.table.live() > 0;
@@ -198,15 +196,17 @@ std::vector<Outbox::Laggard> Departure::laggards(TimePoint now) const {
 void Departure::finish(TimePoint now, bool succeeded) {
   std::optional<Error> error;
   if (succeeded) {
-    // A sender that leaves too gets no gossip any more, and would wait for this node's ack.
+    // Members that leave too get no gossip any more. A sender would wait for this node's ack, and
+    // the holder of a bond would report a crash when it closes.
     for (const IdentityRef& origin : parts_.broadcasts.waiting_origins()) announce_to(now, origin);
+    for (const IdentityRef& holder : parts_.bonds.leaving_holders()) announce_to(now, holder);
   } else {
     error = Error{Errc::timed_out, {}, obstacle_};
   }
   obstacle_.clear();
   round_at_ = never;
   parts_.context.departing = false;
-  parts_.broadcasts.refuse_from(never);
+  parts_.broadcasts.end_draining();
   for (const OperationId operation : std::exchange(operations_, {})) {
     parts_.context.done(operation, error);
   }

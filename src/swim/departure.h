@@ -12,6 +12,7 @@
 
 #include "swim/broadcasts.h"
 #include "swim/context.h"
+#include "swim/detector/bonds.h"
 #include "swim/detector/detector.h"
 #include "swim/detector/probes.h"
 #include "swim/gossip/dissemination.h"
@@ -31,6 +32,7 @@ class Departure final : private ProbeOwner {
     const Reconnect& reconnect;
     Probes& probes;
     Detector& detector;
+    const Bonds& bonds;
   };
   // `by` is the member in whose name the leave is announced.
   Departure(const Parts& parts, IdentityRef by);

@@ -142,10 +142,10 @@ struct Node::Parts {
     transmitter.on_input(now);
     IdentityRef from = claims.leave(now, by);
     if (!departure) {
-      departure =
-          std::make_unique<Departure>(Departure::Parts{context, table, dissemination, piggyback,
-                                                       broadcasts, reconnect, probes, detector},
-                                      std::move(from));
+      departure = std::make_unique<Departure>(
+          Departure::Parts{context, table, dissemination, piggyback, broadcasts, reconnect, probes,
+                           detector, bonds},
+          std::move(from));
     }
     departure->begin(now, operation);
     settle_departure(now);
@@ -448,6 +448,10 @@ Result<void> Node::try_broadcast(TimePoint now, Bytes payload) {
 }
 
 bool Node::uses_multicast() const { return parts_->broadcasts.uses_multicast(); }
+
+void Node::begin_draining(TimePoint now) { parts_->broadcasts.begin_draining(now); }
+
+void Node::end_draining() { parts_->broadcasts.end_draining(); }
 
 Result<void> Node::multicast(TimePoint now, Bytes payload, const MulticastOptions& options) {
   parts_->transmitter.on_input(now);

@@ -86,6 +86,35 @@ TEST_P(Leave, SucceedsSoonIfTheOnlyOtherMemberLeavesJustBefore) {
   }
 }
 
+TEST_P(Leave, ReachesAMemberThatIsStillCompletingItsOwnLeave) {
+  add_members(2);
+  Async::leave(member(2), {}, [](const Result<void>&) {});
+  while (member(1).members().size() > 1) pass(1ms);
+  ASSERT_TRUE(leave(5s));
+  pass(3s);
+  const gossipod::Stats stats = member(2).stats();
+  EXPECT_EQ(stats.members_dead, 0U);
+  EXPECT_EQ(stats.members_left, 2U);
+}
+
+TEST_P(Leave, RefusesMessagesAfterOneSecondUntilItEnds) {
+  add_members(2);
+  loop->set_conditions({.latency_min = 50ms, .latency_max = 50ms});
+  for (int i = 0; i < 3; ++i) send(4'000);
+  std::optional<Result<void>> left;
+  Async::leave(member(1), {}, [&](const Result<void>& outcome) { left = outcome; });
+  while (is_serf() && seen(1, 1).status != Status::left) pass(1ms);
+  pass(1s);
+  int accepted = 0;
+  for (const TimePoint limit = loop->now() + 1min; !left && loop->now() < limit; pass(10ms)) {
+    const Result<void> sent = is_serf() ? n(1).event("e", "x") : member(1).broadcast("x");
+    if (sent || sent.error().code != Errc::busy) ++accepted;
+  }
+  EXPECT_TRUE(left && *left);
+  EXPECT_EQ(accepted, 0);
+  send(1);
+}
+
 TEST_F(SerfLeave, AForceLeaveSucceedsIfTheLastOtherMemberLeavesMeanwhile) {
   for (Duration lead = 0ms; lead <= 1s; lead += 50ms) {
     start_cluster(2);
@@ -96,14 +125,20 @@ TEST_F(SerfLeave, AForceLeaveSucceedsIfTheLastOtherMemberLeavesMeanwhile) {
   }
 }
 
-TEST_F(SerfLeave, TheIntentsOfOtherMembersDoNotDelayIt) {
+// Serf agents report a failure if the intent does not precede the leave.
+TEST_F(SerfLeave, ItsIntentDoesNotWaitBehindOthers) {
   options.broadcast_timeout = 15s;
   start_cluster(2);
   for (int i = 0; i < 2'000; ++i) {
     SerfAsync::force_leave(n(1), "member-" + std::to_string(i), false, {},
                            [](const Result<void>&) {});
   }
-  EXPECT_TRUE(n(1).leave(5s + options.leave_propagate_delay));
+  std::optional<Result<void>> left;
+  SerfAsync::leave(n(1), {}, [&](const Result<void>& outcome) { left = outcome; });
+  pass(100ms);
+  EXPECT_EQ(seen(2, 1).status, Status::leaving);
+  pass(4900ms + options.leave_propagate_delay);
+  EXPECT_TRUE(left && *left);
   EXPECT_EQ(seen(2, 1).status, Status::left);
 }
 

@@ -202,4 +202,15 @@ void Bonds::on_accepted_end(TimePoint now, StreamId stream, const Error* why) {
   if (why != nullptr && why->code == Errc::system) on_descriptor_shortage(now, *why);
 }
 
+std::vector<IdentityRef> Bonds::leaving_holders() const {
+  std::vector<IdentityRef> holders;
+  for (const Accepted& bond : accepted_) {
+    const auto member = table_.find(bond.holder);
+    if (member && table_[*member].state == MemberState::left) {
+      holders.push_back(table_[*member].identity);
+    }
+  }
+  return holders;
+}
+
 }  // namespace gossipod::swim

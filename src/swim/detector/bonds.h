@@ -54,6 +54,8 @@ class Bonds {
   // --- Incoming bonds. accept() returns false if a limit is reached.
   [[nodiscard]] bool accept(StreamId stream, const Endpoint& from, std::string_view holder);
   void on_accepted_end(TimePoint now, StreamId stream, const Error* why);
+  // The members that have announced a leave, but have not completed it and so still hold a bond.
+  [[nodiscard]] std::vector<IdentityRef> leaving_holders() const;
 
  private:
   static constexpr Duration declined_backoff = std::chrono::hours{1};  // the peer has no bonds
