@@ -7,6 +7,7 @@
 
 #include "base/long_timeouts.h"
 #include "serf/codec.h"
+#include "swim/departure.h"
 #include "swim/formulas.h"
 #include "swim/multicast/session_number.h"
 
@@ -294,7 +295,7 @@ void Machine::leave(Done done, Peers peers) {
 }
 
 void Machine::leave_swim() {
-  node().begin_draining(context_.now);
+  node().begin_draining(context_.now + swim::leave_sending_grace);
   const auto finish = [this](const Result<void>& outcome) {
     node().end_draining();
     left_ = left_ || outcome;

@@ -4,7 +4,6 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 #include "swim/gossip/broadcast_number.h"
@@ -47,8 +46,9 @@ Result<void> Broadcasts::multicast(TimePoint now, Bytes payload, const Multicast
                 options.also_gossip);
 }
 
-void Broadcasts::begin_draining(TimePoint now) {
-  if (drains_++ == 0) refuses_from_ = now + std::chrono::seconds{1};
+void Broadcasts::begin_draining(TimePoint refuse_from) {
+  ++drains_;
+  refuses_from_ = std::min(refuses_from_, refuse_from);
 }
 
 void Broadcasts::end_draining() {

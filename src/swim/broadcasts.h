@@ -40,9 +40,8 @@ class Broadcasts final : private MulticastReceiver {
   // --- Sending. Errors: too_large, busy.
   Result<void> broadcast(TimePoint now, Bytes payload);
   Result<void> multicast(TimePoint now, Bytes payload, const MulticastOptions& options);
-  // Multicast is `busy` from 1 s after a leave begins until it ends, because a steady stream is
-  // never all acknowledged. The calls nest.
-  void begin_draining(TimePoint now);
+  // As in Node.
+  void begin_draining(TimePoint refuse_from);
   void end_draining();
   [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy() { return gossip_copies_.pop(); }
 

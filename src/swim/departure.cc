@@ -42,7 +42,7 @@ Departure::Departure(const Parts& parts, IdentityRef by)
       next_slot_{parts.context.rng.below(static_cast<std::uint32_t>(parts.table.slots()))} {}
 
 void Departure::begin(TimePoint now, OperationId operation) {
-  if (operations_.empty()) parts_.broadcasts.begin_draining(now);
+  if (operations_.empty()) parts_.broadcasts.begin_draining(now + leave_sending_grace);
   operations_.push_back(operation);
   parts_.context.departing = true;
   had_members_ = parts_.table.live() > 0;

@@ -6,6 +6,7 @@
 
 #include <gossipod/swim/types.h>
 
+#include <chrono>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,6 +21,9 @@
 #include "swim/sync/reconnect.h"
 
 namespace gossipod::swim {
+
+// After this, a leave refuses new messages, because a steady stream is never all acknowledged.
+inline constexpr Duration leave_sending_grace = std::chrono::seconds{1};
 
 class Departure final : private ProbeOwner {
  public:

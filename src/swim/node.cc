@@ -449,7 +449,7 @@ Result<void> Node::try_broadcast(TimePoint now, Bytes payload) {
 
 bool Node::uses_multicast() const { return parts_->broadcasts.uses_multicast(); }
 
-void Node::begin_draining(TimePoint now) { parts_->broadcasts.begin_draining(now); }
+void Node::begin_draining(TimePoint refuse_from) { parts_->broadcasts.begin_draining(refuse_from); }
 
 void Node::end_draining() { parts_->broadcasts.end_draining(); }
 

@@ -69,6 +69,16 @@ class FailedLeave(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assert_agent_logs_the_reason(agent)
 
+    def test_an_event_that_still_waits_is_told_of_the_leave(self):
+        agent = self.agent("-broadcast-timeout=2s")
+        self.pause_peer()
+        agent.signal(signal.SIGTERM)
+        done = agent.ask("event", "deploy", check=False)
+        while done.returncode == 0:
+            done = agent.ask("event", "deploy", check=False)
+        self.assertIn("the agent has left the cluster", done.stderr)
+        self.assertEqual(agent.wait(), 0)
+
 
 if __name__ == "__main__":
     sys.exit(run([FailedLeave], 4, *sys.argv[1:]))

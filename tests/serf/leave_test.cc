@@ -115,6 +115,25 @@ TEST_P(Leave, RefusesMessagesAfterOneSecondUntilItEnds) {
   send(1);
 }
 
+// While the node's link is stalled, the retries of the send are what runs the overdue leave.
+TEST_F(SerfLeave, ASendThatWaitsFailsEvenIfItsRetryEndsTheLeave) {
+  options.leave_propagate_delay = 3s;
+  start_cluster(2);
+  std::optional<Result<void>> left;
+  std::optional<Result<void>> sent;
+  SerfAsync::leave(n(1), {}, [&](const Result<void>& outcome) { left = outcome; });
+  pass(2500ms);
+  SerfAsync::event_within(n(1), "e", "x", false, 1min, {},
+                          [&](const Result<void>& outcome) { sent = outcome; });
+  pass(10ms);
+  ASSERT_FALSE(left || sent);
+  loop->stall(seen(1, 1).endpoint, 3s);
+  pass(4s);
+  EXPECT_TRUE(left && *left);
+  ASSERT_TRUE(sent && !*sent);
+  EXPECT_EQ(sent->error().code, Errc::left);
+}
+
 TEST_F(SerfLeave, AForceLeaveSucceedsIfTheLastOtherMemberLeavesMeanwhile) {
   for (Duration lead = 0ms; lead <= 1s; lead += 50ms) {
     start_cluster(2);

@@ -101,9 +101,9 @@ class GOSSIPOD_EXPORT Node {
   // Delivers a user message once to each member that implements multicast. Errors: too_large, busy,
   // unsupported.
   Result<void> multicast(TimePoint now, Bytes payload, const MulticastOptions& options);
-  // For a layer whose leave has several steps. As during leave(), multicast is `busy` from 1 s
-  // after the first call until the second.
-  void begin_draining(TimePoint now);
+  // For a layer whose leave has several steps. As during leave(), multicast is `busy` from
+  // `refuse_from` until end_draining(). The calls nest, and the earliest time counts.
+  void begin_draining(TimePoint refuse_from);
   void end_draining();
   [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy();
   // Takes another member's copy as if multicast had brought it, and passes it on if necessary.

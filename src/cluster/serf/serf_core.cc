@@ -127,7 +127,15 @@ Result<void> SerfCore::begin_join(bool replay, std::function<bool()> running) {
 
 void SerfCore::leave(const PendingPointer<void>& pending, bool for_restart) {
   using Peers = serf::Machine::Peers;
-  command()->leave(completion(pending), for_restart ? Peers::keep : Peers::forget);
+  // Any command can end the leave. A send that waits must not succeed before that is reported.
+  auto done = [this, complete = completion(pending)](const Result<void>& outcome) {
+    machine_->node().begin_draining(TimePoint::min());
+    when_sent([this] {
+      if (machine_ != nullptr) machine_->node().end_draining();
+    });
+    complete(outcome);
+  };
+  command()->leave(std::move(done), for_restart ? Peers::keep : Peers::forget);
 }
 
 void SerfCore::remove(const PendingPointer<void>& pending, const std::string& member) {

@@ -211,9 +211,12 @@ void Session::handle(const EventRequest& request) {
   context_.log.debug("agent: Requesting user event send: " + request.name);
   // Serf never refuses an event, so its clients do not retry. Slow them down instead.
   constexpr std::chrono::seconds capacity_timeout{5};
+  auto done = [report = answer_outcome("send user event")](const Result<void>& sent) {
+    const bool has_left = !sent && sent.error().code == Errc::cancelled;
+    report(has_left ? Error{Errc::left, {}, "the agent has left the cluster"} : sent);
+  };
   SerfAsync::event_within(context_.node, request.name, request.payload.bytes, request.coalesce,
-                          capacity_timeout, context_.backend.leave_ended(),
-                          answer_outcome("send user event"));
+                          capacity_timeout, context_.backend.leave_ended(), std::move(done));
 }
 
 void Session::handle(const StreamRequest& request) {
