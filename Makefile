@@ -35,11 +35,11 @@ test:  ## run the unit, golden, scenario and integration tests, and the examples
 
 check:  ## run the style, sanitizer, chaos, interop, packaging and fuzz checks
 	@tools/deps.sh check
-	@tools/test.sh style packages peers latest asan fuzz tsan lint
+	@tools/test.sh style packages peers asan fuzz tsan lint
 
-check-slow:  ## run the checks that do not fit into CI: other builds, injected faults, more seeds
+check-slow:  ## run the checks that do not fit into CI: newest peers, other builds, more seeds
 	@tools/deps.sh check
-	@tools/test.sh builds faults seeds asan-scenarios
+	@tools/test.sh latest builds faults seeds asan-scenarios
 
 portability nightly: export GOSSIPOD_WERROR = ON
 
