@@ -24,7 +24,7 @@ endif()
 
 # Seeded combinations of faults, and the detector's guarantees under them: docs/testing.md.
 add_library(gossipod_schedules STATIC
-  schedules/bounds.cc schedules/death_checks.cc schedules/generator.cc
+  schedules/bounds.cc schedules/death_checks.cc schedules/generator.cc schedules/healing_checks.cc
   schedules/history.cc schedules/injector.cc schedules/isolation_checks.cc
   schedules/run.cc schedules/schedule.cc schedules/summary.cc schedules/trial.cc schedules/truth.cc
   schedules/warm_up.cc)

@@ -37,6 +37,7 @@ std::size_t Valve::send(std::span<const TxDatagram> batch) {
 }
 
 void Valve::open(StreamId stream, const Peer& to) {
+  if (report_) peers_[stream.value()] = to.endpoint;
   if (!shut_) return link_->open(stream, to);
   sent_.emplace_back([this, stream, to = to.endpoint] { link_->open(stream, {to, {}}); });
 }
@@ -73,6 +74,9 @@ void Valve::enqueue(StreamId stream, std::function<void(TimePoint)> deliver) {
 void Valve::on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept {
   const auto is_long = [&](const RxDatagram& one) { return one.bytes.size() > datagram_limit_; };
   batch = {batch.begin(), std::remove_if(batch.begin(), batch.end(), is_long)};
+  if (report_) {
+    for (const RxDatagram& datagram : batch) report_(datagram.arrival.from);
+  }
   if (!shut_) return sink_.on_packets(now, batch);
   for (const RxDatagram& datagram : batch) {
     std::vector<std::uint8_t> bytes{datagram.bytes.begin(), datagram.bytes.end()};
@@ -85,6 +89,7 @@ void Valve::on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept {
 }
 
 void Valve::on_stream_accepted(TimePoint now, StreamId stream, const Endpoint& from) noexcept {
+  if (report_) peers_[stream.value()] = from;
   if (!shut_) return sink_.on_stream_accepted(now, stream, from);
   enqueue(stream,
           [this, stream, from](TimePoint then) { sink_.on_stream_accepted(then, stream, from); });
@@ -96,6 +101,7 @@ void Valve::on_stream_opened(TimePoint now, StreamId stream) noexcept {
 }
 
 void Valve::on_stream_bytes(TimePoint now, StreamId stream, Bytes bytes) noexcept {
+  if (report_) report_(peers_[stream.value()]);
   if (!shut_) return sink_.on_stream_bytes(now, stream, bytes);
   std::vector<std::uint8_t> copy{bytes.begin(), bytes.end()};
   enqueue(stream, [this, stream, copy = std::move(copy)](TimePoint then) {

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <span>
 #include <utility>
@@ -35,6 +36,9 @@ class Valve final : public Sink, public Link {
   // Drops longer datagrams in both directions.
   void limit_datagrams(std::size_t bytes) { datagram_limit_ = bytes; }
 
+  // Reports the source of each datagram and of each piece of a stream that arrives.
+  void on_input(std::function<void(const Endpoint&)> report) { report_ = std::move(report); }
+
   // --- Link
   [[nodiscard]] Endpoint local() const override { return link_->local(); }
   [[nodiscard]] std::size_t datagram_bytes_max() const override {
@@ -51,6 +55,9 @@ class Valve final : public Sink, public Link {
   void reset(StreamId stream) override;
   void pause(StreamId stream, bool paused) override { link_->pause(stream, paused); }
   bool keep(StreamId stream) override { return link_->keep(stream); }
+  [[nodiscard]] std::optional<StreamEnds> ends(StreamId stream) const override {
+    return link_->ends(stream);
+  }
 
   // --- Sink
   void on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept override;
@@ -78,6 +85,8 @@ class Valve final : public Sink, public Link {
   void enqueue(StreamId stream, std::function<void(TimePoint)> deliver);
 
   Sink& sink_;
+  std::function<void(const Endpoint&)> report_;
+  std::map<std::uint32_t, Endpoint> peers_;  // of all streams so far, if inputs are reported
   std::unique_ptr<Link> link_;
   std::size_t datagram_limit_ = SIZE_MAX;
   bool shut_ = false;

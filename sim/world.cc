@@ -31,6 +31,7 @@ struct World::Running {
   std::uint32_t overdue_turns = 0;  // running
   // The largest incarnation it was told of each member, at one address.
   std::map<std::string, std::pair<Endpoint, Incarnation>, std::less<>> newest;
+  std::map<Endpoint, TimePoint> last_input;  // by source; see WorldOptions::measures_silence
 
   ~Running() {
     if (driver) driver->part();
@@ -81,6 +82,9 @@ void World::start(std::size_t index) {
   auto attached = loop_.attach({config.bind, config.socket_buffer_bytes}, link);
   GOSSIPOD_ASSERT(attached.has_value());
   link.own(std::move(*attached));
+  if (options_.measures_silence) {
+    link.on_input([this, &last = node->last_input](const Endpoint& from) { last[from] = now(); });
+  }
   Observer* const observer = options_.observer ? options_.observer(index) : nullptr;
   // Each life of each member has dice of its own.
   const std::uint64_t dice = seed_ * 1'000'003 + index * 1009 + member.lives++;
@@ -147,6 +151,11 @@ swim::OperationId World::leave(std::size_t member) {
   machine(member).leave(now(), outcomes_.size());
   touch(member);
   return outcomes_.size();
+}
+
+void World::remove(std::size_t member, std::size_t whom) {
+  machine(member).remove(now(), 0, name_of(whom));
+  touch(member);
 }
 
 void World::set_metadata(std::size_t member, std::string_view metadata) {
@@ -352,6 +361,7 @@ void World::listen(std::size_t index, TimePoint now) {
     heard.incarnation = event->incarnation;
     if (event->other) heard.accuser = event->other->name();
     heard.evidence = event->evidence;
+    if (options_.measures_silence) heard.silence = now - running.last_input[event->who->endpoint()];
     const bool about_isolation =
         event->kind == swim::Event::Kind::isolated || event->kind == swim::Event::Kind::reconnected;
     if (about_isolation) continue;

@@ -42,6 +42,7 @@ struct WorldOptions {
   std::function<void(std::size_t, const swim::StateUpdate&)> on_state{};
   // Invariants of one member in so many of its turns are checked in full; the cheap ones always.
   std::uint32_t check_every = 16;
+  bool measures_silence = false;  // see Heard::silence
 };
 
 // Something a member told its application, and when.
@@ -53,6 +54,7 @@ struct Heard {
   Incarnation incarnation;
   std::string accuser;  // if known
   Evidence evidence = Evidence::none;
+  Duration silence{};  // since anything from the member's address last reached the reporter
 };
 
 // A user message that a member got.
@@ -81,6 +83,7 @@ class World {
   void start_all_joined();         // one after another, each joins the first
   void join(std::size_t member, std::size_t seed);
   swim::OperationId leave(std::size_t member);  // for outcome()
+  void remove(std::size_t member, std::size_t whom);
   void set_metadata(std::size_t member, std::string_view metadata);
   // Its address changes: for a member that is bound to all of them.
   void move(std::size_t member, const Endpoint& to);

@@ -20,6 +20,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string_view>
 
@@ -44,6 +45,12 @@ struct RxDatagram {
 struct TxDatagram {
   Peer to;
   Bytes bytes;
+};
+
+// The addresses and ports of a stream, as its own socket reports them.
+struct StreamEnds {
+  Endpoint local;
+  Endpoint remote;
 };
 
 // Errors of a link, for the counters; none of them needs an answer.
@@ -124,11 +131,16 @@ class Link {
   virtual void pause(StreamId stream, bool paused) = 0;
   // Nothing more is said on it, but it stays open, and its end is told: at once if we opened it,
   // else within 10 s. False: descriptors are short, so it had better be closed.
-  // An orderly close by the peer (FIN) is reported by on_stream_peer_finished, and counts as
-  // evidence that its process has ended. A reset or a keepalive timeout is reported by
-  // on_stream_closed alone, with an error other than Errc::system. The link keeps the connection
-  // alive through NATs, notices when it is half-open, and closes it in order when it is destroyed.
+  // An orderly close by the peer (FIN) is reported by on_stream_peer_finished. A reset or a
+  // keepalive timeout is reported by on_stream_closed alone, with an error other than Errc::system.
+  // The link keeps the connection alive through NATs, notices when it is half-open, and closes it
+  // in order when it is destroyed.
   virtual bool keep(StreamId /*stream*/) { return false; }
+  // If both sides of a kept stream report the same ends, no proxy is between them, and an orderly
+  // close is evidence that the peer's process has ended. Returns nullopt if they are unknown.
+  [[nodiscard]] virtual std::optional<StreamEnds> ends(StreamId /*stream*/) const {
+    return std::nullopt;
+  }
 };
 
 }  // namespace gossipod::inline v0

@@ -50,7 +50,13 @@ struct VirtualTally {
 enum class VirtualUnknownFlow : std::uint8_t { drop, reset };
 
 // What a proxy does with a connection while no process listens behind it.
-enum class VirtualProxy : std::uint8_t { none, accept_and_close, accept_and_ignore };
+enum class VirtualProxy : std::uint8_t { none, accept_and_close, accept_and_ignore, refuse };
+
+enum class VirtualProxyState : std::uint8_t {
+  running,
+  stopped,  // it has closed all connections in order, and new ones are refused
+  frozen,   // its kernel accepts connections, but nothing is forwarded until it runs again
+};
 
 // The kept streams (Link::keep) of one link.
 struct VirtualKeptStreams {
@@ -125,8 +131,13 @@ class GOSSIPOD_EXPORT VirtualLoop final : public Loop {
   void forget_flows(const Endpoint& member, VirtualUnknownFlow then);
   // It forgets each connection that has been idle for that long. Zero: never.
   void set_flow_timeout(const Endpoint& member, Duration idle, VirtualUnknownFlow then);
-  // A proxy in front of the member accepts connections even if the process or its host is gone.
+  // A proxy carries the member's TCP connections in both directions, so that their two sides see
+  // different addresses. It may accept connections even if the process or its host is gone.
   void set_proxy(const Endpoint& member, VirtualProxy proxy);
+  void set_proxy_state(const Endpoint& member, VirtualProxyState state);
+  // Everything to and from the member takes 87 to 100 % of `one_way` longer, as on a congested
+  // link.
+  void set_delay(const Endpoint& member, Duration one_way);
 
   // --- What happened
   // A hash over everything delivered so far, datagrams and streams: when, from whom, to whom, what.

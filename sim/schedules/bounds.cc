@@ -24,6 +24,13 @@ Bounds::Bounds(const Schedule& schedule) {
       5 * static_cast<Duration::rep>(schedule.size()) * config->health_max_multiplier * interval;
   isolation = 5 * interval;
   tolerated = std::min(config->witness_timeout, suspicion_min);
+  tolerated_outage = tolerated * 4 / 5;
+  for (const Fault& fault : schedule.faults) {
+    if (fault.family == Family::pause) pause = fault.span;
+    if (fault.family == Family::latency || fault.family == Family::slow_members) {
+      round_trip += fault.span;
+    }
+  }
   if (const Fault* stalls = schedule.find(Family::stalls)) {
     stall = stalls->span;
     stall_period = stalls->period;
@@ -35,6 +42,7 @@ Duration Bounds::detection(bool flapped) const {
 }
 
 Duration Bounds::with_stalls(Duration span) const {
+  span += pause;
   if (stall == Duration::zero()) return span;
   return span + (span / (stall_period - stall) + 1) * stall;
 }

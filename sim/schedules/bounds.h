@@ -21,7 +21,10 @@ struct Bounds {
   Duration isolation{};    // 5 * T
   // A member that is unresponsive for less than this must not be declared dead.
   Duration tolerated{};
-  Duration tolerated_if_refused = std::chrono::milliseconds{2500};
+  // No outage or pause up to this length removes a member, on any kind of network.
+  Duration tolerated_outage{};
+  Duration round_trip{};  // the longest that the schedule's faults cause
+  Duration pause{};
   // Bonds are repaired within this time after the crash is detected.
   Duration bond_repair = std::chrono::minutes{2};
   Duration stall{};

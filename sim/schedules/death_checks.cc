@@ -23,10 +23,46 @@ bool comes_from_isolated_member(const Truth& truth, const History& history, cons
     }
   }
   if (verdict == nullptr) return false;
-  const Duration from = verdict->at - truth.bounds().interval;
-  return std::ranges::all_of(truth.epochs(), [&](const Epoch& epoch) {
-    return epoch.end <= from || epoch.begin > verdict->at || epoch.is_cut_off(accuser);
-  });
+  return truth.throughout(verdict->at - truth.bounds().interval, verdict->at,
+                          [&](const Epoch& epoch) { return epoch.is_cut_off(accuser); });
+}
+
+// Whether the schedule has one tolerated outage or pause, and apart from that only faults that
+// describe a kind of network: middleboxes, a blocked protocol, or latency.
+bool has_only_a_short_outage(const Truth& truth) {
+  const Schedule& schedule = truth.schedule();
+  int outages = 0;
+  for (const Fault& fault : schedule.faults) {
+    switch (fault.family) {
+      case Family::outage:
+      case Family::sidecar:
+        outages += fault.end - fault.begin <= truth.bounds().tolerated_outage ? 1 : 2;
+        break;
+      case Family::pause:
+        outages += fault.span <= truth.bounds().tolerated_outage ? 1 : 2;
+        break;
+      case Family::forgotten_flows:
+      case Family::idle_timeout:
+      case Family::proxy:
+      case Family::reject:
+      case Family::udp_blocked:
+      case Family::tcp_blocked:
+      case Family::latency:
+        break;
+      default:
+        return false;
+    }
+  }
+  // Two firewalls together may cut a member off.
+  const auto is_connected = [&](const Epoch& epoch) {
+    const auto is_outage = [&](const Fault& fault) {
+      return (fault.family == Family::outage || fault.family == Family::sidecar) &&
+             fault.is_active(epoch.begin);
+    };
+    return epoch.is_fully_connected() || std::ranges::any_of(schedule.faults, is_outage);
+  };
+  return outages == 1 && schedule.memberlist_members == 0 &&
+         truth.throughout({}, forever, is_connected);
 }
 
 // Whether a victim was already suspected when it crashed.
@@ -39,11 +75,6 @@ bool has_head_start(const Truth& truth, const History& history) {
   }
   return std::ranges::any_of(
       latest, [&](const auto& entry) { return entry.second->kind == Report::Kind::suspect; });
-}
-
-std::string death_text(const Report& death) {
-  return World::name_of(death.by) + " reports " + World::name_of(death.about) + " dead at " +
-         seconds_text(death.at);
 }
 
 }  // namespace
@@ -82,18 +113,34 @@ void check_completeness(const Truth& truth, Outcome& outcome) {
   }
 }
 
+bool removes_running_member(const Truth& truth, const Report& report) {
+  return report.kind == Report::Kind::dead &&
+         truth.ran_throughout(report.about, report.at, report.at);
+}
+
+bool is_disputable(const Truth& truth, const Report& report) {
+  if (!removes_running_member(truth, report) || report.accuser != report.by) return false;
+  const Bounds& bounds = truth.bounds();
+  if (!has(truth.schedule().checked(), report.by) || report.silence >= bounds.tolerated) {
+    return false;
+  }
+  // A closed bond may be true evidence about the previous process.
+  const Duration noticed = bounds.with_stalls(bounds.tolerated + 2 * bounds.round_trip);
+  return report.evidence != Evidence::bond_ended ||
+         truth.ran_throughout(report.about, report.at - noticed, report.at);
+}
+
 void check_false_deaths(const Truth& truth, bool strict, Outcome& outcome) {
   const Schedule& schedule = truth.schedule();
-  const bool only_an_outage = schedule.memberlist_members == 0 && schedule.faults.size() == 1 &&
-                              schedule.find(Family::outage) != nullptr;
+  const bool only_an_outage = has_only_a_short_outage(truth);
   for (const Report& report : outcome.history.reports) {
     if (report.kind != Report::Kind::dead || !has(schedule.checked(), report.by)) continue;
     if (truth.was_unresponsive(report.about, report.by, report.at)) continue;
     outcome.false_deaths.push_back(report.at);
     if (!strict) continue;
-    if (only_an_outage) outcome.add(Check::death_in_short_outage, death_text(report));
+    if (only_an_outage) outcome.add(Check::death_in_short_outage, report.text());
     if (comes_from_isolated_member(truth, outcome.history, report)) {
-      outcome.add(Check::isolated_verdict_spread, death_text(report));
+      outcome.add(Check::isolated_verdict_spread, report.text());
     }
   }
 }

@@ -106,19 +106,12 @@ class Generator {
         fault.both_ways = percent(70);
         fault.drops_udp = percent(25);
         break;
-      case Family::outage: {
-        fault.subjects = one_of(all_);
-        fault.peers = all_ & ~fault.subjects;
+      case Family::outage:
+        outage(fault, tolerated_span());
         fault.drops_udp = true;
-        fault.tcp = pick({Tcp::drop, Tcp::reset});
-        const Duration tolerated =
-            fault.tcp == Tcp::reset ? bounds_.tolerated_if_refused : bounds_.tolerated;
-        fault.end = fault.begin + between(tolerated / 5, tolerated * 4 / 5);
-        crash_after(fault.end);
         break;
-      }
       case Family::proxy:
-        fault.subjects = all_;
+        fault.proxied = all_;
         fault.proxy = pick({VirtualProxy::accept_and_close, VirtualProxy::accept_and_ignore});
         break;
       case Family::udp_blocked:
@@ -161,9 +154,59 @@ class Generator {
       case Family::address_reuse:
         fault.subjects = one_of(schedule_.crash.victims);
         break;
+      case Family::sidecar:
+        outage(fault, percent(75) ? tolerated_span() : between({}, 3 * bounds_.tolerated));
+        fault.drops_udp = percent(50);
+        fault.proxied = percent(50) ? all_ : fault.subjects;
+        fault.proxy = pick({VirtualProxy::accept_and_close, VirtualProxy::accept_and_ignore,
+                            VirtualProxy::refuse});
+        break;
+      case Family::slow_members:
+        slow_members(fault);
+        break;
+      case Family::pause:
+        pause(fault);
+        break;
+      case Family::removal:
+        removal(fault);
+        break;
     }
     crash_after(fault.begin);
     return fault;
+  }
+
+  Duration tolerated_span() { return between(bounds_.tolerated / 5, bounds_.tolerated_outage); }
+
+  void outage(Fault& fault, Duration span) {
+    fault.subjects = one_of(all_);
+    fault.peers = all_ & ~fault.subjects;
+    fault.tcp = pick({Tcp::drop, Tcp::reset});
+    fault.end = fault.begin + span;
+    crash_after(fault.end + (percent(50) ? bounds_.suspicion_min : Duration::zero()));
+  }
+
+  void slow_members(Fault& fault) {
+    fault.subjects = percent(15) ? all_ : one_or_some();
+    fault.span = between(bounds_.ack_timeout, 2 * bounds_.suspicion_min);
+    if (percent(25)) fault.end = fault.begin + between(bounds_.interval, 20 * bounds_.interval);
+    crash_after(fault.begin + between({}, 30 * bounds_.interval));
+  }
+
+  void pause(Fault& fault) {
+    fault.subjects = one_of(all_);
+    fault.span = percent(75) ? tolerated_span() : between({}, 3 * bounds_.tolerated);
+    fault.tcp = pick({Tcp::pass, Tcp::drop, Tcp::reset, Tcp::reset});
+    if (fault.tcp != Tcp::pass) fault.peers = all_ & ~fault.subjects;
+    crash_after(fault.begin + fault.span + bounds_.suspicion_min);
+  }
+
+  void removal(Fault& fault) {
+    block(fault, 0);
+    fault.drops_udp = true;
+    fault.tcp = pick({Tcp::drop, Tcp::reset});
+    fault.span = between({}, 20 * bounds_.interval);
+    fault.end = fault.begin + fault.span + between(Duration{1}, 10 * bounds_.interval);
+    crash_after(fault.end + between({}, 20 * bounds_.interval));
   }
 
   void stalls(Fault& fault) {

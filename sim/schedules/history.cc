@@ -30,6 +30,14 @@ const char* kind_text(Report::Kind kind) {
 
 }  // namespace
 
+std::string Report::text() const {
+  std::string text = seconds_text(at) + "  " + World::name_of(by) + ": " + kind_text(kind) + " " +
+                     World::name_of(about);
+  if (accuser) text += " (from " + World::name_of(*accuser) + ")";
+  if (kind == Kind::dead) text += ", last heard " + seconds_text(silence) + " before";
+  return text;
+}
+
 void View::apply(const Report& report) {
   using Kind = Report::Kind;
   if (report.kind == Kind::isolated) isolated = true;
@@ -54,11 +62,7 @@ View History::view(const Truth& truth, std::size_t member, Duration time) const 
 std::string History::timeline() const {
   std::string text;
   for (const Report& report : reports) {
-    if (report.at < Duration::zero()) continue;
-    text += "  " + seconds_text(report.at) + "  " + World::name_of(report.by) + ": " +
-            kind_text(report.kind) + " " + World::name_of(report.about);
-    if (report.accuser) text += " (from " + World::name_of(*report.accuser) + ")";
-    text += "\n";
+    if (report.at >= Duration::zero()) text += "  " + report.text() + "\n";
   }
   return text + "  " + seconds_text(end) + "  end of the run\n";
 }

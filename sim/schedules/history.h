@@ -19,6 +19,10 @@ struct Report {
   std::size_t about = 0;
   Incarnation incarnation{};
   std::optional<std::size_t> accuser{};
+  Evidence evidence = Evidence::none;
+  Duration silence{};  // since anything from `about` last reached `by`
+
+  [[nodiscard]] std::string text() const;
 };
 
 // What a member's current process had reported by some time.

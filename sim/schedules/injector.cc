@@ -36,6 +36,10 @@ void Injector::enter(const Epoch& epoch) {
   set_network();
   for (const Fault& fault : schedule.faults) {
     for (const std::size_t subject : list_of(fault.subjects)) apply(fault, subject);
+    if (fault.family == Family::removal && now() == fault.begin + fault.span) {
+      remove(fault.subjects & epoch.running, fault.peers);
+      remove(fault.peers & epoch.running, fault.subjects);
+    }
   }
   if (epoch.begin != schedule.crash.at) return;
   for (const std::size_t victim : list_of(schedule.crash.victims)) {
@@ -73,6 +77,7 @@ void Injector::block(const Fault& fault, std::size_t from, std::size_t to) {
   const Endpoint destination = world_.address_of(to);
   if (source == destination) return;
   if (fault.drops_udp) world_.loop().cut_datagrams(source, destination);
+  if (fault.family == Family::sidecar) return;  // the state of the proxy affects TCP
   if (fault.tcp == Tcp::drop) world_.loop().cut_streams(source, destination);
   if (fault.tcp == Tcp::reset) world_.loop().reject_streams(source, destination);
 }
@@ -84,14 +89,30 @@ void Injector::apply(const Fault& fault, std::size_t subject) {
     if (now() == fault.begin + fault.span) world_.boot_host(subject);
     if (now() == fault.end) start_and_join(subject);
   }
-  if (now() != fault.begin) return;
   VirtualLoop& loop = world_.loop();
   const Endpoint address = world_.address_of(subject);
+  if (fault.family == Family::slow_members) {
+    loop.set_delay(address, fault.is_active(now()) ? fault.span / 2 : Duration::zero());
+  }
+  if (fault.family == Family::sidecar && now() == fault.end) {
+    loop.set_proxy_state(address, VirtualProxyState::running);
+  }
+  if (now() != fault.begin) return;
   const auto then = fault.tcp == Tcp::reset ? VirtualUnknownFlow::reset : VirtualUnknownFlow::drop;
   if (fault.family == Family::forgotten_flows) loop.forget_flows(address, then);
   if (fault.family == Family::idle_timeout) loop.set_flow_timeout(address, fault.span, then);
-  if (fault.family == Family::proxy) loop.set_proxy(address, fault.proxy);
+  if (fault.family == Family::sidecar) {
+    loop.set_proxy_state(
+        address, fault.tcp == Tcp::reset ? VirtualProxyState::stopped : VirtualProxyState::frozen);
+  }
+  if (fault.family == Family::pause) world_.stall(subject, fault.span);
   if (fault.family == Family::address_reuse) start_and_join(truth_.schedule().members);
+}
+
+// One member of a side removes all members of the other.
+void Injector::remove(Members side, Members others) {
+  if (side == 0) return;
+  for (const std::size_t other : list_of(others)) world_.remove(list_of(side).back(), other);
 }
 
 // Joins through a reachable member, if there is one.

@@ -22,6 +22,7 @@ class Injector {
   void set_network();
   void block(const Fault& fault, std::size_t from, std::size_t to);
   void apply(const Fault& fault, std::size_t subject);
+  void remove(Members side, Members others);
   void start_and_join(std::size_t member);
 
   World& world_;

@@ -35,13 +35,6 @@ class IsolationCheck {
     return outcome_.history.view(truth_, member_, time);
   }
 
-  template <class Predicate>
-  [[nodiscard]] bool throughout(Duration from, Duration to, const Predicate& holds) const {
-    return std::ranges::all_of(truth_.epochs(), [&](const Epoch& epoch) {
-      return epoch.end <= from || epoch.begin > to || holds(epoch);
-    });
-  }
-
   [[nodiscard]] bool reported(Report::Kind kind, Duration from, Duration to) const {
     return std::ranges::any_of(outcome_.history.reports, [&](const Report& report) {
       return report.by == member_ && report.kind == kind && report.at >= from && report.at <= to;
@@ -49,17 +42,18 @@ class IsolationCheck {
   }
 
   // Whether it has working UDP paths to enough of `peers` to form a majority of the running
-  // members. A path does not count as working with more than 5 % loss, or to a member that stalls
-  // for longer than an ack may take.
+  // members. A path does not count as working with more than 5 % loss, or if it is slower, or
+  // its member stalls for longer, than an ack may take.
   [[nodiscard]] bool is_connected(Duration from, Duration to, Members peers) const {
     for (const Fault& fault : truth_.schedule().faults) {
       if (fault.begin > to) continue;
       if (fault.loss_per_thousand > 50) return false;
-      if (fault.family == Family::stalls && fault.span > truth_.bounds().ack_timeout) {
-        peers &= ~fault.subjects;
-      }
+      const bool is_slow = fault.family == Family::slow_members;
+      if (is_slow && has(fault.subjects, member_)) return false;
+      const bool stalls = fault.family == Family::stalls || fault.family == Family::pause;
+      if (is_slow || (stalls && fault.span > truth_.bounds().ack_timeout)) peers &= ~fault.subjects;
     }
-    return throughout(from, to, [&](const Epoch& epoch) {
+    return truth_.throughout(from, to, [&](const Epoch& epoch) {
       const int reached = std::popcount(epoch.udp[member_] & peers);
       return reached > 0 && 2 * (reached + 1) > std::popcount(epoch.running);
     });
@@ -67,11 +61,12 @@ class IsolationCheck {
 
   [[nodiscard]] Duration deadline_from(Duration from) const {
     const Bounds& bounds = truth_.bounds();
-    const Fault* stalls = truth_.schedule().find(Family::stalls);
-    const bool is_stalled = stalls != nullptr && has(stalls->subjects, member_);
+    const bool is_stalled = std::ranges::any_of(truth_.schedule().faults, [&](const Fault& fault) {
+      return (fault.family == Family::stalls || fault.family == Family::pause) &&
+             has(fault.subjects, member_);
+    });
     // Packets that were already on their way still arrive.
-    const Fault* latency = truth_.schedule().find(Family::latency);
-    return from + (latency != nullptr ? latency->span : Duration::zero()) +
+    return from + bounds.round_trip +
            (is_stalled ? bounds.with_stalls(bounds.isolation) : bounds.isolation);
   }
 
@@ -92,7 +87,7 @@ class IsolationCheck {
   void expect_isolated(Duration from) {
     const Duration deadline = deadline_from(from);
     const auto is_cut_off = [&](const Epoch& epoch) { return epoch.is_cut_off(member_); };
-    if (deadline > outcome_.history.end || !throughout(from, deadline, is_cut_off)) return;
+    if (deadline > outcome_.history.end || !truth_.throughout(from, deadline, is_cut_off)) return;
     const Members known_dead = killed_by(deadline) & ~view(deadline).live;
     if ((view(from).live & ~known_dead) == 0) return;
     if (view(from).isolated || reported(Report::Kind::isolated, from, deadline)) return;

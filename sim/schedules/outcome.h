@@ -14,6 +14,8 @@ enum class Check : std::uint8_t {
   completeness,
   slow_detection,
   death_in_short_outage,
+  healthy_member_removed,
+  noisy_healing,
   isolated_verdict_spread,
   isolation_missed,
   reconnection_missed,
@@ -23,9 +25,9 @@ enum class Check : std::uint8_t {
   reference_completeness,  // of the run under memberlist's rules
 };
 inline constexpr auto check_names = std::to_array<std::string_view>(
-    {"completeness", "slow_detection", "death_in_short_outage", "isolated_verdict_spread",
-     "isolation_missed", "reconnection_missed", "false_isolation", "isolation_gauge", "bonds",
-     "reference_completeness"});
+    {"completeness", "slow_detection", "death_in_short_outage", "healthy_member_removed",
+     "noisy_healing", "isolated_verdict_spread", "isolation_missed", "reconnection_missed",
+     "false_isolation", "isolation_gauge", "bonds", "reference_completeness"});
 
 struct Violation {
   Check check{};

@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "death_checks.h"
+#include "healing_checks.h"
 #include "injector.h"
 #include "isolation_checks.h"
 #include "warm_up.h"
@@ -19,7 +20,7 @@ bool expects_bond_repair(const Schedule& schedule) {
     // Bonds have to survive idle timeouts of 30 s or more.
     if (fault.family == Family::idle_timeout) return fault.span < std::chrono::seconds{30};
     return (fault.peers != 0 && fault.family != Family::outage) || fault.family == Family::stalls ||
-           fault.loss_per_thousand > 50;
+           fault.family == Family::slow_members || fault.loss_per_thousand > 50;
   };
   const bool breaks_bonds = schedule.find(Family::forgotten_flows) ||
                             schedule.find(Family::idle_timeout) || schedule.find(Family::reboot);
@@ -43,6 +44,7 @@ class Run {
     if (rules_ == Rules::gossipod) {
       if (expects_bond_repair(schedule_)) await_bond_repair();
       check_isolation(truth_, outcome_);
+      check_healing(truth_, outcome_);
     }
     check_false_deaths(truth_, rules_ == Rules::gossipod, outcome_);
     return std::move(outcome_);
@@ -55,6 +57,8 @@ class Run {
       Report report{heard.at - injector_.origin(), heard.by, heard.kind, member_named(heard.about),
                     heard.incarnation};
       if (!heard.accuser.empty()) report.accuser = member_named(heard.accuser);
+      report.evidence = heard.evidence;
+      report.silence = heard.silence;
       outcome_.history.reports.push_back(report);
     }
     if (!world_.heard().empty()) update_views(time);

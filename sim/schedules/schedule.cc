@@ -26,6 +26,7 @@ std::string fault_text(const Fault& fault) {
   if (fault.period > Duration::zero()) text += ", period " + seconds_text(fault.period);
   if (fault.stagger > Duration::zero()) text += ", stagger " + seconds_text(fault.stagger);
   if (fault.loss_per_thousand > 0) text += ", " + std::to_string(fault.loss_per_thousand) + "/1000";
+  if (fault.proxied != 0) text += ", proxies at " + members_text(fault.proxied);
   if (fault.proxy == VirtualProxy::accept_and_close) text += ", accepts and closes";
   if (fault.proxy == VirtualProxy::accept_and_ignore) text += ", accepts and stays silent";
   if (fault.host_stays_up) text += ", process only";

@@ -42,10 +42,15 @@ enum class Family : std::uint8_t {
   stalls,         // the subjects stop for `span` in each `period`
   reboot,         // the subjects go down at `begin`, boot after `span` and restart at `end`
   address_reuse,  // at `begin` a new member starts at the address of the crashed subject
+  sidecar,        // the subject's proxy is stopped (TCP reset) or frozen (TCP dropped)
+  slow_members,   // round trips to the subjects take 87 to 100 % of `span` longer
+  pause,          // the subject stops once, for `span`, perhaps behind a firewall
+  removal,        // a partition in which each side removes the other, `span` after its start
 };
 inline constexpr auto family_names = std::to_array<std::string_view>(
     {"forgotten_flows", "idle_timeout", "reject", "outage", "proxy", "udp_blocked", "tcp_blocked",
-     "one_way", "partition", "latency", "loss", "stalls", "reboot", "address_reuse"});
+     "one_way", "partition", "latency", "loss", "stalls", "reboot", "address_reuse", "sidecar",
+     "slow_members", "pause", "removal"});
 [[nodiscard]] constexpr std::string_view name_of(Family family) {
   return family_names[static_cast<std::size_t>(family)];
 }
@@ -69,6 +74,7 @@ struct Fault {
   Duration stagger{};  // between the stalls of successive members
   std::uint32_t loss_per_thousand = 0;
   VirtualProxy proxy = VirtualProxy::none;
+  Members proxied = 0;         // those that are behind `proxy`, from their start
   bool host_stays_up = false;  // reboot: only the process is killed and restarted
 
   [[nodiscard]] bool is_active(Duration at) const { return begin <= at && at < end; }

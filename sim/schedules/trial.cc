@@ -1,11 +1,16 @@
 #include "trial.h"
 
 #include <algorithm>
+#include <iterator>
+#include <vector>
 
+#include "death_checks.h"
 #include "run.h"
 
 namespace gossipod::sim::schedules {
 namespace {
+
+constexpr std::uint64_t repetitions = 7;  // besides the first run
 
 // A survivor that the others have removed gets no more gossip, and so needs its own timeout. Rules
 // that remove it later look faster only for that reason.
@@ -19,7 +24,6 @@ bool removes_a_survivor(const Schedule& schedule, const Outcome& outcome) {
 // too slow if the run and most of its repetitions take longer than 1.5 times the slowest
 // repetition under memberlist's rules, plus the shortest suspicion.
 void check_speed(const Schedule& schedule, Trial& trial) {
-  constexpr std::uint64_t repetitions = 7;
   const Duration margin = Bounds{schedule}.suspicion_min;
   Duration slowest = margin;  // memberlist's rules are never faster
   bool has_reference = false;
@@ -47,6 +51,22 @@ void check_speed(const Schedule& schedule, Trial& trial) {
                                             seconds_text(slowest) + " under memberlist's rules");
 }
 
+// A disputable verdict is a violation if memberlist's rules keep the member in every repetition.
+void check_verdicts(const Schedule& schedule, Trial& trial) {
+  const Truth truth{schedule};
+  std::vector<Report> verdicts;
+  std::ranges::copy_if(trial.ours.history.reports, std::back_inserter(verdicts),
+                       [&](const Report& report) { return is_disputable(truth, report); });
+  for (std::uint64_t i = 0; i <= repetitions && !verdicts.empty(); ++i) {
+    const Outcome reference = run(schedule, Rules::memberlist, i, trial.ours.history.end);
+    for (const Report& report : reference.history.reports) {
+      if (!removes_running_member(truth, report)) continue;
+      std::erase_if(verdicts, [&](const Report& ours) { return ours.about == report.about; });
+    }
+  }
+  if (!verdicts.empty()) trial.ours.add(Check::healthy_member_removed, verdicts.front().text());
+}
+
 }  // namespace
 
 Trial run_trial(const Schedule& schedule, bool compare) {
@@ -64,6 +84,7 @@ Trial run_trial(const Schedule& schedule, bool compare) {
   if (std::ranges::count(violations, Check::completeness, &Violation::check) == 0) {
     check_speed(schedule, trial);
   }
+  check_verdicts(schedule, trial);
   return trial;
 }
 

@@ -10,7 +10,9 @@ Truth::Truth(const Schedule& schedule) : schedule_{schedule}, bounds_{schedule} 
   for (const Fault& fault : schedule.faults) {
     changes.insert(fault.begin);
     if (fault.end != forever) changes.insert(fault.end);
-    if (fault.family == Family::reboot) changes.insert(fault.begin + fault.span);
+    if (fault.family == Family::reboot || fault.family == Family::removal) {
+      changes.insert(fault.begin + fault.span);
+    }
   }
   for (const Duration begin : changes) {
     if (!epochs_.empty()) epochs_.back().end = begin;
@@ -59,6 +61,10 @@ Duration Truth::started(std::size_t member, Duration time) const {
   return start;
 }
 
+bool Truth::ran_throughout(std::size_t member, Duration from, Duration to) const {
+  return throughout(from, to, [&](const Epoch& epoch) { return has(epoch.running, member); });
+}
+
 bool Truth::was_unresponsive(std::size_t subject, std::size_t observer, Duration time) const {
   // A suspicion that began while the subject was unresponsive can last this long.
   const Duration earliest = time - bounds_.suspicion_max - bounds_.isolation;
@@ -68,20 +74,21 @@ bool Truth::was_unresponsive(std::size_t subject, std::size_t observer, Duration
       stalls->first_stall(subject) + bounds_.tolerated <= time) {
     return true;
   }
+  const Fault* pause = schedule_.find(Family::pause);
+  if (pause != nullptr && has(pause->subjects, subject) && pause->span >= bounds_.tolerated &&
+      pause->begin + bounds_.tolerated <= time && pause->begin + pause->span >= earliest) {
+    return true;
+  }
   Duration since{};
-  bool refused = false;
   for (const Epoch& epoch : epochs_) {
     if (epoch.begin > time) break;
     const bool recent = epoch.end >= earliest;
     if (recent && !has(epoch.running, subject)) return true;
     if (!has(epoch.running, observer) || epoch.reaches(observer, subject)) {
       since = epoch.end;
-      refused = false;
       continue;
     }
-    refused = refused || has(epoch.refused[observer], subject);
-    const Duration tolerated = refused ? bounds_.tolerated_if_refused : bounds_.tolerated;
-    if (recent && std::min(epoch.end, time) - since >= tolerated) return true;
+    if (recent && std::min(epoch.end, time) - since >= bounds_.tolerated) return true;
   }
   return false;
 }

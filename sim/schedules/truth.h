@@ -1,6 +1,7 @@
 // Truth: which members run and can reach each other at each time, computed from the schedule alone.
 #pragma once
 
+#include <algorithm>
 #include <vector>
 
 #include "bounds.h"
@@ -21,6 +22,12 @@ struct Epoch {
   [[nodiscard]] bool is_cut_off(std::size_t member) const {
     return has(running, member) && (udp[member] | tcp[member]) == 0;
   }
+  // Each running member can complete a round trip with each other one, without a relay.
+  [[nodiscard]] bool is_fully_connected() const {
+    return std::ranges::all_of(list_of(running), [&](std::size_t member) {
+      return (udp[member] | tcp[member] | only(member)) == running;
+    });
+  }
   // Directly, or by an indirect probe.
   [[nodiscard]] bool reaches(std::size_t from, std::size_t to) const {
     return has(udp[from] | tcp[from], to) || (udp[from] & udp[to]) != 0;
@@ -37,6 +44,13 @@ class Truth {
   [[nodiscard]] const Epoch& at(Duration time) const;
   // When the member's current process started; zero for its first.
   [[nodiscard]] Duration started(std::size_t member, Duration time) const;
+  template <class Predicate>  // of an Epoch
+  [[nodiscard]] bool throughout(Duration from, Duration to, const Predicate& holds) const {
+    return std::ranges::all_of(epochs_, [&](const Epoch& epoch) {
+      return epoch.end <= from || epoch.begin > to || holds(epoch);
+    });
+  }
+  [[nodiscard]] bool ran_throughout(std::size_t member, Duration from, Duration to) const;
   // Whether, shortly before `time`, the subject was down, or was stalled or unreachable for the
   // observer for at least the tolerated time.
   [[nodiscard]] bool was_unresponsive(std::size_t subject, std::size_t observer,

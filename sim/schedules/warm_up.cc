@@ -16,13 +16,19 @@ WorldOptions world_options(const Schedule& schedule, Rules rules) {
   return {.members = schedule.size(),
           .configure = configure,
           .network = schedule.profile,
-          .check_every = 64};
+          .check_every = 64,
+          .measures_silence = true};
 }
 
 World& warm_up(World& world, const Truth& truth) {
   const Schedule& schedule = truth.schedule();
   if (const Fault* reuse = schedule.find(Family::address_reuse)) {
     world.reuse_address(schedule.members, list_of(reuse->subjects).front());
+  }
+  for (const Fault& fault : schedule.faults) {
+    for (const std::size_t member : list_of(fault.proxied)) {
+      world.loop().set_proxy(world.address_of(member), fault.proxy);
+    }
   }
   for (std::size_t member = 0; member < schedule.members; ++member) {
     world.start(member);

@@ -55,6 +55,9 @@ class ProcessLoop::FaultyLink final : public Link {
   void reset(StreamId stream) override { link_->reset(stream); }
   void pause(StreamId stream, bool paused) override { link_->pause(stream, paused); }
   bool keep(StreamId stream) override { return link_->keep(stream); }
+  [[nodiscard]] std::optional<StreamEnds> ends(StreamId stream) const override {
+    return link_->ends(stream);
+  }
 
  private:
   std::unique_ptr<Link> link_;

@@ -354,4 +354,10 @@ bool SocketLink::keep(StreamId id) {
   return true;
 }
 
+std::optional<StreamEnds> SocketLink::ends(StreamId id) const {
+  const auto stream = find(id);
+  if (!stream) return std::nullopt;
+  return StreamEnds{.local = stream->local(), .remote = stream->peer};
+}
+
 }  // namespace gossipod::runtime

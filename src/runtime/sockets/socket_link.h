@@ -54,6 +54,7 @@ class SocketLink : public SocketStream::Owner, public Turnable {
   void reset(StreamId stream);
   void pause(StreamId stream, bool paused);
   bool keep(StreamId stream);
+  [[nodiscard]] std::optional<StreamEnds> ends(StreamId stream) const;
 
  protected:
   // False if more is waiting.

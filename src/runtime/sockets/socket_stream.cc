@@ -82,6 +82,8 @@ void SocketStream::fail(int number) {
   refused = connecting && number == ECONNREFUSED;
 }
 
+Endpoint SocketStream::local() const { return local_endpoint(fd_.get()); }
+
 void SocketStream::start_keepalive() { enable_keepalive(fd_.get()); }
 
 bool SocketStream::check_ended(MutableBytes scratch) {

@@ -56,6 +56,7 @@ class SocketStream : public std::enable_shared_from_this<SocketStream> {
   void reset();             // the peer is told by force
   virtual void drop() = 0;  // the descriptor is gone
 
+  [[nodiscard]] Endpoint local() const;
   [[nodiscard]] bool done() const { return peer_finished && finish_sent_; }
   [[nodiscard]] bool unsent() const { return !unsent_.empty(); }
   // It may stay open for long: a quarter of the process's descriptors is free.

@@ -50,13 +50,6 @@ Result<Fd> open_bound(int type, const Endpoint& endpoint) {
   return fd;
 }
 
-Endpoint local_endpoint(int descriptor) {
-  sockaddr_storage address{};
-  socklen_t size = sizeof address;
-  ::getsockname(descriptor, reinterpret_cast<sockaddr*>(&address), &size);
-  return from_sockaddr(address);
-}
-
 // Some systems refuse a size they cannot give instead of giving less.
 void ask_for_buffer(int descriptor, std::size_t bytes) {
   int wanted = bytes > INT_MAX ? INT_MAX : static_cast<int>(bytes);
@@ -78,6 +71,13 @@ Result<Sockets> try_once(const LinkOptions& options) {
 }
 
 }  // namespace
+
+Endpoint local_endpoint(int descriptor) {
+  sockaddr_storage address{};
+  socklen_t size = sizeof address;
+  ::getsockname(descriptor, reinterpret_cast<sockaddr*>(&address), &size);
+  return from_sockaddr(address);
+}
 
 Result<Sockets> open_sockets(const LinkOptions& options) {
   for (int attempt = 1;; ++attempt) {

@@ -22,6 +22,8 @@ inline constexpr int backlog = 1024;
 // Not blocking, closed on exec. Port 0 takes a number that is free for both.
 [[nodiscard]] Result<Sockets> open_sockets(const LinkOptions& options);
 
+[[nodiscard]] Endpoint local_endpoint(int descriptor);
+
 // Not blocking, connecting; or none, with errno.
 [[nodiscard]] Fd start_connecting(const Endpoint& to);
 

@@ -2,7 +2,19 @@
 
 #include <gossipod/assert.h>
 
+#include <algorithm>
+
 namespace gossipod::runtime {
+namespace {
+
+// Returns the default value if the host has no entry.
+template <class Map>
+typename Map::mapped_type setting_of(const Map& settings, const Endpoint& host) {
+  const auto found = settings.empty() ? settings.end() : settings.find(host);
+  return found == settings.end() ? typename Map::mapped_type{} : found->second;
+}
+
+}  // namespace
 
 void NetworkConditions::set_conditions(const VirtualConditions& conditions) {
   GOSSIPOD_ASSERT(conditions.latency_min >= Duration::zero());
@@ -62,18 +74,27 @@ bool NetworkConditions::passes_streams(const Endpoint& from, const Endpoint& to)
 }
 
 NetworkConditions::FlowTimeout NetworkConditions::flow_timeout(const Endpoint& host) const {
-  const auto found = timeouts_.find(host);
-  return found == timeouts_.end() ? FlowTimeout{} : found->second;
+  return setting_of(timeouts_, host);
 }
 
 VirtualProxy NetworkConditions::proxy(const Endpoint& host) const {
-  const auto found = proxies_.find(host);
-  return found == proxies_.end() ? VirtualProxy::none : found->second;
+  return setting_of(proxies_, host);
+}
+
+bool NetworkConditions::has_proxy_state(const Endpoint& one, const Endpoint& other,
+                                        VirtualProxyState state) const {
+  return setting_of(proxy_states_, one) == state || setting_of(proxy_states_, other) == state;
+}
+
+Duration NetworkConditions::latency(const Endpoint& from, const Endpoint& to) {
+  const Duration usual = conditions_.latency_min + rng_.below(spread_);
+  const Duration delay = std::max(setting_of(delays_, from), setting_of(delays_, to));
+  if (delay == Duration::zero()) return usual;
+  return usual + delay - rng_.below(delay * 13 / 100 + Duration{1});
 }
 
 std::uint32_t NetworkConditions::group(const Endpoint& member) const {
-  const auto found = groups_.find(member);
-  return found == groups_.end() ? 0 : found->second;
+  return setting_of(groups_, member);
 }
 
 }  // namespace gossipod::runtime

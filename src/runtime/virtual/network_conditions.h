@@ -40,6 +40,10 @@ class NetworkConditions {
   void set_down(const Endpoint& host, bool down);
   void set_flow_timeout(const Endpoint& host, FlowTimeout timeout) { timeouts_[host] = timeout; }
   void set_proxy(const Endpoint& host, VirtualProxy proxy) { proxies_[host] = proxy; }
+  void set_proxy_state(const Endpoint& host, VirtualProxyState state) {
+    proxy_states_[host] = state;
+  }
+  void set_delay(const Endpoint& host, Duration one_way) { delays_[host] = one_way; }
   void heal(const Endpoint& from, const Endpoint& to);
   void set_group(const Endpoint& member, std::uint32_t group);
   void heal_all();
@@ -56,7 +60,10 @@ class NetworkConditions {
   }
   [[nodiscard]] FlowTimeout flow_timeout(const Endpoint& host) const;
   [[nodiscard]] VirtualProxy proxy(const Endpoint& host) const;
-  [[nodiscard]] Duration latency() { return conditions_.latency_min + rng_.below(spread_); }
+  // True if the proxy of either host is in that state.
+  [[nodiscard]] bool has_proxy_state(const Endpoint& one, const Endpoint& other,
+                                     VirtualProxyState state) const;
+  [[nodiscard]] Duration latency(const Endpoint& from, const Endpoint& to);
   [[nodiscard]] bool loses() { return chance(conditions_.loss_per_thousand); }
   // Now and then turns one bit round.
   void flip(MutableBytes datagram);
@@ -86,6 +93,8 @@ class NetworkConditions {
   std::unordered_set<Endpoint, EndpointHash> down_;
   std::unordered_map<Endpoint, FlowTimeout, EndpointHash> timeouts_;
   std::unordered_map<Endpoint, VirtualProxy, EndpointHash> proxies_;
+  std::unordered_map<Endpoint, VirtualProxyState, EndpointHash> proxy_states_;
+  std::unordered_map<Endpoint, Duration, EndpointHash> delays_;
 };
 
 }  // namespace gossipod::runtime

@@ -26,7 +26,12 @@ VirtualStreams::Fate VirtualStreams::route(EndRef from) {
   const End& receiver = connection.ends[1 - from.side];
   if (conditions.is_down(sender.endpoint) && !sender.proxied) return Fate::dropped;
   if (!conditions.passes_streams(sender.endpoint, receiver.endpoint)) return Fate::dropped;
-  if (conditions.rejects(connection.ends[0].endpoint, connection.ends[1].endpoint)) {
+  const auto has_proxy = [&](VirtualProxyState state) {
+    return conditions.has_proxy_state(sender.endpoint, receiver.endpoint, state);
+  };
+  if (has_proxy(VirtualProxyState::frozen)) return Fate::dropped;
+  if (has_proxy(VirtualProxyState::stopped) ||
+      conditions.rejects(connection.ends[0].endpoint, connection.ends[1].endpoint)) {
     return Fate::rejected;
   }
   const bool connecting = from.side == 0 && !sender.connected;
@@ -39,8 +44,7 @@ VirtualStreams::Fate VirtualStreams::route(EndRef from) {
     return *connection.forgotten == VirtualUnknownFlow::reset ? Fate::rejected : Fate::dropped;
   }
   connection.last_packet = network_.now();
-  const bool reaches_proxy =
-      receiver.proxied || (connecting && conditions.proxy(receiver.endpoint) != VirtualProxy::none);
+  const bool reaches_proxy = receiver.proxied || (connecting && proxy_accepts(receiver.endpoint));
   return conditions.is_down(receiver.endpoint) && !reaches_proxy ? Fate::dropped : Fate::passes;
 }
 
@@ -58,13 +62,45 @@ void VirtualStreams::forget_flows(const Endpoint& host, VirtualUnknownFlow then)
   }
 }
 
-void VirtualStreams::accept_by_proxy(EndRef ref, VirtualProxy proxy) {
+// --- Proxies
+
+bool VirtualStreams::proxy_accepts(const Endpoint& host) const {
+  const VirtualProxy proxy = network_.conditions().proxy(host);
+  return proxy == VirtualProxy::accept_and_close || proxy == VirtualProxy::accept_and_ignore;
+}
+
+void VirtualStreams::accept_by_proxy(EndRef ref) {
   End& end = *find(ref);
   end.proxied = true;
   end.connected = true;
-  end.finish_wanted = proxy == VirtualProxy::accept_and_close;
+  end.finish_wanted = network_.conditions().proxy(end.endpoint) == VirtualProxy::accept_and_close;
   send(ref, What::accept);
   pump(ref);
+}
+
+void VirtualStreams::close_flows(const Endpoint& host) {
+  for (std::uint32_t index = 0; index < connections_.size(); ++index) {
+    for (const std::uint32_t side : {0U, 1U}) {
+      const EndRef ref{index, connections_[index]->generation, side};
+      const End& end = *find(ref);
+      const End& peer = *find(other(ref));
+      const bool is_open = end.attached && end.connected && !peer.finish_sent;
+      if (is_open && (end.endpoint == host || peer.endpoint == host)) {
+        travel(other(ref), {What::finish, ref, {}, 0, 0});
+      }
+    }
+  }
+  forget_flows(host, VirtualUnknownFlow::reset);
+}
+
+std::optional<StreamEnds> VirtualStreams::ends(LinkRef link, StreamId stream) {
+  const auto ref = find(link, stream);
+  if (!ref) return std::nullopt;
+  StreamEnds ends{.local = find(*ref)->endpoint, .remote = find(other(*ref))->endpoint};
+  const bool proxied = network_.conditions().proxy(ends.local) != VirtualProxy::none ||
+                       network_.conditions().proxy(ends.remote) != VirtualProxy::none;
+  if (proxied && stream.incoming()) ++ends.remote.port;  // the proxy connects from its own port
+  return ends;
 }
 
 // --- Lost hosts

@@ -161,7 +161,7 @@ void VirtualLinks::launch(const Endpoint& from, const Endpoint& to, Bytes bytes)
   packet.bytes.assign(bytes.begin(), bytes.end());
   network_.conditions().flip(packet.bytes);
   packet.next = VirtualPort::none;
-  VirtualEvent event{.at = network_.now() + network_.conditions().latency(),
+  VirtualEvent event{.at = network_.now() + network_.conditions().latency(from, to),
                      .kind = VirtualEvent::Kind::packet};
   event.index = index;
   network_.schedule(event);

@@ -52,6 +52,9 @@ class LinkHandle final : public Link {
     network_->streams().keep(self_, stream);
     return true;
   }
+  [[nodiscard]] std::optional<StreamEnds> ends(StreamId stream) const override {
+    return network_->streams().ends(self_, stream);
+  }
 
  private:
   std::shared_ptr<VirtualNetwork> network_;
@@ -187,6 +190,13 @@ void VirtualLoop::set_flow_timeout(const Endpoint& member, Duration idle, Virtua
 }
 void VirtualLoop::set_proxy(const Endpoint& member, VirtualProxy proxy) {
   impl_->network->conditions().set_proxy(member, proxy);
+}
+void VirtualLoop::set_proxy_state(const Endpoint& member, VirtualProxyState state) {
+  if (state == VirtualProxyState::stopped) impl_->network->streams().close_flows(member);
+  impl_->network->conditions().set_proxy_state(member, state);
+}
+void VirtualLoop::set_delay(const Endpoint& member, Duration one_way) {
+  impl_->network->conditions().set_delay(member, one_way);
 }
 
 std::uint64_t VirtualLoop::trace_hash() const { return impl_->network->trace().hash(); }

@@ -70,6 +70,9 @@ void VirtualStreams::open(LinkRef link, StreamId stream, const Endpoint& to) {
   connection.last_packet = network_.now();
   port->streams.emplace(stream.value(), ref);
   send(ref, What::connect);
+  if (network_.conditions().has_proxy_state(end.endpoint, to, VirtualProxyState::frozen)) {
+    travel(other(ref), {What::accept, ref, {}, 0, 0});
+  }
 }
 
 void VirtualStreams::write(LinkRef link, StreamId stream, SharedBytes bytes) {
@@ -176,7 +179,8 @@ void VirtualStreams::retry(EndRef ref) {
 
 void VirtualStreams::travel(EndRef from, Segment segment) {
   End& end = *find(from);
-  TimePoint at = network_.now() + network_.conditions().latency();
+  TimePoint at =
+      network_.now() + network_.conditions().latency(end.endpoint, find(other(from))->endpoint);
   if (network_.conditions().loses()) at += repeat_first;
   at = end.last_arrival = std::max(at, end.last_arrival);
   std::uint32_t index = 0;
@@ -230,7 +234,7 @@ void VirtualStreams::arrive(std::uint32_t index) {
     case What::connect:
       return accept(ref);
     case What::accept:
-      end->connected = true;
+      if (std::exchange(end->connected, true)) return;  // a frozen proxy has accepted it before
       end->opened = true;
       eventful(ref);
       pump(ref);
@@ -238,7 +242,7 @@ void VirtualStreams::arrive(std::uint32_t index) {
     case What::refuse:
     case What::reset:
       if (!end->attached) return conclude(ref);
-      end->refused = segment.what == What::refuse;
+      end->refused = segment.what == What::refuse && !end->connected;
       end->broken = Error{Errc::connection_failed, "",
                           to_string(find(other(ref))->endpoint) +
                               (segment.what == What::refuse ? ": connection refused"
@@ -254,8 +258,7 @@ void VirtualStreams::accept(EndRef ref) {
   End& end = *find(ref);
   const auto link = network_.links().find(end.endpoint);
   if (!link) {
-    const VirtualProxy proxy = network_.conditions().proxy(end.endpoint);
-    if (proxy != VirtualProxy::none) return accept_by_proxy(ref, proxy);
+    if (proxy_accepts(end.endpoint)) return accept_by_proxy(ref);
     send(ref, What::refuse);
     return conclude(ref);
   }

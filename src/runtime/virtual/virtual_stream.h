@@ -39,11 +39,13 @@ class VirtualStreams {
   void reset(LinkRef link, StreamId stream);
   void pause(LinkRef link, StreamId stream, bool paused);
   void keep(LinkRef link, StreamId stream);
+  [[nodiscard]] std::optional<StreamEnds> ends(LinkRef link, StreamId stream);
   void abandon_all(LinkRef link);  // the link is gone
 
   // --- Faults, and their effect
   void lose_all(const Endpoint& host);  // without notifying the peers
   void forget_flows(const Endpoint& host, VirtualUnknownFlow then);
+  void close_flows(const Endpoint& host);  // its proxy closes both sides of each connection
   [[nodiscard]] VirtualKeptStreams kept_streams(const Endpoint& host);
 
   // --- From the network
@@ -119,7 +121,8 @@ class VirtualStreams {
   [[nodiscard]] Fate probe(EndRef from);
   void expire_flow(Connection& connection);
   void reject(EndRef sender);
-  void accept_by_proxy(EndRef ref, VirtualProxy proxy);
+  [[nodiscard]] bool proxy_accepts(const Endpoint& host) const;
+  void accept_by_proxy(EndRef ref);
   void travel(EndRef from, Segment segment);
   void pump(EndRef ref);
   void eventful(EndRef ref);

@@ -1,0 +1,39 @@
+#include "healing_checks.h"
+
+#include <algorithm>
+
+namespace gossipod::sim::schedules {
+namespace {
+
+bool is_partition(const Fault& fault) {
+  return fault.family == Family::partition || fault.family == Family::removal;
+}
+
+// Such a fault causes no suspicion of a running member by itself.
+bool is_harmless(const Fault& fault) {
+  return fault.family == Family::forgotten_flows || fault.family == Family::idle_timeout ||
+         fault.family == Family::proxy || fault.family == Family::latency ||
+         fault.family == Family::udp_blocked || fault.family == Family::tcp_blocked;
+}
+
+}  // namespace
+
+void check_healing(const Truth& truth, Outcome& outcome) {
+  const Schedule& schedule = truth.schedule();
+  const auto partitions = std::ranges::count_if(schedule.faults, is_partition);
+  const auto harmless = std::ranges::count_if(schedule.faults, is_harmless);
+  if (partitions != 1 || partitions + harmless != std::ssize(schedule.faults)) return;
+  for (const Report& report : outcome.history.reports) {
+    const bool accuses = report.kind == Report::Kind::suspect ||
+                         report.kind == Report::Kind::dead || report.kind == Report::Kind::leave;
+    if (!accuses || !has(schedule.checked(), report.by)) continue;
+    const auto is_reachable = [&](const Epoch& epoch) {
+      return has(epoch.udp[report.by] | epoch.tcp[report.by], report.about);
+    };
+    if (truth.throughout({}, report.at, is_reachable)) {
+      outcome.add(Check::noisy_healing, report.text());
+    }
+  }
+}
+
+}  // namespace gossipod::sim::schedules
