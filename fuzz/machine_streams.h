@@ -146,7 +146,7 @@ class MachineStreams {
     if (what % 4 == 0) return deliver(now, id, from, wire::ErrorReply{"no"});
     deliver(now, id, from,
             wire::Ack{.sequence = SequenceNumber{asked_.value() + what % 2},
-                      .keep = std::uint8_t(what / 2u % 2u)});
+                      .keep = std::uint8_t(what / 2u % 3u)});
   }
 
   // A table of a few members, some of them twice, in states that are and that are none.

@@ -98,7 +98,8 @@ void World::start(std::size_t index) {
                                   .delegate = nullptr,
                                   .observer = observer,
                                   .counters = &node->counters,
-                                  .wall_clock = now().time_since_epoch() + ahead};
+                                  .wall_clock = now().time_since_epoch() + ahead,
+                                  .stream_ends = [&link](StreamId id) { return link.ends(id); }};
   const session::SessionContext around{.entropy = &loop_.entropy(),
                                        .scratch = &shared_->scratch,
                                        .observer = observer,

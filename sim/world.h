@@ -121,6 +121,9 @@ class World {
   // Lets time pass until it holds, or `within` is over.
   bool until(const std::function<bool()>& holds, Duration within);
   [[nodiscard]] bool runs(std::size_t member) const { return members_[member].node != nullptr; }
+  [[nodiscard]] bool is_stalled(std::size_t member) const {
+    return members_[member].stalled_until > now();
+  }
   [[nodiscard]] std::optional<MemberState> sees(std::size_t who, std::size_t whom) const;
   // Every running member but `whom` itself; somebody who does not know it does not see it alive.
   [[nodiscard]] bool everyone_sees(std::size_t whom, MemberState state) const;

@@ -23,8 +23,8 @@ enum class Cause : std::uint8_t {
 enum class Evidence : std::uint8_t {
   none = 0,        // we did not find it out ourselves
   silence = 1,     // it did not answer, nor contradict
-  refused = 2,     // its host answered: nobody listens there
-  bond_ended = 3,  // the same, looked at because an idle stream to it had ended
+  refused = 2,     // the same, and connections to it were refused
+  bond_ended = 3,  // an idle connection without a proxy was closed, and new ones were refused
 };
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Evidence evidence);
 

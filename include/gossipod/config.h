@@ -95,12 +95,12 @@ struct Config {
   // How a death is known sooner than memberlist knows it, and nobody well is accused: see
   // docs/failure_detection.md. Of these rules a member of memberlist sees ordinary messages only.
   // They belong to Level::suspicion.
-  bool adaptive_ack_timeout = true;  // others are asked after 4 round trips, from 200 ms on
+  bool adaptive_ack_timeout = true;  // timeouts follow the measured round trip
   bool early_verdict = true;         // a probe has failed when all who were asked say so
   bool private_checks = true;        // whoever fails a probe is asked again before it is accused
   bool self_doubt = true;            // report isolation; verdicts without a witness stay local
-  // A live host refuses connections to a dead process. If its bond was closed too and it does not
-  // refute for so long, the member is dead. Without a closed bond it takes a witness and 2.5 s.
+  // A member is dead if a bond without a proxy has closed, its host refuses connections, and it
+  // does not refute for so long. A refusal alone is no evidence.
   bool refusals = true;
   Duration refused_timeout = std::chrono::milliseconds{300};
   // Idle streams to the next members in a ring: they end with the process at their other end.
@@ -115,6 +115,10 @@ struct Config {
   // A process that was declared dead after silence and came back is given up to six times as long
   // the next time; half of that is forgotten in 7 minutes.
   bool flap_damping = true;
+
+  // A process that has failed twice in a few minutes is reported as back only when it has not been
+  // suspected for this long. 0: at once. ConfigBuilder then turns flap_damping off by default.
+  Duration return_damping{0};
 
   // The process was stopped, swapped out or starved: see docs/design.md on late turns.
   bool drain_before_judging = true;  // judge no deadline while datagrams wait to be read
@@ -252,6 +256,7 @@ class GOSSIPOD_EXPORT ConfigBuilder {
   ConfigBuilder& with_verification(bool on);
   ConfigBuilder& with_staggered_probes(bool on);
   ConfigBuilder& with_flap_damping(bool on);
+  ConfigBuilder& with_return_damping(Duration time);
   // All of these as memberlist has it: off, but for those that are named.
   ConfigBuilder& with_memberlist_detector(bool on);
 
@@ -309,7 +314,8 @@ class GOSSIPOD_EXPORT ConfigBuilder {
     std::optional<Level> level;
     std::optional<Duration> probing_interval, ack_timeout, indirect_ack_timeout, suspicious_timeout,
         gossip_interval, gossip_to_the_dead, dead_reclaim_time, push_pull_interval, stream_timeout,
-        reconnect_interval, reconnect_timeout, join_retry, refused_timeout, witness_timeout;
+        reconnect_interval, reconnect_timeout, join_retry, refused_timeout, witness_timeout,
+        return_damping;
     std::optional<std::uint32_t> indirect_checks, health_max_multiplier, suspicion_multiplier,
         suspicion_max_multiplier, retransmit_multiplier, gossip_nodes, members_max,
         members_per_source_max, bonds, broadcast_bandwidth;

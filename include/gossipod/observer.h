@@ -58,6 +58,7 @@ struct Fact {
     // warning, limited: incarnation, by. This node refuted a report that it had failed.
     refuted = 13,
     // warning, limited: member, known, claimed. Two addresses use the same member name.
+    // Repetitions are not logged.
     conflict = 14,
     // warning, limited: peer, reason. A push-pull failed or was rejected. Info if a member that is
     // not alive does not respond.
@@ -95,7 +96,7 @@ struct Fact {
     // answered for four probing intervals: this node is isolated, or all others have failed.
     isolated = 27,
     // warning: why. The node temporarily keeps no idle TCP connections (`with_bonds`). Crashes are
-    // then detected by refused connections, after about 3 s.
+    // then detected after 5 to 6 s.
     no_bonds = 28,
     // warning: member, remedy. Logged once if the member runs Serf but this node is a plain
     // `Gossipod`, which answers no queries, ignores key rotation, and appears as failed when it

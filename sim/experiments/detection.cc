@@ -189,15 +189,15 @@ Experiment mixed() {
       "mixed",
       "Mixed clusters",
       "In the gossipod column, half of the members follow memberlist's rules. The goals are a "
-      "median no worse than that of a pure memberlist cluster, and detection of a crash within "
-      "4 s.",
+      "median no worse than that of a pure memberlist cluster, and detection of the crash of a "
+      "gossipod node within 4 s.",
       {}};
   for (const std::size_t members : {std::size_t{10}, std::size_t{50}}) {
     for (const FailureKind kind : {FailureKind::process, FailureKind::host}) {
-      Figure detection =
-          detection_time(kind == FailureKind::process ? TimeGoals{.max = 4} : TimeGoals{});
-      detection.limited_by_baseline = true;
       for (const std::size_t parity : {std::size_t{0}, std::size_t{1}}) {
+        const bool closes_bonds = kind == FailureKind::process && parity == 0;
+        Figure detection = detection_time(closes_bonds ? TimeGoals{.max = 4} : TimeGoals{});
+        detection.limited_by_baseline = true;
         std::string name = members_text(members) + ", one of ";
         name += parity == 0 ? "ours is " : "memberlist's is ";
         name += kind == FailureKind::process ? "killed" : "lost with its host";

@@ -27,10 +27,10 @@ Bounds::Bounds(const Schedule& schedule) {
   tolerated_outage = tolerated * 4 / 5;
   for (const Fault& fault : schedule.faults) {
     if (fault.family == Family::pause) pause = fault.span;
-    if (fault.family == Family::latency || fault.family == Family::slow_members) {
-      round_trip += fault.span;
-    }
+    if (fault.family == Family::slow_members) slowness = fault.span;
+    if (fault.family == Family::latency) round_trip = fault.span;
   }
+  round_trip += slowness;
   if (const Fault* stalls = schedule.find(Family::stalls)) {
     stall = stalls->span;
     stall_period = stalls->period;

@@ -24,6 +24,7 @@ struct Bounds {
   // No outage or pause up to this length removes a member, on any kind of network.
   Duration tolerated_outage{};
   Duration round_trip{};  // the longest that the schedule's faults cause
+  Duration slowness{};    // the part of it that is due to slow members
   Duration pause{};
   // Bonds are repaired within this time after the crash is detected.
   Duration bond_repair = std::chrono::minutes{2};

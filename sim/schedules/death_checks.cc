@@ -94,8 +94,10 @@ void check_completeness(const Truth& truth, Outcome& outcome) {
   const Members timed = observers & truth.at(crash.at).running;
   const bool flapped = victim_flapped(truth, history);
   outcome.has_head_start = has_head_start(truth, history);
+  // Timeouts depend on the cluster size, so the times of an incomplete healing are not comparable.
+  const Members expected = crash.victims | (truth.schedule().find(Family::removal) ? timed : 0);
   outcome.is_timed = !flapped && std::ranges::all_of(list_of(timed), [&](std::size_t member) {
-    return (crash.victims & ~history.view(truth, member, crash.at).live) == 0;
+    return (expected & ~only(member) & ~history.view(truth, member, crash.at).live) == 0;
   });
   for (const Report& report : history.reports) {
     if (report.kind == Report::Kind::dead && has(timed, report.by) &&

@@ -229,7 +229,7 @@ class Generator {
     const Members previous = reuse->subjects;
     for (Fault& fault : schedule_.faults) {
       if (fault.family == Family::address_reuse) fault.begin += schedule_.crash.at + Duration{1};
-      if (fault.peers == 0) continue;
+      if (fault.peers == 0 && fault.family != Family::slow_members) continue;
       if ((fault.subjects & previous) != 0) fault.subjects |= only(schedule_.members);
       if ((fault.peers & previous) != 0) fault.peers |= only(schedule_.members);
     }

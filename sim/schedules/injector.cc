@@ -111,8 +111,10 @@ void Injector::apply(const Fault& fault, std::size_t subject) {
 
 // One member of a side removes all members of the other.
 void Injector::remove(Members side, Members others) {
-  if (side == 0) return;
-  for (const std::size_t other : list_of(others)) world_.remove(list_of(side).back(), other);
+  std::vector<std::size_t> members = list_of(side);
+  std::erase_if(members, [&](std::size_t member) { return world_.is_stalled(member); });
+  if (members.empty()) return;
+  for (const std::size_t other : list_of(others)) world_.remove(members.back(), other);
 }
 
 // Joins through a reachable member, if there is one.

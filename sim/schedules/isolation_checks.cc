@@ -65,8 +65,8 @@ class IsolationCheck {
       return (fault.family == Family::stalls || fault.family == Family::pause) &&
              has(fault.subjects, member_);
     });
-    // Packets that were already on their way still arrive.
-    return from + bounds.round_trip +
+    // Packets that were already on their way still arrive, and a paused member answers late.
+    return from + bounds.round_trip + bounds.pause +
            (is_stalled ? bounds.with_stalls(bounds.isolation) : bounds.isolation);
   }
 
@@ -84,12 +84,20 @@ class IsolationCheck {
     return killed;
   }
 
+  // A node expects no answer from the members that were removed.
+  [[nodiscard]] Members removed_by(Duration time) const {
+    const Fault* removal = truth_.schedule().find(Family::removal);
+    if (removal == nullptr || removal->begin + removal->span > time) return 0;
+    const Members others = has(removal->subjects, member_) ? removal->peers : removal->subjects;
+    return others & ~view(time).live;
+  }
+
   void expect_isolated(Duration from) {
     const Duration deadline = deadline_from(from);
     const auto is_cut_off = [&](const Epoch& epoch) { return epoch.is_cut_off(member_); };
     if (deadline > outcome_.history.end || !truth_.throughout(from, deadline, is_cut_off)) return;
     const Members known_dead = killed_by(deadline) & ~view(deadline).live;
-    if ((view(from).live & ~known_dead) == 0) return;
+    if ((view(from).live & ~known_dead & ~removed_by(deadline)) == 0) return;
     if (view(from).isolated || reported(Report::Kind::isolated, from, deadline)) return;
     fail(Check::isolation_missed, "does not report its isolation, which began at", from);
   }
@@ -98,7 +106,8 @@ class IsolationCheck {
     const Duration deadline = deadline_from(from);
     const View before = view(from);
     if (!before.isolated || deadline > outcome_.history.end) return;
-    if (!is_connected(from, deadline, before.known)) return;
+    if (!is_connected(from, deadline, before.known & ~removed_by(from) & ~removed_by(deadline)))
+      return;
     if (reported(Report::Kind::reconnected, from, deadline)) return;
     fail(Check::reconnection_missed, "stays isolated, but reaches the majority from", from);
   }

@@ -22,8 +22,8 @@ void Summary::add(const Schedule& schedule, const Trial& trial) {
   const bool is_timed = trial.ours.is_timed && (!trial.reference || trial.reference->is_timed);
   // False deaths are counted over the same span under both rules.
   const Duration end = trial.reference ? trial.reference->history.end : trial.ours.history.end;
-  const auto record = [&](Column& column, const Outcome& outcome) {
-    if (is_timed) column.detections.push_back(outcome.detection);
+  const auto record = [&](Column& column, const Outcome& outcome, Duration allowance = {}) {
+    if (is_timed) column.detections.push_back(std::max(outcome.detection - allowance, Duration{}));
     for (const Duration at : outcome.false_deaths) column.false_deaths += at <= end ? 1 : 0;
   };
   std::set<Family> families;
@@ -32,7 +32,8 @@ void Summary::add(const Schedule& schedule, const Trial& trial) {
     Row& row = rows_[{family, schedule.profile}];
     ++row.schedules;
     row.compared = trial.reference.has_value();
-    record(row.ours, trial.ours);
+    // gossipod extends its timeouts by the round trip of a slow member.
+    record(row.ours, trial.ours, Bounds{schedule}.slowness);
     if (trial.reference) record(row.reference, *trial.reference);
   }
 }

@@ -22,10 +22,12 @@ bool removes_a_survivor(const Schedule& schedule, const Outcome& outcome) {
 
 // Detection times have a long tail under both rules, so one slow run proves nothing. A schedule is
 // too slow if the run and most of its repetitions take longer than 1.5 times the slowest
-// repetition under memberlist's rules, plus the shortest suspicion.
+// repetition under memberlist's rules, plus the shortest suspicion and the round trip of slow
+// members.
 void check_speed(const Schedule& schedule, Trial& trial) {
-  const Duration margin = Bounds{schedule}.suspicion_min;
-  Duration slowest = margin;  // memberlist's rules are never faster
+  const Bounds bounds{schedule};
+  const Duration margin = bounds.suspicion_min + bounds.slowness;
+  Duration slowest = bounds.suspicion_min;  // memberlist's rules are never faster
   bool has_reference = false;
   const auto include = [&](const Outcome& reference) {
     if (!reference.is_timed) return;
@@ -34,7 +36,7 @@ void check_speed(const Schedule& schedule, Trial& trial) {
   };
   const auto is_slow = [&](const Outcome& outcome) {
     const Duration own_timeout =
-        removes_a_survivor(schedule, outcome) ? Bounds{schedule}.suspicion_max : Duration::zero();
+        removes_a_survivor(schedule, outcome) ? bounds.suspicion_max : Duration::zero();
     return outcome.is_timed && outcome.detection > slowest * 3 / 2 + margin + own_timeout;
   };
   if (trial.reference) include(*trial.reference);

@@ -38,6 +38,9 @@ OPTION(witness_timeout, detection, from(0s),
 OPTION(refused_timeout, detection, from(1ms),
        "Time a member has to refute a suspicion after its idle TCP connection closes and its host "
        "refuses a new one")
+OPTION(return_damping, detection, from(0s),
+       "Time for which a process that keeps failing must be stable before it is reported as back; "
+       "0 reports it at once")
 OPTION(bonds, detection, between(0, limits::bonds_most),
        "Number of idle TCP connections kept open to detect crashes")
 OPTION(suspicious_timeout, detection, from(1ms),
@@ -145,7 +148,7 @@ DERIVED(memberlist_detector, mechanisms, any,
         "set explicitly",
         false)
 OPTION(refusals, mechanisms, any,
-       "Treat a refused TCP connection as evidence of a crash, not as silence")
+       "Declare a crash when an idle TCP connection closes and the host refuses a new one")
 OPTION(private_checks, mechanisms, any,
        "Send a confirmation probe (UDP, indirect and TCP) before gossiping a suspicion")
 OPTION(self_doubt, mechanisms, any,
@@ -158,7 +161,8 @@ OPTION(flap_damping, mechanisms, any,
        "Extend the timeout, up to 6 times, for a process that recovered after being declared dead")
 OPTION(early_verdict, mechanisms, any, "Fail a probe as soon as all indirect pings report failure")
 OPTION(adaptive_ack_timeout, mechanisms, any,
-       "Start indirect pings after 4 round-trip times, between 200ms and the ack timeout")
+       "Extend timeouts by the measured round-trip time, and start indirect pings after 4 round "
+       "trips, between 200ms and the ack timeout")
 OPTION(last_calls, mechanisms, any,
        "Send final probes before a suspicion expires, and keep a suspect that answers")
 OPTION(stream_fallback, mechanisms, any,

@@ -88,6 +88,7 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   node.local = link_->local();
   node.sends_from_local = link_->sends_from_local();
   node.keeps_streams = link_->keeps_streams();
+  node.stream_ends = [this](StreamId stream) { return link_->ends(stream); };
   node.pool = shared.pool();
   if (config.incarnation_from_clock) node.incarnation = clock_incarnation();
   if (config.state) {
@@ -296,7 +297,7 @@ void NodeCore::send(const PendingPointer<void>& pending, const std::string& memb
   const auto index = known.find(member);
   const swim::MemberView found = index ? known.member(*index) : swim::MemberView{};
   const bool lives = found.state == MemberState::alive || found.state == MemberState::suspect;
-  if (found.identity == nullptr || !lives) {
+  if (found.identity == nullptr || (!lives && !found.hidden)) {
     return pending->tell(Error{Errc::unknown_member, member, "no live member has that name"});
   }
   operate(outcome_to(pending), reliable ? &swim::Node::send_reliable : &swim::Node::send,
@@ -377,7 +378,8 @@ void NodeCore::add_key(const PendingPointer<void>& pending,
                        const std::shared_ptr<const Secret>& key) {
   const Members& members = members_.current();
   const auto others = std::ranges::count_if(members, &MemberEntry::counts) - 1;
-  if (loop_ != nullptr && others > 0 && session_->keys().first_cuts_off()) {
+  if (loop_ != nullptr && (others > 0 || machine().hidden_members() > 0) &&
+      session_->keys().first_cuts_off()) {
     return pending->tell(
         Error{Errc::invalid_config, "key",
               "the cluster is not encrypted, so a single member with a key would be "
@@ -481,10 +483,6 @@ void NodeCore::call_in(Duration span, std::function<void()> what) {
 
 void NodeCore::set_seeds(const PendingPointer<void>& pending, const std::vector<Seed>& seeds) {
   if (loop_ == nullptr) return pending->tell(stopped());
-  if (!retries_seeds_) {
-    return pending->tell(
-        Error{Errc::unsupported, "seeds", "a Serf member retries seeds only if join_retry is set"});
-  }
   sources_.replace(seeds);
   const auto wrong = std::ranges::find_if(seeds, [](const Seed& seed) { return !seed.place; });
   pending->tell(wrong == seeds.end() ? Result<void>{} : wrong->place.error());

@@ -220,7 +220,7 @@ class Driver final : public Sink {
 
   void keep(TimePoint now, StreamId stream) {
     if (link_->keep(stream)) return;
-    link_->close(stream);
+    link_->reset(stream);  // an orderly close would mean that this process has ended
     const Error why{Errc::system, {}, "too few file descriptors are available"};
     session_->on_stream_closed(now, stream, &why);
   }

@@ -138,14 +138,15 @@ Result<void> Context::multicast(BroadcastQueue& queue, const std::string& messag
 std::size_t Context::live_members() const {
   gossipod::Stats gauges;
   node.fill(gauges);
-  return static_cast<std::size_t>(gauges.members_alive + gauges.members_suspect);
+  return static_cast<std::size_t>(gauges.members_alive + gauges.members_suspect) +
+         node.hidden_members();
 }
 
 std::vector<const swim::Identity*> Context::others() const {
   std::vector<const swim::Identity*> found;
   for (std::uint32_t place = 0; place < node.slots(); ++place) {
     const swim::MemberView member = node.member(MemberIndex{place});
-    if (member.identity == nullptr || swim::is_gone(member.state)) continue;
+    if (member.identity == nullptr || (swim::is_gone(member.state) && !member.hidden)) continue;
     if (MemberIndex{place} != node.self()) found.push_back(member.identity);
   }
   return found;

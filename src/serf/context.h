@@ -58,6 +58,7 @@ class Context {
                  TimePoint deadline = never);
   // Sends an event or a query to all members. The node returns a copy for those without multicast.
   Result<void> multicast(BroadcastQueue& queue, const std::string& message, TimePoint deadline);
+  // Both include the members that Config::return_damping hides, because messages reach them.
   [[nodiscard]] std::size_t live_members() const;
   // All live members except this node.
   [[nodiscard]] std::vector<const swim::Identity*> others() const;

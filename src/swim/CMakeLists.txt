@@ -5,8 +5,10 @@ gossipod_layer(swim
           members/member_table.cc members/moving.cc members/own_identity.cc members/reaper.cc
           members/refutation.cc
           detector/bonds.cc detector/detector.cc detector/history.cc detector/isolation_watch.cc
-          detector/last_calls.cc detector/probe_schedule.cc detector/prober.cc detector/probes.cc
-          detector/responder.cc detector/suspicions.cc detector/verdicts.cc
+          detector/last_calls.cc detector/lost_pings.cc detector/probe_schedule.cc
+          detector/prober.cc detector/probes.cc detector/responder.cc detector/return_damping.cc
+          detector/sender_watch.cc detector/stale_claims.cc detector/suspicions.cc
+          detector/verdicts.cc
           gossip/dissemination.cc gossip/piggyback.cc gossip/recent_broadcasts.cc
           gossip/retransmission.cc gossip/user_messages.cc
           multicast/inbox.cc multicast/multicast.cc multicast/outbox.cc multicast/peer_repair.cc
@@ -17,4 +19,4 @@ gossipod_layer(swim
           state/support_finder.cc state/sync_calls.cc
           sync/catch_up.cc sync/comparison.cc sync/exchanges.cc sync/join_retries.cc
           sync/push_pull.cc sync/recent_changes.cc sync/reconnect.cc sync/seeds.cc
-          sync/stream_handler.cc)
+          sync/strangers.cc sync/stream_handler.cc)

@@ -8,7 +8,9 @@
 #include <gossipod/swim/identity.h>
 #include <gossipod/swim/types.h>
 
+#include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string_view>
@@ -47,6 +49,7 @@ struct Context {
         isolation{configuration.probing_interval},
         bind_port{given.local.port},
         keeps_streams{given.keeps_streams},
+        stream_ends{given.stream_ends},
         answers_find_us{given.sends_from_local &&
                         advertised(configuration, given.local) == given.local} {}
 
@@ -145,9 +148,20 @@ struct Context {
   // How late our turns have been of late. Others on this machine answer as late.
   Duration lateness{};
   void on_turn(Duration late) { lateness = std::max(late, lateness - lateness / 8); }
+  Duration round_trip{};  // of prompt acks, smoothed as in TCP; 0 if there is no sample yet
+  // For wire::Ack::uptime.
+  [[nodiscard]] std::int64_t uptime(TimePoint now) const {
+    return 1 + (now - started) / std::chrono::milliseconds{1};
+  }
+  // The time by which the detector extends its timeouts for this member.
+  [[nodiscard]] Duration round_trip_to(std::string_view name) const {
+    if (!config.adaptive_ack_timeout) return Duration{0};
+    return std::max(round_trip, history.round_trip(name));
+  }
   MemberIndex self;
-  const std::uint16_t bind_port;              // what a claim without a port means
-  const bool keeps_streams;                   // the link does
+  const std::uint16_t bind_port;  // what a claim without a port means
+  const bool keeps_streams;       // the link does
+  const std::function<std::optional<StreamEnds>(StreamId)> stream_ends;  // may be empty
   bool answers_find_us;                       // what is sent back to where our datagrams come from
   std::optional<std::uint64_t> state_digest;  // set by Replicas, with Config::state
   TimePoint started;

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <gossipod/assert.h>
+#include <gossipod/config.h>
 #include <gossipod/time.h>
 
 #include <algorithm>
@@ -45,6 +46,11 @@ namespace gossipod::swim {
   const double scale =
       std::max(1.0, std::log10(static_cast<double>(std::max<std::size_t>(1, members))));
   return multiplier * static_cast<Duration::rep>(scale * 1000) * interval / 1000;
+}
+
+[[nodiscard]] inline Duration suspicion_low(const Config& config, std::size_t members) {
+  return config.suspicious_timeout.value_or(
+      suspicion_low(config.suspicion_multiplier, members, config.probing_interval));
 }
 
 // Lifeguard, LHA-Suspicion: from `high` down to `low` as `confirmations` approach `wanted`, cut to

@@ -14,9 +14,11 @@
 #include "swim/detector/bonds.h"
 #include "swim/detector/detector.h"
 #include "swim/detector/isolation_watch.h"
+#include "swim/detector/lost_pings.h"
 #include "swim/detector/prober.h"
 #include "swim/detector/probes.h"
 #include "swim/detector/responder.h"
+#include "swim/detector/sender_watch.h"
 #include "swim/detector/suspicions.h"
 #include "swim/detector/uptime_queries.h"
 #include "swim/gossip/dissemination.h"
@@ -32,6 +34,7 @@
 #include "swim/sync/push_pull.h"
 #include "swim/sync/reconnect.h"
 #include "swim/sync/seeds.h"
+#include "swim/sync/strangers.h"
 #include "swim/sync/stream_handler.h"
 #include "swim/trace.h"
 #include "swim/transmitter.h"
@@ -95,16 +98,18 @@ struct Node::Parts {
                      responder.next_deadline(), claims.next_deadline(), push_pull.next_deadline(),
                      transmitter.next_deadline(), reconnect.next_deadline(), seeds.next_deadline(),
                      reaper.next_deadline(), streams.next_deadline(), join_retries.next_deadline(),
-                     exchanges.next_deadline(), broadcasts.next_deadline(),
-                     state ? state->next_deadline() : never,
+                     strangers.next_deadline(), exchanges.next_deadline(),
+                     broadcasts.next_deadline(), state ? state->next_deadline() : never,
                      departure ? departure->next_deadline() : never});
   }
 
   // The datagram may have been in the socket for so long that the others have moved on. Not every
   // link reports arrival times, so an overdue deadline counts too.
-  [[nodiscard]] bool has_waited_long(TimePoint now, const Arrival& arrival) const {
+  [[nodiscard]] Claims::Sender sender_if_recent(TimePoint now, const Arrival& arrival) const {
     const TimePoint recent = now - 4 * context.config.probing_interval;
-    return context.config.excuse_late_turns && std::min(arrival.at, next_deadline()) < recent;
+    const bool waited =
+        context.config.excuse_late_turns && std::min(arrival.at, next_deadline()) < recent;
+    return waited ? std::nullopt : Claims::Sender{arrival.from};
   }
 
   // Who told us something need not be told. If all compare, and often, whom gossip misses soon
@@ -116,9 +121,8 @@ struct Node::Parts {
   }
 
   // An answer: what follows is written when all of its packet has been heard.
-  void compare(TimePoint now, SequenceNumber sequence, const Endpoint& from, Bytes digest,
+  void compare(TimePoint now, std::optional<MemberIndex> member, const Endpoint& from, Bytes digest,
                Bytes broadcast_ids = {}) {
-    const auto member = prober.asked(sequence, from);
     if (!member) return;
     const auto theirs = comparison.on_answer(now, *member, digest);
     RecentBroadcasts::Difference missed;
@@ -165,9 +169,10 @@ struct Node::Parts {
     push_pull.watch(now);
     if (IdentityRef answered = prober.take_answered()) push_pull.on_reached(std::move(answered));
     if (const auto other = comparison.take_partner()) push_pull.compare_all(now, *other);
-    while (const auto death = claims.take_deferred_death()) {
-      detector.challenge(now, death->who, death->incarnation);
+    while (const auto accusation = claims.take_challenge()) {
+      detector.challenge(now, accusation->who, accusation->belief.incarnation);
     }
+    claims.release_restarted(now);
     if (claims.move_leave_sent()) claims.schedule_arrival(now, dissemination.finished());
     broadcasts.settle(now);
     if (context.has_left()) bonds.leave();  // until then they show a crash of a neighbour
@@ -186,11 +191,11 @@ struct Node::Parts {
   Suspicions suspicions;
   Dissemination dissemination{table, context.config.level};
   Reconnect reconnect{context};
-  Seeds seeds{context, table};
+  Seeds seeds{context, table, !retries_seeds};
   RecentChanges changes;
-  Claims claims{context, table, suspicions, dissemination, reconnect, changes};
-  Reaper reaper{context, table, dissemination};
   Comparison comparison{context, table, changes};
+  Claims claims{context, table, suspicions, dissemination, reconnect, changes, comparison};
+  Reaper reaper{context, table, dissemination};
   BroadcastLog broadcast_log;
   RecentBroadcasts recent_broadcasts{broadcast_log};
   Piggyback piggyback{context, table, dissemination, changes, comparison, recent_broadcasts};
@@ -202,7 +207,10 @@ struct Node::Parts {
   Detector detector{context, table, claims, comparison, transmitter, push_pull, probes};
   Prober prober{context, table, reaper, probes, detector};
   Bonds bonds{context, table, comparison, detector, exchanges};
-  IsolationWatch isolation_watch{context, table, reconnect, push_pull, probes, detector};
+  IsolationWatch isolation_watch{context, table, reconnect, push_pull, detector};
+  SenderWatch sender_watch{table, claims, probes, detector};
+  LostPings lost_pings{context, reconnect, push_pull, probes};
+  Strangers strangers{context, table, push_pull};
   UptimeQueries uptime_queries{context, table, probes};
   Responder responder{context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds};
   UserMessages user_messages{context, table, transmitter, exchanges};
@@ -243,6 +251,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     void operator()(const wire::Ping& m) const {
       p.responder.on_ping(now, arrival.from, m);
       p.push_pull.on_ping(arrival.from, m);
+      p.strangers.on_ping(now, answer_to(arrival.from, m.source_address, m.source_port), m);
       if (p.state) p.state->on_ping(now, m);
     }
     void operator()(const wire::IndirectPing& m) const {
@@ -253,7 +262,8 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       // This node is not a member yet, so the gossip that follows is not meant for it.
       p.skips_packet = p.join_retries.on_ack(now, m.sequence);
       if (p.skips_packet) return;
-      p.compare(now, m.sequence, arrival.from, m.digest, m.broadcasts);
+      p.compare(now, p.prober.asked(m.sequence, arrival.from), arrival.from, m.digest,
+                m.broadcasts);
       const bool known = p.probes.on_ack(now, arrival, m) || p.responder.on_ack(now, m.sequence);
       if (p.state && p.prober.answered()) p.state->on_probe_ack(now, *p.prober.answered(), m);
       if (known) return;
@@ -266,12 +276,12 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       }
       if (p.broadcasts.on_nack(now, arrival, m)) return;
       p.context.reporter.count(Counter::nacks_received);
-      p.compare(now, m.sequence, arrival.from, m.digest);
+      p.compare(now, p.prober.asked_helper(m.sequence, arrival.from), arrival.from, m.digest);
       if (p.probes.on_nack(now, arrival.from, m)) return;
       p.context.reporter.count(Counter::drop_unexpected);
     }
     void operator()(const wire::Suspect& m) const {
-      p.claims.on_suspect(now, m);
+      p.claims.on_suspect(now, m, p.sender_if_recent(now, arrival));
       p.hear(arrival.from, m);
     }
     void operator()(const wire::Alive& m) const {
@@ -283,7 +293,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       p.hear(arrival.from, m);
     }
     void operator()(const wire::Dead& m) const {
-      p.claims.on_dead(now, m, p.has_waited_long(now, arrival));
+      p.claims.on_dead(now, m, p.sender_if_recent(now, arrival));
       p.hear(arrival.from, m);
     }
     void operator()(const wire::User& m) const {
@@ -302,6 +312,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
   if (!arrival.piggyback) p.responder.on_datagram();
   p.transmitter.on_input(now);
   std::visit(Route{p, now, arrival}, message);
+  p.sender_watch.on_message(now, arrival, message);
   p.settle(now);
 }
 
@@ -317,6 +328,7 @@ void Node::on_stream_message(TimePoint now, StreamId stream, const Endpoint& fro
                              const wire::StreamMessage& message) {
   Parts& p = *parts_;
   p.transmitter.on_input(now);
+  p.sender_watch.on_stream_message(now, stream, from, message);
   if (!p.state || !p.state->on_stream_message(now, stream, message)) {
     p.streams.on_message(now, stream, from, message);
   }
@@ -346,6 +358,8 @@ void Node::on_deadline(TimePoint now) {
   p.prober.on_deadline(now);
   p.detector.on_deadline(now);
   p.isolation_watch.on_deadline(now);
+  p.lost_pings.on_deadline(now);
+  p.strangers.on_deadline(now);
   p.uptime_queries.on_deadline(now);
   p.bonds.look(now);
   p.claims.on_deadline(now);
@@ -494,7 +508,7 @@ std::optional<State> Node::state(std::string_view member) const {
   if (!parts_->state) return std::nullopt;
   const Replicas& replicas = parts_->state->replicas();
   const auto index = replicas.find_live(member);
-  return index ? replicas[*index].map : std::nullopt;
+  return index && !parts_->table[*index].hidden ? replicas[*index].map : std::nullopt;
 }
 
 void Node::ping(TimePoint now, OperationId operation, std::string_view name) {
@@ -570,11 +584,12 @@ TimePoint Node::next_deadline() const { return parts_->next_deadline(); }
 // --- Looking in
 
 MemberIndex Node::self() const { return parts_->context.self; }
+std::size_t Node::hidden_members() const { return parts_->claims.held_returns().all().size(); }
 std::size_t Node::slots() const { return parts_->table.slots(); }
 
 MemberView Node::member(MemberIndex index) const {
   const Row& row = parts_->table[index];
-  return {row.identity.get(), row.incarnation, row.state, row.changed};
+  return {row.identity.get(), row.incarnation, row.reported_state(), row.changed, row.hidden};
 }
 
 std::optional<MemberIndex> Node::find(std::string_view name) const {
@@ -593,6 +608,11 @@ void Node::fill(Stats& stats) const {
   stats.members_suspect = p.table.count(MemberState::suspect);
   stats.members_dead = p.table.count(MemberState::dead);
   stats.members_left = p.table.count(MemberState::left);
+  for (const HeldReturns::Held& held : p.claims.held_returns().all()) {
+    const bool is_alive = p.table[held.member].state == MemberState::alive;
+    --(is_alive ? stats.members_alive : stats.members_suspect);
+    ++stats.members_dead;
+  }
   stats.state_maps = p.state ? p.state->replicas().maps() : 0;
   stats.state_bytes = p.state ? p.state->replicas().bytes() : 0;
 }
@@ -613,6 +633,8 @@ void Node::check_invariants() const {
     suspects += suspect ? 1 : 0;
     GOSSIPOD_ASSERT(suspect == (row.suspicion != no_slot));
     GOSSIPOD_ASSERT(!row.local || suspect || row.state == MemberState::dead);
+    GOSSIPOD_ASSERT(!row.hidden || !is_gone(row.state));
+    GOSSIPOD_ASSERT(!row.unreported || (suspect && !row.local));
     GOSSIPOD_ASSERT(p.table.find(row.identity->name()) == MemberIndex{place});
     GOSSIPOD_ASSERT(p.table.order()[row.order_at] == MemberIndex{place});
     GOSSIPOD_ASSERT(row.incarnation != Incarnation{});

@@ -215,9 +215,7 @@ void Transmitter::add_ack(TimePoint now, wire::PacketBuilder& packet, const Inte
   wire::Ack ack{.sequence = intention.sequence, .digest = digest.bytes()};
   ack.state_match = intention.state_match;
   if (context_.delegate != nullptr) ack.payload = context_.delegate->ack_payload();
-  if (intention.uptime != 0) {
-    ack.uptime = 1 + (now - context_.started) / std::chrono::milliseconds{1};
-  }
+  if (intention.uptime != 0) ack.uptime = context_.uptime(now);
   ack.multicast = intention.uptime == support_query && comparison_.on() ? 1 : 0;
   const bool asks = intention.missed.we_lack && !digest.bytes().empty();
   if (asks) ack.broadcasts = broadcasts_.ids_or_none(now);

@@ -19,7 +19,8 @@ inline constexpr auto fields_of<Ping> =
                field("Keep", &Ping::keep, Presence::extension),
                field("Uptime", &Ping::uptime, Presence::extension),
                field("S", &Ping::state_digest, Presence::extension),
-               field("P", &Ping::state_request, Presence::extension)};
+               field("P", &Ping::state_request, Presence::extension),
+               field("E", &Ping::ends, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<IndirectPing> =

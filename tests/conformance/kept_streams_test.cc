@@ -54,6 +54,19 @@ class KeptStreams : public Conformance {
 INSTANTIATE_TEST_SUITE_P(Bodies, KeptStreams, testing::ValuesIn(bodies()),
                          [](const auto& body) { return std::string{body.param.name}; });
 
+TEST_P(KeptStreams, BothSidesReportTheSameEnds) {
+  const auto a = node();
+  const auto b = node();
+  const Pair pair = connect(*a, *b, 1);
+  const StreamEnds opened = a->link->ends(pair.out).value_or(StreamEnds{});
+  const StreamEnds accepted = b->link->ends(pair.in).value_or(StreamEnds{});
+  EXPECT_EQ(opened.remote, b->link->local());
+  EXPECT_EQ(opened.remote, accepted.local);
+  EXPECT_EQ(opened.local, accepted.remote);
+  a->link->reset(pair.out);
+  EXPECT_FALSE(a->link->ends(pair.out));
+}
+
 // One test, because the end of an accepted stream is noticed only after 5 s.
 TEST_P(KeptStreams, DistinguishesFinFromReset) {
   const auto a = ticking_node();

@@ -40,9 +40,9 @@ GROUPS = {
                   "formulas.h": "// The shortest suspicion"},
     "prober": {"detector/prober.h": "", "detector/prober.cc": "", "detector/local_health.h": ""},
     "detector": {"detector/detector.cc": "", "detector/probes.cc": "", "detector/verdicts.cc": "",
-                 "detector/history.cc": ""},
+                 "detector/history.cc": "", "detector/stale_claims.cc": ""},
     "reachability": {"detector/bonds.cc": "", "detector/isolation.h": "",
-                     "detector/isolation_watch.h": "", "detector/isolation_watch.cc": ""},
+                     "detector/lost_pings.cc": "", "detector/isolation_watch.cc": ""},
 }
 # The tests, by stage, and what they find in their environment.
 STAGES = [

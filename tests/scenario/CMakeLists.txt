@@ -15,7 +15,10 @@ if(GOSSIPOD_SIM)
       USES experiments SOURCES experiments_test.cc LABELS scenario TIMEOUT 300)
   endif()
   gossipod_test(scenario_schedules
-    USES schedules SOURCES schedule_checks_test.cc schedules_test.cc LABELS scenario TIMEOUT 600)
+    USES schedules
+    SOURCES healing_test.cc healthy_members_test.cc return_damping_test.cc schedule_checks_test.cc
+            schedules_test.cc
+    LABELS scenario TIMEOUT 600)
   gossipod_test(scenario_contract
     USES contract SOURCES contract_checks_test.cc contract_test.cc LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_delivery

@@ -606,6 +606,8 @@ TEST_F(Delivery, ARestartedProcessThatListsNobodyPassesMessagesOn) {
     world->heal();
   }
   world->kill(0);
+  world->loop().cut_streams(World::endpoint_of(1),
+                            World::endpoint_of(2));  // so that it cannot join
   world->run_for(10s);
   ASSERT_FALSE(world->sees(1, 2));
   EXPECT_EQ(lacking(2), 0U);

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "schedules/death_checks.h"
+#include "schedules/healing_checks.h"
 #include "schedules/isolation_checks.h"
 #include "schedules/summary.h"
 
@@ -42,6 +43,32 @@ Checks failed_in(const Outcome& outcome) {
   Checks checks;
   for (const Violation& violation : outcome.violations) checks.push_back(violation.check);
   return checks;
+}
+
+TEST(ScheduleChecks, AVerdictIsDisputableUnlessTheMemberWasSilentOrHadCrashed) {
+  const Truth truth{with_m0_cut_off()};
+  Report verdict{.at = seconds{20}, .by = 1, .kind = Kind::dead, .about = 3, .accuser = 1};
+  EXPECT_TRUE(is_disputable(truth, verdict));
+  verdict.evidence = Evidence::bond_ended;
+  EXPECT_TRUE(is_disputable(truth, verdict));
+  verdict.silence = seconds{4};
+  EXPECT_FALSE(is_disputable(truth, verdict));
+  verdict.silence = {};
+  verdict.at = seconds{101};
+  EXPECT_FALSE(is_disputable(truth, verdict));
+}
+
+TEST(ScheduleChecks, APartitionCausesNoEventAboutTheOwnSide) {
+  const auto failed = [](Kind kind, std::size_t about) {
+    Outcome outcome =
+        outcome_of({{seconds{12}, 1, Kind::suspect, 0}, {seconds{31}, 1, kind, about}});
+    check_healing(Truth{with_m0_cut_off()}, outcome);
+    return failed_in(outcome);
+  };
+  for (const Kind kind : {Kind::suspect, Kind::dead, Kind::leave}) {
+    EXPECT_EQ(failed(kind, 0), Checks{});
+    EXPECT_EQ(failed(kind, 2), Checks{Check::noisy_healing});
+  }
 }
 
 TEST(ScheduleChecks, IsolationAndItsEndAreDueWithinFiveIntervals) {

@@ -47,8 +47,39 @@ TEST_F(SerfNode, RefusesWhatWouldCorruptTheSerfLayer) {
     EXPECT_EQ(node.broadcast(data).error().code, Errc::invalid_config);
   }
   EXPECT_EQ(node.set_metadata("candidate=1", 5s).error().code, Errc::unsupported);
-  EXPECT_EQ(node.set_seeds(Texts{address(2)}).error().code, Errc::unsupported);
   EXPECT_EQ(n(1).local_member().tags, options.tags);
+}
+
+TEST_F(SerfNode, SeedsReuniteTheSidesOfAPartitionAfterAForceLeave) {
+  start_cluster(2);
+  EXPECT_TRUE(n(2).node().set_seeds(Texts{address(1)}));
+  loop->set_group(seen(1, 2).endpoint, 1);
+  pass(30s);
+  EXPECT_TRUE(n(1).node().remove("n2"));
+  EXPECT_TRUE(n(2).node().remove("n1"));
+  pass(5min);
+  loop->heal_all();
+  pass(45s);
+  EXPECT_EQ(seen(1, 2).status, Status::alive);
+  EXPECT_EQ(seen(2, 1).status, Status::alive);
+}
+
+TEST_F(SerfNode, ASeedThatHasLeftIsRetriedOnlyAfterItHasJoinedAgain) {
+  start_cluster(2);
+  EXPECT_TRUE(n(2).node().set_seeds(Texts{address(1)}));
+  EXPECT_TRUE(n(1).leave(10s));
+  start(1);
+  pass(5min);
+  EXPECT_EQ(n(1).members().size(), 1U);
+
+  join(1, 2);
+  pass(10s);
+  nodes.erase(1);
+  pass(1min);
+  EXPECT_TRUE(n(2).node().remove("n1"));
+  start(1);
+  pass(10s);
+  EXPECT_EQ(seen(1, 2).status, Status::alive);
 }
 
 TEST_F(SerfNode, JoinRemoveAndLeaveFollowSerf) {

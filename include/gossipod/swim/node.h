@@ -36,6 +36,7 @@ struct MemberView {
   Incarnation incarnation;
   MemberState state = MemberState::alive;
   TimePoint changed;
+  bool hidden = false;  // `state` is dead only because of Config::return_damping
 };
 
 class GOSSIPOD_EXPORT Node {
@@ -138,6 +139,7 @@ class GOSSIPOD_EXPORT Node {
 
   // --- Looking in
   [[nodiscard]] MemberIndex self() const;
+  [[nodiscard]] std::size_t hidden_members() const;  // see MemberView::hidden
   [[nodiscard]] std::size_t slots() const;  // indices below this are places, some of them empty
   [[nodiscard]] MemberView member(MemberIndex index) const;
   [[nodiscard]] std::optional<MemberIndex> find(std::string_view name) const;

@@ -17,6 +17,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -35,8 +36,12 @@ struct NodeContext {
   Delegate* delegate = nullptr;  // may be null; must outlive the node
   Observer* observer = nullptr;  // may be null; must outlive the node
   Counters* counters = nullptr;  // must outlive the node
-  bool retries_seeds = true;     // retry each join() seed while no live member is there
-  Duration wall_clock{};         // time since 1970 at the start; see Config::state_generation
+  // Retry each join() seed while no live member is there. If false, only those of Node::on_seeds
+  // are retried, and not after their member has left.
+  bool retries_seeds = true;
+  Duration wall_clock{};  // time since 1970 at the start; see Config::state_generation
+  // Calls Link::ends. Without it, a closed bond is no evidence of a crash.
+  std::function<std::optional<StreamEnds>(StreamId)> stream_ends{};
 };
 
 // Chosen by the caller to match a result to its request. 0 means no request.

@@ -45,6 +45,7 @@ struct Ping {
   std::uint8_t uptime = 0;  // ours: 1: the ack is to carry the uptime of its sender
   Bytes state_digest{};     // gossipod: 8 bytes that summarize the sender's replicated maps
   Bytes state_request{};    // gossipod, on a stream: a pull of replicated maps
+  Bytes ends{};  // gossipod, with `keep`: both endpoints of the stream, the sender's first
 };
 
 struct IndirectPing {
@@ -67,7 +68,7 @@ struct Ack {
   // and ids are there only if the sender lacks one of the ping's; one of zeros: it has none.
   Bytes digest{};
   Bytes broadcasts{};
-  std::uint8_t keep = 0;  // as in a ping: it stays open
+  std::uint8_t keep = 0;  // as in a ping: it stays open; 2: and both sides see the same `ends`
   // Ours, if the ping asked for it: milliseconds since the sender started, at least 1.
   std::int64_t uptime = 0;
   std::uint8_t state_match = 0;  // gossipod, to a ping with a state digest: 1: equal; 2: different

@@ -54,7 +54,7 @@ void Joiner::join(const std::vector<std::string>& seeds, serf::Replay replay,
 void Joiner::join(const std::vector<std::string>& seeds, SerfAsync::Done<JoinReport> done) {
   std::vector<std::string> split = split_seed_lists(seeds);
   if (std::ranges::none_of(split, &SeedLists::is_list)) {
-    return contact(std::move(split), configured_replay(), done);
+    return contact_configured(split, std::move(done));
   }
   const auto on_read = [this, done = std::move(done)](const Result<SeedReader::Outcome>& read) {
     if (stopped_) return;
@@ -64,7 +64,7 @@ void Joiner::join(const std::vector<std::string>& seeds, SerfAsync::Done<JoinRep
       return log_and_call(done, Error{Errc::no_seed_answered, {}, why});
     }
     for (const std::string& error : read->errors) log_.warn("agent: error reading seeds: " + error);
-    contact(read->seeds, configured_replay(), done);
+    contact_configured(read->seeds, done);
   };
   reader_.emplace(std::move(split), on_io<SeedReader::Outcome>(io_, on_read));
 }
@@ -78,6 +78,17 @@ void Joiner::contact(std::vector<std::string> seeds, serf::Replay replay,
   }
   const auto on_joined = [this, done](const auto& report) { log_and_call(done, report); };
   SerfAsync::join(node_, seeds, {}, replay, on_io<JoinReport>(io_, on_joined));
+}
+
+void Joiner::contact_configured(const std::vector<std::string>& seeds,
+                                SerfAsync::Done<JoinReport> done) {
+  contact(seeds, configured_replay(), [this, seeds, done = std::move(done)](const auto& report) {
+    if (report && reached_peer(*report) && !stopped_) {
+      kept_seeds_.insert(kept_seeds_.end(), seeds.begin(), seeds.end());
+      (void)node_.node().set_seeds(kept_seeds_);  // the report names the invalid ones
+    }
+    done(report);
+  });
 }
 
 void Joiner::log_and_call(const SerfAsync::Done<JoinReport>& done,

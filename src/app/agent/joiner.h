@@ -1,6 +1,7 @@
 // Joiner: joins a cluster, once or with retries, and counts and logs the result like Serf's agent.
 // A seed may be a list. One that resolves to this agent counts as contacted, so that all hosts can
-// share the same seeds, but only another member ends the retries.
+// share the same seeds, but only another member ends the retries. From then on the node keeps the
+// configured seeds, so that the two sides of a partition find each other even after a force-leave.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -48,6 +49,7 @@ class Joiner {
  private:
   void contact(std::vector<std::string> seeds, serf::Replay replay,
                const SerfAsync::Done<JoinReport>& done);
+  void contact_configured(const std::vector<std::string>& seeds, SerfAsync::Done<JoinReport> done);
   void attempt();
   void on_attempt(const Result<JoinReport>& report);
   void schedule_attempt();
@@ -59,6 +61,7 @@ class Joiner {
   const Settings& settings_;
   asio::steady_timer timer_;
   Retries retries_;
+  std::vector<std::string> kept_seeds_;  // of start_join and retry_join
   std::int64_t attempts_ = 0;
   bool self_answered_ = false;  // then retry_max_attempts does not apply, as in Serf
   bool stopped_ = false;

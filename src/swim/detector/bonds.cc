@@ -58,8 +58,7 @@ void Bonds::look(TimePoint now) {
   }
   const std::string_view self = table_[context_.self].identity->name();
   find_neighbours(
-      table_, self, RingWay::after, count,
-      [&](MemberIndex member) { return is_eligible(now, member); }, wanted_);
+      table_, self, count, [&](MemberIndex member) { return is_eligible(now, member); }, wanted_);
 
   // The table's epoch does not change when a check ends or a member turns out to support bonds.
   if (detector_.is_checking()) again_at_ = std::min(again_at_, look_at_);
@@ -74,7 +73,7 @@ void Bonds::look(TimePoint now) {
     if (wanted || detector_.is_checking(bond.who->name())) return false;
     const auto member = table_.find(bond.who->name());
     if (member && table_[*member].state == MemberState::suspect) return false;
-    exchanges_.finish(bond.stream);
+    exchanges_.reset(bond.stream);
     return true;
   });
   open_next(now);
@@ -100,10 +99,24 @@ void Bonds::open_next(TimePoint now) {
   }
 }
 
-void Bonds::on_kept(TimePoint now, StreamId stream) {
+std::vector<std::uint8_t> Bonds::describe_ends(StreamId stream) const {
+  auto ends = context_.stream_ends ? context_.stream_ends(stream) : std::nullopt;
+  if (!ends) return {};
+  if (stream.incoming()) std::swap(ends->local, ends->remote);
+  std::vector<std::uint8_t> bytes;
+  for (const Endpoint& end : {ends->local, ends->remote}) {
+    bytes.insert(bytes.end(), end.ip.begin(), end.ip.end());
+    bytes.push_back(static_cast<std::uint8_t>(end.port >> 8U));
+    bytes.push_back(static_cast<std::uint8_t>(end.port));
+  }
+  return bytes;
+}
+
+void Bonds::on_kept(TimePoint now, StreamId stream, const wire::Ack& ack) {
   const auto bond = std::ranges::find(bonds_, stream, &Bond::stream);
-  if (bond == bonds_.end()) return exchanges_.finish(stream);  // not needed any more
+  if (bond == bonds_.end()) return exchanges_.reset(stream);  // not needed any more
   bond->holds = true;
+  bond->direct = ack.keep == keep_direct;
   declined_ = 0;
   bond->since = now;
   if (const auto member = table_.find(bond->who->name())) comparison_.on_bond(*member);
@@ -139,8 +152,8 @@ void Bonds::on_end(TimePoint now, const Exchange& exchange, const Error* why) {
   if (!bond.holds && !refused) return;
   if (!member || table_[*member].identity->endpoint() != bond.who->endpoint()) return;
   using Trigger = Detector::Trigger;
-  const Trigger ended = exchange.closed_by_peer ? Trigger::bond_closed : Trigger::bond_broken;
-  detector_.check(now, *member, bond.holds ? ended : Trigger::refused);
+  const bool is_evidence = bond.direct && exchange.closed_by_peer;
+  detector_.check(now, *member, is_evidence ? Trigger::bond_closed : Trigger::bond_broken);
   // A peer that is short of descriptors accepts the bond and closes it at once.
   if (dropped) dropped_by_ = bond.who;
   if (dropped && !drops_.take(now)) {
@@ -166,7 +179,7 @@ void Bonds::on_descriptor_shortage(TimePoint now, const Error& why) {
 }
 
 void Bonds::leave() {
-  for (const Bond& bond : bonds_) exchanges_.finish(bond.stream);
+  for (const Bond& bond : bonds_) exchanges_.reset(bond.stream);
   bonds_.clear();
 }
 
@@ -181,25 +194,32 @@ std::size_t Bonds::size() const {
 
 // --- Incoming bonds
 
-bool Bonds::accept(StreamId stream, const Endpoint& from, std::string_view holder) {
+std::uint8_t Bonds::accept(StreamId stream, const Endpoint& from, const wire::Ping& ping) {
+  // The end of an earlier bond may be noticed late, and then be about a previous process.
+  for (Accepted& earlier : accepted_) {
+    if (earlier.holder == ping.source_node) earlier.direct = false;
+  }
   const bool holds = context_.keeps_streams && context_.config.bonds > 0 && !context_.leaving;
-  if (!holds || accepted_.size() >= limits::bonds_in_max) return false;
+  if (!holds || accepted_.size() >= limits::bonds_in_max) return 0;
   const Source source = source_of(from);
   const auto same = std::ranges::count(accepted_, source, &Accepted::source);
-  if (static_cast<std::size_t>(same) >= limits::bonds_in_per_source_max) return false;
-  accepted_.push_back({stream, source, std::string{holder.substr(0, limits::name_bytes_max)}});
-  return true;
+  if (static_cast<std::size_t>(same) >= limits::bonds_in_per_source_max) return 0;
+  const bool direct = !ping.ends.empty() && std::ranges::equal(ping.ends, describe_ends(stream));
+  accepted_.push_back(
+      {stream, source, std::string{ping.source_node.substr(0, limits::name_bytes_max)}, direct});
+  return direct ? keep_direct : 1;
 }
 
 void Bonds::on_accepted_end(TimePoint now, StreamId stream, const Error* why) {
   const auto found = std::ranges::find(accepted_, stream, &Accepted::stream);
   if (found == accepted_.end()) return;
-  const auto member = why == nullptr ? table_.find(found->holder) : std::nullopt;
-  const IdentityRef holder = member ? table_[*member].identity : IdentityRef{};
-  const bool closed_by_member = holder && source_of(holder->endpoint()) == found->source;
+  const Accepted bond = std::move(*found);
   accepted_.erase(found);
-  if (closed_by_member) detector_.on_incoming_bond_closed(now, holder);
   if (why != nullptr && why->code == Errc::system) on_descriptor_shortage(now, *why);
+  const auto member = why == nullptr && bond.direct ? table_.find(bond.holder) : std::nullopt;
+  if (member && source_of(table_[*member].identity->endpoint()) == bond.source) {
+    detector_.on_incoming_bond_closed(now, *member);
+  }
 }
 
 std::vector<IdentityRef> Bonds::leaving_holders() const {

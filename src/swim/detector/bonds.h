@@ -1,7 +1,10 @@
 // Bonds: idle TCP connections to the next members in the ring (ring.h), for crash detection. When
 // the peer's process ends, its kernel closes the connection within milliseconds and the member is
-// checked, up to a second before the next probe would reach it. A closed bond alone proves nothing.
-// Neither does an open one, which may be half-open until TCP keepalive detects that.
+// checked, up to a second before the next probe would reach it.
+//
+// A proxy closes connections too, so a close is evidence only on a direct bond: one whose two sides
+// see the same addresses and ports. A running node resets the bonds that it gives up. An open bond
+// proves nothing, because it may be half-open until TCP keepalive detects that.
 //
 // A bond starts as a TCP ping with a flag that asks the peer to keep the connection open. A peer
 // that does not support bonds responds and closes. It is then skipped for an hour in favour of the
@@ -12,6 +15,7 @@
 #pragma once
 
 #include <gossipod/swim/types.h>
+#include <gossipod/wire/message.h>
 
 #include <cstddef>
 #include <cstdint>
@@ -45,19 +49,22 @@ class Bonds {
   void leave();
 
   // --- Outgoing bonds. on_end() is also called if the peer responds without keeping the bond.
-  void on_kept(TimePoint now, StreamId stream);
+  // Returns wire::Ping::ends for the stream, which is empty if the link does not know them.
+  [[nodiscard]] std::vector<std::uint8_t> describe_ends(StreamId stream) const;
+  void on_kept(TimePoint now, StreamId stream, const wire::Ack& ack);
   void on_end(TimePoint now, const Exchange& exchange, const Error* why);
   // True if an outgoing bond to the member is established.
   [[nodiscard]] bool is_open(std::string_view name) const;
   [[nodiscard]] std::size_t size() const;
 
-  // --- Incoming bonds. accept() returns false if a limit is reached.
-  [[nodiscard]] bool accept(StreamId stream, const Endpoint& from, std::string_view holder);
+  // --- Incoming bonds. accept() returns wire::Ack::keep, which is 0 if a limit is reached.
+  [[nodiscard]] std::uint8_t accept(StreamId stream, const Endpoint& from, const wire::Ping& ping);
   void on_accepted_end(TimePoint now, StreamId stream, const Error* why);
   // The members that have announced a leave, but have not completed it and so still hold a bond.
   [[nodiscard]] std::vector<IdentityRef> leaving_holders() const;
 
  private:
+  static constexpr std::uint8_t keep_direct = 2;                       // wire::Ack::keep
   static constexpr Duration declined_backoff = std::chrono::hours{1};  // the peer has no bonds
   static constexpr Duration failed_backoff = std::chrono::minutes{1};  // any other failure
   static constexpr Duration shortage_backoff = std::chrono::minutes{10};
@@ -71,6 +78,7 @@ class Bonds {
     StreamId stream;
     TimePoint since;     // when it was established or attempted
     bool holds = false;  // false while it is being opened
+    bool direct = false;
   };
   struct Skipped {
     IdentityRef who;
@@ -80,6 +88,7 @@ class Bonds {
     StreamId stream;
     Source source;
     std::string holder;  // the name that the peer gave
+    bool direct = false;
   };
   [[nodiscard]] bool is_eligible(TimePoint now, MemberIndex member) const;
   void forget_failures_of_the_dead(TimePoint now);

@@ -15,10 +15,6 @@ constexpr std::ptrdiff_t watched_per_interval = 8;
 constexpr Duration quick_repeat = milliseconds{50};
 constexpr Duration quick_timeout_min = milliseconds{600};
 constexpr Duration confirmation_lead = milliseconds{100};  // before declaring it dead
-// A firewall refuses connections too. Unless a bond was closed, refusals must last this long.
-constexpr Duration plain_refusal_time = milliseconds{2500};
-constexpr std::size_t closed_bonds_max = 8;
-constexpr Duration closed_bond_time = std::chrono::seconds{10};
 constexpr Duration refusal_time_when_busy = std::chrono::seconds{1};
 
 }  // namespace
@@ -88,27 +84,22 @@ void Detector::check(TimePoint now, MemberIndex member, Trigger trigger) {
   if (Case* const one = open(now, member, trigger)) escalate(now, *one, trigger);
 }
 
+void Detector::on_incoming_bond_closed(TimePoint now, MemberIndex holder) {
+  Case* const one = open(now, holder, Trigger::bond_closed);
+  if (one == nullptr) return;
+  if (one->state != State::opened) return escalate(now, *one, Trigger::bond_closed);
+  wait(*one, State::standby, now + context_.config.refused_timeout + confirmation_lead);
+}
+
 void Detector::challenge(TimePoint now, const IdentityRef& who, Incarnation incarnation) {
-  const Duration time = context_.config.ack_timeout;
+  const Duration gap = context_.config.ack_timeout / 4;
   probes_.start(now, *this, who,
-                {.valid_for = time, .accuses_at = incarnation, .repeat_after = time / 2});
-}
-
-void Detector::on_incoming_bond_closed(TimePoint now, const IdentityRef& holder) {
-  if (closed_bonds_.size() == closed_bonds_max) closed_bonds_.erase(closed_bonds_.begin());
-  closed_bonds_.push_back({holder, now});
-  Case* const one = find(holder->name());
-  if (one != nullptr && one->state == State::unreachable && take_closed_bond(now, *one)) {
-    escalate(now, *one, Trigger::bond_closed);
-  }
-}
-
-bool Detector::take_closed_bond(TimePoint now, const Case& one) {
-  // A member also closes its bond when it hears that this node leaves.
-  if (!one.was_refused || one.witnessed || context_.leaving) return false;
-  return std::erase_if(closed_bonds_, [&](const ClosedBond& bond) {
-           return now - bond.at <= closed_bond_time && bond.holder->name() == one.who->name();
-         }) > 0;
+                {.valid_for = final_probe_validity(*who),
+                 .helpers_after = gap,
+                 .helpers = ProbePlan::Helpers::silent,
+                 .stream = true,
+                 .accuses_at = incarnation,
+                 .repeat_after = 2 * gap});
 }
 
 void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation incarnation) {
@@ -119,9 +110,7 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
   if (!config.private_checks && (nacked || !config.self_doubt)) {
     return claims_.suspect(now, *member, {.suspect_at = now, .witnessed = nacked});
   }
-  const bool refused = probe.refused && config.refusals;
-  const Trigger trigger = refused ? Trigger::refused : Trigger::probe_failed;
-  Case* const one = open(now, *member, trigger);
+  Case* const one = open(now, *member, Trigger::probe_failed);
   if (one == nullptr) return;
   if (one->state == State::opened) one->began = std::min(one->began, probe.started);
   one->silent_since = std::min(one->silent_since, probe.started + probe.shifted);
@@ -134,19 +123,30 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
                      .local = !nacked && config.self_doubt,
                      .witnessed = nacked});
   }
-  if (config.private_checks) return escalate(now, *one, trigger);
+  if (config.private_checks) return escalate(now, *one, Trigger::probe_failed);
   if (one->state == State::opened) on_silence(now, *one, *member, true);
 }
 
 void Detector::on_probe_answered(TimePoint now, const Probe& probe) {
-  const Case* const one = find(probe.target->name());
-  if (one == nullptr || probe.started < one->began) return;
-  on_alive(now, *one);
+  if (!is_checking() && !claims_.has_doubts()) return;
+  if (const Case* const one = find(probe.target->name())) {
+    if (probe.started < one->began) return;
+    on_alive(now, *one);
+  }
+  const auto member = member_of(*probe.target);
+  if (!member) return;
+  claims_.answered(now, *member);
+  // Where only TCP works, a member can neither hear of an accusation nor refute it by gossip.
+  const bool is_suspect = table_[*member].state == MemberState::suspect;
+  if (probe.stream_acked && (probe.plan.accuses_at || (is_suspect && context_.config.last_calls))) {
+    push_pull_.ask(now, *member, probe.plan.accuses_at);
+  }
 }
 
 void Detector::escalate(TimePoint now, Case& one, Trigger trigger) {
-  const bool idle = one.state == State::opened || one.state == State::unreachable;
-  const bool stronger = trigger > one.trigger && trigger >= Trigger::refused;
+  const bool idle =
+      one.state == State::opened || one.state == State::standby || one.state == State::unreachable;
+  const bool stronger = trigger > one.trigger && trigger == Trigger::bond_closed;
   if (idle) context_.reporter.count(Counter::checks);
   one.trigger = std::max(one.trigger, trigger);
   if (stronger) one.dead_at = never;
@@ -157,36 +157,37 @@ void Detector::escalate(TimePoint now, Case& one, Trigger trigger) {
 
 void Detector::start_probe(TimePoint now, Case& one, State state) {
   const Duration ack_timeout = context_.config.ack_timeout;
-  const Duration delay = probes_.round_trip() + 4 * context_.lateness;
-  const bool sudden = one.trigger >= Trigger::refused || one.was_refused;
+  const Duration delay = context_.round_trip + 4 * context_.lateness;
+  const bool sudden = one.trigger == Trigger::bond_closed;
   const Duration usual = ack_timeout * 6 / 5;  // memberlist sends its nack after ack_timeout
   // Replies get at least as long as in a probe of the protocol period.
   const Duration rest = one.silent_since + context_.config.indirect_ack_timeout - now;
   const Duration timeout =
-      std::max(rest, delay + (sudden ? std::max(usual, quick_timeout_min) : usual));
-  if (one.state != State::opened) probes_.stop(one.probe);
+      std::max(rest, delay + (sudden ? std::max(usual, quick_timeout_min) : usual)) +
+      context_.history.round_trip(one.who->name());
+  if (one.probe) probes_.stop(*one.probe);
   one.state = state;
   one.next_at = never;
   ProbePlan plan{.timeout = timeout,
                  .valid_for = timeout + 2 * ack_timeout,
                  .helpers_after = Duration{0},
-                 .helpers = state == State::confirming ? ProbePlan::Helpers::holders
-                                                       : ProbePlan::Helpers::witnesses,
+                 .helpers = ProbePlan::Helpers::witnesses,
                  .stream = true,
                  .buddy = true,
-                 .repeat_after = sudden ? quick_repeat + delay : timeout / 4,
-                 .repeat_max = timeout,
+                 .repeat_after = sudden ? quick_repeat + delay : std::min(timeout / 4, ack_timeout),
+                 .repeat_max = ack_timeout,
                  .repeats_all = sudden};
   // While we are isolated only the protocol period keeps trying helpers and streams.
   if (one.trigger == Trigger::silence && context_.isolation.isolated()) {
     plan.helpers_after.reset();
+    plan.stream = false;
     plan.repeat_after = Duration{0};
   }
   one.probe = probes_.start(now, *this, one.who, plan);
 }
 
 void Detector::wait(Case& one, State state, TimePoint until) {
-  if (one.state != State::opened) probes_.stop(one.probe);
+  if (one.probe) probes_.stop(*one.probe);
   one.state = state;
   one.next_at = until;
 }
@@ -194,11 +195,13 @@ void Detector::wait(Case& one, State state, TimePoint until) {
 void Detector::advance(TimePoint now, Case& one) {
   const auto member = subject(one);
   if (!member) {
-    // The member refuted the suspicion, so the refusals came from a firewall.
+    // The member has refuted the suspicion.
     if (one.was_refused && member_of(*one.who)) return on_alive(now, one);
     return close(one);
   }
   switch (one.state) {
+    case State::standby:
+      return escalate(now, one, one.trigger);
     case State::refused:
       return start_probe(now, one, State::checking);
     case State::accused:
@@ -224,7 +227,6 @@ void Detector::advance(TimePoint now, Case& one) {
 
 void Detector::on_ack(TimePoint now, const Probe& probe, TimePoint /*arrived*/, Bytes /*payload*/) {
   on_probe_answered(now, probe);
-  if (const auto member = member_of(*probe.target)) claims_.answered(now, *member);
 }
 
 void Detector::on_evidence(TimePoint now, const Probe& probe) {
@@ -233,7 +235,9 @@ void Detector::on_evidence(TimePoint now, const Probe& probe) {
   const auto member = subject(*one);
   if (!member) return advance(now, *one);
   one->witnessed = one->witnessed || probe.nacks() > 0;
-  one->was_refused = one->was_refused || probe.refused;
+  if (probe.refused && !std::exchange(one->was_refused, true)) {
+    context_.reporter.count(Counter::refusals);
+  }
   if (probe.bond_open && one->trigger != Trigger::bond_closed && !one->vetoed) {
     context_.reporter.count(Counter::vetoes);
     one->vetoed = true;
@@ -242,7 +246,7 @@ void Detector::on_evidence(TimePoint now, const Probe& probe) {
     return on_silence(now, *one, *member, probe.listens);  // the nack came late
   }
   const bool probing = one->state == State::checking || one->state == State::confirming;
-  if (probing && refusal_counts(now, *one, probe, false)) on_refusal(now, *one, *member);
+  if (probing && has_crashed(*one, probe, false)) on_refusal(now, *one, *member);
 }
 
 void Detector::on_timeout(TimePoint now, const Probe& probe) {
@@ -250,43 +254,21 @@ void Detector::on_timeout(TimePoint now, const Probe& probe) {
   if (one == nullptr) return;
   const auto member = subject(*one);
   if (!member) return advance(now, *one);
-  if (refusal_counts(now, *one, probe, true)) return on_refusal(now, *one, *member);
-  if (one->trigger != Trigger::bond_closed && take_closed_bond(now, *one)) {
-    return escalate(now, *one, Trigger::bond_closed);
-  }
+  if (has_crashed(*one, probe, true)) return on_refusal(now, *one, *member);
   // A check that was interrupted by a local stall is inconclusive.
   const TimePoint recent = probe.started - context_.config.probing_interval;
   if (!probe.extended && context_.isolation.answered_since(recent)) ++one->checks_while_connected;
   on_silence(now, *one, *member, probe.listens);
 }
 
-// A refusal alone proves nothing: a firewall in front of us would refuse too. It counts if the
-// member's kernel has closed our bond, or if helpers cannot reach the member either.
-bool Detector::refusal_counts(TimePoint now, const Case& one, const Probe& probe,
-                              bool timed_out) const {
-  if (!probe.refused || !context_.config.refusals) return false;
-  const bool nacked = probe.nacks() > 0;
-  if (one.trigger == Trigger::bond_closed) {
-    return one.state == State::checking || nacked || probe.helpers.empty() || timed_out;
+// A refusal alone proves nothing, because proxies and firewalls refuse too. After a direct bond has
+// closed, it shows that no new process has taken the port. The last probe waits for a witness, so
+// that the death can be gossiped.
+bool Detector::has_crashed(const Case& one, const Probe& probe, bool timed_out) const {
+  if (one.trigger != Trigger::bond_closed || !probe.refused || !context_.config.refusals) {
+    return false;
   }
-  if (!nacked || one.vetoed || context_.history.is_exempt(now, one.who->name())) return false;
-  if (timed_out || probe.nacks() == probe.helpers.size()) return true;
-  // memberlist helpers reply only after their ack timeout, so do not wait for them.
-  bool ours_nacked = false;
-  for (const Probe::Helper& helper : probe.helpers) {
-    const auto member = table_.find(helper.who->name());
-    if (!member || !comparison_.is_ours(*member)) continue;
-    if (!helper.nacked) return false;
-    ours_nacked = true;
-  }
-  return ours_nacked;
-}
-
-// Returns how much longer the refusals must continue.
-Duration Detector::refusal_time(TimePoint now, const Case& one) const {
-  const Duration shortest = context_.config.refused_timeout;
-  if (one.trigger == Trigger::bond_closed) return shortest;
-  return std::max<Duration>(shortest, one.silent_since + plain_refusal_time - now);
+  return one.state == State::checking || probe.nacks() > 0 || probe.helpers.empty() || timed_out;
 }
 
 void Detector::on_refusal(TimePoint now, Case& one, MemberIndex member) {
@@ -295,8 +277,7 @@ void Detector::on_refusal(TimePoint now, Case& one, MemberIndex member) {
     return wait(one, State::confirmed, one.dead_at);
   }
   if (one.dead_at == never) {
-    context_.reporter.count(Counter::refusals);
-    const Duration time = refusal_time(now, one);
+    const Duration time = context_.config.refused_timeout;
     one.dead_at = now + time;
     one.suspect_at = std::min(one.suspect_at, now + context_.config.indirect_ack_timeout);
     return wait(one, State::refused, now + std::min(time / 3, context_.config.probing_interval));
@@ -307,8 +288,8 @@ void Detector::on_refusal(TimePoint now, Case& one, MemberIndex member) {
   }
   one.dead_at = std::max(one.dead_at, now);
   wait(one, State::accused, one.dead_at - std::min((one.dead_at - now) / 2, confirmation_lead));
-  // After a closed bond the verdict does not depend on confirmations, so none is sent.
-  if (one.trigger == Trigger::bond_closed && table_[member].state == MemberState::suspect) return;
+  // The verdict does not depend on confirmations, so none is sent.
+  if (table_[member].state == MemberState::suspect) return;
   claims_.suspect(now, member, finding(now, one, member, false));
 }
 
@@ -318,8 +299,11 @@ Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
   // In a cluster of two, the suspect itself is the only member to notify.
   const bool shared = table_.size() == 2 || one.witnessed || one.checks_while_connected >= 2 ||
                       !context_.config.self_doubt;
-  // A host that accepts connections is up: its process may only be paused.
+  // A host that accepts connections is up: its process may only be paused. A firewall that refuses
+  // them may hide such a host, so the member then gets one more probing interval.
   const bool fast = one.witnessed && !host_listens && comparison_.is_ours(member);
+  Duration tolerated = fast ? context_.config.witness_timeout : Duration{0};
+  if (tolerated > Duration{0} && one.was_refused) tolerated += context_.config.probing_interval;
   TimePoint suspect_at = one.suspect_at;
   if (suspect_at == never) {
     // An isolated node finds many members at once. Their timeouts start no faster than Lifeguard
@@ -331,15 +315,16 @@ Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
           .local = !shared,
           .witnessed = one.witnessed,
           .checked = true,
+          .refused = one.was_refused && context_.config.refusals,
           .silent_since = one.silent_since,
-          .tolerated = fast ? context_.config.witness_timeout : Duration{0}};
+          .tolerated = tolerated};
 }
 
 void Detector::on_silence(TimePoint now, Case& one, MemberIndex member, bool host_listens) {
   claims_.suspect(now, member, finding(now, one, member, host_listens));
   if (!table_[member].local) {
     // It is an ordinary suspect from here on. An ack in flight counts as an ack to a final probe.
-    probes_.stop_all(*this, one.who->name(), now + final_probe_validity());
+    probes_.stop_all(*this, one.who->name(), now + final_probe_validity(*one.who));
     return erase(one);
   }
   wait(one, State::unreachable, now + context_.config.probing_interval);
@@ -379,10 +364,7 @@ void Detector::on_reconnected(TimePoint now) {
 
 void Detector::on_alive(TimePoint now, const Case& one) {
   context_.reporter.count(Counter::checks_answered);
-  if (one.was_refused) {
-    context_.reporter.count(Counter::pardons);
-    context_.history.add_exemption(now, one.who, one.began);
-  }
+  if (one.was_refused) context_.reporter.count(Counter::pardons);
   if (one.trigger == Trigger::probe_failed) context_.losses.on_sign(now);
   const auto member = member_of(*one.who);
   close(one);
@@ -390,11 +372,9 @@ void Detector::on_alive(TimePoint now, const Case& one) {
 }
 
 void Detector::declare_dead(TimePoint now, const Case& one, MemberIndex member) {
-  const Evidence evidence =
-      one.trigger == Trigger::bond_closed ? Evidence::bond_ended : Evidence::refused;
   const bool witnessed = one.witnessed;
   close(one);
-  claims_.conclude_dead(now, member, evidence, witnessed);
+  claims_.conclude_dead(now, member, Evidence::bond_ended, witnessed);
 }
 
 // --- Time

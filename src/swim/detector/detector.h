@@ -36,9 +36,8 @@ class Detector final : private ProbeOwner {
     peer_suspicion,  // another member suspects it
     silence,         // no member answers this node
     probe_failed,    // the regular probe failed
-    refused,         // its host refused a connection
-    bond_broken,     // by a reset or a timeout, which a middlebox may have caused
-    bond_closed,     // by an orderly close, as when the process ends
+    bond_broken,     // a bond was refused, or ended in a way that a middlebox may have caused
+    bond_closed,     // a direct bond was closed in order, so its process has ended
   };
 
   Detector(Context& context, MemberTable& table, Claims& claims, Comparison& comparison,
@@ -55,11 +54,10 @@ class Detector final : private ProbeOwner {
   // `incarnation` is the target's incarnation when the probe started.
   void on_probe_failed(TimePoint now, const Probe& probe, Incarnation incarnation);
   void check(TimePoint now, MemberIndex member, Trigger trigger);
-  // A holder also closes its bond when the ring changes, so this alone is no reason for a check.
-  // But if it then refuses connections and no witness is left, it is evidence that its process
-  // ended.
-  void on_incoming_bond_closed(TimePoint now, const IdentityRef& holder);
-  // Notifies a member that it was reported dead, so that it can refute the report.
+  // The members whose outgoing bonds have closed normally report the crash. This node checks only
+  // if they do not, because further suspicions would delay the report of the death.
+  void on_incoming_bond_closed(TimePoint now, MemberIndex holder);
+  // Notifies a member that it is accused, so that it can refute the accusation.
   void challenge(TimePoint now, const IdentityRef& who, Incarnation incarnation);
   // This node's isolation has ended.
   void on_reconnected(TimePoint now);
@@ -77,8 +75,9 @@ class Detector final : private ProbeOwner {
  private:
   enum class State : std::uint8_t {
     opened,       // the initial state, left within the same call
+    standby,      // other members are expected to check it first
     checking,     // it is probed by all routes at once
-    refused,      // its host refuses connections; it may be restarting
+    refused,      // its process has ended and its port is closed; it may be restarting
     accused,      // the refusals persisted; it has a short time to refute the suspicion
     confirming,   // it is probed for the last time
     confirmed,    // it was refused again, and is dead at dead_at
@@ -95,17 +94,12 @@ class Detector final : private ProbeOwner {
     TimePoint next_at = never;     // when this state ends, unless a probe ends it
     TimePoint dead_at = never;     // the earliest time at which refusals make it dead
     StallShift shift{};
-    SequenceNumber probe{};
+    std::optional<SequenceNumber> probe{};
     std::uint8_t checks_while_connected = 0;
     bool witnessed = false;                 // a helper could not reach it either
     bool was_refused = false;               // in any probe
     bool vetoed = false;                    // a helper's bond to it is open
     std::optional<SequenceNumber> watch{};  // the pings that go on until it answers
-  };
-
-  struct ClosedBond {
-    IdentityRef holder;
-    TimePoint at;
   };
 
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
@@ -128,10 +122,7 @@ class Detector final : private ProbeOwner {
   void wait(Case& one, State state, TimePoint until);
   void advance(TimePoint now, Case& one);
 
-  [[nodiscard]] bool refusal_counts(TimePoint now, const Case& one, const Probe& probe,
-                                    bool timed_out) const;
-  [[nodiscard]] bool take_closed_bond(TimePoint now, const Case& one);
-  [[nodiscard]] Duration refusal_time(TimePoint now, const Case& one) const;
+  [[nodiscard]] bool has_crashed(const Case& one, const Probe& probe, bool timed_out) const;
   void on_refusal(TimePoint now, Case& one, MemberIndex member);
   void on_silence(TimePoint now, Case& one, MemberIndex member, bool host_listens);
   void watch(TimePoint now, Case& one);
@@ -143,7 +134,9 @@ class Detector final : private ProbeOwner {
   // --- last_calls.cc
   void send_final_probes(TimePoint now);
   // An ack is valid once and briefly, so that a replayed ack cannot keep a dead member alive.
-  [[nodiscard]] Duration final_probe_validity() const { return 4 * context_.config.ack_timeout; }
+  [[nodiscard]] Duration final_probe_validity(const Identity& who) const {
+    return 4 * context_.config.ack_timeout + 2 * context_.round_trip_to(who.name());
+  }
   [[nodiscard]] bool verifies(TimePoint now, const Suspicions::Call& call);
   [[nodiscard]] bool calls_by_stream(const Suspicions::Call& call) const;
   [[nodiscard]] bool may_call(TimePoint now);
@@ -156,7 +149,6 @@ class Detector final : private ProbeOwner {
   PushPull& push_pull_;
   Probes& probes_;
   std::vector<Case> cases_;
-  std::vector<ClosedBond> closed_bonds_;  // the latest few
   TimePoint calls_since_ = TimePoint::min();
   std::size_t calls_ = 0;  // since calls_since_
 };

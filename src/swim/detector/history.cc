@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
+#include <utility>
 
 namespace gossipod::swim {
 namespace {
@@ -11,9 +12,8 @@ constexpr std::size_t records_max = 256;
 constexpr Duration flap_half_life = std::chrono::minutes{7};
 constexpr double factor_per_flap = 1.5;
 constexpr double flap_factor_max = 6;
+constexpr double flaps_repeated = 1.5;  // two within the half-life
 constexpr double flaps_negligible = 0.01;
-constexpr Duration exemption_time = std::chrono::minutes{10};
-constexpr Duration echo_time = std::chrono::seconds{10};
 constexpr std::uint8_t queries_max = 8;
 // When a network partition heals, every member has questions for the whole other side.
 constexpr int queries_per_retry = 32;
@@ -51,43 +51,42 @@ void History::add_flap(TimePoint now, const IdentityRef& who, TimePoint running_
   record.flapped_at = now;
 }
 
-void History::add_exemption(TimePoint now, const IdentityRef& who, TimePoint running_at) {
-  const bool renewed = is_exempt(now, who->name());
-  find_or_add(who, running_at).exempt_until = now + exemption_time;
-  if (!renewed) ask_at(who->name(), now);
-}
-
-void History::add_echo(TimePoint now, const IdentityRef& who, TimePoint running_at,
-                       Incarnation died) {
-  Record& record = find_or_add(who, running_at);
-  record.echo_until = now + echo_time;
-  record.died = died;
+void History::set_round_trip(TimePoint now, const IdentityRef& who, Duration round_trip) {
+  if (round_trip == Duration{0} && !has(who->name())) return;
+  const Duration before = std::exchange(find_or_add(who, now - round_trip).round_trip, round_trip);
+  // A process that was only paused answers the next ping promptly.
+  if (before == Duration{0} && round_trip > before) ask_at(who->name(), now);
 }
 
 void History::on_death(std::string_view name) {
   Record* const record = find(name);
   if (record == nullptr) return;
-  record->same_process = false;
-  record->exempt_until = record->echo_until = TimePoint::min();
+  record->same_process.reset();
   record->ask_at = never;
 }
 
 Duration History::damped(TimePoint now, std::string_view name, Duration usual) const {
   const Record* const record = find(name);
-  if (record == nullptr || !record->same_process) return usual;
+  if (record == nullptr || record->same_process != true) return usual;
   const double factor = std::min(flap_factor_max, 1 + factor_per_flap * record->flaps_at(now));
   constexpr int thousand = 1000;  // whole thousandths, so that runs repeat exactly
   return usual * static_cast<Duration::rep>(factor * thousand) / thousand;
 }
 
-bool History::is_exempt(TimePoint now, std::string_view name) const {
-  const Record* const record = find(name);
-  return record != nullptr && record->exempt_until > now;
+bool History::flaps_repeatedly(TimePoint now, const Identity& who) const {
+  const Record* const record = find(who.name());
+  return record != nullptr && record->who->endpoint() == who.endpoint() &&
+         record->flaps_at(now) >= flaps_repeated;
 }
 
-bool History::is_echo(TimePoint now, std::string_view name, Incarnation claimed) const {
+bool History::may_be_same_process(std::string_view name) const {
   const Record* const record = find(name);
-  return record != nullptr && record->echo_until > now && claimed <= record->died;
+  return record != nullptr && record->same_process != false;
+}
+
+Duration History::round_trip(std::string_view name) const {
+  const Record* const record = find(name);
+  return record != nullptr ? record->round_trip : Duration{0};
 }
 
 void History::ask_at(std::string_view name, TimePoint at) {
@@ -95,6 +94,12 @@ void History::ask_at(std::string_view name, TimePoint at) {
   if (record == nullptr) return;
   record->ask_at = std::min(record->ask_at, at);
   record->queries_left = queries_max;
+}
+
+void History::on_return(TimePoint now, std::string_view name, Duration timeout) {
+  Record* const record = find(name);
+  if (record == nullptr || record->flaps == 0 || now - record->flapped_at > timeout) return;
+  record->round_trip = std::max(record->round_trip, now - record->flapped_at + timeout);
 }
 
 IdentityRef History::poll_query(TimePoint now, Duration retry) {
@@ -108,11 +113,12 @@ IdentityRef History::poll_query(TimePoint now, Duration retry) {
 void History::on_answer(TimePoint now, std::string_view name, std::optional<Duration> uptime) {
   const auto record = std::ranges::find(records_, name, name_in_record);
   if (record == records_.end()) return;
-  record->ask_at = never;
+  if (record->round_trip == Duration{0}) record->ask_at = never;  // a late ack may be an old one
   record->same_process = uptime && *uptime >= now - record->running_at;
-  const bool restarted = uptime && !record->same_process;
-  const bool expired = record->flaps_at(now) < flaps_negligible && record->exempt_until <= now &&
-                       record->echo_until <= now;
+  const bool restarted = uptime && record->same_process == false;
+  has_answers_ = true;
+  const bool expired =
+      record->flaps_at(now) < flaps_negligible && record->round_trip == Duration{0};
   if (restarted || expired) records_.erase(record);
 }
 

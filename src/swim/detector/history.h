@@ -1,25 +1,23 @@
 // History: what the detector remembers about the process that uses a member's name.
 //
-//   flaps      It was declared dead after a timeout and came back. Its next suspicion lasts
-//              longer, as in BGP route flap damping (RFC 2439).
-//   exemption  Its host refused a connection but it answered, which indicates a firewall. It is
-//              temporarily exempt from the connection-refused rule (counted as `pardons`).
-//   echo       It was dead and forgotten, and is back at the same incarnation. A stale report
-//              of that death may still be in flight.
+//   flaps       It was declared dead after a timeout and came back. Its next suspicion lasts
+//               longer (Config::flap_damping), or its next return is held (Config::return_damping).
+//   round trip  It answered a probe after the probe had failed. Every timeout allows for that
+//               until it answers promptly again.
 //
-// None of it applies to a restarted process. So the member is asked for its uptime, and the record
-// is dropped if the process is younger. Flaps count only once it is known to be the same process.
+// Neither applies to a restarted process. So the member is asked for its uptime, and the record is
+// dropped if the process is younger. Flaps count only once it is known to be the same process.
 //
 // Bounded: the oldest record is evicted.
 #pragma once
 
-#include <gossipod/numbers.h>
 #include <gossipod/swim/identity.h>
 #include <gossipod/time.h>
 
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace gossipod::swim {
@@ -28,36 +26,42 @@ class History {
  public:
   // A process that started after `running_at` is a different process.
   void add_flap(TimePoint now, const IdentityRef& who, TimePoint running_at);
-  void add_exemption(TimePoint now, const IdentityRef& who, TimePoint running_at);
-  void add_echo(TimePoint now, const IdentityRef& who, TimePoint running_at, Incarnation died);
+  // `round_trip` is 0 if the member has answered promptly.
+  void set_round_trip(TimePoint now, const IdentityRef& who, Duration round_trip);
   void on_death(std::string_view name);
 
   // Scales the timeout `usual` by the member's flap penalty.
   [[nodiscard]] Duration damped(TimePoint now, std::string_view name, Duration usual) const;
-  [[nodiscard]] bool is_exempt(TimePoint now, std::string_view name) const;
-  [[nodiscard]] bool is_echo(TimePoint now, std::string_view name, Incarnation claimed) const;
+  // True if a process at that address has failed at least twice lately.
+  [[nodiscard]] bool flaps_repeatedly(TimePoint now, const Identity& who) const;
+  // False if the member's answer has shown a restart, or had no uptime.
+  [[nodiscard]] bool may_be_same_process(std::string_view name) const;
+  [[nodiscard]] Duration round_trip(std::string_view name) const;  // 0 unless the member is slow
 
   // Pings to this member ask for its uptime.
   [[nodiscard]] bool has(std::string_view name) const { return find(name) != nullptr; }
   // Schedules an uptime query for a member that has a record and may have restarted.
   void ask_at(std::string_view name, TimePoint at);
+  // The member is back from a death. If that was within the suspicion `timeout`, its refutation may
+  // only have been late, so it counts as slow until it answers a query.
+  void on_return(TimePoint now, std::string_view name, Duration timeout);
   // Returns the next member to query. An unanswered query is repeated a few times after `retry`.
   // Queries are spaced out if there are many.
   [[nodiscard]] IdentityRef poll_query(TimePoint now, Duration retry);
   // `uptime` is nullopt for memberlist and for older releases.
   void on_answer(TimePoint now, std::string_view name, std::optional<Duration> uptime);
+  // Returns true if there was an answer since the last call.
+  [[nodiscard]] bool take_answers() { return std::exchange(has_answers_, false); }
   [[nodiscard]] TimePoint next_deadline() const;
 
  private:
   struct Record {
     IdentityRef who;
     TimePoint running_at;
-    bool same_process = false;
-    double flaps = 0;  // at flapped_at
+    std::optional<bool> same_process{};  // unknown until the member answers
+    double flaps = 0;                    // at flapped_at
     TimePoint flapped_at{};
-    TimePoint exempt_until = TimePoint::min();
-    TimePoint echo_until = TimePoint::min();
-    Incarnation died{};
+    Duration round_trip{};
     TimePoint ask_at = never;
     std::uint8_t queries_left = 0;
 
@@ -69,6 +73,7 @@ class History {
 
   std::vector<Record> records_;
   TimePoint quiet_until_ = TimePoint::min();  // earliest time of the next query
+  bool has_answers_ = false;
 };
 
 }  // namespace gossipod::swim

@@ -10,7 +10,6 @@ namespace {
 // Members checked per probing interval.
 constexpr std::size_t checked_in_doubt = 3;
 constexpr std::size_t checked_when_isolated = 8;
-constexpr std::size_t lost_pinged = 3;
 
 }  // namespace
 
@@ -35,13 +34,6 @@ void IsolationWatch::on_deadline(TimePoint now) {
   if (isolation.next_deadline() > now) return;
   if (isolation.step(now) && !isolation.isolated()) begin(now);
   check_others(now, isolation.isolated() ? checked_when_isolated : checked_in_doubt);
-  if (!isolation.isolated() || context_.leaving ||
-      context_.config.reconnect_interval == Duration{0})
-    return;
-  for (std::size_t left = std::min(reconnect_.lost(), lost_pinged); left > 0; --left) {
-    probes_.start(now, *this, reconnect_.next_in_turn(),
-                  {.valid_for = 2 * context_.config.ack_timeout});
-  }
 }
 
 // Starts with the member that answered last, because few others are reachable in a small partition.
@@ -61,18 +53,6 @@ void IsolationWatch::check_others(TimePoint now, std::size_t count) {
   }
   table_.pick(std::min(count, detector_.room()), is_unchecked, picked_);
   for (const MemberIndex member : picked_) detector_.check(now, member, Detector::Trigger::silence);
-}
-
-// A lost member is back. It answered a ping for its name, so the address has not been reused.
-void IsolationWatch::on_ack(TimePoint now, const Probe& probe, TimePoint /*arrived*/,
-                            Bytes /*payload*/) {
-  const Reconnect::Lost* const lost = reconnect_.find(probe.target->name());
-  if (lost == nullptr || probe.plan.accuses_at) return;
-  // Its refutation restores it even if TCP is blocked.
-  probes_.start(now, *this, probe.target,
-                {.valid_for = probe.plan.valid_for, .accuses_at = lost->incarnation});
-  if (!rejoins_.take(now)) return;
-  push_pull_.dial(now, 0, {probe.target->endpoint(), probe.target->name()}, true);
 }
 
 void IsolationWatch::begin(TimePoint now) {

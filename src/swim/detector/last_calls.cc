@@ -2,7 +2,8 @@
 //
 // Under packet loss a member may miss every copy of a refutation. Starting shortly before the
 // earliest expiry, the suspect therefore gets pings that carry the suspicion, every second one also
-// through helpers. A few members also use TCP. A live suspect refutes with its ack.
+// through helpers. Members that have checked it themselves, and a few others, also use TCP. A live
+// suspect refutes with its ack.
 //
 // An ack without a refutation still proves liveness (memberlist refutes a suspicion only once, and
 // that message may have been lost). The suspicion then restarts, and we request the suspect's
@@ -38,7 +39,7 @@ bool requests_state(const Suspicions::Call& call) {
 void Detector::send_final_probes(TimePoint now) {
   while (const auto call = claims_.poll_call(now)) {
     const Row& row = table_[call->member];
-    if (row.local) continue;  // its case already pings it
+    claims_.reveal_suspicion(now, call->member);
     if (verifies(now, *call)) {
       check(now, call->member, Trigger::peer_suspicion);
       continue;
@@ -46,16 +47,18 @@ void Detector::send_final_probes(TimePoint now) {
     if (!context_.config.last_calls) continue;
     const bool lossy = context_.losses.lossy(now);
     if (!lossy && !call->alone && !call->checked) continue;
-    if (lossy && call->doubtful && requests_state(*call)) push_pull_.ask_for_an_opinion(now);
+    const bool syncs = lossy && !row.local;
+    if (syncs && call->doubtful && requests_state(*call)) push_pull_.ask_for_an_opinion(now);
     if (!may_call(now)) continue;
-    if (call->answered || (lossy && calls_by_stream(*call))) push_pull_.ask(now, call->member);
+    if (call->answered || (syncs && calls_by_stream(*call))) push_pull_.ask(now, call->member);
     context_.reporter.count(Counter::last_calls);
-    ProbePlan plan{.valid_for = final_probe_validity(),
+    ProbePlan plan{.valid_for = final_probe_validity(*row.identity),
                    // Nacks prove that our network works; otherwise the death stays local.
                    .helpers = context_.config.self_doubt ? ProbePlan::Helpers::nacking
                                                          : ProbePlan::Helpers::silent,
+                   .stream = call->checked && context_.config.private_checks,
                    .buddy = true};
-    if (call->number % 2 == 1) plan.helpers_after = Duration{0};
+    if (call->number % 2 == 1 && !row.local) plan.helpers_after = Duration{0};
     probes_.start(now, *this, row.identity, plan);
   }
 }

@@ -79,9 +79,11 @@ std::optional<MemberIndex> ProbeSchedule::next_target(TimePoint now) {
   }
   if (size < 2) return std::nullopt;
   // Move one position back per interval, so that the next member in the ring probes this target
-  // next. Probes that local health has stretched skip intervals, and would hit the same member
+  // next. Stretched probes and stalls skip intervals, and the probes would hit the same member
   // repeatedly if they followed the clock.
-  turn_ = context_.health.score() > 0 ? turn_ + 1 : interval_at(now);
+  const Duration gap = now - std::exchange(probed_at_, now).value_or(now);
+  const bool has_skipped = gap > context_.config.probing_interval * 3 / 2;  // see next_turn()
+  turn_ = context_.health.score() > 0 || has_skipped ? turn_ + 1 : interval_at(now);
   const std::size_t first = rank_ + 2 * size - 1 - turn_ % (size - 1);
   for (std::size_t back = 0; back < size; ++back) {
     const MemberIndex member = ring_[(first - back) % size];

@@ -54,8 +54,9 @@ class ProbeSchedule {
   std::vector<MemberIndex> ring_;  // alive and suspect members
   std::size_t rank_ = 0;           // this node's position in ring_
   std::size_t turn_ = 0;           // of the last probe
-  std::uint64_t seen_ = 0;         // of the table
-  TimePoint look_at_{};            // earliest time of the next refresh
+  std::optional<TimePoint> probed_at_;
+  std::uint64_t seen_ = 0;  // of the table
+  TimePoint look_at_{};     // earliest time of the next refresh
   // Membership changes can make a round skip members. Those skipped in two rounds are probed first.
   std::vector<bool> asked_;  // by table row
   std::vector<MemberIndex> left_out_;

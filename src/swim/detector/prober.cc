@@ -45,7 +45,7 @@ std::optional<MemberIndex> Prober::next_target(TimePoint now) {
 Duration Prober::until_helpers_are_asked() const {
   constexpr Duration least = std::chrono::milliseconds{200};
   const Duration most = context_.config.ack_timeout;
-  const Duration round_trip = probes_.round_trip();
+  const Duration round_trip = context_.round_trip;
   if (!context_.config.adaptive_ack_timeout || round_trip == Duration{0}) return most;
   return std::clamp(4 * std::max(round_trip, context_.lateness), std::min(least, most), most);
 }
@@ -71,10 +71,11 @@ void Prober::start(TimePoint now) {
   const Row& row = table_[*target];
   // After an adaptive timeout the ping may only have been lost, so it is sent once more.
   const ProbePlan plan{.timeout = timeout,
-                       .valid_for = timeout,  // also after an early verdict
+                       .valid_for = std::max(timeout, probes_.slowest_ack()),
                        .helpers_after = ack_timeout,
                        .stream = true,
                        .awaits_datagram = true,
+                       .measures = true,
                        .buddy = true,
                        .repeat_after = config.adaptive_ack_timeout ? ack_timeout : Duration{0}};
   running_ = {probes_.start(now, *this, row.identity, plan), row.incarnation};
@@ -98,8 +99,6 @@ void Prober::on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes 
     return context_.events.push(std::move(event));
   }
   if (!is_running(probe)) return detector_.on_probe_answered(now, probe);
-  // A repeated or relayed ping overestimates the round trip, which only lengthens the timeout.
-  probes_.add_round_trip(took);
   if (probe.asked_helpers) {
     context_.losses.on_sign(now);
   } else {
@@ -113,15 +112,14 @@ void Prober::on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes 
 void Prober::on_evidence(TimePoint now, const Probe& probe) {
   if (!is_running(probe)) return;
   const Config& config = context_.config;
-  const bool refused = probe.refused && config.refusals && config.private_checks;
   const bool all_nacked = !probe.helpers.empty() && probe.nacks() == probe.helpers.size();
   // Where datagrams are blocked, a stretched probe would otherwise always take its full time.
   const bool fell_back = probe.stream_acked && now - probe.started >= config.indirect_ack_timeout;
-  if (refused || ((all_nacked || fell_back) && config.early_verdict)) judge(now, probe, refused);
+  if ((all_nacked || fell_back) && config.early_verdict) judge(now, probe);
 }
 
 void Prober::on_timeout(TimePoint now, const Probe& probe) {
-  if (is_running(probe)) return judge(now, probe, false);
+  if (is_running(probe)) return judge(now, probe);
   context_.done(probe.plan.operation, Error{Errc::timed_out, "ping",
                                             std::string{probe.target->name()} + " did not answer"});
 }
@@ -137,7 +135,7 @@ void Prober::succeed(TimePoint now, const Probe& probe, Duration took) {
   detector_.on_probe_answered(now, probe);
 }
 
-void Prober::judge(TimePoint now, const Probe& probe, bool refused) {
+void Prober::judge(TimePoint now, const Probe& probe) {
   if (probe.stream_acked) {
     context_.reporter.count(Counter::probe_fallbacks);
     context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::stream_fallback,
@@ -150,26 +148,29 @@ void Prober::judge(TimePoint now, const Probe& probe, bool refused) {
   context_.reporter.count(Counter::probes_failed);
   context_.reporter.tell(now, Fact::Level::info, Fact::Id::probe_failed,
                          {{"member", probe.target->name()}});
-  // Lifeguard: missing nacks indicate a local problem. After a refusal, they had no time to arrive.
-  if (!refused) {
-    const auto expected = static_cast<std::size_t>(
-        std::ranges::count(probe.helpers, true, &Probe::Helper::knows_nacks));
-    const std::size_t missing = expected - std::min(expected, probe.nacks());
-    context_.worsen_health(now, expected > 0 ? static_cast<std::uint32_t>(missing) : 1);
-  }
+  // Lifeguard: missing nacks indicate a local problem.
+  const auto expected = static_cast<std::size_t>(
+      std::ranges::count(probe.helpers, true, &Probe::Helper::knows_nacks));
+  const std::size_t missing = expected - std::min(expected, probe.nacks());
+  context_.worsen_health(now, expected > 0 ? static_cast<std::uint32_t>(missing) : 1);
   detector_.on_probe_failed(now, probe, incarnation);
 }
 
+const Probe* Prober::find_running(SequenceNumber sequence) const {
+  return running_ && running_->sequence == sequence ? probes_.find(sequence) : nullptr;
+}
+
 std::optional<MemberIndex> Prober::asked(SequenceNumber sequence, const Endpoint& at) const {
-  if (!running_ || running_->sequence != sequence) return std::nullopt;
-  const Probe* const probe = probes_.find(sequence);
+  const Probe* const probe = find_running(sequence);
+  if (probe == nullptr || probe->target->endpoint() != at) return asked_helper(sequence, at);
+  return table_.find_unmoved(*probe->target);
+}
+
+std::optional<MemberIndex> Prober::asked_helper(SequenceNumber sequence, const Endpoint& at) const {
+  const Probe* const probe = find_running(sequence);
   if (probe == nullptr) return std::nullopt;
-  const auto member_there = [&](const Identity& who) -> std::optional<MemberIndex> {
-    return who.endpoint() == at ? table_.find_unmoved(who) : std::nullopt;
-  };
-  if (const auto target = member_there(*probe->target)) return target;
   for (const Probe::Helper& helper : probe->helpers) {
-    if (const auto member = member_there(*helper.who)) return member;
+    if (helper.who->endpoint() == at) return table_.find_unmoved(*helper.who);
   }
   return std::nullopt;
 }

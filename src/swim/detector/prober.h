@@ -41,6 +41,8 @@ class Prober final : private ProbeOwner {
 
   // Returns the target or helper of the running probe that has this address.
   [[nodiscard]] std::optional<MemberIndex> asked(SequenceNumber sequence, const Endpoint& at) const;
+  [[nodiscard]] std::optional<MemberIndex> asked_helper(SequenceNumber sequence,
+                                                        const Endpoint& at) const;
   // Returns the member that answered a probe directly since the last call, if any.
   [[nodiscard]] const IdentityRef& answered() const { return answered_; }
   [[nodiscard]] IdentityRef take_answered() { return std::exchange(answered_, IdentityRef{}); }
@@ -64,12 +66,13 @@ class Prober final : private ProbeOwner {
   [[nodiscard]] bool is_running(const Probe& probe) const {
     return running_ && running_->sequence == probe.sequence;
   }
+  [[nodiscard]] const Probe* find_running(SequenceNumber sequence) const;
   [[nodiscard]] std::optional<MemberIndex> next_target(TimePoint now);
   [[nodiscard]] Duration until_helpers_are_asked() const;
   void start(TimePoint now);
   void end(TimePoint now);
   void succeed(TimePoint now, const Probe& probe, Duration took);
-  void judge(TimePoint now, const Probe& probe, bool refused);
+  void judge(TimePoint now, const Probe& probe);
 
   Context& context_;
   MemberTable& table_;

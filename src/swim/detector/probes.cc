@@ -2,12 +2,11 @@
 
 #include <utility>
 
-#include "swim/detector/ring.h"
+#include "swim/formulas.h"
 
 namespace gossipod::swim {
 namespace {
 
-constexpr std::size_t holders_asked = 2;
 constexpr std::uint8_t first_protocol_with_stream_pings = 3;
 constexpr std::uint8_t first_protocol_with_nacks = 4;
 constexpr std::uint8_t nack_bond_open = 2;  // wire::Nack::refused
@@ -17,6 +16,12 @@ bool is_valid(TimePoint now, const Probe& probe) {
 }
 
 }  // namespace
+
+std::optional<Duration> uptime_of(const wire::Ack& ack) {
+  constexpr auto longest = std::chrono::floor<std::chrono::milliseconds>(Duration::max());
+  if (ack.uptime <= 0) return std::nullopt;
+  return std::min(std::chrono::milliseconds{ack.uptime}, longest);
+}
 
 Probes::Probes(Context& context, MemberTable& table, const Comparison& comparison,
                Transmitter& transmitter, Exchanges& exchanges)
@@ -47,6 +52,7 @@ SequenceNumber Probes::start(TimePoint now, ProbeOwner& owner, const IdentityRef
     ping(now, probe);
   }
   if (probe.helpers_at <= now) ask_helpers(now, probe);
+  if (!plan.helpers_after) ping_by_stream(now, probe);
   return probe.sequence;
 }
 
@@ -93,8 +99,32 @@ Probe Probes::take(Probe& probe) {
   return taken;
 }
 
-void Probes::add_round_trip(Duration sample) {
-  round_trip_ = round_trip_ == Duration{0} ? sample : round_trip_ + (sample - round_trip_) / 8;
+bool Probes::is_waiting() const {
+  return std::ranges::any_of(probes_, [](const Probe& probe) { return probe.timeout_at != never; });
+}
+
+bool Probes::is_waiting_for(std::string_view name) const {
+  return std::ranges::any_of(probes_, [&](const Probe& probe) {
+    return probe.timeout_at != never && probe.target->name() == name;
+  });
+}
+
+Duration Probes::slowest_ack() const {
+  const Config& config = context_.config;
+  if (!config.adaptive_ack_timeout) return config.indirect_ack_timeout;
+  return config.suspicion_max_multiplier * suspicion_low(config, table_.size());
+}
+
+// A repeated or relayed ping overestimates the round trip, which only lengthens timeouts.
+void Probes::measure(TimePoint now, const Probe& probe, Duration took) {
+  if (!probe.plan.measures) return;
+  const bool is_slow = took > context_.config.indirect_ack_timeout;
+  if (context_.config.adaptive_ack_timeout) {
+    context_.history.set_round_trip(now, probe.target, is_slow ? took : Duration{0});
+  }
+  if (is_slow) return;
+  Duration& usual = context_.round_trip;
+  usual = usual == Duration{0} ? took : usual + (took - usual) / 8;
 }
 
 // --- Requests
@@ -126,7 +156,10 @@ void Probes::ping_by_stream(TimePoint now, Probe& probe) {
   if (probe.target->versions().protocol_max < first_protocol_with_stream_pings) return;
   if (probe.timeout_at <= now) return;
   probe.listens = false;
-  const TimePoint deadline = std::max(probe.timeout_at, probe.started + probe.plan.valid_for);
+  probe.stream_at = std::min(probe.stream_at, now);
+  const Duration wait = std::min(probe.plan.valid_for, context_.config.stream_timeout);
+  const TimePoint deadline =
+      std::max(probe.timeout_at == never ? now : probe.timeout_at, probe.started + wait);
   exchanges_.ping(deadline, probe.target, probe.sequence, Exchange::Asks::probe);
 }
 
@@ -138,15 +171,9 @@ void Probes::choose_helpers(const Probe& probe) {
            row.identity->name() != target;
   };
   table_.pick(context_.config.indirect_checks, usable, chosen_);
-  if (probe.plan.helpers == ProbePlan::Helpers::holders) {
-    find_neighbours(table_, target, RingWay::before, holders_asked, usable, extra_);
-    for (const MemberIndex member : extra_) {
-      if (std::ranges::find(chosen_, member) == chosen_.end()) chosen_.push_back(member);
-    }
-  }
   // Only a gossipod member reports a refusal at once, so one of them should be asked.
   const auto is_ours = [&](MemberIndex member) { return comparison_.is_ours(member); };
-  if (probe.plan.helpers < ProbePlan::Helpers::witnesses) return;
+  if (probe.plan.helpers != ProbePlan::Helpers::witnesses) return;
   if (chosen_.empty() || std::ranges::any_of(chosen_, is_ours)) return;
   table_.pick(
       1, [&](MemberIndex member) { return usable(member) && is_ours(member); }, extra_);
@@ -175,7 +202,7 @@ void Probes::ask(TimePoint now, const Probe& probe, const Probe::Helper& helper)
                       .sequence = probe.sequence,
                       .incarnation = {},
                       .nack = helper.knows_nacks && role != ProbePlan::Helpers::silent,
-                      .refusal = context_.config.refusals && role >= ProbePlan::Helpers::witnesses,
+                      .refusal = context_.config.refusals && role == ProbePlan::Helpers::witnesses,
                       .payload = {}});
 }
 
@@ -201,15 +228,13 @@ bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack)
   found->has_state = ack.state_match != 0;
   const Probe probe = take(*found);
   context_.isolation.on_answer(now, arrival.from, probe.started);
-  probe.owner->on_ack(now, probe, std::max(arrival.at, probe.started), ack.payload);
+  const TimePoint arrived = std::max(arrival.at, probe.started);
+  measure(now, probe, arrived - probe.started);
+  probe.owner->on_ack(now, probe, arrived, ack.payload);
   if (!probe.asks_uptime) return true;
   // A relayed ack has no uptime either, but says nothing about the process.
-  if (ack.uptime > 0) {
-    constexpr auto longest = std::chrono::floor<std::chrono::milliseconds>(Duration::max());
-    const Duration uptime = std::min(std::chrono::milliseconds{ack.uptime}, longest);
-    context_.history.on_answer(now, probe.target->name(), uptime);
-  } else if (arrival.from == probe.target->endpoint() && !probe.asked_helpers) {
-    context_.history.on_answer(now, probe.target->name(), std::nullopt);
+  if (ack.uptime > 0 || (arrival.from == probe.target->endpoint() && !probe.asked_helpers)) {
+    context_.history.on_answer(now, probe.target->name(), uptime_of(ack));
   }
   return true;
 }
@@ -241,6 +266,7 @@ void Probes::on_stream_ack(TimePoint now, SequenceNumber sequence) {
   if (found == nullptr) return;
   context_.isolation.on_answer(now, found->target->endpoint(), found->started);
   found->stream_acked = true;
+  measure(now, *found, now - found->stream_at);
   if (found->plan.awaits_datagram && found->timeout_at != never) {
     return found->owner->on_evidence(now, Probe{*found});
   }

@@ -33,15 +33,15 @@ struct ProbePlan {
     silent,     // they only relay an ack
     nacking,    // they also report that none came
     witnesses,  // they also try TCP, and report a refused connection at once
-    holders,    // like witnesses, and they include the holders of the target's bonds
   };
   Duration timeout{};    // 0: the owner gets no timeout callback
   Duration valid_for{};  // replies count for this long, and in any case until the timeout
   std::optional<Duration> helpers_after{};  // none: direct pings only
   Helpers helpers = Helpers::nacking;
-  bool stream = false;  // also ping over TCP when the helpers are asked
+  bool stream = false;  // also ping over TCP when the helpers are asked, or else at once
   // A TCP ack does not end the probe, because the owner wants to know whether UDP works.
   bool awaits_datagram = false;
+  bool measures = false;                    // the ack is a sample of the round-trip time
   bool buddy = false;                       // notify a suspect of the suspicion (Lifeguard)
   std::optional<Incarnation> accuses_at{};  // send this suspicion regardless of local state
   // The ping is repeated after that long (0: never), then at twice the interval each time, up to
@@ -68,6 +68,7 @@ struct Probe {
   SequenceNumber sequence;
   TimePoint started;
   TimePoint helpers_at = never;
+  TimePoint stream_at = never;  // when the first TCP ping began
   TimePoint repeat_at = never;
   TimePoint timeout_at = never;
   Duration shifted{};  // how far local stalls have postponed the timeout
@@ -104,6 +105,8 @@ class ProbeOwner {
   ~ProbeOwner() = default;
 };
 
+[[nodiscard]] std::optional<Duration> uptime_of(const wire::Ack& ack);
+
 class Probes {
  public:
   Probes(Context& context, MemberTable& table, const Comparison& comparison,
@@ -120,6 +123,9 @@ class Probes {
   // Discards the owner's probes of a member, so that replies are ignored.
   void cancel(const ProbeOwner& owner, std::string_view name);
   [[nodiscard]] Probe* find(SequenceNumber sequence);
+  // True if a probe may still report a timeout.
+  [[nodiscard]] bool is_waiting() const;
+  [[nodiscard]] bool is_waiting_for(std::string_view name) const;
 
   // --- Replies. These return false if no probe has the sequence number.
   bool on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack);
@@ -133,13 +139,13 @@ class Probes {
   // Handles an event-loop stall that ended now. A missed step or reply is given extra time once.
   void on_stall(TimePoint now, Duration stall);
 
-  // The round-trip time, smoothed as in TCP. 0 if there is no sample yet.
-  [[nodiscard]] Duration round_trip() const { return round_trip_; }
-  void add_round_trip(Duration sample);
+  // The longest round trip that is measured.
+  [[nodiscard]] Duration slowest_ack() const;
 
  private:
   [[nodiscard]] Probe* find_valid(TimePoint now, SequenceNumber sequence);
   [[nodiscard]] Probe take(Probe& probe);
+  void measure(TimePoint now, const Probe& probe, Duration took);
   void ping(TimePoint now, const Probe& probe);
   void ping_by_stream(TimePoint now, Probe& probe);
   void repeat(TimePoint now, Probe& probe);
@@ -153,7 +159,6 @@ class Probes {
   Transmitter& transmitter_;
   Exchanges& exchanges_;
   std::vector<Probe> probes_;
-  Duration round_trip_{};
   std::vector<MemberIndex> chosen_;  // scratch
   std::vector<MemberIndex> extra_;   // scratch
 };

@@ -7,15 +7,11 @@
 #include "swim/state/state_digest.h"
 
 namespace gossipod::swim {
-namespace {
 
-// Where the sender wants its answer: where it says it is, or where the datagram came from.
 Endpoint answer_to(const Endpoint& from, Bytes source_address, std::uint16_t source_port) {
   if (source_port == 0) return from;
   return Endpoint::from_address(source_address, source_port).value_or(from);
 }
-
-}  // namespace
 
 // Whether something may be sent there on behalf of somebody else.
 bool Responder::welcome(const Endpoint& answer, std::string_view claimed_name) const {

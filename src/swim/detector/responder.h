@@ -29,6 +29,10 @@
 
 namespace gossipod::swim {
 
+// Where the sender wants its answer: where it says it is, or where the datagram came from.
+[[nodiscard]] Endpoint answer_to(const Endpoint& from, Bytes source_address,
+                                 std::uint16_t source_port);
+
 class Responder {
  public:
   Responder(Context& context, MemberTable& table, Transmitter& transmitter, Comparison& comparison,

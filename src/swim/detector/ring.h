@@ -19,13 +19,11 @@ namespace gossipod::swim {
   return common_hash(to) - common_hash(from);
 }
 
-enum class RingWay : std::uint8_t { after, before };
-
-// Writes to `out` the `count` nearest members after or before `name` that satisfy `wanted`, nearest
+// Writes to `out` the `count` nearest members after `name` that satisfy `wanted`, nearest
 // first.
 template <class Wanted>
-void find_neighbours(const MemberTable& table, std::string_view name, RingWay way,
-                     std::size_t count, Wanted wanted, std::vector<MemberIndex>& out) {
+void find_neighbours(const MemberTable& table, std::string_view name, std::size_t count,
+                     Wanted wanted, std::vector<MemberIndex>& out) {
   struct Near {
     std::uint64_t distance = 0;
     MemberIndex member;
@@ -37,8 +35,7 @@ void find_neighbours(const MemberTable& table, std::string_view name, RingWay wa
     const MemberIndex member{place};
     if (!table[member].identity) continue;
     const std::string_view other = table[member].identity->name();
-    const std::uint64_t distance =
-        way == RingWay::after ? ring_distance(name, other) : ring_distance(other, name);
+    const std::uint64_t distance = ring_distance(name, other);
     if (distance == 0 && other == name) continue;
     auto at = nearest.end();
     while (at != nearest.begin() && distance < std::prev(at)->distance) --at;

@@ -138,6 +138,7 @@ void Suspicions::change(std::uint32_t slot, const Course& course, TimePoint star
   suspicion.course.wanted = std::min(before.wanted, course.wanted);
   suspicion.course.checked = before.checked || course.checked;
   suspicion.course.witnessed = before.witnessed || course.witnessed;
+  suspicion.course.refused = before.refused || course.refused;
   suspicion.start = std::min(suspicion.start, start);
   arm_end(slot, now);
   if (suspicion.course.call_gap == Duration{0} || suspicion.calls > 0) return;
@@ -154,8 +155,14 @@ void Suspicions::carry_over(std::uint32_t slot, TimePoint deadline) {
 Suspicions::Outcome Suspicions::outcome(std::uint32_t slot) const {
   const Suspicion& suspicion = suspicions_[slot];
   GOSSIPOD_ASSERT(suspicion.running);
-  return {suspicion.confirmations,    suspicion.course.wanted,  suspicion.accusers.front(),
-          suspicion.course.witnessed, suspicion.course.checked, suspicion.deadline};
+  return {suspicion.confirmations,
+          suspicion.course.wanted,
+          suspicion.accusers.front(),
+          suspicion.course.witnessed,
+          suspicion.course.checked,
+          suspicion.course.refused,
+          suspicion.start,
+          suspicion.deadline};
 }
 
 void Suspicions::delay(Duration lateness, TimePoint now, Duration grace) {

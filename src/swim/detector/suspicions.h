@@ -37,6 +37,7 @@ class Suspicions {
     Duration late_gap{};
     bool checked = false;    // we have asked the suspect ourselves, by all routes
     bool witnessed = false;  // a helper could not reach it either
+    bool refused = false;    // its host refused a connection
   };
 
   // Returns the slot, to be kept in the member's row until lift().
@@ -71,12 +72,16 @@ class Suspicions {
   // least.
   void carry_over(std::uint32_t slot, TimePoint deadline);
 
+  void postpone(std::uint32_t slot, TimePoint deadline) { arm(slot, deadline); }
+
   struct Outcome {
     std::uint32_t confirmations = 0;
     std::uint32_t wanted = 0;
     IdentityRef accuser;  // the first one
     bool witnessed = false;
     bool checked = false;
+    bool refused = false;
+    TimePoint start;
     TimePoint deadline;
   };
   [[nodiscard]] Outcome outcome(std::uint32_t slot) const;

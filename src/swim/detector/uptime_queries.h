@@ -1,5 +1,5 @@
 // UptimeQueries: pings that only ask a member for its uptime, when History wants to know whether
-// it is still the same process. Probes adds the question and passes the answer on.
+// it is still the same process, or still slow. Probes adds the question and passes the answer on.
 #pragma once
 
 #include "swim/context.h"
@@ -18,7 +18,8 @@ class UptimeQueries final : private ProbeOwner {
     while (const IdentityRef who = context_.history.poll_query(now, config.probing_interval)) {
       const auto member = table_.find(who->name());
       if (!member || is_gone(table_[*member].state)) continue;
-      probes_.start(now, *this, table_[*member].identity, {.valid_for = 2 * config.ack_timeout});
+      probes_.start(now, *this, table_[*member].identity,
+                    {.valid_for = probes_.slowest_ack(), .measures = true});
     }
   }
 

@@ -4,6 +4,7 @@
 // agrees and our network worked recently. Otherwise the state stays local (Row::local).
 #include <algorithm>
 
+#include "swim/formulas.h"
 #include "swim/members/claims.h"
 
 namespace gossipod::swim {
@@ -23,15 +24,18 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
     confirm(now, member, finding);
   }
   if (row.suspicion == no_slot) return;
+  reveal_suspicion(now, member);
 
   Suspicions::Course course = usual_course(now, member);
   course.checked = finding.checked;
   course.witnessed = finding.witnessed;
+  course.refused = finding.refused;
   TimePoint start = finding.suspect_at;
-  const Duration tolerated = context_.history.damped(now, row.identity->name(), finding.tolerated);
-  if (tolerated > Duration{0} && tolerated <= course.low) {
-    course.low = tolerated;
-    course.high = tolerated * context_.config.suspicion_max_multiplier;
+  const Duration tolerated = damped(now, member, finding.tolerated);
+  const Duration round_trip = context_.round_trip_to(row.identity->name());
+  if (tolerated > Duration{0} && tolerated + round_trip <= course.low) {
+    course.low = tolerated + round_trip;
+    course.high = tolerated * context_.config.suspicion_max_multiplier + round_trip;
     course.first_call = tolerated / 2;
     // Dead members that are still in the table cannot confirm.
     const std::size_t live = table_.live();
@@ -40,6 +44,11 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
     start = std::min(start, std::max(finding.silent_since, now - tolerated / 2));
   }
   suspicions_.change(row.suspicion, course, start, now);
+}
+
+Duration Claims::damped(TimePoint now, MemberIndex member, Duration timeout) const {
+  if (!context_.config.flap_damping) return timeout;
+  return context_.history.damped(now, table_[member].identity->name(), timeout);
 }
 
 // Our own confirmation always shortens our timeout, but is not sent if the fault may be ours.
@@ -57,6 +66,7 @@ void Claims::confirm(TimePoint now, MemberIndex member, const Finding& finding) 
 
 void Claims::answered(TimePoint now, MemberIndex member) {
   const Row& row = table_[member];
+  extend_deferral(now, *row.identity);
   if (row.suspicion == no_slot) return;
   if (row.local) {
     lift_suspicion(now, member);
@@ -78,57 +88,13 @@ void Claims::conclude_dead(TimePoint now, MemberIndex member, Evidence evidence,
             {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence, local});
 }
 
-// A dead message normally follows its suspicion after a delay. If both arrive together, and the
-// sender or other members were recently unreachable, it probably came from across a partition.
-bool Claims::defers_death(TimePoint now, MemberIndex member, const wire::Dead& claim) {
-  constexpr Duration suspicion_just_heard = std::chrono::milliseconds{100};
-  const Row& row = table_[member];
-  if (!context_.config.self_doubt || member == context_.self || is_gone(row.state)) return false;
-  if (deferred_.has(claim.node, claim.incarnation)) return true;
-  if (row.state == MemberState::suspect) {
-    // A suspicion from a push-pull is in our own name, and has not been gossiped before.
-    const Suspicions::Outcome outcome = suspicions_.outcome(row.suspicion);
-    const bool from_table = !outcome.checked && outcome.accuser->name() == self()->name();
-    const Duration recent = from_table ? context_.config.ack_timeout : suspicion_just_heard;
-    if (now - row.changed >= recent) return false;
-  }
-  const auto sender = table_.find(claim.from);
-  const bool sender_is_dead = sender && table_[*sender].state == MemberState::dead;
-  if (!deferred_.has_room() || !(sender_is_dead || others_were_silent(now, member))) return false;
-  deferred_.add(
-      {row.identity, accuser(claim.from), claim.incarnation, now + context_.config.ack_timeout});
-  return true;
-}
-
-// A killed process is suspected for a fraction of a second, so crashes alone do not count.
-bool Claims::is_silent(TimePoint now, MemberIndex member) const {
-  const Row& row = table_[member];
-  return row.state == MemberState::suspect && now - row.changed > std::chrono::seconds{1};
-}
-
-void Claims::note_end_of_silence(TimePoint now, MemberIndex member) {
-  if (last_silent_[0].member != member) last_silent_[1] = last_silent_[0];
-  last_silent_[0] = {member, now};
-}
-
-bool Claims::others_were_silent(TimePoint now, MemberIndex except) const {
-  const auto is_recent = [&](const Silence& silence) {
-    return silence.member != except && silence.ended > now - dead_for_long;
-  };
-  return std::ranges::any_of(last_silent_, is_recent) ||
-         suspicions_.any_of(
-             [&](MemberIndex member) { return member != except && is_silent(now, member); });
-}
-
 // The member is alive at a new incarnation, or new to the table. It may have restarted.
-void Claims::update_history(TimePoint now, MemberIndex member, bool unknown) {
-  const Row& row = table_[member];
-  const std::string_view name = row.identity->name();
-  const Reconnect::Lost* lost = unknown ? reconnect_.find(name) : nullptr;
-  if (lost != nullptr && row.incarnation <= lost->incarnation && context_.config.self_doubt) {
-    context_.history.add_echo(now, row.identity, lost->since, lost->incarnation);
-  }
+void Claims::update_history(TimePoint now, MemberIndex member, bool was_dead) {
+  const std::string_view name = table_[member].identity->name();
   if (!context_.history.has(name)) return;
+  if (was_dead && context_.config.adaptive_ack_timeout) {
+    context_.history.on_return(now, name, suspicion_low(context_.config, table_.size()));
+  }
   // Every member sends this query, so add jitter in proportion to the cluster size.
   constexpr int askers_per_interval = 256;
   const Duration spread = context_.config.probing_interval *
@@ -136,17 +102,27 @@ void Claims::update_history(TimePoint now, MemberIndex member, bool unknown) {
   context_.history.ask_at(name, now + context_.rng.below(spread + Duration{1}));
 }
 
-void Claims::apply_deferred_deaths(TimePoint now) {
-  while (const auto death = deferred_.poll_due(now)) {
-    const auto member = table_.find_unmoved(*death->who);
-    if (!member) continue;
-    apply_death(now, *member, death->incarnation, death->reporter, {Cause::claim});
-  }
+void Claims::on_heard(TimePoint now, MemberIndex member) {
+  const Config& config = context_.config;
+  if (!config.private_checks) return;
+  Duration memory = suspicion_low(config, table_.size());
+  if (config.witness_timeout > Duration{0}) memory = std::min(memory, config.witness_timeout);
+  senders_.add(now, member, memory + context_.round_trip_to(table_[member].identity->name()));
 }
 
 void Claims::expire_suspicions(TimePoint now) {
   while (const auto member = suspicions_.poll_expired(now)) {
-    const Suspicions::Outcome outcome = suspicions_.outcome(table_[*member].suspicion);
+    const std::uint32_t slot = table_[*member].suspicion;
+    const Suspicions::Outcome outcome = suspicions_.outcome(slot);
+    // A member that still sends packets gets the longest timeout, which memberlist never exceeds.
+    // If no other member has trouble with it, the fault is local and there is no limit.
+    const TimePoint limit =
+        table_[*member].local ? never : outcome.start + usual_course(now, *member).high;
+    const TimePoint extended = std::min(senders_.heard_until(*member), limit);
+    if (extended > now) {
+      suspicions_.postpone(slot, extended);
+      continue;
+    }
     if (outcome.confirmations < outcome.wanted) {
       context_.reporter.count(Counter::suspicions_degraded);
     }
@@ -154,7 +130,8 @@ void Claims::expire_suspicions(TimePoint now) {
         outcome.witnessed || outcome.confirmations > 0 || outcome.accuser->name() != self()->name();
     const bool connected =
         context_.isolation.answered_since(now - context_.config.probing_interval);
-    conclude_dead(now, *member, Evidence::silence, others_agree && connected);
+    conclude_dead(now, *member, outcome.refused ? Evidence::refused : Evidence::silence,
+                  others_agree && connected);
   }
 }
 

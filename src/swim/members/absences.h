@@ -1,5 +1,6 @@
 // Absences: when this node first listed another member, and which members it has recently suspected
-// or lost. Multicast uses both to decide who is told about missed messages.
+// or lost. Multicast uses both to decide who is told about missed messages, and the detector
+// to recognise a network partition.
 #pragma once
 
 #include <gossipod/limits.h>
@@ -21,10 +22,11 @@ class Absences {
     std::uint32_t name_hash = 0;
     TimePoint from{};
     TimePoint until = never;
+    bool suspected = false;  // it began with a suspicion
   };
 
   // Another member is suspect, has died or has left. A member that joins now does not learn of it.
-  void on_absent(TimePoint now, const Identity& member) {
+  void on_absent(TimePoint now, const Identity& member, bool suspected = false) {
     forget_old(now);
     if (find_open(member) != all_.end()) return;
     if (all_.size() >= limits::lost_members_max) {
@@ -32,7 +34,7 @@ class Absences {
           std::ranges::find_if(all_, [](const Absence& one) { return one.until != never; });
       all_.erase(ended != all_.end() ? ended : all_.begin());
     }
-    all_.push_back({.name_hash = member.name_hash(), .from = now});
+    all_.push_back({.name_hash = member.name_hash(), .from = now, .suspected = suspected});
   }
 
   // Another member has joined, or is alive again.

@@ -19,6 +19,10 @@ std::size_t bytes_of(const IdentityFields& fields) {
   return fields.name.size() + fields.metadata.size();
 }
 
+bool keeps_history(const Config& config) {
+  return config.flap_damping || config.adaptive_ack_timeout || config.return_damping > Duration{0};
+}
+
 std::string_view reason_of(Counter full) {
   switch (full) {
     case Counter::drop_members:
@@ -125,6 +129,7 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
     return false;
   }
   if (moves_.take_back(now, row.identity, row.incarnation, to, claim.incarnation)) return true;
+  if (const auto waiting = deferred_.take(claim.node)) apply_deferred(now, *waiting);
   const Duration reclaim = context_.config.dead_reclaim_time;
   const bool free =
       row.state == MemberState::left ||
@@ -145,11 +150,13 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
   }
 
   context_.reporter.count(Counter::conflicts);
-  context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::conflict,
-                                 {{"member", claim.node},
-                                  {"known", to_string(row.identity->endpoint())},
-                                  {"claimed", to_string(to)}});
-  tell(Event::Kind::conflict, known, context_.pool->intern(fields));
+  if (conflicts_.add(now, *row.identity, to)) {
+    context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::conflict,
+                                   {{"member", claim.node},
+                                    {"known", to_string(row.identity->endpoint())},
+                                    {"claimed", to_string(to)}});
+    tell(Event::Kind::conflict, known, context_.pool->intern(fields));
+  }
   if (known == context_.self) keep_our_name(now, claim.incarnation);
   return false;
 }
@@ -183,15 +190,21 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
                    Incarnation incarnation) {
   const MemberState before = table_[member].state;
   const bool unknown = table_[member].incarnation == Incarnation{};
+  const bool unreported = table_[member].unreported;
   const Identity& known = *table_[member].identity;
   const bool changed = !std::ranges::equal(known.metadata(), identity->metadata()) ||
                        known.endpoint() != identity->endpoint();
   lift_suspicion(now, member);
   table_.set_identity(member, std::move(identity));
   table_.set_incarnation(member, incarnation);
+  hold_return(now, member);
   if (before != MemberState::alive) {
     table_.set_state(member, MemberState::alive, now);
-    if (before == MemberState::dead && !unknown) note_end_of_silence(now, member);
+    if (const Reconnect::Lost* lost = reconnect_.find(table_[member].identity->name())) {
+      // If it has not refuted its death, an old report of that death applies to it again.
+      const bool has_refuted = incarnation > lost->incarnation;
+      note_end_of_silence(now, has_refuted ? std::optional{member} : std::nullopt);
+    }
     note_state(member);
   }
   remember(now, member);
@@ -201,20 +214,25 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   } else if (is_gone(before)) {
     dissemination_.greet(member);  // without gossip, it would not learn of this node
   }
-  update_history(now, member, unknown);
+  update_history(now, member, before == MemberState::dead);
   if (is_gone(before)) {
     ++learned_;
     reconnect_.on_found(*table_[member].identity);
     if (member != context_.self) context_.absences.on_alive(now, *table_[member].identity);
-    context_.reporter.count(Counter::joins);
-    note(now, Fact::Id::joined, member);
-    return tell(Event::Kind::join, member);
+    return report_join(now, member);
   }
   if (before == MemberState::suspect) {
     dissemination_.hurry(1);
-    report_alive_again(now, member);
+    report_alive_again(now, member, unreported);
   }
   if (changed) tell(Event::Kind::update, member);
+}
+
+void Claims::report_join(TimePoint now, MemberIndex member) {
+  if (table_[member].hidden) return;
+  context_.reporter.count(Counter::joins);
+  note(now, Fact::Id::joined, member);
+  tell(Event::Kind::join, member);
 }
 
 void Claims::forget_newcomers() {
@@ -233,10 +251,16 @@ void Claims::remind(MemberIndex member) {
 
 // --- Suspect messages
 
-void Claims::on_suspect(TimePoint now, const wire::Suspect& claim) {
-  if (const auto member = accused(now, claim.node, claim.from, claim.incarnation)) {
-    accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim);
+void Claims::on_suspect(TimePoint now, const wire::Suspect& claim, const Sender& sender) {
+  const auto member = accused(now, claim.node, claim.from, claim.incarnation);
+  if (!member) return;
+  if (!sender &&
+      defers(now, *member, {MemberState::suspect, claim.incarnation}, claim.from, sender)) {
+    return;
   }
+  const bool unreported = table_[*member].state == MemberState::alive &&
+                          may_be_stale(now, *member, MemberState::suspect, claim.from, sender);
+  accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim, unreported);
 }
 
 void Claims::on_indirect_suspect(TimePoint now, const wire::Suspect& claim) {
@@ -246,7 +270,7 @@ void Claims::on_indirect_suspect(TimePoint now, const wire::Suspect& claim) {
   if (row.suspicion != no_slot && row.incarnation == claim.incarnation) {
     return context_.reporter.count(Counter::claims_stale);
   }
-  accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim);
+  on_suspect(now, claim, std::nullopt);
 }
 
 std::optional<MemberIndex> Claims::accused(TimePoint now, std::string_view node,
@@ -276,7 +300,7 @@ IdentityRef Claims::accuser(std::string_view name) const {
 }
 
 void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
-                    const IdentityRef& from, Cause cause) {
+                    const IdentityRef& from, Cause cause, bool unreported) {
   const Row& row = table_[member];
   if (row.suspicion != no_slot && incarnation == row.incarnation) {
     const bool confirmed = suspicions_.confirm(row.suspicion, from, now);
@@ -296,8 +320,10 @@ void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
   // so a failed check of our own still counts and selects the shortest timeout.
   if (row.suspicion != no_slot) {
     const Suspicions::Outcome before = suspicions_.outcome(row.suspicion);
+    const bool was_unreported = row.unreported;
     lift_suspicion(now, member);
     begin_suspicion(now, member, incarnation, from, now);
+    table_.set_unreported(member, was_unreported);
     if (before.checked) suspicions_.carry_over(row.suspicion, before.deadline);
     return share_suspicion(now, member, from);
   }
@@ -308,17 +334,16 @@ void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
 
   begin_suspicion(now, member, incarnation, from, now);
   share_suspicion(now, member, from);
+  if (unreported) return table_.set_unreported(member, true);
   report_suspect(now, member, from, cause);
 }
 
 Suspicions::Course Claims::usual_course(TimePoint now, MemberIndex member) const {
-  const Duration low = context_.history.damped(
-      now, table_[member].identity->name(),
-      context_.config.suspicious_timeout.value_or(suspicion_low(
-          context_.config.suspicion_multiplier, table_.size(), context_.config.probing_interval)));
+  const Duration low = damped(now, member, suspicion_low(context_.config, table_.size()));
+  const Duration round_trip = context_.round_trip_to(table_[member].identity->name());
   const bool calls = context_.config.last_calls || context_.config.verification;
-  return {.low = low,
-          .high = low * context_.config.suspicion_max_multiplier,
+  return {.low = low + round_trip,
+          .high = low * context_.config.suspicion_max_multiplier + round_trip,
           .wanted = confirmations_wanted(context_.config.suspicion_multiplier, table_.size()),
           .first_call = low - std::min(low / 2, 4 * context_.config.ack_timeout),
           .call_gap = calls ? context_.config.ack_timeout : Duration{0},
@@ -329,7 +354,8 @@ void Claims::begin_suspicion(TimePoint now, MemberIndex member, Incarnation inca
                              const IdentityRef& from, TimePoint start) {
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, MemberState::suspect, now);
-  context_.absences.on_absent(now, *table_[member].identity);
+  context_.absences.on_absent(now, *table_[member].identity, true);
+  if (table_[member].hidden) held_.hold(member, now + context_.config.return_damping);
   table_.row(member).suspicion = suspicions_.begin(member, from, usual_course(now, member), start);
 }
 
@@ -347,9 +373,10 @@ void Claims::report_suspect(TimePoint now, MemberIndex member, const IdentityRef
   tell(Event::Kind::suspect, member, from, {cause});
 }
 
-void Claims::report_alive_again(TimePoint now, MemberIndex member) {
+void Claims::report_alive_again(TimePoint now, MemberIndex member, bool unreported) {
   context_.losses.on_sign(now);
   context_.absences.on_alive(now, *table_[member].identity);
+  if (unreported) return;
   note(now, Fact::Id::alive_again, member);
   tell(Event::Kind::alive, member);
 }
@@ -374,8 +401,9 @@ void Claims::lift_suspicion(TimePoint now, MemberIndex member) {
 
 void Claims::on_deadline(TimePoint now) {
   if (arrive_at_ <= now) arrive();
-  apply_deferred_deaths(now);
+  while (const auto accusation = deferred_.poll_due(now)) apply_deferred(now, *accusation);
   expire_suspicions(now);
+  while (const auto member = held_.due(now)) release_return(now, *member);
   while (const auto back = deferred_rejoins_.poll(now)) {
     const Identity& who = *back->who;
     const Versions& v = who.versions();
@@ -394,7 +422,7 @@ void Claims::on_deadline(TimePoint now) {
 
 // --- Dead and leave messages
 
-void Claims::on_dead(TimePoint now, const wire::Dead& claim, bool stale) {
+void Claims::on_dead(TimePoint now, const wire::Dead& claim, const Sender& sender) {
   const bool is_leave = claim.from == claim.node;
   if (is_leave && !beyond_accusing(claim.incarnation))
     restore_lost(now, claim.node, claim.incarnation);
@@ -402,12 +430,10 @@ void Claims::on_dead(TimePoint now, const wire::Dead& claim, bool stale) {
     if (is_leave && table_[*member].state == MemberState::dead) {
       return mark_dead_as_left(now, *member, claim.incarnation);
     }
-    if (!is_leave && context_.history.is_echo(now, claim.node, claim.incarnation)) {
-      return accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim);
-    }
-    if (!is_leave && !stale && defers_death(now, *member, claim)) return;
+    const Belief belief{is_leave ? MemberState::left : MemberState::dead, claim.incarnation};
+    if (defers(now, *member, belief, claim.from, sender)) return;
     apply_death(now, *member, claim.incarnation, accuser(claim.from),
-                {.cause = is_leave ? Cause::goodbye : Cause::claim, .local = stale && !is_leave});
+                {is_leave ? Cause::goodbye : Cause::claim});
   }
 }
 
@@ -467,6 +493,12 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   const IdentityRef from = given;
   const Row& row = table_[member];
   const bool self_reported = from->name() == row.identity->name();
+  // A member that is gone while its leave is deferred has not failed.
+  const auto deferred = deferred_.take(row.identity->name());
+  if (deferred && !self_reported && deferred->belief.state == MemberState::left &&
+      deferred->belief.incarnation >= incarnation) {
+    return apply_deferred(now, *deferred);
+  }
   const MemberState gone = self_reported ? MemberState::left : MemberState::dead;
   if (!overrides({gone, incarnation}, row.belief())) {
     return context_.reporter.count(Counter::claims_stale);
@@ -476,7 +508,7 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
     return refute(now, incarnation, from->name());
   }
 
-  // For flap damping. A crash that shows as refused connections is suspected only briefly.
+  // For flap damping. A crash that closes a bond is suspected only briefly.
   const TimePoint suspected_at = row.changed;
   const bool was_silent = is_silent(now, member);
   lift_suspicion(now, member);
@@ -487,14 +519,15 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
     dissemination_.tell_farewell(member, 0, from);
   } else {
     if (!self_reported) {
-      reconnect_.on_lost(now, row.identity, incarnation);
+      reconnect_.on_lost(now, row.identity, incarnation, reason.cause == Cause::suspicion);
       // A leave must not rely on any verdict except a closed bond until another member answers.
-      const bool is_doubtful = context_.departing ? reason.evidence != Evidence::bond_ended
-                                                  : reason.evidence == Evidence::silence;
+      const bool is_doubtful = reason.evidence != Evidence::bond_ended &&
+                               (context_.departing || reason.evidence != Evidence::none);
       if (is_doubtful) context_.isolation.on_unexplained_loss(now);
       // Without a witness the link that flapped may be our own, unless there is no other.
-      const bool flapped = was_silent && (!reason.local || table_.size() == 2);
-      if (flapped && context_.config.flap_damping) {
+      const bool has_witness = !reason.local || reason.confirmations > 0;
+      const bool flapped = was_silent && (has_witness || table_.size() == 2);
+      if (flapped && keeps_history(context_.config)) {
         context_.history.add_flap(now, row.identity, suspected_at);
       }
     }
@@ -504,6 +537,10 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
     if (!reason.local) spread_accusation(member, gone, from);
   }
   context_.reporter.count(Counter::claims_dead);
+  if (row.hidden) {  // the application has not seen it return
+    held_.remove(member);
+    return table_.set_hidden(member, false);
+  }
   context_.reporter.count(Counter::leaves);
   note(now, self_reported ? Fact::Id::member_left : Fact::Id::died, member, from->name());
   note_state(member, from->name(), reason);
@@ -529,6 +566,7 @@ void Claims::give_up(TimePoint now, std::string_view accuser) {
 // --- Events and log records
 
 void Claims::note(TimePoint now, Fact::Id id, MemberIndex member, std::string_view by) {
+  if (table_[member].hidden) return;
   context_.reporter.tell(now, Fact::Level::info, id,
                          {{"member", table_[member].identity->name()}, {"by", by}});
 }
@@ -547,6 +585,7 @@ void Claims::note_state(MemberIndex member, std::string_view by, const Reason& r
 
 void Claims::tell(Event::Kind kind, MemberIndex member, const IdentityRef& by,
                   const Reason& reason) {
+  if (table_[member].hidden && kind != Event::Kind::conflict) return;
   Event event;
   event.kind = kind;
   event.who = table_[member].identity;
@@ -556,7 +595,7 @@ void Claims::tell(Event::Kind kind, MemberIndex member, const IdentityRef& by,
   event.accuser = reason.accuser;
   event.confirmations = reason.confirmations;
   event.evidence = reason.evidence;
-  event.state = table_[member].state;
+  event.state = table_[member].reported_state();
   context_.events.push(std::move(event));
 }
 

@@ -3,7 +3,8 @@
 // are its exceptions (ourselves, other addresses) and its consequences: what is told on, which
 // suspicion begins or ends, what the application hears. claims.cc has the claims about members,
 // refutation.cc our answers to those about ourselves, moving.cc what we say when our address
-// changes, detector/verdicts.cc what our own failure detector claims.
+// changes, detector/verdicts.cc what our own failure detector claims, and detector/stale_claims.cc
+// the accusations that may be out of date.
 //
 // SWIM 4.2; memberlist-compatible but for the quirks named in docs/moving_from_memberlist.md.
 #pragma once
@@ -18,13 +19,17 @@
 #include <vector>
 
 #include "swim/context.h"
-#include "swim/detector/deferred_deaths.h"
+#include "swim/detector/deferred_accusations.h"
+#include "swim/detector/held_returns.h"
+#include "swim/detector/recent_senders.h"
 #include "swim/detector/suspicions.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/members/admissions.h"
 #include "swim/members/deferred_rejoins.h"
 #include "swim/members/member_table.h"
 #include "swim/members/moves.h"
+#include "swim/members/reported_conflicts.h"
+#include "swim/sync/comparison.h"
 #include "swim/sync/recent_changes.h"
 #include "swim/sync/reconnect.h"
 
@@ -45,6 +50,7 @@ struct Finding {
   bool local = false;      // the fault may be ours, so nobody is told
   bool witnessed = false;  // a helper could not reach it either
   bool checked = false;    // by all routes
+  bool refused = false;    // its host refused a connection
   // If others confirm, it is dead after this much silence. 0: the ordinary timeout only.
   TimePoint silent_since{};
   Duration tolerated{};
@@ -52,14 +58,19 @@ struct Finding {
 
 class Claims {
  public:
+  // Who has just sent an accusation. Empty if it may be old: it waited in the socket during a
+  // stall, or is a record in the member list of a third member.
+  using Sender = std::optional<Endpoint>;
+
   Claims(Context& context, MemberTable& table, Suspicions& suspicions, Dissemination& dissemination,
-         Reconnect& reconnect, RecentChanges& changes)
+         Reconnect& reconnect, RecentChanges& changes, const Comparison& comparison)
       : context_{context},
         table_{table},
         suspicions_{suspicions},
         dissemination_{dissemination},
         reconnect_{reconnect},
         changes_{changes},
+        comparison_{comparison},
         moves_{context.config.gossip_to_the_dead},
         admissions_{context.config.members_per_source_max} {}
 
@@ -69,12 +80,11 @@ class Claims {
   // What others claim. Validated here: nothing outside the limits gets in.
   // `from`: the address it came from, which may tell of so many new members only.
   void on_alive(TimePoint now, const Endpoint& from, const wire::Alive& claim);
-  void on_suspect(TimePoint now, const wire::Suspect& claim);
+  void on_suspect(TimePoint now, const wire::Suspect& claim, const Sender& sender);
   // The same from a table, which does not say who suspects: it begins a suspicion, in our name, but
   // confirms none. One accuser would be many otherwise, by as many as compared tables.
   void on_indirect_suspect(TimePoint now, const wire::Suspect& claim);
-  // `stale`: it waited for us during a long stall. It is believed, but not passed on.
-  void on_dead(TimePoint now, const wire::Dead& claim, bool stale = false);
+  void on_dead(TimePoint now, const wire::Dead& claim, const Sender& sender);
 
   // What we claim.
   void suspect(TimePoint now, MemberIndex member, const Finding& finding);
@@ -101,20 +111,28 @@ class Claims {
   // It answered a ping of ours. If it is suspected, that is no contradiction, but nothing that the
   // dead do either: its suspicion begins anew, or ends if nobody else knows of it.
   void answered(TimePoint now, MemberIndex member);
+  // Something has arrived from a member that is suspected or being probed.
+  void on_heard(TimePoint now, MemberIndex member);
+  // True if any member is suspected, or an accusation is deferred.
+  [[nodiscard]] bool has_doubts() const { return suspicions_.size() > 0 || !deferred_.empty(); }
+  // Reports a suspicion that was withheld from the application, if there is one.
+  void reveal_suspicion(TimePoint now, MemberIndex member);
   [[nodiscard]] std::optional<Suspicions::Call> poll_call(TimePoint now) {
     return suspicions_.poll_call(now);
   }
 
-  // A member whose death we have deferred, and that is to be told of it.
-  [[nodiscard]] std::optional<DeferredDeaths::Death> take_deferred_death() {
-    return deferred_.poll_unchallenged();
-  }
+  // Returns a deferred accusation whose member has to be challenged.
+  [[nodiscard]] std::optional<Accusation> take_challenge() { return deferred_.poll_unchallenged(); }
+
+  // Call after every input. A hidden member that turns out to be a new process is reported at once.
+  void release_restarted(TimePoint now);
+  [[nodiscard]] const HeldReturns& held_returns() const { return held_; }
 
   // Suspicions that are over become deaths; the dead may return elsewhere.
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const {
     return std::min({suspicions_.next_deadline(), deferred_.next_deadline(),
-                     deferred_rejoins_.next_deadline(), arrive_at_});
+                     deferred_rejoins_.next_deadline(), held_.next_deadline(), arrive_at_});
   }
   // The process was stopped for that long: nobody is accused for it.
   void excuse(TimePoint now, Duration lateness) {
@@ -137,6 +155,9 @@ class Claims {
  private:
   // --- It lives
   void adopt(TimePoint now, MemberIndex member, IdentityRef identity, Incarnation incarnation);
+  void report_join(TimePoint now, MemberIndex member);
+  void hold_return(TimePoint now, MemberIndex member);
+  void release_return(TimePoint now, MemberIndex member);
   [[nodiscard]] std::optional<Counter> no_room(TimePoint now, const Endpoint& from,
                                                const IdentityFields& fields);
   [[nodiscard]] std::optional<Counter> no_room_to_grow(TimePoint now, const Endpoint& from,
@@ -152,23 +173,35 @@ class Claims {
                                                    std::string_view from, Incarnation incarnation);
   [[nodiscard]] IdentityRef accuser(std::string_view name) const;
   void accuse(TimePoint now, MemberIndex member, Incarnation incarnation, const IdentityRef& from,
-              Cause cause);
+              Cause cause, bool unreported = false);
   void begin_suspicion(TimePoint now, MemberIndex member, Incarnation incarnation,
                        const IdentityRef& from, TimePoint start);
   void share_suspicion(TimePoint now, MemberIndex member, const IdentityRef& from);
   void report_suspect(TimePoint now, MemberIndex member, const IdentityRef& from, Cause cause);
-  void report_alive_again(TimePoint now, MemberIndex member);
+  void report_alive_again(TimePoint now, MemberIndex member, bool unreported = false);
   [[nodiscard]] Suspicions::Course usual_course(TimePoint now, MemberIndex member) const;
   void confirm(TimePoint now, MemberIndex member, const Finding& finding);
-  [[nodiscard]] bool defers_death(TimePoint now, MemberIndex member, const wire::Dead& claim);
-  [[nodiscard]] bool is_silent(TimePoint now, MemberIndex member) const;
-  void note_end_of_silence(TimePoint now, MemberIndex member);
-  [[nodiscard]] bool others_were_silent(TimePoint now, MemberIndex except) const;
-  void update_history(TimePoint now, MemberIndex member, bool unknown);
-  void apply_deferred_deaths(TimePoint now);
+  void update_history(TimePoint now, MemberIndex member, bool was_dead);
+  [[nodiscard]] Duration damped(TimePoint now, MemberIndex member, Duration timeout) const;
   void expire_suspicions(TimePoint now);
   void lift_suspicion(TimePoint now, MemberIndex member);
   void spread_accusation(MemberIndex member, MemberState state, const IdentityRef& from);
+
+  // --- The accusation may be stale
+  [[nodiscard]] bool is_silent(TimePoint now, MemberIndex member) const;
+  // Accusations of `except` are not doubted for this reason.
+  void note_end_of_silence(TimePoint now, std::optional<MemberIndex> except);
+  [[nodiscard]] bool others_were_silent(TimePoint now, MemberIndex except) const;
+  [[nodiscard]] bool may_have_crossed(TimePoint now, MemberIndex member, MemberState state,
+                                      const Endpoint& sender) const;
+  [[nodiscard]] bool may_be_stale(TimePoint now, MemberIndex member, MemberState state,
+                                  std::string_view accuser, const Sender& sender) const;
+  [[nodiscard]] Duration time_to_refute(const Identity& who) const;
+  [[nodiscard]] bool could_have_refuted(TimePoint now, MemberIndex member) const;
+  [[nodiscard]] bool defers(TimePoint now, MemberIndex member, const Belief& belief,
+                            std::string_view reporter, const Sender& sender);
+  void extend_deferral(TimePoint now, const Identity& who);
+  void apply_deferred(TimePoint now, const Accusation& accusation);
 
   // --- It failed, or left
   void mark_dead(TimePoint now, MemberIndex member, Incarnation incarnation,
@@ -205,12 +238,16 @@ class Claims {
   Dissemination& dissemination_;
   Reconnect& reconnect_;
   RecentChanges& changes_;
+  const Comparison& comparison_;
   Moves moves_;
   DeferredRejoins deferred_rejoins_;
   Admissions admissions_;
-  DeferredDeaths deferred_;
+  DeferredAccusations deferred_;
+  RecentSenders senders_;
+  HeldReturns held_;
+  ReportedConflicts conflicts_;
   struct Silence {
-    MemberIndex member;
+    std::optional<MemberIndex> member;
     TimePoint ended = TimePoint::min();
   };
   std::array<Silence, 2> last_silent_{};  // two different members, the latest first

@@ -149,6 +149,7 @@ void MemberTable::set_state(MemberIndex index, MemberState state, TimePoint now)
   digest_ -= part_of_digest(row);
   row.state = state;
   row.local = false;
+  row.unreported = false;
   digest_ += part_of_digest(row);
   row.changed = now;
   if (passes && is_gone(state)) yield_endpoint(index);
@@ -166,6 +167,18 @@ void MemberTable::set_local(MemberIndex index, bool local) {
   if (row.local == local) return;
   row.local = local;
   touch(index);
+}
+
+void MemberTable::set_unreported(MemberIndex index, bool unreported) {
+  rows_[index.value()].unreported = unreported;
+  touch(index);
+}
+
+void MemberTable::set_hidden(MemberIndex index, bool hidden) {
+  Row& row = rows_[index.value()];
+  row.hidden = hidden;
+  touch(index);
+  if (!hidden && !is_gone(row.state) && listener_ != nullptr) listener_->on_revealed(index);
 }
 
 std::size_t MemberTable::bytes() const {

@@ -143,8 +143,13 @@ void Replicas::replace(MemberIndex member, Content content) {
   replica.fetch_at = replica.detour_at = {};
   replica.detours = 0;
   if (!replica.map) replica.log.reset(0);
+  if (visible) publish(member);
+}
+
+void Replicas::publish(MemberIndex member) {
   const Row& row = table_[member];
-  if (visible) updates_.push_back({row.identity, row.incarnation, row.state, replica.map});
+  if (row.hidden) return;
+  updates_.push_back({row.identity, row.incarnation, row.reported_state(), (*this)[member].map});
 }
 
 std::optional<StateUpdate> Replicas::poll_update() {

@@ -29,13 +29,14 @@ struct Exchange {
   Endpoint to{};
   IdentityRef peer{};  // if known
   OperationId operation = 0;
-  bool join = false;          // push-pull
-  bool again = false;         // push-pull: asked because of a burst of joins
-  bool incremental = false;   // push-pull: asks only for the members added since the last one
-  bool brief = false;         // push-pull: of others we say what we believe of the peer only
-  std::uint32_t tries = 0;    // push-pull: so often it was asked in vain
-  TimePoint since{};          // push-pull: when it was asked first
-  SequenceNumber sequence{};  // ping
+  bool join = false;         // push-pull
+  bool again = false;        // push-pull: asked because of a burst of joins
+  bool incremental = false;  // push-pull: asks only for the members added since the last one
+  bool brief = false;        // push-pull: of others we say what we believe of the peer only
+  std::optional<Incarnation> accuses_at{};  // brief push-pull: instead, that it is suspected
+  std::uint32_t tries = 0;                  // push-pull: so often it was asked in vain
+  TimePoint since{};                        // push-pull: when it was asked first
+  SequenceNumber sequence{};                // ping
   enum class Asks : std::uint8_t {
     probe,     // see Probes
     relay,     // for somebody else

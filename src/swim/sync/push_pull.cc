@@ -257,7 +257,7 @@ Bytes PushPull::user_state(bool join) const {
 SharedBytes PushPull::question(const Exchange& exchange) {
   if (!exchange.again && !exchange.brief) return state({.join = exchange.join});
   const auto places = static_cast<std::uint32_t>(table_.slots());
-  About about{.first = places};
+  About about{.first = places, .accuses_at = exchange.accuses_at};
   if (exchange.brief) about.also = table_.find(exchange.peer->name());
   if (exchange.incremental) {
     // The seed also learns of the members that joined elsewhere.
@@ -337,7 +337,9 @@ LargeBytes PushPull::encode(bool join, Bytes user_state, const About& about) con
     // A dead record is only a suspicion to the receiver, so it needs no witness.
     const Row& row = table_[member];
     const MemberState state = is_gone(row.state) ? row.state : row.shared_state();
-    append_record(*row.identity, {state, row.incarnation});
+    const bool is_accused = about.accuses_at && member == about.also;
+    append_record(*row.identity, is_accused ? Belief{MemberState::suspect, *about.accuses_at}
+                                            : Belief{state, row.incarnation});
   };
   const auto for_each_told = [&](const auto& tell) {
     if (about.also) tell(*about.also);
@@ -392,7 +394,7 @@ void PushPull::take_some(wire::Records& records, std::vector<wire::Record>& some
 }
 
 void PushPull::take(TimePoint now, const Endpoint& from, const wire::Record& record,
-                    std::string_view self) {
+                    std::string_view self, std::string_view sender) {
   switch (record.state) {
     case static_cast<std::int64_t>(MemberState::alive):
       return claims_.on_alive(now, from,
@@ -404,16 +406,39 @@ void PushPull::take(TimePoint now, const Endpoint& from, const wire::Record& rec
                                .versions = record.versions});
     case static_cast<std::int64_t>(MemberState::left):
       return claims_.on_dead(
-          now, {.incarnation = record.incarnation, .node = record.name, .from = record.name});
+          now, {.incarnation = record.incarnation, .node = record.name, .from = record.name},
+          record.name == sender ? Endpoint::from_address(record.address, record.port)
+                                : std::nullopt);
     case static_cast<std::int64_t>(MemberState::suspect):
       return claims_.on_indirect_suspect(
           now, {.incarnation = record.incarnation, .node = record.name, .from = self});
     case static_cast<std::int64_t>(MemberState::dead):
       return claims_.on_suspect(
-          now, {.incarnation = record.incarnation, .node = record.name, .from = self});
+          now, {.incarnation = record.incarnation, .node = record.name, .from = self},
+          std::nullopt);
     default:
       return;  // a state of the future
   }
+}
+
+bool PushPull::is_brief_accusation(const wire::PushPull& request) const {
+  constexpr std::size_t brief_records_max = 3;  // the sender, its former address, and this node
+  if (request.join() || request.size() > brief_records_max) return false;
+  wire::Records records{request};
+  while (const auto record = records.next()) {
+    const bool accuses = record->state != static_cast<std::int64_t>(MemberState::alive);
+    if (accuses && record->name == claims_.self()->name()) return true;
+  }
+  return false;
+}
+
+// gossipod sends its own record first. memberlist sends its records in any order.
+std::optional<wire::Record> PushPull::sender_of(const Endpoint& from,
+                                                const wire::PushPull& remote) {
+  auto first = wire::Records{remote}.next();
+  if (!first || remote.sync().level > 0) return first;
+  const auto at = Endpoint::from_address(first->address, first->port);
+  return at && at->ip == from.ip ? first : std::nullopt;
 }
 
 std::optional<Error> PushPull::merge(TimePoint now, const Endpoint& from,
@@ -448,12 +473,13 @@ std::optional<Error> PushPull::merge(TimePoint now, const Endpoint& from,
   claims_.keep_to_ourselves(common);
   if (ours != nullptr && (alone || ours->incremental)) make_room(remote.size());
   const std::string self{claims_.self()->name()};
+  const std::string_view sender = sender_of(from, remote).value_or(wire::Record{}).name;
   wire::Records records{remote};
   std::vector<wire::Record> some;
   some.reserve(MemberTable::expected_max);
   do {
     take_some(records, some);
-    for (const wire::Record& record : some) take(now, from, record, self);
+    for (const wire::Record& record : some) take(now, from, record, self, sender);
   } while (!some.empty());
   if (common) taught_ += claims_.learned() - learned;
   claims_.keep_to_ourselves(false);

@@ -57,8 +57,10 @@ class PushPull {
   void watch(TimePoint now);
 
   void dial(TimePoint now, OperationId operation, const Peer& to, bool join);
-  // Asks one member for everything, in brief.
-  void ask(TimePoint now, MemberIndex member) { dial(now, member, {.brief = true}); }
+  // Asks one member for everything, in brief. The request may carry a suspicion of that member.
+  void ask(TimePoint now, MemberIndex member, std::optional<Incarnation> accuses_at = {}) {
+    dial(now, member, {.brief = true, .accuses_at = accuses_at});
+  }
   // The member believes otherwise, and nobody knows what.
   void compare_all(TimePoint now, MemberIndex member);
   // Somebody answered a ping directly: both ways are open.
@@ -97,6 +99,11 @@ class PushPull {
   [[nodiscard]] SharedBytes state(const Scope& scope);
   // What we begin an exchange with.
   [[nodiscard]] SharedBytes question(const Exchange& exchange);
+  // True if the request is brief and accuses this node, so the response must carry the refutation.
+  [[nodiscard]] bool is_brief_accusation(const wire::PushPull& request) const;
+  // Returns the record of the member that sent a message, if that can be recognised.
+  [[nodiscard]] static std::optional<wire::Record> sender_of(const Endpoint& from,
+                                                             const wire::PushPull& remote);
   // Takes all of it, or refuses it whole, with a reason. The answer to a question of ours that
   // teaches us what our side of the network knows already is not told on.
   [[nodiscard]] std::optional<Error> merge(TimePoint now, const Endpoint& from,
@@ -133,7 +140,8 @@ class PushPull {
   void make_room(std::size_t newcomers);
   // The next few, whose rows will be looked for together.
   void take_some(wire::Records& records, std::vector<wire::Record>& some) const;
-  void take(TimePoint now, const Endpoint& from, const wire::Record& record, std::string_view self);
+  void take(TimePoint now, const Endpoint& from, const wire::Record& record, std::string_view self,
+            std::string_view sender);
   struct Range {  // of positions in the member table
     std::uint32_t first = 0;
     std::uint32_t end = 0;
@@ -142,6 +150,7 @@ class PushPull {
   struct About {
     std::uint32_t first = 0;
     std::optional<MemberIndex> also{};
+    std::optional<Incarnation> accuses_at{};  // `also` is listed as a suspect
     Range omitted{};
     bool compact = false;
     wire::SyncFields sync{};  // `level` and `next` are filled in by encode()

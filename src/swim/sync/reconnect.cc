@@ -28,7 +28,8 @@ void Reconnect::wake(TimePoint now) {
   }
 }
 
-void Reconnect::on_lost(TimePoint now, const IdentityRef& who, Incarnation incarnation) {
+void Reconnect::on_lost(TimePoint now, const IdentityRef& who, Incarnation incarnation,
+                        bool own_verdict) {
   wake(now);
   on_found(*who);
   if (lost_.size() >= limits::lost_members_max) {
@@ -37,7 +38,8 @@ void Reconnect::on_lost(TimePoint now, const IdentityRef& who, Incarnation incar
     lost_.pop_back();
     context_.reporter.count(Counter::lost_forgotten);
   }
-  lost_.push_back({.who = who, .incarnation = incarnation, .since = now});
+  lost_.push_back(
+      {.who = who, .incarnation = incarnation, .since = now, .own_verdict = own_verdict});
 }
 
 void Reconnect::on_found(const Identity& who) {
@@ -59,8 +61,6 @@ IdentityRef Reconnect::poll(TimePoint now) {
   forget_old(now);
   return choose();
 }
-
-const IdentityRef& Reconnect::next_in_turn() { return lost_[turn_++ % lost_.size()].who; }
 
 bool Reconnect::has_recent_loss(TimePoint now) const {
   return std::ranges::any_of(lost_, [&](const Lost& lost) {

@@ -30,20 +30,20 @@ class Reconnect {
     IdentityRef who;
     Incarnation incarnation;
     TimePoint since;
+    bool own_verdict = false;
     bool tried = false;
   };
 
   void begin(TimePoint now);
   // on_lost(): a member failed. on_found(): it came back, left or was removed.
-  void on_lost(TimePoint now, const IdentityRef& who, Incarnation incarnation);
+  void on_lost(TimePoint now, const IdentityRef& who, Incarnation incarnation,
+               bool own_verdict = false);
   void on_found(const Identity& who);
   // Retries more often for a while, because the other members may be restarting too.
   void on_restart(TimePoint now);
 
   // Returns the member to contact now, or null.
   [[nodiscard]] IdentityRef poll(TimePoint now);
-  // Returns the lost members in round-robin order. There must be at least one.
-  [[nodiscard]] const IdentityRef& next_in_turn();
   // True if a member was lost within the last reconnect_timeout.
   [[nodiscard]] bool has_recent_loss(TimePoint now) const;
   // Returns null if the member is not on the list.
@@ -60,7 +60,6 @@ class Reconnect {
 
   Context& context_;
   std::vector<Lost> lost_;
-  std::size_t turn_ = 0;
   TimePoint next_at_ = never;
   TimePoint fast_until_ = TimePoint::min();
 };

@@ -124,6 +124,12 @@ void Seeds::watch(TimePoint now, std::size_t lost) {
   if (changed) was_alone_ = !was_alone_;
   if (changed || lost > lost_) hurry(now);
   lost_ = lost;
+  if (!skips_left_ || std::exchange(seen_passages_, table_.passages()) == table_.passages()) return;
+  for (Seed& seed : seeds_) {
+    if (const auto member = table_.find(seed.endpoint)) {
+      seed.left = table_[*member].state == MemberState::left;
+    }
+  }
 }
 
 bool Seeds::has_member_at(const Endpoint& endpoint) const {
@@ -134,7 +140,7 @@ bool Seeds::has_member_at(const Endpoint& endpoint) const {
 }
 
 bool Seeds::is_tried(TimePoint now, const Seed& seed) const {
-  return seed.named && seed.free_at <= now && !has_member_at(seed.endpoint);
+  return seed.named && !seed.left && seed.free_at <= now && !has_member_at(seed.endpoint);
 }
 
 void Seeds::begin_round(TimePoint now) {

@@ -25,7 +25,9 @@ namespace gossipod::swim {
 
 class Seeds {
  public:
-  Seeds(Context& context, MemberTable& table) : context_{context}, table_{table} {}
+  // `skips_left`: a seed whose member has left is not retried until a member joins there again.
+  Seeds(Context& context, MemberTable& table, bool skips_left)
+      : context_{context}, table_{table}, skips_left_{skips_left} {}
 
   // A join through this seed has started or ended.
   void on_join(TimePoint now, const Endpoint& seed);
@@ -47,6 +49,7 @@ class Seeds {
     TimePoint free_at{};  // earliest time of the next attempt
     bool named = true;    // false if the sources stopped listing it
     bool due = false;
+    bool left = false;
   };
   [[nodiscard]] bool alone() const;
   [[nodiscard]] bool is_fast(TimePoint now) const { return alone() || now < fast_until_; }
@@ -61,6 +64,7 @@ class Seeds {
 
   Context& context_;
   MemberTable& table_;
+  const bool skips_left_;
   std::vector<Seed> seeds_;
   std::size_t next_seed_ = 0;  // round-robin position
   TimePoint round_at_ = never;
@@ -75,6 +79,7 @@ class Seeds {
 
   bool was_alone_ = true;
   std::size_t lost_ = 0;
+  std::uint64_t seen_passages_ = 0;  // of the table
 };
 
 }  // namespace gossipod::swim

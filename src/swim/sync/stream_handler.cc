@@ -52,12 +52,17 @@ void StreamHandler::on_opened(StreamId stream) {
       const Identity& self = *table_[context_.self].identity;
       if (exchange->asks == Exchange::Asks::probe) probes_.on_stream_opened(exchange->sequence);
       const bool keep = exchange->asks == Exchange::Asks::bond;
-      write(stream, wire::Ping{.sequence = exchange->sequence,
-                               .node = exchange->peer->name(),
-                               .source_address = self.address(),
-                               .source_port = self.endpoint().port,
-                               .source_node = self.name(),
-                               .keep = keep ? std::uint8_t{1} : std::uint8_t{0}});
+      const auto ends = keep ? bonds_.describe_ends(stream) : std::vector<std::uint8_t>{};
+      write(stream,
+            wire::Ping{.sequence = exchange->sequence,
+                       .node = exchange->peer->name(),
+                       .source_address = self.address(),
+                       .source_port = self.endpoint().port,
+                       .source_node = self.name(),
+                       .keep = keep ? std::uint8_t{1} : std::uint8_t{0},
+                       .uptime = context_.history.has(exchange->peer->name()) ? uptime_query
+                                                                              : std::uint8_t{0},
+                       .ends = ends});
       break;
     }
   }
@@ -72,29 +77,27 @@ void StreamHandler::on_message(TimePoint now, StreamId stream, const Endpoint& f
 void StreamHandler::on_request(TimePoint now, StreamId stream, const Endpoint& from,
                                const wire::StreamMessage& message) {
   if (const auto* remote = std::get_if<wire::PushPull>(&message)) {
-    // Our answer is what we knew before; a refusal of ours does not show on the wire. But when
-    // others are about to ask as well, all of them get the same answer, later: with each other in
-    // it, and encoded once.
+    const bool refutes = push_pull_.is_brief_accusation(*remote);
+    if (refutes) merge_request(now, from, *remote);
+    // Otherwise our answer is what we knew before; a refusal of ours does not show on the wire. But
+    // when others are about to ask as well, all of them get the same answer, later: with each other
+    // in it, and encoded once.
     if (unheard_ == 0 && owed_.empty()) {
       answer(stream, push_pull_.scope_of(*remote));
     } else {
       owe(now, stream, push_pull_.scope_of(*remote));
     }
-    if (const auto error = push_pull_.merge(now, from, *remote)) {
-      context_.reporter.count(Counter::push_pulls_failed);
-      context_.reporter.tell_limited(
-          now, Fact::Level::warning, Fact::Id::push_pull_failed,
-          {{"peer", to_string(from)}, {"reason", std::string_view{error->detail}}});
-    }
+    if (!refutes) merge_request(now, from, *remote);
     return;
   }
   if (const auto* ping = std::get_if<wire::Ping>(&message)) {
     if (ping->node.empty() || ping->node == table_[context_.self].identity->name()) {
-      const bool keeps = ping->keep != 0 && bonds_.accept(stream, from, ping->source_node);
+      const std::uint8_t keep = ping->keep != 0 ? bonds_.accept(stream, from, *ping) : 0;
       write(stream, wire::Ack{.sequence = ping->sequence,
                               .payload = {},
-                              .keep = keeps ? std::uint8_t{1} : std::uint8_t{0}});
-      if (keeps) return exchanges_.keep(stream);
+                              .keep = keep,
+                              .uptime = ping->uptime != 0 ? context_.uptime(now) : 0});
+      if (keep != 0) return exchanges_.keep(stream);
     } else {
       context_.reporter.count(Counter::stream_drop_wrong_node);
     }
@@ -105,6 +108,16 @@ void StreamHandler::on_request(TimePoint now, StreamId stream, const Endpoint& f
     context_.reporter.count(Counter::stream_drop_type);
   }
   exchanges_.finish(stream);
+}
+
+void StreamHandler::merge_request(TimePoint now, const Endpoint& from,
+                                  const wire::PushPull& request) {
+  const auto error = push_pull_.merge(now, from, request);
+  if (!error) return;
+  context_.reporter.count(Counter::push_pulls_failed);
+  context_.reporter.tell_limited(
+      now, Fact::Level::warning, Fact::Id::push_pull_failed,
+      {{"peer", to_string(from)}, {"reason", std::string_view{error->detail}}});
 }
 
 void StreamHandler::answer(StreamId stream, const PushPull::Scope& scope) {
@@ -134,7 +147,7 @@ void StreamHandler::on_reply(TimePoint now, const Exchange& exchange, const Endp
   if (!error && exchange.kind == Exchange::Kind::ping && exchange.asks == Exchange::Asks::bond &&
       std::get<wire::Ack>(message).keep != 0) {
     exchanges_.keep(exchange.stream);
-    return bonds_.on_kept(now, exchange.stream);
+    return bonds_.on_kept(now, exchange.stream, std::get<wire::Ack>(message));
   }
   exchanges_.finish(exchange.stream);
   if (doubt && !error) return end(now, exchange, &doubt->why, doubt->namesake);
@@ -157,7 +170,10 @@ std::optional<Error> StreamHandler::take_reply(TimePoint now, const Exchange& ex
   }
   if (exchange.kind == Exchange::Kind::ping) {
     const auto* ack = std::get_if<wire::Ack>(&message);
-    if (ack != nullptr && ack->sequence == exchange.sequence) return std::nullopt;
+    if (ack != nullptr && ack->sequence == exchange.sequence) {
+      if (ack->uptime > 0) context_.history.on_answer(now, exchange.peer->name(), uptime_of(*ack));
+      return std::nullopt;
+    }
   }
   return Error{Errc::protocol, {}, "the peer sent an unexpected response"};
 }

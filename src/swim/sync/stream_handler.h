@@ -65,6 +65,7 @@ class StreamHandler {
  private:
   void on_request(TimePoint now, StreamId stream, const Endpoint& from,
                   const wire::StreamMessage& message);
+  void merge_request(TimePoint now, const Endpoint& from, const wire::PushPull& request);
   void on_reply(TimePoint now, const Exchange& exchange, const Endpoint& from,
                 const wire::StreamMessage& message);
   [[nodiscard]] std::optional<Error> take_reply(TimePoint now, const Exchange& exchange,

@@ -63,7 +63,7 @@ class BondsTest : public testing::Test {
         return bench.node.on_stream_opened(bench.now, order.stream);
       case StreamOrder::Kind::write: {
         const wire::Ping ping = ping_in(order);
-        const std::uint8_t keep = keeps ? ping.keep : std::uint8_t{0};
+        const std::uint8_t keep = keeps && ping.keep != 0 ? kept_as : std::uint8_t{0};
         return bench.node.on_stream_message(bench.now, order.stream, to[order.stream.value()],
                                             wire::Ack{.sequence = ping.sequence, .keep = keep});
       }
@@ -75,7 +75,7 @@ class BondsTest : public testing::Test {
         held[order.stream.value()] = to[order.stream.value()];
         return;
       default:
-        held.erase(order.stream.value());
+        if (held.erase(order.stream.value()) > 0) ended_by.insert(order.kind);
     }
   }
   // Counts bond requests while every peer closes the connection.
@@ -120,6 +120,8 @@ class BondsTest : public testing::Test {
   MachineBench bench{holding(), nullptr, 1, nullptr, false, nullptr, true};
   std::map<std::uint32_t, Endpoint> to, held;
   int opened = 0;
+  std::uint8_t kept_as = 2;  // wire::Ack::keep; 1 if the peer sees other addresses
+  std::set<StreamOrder::Kind> ended_by;
   bool hang_up = false;  // right after accepting the bond
   const Error* hang_up_with = nullptr;
   int hung_up = 0;
@@ -157,18 +159,19 @@ TEST_F(BondsTest, AClosedBondStartsACheck) {
   EXPECT_EQ(names(), next_two('i'));
 }
 
-// A firewall can reset a bond and refuse connections, but only the peer's kernel closes it in
-// order.
-TEST_F(BondsTest, OnlyAnOrderlyCloseMakesRefusalsCountWithoutAWitness) {
+TEST_F(BondsTest, OnlyAnOrderlyCloseOfADirectBondIsEvidenceOfACrash) {
   meet(2);
   const Error reset{Errc::connection_failed, {}, "connection reset by peer"};
-  for (const bool orderly : {false, true}) {
-    pass(5s);
+  std::uint32_t incarnation = 1;
+  for (const auto& [direct, orderly] : {std::pair{false, true}, {true, false}, {true, true}}) {
+    kept_as = direct ? 2 : 1;
+    pass(65s);
     ASSERT_EQ(held.size(), 1u);
     const StreamId bond{held.begin()->first};
     held.clear();
     bench.node.on_stream_closed(bench.now, bond, orderly ? nullptr : &reset);
-    for (const TimePoint end = bench.now + (orderly ? 350ms : 2s); bench.now < end;
+    const bool is_evidence = direct && orderly;
+    for (const TimePoint end = bench.now + (is_evidence ? 350ms : 4900ms); bench.now < end;
          bench.pass(5ms)) {
       for (const StreamOrder& order : bench.streams()) {
         if (order.kind != StreamOrder::Kind::open) continue;
@@ -176,9 +179,19 @@ TEST_F(BondsTest, OnlyAnOrderlyCloseMakesRefusalsCountWithoutAWitness) {
         bench.node.on_stream_closed(bench.now, order.stream, &reset);
       }
     }
-    EXPECT_EQ(bench.belief("b"), orderly ? "dead/2" : "suspect/1");
-    bench.hear_alive("b", 2, 2);
+    EXPECT_EQ(bench.belief("b"),
+              (is_evidence ? "dead/" : "suspect/") + std::to_string(incarnation));
+    bench.hear_alive("b", 2, ++incarnation);
   }
+}
+
+// An orderly close would tell the peer that this process has ended.
+TEST_F(BondsTest, ABondThatIsNoLongerWantedIsReset) {
+  meet(3);
+  pass(5s);
+  meet(26);
+  pass(5s);
+  EXPECT_EQ(ended_by, std::set{StreamOrder::Kind::reset});
 }
 
 TEST_F(BondsTest, AMemberInACrashLoopIsHeldAgainAfterEachRestart) {

@@ -96,7 +96,8 @@ TEST_F(CauseTest, EachEventSaysTheStateOfItsMember) {
   bench.hear_alive("b", 8, 5);  // conflict: it lives elsewhere
   bench.hear_alive("b", 2, 5, "new");
   bench.hear_dead("b", 5, "c");
-  bench.hear_alive("b", 8, 6);  // conflict
+  bench.hear_alive("b", 8, 6);  // the same conflict
+  bench.hear_alive("b", 7, 6);  // another one
   bench.hear_dead("c", 1, "c");
   bench.collect();
   std::string states;

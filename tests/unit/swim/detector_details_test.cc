@@ -190,17 +190,14 @@ TEST(DetectorDetails, OnlyTheAckOfThePeriodicProbeIsComparedWithOurDigest) {
   }
 }
 
-TEST(DetectorDetails, ARefusedBondIsFollowedByQuicklyRepeatedPings) {
+TEST(DetectorDetails, ARefusedBondStartsACheck) {
   MachineBench bench = bench_with_bonds();
   bench.hear_alive("b", 2, 1);
   const StreamId bond = wait_for_connection(bench).stream;
   const Error refused{Errc::connection_failed, {}, "connection refused"};
   bench.node.on_stream_refused(bench.now, bond);
   bench.node.on_stream_closed(bench.now, bond, &refused);
-  bench.pass(100ms);
-  int pings = 0;
-  for (const auto& packet : bench.sent()) pings += packet->first<wire::Ping>() != nullptr ? 1 : 0;
-  EXPECT_EQ(pings, 2);
+  EXPECT_EQ(bench.counters[Counter::checks], 1u);
 }
 
 TEST(DetectorDetails, ANeighborThatDeclinedABondIsAskedAgainThoughOthersAccepted) {

@@ -23,10 +23,10 @@ class DetectorTest : public testing::Test {
     return config;
   }
 
-  void meet(bool of_this_release = true) {
+  void meet() {
     for (std::uint8_t i = 2; i <= 5; ++i) {
       bench.hear_alive(std::string(1, static_cast<char>('a' + i - 1)), i, 1);
-      if (of_this_release && i != slow) bench.let_compare(i);
+      bench.let_compare(i);
     }
     bench.streams();
     bench.story();
@@ -54,11 +54,9 @@ class DetectorTest : public testing::Test {
       suspicions_sent += packet->first<wire::Suspect>() != nullptr ? 1 : 0;
       if (ping != nullptr && packet->to != endpoint_of(2)) {
         const auto same = bench.digest();
-        const Bytes digest = packet->to == endpoint_of(slow) ? Bytes{} : Bytes{same};
-        bench.hear(wire::Ack{.sequence = ping->sequence, .digest = digest}, packet->to);
+        bench.hear(wire::Ack{.sequence = ping->sequence, .digest = same}, packet->to);
       }
       if (request == nullptr || others == Others::silent) continue;
-      if (packet->to == endpoint_of(slow)) continue;
       const std::uint8_t refused = others == Others::refuse ? 1 : others == Others::veto ? 2 : 0;
       const auto same = bench.digest();
       bench.hear(wire::Nack{.sequence = request->sequence, .digest = same, .refused = refused},
@@ -77,20 +75,21 @@ class DetectorTest : public testing::Test {
   MachineBench bench{checking()};
   int deaths_sent = 0;
   int suspicions_sent = 0;
-  std::uint8_t slow = 0;  // a memberlist helper, which replies late
 };
 
-// No bond was closed, so a firewall may be the cause. The refusals must last for 2.5 s.
-TEST_F(DetectorTest, AMemberThatRefusesAllConnectionsIsSuspectedThenDead) {
+// No bond was closed, so a firewall may hide a process that is only paused.
+TEST_F(DetectorTest, AMemberThatRefusesAllConnectionsGetsLongerThanASilentHost) {
   meet();
   find_out(Others::refuse, true);
   pass(500ms, Others::refuse, true);
-  EXPECT_EQ(bench.story(), "");  // it may be restarting
+  EXPECT_EQ(bench.story(), "");
   pass(400ms, Others::refuse, true);
   EXPECT_EQ(bench.story(), "suspect b");
-  pass(1000ms, Others::refuse, true);
+  bench.hear_suspect("b", 1, "c");
+  bench.hear_suspect("b", 1, "d");
+  pass(3500ms, Others::refuse, true);
   EXPECT_EQ(bench.story(), "");
-  pass(200ms, Others::refuse, true);
+  pass(500ms, Others::refuse, true);
   EXPECT_EQ(bench.belief("b"), "dead/1");
   EXPECT_EQ(count(Counter::refusals), 1u);
 }
@@ -98,7 +97,7 @@ TEST_F(DetectorTest, AMemberThatRefusesAllConnectionsIsSuspectedThenDead) {
 TEST_F(DetectorTest, TheEventCarriesTheEvidence) {
   meet();
   find_out(Others::refuse, true);
-  pass(2100ms, Others::refuse, true);
+  pass(26s, Others::refuse, true);
   bench.collect();
   const auto died = std::ranges::find(bench.events, Event::Kind::dead, &Event::kind);
   ASSERT_NE(died, bench.events.end());
@@ -106,23 +105,17 @@ TEST_F(DetectorTest, TheEventCarriesTheEvidence) {
   EXPECT_EQ(died->cause, Cause::suspicion);
 }
 
-TEST_F(DetectorTest, ARefutationExemptsAMemberFromTheRefusalRule) {
+TEST_F(DetectorTest, AnAckAfterARefusalIsCounted) {
   meet();
   find_out(Others::refuse, true);
-  pass(1s, Others::refuse, true);
-  ASSERT_EQ(bench.belief("b"), "suspect/1");
-  bench.hear_alive("b", 2, 2);
-  pass(1s, Others::refuse, true);
-  EXPECT_EQ(bench.belief("b").substr(0, 4), "aliv");
-  pass(2s, Others::refuse, true);
-  EXPECT_NE(bench.belief("b").substr(0, 4), "dead");
-  pass(5s, Others::refuse, true);
+  pass(100ms, Others::refuse, true);
+  bench.live(1s);
+  EXPECT_EQ(bench.story(), "");
   EXPECT_EQ(count(Counter::pardons), 1u);
-  EXPECT_EQ(count(Counter::refusals), 1u);
 }
 
-// The bond may be half-open, so it only rules out the verdict by refusals.
-TEST_F(DetectorTest, AnOpenBondLeavesTheVerdictToTheSuspicionTimeout) {
+// The bond may be half-open.
+TEST_F(DetectorTest, AnOpenBondDoesNotDelayTheSuspicionTimeout) {
   meet();
   find_out(Others::veto, true);
   pass(3s, Others::veto, true);
@@ -130,7 +123,7 @@ TEST_F(DetectorTest, AnOpenBondLeavesTheVerdictToTheSuspicionTimeout) {
   EXPECT_GE(count(Counter::vetoes), 1u);
   bench.hear_suspect("b", 1, "c");
   bench.hear_suspect("b", 1, "d");
-  pass(1s, Others::veto, true);
+  pass(2s, Others::veto, true);
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
@@ -139,7 +132,6 @@ TEST_F(DetectorTest, ARefusalThatOnlyWeSeeIsNoProof) {
   find_out(Others::silent, true);
   pass(20s, Others::silent, true);
   EXPECT_EQ(bench.belief("b"), "suspect/1");
-  EXPECT_EQ(count(Counter::refusals), 0u);
 }
 
 TEST_F(DetectorTest, AVerdictWithoutAWitnessIsNotGossipedAsADeath) {
@@ -155,7 +147,7 @@ TEST_F(DetectorTest, ChecksInterruptedByLocalStallsGossipNoSuspicion) {
   meet();
   find_out(Others::silent, false);
   for (std::uint64_t checks = 2; checks <= 4; ++checks) {
-    bench.now += 10s;
+    bench.now += 5s;
     bench.node.on_deadline(bench.now);
     for (int i = 0; i < 2000 && count(Counter::checks) < checks; ++i) {
       pass(5ms, Others::silent, false);
@@ -251,23 +243,30 @@ TEST(Verification, TheFirstFinalProbeIsAFullCheck) {
   }
 }
 
-TEST_F(DetectorTest, AMemberlistHelperDoesNotDelayDetection) {
-  slow = 5;
+TEST_F(DetectorTest, APacketFromTheSuspectPostponesTheVerdictUpToTheLongestTimeout) {
   meet();
-  bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(slow));
-  find_out(Others::refuse, true);
-  pass(30ms, Others::refuse, true);
-  EXPECT_EQ(count(Counter::refusals), 1u);  // without the nack of the slow helper
-  pass(2070ms, Others::refuse, true);
+  find_out(Others::nack, false);
+  pass(1s, Others::nack, false);
+  bench.hear_suspect("b", 1, "c");
+  bench.hear_suspect("b", 1, "d");
+  for (int seconds = 1; seconds <= 25; ++seconds) {
+    bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(2));
+    pass(1s, Others::nack, false);
+    EXPECT_TRUE(seconds > 22 || bench.belief("b") == "suspect/1") << seconds;
+  }
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
-TEST_F(DetectorTest, MembersOfMemberlistAreFoundByRefusalsToo) {
-  meet(false);
-  find_out(Others::refuse, true);
-  pass(1900ms, Others::refuse, true);
-  EXPECT_NE(bench.belief("b"), "dead/1");
-  pass(200ms, Others::refuse, true);
+TEST_F(DetectorTest, APingFromTheSameNameAtAnotherAddressPostponesNothing) {
+  meet();
+  find_out(Others::nack, false);
+  pass(1s, Others::nack, false);
+  bench.hear_suspect("b", 1, "c");
+  bench.hear_suspect("b", 1, "d");
+  for (int seconds = 1; seconds <= 3; ++seconds) {
+    bench.hear(wire::Ping{.sequence = SequenceNumber{7}, .source_node = "b"}, endpoint_of(8));
+    pass(1s, Others::nack, false);
+  }
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
@@ -284,7 +283,7 @@ TEST_F(DetectorTest, ARefusalAfterAnIdlePeriodIsNotAStall) {
     bench.pass(100ms);
   }
   find_out(Others::refuse, true);
-  pass(2500ms, Others::refuse, true);
+  pass(26s, Others::refuse, true);
   EXPECT_EQ(count(Counter::late_turns), 0u);
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }

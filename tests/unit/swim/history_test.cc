@@ -69,24 +69,30 @@ TEST_F(HistoryTest, WithoutAnUptimeThereIsNoPenalty) {
   EXPECT_EQ(timeout(), 4s);
 }
 
-TEST_F(HistoryTest, AnExemptionLastsTenMinutesForTheSameProcess) {
-  history.add_exemption(now, who("a"), now - 100ms);
+TEST_F(HistoryTest, AMemberIsSlowUntilItAnswersPromptly) {
+  history.set_round_trip(now, who("a"), 3s);
   history.on_answer(now, "a", 1h);
-  EXPECT_TRUE(history.is_exempt(now + 9min, "a"));
-  EXPECT_FALSE(history.is_exempt(now + 10min, "a"));
+  EXPECT_EQ(history.round_trip("a"), 3s);
+  history.set_round_trip(now, who("a"), 0s);
+  history.on_answer(now, "a", 1h);
+  EXPECT_EQ(history.round_trip("a"), 0s);
+  EXPECT_FALSE(history.has("a"));
 }
 
-TEST_F(HistoryTest, ARestartedProcessInheritsNoExemption) {
-  history.add_exemption(now, who("a"), now - 100ms);
+TEST_F(HistoryTest, ALateAckDoesNotReplaceTheQuery) {
+  history.set_round_trip(now, who("a"), 3s);
+  history.on_answer(now, "a", 1h);
+  EXPECT_TRUE(history.poll_query(now, 1s));
+}
+
+TEST_F(HistoryTest, ARestartedProcessIsNotSlow) {
+  history.set_round_trip(now, who("a"), 3s);
   history.on_answer(now, "a", 50ms);
-  EXPECT_FALSE(history.is_exempt(now, "a"));
-  history.add_exemption(now, who("b"), now - 100ms);
-  history.on_death("b");
-  EXPECT_FALSE(history.is_exempt(now, "b"));
+  EXPECT_EQ(history.round_trip("a"), 0s);
 }
 
 TEST_F(HistoryTest, AnUnansweredQueryIsSentEightTimes) {
-  history.add_exemption(now, who("a"), now);
+  history.set_round_trip(now, who("a"), 3s);
   int questions = 0;
   while (history.next_deadline() != never) {
     questions += history.poll_query(history.next_deadline(), 1s) ? 1 : 0;

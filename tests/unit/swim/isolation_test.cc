@@ -71,7 +71,8 @@ TEST_F(IsolationTest, MessagesFromOthersDoNotEndIt) {
     bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(2));
   }
   EXPECT_EQ(stats(bench).isolated, 1u);
-  EXPECT_EQ(stats(bench).members_dead, 2u);
+  EXPECT_EQ(stats(bench).members_dead, 1u);  // the sender gets the longest timeout
+  EXPECT_EQ(stats(bench).members_suspect, 1u);
 }
 
 TEST_F(IsolationTest, ItsSuspicionsAndVerdictsAreNotGossiped) {

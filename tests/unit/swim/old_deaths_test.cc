@@ -40,19 +40,21 @@ TEST_F(OldDeathsTest, AFreshOneIsForwarded) {
   EXPECT_TRUE(gossips_a_death());
 }
 
-TEST_F(OldDeathsTest, OneThatWaitedInTheSocketIsNotForwarded) {
+TEST_F(OldDeathsTest, OneThatWaitedInTheSocketCanBeRefutedFirst) {
   bench.now += 40s;
   bench.hear_dead("b", 1, "c");
   bench.node.on_deadline(bench.now);
-  EXPECT_EQ(bench.story(), "dead b");
+  bench.hear_alive("b", 2, 2);
   EXPECT_FALSE(gossips_a_death());
+  EXPECT_EQ(bench.story(), "");
 }
 
 TEST_F(OldDeathsTest, AMemberThatIsBackDoesNotDieOfItsOldDeathAgain) {
   forget_b_and_meet_it_again();
   bench.hear_dead("b", 1, "c");
   bench.hear_alive("b", 2, 2);
-  EXPECT_EQ(bench.story(), "suspect b, alive b");
+  bench.live(5s);
+  EXPECT_EQ(bench.story(), "");
 }
 
 TEST_F(OldDeathsTest, ARestartedMemberCanDieAtTheSameIncarnation) {
@@ -64,7 +66,8 @@ TEST_F(OldDeathsTest, ARestartedMemberCanDieAtTheSameIncarnation) {
     bench.hear(wire::Ack{.sequence = ping->sequence, .uptime = 500}, packet->to);
   }
   bench.hear_dead("b", 1, "c");
-  EXPECT_EQ(bench.story(), "dead b");
+  bench.pass(1125ms);
+  EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
 TEST_F(OldDeathsTest, AVerdictFromAcrossAPartitionCanBeRefutedFirst) {
@@ -79,13 +82,13 @@ TEST_F(OldDeathsTest, AVerdictFromAcrossAPartitionCanBeRefutedFirst) {
   EXPECT_EQ(bench.story(), "dead c");
 }
 
-TEST_F(OldDeathsTest, IfItIsNotRefutedItCountsAfterTheAckTimeout) {
+TEST_F(OldDeathsTest, IfItIsNotRefutedItCountsAfterTheChallenge) {
   bench.hear_suspect("d", 1, "b");
   bench.live(1100ms);
   bench.hear_suspect("b", 1, "c");
   bench.hear_dead("b", 1, "c");
-  bench.pass(499ms);
-  EXPECT_EQ(bench.belief("b"), "suspect/1");
+  bench.pass(1124ms);
+  EXPECT_EQ(bench.belief("b"), "alive/1");
   bench.pass(1ms);
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
@@ -104,6 +107,40 @@ TEST_F(OldDeathsTest, ADeathReportedByANewMemberIsApplied) {
   bench.hear_alive("e", 5, 1);
   bench.hear_dead("b", 2, "e");
   EXPECT_EQ(bench.belief("b"), "dead/2");
+}
+
+TEST_F(OldDeathsTest, AMemberThatAnswersTheChallengeIsOnlySuspected) {
+  bench.hear_dead("c", 1, "d");
+  bench.hear_dead("b", 1, "c");
+  EXPECT_FALSE(std::ranges::any_of(bench.live(5s), [](const auto& packet) {
+    const auto* dead = packet->template first<wire::Dead>();
+    return dead != nullptr && dead->node == "b";
+  }));
+  EXPECT_EQ(bench.story(), "dead c, suspect b");
+}
+
+TEST_F(OldDeathsTest, ALeaveFromAnAbsentMemberWaitsButNotOneFromTheLeaver) {
+  bench.hear_dead("c", 1, "d");
+  const wire::Dead leave{.incarnation = Incarnation{1}, .node = "b", .from = "b"};
+  bench.hear(leave, endpoint_of(3));
+  EXPECT_EQ(bench.story(), "dead c");
+  bench.hear(leave, endpoint_of(2));
+  EXPECT_EQ(bench.story(), "leave b");
+}
+
+TEST_F(OldDeathsTest, AMemberThatIsGoneWhileItsLeaveWaitsHasNotFailed) {
+  bench.hear_dead("c", 1, "d");
+  bench.hear(wire::Dead{.incarnation = Incarnation{1}, .node = "b", .from = "b"}, endpoint_of(3));
+  bench.hear_dead("b", 1, "d");
+  bench.pass(1125ms);
+  EXPECT_EQ(bench.belief("b"), "left/1");
+}
+
+TEST_F(OldDeathsTest, AMemberWhoseLeaveWaitsCanReturnAtAnotherAddress) {
+  bench.hear_dead("c", 1, "d");
+  bench.hear(wire::Dead{.incarnation = Incarnation{1}, .node = "b", .from = "b"}, endpoint_of(3));
+  bench.hear_alive("b", 8, 2);
+  EXPECT_EQ(bench.story(), "dead c, leave b, join b");
 }
 
 TEST_F(OldDeathsTest, OurUptimeIsReportedOnlyOnRequest) {

@@ -45,7 +45,8 @@ TEST(ProbeDetails, OnlyTheWellAreAskedForHelpAndAsManyAsConfigured) {
     bench.pass(600ms);
     std::multiset<int> asked;
     for (const auto& packet : bench.sent()) {
-      if (packet->first<wire::IndirectPing>() != nullptr) asked.insert(packet->to.ip[15]);
+      const auto* request = packet->first<wire::IndirectPing>();
+      if (request != nullptr && request->node == "b") asked.insert(packet->to.ip[15]);
     }
     EXPECT_EQ(asked, wanted == 0 ? std::multiset<int>{} : (std::multiset{5, 6}));
   }

@@ -146,6 +146,16 @@ TEST_F(ProbeScheduleTest, SkippedMembersAreProbedFirst) {
   EXPECT_LE(longest, 4 * 31);
 }
 
+TEST(ProbeSchedule, ANodeThatMissesEverySecondIntervalStillProbesInTurn) {
+  Member member{"a", {"a", "b", "c"}, 0s};
+  std::string last;
+  for (TimePoint now{10s}; now < TimePoint{20s}; now += 2 * interval) {
+    const std::string target = member.ask(now);
+    EXPECT_NE(target, last);
+    last = target;
+  }
+}
+
 TEST_F(ProbeScheduleTest, ASingleNodeHasNoTarget) {
   meet(1);
   EXPECT_EQ(members.front()->ask(TimePoint{} + 20s), "");

@@ -31,10 +31,10 @@ class RingTest : public testing::Test {
     }
     std::ranges::sort(names, {}, [](const std::string& name) { return common_hash(name); });
   }
-  std::vector<std::string> neighbours(std::string_view of, RingWay way, std::size_t count) {
+  std::vector<std::string> neighbours(std::string_view of, std::size_t count) {
     std::vector<MemberIndex> found;
     find_neighbours(
-        table, of, way, count, [](MemberIndex) { return true; }, found);
+        table, of, count, [](MemberIndex) { return true; }, found);
     std::vector<std::string> text;
     text.reserve(found.size());
     for (const MemberIndex member : found) text.emplace_back(table[member].identity->name());
@@ -49,20 +49,17 @@ class RingTest : public testing::Test {
 
 TEST_F(RingTest, NeighboursAreTheNearestAndWrapAround) {
   using Names = std::vector<std::string>;
-  EXPECT_EQ(neighbours(names[5], RingWay::after, 2), (Names{names[6], names[7]}));
-  EXPECT_EQ(neighbours(names[5], RingWay::before, 3), (Names{names[4], names[3], names[2]}));
-  EXPECT_EQ(neighbours(names[39], RingWay::after, 2), (Names{names[0], names[1]}));
-  EXPECT_EQ(neighbours(names[0], RingWay::before, 1), (Names{names[39]}));
-  EXPECT_EQ(neighbours(names[3], RingWay::after, 100).size(), 39u);
+  EXPECT_EQ(neighbours(names[5], 2), (Names{names[6], names[7]}));
+  EXPECT_EQ(neighbours(names[39], 2), (Names{names[0], names[1]}));
+  EXPECT_EQ(neighbours(names[3], 100).size(), 39u);
 }
 
-TEST_F(RingTest, NeighbourhoodIsSymmetric) {
+TEST_F(RingTest, EachMemberIsTheNeighbourOfEquallyMany) {
+  std::vector<std::string> held;
   for (const std::string& name : names) {
-    for (const std::string& held : neighbours(name, RingWay::after, 2)) {
-      const auto holders = neighbours(held, RingWay::before, 2);
-      EXPECT_NE(std::ranges::find(holders, name), holders.end());
-    }
+    for (const std::string& neighbour : neighbours(name, 2)) held.push_back(neighbour);
   }
+  for (const std::string& name : names) EXPECT_EQ(std::ranges::count(held, name), 2);
 }
 
 }  // namespace

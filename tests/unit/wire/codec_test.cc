@@ -62,6 +62,13 @@ TEST(Codec, RefusalsAndKeptStreams) {
   EXPECT_EQ(encoded(Nack{.sequence = SequenceNumber{300}, .refused = 1}), nack);
   EXPECT_EQ(encoded(Ping{.sequence = SequenceNumber{7}, .node = "b", .keep = 1}),
             octets("00 83 a4 'Keep' 01 a4 'Node' a1 'b' a5 'SeqNo' 07"));
+  const Octets ends = octets(
+      "00000000000000000000ffff0a000001 c350 "
+      "00000000000000000000ffff0a000002 1f0a");
+  EXPECT_EQ(encoded(Ping{.sequence = SequenceNumber{7}, .node = "b", .keep = 1, .ends = ends}),
+            octets("00 84 a1 'E' da 0024 00000000000000000000ffff0a000001 c350 "
+                   "00000000000000000000ffff0a000002 1f0a a4 'Keep' 01 a4 'Node' a1 'b' "
+                   "a5 'SeqNo' 07"));
   EXPECT_EQ(encoded(Ack{.sequence = SequenceNumber{7}, .keep = 1}),
             octets("02 83 a4 'Keep' 01 a7 'Payload' c0 a5 'SeqNo' 07"));
   Nack read;

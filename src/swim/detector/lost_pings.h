@@ -1,0 +1,41 @@
+// LostPings: pings members that were declared dead, and rejoins with those that answer.
+//
+// For Config::gossip_to_the_dead after its own verdict, a node pings the member in each probing
+// interval. So a member that restarts without seeds, or whose network recovers, is back quickly.
+// An isolated node pings all lost members in turn.
+#pragma once
+
+#include <gossipod/swim/types.h>
+
+#include <chrono>
+#include <cstddef>
+
+#include "swim/context.h"
+#include "swim/detector/probes.h"
+#include "swim/sync/push_pull.h"
+#include "swim/sync/reconnect.h"
+#include "swim/token_bucket.h"
+
+namespace gossipod::swim {
+
+class LostPings final : private ProbeOwner {
+ public:
+  LostPings(Context& context, const Reconnect& reconnect, PushPull& push_pull, Probes& probes)
+      : context_{context}, reconnect_{reconnect}, push_pull_{push_pull}, probes_{probes} {}
+
+  // It needs no deadline, because the node runs at least once per probing interval.
+  void on_deadline(TimePoint now);
+
+ private:
+  void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
+
+  Context& context_;
+  const Reconnect& reconnect_;
+  PushPull& push_pull_;
+  Probes& probes_;
+  TokenBucket rejoins_{3, std::chrono::seconds{5}};
+  TimePoint next_at_{};
+  std::size_t turn_ = 0;  // round-robin position among the lost members
+};
+
+}  // namespace gossipod::swim

@@ -1,0 +1,49 @@
+#include "swim/detector/sender_watch.h"
+
+#include <variant>
+
+#include "swim/detector/responder.h"
+#include "swim/sync/push_pull.h"
+
+namespace gossipod::swim {
+
+bool SenderWatch::is_waiting() const {
+  return probes_.is_waiting() || detector_.is_checking() || claims_.has_doubts();
+}
+
+void SenderWatch::on_message(TimePoint now, const Arrival& arrival, const wire::Message& message) {
+  const auto* ping = std::get_if<wire::Ping>(&message);
+  if ((ping == nullptr && arrival.piggyback) || !is_waiting()) return;
+  if (ping != nullptr) return on_ping(now, arrival.from, *ping);
+  on_heard(now, arrival.from);
+}
+
+void SenderWatch::on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,
+                                    const wire::StreamMessage& message) {
+  if (!is_waiting()) return;
+  if (!stream.incoming()) return on_heard(now, from);
+  if (const auto* ping = std::get_if<wire::Ping>(&message)) return on_ping(now, from, *ping);
+  const auto* request = std::get_if<wire::PushPull>(&message);
+  const auto sender = request != nullptr ? PushPull::sender_of(from, *request) : std::nullopt;
+  if (sender) on_heard(now, answer_to(from, sender->address, sender->port), sender->name);
+}
+
+void SenderWatch::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& ping) {
+  on_heard(now, answer_to(from, ping.source_address, ping.source_port), ping.source_node);
+}
+
+void SenderWatch::on_heard(TimePoint now, const Endpoint& sender, std::string_view name) {
+  const auto member = name.empty() ? table_.find(sender) : table_.find(name);
+  if (!member) return;
+  const Row& row = table_[*member];
+  // A new process at another address must not keep its predecessor alive.
+  if (is_gone(row.state) || row.identity->endpoint() != sender) return;
+  // If the address was reused, this member has it now.
+  if (!name.empty()) table_.index_endpoint(*member);
+  if (row.state == MemberState::suspect || detector_.is_checking(row.identity->name()) ||
+      probes_.is_waiting_for(row.identity->name())) {
+    claims_.on_heard(now, *member);
+  }
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,38 @@
+// SenderWatch: finds the member that sent a message, and tells Claims if this node is waiting for
+// that member. A ping or a push-pull names its sender. Anything else is known by its address.
+#pragma once
+
+#include <gossipod/link.h>
+#include <gossipod/wire/message.h>
+
+#include <string_view>
+
+#include "swim/detector/detector.h"
+#include "swim/detector/probes.h"
+#include "swim/members/claims.h"
+#include "swim/members/member_table.h"
+
+namespace gossipod::swim {
+
+class SenderWatch {
+ public:
+  SenderWatch(MemberTable& table, Claims& claims, const Probes& probes, const Detector& detector)
+      : table_{table}, claims_{claims}, probes_{probes}, detector_{detector} {}
+
+  void on_message(TimePoint now, const Arrival& arrival, const wire::Message& message);
+  void on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,
+                         const wire::StreamMessage& message);
+
+ private:
+  [[nodiscard]] bool is_waiting() const;
+  void on_ping(TimePoint now, const Endpoint& from, const wire::Ping& ping);
+  // `name` is empty if the sender did not give one.
+  void on_heard(TimePoint now, const Endpoint& sender, std::string_view name = {});
+
+  MemberTable& table_;
+  Claims& claims_;
+  const Probes& probes_;
+  const Detector& detector_;
+};
+
+}  // namespace gossipod::swim

@@ -1,0 +1,42 @@
+// Strangers: joins through a node that pings this one by name, but is not in the member list.
+//
+// Such a node knew the previous process of this name, and has not noticed the restart. Only a node
+// that has just started or is alone reacts, and only if gossip does not introduce the sender soon.
+//
+// Threads: not thread-safe. Bounded: one sender at a time, and a few joins per minute.
+#pragma once
+
+#include <gossipod/swim/types.h>
+#include <gossipod/wire/message.h>
+
+#include <chrono>
+#include <string>
+
+#include "swim/context.h"
+#include "swim/members/member_table.h"
+#include "swim/sync/push_pull.h"
+#include "swim/token_bucket.h"
+
+namespace gossipod::swim {
+
+class Strangers {
+ public:
+  Strangers(Context& context, const MemberTable& table, PushPull& push_pull)
+      : context_{context}, table_{table}, push_pull_{push_pull} {}
+
+  // `sender` is the address to which the ping is answered.
+  void on_ping(TimePoint now, const Endpoint& sender, const wire::Ping& ping);
+  void on_deadline(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const { return join_at_; }
+
+ private:
+  Context& context_;
+  const MemberTable& table_;
+  PushPull& push_pull_;
+  TokenBucket joins_{4, std::chrono::seconds{10}};
+  Endpoint endpoint_;
+  std::string name_;
+  TimePoint join_at_ = never;
+};
+
+}  // namespace gossipod::swim

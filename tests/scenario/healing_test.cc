@@ -1,0 +1,89 @@
+// A cluster becomes whole again quickly, and without events about members that were never away.
+#include <gtest/gtest.h>
+
+#include "scenario/settled_cluster.h"
+
+namespace gossipod::sim {
+namespace {
+
+using namespace std::chrono_literals;
+
+class Healing : public SettledCluster {
+ protected:
+  void expect_quiet_healing_after_removals(Duration until_healing) {
+    world->split(3);
+    world->run_for(40s);
+    for (std::size_t member = 0; member < 3; ++member) {
+      world->remove(1, member + 3);
+      world->remove(4, member);
+    }
+    world->run_for(until_healing);
+    for (std::size_t member = 3; member < 6; ++member) {
+      world->loop().set_group(World::endpoint_of(member), 0);
+    }
+    EXPECT_TRUE(settles_within(3min));
+    for (const Heard& heard : world->heard()) {
+      const std::size_t about = std::stoul(heard.about.substr(1));
+      EXPECT_TRUE(about == heard.by || (about < 3) != (heard.by < 3))
+          << "m" << heard.by << " reports " << heard.about << ", kind "
+          << static_cast<int>(heard.kind);
+    }
+  }
+};
+
+TEST_F(Healing, RemovalsOnTheOtherSideCauseNoEvent) {
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    for (const Duration until_healing : {100ms, 10'000ms, 120'000ms}) {
+      start({.members = 6}, seed);
+      expect_quiet_healing_after_removals(until_healing);
+    }
+  }
+}
+
+TEST_F(Healing, RemovalsOnTheOtherSideCauseNoEventWithoutUdp) {
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    start({.members = 6}, seed);
+    between_all(&VirtualLoop::cut_datagrams);
+    expect_quiet_healing_after_removals(1s);
+  }
+}
+
+// The others do not retry it as a seed.
+TEST_F(Healing, ARestartedMemberWithoutSeedsKnowsTheClusterWithinThreeSeconds) {
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    for (const std::size_t members : {2U, 6U, 40U}) {
+      for (const Duration downtime : {0s, 2s, 20s}) {
+        start({.members = members}, seed);
+        world->kill(1);
+        world->run_for(downtime);
+        world->start(1);
+        EXPECT_TRUE(settles_within(3s)) << seed << ", " << members << " members";
+      }
+    }
+  }
+}
+
+TEST_F(Healing, AMemberThatHasLeftStaysAloneAfterARestart) {
+  start({.members = 6});
+  const swim::OperationId leave = world->leave(1);
+  ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 10s));
+  world->restart(1);
+  world->run_for(2min);
+  EXPECT_FALSE(world->sees(1, 0));
+}
+
+TEST_F(Healing, ARepeatedConflictIsReportedOnce) {
+  World namesakes{1, {.members = 3, .configure = [](std::size_t member, Config& config) {
+                        if (member == 2) config.name = "m1";
+                      }}};
+  namesakes.start_all_joined();
+  namesakes.run_for(30min);
+  EXPECT_GT(namesakes.counter(0, Counter::conflicts), 10U);
+  EXPECT_EQ(std::ranges::count_if(
+                namesakes.heard(),
+                [](const Heard& heard) { return heard.by == 0 && heard.kind == Kind::conflict; }),
+            1);
+}
+
+}  // namespace
+}  // namespace gossipod::sim

@@ -1,0 +1,122 @@
+// Proxies, firewalls and slow paths must not remove a member that is running.
+#include <gtest/gtest.h>
+
+#include "scenario/settled_cluster.h"
+
+namespace gossipod::sim {
+namespace {
+
+using namespace std::chrono_literals;
+
+class HealthyMembers : public SettledCluster {
+ protected:
+  static constexpr std::uint64_t seeds = 9;
+
+  void interrupt_proxy(std::size_t member, VirtualProxyState state, Duration time) {
+    world->loop().set_proxy_state(World::endpoint_of(member), state);
+    world->run_for(time);
+    world->loop().set_proxy_state(World::endpoint_of(member), VirtualProxyState::running);
+  }
+  void expect_no_death() {
+    world->run_for(1min);
+    EXPECT_EQ(world->count(Kind::dead), 0U);
+    EXPECT_TRUE(world->settled());
+  }
+};
+
+TEST_F(HealthyMembers, SurviveTheRestartOfAProxyForBothProtocols) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start({.members = 4}, seed, 4);
+    world->deafen(1);
+    interrupt_proxy(1, VirtualProxyState::stopped, 1s);
+    world->heal();
+    expect_no_death();
+  }
+}
+
+TEST_F(HealthyMembers, SurviveThreeSecondsWithoutTheirSidecarAndWithoutUdp) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    for (const std::size_t members : {2U, 3U, 6U}) {
+      for (const auto state : {VirtualProxyState::stopped, VirtualProxyState::frozen}) {
+        start({.members = members}, seed, members);
+        between_all(&VirtualLoop::cut_datagrams);
+        world->run_for(10s);
+        interrupt_proxy(1, state, 3s);
+        expect_no_death();
+      }
+    }
+  }
+}
+
+TEST_F(HealthyMembers, SurviveAPauseOfAlmostFiveSecondsBehindARejectingFirewall) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    for (const std::size_t members : {2U, 5U, 20U}) {
+      start({.members = members}, seed);
+      between_all(&VirtualLoop::reject_streams);
+      world->stall(1, 4900ms);
+      expect_no_death();
+    }
+  }
+}
+
+TEST_F(HealthyMembers, SurviveRoundTripsOfThreeSecondsAndAreSoonNotEvenSuspected) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start({.members = 5}, seed);
+    world->loop().set_delay(World::endpoint_of(1), 1700ms);
+    expect_no_death();
+    world->forget_heard();
+    expect_no_death();
+    EXPECT_EQ(world->count(Kind::suspect), 0U);
+  }
+}
+
+// At first nothing arrives for longer than witness_timeout, as from a lost host.
+TEST_F(HealthyMembers, WithRoundTripsOfSixSecondsAreRemovedAtMostOnce) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start({.members = 30}, seed);
+    world->loop().set_delay(World::endpoint_of(1), 3s);
+    world->run_for(3min);
+    EXPECT_LE(events(0, Kind::dead, 1), 1);
+    EXPECT_TRUE(world->settled());
+  }
+}
+
+TEST_F(HealthyMembers, APauseDoesNotDelayTheNextVerdict) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start({.members = 10}, seed);
+    world->stall(1, 3s);
+    world->run_for(5s);
+    world->lose_host(1);
+    EXPECT_LE(time_until_gone(1), 5500ms);
+  }
+}
+
+// The acks that a resumed process sends at once look like slow round trips.
+TEST_F(HealthyMembers, LongPausesLeaveNoSlowRoundTripBehind) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start({.members = 12,
+           .configure = [](std::size_t, Config& config) { config.flap_damping = false; }},
+          seed);
+    for (int pauses = 0; pauses < 3; ++pauses) {
+      world->stall(1, 12s);
+      world->run_for(17s);
+    }
+    world->lose_host(1);
+    EXPECT_LE(time_until_gone(1), 5500ms);
+  }
+}
+
+TEST_F(HealthyMembers, AKillIsDetectedAtOnceOnlyWithoutAProxy) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start({.members = 10}, seed, 1);
+    world->kill(5);
+    EXPECT_LE(time_until_gone(5), 350ms);
+    world->kill(0);
+    const Duration behind_proxy = time_until_gone(0);
+    EXPECT_GE(behind_proxy, 5s);
+    EXPECT_LE(behind_proxy, 6s);
+  }
+}
+
+}  // namespace
+}  // namespace gossipod::sim
