@@ -56,6 +56,7 @@ check golang-go           -            -              builds the memberlist peer
 check golang-github-hashicorp-memberlist-dev - -      that peer's library
 check nftables            nft          -              packet loss and network partitions
 check iproute2            ip           -              network namespaces and interfaces
+check socat               socat        -              a UDP proxy in front of a member
 check dnsmasq-base        dnsmasq      -              a real DNS server
 check serf                serf         -              a real Serf agent
 check systemd             systemd-analyze -           checks the agent's unit

@@ -22,11 +22,12 @@ if(TARGET gossipod_command)
       --command $<TARGET_FILE:gossipod_command> --peer ${peer} --transport ${body})
   endforeach()
   gossipod_chaos_test(chaos_detection detection_test.py --command $<TARGET_FILE:gossipod_command>)
-  gossipod_chaos_test(chaos_completeness completeness_test.py
-    --command $<TARGET_FILE:gossipod_command>)
+  foreach(name completeness middlebox healing)
+    gossipod_chaos_test(chaos_${name} ${name}_test.py --command $<TARGET_FILE:gossipod_command>)
+  endforeach()
   # Long ones: to be begun first, and so side by side; each has to be over after five minutes.
-  set_tests_properties(chaos_ours chaos_mixed chaos_detection chaos_completeness
-    PROPERTIES COST 300 TIMEOUT 300)
+  set_tests_properties(chaos_ours chaos_mixed chaos_detection chaos_completeness chaos_middlebox
+    chaos_healing PROPERTIES COST 300 TIMEOUT 300)
 endif()
 
 if(TARGET gossipod_command AND TARGET contract)

@@ -12,7 +12,9 @@ LOSSES = ("dead", "leave")
 class Cluster:
     """`whose` is "ours", "mixed" or "theirs"; mixed: every other one is ours."""
 
-    def __init__(self, network, whose, options, stack, relayed=False, **settings):
+    supports_peer = True  # whether the Go peer can be a member
+
+    def __init__(self, network, whose, options, stack, relayed=False, size=None, **settings):
         self.network = network
         self.whose = whose
         self.options = options
@@ -21,30 +23,38 @@ class Cluster:
         self.stack = stack
         self.nodes = {}  # by number; who was killed is not in it
         self.started = []  # all there ever were
-        for number in range(network.members):
-            self.start(number)
-            if number:
-                self.join(number)
+        for number in range(size or network.members):
+            self.add(number)
+
+    def add(self, number):
+        """Starts one of the initial members."""
+        self.start(number)
+        if number:
+            self.join(number)
 
     def is_ours(self, number):
         return self.whose == "ours" or (self.whose == "mixed" and number % 2 == 0)
 
-    def start(self, number, meta="first", port=PORT):
+    def start(self, number, meta="first", port=PORT, host=None, **more):
+        """By default, a member runs on the host with its own number."""
         ours = self.is_ours(number)
-        program = [self.options.command, "node"] if ours else [self.options.peer]
-        kind = story.Kind([*self.network.inside(number), *program], labels=ours, ours=ours)
-        address = (self.network.relayed_address if self.relayed else self.network.address)(number)
-        settings = dict(self.settings)
+        host = number if host is None else host
+        address = (self.network.relayed_address if self.relayed else self.network.address)(host)
+        settings = {"bind": f"{address}:{port}", "profile": "lan", "meta": meta,
+                    "gossip_to_the_dead": f"{self.options.dead_seconds}s", **self.settings, **more}
         if ours:
             settings.update(self.options.our_settings)
-        node = kind.start(f"member-{number:02}", bind=f"{address}:{port}", profile="lan",
-                          meta=meta, gossip_to_the_dead=f"{self.options.dead_seconds}s",
-                          **settings)
+        node = self.launch(f"member-{number:02}", host, ours, settings)
         node.number = number
         self.stack.callback(node.close)
         self.nodes[number] = node
         self.started.append(node)
         return node
+
+    def launch(self, name, host, ours, settings):
+        program = [self.options.command, "node"] if ours else [self.options.peer]
+        kind = story.Kind([*self.network.inside(host), *program], labels=ours, ours=ours)
+        return kind.start(name, **settings)
 
     def join(self, number):
         others = [node for other, node in sorted(self.nodes.items()) if other != number]

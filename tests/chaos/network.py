@@ -9,8 +9,11 @@ Several networks may stand side by side, each in a place of its own, and do not 
 
 import os
 import re
+import socket
 import subprocess
 import sys
+
+from sandbox import entered
 
 RELAY = os.path.join(os.path.dirname(os.path.abspath(__file__)), "relay.py")
 
@@ -84,6 +87,18 @@ class Network:
         """The words that put a command into a member's namespace."""
         return ["ip", "netns", "exec", self.namespace(number)]
 
+    def port_is_free(self, number, port):
+        """The kernel closes the sockets of an io_uring some milliseconds after the process ends."""
+        with (entered(self.namespace(number)), socket.socket() as tcp,
+              socket.socket(type=socket.SOCK_DGRAM) as udp):
+            tcp.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            try:
+                for each in (tcp, udp):
+                    each.bind((self.address(number), port))
+            except OSError:
+                return False
+        return True
+
     def _rules(self, number, rules, hooks=("input",)):
         lines = "\n".join(f"    {rule}" for rule in rules)
         chains = "".join(f"  chain {hook}_rules {{\n"
@@ -149,8 +164,8 @@ class Network:
             raise RuntimeError(f"the relay said {ready!r}")
 
     def weather(self, **conditions):
-        """delay_ms_least, delay_ms_most; twice, flip (per thousand each); flip_from, a byte. What
-        is not named does not happen."""
+        """delay_ms_least, delay_ms_most; twice, flip (per thousand each); flip_from, a byte;
+        delay_only, the last byte of an address. What is not named does not happen."""
         words = " ".join(f"{name}={value}" for name, value in sorted(conditions.items()))
         self._relay.stdin.write(words + "\n")
         self._relay.stdin.flush()

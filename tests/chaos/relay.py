@@ -4,8 +4,8 @@ and so out of their order, doubles them, and turns single bits round.
   relay.py NAMESPACE...     the N-th gets 10.78.0.N on a device tun0 of its own
 
 A line on stdin sets the weather ("delay_ms_most=400 twice=100 flip=50", per thousand each); the
-answer counts what happened before it. "flip_from=1" spares the first byte of each payload. Ends
-with its stdin.
+answer counts what happened before it. "flip_from=1" spares the first byte of each payload.
+"delay_only=N" delays only the packets to and from 10.78.0.N. Ends with its stdin.
 
 Bits are turned in the payload of UDP only, whose checksum is then taken out of the packet: with a
 wrong one the kernel would drop it, and that would be a mere loss.
@@ -72,7 +72,7 @@ class Relay:
     def __init__(self, namespaces, dice):
         self.dice = dice
         self.weather = {"delay_ms_least": 0, "delay_ms_most": 0, "twice": 0, "flip": 0,
-                        "flip_from": 0}
+                        "flip_from": 0, "delay_only": 0}
         self.counts = {"passed": 0, "twice": 0, "flipped": 0}
         self.waiting = []  # when, a number that keeps the rest from being compared, whither, what
         self.number = 0
@@ -105,6 +105,8 @@ class Relay:
                 self.number += 1
                 delay = self.dice.uniform(self.weather["delay_ms_least"],
                                           self.weather["delay_ms_most"]) / 1000
+                if self.weather["delay_only"] not in (0, packet[15], packet[19]):
+                    delay = 0
                 heapq.heappush(self.waiting,
                                (time.monotonic() + delay, self.number, to, bytes(packet)))
 

@@ -10,6 +10,7 @@ What the kernel or its guards refuse is a reason to be skipped. A program that i
 none: that is a failure.
 """
 
+import contextlib
 import ctypes
 import os
 import shutil
@@ -72,3 +73,17 @@ def enter():
         inside.kill()
         inside.wait()
     sys.exit(code)
+
+
+@contextlib.contextmanager
+def entered(namespace):
+    """Sockets that this thread creates meanwhile belong to the network namespace."""
+    def switch_to(file):
+        if ctypes.CDLL(None, use_errno=True).setns(file.fileno(), 0) != 0:
+            raise OSError(ctypes.get_errno(), "setns")
+    with open("/proc/thread-self/ns/net") as own, open(f"{NAMES}/{namespace}") as other:
+        switch_to(other)
+        try:
+            yield
+        finally:
+            switch_to(own)

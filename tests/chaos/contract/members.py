@@ -4,7 +4,6 @@ Calls such as `send` return at once. Each member runs them in order on a thread 
 """
 
 import contextlib
-import ctypes
 import functools
 import json
 import signal
@@ -13,10 +12,10 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 from time import sleep
 
-import sandbox
 from harness import PAUSE, RESUME, Missing, Node, Process, digest
 from history import now
 from rpc_wire import Connection
+from sandbox import entered
 
 PORT = 7946
 CALL_PATIENCE = 300  # a burst may wait for capacity, and its member may be paused
@@ -36,20 +35,6 @@ def map_digest(entries):
     """Must match map_digest() in member.cc."""
     text = b"".join(b"%s=%s\n" % entry for entry in sorted(entries.items()))
     return str(int(digest(text), 16)) if entries else ""
-
-
-@contextlib.contextmanager
-def entered(namespace):
-    """Sockets that this thread creates meanwhile belong to the network namespace."""
-    def enter(file):
-        if ctypes.CDLL(None, use_errno=True).setns(file.fileno(), 0) != 0:
-            raise OSError(ctypes.get_errno(), "setns")
-    with open("/proc/thread-self/ns/net") as own, open(f"{sandbox.NAMES}/{namespace}") as other:
-        enter(other)
-        try:
-            yield
-        finally:
-            enter(own)
 
 
 class Member:

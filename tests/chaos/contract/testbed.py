@@ -2,13 +2,12 @@
 
 import collections
 import contextlib
-import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
 
 from harness import Missing, until
 from history import LAG, History, check, now
-from members import PORT, Agent, LibraryMember, MemberlistMember, SerfAgent, entered
+from members import PORT, Agent, LibraryMember, MemberlistMember, SerfAgent
 from routed_network import RoutedNetwork
 from stalls import StallMonitor
 
@@ -70,21 +69,9 @@ class Testbed:
 
     def restart(self, host):
         self.members[host].kill()
-        # The kernel closes the sockets of an io_uring some milliseconds after the process ends.
-        until(lambda: self._port_is_free(host), "the port is free", pause=0.005)
+        until(lambda: self.network.port_is_free(host, PORT), "the port is free", pause=0.005)
         kind, other_build, settings = self._kinds[host]
         return self.start(host, kind, other_build, **settings)
-
-    def _port_is_free(self, host):
-        with (entered(self.network.namespace(host)), socket.socket() as tcp,
-              socket.socket(type=socket.SOCK_DGRAM) as udp):
-            tcp.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            try:
-                for each in (tcp, udp):
-                    each.bind((self.network.address(host), PORT))
-            except OSError:
-                return False
-        return True
 
     def running(self):
         return [member for member in self.members.values() if not member.ending]
