@@ -136,9 +136,8 @@ void Detector::on_probe_answered(TimePoint now, const Probe& probe) {
   const auto member = member_of(*probe.target);
   if (!member) return;
   claims_.answered(now, *member);
-  // Where only TCP works, a member can neither hear of an accusation nor refute it by gossip.
-  const bool is_suspect = table_[*member].state == MemberState::suspect;
-  if (probe.stream_acked && (probe.plan.accuses_at || (is_suspect && context_.config.last_calls))) {
+  // Where only TCP works, the challenge has not arrived, and no refutation can come by gossip.
+  if (probe.stream_acked && probe.plan.accuses_at) {
     push_pull_.ask(now, *member, probe.plan.accuses_at);
   }
 }
