@@ -9,7 +9,7 @@
 namespace gossipod::sim::contract {
 namespace {
 
-// Exception 11: an age excludes the time in transit.
+// Exception 11: an age is rounded down, and excludes the time in transit.
 Seconds transit(const Model& model, const Process& process, const Message& message, Seconds end) {
   const Seconds sent = message.call->t;
   // Gossip can pass through every member that has it earlier.
@@ -18,7 +18,8 @@ Seconds transit(const Model& model, const Process& process, const Message& messa
   const double hops = std::max(bounds::hops, static_cast<double>(earlier));
   const bool relayed =
       !model.path(*message.sender, process).udp.covers(sent - bounds::delivery, end);
-  return hops * model.highest_latency(sent, end) + (relayed ? bounds::time_in_relay : 0);
+  return hops * (model.highest_latency(sent, end) + bounds::age_resolution) +
+         (relayed ? bounds::time_in_relay : 0);
 }
 
 // Exception 11: Serf and older releases pass messages on without an age. Such a broadcast counts as
