@@ -37,14 +37,14 @@ inline constexpr double highest_loss = 0.3;
 inline constexpr Seconds change_with_small_mtu = 1;
 inline constexpr Seconds write_without_faults = 1;
 inline constexpr Seconds median_write_under_loss = 0.1;
+inline constexpr Seconds age_resolution = 1e-3;
 
 // Where the manual has no number.
 inline constexpr Seconds at_once = 0.1;
 inline constexpr Seconds rounding = 1e-6;
 inline constexpr std::size_t samples_for_median = 60;
 inline constexpr Seconds same_sample = 0.01;
-inline constexpr Seconds usual_latency = 0.001;  // without a fault that adds some
-inline constexpr Seconds age_resolution = 1e-3;
+inline constexpr Seconds usual_latency = 0.001;     // without a fault that adds some
 inline constexpr double hops = 3;                   // at least: through a relay and a member
 inline constexpr std::uint64_t event_bytes = 1024;  // the most that an event adds to its payload
 inline constexpr std::uint64_t message_bytes = 64;  // what a message adds to its payload when sent
