@@ -92,6 +92,7 @@ class PushPull {
     bool compact = false;      // records without keys
     bool incremental = false;  // with the digest, and without the delegate's state
     std::uint32_t first = 0;   // the first position in the member table
+    // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 misreads the implicit comparison with 0
     friend auto operator<=>(const Scope&, const Scope&) = default;
   };
   // Returns what the response to this request has to contain.
