@@ -15,7 +15,6 @@
 #include <vector>
 
 #include "swim/context.h"
-#include "swim/detector/probes.h"
 #include "swim/multicast/burst_pacer.h"
 #include "swim/multicast/byte_budget.h"
 #include "swim/state/reader_pace.h"
@@ -25,8 +24,8 @@ namespace gossipod::swim {
 
 class Publisher {
  public:
-  Publisher(Context& context, const MemberTable& table, Replicas& replicas, const Probes& probes)
-      : context_{context}, table_{table}, replicas_{replicas}, probes_{probes} {}
+  Publisher(Context& context, const MemberTable& table, Replicas& replicas)
+      : context_{context}, table_{table}, replicas_{replicas} {}
 
   // The member is new, or has just shown that it has replicated state.
   void greet(MemberIndex member);
@@ -88,7 +87,6 @@ class Publisher {
   Context& context_;
   const MemberTable& table_;
   Replicas& replicas_;
-  const Probes& probes_;
   std::vector<Reader> readers_;  // by member
   Fifo<MemberIndex> acks_;
   Fifo<MemberIndex> round_;

@@ -28,7 +28,7 @@ Replicator::Replicator(const Parts& parts, TimePoint now, Duration wall_clock)
     : context_{parts.context},
       table_{parts.table},
       exchanges_{parts.exchanges},
-      publisher_{context_, table_, replicas_, parts.probes},
+      publisher_{context_, table_, replicas_},
       finder_{context_, table_, replicas_, parts.probes, *this},
       puller_{{context_, table_, replicas_, exchanges_, publisher_, syncs_}, now} {
   table_.set_listener(this);
