@@ -377,7 +377,7 @@ void World::listen(std::size_t index, TimePoint now) {
     }
     if (event->kind != swim::Event::Kind::dead) continue;
     for (std::size_t i = 0; i < members_.size(); ++i) {
-      const bool healthy = runs(i) && members_[i].stalled_until <= now;
+      const bool healthy = runs(i) && !is_stalled(i);
       if (healthy && heard.about == name_of(i)) ++false_positives_;
     }
   }

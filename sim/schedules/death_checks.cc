@@ -27,39 +27,28 @@ bool comes_from_isolated_member(const Truth& truth, const History& history, cons
                           [&](const Epoch& epoch) { return epoch.is_cut_off(accuser); });
 }
 
+bool is_outage(const Fault& fault) {
+  return fault.family == Family::outage || fault.family == Family::sidecar;
+}
+
 // Whether the schedule has one tolerated outage or pause, and apart from that only faults that
 // describe a kind of network: middleboxes, a blocked protocol, or latency.
 bool has_only_a_short_outage(const Truth& truth) {
   const Schedule& schedule = truth.schedule();
   int outages = 0;
   for (const Fault& fault : schedule.faults) {
-    switch (fault.family) {
-      case Family::outage:
-      case Family::sidecar:
-        outages += fault.end - fault.begin <= truth.bounds().tolerated_outage ? 1 : 2;
-        break;
-      case Family::pause:
-        outages += fault.span <= truth.bounds().tolerated_outage ? 1 : 2;
-        break;
-      case Family::forgotten_flows:
-      case Family::idle_timeout:
-      case Family::proxy:
-      case Family::reject:
-      case Family::udp_blocked:
-      case Family::tcp_blocked:
-      case Family::latency:
-        break;
-      default:
-        return false;
-    }
+    if (is_harmless(fault.family) || fault.family == Family::reject) continue;
+    if (!is_outage(fault) && fault.family != Family::pause) return false;
+    const Duration length = is_outage(fault) ? fault.end - fault.begin : fault.span;
+    if (length > truth.bounds().tolerated_outage) return false;
+    ++outages;
   }
   // Two firewalls together may cut a member off.
   const auto is_connected = [&](const Epoch& epoch) {
-    const auto is_outage = [&](const Fault& fault) {
-      return (fault.family == Family::outage || fault.family == Family::sidecar) &&
-             fault.is_active(epoch.begin);
-    };
-    return epoch.is_fully_connected() || std::ranges::any_of(schedule.faults, is_outage);
+    return epoch.is_fully_connected() ||
+           std::ranges::any_of(schedule.faults, [&](const Fault& fault) {
+             return is_outage(fault) && fault.is_active(epoch.begin);
+           });
   };
   return outages == 1 && schedule.memberlist_members == 0 &&
          truth.throughout({}, forever, is_connected);

@@ -9,19 +9,12 @@ bool is_partition(const Fault& fault) {
   return fault.family == Family::partition || fault.family == Family::removal;
 }
 
-// Such a fault causes no suspicion of a running member by itself.
-bool is_harmless(const Fault& fault) {
-  return fault.family == Family::forgotten_flows || fault.family == Family::idle_timeout ||
-         fault.family == Family::proxy || fault.family == Family::latency ||
-         fault.family == Family::udp_blocked || fault.family == Family::tcp_blocked;
-}
-
 }  // namespace
 
 void check_healing(const Truth& truth, Outcome& outcome) {
   const Schedule& schedule = truth.schedule();
   const auto partitions = std::ranges::count_if(schedule.faults, is_partition);
-  const auto harmless = std::ranges::count_if(schedule.faults, is_harmless);
+  const auto harmless = std::ranges::count_if(schedule.faults, is_harmless, &Fault::family);
   if (partitions != 1 || partitions + harmless != std::ssize(schedule.faults)) return;
   // A TCP ping takes two round trips, which may be longer than a probe.
   if (schedule.find(Family::latency) && schedule.find(Family::udp_blocked)) return;

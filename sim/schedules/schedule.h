@@ -54,6 +54,12 @@ inline constexpr auto family_names = std::to_array<std::string_view>(
 [[nodiscard]] constexpr std::string_view name_of(Family family) {
   return family_names[static_cast<std::size_t>(family)];
 }
+// True if the family describes a kind of network, in which running members still answer probes.
+[[nodiscard]] constexpr bool is_harmless(Family family) {
+  return family == Family::forgotten_flows || family == Family::idle_timeout ||
+         family == Family::proxy || family == Family::latency || family == Family::udp_blocked ||
+         family == Family::tcp_blocked;
+}
 
 enum class Tcp : std::uint8_t { pass, drop, reset };
 

@@ -376,10 +376,7 @@ void NodeCore::ping_at(const PendingPointer<Duration>& pending, const std::strin
 
 void NodeCore::add_key(const PendingPointer<void>& pending,
                        const std::shared_ptr<const Secret>& key) {
-  const Members& members = members_.current();
-  const auto others = std::ranges::count_if(members, &MemberEntry::counts) - 1;
-  if (loop_ != nullptr && (others > 0 || machine().hidden_members() > 0) &&
-      session_->keys().first_cuts_off()) {
+  if (loop_ != nullptr && machine().live_members() > 1 && session_->keys().first_cuts_off()) {
     return pending->tell(
         Error{Errc::invalid_config, "key",
               "the cluster is not encrypted, so a single member with a key would be "

@@ -135,13 +135,6 @@ Result<void> Context::multicast(BroadcastQueue& queue, const std::string& messag
   return node.multicast(now, as_bytes(message), {.deadline = deadline, .also_gossip = quiet});
 }
 
-std::size_t Context::live_members() const {
-  gossipod::Stats gauges;
-  node.fill(gauges);
-  return static_cast<std::size_t>(gauges.members_alive + gauges.members_suspect) +
-         node.hidden_members();
-}
-
 std::vector<const swim::Identity*> Context::others() const {
   std::vector<const swim::Identity*> found;
   for (std::uint32_t place = 0; place < node.slots(); ++place) {

@@ -58,9 +58,8 @@ class Context {
                  TimePoint deadline = never);
   // Sends an event or a query to all members. The node returns a copy for those without multicast.
   Result<void> multicast(BroadcastQueue& queue, const std::string& message, TimePoint deadline);
-  // Both include the members that Config::return_damping hides, because messages reach them.
-  [[nodiscard]] std::size_t live_members() const;
-  // All live members except this node.
+  [[nodiscard]] std::size_t live_members() const { return node.live_members(); }
+  // All live members except this node. Messages also reach those that return damping hides.
   [[nodiscard]] std::vector<const swim::Identity*> others() const;
   [[nodiscard]] const Endpoint& endpoint() const;
 

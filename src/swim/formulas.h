@@ -67,6 +67,9 @@ namespace gossipod::swim {
   return std::max<Duration>(total, low);
 }
 
+// The time from the first ping of a challenge to its indirect and TCP pings.
+[[nodiscard]] inline Duration challenge_gap(const Config& config) { return config.ack_timeout / 4; }
+
 // How many confirmations shorten a suspicion all the way: multiplier - 2, or none if there are not
 // that many others to ask. memberlist-compatible.
 [[nodiscard]] constexpr std::uint32_t confirmations_wanted(std::uint32_t multiplier,

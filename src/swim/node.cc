@@ -107,9 +107,8 @@ struct Node::Parts {
   // link reports arrival times, so an overdue deadline counts too.
   [[nodiscard]] Claims::Sender sender_if_recent(TimePoint now, const Arrival& arrival) const {
     const TimePoint recent = now - 4 * context.config.probing_interval;
-    const bool waited =
-        context.config.excuse_late_turns && std::min(arrival.at, next_deadline()) < recent;
-    return waited ? std::nullopt : Claims::Sender{arrival.from};
+    const bool waited = arrival.at < recent || (last_turn < recent && next_deadline() < recent);
+    return waited && context.config.excuse_late_turns ? std::nullopt : Claims::Sender{arrival.from};
   }
 
   // Who told us something need not be told. If all compare, and often, whom gossip misses soon
@@ -185,7 +184,8 @@ struct Node::Parts {
   }
 
   const bool retries_seeds;
-  bool skips_packet = false;  // the rest of the current one
+  bool skips_packet = false;               // the rest of the current one
+  TimePoint last_turn = TimePoint::min();  // all earlier deadlines have been handled
   Context context;
   MemberTable table;
   Suspicions suspicions;
@@ -349,6 +349,7 @@ void Node::on_deadline(TimePoint now) {
   Parts& p = *parts_;
   const TimePoint due = next_deadline();
   if (due > now) return;
+  p.last_turn = now;
   p.transmitter.on_input(now);
   const Config& config = p.context.config;
   p.context.on_turn(std::min<Duration>(now - due, config.ack_timeout / 2));
@@ -584,7 +585,7 @@ TimePoint Node::next_deadline() const { return parts_->next_deadline(); }
 // --- Looking in
 
 MemberIndex Node::self() const { return parts_->context.self; }
-std::size_t Node::hidden_members() const { return parts_->claims.held_returns().all().size(); }
+std::size_t Node::live_members() const { return parts_->table.live(); }
 std::size_t Node::slots() const { return parts_->table.slots(); }
 
 MemberView Node::member(MemberIndex index) const {

@@ -139,7 +139,7 @@ class GOSSIPOD_EXPORT Node {
 
   // --- Looking in
   [[nodiscard]] MemberIndex self() const;
-  [[nodiscard]] std::size_t hidden_members() const;  // see MemberView::hidden
+  [[nodiscard]] std::size_t live_members() const;  // with this node and the hidden members
   [[nodiscard]] std::size_t slots() const;  // indices below this are places, some of them empty
   [[nodiscard]] MemberView member(MemberIndex index) const;
   [[nodiscard]] std::optional<MemberIndex> find(std::string_view name) const;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "swim/formulas.h"
+
 namespace gossipod::swim {
 namespace {
 
@@ -92,7 +94,7 @@ void Detector::on_incoming_bond_closed(TimePoint now, MemberIndex holder) {
 }
 
 void Detector::challenge(TimePoint now, const IdentityRef& who, Incarnation incarnation) {
-  const Duration gap = context_.config.ack_timeout / 4;
+  const Duration gap = challenge_gap(context_.config);
   probes_.start(now, *this, who,
                 {.valid_for = final_probe_validity(*who),
                  .helpers_after = gap,
@@ -365,9 +367,7 @@ void Detector::on_alive(TimePoint now, const Case& one) {
   context_.reporter.count(Counter::checks_answered);
   if (one.was_refused) context_.reporter.count(Counter::pardons);
   if (one.trigger == Trigger::probe_failed) context_.losses.on_sign(now);
-  const auto member = member_of(*one.who);
   close(one);
-  if (member && table_[*member].local) claims_.answered(now, *member);
 }
 
 void Detector::declare_dead(TimePoint now, const Case& one, MemberIndex member) {

@@ -18,7 +18,6 @@ void Claims::hold_return(TimePoint now, MemberIndex member) {
   if (context_.isolation.isolated()) return;
   table_.set_hidden(member, true);
   held_.hold(member, now + time);
-  context_.history.ask_at(row.identity->name(), now);
 }
 
 void Claims::release_restarted(TimePoint now) {

@@ -9,6 +9,7 @@
 #include <optional>
 #include <utility>
 
+#include "swim/formulas.h"
 #include "swim/members/claims.h"
 
 namespace gossipod::swim {
@@ -72,10 +73,11 @@ void Claims::reveal_suspicion(TimePoint now, MemberIndex member) {
   report_suspect(now, member, suspicions_.outcome(table_[member].suspicion).accuser, Cause::claim);
 }
 
-// Allows for a TCP ping, which starts a little after the first datagram and takes two round trips.
+// Allows for the TCP ping of the challenge, which takes two round trips.
 Duration Claims::time_to_refute(const Identity& who) const {
-  const Duration ack_timeout = context_.config.ack_timeout;
-  return ack_timeout / 4 + 2 * std::max(ack_timeout, context_.round_trip_to(who.name()));
+  const Duration round_trip =
+      std::max(context_.config.ack_timeout, context_.round_trip_to(who.name()));
+  return challenge_gap(context_.config) + 2 * round_trip;
 }
 
 // A death normally follows its suspicion after a delay, in which the member could have refuted it.

@@ -129,7 +129,11 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
     return false;
   }
   if (moves_.take_back(now, row.identity, row.incarnation, to, claim.incarnation)) return true;
-  if (const auto waiting = deferred_.take(claim.node)) apply_deferred(now, *waiting);
+  // A member that is back at another address has left its old one, so that leave is not stale.
+  const Accusation* const waiting = deferred_.find(claim.node);
+  if (waiting != nullptr && waiting->belief.state == MemberState::left) {
+    apply_deferred(now, *deferred_.take(claim.node));
+  }
   const Duration reclaim = context_.config.dead_reclaim_time;
   const bool free =
       row.state == MemberState::left ||

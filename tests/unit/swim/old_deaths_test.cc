@@ -143,6 +143,16 @@ TEST_F(OldDeathsTest, AMemberWhoseLeaveWaitsCanReturnAtAnotherAddress) {
   EXPECT_EQ(bench.story(), "dead c, leave b, join b");
 }
 
+TEST_F(OldDeathsTest, ANamesakeDoesNotCutShortTheTimeToRefute) {
+  bench.hear_dead("c", 1, "d");
+  bench.hear_dead("b", 1, "c");
+  bench.hear_alive("b", 8, 2);
+  EXPECT_EQ(bench.belief("b"), "alive/1");
+  bench.hear_alive("b", 2, 2);
+  bench.live(2s);
+  EXPECT_EQ(bench.story(), "dead c, conflict b");
+}
+
 TEST_F(OldDeathsTest, OurUptimeIsReportedOnlyOnRequest) {
   for (const bool asked : {false, true}) {
     bench.sent();
