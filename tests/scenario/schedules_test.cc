@@ -78,6 +78,22 @@ TEST(Schedules, TwoSecondsOfResetsRemoveNobody) {
   }
 }
 
+// The old death arrives as a suspicion, which the others no longer confirm.
+TEST(Schedules, AMemberThatMissedADeathCatchesUp) {
+  const Fault no_udp{.family = Family::udp_blocked,
+                     .begin = seconds{12},
+                     .end = seconds{50},
+                     .subjects = only(12),
+                     .peers = first_members(29) & ~only(12),
+                     .drops_udp = true};
+  for (const Outcome& outcome : run_with_several_seeds({.members = 29,
+                                .profile = NetworkType::wan,
+                                .faults = {no_udp},
+                                .crash = {seconds{15}, only(17), false}})) {
+    EXPECT_LE(outcome.detection, seconds{100}) << seconds_text(outcome.detection);
+  }
+}
+
 TEST(Schedules, ALostHostIsDetectedWithoutUdp) {
   const Fault no_udp{.family = Family::udp_blocked,
                      .subjects = first_members(3),

@@ -11,6 +11,8 @@
 // asked too.
 //
 // A few of the members that only received the suspicion run a full check as their first probe.
+// Every member runs one if confirmations are still missing after the earliest expiry, because the
+// others may have declared the suspect dead long ago.
 //
 // Otherwise nothing is sent if others confirm and no packet was lost lately, unless we have checked
 // the suspect ourselves and so may be the first to declare it dead.
@@ -64,9 +66,11 @@ void Detector::send_final_probes(TimePoint now) {
 }
 
 bool Detector::verifies(TimePoint now, const Suspicions::Call& call) {
-  if (!context_.config.verification || call.number > 0 || call.checked || call.answered)
-    return false;
+  if (!context_.config.verification || call.answered) return false;
+  const bool is_overdue = call.doubtful && call.number == calls_before_sync + 1;
+  if (!is_overdue && (call.number > 0 || call.checked)) return false;
   if (room() == 0 || is_checking(table_[call.member].identity->name())) return false;
+  if (is_overdue) return true;
   // A suspicion learned from a push-pull carries our own name, and few others may have it.
   if (call.accuser->name() == table_[context_.self].identity->name()) return true;
   const auto ours = static_cast<std::uint32_t>(comparison_.comparing(now));
