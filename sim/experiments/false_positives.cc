@@ -65,29 +65,6 @@ Outcome run_flip_flop(const Variant& variant, std::uint64_t seed, std::size_t me
   return outcome;
 }
 
-// The faulty members are disconnected in 80 % of all 10 ms slots. TCP retransmits lost data.
-Outcome run_lossy_members(const Variant& variant, std::uint64_t seed, std::size_t members) {
-  Testbed testbed{seed, members, variant};
-  World& world = testbed.world();
-  const std::vector<std::size_t> bad = testbed.choose(faulty);
-  const auto is_healthy = all_but(members, bad);
-  const std::size_t viewer = first_healthy_member(testbed, is_healthy);
-  Outcome outcome;
-  for (int second = 0; second < 600; ++second) {
-    for (int slot = 0; slot < 100; ++slot) {
-      for (const std::size_t member : bad) {
-        const bool disconnected = testbed.below(5) != 0;
-        world.loop().set_group(World::endpoint_of(member),
-                               disconnected ? static_cast<std::uint32_t>(1 + member) : 0);
-      }
-      if (slot < 99) world.run_for(milliseconds{10});
-    }
-    testbed.watch(milliseconds{10}, is_healthy, outcome);
-    sample_member_count(testbed, viewer, outcome);
-  }
-  return outcome;
-}
-
 // Each second, one of the last ten members either leaves and exits half a second later, or rejoins
 // as a new process.
 Outcome run_churn(const Variant& variant, std::uint64_t seed, std::size_t members) {
@@ -168,6 +145,28 @@ Outcome run_loss(const Variant& variant, std::uint64_t seed, std::size_t members
   Outcome outcome;
   testbed.watch(
       std::chrono::minutes{minutes}, [](std::size_t) { return true; }, outcome);
+  return outcome;
+}
+
+// The faulty members are disconnected in 80 % of all 10 ms slots. TCP retransmits lost data.
+Outcome run_lossy_members(const Variant& variant, std::uint64_t seed, std::size_t members) {
+  Testbed testbed{seed, members, variant};
+  World& world = testbed.world();
+  const std::vector<std::size_t> bad = testbed.choose(faulty);
+  const auto is_healthy = all_but(members, bad);
+  const std::size_t viewer = first_healthy_member(testbed, is_healthy);
+  Outcome outcome;
+  for (int second = 0; second < 600; ++second) {
+    for (int slot = 0; slot < 100; ++slot) {
+      for (const std::size_t member : bad) {
+        const bool disconnected = testbed.below(5) != 0;
+        world.loop().set_group(World::endpoint_of(member),
+                               disconnected ? static_cast<std::uint32_t>(1 + member) : 0);
+      }
+      testbed.watch(milliseconds{10}, is_healthy, outcome);
+    }
+    sample_member_count(testbed, viewer, outcome);
+  }
   return outcome;
 }
 

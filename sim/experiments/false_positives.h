@@ -16,6 +16,9 @@ namespace gossipod::sim::experiments {
 // One run of `loss`.
 [[nodiscard]] Outcome run_loss(const Variant& variant, std::uint64_t seed, std::size_t members,
                                std::uint32_t lost_per_thousand, int minutes);
+// One run of `lossy_members`.
+[[nodiscard]] Outcome run_lossy_members(const Variant& variant, std::uint64_t seed,
+                                        std::size_t members);
 // For 5 minutes, 2 of 20 members are alternately disconnected and reconnected for 10 s.
 [[nodiscard]] Outcome run_flapping(const Variant& variant, std::uint64_t seed);
 

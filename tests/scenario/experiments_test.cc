@@ -58,6 +58,12 @@ TEST(Experiments, NoFalsePositivesAt25PercentLoss) {
   repeat(10, [](auto seed) { return run_loss(gossipod_defaults(), seed, 5, 250, 5); });
 }
 
+// State changes are reported as a rate, so a gap in the observation would inflate them.
+TEST(Experiments, LossyMembersAreObservedForTheWholeRun) {
+  const Outcome outcome = run_lossy_members(gossipod_defaults(), 1, 12);
+  EXPECT_NEAR(outcome.watched, 2 * 10 * 600, 1);
+}
+
 TEST(Experiments, CrashesAreDetectedDownToTheLastMember) {
   const Outcome last = repeat(20, [](auto seed) {
     Testbed testbed{seed, 4, gossipod_defaults()};
