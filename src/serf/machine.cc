@@ -290,7 +290,7 @@ void Machine::leave(Done done, Peers peers) {
   if (peers == Peers::forget) context_.snapshot_lines += Snapshot::leave_line;
   wait_for_leave_.push_back(std::move(done));
   if (wait_for_leave_.size() > 1) return;
-  if (std::exchange(context_.leaving, true)) return leave_swim();
+  if (std::exchange(context_.leaving, true) || node().name_is_taken()) return leave_swim();
   roster_.announce_leave(context_.config.name, false, [this](const auto&) { leave_swim(); });
 }
 
@@ -302,7 +302,8 @@ void Machine::leave_swim() {
     for (const Done& done : std::exchange(wait_for_leave_, {})) done(outcome);
   };
   const auto linger = [this, finish](const Result<void>& outcome) {
-    if (!outcome || left_ || context_.live_members() == 0) return finish(outcome);
+    const bool has_audience = context_.live_members() > 0 && !node().name_is_taken();
+    if (!outcome || left_ || !has_audience) return finish(outcome);
     roster_.repeat_own_leave();
     // The second leave waits for the messages that were sent during the delay.
     context_.call_in(context_.options.leave_propagate_delay,

@@ -142,6 +142,10 @@ struct Node::Parts {
 
   // In our own name, or as a death that `by` tells.
   void leave(TimePoint now, OperationId operation, std::string_view by) {
+    if (push_pull.name_is_taken() && !departure) {
+      context.leaving = true;
+      return context.done(operation);
+    }
     transmitter.on_input(now);
     IdentityRef from = claims.leave(now, by);
     if (!departure) {
@@ -394,6 +398,8 @@ void Node::on_seeds(TimePoint now, std::span<const Endpoint> all) {
 void Node::on_wall_clock(Duration ahead) { parts_->prober.on_wall_clock(ahead); }
 
 void Node::leave(TimePoint now, OperationId operation) { parts_->leave(now, operation, {}); }
+
+bool Node::name_is_taken() const { return parts_->push_pull.name_is_taken(); }
 
 std::string_view Node::leave_obstacle() const {
   return parts_->departure ? parts_->departure->obstacle() : std::string_view{};

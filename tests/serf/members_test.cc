@@ -291,6 +291,23 @@ TEST_F(SerfMembers, APausedMemberDoesNotEvictItsReplacement) {
   EXPECT_FALSE(n(3).is_running());
 }
 
+// The duplicate learns the member list, because the owner of the name is suspected at first.
+TEST_F(SerfMembers, TheLeaveOfARejectedDuplicateDoesNotRemoveTheOwnerOfTheName) {
+  start_cluster(4);
+  loop->stall(seen(1, 3).endpoint, 4500ms);
+  pass(3500ms);
+  ASSERT_EQ(start(5, "n3").join(address(1), 20s).error().code, Errc::name_taken);
+  ASSERT_EQ(n(5).members().size(), 4U);
+  (void)events_of(1);
+  EXPECT_TRUE(n(5).leave(20s));
+  EXPECT_TRUE(n(5).leave(20s));
+  for (int steps = 0; steps < 600; ++steps) {
+    ASSERT_EQ(seen(1, 3).status, Status::alive);
+    pass(100ms);
+  }
+  EXPECT_EQ(events_of(1), Texts{});
+}
+
 TEST_F(SerfMembers, JoinWithADuplicateNameFails) {
   start_cluster(1);  // there are no voters
   EXPECT_EQ(start(2, "n1").join(address(1), 20s).error().code, Errc::name_taken);

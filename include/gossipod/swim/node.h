@@ -93,6 +93,9 @@ class GOSSIPOD_EXPORT Node {
   // Why a leave is not done, such as the member that lacks messages. Empty if it only waits for
   // gossip. Valid until the next input.
   [[nodiscard]] std::string_view leave_obstacle() const;
+  // True if the cluster has rejected this node because a live member has its name. A leave is then
+  // not announced, because the cluster would apply it to that member.
+  [[nodiscard]] bool name_is_taken() const;
 
   // The same as broadcast(), with the outcome as the result. Errors: too_large, busy.
   Result<void> try_broadcast(TimePoint now, Bytes payload);

@@ -208,6 +208,7 @@ std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& ex
   } else if (!found && std::exchange(name_in_use_, false)) {
     context_.reporter.tell(now, Fact::Level::info, Fact::Id::name_released, {{"member", name}});
   }
+  name_is_taken_ = name_in_use_ && found->namesake && !found->namesake->dead;
   return joins ? std::move(found) : std::nullopt;
 }
 
@@ -239,7 +240,7 @@ std::optional<PushPull::Doubt> PushPull::find_doubt(const Endpoint& seed,
     return Doubt{{Errc::name_taken, std::string{self.name()},
                   (lives ? "the member at " : "a member that may be dead, at ") + to_string(*at) +
                       (lives ? " has that name" : ", still has that name")},
-                 JoinRetries::Namesake{*at, lives}};
+                 JoinRetries::Namesake{*at, lives, gone}};
   }
   if (others) return std::nullopt;
   return Doubt{{Errc::no_seed_answered,

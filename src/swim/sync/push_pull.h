@@ -84,6 +84,8 @@ class PushPull {
   // Also logs when this node's name turns out to be in use, and when it becomes free.
   [[nodiscard]] std::optional<Doubt> doubt(TimePoint now, const Exchange& exchange,
                                            const wire::PushPull& remote);
+  // True if the known members list another live process under this node's name.
+  [[nodiscard]] bool name_is_taken() const { return name_is_taken_ && table_.live() > 1; }
   // A question of a burst got no answer: so it has not brought nothing.
   void on_unanswered(TimePoint now, const Exchange& exchange);
   // The part of the local state that a message contains. Equal scopes share one encoding.
@@ -174,7 +176,8 @@ class PushPull {
   const Comparison& comparison_;
   std::array<Cached, 3> cached_;  // complete, for a join, compact
   std::vector<MemberIndex> partner_;
-  bool name_in_use_ = false;  // at another address, according to the last reply
+  bool name_in_use_ = false;    // at another address, according to the last reply
+  bool name_is_taken_ = false;  // and the member there is not dead
   TimePoint next_at_ = never;
   std::uint32_t left_out_ = 0;  // of the regular ones, in a row
   TimePoint opinion_at_{};      // not before
