@@ -308,6 +308,35 @@ TEST_F(SerfMembers, TheLeaveOfARejectedDuplicateDoesNotRemoveTheOwnerOfTheName) 
   EXPECT_EQ(events_of(1), Texts{});
 }
 
+TEST_F(SerfMembers, TheOwnerOfANameLeavesGracefullyAfterItHasMetADuplicate) {
+  start_cluster(2);
+  start(4, "n3");
+  ASSERT_TRUE(start(3).join(address(1), 5s));
+  ASSERT_EQ(n(3).join(address(4), 5s).error().code, Errc::name_taken);
+  nodes.erase(4);
+  EXPECT_TRUE(n(3).leave(20s));
+  EXPECT_EQ(seen(1, 3).status, Status::left);
+}
+
+TEST_F(SerfMembers, AReplacementCanLeaveAsSoonAsItIsAccepted) {
+  config.with_dead_reclaim_time(1ms);
+  for (int runs = 0; runs < 20; ++runs) {
+    nodes.clear();
+    loop->heal_all();
+    start_cluster(3);
+    const Endpoint old = seen(1, 3).endpoint;
+    for (const int i : {1, 2}) loop->cut(seen(1, i).endpoint, old);
+    nodes.erase(3);
+    SerfAsync::join(start(4, "n3"), Texts{address(1)}, {}, Replay::no, [](const auto&) {});
+    for (int steps = 0; seen(1, 3).endpoint == old; ++steps) {
+      ASSERT_LT(steps, 6000);
+      pass(10ms);
+    }
+    EXPECT_TRUE(n(4).leave(20s));
+    EXPECT_EQ(seen(1, 3).status, Status::left);
+  }
+}
+
 TEST_F(SerfMembers, JoinWithADuplicateNameFails) {
   start_cluster(1);  // there are no voters
   EXPECT_EQ(start(2, "n1").join(address(1), 20s).error().code, Errc::name_taken);

@@ -65,6 +65,10 @@ void History::on_death(std::string_view name) {
   record->ask_at = never;
 }
 
+void History::forget(std::string_view name) {
+  std::erase_if(records_, [&](const Record& record) { return record.who->name() == name; });
+}
+
 Duration History::damped(TimePoint now, std::string_view name, Duration usual) const {
   const Record* const record = find(name);
   if (record == nullptr || record->same_process != true) return usual;
@@ -73,10 +77,9 @@ Duration History::damped(TimePoint now, std::string_view name, Duration usual) c
   return usual * static_cast<Duration::rep>(factor * thousand) / thousand;
 }
 
-bool History::flaps_repeatedly(TimePoint now, const Identity& who) const {
-  const Record* const record = find(who.name());
-  return record != nullptr && record->who->endpoint() == who.endpoint() &&
-         record->flaps_at(now) >= flaps_repeated;
+bool History::flaps_repeatedly(TimePoint now, std::string_view name) const {
+  const Record* const record = find(name);
+  return record != nullptr && record->flaps_at(now) >= flaps_repeated;
 }
 
 bool History::may_be_same_process(std::string_view name) const {

@@ -29,11 +29,12 @@ class History {
   // `round_trip` is 0 if the member has answered promptly.
   void set_round_trip(TimePoint now, const IdentityRef& who, Duration round_trip);
   void on_death(std::string_view name);
+  void forget(std::string_view name);
 
   // Scales the timeout `usual` by the member's flap penalty.
   [[nodiscard]] Duration damped(TimePoint now, std::string_view name, Duration usual) const;
-  // True if a process at that address has failed at least twice lately.
-  [[nodiscard]] bool flaps_repeatedly(TimePoint now, const Identity& who) const;
+  // True if the member has failed at least twice lately.
+  [[nodiscard]] bool flaps_repeatedly(TimePoint now, std::string_view name) const;
   // False if the member's answer has shown a restart, or had no uptime.
   [[nodiscard]] bool may_be_same_process(std::string_view name) const;
   [[nodiscard]] Duration round_trip(std::string_view name) const;  // 0 unless the member is slow

@@ -13,7 +13,7 @@ void Claims::hold_return(TimePoint now, MemberIndex member) {
   const Duration time = context_.config.return_damping;
   if (time == Duration{0}) return;
   const Row& row = table_[member];
-  if (!is_gone(row.state) || !context_.history.flaps_repeatedly(now, *row.identity)) return;
+  if (!is_gone(row.state) || !context_.history.flaps_repeatedly(now, row.identity->name())) return;
   // A node that is isolated cannot tell whose fault the failures were.
   if (context_.isolation.isolated()) return;
   table_.set_hidden(member, true);

@@ -61,7 +61,8 @@ bool Claims::may_be_stale(TimePoint now, MemberIndex member, MemberState state,
   if (!sender || may_have_crossed(now, member, state, *sender) || others_were_silent(now, member)) {
     return true;
   }
-  if (state == MemberState::left) return false;  // its reporter is the member itself
+  // The reporter of a leave is the member itself, or a process with the same name.
+  if (state == MemberState::left) return conflicts_.has(now, accused);
   const auto by = table_.find(accuser);
   return (by && is_gone(table_[*by].state)) ||
          context_.history.round_trip(accused.name()) > Duration{0};

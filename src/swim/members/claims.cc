@@ -196,8 +196,9 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   const bool unknown = table_[member].incarnation == Incarnation{};
   const bool unreported = table_[member].unreported;
   const Identity& known = *table_[member].identity;
-  const bool changed = !std::ranges::equal(known.metadata(), identity->metadata()) ||
-                       known.endpoint() != identity->endpoint();
+  const bool moved = known.endpoint() != identity->endpoint();
+  const bool changed = moved || !std::ranges::equal(known.metadata(), identity->metadata());
+  if (moved) context_.history.forget(known.name());
   lift_suspicion(now, member);
   table_.set_identity(member, std::move(identity));
   table_.set_incarnation(member, incarnation);

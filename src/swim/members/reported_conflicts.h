@@ -9,6 +9,7 @@
 #include <gossipod/swim/identity.h>
 #include <gossipod/time.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <vector>
@@ -26,6 +27,11 @@ class ReportedConflicts {
     if (entries_.size() == limits::moved_names_max) entries_.erase(entries_.begin());
     entries_.push_back({conflict, now});
     return is_new;
+  }
+  [[nodiscard]] bool has(TimePoint now, const Identity& owner) const {
+    return std::ranges::any_of(entries_, [&](const Entry& one) {
+      return one.conflict.name_hash == owner.name_hash() && now - one.at <= memory;
+    });
   }
 
  private:

@@ -29,7 +29,6 @@ class JoinRetries {
   struct Namesake {
     Endpoint endpoint;
     bool alive = false;  // not suspected or dead
-    bool dead = false;
   };
 
   JoinRetries(Context& context, const Claims& claims, Exchanges& exchanges,

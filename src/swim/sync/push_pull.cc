@@ -202,13 +202,15 @@ std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& ex
   // A peer may contact a restarted node before its own join is answered.
   const bool is_new = now - context_.started < context_.config.stream_timeout;
   if (found && found->namesake && (outsider || is_new) && !std::exchange(name_in_use_, true)) {
+    rejected_while_alone_ = table_.live() == 1;
     const std::string address = to_string(found->namesake->endpoint);
     context_.reporter.tell(now, Fact::Level::warning, Fact::Id::name_in_use,
                            {{"member", name}, {"address", address}});
   } else if (!found && std::exchange(name_in_use_, false)) {
     context_.reporter.tell(now, Fact::Level::info, Fact::Id::name_released, {{"member", name}});
   }
-  name_is_taken_ = name_in_use_ && found->namesake && !found->namesake->dead;
+  // If the namesake is suspected or dead, the cluster may accept this node before the next reply.
+  name_is_taken_ = name_in_use_ && rejected_while_alone_ && found->namesake && !found->merge();
   return joins ? std::move(found) : std::nullopt;
 }
 
@@ -240,7 +242,7 @@ std::optional<PushPull::Doubt> PushPull::find_doubt(const Endpoint& seed,
     return Doubt{{Errc::name_taken, std::string{self.name()},
                   (lives ? "the member at " : "a member that may be dead, at ") + to_string(*at) +
                       (lives ? " has that name" : ", still has that name")},
-                 JoinRetries::Namesake{*at, lives, gone}};
+                 JoinRetries::Namesake{*at, lives}};
   }
   if (others) return std::nullopt;
   return Doubt{{Errc::no_seed_answered,

@@ -176,8 +176,9 @@ class PushPull {
   const Comparison& comparison_;
   std::array<Cached, 3> cached_;  // complete, for a join, compact
   std::vector<MemberIndex> partner_;
-  bool name_in_use_ = false;    // at another address, according to the last reply
-  bool name_is_taken_ = false;  // and the member there is not dead
+  bool name_in_use_ = false;           // at another address, according to the last reply
+  bool rejected_while_alone_ = false;  // so no member has accepted this node under that name
+  bool name_is_taken_ = false;         // both hold, and the other process is alive
   TimePoint next_at_ = never;
   std::uint32_t left_out_ = 0;  // of the regular ones, in a row
   TimePoint opinion_at_{};      // not before

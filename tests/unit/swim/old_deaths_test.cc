@@ -153,6 +153,28 @@ TEST_F(OldDeathsTest, ANamesakeDoesNotCutShortTheTimeToRefute) {
   EXPECT_EQ(bench.story(), "dead c, conflict b");
 }
 
+TEST_F(OldDeathsTest, TheLeaveOfANamesakeCanBeRefutedFirst) {
+  bench.hear_alive("b", 8, 2);
+  bench.hear(wire::Dead{.incarnation = Incarnation{2}, .node = "b", .from = "b"}, endpoint_of(8));
+  bench.hear_alive("b", 2, 3);
+  bench.live(2s);
+  EXPECT_EQ(bench.story(), "conflict b");
+}
+
+TEST_F(OldDeathsTest, AProcessAtAnotherAddressInheritsNoHistory) {
+  bench.hear_suspect("b", 1, "c");
+  bench.pass(1100ms);
+  bench.hear_dead("b", 1, "c");
+  bench.hear(wire::Dead{.incarnation = Incarnation{1}, .node = "b", .from = "b"}, endpoint_of(2));
+  bench.hear_alive("b", 8, 2);
+  EXPECT_EQ(bench.belief("b"), "alive/2");
+  bench.pass(100ms);
+  for (const auto& packet : bench.sent()) {
+    const auto* ping = packet->first<wire::Ping>();
+    EXPECT_TRUE(ping == nullptr || ping->uptime == 0);
+  }
+}
+
 TEST_F(OldDeathsTest, OurUptimeIsReportedOnlyOnRequest) {
   for (const bool asked : {false, true}) {
     bench.sent();
