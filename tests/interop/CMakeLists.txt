@@ -44,7 +44,8 @@ function(gossipod_interop_test name script)
 endfunction()
 
 gossipod_interop_test(tool_test_ports steady_ports_test.py)
-set_tests_properties(tool_test_ports PROPERTIES LABELS tool)
+gossipod_interop_test(tool_test_harness harness_test.py)
+set_tests_properties(tool_test_ports tool_test_harness PROPERTIES LABELS tool)
 gossipod_interop_test(interop_harness memberlist_test.py
   --seed peer --joiner peer --peer ${peer})
 gossipod_interop_test(interop_state state_test.py

@@ -8,6 +8,7 @@ over them with a deadline, and never for an amount of time. A node's address is 
 
 import contextlib
 import json
+import os
 import signal
 import subprocess
 import tempfile
@@ -118,8 +119,9 @@ class Process:
         self._child.wait()
 
     def stderr(self):
-        self._log.seek(0)
-        return self._log.read().decode("utf-8", "replace")
+        # The child shares the file offset, so a seek would make it overwrite earlier lines.
+        log = self._log.fileno()
+        return os.pread(log, os.fstat(log).st_size, 0).decode("utf-8", "replace")
 
     def story(self):
         """All that is known about it, for whoever must find out what went wrong."""
