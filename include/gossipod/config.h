@@ -116,10 +116,6 @@ struct Config {
   // the next time; half of that is forgotten in 7 minutes.
   bool flap_damping = true;
 
-  // A process that has failed twice in a few minutes is reported as back only when it has not been
-  // suspected for this long. 0: at once. ConfigBuilder then turns flap_damping off by default.
-  Duration return_damping{0};
-
   // The process was stopped, swapped out or starved: see docs/design.md on late turns.
   bool drain_before_judging = true;  // judge no deadline while datagrams wait to be read
   bool excuse_late_turns = true;     // timeouts move by the longest stall
@@ -256,7 +252,6 @@ class GOSSIPOD_EXPORT ConfigBuilder {
   ConfigBuilder& with_verification(bool on);
   ConfigBuilder& with_staggered_probes(bool on);
   ConfigBuilder& with_flap_damping(bool on);
-  ConfigBuilder& with_return_damping(Duration time);
   // All of these as memberlist has it: off, but for those that are named.
   ConfigBuilder& with_memberlist_detector(bool on);
 
@@ -314,8 +309,7 @@ class GOSSIPOD_EXPORT ConfigBuilder {
     std::optional<Level> level;
     std::optional<Duration> probing_interval, ack_timeout, indirect_ack_timeout, suspicious_timeout,
         gossip_interval, gossip_to_the_dead, dead_reclaim_time, push_pull_interval, stream_timeout,
-        reconnect_interval, reconnect_timeout, join_retry, refused_timeout, witness_timeout,
-        return_damping;
+        reconnect_interval, reconnect_timeout, join_retry, refused_timeout, witness_timeout;
     std::optional<std::uint32_t> indirect_checks, health_max_multiplier, suspicion_multiplier,
         suspicion_max_multiplier, retransmit_multiplier, gossip_nodes, members_max,
         members_per_source_max, bonds, broadcast_bandwidth;

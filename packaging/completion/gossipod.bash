@@ -26,7 +26,6 @@ _gossipod() {
       node:--indirect-checks | \
       node:--witness-timeout | \
       node:--refused-timeout | \
-      node:--return-damping | \
       node:--bonds | \
       node:--suspicious-timeout | \
       node:--suspicion-multiplier | \
@@ -77,7 +76,6 @@ _gossipod() {
       run:--indirect-checks | \
       run:--witness-timeout | \
       run:--refused-timeout | \
-      run:--return-damping | \
       run:--bonds | \
       run:--suspicious-timeout | \
       run:--suspicion-multiplier | \
@@ -160,7 +158,6 @@ _gossipod() {
       agent:-indirect-checks | \
       agent:-witness-timeout | \
       agent:-refused-timeout | \
-      agent:-return-damping | \
       agent:-bonds | \
       agent:-suspicious-timeout | \
       agent:-suspicion-multiplier | \
@@ -339,20 +336,20 @@ _gossipod() {
       COMPREPLY=($(compgen -W '
         --name --bind --advertise --meta --profile --join --key-file --wait-for --json --log
         --trace --probing-interval --ack-timeout --indirect-ack-timeout --indirect-checks
-        --witness-timeout --refused-timeout --return-damping --bonds --suspicious-timeout
-        --suspicion-multiplier --suspicion-max-multiplier --health-max-multiplier
-        --gossip-interval --gossip-nodes --eager-gossip --retransmit-multiplier
-        --gossip-to-the-dead --dead-reclaim-time --relay-broadcasts --broadcast-bandwidth
-        --push-pull-interval --incarnation-from-clock --state --state-bytes --state-generation
-        --reconnect-interval --reconnect-timeout --join-retry --dns-servers --key
-        --verify-incoming --verify-outgoing --refuse-encryption-v0 --cidr --filter-sources
-        --answer-members-only --label --skip-inbound-label-check --compression --packet-bytes
-        --stream-timeout --protocol --delegate-protocol --no-compress --transport --members-max
-        --members-per-source-max --event-queue-bytes --socket-buffer-bytes --memberlist-detector
-        --refusals --private-checks --self-doubt --verification --staggered-probes
-        --flap-damping --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback
-        --buddy --lha-probe --lha-suspicion --on-own-death --level --probe-order
-        --drain-before-judging --excuse-late-turns --help
+        --witness-timeout --refused-timeout --bonds --suspicious-timeout --suspicion-multiplier
+        --suspicion-max-multiplier --health-max-multiplier --gossip-interval --gossip-nodes
+        --eager-gossip --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time
+        --relay-broadcasts --broadcast-bandwidth --push-pull-interval --incarnation-from-clock
+        --state --state-bytes --state-generation --reconnect-interval --reconnect-timeout
+        --join-retry --dns-servers --key --verify-incoming --verify-outgoing
+        --refuse-encryption-v0 --cidr --filter-sources --answer-members-only --label
+        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
+        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
+        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
+        --private-checks --self-doubt --verification --staggered-probes --flap-damping
+        --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback --buddy
+        --lha-probe --lha-suspicion --on-own-death --level --probe-order --drain-before-judging
+        --excuse-late-turns --help
       ' -- "$word")) ;;
     run)
       COMPREPLY=($(compgen -W '
@@ -360,7 +357,7 @@ _gossipod() {
         --trace --fleet --tag --service --keyring-file --check --check-http --check-tcp
         --check-interval --check-timeout --check-successes --check-failures --probing-interval
         --ack-timeout --indirect-ack-timeout --indirect-checks --witness-timeout
-        --refused-timeout --return-damping --bonds --suspicious-timeout --suspicion-multiplier
+        --refused-timeout --bonds --suspicious-timeout --suspicion-multiplier
         --suspicion-max-multiplier --health-max-multiplier --gossip-interval --gossip-nodes
         --eager-gossip --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time
         --relay-broadcasts --broadcast-bandwidth --push-pull-interval --incarnation-from-clock
@@ -400,7 +397,7 @@ _gossipod() {
         -label -skip-inbound-label-check -packet-bytes -stream-timeout -protocol-version
         -disable-compression -reconnect-interval -reconnect-timeout -join-retry -dns-servers
         -probing-interval -ack-timeout -indirect-ack-timeout -indirect-checks -witness-timeout
-        -refused-timeout -return-damping -bonds -suspicious-timeout -suspicion-multiplier
+        -refused-timeout -bonds -suspicious-timeout -suspicion-multiplier
         -suspicion-max-multiplier -health-max-multiplier -gossip-interval -gossip-nodes
         -eager-gossip -retransmit-multiplier -gossip-to-the-dead -dead-reclaim-time
         -relay-broadcasts -broadcast-bandwidth -push-pull-interval -incarnation-from-clock

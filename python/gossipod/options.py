@@ -31,7 +31,6 @@ class Options(TypedDict, total=False):
     indirect_checks: int
     witness_timeout: Time
     refused_timeout: Time
-    return_damping: Time
     bonds: int
     suspicious_timeout: Time
     suspicion_multiplier: int

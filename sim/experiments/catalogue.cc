@@ -44,7 +44,7 @@ Experiment without() {
   Experiment experiment{
       "without",
       "Effect of each rule",
-      "Each row changes one rule of the failure detector. The columns are six scenarios: a "
+      "Each row disables one rule of the failure detector. The columns are six scenarios: a "
       "process crash; a host failure; 25 % packet loss for 5 minutes, followed by a host "
       "failure; 50 % datagram loss with TCP blocked; 2 of 20 members disconnected for 10 s in "
       "every 20 s; and the part of the Lifeguard interval experiment that causes the most false"
@@ -53,7 +53,6 @@ Experiment without() {
       true};
   std::vector<Variant> variants = ablations();
   variants.insert(variants.begin(), gossipod_defaults());
-  variants.push_back(damped_returns());
   variants.push_back(memberlist_rules());
   const auto add = [&](Scenario scenario, std::size_t seeds, std::size_t quick) {
     for (const Variant& variant : variants) scenario.variants.push_back({variant, seeds, quick});

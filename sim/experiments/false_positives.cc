@@ -255,15 +255,7 @@ Scenario faulty_among(std::size_t members,
            {gossipod_defaults(), seeds.all, seeds.quick}},
           [=](const Variant& variant, std::uint64_t seed) { return run(variant, seed, members); },
           seeds.seconds,
-          {false_events(), state_changes({}), smallest_member_count(std::move(published))}};
-}
-
-Scenario with_return_damping(Scenario scenario) {
-  const Runs ours = scenario.variants.back();
-  scenario.key += ", `return_damping` 1 min";
-  scenario.variants = {{memberlist_rules(), 0, 0}, {damped_returns(), ours.seeds, ours.quick}};
-  scenario.figures = {false_events(), state_changes(4), smallest_member_count("")};
-  return scenario;
+          {false_events(), state_changes(2), smallest_member_count(std::move(published))}};
 }
 
 }  // namespace
@@ -278,7 +270,6 @@ Experiment flip_flop() {
       {}};
   experiment.scenarios = {faulty_among(200, run_flip_flop, {2, 1, 30}, ""),
                           faulty_among(1000, run_flip_flop, {1, 0, 300}, "993")};
-  experiment.scenarios.push_back(with_return_damping(experiment.scenarios.front()));
   return experiment;
 }
 
@@ -290,7 +281,6 @@ Experiment lossy_members() {
       "experiment of the Rapid paper.",
       {}};
   experiment.scenarios = {faulty_among(200, run_lossy_members, {1, 1, 100}, "992 of 1,000")};
-  experiment.scenarios.push_back(with_return_damping(experiment.scenarios.front()));
   return experiment;
 }
 

@@ -26,13 +26,6 @@ Variant gossipod_defaults() {
   return {"gossipod", [](std::size_t, Config&) {}};
 }
 
-Variant damped_returns() {
-  return {"with `return_damping`", [](std::size_t, Config& config) {
-            config.return_damping = std::chrono::minutes{1};
-            config.flap_damping = false;
-          }};
-}
-
 Variant mixed_rules() {
   return {"half of each", [](std::size_t member, Config& config) {
             if (member % 2 == 1) use_memberlist_rules(config);

@@ -25,7 +25,6 @@ void use_memberlist_rules(Config& config);
 [[nodiscard]] Variant gossipod_defaults();
 // Even-numbered members use gossipod's defaults, and the others use memberlist's rules.
 [[nodiscard]] Variant mixed_rules();
-[[nodiscard]] Variant damped_returns();
 // One variant per rule, with only that rule disabled.
 [[nodiscard]] std::vector<Variant> ablations();
 

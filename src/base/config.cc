@@ -238,7 +238,6 @@ class ConfigCheck {
   // Changes the defaults that other options imply. Named values still override them.
   void imply_detector() {
     if (named_.memberlist_detector.value_or(false)) use_memberlist_detector(config_);
-    if (named_.return_damping > Duration{0}) config_.flap_damping = false;
     // Who has said how long suspicions last has said it of all.
     if (named_.suspicious_timeout || named_.suspicion_multiplier) {
       config_.witness_timeout = Duration{0};

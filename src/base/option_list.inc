@@ -38,9 +38,6 @@ OPTION(witness_timeout, detection, from(0s),
 OPTION(refused_timeout, detection, from(1ms),
        "Time a member has to refute a suspicion after its idle TCP connection closes and its host "
        "refuses a new one")
-OPTION(return_damping, detection, from(0s),
-       "Time for which a process that keeps failing must be stable before it is reported as back; "
-       "0 reports it at once")
 OPTION(bonds, detection, between(0, limits::bonds_most),
        "Number of idle TCP connections kept open to detect crashes")
 OPTION(suspicious_timeout, detection, from(1ms),

@@ -297,7 +297,7 @@ void NodeCore::send(const PendingPointer<void>& pending, const std::string& memb
   const auto index = known.find(member);
   const swim::MemberView found = index ? known.member(*index) : swim::MemberView{};
   const bool lives = found.state == MemberState::alive || found.state == MemberState::suspect;
-  if (found.identity == nullptr || (!lives && !found.hidden)) {
+  if (found.identity == nullptr || !lives) {
     return pending->tell(Error{Errc::unknown_member, member, "no live member has that name"});
   }
   operate(outcome_to(pending), reliable ? &swim::Node::send_reliable : &swim::Node::send,

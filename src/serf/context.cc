@@ -116,7 +116,7 @@ void Context::originate(BroadcastQueue& queue, const std::string& message, Done 
                         TimePoint deadline) {
   enqueue(queue, as_bytes(message), std::move(done), deadline);
   if (message.size() > message_bytes_max || !config.eager_gossip || !queue.is_short() ||
-      live_members() > limits::serf_told_directly_max) {
+      node.live_members() > limits::serf_told_directly_max) {
     return;
   }
   for (const swim::Identity* other : others()) {
@@ -139,7 +139,7 @@ std::vector<const swim::Identity*> Context::others() const {
   std::vector<const swim::Identity*> found;
   for (std::uint32_t place = 0; place < node.slots(); ++place) {
     const swim::MemberView member = node.member(MemberIndex{place});
-    if (member.identity == nullptr || (swim::is_gone(member.state) && !member.hidden)) continue;
+    if (member.identity == nullptr || swim::is_gone(member.state)) continue;
     if (MemberIndex{place} != node.self()) found.push_back(member.identity);
   }
   return found;

@@ -58,8 +58,7 @@ class Context {
                  TimePoint deadline = never);
   // Sends an event or a query to all members. The node returns a copy for those without multicast.
   Result<void> multicast(BroadcastQueue& queue, const std::string& message, TimePoint deadline);
-  [[nodiscard]] std::size_t live_members() const { return node.live_members(); }
-  // All live members except this node. Messages also reach those that return damping hides.
+  // All live members except this node.
   [[nodiscard]] std::vector<const swim::Identity*> others() const;
   [[nodiscard]] const Endpoint& endpoint() const;
 

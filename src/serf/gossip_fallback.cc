@@ -8,7 +8,7 @@ namespace gossipod::serf {
 
 bool GossipFallback::sends_directly() const {
   return context_.node.uses_multicast() &&
-         context_.live_members() <= limits::serf_told_directly_max;
+         context_.node.live_members() <= limits::serf_told_directly_max;
 }
 
 void GossipFallback::add(const swim::GossipCopy& copy, LamportTime ltime) {
@@ -63,7 +63,7 @@ TimePoint GossipFallback::next_deadline() const {
 }
 
 bool GossipFallback::is_overloaded(LamportTime ltime) const {
-  if (queue_.size() < limits::serf_history || context_.live_members() <= 1) return false;
+  if (queue_.size() < limits::serf_history || context_.node.live_members() <= 1) return false;
   if (!context_.node.uses_multicast()) return true;
   if (!context_.node.needs_gossip() || !reachable_) return false;
   if (!sends_directly()) return true;

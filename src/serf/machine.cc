@@ -142,7 +142,7 @@ void Machine::on_node_event(swim::Event event) {
     case Kind::leave:
     case Kind::dead:
       roster_.on_gone(*event.who, event.kind == Kind::leave);
-      if (context_.live_members() <= 1) {  // gossip stops when nobody is left to hear it
+      if (node().live_members() <= 1) {  // gossip stops when nobody is left to hear it
         for (BroadcastQueue* queue : queues()) queue->release_waiters();
       }
       break;
@@ -302,7 +302,7 @@ void Machine::leave_swim() {
     for (const Done& done : std::exchange(wait_for_leave_, {})) done(outcome);
   };
   const auto linger = [this, finish](const Result<void>& outcome) {
-    const bool has_audience = context_.live_members() > 0 && !node().name_is_taken();
+    const bool has_audience = node().live_members() > 0 && !node().name_is_taken();
     if (!outcome || left_ || !has_audience) return finish(outcome);
     roster_.repeat_own_leave();
     // The second leave waits for the messages that were sent during the delay.

@@ -69,7 +69,7 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
   if (!internal && outgoing_.size() >= limits::serf_queries_max) {
     return Error{Errc::busy, {}, "too many running queries; send fewer or lower the timeout"};
   }
-  const std::size_t members = std::max<std::size_t>(context_.live_members(), 1);
+  const std::size_t members = std::max<std::size_t>(context_.node.live_members(), 1);
   const Duration timeout =
       options.timeout == Duration{0}
           ? context_.config.gossip_interval * swim::retransmit_limit(timeout_multiplier, members)

@@ -6,9 +6,8 @@ gossipod_layer(swim
           members/refutation.cc
           detector/bonds.cc detector/detector.cc detector/history.cc detector/isolation_watch.cc
           detector/last_calls.cc detector/lost_pings.cc detector/probe_schedule.cc
-          detector/prober.cc detector/probes.cc detector/responder.cc detector/return_damping.cc
-          detector/sender_watch.cc detector/stale_claims.cc detector/suspicions.cc
-          detector/verdicts.cc
+          detector/prober.cc detector/probes.cc detector/responder.cc detector/sender_watch.cc
+          detector/stale_claims.cc detector/suspicions.cc detector/verdicts.cc
           gossip/dissemination.cc gossip/piggyback.cc gossip/recent_broadcasts.cc
           gossip/retransmission.cc gossip/user_messages.cc
           multicast/inbox.cc multicast/multicast.cc multicast/outbox.cc multicast/peer_repair.cc

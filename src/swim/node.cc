@@ -175,7 +175,6 @@ struct Node::Parts {
     while (const auto accusation = claims.take_challenge()) {
       detector.challenge(now, accusation->who, accusation->belief.incarnation);
     }
-    claims.release_restarted(now);
     if (claims.move_leave_sent()) claims.schedule_arrival(now, dissemination.finished());
     broadcasts.settle(now);
     if (context.has_left()) bonds.leave();  // until then they show a crash of a neighbour
@@ -515,7 +514,7 @@ std::optional<State> Node::state(std::string_view member) const {
   if (!parts_->state) return std::nullopt;
   const Replicas& replicas = parts_->state->replicas();
   const auto index = replicas.find_live(member);
-  return index && !parts_->table[*index].hidden ? replicas[*index].map : std::nullopt;
+  return index ? replicas[*index].map : std::nullopt;
 }
 
 void Node::ping(TimePoint now, OperationId operation, std::string_view name) {
@@ -596,7 +595,7 @@ std::size_t Node::slots() const { return parts_->table.slots(); }
 
 MemberView Node::member(MemberIndex index) const {
   const Row& row = parts_->table[index];
-  return {row.identity.get(), row.incarnation, row.reported_state(), row.changed, row.hidden};
+  return {row.identity.get(), row.incarnation, row.reported_state(), row.changed};
 }
 
 std::optional<MemberIndex> Node::find(std::string_view name) const {
@@ -615,11 +614,6 @@ void Node::fill(Stats& stats) const {
   stats.members_suspect = p.table.count(MemberState::suspect);
   stats.members_dead = p.table.count(MemberState::dead);
   stats.members_left = p.table.count(MemberState::left);
-  for (const HeldReturns::Held& held : p.claims.held_returns().all()) {
-    const bool is_alive = p.table[held.member].state == MemberState::alive;
-    --(is_alive ? stats.members_alive : stats.members_suspect);
-    ++stats.members_dead;
-  }
   stats.state_maps = p.state ? p.state->replicas().maps() : 0;
   stats.state_bytes = p.state ? p.state->replicas().bytes() : 0;
 }
@@ -640,7 +634,6 @@ void Node::check_invariants() const {
     suspects += suspect ? 1 : 0;
     GOSSIPOD_ASSERT(suspect == (row.suspicion != no_slot));
     GOSSIPOD_ASSERT(!row.local || suspect || row.state == MemberState::dead);
-    GOSSIPOD_ASSERT(!row.hidden || !is_gone(row.state));
     GOSSIPOD_ASSERT(!row.unreported || (suspect && !row.local));
     GOSSIPOD_ASSERT(p.table.find(row.identity->name()) == MemberIndex{place});
     GOSSIPOD_ASSERT(p.table.order()[row.order_at] == MemberIndex{place});

@@ -39,8 +39,7 @@ std::string described(const Config& config) {
       config.drain_before_judging, config.excuse_late_turns, config.incarnation_from_clock);
   add(config.adaptive_ack_timeout, config.early_verdict, config.private_checks, config.self_doubt,
       config.refusals, config.refused_timeout.count(), config.bonds, config.witness_timeout.count(),
-      config.verification, config.staggered_probes, config.flap_damping,
-      config.return_damping.count());
+      config.verification, config.staggered_probes, config.flap_damping);
   add(config.retransmit_multiplier, config.gossip_interval.count(), config.gossip_nodes,
       config.eager_gossip, config.gossip_to_the_dead.count(), config.relay_broadcasts,
       config.broadcast_bandwidth, config.dead_reclaim_time.count(),
@@ -110,7 +109,6 @@ std::vector<Row> rows() {
       {"self_doubt", "off", [](B& b) { b.with_self_doubt(false); }, 0},
       {"refusals", "off", [](B& b) { b.with_refusals(false); }, 0},
       {"refused_timeout", "2s", [](B& b) { b.with_refused_timeout(2s); }, 2'000'000'000},
-      {"return_damping", "1m", [](B& b) { b.with_return_damping(1min); }, 60'000'000'000},
       {"bonds", "1", [](B& b) { b.with_bonds(1); }, 1},
       {"witness_timeout", "3s", [](B& b) { b.with_witness_timeout(3s); }, 3'000'000'000},
       {"verification", "off", [](B& b) { b.with_verification(false); }, 0},

@@ -38,11 +38,6 @@ class SettledCluster : public testing::Test {
       }
     }
   }
-  void cut_off(std::size_t member, Duration time) {
-    world->loop().set_group(World::endpoint_of(member), 1);
-    world->run_for(time);
-    world->loop().set_group(World::endpoint_of(member), 0);
-  }
   Duration time_until_gone(std::size_t member) {
     const TimePoint start = world->now();
     EXPECT_TRUE(

@@ -50,23 +50,6 @@ TEST_F(SerfKeys, RotationUpdatesAllMembersAndTheKeyringFile) {
   EXPECT_EQ(n(2).node().keys(), std::vector<std::vector<std::uint8_t>>{key(1)});
 }
 
-TEST_F(SerfKeys, AMemberThatReturnDampingHidesNeedsTheKeyToo) {
-  config.with_return_damping(5min);
-  start_cluster(4);
-  const Endpoint hidden = seen(1, 4).endpoint;
-  for (int flaps = 0; flaps < 2; ++flaps) {
-    loop->set_group(hidden, 1);
-    pass(10s);
-    loop->heal_all();
-    pass(10s);
-  }
-  ASSERT_EQ(seen(1, 4).status, Status::failed);
-  EXPECT_EQ(run(KeyAction::list), "");
-  EXPECT_EQ(report.responses, 4U);
-  loop->set_group(hidden, 1);
-  EXPECT_EQ(run(KeyAction::install, 1), "3/4 nodes reported success");
-}
-
 TEST_F(SerfKeys, UseNamesTheMembersThatLackTheKey) {
   start(2);
   config.with_key(key(1));

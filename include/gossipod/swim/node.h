@@ -36,7 +36,6 @@ struct MemberView {
   Incarnation incarnation;
   MemberState state = MemberState::alive;
   TimePoint changed;
-  bool hidden = false;  // `state` is dead only because of Config::return_damping
 };
 
 class GOSSIPOD_EXPORT Node {
@@ -142,7 +141,7 @@ class GOSSIPOD_EXPORT Node {
 
   // --- Looking in
   [[nodiscard]] MemberIndex self() const;
-  [[nodiscard]] std::size_t live_members() const;  // with this node and the hidden members
+  [[nodiscard]] std::size_t live_members() const;  // including this node
   [[nodiscard]] std::size_t slots() const;  // indices below this are places, some of them empty
   [[nodiscard]] MemberView member(MemberIndex index) const;
   [[nodiscard]] std::optional<MemberIndex> find(std::string_view name) const;

@@ -12,7 +12,6 @@ constexpr std::size_t records_max = 256;
 constexpr Duration flap_half_life = std::chrono::minutes{7};
 constexpr double factor_per_flap = 1.5;
 constexpr double flap_factor_max = 6;
-constexpr double flaps_repeated = 1.5;  // two within the half-life
 constexpr double flaps_negligible = 0.01;
 constexpr std::uint8_t queries_max = 8;
 // When a network partition heals, every member has questions for the whole other side.
@@ -77,16 +76,6 @@ Duration History::damped(TimePoint now, std::string_view name, Duration usual) c
   return usual * static_cast<Duration::rep>(factor * thousand) / thousand;
 }
 
-bool History::flaps_repeatedly(TimePoint now, std::string_view name) const {
-  const Record* const record = find(name);
-  return record != nullptr && record->flaps_at(now) >= flaps_repeated;
-}
-
-bool History::may_be_same_process(std::string_view name) const {
-  const Record* const record = find(name);
-  return record != nullptr && record->same_process != false;
-}
-
 Duration History::round_trip(std::string_view name) const {
   const Record* const record = find(name);
   return record != nullptr ? record->round_trip : Duration{0};
@@ -119,7 +108,6 @@ void History::on_answer(TimePoint now, std::string_view name, std::optional<Dura
   if (record->round_trip == Duration{0}) record->ask_at = never;  // a late ack may be an old one
   record->same_process = uptime && *uptime >= now - record->running_at;
   const bool restarted = uptime && record->same_process == false;
-  has_answers_ = true;
   const bool expired =
       record->flaps_at(now) < flaps_negligible && record->round_trip == Duration{0};
   if (restarted || expired) records_.erase(record);

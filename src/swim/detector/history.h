@@ -1,7 +1,7 @@
 // History: what the detector remembers about the process that uses a member's name.
 //
 //   flaps       It was declared dead after a timeout and came back. Its next suspicion lasts
-//               longer (Config::flap_damping), or its next return is held (Config::return_damping).
+//               longer (Config::flap_damping).
 //   round trip  It answered a probe after the probe had failed. Every timeout allows for that
 //               until it answers promptly again.
 //
@@ -17,7 +17,6 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace gossipod::swim {
@@ -33,10 +32,6 @@ class History {
 
   // Scales the timeout `usual` by the member's flap penalty.
   [[nodiscard]] Duration damped(TimePoint now, std::string_view name, Duration usual) const;
-  // True if the member has failed at least twice lately.
-  [[nodiscard]] bool flaps_repeatedly(TimePoint now, std::string_view name) const;
-  // False if the member's answer has shown a restart, or had no uptime.
-  [[nodiscard]] bool may_be_same_process(std::string_view name) const;
   [[nodiscard]] Duration round_trip(std::string_view name) const;  // 0 unless the member is slow
 
   // Pings to this member ask for its uptime.
@@ -51,8 +46,6 @@ class History {
   [[nodiscard]] IdentityRef poll_query(TimePoint now, Duration retry);
   // `uptime` is nullopt for memberlist and for older releases.
   void on_answer(TimePoint now, std::string_view name, std::optional<Duration> uptime);
-  // Returns true if there was an answer since the last call.
-  [[nodiscard]] bool take_answers() { return std::exchange(has_answers_, false); }
   [[nodiscard]] TimePoint next_deadline() const;
 
  private:
@@ -74,7 +67,6 @@ class History {
 
   std::vector<Record> records_;
   TimePoint quiet_until_ = TimePoint::min();  // earliest time of the next query
-  bool has_answers_ = false;
 };
 
 }  // namespace gossipod::swim

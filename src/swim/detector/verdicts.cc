@@ -95,7 +95,6 @@ void Claims::update_history(TimePoint now, MemberIndex member, bool was_dead) {
   if (was_dead && context_.config.adaptive_ack_timeout) {
     context_.history.on_return(now, name, suspicion_low(context_.config, table_.size()));
   }
-  if (table_[member].hidden) return context_.history.ask_at(name, now);
   // Every member sends this query, so add jitter in proportion to the cluster size.
   constexpr int askers_per_interval = 256;
   const Duration spread = context_.config.probing_interval *

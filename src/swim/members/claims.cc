@@ -20,7 +20,7 @@ std::size_t bytes_of(const IdentityFields& fields) {
 }
 
 bool keeps_history(const Config& config) {
-  return config.flap_damping || config.adaptive_ack_timeout || config.return_damping > Duration{0};
+  return config.flap_damping || config.adaptive_ack_timeout;
 }
 
 std::string_view reason_of(Counter full) {
@@ -202,7 +202,6 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   lift_suspicion(now, member);
   table_.set_identity(member, std::move(identity));
   table_.set_incarnation(member, incarnation);
-  hold_return(now, member);
   if (before != MemberState::alive) {
     table_.set_state(member, MemberState::alive, now);
     if (const Reconnect::Lost* lost = reconnect_.find(table_[member].identity->name())) {
@@ -224,20 +223,15 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
     ++learned_;
     reconnect_.on_found(*table_[member].identity);
     if (member != context_.self) context_.absences.on_alive(now, *table_[member].identity);
-    return report_join(now, member);
+    context_.reporter.count(Counter::joins);
+    note(now, Fact::Id::joined, member);
+    return tell(Event::Kind::join, member);
   }
   if (before == MemberState::suspect) {
     dissemination_.hurry(1);
     report_alive_again(now, member, unreported);
   }
   if (changed) tell(Event::Kind::update, member);
-}
-
-void Claims::report_join(TimePoint now, MemberIndex member) {
-  if (table_[member].hidden) return;
-  context_.reporter.count(Counter::joins);
-  note(now, Fact::Id::joined, member);
-  tell(Event::Kind::join, member);
 }
 
 void Claims::forget_newcomers() {
@@ -360,7 +354,6 @@ void Claims::begin_suspicion(TimePoint now, MemberIndex member, Incarnation inca
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, MemberState::suspect, now);
   context_.absences.on_absent(now, *table_[member].identity, true);
-  if (table_[member].hidden) held_.hold(member, now + context_.config.return_damping);
   table_.row(member).suspicion = suspicions_.begin(member, from, usual_course(now, member), start);
 }
 
@@ -408,7 +401,6 @@ void Claims::on_deadline(TimePoint now) {
   if (arrive_at_ <= now) arrive();
   while (const auto accusation = deferred_.poll_due(now)) apply_deferred(now, *accusation);
   expire_suspicions(now);
-  while (const auto member = held_.due(now)) release_return(now, *member);
   while (const auto back = deferred_rejoins_.poll(now)) {
     const Identity& who = *back->who;
     const Versions& v = who.versions();
@@ -542,10 +534,6 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
     if (!reason.local) spread_accusation(member, gone, from);
   }
   context_.reporter.count(Counter::claims_dead);
-  if (row.hidden) {  // the application has not seen it return
-    held_.remove(member);
-    return table_.set_hidden(member, false);
-  }
   context_.reporter.count(Counter::leaves);
   note(now, self_reported ? Fact::Id::member_left : Fact::Id::died, member, from->name());
   note_state(member, from->name(), reason);
@@ -571,7 +559,6 @@ void Claims::give_up(TimePoint now, std::string_view accuser) {
 // --- Events and log records
 
 void Claims::note(TimePoint now, Fact::Id id, MemberIndex member, std::string_view by) {
-  if (table_[member].hidden) return;
   context_.reporter.tell(now, Fact::Level::info, id,
                          {{"member", table_[member].identity->name()}, {"by", by}});
 }
@@ -590,7 +577,6 @@ void Claims::note_state(MemberIndex member, std::string_view by, const Reason& r
 
 void Claims::tell(Event::Kind kind, MemberIndex member, const IdentityRef& by,
                   const Reason& reason) {
-  if (table_[member].hidden && kind != Event::Kind::conflict) return;
   Event event;
   event.kind = kind;
   event.who = table_[member].identity;

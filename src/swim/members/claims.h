@@ -20,7 +20,6 @@
 
 #include "swim/context.h"
 #include "swim/detector/deferred_accusations.h"
-#include "swim/detector/held_returns.h"
 #include "swim/detector/recent_senders.h"
 #include "swim/detector/suspicions.h"
 #include "swim/gossip/dissemination.h"
@@ -124,15 +123,11 @@ class Claims {
   // Returns a deferred accusation whose member has to be challenged.
   [[nodiscard]] std::optional<Accusation> take_challenge() { return deferred_.poll_unchallenged(); }
 
-  // Call after every input. A hidden member that turns out to be a new process is reported at once.
-  void release_restarted(TimePoint now);
-  [[nodiscard]] const HeldReturns& held_returns() const { return held_; }
-
   // Suspicions that are over become deaths; the dead may return elsewhere.
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const {
     return std::min({suspicions_.next_deadline(), deferred_.next_deadline(),
-                     deferred_rejoins_.next_deadline(), held_.next_deadline(), arrive_at_});
+                     deferred_rejoins_.next_deadline(), arrive_at_});
   }
   // The process was stopped for that long: nobody is accused for it.
   void excuse(TimePoint now, Duration lateness) {
@@ -155,9 +150,6 @@ class Claims {
  private:
   // --- It lives
   void adopt(TimePoint now, MemberIndex member, IdentityRef identity, Incarnation incarnation);
-  void report_join(TimePoint now, MemberIndex member);
-  void hold_return(TimePoint now, MemberIndex member);
-  void release_return(TimePoint now, MemberIndex member);
   [[nodiscard]] std::optional<Counter> no_room(TimePoint now, const Endpoint& from,
                                                const IdentityFields& fields);
   [[nodiscard]] std::optional<Counter> no_room_to_grow(TimePoint now, const Endpoint& from,
@@ -244,7 +236,6 @@ class Claims {
   Admissions admissions_;
   DeferredAccusations deferred_;
   RecentSenders senders_;
-  HeldReturns held_;
   ReportedConflicts conflicts_;
   struct Silence {
     std::optional<MemberIndex> member;

@@ -174,13 +174,6 @@ void MemberTable::set_unreported(MemberIndex index, bool unreported) {
   touch(index);
 }
 
-void MemberTable::set_hidden(MemberIndex index, bool hidden) {
-  Row& row = rows_[index.value()];
-  row.hidden = hidden;
-  touch(index);
-  if (!hidden && !is_gone(row.state) && listener_ != nullptr) listener_->on_revealed(index);
-}
-
 std::size_t MemberTable::bytes() const {
   return rows_.capacity() * sizeof(Row) + by_name_.bytes() + by_endpoint_.bytes() +
          order_.capacity() * sizeof(MemberIndex) + draw_.capacity() * sizeof(MemberIndex);

@@ -36,7 +36,7 @@ struct Row {
   Incarnation incarnation;
   std::uint32_t suspicion = no_slot;  // Suspicions' slot, while suspect
   std::uint32_t told = no_slot;       // Dissemination's slot, while there is something to tell
-  static constexpr std::uint32_t place_bits = 25;
+  static constexpr std::uint32_t place_bits = 26;
   static constexpr std::uint32_t no_place = (1u << place_bits) - 1;
   std::uint32_t order_at : place_bits = no_place;  // of a free place: the next free one
   enum class Compares : std::uint8_t { unknown, no, yes };
@@ -46,15 +46,12 @@ struct Row {
   bool local : 1 = false;
   // Suspect, but the application still sees it as alive, because the suspicion may be stale.
   bool unreported : 1 = false;
-  // Alive or suspect, but the application still sees it as dead: see Config::return_damping.
-  bool hidden : 1 = false;
 
   [[nodiscard]] MemberState shared_state() const {
     if (!local) return state;
     return state == MemberState::dead ? MemberState::suspect : MemberState::alive;
   }
   [[nodiscard]] MemberState reported_state() const {
-    if (hidden) return MemberState::dead;
     return unreported ? MemberState::alive : state;
   }
   [[nodiscard]] Belief belief() const { return {state, incarnation}; }
@@ -69,8 +66,6 @@ static_assert(sizeof(Row) <= 32 && limits::members_max < Row::no_place);
 class LivenessListener {
  public:
   virtual void on_liveness(TimePoint now, MemberIndex member, bool live) = 0;
-  // A live member is no longer hidden.
-  virtual void on_revealed(MemberIndex member) = 0;
 
  protected:
   ~LivenessListener() = default;
@@ -102,11 +97,10 @@ class MemberTable {
   void remove(MemberIndex index);
   void set_identity(MemberIndex index, IdentityRef identity);  // of the same name
   void set_incarnation(MemberIndex index, Incarnation incarnation);
-  void set_state(MemberIndex index, MemberState state,
-                 TimePoint now);  // clears `local` and `unreported`
+  // Clears `local` and `unreported`.
+  void set_state(MemberIndex index, MemberState state, TimePoint now);
   void set_local(MemberIndex index, bool local);
   void set_unreported(MemberIndex index, bool unreported);
-  void set_hidden(MemberIndex index, bool hidden);
 
   // How many are known, ourselves and the dead included: N in all formulas.
   [[nodiscard]] std::size_t size() const { return order_.size(); }

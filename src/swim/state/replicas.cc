@@ -143,13 +143,9 @@ void Replicas::replace(MemberIndex member, Content content) {
   replica.fetch_at = replica.detour_at = {};
   replica.detours = 0;
   if (!replica.map) replica.log.reset(0);
-  if (visible) publish(member);
-}
-
-void Replicas::publish(MemberIndex member) {
   const Row& row = table_[member];
-  if (row.hidden) return;
-  updates_.push_back({row.identity, row.incarnation, row.reported_state(), (*this)[member].map});
+  if (visible)
+    updates_.push_back({row.identity, row.incarnation, row.reported_state(), replica.map});
 }
 
 std::optional<StateUpdate> Replicas::poll_update() {

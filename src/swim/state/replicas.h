@@ -39,8 +39,6 @@ class Replicas {
   void announce(MemberIndex member, Stamp stamp);
   // Replaces the local map. Without `changes`, readers need a snapshot.
   void set_own(State map, std::optional<std::span<const KeyChange>> changes);
-  // Reports the member's map to the application, unless the member is hidden.
-  void publish(MemberIndex member);
   // Makes refused maps wanted again if they fit by now. Returns true if there are any.
   [[nodiscard]] bool reconsider_refused();
 

@@ -55,10 +55,6 @@ void Replicator::sync(TimePoint now, OperationId operation) {
 
 // --- Members and their replicas
 
-void Replicator::on_revealed(MemberIndex member) {
-  if (replicas_[member].map) replicas_.publish(member);
-}
-
 void Replicator::on_liveness(TimePoint now, MemberIndex member, bool live) {
   if (!live) return replicas_.on_gone(member);
   replicas_.on_live(member);

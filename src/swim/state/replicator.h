@@ -58,7 +58,6 @@ class Replicator final : private LivenessListener, private ProbeOwner {
 
  private:
   void on_liveness(TimePoint now, MemberIndex member, bool live) override;
-  void on_revealed(MemberIndex member) override;
   // The pings of SupportFinder.
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
   void on_timeout(TimePoint now, const Probe& probe) override;

@@ -17,9 +17,7 @@ void SyncCalls::add(TimePoint now, OperationId operation) {
   Call call{.operation = operation, .number = ++last_call_, .progress_at = now};
   for (std::uint32_t slot = 0; slot < replicas_.slots(); ++slot) {
     const MemberIndex member{slot};
-    if (member != context_.self && replicas_[member].live && !table_[member].hidden) {
-      call.members.push_back(member);
-    }
+    if (member != context_.self && replicas_[member].live) call.members.push_back(member);
   }
   calls_.push_back(std::move(call));
   compare_at_ = now;
