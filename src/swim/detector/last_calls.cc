@@ -27,6 +27,7 @@ constexpr std::size_t calls_per_ack_timeout = 16;
 // From then on one probe in eight also requests state, about five times until the latest expiry.
 constexpr std::uint32_t calls_before_sync = 3;
 constexpr std::uint32_t calls_per_sync = 8;
+constexpr std::uint32_t first_call_after_expiry = 4;  // the earliest expiry
 // Expected number of members, cluster-wide, that probe a suspect over TCP at a time.
 constexpr std::uint32_t stream_callers = 8;
 // Expected number of members, cluster-wide, that verify a suspicion received from a peer.
@@ -67,7 +68,7 @@ void Detector::send_final_probes(TimePoint now) {
 
 bool Detector::verifies(TimePoint now, const Suspicions::Call& call) {
   if (!context_.config.verification || call.answered) return false;
-  const bool is_overdue = call.doubtful && call.number == calls_before_sync + 1;
+  const bool is_overdue = call.doubtful && call.number == first_call_after_expiry;
   if (!is_overdue && (call.number > 0 || call.checked)) return false;
   if (room() == 0 || is_checking(table_[call.member].identity->name())) return false;
   if (is_overdue) return true;
