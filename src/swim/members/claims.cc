@@ -130,8 +130,10 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
   }
   if (moves_.take_back(now, row.identity, row.incarnation, to, claim.incarnation)) return true;
   // A member that is back at another address has left its old one, so that leave is not stale.
+  // A known namesake is back only if its message is newer than the leave, which may be its own.
   const Accusation* const waiting = deferred_.find(claim.node);
-  if (waiting != nullptr && waiting->belief.state == MemberState::left) {
+  if (waiting != nullptr && waiting->belief.state == MemberState::left &&
+      (claim.incarnation > waiting->belief.incarnation || !conflicts_.has(now, *row.identity))) {
     apply_deferred(now, *deferred_.take(claim.node));
   }
   const Duration reclaim = context_.config.dead_reclaim_time;

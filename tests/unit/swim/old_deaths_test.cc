@@ -161,6 +161,15 @@ TEST_F(OldDeathsTest, TheLeaveOfANamesakeCanBeRefutedFirst) {
   EXPECT_EQ(bench.story(), "conflict b");
 }
 
+TEST_F(OldDeathsTest, ALateAliveMessageOfANamesakeDoesNotApplyItsLeave) {
+  bench.hear_alive("b", 8, 2);
+  bench.hear(wire::Dead{.incarnation = Incarnation{2}, .node = "b", .from = "b"}, endpoint_of(8));
+  bench.hear_alive("b", 8, 2);
+  bench.hear_alive("b", 2, 3);
+  bench.live(2s);
+  EXPECT_EQ(bench.story(), "conflict b");
+}
+
 TEST_F(OldDeathsTest, AProcessAtAnotherAddressInheritsNoHistory) {
   bench.hear_suspect("b", 1, "c");
   bench.pass(1100ms);
