@@ -16,6 +16,6 @@ gossipod_layer(swim
           state/change_log.cc state/own_map.cc state/publisher.cc state/pull_server.cc
           state/puller.cc state/records.cc state/replicas.cc state/replicator.cc
           state/support_finder.cc state/sync_calls.cc
-          sync/catch_up.cc sync/comparison.cc sync/exchanges.cc sync/join_retries.cc
-          sync/push_pull.cc sync/recent_changes.cc sync/reconnect.cc sync/seeds.cc
-          sync/strangers.cc sync/stream_handler.cc)
+          sync/catch_up.cc sync/comparison.cc sync/exchanges.cc sync/forgotten_members.cc
+          sync/join_retries.cc sync/push_pull.cc sync/recent_changes.cc sync/reconnect.cc
+          sync/seeds.cc sync/strangers.cc sync/stream_handler.cc)

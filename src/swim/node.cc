@@ -198,15 +198,16 @@ struct Node::Parts {
   RecentChanges changes;
   Comparison comparison{context, table, changes};
   Claims claims{context, table, suspicions, dissemination, reconnect, changes, comparison};
-  Reaper reaper{context, table, dissemination};
   BroadcastLog broadcast_log;
   RecentBroadcasts recent_broadcasts{broadcast_log};
   Piggyback piggyback{context, table, dissemination, changes, comparison, recent_broadcasts};
   Transmitter transmitter{context, table, dissemination, comparison, recent_broadcasts, piggyback};
   Exchanges exchanges{context, table, reconnect};
-  PushPull push_pull{context, table, claims, exchanges, comparison};
-  JoinRetries join_retries{context, claims, exchanges, transmitter};
   Probes probes{context, table, comparison, transmitter, exchanges};
+  ForgottenMembers forgotten{context, table, claims, probes};
+  Reaper reaper{context, table, dissemination, forgotten};
+  PushPull push_pull{context, table, claims, exchanges, comparison, forgotten};
+  JoinRetries join_retries{context, claims, exchanges, transmitter};
   Detector detector{context, table, claims, comparison, transmitter, push_pull, probes};
   Prober prober{context, table, reaper, probes, detector};
   Bonds bonds{context, table, comparison, detector, exchanges};
@@ -292,6 +293,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       if (!p.context.config.allows(arrival.from)) {
         return p.context.drop(now, Counter::drop_source, arrival.from);
       }
+      if (p.forgotten.defers(now, m, arrival.from)) return;
       p.claims.on_alive(now, arrival.from, m);
       p.hear(arrival.from, m);
     }
@@ -557,6 +559,10 @@ void Node::stop_looking_for(std::string_view name) {
   if (const Reconnect::Lost* lost = parts_->reconnect.find(name)) {
     parts_->reconnect.on_found(*IdentityRef{lost->who});
   }
+}
+
+void Node::push_pull_with(TimePoint now, std::string_view name) {
+  if (const auto member = parts_->table.find(name)) parts_->push_pull.compare_all(now, *member);
 }
 
 // --- Outputs

@@ -48,6 +48,51 @@ TEST_F(Healing, RemovalsOnTheOtherSideCauseNoEventWithoutUdp) {
   }
 }
 
+TEST_F(Healing, AMemberThatWasPausedDoesNotBringBackForgottenMembers) {
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    for (const bool is_cut_off : {false, true}) {
+      start({.members = 5}, seed);
+      world->stall(1, 90s);
+      world->loop().set_group(World::endpoint_of(1), is_cut_off ? 1 : 0);
+      world->run_for(1s);
+      if (seed % 2 == 0) world->set_metadata(3, "waits in the socket of m1");
+      world->run_for(1s);
+      const swim::OperationId leave = world->leave(3);
+      ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 15s));
+      world->kill(3);
+      world->kill(4);
+      ASSERT_TRUE(world->until([&] { return !world->sees(0, 4) && !world->sees(2, 4); }, 80s));
+      world->loop().set_group(World::endpoint_of(1), 0);
+      EXPECT_TRUE(settles_within(3min));
+      for (const std::size_t by : {0U, 2U}) {
+        EXPECT_EQ(events(by, Kind::join, 3) + events(by, Kind::join, 4), 0)
+            << "seed " << seed << ", cut off: " << is_cut_off;
+      }
+    }
+  }
+}
+
+// It has the address and the incarnation of the process that left.
+TEST_F(Healing, AForgottenMemberThatHasRejoinedOnTheOtherSideIsFound) {
+  for (const bool has_udp : {true, false}) {
+    start({.members = 6});
+    world->remove(0, 5);
+    world->kill(5);
+    world->run_for(2min);
+    if (!has_udp) between_all(&VirtualLoop::cut_datagrams);
+    world->split(3);
+    world->run_for(3min);
+    world->start(5);
+    world->join(5, 4);
+    world->run_for(1min);
+    ASSERT_FALSE(world->sees(0, 5));
+    for (std::size_t member = 3; member < 6; ++member) {
+      world->loop().set_group(World::endpoint_of(member), 0);
+    }
+    EXPECT_TRUE(settles_within(has_udp ? 35s : 2min)) << has_udp;
+  }
+}
+
 // The others do not retry it as a seed.
 TEST_F(Healing, ARestartedMemberWithoutSeedsKnowsTheClusterWithinThreeSeconds) {
   for (std::uint64_t seed = 1; seed <= 9; ++seed) {

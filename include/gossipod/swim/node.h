@@ -129,6 +129,8 @@ class GOSSIPOD_EXPORT Node {
   // Whom to try again like a member that has failed, and whom not. Nobody else hears of it.
   void look_for(TimePoint now, const Peer& lost);
   void stop_looking_for(std::string_view name);
+  // Exchanges the full state with a live member now, unless periodic push-pulls are off.
+  void push_pull_with(TimePoint now, std::string_view name);
 
   // --- Outputs: what to do next
 

@@ -117,6 +117,20 @@ void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& cl
   adopt(now, *known, context_.pool->intern(fields), claim.incarnation);
 }
 
+void Claims::on_deferred_alive(TimePoint now, const Identity& who, Incarnation incarnation) {
+  const Versions& v = who.versions();
+  const std::array<std::uint8_t, limits::versions_bytes> versions{
+      v.protocol_min, v.protocol_max, v.protocol_current,
+      v.delegate_min, v.delegate_max, v.delegate_current};
+  on_alive(now, who.endpoint(),
+           {.incarnation = incarnation,
+            .node = who.name(),
+            .address = who.address(),
+            .port = who.endpoint().port,
+            .metadata = who.metadata(),
+            .versions = who.knows_versions() ? Bytes{versions} : Bytes{}});
+}
+
 // A name can move to another address only after its owner has left, or has been dead for
 // dead_reclaim_time, and only with a newer incarnation. A node that restarts elsewhere starts with
 // a low incarnation, learns its old state when it joins, and refutes it with a higher one.
@@ -404,18 +418,7 @@ void Claims::on_deadline(TimePoint now) {
   while (const auto accusation = deferred_.poll_due(now)) apply_deferred(now, *accusation);
   expire_suspicions(now);
   while (const auto back = deferred_rejoins_.poll(now)) {
-    const Identity& who = *back->who;
-    const Versions& v = who.versions();
-    const std::array<std::uint8_t, limits::versions_bytes> versions{
-        v.protocol_min, v.protocol_max, v.protocol_current,
-        v.delegate_min, v.delegate_max, v.delegate_current};
-    on_alive(now, who.endpoint(),
-             {.incarnation = back->incarnation,
-              .node = who.name(),
-              .address = who.address(),
-              .port = who.endpoint().port,
-              .metadata = who.metadata(),
-              .versions = who.knows_versions() ? Bytes{versions} : Bytes{}});
+    on_deferred_alive(now, *back->who, back->incarnation);
   }
 }
 

@@ -79,6 +79,7 @@ class Claims {
   // What others claim. Validated here: nothing outside the limits gets in.
   // `from`: the address it came from, which may tell of so many new members only.
   void on_alive(TimePoint now, const Endpoint& from, const wire::Alive& claim);
+  void on_deferred_alive(TimePoint now, const Identity& who, Incarnation incarnation);
   void on_suspect(TimePoint now, const wire::Suspect& claim, const Sender& sender);
   // The same from a table, which does not say who suspects: it begins a suspicion, in our name, but
   // confirms none. One accuser would be many otherwise, by as many as compared tables.

@@ -16,6 +16,7 @@ void Reaper::reap(TimePoint now) {
     context_.reporter.tell(now, Fact::Level::debug, Fact::Id::forgotten,
                            {{"member", row.identity->name()}});
     dissemination_.forget(member);
+    forgotten_.add(row);
     table_.remove(member);
   }
 }

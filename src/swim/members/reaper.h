@@ -9,13 +9,15 @@
 #include "swim/context.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/members/member_table.h"
+#include "swim/sync/forgotten_members.h"
 
 namespace gossipod::swim {
 
 class Reaper {
  public:
-  Reaper(Context& context, MemberTable& table, Dissemination& dissemination)
-      : context_{context}, table_{table}, dissemination_{dissemination} {}
+  Reaper(Context& context, MemberTable& table, Dissemination& dissemination,
+         ForgottenMembers& forgotten)
+      : context_{context}, table_{table}, dissemination_{dissemination}, forgotten_{forgotten} {}
 
   void begin(TimePoint now) { next_at_ = now + interval(); }
   void reap(TimePoint now);
@@ -28,6 +30,7 @@ class Reaper {
   Context& context_;
   MemberTable& table_;
   Dissemination& dissemination_;
+  ForgottenMembers& forgotten_;
   TimePoint next_at_ = never;
 };
 

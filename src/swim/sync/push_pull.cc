@@ -397,16 +397,20 @@ void PushPull::take_some(wire::Records& records, std::vector<wire::Record>& some
 }
 
 void PushPull::take(TimePoint now, const Endpoint& from, const wire::Record& record,
-                    std::string_view self, std::string_view sender) {
+                    std::string_view self, std::string_view sender, bool is_own_join) {
   switch (record.state) {
-    case static_cast<std::int64_t>(MemberState::alive):
-      return claims_.on_alive(now, from,
-                              {.incarnation = record.incarnation,
-                               .node = record.name,
-                               .address = record.address,
-                               .port = record.port,
-                               .metadata = record.metadata,
-                               .versions = record.versions});
+    case static_cast<std::int64_t>(MemberState::alive): {
+      const wire::Alive alive{.incarnation = record.incarnation,
+                              .node = record.name,
+                              .address = record.address,
+                              .port = record.port,
+                              .metadata = record.metadata,
+                              .versions = record.versions};
+      // When join() returns, the application expects all members of the seed.
+      if (!is_own_join && record.name != sender && forgotten_.defers(now, alive, std::nullopt))
+        return;
+      return claims_.on_alive(now, from, alive);
+    }
     case static_cast<std::int64_t>(MemberState::left):
       return claims_.on_dead(
           now, {.incarnation = record.incarnation, .node = record.name, .from = record.name},
@@ -477,12 +481,13 @@ std::optional<Error> PushPull::merge(TimePoint now, const Endpoint& from,
   if (ours != nullptr && (alone || ours->incremental)) make_room(remote.size());
   const std::string self{claims_.self()->name()};
   const std::string_view sender = sender_of(from, remote).value_or(wire::Record{}).name;
+  const bool is_own_join = ours != nullptr && ours->operation != 0;
   wire::Records records{remote};
   std::vector<wire::Record> some;
   some.reserve(MemberTable::expected_max);
   do {
     take_some(records, some);
-    for (const wire::Record& record : some) take(now, from, record, self, sender);
+    for (const wire::Record& record : some) take(now, from, record, self, sender, is_own_join);
   } while (!some.empty());
   if (common) taught_ += claims_.learned() - learned;
   claims_.keep_to_ourselves(false);

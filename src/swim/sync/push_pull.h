@@ -32,6 +32,7 @@
 #include "swim/sync/catch_up.h"
 #include "swim/sync/comparison.h"
 #include "swim/sync/exchanges.h"
+#include "swim/sync/forgotten_members.h"
 #include "swim/sync/formation.h"
 #include "swim/sync/join_retries.h"
 
@@ -40,12 +41,13 @@ namespace gossipod::swim {
 class PushPull {
  public:
   PushPull(Context& context, MemberTable& table, Claims& claims, Exchanges& exchanges,
-           const Comparison& comparison)
+           const Comparison& comparison, ForgottenMembers& forgotten)
       : context_{context},
         table_{table},
         claims_{claims},
         exchanges_{exchanges},
         comparison_{comparison},
+        forgotten_{forgotten},
         catch_up_{context.rng} {}
 
   void begin(TimePoint now);
@@ -144,7 +146,7 @@ class PushPull {
   // The next few, whose rows will be looked for together.
   void take_some(wire::Records& records, std::vector<wire::Record>& some) const;
   void take(TimePoint now, const Endpoint& from, const wire::Record& record, std::string_view self,
-            std::string_view sender);
+            std::string_view sender, bool is_own_join);
   struct Range {  // of positions in the member table
     std::uint32_t first = 0;
     std::uint32_t end = 0;
@@ -174,6 +176,7 @@ class PushPull {
   Claims& claims_;
   Exchanges& exchanges_;
   const Comparison& comparison_;
+  ForgottenMembers& forgotten_;
   std::array<Cached, 3> cached_;  // complete, for a join, compact
   std::vector<MemberIndex> partner_;
   bool name_in_use_ = false;           // at another address, according to the last reply

@@ -91,14 +91,15 @@ class MachineBench {
     node.check_invariants();
   }
   void hear_alive(std::string_view name, std::uint8_t last, std::uint32_t incarnation,
-                  std::string_view metadata = {}) {
+                  std::string_view metadata = {}, const Endpoint& from = endpoint_of(9)) {
     const Endpoint endpoint = endpoint_of(last);
     hear(wire::Alive{.incarnation = Incarnation{incarnation},
                      .node = name,
                      .address = endpoint.address(),
                      .port = endpoint.port,
                      .metadata = metadata.empty() ? Bytes{} : as_bytes(metadata),
-                     .versions = versions});
+                     .versions = versions},
+         from);
   }
   void hear_suspect(std::string_view name, std::uint32_t incarnation, std::string_view from) {
     hear(wire::Suspect{.incarnation = Incarnation{incarnation}, .node = name, .from = from});

@@ -28,7 +28,7 @@ class OldDeathsTest : public testing::Test {
     bench.hear_dead("b", 1, "c");
     bench.live(70s);
     ASSERT_EQ(bench.belief("b"), "none");
-    bench.hear_alive("b", 2, 1);
+    bench.hear_alive("b", 2, 1, {}, endpoint_of(2));
     bench.story();
   }
 
