@@ -39,6 +39,12 @@ void Roster::on_join(const swim::Identity& who) {
   const auto early = early_.extract(row.member.name);
   if (early) row.ltime = early.mapped().ltime;
   set_status(row, early && early.mapped().leave ? Status::leaving : Status::alive);
+  if (row.member.status == Status::leaving) {
+    if (unverified_.empty()) {
+      context_.call_in(verification_interval, [this] { verify_early_leaves(); });
+    }
+    unverified_.insert(row.member.name);
+  }
   ++context_.stats.member_joins;
   context_.record(who.name(), who.endpoint(), Status::alive);
   emit(Event::Kind::member_join, row.member);
@@ -202,6 +208,19 @@ void Roster::resend_leave_intents() {
                        as_bytes(encode(LeaveIntent{row.ltime, name})));
     if (--left == 0) return;
   }
+}
+
+// An early leave intent may belong to an earlier run of the member, and the gossip of its newer
+// join intent may have ended before this node joined. A push-pull brings that intent.
+void Roster::verify_early_leaves() {
+  std::erase_if(unverified_, [this](const std::string& name) {
+    const Member* const member = find(name);
+    return member == nullptr || member->status != Status::leaving;
+  });
+  if (unverified_.empty()) return;
+  context_.node.push_pull_with(context_.now, unverified_.extract(unverified_.begin()).value());
+  if (unverified_.empty()) return;
+  context_.call_in(verification_interval, [this] { verify_early_leaves(); });
 }
 
 // --- Reaping

@@ -194,6 +194,23 @@ TEST_F(SerfMembers, RestartedMemberIsReconnected) {
   EXPECT_EQ(seen(1, 2).versions.delegate_current, 4);
 }
 
+// n3 learns from its seed that n2 has left, and misses the join intent of n2.
+TEST_F(SerfMembers, AMemberThatHasRejoinedDoesNotStayLeaving) {
+  start_cluster(2);
+  ASSERT_TRUE(n(2).leave(10s));
+  nodes.erase(2);
+  start(3);
+  join(3);
+  loop->set_group(seen(3, 3).endpoint, 1);
+  start(2);
+  join(2);
+  pass(2500ms);
+  loop->heal_all();
+  for (int i = 0; i < 50 && seen(3, 2).status == Status::none; ++i) pass(100ms);
+  pass(2s);
+  EXPECT_EQ(seen(3, 2).status, Status::alive);
+}
+
 TEST_F(SerfMembers, ForceLeaveAndPrune) {
   EXPECT_TRUE(start(1).force_leave("nobody"));
   start_cluster(5);
