@@ -38,13 +38,8 @@ void Roster::on_join(const swim::Identity& who) {
   }
   const auto early = early_.extract(row.member.name);
   if (early) row.ltime = early.mapped().ltime;
+  row.joined_at = context_.now;
   set_status(row, early && early.mapped().leave ? Status::leaving : Status::alive);
-  if (row.member.status == Status::leaving) {
-    if (unverified_.empty()) {
-      context_.call_in(verification_interval, [this] { verify_early_leaves(); });
-    }
-    unverified_.insert(row.member.name);
-  }
   ++context_.stats.member_joins;
   context_.record(who.name(), who.endpoint(), Status::alive);
   emit(Event::Kind::member_join, row.member);
@@ -210,17 +205,32 @@ void Roster::resend_leave_intents() {
   }
 }
 
-// An early leave intent may belong to an earlier run of the member, and the gossip of its newer
-// join intent may have ended before this node joined. A push-pull brings that intent.
-void Roster::verify_early_leaves() {
-  std::erase_if(unverified_, [this](const std::string& name) {
-    const Member* const member = find(name);
-    return member == nullptr || member->status != Status::leaving;
+// The leave intent of a member that has just joined may belong to its earlier run, and the gossip
+// of its newer join intent may have missed this node. A push-pull brings that intent.
+void Roster::doubt_leave(const Row& row) {
+  const std::string& name = row.member.name;
+  if (name == context_.config.name || context_.now - row.joined_at >= flap_window) return;
+  if (unverified_.empty()) schedule_verification();
+  unverified_[name] = verifications_max;
+}
+
+void Roster::verify_leaves() {
+  std::erase_if(unverified_, [this](const auto& entry) {
+    const Member* const member = find(entry.first);
+    return entry.second == 0 || member == nullptr || member->status != Status::leaving;
   });
   if (unverified_.empty()) return;
-  context_.node.push_pull_with(context_.now, unverified_.extract(unverified_.begin()).value());
-  if (unverified_.empty()) return;
-  context_.call_in(verification_interval, [this] { verify_early_leaves(); });
+  auto& [name, attempts_left] =
+      *std::ranges::max_element(unverified_, {}, [](const auto& entry) { return entry.second; });
+  --attempts_left;
+  context_.node.push_pull_with(context_.now, name);
+  schedule_verification();
+}
+
+// All members doubt a real leave at the same time, so large clusters wait longer for it to finish.
+void Roster::schedule_verification() {
+  const Duration scaled = verification_delay_per_member * static_cast<Duration::rep>(rows_.size());
+  context_.call_in(std::max(verification_delay_min, scaled), [this] { verify_leaves(); });
 }
 
 // --- Reaping
@@ -231,6 +241,7 @@ void Roster::set_status(Row& row, Status status) {
   row.member.status = status;
   log_status(context_, name, status);
   row.prune = Prune::no;
+  if (status == Status::leaving) doubt_leave(row);
   if (is_present(status) || name == context_.config.name) return;
   const bool failed = status == Status::failed;
   row.reap_at = row.gone_at +

@@ -50,7 +50,9 @@ class Roster {
  private:
   static constexpr Duration intent_lifetime = std::chrono::minutes{5};
   static constexpr std::size_t resends_max = 16;
-  static constexpr Duration verification_interval = std::chrono::seconds{1};
+  static constexpr Duration verification_delay_min = std::chrono::seconds{1};
+  static constexpr Duration verification_delay_per_member = std::chrono::milliseconds{50};
+  static constexpr int verifications_max = 10;  // the refutation needs a datagram to arrive
   static constexpr Duration flap_window = std::chrono::minutes{1};
 
   // A pending prune of a live member. It applies if the member goes down without refuting it.
@@ -58,6 +60,7 @@ class Roster {
   struct Row {
     Member member;
     LamportTime ltime = 0;  // of its latest intent
+    TimePoint joined_at{};
     TimePoint gone_at{};
     TimePoint reap_at = never;
     Prune prune = Prune::no;
@@ -72,7 +75,9 @@ class Roster {
   [[nodiscard]] bool witness(LamportTime ltime);
   bool keep_early(std::string_view name, LamportTime ltime, bool leave);
   void resend_leave_intents();
-  void verify_early_leaves();
+  void doubt_leave(const Row& row);
+  void verify_leaves();
+  void schedule_verification();
   void set_status(Row& row, Status status);
   void erase(Row& row, bool forced);
   void emit(Event::Kind kind, const Member& member, bool forced = false);
@@ -83,7 +88,7 @@ class Roster {
   std::map<std::string, Row, std::less<>> rows_;
   std::set<std::pair<TimePoint, std::string>> gone_;       // by reap_at
   std::map<std::string, EarlyIntent, std::less<>> early_;  // for members not known yet
-  std::set<std::string> unverified_;                       // joined with an early leave intent
+  std::map<std::string, int> unverified_;                  // push-pulls left per doubted leave
   TimePoint sweep_at_ = never;                             // next expiry check of early_
 };
 

@@ -211,6 +211,37 @@ TEST_F(SerfMembers, AMemberThatHasRejoinedDoesNotStayLeaving) {
   EXPECT_EQ(seen(3, 2).status, Status::alive);
 }
 
+TEST_F(SerfMembers, NobodyStaysLeavingAfterRestartsUnderPacketLoss) {
+  start_cluster(6);
+  for (int round = 0; round < 60; ++round) {
+    loop->set_conditions({});
+    for (int i = 2; i <= 6; ++i) ASSERT_TRUE(n(i).leave(10s));
+    loop->set_conditions({.loss_per_thousand = 300});
+    for (int i = 2; i <= 6; ++i) {
+      start(i);
+      join(i);
+    }
+    pass(8s);
+    for (int by = 1; by <= 6; ++by) {
+      for (const Member& member : n(by).members()) {
+        ASSERT_NE(member.status, Status::leaving) << round << ": n" << by << ", " << member.name;
+      }
+    }
+  }
+}
+
+TEST_F(SerfMembers, ALeaveIntentSoonAfterTheJoinCausesNoFloodOfPushPulls) {
+  start_cluster(100);
+  const auto streams = [&] { return n(100).node().stats()[Counter::streams_accepted]; };
+  const auto before = streams();
+  // The delay keeps the member listed as leaving for more than a second.
+  loop->set_delay(seen(100, 100).endpoint, 700ms);
+  ASSERT_TRUE(n(1).force_leave("n100"));
+  pass(5s);
+  EXPECT_LE(streams() - before, 10U);
+  EXPECT_EQ(seen(2, 100).status, Status::alive);
+}
+
 TEST_F(SerfMembers, ForceLeaveAndPrune) {
   EXPECT_TRUE(start(1).force_leave("nobody"));
   start_cluster(5);
