@@ -38,12 +38,13 @@ if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYP
 endif()
 
 # ccache, where it is installed. Precompiled headers need the sloppiness; the folder and -g would
-# otherwise keep another clone from finding what this one compiled.
+# otherwise keep another clone from finding what this one compiled. So would the locale, which a
+# bare system does not set.
 find_program(GOSSIPOD_CCACHE ccache)
 mark_as_advanced(GOSSIPOD_CCACHE)
 if(PROJECT_IS_TOP_LEVEL AND GOSSIPOD_CCACHE AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
-    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
+    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
     ${GOSSIPOD_CCACHE})
 endif()
 
