@@ -12,11 +12,15 @@
 #include <array>
 #include <cerrno>
 #include <chrono>
+#include <ctime>
 #include <string>
+#include <thread>
 #include <utility>
 #include <vector>
 
 #include "conformance/world.h"
+#include "runtime/posix/arrival_stamps.h"
+#include "runtime/sockets/arrival_time.h"
 #include "support/descriptors.h"
 #include "support/sandbox.h"
 
@@ -48,26 +52,44 @@ TEST_P(SocketFaults, AListenerThatGivesErrorsIsAskedEverLessOften) {
   ASSERT_EQ(::listen(listener, 10), 0);
 }
 
+// The kernel starts to take timestamps on arrival a moment after the first socket asks for them.
+// Until then it takes them when a datagram is read.
+bool kernel_stamps_on_arrival() {
+  const int descriptor = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+  runtime::ask_for_stamps(descriptor);
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  auto* const own = reinterpret_cast<sockaddr*>(&address);
+  socklen_t size = sizeof address;
+  EXPECT_EQ(::bind(descriptor, own, size), 0);
+  EXPECT_EQ(::getsockname(descriptor, own, &size), 0);
+  EXPECT_EQ(::sendto(descriptor, "", 0, 0, own, size), 0);
+  timespec sent{};
+  ::clock_gettime(CLOCK_REALTIME, &sent);
+  alignas(cmsghdr) std::array<char, runtime::stamp_bytes> control{};
+  msghdr header{};
+  header.msg_control = control.data();
+  header.msg_controllen = control.size();
+  const bool received = ::recvmsg(descriptor, &header, MSG_DONTWAIT) == 0;
+  ::close(descriptor);
+  const auto stamp = received ? runtime::stamp_of(header) : std::nullopt;
+  return stamp && runtime::difference(sent, *stamp) > Duration::zero();
+}
+
 // More than one turn can take, as after a pause of the process.
 TEST_P(SocketFaults, DatagramsKeepTheirTimeOfArrivalInABacklog) {
   const auto a = node();
   const auto b = node();
   const std::size_t count = 2 * limits::datagrams_a_turn;
+  ASSERT_TRUE(until(kernel_stamps_on_arrival));
   const auto payload = pattern(10);
-  // The kernel starts to take timestamps a moment after the first socket asks for them.
-  ASSERT_TRUE(until([&] {
-    const auto& got = b->sink.packets;
-    a->send(b->at(), payload);
-    return !got.empty() && got.back().arrival.at < got.back().now;
-  }));
-  const std::vector<std::uint8_t> marked = pattern(11);
-  const std::vector<TxDatagram> batch(count, {{b->at(), "b"}, marked});
+  const std::vector<TxDatagram> batch(count, {{b->at(), "b"}, payload});
   ASSERT_EQ(a->link->send(batch), count);
-  const auto is_marked = [&](const Recorder::Packet& packet) { return packet.bytes == marked; };
-  ASSERT_TRUE(until(
-      [&] { return std::cmp_equal(std::ranges::count_if(b->sink.packets, is_marked), count); }));
-  const auto first = std::ranges::find_if(b->sink.packets, is_marked);
-  EXPECT_LT(b->sink.packets.back().arrival.at, first->now);
+  ASSERT_EQ(a->link->send({}), 0U);              // flushes
+  std::this_thread::sleep_for(milliseconds{1});  // the pause
+  ASSERT_TRUE(until([&] { return b->sink.packets.size() == count; }));
+  EXPECT_LT(b->sink.packets.back().arrival.at, b->sink.packets.front().now);
 }
 
 // News about what was sent, such as that nobody has the port. We do not ask for such news, so the

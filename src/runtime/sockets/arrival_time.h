@@ -4,6 +4,7 @@
 
 #include <gossipod/time.h>
 
+#include <chrono>
 #include <ctime>
 #include <optional>
 
@@ -14,6 +15,27 @@ namespace gossipod::runtime {
 [[nodiscard]] Duration clamped_age(Duration by_wall_clock, Duration at_most);
 
 [[nodiscard]] Duration difference(const timespec& later, const timespec& earlier);
+
+struct ClockReading {
+  timespec wall{};
+  TimePoint now;
+};
+
+// Reads both clocks at one instant. If the thread was interrupted between them, waiting datagrams
+// would look younger by that time, so the reading is repeated.
+template <class ReadWall, class ReadNow>
+[[nodiscard]] ClockReading read_together(ReadWall read_wall, ReadNow read_now) {
+  constexpr Duration gap_max = std::chrono::microseconds{100};
+  constexpr int attempts_max = 3;
+  ClockReading reading{.now = read_now()};
+  for (int attempt = 0; attempt < attempts_max; ++attempt) {
+    const TimePoint before = reading.now;
+    reading.wall = read_wall();
+    reading.now = read_now();
+    if (reading.now - before <= gap_max) break;
+  }
+  return reading;
+}
 
 // Converts the kernel's timestamps to a loop's time. A datagram can wait for many turns, so a
 // timestamp is doubted only if the wall clock was stepped.

@@ -33,9 +33,14 @@ SocketLink::SocketLink(SocketLoop& loop, Sink& sink, Sockets sockets, std::uint3
       last_turn_{loop.now()} {}
 
 const ArrivalClock& SocketLink::read_arrival_clock() {
-  timespec wall{};
-  ::clock_gettime(CLOCK_REALTIME, &wall);
-  if (loop_ != nullptr) arrival_clock_.read(wall, loop_->read_clock(), last_turn_);
+  if (loop_ == nullptr) return arrival_clock_;
+  const auto read_wall = [] {
+    timespec wall{};
+    ::clock_gettime(CLOCK_REALTIME, &wall);
+    return wall;
+  };
+  const ClockReading reading = read_together(read_wall, [this] { return loop_->read_clock(); });
+  arrival_clock_.read(reading.wall, reading.now, last_turn_);
   return arrival_clock_;
 }
 

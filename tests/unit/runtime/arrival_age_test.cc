@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <chrono>
+#include <utility>
 
 #include "runtime/sockets/arrival_time.h"
 
@@ -21,6 +22,19 @@ TEST(ArrivalAge, AWallClockThatJumpsHasNoEffect) {
   EXPECT_EQ(clamped_age(-1h, 10ms), 0ms);  // set backwards: it came before now
   EXPECT_EQ(clamped_age(-24h * 365, 0ms), 0ms);
   EXPECT_EQ(clamped_age(1h, -1ms), 0ms);
+}
+
+TEST(ArrivalClock, AnInterruptionBetweenTheTwoClocksDoesNotSkewTheReading) {
+  std::chrono::seconds time{10};
+  bool interrupted = false;
+  const auto read_wall = [&] {
+    const timespec wall{time.count(), 0};
+    if (!std::exchange(interrupted, true)) time += 5s;
+    return wall;
+  };
+  const ClockReading reading = read_together(read_wall, [&] { return TimePoint{} + time; });
+  EXPECT_EQ(reading.wall.tv_sec, 15);
+  EXPECT_EQ(reading.now, TimePoint{} + 15s);
 }
 
 TEST(ArrivalClock, BelievesTimestampsUntilTheWallClockIsStepped) {
