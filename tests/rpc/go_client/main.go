@@ -43,13 +43,17 @@ func members(c *client.RPCClient, seed string) {
 	expect(must(c.GetCoordinate("nobody")), "<nil>")
 }
 
-func streams(c *client.RPCClient) {
+// Serf's client closes its connection if a record arrives after Stop. So the monitor that is
+// stopped has no records, and the one that has records runs until the process exits.
+func monitors(c *client.RPCClient) {
+	check(c.Stop(must(c.Monitor("ERR", make(chan string, 1024)))))
 	lines := make(chan string, 1024)
-	monitor := must(c.Monitor("INFO", lines))
+	must(c.Monitor("INFO", lines))
 	for !strings.Contains(<-lines, "Accepted client") {
 	}
-	check(c.Stop(monitor))
+}
 
+func streams(c *client.RPCClient) {
 	events := make(chan map[string]any, 16)
 	stream := must(c.Stream("user,query", events))
 	check(c.UserEvent("deploy", []byte{1, 2}, false))
@@ -77,8 +81,10 @@ func keys(c *client.RPCClient, old, next string) {
 func main() {
 	_, err := must(client.NewRPCClient(os.Args[1])).Members()
 	expect(err, "Authentication required")
-	c := must(client.ClientFromConfig(&client.Config{Addr: os.Args[1], AuthKey: "secret"}))
+	config := &client.Config{Addr: os.Args[1], AuthKey: "secret"}
+	c := must(client.ClientFromConfig(config))
 	members(c, os.Args[2])
+	monitors(must(client.ClientFromConfig(config)))
 	streams(c)
 	keys(c, os.Args[3], os.Args[4])
 	check(c.Leave())
