@@ -314,6 +314,7 @@ class SerfAgent(Member):
         with self._call({"type": "leave", "timeout": 11}) as entry:  # as docs/agent.md says
             if error := self._calls.error("leave"):
                 entry.update(result="timed_out", reason=error)
+        return error
 
     def log(self):
         return "\n".join([*self.process.lines(), super().log()])
@@ -328,6 +329,7 @@ class Agent(SerfAgent):
     """`gossipod agent`. Only its HTTP stream has `missed`, and only RPC has queries and maps."""
 
     STATUSES = {"join": "alive", "dead": "dead", "leave": "left", "reap": "gone"}
+    _leave_failed = False
 
     def _start(self, argv):
         state = self.settings.get("state")
@@ -335,10 +337,20 @@ class Agent(SerfAgent):
         self._map = {}
         with self.process.closed_on_failure():
             self._follow(self._read_events, self._open_event_stream())
+            self._event_reader = self._threads[-1]
             queries = self._connect()
             self._follow(self._read_queries, queries, queries.call("stream", Type="query"))
             if state:
                 self._follow(self._read_maps, self._connect())
+
+    def _leave(self, timeout):
+        self._leave_failed = bool(super()._leave(timeout))
+
+    def _stop(self):
+        # A kill could cut off the death that ended the leave. The agent now exits by itself.
+        if self._leave_failed:
+            self._event_reader.join(timeout=10)
+        super()._stop()
 
     def _follow(self, *call):
         self._threads.append(threading.Thread(target=self._guarded, args=call, daemon=True))
