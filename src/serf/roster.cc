@@ -209,7 +209,7 @@ void Roster::resend_leave_intents() {
 // of its newer join intent may have missed this node. A push-pull brings that intent.
 void Roster::doubt_leave(const Row& row) {
   const std::string& name = row.member.name;
-  if (name == context_.config.name || context_.now - row.joined_at >= flap_window) return;
+  if (name == context_.config.name || context_.now - row.joined_at >= recent_join_window) return;
   if (unverified_.empty()) schedule_verification();
   unverified_[name] = verifications_max;
 }

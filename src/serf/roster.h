@@ -50,6 +50,7 @@ class Roster {
  private:
   static constexpr Duration intent_lifetime = std::chrono::minutes{5};
   static constexpr std::size_t resends_max = 16;
+  static constexpr Duration recent_join_window = std::chrono::minutes{1};
   static constexpr Duration verification_delay_min = std::chrono::seconds{1};
   static constexpr Duration verification_delay_per_member = std::chrono::milliseconds{50};
   static constexpr int verifications_max = 10;  // the refutation needs a datagram to arrive

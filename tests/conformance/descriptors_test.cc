@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "conformance/world.h"
+#include "support/descriptors.h"
 
 namespace gossipod::test {
 namespace {
@@ -24,10 +25,7 @@ class Descriptors : public Conformance {
   }
   // A connection that somebody else makes, so that only the listener needs a descriptor now.
   void knock(const Endpoint& at) {
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_port = htons(at.port);
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    sockaddr_in address = loopback_address(at.port);
     ASSERT_EQ(::connect(client_, reinterpret_cast<sockaddr*>(&address), sizeof address), 0);
   }
   void take_away() {

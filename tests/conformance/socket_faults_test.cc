@@ -57,9 +57,7 @@ TEST_P(SocketFaults, AListenerThatGivesErrorsIsAskedEverLessOften) {
 bool kernel_stamps_on_arrival() {
   const int descriptor = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   runtime::ask_for_stamps(descriptor);
-  sockaddr_in address{};
-  address.sin_family = AF_INET;
-  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  sockaddr_in address = loopback_address(0);
   auto* const own = reinterpret_cast<sockaddr*>(&address);
   socklen_t size = sizeof address;
   EXPECT_EQ(::bind(descriptor, own, size), 0);
@@ -126,10 +124,7 @@ TEST_P(SocketFaults, ErrorsInsteadOfDatagramsAreCountedAndThenItHearsAgain) {
 TEST_P(SocketFaults, ManyConnectionsAtOnceAreTakenInShares) {
   const auto a = node();
   loop->turn(milliseconds{1});
-  sockaddr_in address{};
-  address.sin_family = AF_INET;
-  address.sin_port = htons(a->at().port);
-  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  sockaddr_in address = loopback_address(a->at().port);
   constexpr std::size_t count = 200;
   std::vector<int> clients;
   for (std::size_t i = 0; i < count; ++i) {

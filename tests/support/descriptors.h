@@ -18,6 +18,14 @@ inline std::size_t descriptors() {
   return static_cast<std::size_t>(std::distance(begin(all), end(all)));
 }
 
+inline sockaddr_in loopback_address(std::uint16_t port) {
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_port = htons(port);
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  return address;
+}
+
 // The socket that is bound to that port: of SOCK_DGRAM, or of SOCK_STREAM the one that listens.
 // -1: there is none.
 inline int socket_at(int type, std::uint16_t port) {
