@@ -35,16 +35,17 @@ test:  ## run the unit, golden, scenario and integration tests, and the examples
 
 check:  ## run the style, sanitizer, chaos, interop, packaging and fuzz checks
 	@tools/deps.sh check
-	@tools/test.sh style packages peers asan fuzz tsan lint
+	@tools/test.sh style packages peers asan fuzz lint
 
-check-slow:  ## run the checks that do not fit into CI: newest peers, other builds, more seeds
+check-slow:  ## run the checks that do not fit into CI: TSan, newest peers, other builds, seeds
 	@tools/deps.sh check
-	@tools/test.sh latest builds faults seeds asan-scenarios
+	@tools/test.sh tsan latest builds faults seeds asan-scenarios
 
 portability nightly: export GOSSIPOD_WERROR = ON
 
 portability:  ## run demo and test on minimal Debian 12 and 13, and with the newest toolchain
 	@tools/newest.sh
+	@tools/bare.sh bookworm demo
 	@GOSSIPOD_SKIPS=fail tools/bare.sh trixie demo test
 	@GOSSIPOD_SKIPS=fail tools/bare.sh trixie test demo
 	@GOSSIPOD_SKIPS=fail tools/bare.sh --with libboost-dev bookworm demo test

@@ -84,6 +84,12 @@ foreach(sanitizer IN LISTS GOSSIPOD_SANITIZE)
     target_compile_options(gossipod_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
   endif()
 endforeach()
+# UBSan makes functions very large. Clang's fast instruction selector and register allocator compile
+# them much sooner, with the same checks.
+if("undefined" IN_LIST GOSSIPOD_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  target_compile_options(gossipod_options INTERFACE
+    "SHELL:-mllvm -fast-isel" "SHELL:-mllvm -optimize-regalloc=0")
+endif()
 if(GOSSIPOD_FUZZ)  # so that the fuzzer sees which way the library's code went
   target_compile_options(gossipod_options INTERFACE
     $<$<NOT:$<BOOL:$<TARGET_PROPERTY:GOSSIPOD_NOT_FUZZED>>>:-fsanitize=fuzzer-no-link>)

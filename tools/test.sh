@@ -6,8 +6,8 @@
 #   style     checks that depend on a tool's version: clang-format, Doxygen, groff
 #   peers     memberlist and Serf as Debian has them, attackers, bad networks
 #   latest    the same peers in their newest versions
-#   packages  the source archive, the release process, the wheel and the C ABI
-#   builds    checks that need a build of their own: Debian packages, the C++ ABI, optional parts
+#   packages  the source archive, the release process, the Python package and the C ABI
+#   builds    checks with a build of their own: Debian packages, wheel, C++ ABI, optional parts
 #   nightly   every way to embed the library, Conan, vcpkg, pip from sources
 #   faults    hand-written faults that the tests must detect
 #   seeds     the scenarios with more seeds, large clusters, and the predictions of theory

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# pytest.sh package|install: runs the tests of the Python package that prepare.sh has installed.
+# pytest.sh package|install: runs the tests of the Python package, which is either on PYTHONPATH or
+# has been installed by prepare.sh.
 set -euo pipefail
 cd "$(dirname "$0")"
 tools=$(../../python/venv.sh)
