@@ -291,7 +291,13 @@ void Machine::leave(Done done, Peers peers) {
   wait_for_leave_.push_back(std::move(done));
   if (wait_for_leave_.size() > 1) return;
   if (std::exchange(context_.leaving, true) || node().name_is_taken()) return leave_swim();
-  roster_.announce_leave(context_.config.name, false, [this](const auto&) { leave_swim(); });
+  // memberlist handles the newest of its waiting messages first, so the two need a gap.
+  constexpr Duration gap = std::chrono::milliseconds{200};
+  const TimePoint earliest = context_.now + gap;
+  roster_.announce_leave(context_.config.name, false, [this, earliest](const auto&) {
+    if (earliest <= context_.now || node().live_members() == 0) return leave_swim();
+    context_.call_in(earliest - context_.now, [this] { leave_swim(); });
+  });
 }
 
 void Machine::leave_swim() {

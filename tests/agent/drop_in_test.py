@@ -1,5 +1,6 @@
 """Compares the agent with Debian's `serf agent`, and checks its unit with systemd-analyze."""
 
+import contextlib
 import json
 import subprocess
 import sys
@@ -34,6 +35,16 @@ class DropIn(unittest.TestCase):
             with Agent("a", program=program, config=config, address=address, rpc=rpc) as a:
                 return a.output().split(READY)[0], wait_until(lambda: a.read("seen"), "the script")
         self.assertEqual(shown(SERF), shown(OURS))
+
+    def test_serf_reports_no_failure_of_agents_that_leave(self):
+        with Agent("seed", program=SERF) as seed, contextlib.ExitStack() as stack:
+            agents = [stack.enter_context(Agent(f"a{i}", "-join", seed.address)) for i in range(7)]
+            for i, agent in enumerate(agents[:4]):
+                agent.wait_for_status("a6")
+                seed.wait_for_status(f"a{i}")
+                self.assertEqual(agent.stop(), 0)
+                seed.wait_for_status(f"a{i}", "left")
+            self.assertNotIn("EventMemberFailed", seed.output())
 
     def test_state_files_are_interchangeable_with_serf(self):
         kept = ["-keyring-file=ring", "-tags-file=tags", "-snapshot=snap", "-rejoin"]

@@ -161,6 +161,17 @@ TEST_F(SerfLeave, ItsIntentDoesNotWaitBehindOthers) {
   EXPECT_EQ(seen(2, 1).status, Status::left);
 }
 
+// memberlist handles the newest of its waiting messages first, so the two must not arrive together.
+TEST_F(SerfLeave, ItsIntentIsWellAheadOfTheLeave) {
+  start_cluster(6);
+  pass(10s);
+  SerfAsync::leave(n(1), {}, [](const Result<void>&) {});
+  pass(190ms);
+  for (int i = 2; i <= 6; ++i) EXPECT_EQ(seen(i, 1).status, Status::leaving);
+  pass(20ms);
+  for (int i = 2; i <= 6; ++i) EXPECT_EQ(seen(i, 1).status, Status::left);
+}
+
 TEST_F(SerfLeave, MembersThatHadDeclaredItDeadReportTheLeave) {
   start_cluster(4);
   pass(10s);
