@@ -318,6 +318,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
   p.transmitter.on_input(now);
   std::visit(Route{p, now, arrival}, message);
   p.sender_watch.on_message(now, arrival, message);
+  if (p.sender_if_recent(now, arrival)) p.sender_watch.find_own_leave(now, arrival, message);
   p.settle(now);
 }
 

@@ -1,5 +1,6 @@
 #include "swim/detector/sender_watch.h"
 
+#include <utility>
 #include <variant>
 
 #include "swim/detector/responder.h"
@@ -16,6 +17,22 @@ void SenderWatch::on_message(TimePoint now, const Arrival& arrival, const wire::
   if ((ping == nullptr && arrival.piggyback) || !is_waiting()) return;
   if (ping != nullptr) return on_ping(now, arrival.from, *ping);
   on_heard(now, arrival.from);
+}
+
+void SenderWatch::find_own_leave(TimePoint now, const Arrival& arrival,
+                                 const wire::Message& message) {
+  const std::optional<Leave> leave = std::exchange(opening_leave_, std::nullopt);
+  if (!arrival.piggyback) {
+    const auto* const dead = std::get_if<wire::Dead>(&message);
+    if (dead == nullptr || dead->from != dead->node) return;
+    if (const auto member = table_.find(dead->node)) opening_leave_ = {*member, dead->incarnation};
+    return;
+  }
+  const auto* const ping = std::get_if<wire::Ping>(&message);
+  if (!leave || ping == nullptr || table_.find(ping->source_node) != leave->member) return;
+  const Endpoint& known = table_[leave->member].identity->endpoint();
+  if (answer_to(known, ping->source_address, ping->source_port) != known) return;  // a namesake
+  claims_.on_own_leave(now, leave->member, leave->incarnation);
 }
 
 void SenderWatch::on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,

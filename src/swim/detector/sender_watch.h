@@ -5,6 +5,7 @@
 #include <gossipod/link.h>
 #include <gossipod/wire/message.h>
 
+#include <optional>
 #include <string_view>
 
 #include "swim/detector/detector.h"
@@ -20,10 +21,18 @@ class SenderWatch {
       : table_{table}, claims_{claims}, probes_{probes}, detector_{detector} {}
 
   void on_message(TimePoint now, const Arrival& arrival, const wire::Message& message);
+  // A leaving member sends its leave, and then a ping in the same datagram. The ping identifies it
+  // even if NAT has changed the source address. Call this for each message of a recent datagram.
+  void find_own_leave(TimePoint now, const Arrival& arrival, const wire::Message& message);
   void on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,
                          const wire::StreamMessage& message);
 
  private:
+  struct Leave {
+    MemberIndex member;
+    Incarnation incarnation;
+  };
+
   [[nodiscard]] bool is_waiting() const;
   void on_ping(TimePoint now, const Endpoint& from, const wire::Ping& ping);
   // `name` is empty if the sender did not give one.
@@ -33,6 +42,8 @@ class SenderWatch {
   Claims& claims_;
   const Probes& probes_;
   const Detector& detector_;
+  std::optional<Leave>
+      opening_leave_;  // if the previous message was a leave, and its packet's first
 };
 
 }  // namespace gossipod::swim

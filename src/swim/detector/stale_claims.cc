@@ -107,6 +107,14 @@ bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
   return true;
 }
 
+void Claims::on_own_leave(TimePoint now, MemberIndex member, Incarnation incarnation) {
+  const IdentityRef who = table_[member].identity;
+  // After a conflict, the sender may be another process with the same name.
+  if (deferred_.find(who->name()) == nullptr || conflicts_.has(now, *who)) return;
+  on_dead(now, {.incarnation = incarnation, .node = who->name(), .from = who->name()},
+          who->endpoint());
+}
+
 // The refutation may follow the first ack, or come with a second one: memberlist answers first.
 void Claims::extend_deferral(TimePoint now, const Identity& who) {
   const Accusation* const waiting = deferred_.find(who.name());

@@ -85,6 +85,8 @@ class Claims {
   // confirms none. One accuser would be many otherwise, by as many as compared tables.
   void on_indirect_suspect(TimePoint now, const wire::Suspect& claim);
   void on_dead(TimePoint now, const wire::Dead& claim, const Sender& sender);
+  // The member has sent the leave itself, so it need not wait for a refutation.
+  void on_own_leave(TimePoint now, MemberIndex member, Incarnation incarnation);
 
   // What we claim.
   void suspect(TimePoint now, MemberIndex member, const Finding& finding);
