@@ -144,6 +144,7 @@ void Machine::on_node_event(swim::Event event) {
       roster_.on_gone(*event.who, event.kind == Kind::leave);
       if (node().live_members() <= 1) {  // gossip stops when nobody is left to hear it
         for (BroadcastQueue* queue : queues()) queue->release_waiters();
+        if (in_leave_gap_) context_.call_in({}, [this] { end_leave_gap(); });
       }
       break;
     case Kind::conflict:
@@ -295,9 +296,14 @@ void Machine::leave(Done done, Peers peers) {
   constexpr Duration gap = std::chrono::milliseconds{200};
   const TimePoint earliest = context_.now + gap;
   roster_.announce_leave(context_.config.name, false, [this, earliest](const auto&) {
-    if (earliest <= context_.now || node().live_members() == 0) return leave_swim();
-    context_.call_in(earliest - context_.now, [this] { leave_swim(); });
+    if (earliest <= context_.now || context_.others().empty()) return leave_swim();
+    in_leave_gap_ = true;
+    context_.call_in(earliest - context_.now, [this] { end_leave_gap(); });
   });
+}
+
+void Machine::end_leave_gap() {
+  if (std::exchange(in_leave_gap_, false)) leave_swim();
 }
 
 void Machine::leave_swim() {

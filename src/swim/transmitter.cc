@@ -295,6 +295,11 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
     }
     case Intention::Kind::ack:
       add_ack(now, packet, intention);
+      if (intention.subject) {
+        const std::string_view name = intention.subject->name();
+        add(now, packet,
+            wire::Dead{.incarnation = intention.incarnation, .node = name, .from = name}, to);
+      }
       answer();
       break;
     case Intention::Kind::relayed_ack: {

@@ -42,8 +42,9 @@ struct Intention {
   };
   Kind kind = Kind::ping;
   Endpoint to;
-  IdentityRef peer;     // whom `to` belongs to, if known
-  IdentityRef subject;  // ping: who we think it is; indirect ping: whom to ping
+  IdentityRef peer;  // whom `to` belongs to, if known
+  // ping: who we think it is; indirect ping: whom to ping; ack: the sender, if it is listed as left
+  IdentityRef subject;
   SequenceNumber sequence;
   Incarnation incarnation;  // ping with buddy: at which it is suspected
   bool buddy = false;

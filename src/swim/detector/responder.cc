@@ -57,12 +57,16 @@ void Responder::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& p
   RecentBroadcasts::Difference missed;
   if (digest) missed = broadcasts_.compare(now, ping.broadcasts);
   const std::uint8_t state_match = StateDigest{context_.state_digest}.match(ping.state_digest);
+  // Nobody gossips to a member that has left. If it has restarted without learning of its leave,
+  // which a deferral makes likely, only the ack lets it refute that.
+  const auto sender = context_.config.self_doubt ? table_.find(ping.source_node) : std::nullopt;
+  const bool has_left = sender && table_[*sender].state == MemberState::left;
   transmitter_.queue(now, {.kind = Intention::Kind::ack,
                            .to = to,
                            .peer = {},
-                           .subject = {},
+                           .subject = has_left ? table_[*sender].identity : IdentityRef{},
                            .sequence = ping.sequence,
-                           .incarnation = {},
+                           .incarnation = has_left ? table_[*sender].incarnation : Incarnation{},
                            .uptime = ping.uptime,
                            .state_match = state_match,
                            .digest = digest,

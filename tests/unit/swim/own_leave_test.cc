@@ -99,5 +99,22 @@ TEST_F(OwnLeave, StillWaitsIfItWasInTheSocketDuringAStall) {
   EXPECT_EQ(bench.belief("b"), "alive/1");
 }
 
+TEST_F(OwnLeave, IsReportedToAMemberThatHasRestartedWhileItWaited) {
+  MachineBench restarted{[] {
+    Config config = product_config();
+    config.name = "b";
+    return config;
+  }()};
+  bench.hear(leave, mapped);
+  bench.pass(2s);
+  ASSERT_EQ(bench.belief("b"), "left/1");
+  bench.sent();
+  bench.hear(ping, mapped);
+  for (const auto& packet : bench.sent()) {
+    for (const auto& message : packet->messages) restarted.hear(message);
+  }
+  EXPECT_EQ(restarted.belief("b"), "alive/2");
+}
+
 }  // namespace
 }  // namespace gossipod::swim::test
