@@ -195,12 +195,13 @@ void Roster::merge(const State& state) {
 }
 
 // A member that is marked as leaving may have missed the force-leave. Resend it so it can refute.
+// The time is raised, because a Serf agent ignores a leave with the time of its own join intent.
 void Roster::resend_leave_intents() {
   std::size_t left = resends_max;
   for (const auto& [name, row] : rows_) {
     if (row.member.status != Status::leaving || name == context_.config.name) continue;
     context_.node.send(context_.now, 0, {row.member.endpoint, name},
-                       as_bytes(encode(LeaveIntent{row.ltime, name})));
+                       as_bytes(encode(LeaveIntent{row.ltime + 1, name})));
     if (--left == 0) return;
   }
 }

@@ -88,6 +88,22 @@ TEST(SerfIntents, MissedForceLeaveIsRefutedAfterAPushPull) {
   EXPECT_EQ(lone.time_of("n1"), 9U);
 }
 
+// A Serf agent refutes only an intent that is newer than its own join intent.
+TEST(SerfIntents, AResentForceLeaveIsNewerThanAJoinIntentOfTheSameTime) {
+  LoneMachine lone;
+  lone.mark_alive("a", 2);
+  lone.receive(LeaveIntent{5, "a"});
+  lone.receive(JoinIntent{5, "a"});
+  lone.sent(LeaveIntent::type);
+  lone.merge(as_bytes(encode(State{.member_time = 6})));
+  std::array<std::uint8_t, limits::packet_bytes> out{};
+  const auto packet = lone.machine.node().poll_transmit(lone.now, out);
+  ASSERT_TRUE(packet);
+  const auto resent = decode<LeaveIntent>(Bytes{out}.subspan(1, packet->bytes - 1));
+  ASSERT_TRUE(resent);
+  EXPECT_EQ(resent->ltime, 6U);
+}
+
 TEST(SerfIntents, IntentsForUnknownMembersAreBounded) {
   LoneMachine lone;
   for (std::size_t i = 0; i < limits::serf_absent_max; ++i)
