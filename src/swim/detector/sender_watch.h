@@ -42,8 +42,8 @@ class SenderWatch {
   Claims& claims_;
   const Probes& probes_;
   const Detector& detector_;
-  std::optional<Leave>
-      opening_leave_;  // if the previous message was a leave, and its packet's first
+  // Set if the previous message was a leave, and the first of its datagram.
+  std::optional<Leave> opening_leave_;
 };
 
 }  // namespace gossipod::swim

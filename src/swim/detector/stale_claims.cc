@@ -107,10 +107,15 @@ bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
   return true;
 }
 
+bool Claims::defers_leave_of(std::string_view name) const {
+  const Accusation* const waiting = deferred_.find(name);
+  return waiting != nullptr && waiting->belief.state == MemberState::left;
+}
+
 void Claims::on_own_leave(TimePoint now, MemberIndex member, Incarnation incarnation) {
   const IdentityRef who = table_[member].identity;
   // After a conflict, the sender may be another process with the same name.
-  if (deferred_.find(who->name()) == nullptr || conflicts_.has(now, *who)) return;
+  if (!defers_leave_of(who->name()) || conflicts_.has(now, *who)) return;
   on_dead(now, {.incarnation = incarnation, .node = who->name(), .from = who->name()},
           who->endpoint());
 }

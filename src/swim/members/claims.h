@@ -117,6 +117,7 @@ class Claims {
   void on_heard(TimePoint now, MemberIndex member);
   // True if any member is suspected, or an accusation is deferred.
   [[nodiscard]] bool has_doubts() const { return suspicions_.size() > 0 || !deferred_.empty(); }
+  [[nodiscard]] bool defers_leave_of(std::string_view name) const;
   // Reports a suspicion that was withheld from the application, if there is one.
   void reveal_suspicion(TimePoint now, MemberIndex member);
   [[nodiscard]] std::optional<Suspicions::Call> poll_call(TimePoint now) {

@@ -439,6 +439,15 @@ bool PushPull::is_brief_accusation(const wire::PushPull& request) const {
   return false;
 }
 
+bool PushPull::is_rejoin_during_leave(const wire::PushPull& request) const {
+  if (!request.join() || !claims_.has_doubts()) return false;
+  wire::Records records{request};
+  while (const auto record = records.next()) {
+    if (claims_.defers_leave_of(record->name)) return true;
+  }
+  return false;
+}
+
 // gossipod sends its own record first. memberlist sends its records in any order.
 std::optional<wire::Record> PushPull::sender_of(const Endpoint& from,
                                                 const wire::PushPull& remote) {

@@ -106,6 +106,9 @@ class PushPull {
   [[nodiscard]] SharedBytes question(const Exchange& exchange);
   // True if the request is brief and accuses this node, so the response must carry the refutation.
   [[nodiscard]] bool is_brief_accusation(const wire::PushPull& request) const;
+  // True if the request is the join of a member whose leave is deferred. If it has a new address,
+  // the response must show the leave, or the member would take its former self for a namesake.
+  [[nodiscard]] bool is_rejoin_during_leave(const wire::PushPull& request) const;
   // Returns the record of the member that sent a message, if that can be recognised.
   [[nodiscard]] static std::optional<wire::Record> sender_of(const Endpoint& from,
                                                              const wire::PushPull& remote);

@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "unit/swim/machine_bench.h"
+#include "unit/swim/said.h"
 
 namespace gossipod::swim::test {
 namespace {
@@ -114,6 +115,22 @@ TEST_F(OwnLeave, IsReportedToAMemberThatHasRestartedWhileItWaited) {
     for (const auto& message : packet->messages) restarted.hear(message);
   }
   EXPECT_EQ(restarted.belief("b"), "alive/2");
+}
+
+// A Serf agent that is told that its name is alive elsewhere holds a vote, and may quit.
+TEST_F(OwnLeave, IsInTheResponseToTheMembersJoinFromANewAddress) {
+  bench.hear(leave, mapped);
+  bench.streams();
+  hear(bench, incoming, encode(true, {{"b"}}));
+  const auto orders = bench.streams();
+  ASSERT_FALSE(orders.empty());
+  wire::StreamReader reader;
+  ASSERT_EQ(reader.read(*orders.front().bytes), wire::StreamReader::Status::message);
+  wire::Records records{std::get<wire::PushPull>(reader.message())};
+  auto record = records.next();
+  while (record && record->name != "b") record = records.next();
+  ASSERT_TRUE(record);
+  EXPECT_EQ(record->state, static_cast<std::int64_t>(MemberState::left));
 }
 
 }  // namespace
