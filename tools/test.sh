@@ -92,10 +92,12 @@ build_for() {
   esac
 }
 
-# Real peers are mostly waited for, so what later stages run is compiled meanwhile, by processors
-# that have nothing else to do. A mistake in it is told by the stage itself, which compiles again.
+# Tests of packages and real peers mostly wait, so idle processors compile what later stages run.
+# Those stages repeat the build, and so report its errors.
 build_ahead() {
   local stage
+  if [ -n "${builds_ahead:-}" ]; then return; fi
+  builds_ahead=yes
   {
     export GOSSIPOD_TEST_RUN=$ahead
     renice -n 19 "$BASHPID"
@@ -132,6 +134,7 @@ for stage in "${stages[@]}"; do
       ;;
     packages | nightly)
       tools/build.sh dev tests_packages
+      build_ahead
       run_ctest "$stage" dev -L "^$stage\$"
       ;;
     latest)
