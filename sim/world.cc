@@ -21,6 +21,9 @@ struct World::Shared {
   session::Scratch scratch;
 };
 
+constexpr std::uint16_t member_port = 7946;
+constexpr std::uint16_t nat_port = 17946;
+
 struct World::Running {
   using Session = session::Session<swim::Node>;
   Counters counters;
@@ -56,7 +59,13 @@ std::string World::name_of(std::size_t member) { return "m" + std::to_string(mem
 Endpoint World::endpoint_of(std::size_t member) {
   const std::string ip =
       "10.0." + std::to_string(member / 250) + "." + std::to_string(1 + member % 250);
-  return *Endpoint::from_ip(ip, 7946);
+  return *Endpoint::from_ip(ip, member_port);
+}
+
+void World::put_behind_nat(std::size_t member) {
+  Endpoint outside = address_of(member);
+  outside.port = nat_port;
+  loop_.set_nat(address_of(member), outside);
 }
 
 Config World::config_of(std::size_t member) const {
@@ -83,7 +92,11 @@ void World::start(std::size_t index) {
   GOSSIPOD_ASSERT(attached.has_value());
   link.own(std::move(*attached));
   if (options_.measures_silence) {
-    link.on_input([this, &last = node->last_input](const Endpoint& from) { last[from] = now(); });
+    link.on_input([this, &last = node->last_input](const Endpoint& from) {
+      Endpoint source = from;
+      if (source.port == nat_port) source.port = member_port;
+      last[source] = now();
+    });
   }
   Observer* const observer = options_.observer ? options_.observer(index) : nullptr;
   // Each life of each member has dice of its own.

@@ -106,6 +106,7 @@ class World {
   void freeze(std::size_t member);  // its timers too, once it has begun a probe
   void release(std::size_t member);
   void cut(std::size_t from, std::size_t to);  // one direction only
+  void put_behind_nat(std::size_t member);     // its datagrams come from another port
   void deafen(std::size_t member);             // hears no datagrams; streams pass
   void mute(std::size_t member);               // nobody hears its datagrams; streams pass
   // Longer datagrams from and to this process are dropped.

@@ -135,6 +135,9 @@ class GOSSIPOD_EXPORT VirtualLoop final : public Loop {
   // different addresses. It may accept connections even if the process or its host is gone.
   void set_proxy(const Endpoint& member, VirtualProxy proxy);
   void set_proxy_state(const Endpoint& member, VirtualProxyState state);
+  // The member's datagrams arrive from `outside`, as behind NAT or a UDP proxy. It receives what is
+  // sent to either endpoint.
+  void set_nat(const Endpoint& member, const Endpoint& outside);
   // Everything to and from the member takes 87 to 100 % of `one_way` longer, as on a congested
   // link.
   void set_delay(const Endpoint& member, Duration one_way);

@@ -171,6 +171,7 @@ class Generator {
         removal(fault);
         break;
     }
+    fault.has_nat = fault.proxied != 0 && schedule_.seed % 2 == 1;
     crash_after(fault.begin);
     return fault;
   }

@@ -29,6 +29,7 @@ std::string fault_text(const Fault& fault) {
   if (fault.proxied != 0) text += ", proxies at " + members_text(fault.proxied);
   if (fault.proxy == VirtualProxy::accept_and_close) text += ", accepts and closes";
   if (fault.proxy == VirtualProxy::accept_and_ignore) text += ", accepts and stays silent";
+  if (fault.has_nat) text += ", NAT";
   if (fault.host_stays_up) text += ", process only";
   return text;
 }

@@ -81,6 +81,7 @@ struct Fault {
   std::uint32_t loss_per_thousand = 0;
   VirtualProxy proxy = VirtualProxy::none;
   Members proxied = 0;         // those that are behind `proxy`, from their start
+  bool has_nat = false;        // the proxy also changes the source of datagrams
   bool host_stays_up = false;  // reboot: only the process is killed and restarted
 
   [[nodiscard]] bool is_active(Duration at) const { return begin <= at && at < end; }

@@ -28,6 +28,7 @@ World& warm_up(World& world, const Truth& truth) {
   for (const Fault& fault : schedule.faults) {
     for (const std::size_t member : list_of(fault.proxied)) {
       world.loop().set_proxy(world.address_of(member), fault.proxy);
+      if (fault.has_nat) world.put_behind_nat(member);
     }
   }
   for (std::size_t member = 0; member < schedule.members; ++member) {

@@ -163,6 +163,21 @@ TEST_F(VirtualFaults, DatagramsPassWhereOnlyStreamsAreCut) {
   EXPECT_EQ(server_sink.packets.size(), 1U);
 }
 
+TEST_F(VirtualFaults, NatChangesTheSourceOfDatagramsAndPassesReplies) {
+  const Endpoint outside = *Endpoint::from_ip("192.0.2.1", 40000);
+  loop.set_nat(server_at, outside);
+  for (const Endpoint& to : {server_at, outside}) {
+    const std::array request{TxDatagram{{to, {}}, as_bytes("ping")}};
+    EXPECT_EQ(client->send(request), 1U);
+  }
+  const std::array reply{TxDatagram{{client_at, {}}, as_bytes("ack")}};
+  EXPECT_EQ(server->send(reply), 1U);
+  wait(1);
+  EXPECT_EQ(server_sink.packets.size(), 2U);
+  ASSERT_EQ(client_sink.packets.size(), 1U);
+  EXPECT_EQ(client_sink.packets[0].from, outside);
+}
+
 TEST_F(VirtualFaults, AProxyAcceptsForADeadProcess) {
   loop.set_proxy(server_at, VirtualProxy::accept_and_close);
   EXPECT_FALSE(connect().peer_finished);

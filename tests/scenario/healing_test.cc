@@ -40,6 +40,16 @@ TEST_F(Healing, RemovalsOnTheOtherSideCauseNoEvent) {
   }
 }
 
+TEST_F(Healing, RemovalsOnTheOtherSideCauseNoEventBehindNat) {
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    for (const Duration until_healing : {100ms, 10'000ms}) {
+      start({.members = 6}, seed, 6);
+      for (std::size_t member = 0; member < 6; ++member) world->put_behind_nat(member);
+      expect_quiet_healing_after_removals(until_healing);
+    }
+  }
+}
+
 TEST_F(Healing, RemovalsOnTheOtherSideCauseNoEventWithoutUdp) {
   for (std::uint64_t seed = 1; seed <= 9; ++seed) {
     start({.members = 6}, seed);

@@ -7,11 +7,11 @@
 namespace gossipod::runtime {
 namespace {
 
-// Returns the default value if the host has no entry.
 template <class Map>
-typename Map::mapped_type setting_of(const Map& settings, const Endpoint& host) {
+typename Map::mapped_type setting_of(const Map& settings, const Endpoint& host,
+                                     const typename Map::mapped_type& fallback = {}) {
   const auto found = settings.empty() ? settings.end() : settings.find(host);
-  return found == settings.end() ? typename Map::mapped_type{} : found->second;
+  return found == settings.end() ? fallback : found->second;
 }
 
 }  // namespace
@@ -84,6 +84,14 @@ VirtualProxy NetworkConditions::proxy(const Endpoint& host) const {
 bool NetworkConditions::has_proxy_state(const Endpoint& one, const Endpoint& other,
                                         VirtualProxyState state) const {
   return setting_of(proxy_states_, one) == state || setting_of(proxy_states_, other) == state;
+}
+
+Endpoint NetworkConditions::outside_of(const Endpoint& host) const {
+  return setting_of(outside_, host, host);
+}
+
+Endpoint NetworkConditions::inside_of(const Endpoint& outside) const {
+  return setting_of(inside_, outside, outside);
 }
 
 Duration NetworkConditions::latency(const Endpoint& from, const Endpoint& to) {

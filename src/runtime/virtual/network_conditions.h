@@ -43,6 +43,10 @@ class NetworkConditions {
   void set_proxy_state(const Endpoint& host, VirtualProxyState state) {
     proxy_states_[host] = state;
   }
+  void set_nat(const Endpoint& host, const Endpoint& outside) {
+    outside_[host] = outside;
+    inside_[outside] = host;
+  }
   void set_delay(const Endpoint& host, Duration one_way) { delays_[host] = one_way; }
   void heal(const Endpoint& from, const Endpoint& to);
   void set_group(const Endpoint& member, std::uint32_t group);
@@ -63,6 +67,9 @@ class NetworkConditions {
   // True if the proxy of either host is in that state.
   [[nodiscard]] bool has_proxy_state(const Endpoint& one, const Endpoint& other,
                                      VirtualProxyState state) const;
+  // These return their argument unless NAT translates it.
+  [[nodiscard]] Endpoint outside_of(const Endpoint& host) const;
+  [[nodiscard]] Endpoint inside_of(const Endpoint& outside) const;
   [[nodiscard]] Duration latency(const Endpoint& from, const Endpoint& to);
   [[nodiscard]] bool loses() { return chance(conditions_.loss_per_thousand); }
   // Now and then turns one bit round.
@@ -95,6 +102,8 @@ class NetworkConditions {
   std::unordered_map<Endpoint, VirtualProxy, EndpointHash> proxies_;
   std::unordered_map<Endpoint, VirtualProxyState, EndpointHash> proxy_states_;
   std::unordered_map<Endpoint, Duration, EndpointHash> delays_;
+  std::unordered_map<Endpoint, Endpoint, EndpointHash> outside_;
+  std::unordered_map<Endpoint, Endpoint, EndpointHash> inside_;
 };
 
 }  // namespace gossipod::runtime

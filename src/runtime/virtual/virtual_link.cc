@@ -138,9 +138,10 @@ std::size_t VirtualLinks::send(LinkRef link, std::span<const TxDatagram> batch) 
   if (from == nullptr) return 0;
   for (const TxDatagram& datagram : batch) {
     ++tally_.sent;
+    const Endpoint to = network_.conditions().inside_of(datagram.to.endpoint);
     const bool twice = network_.conditions().duplicates();
     const bool lost = network_.conditions().loses() ||
-                      !network_.conditions().passes_datagrams(from->local, datagram.to.endpoint) ||
+                      !network_.conditions().passes_datagrams(from->local, to) ||
                       datagram.bytes.size() > limits::udp_payload_max;
     if (lost) {
       ++tally_.lost;
@@ -148,7 +149,7 @@ std::size_t VirtualLinks::send(LinkRef link, std::span<const TxDatagram> batch) 
     }
     if (twice) ++tally_.sent;
     const int copies = twice ? 2 : 1;
-    for (int i = 0; i < copies; ++i) launch(from->local, datagram.to.endpoint, datagram.bytes);
+    for (int i = 0; i < copies; ++i) launch(from->local, to, datagram.bytes);
   }
   return batch.size();
 }
@@ -156,7 +157,7 @@ std::size_t VirtualLinks::send(LinkRef link, std::span<const TxDatagram> batch) 
 void VirtualLinks::launch(const Endpoint& from, const Endpoint& to, Bytes bytes) {
   const std::uint32_t index = new_packet();
   Packet& packet = packets_[index];
-  packet.from = from;
+  packet.from = network_.conditions().outside_of(from);
   packet.to = to;
   packet.bytes.assign(bytes.begin(), bytes.end());
   network_.conditions().flip(packet.bytes);

@@ -195,6 +195,9 @@ void VirtualLoop::set_proxy_state(const Endpoint& member, VirtualProxyState stat
   if (state == VirtualProxyState::stopped) impl_->network->streams().close_flows(member);
   impl_->network->conditions().set_proxy_state(member, state);
 }
+void VirtualLoop::set_nat(const Endpoint& member, const Endpoint& outside) {
+  impl_->network->conditions().set_nat(member, outside);
+}
 void VirtualLoop::set_delay(const Endpoint& member, Duration one_way) {
   impl_->network->conditions().set_delay(member, one_way);
 }
