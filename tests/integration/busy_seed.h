@@ -15,12 +15,14 @@
 #include <string>
 #include <thread>
 
+#include "support/descriptors.h"
+
 namespace gossipod::test {
 
 class BusySeed {
  public:
   BusySeed(std::uint16_t port, int busy_for) : listener_{::socket(AF_INET, SOCK_STREAM, 0)} {
-    sockaddr_in where = loopback(0);
+    sockaddr_in where = loopback_address(0);
     socklen_t size = sizeof where;
     EXPECT_EQ(::bind(listener_, reinterpret_cast<sockaddr*>(&where), size), 0);
     EXPECT_EQ(::listen(listener_, 16), 0);
@@ -39,14 +41,6 @@ class BusySeed {
   [[nodiscard]] int turned_away() const { return turned_away_; }
 
  private:
-  static sockaddr_in loopback(std::uint16_t port) {
-    sockaddr_in where{};
-    where.sin_family = AF_INET;
-    where.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    where.sin_port = htons(port);
-    return where;
-  }
-
   void run(std::uint16_t port, int busy_for) {
     for (int caller; (caller = ::accept(listener_, nullptr, nullptr)) >= 0; ::close(caller)) {
       if (turned_away_ >= busy_for) {
@@ -64,7 +58,7 @@ class BusySeed {
   // Forwards in both directions until both sides have closed.
   static void pass(int caller, std::uint16_t port) {
     const int node = ::socket(AF_INET, SOCK_STREAM, 0);
-    const sockaddr_in where = loopback(port);
+    const sockaddr_in where = loopback_address(port);
     EXPECT_EQ(::connect(node, reinterpret_cast<const sockaddr*>(&where), sizeof where), 0);
     std::array<pollfd, 2> ends{{{caller, POLLIN, 0}, {node, POLLIN, 0}}};
     while (ends[0].fd >= 0 || ends[1].fd >= 0) {

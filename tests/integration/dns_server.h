@@ -24,6 +24,8 @@
 #include <thread>
 #include <vector>
 
+#include "support/descriptors.h"
+
 namespace gossipod::test {
 
 class DnsServer {
@@ -85,7 +87,7 @@ class DnsServer {
                                stream_bytes_max = 65'535;
 
   bool bind_both(sockaddr_in& where) {
-    where = loopback(0);
+    where = loopback_address(0);
     socklen_t size = sizeof where;
     EXPECT_EQ(::bind(datagrams_, reinterpret_cast<sockaddr*>(&where), size), 0);
     EXPECT_EQ(::getsockname(datagrams_, reinterpret_cast<sockaddr*>(&where), &size), 0);
@@ -93,13 +95,6 @@ class DnsServer {
     ::close(datagrams_);
     datagrams_ = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     return false;
-  }
-  static sockaddr_in loopback(std::uint16_t port) {
-    sockaddr_in where{};
-    where.sin_family = AF_INET;
-    where.sin_port = htons(port);
-    where.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    return where;
   }
 
   void serve() {

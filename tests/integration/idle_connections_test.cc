@@ -20,10 +20,7 @@ namespace {
 class Idle {
  public:
   Idle(std::uint16_t port, std::size_t count) {
-    sockaddr_in to{};
-    to.sin_family = AF_INET;
-    to.sin_port = htons(port);
-    to.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    sockaddr_in to = loopback_address(port);
     for (std::size_t i = 0; i < count; ++i) {
       sockets_.push_back(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
       EXPECT_EQ(::connect(sockets_.back(), reinterpret_cast<sockaddr*>(&to), sizeof to), 0);

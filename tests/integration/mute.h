@@ -9,14 +9,14 @@
 
 #include <string>
 
+#include "support/descriptors.h"
+
 namespace gossipod::test {
 
 class Mute {
  public:
   Mute() : socket_{::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)} {
-    sockaddr_in where{};
-    where.sin_family = AF_INET;
-    where.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    sockaddr_in where = loopback_address(0);
     socklen_t size = sizeof where;
     EXPECT_EQ(::bind(socket_, reinterpret_cast<sockaddr*>(&where), size), 0);
     EXPECT_EQ(::listen(socket_, 64), 0);
