@@ -106,10 +106,8 @@ void Departure::run_round(TimePoint now) {
 
 void Departure::announce(TimePoint now) {
   const MemberTable& table = parts_.table;
-  // Behind NAT, only an announcement shows that the leave comes from this node.
-  const bool to_all = rounds_ == 1 && parts_.context.config.eager_gossip;
-  const std::size_t wanted = to_all ? table.live() : table.live() / rounds_per_pass;
-  std::size_t left = std::clamp(wanted, announcements_min, announcements_max);
+  std::size_t left =
+      std::clamp(table.live() / rounds_per_pass, announcements_min, announcements_max);
   for (std::size_t seen = 0; left > 0 && seen < table.slots(); ++seen) {
     const MemberIndex member{next_slot_++ % static_cast<std::uint32_t>(table.slots())};
     const Row& row = table[member];

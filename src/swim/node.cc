@@ -108,7 +108,9 @@ struct Node::Parts {
   [[nodiscard]] Claims::Sender sender_if_recent(TimePoint now, const Arrival& arrival) const {
     const TimePoint recent = now - 4 * context.config.probing_interval;
     const bool waited = arrival.at < recent || (last_turn < recent && next_deadline() < recent);
-    return waited && context.config.excuse_late_turns ? std::nullopt : Claims::Sender{arrival.from};
+    return waited && context.config.excuse_late_turns
+               ? std::nullopt
+               : Claims::Sender{table.sender_at(arrival.from)};
   }
 
   // Who told us something need not be told. If all compare, and often, whom gossip misses soon
@@ -252,9 +254,11 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     TimePoint now;
     const Arrival& arrival;
 
+    [[nodiscard]] Endpoint sender() const { return p.table.sender_at(arrival.from); }
     void operator()(const wire::Ping& m) const {
+      p.sender_watch.learn_source(now, arrival.from, m);
       p.responder.on_ping(now, arrival.from, m);
-      p.push_pull.on_ping(arrival.from, m);
+      p.push_pull.on_ping(sender(), m);
       p.strangers.on_ping(now, answer_to(arrival.from, m.source_address, m.source_port), m);
       if (p.state) p.state->on_ping(now, m);
     }
@@ -266,8 +270,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       // This node is not a member yet, so the gossip that follows is not meant for it.
       p.skips_packet = p.join_retries.on_ack(now, m.sequence);
       if (p.skips_packet) return;
-      p.compare(now, p.prober.asked(m.sequence, arrival.from), arrival.from, m.digest,
-                m.broadcasts);
+      p.compare(now, p.prober.asked(m.sequence, sender()), arrival.from, m.digest, m.broadcasts);
       const bool known = p.probes.on_ack(now, arrival, m) || p.responder.on_ack(now, m.sequence);
       if (p.state && p.prober.answered()) p.state->on_probe_ack(now, *p.prober.answered(), m);
       if (known) return;
@@ -280,7 +283,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       }
       if (p.broadcasts.on_nack(now, arrival, m)) return;
       p.context.reporter.count(Counter::nacks_received);
-      p.compare(now, p.prober.asked_helper(m.sequence, arrival.from), arrival.from, m.digest);
+      p.compare(now, p.prober.asked_helper(m.sequence, sender()), arrival.from, m.digest);
       if (p.probes.on_nack(now, arrival.from, m)) return;
       p.context.reporter.count(Counter::drop_unexpected);
     }
@@ -318,7 +321,6 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
   p.transmitter.on_input(now);
   std::visit(Route{p, now, arrival}, message);
   p.sender_watch.on_message(now, arrival, message);
-  if (p.sender_if_recent(now, arrival)) p.sender_watch.find_own_leave(now, arrival, message);
   p.settle(now);
 }
 
@@ -640,7 +642,7 @@ void Node::check_invariants() const {
     const bool suspect = row.state == MemberState::suspect;
     suspects += suspect ? 1 : 0;
     GOSSIPOD_ASSERT(suspect == (row.suspicion != no_slot));
-    GOSSIPOD_ASSERT(!row.local || suspect || row.state == MemberState::dead);
+    GOSSIPOD_ASSERT(!row.local || row.state != MemberState::alive);
     GOSSIPOD_ASSERT(!row.unreported || (suspect && !row.local));
     GOSSIPOD_ASSERT(p.table.find(row.identity->name()) == MemberIndex{place});
     GOSSIPOD_ASSERT(p.table.order()[row.order_at] == MemberIndex{place});

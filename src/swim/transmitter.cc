@@ -189,7 +189,8 @@ template <class M>
 M Transmitter::asked_by_us(M message) const {
   const Identity& self = *table_[context_.self].identity;
   message.source_node = self.name();
-  if (context_.answers_find_us) return message;
+  // A node with failed probes may be suspected itself, and must be recognised even behind NAT.
+  if (context_.answers_find_us && context_.health.score() == 0) return message;
   message.source_address = self.address();
   message.source_port = self.endpoint().port;
   return message;

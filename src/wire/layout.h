@@ -89,7 +89,7 @@ inline constexpr auto fields_of<Alive> = std::tuple{field("Incarnation", &Alive:
 template <>
 inline constexpr auto fields_of<Dead> =
     std::tuple{field("Incarnation", &Dead::incarnation), field("Node", &Dead::node),
-               field("From", &Dead::from)};
+               field("From", &Dead::from), field("R", &Dead::removed, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<ErrorReply> = std::tuple{field("Error", &ErrorReply::text)};

@@ -82,6 +82,22 @@ TEST_F(Healing, AMemberThatWasPausedDoesNotBringBackForgottenMembers) {
   }
 }
 
+TEST_F(Healing, ALeaveThatWaitedDuringAPauseDoesNotRemoveTheNextProcess) {
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    start({.members = 5}, seed);
+    world->stall(1, 2min);
+    const swim::OperationId leave = world->leave(3);
+    ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 15s));
+    world->kill(3);
+    ASSERT_TRUE(world->until([&] { return !world->sees(0, 3) && !world->sees(2, 3); }, 80s));
+    world->start(3);
+    world->join(3, 0);
+    world->run_for(2min);
+    EXPECT_TRUE(settles_within(1min));
+    for (const std::size_t by : {0U, 2U, 4U}) EXPECT_EQ(events(by, Kind::leave, 3), 1) << seed;
+  }
+}
+
 // It has the address and the incarnation of the process that left.
 TEST_F(Healing, AForgottenMemberThatHasRejoinedOnTheOtherSideIsFound) {
   for (const bool has_udp : {true, false}) {

@@ -117,6 +117,8 @@ struct Dead {
   Incarnation incarnation{};
   std::string_view node{};
   std::string_view from{};  // equal to node: it left
+  // gossipod, in a leave: 1: the member was removed, or the leave is old or second-hand.
+  std::uint8_t removed = 0;
 };
 
 struct User {  // in a packet: the bytes after the type byte; on a stream: after the header

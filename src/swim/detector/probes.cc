@@ -227,13 +227,15 @@ bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack)
   found->has_multicast = ack.multicast != 0;
   found->has_state = ack.state_match != 0;
   const Probe probe = take(*found);
-  context_.isolation.on_answer(now, arrival.from, probe.started);
+  if (!probe.asked_helpers) table_.note_source(probe.target->endpoint(), arrival.from);
+  const Endpoint sender = table_.sender_at(arrival.from);
+  context_.isolation.on_answer(now, sender, probe.started);
   const TimePoint arrived = std::max(arrival.at, probe.started);
   measure(now, probe, arrived - probe.started);
   probe.owner->on_ack(now, probe, arrived, ack.payload);
   if (!probe.asks_uptime) return true;
   // A relayed ack has no uptime either, but says nothing about the process.
-  if (ack.uptime > 0 || (arrival.from == probe.target->endpoint() && !probe.asked_helpers)) {
+  if (ack.uptime > 0 || (sender == probe.target->endpoint() && !probe.asked_helpers)) {
     context_.history.on_answer(now, probe.target->name(), uptime_of(ack));
   }
   return true;
@@ -251,7 +253,7 @@ bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::Nack& nack
   if (helper == probe->helpers.end()) return true;
   helper->nacked = true;
   probe->bond_open = probe->bond_open || nack.refused == nack_bond_open;
-  context_.isolation.on_answer(now, from, probe->started);
+  context_.isolation.on_answer(now, table_.sender_at(from), probe->started);
   probe->owner->on_evidence(now, Probe{*probe});
   return true;
 }

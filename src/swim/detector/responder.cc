@@ -39,7 +39,7 @@ bool Responder::may_answer(TimePoint now, const Endpoint& from) {
 }
 
 std::optional<std::uint32_t> Responder::digest_of(const Endpoint& sender, Bytes digest) {
-  const auto member = comparison_.on() ? table_.find(sender) : std::nullopt;
+  const auto member = comparison_.on() ? table_.find(table_.sender_at(sender)) : std::nullopt;
   if (!member) return std::nullopt;
   const auto theirs = DigestField::read(digest);
   comparison_.on_ping(*member, theirs.has_value());
@@ -57,9 +57,10 @@ void Responder::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& p
   RecentBroadcasts::Difference missed;
   if (digest) missed = broadcasts_.compare(now, ping.broadcasts);
   const std::uint8_t state_match = StateDigest{context_.state_digest}.match(ping.state_digest);
-  // Nobody gossips to a member that has left. If it has restarted without learning of its leave,
-  // which a deferral makes likely, only the ack lets it refute that.
-  const auto sender = context_.config.self_doubt ? table_.find(ping.source_node) : std::nullopt;
+  // Nobody gossips to a member that has left. If it was removed, or has restarted without learning
+  // of its leave, only the ack lets it refute that.
+  const bool may_have_left = context_.config.self_doubt && table_.count(MemberState::left) > 0;
+  const auto sender = may_have_left ? table_.find(ping.source_node) : std::nullopt;
   const bool has_left = sender && table_[*sender].state == MemberState::left;
   transmitter_.queue(now, {.kind = Intention::Kind::ack,
                            .to = to,

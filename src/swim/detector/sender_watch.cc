@@ -1,6 +1,5 @@
 #include "swim/detector/sender_watch.h"
 
-#include <utility>
 #include <variant>
 
 #include "swim/detector/responder.h"
@@ -12,27 +11,26 @@ bool SenderWatch::is_waiting() const {
   return probes_.is_waiting() || detector_.is_checking() || claims_.has_doubts();
 }
 
+void SenderWatch::learn_source(TimePoint now, const Endpoint& from, const wire::Ping& ping) {
+  if (table_.find(from)) return;
+  const auto member = table_.find(ping.source_node);
+  if (!member) return;
+  const Row& row = table_[*member];
+  const Endpoint& known = row.identity->endpoint();
+  // A ping without an address could also come from the member's successor or namesake.
+  const bool is_its_own =
+      ping.source_port != 0
+          ? answer_to(from, ping.source_address, ping.source_port) == known
+          : row.state == MemberState::alive && !claims_.has_conflict(now, *member);
+  if (is_its_own) table_.note_source(known, from);
+}
+
 void SenderWatch::on_message(TimePoint now, const Arrival& arrival, const wire::Message& message) {
   const auto* ping = std::get_if<wire::Ping>(&message);
   if ((ping == nullptr && arrival.piggyback) || !is_waiting()) return;
-  if (ping != nullptr) return on_ping(now, arrival.from, *ping);
-  on_heard(now, arrival.from);
-}
-
-void SenderWatch::find_own_leave(TimePoint now, const Arrival& arrival,
-                                 const wire::Message& message) {
-  const std::optional<Leave> leave = std::exchange(opening_leave_, std::nullopt);
-  if (!arrival.piggyback) {
-    const auto* const dead = std::get_if<wire::Dead>(&message);
-    if (dead == nullptr || dead->from != dead->node) return;
-    if (const auto member = table_.find(dead->node)) opening_leave_ = {*member, dead->incarnation};
-    return;
-  }
-  const auto* const ping = std::get_if<wire::Ping>(&message);
-  if (!leave || ping == nullptr || table_.find(ping->source_node) != leave->member) return;
-  const Endpoint& known = table_[leave->member].identity->endpoint();
-  if (answer_to(known, ping->source_address, ping->source_port) != known) return;  // a namesake
-  claims_.on_own_leave(now, leave->member, leave->incarnation);
+  const Endpoint sender = table_.sender_at(arrival.from);
+  if (ping != nullptr) return on_ping(now, sender, *ping);
+  on_heard(now, sender);
 }
 
 void SenderWatch::on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,

@@ -1,11 +1,11 @@
 // SenderWatch: finds the member that sent a message, and tells Claims if this node is waiting for
-// that member. A ping or a push-pull names its sender. Anything else is known by its address.
+// that member. A ping or a push-pull names its sender. Anything else is known by its address,
+// which behind NAT is learned from the member's pings and acks.
 #pragma once
 
 #include <gossipod/link.h>
 #include <gossipod/wire/message.h>
 
-#include <optional>
 #include <string_view>
 
 #include "swim/detector/detector.h"
@@ -20,19 +20,13 @@ class SenderWatch {
   SenderWatch(MemberTable& table, Claims& claims, const Probes& probes, const Detector& detector)
       : table_{table}, claims_{claims}, probes_{probes}, detector_{detector} {}
 
+  // Call this before the ping is answered.
+  void learn_source(TimePoint now, const Endpoint& from, const wire::Ping& ping);
   void on_message(TimePoint now, const Arrival& arrival, const wire::Message& message);
-  // A leaving member sends its leave, and then a ping in the same datagram. The ping identifies it
-  // even if NAT has changed the source address. Call this for each message of a recent datagram.
-  void find_own_leave(TimePoint now, const Arrival& arrival, const wire::Message& message);
   void on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,
                          const wire::StreamMessage& message);
 
  private:
-  struct Leave {
-    MemberIndex member;
-    Incarnation incarnation;
-  };
-
   [[nodiscard]] bool is_waiting() const;
   void on_ping(TimePoint now, const Endpoint& from, const wire::Ping& ping);
   // `name` is empty if the sender did not give one.
@@ -42,8 +36,6 @@ class SenderWatch {
   Claims& claims_;
   const Probes& probes_;
   const Detector& detector_;
-  // Set if the previous message was a leave, and the first of its datagram.
-  std::optional<Leave> opening_leave_;
 };
 
 }  // namespace gossipod::swim

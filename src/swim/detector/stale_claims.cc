@@ -3,7 +3,8 @@
 //
 // The accused member gets the time to refute them before the application is notified. A gossiped
 // suspicion takes its usual course, but is not reported at first. Anything else is deferred while
-// the detector challenges the member.
+// the detector challenges the member. A leave counts as an accusation only if it may be a removal
+// or come from a namesake.
 #include <algorithm>
 #include <chrono>
 #include <optional>
@@ -34,17 +35,19 @@ bool Claims::others_were_silent(TimePoint now, MemberIndex except) const {
              [&](MemberIndex member) { return member != except && is_silent(now, member); });
 }
 
-// True if the packet may have come from the other side of a partition.
+// True if the accusation may have come from the other side of a partition.
 bool Claims::may_have_crossed(TimePoint now, MemberIndex member, MemberState state,
-                              const Endpoint& sender) const {
+                              std::optional<MemberIndex> accuser, const Endpoint& sender) const {
   const auto from = table_.find(sender);
   const bool is_death = state == MemberState::dead;
-  // Any member may be behind an unknown address, or behind memberlist, which forwards the leaves
-  // and suspicions in the member list of the other side.
-  const bool is_anybody = !is_death && (!from || !comparison_.is_ours(*from));
+  // Any member may be behind an unknown address, or behind memberlist, which turns the deaths in
+  // the member list of the other side into suspicions of its own.
+  const bool is_from_memberlist =
+      state == MemberState::suspect && accuser && !comparison_.is_ours(*accuser);
+  const bool is_anybody = !is_death && (!from || !comparison_.is_ours(*from) || is_from_memberlist);
   const Duration retention = std::max(dead_for_long, context_.config.gossip_to_the_dead);
   return std::ranges::any_of(context_.absences.all(), [&](const Absences::Absence& absence) {
-    if (absence.name_hash == table_[member].identity->name_hash()) return false;
+    if (absence.has_left || absence.name_hash == table_[member].identity->name_hash()) return false;
     // Suspicions and removals cross even a partition that is too short for a verdict.
     if (!is_death && absence.suspected && absence.from > now - dead_for_long) return true;
     const bool is_sender = from && absence.name_hash == table_[*from].identity->name_hash();
@@ -58,12 +61,13 @@ bool Claims::may_be_stale(TimePoint now, MemberIndex member, MemberState state,
   if (!context_.config.self_doubt || member == context_.self || sender == accused.endpoint()) {
     return false;
   }
-  if (!sender || may_have_crossed(now, member, state, *sender) || others_were_silent(now, member)) {
+  const auto by = table_.find(accuser);
+  if (!sender || may_have_crossed(now, member, state, by, *sender) ||
+      others_were_silent(now, member)) {
     return true;
   }
   // The reporter of a leave is the member itself, or a process with the same name.
-  if (state == MemberState::left) return conflicts_.has(now, accused);
-  const auto by = table_.find(accuser);
+  if (state == MemberState::left) return has_conflict(now, member);
   return (by && is_gone(table_[*by].state)) ||
          context_.history.round_trip(accused.name()) > Duration{0};
 }
@@ -107,19 +111,6 @@ bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
   return true;
 }
 
-bool Claims::defers_leave_of(std::string_view name) const {
-  const Accusation* const waiting = deferred_.find(name);
-  return waiting != nullptr && waiting->belief.state == MemberState::left;
-}
-
-void Claims::on_own_leave(TimePoint now, MemberIndex member, Incarnation incarnation) {
-  const IdentityRef who = table_[member].identity;
-  // After a conflict, the sender may be another process with the same name.
-  if (!defers_leave_of(who->name()) || conflicts_.has(now, *who)) return;
-  on_dead(now, {.incarnation = incarnation, .node = who->name(), .from = who->name()},
-          who->endpoint());
-}
-
 // The refutation may follow the first ack, or come with a second one: memberlist answers first.
 void Claims::extend_deferral(TimePoint now, const Identity& who) {
   const Accusation* const waiting = deferred_.find(who.name());
@@ -135,7 +126,8 @@ void Claims::apply_deferred(TimePoint now, const Accusation& accusation) {
   const auto [state, incarnation] = accusation.belief;
   if (!member || !overrides(accusation.belief, table_[*member].belief())) return;
   if (state == MemberState::left) {
-    return apply_death(now, *member, incarnation, accusation.reporter, {Cause::goodbye});
+    return apply_death(now, *member, incarnation, accusation.reporter,
+                       {.cause = Cause::goodbye, .removed = true});
   }
   if (state == MemberState::dead && !accusation.answered) {
     return apply_death(now, *member, incarnation, accusation.reporter, {Cause::claim});

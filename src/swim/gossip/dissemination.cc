@@ -70,10 +70,14 @@ void Dissemination::queue_accusation(MemberIndex about, Kind kind, Rank rank,
             .about = about.value(),
             .incarnation = row.incarnation,
             .kind = kind,
-            .rank = rank};
+            .rank = rank,
+            .removed = row.removed};
   // Both kinds have the same shape, and so the same length.
-  item.length = static_cast<std::uint16_t>(wire::encoded_size(wire::Dead{
-      .incarnation = row.incarnation, .node = row.identity->name(), .from = from->name()}));
+  item.length =
+      static_cast<std::uint16_t>(wire::encoded_size(wire::Dead{.incarnation = row.incarnation,
+                                                               .node = row.identity->name(),
+                                                               .from = from->name(),
+                                                               .removed = item.removed}));
   queue(std::move(item), {}, operation);
 }
 
@@ -456,7 +460,8 @@ bool Dissemination::add_to(wire::PacketBuilder& packet, const Item& item, const 
       return add_traced(packet,
                         wire::Dead{.incarnation = item.incarnation,
                                    .node = table_[MemberIndex{item.about}].identity->name(),
-                                   .from = item.ref->name()},
+                                   .from = item.ref->name(),
+                                   .removed = item.removed},
                         trace);
     case Kind::user: {
       const Extra& extra = extras_[item.extra];

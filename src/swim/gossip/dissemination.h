@@ -163,9 +163,10 @@ class Dissemination {
     std::uint8_t told = 0;
     Kind kind = Kind::alive;
     Rank rank = Rank::claim;
-    bool first = false;   // alive: of a member that is new to us as well
-    bool often = false;   // a broadcast that nobody is given who misses it
-    bool hashed = false;  // there are more members than bits
+    bool first = false;        // alive: of a member that is new to us as well
+    bool often = false;        // a broadcast that nobody is given who misses it
+    bool hashed = false;       // there are more members than bits
+    std::uint8_t removed = 0;  // see wire::Dead
   };
   struct Extra {
     std::vector<std::uint8_t> payload;

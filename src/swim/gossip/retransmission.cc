@@ -43,6 +43,7 @@ std::size_t Dissemination::retransmit(TimePoint now, wire::PacketBuilder& packet
       item.kind = asks ? Kind::suspect : Kind::dead;
       if (row.state != MemberState::left) item.ref = changes[latest].accuser;
       if (!item.ref) continue;
+      item.removed = row.removed;
     } else if (about == to) {
       continue;
     }

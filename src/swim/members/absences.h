@@ -23,6 +23,7 @@ class Absences {
     TimePoint from{};
     TimePoint until = never;
     bool suspected = false;  // it began with a suspicion
+    bool has_left = false;   // by itself, so it is no sign of a partition
   };
 
   // Another member is suspect, has died or has left. A member that joins now does not learn of it.
@@ -35,6 +36,11 @@ class Absences {
       all_.erase(ended != all_.end() ? ended : all_.begin());
     }
     all_.push_back({.name_hash = member.name_hash(), .from = now, .suspected = suspected});
+  }
+
+  // An absent member has announced its leave.
+  void on_leave(const Identity& member) {
+    if (const auto open = find_open(member); open != all_.end()) open->has_left = true;
   }
 
   // Another member has joined, or is alive again.

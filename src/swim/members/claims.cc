@@ -147,7 +147,7 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
   // A known namesake is back only if its message is newer than the leave, which may be its own.
   const Accusation* const waiting = deferred_.find(claim.node);
   if (waiting != nullptr && waiting->belief.state == MemberState::left &&
-      (claim.incarnation > waiting->belief.incarnation || !conflicts_.has(now, *row.identity))) {
+      (claim.incarnation > waiting->belief.incarnation || !has_conflict(now, known))) {
     apply_deferred(now, *deferred_.take(claim.node));
   }
   const Duration reclaim = context_.config.dead_reclaim_time;
@@ -171,6 +171,7 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
 
   context_.reporter.count(Counter::conflicts);
   if (conflicts_.add(now, *row.identity, to)) {
+    table_.forget_sources(row.identity->endpoint());  // one may be the namesake's
     context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::conflict,
                                    {{"member", claim.node},
                                     {"known", to_string(row.identity->endpoint())},
@@ -433,9 +434,14 @@ void Claims::on_dead(TimePoint now, const wire::Dead& claim, const Sender& sende
       return mark_dead_as_left(now, *member, claim.incarnation);
     }
     const Belief belief{is_leave ? MemberState::left : MemberState::dead, claim.incarnation};
-    if (defers(now, *member, belief, claim.from, sender)) return;
+    const bool is_own_leave = is_leave && claim.removed == 0 && !has_conflict(now, *member);
+    if (!is_own_leave && defers(now, *member, belief, claim.from, sender)) return;
+    // Since an old leave, the member may have rejoined the others with the same incarnation.
+    const bool is_old = is_own_leave && !sender;
     apply_death(now, *member, claim.incarnation, accuser(claim.from),
-                {is_leave ? Cause::goodbye : Cause::claim});
+                {.cause = is_leave ? Cause::goodbye : Cause::claim,
+                 .local = is_old,
+                 .removed = is_old || (is_leave && claim.removed != 0)});
   }
 }
 
@@ -459,7 +465,7 @@ bool Claims::remove(TimePoint now, std::string_view name) {
   if (table_[*member].state == MemberState::dead) {
     mark_dead_as_left(now, *member, incarnation);
   } else {
-    mark_dead(now, *member, incarnation, from, {Cause::removal});
+    mark_dead(now, *member, incarnation, from, {.cause = Cause::removal, .removed = true});
   }
   if (context_.config.level == Level::basic) {  // this node originates the removal
     dissemination_.tell_accusation(*member, MemberState::left, from);
@@ -483,6 +489,7 @@ void Claims::mark_dead_as_left(TimePoint now, MemberIndex member, Incarnation in
   reconnect_.on_found(*from);
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, MemberState::left, now);
+  table_.set_removed(member, true);
   note_state(member, {}, {Cause::removal});
   remember(now, member, from);
   context_.reporter.count(Counter::claims_dead);
@@ -534,8 +541,10 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
       }
     }
     context_.absences.on_absent(now, *row.identity);
+    if (self_reported && !reason.removed) context_.absences.on_leave(*row.identity);
     context_.history.on_death(row.identity->name());
     table_.set_local(member, reason.local);
+    table_.set_removed(member, reason.removed);
     if (!reason.local) spread_accusation(member, gone, from);
   }
   context_.reporter.count(Counter::claims_dead);

@@ -40,7 +40,8 @@ struct Reason {
   IdentityRef accuser{};
   std::uint32_t confirmations = 0;
   Evidence evidence = Evidence::none;
-  bool local = false;  // others are not told
+  bool local = false;    // others are not told
+  bool removed = false;  // see Row::removed
 };
 
 // What our own probes found out about a member that does not answer.
@@ -85,8 +86,6 @@ class Claims {
   // confirms none. One accuser would be many otherwise, by as many as compared tables.
   void on_indirect_suspect(TimePoint now, const wire::Suspect& claim);
   void on_dead(TimePoint now, const wire::Dead& claim, const Sender& sender);
-  // The member has sent the leave itself, so it need not wait for a refutation.
-  void on_own_leave(TimePoint now, MemberIndex member, Incarnation incarnation);
 
   // What we claim.
   void suspect(TimePoint now, MemberIndex member, const Finding& finding);
@@ -117,7 +116,10 @@ class Claims {
   void on_heard(TimePoint now, MemberIndex member);
   // True if any member is suspected, or an accusation is deferred.
   [[nodiscard]] bool has_doubts() const { return suspicions_.size() > 0 || !deferred_.empty(); }
-  [[nodiscard]] bool defers_leave_of(std::string_view name) const;
+  // True if another address has recently claimed the member's name.
+  [[nodiscard]] bool has_conflict(TimePoint now, MemberIndex member) const {
+    return conflicts_.has(now, *table_[member].identity);
+  }
   // Reports a suspicion that was withheld from the application, if there is one.
   void reveal_suspicion(TimePoint now, MemberIndex member);
   [[nodiscard]] std::optional<Suspicions::Call> poll_call(TimePoint now) {
@@ -189,6 +191,7 @@ class Claims {
   void note_end_of_silence(TimePoint now, std::optional<MemberIndex> except);
   [[nodiscard]] bool others_were_silent(TimePoint now, MemberIndex except) const;
   [[nodiscard]] bool may_have_crossed(TimePoint now, MemberIndex member, MemberState state,
+                                      std::optional<MemberIndex> accuser,
                                       const Endpoint& sender) const;
   [[nodiscard]] bool may_be_stale(TimePoint now, MemberIndex member, MemberState state,
                                   std::string_view accuser, const Sender& sender) const;

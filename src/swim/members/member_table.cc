@@ -150,6 +150,7 @@ void MemberTable::set_state(MemberIndex index, MemberState state, TimePoint now)
   row.state = state;
   row.local = false;
   row.unreported = false;
+  row.removed = false;
   digest_ += part_of_digest(row);
   row.changed = now;
   if (passes && is_gone(state)) yield_endpoint(index);
@@ -166,6 +167,11 @@ void MemberTable::set_local(MemberIndex index, bool local) {
   Row& row = rows_[index.value()];
   if (row.local == local) return;
   row.local = local;
+  touch(index);
+}
+
+void MemberTable::set_removed(MemberIndex index, bool removed) {
+  rows_[index.value()].removed = removed;
   touch(index);
 }
 

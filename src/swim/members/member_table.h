@@ -27,6 +27,7 @@
 #include "swim/members/merge_rule.h"
 #include "swim/members/paged_vector.h"
 #include "swim/members/row_index.h"
+#include "swim/members/source_aliases.h"
 
 namespace gossipod::swim {
 
@@ -36,19 +37,21 @@ struct Row {
   Incarnation incarnation;
   std::uint32_t suspicion = no_slot;  // Suspicions' slot, while suspect
   std::uint32_t told = no_slot;       // Dissemination's slot, while there is something to tell
-  static constexpr std::uint32_t place_bits = 26;
+  static constexpr std::uint32_t place_bits = 25;
   static constexpr std::uint32_t no_place = (1u << place_bits) - 1;
   std::uint32_t order_at : place_bits = no_place;  // of a free place: the next free one
   enum class Compares : std::uint8_t { unknown, no, yes };
   Compares compares : 2 = Compares::unknown;  // its last ping or ack had a digest
   MemberState state : 2 = MemberState::alive;
-  // Suspect or dead without a witness. Others are told the next milder state.
+  // Suspect or dead without a witness: others are told the next milder state. Left: not gossiped.
   bool local : 1 = false;
   // Suspect, but the application still sees it as alive, because the suspicion may be stale.
   bool unreported : 1 = false;
+  // Left, but it may be running: it was removed, or its leave is old or second-hand.
+  bool removed : 1 = false;
 
   [[nodiscard]] MemberState shared_state() const {
-    if (!local) return state;
+    if (!local || state == MemberState::left) return state;
     return state == MemberState::dead ? MemberState::suspect : MemberState::alive;
   }
   [[nodiscard]] MemberState reported_state() const {
@@ -79,6 +82,15 @@ class MemberTable {
   [[nodiscard]] std::optional<MemberIndex> find(std::string_view name) const;
   // Whose datagrams come from there, or who has to be told what is sent there.
   [[nodiscard]] std::optional<MemberIndex> find(const Endpoint& endpoint) const;
+  // Returns the address of the member whose datagrams arrive from `source`, or else `source`.
+  [[nodiscard]] Endpoint sender_at(const Endpoint& source) const {
+    return aliases_.empty() || find(source) ? source : aliases_.resolve(source);
+  }
+  // A datagram of the member at that address has arrived from `source`.
+  void note_source(const Endpoint& member, const Endpoint& source) {
+    if (source != member && !find(source)) aliases_.add(source, member);
+  }
+  void forget_sources(const Endpoint& member) { aliases_.forget(member); }
   // The member of that name, unless it has moved to another endpoint.
   [[nodiscard]] std::optional<MemberIndex> find_unmoved(const Identity& who) const;
   // These will be looked for: asks the memory for all of them together, or each would be waited for
@@ -97,9 +109,10 @@ class MemberTable {
   void remove(MemberIndex index);
   void set_identity(MemberIndex index, IdentityRef identity);  // of the same name
   void set_incarnation(MemberIndex index, Incarnation incarnation);
-  // Clears `local` and `unreported`.
+  // Clears `local`, `unreported` and `removed`.
   void set_state(MemberIndex index, MemberState state, TimePoint now);
   void set_local(MemberIndex index, bool local);
+  void set_removed(MemberIndex index, bool removed);
   void set_unreported(MemberIndex index, bool unreported);
 
   // How many are known, ourselves and the dead included: N in all formulas.
@@ -156,6 +169,7 @@ class MemberTable {
   std::vector<bool> page_changed_;
   std::vector<MemberIndex> draw_;
   std::array<std::size_t, 4> counts_{};
+  SourceAliases aliases_;
   std::uint64_t epoch_ = 0;
   std::uint64_t passages_ = 0;
   std::uint32_t digest_ = 0;

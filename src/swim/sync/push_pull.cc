@@ -277,16 +277,18 @@ SharedBytes PushPull::question(const Exchange& exchange) {
 PushPull::Scope PushPull::scope_of(const wire::PushPull& request) const {
   const wire::SyncFields& sync = request.sync();
   // A delegate is shown the encoded records of a join, so those keep memberlist's form.
-  if (request.join() || sync.level == 0 || !uses_extensions()) return {.join = request.join()};
+  if (request.join() || sync.level == 0 || !uses_extensions()) {
+    return {.join = request.join(), .to_gossipod = sync.level > 0};
+  }
   const auto places = static_cast<std::uint32_t>(table_.slots());
   if (sync.since == 0) {
     const bool agrees = sync.digest != 0 && sync.digest == table_.digest();
-    return {.compact = true, .first = agrees ? places : 0};
+    return {.to_gossipod = true, .compact = true, .first = agrees ? places : 0};
   }
   // Up to an eighth more is sent, so that many requests share one response.
   const std::uint32_t since = std::min(sync.since, places);
   const std::uint32_t step = std::bit_floor(std::max((places - since) / 8, 1u));
-  return {.compact = true, .incremental = true, .first = since - since % step};
+  return {.to_gossipod = true, .compact = true, .incremental = true, .first = since - since % step};
 }
 
 SharedBytes PushPull::state(const Scope& scope) {
@@ -301,6 +303,7 @@ SharedBytes PushPull::state(const Scope& scope) {
   cached.scope = scope;
   cached.level = formation_.level();
   const About about{.first = scope.first,
+                    .to_gossipod = scope.to_gossipod,
                     .compact = scope.compact,
                     .sync = {.digest = scope.incremental ? table_.digest() : 0}};
   auto bytes = std::make_shared<const LargeBytes>(encode(scope.join, cached.user_state, about));
@@ -339,7 +342,9 @@ LargeBytes PushPull::encode(bool join, Bytes user_state, const About& about) con
   const auto append_row = [&](MemberIndex member) {
     // A dead record is only a suspicion to the receiver, so it needs no witness.
     const Row& row = table_[member];
-    const MemberState state = is_gone(row.state) ? row.state : row.shared_state();
+    MemberState state = is_gone(row.state) ? row.state : row.shared_state();
+    // memberlist would believe a removal at once, and gossip it as the member's own leave.
+    if (row.removed && !about.to_gossipod) state = MemberState::dead;
     const bool is_accused = about.accuses_at && member == about.also;
     append_record(*row.identity, is_accused ? Belief{MemberState::suspect, *about.accuses_at}
                                             : Belief{state, row.incarnation});
@@ -411,11 +416,16 @@ void PushPull::take(TimePoint now, const Endpoint& from, const wire::Record& rec
         return;
       return claims_.on_alive(now, from, alive);
     }
-    case static_cast<std::int64_t>(MemberState::left):
+    case static_cast<std::int64_t>(MemberState::left): {
+      const bool is_own = record.name == sender;
       return claims_.on_dead(
-          now, {.incarnation = record.incarnation, .node = record.name, .from = record.name},
-          record.name == sender ? Endpoint::from_address(record.address, record.port)
-                                : std::nullopt);
+          now,
+          {.incarnation = record.incarnation,
+           .node = record.name,
+           .from = record.name,
+           .removed = !is_own},
+          is_own ? Endpoint::from_address(record.address, record.port) : std::nullopt);
+    }
     case static_cast<std::int64_t>(MemberState::suspect):
       return claims_.on_indirect_suspect(
           now, {.incarnation = record.incarnation, .node = record.name, .from = self});
@@ -435,15 +445,6 @@ bool PushPull::is_brief_accusation(const wire::PushPull& request) const {
   while (const auto record = records.next()) {
     const bool accuses = record->state != static_cast<std::int64_t>(MemberState::alive);
     if (accuses && record->name == claims_.self()->name()) return true;
-  }
-  return false;
-}
-
-bool PushPull::is_rejoin_during_leave(const wire::PushPull& request) const {
-  if (!request.join() || !claims_.has_doubts()) return false;
-  wire::Records records{request};
-  while (const auto record = records.next()) {
-    if (claims_.defers_leave_of(record->name)) return true;
   }
   return false;
 }

@@ -119,18 +119,20 @@ TEST_F(OldDeathsTest, AMemberThatAnswersTheChallengeIsOnlySuspected) {
   EXPECT_EQ(bench.story(), "dead c, suspect b");
 }
 
-TEST_F(OldDeathsTest, ALeaveFromAnAbsentMemberWaitsButNotOneFromTheLeaver) {
+TEST_F(OldDeathsTest, ARemovalFromAnAbsentMemberWaitsButNotALeave) {
   bench.hear_dead("c", 1, "d");
-  const wire::Dead leave{.incarnation = Incarnation{1}, .node = "b", .from = "b"};
+  wire::Dead leave{.incarnation = Incarnation{1}, .node = "b", .from = "b", .removed = 1};
   bench.hear(leave, endpoint_of(3));
   EXPECT_EQ(bench.story(), "dead c");
-  bench.hear(leave, endpoint_of(2));
+  leave.removed = 0;
+  bench.hear(leave, endpoint_of(3));
   EXPECT_EQ(bench.story(), "leave b");
 }
 
 TEST_F(OldDeathsTest, AMemberThatIsGoneWhileItsLeaveWaitsHasNotFailed) {
   bench.hear_dead("c", 1, "d");
-  bench.hear(wire::Dead{.incarnation = Incarnation{1}, .node = "b", .from = "b"}, endpoint_of(3));
+  bench.hear(wire::Dead{.incarnation = Incarnation{1}, .node = "b", .from = "b", .removed = 1},
+             endpoint_of(3));
   bench.hear_dead("b", 1, "d");
   bench.pass(1125ms);
   EXPECT_EQ(bench.belief("b"), "left/1");
@@ -138,7 +140,8 @@ TEST_F(OldDeathsTest, AMemberThatIsGoneWhileItsLeaveWaitsHasNotFailed) {
 
 TEST_F(OldDeathsTest, AMemberWhoseLeaveWaitsCanReturnAtAnotherAddress) {
   bench.hear_dead("c", 1, "d");
-  bench.hear(wire::Dead{.incarnation = Incarnation{1}, .node = "b", .from = "b"}, endpoint_of(3));
+  bench.hear(wire::Dead{.incarnation = Incarnation{1}, .node = "b", .from = "b", .removed = 1},
+             endpoint_of(3));
   bench.hear_alive("b", 8, 2);
   EXPECT_EQ(bench.story(), "dead c, leave b, join b");
 }

@@ -1,8 +1,8 @@
-// A leave from the member itself applies at once, even if NAT has changed its source address.
+// A member's own leave applies at once, whoever forwards it. A removal may wait for a refutation.
 #include <gtest/gtest.h>
 
+#include <optional>
 #include <set>
-#include <span>
 #include <string>
 #include <variant>
 
@@ -18,89 +18,80 @@ class OwnLeave : public testing::Test {
   void SetUp() override {
     bench.hear_alive("b", 2, 1);
     bench.hear_alive("c", 3, 1);
-    bench.hear(wire::Dead{.incarnation = Incarnation{1}, .node = "c", .from = "c"}, endpoint_of(3));
-    ASSERT_EQ(bench.belief("c"), "left/1");
+    bench.hear_alive("d", 4, 1);
+    bench.hear_dead("c", 1, "d");
+    ASSERT_EQ(bench.belief("c"), "dead/1");
+    bench.sent();
+  }
+
+  // Returns the values of `removed` in the leaves of that member that the node sends in 500 ms.
+  std::set<int> gossiped_marks(std::string_view name) {
+    bench.pass(500ms);
+    std::set<int> marks;
+    for (const auto& packet : bench.sent()) {
+      for (const auto& message : packet->messages) {
+        const auto* const dead = std::get_if<wire::Dead>(&message);
+        if (dead != nullptr && dead->node == name && dead->from == name)
+          marks.insert(dead->removed);
+      }
+    }
+    return marks;
+  }
+  // Returns the state of that member in the response to a push-pull request.
+  std::optional<MemberState> state_in_response(Bytes request, std::string_view name) {
+    bench.streams();
+    hear(bench, incoming, request);
+    for (const auto& order : bench.streams()) {
+      wire::StreamReader reader;
+      if (!order.bytes || reader.read(*order.bytes) != wire::StreamReader::Status::message)
+        continue;
+      wire::Records records{std::get<wire::PushPull>(reader.message())};
+      while (const auto record = records.next()) {
+        if (record->name == name) return static_cast<MemberState>(record->state);
+      }
+    }
+    return std::nullopt;
   }
 
   const Endpoint mapped = endpoint_of(99);
   const wire::Dead leave{.incarnation = Incarnation{1}, .node = "b", .from = "b"};
-  const wire::Ping ping{.node = "a", .source_node = "b"};
+  const wire::Dead removal{.incarnation = Incarnation{1}, .node = "b", .from = "b", .removed = 1};
   MachineBench bench{product_config()};
 };
 
 TEST_F(OwnLeave, AppliesAtOnceFromAnUnknownAddress) {
-  for (const bool sends_from_local : {false, true}) {
-    Config config = product_config();
-    config.name = sends_from_local ? "d" : "e";
-    MachineBench leaver{config, nullptr, 2, nullptr, sends_from_local};
-    leaver.hear_alive("a", 5, 1);
-    bench.hear_alive(config.name, 1, 1);
-    leaver.node.leave(leaver.now, 1);
-    leaver.pass(1ms);
-    for (const auto& packet : leaver.sent()) {
-      bench.hear(packet->messages.front(), mapped);
-      for (const auto& message : std::span{packet->messages}.subspan(1)) {
-        bench.hear_behind(message, mapped);
-      }
-    }
-    EXPECT_EQ(bench.belief(config.name), "left/1");
-  }
-}
-
-TEST_F(OwnLeave, IsSentToEveryMemberOfASmallCluster) {
-  for (std::uint8_t number = 4; number <= 50; ++number) {
-    bench.hear_alive(std::to_string(number), number, 1);
-  }
-  bench.sent();
-  bench.node.leave(bench.now, 1);
-  bench.pass(1ms);
-  std::set<std::string> told;
-  for (const auto& packet : bench.sent()) {
-    const auto* const sent_ping = packet->first<wire::Ping>();
-    if (sent_ping != nullptr && std::holds_alternative<wire::Dead>(packet->messages.front())) {
-      told.emplace(sent_ping->node);
-    }
-  }
-  EXPECT_EQ(told.size(), 48U);
-}
-
-TEST_F(OwnLeave, APingInAnotherDatagramProvesNothing) {
   bench.hear(leave, mapped);
-  bench.hear(ping, mapped);
-  EXPECT_EQ(bench.belief("b"), "alive/1");
+  EXPECT_EQ(bench.belief("b"), "left/1");
+  EXPECT_EQ(gossiped_marks("b"), std::set{0});
 }
 
-TEST_F(OwnLeave, APingOfAnotherMemberProvesNothing) {
+TEST_F(OwnLeave, AppliesAtOnceIfMemberlistForwardsIt) {
+  bench.hear(leave, endpoint_of(4));
+  EXPECT_EQ(bench.belief("b"), "left/1");
+}
+
+TEST_F(OwnLeave, EndsTheWaitOfACopyFromAMemberList) {
+  hear(bench, incoming, encode(false, {{"e"}, {"b", MemberState::left}}));
+  ASSERT_EQ(bench.belief("b"), "alive/1");
   bench.hear(leave, mapped);
-  bench.hear_behind(wire::Ping{.node = "a", .source_node = "c"}, mapped);
-  EXPECT_EQ(bench.belief("b"), "alive/1");
+  EXPECT_EQ(bench.belief("b"), "left/1");
 }
 
-TEST_F(OwnLeave, ANamesakeThatAdvertisesAnotherAddressProvesNothing) {
-  wire::Ping from_namesake = ping;
-  from_namesake.source_address = mapped.address();
-  from_namesake.source_port = mapped.port;
-  bench.hear(leave, mapped);
-  bench.hear_behind(from_namesake, mapped);
-  EXPECT_EQ(bench.belief("b"), "alive/1");
-}
-
-TEST_F(OwnLeave, StillWaitsAfterANameConflict) {
+TEST_F(OwnLeave, WaitsAfterANameConflict) {
   bench.hear_alive("b", 99, 1);
   bench.hear(leave, mapped);
-  bench.hear_behind(ping, mapped);
   EXPECT_EQ(bench.belief("b"), "alive/1");
 }
 
-TEST_F(OwnLeave, StillWaitsIfItWasInTheSocketDuringAStall) {
+TEST_F(OwnLeave, IsNotGossipedIfItWasInTheSocketDuringAStall) {
   const TimePoint arrived = bench.now;
   bench.live(10s);
   bench.node.on_message(bench.now, {mapped, arrived}, leave);
-  bench.node.on_message(bench.now, {mapped, arrived, true}, ping);
-  EXPECT_EQ(bench.belief("b"), "alive/1");
+  EXPECT_EQ(bench.belief("b"), "left/1");
+  EXPECT_FALSE(gossiped_marks("b").contains(0));
 }
 
-TEST_F(OwnLeave, IsReportedToAMemberThatHasRestartedWhileItWaited) {
+TEST_F(OwnLeave, IsReportedToAMemberThatHasRestartedWithoutLearningOfIt) {
   MachineBench restarted{[] {
     Config config = product_config();
     config.name = "b";
@@ -108,9 +99,8 @@ TEST_F(OwnLeave, IsReportedToAMemberThatHasRestartedWhileItWaited) {
   }()};
   bench.hear(leave, mapped);
   bench.pass(2s);
-  ASSERT_EQ(bench.belief("b"), "left/1");
   bench.sent();
-  bench.hear(ping, mapped);
+  bench.hear(wire::Ping{.node = "a", .source_node = "b"}, mapped);
   for (const auto& packet : bench.sent()) {
     for (const auto& message : packet->messages) restarted.hear(message);
   }
@@ -120,17 +110,44 @@ TEST_F(OwnLeave, IsReportedToAMemberThatHasRestartedWhileItWaited) {
 // A Serf agent that is told that its name is alive elsewhere holds a vote, and may quit.
 TEST_F(OwnLeave, IsInTheResponseToTheMembersJoinFromANewAddress) {
   bench.hear(leave, mapped);
-  bench.streams();
-  hear(bench, incoming, encode(true, {{"b"}}));
-  const auto orders = bench.streams();
-  ASSERT_FALSE(orders.empty());
-  wire::StreamReader reader;
-  ASSERT_EQ(reader.read(*orders.front().bytes), wire::StreamReader::Status::message);
-  wire::Records records{std::get<wire::PushPull>(reader.message())};
-  auto record = records.next();
-  while (record && record->name != "b") record = records.next();
-  ASSERT_TRUE(record);
-  EXPECT_EQ(record->state, static_cast<std::int64_t>(MemberState::left));
+  EXPECT_EQ(state_in_response(encode(true, {{"b"}}), "b"), MemberState::left);
+}
+
+TEST_F(OwnLeave, IsNoSignOfAPartition) {
+  MachineBench other{product_config()};
+  other.hear_alive("b", 2, 1);
+  other.hear_alive("d", 4, 1);
+  other.hear(leave, mapped);
+  other.hear(wire::Suspect{.incarnation = Incarnation{1}, .node = "d", .from = "e"}, mapped);
+  EXPECT_EQ(other.belief("d"), "suspect/1");
+}
+
+using Removal = OwnLeave;
+
+TEST_F(Removal, WaitsForARefutationAndKeepsItsMark) {
+  bench.hear(removal, mapped);
+  EXPECT_EQ(bench.belief("b"), "alive/1");
+  bench.pass(1s);
+  EXPECT_EQ(gossiped_marks("b"), std::set{1});
+  EXPECT_EQ(bench.belief("b"), "left/1");
+}
+
+TEST_F(Removal, KeepsItsMarkIfItAppliesAtOnce) {
+  bench.hear(removal, endpoint_of(2));
+  EXPECT_EQ(bench.belief("b"), "left/1");
+  EXPECT_EQ(gossiped_marks("b"), std::set{1});
+}
+
+TEST_F(Removal, IsMarkedByTheNodeThatOrdersIt) {
+  for (const std::string name : {"b", "c"}) {
+    bench.node.remove(bench.now, 1, name);
+    EXPECT_EQ(gossiped_marks(name), std::set{1});
+  }
+}
+
+TEST_F(Removal, IsOnlyADeathInTheMemberListForMemberlist) {
+  bench.node.remove(bench.now, 1, "c");
+  EXPECT_EQ(state_in_response(encode(false, {{"e"}}), "c"), MemberState::dead);
 }
 
 }  // namespace

@@ -77,6 +77,7 @@ TEST_F(ProberTest, APingSaysWhereToAnswerOnlyIfTheAnswerWouldNotFindUs) {
                            Case{true, endpoint_of(1), 0}}) {
     Config config = default_config();
     config.advertise = each.advertise;
+    config.health_max_multiplier = 1;  // a node with bad local health always names its address
     MachineBench one{config, nullptr, 1, nullptr, each.sends_from_local};
     one.hear_alive("b", 2, 1);
     one.hear_alive("c", 3, 1);

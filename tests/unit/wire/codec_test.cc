@@ -77,6 +77,17 @@ TEST(Codec, RefusalsAndKeptStreams) {
   EXPECT_EQ(read.refused, 1);
 }
 
+TEST(Codec, ARemovalIsAMarkedLeave) {
+  const Octets dead =
+      octets("05 84 a4 'From' a1 'b' ab 'Incarnation' 07 a4 'Node' a1 'b' a1 'R' 01");
+  EXPECT_EQ(encoded(Dead{.incarnation = Incarnation{7}, .node = "b", .from = "b", .removed = 1}),
+            dead);
+  Dead read;
+  Reader in{Bytes{dead}.subspan(1)};
+  ASSERT_TRUE(decode(in, read));
+  EXPECT_EQ(read.removed, 1);
+}
+
 TEST(Codec, UptimeIsAskedForAndAnswered) {
   const Octets ping = octets("00 83 a4 'Node' a1 'b' a5 'SeqNo' 07 a6 'Uptime' 01");
   EXPECT_EQ(encoded(Ping{.sequence = SequenceNumber{7}, .node = "b", .uptime = 1}), ping);

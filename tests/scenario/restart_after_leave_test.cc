@@ -1,0 +1,68 @@
+// A leave and a quick restart cause both events, even while other members are missing.
+#include <gtest/gtest.h>
+
+#include "scenario/settled_cluster.h"
+
+namespace gossipod::sim {
+namespace {
+
+using namespace std::chrono_literals;
+
+class RestartAfterLeave : public SettledCluster {
+ protected:
+  static constexpr std::size_t leaver = 1;
+  static constexpr std::size_t crashed = 2;
+
+  void start_behind_nat_with_a_crash(std::size_t members, std::uint64_t seed) {
+    start({.members = members}, seed, members);
+    for (std::size_t member = 0; member < members; ++member) world->put_behind_nat(member);
+    world->kill(crashed);
+    time_until_gone(crashed);
+  }
+  void leave_and_restart() {
+    const swim::OperationId leave = world->leave(leaver);
+    ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 10s));
+    world->kill(leaver);
+    world->run_for(500ms);
+    world->start(leaver);
+    world->join(leaver, 0);
+  }
+  void expect_both_events() {
+    EXPECT_TRUE(settles_within(30s));
+    for (std::size_t by = 0; by < world->size(); ++by) {
+      if (by == leaver || by == crashed) continue;
+      EXPECT_EQ(events(by, Kind::leave, leaver), 1) << "m" << by;
+      EXPECT_EQ(events(by, Kind::join, leaver), 1) << "m" << by;
+    }
+  }
+};
+
+TEST_F(RestartAfterLeave, InALargeClusterBehindNat) {
+  start_behind_nat_with_a_crash(100, 1);
+  leave_and_restart();
+  expect_both_events();
+}
+
+TEST_F(RestartAfterLeave, BehindNatWithPacketLoss) {
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    SCOPED_TRACE(seed);
+    start_behind_nat_with_a_crash(6, seed);
+    world->set_weather({.loss_per_thousand = 200});
+    leave_and_restart();
+    expect_both_events();
+  }
+}
+
+TEST_F(RestartAfterLeave, WhileAnObserverIsStalled) {
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    SCOPED_TRACE(seed);
+    start({.members = 5}, seed);
+    world->stall(3, 6s);
+    leave_and_restart();
+    world->run_for(6s);
+    expect_both_events();
+  }
+}
+
+}  // namespace
+}  // namespace gossipod::sim
