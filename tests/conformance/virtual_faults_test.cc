@@ -175,7 +175,7 @@ TEST_F(VirtualFaults, NatChangesTheSourceOfDatagramsAndPassesReplies) {
   wait(1);
   EXPECT_EQ(server_sink.packets.size(), 2U);
   ASSERT_EQ(client_sink.packets.size(), 1U);
-  EXPECT_EQ(client_sink.packets[0].from, outside);
+  EXPECT_EQ(client_sink.packets[0].arrival.from, outside);
 }
 
 TEST_F(VirtualFaults, AProxyAcceptsForADeadProcess) {
