@@ -16,7 +16,7 @@ if(GOSSIPOD_SIM)
   endif()
   gossipod_test(scenario_schedules
     USES schedules
-    SOURCES healing_test.cc healthy_members_test.cc restart_after_leave_test.cc
+    SOURCES healing_test.cc healthy_members_test.cc after_leave_test.cc
       schedule_checks_test.cc schedules_test.cc
     LABELS scenario TIMEOUT 600)
   gossipod_test(scenario_contract

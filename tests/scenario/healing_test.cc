@@ -58,6 +58,24 @@ TEST_F(Healing, RemovalsOnTheOtherSideCauseNoEventWithoutUdp) {
   }
 }
 
+TEST_F(Healing, AJoinMergesSidesThatHaveRemovedEachOther) {
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    for (const std::size_t side : {1U, 3U}) {
+      start({.members = 2 * side}, seed);
+      world->split(side);
+      world->run_for(10s);
+      for (std::size_t member = 0; member < side; ++member) {
+        world->remove(0, side + member);
+        world->remove(side, member);
+      }
+      world->run_for(3s);
+      world->heal();
+      world->join(side, 0);
+      EXPECT_TRUE(settles_within(1s)) << "seed " << seed << ", sides of " << side;
+    }
+  }
+}
+
 TEST_F(Healing, AMemberThatWasPausedDoesNotBringBackForgottenMembers) {
   for (std::uint64_t seed = 1; seed <= 9; ++seed) {
     for (const bool is_cut_off : {false, true}) {

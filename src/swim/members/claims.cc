@@ -358,9 +358,14 @@ Suspicions::Course Claims::usual_course(TimePoint now, MemberIndex member) const
   const Duration low = damped(now, member, suspicion_low(context_.config, table_.size()));
   const Duration round_trip = context_.round_trip_to(table_[member].identity->name());
   const bool calls = context_.config.last_calls || context_.config.verification;
+  // memberlist expects confirmations from members that have left. So a shorter timeout is allowed
+  // only if it includes witness_timeout.
+  const Duration witness_timeout = context_.config.witness_timeout;
+  const bool ignores_left = witness_timeout > Duration{0} && witness_timeout <= low;
+  const std::size_t members = ignores_left ? table_.size_without_left() : table_.size();
   return {.low = low + round_trip,
           .high = low * context_.config.suspicion_max_multiplier + round_trip,
-          .wanted = confirmations_wanted(context_.config.suspicion_multiplier, table_.size()),
+          .wanted = confirmations_wanted(context_.config.suspicion_multiplier, members),
           .first_call = low - std::min(low / 2, 4 * context_.config.ack_timeout),
           .call_gap = calls ? context_.config.ack_timeout : Duration{0},
           .late_gap = context_.config.probing_interval};
@@ -535,7 +540,7 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
       if (is_doubtful) context_.isolation.on_unexplained_loss(now);
       // Without a witness the link that flapped may be our own, unless there is no other.
       const bool has_witness = !reason.local || reason.confirmations > 0;
-      const bool flapped = was_silent && (has_witness || table_.size() == 2);
+      const bool flapped = was_silent && (has_witness || table_.size_without_left() == 2);
       if (flapped && keeps_history(context_.config)) {
         context_.history.add_flap(now, row.identity, suspected_at);
       }

@@ -121,6 +121,7 @@ class MemberTable {
   [[nodiscard]] std::size_t count(MemberState state) const {
     return counts_[static_cast<std::size_t>(state)];
   }
+  [[nodiscard]] std::size_t size_without_left() const { return size() - count(MemberState::left); }
   // Alive or suspect, ourselves included.
   [[nodiscard]] std::size_t live() const {
     return count(MemberState::alive) + count(MemberState::suspect);

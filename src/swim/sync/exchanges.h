@@ -33,6 +33,7 @@ struct Exchange {
   bool again = false;        // push-pull: asked because of a burst of joins
   bool incremental = false;  // push-pull: asks only for the members added since the last one
   bool brief = false;        // push-pull: of others we say what we believe of the peer only
+  bool is_repeat = false;    // push-pull: see PushPull::repeat_of
   std::optional<Incarnation> accuses_at{};  // brief push-pull: instead, that it is suspected
   std::uint32_t tries = 0;                  // push-pull: so often it was asked in vain
   TimePoint since{};                        // push-pull: when it was asked first

@@ -172,8 +172,7 @@ bool PushPull::is_asked(MemberIndex member) const {
 void PushPull::dial(TimePoint now, MemberIndex member, Exchange exchange) {
   exchange.peer = table_[member].identity;
   exchange.to = exchange.peer->endpoint();
-  context_.reporter.count(Counter::push_pulls);
-  open(now, std::move(exchange));
+  dial(now, std::move(exchange));
 }
 
 void PushPull::dial(TimePoint now, OperationId operation, const Peer& to, bool join) {
@@ -183,12 +182,23 @@ void PushPull::dial(TimePoint now, OperationId operation, const Peer& to, bool j
         context_.pool->intern({.name = to.name, .address = {}, .metadata = {}, .versions = {}});
   }
   if (join && operation != 0) catch_up_.on_join(now);
-  context_.reporter.count(Counter::push_pulls);
-  open(now, std::move(exchange));
+  dial(now, std::move(exchange));
 }
 
-void PushPull::open(TimePoint now, Exchange exchange) {
+void PushPull::dial(TimePoint now, Exchange exchange) {
+  context_.reporter.count(Counter::push_pulls);
   exchanges_.open(now + context_.config.stream_timeout, std::move(exchange));
+}
+
+std::optional<Exchange> PushPull::repeat_of(TimePoint now, const Exchange& exchange,
+                                            const wire::PushPull& response) const {
+  if (exchange.is_repeat || context_.leaving) return std::nullopt;
+  const auto sender = sender_of(exchange.to, response);
+  if (sender && sender->state != static_cast<std::int64_t>(MemberState::alive)) return std::nullopt;
+  const auto member = sender ? table_.find(sender->name) : table_.find(exchange.to);
+  if (!member || table_[*member].state != MemberState::left) return std::nullopt;
+  // A join stays one, so that the peer's delegate can refuse it again.
+  return Exchange{.to = exchange.to, .join = exchange.join, .is_repeat = true, .since = now};
 }
 
 std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& exchange,

@@ -88,6 +88,11 @@ class PushPull {
                                            const wire::PushPull& remote);
   // True if the known members list another live process under this node's name.
   [[nodiscard]] bool name_is_taken() const { return name_is_taken_ && table_.live() > 1; }
+  // Returns a second push-pull if the peer that has responded is still listed as left. It refutes
+  // that only after its response, and does not gossip to this node if it has removed it too.
+  [[nodiscard]] std::optional<Exchange> repeat_of(TimePoint now, const Exchange& exchange,
+                                                  const wire::PushPull& response) const;
+  void dial(TimePoint now, Exchange exchange);
   // A question of a burst got no answer: so it has not brought nothing.
   void on_unanswered(TimePoint now, const Exchange& exchange);
   // The part of the local state that a message contains. Equal scopes share one encoding.
@@ -141,7 +146,6 @@ class PushPull {
   [[nodiscard]] Duration interval_by_size() const;  // between comparisons, by the size
   [[nodiscard]] bool is_asked(MemberIndex member) const;
   void dial(TimePoint now, MemberIndex member, Exchange exchange = {});
-  void open(TimePoint now, Exchange exchange);
   // Allocates once for a response whose records are mostly new members.
   void make_room(std::size_t newcomers);
   // The next few, whose rows will be looked for together.

@@ -153,7 +153,10 @@ void StreamHandler::on_reply(TimePoint now, const Exchange& exchange, const Endp
   if (doubt && !error) return end(now, exchange, &doubt->why, doubt->namesake);
   const bool greeted = exchange.asks == Exchange::Asks::greeting && !error;
   const IdentityRef met = greeted ? exchange.peer : IdentityRef{};
+  auto repeat =
+      remote != nullptr && !error ? push_pull_.repeat_of(now, exchange, *remote) : std::nullopt;
   end(now, exchange, error ? &*error : nullptr);
+  if (repeat) push_pull_.dial(now, std::move(*repeat));
   if (met) push_pull_.dial(now, 0, {met->endpoint(), met->name()}, true);
 }
 

@@ -1,4 +1,5 @@
-// A leave and a quick restart cause both events, even while other members are missing.
+// A leave and a quick restart cause both events, even while other members are missing. A leave does
+// not delay the detection of the next failure.
 #include <gtest/gtest.h>
 
 #include "scenario/settled_cluster.h"
@@ -61,6 +62,24 @@ TEST_F(RestartAfterLeave, WhileAnObserverIsStalled) {
     leave_and_restart();
     world->run_for(6s);
     expect_both_events();
+  }
+}
+
+using FailureAfterLeave = SettledCluster;
+
+TEST_F(FailureAfterLeave, IsDetectedAsInAClusterOfTheRemainingMembers) {
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    for (const std::size_t leavers : {1U, 2U}) {
+      start({.members = 4}, seed);
+      world->loop().set_proxy(World::endpoint_of(3), VirtualProxy::accept_and_ignore);
+      for (std::size_t member = 1; member <= leavers; ++member) {
+        const swim::OperationId leave = world->leave(member);
+        ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 10s));
+        world->kill(member);
+      }
+      world->lose_host(3);
+      EXPECT_LE(time_until_gone(3), 7s) << "seed " << seed << ", " << leavers << " leavers";
+    }
   }
 }
 
