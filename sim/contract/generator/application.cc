@@ -264,8 +264,9 @@ void Application::write(const StateBatch& batch) {
       map.erase(key);
     }
   }
-  const auto details = std::make_shared<Details>(
-      Details{.digest = stage_.history.intern(digest_of(map)), .change = change});
+  const auto details = std::make_shared<Details>();
+  details->digest = stage_.history.intern(digest_of(map));
+  details->change = change;
   const std::size_t call = begin_call(Type::write, details);
   for (const auto& [key, value] : map)
     stage_.history.records[call].bytes += key.size() + value.size();
