@@ -78,4 +78,10 @@ namespace gossipod::swim {
   return members < std::size_t{wanted} + 2 ? 0 : wanted;
 }
 
+// True if a suspicion may end at its minimum timeout `low` although memberlist would wait for more
+// confirmations. The member must have been silent for witness_timeout by then.
+[[nodiscard]] inline bool may_skip_confirmations(const Config& config, Duration low) {
+  return config.witness_timeout > Duration{0} && config.witness_timeout <= low;
+}
+
 }  // namespace gossipod::swim

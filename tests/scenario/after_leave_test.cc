@@ -83,5 +83,33 @@ TEST_F(FailureAfterLeave, IsDetectedAsInAClusterOfTheRemainingMembers) {
   }
 }
 
+// The others cannot confirm the suspicion, because they know the member at its new address.
+TEST_F(FailureAfterLeave, AMemberThatMissedTheLeaveSoonDropsTheOldAddress) {
+  constexpr std::size_t leaver = 1;
+  constexpr std::size_t observer = 3;
+  constexpr std::size_t successor = 4;
+  const auto configure = [](std::size_t member, Config& config) {
+    if (member == successor) config.name = World::name_of(leaver);
+  };
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    world = std::make_unique<World>(seed, WorldOptions{.members = 5, .configure = configure});
+    for (std::size_t member = 0; member < successor; ++member) {
+      world->start(member);
+      if (member > 0) world->join(member, 0);
+    }
+    world->run_for(20s);
+    world->loop().set_group(World::endpoint_of(observer), 1);
+    const swim::OperationId leave = world->leave(leaver);
+    ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 2s));
+    world->lose_host(leaver);
+    world->start(successor);
+    world->join(successor, 0);
+    world->run_for(2s);
+    world->heal();
+    EXPECT_TRUE(world->until([&] { return events(observer, Kind::dead, leaver) > 0; }, 8s)) << seed;
+    EXPECT_EQ(events(0, Kind::dead, leaver), 0) << seed;
+  }
+}
+
 }  // namespace
 }  // namespace gossipod::sim

@@ -30,6 +30,11 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
   course.checked = finding.checked;
   course.witnessed = finding.witnessed;
   course.refused = finding.refused;
+  // If this node has missed a change of address, the others cannot confirm the old one's silence.
+  if (finding.witnessed && has_conflict(now, member) &&
+      may_skip_confirmations(context_.config, course.low)) {
+    course.wanted = 0;
+  }
   TimePoint start = finding.suspect_at;
   const Duration tolerated = damped(now, member, finding.tolerated);
   const Duration round_trip = context_.round_trip_to(row.identity->name());

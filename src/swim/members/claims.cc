@@ -358,11 +358,8 @@ Suspicions::Course Claims::usual_course(TimePoint now, MemberIndex member) const
   const Duration low = damped(now, member, suspicion_low(context_.config, table_.size()));
   const Duration round_trip = context_.round_trip_to(table_[member].identity->name());
   const bool calls = context_.config.last_calls || context_.config.verification;
-  // memberlist expects confirmations from members that have left. So a shorter timeout is allowed
-  // only if it includes witness_timeout.
-  const Duration witness_timeout = context_.config.witness_timeout;
-  const bool ignores_left = witness_timeout > Duration{0} && witness_timeout <= low;
-  const std::size_t members = ignores_left ? table_.size_without_left() : table_.size();
+  const std::size_t members =
+      may_skip_confirmations(context_.config, low) ? table_.size_without_left() : table_.size();
   return {.low = low + round_trip,
           .high = low * context_.config.suspicion_max_multiplier + round_trip,
           .wanted = confirmations_wanted(context_.config.suspicion_multiplier, members),
