@@ -120,6 +120,11 @@ class Claims {
   [[nodiscard]] bool has_conflict(TimePoint now, MemberIndex member) const {
     return conflicts_.has(now, *table_[member].identity);
   }
+  // True if another member, still listed at its old address, has claimed this member's address.
+  [[nodiscard]] bool is_address_disputed(TimePoint now, MemberIndex member) const {
+    const auto rival = conflicts_.rival_of(now, *table_[member].identity);
+    return rival && table_.find(*rival);
+  }
   // Reports a suspicion that was withheld from the application, if there is one.
   void reveal_suspicion(TimePoint now, MemberIndex member);
   [[nodiscard]] std::optional<Suspicions::Call> poll_call(TimePoint now) {

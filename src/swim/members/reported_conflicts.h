@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 namespace gossipod::swim {
@@ -32,6 +33,15 @@ class ReportedConflicts {
     return std::ranges::any_of(entries_, [&](const Entry& one) {
       return one.conflict.name_hash == owner.name_hash() && now - one.at <= memory;
     });
+  }
+  // Returns the known address of a member other than `owner` that has claimed the owner's address.
+  [[nodiscard]] std::optional<Endpoint> rival_of(TimePoint now, const Identity& owner) const {
+    for (const auto& [conflict, at] : entries_) {
+      const bool is_rival =
+          conflict.claimed == owner.endpoint() && conflict.name_hash != owner.name_hash();
+      if (is_rival && now - at <= memory) return conflict.known;
+    }
+    return std::nullopt;
   }
 
  private:

@@ -270,6 +270,20 @@ TEST_F(DetectorTest, APingFromTheSameNameAtAnotherAddressPostponesNothing) {
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
+TEST_F(DetectorTest, PacketsFromAnAddressThatAnotherMemberClaimsPostponeNothing) {
+  meet();
+  find_out(Others::nack, false);
+  pass(1s, Others::nack, false);
+  bench.hear_suspect("b", 1, "c");
+  bench.hear_suspect("b", 1, "d");
+  bench.hear_alive("d", 2, 1);  // it has restarted at the address of b
+  for (int seconds = 1; seconds <= 3; ++seconds) {
+    bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(2));
+    pass(1s, Others::nack, false);
+  }
+  EXPECT_EQ(bench.belief("b"), "dead/1");
+}
+
 // With an empty gossip queue the tick lies in the past, which must not count as a stall.
 TEST_F(DetectorTest, ARefusalAfterAnIdlePeriodIsNotAStall) {
   meet();
