@@ -298,7 +298,7 @@ Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
                           bool host_listens) const {
   // Helpers may be unable to send nacks. Then it is enough that other members keep answering.
   // In a cluster of two, the suspect itself is the only member to notify.
-  const bool shared = table_.size_without_left() == 2 || one.witnessed ||
+  const bool shared = table_.size_without_left(context_.self) == 2 || one.witnessed ||
                       one.checks_while_connected >= 2 || !context_.config.self_doubt;
   // A host that accepts connections is up: its process may only be paused. A firewall that refuses
   // them may hide such a host, so the member then gets one more probing interval.

@@ -358,8 +358,9 @@ Suspicions::Course Claims::usual_course(TimePoint now, MemberIndex member) const
   const Duration low = damped(now, member, suspicion_low(context_.config, table_.size()));
   const Duration round_trip = context_.round_trip_to(table_[member].identity->name());
   const bool calls = context_.config.last_calls || context_.config.verification;
-  const std::size_t members =
-      may_skip_confirmations(context_.config, low) ? table_.size_without_left() : table_.size();
+  const std::size_t members = may_skip_confirmations(context_.config, low)
+                                  ? table_.size_without_left(context_.self)
+                                  : table_.size();
   return {.low = low + round_trip,
           .high = low * context_.config.suspicion_max_multiplier + round_trip,
           .wanted = confirmations_wanted(context_.config.suspicion_multiplier, members),
@@ -537,7 +538,8 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
       if (is_doubtful) context_.isolation.on_unexplained_loss(now);
       // Without a witness the link that flapped may be our own, unless there is no other.
       const bool has_witness = !reason.local || reason.confirmations > 0;
-      const bool flapped = was_silent && (has_witness || table_.size_without_left() == 2);
+      const bool flapped =
+          was_silent && (has_witness || table_.size_without_left(context_.self) == 2);
       if (flapped && keeps_history(context_.config)) {
         context_.history.add_flap(now, row.identity, suspected_at);
       }

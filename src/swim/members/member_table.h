@@ -121,7 +121,10 @@ class MemberTable {
   [[nodiscard]] std::size_t count(MemberState state) const {
     return counts_[static_cast<std::size_t>(state)];
   }
-  [[nodiscard]] std::size_t size_without_left() const { return size() - count(MemberState::left); }
+  // `self` counts even while it leaves.
+  [[nodiscard]] std::size_t size_without_left(MemberIndex self) const {
+    return size() - count(MemberState::left) + ((*this)[self].state == MemberState::left ? 1 : 0);
+  }
   // Alive or suspect, ourselves included.
   [[nodiscard]] std::size_t live() const {
     return count(MemberState::alive) + count(MemberState::suspect);
