@@ -64,9 +64,9 @@ TEST_F(Healing, AJoinMergesSidesThatHaveRemovedEachOther) {
       start({.members = 2 * side}, seed);
       world->split(side);
       world->run_for(10s);
-      for (std::size_t member = 0; member < side; ++member) {
-        world->remove(0, side + member);
-        world->remove(side, member);
+      for (std::size_t index = 0; index < side; ++index) {
+        world->remove(0, side + index);
+        world->remove(side, index);
       }
       world->run_for(3s);
       world->heal();
