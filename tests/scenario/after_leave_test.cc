@@ -15,14 +15,12 @@ class RestartAfterLeave : public SettledCluster {
   static constexpr std::size_t crashed = 2;
 
   void start_behind_nat_with_a_crash(std::size_t members, std::uint64_t seed) {
-    start({.members = members}, seed, members);
-    for (std::size_t member = 0; member < members; ++member) world->put_behind_nat(member);
+    start_behind_nat(members, seed);
     world->kill(crashed);
     time_until_gone(crashed);
   }
   void leave_and_restart() {
-    const swim::OperationId leave = world->leave(leaver);
-    ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 10s));
+    ASSERT_TRUE(leaves_within(leaver, 10s));
     world->kill(leaver);
     world->run_for(500ms);
     world->start(leaver);
@@ -73,8 +71,7 @@ TEST_F(FailureAfterLeave, IsDetectedAsInAClusterOfTheRemainingMembers) {
       start({.members = 4}, seed);
       world->loop().set_proxy(World::endpoint_of(3), VirtualProxy::accept_and_ignore);
       for (std::size_t member = 1; member <= leavers; ++member) {
-        const swim::OperationId leave = world->leave(member);
-        ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 10s));
+        ASSERT_TRUE(leaves_within(member, 10s));
         world->kill(member);
       }
       world->lose_host(3);
@@ -99,8 +96,7 @@ TEST_F(FailureAfterLeave, AMemberThatMissedTheLeaveSoonDropsTheOldAddress) {
     }
     world->run_for(20s);
     world->loop().set_group(World::endpoint_of(observer), 1);
-    const swim::OperationId leave = world->leave(leaver);
-    ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 2s));
+    ASSERT_TRUE(leaves_within(leaver, 2s));
     world->lose_host(leaver);
     world->start(successor);
     world->join(successor, 0);

@@ -43,8 +43,7 @@ TEST_F(Healing, RemovalsOnTheOtherSideCauseNoEvent) {
 TEST_F(Healing, RemovalsOnTheOtherSideCauseNoEventBehindNat) {
   for (std::uint64_t seed = 1; seed <= 9; ++seed) {
     for (const Duration until_healing : {100ms, 10'000ms}) {
-      start({.members = 6}, seed, 6);
-      for (std::size_t member = 0; member < 6; ++member) world->put_behind_nat(member);
+      start_behind_nat(6, seed);
       expect_quiet_healing_after_removals(until_healing);
     }
   }
@@ -85,8 +84,7 @@ TEST_F(Healing, AMemberThatWasPausedDoesNotBringBackForgottenMembers) {
       world->run_for(1s);
       if (seed % 2 == 0) world->set_metadata(3, "waits in the socket of m1");
       world->run_for(1s);
-      const swim::OperationId leave = world->leave(3);
-      ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 15s));
+      ASSERT_TRUE(leaves_within(3, 15s));
       world->kill(3);
       world->kill(4);
       ASSERT_TRUE(world->until([&] { return !world->sees(0, 4) && !world->sees(2, 4); }, 80s));
@@ -104,8 +102,7 @@ TEST_F(Healing, ALeaveThatWaitedDuringAPauseDoesNotRemoveTheNextProcess) {
   for (std::uint64_t seed = 1; seed <= 9; ++seed) {
     start({.members = 5}, seed);
     world->stall(1, 2min);
-    const swim::OperationId leave = world->leave(3);
-    ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 15s));
+    ASSERT_TRUE(leaves_within(3, 15s));
     world->kill(3);
     ASSERT_TRUE(world->until([&] { return !world->sees(0, 3) && !world->sees(2, 3); }, 80s));
     world->start(3);
@@ -154,8 +151,7 @@ TEST_F(Healing, ARestartedMemberWithoutSeedsKnowsTheClusterWithinThreeSeconds) {
 
 TEST_F(Healing, AMemberThatHasLeftStaysAloneAfterARestart) {
   start({.members = 6});
-  const swim::OperationId leave = world->leave(1);
-  ASSERT_TRUE(world->until([&] { return world->outcome(leave).has_value(); }, 10s));
+  ASSERT_TRUE(leaves_within(1, 10s));
   world->restart(1);
   world->run_for(2min);
   EXPECT_FALSE(world->sees(1, 0));

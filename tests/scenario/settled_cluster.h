@@ -27,6 +27,16 @@ class SettledCluster : public testing::Test {
     world->run_for(std::chrono::seconds{15} + seed * std::chrono::milliseconds{110});
     world->forget_heard();
   }
+  // Every member is behind a proxy and NAT, as with published container ports.
+  void start_behind_nat(std::size_t members, std::uint64_t seed) {
+    start({.members = members}, seed, members);
+    for (std::size_t member = 0; member < members; ++member) world->put_behind_nat(member);
+  }
+  // Returns true if the member's leave completes in that time. Its process keeps running.
+  [[nodiscard]] bool leaves_within(std::size_t member, Duration time) {
+    const swim::OperationId leave = world->leave(member);
+    return world->until([&] { return world->outcome(leave).has_value(); }, time);
+  }
   bool settles_within(Duration time) {
     return world->until([&] { return world->settled(); }, time);
   }
