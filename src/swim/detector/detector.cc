@@ -117,6 +117,7 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
   if (one->state == State::opened) one->began = std::min(one->began, probe.started);
   one->silent_since = std::min(one->silent_since, probe.started + probe.shifted);
   one->suspect_at = std::min(one->suspect_at, probe.timeout_at);
+  if (!one->cluster_size) one->cluster_size = table_.size();
   one->witnessed = one->witnessed || nacked;
   // An existing suspicion must not expire later than it would in plain SWIM.
   if (table_[*member].state == MemberState::suspect) {
@@ -318,7 +319,8 @@ Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
           .checked = true,
           .refused = one.was_refused && context_.config.refusals,
           .silent_since = one.silent_since,
-          .tolerated = tolerated};
+          .tolerated = tolerated,
+          .cluster_size = one.cluster_size};
 }
 
 void Detector::on_silence(TimePoint now, Case& one, MemberIndex member, bool host_listens) {
