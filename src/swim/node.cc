@@ -105,12 +105,11 @@ struct Node::Parts {
 
   // The datagram may have been in the socket for so long that the others have moved on. Not every
   // link reports arrival times, so an overdue deadline counts too.
-  [[nodiscard]] Claims::Sender sender_if_recent(TimePoint now, const Arrival& arrival) const {
+  [[nodiscard]] Claims::Sender sender_if_recent(TimePoint now, TimePoint arrived,
+                                                const Endpoint& sender) const {
     const TimePoint recent = now - 4 * context.config.probing_interval;
-    const bool waited = arrival.at < recent || (last_turn < recent && next_deadline() < recent);
-    return waited && context.config.excuse_late_turns
-               ? std::nullopt
-               : Claims::Sender{table.sender_at(arrival.from)};
+    const bool waited = arrived < recent || (last_turn < recent && next_deadline() < recent);
+    return waited && context.config.excuse_late_turns ? std::nullopt : Claims::Sender{sender};
   }
 
   // Who told us something need not be told. If all compare, and often, whom gossip misses soon
@@ -253,12 +252,11 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     Parts& p;
     TimePoint now;
     const Arrival& arrival;
+    const Endpoint& sender;
 
-    [[nodiscard]] Endpoint sender() const { return p.table.sender_at(arrival.from); }
     void operator()(const wire::Ping& m) const {
-      p.sender_watch.learn_source(now, arrival.from, m);
       p.responder.on_ping(now, arrival.from, m);
-      p.push_pull.on_ping(sender(), m);
+      p.push_pull.on_ping(sender, m);
       p.strangers.on_ping(now, answer_to(arrival.from, m.source_address, m.source_port), m);
       if (p.state) p.state->on_ping(now, m);
     }
@@ -270,7 +268,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       // This node is not a member yet, so the gossip that follows is not meant for it.
       p.skips_packet = p.join_retries.on_ack(now, m.sequence);
       if (p.skips_packet) return;
-      p.compare(now, p.prober.asked(m.sequence, sender()), arrival.from, m.digest, m.broadcasts);
+      p.compare(now, p.prober.asked(m.sequence, sender), arrival.from, m.digest, m.broadcasts);
       const bool known = p.probes.on_ack(now, arrival, m) || p.responder.on_ack(now, m.sequence);
       if (p.state && p.prober.answered()) p.state->on_probe_ack(now, *p.prober.answered(), m);
       if (known) return;
@@ -283,12 +281,12 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       }
       if (p.broadcasts.on_nack(now, arrival, m)) return;
       p.context.reporter.count(Counter::nacks_received);
-      p.compare(now, p.prober.asked_helper(m.sequence, sender()), arrival.from, m.digest);
+      p.compare(now, p.prober.asked_helper(m.sequence, sender), arrival.from, m.digest);
       if (p.probes.on_nack(now, arrival.from, m)) return;
       p.context.reporter.count(Counter::drop_unexpected);
     }
     void operator()(const wire::Suspect& m) const {
-      p.claims.on_suspect(now, m, p.sender_if_recent(now, arrival));
+      p.claims.on_suspect(now, m, p.sender_if_recent(now, arrival.at, sender));
       p.hear(arrival.from, m);
     }
     void operator()(const wire::Alive& m) const {
@@ -301,7 +299,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       p.hear(arrival.from, m);
     }
     void operator()(const wire::Dead& m) const {
-      p.claims.on_dead(now, m, p.sender_if_recent(now, arrival));
+      p.claims.on_dead(now, m, p.sender_if_recent(now, arrival.at, sender));
       p.hear(arrival.from, m);
     }
     void operator()(const wire::User& m) const {
@@ -319,8 +317,9 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
   if (p.skips_packet) return;
   if (!arrival.piggyback) p.responder.on_datagram();
   p.transmitter.on_input(now);
-  std::visit(Route{p, now, arrival}, message);
-  p.sender_watch.on_message(now, arrival, message);
+  const Endpoint sender = p.sender_watch.identify(now, arrival.from, message);
+  std::visit(Route{p, now, arrival, sender}, message);
+  p.sender_watch.on_message(now, sender, message, arrival.piggyback);
   p.settle(now);
 }
 

@@ -11,6 +11,11 @@ bool SenderWatch::is_waiting() const {
   return probes_.is_waiting() || detector_.is_checking() || claims_.has_doubts();
 }
 
+Endpoint SenderWatch::identify(TimePoint now, const Endpoint& from, const wire::Message& message) {
+  if (const auto* ping = std::get_if<wire::Ping>(&message)) learn_source(now, from, *ping);
+  return table_.sender_at(from);
+}
+
 void SenderWatch::learn_source(TimePoint now, const Endpoint& from, const wire::Ping& ping) {
   if (table_.find(from)) return;
   const auto member = table_.find(ping.source_node);
@@ -25,10 +30,10 @@ void SenderWatch::learn_source(TimePoint now, const Endpoint& from, const wire::
   if (is_its_own) table_.note_source(known, from);
 }
 
-void SenderWatch::on_message(TimePoint now, const Arrival& arrival, const wire::Message& message) {
+void SenderWatch::on_message(TimePoint now, const Endpoint& sender, const wire::Message& message,
+                             bool is_piggybacked) {
   const auto* ping = std::get_if<wire::Ping>(&message);
-  if ((ping == nullptr && arrival.piggyback) || !is_waiting()) return;
-  const Endpoint sender = table_.sender_at(arrival.from);
+  if ((ping == nullptr && is_piggybacked) || !is_waiting()) return;
   if (ping != nullptr) return on_ping(now, sender, *ping);
   on_heard(now, sender);
 }

@@ -20,14 +20,17 @@ class SenderWatch {
   SenderWatch(MemberTable& table, Claims& claims, const Probes& probes, const Detector& detector)
       : table_{table}, claims_{claims}, probes_{probes}, detector_{detector} {}
 
-  // Call this before the ping is answered.
-  void learn_source(TimePoint now, const Endpoint& from, const wire::Ping& ping);
-  void on_message(TimePoint now, const Arrival& arrival, const wire::Message& message);
+  // Returns the address of the member that sends from `from`, which differs behind NAT.
+  [[nodiscard]] Endpoint identify(TimePoint now, const Endpoint& from,
+                                  const wire::Message& message);
+  void on_message(TimePoint now, const Endpoint& sender, const wire::Message& message,
+                  bool is_piggybacked);
   void on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,
                          const wire::StreamMessage& message);
 
  private:
   [[nodiscard]] bool is_waiting() const;
+  void learn_source(TimePoint now, const Endpoint& from, const wire::Ping& ping);
   void on_ping(TimePoint now, const Endpoint& from, const wire::Ping& ping);
   // `name` is empty if the sender did not give one.
   void on_heard(TimePoint now, const Endpoint& sender, std::string_view name = {});

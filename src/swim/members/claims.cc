@@ -170,7 +170,7 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
   }
 
   context_.reporter.count(Counter::conflicts);
-  if (conflicts_.add(now, *row.identity, to)) {
+  if (conflicts_.add(now, row.identity, to)) {
     table_.forget_sources(row.identity->endpoint());  // one may be the namesake's
     context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::conflict,
                                    {{"member", claim.node},
@@ -438,7 +438,9 @@ void Claims::on_dead(TimePoint now, const wire::Dead& claim, const Sender& sende
     }
     const Belief belief{is_leave ? MemberState::left : MemberState::dead, claim.incarnation};
     const bool is_own_leave = is_leave && claim.removed == 0 && !has_conflict(now, *member);
-    if (!is_own_leave && defers(now, *member, belief, claim.from, sender)) return;
+    // memberlist drops the mark when it forwards a removal.
+    const bool is_certain = is_own_leave && !(sender && comparison_.may_be_memberlist(*sender));
+    if (!is_certain && defers(now, *member, belief, claim.from, sender)) return;
     // Since an old leave, the member may have rejoined the others with the same incarnation.
     const bool is_old = is_own_leave && !sender;
     apply_death(now, *member, claim.incarnation, accuser(claim.from),

@@ -54,6 +54,8 @@ struct Finding {
   // If others confirm, it is dead after this much silence. 0: the ordinary timeout only.
   TimePoint silent_since{};
   Duration tolerated{};
+  // The number of members at suspect_at, if that is in the past.
+  std::optional<std::size_t> cluster_size{};
 };
 
 class Claims {
@@ -122,8 +124,12 @@ class Claims {
   }
   // True if another member, still listed at its old address, has claimed this member's address.
   [[nodiscard]] bool is_address_disputed(TimePoint now, MemberIndex member) const {
-    const auto rival = conflicts_.rival_of(now, *table_[member].identity);
-    return rival && table_.find(*rival);
+    const IdentityRef rival = conflicts_.rival_of(now, *table_[member].identity);
+    return rival && table_.find_unmoved(*rival);
+  }
+  [[nodiscard]] bool defers_leave_of(std::string_view name) const {
+    const Accusation* const waiting = deferred_.find(name);
+    return waiting != nullptr && waiting->belief.state == MemberState::left;
   }
   // Reports a suspicion that was withheld from the application, if there is one.
   void reveal_suspicion(TimePoint now, MemberIndex member);

@@ -11,8 +11,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdint>
-#include <optional>
 #include <vector>
 
 namespace gossipod::swim {
@@ -20,41 +18,37 @@ namespace gossipod::swim {
 class ReportedConflicts {
  public:
   // Records that the name of `owner` is claimed at another address. Returns true if that is new.
-  [[nodiscard]] bool add(TimePoint now, const Identity& owner, const Endpoint& claimed) {
-    const Conflict conflict{owner.name_hash(), owner.endpoint(), claimed};
+  [[nodiscard]] bool add(TimePoint now, const IdentityRef& owner, const Endpoint& claimed) {
+    const auto is_same = [&](const Entry& one) {
+      return one.owner->name_hash() == owner->name_hash() &&
+             one.owner->endpoint() == owner->endpoint() && one.claimed == claimed;
+    };
     std::erase_if(entries_, [&](const Entry& one) { return now - one.at > memory; });
-    const bool is_new =
-        std::erase_if(entries_, [&](const Entry& one) { return one.conflict == conflict; }) == 0;
+    const bool is_new = std::erase_if(entries_, is_same) == 0;
     if (entries_.size() == limits::moved_names_max) entries_.erase(entries_.begin());
-    entries_.push_back({conflict, now});
+    entries_.push_back({owner, claimed, now});
     return is_new;
   }
   [[nodiscard]] bool has(TimePoint now, const Identity& owner) const {
     return std::ranges::any_of(entries_, [&](const Entry& one) {
-      return one.conflict.name_hash == owner.name_hash() && now - one.at <= memory;
+      return one.owner->name_hash() == owner.name_hash() && now - one.at <= memory;
     });
   }
-  // Returns the known address of a member other than `owner` that has claimed the owner's address.
-  [[nodiscard]] std::optional<Endpoint> rival_of(TimePoint now, const Identity& owner) const {
-    for (const auto& [conflict, at] : entries_) {
-      const bool is_rival =
-          conflict.claimed == owner.endpoint() && conflict.name_hash != owner.name_hash();
-      if (is_rival && now - at <= memory) return conflict.known;
+  // Returns another member that has claimed the owner's address, as it was known then, or null.
+  [[nodiscard]] IdentityRef rival_of(TimePoint now, const Identity& owner) const {
+    for (const auto& [rival, claimed, at] : entries_) {
+      const bool is_rival = claimed == owner.endpoint() && rival->name_hash() != owner.name_hash();
+      if (is_rival && now - at <= memory) return rival;
     }
-    return std::nullopt;
+    return {};
   }
 
  private:
   static constexpr Duration memory = std::chrono::minutes{10};  // after the last repetition
 
-  struct Conflict {
-    std::uint32_t name_hash = 0;
-    Endpoint known;
-    Endpoint claimed;
-    friend bool operator==(const Conflict&, const Conflict&) = default;
-  };
   struct Entry {
-    Conflict conflict;
+    IdentityRef owner;
+    Endpoint claimed;
     TimePoint at;
   };
 

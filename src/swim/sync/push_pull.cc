@@ -288,22 +288,22 @@ PushPull::Scope PushPull::scope_of(const wire::PushPull& request) const {
   const wire::SyncFields& sync = request.sync();
   // A delegate is shown the encoded records of a join, so those keep memberlist's form.
   if (request.join() || sync.level == 0 || !uses_extensions()) {
-    return {.join = request.join(), .to_gossipod = sync.level > 0};
+    return {.join = request.join(), .form = sync.level > 0 ? Form::keyed : Form::memberlist};
   }
   const auto places = static_cast<std::uint32_t>(table_.slots());
   if (sync.since == 0) {
     const bool agrees = sync.digest != 0 && sync.digest == table_.digest();
-    return {.to_gossipod = true, .compact = true, .first = agrees ? places : 0};
+    return {.form = Form::compact, .first = agrees ? places : 0};
   }
   // Up to an eighth more is sent, so that many requests share one response.
   const std::uint32_t since = std::min(sync.since, places);
   const std::uint32_t step = std::bit_floor(std::max((places - since) / 8, 1u));
-  return {.to_gossipod = true, .compact = true, .incremental = true, .first = since - since % step};
+  return {.form = Form::compact, .incremental = true, .first = since - since % step};
 }
 
 SharedBytes PushPull::state(const Scope& scope) {
   const Bytes users = scope.incremental ? Bytes{} : user_state(scope.join);
-  Cached& cached = cached_[scope.compact ? 2 : scope.join ? 1 : 0];
+  Cached& cached = cached_[scope.form == Form::compact ? 2 : scope.join ? 1 : 0];
   if (cached.epoch == table_.epoch() && cached.scope == scope &&
       cached.level == formation_.level() && std::ranges::equal(cached.user_state, users)) {
     if (SharedBytes bytes = cached.bytes.lock()) return bytes;
@@ -313,8 +313,7 @@ SharedBytes PushPull::state(const Scope& scope) {
   cached.scope = scope;
   cached.level = formation_.level();
   const About about{.first = scope.first,
-                    .to_gossipod = scope.to_gossipod,
-                    .compact = scope.compact,
+                    .form = scope.form,
                     .sync = {.digest = scope.incremental ? table_.digest() : 0}};
   auto bytes = std::make_shared<const LargeBytes>(encode(scope.join, cached.user_state, about));
   cached.bytes = bytes;
@@ -346,7 +345,8 @@ LargeBytes PushPull::encode(bool join, Bytes user_state, const About& about) con
                               .versions = versions};
     append(record_overhead_max + record.name.size() + record.metadata.size(),
            [&](wire::Writer& writer) {
-             about.compact ? wire::encode_compact(writer, record) : wire::encode(writer, record);
+             if (about.form == Form::compact) return wire::encode_compact(writer, record);
+             wire::encode(writer, record);
            });
   };
   const auto append_row = [&](MemberIndex member) {
@@ -354,7 +354,7 @@ LargeBytes PushPull::encode(bool join, Bytes user_state, const About& about) con
     const Row& row = table_[member];
     MemberState state = is_gone(row.state) ? row.state : row.shared_state();
     // memberlist would believe a removal at once, and gossip it as the member's own leave.
-    if (row.removed && !about.to_gossipod) state = MemberState::dead;
+    if (row.removed && about.form == Form::memberlist) state = MemberState::dead;
     const bool is_accused = about.accuses_at && member == about.also;
     append_record(*row.identity, is_accused ? Belief{MemberState::suspect, *about.accuses_at}
                                             : Belief{state, row.incarnation});
@@ -455,6 +455,15 @@ bool PushPull::is_brief_accusation(const wire::PushPull& request) const {
   while (const auto record = records.next()) {
     const bool accuses = record->state != static_cast<std::int64_t>(MemberState::alive);
     if (accuses && record->name == claims_.self()->name()) return true;
+  }
+  return false;
+}
+
+bool PushPull::is_rejoin_during_leave(const wire::PushPull& request) const {
+  if (!request.join() || !claims_.has_doubts()) return false;
+  wire::Records records{request};
+  while (const auto record = records.next()) {
+    if (claims_.defers_leave_of(record->name)) return true;
   }
   return false;
 }

@@ -95,11 +95,16 @@ class PushPull {
   void dial(TimePoint now, Exchange exchange);
   // A question of a burst got no answer: so it has not brought nothing.
   void on_unanswered(TimePoint now, const Exchange& exchange);
+  // How the records of a message are written.
+  enum class Form : std::uint8_t {
+    memberlist,  // with keys; removed members are listed as dead
+    keyed,       // with keys, for gossipod
+    compact,     // without keys, for gossipod
+  };
   // The part of the local state that a message contains. Equal scopes share one encoding.
   struct Scope {
     bool join = false;
-    bool to_gossipod = false;  // the receiver is known to be gossipod
-    bool compact = false;      // records without keys
+    Form form = Form::memberlist;
     bool incremental = false;  // with the digest, and without the delegate's state
     std::uint32_t first = 0;   // the first position in the member table
     // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 misreads the implicit comparison with 0
@@ -112,6 +117,9 @@ class PushPull {
   [[nodiscard]] SharedBytes question(const Exchange& exchange);
   // True if the request is brief and accuses this node, so the response must carry the refutation.
   [[nodiscard]] bool is_brief_accusation(const wire::PushPull& request) const;
+  // True if the request is the join of a member whose leave is deferred. If it has a new address,
+  // the response must show the leave, or the member would take its former self for a namesake.
+  [[nodiscard]] bool is_rejoin_during_leave(const wire::PushPull& request) const;
   // Returns the record of the member that sent a message, if that can be recognised.
   [[nodiscard]] static std::optional<wire::Record> sender_of(const Endpoint& from,
                                                              const wire::PushPull& remote);
@@ -162,8 +170,7 @@ class PushPull {
     std::optional<MemberIndex> also{};
     std::optional<Incarnation> accuses_at{};  // `also` is listed as a suspect
     Range omitted{};
-    bool to_gossipod = false;
-    bool compact = false;
+    Form form = Form::memberlist;
     wire::SyncFields sync{};  // `level` and `next` are filled in by encode()
   };
   [[nodiscard]] LargeBytes encode(bool join, Bytes user_state, const About& about) const;

@@ -77,8 +77,9 @@ void StreamHandler::on_message(TimePoint now, StreamId stream, const Endpoint& f
 void StreamHandler::on_request(TimePoint now, StreamId stream, const Endpoint& from,
                                const wire::StreamMessage& message) {
   if (const auto* remote = std::get_if<wire::PushPull>(&message)) {
-    const bool refutes = push_pull_.is_brief_accusation(*remote);
-    if (refutes) merge_request(now, from, *remote);
+    const bool merges_first =
+        push_pull_.is_brief_accusation(*remote) || push_pull_.is_rejoin_during_leave(*remote);
+    if (merges_first) merge_request(now, from, *remote);
     // Otherwise our answer is what we knew before; a refusal of ours does not show on the wire. But
     // when others are about to ask as well, all of them get the same answer, later: with each other
     // in it, and encoded once.
@@ -87,7 +88,7 @@ void StreamHandler::on_request(TimePoint now, StreamId stream, const Endpoint& f
     } else {
       owe(now, stream, push_pull_.scope_of(*remote));
     }
-    if (!refutes) merge_request(now, from, *remote);
+    if (!merges_first) merge_request(now, from, *remote);
     return;
   }
   if (const auto* ping = std::get_if<wire::Ping>(&message)) {

@@ -284,6 +284,23 @@ TEST_F(DetectorTest, PacketsFromAnAddressThatAnotherMemberClaimsPostponeNothing)
   EXPECT_EQ(bench.belief("b"), "dead/1");
 }
 
+TEST_F(DetectorTest, ADisputeEndsWhenTheRivalHasMovedAndAnotherMemberHasItsAddress) {
+  meet();
+  bench.hear_alive("d", 2, 1);
+  bench.hear_dead("d", 1, "d");
+  bench.hear_alive("d", 9, 2);
+  bench.hear_alive("f", 4, 1);
+  find_out(Others::nack, false);
+  pass(1s, Others::nack, false);
+  bench.hear_suspect("b", 1, "c");
+  bench.hear_suspect("b", 1, "d");
+  for (int seconds = 1; seconds <= 3; ++seconds) {
+    bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(2));
+    pass(1s, Others::nack, false);
+  }
+  EXPECT_EQ(bench.belief("b"), "suspect/1");
+}
+
 // With an empty gossip queue the tick lies in the past, which must not count as a stall.
 TEST_F(DetectorTest, ARefusalAfterAnIdlePeriodIsNotAStall) {
   meet();

@@ -47,6 +47,15 @@ TEST_F(MemberTableTest, FindsByNameAcrossRemovals) {
   EXPECT_LT(again.value(), 1000u);  // a free place was used
 }
 
+TEST_F(MemberTableTest, ALeavingNodeCountsItselfAmongTheRemainingMembers) {
+  const MemberIndex self = add("self");
+  add("dead", MemberState::dead);
+  add("left", MemberState::left);
+  EXPECT_EQ(table.size_without_left(self), 2u);
+  table.set_state(self, MemberState::left, TimePoint{});
+  EXPECT_EQ(table.size_without_left(self), 2u);
+}
+
 // Several may claim to be at one endpoint.
 TEST_F(MemberTableTest, WhoAnswersIsFoundByItsEndpoint) {
   const MemberIndex lives = add("lives");

@@ -1,4 +1,4 @@
-// A member's own leave applies at once, whoever forwards it. A removal may wait for a refutation.
+// A member's own leave applies at once. A leave that may be a removal can wait for a refutation.
 #include <gtest/gtest.h>
 
 #include <optional>
@@ -19,6 +19,7 @@ class OwnLeave : public testing::Test {
     bench.hear_alive("b", 2, 1);
     bench.hear_alive("c", 3, 1);
     bench.hear_alive("d", 4, 1);
+    bench.let_compare(4);
     bench.hear_dead("c", 1, "d");
     ASSERT_EQ(bench.belief("c"), "dead/1");
     bench.sent();
@@ -53,6 +54,12 @@ class OwnLeave : public testing::Test {
     return std::nullopt;
   }
 
+  // Members b and d turn out to be memberlist nodes, because their pings have no digest.
+  void meet_memberlist() {
+    bench.hear(wire::Ping{}, endpoint_of(2));
+    bench.hear(wire::Ping{}, endpoint_of(4));
+  }
+
   const Endpoint mapped = endpoint_of(99);
   const wire::Dead leave{.incarnation = Incarnation{1}, .node = "b", .from = "b"};
   const wire::Dead removal{.incarnation = Incarnation{1}, .node = "b", .from = "b", .removed = 1};
@@ -65,7 +72,27 @@ TEST_F(OwnLeave, AppliesAtOnceFromAnUnknownAddress) {
   EXPECT_EQ(gossiped_marks("b"), std::set{0});
 }
 
-TEST_F(OwnLeave, AppliesAtOnceIfMemberlistForwardsIt) {
+TEST_F(OwnLeave, AppliesAtOnceIfGossipodForwardsIt) {
+  meet_memberlist();
+  bench.hear_alive("e", 5, 1);
+  const auto digest = bench.digest();
+  bench.hear(wire::Ping{.digest = digest}, endpoint_of(5));
+  bench.hear(leave, endpoint_of(5));
+  EXPECT_EQ(bench.belief("b"), "left/1");
+}
+
+TEST_F(OwnLeave, EndsTheWaitOfACopyFromMemberlist) {
+  meet_memberlist();
+  bench.hear(leave, endpoint_of(4));
+  bench.hear(leave, endpoint_of(2));
+  EXPECT_EQ(bench.belief("b"), "left/1");
+  EXPECT_EQ(gossiped_marks("b"), std::set{0});
+}
+
+TEST_F(OwnLeave, AppliesAtOnceFromMemberlistIfNobodyIsMissing) {
+  meet_memberlist();
+  bench.hear_alive("c", 3, 2);
+  bench.live(1min);
   bench.hear(leave, endpoint_of(4));
   EXPECT_EQ(bench.belief("b"), "left/1");
 }
@@ -113,6 +140,13 @@ TEST_F(OwnLeave, IsInTheResponseToTheMembersJoinFromANewAddress) {
   EXPECT_EQ(state_in_response(encode(true, {{"b"}}), "b"), MemberState::left);
 }
 
+// Such a leave counts as a removal, which memberlist gets as a death. That causes no vote either.
+TEST_F(OwnLeave, StopsWaitingBeforeTheResponseToThatJoin) {
+  meet_memberlist();
+  bench.hear(leave, endpoint_of(4));
+  EXPECT_EQ(state_in_response(encode(true, {{"b"}}), "b"), MemberState::dead);
+}
+
 TEST_F(OwnLeave, IsNoSignOfAPartition) {
   MachineBench other{product_config()};
   other.hear_alive("b", 2, 1);
@@ -130,6 +164,17 @@ TEST_F(Removal, WaitsForARefutationAndKeepsItsMark) {
   bench.pass(1s);
   EXPECT_EQ(gossiped_marks("b"), std::set{1});
   EXPECT_EQ(bench.belief("b"), "left/1");
+}
+
+TEST_F(Removal, WaitsAlthoughMemberlistHasDroppedItsMark) {
+  meet_memberlist();
+  for (const Endpoint& from : {endpoint_of(4), mapped}) {
+    bench.hear(leave, from);
+    EXPECT_EQ(bench.belief("b"), "alive/1");
+  }
+  bench.hear_alive("b", 2, 2);
+  bench.live(3s);
+  EXPECT_EQ(bench.belief("b"), "alive/2");
 }
 
 TEST_F(Removal, KeepsItsMarkIfItAppliesAtOnce) {
