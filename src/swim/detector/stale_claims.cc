@@ -108,6 +108,11 @@ bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
   deferred_.take(row.identity->name());
   if (!deferred_.has_room()) return false;
   deferred_.add({row.identity, accuser(reporter), belief, now + time_to_refute(*row.identity)});
+  // memberlist moves a member that has left to the address in any alive message, however old.
+  if (belief.state == MemberState::left) {
+    dissemination_.forget(member);
+    changes_.withhold(member);
+  }
   return true;
 }
 

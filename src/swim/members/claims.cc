@@ -261,7 +261,8 @@ void Claims::forget_newcomers() {
 
 void Claims::remind(MemberIndex member) {
   const Row& row = table_[member];
-  const bool quiet = row.state == MemberState::alive && row.told == no_slot;
+  const bool quiet = row.state == MemberState::alive && row.told == no_slot &&
+                     !defers_leave_of(row.identity->name());
   if (quiet && context_.config.level != Level::basic) dissemination_.tell_alive(member);
 }
 

@@ -8,9 +8,14 @@ void RecentChanges::add(TimePoint now, MemberIndex member, std::uint32_t digest,
   change.accuser = accuser;
   change.at = now;
   change.member = member;
+  change.withheld = false;
   change.moved = digest - digest_;
   if (change.moved != 0) moved_at_ = now;
   digest_ = digest;
+}
+
+void RecentChanges::withhold(MemberIndex member) {
+  for (Change& change : changes_) change.withheld = change.withheld || change.member == member;
 }
 
 RecentChanges::Set RecentChanges::explain(std::uint32_t difference) const {

@@ -28,6 +28,7 @@ class RecentChanges {
     TimePoint at;
     MemberIndex member;
     std::uint32_t moved = 0;  // the change in the digest
+    bool withheld = false;    // it is not retransmitted
   };
   // One bit per change; bit 0 is the latest.
   using Set = std::uint32_t;
@@ -35,6 +36,9 @@ class RecentChanges {
   // Records a change to the member. `digest` is the new digest.
   void add(TimePoint now, MemberIndex member, std::uint32_t digest,
            const IdentityRef& accuser = {});
+
+  // Stops the retransmission of the member's changes so far.
+  void withhold(MemberIndex member);
 
   // `age`: 0 is the latest.
   [[nodiscard]] const Change& operator[](std::size_t age) const {

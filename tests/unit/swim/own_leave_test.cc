@@ -147,6 +147,25 @@ TEST_F(OwnLeave, StopsWaitingBeforeTheResponseToThatJoin) {
   EXPECT_EQ(state_in_response(encode(true, {{"b"}}), "b"), MemberState::dead);
 }
 
+// memberlist moves a member that has left to the address in any alive message, however old.
+TEST_F(OwnLeave, StopsAliveMessagesAboutTheMemberWhileItWaits) {
+  meet_memberlist();
+  bench.hear_alive("b", 2, 2);
+  bench.sent();
+  bench.hear(wire::Dead{.incarnation = Incarnation{2}, .node = "b", .from = "b"}, endpoint_of(4));
+  bench.hear(wire::Ping{}, endpoint_of(4));
+  bench.pass(500ms);
+  ASSERT_EQ(bench.belief("b"), "alive/2");
+  const auto packets = bench.sent();
+  ASSERT_FALSE(packets.empty());
+  for (const auto& packet : packets) {
+    for (const auto& message : packet->messages) {
+      const auto* const alive = std::get_if<wire::Alive>(&message);
+      EXPECT_FALSE(alive != nullptr && alive->node == "b");
+    }
+  }
+}
+
 TEST_F(OwnLeave, IsNoSignOfAPartition) {
   MachineBench other{product_config()};
   other.hear_alive("b", 2, 1);
