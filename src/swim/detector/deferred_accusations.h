@@ -23,6 +23,7 @@ struct Accusation {
   IdentityRef reporter;
   Belief belief;  // suspect, dead or left
   TimePoint due;
+  bool local = false;  // its result is not gossiped
   bool challenged = false;
   bool answered = false;  // the member has sent an ack since
 };

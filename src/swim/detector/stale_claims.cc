@@ -94,7 +94,7 @@ bool Claims::could_have_refuted(TimePoint now, MemberIndex member) const {
 }
 
 bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
-                    std::string_view reporter, const Sender& sender) {
+                    std::string_view reporter, const Sender& sender, bool local) {
   const Row& row = table_[member];
   if (!overrides(belief, row.belief())) return false;
   const bool is_death = belief.state == MemberState::dead;
@@ -107,7 +107,8 @@ bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
   if (!may_be_stale(now, member, belief.state, reporter, sender)) return false;
   deferred_.take(row.identity->name());
   if (!deferred_.has_room()) return false;
-  deferred_.add({row.identity, accuser(reporter), belief, now + time_to_refute(*row.identity)});
+  deferred_.add(
+      {row.identity, accuser(reporter), belief, now + time_to_refute(*row.identity), local});
   // memberlist moves a member that has left to the address in any alive message, however old.
   if (belief.state == MemberState::left) {
     dissemination_.forget(member);
@@ -120,7 +121,8 @@ bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
 void Claims::extend_deferral(TimePoint now, const Identity& who) {
   const Accusation* const waiting = deferred_.find(who.name());
   if (waiting == nullptr || waiting->answered) return;
-  Accusation again{waiting->who, waiting->reporter, waiting->belief, now + time_to_refute(who)};
+  Accusation again{waiting->who, waiting->reporter, waiting->belief, now + time_to_refute(who),
+                   waiting->local};
   again.answered = true;
   deferred_.take(who.name());
   deferred_.add(std::move(again));
@@ -132,7 +134,7 @@ void Claims::apply_deferred(TimePoint now, const Accusation& accusation) {
   if (!member || !overrides(accusation.belief, table_[*member].belief())) return;
   if (state == MemberState::left) {
     return apply_death(now, *member, incarnation, accusation.reporter,
-                       {.cause = Cause::goodbye, .removed = true});
+                       {.cause = Cause::goodbye, .local = accusation.local, .removed = true});
   }
   if (state == MemberState::dead && !accusation.answered) {
     return apply_death(now, *member, incarnation, accusation.reporter, {Cause::claim});

@@ -17,7 +17,7 @@ RecentChanges::Set Dissemination::not_queued(const RecentChanges& changes, Recen
     if (row.told != no_slot) {
       Item& item = items_[row.told];
       if (missed_by) item.knows &= ~bit_of(*missed_by, item);
-    } else if (row.identity && !changes[age].withheld) {
+    } else if (row.identity) {
       left |= RecentChanges::Set{1} << age;
     }
   }

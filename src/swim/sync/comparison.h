@@ -70,10 +70,10 @@ class Comparison {
   [[nodiscard]] bool is_ours(MemberIndex member) const { return may_compare(member); }
   // The number of such members. It is cached for a probing interval, because counting is O(n).
   [[nodiscard]] std::size_t comparing(TimePoint now);
-  // The opposite of is_ours(), for the sender of a datagram, which may be unknown.
+  // True if digests suggest that the sender of a datagram is no gossipod node.
   [[nodiscard]] bool may_be_memberlist(const Endpoint& sender) const {
     const auto member = table_.find(sender);
-    return member ? !is_ours(*member) : partners_ != all;
+    return on() && (member ? !is_ours(*member) : partners_ != all);
   }
   [[nodiscard]] bool compares(MemberIndex member) const {
     return on() && table_[member].compares == Row::Compares::yes;

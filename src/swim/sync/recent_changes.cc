@@ -46,9 +46,11 @@ RecentChanges::Set RecentChanges::without(Set some, MemberIndex member) const {
 }
 
 RecentChanges::Set RecentChanges::since(TimePoint then, std::size_t most) const {
-  std::size_t count = 0;
-  while (count < size() && count < most && (*this)[count].at >= then) ++count;
-  return latest(count);
+  Set set = 0;
+  for (std::size_t age = 0; age < std::min(size(), most) && (*this)[age].at >= then; ++age) {
+    if (!(*this)[age].withheld) set |= Set{1} << age;
+  }
+  return set;
 }
 
 }  // namespace gossipod::swim

@@ -28,7 +28,7 @@ class RecentChanges {
     TimePoint at;
     MemberIndex member;
     std::uint32_t moved = 0;  // the change in the digest
-    bool withheld = false;    // it is not retransmitted
+    bool withheld = false;    // since() skips it
   };
   // One bit per change; bit 0 is the latest.
   using Set = std::uint32_t;
@@ -37,7 +37,7 @@ class RecentChanges {
   void add(TimePoint now, MemberIndex member, std::uint32_t digest,
            const IdentityRef& accuser = {});
 
-  // Stops the retransmission of the member's changes so far.
+  // Keeps the member's changes so far from peers without digests.
   void withhold(MemberIndex member);
 
   // `age`: 0 is the latest.
@@ -54,7 +54,7 @@ class RecentChanges {
     return count >= kept ? ~Set{0} : (Set{1} << count) - 1;
   }
   [[nodiscard]] Set without(Set some, MemberIndex member) const;
-  // Returns at most `most` of the changes since `then`.
+  // Returns at most `most` of the changes since `then`, except those that are withheld.
   [[nodiscard]] Set since(TimePoint then, std::size_t most) const;
 
  private:

@@ -166,6 +166,28 @@ TEST_F(OwnLeave, StopsAliveMessagesAboutTheMemberWhileItWaits) {
   }
 }
 
+// By then the member may have restarted elsewhere, and memberlist would remove the new process.
+TEST_F(OwnLeave, IsNotSentBackToMemberlistAfterTheWait) {
+  meet_memberlist();
+  bench.hear(leave, endpoint_of(4));
+  bench.pass(1s);
+  EXPECT_EQ(gossiped_marks("b"), std::set<int>{});
+  ASSERT_EQ(bench.belief("b"), "left/1");
+  bench.hear(wire::Ping{}, endpoint_of(4));
+  EXPECT_EQ(gossiped_marks("b"), std::set<int>{});
+}
+
+TEST_F(OwnLeave, IsSentAfterTheWaitToGossipodThatHasMissedIt) {
+  meet_memberlist();
+  bench.hear_alive("e", 5, 1);
+  const auto before = bench.digest();
+  bench.hear(leave, endpoint_of(4));
+  bench.pass(1500ms);
+  bench.sent();
+  bench.hear(wire::Ping{.digest = before}, endpoint_of(5));
+  EXPECT_EQ(gossiped_marks("b"), std::set{1});
+}
+
 TEST_F(OwnLeave, IsNoSignOfAPartition) {
   MachineBench other{product_config()};
   other.hear_alive("b", 2, 1);
