@@ -115,7 +115,7 @@ bool Roster::take(const LeaveIntent& intent) {
     return false;
   }
   if (intent.ltime <= row->ltime) return false;
-  row->ltime = intent.ltime;
+  row->ltime = row->left_ltime = intent.ltime;
   if (row->member.status == Status::alive) set_status(*row, Status::leaving);
   if (row->member.status == Status::failed) {
     set_status(*row, Status::left);
@@ -165,11 +165,16 @@ void Roster::write(State& state) const {
   state.status_times.emplace().reserve(rows_.size());
   state.left.emplace();
   for (const auto& [name, row] : rows_) {
+    if (row.member.status == Status::left) {
+      // The peer adds 1, which must not override a join intent that has overtaken the rejoin.
+      state.status_times->emplace_back(name, row.left_ltime);
+      state.left->emplace_back(name);
+      continue;
+    }
     // The peer treats these as join intents. Given the exact time, it would ignore the leave intent
     // and report a failure.
     const bool hidden = row.member.status == Status::leaving && row.ltime > 0;
     state.status_times->emplace_back(name, hidden ? row.ltime - 1 : row.ltime);
-    if (row.member.status == Status::left) state.left->emplace_back(name);
   }
 }
 
@@ -242,6 +247,7 @@ void Roster::set_status(Row& row, Status status) {
   row.member.status = status;
   log_status(context_, name, status);
   row.prune = Prune::no;
+  row.left_ltime = row.ltime;
   if (status == Status::leaving) doubt_leave(row);
   if (is_present(status) || name == context_.config.name) return;
   const bool failed = status == Status::failed;

@@ -60,7 +60,8 @@ class Roster {
   enum class Prune : std::uint8_t { no, here, everywhere };
   struct Row {
     Member member;
-    LamportTime ltime = 0;  // of its latest intent
+    LamportTime ltime = 0;       // of its latest intent
+    LamportTime left_ltime = 0;  // the same, without the join intents since it has left
     TimePoint joined_at{};
     TimePoint gone_at{};
     TimePoint reap_at = never;

@@ -104,6 +104,18 @@ TEST(SerfIntents, AResentForceLeaveIsNewerThanAJoinIntentOfTheSameTime) {
   EXPECT_EQ(resent->ltime, 6U);
 }
 
+// The peer adds 1 to the time of a member that has left, and would then ignore the join intent.
+TEST(SerfIntents, AJoinIntentThatOvertakesTheRejoinDoesNotRaiseTheTimeOfTheLeave) {
+  LoneMachine lone;
+  lone.mark_alive("a", 2);
+  lone.receive(LeaveIntent{5, "a"});
+  lone.mark_dead("a", "a");
+  lone.receive(JoinIntent{7, "a"});
+  EXPECT_EQ(lone.time_of("a"), 5U);
+  lone.receive(LeaveIntent{8, "a"});
+  EXPECT_EQ(lone.time_of("a"), 8U);
+}
+
 TEST(SerfIntents, IntentsForUnknownMembersAreBounded) {
   LoneMachine lone;
   for (std::size_t i = 0; i < limits::serf_absent_max; ++i)
