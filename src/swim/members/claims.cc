@@ -555,7 +555,11 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
     table_.set_local(member, reason.local);
     table_.set_removed(member, reason.removed);
     if (!reason.local) spread_accusation(member, gone, from);
-    if (reason.local && self_reported) changes_.withhold(member);
+    // A memberlist process that restarts elsewhere joins at first with the incarnation of its
+    // leave.
+    const bool may_hit_successor =
+        reason.local || (!reason.removed && !comparison_.is_ours(member));
+    if (self_reported && may_hit_successor) changes_.withhold(member);
   }
   context_.reporter.count(Counter::claims_dead);
   context_.reporter.count(Counter::leaves);

@@ -177,6 +177,16 @@ TEST_F(OwnLeave, IsNotSentBackToMemberlistAfterTheWait) {
   EXPECT_EQ(gossiped_marks("b"), std::set<int>{});
 }
 
+TEST_F(OwnLeave, OfAMemberlistMemberIsNotRepeatedInLaterAcks) {
+  meet_memberlist();
+  bench.hear(leave, endpoint_of(2));
+  ASSERT_EQ(gossiped_marks("b"), std::set{0});
+  bench.pass(1500ms);
+  bench.sent();
+  bench.hear(wire::Ping{}, endpoint_of(4));
+  EXPECT_EQ(gossiped_marks("b"), std::set<int>{});
+}
+
 TEST_F(OwnLeave, IsSentAfterTheWaitToGossipodThatHasMissedIt) {
   meet_memberlist();
   bench.hear_alive("e", 5, 1);
