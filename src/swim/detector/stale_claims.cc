@@ -94,7 +94,7 @@ bool Claims::could_have_refuted(TimePoint now, MemberIndex member) const {
 }
 
 bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
-                    std::string_view reporter, const Sender& sender, bool local) {
+                    std::string_view reporter, const Sender& sender) {
   const Row& row = table_[member];
   if (!overrides(belief, row.belief())) return false;
   const bool is_death = belief.state == MemberState::dead;
@@ -107,13 +107,17 @@ bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
   if (!may_be_stale(now, member, belief.state, reporter, sender)) return false;
   deferred_.take(row.identity->name());
   if (!deferred_.has_room()) return false;
+  // The leave of a memberlist member depends on gossip. It is forwarded now, because after the wait
+  // memberlist would apply it to a process that has just restarted elsewhere.
+  const bool forwards = belief.state == MemberState::left && sender && !has_conflict(now, member) &&
+                        comparison_.may_be_memberlist(row.identity->endpoint());
   deferred_.add(
-      {row.identity, accuser(reporter), belief, now + time_to_refute(*row.identity), local});
+      {row.identity, accuser(reporter), belief, now + time_to_refute(*row.identity), forwards});
+  if (belief.state != MemberState::left) return true;
   // memberlist moves a member that has left to the address in any alive message, however old.
-  if (belief.state == MemberState::left) {
-    dissemination_.forget(member);
-    changes_.withhold(member);
-  }
+  dissemination_.forget(member);
+  changes_.withhold(member);
+  if (forwards) dissemination_.forward_leave(member, belief.incarnation);
   return true;
 }
 

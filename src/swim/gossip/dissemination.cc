@@ -66,18 +66,32 @@ void Dissemination::tell_farewell(MemberIndex self, OperationId operation,
 void Dissemination::queue_accusation(MemberIndex about, Kind kind, Rank rank,
                                      const IdentityRef& from, OperationId operation) {
   const Row& row = table_[about];
-  Item item{.ref = from,
-            .about = about.value(),
-            .incarnation = row.incarnation,
-            .kind = kind,
-            .rank = rank,
-            .removed = row.removed};
+  queue_accusation({.ref = from,
+                    .about = about.value(),
+                    .incarnation = row.incarnation,
+                    .kind = kind,
+                    .rank = rank,
+                    .removed = row.removed},
+                   operation);
+}
+
+void Dissemination::forward_leave(MemberIndex about, Incarnation incarnation) {
+  queue_accusation({.ref = table_[about].identity,
+                    .about = about.value(),
+                    .incarnation = incarnation,
+                    .kind = Kind::dead,
+                    .rank = Rank::claim,
+                    .removed = 1},
+                   0);
+}
+
+void Dissemination::queue_accusation(Item item, OperationId operation) {
   // Both kinds have the same shape, and so the same length.
-  item.length =
-      static_cast<std::uint16_t>(wire::encoded_size(wire::Dead{.incarnation = row.incarnation,
-                                                               .node = row.identity->name(),
-                                                               .from = from->name(),
-                                                               .removed = item.removed}));
+  const wire::Dead message{.incarnation = item.incarnation,
+                           .node = table_[MemberIndex{item.about}].identity->name(),
+                           .from = item.ref->name(),
+                           .removed = item.removed};
+  item.length = static_cast<std::uint16_t>(wire::encoded_size(message));
   queue(std::move(item), {}, operation);
 }
 

@@ -61,6 +61,8 @@ class Dissemination {
   void tell_accusation(MemberIndex about, MemberState state, const IdentityRef& from,
                        OperationId operation = 0);  // suspect or dead, at the table's incarnation
   void tell_of_ourselves(MemberIndex self, OperationId operation = 0, bool first = false);
+  // Queues a leave with the removal mark, although the table does not list the member as left.
+  void forward_leave(MemberIndex about, Incarnation incarnation);
   // Ours, or what somebody else says of us; nobody: a goodbye.
   void tell_farewell(MemberIndex self, OperationId operation, const IdentityRef& from = {});
   // Something of the user's. Nothing: too much is waiting, or too many.
@@ -183,6 +185,7 @@ class Dissemination {
   void queue_alive(MemberIndex about, Rank rank, OperationId operation, bool first);
   void queue_accusation(MemberIndex about, Kind kind, Rank rank, const IdentityRef& from,
                         OperationId operation);
+  void queue_accusation(Item item, OperationId operation);
   std::uint32_t queue(Item item, Bytes payload, OperationId operation);
   Extra& extra_of(Item& item);
   void finish(std::uint32_t slot);  // already out of its tier

@@ -439,11 +439,9 @@ void Claims::on_dead(TimePoint now, const wire::Dead& claim, const Sender& sende
     }
     const Belief belief{is_leave ? MemberState::left : MemberState::dead, claim.incarnation};
     const bool is_own_leave = is_leave && claim.removed == 0 && !has_conflict(now, *member);
-    // memberlist drops the mark when it forwards a removal. Such a leave is not gossiped after the
-    // wait: memberlist has spread it, and would apply it again to a process that has just
-    // restarted.
+    // memberlist drops the mark when it forwards a removal.
     const bool is_certain = is_own_leave && !(sender && comparison_.may_be_memberlist(*sender));
-    if (!is_certain && defers(now, *member, belief, claim.from, sender, is_own_leave)) return;
+    if (!is_certain && defers(now, *member, belief, claim.from, sender)) return;
     // Since an old leave, the member may have rejoined the others with the same incarnation.
     const bool is_old = is_own_leave && !sender;
     apply_death(now, *member, claim.incarnation, accuser(claim.from),
@@ -555,8 +553,7 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
     table_.set_local(member, reason.local);
     table_.set_removed(member, reason.removed);
     if (!reason.local) spread_accusation(member, gone, from);
-    // A memberlist process that restarts elsewhere joins at first with the incarnation of its
-    // leave.
+    // memberlist would apply a late copy to a process that has just restarted elsewhere.
     const bool may_hit_successor =
         reason.local || (!reason.removed && !comparison_.is_ours(member));
     if (self_reported && may_hit_successor) changes_.withhold(member);

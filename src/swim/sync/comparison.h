@@ -70,9 +70,9 @@ class Comparison {
   [[nodiscard]] bool is_ours(MemberIndex member) const { return may_compare(member); }
   // The number of such members. It is cached for a probing interval, because counting is O(n).
   [[nodiscard]] std::size_t comparing(TimePoint now);
-  // True if digests suggest that the sender of a datagram is no gossipod node.
-  [[nodiscard]] bool may_be_memberlist(const Endpoint& sender) const {
-    const auto member = table_.find(sender);
+  // True if digests suggest that the process at that address is no gossipod node.
+  [[nodiscard]] bool may_be_memberlist(const Endpoint& address) const {
+    const auto member = table_.find(address);
     return on() && (member ? !is_ours(*member) : partners_ != all);
   }
   [[nodiscard]] bool compares(MemberIndex member) const {

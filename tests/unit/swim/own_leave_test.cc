@@ -166,11 +166,13 @@ TEST_F(OwnLeave, StopsAliveMessagesAboutTheMemberWhileItWaits) {
   }
 }
 
-// By then the member may have restarted elsewhere, and memberlist would remove the new process.
-TEST_F(OwnLeave, IsNotSentBackToMemberlistAfterTheWait) {
+// After the wait, the member may have restarted elsewhere, and memberlist would remove it again.
+TEST_F(OwnLeave, OfAMemberlistMemberIsForwardedBeforeTheWaitAndNotAfterIt) {
   meet_memberlist();
   bench.hear(leave, endpoint_of(4));
-  bench.pass(1s);
+  EXPECT_EQ(gossiped_marks("b"), std::set{1});
+  bench.pass(500ms);
+  bench.sent();
   EXPECT_EQ(gossiped_marks("b"), std::set<int>{});
   ASSERT_EQ(bench.belief("b"), "left/1");
   bench.hear(wire::Ping{}, endpoint_of(4));
