@@ -50,7 +50,8 @@ TEST(Schedules, GeneratedSchedulesKeepTheGuarantees) {
 // Suspects that keep sending from behind NAT, and suspicions that memberlist starts after a
 // removal.
 TEST(Schedules, RareGeneratedSchedulesKeepTheGuarantees) {
-  for (const std::uint64_t seed : {2607U, 3745U, 6399U, 6911U, 18280U, 37246U, 58167U, 102345U}) {
+  for (const std::uint64_t seed :
+       {2607U, 3745U, 6399U, 6911U, 18280U, 19418U, 22657U, 37246U, 58167U, 102345U}) {
     const Schedule schedule = generate(seed);
     expect_no_violation(schedule, run_trial(schedule, true).ours);
   }

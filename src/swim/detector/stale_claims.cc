@@ -41,9 +41,9 @@ bool Claims::may_have_crossed(TimePoint now, MemberIndex member, MemberState sta
   const auto from = table_.find(sender);
   const bool is_death = state == MemberState::dead;
   // Any member may be behind an unknown address, or behind memberlist, which turns the deaths in
-  // the member list of the other side into suspicions of its own.
-  const bool is_from_memberlist =
-      state == MemberState::suspect && accuser && !comparison_.is_ours(*accuser);
+  // the member list of the other side into suspicions of its own. The leave of a memberlist member
+  // is forwarded unchecked.
+  const bool is_from_memberlist = accuser && !comparison_.is_ours(*accuser);
   const bool is_anybody = !is_death && (!from || !comparison_.is_ours(*from) || is_from_memberlist);
   const Duration retention = std::max(dead_for_long, context_.config.gossip_to_the_dead);
   return std::ranges::any_of(context_.absences.all(), [&](const Absences::Absence& absence) {
@@ -107,17 +107,20 @@ bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
   if (!may_be_stale(now, member, belief.state, reporter, sender)) return false;
   deferred_.take(row.identity->name());
   if (!deferred_.has_room()) return false;
-  // The leave of a memberlist member depends on gossip. It is forwarded now, because after the wait
-  // memberlist would apply it to a process that has just restarted elsewhere.
-  const bool forwards = belief.state == MemberState::left && sender && !has_conflict(now, member) &&
-                        comparison_.may_be_memberlist(row.identity->endpoint());
+  // The leave of a memberlist member is not gossiped after the wait, when memberlist would apply it
+  // to a process that has just restarted elsewhere.
+  const bool local = belief.state == MemberState::left && sender && !has_conflict(now, member) &&
+                     comparison_.may_be_memberlist(row.identity->endpoint());
   deferred_.add(
-      {row.identity, accuser(reporter), belief, now + time_to_refute(*row.identity), forwards});
+      {row.identity, accuser(reporter), belief, now + time_to_refute(*row.identity), local});
   if (belief.state != MemberState::left) return true;
   // memberlist moves a member that has left to the address in any alive message, however old.
   dissemination_.forget(member);
   changes_.withhold(member);
-  if (forwards) dissemination_.forward_leave(member, belief.incarnation);
+  // memberlist relies on every member to forward its gossip.
+  if (local && comparison_.may_be_memberlist(*sender)) {
+    dissemination_.forward_leave(member, belief.incarnation);
+  }
   return true;
 }
 
