@@ -51,7 +51,7 @@ TEST(Schedules, GeneratedSchedulesKeepTheGuarantees) {
 // removal.
 TEST(Schedules, RareGeneratedSchedulesKeepTheGuarantees) {
   for (const std::uint64_t seed :
-       {2607U, 3745U, 6399U, 6911U, 18280U, 19418U, 22657U, 37246U, 58167U, 102345U}) {
+       {2607U, 3745U, 6399U, 6911U, 18280U, 19418U, 22657U, 37246U, 58167U, 68085U, 102345U}) {
     const Schedule schedule = generate(seed);
     expect_no_violation(schedule, run_trial(schedule, true).ours);
   }

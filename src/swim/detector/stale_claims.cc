@@ -94,7 +94,7 @@ bool Claims::could_have_refuted(TimePoint now, MemberIndex member) const {
 }
 
 bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
-                    std::string_view reporter, const Sender& sender) {
+                    std::string_view reporter, const Sender& sender, bool is_unmarked_leave) {
   const Row& row = table_[member];
   if (!overrides(belief, row.belief())) return false;
   const bool is_death = belief.state == MemberState::dead;
@@ -118,9 +118,7 @@ bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
   dissemination_.forget(member);
   changes_.withhold(member);
   // memberlist relies on every member to forward its gossip.
-  if (local && comparison_.may_be_memberlist(*sender)) {
-    dissemination_.forward_leave(member, belief.incarnation);
-  }
+  if (local && is_unmarked_leave) dissemination_.forward_leave(member, belief.incarnation);
   return true;
 }
 

@@ -441,7 +441,7 @@ void Claims::on_dead(TimePoint now, const wire::Dead& claim, const Sender& sende
     const bool is_own_leave = is_leave && claim.removed == 0 && !has_conflict(now, *member);
     // memberlist drops the mark when it forwards a removal.
     const bool is_certain = is_own_leave && !(sender && comparison_.may_be_memberlist(*sender));
-    if (!is_certain && defers(now, *member, belief, claim.from, sender)) return;
+    if (!is_certain && defers(now, *member, belief, claim.from, sender, is_own_leave)) return;
     // Since an old leave, the member may have rejoined the others with the same incarnation.
     const bool is_old = is_own_leave && !sender;
     apply_death(now, *member, claim.incarnation, accuser(claim.from),

@@ -209,7 +209,8 @@ class Claims {
   [[nodiscard]] Duration time_to_refute(const Identity& who) const;
   [[nodiscard]] bool could_have_refuted(TimePoint now, MemberIndex member) const;
   [[nodiscard]] bool defers(TimePoint now, MemberIndex member, const Belief& belief,
-                            std::string_view reporter, const Sender& sender);
+                            std::string_view reporter, const Sender& sender,
+                            bool is_unmarked_leave = false);
   void extend_deferral(TimePoint now, const Identity& who);
   void apply_deferred(TimePoint now, const Accusation& accusation);
 
