@@ -49,7 +49,8 @@ bool Claims::may_have_crossed(TimePoint now, MemberIndex member, MemberState sta
   return std::ranges::any_of(context_.absences.all(), [&](const Absences::Absence& absence) {
     if (absence.has_left || absence.name_hash == table_[member].identity->name_hash()) return false;
     // Suspicions and removals cross even a partition that is too short for a verdict.
-    if (!is_death && absence.suspected && absence.from > now - dead_for_long) return true;
+    const bool is_sign = absence.suspected || state == MemberState::left;
+    if (!is_death && is_sign && absence.from > now - dead_for_long) return true;
     const bool is_sender = from && absence.name_hash == table_[*from].identity->name_hash();
     return (is_anybody || is_sender) && absence.until > now - retention;
   });
