@@ -317,7 +317,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
   if (p.skips_packet) return;
   if (!arrival.piggyback) p.responder.on_datagram();
   p.transmitter.on_input(now);
-  const Endpoint sender = p.sender_watch.identify(now, arrival.from, message);
+  const Endpoint sender = p.sender_watch.identify(now, arrival.from, message, arrival.piggyback);
   std::visit(Route{p, now, arrival, sender}, message);
   p.sender_watch.on_message(now, sender, message, arrival.piggyback);
   p.settle(now);

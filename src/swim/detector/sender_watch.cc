@@ -11,7 +11,13 @@ bool SenderWatch::is_waiting() const {
   return probes_.is_waiting() || detector_.is_checking() || claims_.has_doubts();
 }
 
-Endpoint SenderWatch::identify(TimePoint now, const Endpoint& from, const wire::Message& message) {
+Endpoint SenderWatch::identify(TimePoint now, const Endpoint& from, const wire::Message& message,
+                               bool is_piggybacked) {
+  // Most messages are of this kind, and nothing depends on their sender.
+  if (is_piggybacked && (std::holds_alternative<wire::Alive>(message) ||
+                         std::holds_alternative<wire::User>(message))) {
+    return from;
+  }
   if (const auto* ping = std::get_if<wire::Ping>(&message)) learn_source(now, from, *ping);
   return table_.sender_at(from);
 }

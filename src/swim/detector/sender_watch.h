@@ -21,8 +21,8 @@ class SenderWatch {
       : table_{table}, claims_{claims}, probes_{probes}, detector_{detector} {}
 
   // Returns the address of the member that sends from `from`, which differs behind NAT.
-  [[nodiscard]] Endpoint identify(TimePoint now, const Endpoint& from,
-                                  const wire::Message& message);
+  [[nodiscard]] Endpoint identify(TimePoint now, const Endpoint& from, const wire::Message& message,
+                                  bool is_piggybacked);
   void on_message(TimePoint now, const Endpoint& sender, const wire::Message& message,
                   bool is_piggybacked);
   void on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,
