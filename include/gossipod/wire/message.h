@@ -119,6 +119,8 @@ struct Dead {
   std::string_view from{};  // equal to node: it left
   // gossipod, in a leave: 1: the member was removed, or the leave is old or second-hand.
   std::uint8_t removed = 0;
+  // The value of `removed` if the sender doubts the leave itself, and has not checked it yet.
+  static constexpr std::uint8_t unchecked = 2;
 };
 
 struct User {  // in a packet: the bytes after the type byte; on a stream: after the header

@@ -36,8 +36,18 @@ class DeferredAccusations {
     const auto found = std::ranges::find(waiting_, name, name_of);
     return found != waiting_.end() ? &*found : nullptr;
   }
+  // True if an accusation waits that is at least as strong as this belief.
+  [[nodiscard]] bool covers(std::string_view name, const Belief& belief) const {
+    const Accusation* const waiting = find(name);
+    return waiting != nullptr && waiting->belief.incarnation >= belief.incarnation &&
+           waiting->belief.state >= belief.state;
+  }
   // The member must have no entry, and the new one must not be challenged yet.
   void add(Accusation accusation) { waiting_.push_back(std::move(accusation)); }
+  // The member must have an entry.
+  void keep_local(std::string_view name) {
+    std::ranges::find(waiting_, name, name_of)->local = true;
+  }
   std::optional<Accusation> take(std::string_view name) {
     const auto found = std::ranges::find(waiting_, name, name_of);
     if (found == waiting_.end()) return std::nullopt;

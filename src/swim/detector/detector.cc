@@ -117,7 +117,7 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
   if (one->state == State::opened) one->began = std::min(one->began, probe.started);
   one->silent_since = std::min(one->silent_since, probe.started + probe.shifted);
   one->suspect_at = std::min(one->suspect_at, probe.timeout_at);
-  if (!one->cluster_size) one->cluster_size = table_.size();
+  if (one->cluster_size == 0) one->cluster_size = table_.size();
   one->witnessed = one->witnessed || nacked;
   // An existing suspicion must not expire later than it would in plain SWIM.
   if (table_[*member].state == MemberState::suspect) {

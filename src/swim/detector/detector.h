@@ -94,7 +94,7 @@ class Detector final : private ProbeOwner {
     TimePoint next_at = never;     // when this state ends, unless a probe ends it
     TimePoint dead_at = never;     // the earliest time at which refusals make it dead
     StallShift shift{};
-    std::optional<std::size_t> cluster_size{};  // when a probe of the protocol period failed
+    std::size_t cluster_size = 0;  // when a probe of the protocol period failed
     std::optional<SequenceNumber> probe{};
     std::uint8_t checks_while_connected = 0;
     bool witnessed = false;                 // a helper could not reach it either

@@ -41,8 +41,7 @@ bool Claims::may_have_crossed(TimePoint now, MemberIndex member, MemberState sta
   const auto from = table_.find(sender);
   const bool is_death = state == MemberState::dead;
   // Any member may be behind an unknown address, or behind memberlist, which turns the deaths in
-  // the member list of the other side into suspicions of its own. The leave of a memberlist member
-  // is forwarded unchecked.
+  // the member list of the other side into suspicions of its own.
   const bool is_from_memberlist = accuser && !comparison_.is_ours(*accuser);
   const bool is_anybody = !is_death && (!from || !comparison_.is_ours(*from) || is_from_memberlist);
   const Duration retention = std::max(dead_for_long, context_.config.gossip_to_the_dead);
@@ -95,31 +94,43 @@ bool Claims::could_have_refuted(TimePoint now, MemberIndex member) const {
 }
 
 bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
-                    std::string_view reporter, const Sender& sender, bool is_unmarked_leave) {
+                    std::string_view reporter, const Sender& sender) {
   const Row& row = table_[member];
   if (!overrides(belief, row.belief())) return false;
   const bool is_death = belief.state == MemberState::dead;
-  const Accusation* const earlier = deferred_.find(row.identity->name());
-  if (earlier != nullptr && earlier->belief.incarnation >= belief.incarnation &&
-      earlier->belief.state >= belief.state) {
+  if (deferred_.covers(row.identity->name(), belief)) {
     return is_death || may_be_stale(now, member, belief.state, reporter, sender);
   }
   if (is_death && sender && could_have_refuted(now, member)) return false;
   if (!may_be_stale(now, member, belief.state, reporter, sender)) return false;
   deferred_.take(row.identity->name());
   if (!deferred_.has_room()) return false;
-  // The leave of a memberlist member is not gossiped after the wait, when memberlist would apply it
-  // to a process that has just restarted elsewhere.
-  const bool local = belief.state == MemberState::left && sender && !has_conflict(now, member) &&
-                     comparison_.may_be_memberlist(row.identity->endpoint());
-  deferred_.add(
-      {row.identity, accuser(reporter), belief, now + time_to_refute(*row.identity), local});
-  if (belief.state != MemberState::left) return true;
+  deferred_.add({row.identity, accuser(reporter), belief, now + time_to_refute(*row.identity)});
+  return true;
+}
+
+bool Claims::defers_leave(TimePoint now, MemberIndex member, const wire::Dead& leave,
+                          const Sender& sender) {
+  const bool is_contested = has_conflict(now, member);
+  const bool is_unmarked = leave.removed == 0 && !is_contested;
+  // memberlist drops the mark when it forwards a removal.
+  if (is_unmarked && (!sender || comparison_.is_ours(*sender))) return false;
+
+  const Belief belief{MemberState::left, leave.incarnation};
+  const bool is_repeated = deferred_.covers(leave.node, belief);
+  const Sender origin = sender && leave.removed == wire::Dead::unchecked ? Endpoint{} : sender;
+  if (!defers(now, member, belief, leave.from, origin)) return false;
+  if (is_repeated) return true;
+
   // memberlist moves a member that has left to the address in any alive message, however old.
   dissemination_.forget(member);
   changes_.withhold(member);
-  // memberlist relies on every member to forward its gossip.
-  if (local && is_unmarked_leave) dissemination_.forward_leave(member, belief.incarnation);
+  // memberlist would apply a late leave to one of its members that has just restarted elsewhere,
+  // but relies on every member to forward its gossip. So the leave is forwarded now or never.
+  if (sender && !is_contested && comparison_.on() && !comparison_.is_ours(member)) {
+    deferred_.keep_local(leave.node);
+    if (is_unmarked) dissemination_.forward_leave(member, leave.incarnation);
+  }
   return true;
 }
 

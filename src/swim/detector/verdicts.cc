@@ -31,10 +31,9 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
   course.witnessed = finding.witnessed;
   course.refused = finding.refused;
   // Plain SWIM would not wait for members that joined while this node was checking.
-  if (finding.cluster_size) {
+  if (finding.cluster_size > 0) {
     const std::uint32_t multiplier = context_.config.suspicion_multiplier;
-    course.wanted =
-        std::min(course.wanted, confirmations_wanted(multiplier, *finding.cluster_size));
+    course.wanted = std::min(course.wanted, confirmations_wanted(multiplier, finding.cluster_size));
   }
   // If this node has missed a change of address, the others cannot confirm the old one's silence.
   if (finding.witnessed && has_conflict(now, member) &&

@@ -81,7 +81,7 @@ void Dissemination::forward_leave(MemberIndex about, Incarnation incarnation) {
                     .incarnation = incarnation,
                     .kind = Kind::dead,
                     .rank = Rank::claim,
-                    .removed = 1},
+                    .removed = wire::Dead::unchecked},
                    0);
 }
 

@@ -61,7 +61,7 @@ class Dissemination {
   void tell_accusation(MemberIndex about, MemberState state, const IdentityRef& from,
                        OperationId operation = 0);  // suspect or dead, at the table's incarnation
   void tell_of_ourselves(MemberIndex self, OperationId operation = 0, bool first = false);
-  // Queues a leave with the removal mark, although the table does not list the member as left.
+  // Queues a leave marked as unchecked, although the table does not list the member as left.
   void forward_leave(MemberIndex about, Incarnation incarnation);
   // Ours, or what somebody else says of us; nobody: a goodbye.
   void tell_farewell(MemberIndex self, OperationId operation, const IdentityRef& from = {});

@@ -437,13 +437,13 @@ void Claims::on_dead(TimePoint now, const wire::Dead& claim, const Sender& sende
     if (is_leave && table_[*member].state == MemberState::dead) {
       return mark_dead_as_left(now, *member, claim.incarnation);
     }
-    const Belief belief{is_leave ? MemberState::left : MemberState::dead, claim.incarnation};
-    const bool is_own_leave = is_leave && claim.removed == 0 && !has_conflict(now, *member);
-    // memberlist drops the mark when it forwards a removal.
-    const bool is_certain = is_own_leave && !(sender && comparison_.may_be_memberlist(*sender));
-    if (!is_certain && defers(now, *member, belief, claim.from, sender, is_own_leave)) return;
+    if (is_leave && defers_leave(now, *member, claim, sender)) return;
+    if (!is_leave &&
+        defers(now, *member, {MemberState::dead, claim.incarnation}, claim.from, sender)) {
+      return;
+    }
     // Since an old leave, the member may have rejoined the others with the same incarnation.
-    const bool is_old = is_own_leave && !sender;
+    const bool is_old = is_leave && !sender && claim.removed == 0 && !has_conflict(now, *member);
     apply_death(now, *member, claim.incarnation, accuser(claim.from),
                 {.cause = is_leave ? Cause::goodbye : Cause::claim,
                  .local = is_old,

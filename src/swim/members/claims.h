@@ -54,8 +54,8 @@ struct Finding {
   // If others confirm, it is dead after this much silence. 0: the ordinary timeout only.
   TimePoint silent_since{};
   Duration tolerated{};
-  // The number of members at suspect_at, if that is in the past.
-  std::optional<std::size_t> cluster_size{};
+  // The number of members at suspect_at if that is in the past, or else 0.
+  std::size_t cluster_size = 0;
 };
 
 class Claims {
@@ -209,8 +209,9 @@ class Claims {
   [[nodiscard]] Duration time_to_refute(const Identity& who) const;
   [[nodiscard]] bool could_have_refuted(TimePoint now, MemberIndex member) const;
   [[nodiscard]] bool defers(TimePoint now, MemberIndex member, const Belief& belief,
-                            std::string_view reporter, const Sender& sender,
-                            bool is_unmarked_leave = false);
+                            std::string_view reporter, const Sender& sender);
+  [[nodiscard]] bool defers_leave(TimePoint now, MemberIndex member, const wire::Dead& leave,
+                                  const Sender& sender);
   void extend_deferral(TimePoint now, const Identity& who);
   void apply_deferred(TimePoint now, const Accusation& accusation);
 

@@ -68,13 +68,12 @@ class Comparison {
   }
   // True if the member supports gossipod's extensions, or is unknown and all recent peers do.
   [[nodiscard]] bool is_ours(MemberIndex member) const { return may_compare(member); }
+  [[nodiscard]] bool is_ours(const Endpoint& address) const {
+    const auto member = table_.find(address);
+    return member ? is_ours(*member) : partners_ == all;
+  }
   // The number of such members. It is cached for a probing interval, because counting is O(n).
   [[nodiscard]] std::size_t comparing(TimePoint now);
-  // True if digests suggest that the process at that address is no gossipod node.
-  [[nodiscard]] bool may_be_memberlist(const Endpoint& address) const {
-    const auto member = table_.find(address);
-    return on() && (member ? !is_ours(*member) : partners_ != all);
-  }
   [[nodiscard]] bool compares(MemberIndex member) const {
     return on() && table_[member].compares == Row::Compares::yes;
   }

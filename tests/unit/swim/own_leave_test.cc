@@ -170,7 +170,7 @@ TEST_F(OwnLeave, StopsAliveMessagesAboutTheMemberWhileItWaits) {
 TEST_F(OwnLeave, OfAMemberlistMemberIsForwardedBeforeTheWaitAndNotAfterIt) {
   meet_memberlist();
   bench.hear(leave, endpoint_of(4));
-  EXPECT_EQ(gossiped_marks("b"), std::set{1});
+  EXPECT_EQ(gossiped_marks("b"), std::set{2});
   bench.pass(500ms);
   bench.sent();
   EXPECT_EQ(gossiped_marks("b"), std::set<int>{});
@@ -228,6 +228,38 @@ TEST_F(Removal, WaitsAlthoughMemberlistHasDroppedItsMark) {
   bench.hear_alive("b", 2, 2);
   bench.live(3s);
   EXPECT_EQ(bench.belief("b"), "alive/2");
+}
+
+// The forwarder took b for a memberlist member, and this node knows better.
+TEST_F(Removal, WaitsIfGossipodHasForwardedItUnchecked) {
+  bench.live(15s);
+  wire::Dead unchecked = removal;
+  unchecked.removed = 2;
+  bench.hear(unchecked, endpoint_of(4));
+  EXPECT_EQ(bench.belief("b"), "alive/1");
+  bench.hear(removal, endpoint_of(4));
+  EXPECT_EQ(bench.belief("b"), "left/1");
+}
+
+TEST_F(Removal, WaitsWithoutItsMarkIfThisNodeCannotRecogniseMemberlist) {
+  MachineBench without_digests{[] {
+    Config config = product_config();
+    config.eager_gossip = false;
+    return config;
+  }()};
+  without_digests.hear_alive("b", 2, 1);
+  without_digests.hear_alive("c", 3, 1);
+  without_digests.hear_alive("d", 4, 1);
+  without_digests.hear_dead("c", 1, "d");
+  without_digests.hear(leave, endpoint_of(4));
+  EXPECT_EQ(without_digests.belief("b"), "alive/1");
+}
+
+TEST_F(Removal, OfAMemberlistMemberIsNotForwardedBeforeTheWait) {
+  meet_memberlist();
+  bench.hear(removal, mapped);
+  EXPECT_EQ(gossiped_marks("b"), std::set<int>{});
+  EXPECT_EQ(bench.belief("b"), "alive/1");
 }
 
 TEST_F(Removal, KeepsItsMarkIfItAppliesAtOnce) {
