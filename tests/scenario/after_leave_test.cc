@@ -1,5 +1,5 @@
-// A leave and a quick restart cause both events, even while other members are missing. A leave does
-// not delay the detection of the next failure.
+// A leave and a quick restart cause both events, even while other members are missing. A leave or
+// a death does not delay the detection of the next failure.
 #include <gtest/gtest.h>
 
 #include "scenario/settled_cluster.h"
@@ -76,6 +76,23 @@ TEST_F(FailureAfterLeave, IsDetectedAsInAClusterOfTheRemainingMembers) {
       }
       world->lose_host(3);
       EXPECT_LE(time_until_gone(3), 7s) << "seed " << seed << ", " << leavers << " leavers";
+    }
+  }
+}
+
+using FailureAfterDeath = SettledCluster;
+
+TEST_F(FailureAfterDeath, IsDetectedAsInAClusterOfTheRemainingMembers) {
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    for (const std::size_t deaths : {1U, 2U}) {
+      start({.members = 4}, seed);
+      world->loop().set_proxy(World::endpoint_of(3), VirtualProxy::accept_and_ignore);
+      for (std::size_t member = 1; member <= deaths; ++member) {
+        world->kill(member);
+        time_until_gone(member);
+      }
+      world->lose_host(3);
+      EXPECT_LE(time_until_gone(3), 7s) << "seed " << seed << ", " << deaths << " deaths";
     }
   }
 }

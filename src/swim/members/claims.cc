@@ -359,9 +359,11 @@ Suspicions::Course Claims::usual_course(TimePoint now, MemberIndex member) const
   const Duration low = damped(now, member, suspicion_low(context_.config, table_.size()));
   const Duration round_trip = context_.round_trip_to(table_[member].identity->name());
   const bool calls = context_.config.last_calls || context_.config.verification;
-  const std::size_t members = may_skip_confirmations(context_.config, low)
-                                  ? table_.size_without_left(context_.self)
-                                  : table_.size();
+  // memberlist also expects confirmations from members that are gone, until it forgets them.
+  const std::size_t members =
+      may_skip_confirmations(context_.config, low)
+          ? table_.size_without_left(context_.self) - table_.count(MemberState::dead)
+          : table_.size();
   return {.low = low + round_trip,
           .high = low * context_.config.suspicion_max_multiplier + round_trip,
           .wanted = confirmations_wanted(context_.config.suspicion_multiplier, members),
