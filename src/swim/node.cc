@@ -215,7 +215,7 @@ struct Node::Parts {
   IsolationWatch isolation_watch{context, table, reconnect, push_pull, detector};
   SenderWatch sender_watch{table, claims, probes, detector};
   LostPings lost_pings{context, reconnect, push_pull, probes};
-  Strangers strangers{context, table, push_pull};
+  Strangers strangers{context, table, push_pull, transmitter};
   UptimeQueries uptime_queries{context, table, probes};
   Responder responder{context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds};
   UserMessages user_messages{context, table, transmitter, exchanges};

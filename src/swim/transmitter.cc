@@ -186,11 +186,12 @@ bool Transmitter::add(TimePoint now, wire::PacketBuilder& packet, const M& messa
 
 // Who asks, and where the answer goes, unless it finds us anyway: that is half of a ping.
 template <class M>
-M Transmitter::asked_by_us(M message) const {
+M Transmitter::asked_by_us(M message, const Intention& intention) const {
   const Identity& self = *table_[context_.self].identity;
   message.source_node = self.name();
   // A node with failed probes may be suspected itself, and must be recognised even behind NAT.
-  if (context_.answers_find_us && context_.health.score() == 0) return message;
+  const bool with_address = intention.with_address || context_.health.score() > 0;
+  if (context_.answers_find_us && !with_address) return message;
   message.source_address = self.address();
   message.source_port = self.endpoint().port;
   return message;
@@ -198,8 +199,8 @@ M Transmitter::asked_by_us(M message) const {
 
 void Transmitter::add_ping(TimePoint now, wire::PacketBuilder& packet, const Intention& intention) {
   const DigestField digest = comparison_.ours();
-  auto ping =
-      asked_by_us(wire::Ping{.sequence = intention.sequence, .node = intention.subject->name()});
+  auto ping = asked_by_us(
+      wire::Ping{.sequence = intention.sequence, .node = intention.subject->name()}, intention);
   ping.uptime = intention.uptime;
   ping.digest = digest.bytes();
   if (!ping.digest.empty()) ping.broadcasts = broadcasts_.ids(now);
@@ -289,7 +290,8 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
                                  .node = intention.subject->name(),
                                  .nack = intention.nack,
                                  .digest = digest.bytes(),
-                                 .refusal = intention.refusal ? std::uint8_t{1} : std::uint8_t{0}}),
+                                 .refusal = intention.refusal ? std::uint8_t{1} : std::uint8_t{0}},
+              intention),
           to);
       piggyback_.on_ping(now, packet, to);
       break;

@@ -51,6 +51,7 @@ struct Intention {
   bool nack = false;             // indirect ping: the receiver understands nacks
   bool refusal = false;          // indirect ping: and is to ask by stream as well
   bool relayed = false;          // ping: for somebody else; a suspect is told so all the same
+  bool with_address = false;     // ping: it always includes this node's address
   std::uint8_t uptime = 0;       // as in the ping; in an ack, as in the ping that it answers
   std::uint8_t refused = 0;      // nack: see wire::Nack
   std::uint8_t state_match = 0;  // ack: see wire::Ack
@@ -104,7 +105,7 @@ class Transmitter {
   void hurry(TimePoint now);
   void skip_to(TimePoint now);
   template <class M>
-  [[nodiscard]] M asked_by_us(M message) const;
+  [[nodiscard]] M asked_by_us(M message, const Intention& intention) const;
   // The number at which a suspect is to hear with its ping that it is one.
   [[nodiscard]] std::optional<Incarnation> accused_at(const Intention& intention) const;
   Transmit write(TimePoint now, const Intention& intention, MutableBytes out);

@@ -149,6 +149,18 @@ TEST_F(Healing, ARestartedMemberWithoutSeedsKnowsTheClusterWithinThreeSeconds) {
   }
 }
 
+// The pings that reach it come from addresses at which nobody accepts connections.
+TEST_F(Healing, ARestartedMemberWithoutSeedsAlsoFindsMembersBehindNat) {
+  for (std::uint64_t seed = 1; seed <= 9; ++seed) {
+    for (const std::size_t members : {2U, 6U, 40U}) {
+      start_behind_nat(members, seed);
+      world->run_for(2min);
+      world->restart(1);
+      EXPECT_TRUE(settles_within(3s)) << seed << ", " << members << " members";
+    }
+  }
+}
+
 TEST_F(Healing, AMemberThatHasLeftStaysAloneAfterARestart) {
   start({.members = 6});
   ASSERT_TRUE(leaves_within(1, 10s));

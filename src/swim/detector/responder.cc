@@ -115,6 +115,7 @@ void Responder::on_indirect_ping(TimePoint now, const Endpoint& from,
                            .sequence = relays_.back().ours,
                            .incarnation = {},
                            .relayed = true,
+                           .with_address = request.node == request.source_node,  // see Strangers
                            .payload = {}});
   // Nobody can make us connect to where no member lives.
   if (request.refusal != 0 && is_member && context_.config.stream_fallback) {

@@ -19,6 +19,7 @@ void Strangers::on_ping(TimePoint now, const Endpoint& sender, const wire::Ping&
   if (table_.find(ping.source_node) || config.answer_members_only || !config.allows(sender)) return;
   endpoint_ = sender;
   name_ = ping.source_node;
+  has_address_ = ping.source_port != 0;
   join_at_ = now + wait_for_gossip;
 }
 
@@ -28,6 +29,14 @@ void Strangers::on_deadline(TimePoint now) {
   // In a mass join, every node is pinged by members that it has not heard of yet.
   if (table_.find(name_) || context_.leaving || context_.in_a_crowd || !joins_.take(now)) return;
   push_pull_.dial(now, 0, {endpoint_, name_}, true);
+  if (has_address_) return;
+  transmitter_.queue(now, {.kind = Intention::Kind::indirect_ping,
+                           .to = endpoint_,
+                           .peer = {},
+                           .subject = table_[context_.self].identity,
+                           .sequence = transmitter_.next_sequence(),
+                           .incarnation = {},
+                           .payload = {}});
 }
 
 }  // namespace gossipod::swim

@@ -2,6 +2,8 @@
 //
 // Such a node knew the previous process of this name, and has not noticed the restart. Only a node
 // that has just started or is alone reacts, and only if gossip does not introduce the sender soon.
+// Behind NAT, the source of a ping accepts no connections. If the ping has no address, this node
+// therefore also sends an indirect ping about itself, which the sender relays with its address.
 //
 // Threads: not thread-safe. Bounded: one sender at a time, and a few joins per minute.
 #pragma once
@@ -16,13 +18,15 @@
 #include "swim/members/member_table.h"
 #include "swim/sync/push_pull.h"
 #include "swim/token_bucket.h"
+#include "swim/transmitter.h"
 
 namespace gossipod::swim {
 
 class Strangers {
  public:
-  Strangers(Context& context, const MemberTable& table, PushPull& push_pull)
-      : context_{context}, table_{table}, push_pull_{push_pull} {}
+  Strangers(Context& context, const MemberTable& table, PushPull& push_pull,
+            Transmitter& transmitter)
+      : context_{context}, table_{table}, push_pull_{push_pull}, transmitter_{transmitter} {}
 
   // `sender` is the address to which the ping is answered.
   void on_ping(TimePoint now, const Endpoint& sender, const wire::Ping& ping);
@@ -33,9 +37,11 @@ class Strangers {
   Context& context_;
   const MemberTable& table_;
   PushPull& push_pull_;
+  Transmitter& transmitter_;
   TokenBucket joins_{4, std::chrono::seconds{10}};
   Endpoint endpoint_;
   std::string name_;
+  bool has_address_ = false;  // endpoint_ is from the ping, not from its datagram
   TimePoint join_at_ = never;
 };
 
