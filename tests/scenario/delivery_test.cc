@@ -593,6 +593,9 @@ TEST_F(Delivery, AMemberWithoutUdpThatJoinsAfterTheLastMessageDoesNotFailALeave)
 TEST_F(Delivery, ARestartedProcessThatListsNobodyPassesMessagesOn) {
   start({.members = 3,
          .configure = [](std::size_t, Config& config) { config.push_pull_interval = 0s; }});
+  // With so many changes, member 2 cannot tell from a digest that it is unknown.
+  for (const std::string_view metadata : {"a", "b"}) world->set_metadata(2, metadata);
+  world->run_for(5s);
   ASSERT_TRUE(send(0));
   world->run_for(1s);
   world->kill(1);

@@ -153,10 +153,12 @@ TEST_F(Healing, ARestartedMemberWithoutSeedsKnowsTheClusterWithinThreeSeconds) {
 TEST_F(Healing, ARestartedMemberWithoutSeedsAlsoFindsMembersBehindNat) {
   for (std::uint64_t seed = 1; seed <= 9; ++seed) {
     for (const std::size_t members : {2U, 6U, 40U}) {
-      start_behind_nat(members, seed);
-      world->run_for(2min);
-      world->restart(1);
-      EXPECT_TRUE(settles_within(3s)) << seed << ", " << members << " members";
+      for (const Duration age : {0s, 120s}) {
+        start_behind_nat(members, seed);
+        world->run_for(age);
+        world->restart(1);
+        EXPECT_TRUE(settles_within(3s)) << seed << ", " << members << " members";
+      }
     }
   }
 }
