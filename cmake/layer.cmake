@@ -41,6 +41,10 @@ function(gossipod_test name)
   if(NOT test_TIMEOUT)
     set(test_TIMEOUT 300)
   endif()
+  # The timeout ends a test that hangs. Sanitizers make simulations up to ten times slower.
+  if(GOSSIPOD_SANITIZE)
+    math(EXPR test_TIMEOUT "2 * ${test_TIMEOUT}")
+  endif()
   set(headers gossipod_test_headers)
   set(options "")
   # Optimising a test's own code takes longer than running it, except for simulations and for tests
