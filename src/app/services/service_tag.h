@@ -22,11 +22,13 @@ inline constexpr std::string_view services_tag = "gossipod_svc";
 enum class ServiceHealth : std::uint8_t { starting, passing, failing, maintenance };
 [[nodiscard]] std::string_view health_name(ServiceHealth health);
 
-// A member has at most one service with the same name and port.
+// A member has at most one service with the same name, port and address.
 struct Service {
   std::string name{};
   std::uint16_t port = 0;  // 0 if it has none
   ServiceHealth health = ServiceHealth::starting;
+  std::string address{};  // empty: the member's own
+  std::vector<std::string> tags{};
 
   friend bool operator==(const Service&, const Service&) = default;
 };

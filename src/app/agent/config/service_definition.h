@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/checks/check_definition.h"
+#include "app/services/service_tag.h"
 
 namespace gossipod::app::agent {
 
@@ -21,7 +22,13 @@ struct ServiceDefinition {
   std::string id{};        // an optional second name, known only to this agent
   std::uint16_t port = 0;  // 0 if it has none
   std::vector<NamedCheck> checks{};
-  std::string origin{};  // the file and line
+  std::string origin{};   // the file and line
+  std::string address{};  // empty: the agent's own
+  std::vector<std::string> tags{};
+
+  [[nodiscard]] Service advertised(ServiceHealth health) const {
+    return {name, port, health, address, tags};
+  }
 };
 
 }  // namespace gossipod::app::agent

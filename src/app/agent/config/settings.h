@@ -38,6 +38,7 @@ struct Settings {
   std::vector<std::string> retry_join;
   Duration retry_interval = std::chrono::seconds{30};
   std::int64_t retry_max_attempts = 0;
+  Duration systemd_join_wait = std::chrono::seconds{10};
   bool replay_on_join = false;
   std::string discover;
   std::string mdns_interface;

@@ -45,7 +45,7 @@ ServiceList initial_services(std::span<const ServiceDefinition> services,
     ServiceHealth health =
         service.checks.empty() ? ServiceHealth::passing : ServiceHealth::starting;
     if (maintenance.of(service) != nullptr) health = ServiceHealth::maintenance;
-    list.services.push_back({service.name, service.port, health});
+    list.services.push_back(service.advertised(health));
   }
   return list;
 }
@@ -146,7 +146,8 @@ void LocalServices::configure(std::vector<ServiceDefinition> definitions) {
   for (const ServiceDefinition& definition : definitions_) {
     const auto same = std::ranges::find_if(earlier, [&](const auto& instance) {
       return instance->definition.name == definition.name &&
-             instance->definition.port == definition.port;
+             instance->definition.port == definition.port &&
+             instance->definition.address == definition.address;
     });
     const auto instance = same != earlier.end() ? *same : std::make_shared<Instance>(io_);
     instance->definition = definition;
@@ -229,8 +230,7 @@ ServiceHealth LocalServices::health_of(const Instance& instance) const {
 void LocalServices::advertise(SerfAsync::Done<void> done) {
   ServiceList list{.host_maintenance = maintenance_.of_host() != nullptr};
   for (const auto& instance : instances_) {
-    list.services.push_back(
-        {instance->definition.name, instance->definition.port, health_of(*instance)});
+    list.services.push_back(instance->definition.advertised(health_of(*instance)));
   }
   tags_.set_services(encode_services(list), longest_services_tag(definitions_, maintenance_),
                      std::move(done));
@@ -285,6 +285,8 @@ std::string LocalServices::json() const {
     all["services"].push_back({{"name", service.name},
                                {"id", service.id},
                                {"port", service.port == 0 ? Json{} : Json(service.port)},
+                               {"address", service.address.empty() ? Json{} : Json(service.address)},
+                               {"tags", service.tags},
                                {"health", health_name(health)},
                                {"flapping", instance->held},
                                {"maintenance", drain_json(maintenance_.of(service))},
