@@ -138,7 +138,7 @@ MemberIndex::NamesAndPorts MemberIndex::names_of(const std::string& member,
   const auto tag_port = port_tag == tags.end() ? std::nullopt : parse_port(port_tag->second);
   for (const auto& [key, value] : tags)
     add_if_valid(fmt::format("{}.{}.tag", value, key), tag_port.value_or(0));
-  for (const auto& [name, port, health] : provided.services) {
+  for (const auto& [name, port, health, own_address, own_tags] : provided.services) {
     if (health != ServiceHealth::passing) continue;
     add_if_valid(name + ".service", port);
     add_if_valid(fmt::format("_{}._tcp.service", name), port);
