@@ -2,6 +2,7 @@
 
 import sys
 
+from check_cases import HangingChecks, ManyChecks
 from maintenance_cases import Maintenance
 from readiness import has_http
 from runner import run
@@ -9,4 +10,5 @@ from service_cases import ServiceDefinitions, ServiceEvents, Services
 
 if __name__ == "__main__":
     events = [ServiceEvents] if has_http() else []  # they come from service discovery
-    sys.exit(run([Services, *events, Maintenance, ServiceDefinitions], 8, *sys.argv[1:]))
+    cases = [HangingChecks, ManyChecks, Services, *events, Maintenance, ServiceDefinitions]
+    sys.exit(run(cases, 8, *sys.argv[1:]))

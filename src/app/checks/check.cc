@@ -6,7 +6,6 @@
 
 #include "app/checks/check_connection.h"
 #include "app/checks/http_check.h"
-#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app {
@@ -45,8 +44,9 @@ Result<void> validate_check(const CheckDefinition& check) {
   }
   if (check.kind == CheckDefinition::Kind::command) return validate_command_check(check);
   if (parse_check_address(check.target)) return {};
-  return invalid_check("\"" + escaped(check.target) +
-                       "\" must have the form HOST:PORT, such as 127.0.0.1:8080 or [::1]:8080");
+  // The message does not repeat the value, which may be a URL with a password.
+  return invalid_check(
+      "the address must have the form HOST:PORT, such as 127.0.0.1:8080 or [::1]:8080");
 }
 
 }  // namespace gossipod::app

@@ -1,9 +1,10 @@
-// The result of a health check, and the validation of its definition.
+// One run of a health check, its result, and the validation of its definition.
 #pragma once
 
 #include <gossipod/error.h>
 
 #include <cstddef>
+#include <functional>
 #include <string>
 
 #include "app/checks/check_definition.h"
@@ -17,6 +18,14 @@ struct CheckResult {
   // Raw bytes. The first line is the HTTP status line, the command's exit status or the error. The
   // start of the body or the end of the command's output follows.
   std::string output;
+};
+
+// Destroying a run cancels it.
+class CheckRun {
+ public:
+  // Called once, possibly while the run is being constructed. It must not destroy the run.
+  using Done = std::function<void(CheckResult)>;
+  virtual ~CheckRun() = default;
 };
 
 // Does no I/O. Fails with invalid_config; the detail names the cause and the remedy.

@@ -1,14 +1,17 @@
 #include "app/checks/check_connection.h"
 
+#include <fcntl.h>
 #include <gossipod/endpoint.h>
+#include <netinet/in.h>
+#include <poll.h>
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <array>
 #include <cctype>
 #include <cerrno>
-#include <iterator>
+#include <cstring>
 #include <system_error>
+#include <utility>
 
 #include "base/text.h"
 
@@ -25,6 +28,30 @@ bool is_check_host_name(std::string_view host) {
          host.find_first_not_of("0123456789.") != std::string_view::npos;
 }
 
+SocketAddress with_port(SocketAddress address, std::uint16_t port) {
+  static_assert(offsetof(sockaddr_in, sin_port) == offsetof(sockaddr_in6, sin6_port));
+  const in_port_t raw = htons(port);
+  std::memcpy(reinterpret_cast<char*>(address.get()) + offsetof(sockaddr_in, sin_port), &raw,
+              sizeof raw);
+  return address;
+}
+
+// The errno value of a finished connect(), or 0.
+int connect_error(int socket, const SocketAddress& address) {
+  int error = 0;
+  socklen_t length = sizeof error;
+  getsockopt(socket, SOL_SOCKET, SO_ERROR, &error, &length);
+  if (error == ECONNRESET || error == EPIPE) return 0;  // it was accepted, and closed since
+  if (error != 0) return error;
+  // If nothing listens on an ephemeral port, the kernel may connect the socket to itself.
+  SocketAddress local;
+  getsockname(socket, local.get(), &local.size);
+  if (local.endpoint() != address.endpoint()) return 0;
+  const linger reset{1, 0};  // TIME_WAIT would keep the service from binding its port
+  setsockopt(socket, SOL_SOCKET, SO_LINGER, &reset, sizeof reset);
+  return ECONNREFUSED;
+}
+
 }  // namespace
 
 std::optional<CheckAddress> parse_check_address(std::string_view text, std::uint16_t default_port) {
@@ -39,83 +66,69 @@ std::optional<CheckAddress> parse_check_address(std::string_view text, std::uint
   return address;
 }
 
-Result<void> CheckConnection::open(const CheckAddress& address, HostLookup& lookup) {
-  const auto resolved = lookup.resolve(address, timer_, deadline_);
-  if (!resolved) return Error{Errc::connection_failed, {}, resolved.error().detail};
-  int first_problem = 0;
-  auto untried = std::ssize(*resolved);
-  for (const SocketAddress& each : *resolved) {
-    // An address that does not answer leaves time for the others.
-    const auto now = std::chrono::steady_clock::now();
-    const int problem = connect_to(each, now + (deadline_ - now) / untried--);
-    if (problem == 0) return {};
-    if (first_problem == 0) first_problem = problem;
-  }
-  return failure(first_problem);
+CheckConnection::CheckConnection(CheckLoop& loop, Duration timeout, Done on_failure)
+    : lookups_{loop.lookups()},
+      timeout_{timeout},
+      deadline_{Poller::after(timeout)},
+      on_failure_{std::move(on_failure)},
+      wait_{loop.poller()} {}
+
+void CheckConnection::open(const CheckAddress& address, std::function<void()> on_open) {
+  on_open_ = std::move(on_open);
+  port_ = address.port;
+  lookup_ = lookups_.start(address.host);
+  await_lookup();
 }
 
-int CheckConnection::connect_to(const SocketAddress& address, CheckTimer::Time deadline) {
+void CheckConnection::await_lookup() {
+  if (lookup_->finished) {
+    if (!lookup_->addresses) return on_failure_({false, lookup_->addresses.error().detail});
+    return connect_next();
+  }
+  if (Poller::now() >= deadline_)
+    return on_failure_({false, "lookup " + lookup_->host + ": timed out"});
+  lookup_notice_ = runtime::Fd{fcntl(lookup_->notice.get(), F_DUPFD_CLOEXEC, 0)};
+  wait_.start(deadline_, {{lookup_notice_.get()}}, [this] { await_lookup(); });
+}
+
+void CheckConnection::connect_next() {
+  const auto untried = static_cast<Duration::rep>(lookup_->addresses->size() - tried_);
+  if (untried == 0) return on_failure_({false, error_text(first_error_)});
+  const SocketAddress address = with_port(lookup_->addresses->at(tried_++), port_);
   socket_ = address.open_stream();
-  if (!socket_) return errno;
-  if (connect(socket_.get(), address.get(), address.size) != 0 && errno != EINPROGRESS)
-    return errno;
-  if (!timer_.wait(deadline, {{socket_.get(), POLLOUT, 0}})) return ETIMEDOUT;
-  int problem = 0;
-  socklen_t length = sizeof problem;
-  getsockopt(socket_.get(), SOL_SOCKET, SO_ERROR, &problem, &length);
-  if (problem != 0) return problem;
-  // If nothing listens on an ephemeral port, the kernel may connect the socket to itself.
-  SocketAddress local;
-  getsockname(socket_.get(), local.get(), &local.size);
-  if (local.endpoint() != address.endpoint()) return 0;
-  const linger reset{1, 0};  // TIME_WAIT would keep the service from binding its port
-  setsockopt(socket_.get(), SOL_SOCKET, SO_LINGER, &reset, sizeof reset);
-  return ECONNREFUSED;
+  if (!socket_ || (connect(socket(), address.get(), address.size) != 0 && errno != EINPROGRESS))
+    return on_attempt(errno);
+  // An address that does not answer leaves time for the others.
+  await_connection(address, Poller::after((deadline_ - Poller::now()) / untried));
 }
 
-Result<void> CheckConnection::write(std::string_view text) {
-  while (!text.empty()) {
-    const ssize_t count = send(socket_.get(), text.data(), text.size(), MSG_NOSIGNAL);
-    if (count > 0) {
-      text.remove_prefix(static_cast<std::size_t>(count));
-    } else if (auto ready = await_retry(POLLOUT); !ready) {
-      return ready;
-    }
-  }
-  return {};
+void CheckConnection::await_connection(const SocketAddress& address, Poller::Time deadline) {
+  if (pollfd polled{socket(), POLLOUT, 0}; poll(&polled, 1, 0) > 0)
+    return on_attempt(connect_error(socket(), address));
+  if (Poller::now() >= deadline) return on_attempt(ETIMEDOUT);
+  wait_.start(deadline, {{.descriptor = socket(), .write = true}},
+              [this, address, deadline] { await_connection(address, deadline); });
 }
 
-Result<std::size_t> CheckConnection::read_some(std::string& text) {
-  std::array<char, 4096> bytes{};
-  for (;;) {
-    const ssize_t count = recv(socket_.get(), bytes.data(), bytes.size(), 0);
-    if (count >= 0) {
-      text.append(bytes.data(), static_cast<std::size_t>(count));
-      return static_cast<std::size_t>(count);
-    }
-    if (const auto ready = await_retry(POLLIN); !ready) return ready.error();
-  }
+void CheckConnection::on_attempt(int error) {
+  if (error == 0) return on_open_();
+  if (first_error_ == 0) first_error_ = error;
+  connect_next();
 }
 
-Result<void> CheckConnection::await_retry(short events) const {
-  if (errno != EAGAIN && errno != EINTR) return failure(errno);
-  if (!timer_.wait(deadline_, {{socket_.get(), events, 0}})) return failure(ETIMEDOUT);
-  return {};
+std::string CheckConnection::error_text(int code) const {
+  return code == ETIMEDOUT ? "timed out after " + to_text(timeout_)
+                           : std::generic_category().message(code);
 }
 
-Error CheckConnection::failure(int code) const {
-  return {Errc::connection_failed,
-          {},
-          code == ETIMEDOUT ? "timed out after " + to_text(timeout_)
-                            : std::generic_category().message(code)};
-}
-
-CheckResult check_tcp(const CheckDefinition& check, const CheckTimer& timer, HostLookup& lookup) {
-  const auto address = parse_check_address(check.target);
-  if (!address) return {false, "invalid address"};
-  const auto opened = CheckConnection{timer, check.timeout}.open(*address, lookup);
-  if (!opened) return {false, opened.error().detail};
-  return {true, "connected to " + check.target};
+std::unique_ptr<CheckRun> start_tcp_check(CheckLoop& loop, const CheckDefinition& check,
+                                          const CheckRun::Done& done) {
+  auto connection = std::make_unique<CheckConnection>(loop, check.timeout, done);
+  connection->open(parse_check_address(check.target).value(),
+                   [done, text = "connected to " + check.target] {
+                     done({true, text});
+                   });
+  return connection;
 }
 
 }  // namespace gossipod::app

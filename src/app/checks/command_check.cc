@@ -12,22 +12,10 @@
 #include <vector>
 
 #include "app/os/process.h"
-#include "app/os/shell_command.h"
 #include "base/text.h"
 
 namespace gossipod::app {
 namespace {
-
-// A check must not be able to report to our service manager.
-std::vector<std::string> check_environment() {
-  std::vector<std::string> environment;
-  for (char* const* each = environ; *each != nullptr; ++each) {
-    const std::string_view entry{*each};
-    if (entry.starts_with("NOTIFY_SOCKET=") || entry.starts_with("WATCHDOG_")) continue;
-    environment.emplace_back(entry);
-  }
-  return environment;
-}
 
 // The end of a command's stdout and stderr.
 class CheckOutput {
@@ -53,7 +41,7 @@ class CheckOutput {
  private:
   static void read_tail(runtime::Fd& pipe, std::string& text) {
     constexpr std::size_t bytes_max = 2000;
-    if (pipe && !read_available(pipe.get(), text)) pipe = {};
+    read_or_close(pipe, text);
     text.erase(0, text.size() - std::min(text.size(), bytes_max));
   }
 
@@ -61,55 +49,106 @@ class CheckOutput {
   std::string errors_;
 };
 
-// Returns nullopt at the deadline or after a cancellation.
-std::optional<Process::Exit> await_check_exit(Process& child, CheckOutput& output,
-                                              const CheckTimer& timer, CheckTimer::Time deadline) {
-  const runtime::Fd exit_notice{static_cast<int>(syscall(SYS_pidfd_open, child.pid(), 0))};
-  const auto started = std::chrono::steady_clock::now();
-  for (;;) {
-    const auto exit = child.exited();
-    output.read(child);
-    const auto now = std::chrono::steady_clock::now();
-    if (exit || now >= deadline || timer.cancelled()) return exit;
-    // Without a pidfd (before Linux 5.3), poll less often as the command runs longer.
-    const auto next_poll = now + std::min<Duration>((now - started) / 4, std::chrono::seconds{1});
-    static_cast<void>(timer.wait(exit_notice ? deadline : std::min(deadline, next_poll),
-                                 {{exit_notice.get(), POLLIN, 0},
-                                  {child.output().get(), POLLIN, 0},
-                                  {child.errors().get(), POLLIN, 0}}));
+class CommandRun final : public CheckRun {
+ public:
+  CommandRun(CheckLoop& loop, const CheckDefinition& check, Done done)
+      : leftovers_{loop.leftovers()},
+        uses_shell_{check.args.empty()},
+        command_{uses_shell_ ? Leftovers::Command{"/bin/sh", "-c", check.target} : check.args},
+        timeout_{check.timeout},
+        done_{std::move(done)},
+        wait_{loop.poller()} {
+    await_survivors();
   }
-}
+  ~CommandRun() override {
+    wait_.cancel();
+    if (child_ && exit_) leftovers_.add_finished(command_, *child_);
+    if (child_ && !exit_) leftovers_.kill(command_, std::move(child_));
+  }
+
+ private:
+  // Polls less often as the run takes longer.
+  [[nodiscard]] Poller::Time next_poll() const {
+    const auto pause = std::clamp<Duration>((Poller::now() - started_) / 4,
+                                            std::chrono::milliseconds{1}, std::chrono::seconds{1});
+    return std::min(deadline_, Poller::after(pause));
+  }
+
+  void await_survivors() {
+    constexpr std::size_t survivors_max = 3;
+    const std::vector<pid_t> groups = leftovers_.survivors(command_);
+    if (groups.size() < survivors_max) return start();
+    if (Poller::now() < deadline_)
+      return wait_.start(next_poll(), {}, [this] { await_survivors(); });
+    std::string text =
+        "not started, because earlier runs could not be killed; their process groups:";
+    for (const pid_t group : groups) text += ' ' + std::to_string(group);
+    done_({false, text});
+  }
+
+  void start() {
+    auto child = std::make_unique<Process>();
+    // A check must not be able to report to our service manager.
+    const int error =
+        child->start(command_, {.errors = Process::Errors::pipe,
+                                .environment = environment_without({"NOTIFY_SOCKET=", "WATCHDOG_"}),
+                                .await_exec = uses_shell_});
+    if (error != 0) return fail_to_start(error);
+    child_ = std::move(child);
+    child_->input() = {};
+    exit_notice_ = runtime::Fd{static_cast<int>(syscall(SYS_pidfd_open, child_->pid(), 0))};
+    deadline_ = Poller::after(timeout_);
+    await_exit();
+  }
+
+  void fail_to_start(int error) {
+    done_({false,
+           "cannot start " + command_.front() + ": " + std::generic_category().message(error)});
+  }
+
+  void await_exit() {
+    exit_ = child_->exited();
+    if (exit_) {
+      if (const int error = child_->exec_error()) return fail_to_start(error);
+      deadline_ = std::min(deadline_, Poller::after(late_output_wait));
+      return await_output(exit_->code());
+    }
+    output_.read(*child_);
+    if (Poller::now() >= deadline_)
+      return done_(output_.result(false, "timed out after " + to_text(timeout_)));
+    wait_.start(exit_notice_ ? deadline_ : next_poll(),  // there is no pidfd before Linux 5.3
+                {{exit_notice_.get()}, {child_->output().get()}, {child_->errors().get()}},
+                [this] { await_exit(); });
+  }
+
+  // A filter such as tee(1) may still be writing the reason for a failure.
+  void await_output(int code) {
+    output_.read(*child_);
+    if (code != 0 && child_->errors() && Poller::now() < deadline_)
+      return wait_.start(deadline_, {{child_->errors().get()}},
+                         [this, code] { await_output(code); });
+    done_(output_.result(code == 0, "exited with status " + std::to_string(code)));
+  }
+
+  Leftovers& leftovers_;
+  const bool uses_shell_;
+  const Leftovers::Command command_;
+  const Duration timeout_;
+  const Done done_;
+  const Poller::Time started_ = Poller::now();
+  Poller::Time deadline_ = Poller::after(timeout_);
+  std::unique_ptr<Process> child_;
+  runtime::Fd exit_notice_;
+  std::optional<Process::Exit> exit_;
+  CheckOutput output_;
+  Poller::Wait wait_;
+};
 
 }  // namespace
 
-CheckResult check_command(const CheckDefinition& check, const CheckTimer& timer,
-                          const std::shared_ptr<void>& readers) {
-  constexpr long readers_max = 4;
-  const auto deadline = CheckTimer::after(check.timeout);
-  const auto argv =
-      check.args.empty() ? std::vector<std::string>{"/bin/sh", "-c", check.target} : check.args;
-  Process child;
-  const int error =
-      child.start(argv, {.errors = Process::Errors::pipe, .environment = check_environment()});
-  if (error != 0) {
-    return {false, "cannot start " + argv.front() + ": " + std::generic_category().message(error)};
-  }
-  child.input() = {};
-  CheckOutput output;
-  const auto exit = await_check_exit(child, output, timer, deadline);
-  if (!exit) {
-    child.signal_group(SIGKILL);
-    return output.result(false, "timed out after " + to_text(check.timeout));
-  }
-  const bool passed = exit->code() == 0;
-  // A filter such as tee(1) may still be writing the reason.
-  const auto late = std::min(deadline, CheckTimer::after(late_output_wait));
-  while (!passed && child.errors() && timer.wait(late, {{child.errors().get(), POLLIN, 0}})) {
-    output.read(child);
-  }
-  if (readers.use_count() <= readers_max)
-    discard_rest(std::move(child.output()), std::move(child.errors()), readers);
-  return output.result(passed, "exited with status " + std::to_string(exit->code()));
+std::unique_ptr<CheckRun> start_command_check(CheckLoop& loop, const CheckDefinition& check,
+                                              CheckRun::Done done) {
+  return std::make_unique<CommandRun>(loop, check, std::move(done));
 }
 
 }  // namespace gossipod::app

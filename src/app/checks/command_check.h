@@ -1,19 +1,16 @@
 // The command health check: runs a program or a shell command, and judges its exit status.
-//
-// Threads: blocks the caller.
 #pragma once
 
 #include <memory>
 
 #include "app/checks/check.h"
-#include "app/checks/check_timer.h"
+#include "app/checks/check_loop.h"
 
 namespace gossipod::app {
 
 // Passes on exit status 0. A timeout or a cancellation kills the command's process group.
-// Pass the same `readers` for each run: its use count limits the threads that read the output of
-// background processes.
-[[nodiscard]] CheckResult check_command(const CheckDefinition& check, const CheckTimer& timer,
-                                        const std::shared_ptr<void>& readers);
+[[nodiscard]] std::unique_ptr<CheckRun> start_command_check(CheckLoop& loop,
+                                                            const CheckDefinition& check,
+                                                            CheckRun::Done done);
 
 }  // namespace gossipod::app

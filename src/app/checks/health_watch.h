@@ -1,18 +1,18 @@
 // HealthWatch: runs one check periodically and reports each result.
 //
-// Threads: the check and the callback run on the watch's own thread, which inherits the creator's
-// signal mask. The destructor cancels a running check and waits for a running callback.
+// Threads: the loop's. Nothing blocks, including the destructor, which cancels a running check.
 #pragma once
 
 #include <gossipod/time.h>
 
 #include <functional>
+#include <memory>
 #include <optional>
-#include <thread>
 
 #include "app/checks/check.h"
 #include "app/checks/check_definition.h"
-#include "app/checks/check_timer.h"
+#include "app/checks/check_loop.h"
+#include "app/checks/health.h"
 #include "app/services/service_tag.h"
 
 namespace gossipod::app {
@@ -29,19 +29,24 @@ class HealthWatch {
   using OnResult = std::function<void(ServiceHealth health, const CheckResult& result)>;
 
   // `check` must have passed validate_check().
-  HealthWatch(CheckDefinition check, Options options, OnResult on_result);
+  HealthWatch(CheckLoop& loop, CheckDefinition check, const Options& options, OnResult on_result);
   ~HealthWatch();
   HealthWatch(const HealthWatch&) = delete;
   HealthWatch& operator=(const HealthWatch&) = delete;
 
  private:
-  void watch();
+  void schedule(Poller::Time time);
+  void start();
+  void finish(CheckResult result);
 
+  CheckLoop& loop_;
   const CheckDefinition check_;
-  const Options options_;
   const OnResult on_result_;
-  CheckTimer timer_;
-  std::thread thread_;  // last, because it uses the other members
+  Health thresholds_;
+  Duration interval_;
+  Poller::Time started_{};
+  std::unique_ptr<CheckRun> run_;
+  Poller::Wait wait_;
 };
 
 }  // namespace gossipod::app

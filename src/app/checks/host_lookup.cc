@@ -1,60 +1,77 @@
 #include "app/checks/host_lookup.h"
 
 #include <gossipod/endpoint.h>
+#include <malloc.h>
+#include <pthread.h>
 #include <sys/eventfd.h>
 
 #include <cerrno>
-#include <mutex>
 #include <system_error>
-#include <thread>
-#include <utility>
 
 namespace gossipod::app {
+namespace {
 
-struct HostLookup::Pending {
-  runtime::Fd done{eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)};
-  std::mutex mutex;
-  Result<std::vector<SocketAddress>> result = std::vector<SocketAddress>{};
-};
+using SharedLookup = std::shared_ptr<HostLookup>;
 
-Result<std::vector<SocketAddress>> HostLookup::resolve(const CheckAddress& address,
-                                                       const CheckTimer& timer,
-                                                       CheckTimer::Time deadline) {
-  const std::string port = ":" + std::to_string(address.port);
-  if (address.host == "localhost") {  // /etc/hosts may list only one of its addresses
-    std::vector<SocketAddress> loopback;
-    for (const char* host : {"127.0.0.1", "[::1]"}) {
-      if (const auto found = SocketAddress::resolve(host + port))
-        loopback.push_back(found->front());
-    }
-    return loopback;
+// The brackets keep a host named "unix" from being read as a socket path.
+Result<std::vector<SocketAddress>> resolve_host(const std::string& host) {
+  return SocketAddress::resolve("[" + host + "]:0");
+}
+
+void* run_lookup(void* argument) {
+  const std::unique_ptr<SharedLookup> owner{static_cast<SharedLookup*>(argument)};
+  HostLookup& lookup = **owner;
+  lookup.addresses = resolve_host(lookup.host);
+  lookup.finished = true;
+  eventfd_write(lookup.notice.get(), 1);
+  return nullptr;
+}
+
+// Returns 0 or an errno value. By default, each thread would take 8 MiB of address space for its
+// stack and 64 MiB for a heap of its own.
+int start_lookup_thread(const SharedLookup& lookup) {
+  constexpr std::size_t stack_bytes = std::size_t{256} * 1024;
+  lookup->notice = runtime::Fd{eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)};
+  if (!lookup->notice) return errno;
+#ifdef M_ARENA_MAX
+  mallopt(M_ARENA_MAX, 4);
+#endif
+  pthread_attr_t attributes;
+  pthread_attr_init(&attributes);
+  pthread_attr_setstacksize(&attributes, stack_bytes);
+  pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
+  auto* const argument = new SharedLookup{lookup};
+  pthread_t thread{};
+  const int error = pthread_create(&thread, &attributes, run_lookup, argument);
+  pthread_attr_destroy(&attributes);
+  if (error != 0) delete argument;
+  return error;
+}
+
+}  // namespace
+
+std::shared_ptr<const HostLookup> HostLookups::start(const std::string& host) {
+  std::erase_if(running_, [](const auto& entry) { return entry.second.expired(); });
+  if (const auto found = running_.find(host); found != running_.end()) {
+    if (auto shared = found->second.lock(); shared && !shared->finished) return shared;
   }
-  // The brackets keep a host named "unix" from being read as a socket path.
-  const std::string text = "[" + address.host + "]" + port;
-  if (Endpoint::from_ip(address.host, address.port)) return SocketAddress::resolve(text);
-
-  const auto failure = [&](const std::string& why) {
-    return Error{Errc::unresolved, {}, "lookup " + address.host + ": " + why};
-  };
-  if (!pending_) {
-    auto pending = std::make_shared<Pending>();
-    if (!pending->done) return failure(std::generic_category().message(errno));
-    try {
-      std::thread{[pending, text] {
-        auto result = SocketAddress::resolve(text);
-        const std::lock_guard lock{pending->mutex};
-        pending->result = std::move(result);
-        eventfd_write(pending->done.get(), 1);
-      }}.detach();
-    } catch (const std::system_error& error) {
-      return failure(error.what());
+  auto lookup = std::make_shared<HostLookup>();
+  lookup->host = host;
+  if (host == "localhost") {  // /etc/hosts may list only one of its addresses
+    for (const char* loopback : {"127.0.0.1", "::1"}) {
+      if (const auto found = resolve_host(loopback)) lookup->addresses->push_back(found->front());
     }
-    pending_ = std::move(pending);
+  } else if (Endpoint::from_ip(host, 0)) {
+    lookup->addresses = resolve_host(host);
+  } else if (const int error = start_lookup_thread(lookup)) {
+    lookup->addresses = Error{Errc::unresolved, "",
+                              "lookup " + host + ": " + std::generic_category().message(error)};
+  } else {
+    running_[host] = lookup;
+    return lookup;
   }
-  if (!timer.wait(deadline, {{pending_->done.get(), POLLIN, 0}})) return failure("timed out");
-  const auto finished = std::exchange(pending_, nullptr);
-  const std::lock_guard lock{finished->mutex};
-  return finished->result;
+  lookup->finished = true;
+  return lookup;
 }
 
 }  // namespace gossipod::app

@@ -1,36 +1,35 @@
-// HostLookup: resolves the host of one check, with a deadline.
+// HostLookups: resolves the hosts of checks without blocking.
 //
-// getaddrinfo() cannot be cancelled, so a name is resolved on a detached thread. The next call
-// waits for an unfinished lookup instead of starting another.
+// getaddrinfo() cannot be cancelled, so a name is resolved on a small detached thread. All checks
+// of that name share an unfinished lookup.
 #pragma once
 
 #include <gossipod/error.h>
 
-#include <cstdint>
+#include <atomic>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
 
-#include "app/checks/check_timer.h"
 #include "app/net/socket_address.h"
 
 namespace gossipod::app {
 
-struct CheckAddress {
-  std::string host;  // a name, or an IP address without brackets
-  std::uint16_t port = 0;
+struct HostLookup {
+  std::string host;
+  std::atomic<bool> finished = false;
+  runtime::Fd notice;  // becomes readable once it has finished
+  Result<std::vector<SocketAddress>> addresses = std::vector<SocketAddress>{};  // with port 0
 };
 
-class HostLookup {
+class HostLookups {
  public:
-  // Every call must pass the same address.
-  [[nodiscard]] Result<std::vector<SocketAddress>> resolve(const CheckAddress& address,
-                                                           const CheckTimer& timer,
-                                                           CheckTimer::Time deadline);
+  // `host` is a name, or an IP address without brackets.
+  [[nodiscard]] std::shared_ptr<const HostLookup> start(const std::string& host);
 
  private:
-  struct Pending;
-  std::shared_ptr<Pending> pending_;
+  std::map<std::string, std::weak_ptr<HostLookup>> running_;
 };
 
 }  // namespace gossipod::app

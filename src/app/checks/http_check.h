@@ -1,16 +1,16 @@
 // The HTTP health check: one request, judged by its status code.
 //
-// TLS is not supported, and redirects are not followed. Threads: blocks the caller.
+// TLS is not supported, and redirects are not followed.
 #pragma once
 
 #include <gossipod/error.h>
 
+#include <memory>
 #include <string>
 #include <string_view>
 
 #include "app/checks/check.h"
-#include "app/checks/check_timer.h"
-#include "app/checks/host_lookup.h"
+#include "app/checks/check_connection.h"
 
 namespace gossipod::app {
 
@@ -25,8 +25,9 @@ struct HttpTarget {
 // Validates the URL, the method and the headers.
 [[nodiscard]] Result<void> validate_http_check(const CheckDefinition& check);
 
-// Passes on a final 2xx status within the timeout.
-[[nodiscard]] CheckResult check_http(const CheckDefinition& check, const CheckTimer& timer,
-                                     HostLookup& lookup);
+// Passes if a complete response with a 2xx status arrives within the timeout.
+[[nodiscard]] std::unique_ptr<CheckRun> start_http_check(CheckLoop& loop,
+                                                         const CheckDefinition& check,
+                                                         const CheckRun::Done& done);
 
 }  // namespace gossipod::app

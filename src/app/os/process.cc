@@ -3,12 +3,14 @@
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <charconv>
 #include <cstdlib>
 #include <filesystem>
 
@@ -20,10 +22,13 @@ namespace {
 
 using runtime::Fd;
 
+constexpr std::size_t pid_digits_max = 10;
+
 // Everything the child needs, prepared by the parent because the child must not allocate.
 struct Launch {
   const Process::Options& options;
   std::vector<char*> argv{}, environment{};
+  std::vector<char*> pid_values{};  // within `environment`
   std::array<Fd, 3> streams{};
   std::vector<int> open_descriptors{};
   Fd report{};  // receives the errno of a failed exec; a successful exec closes it
@@ -60,9 +65,19 @@ std::vector<char*> c_strings(std::vector<std::string>& texts) {
   return pointers;
 }
 
-// Asio's sockets are not close-on-exec, and a daemon started by a script must not keep our ports.
+// Returns false before Linux 5.9.
+bool close_descriptors_from([[maybe_unused]] unsigned first) {
+#ifdef SYS_close_range
+  return syscall(SYS_close_range, first, ~0U, 0) == 0;
+#else
+  return false;
+#endif
+}
+
+// The descriptors that the child must close one by one.
 std::vector<int> open_descriptors() {
   std::vector<int> all;
+  if (close_descriptors_from(~0U)) return all;
   std::error_code error;
   for (std::filesystem::directory_iterator entry{"/proc/self/fd", error}, end; entry != end;
        entry.increment(error)) {
@@ -71,11 +86,13 @@ std::vector<int> open_descriptors() {
   return all;
 }
 
-// Runs in the child, which shares our memory until exec: system calls only.
+// Runs in the child, which may share our memory until exec: system calls only.
 [[noreturn]] void exec_child(const Launch& launch) {
   prctl(PR_SET_PDEATHSIG, launch.options.parent_death_signal);
   if (getppid() != launch.parent) _exit(1);
   char* const* const environment = launch.environment.empty() ? environ : launch.environment.data();
+  for (char* value : launch.pid_values) std::to_chars(value, value + pid_digits_max, getpid());
+  int report = launch.report.get();
   if (launch.options.inherit) {
     std::signal(SIGCHLD, launch.inherited_sigchld);
     if (const auto& mask = launch.options.signal_mask) sigprocmask(SIG_SETMASK, &*mask, nullptr);
@@ -84,20 +101,26 @@ std::vector<int> open_descriptors() {
   } else {
     setpgid(0, 0);
     Signals::reset_all();
-    for (const int descriptor : launch.open_descriptors) fcntl(descriptor, F_SETFD, FD_CLOEXEC);
     int standard = STDIN_FILENO;
     for (const Fd& stream : launch.streams) dup2(stream.get(), standard++);
+    // Neither a daemon that a script starts nor an exec that hangs may keep our ports open.
+    report = dup2(report, standard);
+    fcntl(report, F_SETFD, FD_CLOEXEC);
+    close_descriptors_from(static_cast<unsigned>(report) + 1);
+    for (const int descriptor : launch.open_descriptors) {
+      if (descriptor > report) close(descriptor);
+    }
     execvpe(launch.argv[0], launch.argv.data(), environment);
   }
   const int error = errno;
-  [[maybe_unused]] const ssize_t written = write(launch.report.get(), &error, sizeof error);
+  [[maybe_unused]] const ssize_t written = write(report, &error, sizeof error);
   _exit(1);
 }
 
-// fork() would stall the protocol thread while it copies the page tables, and posix_spawn() cannot
-// set a parent-death signal.
+// fork() briefly stalls the protocol thread while it copies the page tables, vfork() waits for the
+// exec, and posix_spawn() cannot set a parent-death signal.
 [[gnu::noinline]] pid_t spawn_child(const Launch& launch) {
-  const pid_t pid = vfork();
+  const pid_t pid = launch.options.await_exec ? vfork() : fork();
   if (pid == 0) exec_child(launch);
   return pid;
 }
@@ -106,8 +129,14 @@ std::vector<int> open_descriptors() {
 
 int Process::start(std::vector<std::string> argv, Options options) {
   Launch launch{.options = options, .argv = c_strings(argv)};
-  if (options.environment) launch.environment = c_strings(*options.environment);
-  Fd report;
+  if (auto& environment = options.environment) {
+    environment->reserve(environment->size() + options.pid_variables.size());
+    for (const std::string& name : options.pid_variables) {
+      environment->push_back(name + '=' + std::string(pid_digits_max, '\0'));
+      launch.pid_values.push_back(&environment->back()[name.size() + 1]);
+    }
+    launch.environment = c_strings(*environment);
+  }
   if (!options.inherit) {
     auto& [in, out, errors] = launch.streams;
     const bool opened = open_pipe(in, input_) && open_pipe(output_, out) &&
@@ -116,7 +145,7 @@ int Process::start(std::vector<std::string> argv, Options options) {
     fcntl(output_.get(), F_SETFL, O_NONBLOCK);
     launch.open_descriptors = open_descriptors();
   }
-  if (!open_pipe(report, launch.report)) return errno;
+  if (!open_pipe(report_, launch.report)) return errno;
   // While SIGCHLD is ignored, which a process can inherit, the kernel discards exit statuses.
   launch.inherited_sigchld = std::signal(SIGCHLD, SIG_DFL);
   may_outlive_us_ = options.parent_death_signal == 0;
@@ -124,18 +153,32 @@ int Process::start(std::vector<std::string> argv, Options options) {
   if (pid_ < 0) return errno;
 
   launch.report = {};
-  int error = 0;
-  while (read(report.get(), &error, sizeof error) < 0 && errno == EINTR) continue;
+  const int error = options.await_exec ? exec_error() : 0;
   if (error != 0) static_cast<void>(exited(true));
   return error;
 }
 
+int Process::exec_error() {
+  const Fd report = std::move(report_);
+  int error = 0;
+  while (report && read(report.get(), &error, sizeof error) < 0 && errno == EINTR) continue;
+  return error;
+}
+
+void Process::abandon() {
+  kill_all();
+  may_outlive_us_ = true;
+  report_ = {};
+}
+
+void Process::kill_all() const {
+  signal(SIGKILL);  // it may not be in its group yet, or have left it
+  signal_group(SIGKILL);
+}
+
 Process::~Process() {
   if (pid_ < 0) return;
-  if (!exited()) {
-    signal_group(SIGKILL);
-    signal(SIGKILL);  // it may have left its group
-  }
+  if (!exited()) kill_all();
   while (waitpid(pid_, nullptr, may_outlive_us_ ? WNOHANG : 0) < 0 && errno == EINTR) continue;
 }
 
@@ -176,6 +219,20 @@ bool read_available(int pipe, std::string& text) {
     text.append(bytes.data(), static_cast<std::size_t>(count));
   }
   return true;
+}
+
+void read_or_close(runtime::Fd& pipe, std::string& text) {
+  if (pipe && !read_available(pipe.get(), text)) pipe = {};
+}
+
+std::vector<std::string> environment_without(const std::vector<std::string>& prefixes) {
+  std::vector<std::string> environment;
+  for (char* const* each = environ; *each != nullptr; ++each) {
+    const std::string_view entry{*each};
+    if (std::ranges::none_of(prefixes, [&](const auto& text) { return entry.starts_with(text); }))
+      environment.emplace_back(entry);
+  }
+  return environment;
 }
 
 }  // namespace gossipod::app

@@ -35,6 +35,11 @@ class Process {
     Errors errors = Errors::file;
     std::optional<std::vector<std::string>> environment{};  // nullopt: ours
     int parent_death_signal = SIGKILL;                      // 0: the child may outlive us
+    // Names of variables that are added to `environment`, with the child's pid as their value.
+    std::vector<std::string> pid_variables{};
+    // False: start() returns before the program is loaded, which can hang on a dead mount. See
+    // exec_error().
+    bool await_exec = true;
   };
   struct Exit {
     static constexpr int signal_base = 128;
@@ -53,6 +58,10 @@ class Process {
   [[nodiscard]] pid_t pid() const { return pid_; }
   void signal(int number) const;
   void signal_group(int number) const;
+  // Sends SIGKILL to the child and its group. The destructor then does not wait for the child.
+  void abandon();
+  // The errno value of a failed exec, or 0. Call it once; it blocks until the exec or the exit.
+  [[nodiscard]] int exec_error();
   // Returns nullopt while the child is running, unless `wait` is set.
   [[nodiscard]] std::optional<Exit> exited(bool wait = false) const;
 
@@ -63,9 +72,11 @@ class Process {
   [[nodiscard]] std::string error_tail() const;            // the end of its stderr
 
  private:
+  void kill_all() const;
+
   pid_t pid_ = -1;
   bool may_outlive_us_ = false;
-  runtime::Fd input_, output_, errors_;
+  runtime::Fd input_, output_, errors_, report_;
 };
 
 // How long to wait for the end of a child's output after it has exited. A filter such as tee(1) may
@@ -74,5 +85,11 @@ inline constexpr std::chrono::seconds late_output_wait{1};
 
 // Appends up to 1 MiB from a non-blocking pipe to `text`. Returns false at end of file.
 bool read_available(int pipe, std::string& text);
+// The same, but closes the pipe at end of file. It may be closed already.
+void read_or_close(runtime::Fd& pipe, std::string& text);
+
+// Our environment, without the entries (NAME=VALUE) that start with one of the prefixes.
+[[nodiscard]] std::vector<std::string> environment_without(
+    const std::vector<std::string>& prefixes);
 
 }  // namespace gossipod::app

@@ -24,11 +24,6 @@ std::string_view last_line(std::string_view text) {
   return trimmed(text.substr(text.find_last_of('\n') + 1));
 }
 
-// Appends what is available to `text`, and closes the pipe at end of file.
-void read_or_close(runtime::Fd& pipe, std::string& text) {
-  if (pipe && !read_available(pipe.get(), text)) pipe = {};
-}
-
 void await_readable(const runtime::Fd& first, const runtime::Fd& second, int timeout_ms) {
   std::array<pollfd, 2> polled{{{first.get(), POLLIN, 0}, {second.get(), POLLIN, 0}}};
   poll(polled.data(), polled.size(), timeout_ms);
@@ -41,13 +36,11 @@ Result<std::string> shell_result(Process::Exit exit, std::string output, std::st
                      (reason.empty() ? "" : ": " + reason));
 }
 
-}  // namespace
-
-void discard_rest(runtime::Fd output, runtime::Fd errors, std::shared_ptr<void> token) {
+// Reads on while background processes of the command live, so that they get no SIGPIPE.
+void discard_rest(runtime::Fd output, runtime::Fd errors) {
   if (!output && !errors) return;
   try {
-    std::thread{[output = std::move(output), errors = std::move(errors),
-                 token = std::move(token)]() mutable {
+    std::thread{[output = std::move(output), errors = std::move(errors)]() mutable {
       for (std::string text; output || errors; text.clear()) {
         await_readable(output, errors, -1);
         read_or_close(output, text);
@@ -58,6 +51,8 @@ void discard_rest(runtime::Fd output, runtime::Fd errors, std::shared_ptr<void> 
     return;  // out of threads: the pipes close instead
   }
 }
+
+}  // namespace
 
 Result<std::string> run_in_shell(const std::string& command, const ShellLimits& bounds) {
   constexpr std::size_t error_bytes_max = 2000;

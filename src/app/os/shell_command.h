@@ -8,10 +8,7 @@
 
 #include <cstddef>
 #include <functional>
-#include <memory>
 #include <string>
-
-#include "runtime/sockets/fd.h"
 
 namespace gossipod::app {
 
@@ -25,9 +22,5 @@ struct ShellLimits {
 // with a non-zero status, timed out or was stopped.
 [[nodiscard]] Result<std::string> run_in_shell(const std::string& command,
                                                const ShellLimits& bounds);
-
-// Reads on while background processes of the command live, so that they get no SIGPIPE. The
-// reading thread holds `token` until it ends, so that the caller can count such threads.
-void discard_rest(runtime::Fd output, runtime::Fd errors, std::shared_ptr<void> token = nullptr);
 
 }  // namespace gossipod::app

@@ -64,8 +64,9 @@ class Membership {
                      std::bind_front(&RunMember::join, &member));
     }
     if (const auto& check = options.check) {
-      health_.emplace(*check, member.watch_options(*check),
+      health_.emplace(checks_, *check, member.watch_options(*check),
                       std::bind_front(&RunMember::on_check, &member));
+      check_thread_.emplace(checks_.poller());
     }
   }
   ~Membership() { member_.node().stop(); }  // unblocks the members' threads
@@ -74,6 +75,7 @@ class Membership {
 
   // Blocks until the leave or the failure has been gossiped.
   void end(bool graceful) {
+    check_thread_.reset();
     health_.reset();
     // A seed that is still processing our join would miss the message and list us as alive.
     if (seeds_) seeds_->wait_tried(first_join_timeout);
@@ -87,7 +89,9 @@ class Membership {
   const RunContext context_;
   std::optional<Readiness> readiness_;
   std::optional<SeedWatch> seeds_;
+  CheckLoop checks_;
   std::optional<HealthWatch> health_;
+  std::optional<PollerThread> check_thread_;
 };
 
 }  // namespace

@@ -1,13 +1,13 @@
 #include "app/run/run_member.h"
 
-#include "app/net/http_status.h"
+#include "app/checks/http_response.h"
 
 namespace gossipod::app {
 
 void RunContext::report_failure(const CheckResult& result, const std::string& consequence) const {
-  const auto status = final_http_status(result.output);
-  const std::string reason = status ? "answered " + std::to_string(*status)
-                                    : result.output.substr(0, result.output.find('\n'));
+  const std::string line = result.output.substr(0, result.output.find('\n'));
+  const auto status = parse_status_line(line);
+  const std::string reason = status ? "answered " + std::to_string(*status) : line;
   output.write(presenter.failed("check", reason + "; " + consequence));
 }
 

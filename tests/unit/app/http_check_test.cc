@@ -7,6 +7,7 @@
 
 #include <array>
 #include <chrono>
+#include <future>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -67,9 +68,13 @@ std::string check_server(std::string_view response, const std::string& ip = "127
     recv(client.get(), request.data(), request.size(), 0);
     send(client.get(), response.data(), response.size(), MSG_NOSIGNAL);
   }};
-  HostLookup lookup;
-  const auto result = check_http(
-      {.target = "http://" + host + ":" + port, .timeout = std::chrono::seconds{30}}, {}, lookup);
+  CheckLoop loop;
+  std::promise<CheckResult> done;
+  const auto run = start_http_check(
+      loop, {.target = "http://" + host + ":" + port, .timeout = std::chrono::seconds{30}},
+      [&](const CheckResult& result) { done.set_value(result); });
+  const PollerThread thread{loop.poller()};
+  const CheckResult result = done.get_future().get();
   return result.passed ? "ok" : result.output;
 }
 
@@ -88,6 +93,37 @@ TEST(HttpCheck, TheStatusLineIsSufficient) {
     EXPECT_EQ(check_server(response), "ok") << response;
   for (const char* response : {"", "SSH-2.0-OpenSSH\r\n", "HTTP/1.1 20", "HTTP/1.1 2xx OK\r\n\r\n"})
     EXPECT_EQ(check_server(response), "the response has no final HTTP status") << response;
+}
+
+TEST(HttpCheck, AStatusHasThreeDigits) {
+  for (const std::string status : {"2000", "200OK", "0200", "+20", "099"}) {
+    EXPECT_EQ(check_server("HTTP/1.1 " + status + " OK\r\n\r\n"),
+              "the response has no final HTTP status");
+  }
+}
+
+TEST(HttpCheck, ATruncatedOrMalformedBodyFails) {
+  const std::string ok = "HTTP/1.1 200 OK\r\n", chunked = "Transfer-Encoding: chunked\r\n\r\n";
+  const std::string large = "Content-Length: 300000\r\n\r\n" + std::string(299999, 'x');
+  for (const std::string& rest :
+       {large, chunked, chunked + "2\r\nok\r\n", chunked + "ok\r\n",
+        chunked + "1\r\nok\r\n0\r\n\r\n", std::string{"Content-Length: 2\r\n"},
+        std::string{"Content-Length: -1\r\n\r\n"}}) {
+    EXPECT_NE(check_server(ok + rest).find("received so far: HTTP/1.1 200 OK"), std::string::npos)
+        << rest.substr(0, 60);
+  }
+  EXPECT_EQ(check_server(ok + large + "x"), "ok");
+  EXPECT_EQ(check_server(ok + chunked + "2;a=b\r\nok\r\n0\r\nExpires: 0\r\n\r\n"), "ok");
+}
+
+TEST(HttpCheck, ErrorsRepeatNoCredentials) {
+  using enum CheckDefinition::Kind;
+  for (const CheckDefinition& check :
+       {CheckDefinition{.kind = http, .target = "https://me:hunter2@a/"},
+        CheckDefinition{.kind = http, .target = "a/?token=hunter2"},
+        CheckDefinition{.kind = http, .target = "http://a/", .headers = {{"Token: hunter2", ""}}},
+        CheckDefinition{.kind = tcp, .target = "redis://:hunter2@a:1"}})
+    EXPECT_EQ(validate_check(check).error().detail.find("hunter2"), std::string::npos);
 }
 
 TEST(HttpCheck, TheOutputHasTheStatusLineAndTheBody) {

@@ -1,10 +1,10 @@
 #include "app/agent/services/local_services.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <gossipod/limits.h>
 
 #include <algorithm>
-#include <asio/post.hpp>
 #include <asio/steady_timer.hpp>
 #include <chrono>
 #include <ctime>
@@ -122,7 +122,7 @@ struct LocalServices::Instance {
   }
 
   ServiceDefinition definition;
-  std::vector<std::shared_ptr<Check>> checks;
+  std::vector<std::unique_ptr<Check>> checks;
   ServiceHealth health = ServiceHealth::starting;  // as advertised, apart from maintenance
   bool held = false;                               // the checks pass, but it has been flapping
   FlapDamper damper;
@@ -135,7 +135,10 @@ LocalServices::LocalServices(asio::io_context& io, Log& log, TagKeeper& tags, Ma
       log_{log},
       tags_{tags},
       file_{std::move(file)},
-      maintenance_{std::move(maintenance)} {}
+      maintenance_{std::move(maintenance)},
+      checks_ready_{io, fcntl(checks_.poller().descriptor(), F_DUPFD_CLOEXEC, 0)} {
+  run_checks();
+}
 
 LocalServices::~LocalServices() = default;
 
@@ -170,21 +173,24 @@ void LocalServices::configure(std::vector<ServiceDefinition> definitions) {
   advertise();
 }
 
-std::shared_ptr<LocalServices::Check> LocalServices::start_check(
+void LocalServices::run_checks() {
+  checks_ready_.async_wait(asio::posix::descriptor_base::wait_read, [this](std::error_code error) {
+    if (error) return;
+    checks_.poller().run_ready();
+    run_checks();
+  });
+}
+
+std::unique_ptr<LocalServices::Check> LocalServices::start_check(
     const NamedCheck& named, const std::shared_ptr<Instance>& instance) {
-  auto check = std::make_shared<Check>();
+  auto check = std::make_unique<Check>();
   check->named = named;
   check->health = instance->health;  // a reload changes no health by itself
-  const auto apply = [this, weak = std::weak_ptr{check}, owner = std::weak_ptr{instance}](
-                         ServiceHealth health, const CheckResult& result) {
-    const auto current = weak.lock();  // a check does not outlive its owner
-    if (!current) return;
-    current->on_result(health, result);
-    on_health(owner.lock());
-  };
-  check->watch.emplace(named.definition, HealthWatch::Options{.initial = check->health},
-                       [&io = io_, apply](ServiceHealth health, const CheckResult& result) {
-                         asio::post(io, [apply, health, result] { apply(health, result); });
+  check->watch.emplace(checks_, named.definition, HealthWatch::Options{.initial = check->health},
+                       [this, &state = *check, owner = std::weak_ptr{instance}](
+                           ServiceHealth health, const CheckResult& result) {
+                         state.on_result(health, result);
+                         on_health(owner.lock());
                        });
   return check;
 }
@@ -282,15 +288,16 @@ std::string LocalServices::json() const {
                         {"output", check->output},
                         {"t", check->checked ? Json(*check->checked) : Json{}}});
     }
-    all["services"].push_back({{"name", service.name},
-                               {"id", service.id},
-                               {"port", service.port == 0 ? Json{} : Json(service.port)},
-                               {"address", service.address.empty() ? Json{} : Json(service.address)},
-                               {"tags", service.tags},
-                               {"health", health_name(health)},
-                               {"flapping", instance->held},
-                               {"maintenance", drain_json(maintenance_.of(service))},
-                               {"checks", std::move(checks)}});
+    all["services"].push_back(
+        {{"name", service.name},
+         {"id", service.id},
+         {"port", service.port == 0 ? Json{} : Json(service.port)},
+         {"address", service.address.empty() ? Json{} : Json(service.address)},
+         {"tags", service.tags},
+         {"health", health_name(health)},
+         {"flapping", instance->held},
+         {"maintenance", drain_json(maintenance_.of(service))},
+         {"checks", std::move(checks)}});
   }
   Json& unmatched = all["unmatched_drains"] = Json::array();
   for (const Drain& drain : maintenance_.drains) {

@@ -1,11 +1,12 @@
 // LocalServices: runs the checks of this agent's services, and advertises their health.
 //
-// Threads: the io_context's, which must not run after this is destroyed. Each check has its own.
+// Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
 
 #include <gossipod/serf.h>
 
 #include <asio/io_context.hpp>
+#include <asio/posix/stream_descriptor.hpp>
 #include <functional>
 #include <memory>
 #include <span>
@@ -16,6 +17,7 @@
 #include "app/agent/rpc/server.h"
 #include "app/agent/services/maintenance.h"
 #include "app/agent/tag_keeper.h"
+#include "app/checks/check_loop.h"
 #include "app/services/service_tag.h"
 
 namespace gossipod::app::agent {
@@ -56,7 +58,8 @@ class LocalServices {
   struct Check;
   struct Instance;
 
-  std::shared_ptr<Check> start_check(const NamedCheck& named,
+  void run_checks();
+  std::unique_ptr<Check> start_check(const NamedCheck& named,
                                      const std::shared_ptr<Instance>& instance);
   void on_health(const std::shared_ptr<Instance>& instance);
   bool update_health(const std::shared_ptr<Instance>& instance);
@@ -69,6 +72,8 @@ class LocalServices {
   TagKeeper& tags_;
   MaintenanceFile file_;
   Maintenance maintenance_;
+  CheckLoop checks_;
+  asio::posix::stream_descriptor checks_ready_;
   std::vector<ServiceDefinition> definitions_;
   std::vector<std::shared_ptr<Instance>> instances_;  // one for each definition
   bool stopped_ = false;

@@ -1,0 +1,90 @@
+#include "app/checks/leftovers.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <chrono>
+#include <csignal>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <utility>
+
+namespace gossipod::app {
+namespace {
+
+// Zombies do not count, because a container's init may never reap them.
+bool group_is_running(pid_t group) {
+  if (::kill(-group, 0) != 0 && errno == ESRCH) return false;
+  bool has_zombie = false;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry{"/proc", error}, end; entry != end;
+       entry.increment(error)) {
+    const pid_t pid = std::atoi(entry->path().filename().c_str());
+    if (pid == 0 || getpgid(pid) != group) continue;
+    std::string status;
+    if (!std::getline(std::ifstream{entry->path() / "stat"}, status, '\0')) continue;
+    if (status.compare(status.rfind(')') + 1, 2, " Z") != 0) return true;
+    has_zombie = true;
+  }
+  return !has_zombie;  // /proc may hide the processes of other users
+}
+
+}  // namespace
+
+void Leftovers::add_finished(const Command& command, Process& process) {
+  constexpr int finished_max = 4;
+  const auto is_same = [&](const Run& run) { return run.command == command; };
+  if ((process.output() || process.errors()) &&
+      std::ranges::count_if(runs_, is_same) < finished_max)
+    update(add(command, process));
+}
+
+void Leftovers::kill(const Command& command, std::unique_ptr<Process> process) {
+  process->abandon();
+  const auto run = add(command, *process);
+  run->killed_group = process->pid();
+  run->process = std::move(process);
+  update(run);
+}
+
+std::vector<pid_t> Leftovers::survivors(const Command& command) const {
+  std::vector<pid_t> groups;
+  for (const Run& run : runs_) {
+    if (run.killed_group != 0 && run.command == command) groups.push_back(run.killed_group);
+  }
+  return groups;
+}
+
+Leftovers::Place Leftovers::add(const Command& command, Process& process) {
+  const auto run = runs_.emplace(runs_.end(), poller_);
+  run->command = command;
+  run->output = std::move(process.output());
+  run->errors = std::move(process.errors());
+  if (runs_.size() > piped_max_) {
+    run->output = {};
+    run->errors = {};
+  }
+  return run;
+}
+
+void Leftovers::update(Place run) {
+  std::string discarded;
+  read_or_close(run->output, discarded);
+  read_or_close(run->errors, discarded);
+  if (run->process && run->process->exited()) run->process.reset();
+  const bool killed = run->killed_group != 0;
+  // An open pipe also reveals a process that has left the group, as under sudo(8) or timeout(1).
+  if (!run->process && !run->output && !run->errors &&
+      !(killed && group_is_running(run->killed_group))) {
+    runs_.erase(run);
+    return;
+  }
+  const auto pause = std::clamp<Duration>((Poller::now() - run->since) / 2,
+                                          std::chrono::milliseconds{5}, std::chrono::seconds{5});
+  run->wait.start(killed ? Poller::after(pause) : Poller::Time::max(),
+                  {{run->output.get()}, {run->errors.get()}}, [this, run] { update(run); });
+}
+
+}  // namespace gossipod::app

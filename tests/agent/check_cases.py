@@ -1,0 +1,125 @@
+"""Checks that hang, cannot be killed or are many must be true, and must not harm the agent."""
+
+import contextlib
+import fcntl
+import os
+import resource
+import shutil
+import signal
+import socket
+from pathlib import Path
+
+from agents import PATIENCE, wait_until
+from service_agent import ServiceCase, wait_for_tag
+
+# Root without CAP_KILL cannot signal the processes of other users.
+WITHOUT_KILL = ["setpriv", "--bounding-set=-kill"]
+AS_NOBODY = "setpriv --reuid=65534"
+
+
+def web(**check):
+    return [{"name": "web", "check": {"interval": "20ms", "timeout": "300ms", **check}}]
+
+
+def outputs(agent):
+    return [check["output"] for each in agent.local()["services"] for check in each["checks"]]
+
+
+def wait_for_output(agent, text):
+    wait_until(lambda: all(text in each for each in outputs(agent)), lambda: outputs(agent))
+
+
+def spread(checks):
+    return [{"name": f"s{at}", "checks": checks[at:at + 15]} for at in range(0, len(checks), 15)]
+
+
+class HangingChecks(ServiceCase):
+    def survives(self, hang, **named):
+        """`hang` ignores the agent's SIGKILL, and ends when the test closes a FIFO."""
+        services = web(command=f"test -e hang || exit 0; exec < hang; echo >> runs; {hang}")
+        a = self.start("a", services, **named)
+        wait_for_tag(a, "a", "web:0:p")
+
+        @contextlib.contextmanager
+        def hanging():
+            os.mkfifo(a.folder / "hang")
+            with open(a.folder / "hang", "r+b", buffering=0):
+                yield
+                (a.folder / "hang").unlink()
+
+        with hanging():
+            wait_for_tag(a, "a", "web:0:f")
+            wait_for_output(a, "could not be killed")
+            runs = a.read("runs")
+            a.reload([])
+            a.reload(services)
+            wait_for_output(a, "could not be killed")
+            self.assertEqual(a.read("runs"), runs)
+        wait_for_tag(a, "a", "web:0:p")
+        with hanging():
+            wait_for_output(a, "could not be killed")
+            self.assertEqual(a.stop(), 0)
+
+    def survives_as_another_user(self, hang):
+        if os.geteuid() != 0:
+            self.skipTest("needs root")
+        self.survives(hang, prefix=WITHOUT_KILL)
+
+    def test_a_command_of_another_user(self):
+        self.survives_as_another_user(f"exec {AS_NOBODY} cat")
+
+    def test_a_silent_child_of_another_user(self):
+        self.survives_as_another_user(f"{AS_NOBODY} cat > /dev/null 2>&1; true")
+
+    def test_a_child_in_another_process_group(self):
+        self.survives("setsid cat; true")
+
+    def test_a_program_that_cannot_be_loaded(self):
+        a = self.start("a", web(args=["./probe"]))
+        wait_for_output(a, "cannot start ./probe: No such file")
+        with open(shutil.copy("/bin/true", a.folder / "leased"), "rb") as program:
+            # A lease blocks exec, as a dead mount does. SIGURG is ignored by default.
+            fcntl.fcntl(program, fcntl.F_SETSIG, signal.SIGURG)
+
+            def lease():
+                with contextlib.suppress(BlockingIOError):
+                    return fcntl.fcntl(program, fcntl.F_SETLEASE, fcntl.F_WRLCK) == 0
+            wait_until(lease, "the lease")
+            (a.folder / "probe").symlink_to("leased")
+            wait_for_output(a, "timed out")
+        wait_for_tag(a, "a", "web:0:p")
+
+    def test_a_server_that_hangs_after_its_status(self):
+        for rest in (b"Server: x\r\n", b"\r\nok", b"Transfer-Encoding: chunked\r\n\r\n2\r\nok\r\n",
+                     b"Content-Length: 200000\r\n\r\n" + b"x" * 100000):
+            server = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+            server.settimeout(PATIENCE)
+            a = self.start("a", web(http=f"http://127.0.0.1:{server.getsockname()[1]}/"))
+
+            def answered(server=server, rest=rest, a=a):
+                with contextlib.suppress(ConnectionError):
+                    self.enterContext(server.accept()[0]).sendall(b"HTTP/1.1 200 OK\r\n" + rest)
+                return "timed out after 300ms; received so far: HTTP/1.1 200" in outputs(a)[0]
+            wait_until(answered, a.output)
+            self.assertNotIn("is passing", a.output())
+
+
+class ManyChecks(ServiceCase):
+    def test_a_reload_adds_150_checks_in_little_address_space(self):
+        server = self.enterContext(socket.create_server(("127.0.0.1", 0), backlog=1000))
+        port = server.getsockname()[1]
+        kinds = [{"command": "true"}, {"args": ["true"]}, {"tcp": f"127.0.0.1:{port}"}]
+        # These go through the resolver like names, but need no DNS server.
+        named = [{"tcp": f"0x{'0' * n}7f000001:{port}"} for n in range(30)]
+        a = self.start("a", [])
+        pages = int(Path(f"/proc/{a.process.pid}/statm").read_text().split()[0])
+        limit = pages * resource.getpagesize() + (400 << 20)
+        resource.prlimit(a.process.pid, resource.RLIMIT_AS, (limit, limit))
+        services = spread([check | {"timeout": "1m"} for check in kinds * 40 + named])
+        a.reload(services)
+        wait_for_tag(a, "a", ";".join(f"{each['name']}:0:p" for each in services))
+
+    def test_checks_leave_descriptors_for_the_agent(self):
+        check = {"command": "sleep 0.2", "timeout": "1m", "interval": "1h"}
+        a = self.start("a", spread([check] * 90), prefix=["prlimit", "--nofile=128"])
+        wait_for_output(a, "exited with status 0")
