@@ -150,6 +150,7 @@ constexpr Name<Fact::Id> fact_names[] = {
     {Fact::Id::messages_missed, "messages_missed"},
     {Fact::Id::state_refused, "state_refused"},
     {Fact::Id::state_exhausted, "state_exhausted"},
+    {Fact::Id::key_rotation_due, "key_rotation_due"},
 };
 static_assert(gapless(fact_names));
 

@@ -558,6 +558,12 @@ void NodeCore::publish(TimePoint now) {
   gauges.streams_open = session_->streams();
   gauges.primary_key_seals = session_->keys().primary_seals();
   published_.set_gauges(gauges);
+  if (const auto total = key_usage_.poll_warning(now, gauges)) {
+    tell(now, Fact::Level::warning, Fact::Id::key_rotation_due,
+         {{"encryptions", *total},
+          {"limit", KeyUsage::limit},
+          {"remedy", "rotate the encryption key"}});
+  }
   bool arrived = false;
   std::vector<swim::Event> ended;
   while (auto event = session_->poll_event()) {

@@ -27,6 +27,7 @@
 #include "cluster/events/handler_runner.h"
 #include "cluster/join/lookups.h"
 #include "cluster/join/seed_sources.h"
+#include "cluster/key_usage.h"
 #include "cluster/loop/shared_loop.h"
 #include "cluster/members/members_builder.h"
 #include "cluster/members/published.h"
@@ -218,6 +219,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   std::optional<runtime::Alarm> next_call_;
   Lookups lookups_;
   SeedSources sources_;
+  KeyUsage key_usage_;
   TimePoint look_at_wall_clock_at_{};
   std::unique_ptr<OwnAddress> address_;  // none: it was given
 };
