@@ -34,10 +34,24 @@ Result<runtime::Fd> dial(std::string_view text) {
   return *first;
 }
 
+// The port comes first, so that starting the unit does not redirect the clients of another agent.
+Result<runtime::Fd> dial_local_agent() {
+  const std::string unit_socket = "/run/gossipod/rpc.sock";
+  auto port = dial("127.0.0.1:7373");
+  if (port) return port;
+  const int refusal = ::access(unit_socket.c_str(), W_OK) == 0 ? 0 : errno;
+  if (refusal == ENOENT) return port;
+  auto socket = dial("unix:" + unit_socket);
+  if (socket || refusal != EACCES) return socket;
+  Error error = socket.error();
+  error.detail += "; use sudo, or join the group gossipod";
+  return error;
+}
+
 }  // namespace
 
-Result<Client> Client::connect(std::string_view address, const std::string& token) {
-  auto socket = dial(address);
+Result<Client> Client::connect(std::optional<std::string_view> address, const std::string& token) {
+  auto socket = address ? dial(*address) : dial_local_agent();
   if (!socket) return socket.error();
   Client client{*std::move(socket)};
   auto handshake = client.call(rpc::HandshakeRequest{rpc::protocol_version});

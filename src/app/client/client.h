@@ -21,8 +21,9 @@ namespace rpc = agent::rpc;
 
 class Client {
  public:
-  // Connects, performs the handshake, and authenticates unless `token` is empty.
-  static Result<Client> connect(std::string_view address, const std::string& token);
+  // Connects, performs the handshake, and authenticates unless `token` is empty. Without an
+  // address, it tries the default port and then the socket of the systemd unit.
+  static Result<Client> connect(std::optional<std::string_view> address, const std::string& token);
 
   // Makes SIGINT cancel a wait for the agent (Errc::cancelled) instead of killing the process.
   void catch_interrupt() { interrupt_.emplace(Signals::Set::interrupt); }

@@ -8,9 +8,10 @@
 namespace gossipod::app::client {
 namespace {
 
-const char* variable_or(const char* name, const char* otherwise) {
+std::optional<std::string> nonempty_variable(const char* name) {
   const char* const value = std::getenv(name);
-  return value != nullptr && *value != '\0' ? value : otherwise;
+  if (value == nullptr || *value == '\0') return std::nullopt;
+  return value;
 }
 
 }  // namespace
@@ -18,8 +19,8 @@ const char* variable_or(const char* name, const char* otherwise) {
 Invocation::Invocation(Flags flags, std::span<const std::string> words)
     : flags_{std::move(flags)},
       words_{words},
-      address_{variable_or("SERF_RPC_ADDR", "127.0.0.1:7373")},
-      token_{variable_or("SERF_RPC_AUTH", "")} {}
+      address_{nonempty_variable("SERF_RPC_ADDR")},
+      token_{nonempty_variable("SERF_RPC_AUTH").value_or("")} {}
 
 void Invocation::add_format_flag(std::string& format) {
   format = "text";
@@ -28,8 +29,12 @@ void Invocation::add_format_flag(std::string& format) {
 
 std::optional<int> Invocation::parse() {
   flags_.add("rpc-addr ADDRESS",
-             "Agent's HOST:PORT or unix:PATH (default: $SERF_RPC_ADDR or 127.0.0.1:7373)",
-             address_);
+             "Agent's HOST:PORT or unix:PATH (default: $SERF_RPC_ADDR, or 127.0.0.1:7373 and then "
+             "the systemd unit's socket)",
+             [this](const std::string& value) {
+               address_ = value;
+               return true;
+             });
   flags_.add("rpc-auth TOKEN", "Agent's rpc_auth token (default: $SERF_RPC_AUTH)", token_);
   return parse_own_flags();
 }

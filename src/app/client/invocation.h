@@ -52,7 +52,7 @@ class Invocation {
   std::span<const std::string> words_;
   std::string action_;
   std::vector<std::string> arguments_;
-  std::string address_;
+  std::optional<std::string> address_;
   std::string token_;
 };
 
