@@ -164,7 +164,10 @@ class ServiceDefinitions(ServiceCase):
             '{"name": "web", "port": 65536}': "up to 65535",
             '{"name": "web", "prot": 80}': "the nearest is 'port'",
             '{"name": "web", "tcp": "127.0.0.1:80"}': "move it into 'check'",
-            '{"name": "web", "address": "10.0.0.1"}': "'advertise'",
+            '{"name": "web", "address": "10.0.0.1:80"}': "a port belongs in 'port'",
+            '{"name": "web", "address": "10.0.0.256"}': "an IP address or a host name",
+            '{"name": "web", "tags": "a,b"}': "a list of strings",
+            '{"name": "first", "address": "0.0.0.0"}': "already defined in",
             '{"name": "FIRST"}': "already defined in",
             '{"name": "web", "check": {}}': "needs 'http', 'tcp', 'args' or 'command'",
             '{"name": "web", "check": {"tcp": "a:1", "command": "true"}}': "in 'checks'",
@@ -179,6 +182,16 @@ class ServiceDefinitions(ServiceCase):
             self.assertEqual(done.returncode, 1, service)
             self.assertIn("s.json': line 3: ", done.stderr)
             self.assertIn(remedy, done.stderr)
+
+    def test_addresses_and_tags_are_normalised(self):
+        addresses = {"::": None, "10.0.0.1": "10.0.0.1", "[FD00:0::1]": "fd00::1",
+                     "DB.Example.org.": "db.example.org"}
+        done = self.validate(json.dumps({"services": [
+            {"name": "db", "address": address, "tags": ["V2", "", "a b=;é", "V2"]}
+            for address in addresses]}))
+        services = json.loads(done.stdout)["services"]
+        self.assertEqual([each.get("address") for each in services], list(addresses.values()))
+        self.assertEqual(services[0]["tags"], ["V2", "a b=;é"])
 
     def test_consuls_spellings_are_read_and_credentials_are_hidden(self):
         check = {"HTTP": "http://localhost/", "Header": {"Authorization": ["secret"]}, "Notes": "x"}

@@ -6,8 +6,12 @@
 #include <netinet/in.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
+#include <cctype>
 #include <optional>
+
+#include "base/text.h"
 
 namespace gossipod::app {
 namespace {
@@ -28,6 +32,19 @@ std::string host_name() {
   std::array<char, 256> name{};
   if (gethostname(name.data(), name.size() - 1) != 0) return {};
   return std::string_view{name.data()} == "(none)" ? "" : name.data();
+}
+
+bool is_host_name(std::string_view text) {
+  if (text.size() > 253 || text.ends_with('.')) return false;
+  const auto allowed = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; };
+  std::string_view label;
+  while (!text.empty()) {
+    label = take_until(text, '.');
+    if (label.empty() || label.size() > 63 || label.starts_with('-') ||
+        !std::ranges::all_of(label, allowed))
+      return false;
+  }
+  return label.find_first_not_of("0123456789") != std::string_view::npos;
 }
 
 std::string with_plain_host(std::string address) {

@@ -6,11 +6,15 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace gossipod::app {
 
 [[nodiscard]] std::string host_name();
+
+// Whether `text` is a DNS name, without a final dot, that cannot be a mistyped IPv4 address.
+[[nodiscard]] bool is_host_name(std::string_view text);
 
 // Removes what Go accepts and parse_host_port() does not: brackets around a host name, and the zone
 // of an IPv6 address that is not link-local.

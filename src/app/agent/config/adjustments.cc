@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "app/agent/config/paths.h"
 #include "app/net/addresses.h"
 
 namespace gossipod::app::agent {
@@ -74,6 +75,9 @@ void adjust_addresses(Settings& settings) {
     *address += '0';
     add_warning(settings, key, "has nothing after the colon, which means port 0");
   }
+  if (settings.rpc_addr.starts_with("unix:") &&
+      is_same_path(settings.rpc_addr.substr(5), settings.rpc_socket))
+    settings.rpc_socket.clear();
   // A broken metrics sink must not keep a host out of the cluster.
   for (const auto& [address, key] : {std::pair{&settings.statsd_addr, "statsd_addr"},
                                      {&settings.statsite_addr, "statsite_addr"}}) {

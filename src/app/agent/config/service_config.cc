@@ -7,10 +7,12 @@
 #include <array>
 #include <cmath>
 #include <map>
+#include <set>
 #include <span>
 #include <utility>
 
 #include "app/checks/check.h"
+#include "app/net/addresses.h"
 #include "app/options/flag_hint.h"
 #include "app/services/service_tag.h"
 #include "app/text/text.h"
@@ -30,7 +32,7 @@ constexpr Duration check_time_min = std::chrono::milliseconds{1};
 constexpr Duration check_time_max = std::chrono::hours{24};
 
 constexpr auto service_keys =
-    std::to_array<std::string_view>({"name", "id", "port", "check", "checks"});
+    std::to_array<std::string_view>({"name", "id", "port", "address", "tags", "check", "checks"});
 constexpr auto check_keys = std::to_array<std::string_view>(
     {"http", "tcp", "args", "command", "interval", "timeout", "success_before_passing",
      "failures_before_critical", "method", "header", "body", "name", "id", "notes"});
@@ -38,8 +40,6 @@ constexpr auto target_keys = std::to_array<std::string_view>({"http", "tcp", "ar
 
 // Keys that Consul has and this agent does not.
 constexpr auto consul_service_keys = std::to_array<KeyAdvice>({
-    {"address", "a service has the address of its agent; set that with 'advertise'"},
-    {"tags", "tags belong to the agent; use the top-level key 'tags'"},
     {"meta", "tags belong to the agent; use the top-level key 'tags'"},
 });
 constexpr auto consul_check_keys = std::to_array<KeyAdvice>({
@@ -226,6 +226,29 @@ Result<NamedCheck> read_check(const JsonValue& object, const std::string& path) 
   return named;
 }
 
+void read_service_address(DefinitionReader& reader, ServiceDefinition& service) {
+  std::string given;
+  reader.text("address", given);
+  if (given.empty()) return;
+  if (const auto ip = Endpoint::from_ip(given, 0)) {
+    if (!ip->is_unspecified()) service.address = ip_to_string(*ip);
+    return;
+  }
+  if (given.ends_with('.')) given.pop_back();
+  service.address = lower_case(given);
+  if (is_host_name(service.address)) return;
+  reader.must_be(*reader.find("address"), "address",
+                 "an IP address or a host name, without a scheme; a port belongs in 'port'");
+}
+
+void read_service_tags(DefinitionReader& reader, ServiceDefinition& service) {
+  const JsonValue* list = reader.find("tags");
+  if (list == nullptr || (list->kind == ValueKind::list && list->items.empty())) return;
+  reader.texts(*list, "tags", R"(["primary", "v2"])", service.tags);
+  std::set<std::string> seen{""};
+  std::erase_if(service.tags, [&](const std::string& tag) { return !seen.insert(tag).second; });
+}
+
 Result<ServiceDefinition> read_service(const JsonValue& object, const std::string& path) {
   constexpr std::string_view example = R"({"name": "web", "port": 8080})";
   if (object.kind != ValueKind::object) {
@@ -238,6 +261,8 @@ Result<ServiceDefinition> read_service(const JsonValue& object, const std::strin
   reader.text("name", service.name);
   reader.text("id", service.id);
   reader.number("port", UINT16_MAX, service.port);
+  read_service_address(reader, service);
+  read_service_tags(reader, service);
   service.name = lower_case(service.name);  // as DNS compares it
   if (const JsonValue* name = reader.find("name"); name == nullptr) {
     reader.fail(object, fmt::format("a service needs a 'name', as in {}", example));
@@ -267,9 +292,11 @@ Result<ServiceDefinition> read_service(const JsonValue& object, const std::strin
 
 // Returns an empty string if the two can coexist.
 std::string service_conflict(const ServiceDefinition& earlier, const ServiceDefinition& service) {
-  if (earlier.name == service.name && earlier.port == service.port) {
-    return fmt::format("the service '{}' with this port is already defined in {}; remove one",
-                       service.name, earlier.origin);
+  if (earlier.name == service.name && earlier.port == service.port &&
+      earlier.address == service.address) {
+    return fmt::format(
+        "the service '{}' with this address and port is already defined in {}; remove one",
+        service.name, earlier.origin);
   }
   if (service.id.empty() || earlier.id != service.id) return {};
   return fmt::format("the id '{}' is already used in {}; change one", shown_text(service.id),

@@ -61,6 +61,8 @@ SettingJson check_settings_json(const NamedCheck& named) {
 
 SettingJson service_settings_json(const ServiceDefinition& service) {
   SettingJson json{{"name", service.name}, {"id", service.id}, {"port", service.port}};
+  if (!service.address.empty()) json["address"] = service.address;
+  if (!service.tags.empty()) json["tags"] = service.tags;
   SettingJson& checks = json["checks"] = SettingJson::array();
   for (const NamedCheck& check : service.checks) checks.push_back(check_settings_json(check));
   return json;
