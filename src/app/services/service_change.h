@@ -1,21 +1,37 @@
-// ServiceChange: a service appeared, changed its health or disappeared, on any member.
+// ServiceChange: a service appeared, changed its health or tags, or disappeared, on any member.
 #pragma once
 
 #include <gossipod/endpoint.h>
 
+#include <cstdint>
 #include <optional>
 #include <string>
+#include <tuple>
+#include <vector>
 
 #include "app/services/service_tag.h"
 
 namespace gossipod::app {
 
 struct ServiceChange {
+  // Identifies the instance: name, node, port and host.
+  using Key = std::tuple<std::string, std::string, std::uint16_t, std::string>;
+
   std::string node{};
   Endpoint address{};  // the member's IP address and the service's port, which may be 0
   std::string name{};
   std::optional<ServiceHealth> before{};  // nullopt: it is new
   std::optional<ServiceHealth> after{};   // nullopt: it was removed, or its member left
+  std::vector<std::string> tags_before{};
+  std::vector<std::string> tags_after{};
+
+  [[nodiscard]] Key key() const { return {name, node, address.port, ip_to_string(address)}; }
+  // `later` has the same key.
+  void merge(const ServiceChange& later) {
+    after = later.after;
+    tags_after = later.tags_after;
+  }
+  [[nodiscard]] bool is_empty() const { return before == after && tags_before == tags_after; }
 
   [[nodiscard]] std::string_view before_name() const {
     return before ? health_name(*before) : "none";
