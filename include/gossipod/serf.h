@@ -96,6 +96,13 @@ class GOSSIPOD_EXPORT Serf {
   [[nodiscard]] bool is_running() const;
   // Like Gossipod::isolated. Changes go to Parts::handler only; serf::Event has no kind for them.
   [[nodiscard]] bool isolated() const;
+  // The progress of joining. These three do not block.
+  // True while the cluster knows this node's name at another address.
+  [[nodiscard]] bool name_in_use() const;
+  // True until a member of the snapshot has responded, or each has been tried once.
+  [[nodiscard]] bool rejoining() const;
+  // The other members that the snapshot listed at the start.
+  [[nodiscard]] std::vector<Endpoint> snapshot_peers() const;
 
   // These return copies taken between two event-loop iterations, or empty values after stop().
   [[nodiscard]] std::vector<serf::Member> members() const;  // sorted; includes failed and left

@@ -77,6 +77,7 @@ class Machine final : private swim::Delegate {
 
   // --- Inspection
   [[nodiscard]] const Roster& roster() const { return roster_; }
+  [[nodiscard]] const Rejoin& rejoin() const { return rejoin_; }
   [[nodiscard]] std::optional<Coordinate> coordinate(std::string_view member) const;
   [[nodiscard]] Stats stats() const;
   [[nodiscard]] swim::Delegate& delegate() { return *this; }

@@ -28,6 +28,12 @@ void Rejoin::begin(const Snapshot& snapshot) {
   try_next();
 }
 
+std::vector<Endpoint> Rejoin::endpoints() const {
+  std::vector<Endpoint> all(candidates_.size());
+  std::ranges::transform(candidates_, all.begin(), &Candidate::endpoint);
+  return all;
+}
+
 void Rejoin::try_next() {
   if (joined_ || context_.leaving || tried_ == candidates_.size()) return;
   const Candidate& next = candidates_[tried_++];

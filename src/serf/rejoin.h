@@ -17,6 +17,8 @@ class Rejoin {
   Rejoin(Context& context, const Roster& roster) : context_{context}, roster_{roster} {}
 
   void begin(const Snapshot& snapshot);
+  [[nodiscard]] bool in_progress() const { return !joined_ && failed_ < candidates_.size(); }
+  [[nodiscard]] std::vector<Endpoint> endpoints() const;
 
  private:
   static constexpr Duration attempt_delay =

@@ -606,6 +606,8 @@ MemberView Node::member(MemberIndex index) const {
   return {row.identity.get(), row.incarnation, row.reported_state(), row.changed};
 }
 
+bool Node::name_in_use() const { return parts_->push_pull.name_in_use(); }
+
 std::optional<MemberIndex> Node::find(std::string_view name) const {
   return parts_->table.find(name);
 }

@@ -147,6 +147,8 @@ class GOSSIPOD_EXPORT Node {
   [[nodiscard]] std::size_t slots() const;  // indices below this are places, some of them empty
   [[nodiscard]] MemberView member(MemberIndex index) const;
   [[nodiscard]] std::optional<MemberIndex> find(std::string_view name) const;
+  // True while the cluster knows this node's name at another address.
+  [[nodiscard]] bool name_in_use() const;
   // Pages of 64 places in which something changed since it was last asked; none: no more.
   [[nodiscard]] std::optional<std::size_t> poll_changed_page();
   void fill(Stats& stats) const;  // the gauges

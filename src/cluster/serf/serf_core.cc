@@ -71,6 +71,8 @@ swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& confi
   }
   machine_ = std::make_unique<serf::Machine>(config, options_, loaded.snapshot, context, now);
   machine_->pass_other_messages();
+  snapshot_peers_ = machine_->rejoin().endpoints();
+  rejoining_ = machine_->rejoin().in_progress();
   if (handler_ != nullptr) {
     runner_ = std::make_shared<SerfHandlerRunner>(std::move(handler_), events_, core.executor(loop),
                                                   core.on_handler_failure(loop));
@@ -177,6 +179,8 @@ std::optional<swim::Event> SerfCore::poll_event() {
 }
 
 void SerfCore::publish() {
+  name_in_use_ = machine_->node().name_in_use();
+  rejoining_ = machine_->rejoin().in_progress();
   for (serf::KeyOrder& order : machine_->keys().take_orders()) take_key_order(std::move(order));
   deliver_events();
   if (!outcomes_.empty()) core_->flush();

@@ -6,6 +6,7 @@
 
 #include <gossipod/serf.h>
 
+#include <atomic>
 #include <deque>
 #include <functional>
 #include <memory>
@@ -30,6 +31,9 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   [[nodiscard]] Result<void> load();  // before any other call
   [[nodiscard]] SerfQueue& events() { return *events_; }
   [[nodiscard]] bool has_handler() const { return runner_ != nullptr; }
+  [[nodiscard]] bool name_in_use() const { return name_in_use_; }
+  [[nodiscard]] bool rejoining() const { return rejoining_; }
+  [[nodiscard]] const std::vector<Endpoint>& snapshot_peers() const { return snapshot_peers_; }
 
   // For a command between event-loop iterations. Null after close().
   [[nodiscard]] serf::Machine* command();
@@ -80,7 +84,10 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   SharedLoop* loop_ = nullptr;
   std::unique_ptr<serf::Machine> machine_;
   std::vector<std::function<void()>> outcomes_;
-  std::deque<KeyTask> key_orders_;  // the first one is running
+  std::deque<KeyTask> key_orders_;        // the first one is running
+  std::vector<Endpoint> snapshot_peers_;  // constant after open()
+  std::atomic<bool> name_in_use_ = false;
+  std::atomic<bool> rejoining_ = false;
   StateFiles::Loaded loaded_;
   StateFiles files_;
 };

@@ -88,6 +88,7 @@ class PushPull {
                                            const wire::PushPull& remote);
   // True if the known members list another live process under this node's name.
   [[nodiscard]] bool name_is_taken() const { return name_is_taken_ && table_.live() > 1; }
+  [[nodiscard]] bool name_in_use() const { return name_in_use_; }
   // Returns a second push-pull if the peer that has responded is still listed as left. It refutes
   // that only after its response, and does not gossip to this node if it has removed it too.
   [[nodiscard]] std::optional<Exchange> repeat_of(TimePoint now, const Exchange& exchange,
