@@ -122,6 +122,32 @@ class Services(FleetCase):
         self.wait_status("left", member)
         self.assertEqual(member.stderr(), "")
 
+    def follows_its_port(self, port, *arguments):
+        self.start_agent()
+        with socket.create_server(("127.0.0.1", port)):
+            member = self.start_member(trapping("QUIT", "echo quit"), *arguments)
+            member.wait(is_up, "up")
+            until(self.in_dns, "listed", member)
+            member.signal(signal.SIGQUIT)
+            member.wait(lambda line: line.startswith("quit"), "the signal")
+            self.assertTrue(self.in_dns())  # Java keeps running after SIGQUIT
+        until(lambda: not self.in_dns(), "withdrawn", member)
+        services = self.services()
+        with socket.create_server(("127.0.0.1", port)):
+            until(self.in_dns, "listed again", member)
+        return services
+
+    def test_a_service_is_withdrawn_while_its_port_is_closed(self):
+        port = steady_port()
+        self.assertEqual(
+            self.follows_its_port(port, "--tag=role=web", f"--tag=port={port}", "--service=udp:1"),
+            [("udp", 1, "passing"), ("web", port, "failing")])
+
+    def test_the_checked_port_stands_in_for_a_mapped_one(self):
+        port = steady_port()
+        self.follows_its_port(port, "--service=web:1", f"--check-tcp=localhost:{port}",
+                              "--check-interval=1h")
+
     def test_a_flapping_service_is_held_back(self):
         self.start_agent()
         log = self.folder() / "log"

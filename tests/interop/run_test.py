@@ -10,6 +10,7 @@ import contextlib
 import http.server
 import os
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
@@ -68,6 +69,26 @@ class Exits(RunCase):
         self.assertEqual(service.exit_code(), 3)
         self.assertEqual(watcher.seen("leave") + watcher.seen("suspect"), [])
         self.assertEqual(watcher.members()["service"]["state"], "dead")
+
+    def test_as_the_main_process_of_a_unit_it_stands_in_for_the_service(self):
+        manager = self.enterContext(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM))
+        manager.setsockopt(socket.SOL_SOCKET, socket.SO_PASSCRED, 1)
+        manager.bind("")
+        manager.settimeout(PATIENCE)
+        unit = (f"export NOTIFY_SOCKET=@{manager.getsockname()[1:].decode()} LISTEN_PID=$$ "
+                'WATCHDOG_PID=$$ SYSTEMD_EXEC_PID=$$; exec "$@"')
+        notify = ("import socket, sys; socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)"
+                  ".sendto(sys.argv[1].encode(), chr(0) + sys.argv[2][1:])")
+        watcher, service = self.joined(
+            f"""'{sys.executable}' -c '{notify}' "$PPID $$ $LISTEN_PID $WATCHDOG_PID" """
+            f"$NOTIFY_SOCKET; {SLEEP}", through=("sh", "-c", unit, "sh"))
+        text, ((_, _, sender),), _, _ = manager.recvmsg(100, 100)
+        wrapper, own, *named = map(int, text.split())
+        self.assertEqual(int.from_bytes(sender[:4], sys.byteorder), wrapper)
+        self.assertEqual(named, [own, own])
+        service.signal(signal.SIGTERM)
+        watcher.wait_kind("leave", node="service")
+        self.assertEqual(service.exit_code(), -signal.SIGTERM)
 
     def test_an_immediate_exit_is_announced(self):
         watcher = self.node("watcher")

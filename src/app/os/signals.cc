@@ -59,6 +59,15 @@ void Signals::reset_all() {
   pthread_sigmask(SIG_SETMASK, &none, nullptr);
 }
 
+void Signals::raise_unblocked(int number) {
+  sigset_t only;
+  sigemptyset(&only);
+  sigaddset(&only, number);
+  if (raise(number) != 0) return;
+  pthread_sigmask(SIG_UNBLOCK, &only, nullptr);
+  pthread_sigmask(SIG_BLOCK, &only, nullptr);
+}
+
 Signals::Signals(Set set) {
   const sigset_t signals = signals_in(set);
   descriptor_ = runtime::Fd{signalfd(-1, &signals, SFD_CLOEXEC | SFD_NONBLOCK)};

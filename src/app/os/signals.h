@@ -30,6 +30,8 @@ class Signals {
   static void reset_all();
   // Ignores signals that would end the process although it gives them no meaning, as Go does.
   static void ignore_unused();
+  // Raises a signal so that it takes effect although it is blocked.
+  static void raise_unblocked(int number);
 
   explicit Signals(Set set);  // calls block(), unless the process is out of descriptors
   // Readable while a signal is pending.

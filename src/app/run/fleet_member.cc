@@ -5,13 +5,18 @@
 #include <chrono>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <utility>
 
 #include "app/agent/config/state_files.h"
 #include "app/checks/flap_damper.h"
+#include "app/checks/http_check.h"
 #include "app/net/start_retry.h"
+#include "app/run/agent_watch.h"
 #include "app/run/fleet_events.h"
+#include "app/run/port_watch.h"
 #include "app/run/run_member.h"
+#include "app/services/run_protocol.h"
 #include "base/secret.h"
 
 namespace gossipod::app {
@@ -21,13 +26,32 @@ ServiceHealth initial_fleet_health(const RunOptions& options) {
   return options.check ? ServiceHealth::starting : ServiceHealth::passing;
 }
 
+// The addresses that the check connects to, as far as they are known without a lookup.
+std::vector<Endpoint> checked_endpoints(const std::optional<CheckDefinition>& check,
+                                        const Endpoint& own) {
+  if (!check || check->kind == CheckDefinition::Kind::command) return {};
+  const CheckAddress address = check->kind == CheckDefinition::Kind::http
+                                   ? parse_http_url(check->target)->address
+                                   : parse_check_address(check->target).value();
+  const auto endpoint =
+      Endpoint::from_ip(address.host == "localhost" ? "127.0.0.1" : address.host, address.port);
+  if (endpoint && (endpoint->is_loopback() || endpoint->ip == own.ip)) return {*endpoint};
+  return {};
+}
+
 class FleetMember final : public RunMember {
  public:
-  FleetMember(Serf serf, FleetTags tags, const RunContext& context)
+  FleetMember(Serf serf, const FleetOptions& fleet, const RunContext& context)
       : serf_{std::move(serf)},
-        tags_{std::move(tags)},
+        tags_{fleet.tags},
         context_{context},
-        advertised_{initial_fleet_health(context.options)} {}
+        gossiped_{serf_.local_member().tags},
+        health_{initial_fleet_health(context.options)} {
+    if (fleet.agent.empty()) drains_.emplace();
+    watch_ports();
+    if (!fleet.agent.empty()) watch_agent(fleet.agent);
+  }
+  ~FleetMember() override { serf_.stop(); }
 
   Gossipod& node() override { return serf_.node(); }
   Result<JoinReport> join(std::span<const std::string> seeds, Duration timeout) override {
@@ -49,6 +73,10 @@ class FleetMember final : public RunMember {
       context_.report_failure(result, "the service is not advertised until its check passes");
     }
   }
+  void on_signal() override {
+    change([this] { signalled_ = true; });
+    if (ports_) ports_->hurry();
+  }
   void withdraw(ServiceHealth health) override {
     const std::lock_guard lock{mutex_};
     if (!std::exchange(withdrawn_, true)) advertise(health);
@@ -59,16 +87,16 @@ class FleetMember final : public RunMember {
 
   Report update(ServiceHealth health) {
     const std::lock_guard lock{mutex_};
-    if (withdrawn_ || health == advertised_) return Report::nothing;
+    if (withdrawn_ || health == health_) return Report::nothing;
     const TimePoint now{std::chrono::steady_clock::now() - started_};
     if (health == ServiceHealth::passing) {
       if (now < damper_.hold_until()) return Report::nothing;
-      const bool first = advertised_ == ServiceHealth::starting;
+      const bool first = health_ == ServiceHealth::starting;
       advertise(health);
       if (!std::exchange(reported_, false)) return Report::nothing;
       return first ? Report::started_late : Report::recovered;
     }
-    if (advertised_ == ServiceHealth::starting) {  // early failures are normal
+    if (health_ == ServiceHealth::starting) {  // early failures are normal
       const bool slow = now.time_since_epoch() >= context_.options.check.value().interval;
       return slow && !std::exchange(reported_, true) ? Report::slow_start : Report::nothing;
     }
@@ -78,10 +106,54 @@ class FleetMember final : public RunMember {
     return Report::failed;
   }
 
+  void watch_ports() {
+    const Endpoint own = serf_.node().local_endpoint();
+    std::vector<Endpoint> endpoints = checked_endpoints(context_.options.check, own);
+    if (!endpoints.empty()) checked_port_ = endpoints.front().port;
+    for (const Service& service : tags_.all_services()) {
+      if (service.port == 0) continue;
+      endpoints.push_back({own.ip, service.port});
+      endpoints.push_back({context_.options.node.config.bind.ip, service.port});
+    }
+    if (endpoints.empty()) return;
+    ports_.emplace(std::move(endpoints),
+                   [this](const PortWatch::Ports& closed) { change([&] { closed_ = closed; }); });
+  }
+
+  void watch_agent(const std::string& agent) {
+    const auto on_drains = [this](const AgentDrains& drains) { change([&] { drains_ = drains; }); };
+    agent_.emplace(serf_.node(), agent, on_drains, [this, agent, on_drains] {
+      on_drains({});
+      context_.output.write(context_.presenter.failed(
+          "agent",
+          quote(agent) + " is not a member; the service cannot be drained until it joins"));
+    });
+  }
+
+  void change(const std::function<void()>& apply) {
+    const std::lock_guard lock{mutex_};
+    apply();
+    if (!withdrawn_) advertise(health_);
+  }
+
   // Does not wait for dissemination. The size of the tags was checked at the start.
   void advertise(ServiceHealth health) {
-    advertised_ = health;
-    SerfAsync::set_tags(serf_, tags_.with_health(health), {}, [](const Result<void>&) {});
+    health_ = health;
+    if (const serf::Tags tags = current_tags(); std::exchange(gossiped_, tags) != tags)
+      SerfAsync::set_tags(serf_, tags, {}, [](const Result<void>&) {});
+  }
+
+  [[nodiscard]] serf::Tags current_tags() const {
+    using enum ServiceHealth;
+    if (!drains_) return tags_.with_health(health_ == passing ? starting : health_);
+    ServiceHealth health = drains_->host ? maintenance : health_;
+    // The advertised port may be mapped to the checked one. Until a signal, the thresholds apply.
+    if (health == passing && signalled_ && closed_.contains(checked_port_)) health = failing;
+    return tags_.with_health(health, [&](const Service& service) {
+      if (is_drained(drains_->services, context_.options.node.config.name, service))
+        return maintenance;
+      return health == passing && closed_.contains(service.port) ? failing : health;
+    });
   }
 
   Serf serf_;
@@ -89,10 +161,17 @@ class FleetMember final : public RunMember {
   const RunContext context_;
   const std::chrono::steady_clock::time_point started_ = std::chrono::steady_clock::now();
   std::mutex mutex_;
-  ServiceHealth advertised_;
+  serf::Tags gossiped_;
+  ServiceHealth health_;               // from the check, or the final one
+  std::optional<AgentDrains> drains_;  // nullopt until the agent is known
+  PortWatch::Ports closed_;
+  std::uint16_t checked_port_ = 0;
+  bool signalled_ = false;
   FlapDamper damper_;
   bool withdrawn_ = false;
-  bool reported_ = false;  // the last message was about a failure
+  bool reported_ = false;           // the last message was about a failure
+  std::optional<PortWatch> ports_;  // these two are last, because their threads use the others
+  std::optional<AgentWatch> agent_;
 };
 
 // The given keys only create the file. After a rotation, the file is newer than they are.
@@ -122,14 +201,17 @@ Result<std::unique_ptr<RunMember>> start_fleet_member(const RunContext& context,
   }
   const auto events = std::make_shared<FleetEvents>(context);
   parts.handler = events;
-  const serf::Options options{.tags = fleet.tags.with_health(initial_fleet_health(context.options)),
+  // A drained service must not be listed even for a moment.
+  const auto health =
+      fleet.agent.empty() ? initial_fleet_health(context.options) : ServiceHealth::starting;
+  const serf::Options options{.tags = fleet.tags.with_health(health),
                               .keyring_path = fleet.keyring_file};
   Config& config = context.options.node.config;
   auto serf = start_with_retry([&] { return Serf::start(config, options, events, parts); });
   for (auto& key : config.keys) wipe(key);
   if (!serf) return serf.error();
   return std::unique_ptr<RunMember>{
-      std::make_unique<FleetMember>(*std::move(serf), fleet.tags, context)};
+      std::make_unique<FleetMember>(*std::move(serf), fleet, context)};
 }
 
 }  // namespace gossipod::app

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/options/optional_option.h"
+#include "app/services/run_protocol.h"
 #include "app/text/text.h"
 #include "base/text.h"
 
@@ -92,6 +93,10 @@ void FleetArguments::declare(CLI::App& app) {
   app.add_option("--service", services_, "Service to advertise. Implies --fleet. Repeatable")
       ->type_name("NAME[:PORT]")
       ->allow_extra_args(false);
+  add_optional(
+      app, "--agent", agent_,
+      "Name of this host's agent, whose maint command then drains this member. Implies --fleet")
+      ->type_name("NAME");
   add_optional(app, "--keyring-file", keyring_file_,
                "With --fleet: file that keeps the keys across rotations and restarts")
       ->type_name("FILE");
@@ -102,6 +107,7 @@ Result<std::optional<FleetOptions>> FleetArguments::options(std::string_view met
   if (keyring_file_ && keyring_file_->empty()) {
     return Error{Errc::invalid_config, "--keyring-file", "is empty"};
   }
+  if (agent_ && agent_->empty()) return Error{Errc::invalid_config, "--agent", "is empty"};
   if (!enabled()) {
     if (!keyring_file_) return std::optional<FleetOptions>{};
     return Error{Errc::invalid_config, "--keyring-file",
@@ -111,7 +117,8 @@ Result<std::optional<FleetOptions>> FleetArguments::options(std::string_view met
   if (!tags) return tags.error();
   const auto services = parse_fleet_services(services_, *tags, has_check);
   if (!services) return services.error();
-  FleetOptions options{{*tags, *services}, keyring_file_.value_or("")};
+  FleetOptions options{{*tags, *services}, keyring_file_.value_or(""), agent_.value_or("")};
+  if (agent_) options.tags.given[std::string{agent_tag}] = *agent_;
   if (!options.tags.check_size()) {
     return Error{Errc::invalid_config, tags->empty() ? "--service" : "--tag",
                  "the tags, the services and their health need more than " +

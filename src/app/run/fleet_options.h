@@ -16,13 +16,16 @@ namespace gossipod::app {
 struct FleetOptions {
   FleetTags tags;
   std::string keyring_file;
+  std::string agent;  // the agent that this member is tied to, if any
 };
 
 // The parsed arguments. Must outlive parsing by the App that they are declared in.
 class FleetArguments {
  public:
   void declare(CLI::App& app);
-  [[nodiscard]] bool enabled() const { return fleet_ || !tags_.empty() || !services_.empty(); }
+  [[nodiscard]] bool enabled() const {
+    return fleet_ || agent_ || !tags_.empty() || !services_.empty();
+  }
   // Returns nullopt unless enabled(). Reads `metadata`, the value of --meta, as further tags.
   [[nodiscard]] Result<std::optional<FleetOptions>> options(std::string_view metadata,
                                                             bool has_check) const;
@@ -31,7 +34,7 @@ class FleetArguments {
   bool fleet_ = false;
   std::vector<std::string> tags_;
   std::vector<std::string> services_;
-  std::optional<std::string> keyring_file_;
+  std::optional<std::string> keyring_file_, agent_;
 };
 
 }  // namespace gossipod::app

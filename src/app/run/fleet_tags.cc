@@ -1,5 +1,6 @@
 #include "app/run/fleet_tags.h"
 
+#include <algorithm>
 #include <string>
 
 #include "serf/messages.h"
@@ -17,6 +18,27 @@ serf::Tags FleetTags::with_health(ServiceHealth health) const {
     tags["health"] = "failing";
   }
   return tags;
+}
+
+serf::Tags FleetTags::with_health(
+    ServiceHealth health, const std::function<ServiceHealth(const Service&)>& health_of) const {
+  serf::Tags tags = with_health(health);
+  ServiceList list{all_services(), health == ServiceHealth::maintenance};
+  ServiceHealth exception = health;
+  for (Service& service : list.services) {
+    service.health = health_of(service);
+    if (service.health != health) exception = service.health;
+  }
+  if (exception == health) return tags;
+  // If the role can have no entry of its own, the whole member is withdrawn.
+  tags[std::string{services_tag}] = encode_services(list);
+  const bool usable = std::ranges::all_of(list.services, is_service_name, &Service::name) &&
+                      serf::encode_tags(tags, serf::Options{}.protocol);
+  return usable ? tags : with_health(exception);
+}
+
+std::vector<Service> FleetTags::all_services() const {
+  return services_of(with_health(ServiceHealth::passing)).services;
 }
 
 Result<void> FleetTags::check_size() const {

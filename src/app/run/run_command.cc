@@ -10,6 +10,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <system_error>
 
 #include "app/checks/health_watch.h"
 #include "app/node/json_lines.h"
@@ -24,11 +25,12 @@
 #include "app/run/quiet_lines.h"
 #include "app/run/run_member.h"
 #include "app/run/signal_relay.h"
+#include "app/run/unit_relay.h"
+#include "app/services/run_protocol.h"
 
 namespace gossipod::app {
 namespace {
 
-constexpr auto reporter = "gossipod run";  // the name under which a failure is announced
 constexpr Duration failure_timeout = std::chrono::seconds{5};
 constexpr std::chrono::seconds first_join_timeout{2};
 
@@ -79,7 +81,7 @@ class Membership {
     health_.reset();
     // A seed that is still processing our join would miss the message and list us as alive.
     if (seeds_) seeds_->wait_tried(first_join_timeout);
-    const auto* const by = context_.options.node.config.name == reporter ? "gossipod" : reporter;
+    const std::string_view by = failure_reporter(context_.options.node.config.name);
     context_.output.write(context_.presenter.left(
         graceful ? member_.leave() : member_.node().fail(by, failure_timeout)));
   }
@@ -94,9 +96,7 @@ class Membership {
   std::optional<PollerThread> check_thread_;
 };
 
-}  // namespace
-
-int run_service(RunOptions& options) {
+Process::Exit supervise(RunOptions& options) {
   reserve_standard_streams();
   const sigset_t mask = Signals::block(Signals::Set::forwarded);
   const std::unique_ptr<Presenter> presenter = make_quiet_presenter(options.node);
@@ -107,22 +107,40 @@ int run_service(RunOptions& options) {
   const RunContext context{options, *presenter, output};
   const auto started = options.fleet ? start_fleet_member(context, *options.fleet, parts)
                                      : start_plain_member(context, parts);
-  if (!started) return print_error(to_string(started.error()));
+  if (!started) return {.number = print_error(to_string(started.error()))};
   RunMember& member = **started;
 
   Process service;
-  const int error = service.start(
-      options.command, {.inherit = true, .signal_mask = mask, .parent_death_signal = SIGTERM});
-  if (error != 0) return report_start_failure(options.command.front(), error);
+  Process::Options launch{.inherit = true, .signal_mask = mask, .parent_death_signal = SIGTERM};
+  UnitRelay unit{launch};
+  const int error = service.start(options.command, std::move(launch));
+  if (error != 0) return {.number = report_start_failure(options.command.front(), error)};
+  unit.on_started(service.pid());
   raise_descriptor_limit();  // only now, so that the service inherits the original limit
 
   Membership membership{member, context};
-  SignalRelay relay{service, [&] { member.withdraw(ServiceHealth::maintenance); }};
-  const int exit_code = service.exited(true)->code();
+  SignalRelay relay{service, [&](bool stops) {
+                      stops ? member.withdraw(ServiceHealth::maintenance) : member.on_signal();
+                    }};
+  const Process::Exit exit = *service.exited(true);
+  const int exit_code = exit.code();
   // Announcing the end may have to wait for the first join or for a stop signal.
   member.withdraw(exit_code == 0 ? ServiceHealth::maintenance : ServiceHealth::failing);
+  unit.on_exited();
   membership.end(exit_code == 0 || relay.explains(exit_code));
-  return exit_code;
+  return exit;
+}
+
+}  // namespace
+
+int run_service(RunOptions& options) {
+  try {
+    const Process::Exit exit = supervise(options);
+    UnitRelay::repeat_death(exit);
+    return exit.code();
+  } catch (const std::system_error& error) {  // no more descriptors or threads
+    return print_error(error.what());
+  }
 }
 
 }  // namespace gossipod::app

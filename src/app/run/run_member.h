@@ -39,6 +39,8 @@ class RunMember {
 
   [[nodiscard]] virtual HealthWatch::Options watch_options(const CheckDefinition& check) const = 0;
   virtual void on_check(ServiceHealth health, const CheckResult& result) = 0;
+  // The service is about to get a signal that may or may not stop it.
+  virtual void on_signal() {}
   // Advertises a final health for a service that is ending. Only the first call counts.
   virtual void withdraw(ServiceHealth health) = 0;
 };

@@ -140,6 +140,9 @@ Result<RunOptions> RunArguments::options() const {
   options.fleet = *std::move(fleet);
   if (options.fleet) {
     apply_fleet_defaults(options.node.config);
+    if (options.fleet->agent == options.node.config.name)
+      return option_error("--agent",
+                          "is this member's own name; give the name of the host's agent");
     return options;
   }
   const std::size_t length = options.node.config.metadata.size();

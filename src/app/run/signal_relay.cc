@@ -38,19 +38,10 @@ bool suspends_the_job(const signalfd_siginfo& signal) {
 
 bool is_stop_signal(int number) { return number == SIGTERM || number == SIGINT; }
 
-void take_default_action(int number) {
-  sigset_t only;
-  sigemptyset(&only);
-  sigaddset(&only, number);
-  if (raise(number) != 0) return;
-  pthread_sigmask(SIG_UNBLOCK, &only, nullptr);
-  pthread_sigmask(SIG_BLOCK, &only, nullptr);
-}
-
 }  // namespace
 
-SignalRelay::SignalRelay(const Process& service, std::function<void()> on_stop)
-    : on_stop_{std::move(on_stop)},
+SignalRelay::SignalRelay(const Process& service, OnSignal on_signal)
+    : on_signal_{std::move(on_signal)},
       thread_{[this, &service](const signalfd_siginfo& signal) { forward(service, signal); },
               Signals::Set::forwarded} {}
 
@@ -64,9 +55,9 @@ bool SignalRelay::explains(int exit_code) {
 
 void SignalRelay::forward(const Process& service, const signalfd_siginfo& signal) {
   const int number = static_cast<int>(signal.ssi_signo);
-  if (is_stop_signal(number)) on_stop_();
+  on_signal_(is_stop_signal(number));
   if (!is_from_terminal(signal) || getpgid(service.pid()) != getpgrp()) service.signal(number);
-  if (suspends_the_job(signal)) take_default_action(number);
+  if (suspends_the_job(signal)) Signals::raise_unblocked(number);
   const std::lock_guard lock{mutex_};
   received_.insert(number);
   changed_.notify_all();

@@ -15,8 +15,10 @@ namespace gossipod::app {
 
 class SignalRelay {
  public:
-  // Calls `on_stop` before it forwards SIGTERM or SIGINT.
-  SignalRelay(const Process& service, std::function<void()> on_stop);
+  // Called before a signal is forwarded. `stops` is true for SIGTERM and SIGINT.
+  using OnSignal = std::function<void(bool stops)>;
+
+  SignalRelay(const Process& service, OnSignal on_signal);
 
   // True if a forwarded stop signal explains the exit code; some services catch the signal and exit
   // with its code. Waits briefly, because a signal sent to a whole group may reach us last.
@@ -25,7 +27,7 @@ class SignalRelay {
  private:
   void forward(const Process& service, const signalfd_siginfo& signal);
 
-  const std::function<void()> on_stop_;
+  const OnSignal on_signal_;
   std::mutex mutex_;
   std::condition_variable changed_;
   std::set<int> received_;
