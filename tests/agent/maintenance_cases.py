@@ -57,6 +57,41 @@ class Maintenance(ServiceCase):
         a.start()
         self.assertEqual(advertised(a, "a"), "web:1:p;web:3:m")
 
+    def drained(self, agent):
+        return [each["id"] for each in agent.local()["services"] if each["maintenance"]]
+
+    def test_a_drain_stays_with_its_instance(self):
+        def pair(blue, green, name="web"):
+            return [{"name": name, "id": "blue", "port": blue},
+                    {"name": name, "id": "green", "port": green}]
+        for target in ("blue", "web:1"):
+            a = self.start("a", pair(1, 2))
+            a.ask("maint", "-enable", f"-service={target}")
+            for services in (pair(2, 1), pair(3, 2, "site")):
+                a.reload(services)
+                self.assertEqual(self.drained(a), ["blue"])
+                a.ask("maint", "-enable", "-service=green")
+                a.ask("maint", "-disable", "-service=green")
+                self.assertEqual(self.drained(a), ["blue"])
+
+    def test_a_drain_outlives_its_instance_and_spares_the_others(self):
+        both = [{"name": "db", "id": f"db{n}", "port": 1, "address": f"127.0.9.{n}"} for n in "12"]
+        a = self.start("a", both)
+        a.ask("maint", "-enable", "-service=db1")
+        a.reload(both[1:])
+        a.wait_for_line("The drain of 'db:1' matches no service")
+        self.assertEqual(self.drained(a), [])
+        a.ask("maint", "-disable", "-service=db2")
+        a.reload(both)
+        self.assertEqual(self.drained(a), ["db1"])
+        a.reload([])
+        a.ask("maint", "-disable", "-service=db1")
+        self.assertEqual(a.ask("maint").stdout, "Nothing is in maintenance\n")
+
+    def test_the_agents_own_address_is_not_advertised(self):
+        a = self.start("a", [{"name": "web", "address": "127.0.0.1"}])
+        wait_for_tag(a, "a", "web:0:p")
+
     def test_format_1_opens(self):
         stored = (TESTS / "released/maintenance.1").read_bytes()
         a = self.start("a", SERVICES, files={"drained.json": stored})

@@ -26,18 +26,22 @@ class Probed(Agent):
         self._systemd.setblocking(False)
         self._notified = ""
         http = ["-http-addr=unix:http.sock"] if has_http() else []
-        super().__init__(name, *flags, *http, env={"NOTIFY_SOCKET": str(path)}, **named)
+        super().__init__(name, "-systemd-join-wait=1h", *flags, *http,
+                         env={"NOTIFY_SOCKET": str(path)}, **named)
 
     def close(self):
         with self._stack:
             super().close()
 
-    def readiness(self):
-        """Returns the set of the answers, which has one element if they agree."""
+    def notifications(self):
         with contextlib.suppress(BlockingIOError):
             while True:
                 self._notified += self._systemd.recv(4096).decode()
-        answers = {"READY=1" in self._notified}
+        return self._notified
+
+    def readiness(self):
+        """Returns the set of the answers, which has one element if they agree."""
+        answers = {"READY=1" in self.notifications()}
         if has_http():
             client = http.client.HTTPConnection("localhost")
             with socket.socket(socket.AF_UNIX) as client.sock:

@@ -7,8 +7,9 @@ from maintenance_cases import Maintenance
 from readiness import has_http
 from runner import run
 from service_cases import ServiceDefinitions, ServiceEvents, Services
+from unit_cases import Unit
 
 if __name__ == "__main__":
     events = [ServiceEvents] if has_http() else []  # they come from service discovery
-    cases = [HangingChecks, ManyChecks, Services, *events, Maintenance, ServiceDefinitions]
+    cases = [HangingChecks, ManyChecks, Services, *events, Maintenance, ServiceDefinitions, Unit]
     sys.exit(run(cases, 8, *sys.argv[1:]))

@@ -9,6 +9,7 @@ from access_cases import Access
 from diagnosis_cases import Explain, Reach
 from event_cases import Events
 from health_cases import BlindState, Health, Isolation
+from host_cases import SharedHosts, TiedMembers
 from metric_cases import Metrics
 from origin_cases import Origins
 from protocol_cases import Protocol
@@ -22,6 +23,6 @@ from text_cases import OddText
 from token_file_cases import TokenFiles
 
 if __name__ == "__main__":
-    sys.exit(run([Writes, Reach, Explain, Targets, Isolation, BlindState, Health, OddText, Metrics,
-                  Events, Start, Reads, Access, Origins, Protocol, TokenFiles, Services,
-                  ReplicatedState], 6, *sys.argv[1:]))
+    sys.exit(run([TiedMembers, SharedHosts, Writes, Reach, Explain, Targets, Isolation, BlindState,
+                  Health, OddText, Metrics, Events, Start, Reads, Access, Origins, Protocol,
+                  TokenFiles, Services, ReplicatedState], 6, *sys.argv[1:]))

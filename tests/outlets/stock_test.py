@@ -8,6 +8,7 @@ import neighbours  # noqa: F401
 
 # isort: split
 import sandbox
+from host_cases import Partitions
 from load_cases import Load
 from network_cases import REMOTE, Links, RemoteClients
 from runner import run
@@ -18,4 +19,4 @@ if __name__ == "__main__":
     os.environ["no_proxy"] = "*"
     sandbox.enter()
     subprocess.run(["ip", "addr", "add", f"{REMOTE}.1/24", "dev", "lo"], check=True)
-    sys.exit(run([Prometheus, Links, Tools, RemoteClients, Load], 7, *sys.argv[1:]))
+    sys.exit(run([Partitions, Prometheus, Links, Tools, RemoteClients, Load], 9, *sys.argv[1:]))

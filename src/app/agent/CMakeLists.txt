@@ -1,5 +1,5 @@
 # `gossipod agent`.
-gossipod_app_sources(agent agent.cc agent_command.cc join_status.cc joiner.cc tag_keeper.cc
+gossipod_app_sources(agent agent.cc agent_command.cc joiner.cc tag_keeper.cc unit_status.cc
   watchdog.cc)
 add_subdirectory(config)
 add_subdirectory(scripts)
@@ -7,6 +7,7 @@ add_subdirectory(services)
 add_subdirectory(log)
 add_subdirectory(mdns)
 add_subdirectory(rpc)
+add_subdirectory(view)
 add_subdirectory(catalog)
 if(GOSSIPOD_WITH_OUTLETS)
   add_subdirectory(diagnostics)

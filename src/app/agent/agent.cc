@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "app/agent/log/syslog.h"
-#include "app/net/local_socket.h"
 #include "app/net/on_io.h"
+#include "app/net/reload_request.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -23,6 +23,14 @@ std::string event_title(const serf::Event& event) {
   if (event.kind == serf::Event::Kind::user) return "user-event: " + event.name;
   if (event.kind == serf::Event::Kind::query) return "query: " + event.name;
   return to_string(event.kind);
+}
+
+Result<Settings> read_settings(const CommandLine& command_line) {
+  try {
+    return command_line.settings();
+  } catch (const std::bad_alloc&) {
+    return Error{Errc::system, "", "out of memory while reading the configuration"};
+  }
 }
 
 }  // namespace
@@ -46,10 +54,10 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
             setup.options,
             ServiceDiscovery::tags(settings),
             settings.tags_file,
-            encode_services(initial_services(settings.services, maintenance))},
-      services_{io, log, tags_, maintenance_file, maintenance},
+            initial_service_tags(settings.services, maintenance)},
+      services_{io, log, node, settings, tags_, maintenance_file, maintenance},
       joiner_{io, node, log, settings},
-      join_status_{io, [this](JoinStatus::State state) { on_join_state(state); }},
+      unit_{io, settings.systemd_join_wait},
       mdns_{io, node, joiner_, log},
       telemetry_{io, [this] { return readings(); }},
       scripts_{io, log, script_hooks()},
@@ -57,13 +65,16 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
       pending_signals_{io, fcntl(signals_.descriptor(), F_DUPFD_CLOEXEC, 0)},
       events_{io, fcntl(node.event_descriptor(), F_DUPFD_CLOEXEC, 0)},
       drain_timer_{io} {
-  facts.set_listener([this](Fact::Id id, const std::string& message) { on_record(id, message); });
+  facts.set_listener([this](Fact::Id id, const std::string& message) {
+    if (id == Fact::Id::name_in_use && !log_released_) console_.detail(message);
+  });
 }
 
 // --- Startup
 
 Result<int> Agent::run() {
-  discovery_.set_service_listener([this](const auto& changes) { on_service_changes(changes); });
+  discovery_.set_listeners({[this](const auto& changes) { on_service_changes(changes); },
+                            [this](const View& view) { unit_.on_view(view); }});
   const auto addresses = discovery_.start(node_, setup_.config, *this);
   if (!addresses) return addresses.error();
   if (auto started = start_log(); !started) return started.error();
@@ -137,7 +148,6 @@ void Agent::print_banner(const std::string& rpc_address,
 
 void Agent::start_joining() {
   if (phase_ != Phase::running) return;
-  join_status_.start(settings_);
   if (settings_.start_join.empty()) return start_retry_join(std::nullopt);
   console_.say(fmt::format("Joining cluster...(replay: {})", settings_.replay_on_join));
   joiner_.join(settings_.start_join, [this](const Result<JoinReport>& report) {
@@ -154,36 +164,17 @@ void Agent::start_joining() {
 
 // Without retry_join, a start_join that reached only this agent is retried instead.
 void Agent::start_retry_join(const std::optional<JoinReport>& start_join) {
-  Joiner::Retries retries{settings_.retry_join,
-                          [this] {
-                            discovery_.on_only_seed();
-                            join_status_.on_only_seed();
-                          },
-                          [this] { finish(1); }};
+  const auto on_settled = [this] { discovery_.on_progress(JoinProgress::seeds_settled); };
+  if (start_join && Joiner::reached_peer(*start_join)) on_settled();
+  Joiner::Retries retries{settings_.retry_join, on_settled, [this] { finish(1); }};
   if (retries.seeds.empty() && start_join && !Joiner::reached_peer(*start_join)) {
     retries.seeds = settings_.start_join;
     retries.first = start_join;
   }
   if (!retries.seeds.empty()) joiner_.retry(std::move(retries));
-  join_status_.on_start_join_done();
+  discovery_.on_progress(JoinProgress::start_join_done);
   log_released_ = true;
   console_.release_log();
-}
-
-void Agent::on_record(Fact::Id id, const std::string& message) {
-  if (id == Fact::Id::name_in_use && !log_released_) console_.detail(message);
-  join_status_.on_record(id);
-}
-
-void Agent::on_join_state(JoinStatus::State state) {
-  using enum JoinStatus::State;
-  discovery_.on_join_state(state);
-  if (ready_ || phase_ != Phase::running) return;
-  ready_ = state == joined;
-  if (ready_) return notify_service_manager("READY=1\nSTATUS=Running");
-  notify_service_manager(state == joining
-                             ? "STATUS=Joining"
-                             : "STATUS=Joining; the name is in use at another address");
 }
 
 // --- Events
@@ -337,21 +328,20 @@ void Agent::watch_signals() {
   pending_signals_.async_wait(asio::posix::descriptor_base::wait_read,
                               [this](std::error_code error) {
                                 if (error) return;
-                                if (const auto signal = signals_.next())
-                                  on_signal(static_cast<int>(signal->ssi_signo));
+                                if (const auto signal = signals_.next()) on_signal(*signal);
                                 watch_signals();
                               });
 }
 
-void Agent::on_signal(int number) {
-  switch (number) {
+void Agent::on_signal(const signalfd_siginfo& signal) {
+  switch (signal.ssi_signo) {
     case SIGCHLD:
       return scripts_.reap();
     case SIGUSR1:
       return telemetry_.dump();
     case SIGHUP:
       console_.say("Caught signal: hangup");
-      return reload();
+      return answer_reload(signal, reload());
     case SIGINT:
       console_.say("Caught signal: interrupt");
       return on_stop_signal(!settings_.skip_leave_on_interrupt);
@@ -368,31 +358,36 @@ void Agent::on_stop_signal(bool graceful) {
   leave_cluster(true, [this](const Result<void>&) { drain(); });
 }
 
-void Agent::reload() {
-  if (phase_ != Phase::running) return;
+Result<void> Agent::reload() {
+  if (phase_ != Phase::running) return Error{Errc::busy, "", "the agent is shutting down"};
   console_.say("Reloading configuration...");
-  if (ready_) notify_service_manager("RELOADING=1");
-  const auto fresh = command_line_.settings();
-  const Result<void> applied = fresh ? apply_settings(*fresh) : fresh.error();
+  unit_.on_reloading();
+  Result<void> applied = apply_settings();
   if (!applied) {
     console_.error(to_string(applied.error()));
     console_.error("Failed to reload configs");
   }
-  if (ready_)
-    notify_service_manager(applied ? "READY=1\nSTATUS=Running"
-                                   : "READY=1\nSTATUS=Running; the last reload failed");
+  unit_.on_reloaded(applied.has_value());
+  return applied;
 }
 
 // Changes nothing if it fails.
-Result<void> Agent::apply_settings(const Settings& fresh) {
-  if (auto fit = check_services_fit(fresh.services, services_.maintenance(),
-                                    tags_.tags_after(reloaded_tags(fresh.tags)), tags_.protocol());
-      !fit)
-    return fit;
+Result<void> Agent::apply_settings() {
+  const auto read = read_settings(command_line_);
+  if (!read) return read.error();
+  const Settings& fresh = *read;
+  // Tags and services change together, because either may need the room that the other gives up.
+  const serf::Tags tags = tags_.tags_after(reloaded_tags(fresh.tags));
+  auto accepted =
+      check_services_fit(fresh.services, services_.maintenance(), tags, tags_.protocol());
+  if (accepted && tags != tags_.tags())
+    accepted = tags_.store(tags, longest_service_tags(fresh.services, services_.maintenance()));
+  if (!accepted) return accepted;
+  configured_tags_ = fresh.tags;
   for (const std::string& note : fresh.notes) console_.say(note);
   log_level_ = *parse_level(fresh.log_level);
   scripts_.configure(fresh);
-  reload_tags_and_services(fresh);
+  services_.configure(fresh.services);  // also gossips the tags
   for (const Setting& setting : all_settings()) {
     if (!setting.differs(settings_, fresh) || std::ranges::count(reloaded_keys, setting.key) > 0)
       continue;
@@ -415,27 +410,13 @@ TagKeeper::Change Agent::reloaded_tags(const serf::Tags& tags) const {
   return change;
 }
 
-// One change, because either may need the room that the other gives up.
-void Agent::reload_tags_and_services(const Settings& fresh) {
-  TagKeeper::Change change = reloaded_tags(fresh.tags);
-  change.longest_services = longest_services_tag(fresh.services, services_.maintenance());
-  change.on_accepted = [this, services = fresh.services] { services_.configure(services); };
-  change.done = [this,
-                 before = std::exchange(configured_tags_, fresh.tags)](const Result<void>& result) {
-    if (result) return;
-    if (result.error().code != Errc::timed_out) configured_tags_ = before;
-    console_.error("Failed to update tags: " + to_string(result.error()));
-  };
-  tags_.change(std::move(change));
-}
-
 // --- Shutdown
 
 void Agent::begin_stopping() {
   if (phase_ != Phase::running) return;
   phase_ = Phase::leaving;
   discovery_.on_leaving();
-  notify_service_manager("STOPPING=1");
+  unit_.on_stopping();
   services_.stop();
   joiner_.stop_retrying();
   mdns_.stop();

@@ -13,7 +13,6 @@
 #include "app/agent/catalog/service_discovery.h"
 #include "app/agent/config/command_line.h"
 #include "app/agent/config/node_setup.h"
-#include "app/agent/join_status.h"
 #include "app/agent/joiner.h"
 #include "app/agent/log/console.h"
 #include "app/agent/log/fact_log.h"
@@ -23,6 +22,7 @@
 #include "app/agent/scripts/scripts.h"
 #include "app/agent/services/local_services.h"
 #include "app/agent/tag_keeper.h"
+#include "app/agent/unit_status.h"
 #include "app/agent/watchdog.h"
 #include "app/os/signals.h"
 
@@ -69,8 +69,6 @@ class Agent final : private rpc::Backend {
   void print_banner(const std::string& rpc_address, const ServiceDiscovery::Addresses& others);
   void start_joining();
   void start_retry_join(const std::optional<JoinReport>& start_join);
-  void on_record(Fact::Id id, const std::string& message);
-  void on_join_state(JoinStatus::State state);
 
   void watch_events();
   bool take_event();
@@ -79,12 +77,11 @@ class Agent final : private rpc::Backend {
   [[nodiscard]] std::vector<Reading> readings() const;
 
   void watch_signals();
-  void on_signal(int number);
+  void on_signal(const signalfd_siginfo& signal);
   void on_stop_signal(bool graceful);
-  void reload();
-  Result<void> apply_settings(const Settings& fresh);
+  Result<void> reload();
+  Result<void> apply_settings();
   [[nodiscard]] TagKeeper::Change reloaded_tags(const serf::Tags& tags) const;
-  void reload_tags_and_services(const Settings& fresh);
 
   void begin_stopping();
   void begin_leaving();
@@ -105,7 +102,6 @@ class Agent final : private rpc::Backend {
   Log::Level log_level_;
   serf::Tags configured_tags_;
   Phase phase_ = Phase::running;
-  bool ready_ = false;
   bool log_released_ = false;
   int exit_code_ = 0;
   StopRequests stop_requests_;
@@ -114,7 +110,7 @@ class Agent final : private rpc::Backend {
   TagKeeper tags_;
   LocalServices services_;
   Joiner joiner_;
-  JoinStatus join_status_;
+  UnitStatus unit_;
   MdnsDiscovery mdns_;
   Telemetry telemetry_;
   Scripts scripts_;

@@ -43,8 +43,8 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
       !fit)
     return fit.error();
   // A drained service must not be listed even for a moment.
-  options.tags = with_services(options.tags,
-                               encode_services(initial_services(settings->services, *maintenance)));
+  options.tags =
+      with_services(options.tags, initial_service_tags(settings->services, *maintenance));
   if (command_line->validate_only()) {
     // A real start makes these checks itself, and must read a token file only once: it may be a
     // pipe.

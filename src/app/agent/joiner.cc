@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/agent/view/host_table.h"
 #include "app/net/on_io.h"
 #include "app/seeds/seed_lists.h"
 #include "base/text.h"
@@ -18,6 +19,14 @@ constexpr std::string_view own_seed_suffix = "+self";
 bool is_fixed_seed(const std::string& seed) {
   const auto address = parse_host_port(seed);
   return address && (address->host == "localhost" || Endpoint::from_ip(address->host, 0));
+}
+
+bool knows_other_host(const Gossipod& node) {
+  const Member self = node.local_member();
+  const HostTable hosts{self.name, self.endpoint};
+  return std::ranges::any_of(node.members(), [&](const MemberEntry& member) {
+    return member.name() != self.name && !hosts.is_local(member.endpoint(), member.metadata());
+  });
 }
 
 std::string seed_failures(const JoinReport& report) {
@@ -137,10 +146,10 @@ void Joiner::on_attempt(const Result<JoinReport>& report) {
   if (report && (reached_peer(*report) || report->contacted() == report->seeds.size())) {
     log_.info(
         fmt::format("agent: Join completed. Synced with {} initial agents", report->contacted()));
+    retries_.on_settled();
     if (reached_peer(*report)) return;
-    retries_.on_only_seed();
     // A host name or a list may gain other members later.
-    if (node_.node().members().size() == 1 && !std::ranges::all_of(retries_.seeds, is_fixed_seed))
+    if (!knows_other_host(node_.node()) && !std::ranges::all_of(retries_.seeds, is_fixed_seed))
       schedule_attempt();
     return;
   }

@@ -25,8 +25,8 @@ namespace gossipod::app::agent {
 class Joiner {
  public:
   struct Retries {
-    std::vector<std::string> seeds;  // lists are read again each time
-    std::function<void()> on_only_seed;
+    std::vector<std::string> seeds;    // lists are read again each time
+    std::function<void()> on_settled;  // see JoinProgress::seeds_settled
     std::function<void()> on_give_up;
     std::optional<JoinReport> first{};  // if the first attempt has already been made
   };

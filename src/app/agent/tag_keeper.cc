@@ -4,18 +4,17 @@
 
 #include "app/agent/config/state_files.h"
 #include "app/net/on_io.h"
-#include "app/services/service_tag.h"
 #include "serf/messages.h"
 
 namespace gossipod::app::agent {
 
-serf::Tags with_services(serf::Tags tags, const std::string& services) {
-  if (!services.empty()) tags[std::string{services_tag}] = services;
+serf::Tags with_services(serf::Tags tags, const serf::Tags& services) {
+  for (const auto& [name, value] : services) tags[name] = value;
   return tags;
 }
 
 TagKeeper::TagKeeper(asio::io_context& io, Serf& node, const serf::Options& options,
-                     serf::Tags fixed, std::string file, std::string services)
+                     serf::Tags fixed, std::string file, serf::Tags services)
     : io_{io},
       node_{node},
       protocol_{options.protocol},
@@ -42,40 +41,31 @@ serf::Tags TagKeeper::tags_after(const Change& change) const {
   return next;
 }
 
-void TagKeeper::set_services(std::string value, std::string longest, SerfAsync::Done<void> done) {
+void TagKeeper::set_services(serf::Tags services, serf::Tags longest, SerfAsync::Done<void> done) {
+  services_ = std::move(services);
   longest_services_ = std::move(longest);
-  if (value == services_ && !done) return;
-  services_ = std::move(value);
+  if (!done && with_services(tags_, services_) == gossiped_) return;
   if (!done) done = [](const Result<void>&) {};  // anti-entropy repairs a timeout
-  SerfAsync::set_tags(node_, with_services(tags_, services_), {}, on_io(io_, std::move(done)));
+  gossip(on_io(io_, std::move(done)));
+}
+
+void TagKeeper::gossip(SerfAsync::Done<void> done) {
+  gossiped_ = with_services(tags_, services_);
+  SerfAsync::set_tags(node_, gossiped_, {}, std::move(done));
 }
 
 void TagKeeper::start_change() {
   const Change& change = changes_.front();
-  const serf::Tags next = tags_after(change);
-  const std::string longest = change.longest_services.value_or(longest_services_);
-
   const auto done = on_io<void>(io_, [this](const Result<void>& result) { finish_change(result); });
-  const std::string reserved{services_tag};
-  if (!longest.empty() && !change.on_accepted && change.set.contains(reserved)) {
+  for (const auto& [reserved, value] : longest_services_) {
+    if (!change.set.contains(reserved)) continue;
     return done(
         Error{Errc::invalid_config, "",
               "the agent sets the tag " + reserved +
                   " itself; change its services in the config file, or use gossipod maint"});
   }
-  // Tags that are too large must never reach the file, or the next start would fail.
-  if (auto encoded = serf::encode_tags(with_services(next, longest), protocol_); !encoded) {
-    Error error = encoded.error();
-    if (!longest.empty())
-      error.detail += ", of which services take " + std::to_string(longest.size());
-    return done(error);
-  }
-  const bool only_services = change.on_accepted && next == tags_;
-  if (const auto stored = only_services ? Result<void>{} : store(next); !stored)
-    return done(stored);
-  if (change.on_accepted) change.on_accepted();
-  if (only_services) return done({});
-  SerfAsync::set_tags(node_, with_services(tags_, services_), {}, done);
+  const auto stored = store(tags_after(change), longest_services_);
+  stored ? gossip(done) : done(stored);
 }
 
 void TagKeeper::finish_change(const Result<void>& result) {
@@ -85,7 +75,15 @@ void TagKeeper::finish_change(const Result<void>& result) {
   done(result);
 }
 
-Result<void> TagKeeper::store(const serf::Tags& tags) {
+Result<void> TagKeeper::store(const serf::Tags& tags, const serf::Tags& services) {
+  // Tags that are too large must never reach the file, or the next start would fail.
+  if (auto encoded = serf::encode_tags(with_services(tags, services), protocol_); !encoded) {
+    Error error = encoded.error();
+    std::size_t taken = 0;
+    for (const auto& [name, value] : services) taken += value.size();
+    if (taken > 0) error.detail += ", of which services take " + std::to_string(taken);
+    return error;
+  }
   serf::Tags stored = tags;
   for (const auto& [name, value] : fixed_) stored.erase(name);
   if (const auto written = file_.empty() ? Result<void>{} : write_tags_file(file_, stored);

@@ -1,5 +1,5 @@
 // TagKeeper: serializes tag changes, and writes each to the tags file before gossiping it.
-// It adds the services tag, whose changes neither wait for other changes nor reach the file.
+// It adds the tags for services, whose changes neither wait for other changes nor reach the file.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -9,14 +9,12 @@
 #include <asio/io_context.hpp>
 #include <cstdint>
 #include <deque>
-#include <functional>
-#include <optional>
 #include <string>
 #include <vector>
 
 namespace gossipod::app::agent {
 
-[[nodiscard]] serf::Tags with_services(serf::Tags tags, const std::string& services);
+[[nodiscard]] serf::Tags with_services(serf::Tags tags, const serf::Tags& services);
 
 class TagKeeper {
  public:
@@ -24,29 +22,26 @@ class TagKeeper {
     serf::Tags set{};
     std::vector<std::string> remove{};  // applied before `set`
     SerfAsync::Done<void> done{};
-    // For a change that also replaces the services: the longest value of their new tag, and a
-    // function that is called only if the change is accepted.
-    std::optional<std::string> longest_services{};
-    std::function<void()> on_accepted{};
   };
 
   // `file` may be empty. The `fixed` tags cannot be changed and are not written to it.
   // The node was started with with_services(options.tags, services).
   TagKeeper(asio::io_context& io, Serf& node, const serf::Options& options, serf::Tags fixed,
-            std::string file, std::string services);
+            std::string file, serf::Tags services);
 
-  [[nodiscard]] const serf::Tags& tags() const { return tags_; }  // without the services tag
+  [[nodiscard]] const serf::Tags& tags() const { return tags_; }  // without those for services
   [[nodiscard]] serf::Tags tags_after(const Change& change) const;
   [[nodiscard]] std::uint8_t protocol() const { return protocol_; }
   void change(Change change);
-  // Gossips `value` at once. Later tag changes must leave room for `longest`. An empty value
-  // restores a services tag that the user has set.
-  void set_services(std::string value, std::string longest, SerfAsync::Done<void> done);
+  // Replaces the tags and writes the file, if they leave room for `services`. Does not gossip.
+  Result<void> store(const serf::Tags& tags, const serf::Tags& services);
+  // Gossips all tags at once. Later tag changes must leave room for `longest`.
+  void set_services(serf::Tags services, serf::Tags longest, SerfAsync::Done<void> done);
 
  private:
   void start_change();
   void finish_change(const Result<void>& result);
-  Result<void> store(const serf::Tags& tags);
+  void gossip(SerfAsync::Done<void> done);
 
   asio::io_context& io_;
   Serf& node_;
@@ -54,8 +49,9 @@ class TagKeeper {
   serf::Tags tags_;
   serf::Tags fixed_;
   std::string file_;
-  std::string services_;
-  std::string longest_services_;
+  serf::Tags services_;
+  serf::Tags longest_services_;
+  serf::Tags gossiped_ = with_services(tags_, services_);
   std::deque<Change> changes_;
 };
 

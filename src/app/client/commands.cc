@@ -32,6 +32,7 @@ constexpr std::array commands{
     Command{"reach", " [options] [NODE...]", "Test connectivity between members", run_reach},
     Command{"reachability", " [options]", "Test whether all live members respond",
             run_reachability},
+    Command{"reload", " PID", "Send SIGHUP to an agent, and fail if its reload fails", run_reload},
     Command{"rtt", " [options] NODE [NODE]", "Estimate the round-trip time between two members",
             run_rtt},
     Command{"services", " [options] [NAME]", "List the services of the cluster", run_services},

@@ -70,6 +70,7 @@ int run_monitor(Invocation& invocation);
 int run_query(Invocation& invocation);
 int run_reach(Invocation& invocation);
 int run_reachability(Invocation& invocation);
+int run_reload(Invocation& invocation);
 int run_rtt(Invocation& invocation);
 int run_services(Invocation& invocation);
 int run_state(Invocation& invocation);

@@ -8,6 +8,7 @@
 
 #include "app/client/invocation.h"
 #include "app/client/json_report.h"
+#include "app/os/output.h"
 #include "app/text/text.h"
 
 namespace gossipod::app::client {
@@ -22,7 +23,7 @@ std::string maintenance_text(const Report& report) {
                     drain.at("reason")});
   };
   add("host", report.at("maintenance"));
-  const auto add_service = [&](const Report& service, const char* note) {
+  const auto add_service = [&](const Report& service, const std::string& note) {
     std::string title = "service " + service.at("name").get<std::string>();
     if (const Report& port = service.at("port"); !port.is_null())
       title += fmt::format(":{}", port.get<int>());
@@ -30,7 +31,25 @@ std::string maintenance_text(const Report& report) {
   };
   for (const Report& service : report.at("services")) add_service(service, "");
   for (const Report& drain : report.at("unmatched_drains")) add_service(drain, " (not defined)");
+  for (const Report& drain : report.value("tied_drains", Report::array())) {
+    const Report& node = drain.at("node");
+    const std::string owner = node.is_null() ? "tied members" : "member " + node.get<std::string>();
+    drain.at("name").is_null() ? add(owner, drain.at("maintenance"))
+                               : add_service(drain, " (" + owner + ")");
+  }
   return rows.empty() ? "Nothing is in maintenance" : columns(std::move(rows));
+}
+
+int warn_about_undrained(const Report& report) {
+  for (const Report& member : report.value("members", Report::array())) {
+    if (member.at("drained") == true) continue;
+    print_error(fmt::format(
+        "member '{}' is not drained: {}", escaped(member.at("node").get<std::string>()),
+        member.at("tied") == true
+            ? "it has not responded yet"
+            : "it has this agent's address, but is not tied to it with 'gossipod run --agent'"));
+  }
+  return 0;
 }
 
 }  // namespace
@@ -44,7 +63,7 @@ int run_maint(Invocation& invocation) {
   Flags& flags = invocation.flags();
   flags.add("enable", "Drain the service, or the whole host without -service", enable);
   flags.add("disable", "Restore the service, or the host without -service", disable);
-  flags.add("service NAME", "One of this agent's services: NAME, NAME:PORT or its id",
+  flags.add("service NAME", "A service as NAME, NAME:PORT or its id, or the name of a tied member",
             [&](const std::string& name) {
               request.service = name;
               // An unset shell variable must not drain the host, nor a repeated flag be lost.
@@ -61,7 +80,7 @@ int run_maint(Invocation& invocation) {
     return invocation.usage_error("-service needs -enable or -disable");
   if (enable || disable) request.action = enable ? "enable" : "disable";
   return show_report(
-      invocation, format, request, maintenance_text, [](const Report&) { return 0; },
+      invocation, format, request, maintenance_text, warn_about_undrained,
       request.action.empty() ? "Error querying agent" : "Error changing maintenance");
 }
 

@@ -1,4 +1,4 @@
-gossipod_app_sources(common addresses.cc local_socket.cc socket_address.cc)
+gossipod_app_sources(common addresses.cc local_socket.cc reload_request.cc socket_address.cc)
 if(GOSSIPOD_WITH_ASIO)
-  gossipod_app_sources(agent acceptor.cc listening_socket.cc)
+  gossipod_app_sources(agent acceptor.cc listening_socket.cc port_test.cc)
 endif()

@@ -5,11 +5,11 @@
 
 #include "../../serf/virtual_fleet.h"
 #include "app/agent/catalog/event_log.h"
-#include "app/agent/catalog/isolation_guard.h"
 #include "app/agent/catalog/limits.h"
 #include "app/agent/catalog/member_json.h"
 #include "app/agent/catalog/tracker.h"
 #include "app/agent/diagnostics/explanation.h"
+#include "app/agent/view/isolation_guard.h"
 #include "base/rng.h"
 
 namespace gossipod::app::agent {

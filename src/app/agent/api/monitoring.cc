@@ -150,16 +150,14 @@ void get_ready(const Call& call) {
   const Context& context = call.context;
   const std::size_t live = context.directory.live_count();
   const std::int64_t wanted = context.settings.ready_members;
-  const JoinStatus::State state = context.join_state;
-  answer_checks(
-      call, "not ready",
-      {loop_check(call),
-       {"leaving", !context.leaving, "leaving"},
-       {"name", state != JoinStatus::State::name_in_use, "name in use at another address"},
-       {"blind", !context.directory.blind(), "blind"},
-       {"joined", state == JoinStatus::State::joined, "joining"},
-       {"members", std::cmp_greater_equal(live, wanted),
-        fmt::format("members {} of {}", live, wanted)}});
+  answer_checks(call, "not ready",
+                {loop_check(call),
+                 {"leaving", !context.leaving, "leaving"},
+                 {"name", !context.view.name_in_use, "name in use at another address"},
+                 {"blind", !context.directory.blind(), "blind"},
+                 {"joined", context.view.joined, "joining"},
+                 {"members", std::cmp_greater_equal(live, wanted),
+                  fmt::format("members {} of {}", live, wanted)}});
 }
 
 }  // namespace gossipod::app::agent::api

@@ -1,6 +1,10 @@
 // Used in builds without service discovery. Any attempt to enable or call it returns an error.
 #include "app/agent/catalog/service_discovery.h"
 
+#include <asio/post.hpp>
+
+#include "app/agent/view/view_status.h"
+
 namespace gossipod::app::agent {
 namespace {
 
@@ -11,12 +15,26 @@ Error not_built() {
 
 }  // namespace
 
-struct ServiceDiscovery::State {
+// Only systemd needs the view, so it is decided on the agent's thread.
+struct ServiceDiscovery::State final : EventHandler {
+  State(asio::io_context& agent_io, const Settings& all_settings)
+      : io{agent_io}, settings{all_settings} {}
+  void on_event(const Event& event) override {
+    if (event.kind == Event::Kind::message || event.kind == Event::Kind::state_changed) return;
+    asio::post(io, [this, event] { status->on_event(event); });
+  }
+
+  asio::io_context& io;
   const Settings& settings;
+  Listeners listeners;
+  std::unique_ptr<ViewStatus> status;
 };
 
-ServiceDiscovery::ServiceDiscovery(asio::io_context&, Log&, const Settings& settings, Parts&)
-    : state_{std::make_unique<State>(State{settings})} {}
+ServiceDiscovery::ServiceDiscovery(asio::io_context& io, Log&, const Settings& settings,
+                                   Parts& parts)
+    : state_{std::make_unique<State>(io, settings)} {
+  parts.handler = std::shared_ptr<EventHandler>{state_.get(), [](EventHandler*) {}};
+}
 ServiceDiscovery::~ServiceDiscovery() = default;
 
 serf::Tags ServiceDiscovery::tags(const Settings&) { return {}; }
@@ -27,21 +45,26 @@ Result<void> ServiceDiscovery::check(const Settings& settings) {
   return settings.complaint(key, "Invalid " + key + ": " + not_built().detail);
 }
 
-Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf&, const Config&,
+Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf& node, const Config& config,
                                                             rpc::Backend&) {
   if (const auto checked = check(state_->settings); !checked) return checked.error();
+  State& s = *state_;
+  s.status = std::make_unique<ViewStatus>(s.io, node, config, s.settings, [&s](const View& view) {
+    asio::post(s.io, [&s, view] { s.listeners.view(view); });
+  });
   return Addresses{};
 }
 
+void ServiceDiscovery::set_listeners(Listeners listeners) {
+  state_->listeners = std::move(listeners);
+}
+void ServiceDiscovery::on_progress(JoinProgress progress) { state_->status->on_progress(progress); }
+
 // NOLINTBEGIN(readability-convert-member-functions-to-static): both builds share the header
 void ServiceDiscovery::stop() {}
-void ServiceDiscovery::on_join_state(JoinStatus::State) {}
-void ServiceDiscovery::on_only_seed() {}
 void ServiceDiscovery::on_leaving() {}
 bool ServiceDiscovery::take(const serf::Event&) { return false; }
 void ServiceDiscovery::on_delivered(const serf::Event&, Receiver) {}
-// NOLINTNEXTLINE(performance-unnecessary-value-param): both builds share the header
-void ServiceDiscovery::set_service_listener(ServiceListener) {}
 
 void ServiceDiscovery::services(const std::string&, bool,
                                 const SerfAsync::Done<std::string>& done) {

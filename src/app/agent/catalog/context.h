@@ -17,8 +17,8 @@
 #include "app/agent/catalog/service_catalog.h"
 #include "app/agent/config/settings.h"
 #include "app/agent/diagnostics/recorder.h"
-#include "app/agent/join_status.h"
 #include "app/agent/rpc/server.h"
+#include "app/agent/view/view.h"
 
 namespace gossipod::app::agent {
 
@@ -48,7 +48,7 @@ struct Context {
   Recorder recorder{};
   EventDelays delays{};
   std::atomic<bool> leaving = false;
-  std::atomic<JoinStatus::State> join_state = JoinStatus::State::joining;
+  View view{};
 
   void on_agent(std::function<void()> call) const { asio::post(agent_io, std::move(call)); }
   void warn(std::string message) const {

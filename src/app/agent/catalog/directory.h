@@ -61,7 +61,7 @@ class Directory {
   // Increases when the set of served members, or the address or tags of one of them, changes.
   [[nodiscard]] std::uint64_t served_epoch() const { return served_epoch_; }
 
-  // True while the member list is unreliable. See IsolationGuard.
+  // True while the member list is unreliable. See ViewStatus.
   [[nodiscard]] bool blind() const { return blind_; }
   void set_blind(bool blind) { blind_ = blind; }
 

@@ -36,8 +36,7 @@ std::optional<Step::Kind> step_of(const Fact& fact) {
 
 // Log records that are needed although they are not history steps.
 bool is_wanted(const Fact& fact) {
-  return fact.id == Fact::Id::serf_status || fact.id == Fact::Id::serf_rejoining ||
-         fact.id == Fact::Id::late_turn;
+  return fact.id == Fact::Id::serf_status || fact.id == Fact::Id::late_turn;
 }
 
 }  // namespace

@@ -25,9 +25,9 @@ std::string process_id(WallTime started) {
 
 // The objects that run on the discovery thread.
 struct Services {
-  Services(Context& context, NoticeQueue& notices, const ServiceListener& listener)
+  Services(Context& context, NoticeQueue& notices, const ServiceDiscovery::Listeners& listeners)
       : events{process_id(context.started), context.delays.http},
-        dispatcher{context, notices, events, listener},
+        dispatcher{context, notices, events, listeners},
         explainer{context},
         reach{context},
         dns{context.io, context.directory,
@@ -77,7 +77,7 @@ struct ServiceDiscovery::State final : EventHandler {
   asio::io_context io{1};
   std::shared_ptr<NoticeQueue> notices;
   std::shared_ptr<MemberMonitor> monitor;
-  ServiceListener service_listener;
+  Listeners listeners;
   std::unique_ptr<Context> context;
   std::optional<Services> services;
   EventLog::Time event_time;
@@ -124,8 +124,7 @@ Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf& node, co
   // NOLINTNEXTLINE(modernize-make-unique): an aggregate
   s.context.reset(
       new Context{s.io, s.agent_io, s.settings, config, node, *s.monitor, backend, s.log});
-  auto addresses =
-      s.services.emplace(*s.context, *s.notices, s.service_listener).listen(s.settings);
+  auto addresses = s.services.emplace(*s.context, *s.notices, s.listeners).listen(s.settings);
   // Start the thread even after an error: a stopping node waits until its events are consumed.
   s.thread = std::thread{[&s] {
     ::pthread_setname_np(::pthread_self(), "discovery");
@@ -143,12 +142,8 @@ void ServiceDiscovery::stop() {
   s.services.reset();
 }
 
-void ServiceDiscovery::on_join_state(JoinStatus::State state) {
-  state_->context->join_state = state;
-}
-
-void ServiceDiscovery::on_only_seed() {
-  state_->post([&s = *state_] { s.services->dispatcher.on_only_seed(); });
+void ServiceDiscovery::on_progress(JoinProgress progress) {
+  state_->post([&s = *state_, progress] { s.services->dispatcher.on_progress(progress); });
 }
 
 void ServiceDiscovery::on_leaving() { state_->context->leaving = true; }
@@ -189,8 +184,8 @@ void ServiceDiscovery::on_delivered(const serf::Event& event, Receiver to) {
       .observe(std::chrono::steady_clock::now() - state_->notices->steady_time(event.at));
 }
 
-void ServiceDiscovery::set_service_listener(ServiceListener listener) {
-  state_->service_listener = std::move(listener);
+void ServiceDiscovery::set_listeners(Listeners listeners) {
+  state_->listeners = std::move(listeners);
 }
 
 void ServiceDiscovery::services(const std::string& name, bool all,

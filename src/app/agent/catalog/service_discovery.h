@@ -16,18 +16,21 @@
 #include <vector>
 
 #include "app/agent/config/settings.h"
-#include "app/agent/join_status.h"
 #include "app/agent/rpc/server.h"
+#include "app/agent/view/view.h"
 #include "app/services/service_change.h"
 
 namespace gossipod::app::agent {
-
-using ServiceListener = std::function<void(const std::vector<ServiceChange>&)>;
 
 class ServiceDiscovery {
  public:
   using Addresses = std::vector<std::pair<std::string, std::string>>;  // (label, address)
   enum class Receiver : std::uint8_t { handler, rpc };
+  // They run on the agent's thread.
+  struct Listeners {
+    std::function<void(const std::vector<ServiceChange>&)> services{};
+    ViewListener view{};
+  };
 
   // Borrows all arguments and must outlive the node. Start the node with the modified `parts`.
   ServiceDiscovery(asio::io_context& io, Log& log, const Settings& settings, Parts& parts);
@@ -45,16 +48,14 @@ class ServiceDiscovery {
   // Closes the ports. Call after the node has stopped. Idempotent.
   void stop();
 
-  void on_join_state(JoinStatus::State state);
-  // Every seed is this agent itself.
-  void on_only_seed();
+  void on_progress(JoinProgress progress);
   void on_leaving();
   // Returns true if the event is internal and must not reach event handlers or RPC streams.
   bool take(const serf::Event& event);
   void on_delivered(const serf::Event& event, Receiver to);
 
-  // Call before start(). `listener` runs on the agent's thread, with the changes of one member.
-  void set_service_listener(ServiceListener listener);
+  // Call before start().
+  void set_listeners(Listeners listeners);
 
   // The results are JSON. `done` may be called on any thread.
   void services(const std::string& name, bool all, const SerfAsync::Done<std::string>& done);

@@ -1,25 +1,10 @@
 #include "app/agent/diagnostics/explainer.h"
 
-#include <sys/socket.h>
-
-#include <asio/posix/stream_descriptor.hpp>
-#include <cerrno>
-#include <memory>
-
 #include "app/agent/catalog/limits.h"
 #include "app/agent/catalog/member_json.h"
 #include "app/net/on_io.h"
-#include "app/net/socket_address.h"
 
 namespace gossipod::app::agent {
-namespace {
-
-PortState port_state(int error) {
-  if (error == 0 || error == ECONNRESET) return PortState::open;
-  return error == ECONNREFUSED ? PortState::refused : PortState::silent;
-}
-
-}  // namespace
 
 void Explainer::explain(const std::string& name, const SerfAsync::Done<Json>& done) {
   const MemberRecord* member = context_.directory.find(name);
@@ -36,28 +21,8 @@ void Explainer::try_port(const Endpoint& endpoint, const std::function<void(Port
     second_ends_ = now + std::chrono::seconds{1};
     ports_tried_ = 0;
   }
-  const auto addresses = SocketAddress::resolve(to_string(endpoint));  // numeric, never blocks
-  if (!addresses || ++ports_tried_ > client_limits::ports_tried_per_second)
-    return done(PortState::unknown);
-  const SocketAddress& address = addresses->front();
-  const int descriptor =
-      ::socket(address.storage.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-  if (descriptor < 0) return done(PortState::unknown);
-  const int error = ::connect(descriptor, address.get(), address.size) == 0 ? 0 : errno;
-  const auto socket = std::make_shared<asio::posix::stream_descriptor>(context_.io, descriptor);
-  if (error != EINPROGRESS) return done(port_state(error));
-
-  const auto timer = std::make_shared<asio::steady_timer>(context_.io);
-  call_after(*timer, std::chrono::seconds{1}, [socket] { socket->cancel(); });
-  socket->async_wait(
-      asio::posix::descriptor_base::wait_write, [socket, timer, done](std::error_code cancelled) {
-        int outcome = ETIMEDOUT;
-        socklen_t size = sizeof(outcome);
-        if (!cancelled)
-          ::getsockopt(socket->native_handle(), SOL_SOCKET, SO_ERROR, &outcome, &size);
-        timer->cancel();
-        done(port_state(outcome));
-      });
+  if (++ports_tried_ > client_limits::ports_tried_per_second) return done(PortState::unknown);
+  test_port(context_.io, endpoint, {}, done);
 }
 
 void Explainer::estimate(const std::string& name,

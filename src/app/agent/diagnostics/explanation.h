@@ -8,11 +8,9 @@
 #include <string>
 
 #include "app/agent/diagnostics/recorder.h"
+#include "app/net/port_test.h"
 
 namespace gossipod::app::agent {
-
-// The result of a connection attempt to a member's port.
-enum class PortState : std::uint8_t { unknown, open, refused, silent };
 
 // Returns a clause without the time or the member's name.
 [[nodiscard]] std::string step_text(const Step& step);

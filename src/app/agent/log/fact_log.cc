@@ -63,9 +63,7 @@ Log::Level record_level(const Fact& fact) {
 
 void FactLog::on_fact(const Fact& fact) noexcept {
   if (!trace_ && record_level(fact) == Log::Level::trace) return;
-  const bool affects_readiness =
-      fact.id == Fact::Id::name_in_use || fact.id == Fact::Id::name_released;
-  if (pending_ >= pending_max && !affects_readiness) {
+  if (pending_ >= pending_max) {
     ++dropped_;
     return;
   }

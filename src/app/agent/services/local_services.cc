@@ -2,7 +2,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <gossipod/limits.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <asio/steady_timer.hpp>
@@ -18,7 +18,6 @@
 #include "app/text/event_json.h"
 #include "app/text/text.h"
 #include "base/text.h"
-#include "serf/messages.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -36,63 +35,45 @@ Json drain_json(const Drain* drain) {
   return drain == nullptr ? Json{} : Json{{"reason", drain->reason}, {"since", drain->since}};
 }
 
+Json named_drain_json(const Drain& drain) {
+  return {{"name", drain.service},
+          {"port", drain.port.value_or(0) == 0 ? Json{} : Json(*drain.port)},
+          {"maintenance", drain_json(&drain)}};
+}
+
+Error unknown_service(std::string_view target, Definitions own, Definitions tied,
+                      const std::vector<std::string>& untied) {
+  constexpr std::size_t shown_bytes_max = 80;
+  std::string known;
+  for (const auto& [services, label] : {std::pair{own, "id"}, {tied, "member"}}) {
+    for (const ServiceDefinition& service : services) {
+      known += (known.empty() ? "it has " : ", ") + service_title(service);
+      if (!service.id.empty()) known += fmt::format(" ({} {})", label, service.id);
+    }
+  }
+  const std::string remedy = untied.empty() ? "To drain the host and its role, omit the service"
+                                            : fmt::format(
+                                                  "These members at its address match, but are not "
+                                                  "tied to it with 'gossipod run --agent': {}",
+                                                  fmt::join(untied, ", "));
+  return {Errc::unknown_member, "",
+          escaped(fmt::format("this agent has no service '{}'; {}. {}",
+                              target.substr(0, shown_bytes_max),
+                              known.empty() ? "it defines none" : known, remedy))};
+}
+
+// Files often repeat the host's own address. Without it, earlier releases list the service too.
+void omit_own_address(std::vector<Service>& services, const std::string& own) {
+  for (Service& service : services) {
+    const auto would_repeat = [&](const Service& other) {
+      return other.address.empty() && other.name == service.name && other.port == service.port;
+    };
+    if (service.address == own && std::ranges::none_of(services, would_repeat))
+      service.address.clear();
+  }
+}
+
 }  // namespace
-
-ServiceList initial_services(std::span<const ServiceDefinition> services,
-                             const Maintenance& maintenance) {
-  ServiceList list{.host_maintenance = maintenance.of_host() != nullptr};
-  for (const ServiceDefinition& service : services) {
-    ServiceHealth health =
-        service.checks.empty() ? ServiceHealth::passing : ServiceHealth::starting;
-    if (maintenance.of(service) != nullptr) health = ServiceHealth::maintenance;
-    list.services.push_back(service.advertised(health));
-  }
-  return list;
-}
-
-// An agent with services can always be drained. One without keeps all of the room for its tags.
-std::string longest_services_tag(std::span<const ServiceDefinition> services,
-                                 const Maintenance& maintenance) {
-  ServiceList list = initial_services(services, maintenance);
-  list.host_maintenance |= !services.empty();
-  return encode_services(list);
-}
-
-Result<void> check_services_fit(std::span<const ServiceDefinition> services,
-                                const Maintenance& maintenance, serf::Tags tags,
-                                std::uint8_t protocol) {
-  constexpr std::uint8_t first_protocol_with_tags = 3;
-  if (services.empty() && maintenance.of_host() == nullptr) return {};
-  if (!services.empty() && tags.contains(services_tag)) {
-    return Error{Errc::invalid_config, "",
-                 fmt::format("The tag '{}' is reserved while services are defined; remove it",
-                             services_tag)};
-  }
-  if (protocol < first_protocol_with_tags) {
-    return Error{Errc::invalid_config, "",
-                 "Services and maintenance need tags, which Serf protocol 2 lacks; remove the "
-                 "setting 'protocol'"};
-  }
-  const auto fit = [&](std::size_t count) {
-    tags[std::string{services_tag}] = longest_services_tag(services.first(count), maintenance);
-    return serf::encode_tags(tags, protocol).has_value();
-  };
-  if (fit(services.size())) return {};
-  if (services.empty()) {
-    return Error{Errc::too_large, "",
-                 fmt::format("The tags leave no room for the maintenance state within {} bytes; "
-                             "remove or shorten a tag",
-                             limits::metadata_bytes_max)};
-  }
-  std::size_t count = 0;
-  while (fit(count + 1)) ++count;
-  return Error{Errc::too_large, "",
-               fmt::format("Services and tags exceed the limit of {} bytes: only {} of {} services "
-                           "fit, and '{}' ({}) is the first that does not. Remove services or "
-                           "tags, or shorten their names",
-                           limits::metadata_bytes_max, count, services.size(), services[count].name,
-                           services[count].origin)};
-}
 
 struct LocalServices::Check {
   NamedCheck named;
@@ -129,13 +110,16 @@ struct LocalServices::Instance {
   asio::steady_timer hold_timer;
 };
 
-LocalServices::LocalServices(asio::io_context& io, Log& log, TagKeeper& tags, MaintenanceFile file,
+LocalServices::LocalServices(asio::io_context& io, Log& log, const Serf& node,
+                             const Settings& settings, TagKeeper& tags, MaintenanceFile file,
                              Maintenance maintenance)
     : io_{io},
       log_{log},
+      node_{node},
       tags_{tags},
       file_{std::move(file)},
       maintenance_{std::move(maintenance)},
+      neighbours_{io, node, settings, maintenance_},
       checks_ready_{io, fcntl(checks_.poller().descriptor(), F_DUPFD_CLOEXEC, 0)} {
   run_checks();
 }
@@ -145,6 +129,7 @@ LocalServices::~LocalServices() = default;
 void LocalServices::configure(std::vector<ServiceDefinition> definitions) {
   if (stopped_) return;
   definitions_ = std::move(definitions);
+  follow_drains();
   const auto earlier = std::exchange(instances_, {});
   for (const ServiceDefinition& definition : definitions_) {
     const auto same = std::ranges::find_if(earlier, [&](const auto& instance) {
@@ -163,7 +148,7 @@ void LocalServices::configure(std::vector<ServiceDefinition> definitions) {
     }
     update_health(instance);
     instances_.push_back(instance);
-    if (const Drain* drain = maintenance_.of(definition)) {
+    if (const Drain* drain = maintenance_.own.of(definition)) {
       log_.warn(fmt::format("agent: Service '{}' is in maintenance: '{}'",
                             service_title(definition), for_log(drain->reason)));
     }
@@ -171,6 +156,20 @@ void LocalServices::configure(std::vector<ServiceDefinition> definitions) {
   if (const Drain* drain = maintenance_.of_host())
     log_.warn(fmt::format("agent: The host is in maintenance: '{}'", for_log(drain->reason)));
   advertise();
+}
+
+void LocalServices::follow_drains() {
+  const Maintenance before = maintenance_;
+  maintenance_.own.follow(definitions_);
+  // If this write fails, the next start follows the ids again.
+  if (maintenance_ != before) static_cast<void>(file_.write(maintenance_));
+  for (const Drain& drain : maintenance_.own.drains) {
+    if (drain.matches_any(definitions_)) continue;
+    log_.warn(
+        fmt::format("agent: The drain of '{}' matches no service; only a service with an id keeps "
+                    "its drain when its name or port changes",
+                    service_title({.name = drain.service, .port = drain.port.value_or(0)})));
+  }
 }
 
 void LocalServices::run_checks() {
@@ -229,17 +228,18 @@ bool LocalServices::update_health(const std::shared_ptr<Instance>& instance) {
 }
 
 ServiceHealth LocalServices::health_of(const Instance& instance) const {
-  return maintenance_.of(instance.definition) != nullptr ? ServiceHealth::maintenance
-                                                         : instance.health;
+  return maintenance_.own.of(instance.definition) != nullptr ? ServiceHealth::maintenance
+                                                             : instance.health;
 }
 
 void LocalServices::advertise(SerfAsync::Done<void> done) {
-  ServiceList list{.host_maintenance = maintenance_.of_host() != nullptr};
-  for (const auto& instance : instances_) {
-    list.services.push_back(instance->definition.advertised(health_of(*instance)));
-  }
-  tags_.set_services(encode_services(list), longest_services_tag(definitions_, maintenance_),
-                     std::move(done));
+  std::vector<Service> services;
+  services.reserve(instances_.size());
+  for (const auto& instance : instances_)
+    services.push_back(instance->definition.advertised(health_of(*instance)));
+  omit_own_address(services, ip_to_string(node_.node().local_endpoint()));
+  tags_.set_services(service_tags(std::move(services), maintenance_),
+                     longest_service_tags(definitions_, maintenance_), std::move(done));
 }
 
 void LocalServices::maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done) {
@@ -248,18 +248,34 @@ void LocalServices::maintain(const rpc::MaintenanceChange& change, SerfAsync::Do
       fmt::format("agent: Maintenance {} for {}{}", change.enable ? "enabled" : "disabled",
                   change.service.empty() ? "the host" : "service '" + for_log(change.service) + "'",
                   change.reason.empty() ? "" : ": '" + for_log(change.reason) + "'"));
-  advertise(std::move(done));
+  advertise([this, done = std::move(done)](const Result<void>& gossiped) {
+    if (!gossiped) return done(gossiped);
+    neighbours_.await_tied(Poller::after(std::chrono::seconds{3}), done);
+  });
 }
 
 Result<void> LocalServices::store(const rpc::MaintenanceChange& change) {
+  constexpr std::size_t reason_bytes_max = 1024;
   if (stopped_) return Error{Errc::busy, "", "the agent is shutting down"};
+  if (change.enable && change.reason.size() > reason_bytes_max) {
+    return Error{Errc::too_large, "",
+                 fmt::format("the reason is longer than {} bytes", reason_bytes_max)};
+  }
+  const auto apply = [&](DrainList& list, Definitions services) {
+    return change.enable ? list.enable(change.service, change.reason, std::time(nullptr), services)
+                         : list.disable(change.service, services);
+  };
   Maintenance next = maintenance_;
-  auto result = change.enable
-                    ? next.enable(change.service, change.reason, std::time(nullptr), definitions_)
-                    : next.disable(change.service, definitions_);
-  if (result) result = check_services_fit(definitions_, next, tags_.tags(), tags_.protocol());
-  // Restoring what is not drained needs no file.
-  if (result && !(next.drains.empty() && maintenance_.drains.empty())) result = file_.write(next);
+  const bool is_own = apply(next.own, definitions_);
+  next.own.follow(definitions_);
+  if (!change.service.empty()) {
+    const auto tied = neighbours_.tied_services();
+    if (!apply(next.tied, tied) && !is_own)
+      return unknown_service(change.service, definitions_, tied,
+                             neighbours_.untied_matches(change.service));
+  }
+  auto result = check_services_fit(definitions_, next, tags_.tags(), tags_.protocol());
+  if (result && next != maintenance_) result = file_.write(next);
   if (result) maintenance_ = std::move(next);
   return result;
 }
@@ -296,16 +312,20 @@ std::string LocalServices::json() const {
          {"tags", service.tags},
          {"health", health_name(health)},
          {"flapping", instance->held},
-         {"maintenance", drain_json(maintenance_.of(service))},
+         {"maintenance", drain_json(maintenance_.own.of(service))},
          {"checks", std::move(checks)}});
   }
   Json& unmatched = all["unmatched_drains"] = Json::array();
-  for (const Drain& drain : maintenance_.drains) {
-    if (drain.matches_any(definitions_)) continue;
-    unmatched.push_back({{"name", drain.service},
-                         {"port", drain.port.value_or(0) == 0 ? Json{} : Json(*drain.port)},
-                         {"maintenance", drain_json(&drain)}});
+  for (const Drain& drain : maintenance_.own.drains) {
+    if (!drain.matches_any(definitions_)) unmatched.push_back(named_drain_json(drain));
   }
+  Json& tied = all["tied_drains"] = Json::array();
+  for (const Drain& drain : maintenance_.tied.drains) {
+    Json& entry = tied.emplace_back(named_drain_json(drain));
+    entry["node"] = drain.address ? Json(*drain.address) : Json{};
+    if (!drain.id.empty()) entry["name"] = entry["port"] = nullptr;  // the whole member
+  }
+  all["members"] = neighbours_.json();
   return json_line(all);
 }
 

@@ -9,42 +9,29 @@
 #include <asio/posix/stream_descriptor.hpp>
 #include <functional>
 #include <memory>
-#include <span>
 #include <string>
 #include <vector>
 
 #include "app/agent/log/log.h"
 #include "app/agent/rpc/server.h"
-#include "app/agent/services/maintenance.h"
+#include "app/agent/services/neighbours.h"
+#include "app/agent/services/service_tags.h"
 #include "app/agent/tag_keeper.h"
 #include "app/checks/check_loop.h"
 #include "app/services/service_tag.h"
 
 namespace gossipod::app::agent {
 
-// What the agent advertises before any check has run.
-[[nodiscard]] ServiceList initial_services(std::span<const ServiceDefinition> services,
-                                           const Maintenance& maintenance);
-
-// The longest value that the services tag can take without a reload.
-[[nodiscard]] std::string longest_services_tag(std::span<const ServiceDefinition> services,
-                                               const Maintenance& maintenance);
-
-// Fails if the services do not fit beside `tags`, and names the first one that does not.
-Result<void> check_services_fit(std::span<const ServiceDefinition> services,
-                                const Maintenance& maintenance, serf::Tags tags,
-                                std::uint8_t protocol);
-
 class LocalServices {
  public:
-  // Borrows `io`, `log` and `tags`.
-  LocalServices(asio::io_context& io, Log& log, TagKeeper& tags, MaintenanceFile file,
-                Maintenance maintenance);
+  // Borrows the references.
+  LocalServices(asio::io_context& io, Log& log, const Serf& node, const Settings& settings,
+                TagKeeper& tags, MaintenanceFile file, Maintenance maintenance);
   ~LocalServices();
   LocalServices(const LocalServices&) = delete;
   LocalServices& operator=(const LocalServices&) = delete;
 
-  // The services must fit. One that keeps its name and port keeps its health.
+  // The services must fit. One that keeps its name, port and address keeps its health.
   void configure(std::vector<ServiceDefinition> definitions);
   // See rpc::Backend::maintain.
   void maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done);
@@ -58,6 +45,7 @@ class LocalServices {
   struct Check;
   struct Instance;
 
+  void follow_drains();
   void run_checks();
   std::unique_ptr<Check> start_check(const NamedCheck& named,
                                      const std::shared_ptr<Instance>& instance);
@@ -69,9 +57,11 @@ class LocalServices {
 
   asio::io_context& io_;
   Log& log_;
+  const Serf& node_;
   TagKeeper& tags_;
   MaintenanceFile file_;
   Maintenance maintenance_;
+  Neighbours neighbours_;
   CheckLoop checks_;
   asio::posix::stream_descriptor checks_ready_;
   std::vector<ServiceDefinition> definitions_;

@@ -1,5 +1,4 @@
-// IsolationGuard: decides when the agent is "blind": it expects peers but can reach none. Clients
-// then get errors, because they keep their last member list on an error but accept an empty one.
+// IsolationGuard: the rule by which ViewStatus derives the blind state from the numbers of hosts.
 #pragma once
 
 #include <gossipod/time.h>
@@ -20,11 +19,11 @@ class IsolationGuard {
 
   // Call at startup if there are seeds, or members in the snapshot.
   void expect_peers(Time now) { until_ = now + timeout_; }
-  // The only seed may be this agent itself.
+  // No other host is expected after all.
   void on_seed_answered() {
     if (peak_alive_ == 0) until_.reset();
   }
-  // The counts exclude this agent. `alive` includes suspects, and `lost` counts dead members.
+  // See HostTable for the counts.
   void on_members(Time now, std::size_t alive, std::size_t lost, bool graceful_leave) {
     peak_alive_ = std::max(peak_alive_, alive);
     const bool none_expected = peak_alive_ > 0 && alive == 0 && lost == 0;
@@ -39,10 +38,12 @@ class IsolationGuard {
     lost_ = lost;
   }
 
+  [[nodiscard]] bool has_enough_peers() const {
+    return alive_ > 0 && std::min(peak_alive_, alive_ + lost_) >= min_peers;
+  }
   // An isolated node declares its peers dead one by one, so every intermediate list would be wrong.
   void on_isolated(Time now) {
-    const bool many = alive_ > 0 && std::min(peak_alive_, alive_ + lost_) >= min_peers;
-    if (many && !std::exchange(isolated_, true)) until_ = now + timeout_;
+    if (has_enough_peers() && !std::exchange(isolated_, true)) until_ = now + timeout_;
   }
   void on_reconnected() {
     if (std::exchange(isolated_, false) && alive_ > 0) until_.reset();
@@ -52,6 +53,8 @@ class IsolationGuard {
   [[nodiscard]] std::optional<Time> until(Time now) const {
     return until_ > now ? until_ : std::nullopt;
   }
+  // The same condition, without the time limit.
+  [[nodiscard]] bool misses_peers() const { return until_.has_value(); }
 
  private:
   static constexpr std::size_t min_peers = 3;  // unlikely to fail together by chance

@@ -1,0 +1,98 @@
+#include "app/agent/services/neighbours.h"
+
+#include <memory>
+
+#include "app/net/on_io.h"
+#include "app/services/run_protocol.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+ServiceDefinition member_service(const std::string& member, const Service& service) {
+  return {.name = service.name, .id = member, .port = service.port, .address = member};
+}
+
+void add_member_services(std::vector<ServiceDefinition>& all, const std::string& member,
+                         const MemberServices& provided) {
+  for (const Service& service : provided.services) {
+    if (is_service_name(service.name)) all.push_back(member_service(member, service));
+  }
+}
+
+}  // namespace
+
+std::vector<ServiceDefinition> Neighbours::tied_services() const {
+  std::vector<ServiceDefinition> all;
+  for (const serf::Member& member : node_.members()) {
+    const auto agent = member.tags.find(agent_tag);
+    if (agent != member.tags.end() && agent->second == name_ && member.name != name_)
+      add_member_services(all, member.name, services_of(member.tags));
+  }
+  return all;
+}
+
+std::vector<Neighbours::Neighbour> Neighbours::live() const {
+  std::vector<Neighbour> all;
+  const Endpoint own = node_.node().local_endpoint();
+  const bool host_drained = maintenance_.of_host() != nullptr;
+  for (const MemberEntry& member : node_.node().members()) {
+    const bool tied = tied_agent(member.metadata()) == name_;
+    if (member.name() == name_ || (!tied && member.endpoint().ip != own.ip)) continue;
+    Neighbour one{std::string{member.name()}, tied, services_of(serf::tags_of(member.metadata()))};
+    const auto compare = [&](bool wanted, ServiceHealth health) {
+      one.concerned = one.concerned || wanted;
+      if (wanted != (health == ServiceHealth::maintenance))
+        (wanted ? one.drained : one.restored) = false;
+    };
+    compare(host_drained, one.provided.host);
+    for (const Service& service : one.provided.services) {
+      const ServiceDefinition definition = member_service(one.name, service);
+      compare(host_drained || maintenance_.tied.of(definition) != nullptr ||
+                  (!tied && maintenance_.own.of(definition) != nullptr),
+              service.health);
+    }
+    all.push_back(std::move(one));
+  }
+  return all;
+}
+
+std::vector<std::string> Neighbours::untied_matches(std::string_view target) const {
+  std::vector<std::string> names;
+  for (const Neighbour& one : live()) {
+    std::vector<ServiceDefinition> services;
+    add_member_services(services, one.name, one.provided);
+    const auto drain = parse_drain_target(target, services);
+    if (!one.tied && drain && drain->matches_any(services)) names.push_back(one.name);
+  }
+  return names;
+}
+
+void Neighbours::await_tied(std::chrono::steady_clock::time_point deadline,
+                            const SerfAsync::Done<void>& done) const {
+  std::string late;
+  bool restored = true;
+  for (const Neighbour& one : live()) {
+    if (one.tied && !one.drained) late += (late.empty() ? "" : ", ") + escaped(one.name);
+    if (one.tied && !one.restored) restored = false;
+  }
+  if ((!late.empty() || !restored) && std::chrono::steady_clock::now() < deadline) {
+    const auto timer = std::make_shared<asio::steady_timer>(io_);
+    return call_after(*timer, std::chrono::milliseconds{20},
+                      [this, timer, deadline, done] { await_tied(deadline, done); });
+  }
+  if (late.empty()) return done({});  // a member that is stopping stays in maintenance
+  done(Error{Errc::timed_out, "",
+             "the change is stored, but these tied members are not drained yet: " + late});
+}
+
+Json Neighbours::json() const {
+  Json all = Json::array();
+  if (maintenance_ == Maintenance{}) return all;
+  for (const Neighbour& one : live()) {
+    if (one.concerned)
+      all.push_back({{"node", one.name}, {"tied", one.tied}, {"drained", one.drained}});
+  }
+  return all;
+}
+
+}  // namespace gossipod::app::agent

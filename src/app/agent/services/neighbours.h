@@ -1,0 +1,55 @@
+// Neighbours: the members that are tied to this agent or share its address, and whether they have
+// followed its drains. See app/services/run_protocol.h.
+//
+// Threads: the io_context's, which must not run after this is destroyed.
+#pragma once
+
+#include <gossipod/serf.h>
+
+#include <asio/io_context.hpp>
+#include <chrono>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/agent/services/maintenance.h"
+#include "app/text/event_json.h"
+
+namespace gossipod::app::agent {
+
+class Neighbours {
+ public:
+  // Borrows all arguments.
+  Neighbours(asio::io_context& io, const Serf& node, const Settings& settings,
+             const Maintenance& maintenance)
+      : io_{io}, node_{node}, name_{settings.node_name}, maintenance_{maintenance} {}
+
+  // The services of tied members, including stopped ones, which may restart. The id and the
+  // address of each are the member's name.
+  [[nodiscard]] std::vector<ServiceDefinition> tied_services() const;
+  // The names of the live members that `target` would select if they were tied.
+  [[nodiscard]] std::vector<std::string> untied_matches(std::string_view target) const;
+  // Completes once the live tied members advertise what is drained. Errors: timed_out.
+  void await_tied(std::chrono::steady_clock::time_point deadline,
+                  const SerfAsync::Done<void>& done) const;
+  // The live members that a drain concerns.
+  [[nodiscard]] Json json() const;
+
+ private:
+  struct Neighbour {
+    std::string name;
+    bool tied = false;
+    MemberServices provided{};
+    bool concerned = false;  // by a drain
+    bool drained = true;     // as far as it is concerned
+    bool restored = true;    // as far as it is not
+  };
+  [[nodiscard]] std::vector<Neighbour> live() const;
+
+  asio::io_context& io_;
+  const Serf& node_;
+  const std::string& name_;
+  const Maintenance& maintenance_;
+};
+
+}  // namespace gossipod::app::agent

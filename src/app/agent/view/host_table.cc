@@ -1,0 +1,58 @@
+#include "app/agent/view/host_table.h"
+
+#include <set>
+
+#include "app/services/run_protocol.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+bool is_simulated_host(const Endpoint& endpoint) {
+  return endpoint.is_loopback() && (!endpoint.is_v4() || ip_to_string(endpoint) == "127.0.0.1");
+}
+
+}  // namespace
+
+bool HostTable::is_local(const Endpoint& endpoint, std::string_view metadata) const {
+  return (endpoint.ip == own_.ip && !is_simulated_host(endpoint)) || tied_agent(metadata) == self_;
+}
+
+void HostTable::update(const Member& member, bool announced) {
+  if (member.name == self_) {
+    own_ = member.endpoint;
+    return;
+  }
+  if (const auto earlier = members_.extract(member.name)) count(earlier.mapped(), false);
+  if (announced) return;
+  Entry entry{member.endpoint, ip_to_string(member.endpoint), member.state != MemberState::dead};
+  if (is_simulated_host(member.endpoint)) entry.host += ' ' + member.name;
+  if (is_local(member.endpoint, member.metadata)) entry.host.clear();
+  count(entry, true);
+  members_.emplace(member.name, std::move(entry));
+}
+
+void HostTable::count(const Entry& entry, bool add) {
+  const auto adjust = [add](std::size_t& number) { return add ? ++number : --number; };
+  if (entry.live) adjust(live_members_);
+  if (entry.host.empty()) {
+    if (entry.live) adjust(local_members_);
+    return;
+  }
+  if (adjust(known_[entry.host]) == 0) known_.erase(entry.host);
+  if (entry.live && adjust(live_[entry.host]) == 0) live_.erase(entry.host);
+}
+
+std::vector<HostTable::Peer> HostTable::next_remote(std::size_t count) {
+  std::vector<Peer> peers;
+  std::set<std::string> hosts{""};
+  auto at = members_.upper_bound(cursor_);
+  for (std::size_t left = members_.size(); left > 0 && peers.size() < count; --left, ++at) {
+    if (at == members_.end()) at = members_.begin();
+    if (!at->second.live || !hosts.insert(at->second.host).second) continue;
+    peers.push_back({at->first, at->second.endpoint});
+    cursor_ = at->first;
+  }
+  return peers;
+}
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,118 @@
+#include "app/agent/view/view_status.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "app/net/on_io.h"
+#include "app/seeds/seed_lists.h"
+#include "app/services/run_protocol.h"
+
+namespace gossipod::app::agent {
+
+ViewStatus::ViewStatus(asio::io_context& io, const Serf& node, const Config& config,
+                       const Settings& settings, ViewListener on_change)
+    : node_{node},
+      config_{config},
+      on_change_{std::move(on_change)},
+      hosts_{config.name, node.node().local_endpoint()},
+      guard_{settings.blind_max},
+      contact_{
+          io, node.node(), config, hosts_,
+          [this](ContactTest::State state) { on_contact(state == ContactTest::State::cut_off); }},
+      timer_{io},
+      snapshot_hosts_{node.snapshot_peers()},
+      in_start_join_{!settings.start_join.empty()},
+      awaits_seed_{in_start_join_ || !settings.retry_join.empty()} {
+  std::erase_if(snapshot_hosts_, [this](const Endpoint& peer) { return hosts_.is_local(peer); });
+  for (const auto* seeds : {&settings.start_join, &settings.retry_join}) {
+    for (const std::string& seed : split_seed_lists(*seeds)) {
+      const auto parts = parse_host_port(seed);
+      const auto address = parts ? Endpoint::from_ip(parts->host, 0) : std::nullopt;
+      if (!address || !hosts_.is_local(*address)) seeds_are_local_ = false;
+    }
+  }
+  if (awaits_seed_ || !snapshot_hosts_.empty())
+    guard_.expect_peers(std::chrono::steady_clock::now());
+  update();
+}
+
+void ViewStatus::on_event(const Event& event) {
+  using Kind = Event::Kind;
+  switch (event.kind) {
+    case Kind::isolated:
+      return on_contact(true);
+    case Kind::reconnected:  // a member on this host may have caused it
+      if (hosts_.has_local_peers() && guard_.has_enough_peers()) return contact_.start();
+      return on_contact(false);
+    case Kind::join:
+    case Kind::leave:
+    case Kind::dead:
+    case Kind::suspect:
+    case Kind::alive:
+    case Kind::update:
+      return on_member(event);
+    default:
+      return;
+  }
+}
+
+void ViewStatus::on_member(const Event& event) {
+  const Member& member = event.member;
+  const bool is_dead = event.kind == Event::Kind::dead;
+  last_was_announced_ =
+      member.state == MemberState::left || (is_dead && event.by == failure_reporter(member.name));
+  hosts_.update(member, last_was_announced_);
+  if (member.name == config_.name) return update();
+  if (hosts_.is_local(member.endpoint, member.metadata)) {
+    if (seeds_are_local_) awaits_seed_ = false;
+    // A tied member may have an address of its own, which looked like another host.
+    std::erase(snapshot_hosts_, member.endpoint);
+  } else if ((is_dead || event.kind == Event::Kind::suspect) && !last_was_announced_ &&
+             hosts_.has_local_peers() && guard_.has_enough_peers()) {
+    contact_.start();
+  }
+  update();
+}
+
+void ViewStatus::on_removed(const Member& member) {
+  last_was_announced_ = true;
+  hosts_.update(member, true);
+  update();
+}
+
+void ViewStatus::on_progress(JoinProgress progress) {
+  (progress == JoinProgress::start_join_done ? in_start_join_ : awaits_seed_) = false;
+  update();
+}
+
+void ViewStatus::on_contact(bool cut_off) {
+  cut_off ? guard_.on_isolated(std::chrono::steady_clock::now()) : guard_.on_reconnected();
+  update();
+}
+
+void ViewStatus::update() {
+  const auto now = std::chrono::steady_clock::now();
+  // A join adds many members at once. Stay blind until the events of all have arrived.
+  if (!guard_.until(now) || hosts_.live_members() + 1 >= node_.node().members().size()) {
+    guard_.on_members(now, hosts_.live_hosts(), hosts_.lost_hosts(), last_was_announced_);
+    if (!awaits_seed_ && snapshot_hosts_.empty()) guard_.on_seed_answered();
+  }
+  if (hosts_.live_hosts() == 0) contact_.stop();
+  View view{.name_in_use = node_.name_in_use(),
+            .blind = guard_.until(now).has_value(),
+            .alone = guard_.misses_peers(),
+            .in_doubt = contact_.state() == ContactTest::State::testing};
+  starting_ = starting_ && view.blind;
+  // After one attempt, the snapshot delays only the end of the blind state, so that a stopped
+  // cluster can be started one host at a time.
+  const bool waits =
+      starting_ && (awaits_seed_ || node_.rejoining() || node_.node().members().size() > 1);
+  view.joined = !view.name_in_use && !in_start_join_ && !waits;
+  // The node has no events for the progress of a join.
+  call_after(timer_, std::chrono::milliseconds{view.joined && !view.blind ? 2000 : 100},
+             [this] { update(); });
+  if (std::exchange(view_, view) != view) on_change_(view);
+}
+
+}  // namespace gossipod::app::agent

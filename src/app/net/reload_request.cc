@@ -1,0 +1,44 @@
+#include "app/net/reload_request.h"
+
+#include <fmt/format.h>
+#include <poll.h>
+
+#include <cerrno>
+#include <csignal>
+#include <string>
+#include <system_error>
+
+#include "app/net/local_socket.h"
+
+namespace gossipod::app {
+
+Result<void> request_reload(pid_t agent) {
+  const auto failure = [] {
+    return Error{Errc::system, "", std::generic_category().message(errno)};
+  };
+  const LocalInbox inbox;
+  if (inbox.name().empty()) return failure();
+  sigval value{};
+  value.sival_int = std::stoi(inbox.name().substr(1), nullptr, 16);
+  // The kernel drops a SIGHUP while another one is pending, so it is repeated.
+  for (const int wait_ms : {3000, 7000, 21000}) {
+    if (sigqueue(agent, SIGHUP, value) != 0) return failure();
+    for (pollfd polled{inbox.descriptor(), POLLIN, 0}; poll(&polled, 1, wait_ms) > 0;) {
+      const auto answer = inbox.receive();
+      if (!answer || answer->sender.pid != agent) continue;
+      if (answer->text.empty()) return {};
+      return Error{Errc::invalid_config, "", answer->text};
+    }
+  }
+  return Error{Errc::timed_out, "", "the agent did not report a result; see its log"};
+}
+
+void answer_reload(const signalfd_siginfo& signal, const Result<void>& result) {
+  constexpr std::size_t answer_bytes_max = 16000;
+  if (signal.ssi_code != SI_QUEUE) return;
+  const std::string text = result ? "" : to_string(result.error()).substr(0, answer_bytes_max);
+  if (const auto socket = connect_local(fmt::format("@{:05x}", signal.ssi_int), SOCK_DGRAM))
+    ::send(socket.get(), text.data(), text.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
+}
+
+}  // namespace gossipod::app

@@ -1,0 +1,41 @@
+"""What a service manager sees of the agent: its start, its status and the result of a reload."""
+
+import subprocess
+
+from agents import OURS, PATIENCE, Agent, free_address, wait_until
+from readiness import Probed, has_http
+from service_agent import ServiceCase, advertised, wait_for_tag
+
+
+def reload(agent):
+    return subprocess.run([OURS, "reload", str(agent.process.pid)], capture_output=True, text=True,
+                          timeout=PATIENCE, check=False)
+
+
+class Unit(ServiceCase):
+    def test_it_starts_without_a_peer_and_says_so(self):
+        seed = free_address()
+        a = self.enterContext(Probed("a", "-retry-join", seed, "-retry-interval=1s",
+                                     "-systemd-join-wait=100ms"))
+        wait_until(lambda: a.notifications().endswith("READY=1\nSTATUS=Joining"), a.notifications)
+        self.assertEqual(a.readiness(), {True, not has_http()})
+        self.enterContext(Agent("b", address=seed))
+        wait_until(lambda: a.notifications().endswith("STATUS=Running"), a.notifications)
+
+    def test_a_reload_reports_its_result(self):
+        a = self.start("a", [])
+        a.write("config.json", {"servcie": {"name": "web"}})
+        failed = reload(a)
+        self.assertEqual(failed.returncode, 1)
+        self.assertIn("servcie", failed.stdout + failed.stderr)
+        a.write("config.json", {"service": {"name": "web"}})
+        self.assertEqual(reload(a).returncode, 0)
+        wait_for_tag(a, "a", "web:0:p")
+
+    def test_a_reload_with_too_many_tags_changes_nothing(self):
+        a = self.start("a", [])
+        a.ask("tags", "-set", "x=" + "x" * 300)
+        a.write("config.json", {"tags": {"y": "y" * 300}, "event_handlers": ["user=true"]})
+        self.assertEqual(reload(a).returncode, 1)
+        self.assertNotIn("user:", a.ask("info").stdout)
+        self.assertIsNone(advertised(a, "a"))

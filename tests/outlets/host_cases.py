@@ -1,0 +1,175 @@
+"""Several members on one host: the agent's view, and drains of `gossipod run` members."""
+
+import signal
+import subprocess
+
+from agents import OURS, PATIENCE, steady_port, wait_until
+from health_cases import BlindStateCase
+
+HANDLER = "-event-handler=service=cut -f1,2,5 >> changes"
+
+
+def on(host):
+    return f"{host}:{steady_port()}"
+
+
+def health(agent):
+    return {f"{each['node']}/{each['name']}": each["health"]
+            for each in agent.get("/v1/services?all=true")["services"]}
+
+
+class HostCase(BlindStateCase):
+    profile = "lan"
+
+    def member(self, agent, name, *flags):
+        """A member on the agent's host. Its service exits with 1 when stdin is closed."""
+        process = self.enterContext(subprocess.Popen(
+            [OURS, "run", "--fleet", f"--name={name}", f"--bind={on(agent.address.split(':')[0])}",
+             f"--join={agent.address}", *flags, "--", "sh", "-c", "read line"],
+            stdin=subprocess.PIPE, stderr=subprocess.DEVNULL))
+        self.addCleanup(process.kill)
+        agent.wait_for_member(name)
+        return process
+
+    def wait_for_health(self, agent, wanted):
+        self.wait_for_equal(lambda: health(agent), wanted)
+
+
+class SharedHosts(HostCase):
+    def lose_three(self, a, host, end):
+        for process in [self.member(host, name) for name in "xyz"]:
+            wait_until(lambda: len(a.members()) >= 4, "all members")
+            end(process)
+        for name in "xyz":
+            a.wait_for_member(name, "dead")
+
+    def test_announced_failures_are_no_partition(self):
+        a = self.agent("a")
+        self.lose_three(a, a, lambda process: process.stdin.close())
+        self.assert_not_blind(a)
+
+    def test_killed_local_members_are_no_partition_even_after_a_restart(self):
+        a = self.agent("a", "-snapshot=snap", address=on("127.0.4.1"))
+        self.lose_three(a, a, lambda process: process.kill())
+        self.assert_not_blind(a)
+        a.stop()
+        a.start()
+        self.assert_not_blind(a)
+
+    def test_one_lost_host_is_no_partition(self):
+        a = self.agent("a", address=on("127.0.4.1"))
+        b = self.agent("b", "-join", a.address, address=on("127.0.4.2"))
+        self.lose_three(a, b, lambda process: process.kill())
+        b.stop(signal.SIGKILL)
+        a.wait_for_member("b", "dead")
+        self.assert_not_blind(a)
+
+    def test_a_local_member_does_not_replace_the_seeds(self):
+        seed = on("127.0.4.2")
+        a = self.agent("a", "-retry-join", seed, "-retry-interval=1s", HANDLER,
+                       address=on("127.0.4.1"))
+        self.member(a, "x", "--service=api")
+        self.assert_blind(a)
+        self.assertEqual(a.read("changes"), "")
+        self.agent("b", address=seed)
+        a.wait_for_answer("/readyz")
+        self.wait_for_equal(lambda: a.read("changes"), "api\tx\tpassing\n")
+
+    def test_a_seed_on_the_same_host_is_enough(self):
+        a = self.agent("a", address=on("127.0.4.1"))
+        self.agent("b", "-join", a.address, address=on("127.0.4.1")).wait_for_answer("/readyz")
+
+
+class Partitions(HostCase):
+    """Needs a network namespace."""
+
+    def cut_off(self, net, local_members):
+        own = f"127.0.{net}.1"
+        a = self.agent("a", HANDLER, "-reconnect-interval=1s", "-suspicious-timeout=6s",
+                       address=on(own))
+        others = {name: self.agent(name, "-join", a.address, "-tag=role=web",
+                                   address=on(f"127.0.{net}.{2 + at}"))
+                  for at, name in enumerate("bcde")}
+        for name in local_members:
+            self.member(a, name)
+        wait_until(lambda: a.read("changes").count("passing") == 4, "the handler")
+        a.write("changes", "")
+        subprocess.run(["nft", f"table ip t{net} {{ chain c {{ type filter hook input priority 0; "
+                        f"ip saddr {own} ip daddr != {own} drop; "
+                        f"ip daddr {own} ip saddr != {own} drop; }}; }}"], check=True)
+        others.pop("e").stop(signal.SIGKILL)
+        for name in "bcde":
+            a.wait_for_member(name, "dead")
+            self.assertTrue(a.get("/v1/self")["blind"])
+        self.assertEqual(a.read("changes"), "")
+        subprocess.run(["nft", f"delete table ip t{net}"], check=True)
+        a.wait_for_answer("/readyz")
+        self.wait_for_equal(lambda: a.read("changes"), "web\te\tremoved\n")
+
+    def test_handlers_get_only_what_changed_during_a_partition(self):
+        self.cut_off(5, "")
+
+    def test_local_members_do_not_hide_a_partition(self):
+        self.cut_off(6, "xy")
+
+
+class TiedMembers(HostCase):
+    def host(self):
+        return self.agent("a", "-maintenance-file=drained.json")
+
+    def test_a_host_drain_covers_tied_members_and_names_the_others(self):
+        a = self.host()
+        self.member(a, "x", "--agent=a", "--service=web:1")
+        self.member(a, "y", "--service=api:2")
+        b = self.agent("b", "-join", a.address, "-tag=role=db")
+        passing = {"x/web": "passing", "y/api": "passing", "b/db": "passing"}
+        self.wait_for_health(a, passing)
+        warnings = a.ask("maint", "-enable").stderr.splitlines()
+        self.assertCountEqual([line.split("'")[1] for line in warnings], "by")
+        self.assertEqual(a.members()["x"]["tags"]["gossipod_svc"], "*;web:1:m")
+        self.wait_for_health(b, passing | {"x/web": "maintenance"})
+        self.assertEqual(a.ask("maint", "-disable").stderr, "")
+        self.wait_for_health(b, passing)
+        refused = a.ask("maint", "-enable", "-service=api", check=False)
+        self.assertRegex(refused.stdout + refused.stderr, "not tied .*: y")
+
+    def test_services_and_members_are_drained_by_name(self):
+        a = self.host()
+        self.member(a, "x", "--agent=a", "--service=web:1", "--tag=role=cron")
+        self.member(a, "y", "--agent=a", "--service=web:2", "--service=cron")
+        passing = dict.fromkeys(["x/web", "x/cron", "y/web", "y/cron"], "passing")
+        for action, target, drained in (("-enable", "web", "x/web y/web"),
+                                        ("-disable", "web:2", "x/web"),
+                                        ("-enable", "x", "x/web x/cron"),
+                                        ("-disable", "web", "x/cron"), ("-disable", "x", "")):
+            a.ask("maint", action, f"-service={target}")
+            self.wait_for_health(a, passing | dict.fromkeys(drained.split(), "maintenance"))
+        self.assertEqual(a.ask("maint").stdout, "Nothing is in maintenance\n")
+
+    def test_a_drain_survives_restarts_of_both(self):
+        a = self.host()
+        x = self.member(a, "x", "--agent=a", "--service=web:1")
+        a.ask("maint", "-enable", "-service=web", "-reason=upgrade")
+        x.terminate()
+        x.wait(PATIENCE)
+        a.stop(signal.SIGKILL)
+        a.flags.append(HANDLER)
+        a.start()
+        self.assertRegex(a.ask("maint").stdout, r"service web \(tied members\) .*upgrade")
+        self.member(a, "x2", "--agent=a", "--service=web:3")
+        wait_until(lambda: "maintenance" in a.read("changes"), "the drain")
+        self.assertNotIn("passing", a.read("changes"))
+
+    def test_a_member_that_does_not_follow_fails_the_command(self):
+        a = self.host()
+        self.agent("b", "-join", a.address, "-tag=role=db", "-tag=gossipod_agent=a")
+        self.wait_for_health(a, {"b/db": "passing"})
+        done = a.ask("maint", "-enable", check=False)
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("not drained yet: b", done.stdout + done.stderr)
+        self.assertEqual(health(a), {"b/db": "passing"})
+
+    def test_a_missing_agent_does_not_hide_the_service_for_good(self):
+        a = self.host()
+        self.member(a, "x", "--agent=absent", "--service=web:1")
+        self.wait_for_health(a, {"x/web": "passing"})
