@@ -29,6 +29,15 @@ class Requests(Case):
         other.ask("leave")
         wait_until(lambda: names(client, Status="leaving|left") == ["db1"], "db1 to leave")
 
+    def test_a_status_that_no_member_can_have_gets_a_warning(self):
+        a = self.agent("a")
+        possible = a.ask("members", "-status=dead|fail.*")
+        self.assertEqual(possible.stderr, "")
+        for status in ("dead", "Alive", "alive,left"):
+            done = a.ask("members", "-status", status)
+            self.assertEqual(done.stdout, possible.stdout)
+            self.assertIn("none of alive, leaving, left and failed", done.stderr)
+
     def test_force_leave_and_prune(self):
         a = self.agent("a")
         b = self.agent("b", "-join", a.address)
@@ -37,9 +46,11 @@ class Requests(Case):
         a.wait_for_status("b", "failed")
         self.assertEqual(a.ask("force-leave", "b").stdout, "")
         a.wait_for_status("b", "left")
-        a.ask("force-leave", "-prune", "b")
+        self.assertEqual(a.ask("force-leave", "-prune", "b").stderr, "")
         wait_until(lambda: list(a.members()) == ["a"], "b to be pruned")
-        a.ask("force-leave", "typo")
+        done = a.ask("force-leave", "typo")
+        self.assertEqual(done.stdout, "")
+        self.assertIn("no member named 'typo'", done.stderr)
         a.wait_for_line(r"\[WARN\] .*no known member is named typo")
 
     def test_each_stream_has_its_own_events_in_order_until_it_is_stopped(self):

@@ -1,6 +1,8 @@
 // Commands that send one request to the agent: event, force-leave, join, leave, tags.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "app/client/invocation.h"
 
 namespace gossipod::app::client {
@@ -33,7 +35,16 @@ int run_force_leave(Invocation& invocation) {
     return invocation.usage_error("A node name must be specified to force leave.");
   }
   request.node = invocation.arguments()[0];
-  return invocation.call(request, "Error force leaving") ? 0 : 1;
+  auto client = invocation.connect();
+  if (!client) return 1;
+  const auto before = client->call(rpc::MembersRequest{});
+  if (const auto done = client->call(request); !done)
+    return fail("Error force leaving", done.error());
+  if (before && std::ranges::count(before->members, request.node, &rpc::MemberRecord::name) == 0) {
+    print_warning(
+        fmt::format("the agent knows no member named '{}'; see gossipod members", request.node));
+  }
+  return 0;
 }
 
 int run_join(Invocation& invocation) {

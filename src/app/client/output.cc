@@ -44,6 +44,8 @@ int fail(std::string_view what, const Error& error) {
   return fail(std::string{what} + ": " + error.detail);
 }
 
+void print_warning(std::string_view text) { fail("Warning: " + escaped(text)); }
+
 int unknown_format(std::string_view format) {
   return fail("Encoding error: Invalid output format " + gossipod::quote(format));
 }

@@ -14,6 +14,8 @@ namespace gossipod::app::client {
 
 // Writes a line to stdout. If that fails, the process exits with 1.
 void print_line(std::string_view text);
+// Writes a line to stderr.
+void print_warning(std::string_view text);
 // These write a line to stderr and return the exit code 1.
 int fail(std::string_view text);
 int fail(std::string_view what, const Error& error);

@@ -1,6 +1,7 @@
 // Read-only commands: members, info, rtt, version.
 #include <fmt/format.h>
 #include <gossipod/serf/coordinate.h>
+#include <gossipod/serf/pattern.h>
 #include <gossipod/version.h>
 
 #include <algorithm>
@@ -27,6 +28,16 @@ std::string members_text(const std::vector<rpc::MemberRecord>& members, bool det
                               member.delegate_max));
   }
   return columns(std::move(rows));
+}
+
+void warn_of_unknown_status(const std::string& expression) {
+  const auto pattern = serf::Pattern::compile("^" + expression + "$");  // as the agent does
+  if (expression.empty() || !pattern) return;
+  for (const char* status : {"alive", "leaving", "left", "failed"}) {
+    if (pattern->found_in(status)) return;
+  }
+  print_warning(
+      fmt::format("-status '{}' matches none of alive, leaving, left and failed", expression));
 }
 
 std::string info_text(const rpc::StatsResponse& stats) {
@@ -86,6 +97,7 @@ int run_members(Invocation& invocation) {
 
   auto response = invocation.call(request, "Error retrieving members");
   if (!response) return 1;
+  warn_of_unknown_status(request.status);
   auto& members = response->members;
   std::ranges::sort(members, {}, &rpc::MemberRecord::name);
   print_line(format == "json" ? members_json(members) : members_text(members, detailed));
