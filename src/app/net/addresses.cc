@@ -1,5 +1,6 @@
 #include "app/net/addresses.h"
 
+#include <arpa/inet.h>
 #include <ifaddrs.h>
 #include <net/if.h>
 #include <netdb.h>
@@ -47,6 +48,12 @@ bool is_host_name(std::string_view text) {
   return label.find_first_not_of("0123456789") != std::string_view::npos;
 }
 
+bool is_mistyped_ip(const std::string& host) {
+  in_addr ignored{};
+  return host != "0" && host != "127.1" && !Endpoint::from_ip(host, 0) &&
+         inet_aton(host.c_str(), &ignored) != 0;
+}
+
 std::string with_plain_host(std::string address) {
   const std::size_t close = address.find(']');
   if (!address.starts_with('[') || close == std::string::npos || close == 1) return address;
@@ -66,6 +73,12 @@ Result<Endpoint> resolve(const std::string& address, std::uint16_t default_port)
   const std::uint16_t port = parts->port.value_or(default_port);
   auto best = Endpoint::from_ip(parts->host, port);
   if (best) return *best;
+  if (is_mistyped_ip(parts->host)) {
+    return Error{Errc::invalid_address, parts->host,
+                 address.find_first_not_of("0123456789") == std::string::npos
+                     ? "a port needs a host; write HOST:PORT, such as 0.0.0.0:" + address
+                     : "an IPv4 address has four numbers without leading zeros"};
+  }
 
   addrinfo* list = nullptr;
   if (const int problem = getaddrinfo(parts->host.c_str(), nullptr, nullptr, &list)) {

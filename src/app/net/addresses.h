@@ -16,6 +16,10 @@ namespace gossipod::app {
 // Whether `text` is a DNS name, without a final dot, that cannot be a mistyped IPv4 address.
 [[nodiscard]] bool is_host_name(std::string_view text);
 
+// Whether getaddrinfo() would turn `host` into an address that the user hardly meant: "7001" into
+// 0.0.27.89, or "010.0.1" into 8.0.0.1. The customary "0" and "127.1" are not mistakes.
+[[nodiscard]] bool is_mistyped_ip(const std::string& host);
+
 // Removes what Go accepts and parse_host_port() does not: brackets around a host name, and the zone
 // of an IPv6 address that is not link-local.
 [[nodiscard]] std::string with_plain_host(std::string address);

@@ -12,6 +12,8 @@
 #include <cstring>
 #include <system_error>
 
+#include "app/net/addresses.h"
+
 namespace gossipod::app {
 namespace {
 
@@ -52,6 +54,10 @@ std::string loopback_by_default(const std::string& address) {
 Result<std::vector<SocketAddress>> SocketAddress::resolve(std::string_view text) {
   if (text.starts_with(unix_scheme)) return resolve_unix(text);
   if (text.starts_with('/')) return bad_address(text, "write a Unix socket as unix:PATH");
+  if (is_port(text)) {
+    return bad_address(
+        text, fmt::format("a port needs a host; write HOST:PORT, such as 127.0.0.1:{}", text));
+  }
   const std::size_t colon = text.rfind(':');
   if (colon == std::string::npos || text.ends_with(']')) {
     return bad_address(text, "missing port in address");
@@ -60,6 +66,8 @@ Result<std::vector<SocketAddress>> SocketAddress::resolve(std::string_view text)
   const std::string port{text.substr(colon + 1)};
   if (!is_port(port)) return bad_address(text, "invalid port");
   if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
+  if (is_mistyped_ip(host))
+    return bad_address(text, "an IPv4 address has four numbers without leading zeros");
 
   addrinfo hints{};
   hints.ai_socktype = SOCK_STREAM;
