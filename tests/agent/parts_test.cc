@@ -12,6 +12,7 @@
 #include "app/agent/scripts/script_queue.h"
 #include "app/agent/scripts/scripts.h"
 #include "app/net/addresses.h"
+#include "app/text/secrets.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -93,6 +94,25 @@ TEST(AgentConfig, AddressesNeedNoPort) {
   EXPECT_EQ(to_string(*resolve("[::1]:5", 7946)), "[::1]:5");
   EXPECT_EQ(to_string(*resolve(":5", 7946)), "0.0.0.0:5");
   EXPECT_FALSE(resolve("10.0.0.1/24", 7946));
+}
+
+TEST(AgentConfig, SecretsAreHiddenAndOtherTextIsKept) {
+  for (const auto& [given, shown] : std::map<std::string, std::string>{
+           {"'https://u:p@ss@h/a?k=x': no", "'https://<hidden>@h/a?<hidden>': no"},
+           {"http://u:p?x@h/", "http://<hidden>"},
+           {"PGPASSWORD='a b' psql -p 1", "PGPASSWORD=<hidden> psql -p 1"},
+           {"mysqladmin -pa.b ping", "mysqladmin -p<hidden> ping"},
+           {"redis-cli -p 1 -a x ping", "redis-cli -p 1 -a <hidden> ping"},
+           {"curl -u a:b -H 'X-Api-Key:c' h", "curl -u <hidden> -H 'X-Api-Key: <hidden>' h"},
+           {"k=1234567890123456789012==.", "k=<hidden>."}}) {
+    EXPECT_EQ(without_secrets(given), shown);
+    EXPECT_EQ(without_secrets(shown), shown);
+  }
+  for (const char* text : {"Service 'user-auth:80' is failing", "key=a", "user:x=restart@web",
+                           "-http-token-file f", "http://h:1/a", "-token (did you mean -node?)"})
+    EXPECT_EQ(without_secrets(text), text);
+  EXPECT_EQ(without_secrets(Texts{"a", "--password", "b c", "", "--token='", "d"}),
+            (Texts{"a", "--password", "<hidden>", "", "--token=<hidden>", "d"}));
 }
 
 TEST(AgentFilters, MatchKindAndName) {
