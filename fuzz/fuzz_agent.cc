@@ -5,11 +5,13 @@
 #include <gossipod/bytes.h>
 
 #include "app/agent/config/config_file.h"
+#include "app/agent/config/problems.h"
 #include "app/agent/config/state_files.h"
 #include "app/agent/mdns/mdns_service.h"
 #include "app/agent/scripts/event_script.h"
 #include "app/agent/services/maintenance.h"
 #include "app/services/service_tag.h"
+#include "app/text/secrets.h"
 
 namespace {
 
@@ -19,8 +21,12 @@ using namespace gossipod::app::agent;
 
 template <class T>
 bool accepted(const Result<T>& result) {
-  GOSSIPOD_ASSERT(result || result.error().detail.starts_with("Error decoding 'f': line "));
-  return result.has_value();
+  if (result) return true;
+  for (const std::string& line : problem_lines(result.error())) {
+    GOSSIPOD_ASSERT(line.starts_with("Error decoding 'f': line ") ||
+                    line.starts_with("There are more problems"));
+  }
+  return false;
 }
 
 void read_as_files(std::string_view bytes) {
@@ -57,6 +63,7 @@ void read_as_packet(std::string_view bytes) {
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  GOSSIPOD_ASSERT(without_secrets(as_text({data, size})).empty() == (size == 0));
   read_as_files(as_text({data, size}));
   read_as_services(as_text({data, size}));
   read_as_packet(as_text({data, size}));

@@ -2,9 +2,18 @@
 
 import sys
 
+from config_cases import (
+    Addresses,
+    AllProblems,
+    ConfigFolder,
+    ConsulKeys,
+    DiscoveryAddresses,
+    Secrets,
+)
 from files_cases import BadInput, Files
 from life_cases import Life
 from output_cases import Output
+from readiness import has_http
 from runner import run
 from script_cases import Scripts
 from script_order_cases import ScriptOrder
@@ -13,5 +22,7 @@ from secret_cases import KeysInMemory
 from setting_cases import Environment, FrontEnds, Validate
 
 if __name__ == "__main__":
+    discovery = [DiscoveryAddresses] if has_http() else []
     sys.exit(run([ScriptOrder, ScriptStreams, Scripts, Life, Output, Files, BadInput, FrontEnds,
-                  Environment, Validate, KeysInMemory], 10, *sys.argv[1:]))
+                  Environment, Validate, KeysInMemory, ConsulKeys, AllProblems, Secrets,
+                  ConfigFolder, Addresses, *discovery], 10, *sys.argv[1:]))

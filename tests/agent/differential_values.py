@@ -106,7 +106,8 @@ setting("tags", None,
                  {"app.kubernetes.io/name": "web", "url": "http://h/?a=b&c", "é": "🌍", "n": "1\n"},
                  {"json": '{"a": [1]}', "zero": "a\0b"}, {"a": "x" * 505},
                  {f"t{n}": "" for n in range(100)}]),
-        (FAIL, [{"port": 80}, {"on": True}, {"a": ["b"]}, {"a": "x" * 520}, [], "", ["a=b"]]))
+        (FAIL, [{"port": 80}, {"on": True}, {"a": ["b"]}, {"a": "x" * 520}, "", ["a=b"]]),
+        (LENIENT, [[]]))
 flags(START, "-tag a=b --tag=c=d=e -tag a=last -tag empty=", "-tag a=1,b=2", ["-tag", " a = b "],
       "-role web -tag role=db", "-protocol 2 -tag role=web -tag a=b",
       ["-protocol=2", "-tag", "a=" + "x" * 600])

@@ -169,7 +169,7 @@ class ServiceDefinitions(ServiceCase):
             '{"name": "web", "tags": "a,b"}': "a list of strings",
             '{"name": "first", "address": "0.0.0.0"}': "already defined in",
             '{"name": "FIRST"}': "already defined in",
-            '{"name": "web", "check": {}}': "needs 'http', 'tcp', 'args' or 'command'",
+            '{"name": "web", "check": {"http": ""}}': "needs 'http', 'tcp', 'args' or 'command'",
             '{"name": "web", "check": {"tcp": "a:1", "command": "true"}}': "in 'checks'",
             '{"name": "web", "check": {"tcp": "127.0.0.1"}}': "PORT",
             '{"name": "web", "check": {"http": "https://127.0.0.1/"}}': "curl",

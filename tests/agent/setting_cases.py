@@ -206,9 +206,10 @@ class Environment(unittest.TestCase):
 
 class Validate(unittest.TestCase):
     def test_it_has_no_side_effects_and_hides_secrets(self):
-        with socket.create_server(("127.0.0.1", 0)) as taken:
-            address = f"127.0.0.1:{taken.getsockname()[1]}"
-            done = execute("agent", "-validate", "-bind", address, "-rpc-addr", address,
+        with (socket.create_server(("127.0.0.1", 0)) as first,
+              socket.create_server(("127.0.0.1", 0)) as second):
+            address, rpc = (f"127.0.0.1:{taken.getsockname()[1]}" for taken in (first, second))
+            done = execute("agent", "-validate", "-bind", address, "-rpc-addr", rpc,
                            "-snapshot=snapshot", "-keyring-file=keyring", "-join=exec:touch ran",
                            config={"rpc_auth": "sesame"}, env={"GOSSIPOD_KEY": KEY})
         self.assertEqual((done.returncode, done.files), (0, ["a.json"]), done)

@@ -26,14 +26,27 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
   auto command_line = CommandLine::parse(std::exchange(words, {}));
   if (!command_line) return command_line.error();
   if (!command_line->help().empty()) return print(command_line->help());
-  auto settings = command_line->settings();
+  const bool validates = command_line->validate_only();
+  Problems problems;
+  auto settings = command_line->settings(problems);
   if (!settings) return settings.error();
-  auto setup = node_setup(*settings, std::exchange(credentials, {}), command_line->validate_only());
-  if (!setup) return setup.error();
-  settings->notes.insert(settings->notes.end(), setup->warnings.begin(), setup->warnings.end());
-  for (const auto& [name, value] : ServiceDiscovery::tags(*settings))
-    setup->options.tags[name] = value;
-  if (const auto checked = check_startup(*settings, *setup); !checked) return checked.error();
+  auto setup =
+      node_setup(*settings, std::exchange(credentials, {}), validates || !problems.empty());
+  if (setup) {
+    settings->notes.insert(settings->notes.end(), setup->warnings.begin(), setup->warnings.end());
+    for (const auto& [name, value] : ServiceDiscovery::tags(*settings))
+      setup->options.tags[name] = value;
+  }
+  problems.check(check_startup(*settings, setup));
+  // A real start makes these checks itself, and must read a token file only once: it may be a pipe.
+  if (validates || !problems.empty()) {
+    problems.check(ServiceDiscovery::check(*settings));
+    problems.check(check_later_steps(*settings));
+  }
+  if (validates) {
+    for (const std::string& note : settings->notes) print_error(escaped(note));
+  }
+  if (!problems.empty()) return problems.error();
   const MaintenanceFile maintenance_file{*settings, setup->config.bind.port};
   const auto maintenance = maintenance_file.read();
   if (!maintenance) return maintenance.error();
@@ -45,13 +58,7 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
   // A drained service must not be listed even for a moment.
   options.tags = with_services(options.tags,
                                encode_services(initial_services(settings->services, *maintenance)));
-  if (command_line->validate_only()) {
-    // A real start makes these checks itself, and must read a token file only once: it may be a
-    // pipe.
-    if (const auto checked = ServiceDiscovery::check(*settings); !checked) return checked.error();
-    for (const std::string& note : settings->notes) print_error(escaped(note));
-    return print(effective_settings(*settings, setup->config));
-  }
+  if (validates) return print(effective_settings(*settings, setup->config));
 
   Signals::ignore_unused();
   Signals::block();  // the console's first line starts a thread
@@ -96,8 +103,13 @@ int run_agent(std::vector<std::string> words) {
   try {
     const auto exit_code = start_and_run(std::move(words), std::move(given->keys), console);
     if (exit_code) return *exit_code;
-    if (validates) return print_error(escaped(to_string(exit_code.error())));
-    console.error(to_string(exit_code.error()));
+    for (const std::string& line : problem_lines(exit_code.error())) {
+      if (validates) {
+        print_error(line);
+      } else {
+        console.error(line);
+      }
+    }
   } catch (const std::system_error& error) {  // no more descriptors or threads
     print_error(error.what());
   }

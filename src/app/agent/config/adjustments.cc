@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-#include "app/agent/config/paths.h"
+#include "app/agent/config/listeners.h"
 #include "app/net/addresses.h"
 
 namespace gossipod::app::agent {
@@ -75,18 +75,28 @@ void adjust_addresses(Settings& settings) {
     *address += '0';
     add_warning(settings, key, "has nothing after the colon, which means port 0");
   }
-  if (settings.rpc_addr.starts_with("unix:") &&
-      is_same_path(settings.rpc_addr.substr(5), settings.rpc_socket))
-    settings.rpc_socket.clear();
   // A broken metrics sink must not keep a host out of the cluster.
   for (const auto& [address, key] : {std::pair{&settings.statsd_addr, "statsd_addr"},
                                      {&settings.statsite_addr, "statsite_addr"}}) {
     const auto parts = parse_host_port(address->starts_with(':') ? "0.0.0.0" + *address
                                                                  : with_plain_host(*address));
-    if (address->empty() || (parts && parts->port && parts->name.empty())) continue;
+    if (address->empty() ||
+        (parts && parts->port && parts->name.empty() && !is_mistyped_ip(parts->host)))
+      continue;
     add_warning(settings, key, fmt::format("is ignored: expected host:port, not '{}'", *address));
     address->clear();
   }
+}
+
+// The socket's permissions suggest a protection that the port does not have.
+void warn_of_open_rpc_port(Settings& settings) {
+  if (settings.rpc_socket.empty() || settings.rpc_addr.starts_with("unix:") ||
+      !settings.rpc_auth.empty())
+    return;
+  add_warning(settings, "rpc_addr",
+              fmt::format("is {}, where every local user can list the keys and drain services; "
+                          "set rpc_addr to unix:{}, or set rpc_auth",
+                          settings.rpc_addr, settings.rpc_socket));
 }
 
 }  // namespace
@@ -95,6 +105,8 @@ void adjust_settings(Settings& settings) {
   adjust_identity(settings);
   adjust_durations(settings);
   adjust_addresses(settings);
+  merge_listeners(settings);
+  warn_of_open_rpc_port(settings);
   settings.retry_max_attempts = std::max<std::int64_t>(settings.retry_max_attempts, 0);
   if (settings.rejoin_after_leave && settings.snapshot_path.empty()) {
     settings.notes.emplace_back("Warning: 'RejoinAfterLeave' enabled without snapshot file");

@@ -7,10 +7,12 @@
 
 #include "app/agent/config/adjustments.h"
 #include "app/agent/config/config_file.h"
+#include "app/agent/config/config_sources.h"
 #include "app/agent/log/log.h"
 #include "app/agent/scripts/event_script.h"
 #include "app/options/flags.h"
 #include "app/options/help_page.h"
+#include "app/text/secrets.h"
 #include "app/text/text.h"
 
 namespace gossipod::app::agent {
@@ -43,53 +45,57 @@ bool is_set_by_flag(const GivenSettings& flags, const Setting& setting) {
   return trial.origins.contains(std::string{setting.key});
 }
 
-Result<void> check_settings(const Settings& settings) {
-  if (const auto builder = settings.config_builder(); !builder) return builder.error();
+// In "TOKEN=x notify", the split at = separates the secret from the name that reveals it.
+std::string shown_command(const std::string& handler, const EventScript& script) {
+  return without_secrets(handler) == handler ? script.command : "<hidden>";
+}
+
+void check_settings(const Settings& settings, Problems& problems) {
+  problems.check(settings.config_builder());
   for (const Setting& setting : all_settings()) {
     if (setting.range.most == 0) continue;
     const Setting::Value value = setting.value_in(settings);
     const std::int64_t number = setting.holds<Duration>() ? std::get<Duration>(value).count()
                                                           : std::get<std::int64_t>(value);
     if (number >= setting.range.least && number <= setting.range.most) continue;
-    return settings.complaint(
+    problems.add(settings.complaint(
         std::string{setting.key},
-        fmt::format("Invalid {}: must be from {}", setting.key, setting.range_text()));
+        fmt::format("Invalid {}: must be from {}", setting.key, setting.range_text())));
   }
   for (const std::string& handler : settings.event_handlers) {
     for (const EventScript& script : parse_event_scripts({&handler, 1})) {
       if (script.filter.valid()) continue;
-      return settings.complaint(
+      problems.add(settings.complaint(
           handler,
           fmt::format("Invalid event script: Event '{}' invoking '{}'; before the first = write "
                       "member-join, member-leave, member-failed, member-update, member-reap, "
                       "user[:NAME], query[:NAME], service[:NAME] or *",
-                      script.filter.event, script.command));
+                      script.filter.event, shown_command(handler, script))));
     }
   }
   if (!parse_level(settings.log_level)) {
-    return settings.complaint(
+    problems.add(settings.complaint(
         "log_level",
         fmt::format("Invalid log level: {}. Valid log levels are: [TRACE DEBUG INFO WARN ERR]",
-                    upper_case(settings.log_level)));
+                    upper_case(settings.log_level))));
   }
   if (!settings.tags_file.empty() && !settings.tags.empty()) {
-    return settings.complaint(
-        "tags", "Failed to setup the Serf agent: Tags config not allowed while using tag files");
+    problems.add(settings.complaint(
+        "tags", "Failed to setup the Serf agent: Tags config not allowed while using tag files"));
   }
   if (!settings.keyring_file.empty() && !settings.encrypt_key.empty()) {
-    return settings.complaint(
+    problems.add(settings.complaint(
         "encrypt_key",
-        "Failed to setup the Serf agent: Encryption key not allowed while using a keyring");
+        "Failed to setup the Serf agent: Encryption key not allowed while using a keyring"));
   }
   if (!settings.mdns_interface.empty() && settings.discover.empty()) {
-    return settings.complaint("mdns.interface",
-                              "mDNS interface specified without enabling mDNS discovery");
+    problems.add(settings.complaint("mdns.interface",
+                                    "mDNS interface specified without enabling mDNS discovery"));
   }
   if (!settings.discover.empty() && settings.mdns_disable_ipv4 && settings.mdns_disable_ipv6) {
-    return settings.complaint("mdns.disable_ipv6",
-                              "Invalid mDNS configuration: both IPv4 and IPv6 are disabled");
+    problems.add(settings.complaint("mdns.disable_ipv6",
+                                    "Invalid mDNS configuration: both IPv4 and IPv6 are disabled"));
   }
-  return {};
 }
 
 }  // namespace
@@ -167,10 +173,32 @@ void CommandLine::forget_key() {
 }
 
 Result<Settings> CommandLine::settings() const {
-  Settings settings;
-  for (const std::string& path : config_paths_) {
-    if (auto merged = merge_config_path(settings, path); !merged) return merged.error();
+  Problems problems;
+  auto read = settings(problems);
+  if (!problems.empty()) return problems.error();
+  return read;
+}
+
+Result<Settings> CommandLine::settings(Problems& problems) const {
+  Settings given, settings;
+  apply_to(given);
+  bool complete = true;
+  for (const ConfigSource& source : read_config_sources(config_paths_, given, settings.notes)) {
+    if (problems.check(source.json)) {
+      problems.check(merge_config(settings, *source.json, source.path));
+    } else {
+      complete = false;
+    }
   }
+  if (!complete) return problems.error();
+  apply_to(settings);
+  adjust_settings(settings);
+  check_settings(settings, problems);
+  for (std::string& note : settings.notes) note = without_secrets(note);
+  return settings;
+}
+
+void CommandLine::apply_to(Settings& settings) const {
   settings.notes.insert(settings.notes.end(), environment_.warnings.begin(),
                         environment_.warnings.end());
   for (const auto& [setting, value] : environment_.given)
@@ -185,9 +213,6 @@ Result<Settings> CommandLine::settings() const {
   }
   for (const auto& [name, text] : tags_) settings.tags[name] = text;
   if (disable_compression_) settings.enable_compression = false;
-  adjust_settings(settings);
-  if (auto checked = check_settings(settings); !checked) return checked.error();
-  return settings;
 }
 
 }  // namespace gossipod::app::agent

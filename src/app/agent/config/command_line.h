@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/agent/config/environment.h"
+#include "app/agent/config/problems.h"
 
 namespace gossipod::app::agent {
 
@@ -20,10 +21,15 @@ class CommandLine {
   [[nodiscard]] bool validate_only() const { return validate_only_; }
   // Reads the config files again, and applies the environment and then the flags.
   [[nodiscard]] Result<Settings> settings() const;
+  // Adds to `problems`, and returns the remaining settings for further checks. Fails, with all
+  // problems, only if a whole file is unreadable.
+  [[nodiscard]] Result<Settings> settings(Problems& problems) const;
   // Replaces encrypt_key with a checksum.
   void forget_key();
 
  private:
+  void apply_to(Settings& settings) const;
+
   std::string help_;
   std::vector<std::string> config_paths_;
   Environment environment_;

@@ -4,10 +4,11 @@
 
 #include <algorithm>
 #include <cmath>
-#include <filesystem>
-#include <set>
+#include <map>
 #include <utility>
 
+#include "app/agent/config/consul_keys.h"
+#include "app/agent/config/problems.h"
 #include "app/agent/config/service_config.h"
 #include "app/options/flag_hint.h"
 #include "app/options/front_ends.h"
@@ -27,11 +28,15 @@ bool is_plain_string(const JsonValue& value) {
 
 std::string key_advice(const std::string& key) {
   if (edit_distance(lower_case(key), "services") <= 2) return "the nearest is 'services'";
-  if (key.ends_with("script_checks")) return "remove it; commands in config files always run";
   if (key == "Name") return R"(write 'node_name', or put a service inside {"service": {...}})";
-  if (key == "check" || key == "checks") return "a check belongs inside one of the 'services'";
+  if (is_same_key(key, "id") || is_same_key(key, "port") || is_same_key(key, "address"))
+    return R"(put a service inside {"service": {...}}; the agent's own address is 'bind')";
   const options::Option* const option = options::find(key);
-  if (option == nullptr) return fmt::format("the nearest is '{}'", nearest_setting(key).first->key);
+  if (option == nullptr) {
+    const auto [nearest, distance] = nearest_setting(key);
+    if (distance > key.size() / 2) return "remove it, or see gossipod agent -help";
+    return fmt::format("the nearest is '{}'", nearest->key);
+  }
   const Spelling spelling = agent_key_of(*option);
   if (spelling.name.empty()) return fmt::format("not a setting: {}", spelling.omitted_because);
   return fmt::format("the agent calls it '{}'", spelling.name);
@@ -46,71 +51,70 @@ std::string option_text(const JsonValue& value) {
   return text;
 }
 
+std::string origin_of(const JsonValue& value, const std::string& path) {
+  return fmt::format("'{}', line {}", path, value.line);
+}
+
+// Templates write empty values for what they do not set.
+bool leaves_unset(const Setting& setting, const JsonValue& item) {
+  if (item.kind == JsonKind::null) return true;
+  if (setting.option() != nullptr)
+    return item.kind != JsonKind::object && option_text(item).empty();
+  if (!item.is_blank()) return false;
+  if (item.kind == JsonKind::string) return setting.holds<Duration>();
+  return setting.holds<serf::Tags>() || setting.holds<Setting::List>();
+}
+
+Result<void> merge_setting(Settings& settings, const JsonValue& item, const std::string& path,
+                           const std::string& key) {
+  const std::string lower = lower_case(key);
+  // Serf 0.11 takes this key, but it only changes the encoding of times, which no message has.
+  if (lower == "msgpackusenewtimeformat" && item.kind <= JsonKind::boolean) return {};
+  const auto all = all_settings();
+  const auto setting = std::ranges::find(all, lower, &Setting::key);
+  if (setting == all.end()) {
+    const auto consul = check_consul_key(KeyScope::agent, item, path);
+    if (consul && key == item.key) return *consul;
+    return decoding_error(path, item.line,
+                          fmt::format("unknown key '{}'; {}", key, key_advice(key)));
+  }
+  if (leaves_unset(*setting, item)) return {};
+  const auto value = json_setting(*setting, item, path);
+  if (!value) return value.error();
+  setting->merge(settings, *value, origin_of(item, path));
+  if (setting->key != "event_handlers") return {};
+  for (const JsonValue& handler : item.items)
+    settings.origins[handler.text] = origin_of(handler, path);
+  return {};
+}
+
 Result<void> merge_object(Settings& settings, const JsonValue& object, const std::string& path,
                           const std::string& prefix) {
   if (object.kind != JsonKind::object && object.kind != JsonKind::null) {
     return decoding_error(path, object.line, R"(expected an object such as {"key": "value"})");
   }
-  const auto place = [&](const JsonValue& value) {
-    return fmt::format("'{}', line {}", path, value.line);
-  };
   std::map<std::string, const JsonValue*> last;
   for (const JsonValue& item : object.items) last[upper_case(prefix + item.key)] = &item;
 
-  const auto all = all_settings();
+  Problems problems;
   for (const JsonValue& item : object.items) {
+    if (problems.full()) break;
     const std::string key = upper_case(prefix + item.key);
     const std::string shown = prefix + item.key.substr(0, shown_key_bytes_max);
     // Repeating these keys adds services, as it does across files.
     if (key == "SERVICES" || key == "SERVICE") {
-      if (auto merged = merge_services(settings.services, item, path); !merged) return merged;
-      continue;
-    }
-    if (last[key] != &item) {
+      problems.check(merge_services(settings.services, item, path));
+    } else if (last[key] != &item) {
       settings.notes.push_back(
           fmt::format("Warning: '{}' is ignored, since line {} sets it again ({})", shown,
-                      last[key]->line, place(item)));
-      continue;
+                      last[key]->line, origin_of(item, path)));
+    } else if (key == "MDNS") {
+      problems.check(merge_object(settings, item, path, "mdns."));
+    } else {
+      problems.check(merge_setting(settings, item, path, shown));
     }
-    if (key == "MDNS") {
-      if (auto merged = merge_object(settings, item, path, "mdns."); !merged) return merged;
-      continue;
-    }
-    // Serf 0.11 takes this key, but it only changes the encoding of times, which no message has.
-    if (key == "MSGPACKUSENEWTIMEFORMAT" && item.kind <= JsonKind::boolean) continue;
-    const auto setting = std::ranges::find_if(
-        all, [&](const Setting& known) { return upper_case(known.key) == key; });
-    if (setting == all.end()) {
-      return decoding_error(path, item.line,
-                            fmt::format("unknown key '{}'; {}", shown, key_advice(shown)));
-    }
-    // Templates write empty values for what they do not set.
-    const bool blank = item.kind == JsonKind::string && item.text.empty();
-    const bool unset = setting->option() != nullptr
-                           ? item.kind != JsonKind::object && option_text(item).empty()
-                           : blank && setting->holds<Duration>();
-    if (item.kind == JsonKind::null || unset) continue;
-    const auto value = json_setting(*setting, item, path);
-    if (!value) return value.error();
-    setting->merge(settings, *value, place(item));
-    if (setting->key != "event_handlers") continue;
-    for (const JsonValue& handler : item.items) settings.origins[handler.text] = place(handler);
   }
-  return {};
-}
-
-Result<std::set<std::string>> config_files_at(const std::string& path) {
-  std::error_code error;
-  if (!std::filesystem::is_directory(path, error)) return std::set{path};
-  std::set<std::string> files;
-  for (std::filesystem::directory_iterator entry{path, error}, end; entry != end;
-       entry.increment(error)) {
-    std::error_code unreadable;  // reported when the file is read
-    const std::string& file = entry->path().native();
-    if (file.ends_with(".json") && !entry->is_directory(unreadable)) files.insert(file);
-  }
-  if (error) return reading_error(path, error.value());
-  return files;
+  return problems.result();
 }
 
 }  // namespace
@@ -180,17 +184,6 @@ Result<Setting::Value> json_setting(const Setting& setting, const JsonValue& giv
 
 Result<void> merge_config(Settings& settings, const JsonValue& file, const std::string& path) {
   return merge_object(settings, file, path, "");
-}
-
-Result<void> merge_config_path(Settings& settings, const std::string& path) {
-  const auto files = config_files_at(path);
-  if (!files) return files.error();
-  for (const std::string& file : *files) {
-    const auto json = read_json(file);
-    if (!json) return json.error();
-    if (auto merged = merge_config(settings, *json, file); !merged) return merged;
-  }
-  return {};
 }
 
 }  // namespace gossipod::app::agent

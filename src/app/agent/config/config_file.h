@@ -1,4 +1,4 @@
-// Serf's config files and folders, merged into settings.
+// Serf's config files, merged into settings.
 #pragma once
 
 #include <string>
@@ -10,9 +10,7 @@
 
 namespace gossipod::app::agent {
 
-// Reads a file, or the *.json files of a folder in name order. An error leaves `settings` partly
-// changed.
-Result<void> merge_config_path(Settings& settings, const std::string& path);
+// Merges the valid keys, and reports all others (see problems.h).
 Result<void> merge_config(Settings& settings, const JsonValue& file, const std::string& path);
 
 [[nodiscard]] Result<Setting::Value> json_setting(const Setting& setting, const JsonValue& given,

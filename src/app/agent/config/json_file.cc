@@ -11,7 +11,9 @@
 #include <system_error>
 #include <utility>
 
+#include "app/agent/config/problems.h"
 #include "app/text/text.h"
+#include "base/key_text.h"
 #include "base/text.h"
 #include "runtime/sockets/fd.h"
 
@@ -19,7 +21,7 @@ namespace gossipod::app::agent {
 namespace {
 
 constexpr std::size_t json_bytes_max = 1 << 20;
-constexpr std::size_t json_depth_max = 8;  // our files have two levels
+constexpr std::size_t json_depth_max = 32;  // Consul's files have about ten levels
 
 // `read` ends with the byte at which parsing failed; `message` is the parser's error.
 std::string syntax_remedy(std::string_view read, std::string_view message) {
@@ -162,20 +164,32 @@ Result<std::string> read_small_file(const std::string& path) {
                fmt::format("Error reading '{}': larger than 1 MiB; is it the right file?", path)};
 }
 
+Result<std::string> read_secret_file(const std::string& path) {
+  constexpr std::size_t secret_bytes_min = 16;
+  const bool path_like = path.size() < secret_bytes_min || path.find('/') != std::string::npos ||
+                         std::ranges::count(path, '.') == 1;
+  if ((path_like && !key_from_text(path)) || access(path.c_str(), F_OK) == 0)
+    return read_small_file(path);
+  return Error{Errc::system, "",
+               "Error reading the key or token file: No such file; give its path, not its content"};
+}
+
 Result<serf::Tags> tags_of(const JsonValue& object, const std::string& path) {
   using Kind = JsonValue::Kind;
   if (object.kind != Kind::object && object.kind != Kind::null) {
     return decoding_error(path, object.line, R"(tags must be an object such as {"role": "web"})");
   }
   serf::Tags tags;
+  Problems problems;
   for (const JsonValue& tag : object.items) {
     if (tag.kind != Kind::string && tag.kind != Kind::null) {
-      return decoding_error(
+      problems.add(decoding_error(
           path, tag.line,
-          fmt::format("the tag '{}' must be a string; put it in double quotes", tag.key));
+          fmt::format("the tag '{}' must be a string; put it in double quotes", tag.key)));
     }
     tags[tag.key] = tag.text;
   }
+  if (!problems.empty()) return problems.error();
   return tags;
 }
 

@@ -22,12 +22,19 @@ struct JsonValue {
   std::string text{};
   double number = 0;  // 0 or 1 for a boolean
   std::vector<JsonValue> items{};
+
+  // Templates write null, "", [] or {} for what they do not set.
+  [[nodiscard]] bool is_blank() const {
+    return kind != Kind::boolean && kind != Kind::number && text.empty() && items.empty();
+  }
 };
 
 // UTF-8, or UTF-16 with a byte-order mark. `path` is for errors.
 [[nodiscard]] Result<JsonValue> parse_json(std::string_view bytes, const std::string& path);
 [[nodiscard]] Result<JsonValue> read_json(const std::string& path);
 [[nodiscard]] Result<std::string> read_small_file(const std::string& path);  // up to 1 MiB
+// The same, but the error omits a path that may be the secret itself.
+[[nodiscard]] Result<std::string> read_secret_file(const std::string& path);
 
 [[nodiscard]] Result<serf::Tags> tags_of(const JsonValue& object, const std::string& path);
 // Sorted and indented, as Serf writes them.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/agent/config/advertised_address.h"
+#include "app/agent/config/problems.h"
 #include "app/agent/config/startup_keys.h"
 #include "app/net/addresses.h"
 
@@ -41,8 +42,14 @@ Result<Endpoint> bind_address(const Settings& settings) {
 
 Result<Config> swim_config(const Settings& settings, const Keyring& credentials, bool read_only,
                            std::vector<std::string>& warnings) {
+  Problems problems;
   const auto bind = bind_address(settings);
-  if (!bind) return bind.error();
+  problems.check(bind);
+  const auto advertised = advertised_address(settings, bind.value_or(Endpoint{}));
+  problems.check(advertised);
+  const auto keys = startup_keys(settings, credentials, read_only || !problems.empty(), warnings);
+  problems.check(keys);
+  if (!problems.empty()) return problems.error();
   ConfigBuilder builder = settings.config_builder().value_or(ConfigBuilder{});  // checked earlier
   // The tags replace the metadata, and can grow at run time: packet_bytes must leave room for them.
   builder.with_metadata(std::string(limits::metadata_bytes_max, ' '));
@@ -54,11 +61,7 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials,
   // A host that crashed may return at another address as soon as it has been declared dead.
   if (!settings.library.contains("dead_reclaim_time"))
     builder.with_dead_reclaim_time(std::chrono::milliseconds{1});
-  const auto advertised = advertised_address(settings, *bind);
-  if (!advertised) return advertised.error();
   if (*advertised) builder.with_advertise(to_string(**advertised));
-  const auto keys = startup_keys(settings, credentials, read_only, warnings);
-  if (!keys) return keys.error();
   for (const auto& key : *keys) builder.with_key(Bytes{key});
   auto config = builder.build();
   if (!config) return start_error(settings, config.error());
@@ -68,16 +71,18 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials,
 }  // namespace
 
 Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credentials, bool read_only) {
+  Problems problems;
   if (settings.protocol < 2 || settings.protocol > 5) {
-    return start_error(settings,
-                       {Errc::invalid_config, "protocol",
-                        fmt::format("version '{}' must be in range: [2, 5]", settings.protocol)});
+    problems.add(start_error(
+        settings, {Errc::invalid_config, "protocol",
+                   fmt::format("version '{}' must be in range: [2, 5]", settings.protocol)}));
   }
   const auto tags = settings.tags_file.empty() ? settings.tags : read_tags_file(settings.tags_file);
-  if (!tags) return setup_error(tags.error());
+  if (!tags) problems.add(setup_error(tags.error()));
   std::vector<std::string> warnings;
-  const auto config = swim_config(settings, credentials, read_only, warnings);
-  if (!config) return config.error();
+  const auto config = swim_config(settings, credentials, read_only || !problems.empty(), warnings);
+  problems.check(config);
+  if (!problems.empty()) return problems.error();
   for (const std::string& path : {settings.keyring_file, settings.tags_file}) {
     if (!is_read_only(path)) continue;
     warnings.push_back(

@@ -11,10 +11,13 @@
 #include <span>
 #include <utility>
 
+#include "app/agent/config/consul_keys.h"
+#include "app/agent/config/problems.h"
 #include "app/checks/check.h"
 #include "app/net/addresses.h"
 #include "app/options/flag_hint.h"
 #include "app/services/service_tag.h"
+#include "app/text/secrets.h"
 #include "app/text/text.h"
 #include "base/text.h"
 #include "base/value_text.h"
@@ -23,7 +26,6 @@ namespace gossipod::app::agent {
 namespace {
 
 using ValueKind = JsonValue::Kind;
-using KeyAdvice = std::pair<std::string_view, std::string_view>;
 
 constexpr std::size_t checks_per_service_max = 16;
 constexpr std::size_t defined_services_max = 128;  // more cannot fit in the tags
@@ -38,53 +40,42 @@ constexpr auto check_keys = std::to_array<std::string_view>(
      "failures_before_critical", "method", "header", "body", "name", "id", "notes"});
 constexpr auto target_keys = std::to_array<std::string_view>({"http", "tcp", "args", "command"});
 
-// Keys that Consul has and this agent does not.
-constexpr auto consul_service_keys = std::to_array<KeyAdvice>({
-    {"meta", "tags belong to the agent; use the top-level key 'tags'"},
-});
-constexpr auto consul_check_keys = std::to_array<KeyAdvice>({
-    {"script", "write 'command' for a shell command, or 'args' for a program and its arguments"},
-    {"ttl", "use a 'command' that tests the age of a file that the service updates"},
-    {"grpc", "use 'args' with a program such as grpc_health_probe"},
-    {"tls_skip_verify", "HTTPS needs a 'command', such as curl -fsSk URL"},
-    {"checkid", "write 'id'"},
-    {"status", "a service is listed only after its check has passed; remove the key"},
-});
-
 std::string shown_text(std::string_view text) {
   constexpr std::size_t bytes_max = 80;
-  return escaped(text.substr(0, bytes_max));
+  return escaped(without_secrets(text).substr(0, bytes_max));
 }
 
-// One JSON object. Getters leave their target unchanged if the key is missing, and the first error
-// is kept.
+// One JSON object. Getters leave their target unchanged if the key is missing or invalid.
 class DefinitionReader {
  public:
   DefinitionReader(const JsonValue& object, const std::string& path)
       : object_{object}, path_{path} {}
 
-  void accept_keys(std::string_view what, std::span<const std::string_view> known,
-                   std::span<const KeyAdvice> unsupported) {
+  // Returns false if it refuses a key.
+  bool accept_keys(KeyScope scope, std::span<const std::string_view> known) {
     for (const JsonValue& item : object_.items) {
-      const std::string key = lower_case(item.key.substr(0, key_bytes_max));
-      if (std::ranges::find(known, key) == known.end()) {
-        return fail(item, fmt::format("unknown key '{}' in a {}; {}", shown_text(item.key), what,
-                                      advice(key, known, unsupported)));
-      }
-      if (const auto [first, is_new] = items_.emplace(key, &item); !is_new) {
-        return fail(item, fmt::format("'{}' is already set in line {}; remove one of them", key,
-                                      first->second->line));
+      if (problems_.full()) break;
+      const auto key = std::ranges::find_if(
+          known, [&](std::string_view name) { return is_same_key(name, item.key); });
+      if (key != known.end()) {
+        if (const auto [first, is_new] = items_.emplace(*key, &item); !is_new) {
+          fail(item, fmt::format("'{}' is already set in line {}; remove one of them", *key,
+                                 first->second->line));
+        }
+      } else if (const auto consul = check_consul_key(scope, item, path_)) {
+        problems_.check(*consul);
+      } else {
+        fail(item, fmt::format("unknown key '{}' in a {}; {}", shown_text(item.key),
+                               scope == KeyScope::check ? "check" : "service",
+                               advice(lower_case(item.key.substr(0, key_bytes_max)), known)));
       }
     }
+    return problems_.empty();
   }
 
-  // Templates write null or "" for what they do not set.
   [[nodiscard]] const JsonValue* find(std::string_view key) const {
     const auto item = items_.find(key);
-    if (item == items_.end()) return nullptr;
-    const JsonValue& value = *item->second;
-    const bool blank = value.kind == ValueKind::string && value.text.empty();
-    return blank || value.kind == ValueKind::null ? nullptr : &value;
+    return item == items_.end() || item->second->is_blank() ? nullptr : item->second;
   }
 
   void text(std::string_view key, std::string& target) {
@@ -96,8 +87,7 @@ class DefinitionReader {
 
   void texts(const JsonValue& list, std::string_view key, std::string_view example,
              std::vector<std::string>& target) {
-    if (list.kind != ValueKind::list || list.items.empty() ||
-        !std::ranges::all_of(list.items, is_text))
+    if (list.kind != ValueKind::list || !std::ranges::all_of(list.items, is_text))
       return must_be(list, key, fmt::format("a list of strings such as {}", example));
     for (const JsonValue& item : list.items) target.push_back(item.text);
   }
@@ -125,9 +115,9 @@ class DefinitionReader {
     fail(at, fmt::format("'{}' must be {}", key, what));
   }
   void fail(const JsonValue& at, std::string_view what) {
-    if (result_) result_ = decoding_error(path_, at.line, what);
+    problems_.add(decoding_error(path_, at.line, what));
   }
-  [[nodiscard]] const Result<void>& result() const { return result_; }
+  [[nodiscard]] Problems& problems() { return problems_; }
 
  private:
   static constexpr std::size_t key_bytes_max = 64;
@@ -136,11 +126,7 @@ class DefinitionReader {
     return value.kind == ValueKind::string && value.text.find('\0') == std::string::npos;
   }
 
-  static std::string advice(const std::string& key, std::span<const std::string_view> known,
-                            std::span<const KeyAdvice> unsupported) {
-    if (const auto found = std::ranges::find(unsupported, key, &KeyAdvice::first);
-        found != unsupported.end())
-      return std::string{found->second};
+  static std::string advice(const std::string& key, std::span<const std::string_view> known) {
     const auto distance = [&](std::string_view name) { return edit_distance(key, name); };
     const std::string_view nearest = *std::ranges::min_element(known, {}, distance);
     if (distance(nearest) <= 2) return fmt::format("the nearest is '{}'", nearest);
@@ -151,23 +137,29 @@ class DefinitionReader {
   const JsonValue& object_;
   const std::string& path_;
   std::map<std::string, const JsonValue*, std::less<>> items_;
-  Result<void> result_;
+  Problems problems_;
 };
 
 std::span<const JsonValue> one_or_many(const JsonValue& value) {
   return value.kind == ValueKind::list ? std::span{value.items} : std::span{&value, 1};
 }
 
-void read_check_target(DefinitionReader& reader, const JsonValue& object, CheckDefinition& check) {
+// A refused key, such as 'ttl', may be the missing target, and has been reported.
+void read_check_target(DefinitionReader& reader, const JsonValue& object, bool keys_accepted,
+                       CheckDefinition& check) {
   using enum CheckDefinition::Kind;
   const auto count = std::ranges::count_if(
       target_keys, [&](std::string_view key) { return reader.find(key) != nullptr; });
-  if (count != 1) {
-    return reader.fail(object, count == 0 ? "a check needs 'http', 'tcp', 'args' or 'command', as "
-                                            R"(in {"tcp": "127.0.0.1:8080"})"
-                                          : "a check has only one of 'http', 'tcp', 'args' and "
-                                            "'command'; list several checks in 'checks'");
+  if (count == 0 && keys_accepted) {
+    reader.fail(object,
+                "a check needs 'http', 'tcp', 'args' or 'command', as "
+                R"(in {"tcp": "127.0.0.1:8080"})");
+  } else if (count > 1) {
+    reader.fail(object,
+                "a check has only one of 'http', 'tcp', 'args' and 'command'; list several "
+                "checks in 'checks'");
   }
+  if (count != 1) return;
   check.kind = command;
   if (reader.find("http") != nullptr) check.kind = http;
   if (reader.find("tcp") != nullptr) check.kind = tcp;
@@ -176,11 +168,18 @@ void read_check_target(DefinitionReader& reader, const JsonValue& object, CheckD
     reader.texts(*args, "args", R"(["/bin/check", "-v"])", check.args);
 }
 
+bool has_target(const CheckDefinition& check) {
+  return !check.target.empty() || !check.args.empty();
+}
+
 void read_check_request(DefinitionReader& reader, CheckDefinition& check) {
-  for (const std::string_view key : {"method", "header", "body"}) {
-    const JsonValue* value = reader.find(key);
-    if (value != nullptr && check.kind != CheckDefinition::Kind::http)
+  if (check.kind != CheckDefinition::Kind::http && has_target(check)) {
+    for (const std::string_view key : {"method", "header", "body"}) {
+      const JsonValue* value = reader.find(key);
+      if (value == nullptr || (key == "method" && value->text == check.method)) continue;
       reader.fail(*value, fmt::format("'{}' applies only to 'http' checks; remove it", key));
+    }
+    return;
   }
   reader.text("method", check.method);
   reader.text("body", check.body);
@@ -189,10 +188,14 @@ void read_check_request(DefinitionReader& reader, CheckDefinition& check) {
   if (header->kind != ValueKind::object)
     return reader.must_be(*header, "header", R"(an object such as {"Host": ["example.org"]})");
   for (const JsonValue& field : header->items) {
+    if (field.key.find_first_of(": ") != std::string::npos) {  // the name may include the value
+      reader.must_be(field, "header", R"(an object such as {"Host": ["example.org"]})");
+      continue;
+    }
     std::vector<std::string> values;
     if (field.kind == ValueKind::string) {
       values.push_back(field.text);
-    } else {
+    } else if (!field.is_blank()) {
       reader.texts(field, shown_text(field.key), R"(["example.org"])", values);
     }
     for (std::string& value : values) check.headers.emplace_back(field.key, std::move(value));
@@ -205,10 +208,10 @@ Result<NamedCheck> read_check(const JsonValue& object, const std::string& path) 
                           R"(a check must be an object such as {"tcp": "127.0.0.1:8080"})");
   }
   DefinitionReader reader{object, path};
-  reader.accept_keys("check", check_keys, consul_check_keys);
+  const bool keys_accepted = reader.accept_keys(KeyScope::check, check_keys);
   NamedCheck named;
   CheckDefinition& check = named.definition;
-  read_check_target(reader, object, check);
+  read_check_target(reader, object, keys_accepted, check);
   read_check_request(reader, check);
   reader.duration("interval", check.interval);
   reader.duration("timeout", check.timeout);
@@ -217,12 +220,11 @@ Result<NamedCheck> read_check(const JsonValue& object, const std::string& path) 
   named.name = kind_name(check.kind);
   reader.text("id", named.name);
   reader.text("name", named.name);
-  if (!reader.result()) return reader.result().error();
-  if (const auto valid = validate_check(check); !valid) {
+  if (const auto valid = validate_check(check); !valid && has_target(check)) {
     const std::string_view key = check.args.empty() ? kind_name(check.kind) : "args";
-    return decoding_error(path, reader.find(key)->line,
-                          fmt::format("'{}' check: {}", key, valid.error().detail));
+    reader.fail(*reader.find(key), fmt::format("'{}' check: {}", key, valid.error().detail));
   }
+  if (!reader.problems().empty()) return reader.problems().error();
   return named;
 }
 
@@ -243,10 +245,29 @@ void read_service_address(DefinitionReader& reader, ServiceDefinition& service) 
 
 void read_service_tags(DefinitionReader& reader, ServiceDefinition& service) {
   const JsonValue* list = reader.find("tags");
-  if (list == nullptr || (list->kind == ValueKind::list && list->items.empty())) return;
+  if (list == nullptr) return;
   reader.texts(*list, "tags", R"(["primary", "v2"])", service.tags);
   std::set<std::string> seen{""};
   std::erase_if(service.tags, [&](const std::string& tag) { return !seen.insert(tag).second; });
+}
+
+void read_service_checks(DefinitionReader& reader, const std::string& path,
+                         ServiceDefinition& service) {
+  std::size_t count = 0;
+  for (const std::string_view key : {"check", "checks"}) {
+    const JsonValue* checks = reader.find(key);
+    if (checks == nullptr) continue;
+    for (const JsonValue& item : one_or_many(*checks)) {
+      if (item.is_blank()) continue;
+      if (++count > checks_per_service_max) {
+        return reader.fail(item, fmt::format("a service has at most {} checks; combine some in one "
+                                             "'command'",
+                                             checks_per_service_max));
+      }
+      if (auto check = read_check(item, path); reader.problems().check(check))
+        service.checks.push_back(*std::move(check));
+    }
+  }
 }
 
 Result<ServiceDefinition> read_service(const JsonValue& object, const std::string& path) {
@@ -256,7 +277,7 @@ Result<ServiceDefinition> read_service(const JsonValue& object, const std::strin
                           fmt::format("a service must be an object such as {}", example));
   }
   DefinitionReader reader{object, path};
-  reader.accept_keys("service", service_keys, consul_service_keys);
+  reader.accept_keys(KeyScope::service, service_keys);
   ServiceDefinition service{.origin = fmt::format("'{}', line {}", path, object.line)};
   reader.text("name", service.name);
   reader.text("id", service.id);
@@ -266,27 +287,12 @@ Result<ServiceDefinition> read_service(const JsonValue& object, const std::strin
   service.name = lower_case(service.name);  // as DNS compares it
   if (const JsonValue* name = reader.find("name"); name == nullptr) {
     reader.fail(object, fmt::format("a service needs a 'name', as in {}", example));
-  } else if (!is_service_name(service.name)) {
+  } else if (!service.name.empty() && !is_service_name(service.name)) {
     reader.fail(*name, fmt::format("the service name '{}' is not valid in DNS; {}",
                                    shown_text(name->text), service_name_rule));
   }
-  if (!reader.result()) return reader.result().error();
-
-  for (const std::string_view key : {"check", "checks"}) {
-    const JsonValue* checks = reader.find(key);
-    if (checks == nullptr) continue;
-    for (const JsonValue& item : one_or_many(*checks)) {
-      if (service.checks.size() == checks_per_service_max) {
-        return decoding_error(path, item.line,
-                              fmt::format("a service has at most {} checks; combine some in one "
-                                          "'command'",
-                                          checks_per_service_max));
-      }
-      auto check = read_check(item, path);
-      if (!check) return check.error();
-      service.checks.push_back(*std::move(check));
-    }
-  }
+  read_service_checks(reader, path, service);
+  if (!reader.problems().empty()) return reader.problems().error();
   return service;
 }
 
@@ -307,21 +313,24 @@ std::string service_conflict(const ServiceDefinition& earlier, const ServiceDefi
 
 Result<void> merge_services(std::vector<ServiceDefinition>& services, const JsonValue& given,
                             const std::string& path) {
-  if (given.kind == ValueKind::null) return {};
+  Problems problems;
+  std::size_t count = services.size();
   for (const JsonValue& item : one_or_many(given)) {
+    if (item.is_blank()) continue;
+    if (++count > defined_services_max) {
+      problems.add(decoding_error(
+          path, item.line, "too many services for the limit on tags; move some to another agent"));
+      break;
+    }
     auto service = read_service(item, path);
-    if (!service) return service.error();
+    if (!problems.check(service)) continue;
     for (const ServiceDefinition& earlier : services) {
       const std::string conflict = service_conflict(earlier, *service);
-      if (!conflict.empty()) return decoding_error(path, item.line, conflict);
-    }
-    if (services.size() == defined_services_max) {
-      return decoding_error(path, item.line,
-                            "too many services for the limit on tags; move some to another agent");
+      if (!conflict.empty()) problems.add(decoding_error(path, item.line, conflict));
     }
     services.push_back(*std::move(service));
   }
-  return {};
+  return problems.result();
 }
 
 std::string_view kind_name(CheckDefinition::Kind kind) {

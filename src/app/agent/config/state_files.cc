@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <utility>
 
+#include "app/agent/config/problems.h"
 #include "base/key_text.h"
 #include "runtime/posix/replace_file.h"
 
@@ -49,7 +50,9 @@ Result<Keyring> open_keyring_file(const std::string& path, const Keyring& first,
     const auto written = runtime::replace_file(path, keyring_file_text(first), keyring_file_mode);
     if (!written) return written.error();
   }
-  const auto json = read_json(path);
+  const auto bytes = read_secret_file(path);
+  if (!bytes) return bytes.error();
+  const auto json = parse_json(*bytes, path);
   if (!json) return json.error();
   return keyring_of(*json, path);
 }
@@ -74,7 +77,10 @@ bool is_read_only(const std::string& path) {
 }
 
 Error setup_error(const Error& error) {
-  return {error.code, "", "Failed to setup the Serf agent: " + to_string(error)};
+  Problems problems;
+  for (const std::string& line : problem_lines(error))
+    problems.add({error.code, "", "Failed to setup the Serf agent: " + line});
+  return problems.error();
 }
 
 }  // namespace gossipod::app::agent

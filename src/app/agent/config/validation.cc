@@ -1,16 +1,22 @@
 #include "app/agent/config/validation.h"
 
 #include <fmt/format.h>
+#include <gossipod/gossipod.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <type_traits>
 
+#include "app/agent/config/listeners.h"
+#include "app/agent/config/problems.h"
 #include "app/agent/config/service_config.h"
 #include "app/agent/log/syslog.h"
 #include "app/agent/mdns/discovery.h"
-#include "app/net/socket_address.h"
+#include "app/net/addresses.h"
+#include "app/seeds/seed_lists.h"
+#include "app/text/secrets.h"
 #include "base/text.h"
 #include "base/value_text.h"
 #include "serf/machine.h"
@@ -35,8 +41,13 @@ SettingJson own_value(const Setting& setting, const Settings& settings) {
   const auto convert = [&]<class T>(const T& value) -> SettingJson {
     if constexpr (std::is_same_v<T, Duration>) {
       return to_text(value);
+    } else if constexpr (std::is_same_v<T, std::string>) {
+      return setting.is_secret() && !value.empty() ? "<hidden>" : without_secrets(value);
+    } else if constexpr (std::is_same_v<T, Setting::List>) {
+      SettingJson list = SettingJson::array();
+      for (const std::string& item : value) list.push_back(without_secrets(item));
+      return list;
     } else {
-      if (setting.is_secret() && value != T{}) return "<hidden>";
       return value;
     }
   };
@@ -47,8 +58,8 @@ SettingJson own_value(const Setting& setting, const Settings& settings) {
 SettingJson check_settings_json(const NamedCheck& named) {
   const CheckDefinition& check = named.definition;
   SettingJson json{{"name", named.name}};
-  if (check.args.empty()) json[std::string{kind_name(check.kind)}] = check.target;
-  if (!check.args.empty()) json["args"] = check.args;
+  if (check.args.empty()) json[std::string{kind_name(check.kind)}] = without_secrets(check.target);
+  if (!check.args.empty()) json["args"] = without_secrets(check.args);
   if (check.kind == CheckDefinition::Kind::http) json["method"] = check.method;
   for (const auto& [name, value] : check.headers) json["header"][name].push_back("<hidden>");
   if (!check.body.empty()) json["body"] = "<hidden>";
@@ -68,31 +79,76 @@ SettingJson service_settings_json(const ServiceDefinition& service) {
   return json;
 }
 
-}  // namespace
-
-Result<void> check_startup(const Settings& settings, const NodeSetup& setup) {
+void check_node(const Settings& settings, const NodeSetup& setup, Problems& problems) {
   if (const auto config = serf::configure(setup.config, setup.options); !config)
-    return start_error(settings, config.error());
-  if (const auto address = SocketAddress::resolve(settings.rpc_addr); !address) {
-    return settings.complaint("rpc_addr",
-                              "Error starting RPC listener: " + to_string(address.error()));
-  }
+    problems.add(start_error(settings, config.error()));
   if (const Endpoint own = setup.config.advertise.value_or(setup.config.bind);
       !own.is_unspecified() && !setup.config.allows(own)) {
-    return settings.complaint("allowed",
-                              "Invalid allowed: no network contains the agent's address");
+    problems.add(
+        settings.complaint("allowed", "Invalid allowed: no network contains the agent's address"));
   }
+}
+
+bool can_be_seed(std::string_view seed) {
+  if (SeedLists::is_list(seed)) return true;
+  if (seed.ends_with("+self")) seed = seed.substr(0, seed.rfind('+'));
+  const auto parts = parse_host_port(seed);
+  if (!parts || parts->port == 0) return false;
+  std::string host = parts->host.substr(parts->host.find('+') + 1);
+  if (const auto ip = Endpoint::from_ip(host, 0)) return !ip->is_group();
+  if (host.ends_with('.')) host.pop_back();
+  return is_host_name(host);
+}
+
+bool can_be_snapshot(const std::string& path) {
+  std::error_code unreadable;
+  const auto status = std::filesystem::status(path, unreadable);
+  if (path == "/dev/null" || !exists(status)) return true;
+  if (!is_regular_file(status)) return false;
+  const auto replayed = serf::Snapshot{}.replay(read_small_file(path).value_or(std::string{}));
+  return replayed.skipped <= replayed.understood;
+}
+
+}  // namespace
+
+Result<void> check_startup(const Settings& settings, const Result<NodeSetup>& setup) {
+  Problems problems;
+  if (problems.check(setup)) check_node(settings, *setup, problems);
+  problems.check(
+      check_listeners(settings, setup ? std::optional{setup->config.bind} : std::nullopt));
   for (const auto& [key, path] :
        {std::pair{"snapshot_path", settings.snapshot_path}, {"rpc_socket", settings.rpc_socket}}) {
     const std::string folder = path.substr(0, path.rfind('/') + 1);
     if (folder.empty() || access(folder.c_str(), F_OK) == 0) continue;
-    return settings.complaint(
-        key, fmt::format("Invalid {}: the folder of '{}' does not exist", key, path));
+    problems.add(settings.complaint(
+        key, fmt::format("Invalid {}: the folder of '{}' does not exist", key, path)));
   }
-  if (settings.enable_syslog) {
-    if (const auto syslog = open_syslog(settings); !syslog) return syslog.error();
+  if (settings.enable_syslog) problems.check(open_syslog(settings));
+  problems.check(MdnsDiscovery::check(settings));
+  return problems.result();
+}
+
+Result<void> check_later_steps(const Settings& settings) {
+  Problems problems;
+  if (const auto body = settings.library.find("body");
+      body != settings.library.end() && body->second == "io_uring") {
+    if (const auto host = Host::start(Body::io_uring); !host)
+      problems.add(start_error(settings, host.error()));
   }
-  return MdnsDiscovery::check(settings);
+  const auto check_seeds = [&](const std::string& key, const std::vector<std::string>& seeds) {
+    if (seeds.empty() || std::ranges::any_of(split_seed_lists(seeds), can_be_seed)) return;
+    problems.add(settings.complaint(
+        key, fmt::format("Invalid {}: no seed has the form HOST or HOST:PORT", key)));
+  };
+  check_seeds("start_join", settings.start_join);
+  if (settings.retry_max_attempts > 0) check_seeds("retry_join", settings.retry_join);
+  if (!can_be_snapshot(settings.snapshot_path)) {
+    problems.add(settings.complaint(
+        "snapshot_path",
+        fmt::format("Invalid snapshot_path: '{}' is not a snapshot; name another file",
+                    settings.snapshot_path)));
+  }
+  return problems.result();
 }
 
 std::string effective_settings(const Settings& settings, const Config& config) {

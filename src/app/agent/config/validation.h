@@ -8,7 +8,9 @@
 namespace gossipod::app::agent {
 
 // Finds the errors that can be found without listening on a socket or writing a file.
-[[nodiscard]] Result<void> check_startup(const Settings& settings, const NodeSetup& setup);
+[[nodiscard]] Result<void> check_startup(const Settings& settings, const Result<NodeSetup>& setup);
+// For -validate: the errors that a start finds when it creates the node and joins.
+[[nodiscard]] Result<void> check_later_steps(const Settings& settings);
 
 // The effective settings as a JSON config file, with secrets hidden.
 [[nodiscard]] std::string effective_settings(const Settings& settings, const Config& config);

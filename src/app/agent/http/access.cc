@@ -10,6 +10,7 @@
 
 #include "app/agent/catalog/limits.h"
 #include "app/agent/config/json_file.h"
+#include "app/agent/config/problems.h"
 #include "app/text/text.h"
 #include "base/text.h"
 
@@ -25,7 +26,7 @@ Result<std::string> read_token(const Settings& settings, const std::string& key,
   // The files of a Secret belong to root, so a pod without root can only read them as a group.
   const std::string for_secret =
       "; for a Kubernetes Secret, set defaultMode: 0440 on the volume and fsGroup on the pod";
-  const auto bytes = read_small_file(path);
+  const auto bytes = read_secret_file(path);
   if (!bytes) {
     const bool denied = ::access(path.c_str(), R_OK) != 0 && errno == EACCES;
     return refusal(bytes.error().detail +
@@ -85,22 +86,22 @@ Endpoint source_of(Endpoint peer) {
 
 Result<Access> Access::load(const Settings& settings) {
   const auto token = read_token(settings, "http_token_file", settings.http_token_file);
-  if (!token) return token.error();
   const auto to_read = read_token(settings, "http_read_token_file", settings.http_read_token_file);
-  if (!to_read) return to_read.error();
+  Problems problems;
   Access access;
-  access.token_ = *token;
-  access.read_token_ = *to_read;
+  if (problems.check(token)) access.token_ = *token;
+  if (problems.check(to_read)) access.read_token_ = *to_read;
   if (std::array<char, 256> own{}; ::gethostname(own.data(), own.size() - 1) == 0)
     access.origins_.add_name(own.data());
   for (const std::string& host : settings.http_hosts) {
     if (!access.origins_.add_name(host)) {
-      return settings.complaint(
+      problems.add(settings.complaint(
           "http_hosts",
           fmt::format("Invalid http_hosts: '{}' is not a host name such as status.example.com",
-                      host));
+                      host)));
     }
   }
+  if (!problems.empty()) return problems.error();
   return access;
 }
 
