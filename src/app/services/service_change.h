@@ -24,8 +24,18 @@ struct ServiceChange {
   std::optional<ServiceHealth> after{};   // nullopt: it was removed, or its member left
   std::vector<std::string> tags_before{};
   std::vector<std::string> tags_after{};
+  std::string service_address{};  // empty: the member's own
 
-  [[nodiscard]] Key key() const { return {name, node, address.port, ip_to_string(address)}; }
+  // Where clients reach the instance: an IP address or a host name.
+  [[nodiscard]] std::string host() const {
+    return service_address.empty() ? ip_to_string(address) : service_address;
+  }
+  // A removed instance keeps its last tags.
+  [[nodiscard]] const std::vector<std::string>& tags() const {
+    return after ? tags_after : tags_before;
+  }
+
+  [[nodiscard]] Key key() const { return {name, node, address.port, host()}; }
   // `later` has the same key.
   void merge(const ServiceChange& later) {
     after = later.after;

@@ -3,14 +3,24 @@
 //   gossipod_svc=web:8080:p;api:9000:f;cron:0:m
 //
 // Each entry is a name, a port and one letter for the health. The entry "*" means that the host is
-// in maintenance. Further fields of an entry are reserved for later versions and are skipped.
+// in maintenance. An entry may have further fields, and unknown ones are skipped:
+//
+//   +v1+blue             the tags of the instance, percent-encoded
+//   @10.0.0.9/80/p+v1    an instance of the same name at another address; "~" stands for ":"
+//   -                    the entry itself is no instance
+//
+// Earlier releases skip all three, so they never see an instance at the wrong address. A name that
+// has only other addresses gets the entry "NAME:0:s:-". Those releases never serve or scrape it,
+// and it stops them from serving a role of that name.
 #pragma once
 
+#include <gossipod/endpoint.h>
 #include <gossipod/serf/types.h>
 
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -42,7 +52,7 @@ struct ServiceList {
 
 // The length of the result does not depend on the health of the services.
 [[nodiscard]] std::string encode_services(const ServiceList& list);
-// Returns nullopt if any entry is malformed or repeated.
+// Returns nullopt if any entry is malformed or repeated. Services with an address come last.
 [[nodiscard]] std::optional<ServiceList> decode_services(std::string_view text);
 
 // The names of the tags that describe one service without a check.
@@ -60,6 +70,16 @@ struct MemberServices {
 
 // All services of a member. The role tag adds one, unless the services tag has that name.
 [[nodiscard]] MemberServices services_of(const serf::Tags& tags, RoleTags role = {});
+
+// Clears each address that is the member's own. Of two instances that then coincide, the first
+// stays.
+void clear_own_address(std::vector<Service>& services, const Endpoint& member);
+// Whether the service has all of these tags. Case is ignored, as in DNS.
+[[nodiscard]] bool has_tags(const Service& service, std::span<const std::string> wanted);
+// The service's address, or else the IP address of its member.
+[[nodiscard]] std::string service_host(const Service& service, const Endpoint& member);
+// "db.example:80", "[::1]:80"
+[[nodiscard]] std::string host_with_port(const std::string& host, std::uint16_t port);
 
 // A DNS label of up to 63 lowercase letters, digits, "-" and "_", with a letter or digit at each
 // end.
