@@ -5,6 +5,7 @@
 
 #include "app/agent/dns/responder.h"
 #include "app/agent/mdns/dns_message.h"
+#include "serf/messages.h"
 
 namespace {
 
@@ -62,10 +63,15 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   add_member(directory, "a.b", "10.0.0.1", tags);
   add_member(directory, packet, "fd00::2", tags);
   add_member(directory, "c", "10.0.0.3", packet);
+  if (const auto services = serf::encode_tags({{"gossipod_svc", std::string{packet}}}, 5))
+    add_member(directory, "d", "10.0.0.4", *services);
   dns::Responder responder{directory, {"g", 0, "role", "port"}, 1, [](const std::string&) {}};
   ask(responder, packet);
   ask(responder, encode_dns({.questions = {{"c.node.g", DnsType::txt}}}));
   directory.erase("c");
   ask(responder, encode_dns({.questions = {{"web.service.g", DnsType::srv}}}));
+  ask(responder, encode_dns({.questions = {{"db.service.g", DnsType::a}}}));
+  directory.erase("d");
+  ask(responder, packet);
   return 0;
 }

@@ -80,7 +80,7 @@ def haproxy_count(outcome):
 
 
 class BalancerCase(DnsCase):
-    def start_haproxy(self):
+    def start_haproxy(self, config=None):
         self.launch("haproxy", "-db", "-f", self.file("haproxy.cfg", f"""
             global
               nbthread 1
@@ -94,7 +94,7 @@ class BalancerCase(DnsCase):
               mode http
               bind 127.0.0.1:80
               default_backend web
-            {snippet("HAProxy")}"""))
+            {config or snippet("HAProxy")}"""))
 
     def launch_nginx(self, server, folder, prefix=()):
         folders = "".join(f"{kind}_temp_path {kind};"

@@ -22,6 +22,26 @@ void keep_distinct(std::vector<HostPort>& entries, Key key) {
   entries.erase(std::unique(entries.begin(), entries.end(), equal), entries.end());
 }
 
+void add_service_names(const Service& service, HostPort entry,
+                       const std::function<void(const std::string&, HostPort)>& add) {
+  const auto add_rfc2782 = [&](std::string_view protocol) {
+    add(fmt::format("_{}._{}.service", service.name, protocol), entry);
+    add(fmt::format("_{}._{}", service.name, protocol), entry);
+  };
+  std::set<std::string> tags;
+  for (const std::string& tag : service.tags) tags.insert(lower_case(tag));
+  add(service.name + ".service", entry);
+  add_rfc2782("tcp");
+  // Consul's users tell the TCP and UDP ports of one service apart with these tags.
+  if (tags.contains("udp") || !tags.contains("tcp")) add_rfc2782("udp");
+  entry.by_tag = true;
+  for (const std::string& tag : tags) {
+    add(fmt::format("{}.{}.service", tag, service.name), entry);
+    // With a dot, the name would lie below that of another service or member.
+    if (tag.find('.') == std::string::npos) add_rfc2782(tag);
+  }
+}
+
 }  // namespace
 
 void HostGroup::add(HostPort entry) {
@@ -39,17 +59,24 @@ std::span<HostPort> HostGroup::with_record(DnsType type) {
     if (cached_type == type) return entries;
   }
   std::vector<HostPort>& entries = cache_.emplace_back(type, entries_).second;
-  if (type == DnsType::a || type == DnsType::aaaa) {
+  // The role "v1.web" does not share its name with the tag "v1" of the service "web".
+  if (!std::ranges::all_of(entries, &HostPort::by_tag))
+    std::erase_if(entries, [](const HostPort& each) { return each.by_tag; });
+  if (type == cname_type) {
+    // An alias cannot stand beside address records.
+    if (!std::ranges::all_of(entries, &Address::is_name, &HostPort::address)) entries.clear();
+  } else if (type == DnsType::a || type == DnsType::aaaa) {
     std::erase_if(entries, [&](const HostPort& each) {
-      return each.host->endpoint.is_v4() != (type == DnsType::a);
+      return each.address->is_name || each.address->endpoint.is_v4() != (type == DnsType::a);
     });
-    keep_distinct(entries, [](const HostPort& each) { return std::tie(each.host->endpoint.ip); });
+    keep_distinct(entries,
+                  [](const HostPort& each) { return std::tie(each.address->endpoint.ip); });
   } else if (type == DnsType::srv) {
     std::erase_if(entries, [](const HostPort& each) { return each.port == 0; });
     keep_distinct(entries,
-                  [](const HostPort& each) { return std::tie(each.host->target, each.port); });
+                  [](const HostPort& each) { return std::tie(each.address->target, each.port); });
   } else if (type == DnsType::ptr) {
-    keep_distinct(entries, [](const HostPort& each) { return std::tie(each.host->target); });
+    keep_distinct(entries, [](const HostPort& each) { return std::tie(each.address->target); });
   }
   return entries;
 }
@@ -66,8 +93,8 @@ void MemberIndex::update(const Directory& directory) {
     if (!member.is_served()) continue;
     while (known != hosts_.end() && known->first < name) outdated.push_back(known++);
     if (known != hosts_.end() && known->first == name &&
-        known->second.endpoint == member.endpoint && known->second.metadata == member.metadata &&
-        !known->second.shadowed) {
+        known->second.own.endpoint == member.endpoint &&
+        known->second.metadata == member.metadata && !known->second.shadowed) {
       ++known;
     } else {
       arrivals.push_back(&member);
@@ -91,19 +118,18 @@ bool MemberIndex::has_names_below(std::string_view name) const {
 }
 
 void MemberIndex::add(const MemberRecord& member) {
-  Host& host = hosts_[member.name] = {member.endpoint, member.metadata};
+  Host& host = hosts_[member.name] = {{member.endpoint}, member.metadata};
   const std::string node = lower_case(member.name) + ".node";
   host.shadowed = find(node) != nullptr;
   const bool named = !host.shadowed && is_host_name(node) && is_valid_name(full_name(node));
-  const std::string target = full_name(named ? node : address_name(host.endpoint));
-  host.target = dns_name(target);
+  const std::string target = full_name(named ? node : address_name(member.endpoint));
+  host.own.target = dns_name(target);
   if (!named && warned_.insert(member.name).second) {
     warn_(fmt::format("The name {} {}; the member is served as {}", gossipod::quote(member.name),
                       host.shadowed ? "differs from another only in case" : "is not valid in DNS",
                       target));
   }
-  for (const auto& [name, port] : names_of(member.name, host))
-    groups_[backwards(name)].add({&host, port});
+  for (const auto& [name, entry] : names_of(member.name, host)) groups_[backwards(name)].add(entry);
 }
 
 // Passes over each group once, so that the cost stays linear when many members change together.
@@ -111,7 +137,7 @@ void MemberIndex::remove(const std::vector<Hosts::iterator>& places) {
   std::set<std::string> names;
   for (const auto& place : places) {
     place->second.outdated = true;
-    for (const auto& [name, port] : names_of(place->first, place->second)) names.insert(name);
+    for (const auto& [name, entry] : names_of(place->first, place->second)) names.insert(name);
   }
   for (const std::string& name : names) {
     const auto group = groups_.find(backwards(name));
@@ -123,28 +149,39 @@ void MemberIndex::remove(const std::vector<Hosts::iterator>& places) {
 
 // A service without a passing instance has no name, and so gets NXDOMAIN. HAProxy treats an empty
 // NOERROR like SERVFAIL, and would keep sending traffic to the last instances.
-MemberIndex::NamesAndPorts MemberIndex::names_of(const std::string& member,
-                                                 const Host& host) const {
-  NamesAndPorts names{{address_name(host.endpoint), 0}, {reverse_name(host.endpoint) + '.', 0}};
-  const auto add_if_valid = [&](const std::string& name, std::uint16_t port) {
-    if (is_valid_name(full_name(name))) names.emplace(lower_case(name), port);
+MemberIndex::Names MemberIndex::names_of(const std::string& member, Host& host) const {
+  const HostPort own{&host, &host.own};
+  Names names{{address_name(host.own.endpoint), own}, {reverse_name(host.own.endpoint) + '.', own}};
+  const auto add_if_valid = [&](const std::string& name, HostPort entry) {
+    if (is_valid_name(full_name(name))) names.emplace_back(lower_case(name), entry);
   };
-  if (!host.shadowed) add_if_valid(member + ".node", 0);
+  if (!host.shadowed) add_if_valid(member + ".node", own);
   const serf::Tags tags = serf::tags_of(host.metadata);
-  const MemberServices provided = services_of(tags, {options_.service_tag, options_.port_tag});
+  MemberServices provided = services_of(tags, {options_.service_tag, options_.port_tag});
+  clear_own_address(provided.services, host.own.endpoint);
+  for (const Service& service : provided.services) {
+    const Address& address = address_of(service, host);
+    // Like a node name, the target of a cached SRV record resolves whatever the health.
+    if (!service.address.empty() && !address.is_name)
+      add_if_valid(address_name(address.endpoint), {&host, &address});
+    if (service.health == ServiceHealth::passing)
+      add_service_names(service, {&host, &address, service.port}, add_if_valid);
+  }
   if (provided.host != ServiceHealth::passing) return names;
 
   const auto port_tag = tags.find(options_.port_tag);
   const auto tag_port = port_tag == tags.end() ? std::nullopt : parse_port(port_tag->second);
   for (const auto& [key, value] : tags)
-    add_if_valid(fmt::format("{}.{}.tag", value, key), tag_port.value_or(0));
-  for (const auto& [name, port, health, own_address, own_tags] : provided.services) {
-    if (health != ServiceHealth::passing) continue;
-    add_if_valid(name + ".service", port);
-    add_if_valid(fmt::format("_{}._tcp.service", name), port);
-    add_if_valid(fmt::format("_{}._tcp", name), port);
-  }
+    add_if_valid(fmt::format("{}.{}.tag", value, key), {&host, &host.own, tag_port.value_or(0)});
   return names;
+}
+
+const Address& MemberIndex::address_of(const Service& service, Host& host) const {
+  if (service.address.empty()) return host.own;
+  const auto ip = Endpoint::from_ip(service.address, 0);
+  Address address = ip ? Address{*ip, dns_name(full_name(address_name(*ip)))}
+                       : Address{.target = dns_name(service.address), .is_name = true};
+  return host.others.try_emplace(service.address, std::move(address)).first->second;
 }
 
 std::string MemberIndex::full_name(const std::string& name) const {

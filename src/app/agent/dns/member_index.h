@@ -17,25 +17,37 @@
 #include "app/agent/catalog/directory.h"
 #include "app/agent/dns/options.h"
 #include "app/net/dns_wire.h"
+#include "app/services/service_tag.h"
 
 namespace gossipod::app::agent::dns {
 
 using Warn = std::function<void(std::string message)>;
 
+// Where a member or a service is reached.
+struct Address {
+  Endpoint endpoint{};   // unused if `is_name`
+  std::string target{};  // an encoded full name that resolves only to this address
+  bool is_name = false;  // a host name, which is the target
+};
+
 struct Host {
-  Endpoint endpoint;
+  Address own;
   std::string metadata;
-  std::string target{};   // an encoded full name that resolves only to this host
-  bool shadowed = false;  // another member has the same name apart from case
-  bool outdated = false;  // it is about to be removed
+  std::map<std::string, Address> others{};  // by Service::address
+  bool shadowed = false;                    // another member has the same name apart from case
+  bool outdated = false;                    // it is about to be removed
 };
 
 struct HostPort {
-  const Host* host;
-  std::uint16_t port;  // 0 if it has no SRV record
+  const Host* host = nullptr;
+  const Address* address = nullptr;  // one of the host's
+  std::uint16_t port = 0;            // 0 if it has no SRV record
+  bool by_tag = false;               // it has this name through a service tag
 };
 
-// The hosts under one name. A host appears once for each of its ports.
+inline constexpr DnsType cname_type{5};
+
+// The hosts under one name. A host appears once for each of its instances.
 class HostGroup {
  public:
   void add(HostPort entry);
@@ -61,11 +73,13 @@ class MemberIndex {
 
  private:
   using Hosts = std::map<std::string, Host, std::less<>>;
-  using NamesAndPorts = std::set<std::pair<std::string, std::uint16_t>>;
+  using Names = std::vector<std::pair<std::string, HostPort>>;
 
   void add(const MemberRecord& member);
   void remove(const std::vector<Hosts::iterator>& places);
-  [[nodiscard]] NamesAndPorts names_of(const std::string& member, const Host& host) const;
+  [[nodiscard]] Names names_of(const std::string& member, Host& host) const;
+  // Adds the address to the host if it is new.
+  [[nodiscard]] const Address& address_of(const Service& service, Host& host) const;
   [[nodiscard]] std::string full_name(const std::string& name) const;
 
   const Options& options_;

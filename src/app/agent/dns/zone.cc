@@ -3,6 +3,7 @@
 #include <gossipod/bytes.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "app/agent/dns/names.h"
@@ -11,6 +12,7 @@ namespace gossipod::app::agent::dns {
 namespace {
 
 constexpr std::uint16_t negative_ttl_max = 5;
+constexpr std::size_t aliases_max = 4;  // in one answer
 
 DnsType address_type(const Endpoint& endpoint) {
   return endpoint.is_v4() ? DnsType::a : DnsType::aaaa;
@@ -20,7 +22,8 @@ DnsType address_type(const Endpoint& endpoint) {
 bool is_fixed_name(std::string_view name) {
   const auto key = relative_name(name, "tag");
   return name.empty() || name == "ns" || name == "node" || name == "addr" || name == "service" ||
-         name == "_tcp" || name == "_tcp.service" || (key && key->find('.') == std::string::npos);
+         name == "_tcp" || name == "_tcp.service" || name == "_udp" || name == "_udp.service" ||
+         (key && key->find('.') == std::string::npos);
 }
 
 // RFC 1464.
@@ -50,6 +53,22 @@ class Zone::Lookup {
   Lookup(Zone& zone, const Query& query, Response& response)
       : zone_{zone}, query_{query}, response_{response} {}
 
+  // Follows aliases within the domain. The client's resolver follows the others.
+  Rcode resolve(std::string name, const Endpoint& local) {
+    std::set<std::string> aliases;
+    while (const Address* const address = pick_host_name(name)) {
+      if (!aliases.insert(name).second || aliases.size() > aliases_max) return Rcode::servfail;
+      const std::string target = DnsReader{address->target}.name();
+      const auto next = relative_name(target, zone_.options_.domain);
+      if (!add_answer(cname_type, address->target) || !next || query_.type == cname_type)
+        return Rcode::noerror;
+      name = *next;
+      asked_name_ = address->target;
+      has_answer_ = false;
+    }
+    return forward(name, local);
+  }
+
   Rcode forward(std::string_view name, const Endpoint& local) {
     HostGroup* const group = zone_.index_.find(name);
     const bool exists = group || is_fixed_name(name) || zone_.index_.has_names_below(name);
@@ -77,7 +96,7 @@ class Zone::Lookup {
     if (query_.type == DnsType::any) {
       add_hinfo();
     } else if (query_.type == DnsType::ptr) {
-      add_shuffled(*group, [&](const Host& host, std::uint16_t) {
+      add_shuffled(*group, [&](const Address& host, std::uint16_t) {
         return add_answer(DnsType::ptr, host.target);
       });
     }
@@ -85,11 +104,23 @@ class Zone::Lookup {
   }
 
  private:
+  // Returns null unless `name` is an alias. The names of RFC 2782 never are, because a cached alias
+  // would hide their SRV records.
+  const Address* pick_host_name(std::string_view name) {
+    const DnsType type = query_.type;
+    if (type != DnsType::a && type != DnsType::aaaa && type != cname_type) return nullptr;
+    HostGroup* const group = zone_.index_.find(name);
+    if (group == nullptr || (name.starts_with('_') && name.find("._") != std::string_view::npos))
+      return nullptr;
+    const std::span<HostPort> hosts = group->with_record(cname_type);
+    return hosts.empty() ? nullptr : hosts[zone_.random_() % hosts.size()].address;
+  }
+
   void add_members(std::string_view name, HostGroup& group) {
     const DnsType type = query_.type;
     const bool is_node = name.ends_with(".node");
     if (type == DnsType::a || type == DnsType::aaaa) {
-      add_shuffled(group, [&](const Host& host, std::uint16_t) {
+      add_shuffled(group, [&](const Address& host, std::uint16_t) {
         return add_answer(type, as_text(host.endpoint.address()));
       });
     } else if (type == DnsType::txt && is_node) {
@@ -103,12 +134,12 @@ class Zone::Lookup {
   // Targets are not compressed: RFC 2782 forbids it, and some resolvers reject the answer.
   void add_services(HostGroup& group) {
     constexpr std::size_t priority = 0, weight = 1;
-    std::vector<std::pair<const Host*, std::size_t>> targets;
+    std::vector<std::pair<const Address*, std::size_t>> targets;
     std::string data;
-    add_shuffled(group, [&](const Host& host, std::uint16_t port) {
+    add_shuffled(group, [&](const Address& host, std::uint16_t port) {
       data.assign(dns_numbers({priority, weight, port})).append(host.target);
       if (!add_answer(DnsType::srv, data)) return false;
-      targets.emplace_back(&host, response_.size() - host.target.size());
+      if (!host.is_name) targets.emplace_back(&host, response_.size() - host.target.size());
       return true;
     });
     if (response_.incomplete()) return;
@@ -123,7 +154,7 @@ class Zone::Lookup {
     for (std::size_t i = 0; i < hosts.size(); ++i) {
       std::uniform_int_distribution<std::size_t> pick{i, hosts.size() - 1};
       std::swap(hosts[i], hosts[pick(zone_.random_)]);
-      if (!add(*hosts[i].host, hosts[i].port)) return;
+      if (!add(*hosts[i].address, hosts[i].port)) return;
     }
   }
 
@@ -178,7 +209,7 @@ Rcode Zone::answer(const Query& query, const Endpoint& local, Response& response
   if (directory_.blind()) return Rcode::servfail;
   index_.update(directory_);
   Lookup lookup{*this, query, response};
-  return name ? lookup.forward(*name, local) : lookup.reverse();
+  return name ? lookup.resolve(std::string{*name}, local) : lookup.reverse();
 }
 
 }  // namespace gossipod::app::agent::dns
