@@ -5,6 +5,7 @@ import json
 from agents import free_address
 from http_agent import HttpCase
 from metric_cases import samples, scrape
+from rpc_wire import Connection
 from target_cases import META
 
 TAG = "gossipod_svc"
@@ -28,7 +29,7 @@ class Services(HttpCase):
         page = a.get("/v1/services?name=cron")
         self.assert_has(page, blind=False, next=None, event=a.get("/v1/members")["event"])
         self.assertEqual(page["services"], [{"name": "cron", "node": "a", "address": "127.0.0.1",
-                                             "port": None, "health": "passing"}])
+                                             "port": None, "health": "passing", "tags": []}])
         passing = ["web a 80 passing", "web a 81 passing", "web d 9 passing"]
         for query, wanted in {
             "": ["cron a None passing", *passing], "?name=WEB&all=false": passing, "?name=we": [],
@@ -89,6 +90,60 @@ class Services(HttpCase):
         self.assertEqual(listed(a, "?all=true"), [])
         a.ask("tags", "-set", "role=own")
         expect("own a None passing None")
+
+    def test_tags_and_addresses_are_listed_filtered_and_paged(self):
+        a = self.agent("a", f"-tag={TAG}=web:80:p:@fd00~~9/80/p+V1+a=b%2c%1b:@db.test/80/p+v1"
+                            ":@127.0.0.1/80/f")
+        every = [("127.0.0.1", []), ("db.test", ["v1"]), ("fd00::9", ["V1", "a=b,\x1b"])]
+        for query, wanted in {"all=true": every, "service_tag=v1": every[1:], "service_tag=v": [],
+                              "service_tag=v1&service_tag=a=b,%1b": every[2:]}.items():
+            found, after = [], ""
+            while after is not None:
+                page = a.get(f"/v1/services?{query}&limit=1&after={after}")
+                found += [(each["address"], each["tags"]) for each in page["services"]]
+                after = page["next"]
+            self.assertEqual(found, wanted, query)
+        self.assertEqual([line.split()[2:] for line in a.ask("services").stdout.splitlines()],
+                         [["127.0.0.1:80", "passing"], ["db.test:80", "passing", "v1"],
+                          ["[fd00::9]:80", "passing", r"V1,a=b,\x1b"]])
+
+    def test_targets_have_the_address_and_tags_of_the_service(self):
+        a = self.agent("a")
+        gossip = a.address.partition(":")[2]
+        a.ask("tags", "-set", f"{TAG}=web:80:p:@fd00~~9/80/f+v1+x:@db.test/{gossip}/p+v1")
+
+        def targets(query):
+            return [(*group["targets"], *(group["labels"][META + label] for label in
+                                          ("address", "service_address", "service_tags")))
+                    for group in a.get("/sd/prometheus?" + query)]
+        every = [("127.0.0.1:80", "127.0.0.1", "127.0.0.1", ""),
+                 ("[fd00::9]:80", "127.0.0.1", "fd00::9", ",v1,x,"),
+                 (f"db.test:{gossip}", "127.0.0.1", "db.test", ",v1,")]
+        self.wait_for_equal(lambda: targets("service=web"), every)
+        self.assertEqual(targets("service_tag=v1"), every[1:])
+        self.assertEqual(targets("service=db&service_tag=v1"), [])
+
+    def test_changes_of_tags_and_addresses_reach_streams_and_handlers(self):
+        a = self.agent("a", "-event-handler=service=n=0; while read -r line; do n=$((n + 1)); "
+                            'echo "$line"; printenv SERF_SERVICE_TAGS_$n; done >> changes')
+        events = self.enterContext(a.events("?kind=service"))
+        rpc = self.enterContext(Connection(a))
+        stream = rpc.call("stream", Type="service")
+        lines = ""
+        for field, changes in (
+                ("db.test/1/p+a", [("db.test", "passing", None, ["a"])]),
+                ("db.test/1/p+$(b)+%00", [("db.test", "passing", "passing", ["$(b)", "\0"])]),
+                ("~~1/1/p", [("db.test", "removed", "passing", ["$(b)", "\0"]),
+                             ("::1", "passing", None, [])])):
+            a.ask("tags", "-set", f"{TAG}=db:0:s:-:@{field}")
+            for address, health, previous, tags in changes:
+                self.assert_has(events.next().data, address=address, health=health,
+                                previous=previous, tags=tags)
+                record = rpc.record(stream)
+                self.assertEqual((record["Address"], record.get("Tags", [])), (address, tags))
+                lines += f"db\ta\t{address}\t1\t{health}\t{previous or 'none'}\n"
+                lines += "\n".join(tags).replace("\0", r"\x00") + "\n"
+        self.wait_for_equal(lambda: a.read("changes"), lines)
 
     def test_a_blind_agent_says_so(self):
         a = self.agent("a", "-retry-join", free_address(), f"-tag={TAG}=web:80:p")

@@ -1,24 +1,27 @@
 // services: lists the service instances of the cluster.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "app/client/invocation.h"
 #include "app/client/json_report.h"
+#include "app/services/service_tag.h"
 
 namespace gossipod::app::client {
 namespace {
 
 std::string instance_address(const Report& instance) {
-  auto ip = instance.at("address").get<std::string>();
+  const auto host = instance.at("address").get<std::string>();
   const Report& port = instance.at("port");
-  if (port.is_null()) return ip;
-  if (ip.find(':') != std::string::npos) ip = '[' + ip + ']';
-  return fmt::format("{}:{}", ip, port.get<int>());
+  return port.is_null() ? host : host_with_port(host, port.get<std::uint16_t>());
 }
 
 std::string instances_text(const Report& report) {
   std::vector<Row> rows;
-  for (const Report& each : report.at("services"))
+  for (const Report& each : report.at("services")) {
     rows.push_back({each.at("name"), each.at("node"), instance_address(each), each.at("health")});
+    const auto tags = each.value("tags", std::vector<std::string>{});  // older agents send none
+    if (!tags.empty()) rows.back().push_back(fmt::format("{}", fmt::join(tags, ",")));
+  }
   return rows.empty() ? "" : columns(std::move(rows));
 }
 

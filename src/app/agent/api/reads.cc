@@ -28,6 +28,7 @@ struct Parameters {
   std::size_t limit = client_limits::members_per_page;
   std::optional<std::uint16_t> port;
   std::vector<std::string> services;
+  std::vector<std::string> service_tags;
 
   // Returns "" if the value is valid, or else a description of the valid values.
   std::string take(const std::string& name, const std::string& value) {
@@ -47,6 +48,8 @@ struct Parameters {
       filter.names.push_back(value);
     } else if (name == "service") {
       services.push_back(value);
+    } else if (name == "service_tag") {
+      service_tags.push_back(value);
     } else if (name == "limit") {
       if (number < 1U || number > client_limits::members_per_page)
         return fmt::format("from 1 to {}", client_limits::members_per_page);
@@ -181,11 +184,11 @@ void get_targets(const Call& call) {
   if (call.context.directory.blind()) return call.reply(blind_problem());
   const Directory& directory = call.context.directory;
   const RoleTags role = call.context.catalog.role_tags();
-  Targets found = parameters->services.empty()
+  Targets found = parameters->services.empty() && parameters->service_tags.empty()
                       ? targets(directory, role, parameters->filter,
                                 parameters->port.value_or(call.context.settings.sd_port))
                       : service_targets(directory, role, parameters->filter, parameters->services,
-                                        parameters->port.value_or(0));
+                                        parameters->service_tags, parameters->port.value_or(0));
   call.reply(http::Response{200, "application/json", std::move(found.json)}.with(
       "X-Gossipod-Left-Out", std::to_string(found.left_out)));
 }

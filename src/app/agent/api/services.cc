@@ -14,6 +14,8 @@ std::string select_services(ServiceSelection& selection, const std::string& name
                             const std::string& value) {
   if (name == "name") {
     selection.names.push_back(value);
+  } else if (name == "service_tag") {
+    selection.tags.push_back(value);
   } else if (name == "all") {
     if (value != "true" && value != "false") return "true or false";
     selection.all = value == "true";

@@ -14,27 +14,40 @@ std::span<const Service> served_services(const Provider& provider) {
 }
 
 // An instance whose address or port has changed is a different instance.
-std::optional<ServiceHealth> served_health(const Provider& provider, const Endpoint& host,
-                                           const Service& wanted) {
-  if (provider.endpoint.ip != host.ip) return std::nullopt;
+const Service* find_served(const Provider& provider, const Endpoint& member,
+                           const Service& wanted) {
   for (const Service& service : served_services(provider)) {
-    if (service.port == wanted.port && service.name == wanted.name) return service.health;
+    if (service.port == wanted.port && service.name == wanted.name &&
+        service_host(service, provider.endpoint) == service_host(wanted, member))
+      return &service;
   }
-  return std::nullopt;
+  return nullptr;
+}
+
+ServiceChange empty_change(const Provider& provider, const Service& service) {
+  return {.node = provider.node,
+          .address = Endpoint{provider.endpoint.ip, service.port},
+          .name = service.name,
+          .service_address = service.address};
 }
 
 std::vector<ServiceChange> changes_between(const Provider& before, const Provider& after) {
   std::vector<ServiceChange> changes;
   for (const Service& service : served_services(before)) {
-    if (served_health(after, before.endpoint, service)) continue;
-    changes.push_back({before.node, Endpoint{before.endpoint.ip, service.port}, service.name,
-                       service.health, std::nullopt});
+    if (find_served(after, before.endpoint, service) != nullptr) continue;
+    ServiceChange& change = changes.emplace_back(empty_change(before, service));
+    change.before = service.health;
+    change.tags_before = service.tags;
   }
   for (const Service& service : served_services(after)) {
-    const auto previous = served_health(before, after.endpoint, service);
-    if (previous == service.health) continue;
-    changes.push_back({after.node, Endpoint{after.endpoint.ip, service.port}, service.name,
-                       previous, service.health});
+    ServiceChange change = empty_change(after, service);
+    change.after = service.health;
+    change.tags_after = service.tags;
+    if (const Service* previous = find_served(before, after.endpoint, service)) {
+      change.before = previous->health;
+      change.tags_before = previous->tags;
+    }
+    if (!change.is_empty()) changes.push_back(std::move(change));
   }
   return changes;
 }
@@ -53,6 +66,7 @@ Provider provider_of(const MemberRecord& member, RoleTags role) {
 
 MemberServices member_services(const MemberRecord& member, RoleTags role) {
   MemberServices decoded = services_of(member.tags(), role);
+  clear_own_address(decoded.services, member.endpoint);
   if (member.is_live()) return decoded;
   const auto mark_failing = [](ServiceHealth& health) {
     if (health != ServiceHealth::maintenance) health = ServiceHealth::failing;

@@ -31,12 +31,15 @@ class ServiceCatalog {
     bool warned = false;
   };
 
-  using Key = std::tuple<std::string_view, std::string_view, std::uint16_t>;  // name, node, port
+  // Name, node, port and address.
+  using Key = std::tuple<std::string_view, std::string_view, std::uint16_t, std::string_view>;
   struct Instance {
     const Provider* provider;
     const Service* service;
 
-    [[nodiscard]] Key key() const { return {service->name, provider->node, service->port}; }
+    [[nodiscard]] Key key() const {
+      return {service->name, provider->node, service->port, service->address};
+    }
     friend bool operator<(const Instance& a, const Instance& b) { return a.key() < b.key(); }
     friend bool operator<(const Instance& a, const Key& b) { return a.key() < b; }
     friend bool operator<(const Key& a, const Instance& b) { return a < b.key(); }

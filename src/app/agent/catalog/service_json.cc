@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 #include <utility>
 
@@ -15,35 +14,27 @@ namespace {
 
 // Names may contain any byte, so the cursor has them in hex.
 std::string cursor_text(const ServiceCatalog::Instance& instance) {
-  const auto [name, node, port] = instance.key();
-  return fmt::format("{}.{}.{}", to_hex(name), to_hex(node), port);
-}
-
-std::optional<std::string> cursor_bytes(std::string_view hex) {
-  std::string bytes;
-  for (; hex.size() >= 2; hex.remove_prefix(2)) {
-    const std::string_view digits = hex.substr(0, 2);
-    std::uint8_t byte = 0;
-    if (std::from_chars(digits.begin(), digits.end(), byte, 16).ptr != digits.end()) break;
-    bytes += static_cast<char>(byte);
-  }
-  return hex.empty() ? std::optional{bytes} : std::nullopt;
+  const auto [name, node, port, address] = instance.key();
+  return fmt::format("{}.{}.{}{}{}", to_hex(name), to_hex(node), port, address.empty() ? "" : ".",
+                     to_hex(address));
 }
 
 void set_instance(Json& into, const std::string& name, const std::string& node,
-                  const Endpoint& address) {
-  into.get_ref<Json::object_t&>().reserve(8);  // growing would copy every field
+                  const std::string& host, std::uint16_t port) {
+  into.get_ref<Json::object_t&>().reserve(9);  // growing would copy every field
   into["name"] = name;
   into["node"] = node;
-  into["address"] = ip_to_string(address);
-  into["port"] = address.port == 0 ? Json() : Json(address.port);
+  into["address"] = host;
+  into["port"] = port == 0 ? Json() : Json(port);
 }
 
 std::string instance_line(const ServiceCatalog::Instance& instance) {
   const auto& [provider, service] = instance;
   Json json = Json::object();
-  set_instance(json, service->name, provider->node, Endpoint{provider->endpoint.ip, service->port});
+  set_instance(json, service->name, provider->node, service_host(*service, provider->endpoint),
+               service->port);
   json["health"] = health_name(service->health);
+  json["tags"] = service->tags;
   return json_line(json);
 }
 
@@ -57,10 +48,12 @@ void visit_selected(const ServiceCatalog::Instances& instances, const ServiceSel
   if (names.empty()) names.emplace();  // the empty name sorts first and matches all
   const ServiceCursor cursor = selection.after.value_or(ServiceCursor{});
   for (const std::string& name : names) {
-    const Key start = std::max(Key{name, "", 0}, Key{cursor.name, cursor.node, cursor.port});
+    const Key start =
+        std::max(Key{name, "", 0, ""}, Key{cursor.name, cursor.node, cursor.port, cursor.address});
     for (auto at = instances.upper_bound(start); at != instances.end(); ++at) {
       if (!name.empty() && at->service->name != name) break;
       if (!selection.all && at->service->health != ServiceHealth::passing) continue;
+      if (!has_tags(*at->service, selection.tags)) continue;
       if (!visit(*at)) return;
     }
   }
@@ -69,11 +62,13 @@ void visit_selected(const ServiceCatalog::Instances& instances, const ServiceSel
 }  // namespace
 
 std::optional<ServiceCursor> ServiceCursor::parse(std::string_view text) {
-  auto name = cursor_bytes(take_until(text, '.'));
-  auto node = cursor_bytes(take_until(text, '.'));
-  const auto port = parse_port(text);
-  if (!name || !node || (!port && text != "0")) return std::nullopt;
-  return ServiceCursor{*std::move(name), *std::move(node), port.value_or(0)};
+  auto name = from_hex(take_until(text, '.'));
+  auto node = from_hex(take_until(text, '.'));
+  const std::string_view port_text = take_until(text, '.');
+  const auto port = parse_port(port_text);
+  auto address = from_hex(text);
+  if (!name || !node || !address || (!port && port_text != "0")) return std::nullopt;
+  return ServiceCursor{*std::move(name), *std::move(node), port.value_or(0), *std::move(address)};
 }
 
 ServicePage service_page(const ServiceCatalog& catalog, const ServiceSelection& selection,
@@ -100,9 +95,10 @@ ServicePage service_page(const ServiceCatalog& catalog, const ServiceSelection& 
 
 Json service_event_json(const ServiceChange& change) {
   Json json = json_of_kind("service");
-  set_instance(json, change.name, change.node, change.address);
+  set_instance(json, change.name, change.node, change.host(), change.address.port);
   json["health"] = change.after ? health_name(*change.after) : "removed";
   json["previous"] = change.before ? Json(health_name(*change.before)) : Json();
+  json["tags"] = change.tags();
   return json;
 }
 

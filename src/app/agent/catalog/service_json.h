@@ -18,6 +18,7 @@ struct ServiceCursor {
   std::string name{};
   std::string node{};
   std::uint16_t port = 0;
+  std::string address{};
 
   // Reads the `next` field of a page.
   [[nodiscard]] static std::optional<ServiceCursor> parse(std::string_view text);
@@ -28,6 +29,7 @@ struct ServiceSelection {
   bool all = false;                  // includes instances that are not passing
   std::optional<ServiceCursor> after{};
   std::size_t limit = SIZE_MAX;
+  std::vector<std::string> tags{};  // all of these
 };
 
 struct ServicePage {

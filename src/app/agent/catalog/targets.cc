@@ -19,18 +19,30 @@ std::string tag_label(std::string_view tag) {
   return label;
 }
 
+// A comma on both sides of each tag lets a relabeling rule match ".*,TAG,.*".
+std::string service_tags_label(const Service& service) {
+  std::string text;
+  for (const std::string& tag : service.tags) text.append(",").append(tag);
+  return text.empty() ? text : text + ',';
+}
+
 Json target_group(const MemberRecord& member, const serf::Tags& tags, std::uint16_t port,
-                  ServiceHealth health, const std::string& service = {}) {
+                  ServiceHealth health, const Service& service = {}) {
+  const std::string host = service_host(service, member.endpoint);
   Json group;
-  group["targets"].push_back(to_string(Endpoint{member.endpoint.ip, port}));
+  group["targets"].push_back(host_with_port(host, port));
   Json& labels = group["labels"] = Json::object();
-  labels.get_ref<Json::object_t&>().reserve(6 + tags.size());
+  labels.get_ref<Json::object_t&>().reserve(8 + tags.size());
   labels["__meta_gossipod_name"] = member.name;
   labels["__meta_gossipod_state"] = to_string(member.state);
   labels["__meta_gossipod_address"] = ip_to_string(member.endpoint);
   labels["__meta_gossipod_gossip_port"] = std::to_string(member.endpoint.port);
   labels["__meta_gossipod_health"] = health_name(health);
-  if (!service.empty()) labels["__meta_gossipod_service"] = service;
+  if (!service.name.empty()) {
+    labels["__meta_gossipod_service"] = service.name;
+    labels["__meta_gossipod_service_address"] = host;
+    labels["__meta_gossipod_service_tags"] = service_tags_label(service);
+  }
   for (const auto& [name, value] : tags) labels.emplace(tag_label(name), value);  // the first wins
   return group;
 }
@@ -88,10 +100,11 @@ Targets targets(const Directory& directory, RoleTags role, const MemberFilter& f
 }
 
 Targets service_targets(const Directory& directory, RoleTags role, const MemberFilter& filter,
-                        const std::vector<std::string>& names, std::uint16_t port) {
+                        const std::vector<std::string>& names,
+                        const std::vector<std::string>& service_tags, std::uint16_t port) {
   std::set<std::string> wanted;
   for (const std::string& name : names) wanted.insert(lower_case(name));
-  const bool all = wanted.contains("*");
+  const bool all = wanted.empty() || wanted.contains("*");
   Targets found{"["};
   for (const auto& [name, member] : directory.members()) {
     if (!is_target(member, filter)) continue;
@@ -100,12 +113,13 @@ Targets service_targets(const Directory& directory, RoleTags role, const MemberF
     const MemberServices provided = member_services(member, role);
     for (const Service& service : provided.services) {
       if (!all && !wanted.contains(service.name)) continue;
+      if (!has_tags(service, service_tags)) continue;
       const std::uint16_t own = service.port != 0 ? service.port : port;
-      if (own == 0 || own == member.endpoint.port) {
+      if (own == 0 || (service.address.empty() && own == member.endpoint.port)) {
         ++found.left_out;
         continue;
       }
-      add_target(found, target_group(member, tags, own, service.health, service.name));
+      add_target(found, target_group(member, tags, own, service.health, service));
     }
   }
   found.json += "]\n";

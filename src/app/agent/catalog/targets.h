@@ -27,10 +27,12 @@ struct Targets {
 // without a metrics_port tag and may be 0.
 [[nodiscard]] Targets targets(const Directory& directory, RoleTags role, const MemberFilter& filter,
                               std::uint16_t port);
-// One target per instance of the services `names`, whatever its health. The name "*" matches all.
-// `port` applies to instances without a port and may be 0.
+// One target per instance of the services `names` that has all `service_tags`, whatever its health.
+// No name or "*" matches all. `port` applies to instances without a port and may be 0.
 [[nodiscard]] Targets service_targets(const Directory& directory, RoleTags role,
                                       const MemberFilter& filter,
-                                      const std::vector<std::string>& names, std::uint16_t port);
+                                      const std::vector<std::string>& names,
+                                      const std::vector<std::string>& service_tags,
+                                      std::uint16_t port);
 
 }  // namespace gossipod::app::agent

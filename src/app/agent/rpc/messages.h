@@ -136,13 +136,14 @@ struct ServiceRecord {
   std::string node{};
   std::string address{};
   std::uint64_t port = 0;
-  std::string health{};    // or "removed"
-  std::string previous{};  // or "none"
+  std::string health{};                        // or "removed"
+  std::string previous{};                      // or "none"
+  Omittable<std::vector<std::string>> tags{};  // if it has any
   using M = ServiceRecord;
-  static constexpr std::tuple fields{field("Event", &M::event),      field("Name", &M::name),
-                                     field("Node", &M::node),        field("Address", &M::address),
-                                     field("Port", &M::port),        field("Health", &M::health),
-                                     field("Previous", &M::previous)};
+  static constexpr std::tuple fields{field("Event", &M::event),       field("Name", &M::name),
+                                     field("Node", &M::node),         field("Address", &M::address),
+                                     field("Port", &M::port),         field("Health", &M::health),
+                                     field("Previous", &M::previous), field("Tags", &M::tags)};
 };
 
 struct LogRecord {

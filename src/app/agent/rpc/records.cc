@@ -144,6 +144,17 @@ EventRecord event_record(const serf::Event& event) {
   return record;
 }
 
+ServiceRecord service_record(const ServiceChange& change) {
+  ServiceRecord record{.name = change.name,
+                       .node = change.node,
+                       .address = change.host(),
+                       .port = change.address.port,
+                       .health = std::string{change.after_name()},
+                       .previous = std::string{change.before_name()}};
+  if (!change.tags().empty()) record.tags.value = change.tags();
+  return record;
+}
+
 StateRecord state_record(const StateChanged& change, std::string_view prefix) {
   const State state = change.after.value_or(State{});
   StateRecord record{.node = change.member,

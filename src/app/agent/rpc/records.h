@@ -4,6 +4,7 @@
 #include <gossipod/serf.h>
 
 #include "app/agent/rpc/messages.h"
+#include "app/services/service_change.h"
 
 namespace gossipod::app::agent::rpc {
 
@@ -17,6 +18,7 @@ namespace gossipod::app::agent::rpc {
                                            std::map<std::string, std::string> event_handlers);
 // Leaves out the ID of a query, because each connection assigns its own.
 [[nodiscard]] EventRecord event_record(const serf::Event& event);
+[[nodiscard]] ServiceRecord service_record(const ServiceChange& change);
 [[nodiscard]] StateRecord state_record(const StateChanged& change, std::string_view prefix);
 
 }  // namespace gossipod::app::agent::rpc

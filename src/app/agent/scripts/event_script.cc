@@ -38,6 +38,13 @@ std::string input_column(std::string_view text) {
   return column;
 }
 
+// Escaped, because a zero byte from another member would keep the handler from starting.
+std::string tag_lines(std::span<const std::string> tags) {
+  std::string lines;
+  for (const std::string& tag : tags) lines.append(lines.empty() ? "" : "\n").append(escaped(tag));
+  return lines;
+}
+
 using ScriptVariables = std::map<std::string, std::string, std::less<>>;
 
 std::vector<std::string> handler_environment(ScriptVariables added, const serf::Member& self) {
@@ -83,16 +90,21 @@ std::vector<std::string> script_environment(const serf::Event& event, const serf
   return handler_environment(std::move(added), self);
 }
 
-std::vector<std::string> service_script_environment(const serf::Member& self) {
-  return handler_environment({{"SERF_EVENT", std::string{service_event}}}, self);
+std::vector<std::string> service_script_environment(std::span<const ServiceChange> changes,
+                                                    const serf::Member& self) {
+  ScriptVariables added{{"SERF_EVENT", std::string{service_event}}};
+  std::size_t line = 0;
+  for (const ServiceChange& change : changes)
+    added[fmt::format("SERF_SERVICE_TAGS_{}", ++line)] = tag_lines(change.tags());
+  return handler_environment(std::move(added), self);
 }
 
 std::string service_script_input(std::span<const ServiceChange> changes) {
   std::string input;
   for (const ServiceChange& change : changes) {
     input += fmt::format("{}\t{}\t{}\t{}\t{}\t{}\n", input_column(change.name),
-                         input_column(change.node), ip_to_string(change.address),
-                         change.address.port, change.after_name(), change.before_name());
+                         input_column(change.node), change.host(), change.address.port,
+                         change.after_name(), change.before_name());
   }
   return input;
 }

@@ -23,8 +23,9 @@ struct EventScript {
                                                           const serf::Member& self);
 [[nodiscard]] std::string script_input(const serf::Event& event);
 
-// The same for changes of services.
-[[nodiscard]] std::vector<std::string> service_script_environment(const serf::Member& self);
+// The same for changes of services. SERF_SERVICE_TAGS_N has the tags for line N of the input.
+[[nodiscard]] std::vector<std::string> service_script_environment(
+    std::span<const ServiceChange> changes, const serf::Member& self);
 [[nodiscard]] std::string service_script_input(std::span<const ServiceChange> changes);
 
 }  // namespace gossipod::app::agent

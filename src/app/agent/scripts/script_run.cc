@@ -88,8 +88,8 @@ void ScriptRun::start(const serf::Member& self, Duration timeout) {
 
 // Returns why the script could not be started, or an empty string.
 std::string ScriptRun::spawn(const serf::Member& self) {
-  auto environment =
-      job_.event ? script_environment(*job_.event, self) : service_script_environment(self);
+  auto environment = job_.event ? script_environment(*job_.event, self)
+                                : service_script_environment(job_.services, self);
   for (const std::string& pair : environment) {
     // A name truncated at the zero byte could be mistaken for another event's name.
     if (pair.find('\0') == std::string::npos) continue;
