@@ -3,7 +3,7 @@
 from signal import SIGKILL
 
 from agent_cases import CONTRAST
-from page_case import PageAgent, PageCase
+from page_case import Agent, PageAgent, PageCase
 from stand_in import StandIn
 
 SERVICES = "summary b"
@@ -14,7 +14,7 @@ MARKUP = "<img src=x onerror=alert(1)>"
 
 def instance(name, number, health="passing"):
     return {"name": name, "node": f"web-{number}", "address": f"fd00::{number}", "port": 80,
-            "health": health}
+            "health": health, "tags": []}
 
 
 class WithServices(PageCase):
@@ -61,6 +61,23 @@ class WithServices(PageCase):
         page.expect("#event-list", f"db on {shown} was removed")
         agent.ask("force-leave", other.name)
         page.expect(TOTALS, ["1 maintenance"])
+
+    def test_shows_tags_and_addresses_and_one_version_for_one_binary(self):
+        agent = self.enterContext(PageAgent("web-1"))
+        tag = "gossipod_svc=db:0:s:-:@a.test/1/p:@fd00~~9/1/p+primary"
+        other = self.enterContext(Agent("web-2", "-join", agent.address, "-tag", tag))
+        page = self.watch(agent.url)
+        page.open(agent.url)
+        page.expect("#verdict", "All 2 members are healthy.")
+        page.expect("#tile-versions", ["1 version"])
+        page.expect(TOTALS, ["2 passing"])
+        page.click("summary")
+        page.expect("details p > bdi", ["[fd00::9]:1", "primary", "a.test:1"])
+        other.ask("tags", "-set", f"{tag}+{MARKUP}")
+        page.expect("#event-list", "db:1 on web-2 changed its tags")
+        page.paste("#service-filter", "primary")
+        page.expect("details p > bdi", ["[fd00::9]:1", "primary", MARKUP])
+        page.screenshot(self.options.screenshots / "service-tags.png")
 
     def test_suspicions_of_this_agent_do_not_reload_its_checks(self):
         agent = self.enterContext(PageAgent("files"))

@@ -86,18 +86,18 @@ class WithStandIn(PageCase):
             page.open(server.url)
             page.expect("#tile-health", [f"agent {word}"])
 
-    def test_serf_agents_count_as_a_version_and_are_not_asked(self):
+    def test_members_without_a_version_are_not_counted_or_asked(self):
         server, page = self.serve(3)
         server.members["web-3"].update(tags={}, probed=None, answered=None, lost=0, probes=0)
         server.reach = {"members": webs(1, 2, 3), "findings": ["Made up."],
                         "rows": [{"from": "web-1", "us": [None, 400, 400]}]}
         page.open(server.url)
-        page.expect("#verdict", "2 versions are running: 1.0.0 on 2, Serf or unknown on 1.")
-        page.expect("#tile-versions", ["2 versions"])
+        page.expect("#verdict", "All 3 members are healthy.")
+        page.expect("#tile-versions", ["1 version"])
         page.activate("#reach-test")
         page.expect("[title='web-2 to web-1: no response']", ["?"])
         page.expect("[title='web-3 to web-1: not asked']", ["–"])
-        page.click("#tile-versions")
+        page.paste("#filter", "version:unknown")
         page.expect(NAMES, webs(3))
         page.click(NAMES)
         page.expect("#details", "not probed yet")

@@ -6,8 +6,7 @@ import {Reloader} from './reloader.js';
 /**
  * @typedef {?{reason: string, since: number}} Maintenance
  * @typedef {{name: string, health: string, output: string, t: ?number}} Check
- * @typedef {{name: string, port: ?number, health: string, maintenance: Maintenance,
- *   checks: Check[]}} Service
+ * @typedef {Instance & {maintenance: Maintenance, checks: Check[]}} Service
  */
 
 /** @param {string} what @param {Maintenance} state */
@@ -39,6 +38,7 @@ export class Checks {
       ? [el('li', {class: 'suspect'}, maintenance('Host in maintenance', local.maintenance))] : [],
     ...local.services.map((service) => el('li', {},
       say`${bold(service.name)}${service.port ? `:${service.port}` : ''} ${health(service.health)}`,
+      service.address ? say` at ${service.address}` : '',
       maintenance('In maintenance', service.maintenance), ...service.checks.map(result))));
   }
 }

@@ -112,7 +112,7 @@ export class Cluster {
 
   get lackingKeys() { return [...new Set(this.keys?.keys.flatMap((key) => key.missing))]; }
 
-  /** Members by state, and the versions of live members, most common first. */
+  /** Members by state, and known versions of live members, most common first. */
   get totals() {
     const {revision} = this;
     if (this.#totals.revision !== revision) this.#totals = {revision, ...this.#count()};
@@ -129,7 +129,7 @@ export class Cluster {
       const {name, state, version} = member;
       longestName = Math.max(longestName, name.length);
       states[state].push(member);
-      if (state === 'alive' || state === 'suspect') {
+      if (version !== 'unknown' && (state === 'alive' || state === 'suspect')) {
         versions.set(version, (versions.get(version) ?? 0) + 1);
       }
     }

@@ -23,11 +23,7 @@ export const printable = (text) => text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu,
 
 // Wraps untrusted text, such as member names and tags.
 /** @param {string} text */
-export function untrusted(text) {
-  const element = el('bdi');
-  element.textContent = printable(text);
-  return element;
-}
+export const untrusted = (text) => el('bdi', {}, printable(text));
 
 /**
  * A template tag for sentences. Interpolated strings are treated as untrusted.

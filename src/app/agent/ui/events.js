@@ -42,7 +42,8 @@ function sentence(line) {
     case 'message': return ['left', say`Message from ${line.from ?? 'a member'}`];
     case 'service': {
       const {name = '', port, health = ''} = line;
-      const change = {removed: 'was removed', maintenance: 'is in maintenance'}[health];
+      const change = health === line.previous ? 'changed its tags'
+        : {removed: 'was removed', maintenance: 'is in maintenance'}[health];
       return [HEALTH_STATES[health] ?? 'left',
         say`${bold(name)}${port ? `:${port}` : ''} on ${who} ${change ?? `is ${health}`}`];
     }

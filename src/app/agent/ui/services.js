@@ -20,9 +20,9 @@ const worstFirst = (a, b) =>
 
 /** @param {Instance} instance */
 function toEntry(instance) {
-  const {name, node, address, port, health} = instance;
+  const {name, node, address, port, health, tags} = instance;
   const endpoint = port ? `${address.includes(':') ? `[${address}]` : address}:${port}` : address;
-  const text = `${name} ${node} ${endpoint} ${health}`.toLowerCase();
+  const text = [name, node, endpoint, health, ...tags].join(' ').toLowerCase();
   return {endpoint, text, key: natural(text), ...instance};
 }
 
@@ -70,8 +70,8 @@ export class Services {
     });
     fill(row.children[0], say`${sign(HEALTH_STATES[entries[0].health])}${bold(name)}`, ...totals);
     const list = () => fill(row.children[1], ...row.open ? [
-      ...entries.slice(0, ROWS).map((entry) =>
-        el('p', {}, health(entry.health), bold(entry.node), untrusted(entry.endpoint))),
+      ...entries.slice(0, ROWS).map((entry) => el('p', {}, health(entry.health), bold(entry.node),
+        ...[entry.endpoint, ...entry.tags].map(untrusted))),
       ...overflow(entries.length)] : []);
     row.ontoggle = list;
     list();

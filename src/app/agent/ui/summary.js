@@ -47,8 +47,7 @@ function verdict({cluster, feed, services}) {
   }
   if (lackingKeys.length) return ['suspect', say`A key is missing on ${few(lackingKeys, bold)}.`];
   if (versions.length > 1) {
-    const list = few(versions, ([version, members]) =>
-      say`${bold(version === 'unknown' ? 'Serf or unknown' : version)} on ${count(members)}`);
+    const list = few(versions, ([version, members]) => say`${bold(version)} on ${count(members)}`);
     return ['suspect', say`${versions.length} versions are running: ${list}.`];
   }
   const earlier = dead.length ? `; ${count(dead.length)} failed earlier` : '';
@@ -107,7 +106,7 @@ export class Summary {
     const {length} = totals.versions;
     this.#drawTile('versions', length > 1 ? 'suspect' : 'muted',
       say`${bold(count(length))} ${length === 1 ? 'version' : 'versions'}`,
-      `${length > 1 ? '-' : ''}version:${totals.versions[0]?.[0] ?? ''}`);
+      `${length > 1 ? '-version:unknown -' : ''}version:${totals.versions[0]?.[0] ?? ''}`);
     const score = self?.health_score ?? 0;
     const trouble = self?.blind ? 'isolated'
       : score > 2 || cluster.growth('late_turns') ? 'degraded' : '';

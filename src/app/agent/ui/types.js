@@ -17,10 +17,10 @@
  *   encrypted: boolean, replicates_state?: boolean}} Self
  * @typedef {{t: number, stats: Record<string, number>}} Stats
  * @typedef {{name: string, node: string, address: string, port: ?number,
- *   health: string}} Instance
+ *   health: string, tags: string[]}} Instance
  * @typedef {{kind: string, t: number, node?: string, member?: Member, by?: string,
- *   accuser?: string, other?: string, name?: string, from?: string, count?: number} &
- *   Partial<Instance>} ClusterEvent
+ *   accuser?: string, other?: string, name?: string, from?: string, count?: number,
+ *   previous?: ?string} & Partial<Instance>} ClusterEvent
  * @typedef {{keys: {id: string, members: number, primary: number, missing: string[]}[],
  *   nodes: number, silent: string[], errors: Record<string, string>}} Keys
  */
