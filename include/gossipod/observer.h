@@ -144,7 +144,7 @@ struct Fact {
     // error, limited: generation. A member knows a stamp for this node's map that cannot be
     // exceeded, so other members ignore its writes. Restart the node under another name.
     state_exhausted = 45,
-    // warning: encryptions (this node's, multiplied by the number of live members), limit, remedy.
+    // warning: encryptions (this node's estimate for the whole cluster), limit, remedy.
     // The primary key has reached half of [its limit](../SECURITY.md#when-to-rotate-keys). Repeated
     // every hour until the key is rotated.
     key_rotation_due = 46,

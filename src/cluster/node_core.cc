@@ -558,7 +558,7 @@ void NodeCore::publish(TimePoint now) {
   gauges.streams_open = session_->streams();
   gauges.primary_key_seals = session_->keys().primary_seals();
   published_.set_gauges(gauges);
-  if (const auto total = key_usage_.poll_warning(now, gauges)) {
+  if (const auto total = key_usage_.poll_warning(now, gauges, published_.counters())) {
     tell(now, Fact::Level::warning, Fact::Id::key_rotation_due,
          {{"encryptions", *total},
           {"limit", KeyUsage::limit},

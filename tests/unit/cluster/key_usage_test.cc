@@ -6,32 +6,62 @@
 namespace gossipod::cluster {
 namespace {
 
-using namespace std::chrono_literals;
+// One member's rates per second.
+struct Traffic {
+  std::uint64_t members = 0;
+  std::uint64_t sent = 0;
+  std::uint64_t received = 0;
+  std::uint64_t broadcasts = 0;
+  std::uint64_t deliveries = 0;
+};
 
-Stats gauges(std::uint64_t encryptions, std::uint64_t alive) {
-  Stats stats;
-  stats.primary_key_seals = encryptions;
-  stats.members_alive = alive;
-  stats.members_suspect = 1;
-  stats.members_dead = 100;
-  return stats;
-}
+struct MeteredNode {
+  // Gives up after 1,000 hours.
+  int hours_to_warning(const Traffic& traffic) {
+    gauges.members_alive = traffic.members;
+    for (int minutes = 1; minutes < 60'000; ++minutes) {
+      now += std::chrono::minutes{1};
+      gauges.primary_key_seals += 60 * traffic.sent;
+      counters.add(Counter::packets_received, 60 * traffic.received);
+      counters.add(Counter::user_messages_sent, 60 * traffic.broadcasts);
+      counters.add(Counter::user_messages_received, 60 * traffic.deliveries);
+      if (usage.poll_warning(now, gauges, counters)) return minutes / 60;
+    }
+    return -1;
+  }
 
-TEST(KeyUsage, WarnsWhenTheLiveMembersHaveUsedHalfOfTheLimit) {
   KeyUsage usage;
-  EXPECT_FALSE(usage.poll_warning(TimePoint{}, gauges((1 << 27) - 1, 7)));
-  EXPECT_EQ(usage.poll_warning(TimePoint{}, gauges(1 << 27, 7)), 1U << 30);
+  Stats gauges;
+  Counters counters;
+  TimePoint now;
+};
+
+// Each cluster encrypts about 10,000 times a second, and so reaches the limit after 60 hours.
+TEST(KeyUsage, WarnsAtAboutHalfOfTheLimit) {
+  for (const Traffic& traffic : {
+           Traffic{5000, 2, 2, 0, 0},           // idle
+           Traffic{6, 9600, 400, 2000, 0},      // the only sender
+           Traffic{6, 80, 1920, 0, 2000},       // one of its receivers
+           Traffic{1000, 8000, 2000, 8, 0},     // the only sender in a large cluster
+           Traffic{10, 1000, 1000, 200, 1800},  // all send, and messages share packets
+       }) {
+    const int hours = MeteredNode{}.hours_to_warning(traffic);
+    EXPECT_GE(hours, 25) << traffic.sent;
+    EXPECT_LE(hours, 40) << traffic.sent;
+  }
 }
 
 TEST(KeyUsage, RepeatsHourlyUntilTheKeyIsRotated) {
-  KeyUsage usage;
-  const TimePoint start{};
-  EXPECT_TRUE(usage.poll_warning(start, gauges(1 << 27, 7)));
-  EXPECT_FALSE(usage.poll_warning(start + 1min, gauges(1 << 27, 6)));
-  EXPECT_FALSE(usage.poll_warning(start + 59min, gauges(1 << 27, 7)));
-  EXPECT_TRUE(usage.poll_warning(start + 60min, gauges(1 << 27, 7)));
-  EXPECT_FALSE(usage.poll_warning(start + 61min, gauges(5, 7)));
-  EXPECT_TRUE(usage.poll_warning(start + 62min, gauges(1 << 27, 7)));
+  const Traffic idle{5000, 2, 2, 0, 0};
+  MeteredNode member;
+  EXPECT_EQ(member.hours_to_warning(idle), 29);
+  EXPECT_EQ(member.hours_to_warning(idle), 1);
+  member.gauges.primary_key_seals = 0;
+  EXPECT_EQ(member.hours_to_warning(idle), 29);
+}
+
+TEST(KeyUsage, IsSilentWithoutEncryption) {
+  EXPECT_EQ(MeteredNode{}.hours_to_warning({6, 0, 1920, 0, 2000}), -1);
 }
 
 }  // namespace
