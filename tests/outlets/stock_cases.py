@@ -173,6 +173,23 @@ class Tools(StockCase):
                            folder / "out")
         self.assertEqual(int(blocks.split()[-2]), len(samples(text)), blocks)
 
+    def test_the_key_alert_fires_at_half_of_the_limit_and_ends_with_a_rotation(self):
+        folder, metric = self.folder(), "gossipod_primary_key_seals"
+        self.assertIn(metric, samples(scrape(self.agent("a"))))
+        (folder / "rules").write_text(snippet("alert:", {}))
+        # Ten members would use up the key in 57 hours, and rotate it after 40.
+        series = [{"series": f'{metric}{{job="busy",instance="{number}"}}',
+                   "values": f"0+{2**31 // (10 * 57 * 60)}x2400 0+1x120"} for number in range(10)]
+        series.append({"series": f'{metric}{{job="quiet"}}', "values": f"{2**29}+1x2520"})
+        alert = {"exp_labels": {"job": "busy"},
+                 "exp_annotations": {"summary": "Rotate the encryption key"}}
+        (folder / "test").write_text(json.dumps({
+            "rule_files": ["rules"], "evaluation_interval": "1h",
+            "tests": [{"interval": "1m", "input_series": series, "alert_rule_test": [
+                {"eval_time": time, "alertname": "GossipodKeyRotationDue", "exp_alerts": alerts}
+                for time, alerts in (("28h", []), ("29h", [alert]), ("41h", []))]}]}))
+        output_of("promtool", "test", "rules", folder / "test")
+
     def test_haproxy_follows_readiness(self):
         a, folder = self.agent("a", "-ready-members=2", *WITH_READ_TOKEN), self.folder()
         (folder / "config").write_text(
