@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# deps.sh [--list] [build|deb|demo|test|check|bare|ports|bench|plots|all]: installs the packages of
+# deps.sh [--list] [GROUP]: takes a group from the table below, or all. Installs the packages of
 # that group that are missing, and prints nothing if none is. It never removes a package. Without
 # apt it installs nothing, and fails with a list if something that the build needs is missing.
 #
@@ -74,6 +74,7 @@ check fonts-dejavu-core   -            -              fonts for its screenshots
 check python3-yaml        -            -              reads the Compose and Kubernetes files
 check libspdlog-dev       -            spdlog         gossipod/spdlog.h
 check ca-certificates     -            -              Go modules and PyPI use TLS
+slow  systemd-container   systemd-nspawn -            boots systemd in make check-slow
 bare  mmdebstrap          mmdebstrap   -              a bare Debian: tools/bare.sh, make deb-check
 bare  ccache              ccache       -              its cache is shared with the bare system
 ports python3-venv        -            -              tools/ports.sh: Zig, from PyPI
@@ -87,6 +88,9 @@ bench strace              strace       -              counts system calls
 bench serf                serf         -              a real Serf agent
 bench nftables            nft          -              packet loss
 bench iproute2            ip           -              the network namespace for packet loss
+kube  -                   -            kubernetes-server  checks the manifests in make nightly
+kube  -                   -            kubernetes-client  the same
+kube  -                   -            etcd           the same
 plots python3>=3.11       python3      -              bench/plot.py and bench/run.py
 plots python3-venv        -            -              its matplotlib, from PyPI
 plots ca-certificates     -            -              PyPI and Go modules use TLS
@@ -99,7 +103,10 @@ fail() {
   exit 1
 }
 
-rows() { packages | awk -v groups="^($groups)\$" '$1 ~ groups && !seen[$2]++ {print $2, $3, $4}'; }
+rows() {
+  packages | awk -v groups="^($groups)\$" -v action="$action" \
+    '$1 ~ groups && ($2 == "-" ? action == "--conda" : !seen[$2]++) {print $2, $3, $4}'
+}
 
 # --- Versions ------------------------------------------------------------------------------------
 
@@ -257,15 +264,16 @@ case ${1:-} in --list | --conda)
 esac
 group=${1:-all}
 case $group in
-  build | bare) groups=$group ;;
+  build | bare | kube) groups=$group ;;
   deb | demo | test | plots) groups="build|$group" ;;
   bench) groups="build|bench|plots" ;;
   check) groups="build|deb|docs|test|check|bare" ;;
+  slow) groups="build|deb|docs|test|check|bare|slow" ;;
   docs | ports) groups="build|test|$group" ;;
   all) groups=".*" ;;
   *)
     echo "usage: tools/deps.sh [--list|--conda]" \
-      "[build|deb|demo|docs|test|check|bare|ports|bench|plots|all]" >&2
+      "[build|deb|demo|docs|test|check|slow|bare|kube|ports|bench|plots|all]" >&2
     exit 2
     ;;
 esac
