@@ -37,8 +37,8 @@ check:  ## run the style, sanitizer, chaos, interop, packaging and fuzz checks
 	@tools/deps.sh check
 	@tools/test.sh style packages peers asan fuzz lint
 
-check-slow:  ## run the checks that do not fit into CI: TSan, newest peers, other builds, seeds
-	@tools/deps.sh check
+check-slow:  ## run the checks that do not fit into CI: TSan, newest peers, builds, systemd, seeds
+	@tools/deps.sh slow
 	@tools/test.sh tsan latest builds faults seeds asan-scenarios
 
 portability nightly: export GOSSIPOD_WERROR = ON

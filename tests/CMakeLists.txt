@@ -22,7 +22,7 @@ foreach(layer base wire envelope swim session runtime cluster app)
 endforeach()
 foreach(folder abi capi golden scenario explorer mutants conformance hostile integration interop
         chaos install builds packages ports python asio_kinds libraries examples agent rpc serf
-        outlets outlets/parts dns containers ui released)
+        outlets outlets/parts dns containers systemd ui released)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

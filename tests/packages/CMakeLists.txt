@@ -12,5 +12,6 @@ if(NOT GOSSIPOD_SANITIZE)
   gossipod_package_test(source_archive)
   gossipod_package_test(release)
   gossipod_package_test(deb here)
-  set_tests_properties(packages_deb PROPERTIES LABELS builds TIMEOUT 900 PROCESSORS 2)
+  set_tests_properties(packages_deb PROPERTIES LABELS builds TIMEOUT 900 PROCESSORS 2
+    FIXTURES_SETUP debian_packages)
 endif()

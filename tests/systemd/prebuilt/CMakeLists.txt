@@ -1,0 +1,15 @@
+# Replaces the project's build in a copy of the tree: installs a command that is already built.
+cmake_minimum_required(VERSION 3.25)
+project(prebuilt NONE)
+
+install(PROGRAMS gossipod DESTINATION bin)
+install(FILES packaging/completion/_gossipod DESTINATION share/zsh/site-functions)
+foreach(folder bash-completion fish man)
+  install(DIRECTORY DESTINATION share/${folder})
+endforeach()
+
+set(GOSSIPOD_WITH_OUTLETS ON)
+include(cmake/systemd.cmake OPTIONAL RESULT_VARIABLE found)
+if(NOT found)  # an earlier release
+  install(FILES packaging/systemd/gossipod-agent.service DESTINATION lib/systemd/system)
+endif()

@@ -1,0 +1,84 @@
+"""A service behaves the same with and without `gossipod run`."""
+
+import re
+from pathlib import Path
+
+from manual import snippet
+from systemd_case import KEY, SystemdCase
+
+SERVER_SETTINGS = """Type=notify
+WatchdogSec=5s
+ExecReload=kill -HUP $MAINPID
+DynamicUser=yes
+LimitCORE=0
+"""
+
+
+class Run(SystemdCase):
+    def setUp(self):
+        super().setUp()
+        self.install()
+        self.start_peer()
+        self.write("/etc/credstore/gossipod.key", KEY, 0o600)
+        self.write("/usr/local/bin/server", Path(__file__).with_name("server.py").read_text(),
+                   0o755)
+        self.write("/etc/systemd/system/web.socket", "[Socket]\nListenStream=127.0.0.1:8080\n")
+
+    def both_units(self):
+        """Activates the service through its socket, first without the wrapper."""
+        wrapped = snippet("gossipod run") + SERVER_SETTINGS
+        for unit in (re.sub("gossipod run .* -- ", "", wrapped), wrapped):
+            self.write("/etc/systemd/system/web.service", unit)
+            self.sh("systemctl daemon-reload; systemctl start web.socket")
+            self.assertEqual("served", self.sh("curl -sS 127.0.0.1:8080"))
+            self.wait_for_property("ActiveState", "active", "web")
+            if unit == wrapped:
+                self.wait_for_member("web-host", "alive")
+            yield unit
+
+    def assert_ends(self, script, expected):
+        for unit in self.both_units():
+            self.sh(script)
+            self.wait_for_property("ActiveState", "inactive|failed", "web")
+            result = [self.show(name, "web") for name in ("Result", "ExecMainStatus")]
+            self.assertEqual(expected, result, unit)
+
+    def test_notifications_arrive(self):
+        for _ in self.both_units():
+            self.assertEqual("serving", self.show("StatusText", "web"))
+            first = self.show("WatchdogTimestampMonotonic", "web")
+            self.wait_for(f"systemctl show -p WatchdogTimestampMonotonic web | grep -v {first}")
+            self.sh("systemctl reload web")
+            self.wait_for_property("StatusText", "reloaded", "web")
+            self.sh("systemctl stop web")
+
+    def test_a_stop(self):
+        self.assert_ends("systemctl stop web", ["success", "15"])
+        self.wait_for_member("web-host", "left")
+
+    def test_a_hang(self):
+        self.assert_ends("curl 127.0.0.1:8080/hang", ["watchdog", "6"])
+        self.wait_for_member("web-host", "failed")
+
+    def test_an_exit_code(self):
+        self.assert_ends("curl 127.0.0.1:8080/exit", ["exit-code", "3"])
+
+    def test_a_crash(self):
+        self.assert_ends("curl 127.0.0.1:8080/crash", ["signal", "9"])
+
+    def test_below_another_main_process_the_exit_code_stays(self):
+        self.write("/root/parent.py", """import subprocess
+print(subprocess.call("gossipod run --bind 127.0.0.1:7001 -- sh -c".split() + ["kill $$"]))""")
+        self.sh("systemd-run --wait -p StandardOutput=file:/root/code python3 /root/parent.py")
+        self.assertEqual("143", self.sh("cat code"))
+
+    def test_wait_for_delays_readiness(self):
+        for command, port, rest in (("node", 7001, ""), ("run", 7002, "-- sleep infinity")):
+            self.sh(f"systemd-run --no-block --unit={command} -p Type=notify "
+                    f"-p LoadCredential=gossipod.key gossipod {command} --name {command} "
+                    f"--bind 10.0.0.3:{port} --join 10.0.0.1 --wait-for 4 {rest}")
+            self.wait_for_member(command, "alive")
+            self.assertEqual("activating", self.show("ActiveState", command))
+        self.start_peer("fourth", 7001)
+        for unit in ("node", "run"):
+            self.wait_for_property("ActiveState", "active", unit)

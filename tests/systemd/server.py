@@ -1,0 +1,29 @@
+#!/usr/bin/python3
+"""A socket-activated service with a watchdog. It uses libsystemd, as real services do."""
+
+import ctypes
+import os
+import select
+import signal
+import socket
+import sys
+
+systemd = ctypes.CDLL("libsystemd.so.0")
+if systemd.sd_listen_fds(0) != 1 or systemd.sd_watchdog_enabled(0, None) <= 0:
+    sys.exit("the socket or the watchdog is missing")
+listener = socket.socket(fileno=3)
+signal.signal(signal.SIGHUP, lambda *_: systemd.sd_notify(0, b"STATUS=reloaded"))
+systemd.sd_notify(0, b"READY=1\nSTATUS=serving")
+while True:
+    systemd.sd_notify(0, b"WATCHDOG=1")
+    if not select.select([listener], [], [], 0.2)[0]:
+        continue
+    with listener.accept()[0] as client:
+        request = client.recv(4096).split()[1]
+        client.sendall(b"HTTP/1.0 200 OK\r\n\r\nserved")
+    if request == b"/hang":
+        signal.pause()
+    elif request == b"/exit":
+        sys.exit(3)
+    elif request == b"/crash":
+        os.kill(os.getpid(), signal.SIGKILL)
