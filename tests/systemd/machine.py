@@ -114,12 +114,12 @@ class Machine:
     def attempt(self, script):
         return subprocess.run(
             ["nsenter", f"--target={self.pid}", "--all", "timeout", str(PATIENCE),
-             "sh", "-ec", f"cd\n{script}"],
+             "sh", "-ec", f"cd /srv\n{script}"],
             env={"PATH": PATH, "HOME": "/root"}, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT, text=True, check=False)
 
     def run(self, script, succeeds=True):
-        """Runs a shell script in /root, and returns its stdout and stderr."""
+        """Runs a shell script in /srv, and returns its stdout and stderr."""
         done = self.attempt(script)
         assert (done.returncode == 0) == succeeds, self._report(done)
         return done.stdout.strip()

@@ -67,9 +67,9 @@ class Run(SystemdCase):
         self.assert_ends("curl 127.0.0.1:8080/crash", ["signal", "9"])
 
     def test_below_another_main_process_the_exit_code_stays(self):
-        self.write("/root/parent.py", """import subprocess
+        self.write("/srv/parent.py", """import subprocess
 print(subprocess.call("gossipod run --bind 127.0.0.1:7001 -- sh -c".split() + ["kill $$"]))""")
-        self.sh("systemd-run --wait -p StandardOutput=file:/root/code python3 /root/parent.py")
+        self.sh("systemd-run --wait -p StandardOutput=file:/srv/code python3 /srv/parent.py")
         self.assertEqual("143", self.sh("cat code"))
 
     def test_wait_for_delays_readiness(self):

@@ -43,7 +43,7 @@ class SystemdCase(unittest.TestCase):
         self.sh("systemctl enable --now test-network")
 
     def install(self, distribution=None):
-        shutil.copy((distribution or self.current).package, self.machine.root / "root/gossipod.deb")
+        shutil.copy((distribution or self.current).package, self.machine.root / "srv/gossipod.deb")
         return self.sh("dpkg --install gossipod.deb")
 
     def start_peer(self, name="peer", port=7946):
@@ -54,8 +54,8 @@ class SystemdCase(unittest.TestCase):
     def start_agent(self, **settings):
         """Follows the manual, with the example configuration and these further settings."""
         example = json.loads(snippet('"keyring_file"', PAGE.with_name("agent.md")))
-        self.write("/root/agent.json", json.dumps(example | settings))
-        self.write("/root/cluster.key", KEY + "\n")
+        self.write("/srv/agent.json", json.dumps(example | settings))
+        self.write("/srv/cluster.key", KEY + "\n")
         return self.sh(snippet("cluster.key"))
 
     def start_cluster(self, **settings):

@@ -61,7 +61,7 @@ class Lifecycle(SystemdCase):
 class Access(SystemdCase):
     def test_a_port_with_a_token(self):
         self.start_cluster()
-        self.write("/root/rpc.json", json.dumps({"rpc_addr": "127.0.0.1:7373", "rpc_auth": "t0"}))
+        self.write("/srv/rpc.json", json.dumps({"rpc_addr": "127.0.0.1:7373", "rpc_auth": "t0"}))
         self.sh(snippet("rpc.json") + f"systemctl restart {UNIT}; systemctl reload {UNIT}")
         self.sh(f"{AS_NOBODY} gossipod members -rpc-auth t0")
         self.sh(f"{AS_NOBODY} gossipod members", succeeds=False)
@@ -104,10 +104,10 @@ class Restrictions(SystemdCase):
 
     def test_what_is_blocked_and_the_remedies(self):
         self.start_cluster()
-        self.sh("install -d -o gossipod /srv/app /tmp/app /home/app\n"
+        self.sh("install -d -o gossipod /srv/app /tmp/app\n"
                 "install -d -m 750 -g www-data /srv/www\n"
                 "echo 'gossipod ALL=NOPASSWD: /usr/bin/true' >/etc/sudoers.d/test")
-        checks = {"write": "touch /srv/app/file", "group": "ls /srv/www", "home": "ls /home/app",
+        checks = {"write": "touch /srv/app/file", "group": "ls /srv/www", "home": "ls /home",
                   "tmp": "ls /tmp/app", "ping": "ping -c 1 10.0.0.1",
                   "jit": "python3 -c 'import mmap; mmap.mmap(-1, 1, prot=7)'"}
         self.wait_for_checks(checks | {"sudo": "sudo true", "signal": "kill -0 1"}, "failing")
