@@ -84,9 +84,8 @@ THIRD_PARTY = {
     "ares": ("src/runtime/resolver/", "tests/"),
     "liburing": ("src/runtime/io_uring/",),
     "asio": ("src/runtime/reactor/", "src/app/", "include/gossipod/asio", "examples/", "tests/"),
-    "boost/": ("src/app/agent/http/request_parser.cc", "include/gossipod/asio_names.h",
-               "src/app/net/http_status.cc", "tests/"),
-    "malloc": ("src/app/wiping_allocator.cc",),
+    "boost/": ("src/app/agent/http/request_parser.cc", "include/gossipod/asio_names.h", "tests/"),
+    "malloc": ("src/app/wiping_allocator.cc", "src/app/checks/host_lookup.cc"),
     "sanitizer/": ("src/swim/members/identity_slab.h",),
     "page_files.inc": ("src/app/agent/api/page.cc",),  # CMake writes it
     "CLI/": ("src/app/", "sim/"),

@@ -65,7 +65,8 @@ class DropIn(unittest.TestCase):
     def test_systemd_accepts_the_unit(self):
         text = (TESTS.parent / "packaging/systemd/gossipod-agent.service").read_text()
         unit = Path(self.enterContext(tempfile.TemporaryDirectory()), "gossipod-agent.service")
-        unit.write_text(text.replace("ExecStart=gossipod", f'ExecStart="{OURS}"'))
+        unit.write_text(text.replace("Start=gossipod", f'Start="{OURS}"')
+                        .replace("Reload=gossipod", f'Reload="{OURS}"'))
         done = subprocess.run(["systemd-analyze", "verify", "--man=no", unit],
                               capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)

@@ -83,6 +83,21 @@ class Output(unittest.TestCase):
         with Agent("a", env={"JOURNAL_STREAM": "1:1"}) as a:
             a.wait_for_line(r"^    \d.* Serf agent starting$")
 
+    def test_each_warning_and_problem_of_the_configuration_has_a_level(self):
+        journal = ["sh", "-c", 'JOURNAL_STREAM=$(stat -c %d:%i output) exec "$@"', "sh"]
+        with Agent("a", "-rpc-socket=s", config={}, prefix=journal) as a:
+            a.wait_for_line("^<4>==> Warning: .*set rpc_addr to unix:s")
+            a.write("config.json", {"x": 1, "y": 1})
+            a.signal(signal.SIGHUP)
+            a.wait_for_line("^<3>==> Error decoding .*unknown key", 2)
+
+    def test_the_log_hides_the_secrets_of_commands(self):
+        with Agent("a", "-event-handler=*=false --password sesame",
+                   "-retry-join=exec:TOKEN=sesame false") as a:
+            a.wait_for_line("Error invoking script 'false --password")
+            a.wait_for_line("Join failed")
+            self.assertNotIn("sesame", a.output())
+
     def test_systemd_is_notified_of_each_state(self):
         mock, name = self.mock_service()
         late = free_address()

@@ -20,9 +20,9 @@ LONG_TIMEOUTS = "-profile=wan"  # a stand-in that answers late cannot refute a s
 CLONE_NEWNET = 0x40000000
 
 
-def snippet(heading):
+def snippet(heading, page="dns.md"):
     """Returns the first code block below this heading in the manual."""
-    manual = (TESTS.parent / "docs/dns.md").read_text()
+    manual = (TESTS.parent / "docs" / page).read_text()
     return re.search(rf"^#+ {heading}\n.*?^```\w+\n(.*?)^```", manual, re.M | re.S)[1]
 
 

@@ -65,11 +65,12 @@ class Sockets(DnsCase):
             self.assertRegex(agent.output(), rf"{key}: .*{why}.*config\.json")
 
     def test_the_drop_in_for_port_53(self):
-        drop_in, name = snippet("Port 53 under systemd"), "gossipod-agent.service"
+        drop_in, name = snippet("Port 53", "systemd.md"), "gossipod-agent.service"
         unit = (TESTS.parent / "packaging/systemd" / name).read_text()
         (self.folder / f"{name}.d").mkdir()
         self.file(f"{name}.d/override.conf", drop_in)
-        unit = self.file(name, unit.replace("ExecStart=gossipod", f'ExecStart="{OURS}"'))
+        unit = self.file(name, unit.replace("Start=gossipod", f'Start="{OURS}"')
+                         .replace("Reload=gossipod", f'Reload="{OURS}"'))
         done = subprocess.run(["systemd-analyze", "verify", "--man=no", unit],
                               capture_output=True, text=True, check=True)
         self.assertNotIn(name, done.stderr)

@@ -94,7 +94,9 @@ class Partitions(HostCase):
             self.member(a, name)
         wait_until(lambda: a.read("changes").count("passing") == 4, "the handler")
         a.write("changes", "")
+        # All TCP connections come from 127.0.0.1, so the others must do without them too.
         subprocess.run(["nft", f"table ip t{net} {{ chain c {{ type filter hook input priority 0; "
+                        f"ip daddr 127.0.{net}.0/24 ip protocol tcp drop; "
                         f"ip saddr {own} ip daddr != {own} drop; "
                         f"ip daddr {own} ip saddr != {own} drop; }}; }}"], check=True)
         others.pop("e").stop(signal.SIGKILL)

@@ -43,7 +43,7 @@ class TokenFiles(HttpCase):
 
     def test_a_systemd_credential(self):
         name, variable, value = re.search(r"LoadCredential=(.*?):.*\nEnvironment=(\w+)=(.*)",
-                                          HTTP_MANUAL.read_text()).groups()
+                                          HTTP_MANUAL.with_name("systemd.md").read_text()).groups()
         for mode in (0o400, 0o440):  # the second is how a credential with an ACL appears
             credentials = self.folder()
             (credentials / name).write_text(TOKEN + "\n")

@@ -364,7 +364,7 @@ Result<void> Agent::reload() {
   unit_.on_reloading();
   Result<void> applied = apply_settings();
   if (!applied) {
-    console_.error(to_string(applied.error()));
+    for (const std::string& line : problem_lines(applied.error())) console_.error(line);
     console_.error("Failed to reload configs");
   }
   unit_.on_reloaded(applied.has_value());
@@ -384,7 +384,7 @@ Result<void> Agent::apply_settings() {
     accepted = tags_.store(tags, longest_service_tags(fresh.services, services_.maintenance()));
   if (!accepted) return accepted;
   configured_tags_ = fresh.tags;
-  for (const std::string& note : fresh.notes) console_.say(note);
+  for (const std::string& note : fresh.notes) console_.warn(note);
   log_level_ = *parse_level(fresh.log_level);
   scripts_.configure(fresh);
   services_.configure(fresh.services);  // also gossips the tags

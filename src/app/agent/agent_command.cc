@@ -62,7 +62,7 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
 
   Signals::ignore_unused();
   Signals::block();  // the console's first line starts a thread
-  for (const std::string& note : settings->notes) console.say(note);
+  for (const std::string& note : settings->notes) console.warn(note);
   if (!settings->interface.empty()) {
     console.say(fmt::format("Using interface '{}' address '{}'", settings->interface,
                             ip_to_string(setup->config.bind)));

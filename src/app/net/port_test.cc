@@ -19,18 +19,14 @@ PortState port_state(int error) {
 
 }  // namespace
 
-void test_port(asio::io_context& io, const Endpoint& endpoint, const Endpoint& from,
+void test_port(asio::io_context& io, const Endpoint& endpoint,
                const std::function<void(PortState)>& done) {
   const auto addresses = SocketAddress::resolve(to_string(endpoint));  // numeric, never blocks
-  const auto own = SocketAddress::resolve(to_string(Endpoint{from.ip, 0}));
-  if (!addresses || !own) return done(PortState::unknown);
+  if (!addresses) return done(PortState::unknown);
   const SocketAddress& address = addresses->front();
   const int descriptor =
       ::socket(address.storage.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
   if (descriptor < 0) return done(PortState::unknown);
-  // If this fails, the kernel chooses the address.
-  if (!from.is_unspecified())
-    static_cast<void>(::bind(descriptor, own->front().get(), own->front().size));
   const int error = ::connect(descriptor, address.get(), address.size) == 0 ? 0 : errno;
   const auto socket = std::make_shared<asio::posix::stream_descriptor>(io, descriptor);
   if (error != EINPROGRESS) return done(port_state(error));

@@ -11,9 +11,8 @@ namespace gossipod::app {
 
 enum class PortState : std::uint8_t { unknown, open, refused, silent };
 
-// Waits for up to 1 s. `done` may be called before this returns. Connects from the IP address of
-// `from`, unless that is unspecified.
-void test_port(asio::io_context& io, const Endpoint& endpoint, const Endpoint& from,
+// Waits for up to 1 s. `done` may be called before this returns.
+void test_port(asio::io_context& io, const Endpoint& endpoint,
                const std::function<void(PortState)>& done);
 
 }  // namespace gossipod::app

@@ -9,6 +9,7 @@
 #include <system_error>
 
 #include "app/net/local_socket.h"
+#include "app/text/secrets.h"
 
 namespace gossipod::app {
 
@@ -36,7 +37,8 @@ Result<void> request_reload(pid_t agent) {
 void answer_reload(const signalfd_siginfo& signal, const Result<void>& result) {
   constexpr std::size_t answer_bytes_max = 16000;
   if (signal.ssi_code != SI_QUEUE) return;
-  const std::string text = result ? "" : to_string(result.error()).substr(0, answer_bytes_max);
+  const std::string text =
+      result ? "" : without_secrets(to_string(result.error())).substr(0, answer_bytes_max);
   if (const auto socket = connect_local(fmt::format("@{:05x}", signal.ssi_int), SOCK_DGRAM))
     ::send(socket.get(), text.data(), text.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
 }

@@ -11,6 +11,7 @@
 #include "app/agent/api/router.h"
 #include "app/agent/catalog/dispatcher.h"
 #include "app/agent/catalog/service_json.h"
+#include "app/agent/config/problems.h"
 #include "app/agent/diagnostics/explainer.h"
 #include "app/agent/diagnostics/reach_tester.h"
 #include "app/agent/dns/server.h"
@@ -107,10 +108,10 @@ ServiceDiscovery::ServiceDiscovery(asio::io_context& io, Log& log, const Setting
 ServiceDiscovery::~ServiceDiscovery() { stop(); }
 
 Result<void> ServiceDiscovery::check(const Settings& settings) {
-  for (const auto check : {&TargetFile::check, &api::Router::check, &dns::Server::check}) {
-    if (auto checked = check(settings); !checked) return checked;
-  }
-  return {};
+  Problems problems;
+  for (const auto check : {&TargetFile::check, &api::Router::check, &dns::Server::check})
+    problems.check(check(settings));
+  return problems.result();
 }
 
 serf::Tags ServiceDiscovery::tags(const Settings& settings) {

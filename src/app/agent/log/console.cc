@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdlib>
 
+#include "app/text/secrets.h"
 #include "app/text/text.h"
 
 namespace gossipod::app::agent {
@@ -32,8 +33,12 @@ Console::Console()
 
 void Console::say(std::string_view text) { out_.write("==> " + escaped(text) + "\n"); }
 
+void Console::warn(std::string_view text) {
+  out_.write((journal_ ? "<4>==> " : "==> ") + escaped(text) + "\n");
+}
+
 void Console::error(std::string_view text) {
-  out_.write((journal_ ? "<3>==> " : "==> ") + escaped(text) + "\n");
+  out_.write((journal_ ? "<3>==> " : "==> ") + without_secrets(escaped(text)) + "\n");
 }
 
 void Console::detail(std::string_view text) { out_.write("    " + escaped(text) + "\n"); }

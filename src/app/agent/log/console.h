@@ -17,6 +17,7 @@ class Console {
   Console();
 
   void say(std::string_view text);     // "==> text"
+  void warn(std::string_view text);    // the same at warning level
   void error(std::string_view text);   // the same at error level
   void detail(std::string_view text);  // indented
   // Buffered until release_log(), so that log lines do not interrupt the banner.

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "app/text/secrets.h"
 #include "app/text/text.h"
 
 namespace gossipod::app::agent {
@@ -20,7 +21,7 @@ std::string_view Log::Line::message() const {
 
 void Log::write(Level level, std::string_view message) {
   Line line{level, local_time("%Y/%m/%d %T") + " [" + level_name(level) + "] " +
-                       escaped(message.substr(0, message_bytes_max))};
+                       without_secrets(escaped(message.substr(0, message_bytes_max)))};
   if (message.size() > message_bytes_max) line.text += "...";
   if (kept_.size() == lines_kept) kept_.pop_front();
   kept_.push_back(line);

@@ -245,12 +245,7 @@ void Session::on_service_change(const ServiceChange& change) {
   const auto matches = [&](const EventFilter& each) { return each.matches_service(change.name); };
   for (const auto& [seq, filters] : streams_) {
     if (std::ranges::none_of(filters, matches)) continue;
-    send_record(seq, ServiceRecord{.name = change.name,
-                                   .node = change.node,
-                                   .address = ip_to_string(change.address),
-                                   .port = change.address.port,
-                                   .health = std::string{change.after_name()},
-                                   .previous = std::string{change.before_name()}});
+    send_record(seq, service_record(change));
   }
 }
 

@@ -62,17 +62,6 @@ Error unknown_service(std::string_view target, Definitions own, Definitions tied
                               known.empty() ? "it defines none" : known, remedy))};
 }
 
-// Files often repeat the host's own address. Without it, earlier releases list the service too.
-void omit_own_address(std::vector<Service>& services, const std::string& own) {
-  for (Service& service : services) {
-    const auto would_repeat = [&](const Service& other) {
-      return other.address.empty() && other.name == service.name && other.port == service.port;
-    };
-    if (service.address == own && std::ranges::none_of(services, would_repeat))
-      service.address.clear();
-  }
-}
-
 }  // namespace
 
 struct LocalServices::Check {
@@ -237,7 +226,8 @@ void LocalServices::advertise(SerfAsync::Done<void> done) {
   services.reserve(instances_.size());
   for (const auto& instance : instances_)
     services.push_back(instance->definition.advertised(health_of(*instance)));
-  omit_own_address(services, ip_to_string(node_.node().local_endpoint()));
+  // Files often repeat the host's own address. Without it, earlier releases list the service too.
+  clear_own_address(services, node_.node().local_endpoint());
   tags_.set_services(service_tags(std::move(services), maintenance_),
                      longest_service_tags(definitions_, maintenance_), std::move(done));
 }

@@ -43,8 +43,8 @@ export class Page {
       },
       event: (event) => {
         this.events.add(event);
-        // A failed member's instances are listed until it leaves or is removed.
-        if (/^(service|leave|reap)$/.test(event.kind)) this.services.reloader.stale = true;
+        // Service events are held while the agent is blind.
+        if (event.member || /^(service|reap)$/.test(event.kind)) this.services.reloader.stale = true;
         const own = event.node === this.cluster.self?.name;
         if (own && /^(service|update)$/.test(event.kind)) this.checks.reloader.stale = true;
         this.#drawSoon();
