@@ -9,7 +9,7 @@ if(NOT GOSSIPOD_WITH_OUTLETS)
 endif()
 file(CONFIGURE OUTPUT gossipod-agent.service CONTENT "@unit@" @ONLY)
 
-# An installation over a unit from before 0.10 keeps its RPC port, as in debian/gossipod.postinst.
+# An installation over a unit from before 0.11 keeps its RPC port, as in debian/gossipod.postinst.
 string(CONFIGURE [[
   get_filename_component(gossipod_unit "@GOSSIPOD_UNIT_DIR@/gossipod-agent.service" ABSOLUTE
     BASE_DIR "${CMAKE_INSTALL_PREFIX}/")
