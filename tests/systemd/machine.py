@@ -129,5 +129,5 @@ class Machine:
                    lambda: self._report(self.attempt(script)))
 
     def _report(self, done):
-        journal = self.attempt("journalctl --lines=25").stdout
+        journal = self.attempt("journalctl | grep -v 'Accepted client' | tail -n 25").stdout
         return f"{done.args[-1]}\nexited with {done.returncode}:\n{done.stdout}\n{journal}"

@@ -47,7 +47,7 @@ class SystemdCase(unittest.TestCase):
         return self.sh("dpkg --install gossipod.deb")
 
     def start_peer(self, name="peer", port=7946):
-        join = "" if name == "peer" else f"-join=10.0.0.1 -rpc-addr=unix:/run/{name}.sock"
+        join = "" if name == "peer" else f"-join=10.0.0.1:7946 -rpc-addr=unix:/run/{name}.sock"
         self.sh(f"systemd-run --unit={name} -p Type=notify -p NetworkNamespacePath=/run/netns/peer "
                 f"/opt/gossipod agent -node={name} -bind=10.0.0.1:{port} -encrypt={KEY} {join}")
 
