@@ -46,10 +46,11 @@ class SystemdCase(unittest.TestCase):
         shutil.copy((distribution or self.current).package, self.machine.root / "srv/gossipod.deb")
         return self.sh("dpkg --install gossipod.deb")
 
-    def start_peer(self, name="peer", port=7946):
+    def start_peer(self, name="peer", address="10.0.0.1"):
+        self.sh(f"ip -n peer address replace {address}/24 dev eth0")
         join = "" if name == "peer" else f"-join=10.0.0.1:7946 -rpc-addr=unix:/run/{name}.sock"
         self.sh(f"systemd-run --unit={name} -p Type=notify -p NetworkNamespacePath=/run/netns/peer "
-                f"/opt/gossipod agent -node={name} -bind=10.0.0.1:{port} -encrypt={KEY} {join}")
+                f"/opt/gossipod agent -node={name} -bind={address} -encrypt={KEY} {join}")
 
     def start_agent(self, **settings):
         """Follows the manual, with the example configuration and these further settings."""

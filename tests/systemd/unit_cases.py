@@ -28,9 +28,9 @@ class Lifecycle(SystemdCase):
 
     def test_the_status_follows_a_partition(self):
         self.start_cluster(reconnect_interval="1s", systemd_join_wait="4m")
-        for port in (7001, 7002):
-            self.start_peer(f"peer-{port}", port)
-            self.wait_for(f"gossipod members | grep peer-{port}")
+        for host in (4, 5):
+            self.start_peer(f"peer-{host}", f"10.0.0.{host}")
+            self.wait_for(f"gossipod members | grep peer-{host}")
         self.assert_status("Running", "200")
         self.sh("ip -n peer link set eth0 down")
         self.assert_status("Isolated", "503")
