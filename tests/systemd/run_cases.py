@@ -75,10 +75,10 @@ print(subprocess.call("gossipod run --bind 127.0.0.1:7001 -- sh -c".split() + ["
     def test_wait_for_delays_readiness(self):
         for command, port, rest in (("node", 7001, ""), ("run", 7002, "-- sleep infinity")):
             self.sh(f"systemd-run --no-block --unit={command} -p Type=notify "
-                    f"-p LoadCredential=gossipod.key gossipod {command} --fleet --name {command} "
-                    f"--bind 10.0.0.3:{port} --join 10.0.0.1:7946 --wait-for 4 {rest}")
-            self.wait_for_member(command, "alive")
+                    f"-p LoadCredential=gossipod.key gossipod {command} --json --name {command} "
+                    f"--bind 10.0.0.3:{port} --join 10.0.0.3:7003 --wait-for 3 {rest}")
+            self.wait_for(f"journalctl --unit={command} | grep kind")
             self.assertEqual("activating", self.show("ActiveState", command))
-        self.start_peer("fourth", "10.0.0.4")
+        self.sh(f"systemd-run gossipod node --key {KEY} --bind 10.0.0.3:7003")
         for unit in ("node", "run"):
             self.wait_for_property("ActiveState", "active", unit)
