@@ -10,7 +10,7 @@ _gossipod() {
   fi
   for ((i = 1; i < COMP_CWORD; ++i)); do
     case ${COMP_WORDS[i]} in
-      node | run | demo | keygen | agent | help | event | explain | force-leave | info | join | keys | leave | maint | members | monitor | query | reach | reachability | rtt | services | state | tags | version) subcommand=${COMP_WORDS[i]} && break ;;
+      node | run | demo | keygen | agent | help | event | explain | force-leave | info | join | keys | leave | maint | members | monitor | query | reach | reachability | reload | rtt | services | state | tags | version) subcommand=${COMP_WORDS[i]} && break ;;
     esac
   done
   case $subcommand:$before in
@@ -63,6 +63,7 @@ _gossipod() {
       run:--wait-for | \
       run:--tag | \
       run:--service | \
+      run:--agent | \
       run:--check | \
       run:--check-http | \
       run:--check-tcp | \
@@ -115,6 +116,7 @@ _gossipod() {
       agent:-iface | \
       agent:-retry-interval | \
       agent:-retry-max | \
+      agent:-systemd-join-wait | \
       agent:-discover | \
       agent:-mdns-iface | \
       agent:-rpc-addr | \
@@ -329,8 +331,8 @@ _gossipod() {
     '')
       COMPREPLY=($(compgen -W '
         node run demo keygen agent help event explain force-leave info join keys leave maint
-        members monitor query reach reachability rtt services state tags version --version
-        --help
+        members monitor query reach reachability reload rtt services state tags version
+        --version --help
       ' -- "$word")) ;;
     node)
       COMPREPLY=($(compgen -W '
@@ -354,7 +356,7 @@ _gossipod() {
     run)
       COMPREPLY=($(compgen -W '
         --name --bind --advertise --meta --profile --join --key-file --wait-for --json --log
-        --trace --fleet --tag --service --keyring-file --check --check-http --check-tcp
+        --trace --fleet --tag --service --agent --keyring-file --check --check-http --check-tcp
         --check-interval --check-timeout --check-successes --check-failures --probing-interval
         --ack-timeout --indirect-ack-timeout --indirect-checks --witness-timeout
         --refused-timeout --bonds --suspicious-timeout --suspicion-multiplier
@@ -384,28 +386,28 @@ _gossipod() {
       COMPREPLY=($(compgen -W '
         -config-file -config-dir -validate -node -bind -advertise -join -retry-join -tag
         -profile -event-handler -snapshot -keyring-file -log-level -iface -retry-interval
-        -retry-max -replay -rejoin -discover -mdns-iface -mdns-disable-ipv4 -mdns-disable-ipv6
-        -rpc-addr -rpc-socket -http-addr -http-hosts -http-token-file -http-read-token-file
-        -sd-file -sd-port -ready-members -blind-max -dns-addr -dns-allow -dns-rate-limit
-        -dns-domain -dns-ttl -dns-service-tag -dns-port-tag -maintenance-file -script-timeout
-        -script-stop-timeout -serialize-handlers -leave-on-terminate -skip-leave-on-interrupt
-        -syslog -syslog-facility -syslog-socket -statsd-addr -statsite-addr -protocol -tags-file
-        -role -broadcast-timeout -tombstone-timeout -user-event-size-limit -query-size-limit
-        -query-response-size-limit -disable-coordinates -disable-name-resolution
-        -validate-node-names -encrypt -require-key -verify-incoming -verify-outgoing
-        -refuse-encryption-v0 -allowed -filter-sources -answer-members-only -enable-compression
-        -label -skip-inbound-label-check -packet-bytes -stream-timeout -protocol-version
-        -disable-compression -reconnect-interval -reconnect-timeout -join-retry -dns-servers
-        -probing-interval -ack-timeout -indirect-ack-timeout -indirect-checks -witness-timeout
-        -refused-timeout -bonds -suspicious-timeout -suspicion-multiplier
-        -suspicion-max-multiplier -health-max-multiplier -gossip-interval -gossip-nodes
-        -eager-gossip -retransmit-multiplier -gossip-to-the-dead -dead-reclaim-time
-        -relay-broadcasts -broadcast-bandwidth -push-pull-interval -incarnation-from-clock
-        -state -state-bytes -state-generation -body -members-max -members-per-source-max
-        -event-queue-bytes -socket-buffer-bytes -memberlist-detector -refusals -private-checks
-        -self-doubt -verification -staggered-probes -flap-damping -early-verdict
-        -adaptive-ack-timeout -last-calls -stream-fallback -buddy-system -lha-probe
-        -lha-suspicion -on-own-death -level -probe-order -drain-before-judging
+        -retry-max -systemd-join-wait -replay -rejoin -discover -mdns-iface -mdns-disable-ipv4
+        -mdns-disable-ipv6 -rpc-addr -rpc-socket -http-addr -http-hosts -http-token-file
+        -http-read-token-file -sd-file -sd-port -ready-members -blind-max -dns-addr -dns-allow
+        -dns-rate-limit -dns-domain -dns-ttl -dns-service-tag -dns-port-tag -maintenance-file
+        -script-timeout -script-stop-timeout -serialize-handlers -leave-on-terminate
+        -skip-leave-on-interrupt -syslog -syslog-facility -syslog-socket -statsd-addr
+        -statsite-addr -protocol -tags-file -role -broadcast-timeout -tombstone-timeout
+        -user-event-size-limit -query-size-limit -query-response-size-limit -disable-coordinates
+        -disable-name-resolution -validate-node-names -encrypt -require-key -verify-incoming
+        -verify-outgoing -refuse-encryption-v0 -allowed -filter-sources -answer-members-only
+        -enable-compression -label -skip-inbound-label-check -packet-bytes -stream-timeout
+        -protocol-version -disable-compression -reconnect-interval -reconnect-timeout
+        -join-retry -dns-servers -probing-interval -ack-timeout -indirect-ack-timeout
+        -indirect-checks -witness-timeout -refused-timeout -bonds -suspicious-timeout
+        -suspicion-multiplier -suspicion-max-multiplier -health-max-multiplier -gossip-interval
+        -gossip-nodes -eager-gossip -retransmit-multiplier -gossip-to-the-dead
+        -dead-reclaim-time -relay-broadcasts -broadcast-bandwidth -push-pull-interval
+        -incarnation-from-clock -state -state-bytes -state-generation -body -members-max
+        -members-per-source-max -event-queue-bytes -socket-buffer-bytes -memberlist-detector
+        -refusals -private-checks -self-doubt -verification -staggered-probes -flap-damping
+        -early-verdict -adaptive-ack-timeout -last-calls -stream-fallback -buddy-system
+        -lha-probe -lha-suspicion -on-own-death -level -probe-order -drain-before-judging
         -excuse-late-turns
       ' -- "$word")) ;;
     help)
@@ -463,6 +465,10 @@ _gossipod() {
     reachability)
       COMPREPLY=($(compgen -W '
         -verbose -rpc-addr -rpc-auth
+      ' -- "$word")) ;;
+    reload)
+      COMPREPLY=($(compgen -W '
+        
       ' -- "$word")) ;;
     rtt)
       COMPREPLY=($(compgen -W '

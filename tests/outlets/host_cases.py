@@ -86,7 +86,7 @@ class Partitions(HostCase):
     def cut_off(self, net, local_members):
         own = f"127.0.{net}.1"
         a = self.agent("a", HANDLER, "-reconnect-interval=1s", "-suspicious-timeout=6s",
-                       address=on(own))
+                       "-lha-suspicion=false", address=on(own))
         others = {name: self.agent(name, "-join", a.address, "-tag=role=web",
                                    address=on(f"127.0.{net}.{2 + at}"))
                   for at, name in enumerate("bcde")}
