@@ -9,7 +9,7 @@
 #include "app/agent/config/state_files.h"
 #include "app/agent/mdns/mdns_service.h"
 #include "app/agent/scripts/event_script.h"
-#include "app/agent/services/maintenance.h"
+#include "app/agent/services/maintenance_file.h"
 #include "app/services/service_tag.h"
 #include "app/text/secrets.h"
 

@@ -2,6 +2,7 @@
 
 import contextlib
 import fcntl
+import itertools
 import os
 import resource
 import shutil
@@ -109,8 +110,9 @@ class ManyChecks(ServiceCase):
         server = self.enterContext(socket.create_server(("127.0.0.1", 0), backlog=1000))
         port = server.getsockname()[1]
         kinds = [{"command": "true"}, {"args": ["true"]}, {"tcp": f"127.0.0.1:{port}"}]
-        # These go through the resolver like names, but need no DNS server.
-        named = [{"tcp": f"0x{'0' * n}7f000001:{port}"} for n in range(30)]
+        # Each spelling is a lookup of its own, which /etc/hosts answers.
+        named = [{"tcp": f"{''.join(letters)}HOST:{port}"}
+                 for letters in itertools.product("lL", "oO", "cC", "aA", "lL")][:30]
         a = self.start("a", [])
         pages = int(Path(f"/proc/{a.process.pid}/statm").read_text().split()[0])
         limit = pages * resource.getpagesize() + (400 << 20)

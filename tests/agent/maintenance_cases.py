@@ -88,6 +88,21 @@ class Maintenance(ServiceCase):
         a.ask("maint", "-disable", "-service=db1")
         self.assertEqual(a.ask("maint").stdout, "Nothing is in maintenance\n")
 
+    def test_a_drain_by_name_follows_the_ids_that_it_covers(self):
+        a = self.start("a", [{"name": "db", "id": "db"}])
+        a.ask("maint", "-enable", "-service=db")
+        a.reload([{"name": "pg", "id": "db"}])
+        self.assertEqual(self.drained(a), ["db"])
+        a.ask("maint", "-disable", "-service=db")
+        self.assertEqual(a.ask("maint").stdout, "Nothing is in maintenance\n")
+
+    def test_the_rest_of_a_drain_survives_a_new_address(self):
+        a = self.start("a", SERVICES)
+        a.ask("maint", "-enable", "-service=web")
+        a.ask("maint", "-disable", "-service=blue")
+        a.reload([SERVICES[0] | {"address": "127.0.0.1"}])
+        wait_for_tag(a, "a", "web:1:m")
+
     def test_the_agents_own_address_is_not_advertised(self):
         a = self.start("a", [{"name": "web", "address": "127.0.0.1"}])
         wait_for_tag(a, "a", "web:0:p")

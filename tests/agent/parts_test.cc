@@ -104,6 +104,10 @@ TEST(AgentConfig, SecretsAreHiddenAndOtherTextIsKept) {
            {"mysqladmin -pa.b ping", "mysqladmin -p<hidden> ping"},
            {"redis-cli -p 1 -a x ping", "redis-cli -p 1 -a <hidden> ping"},
            {"curl -u a:b -H 'X-Api-Key:c' h", "curl -u <hidden> -H 'X-Api-Key: <hidden>' h"},
+           {"a --password \t\\\n x y", "a --password \t\\\n <hidden> y"},
+           {R"(a --password "b\"c" d)", "a --password <hidden> d"},
+           {R"('http://u:"p"@h/?q='a'&k=b': x)", "'http://<hidden>@h/?<hidden>': x"},
+           {"PASS=x curl -su a:b h", "PASS=<hidden> curl -su <hidden> h"},
            {"k=1234567890123456789012==.", "k=<hidden>."}}) {
     EXPECT_EQ(without_secrets(given), shown);
     EXPECT_EQ(without_secrets(shown), shown);

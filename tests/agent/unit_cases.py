@@ -7,8 +7,8 @@ from readiness import Probed, has_http
 from service_agent import ServiceCase, advertised, wait_for_tag
 
 
-def reload(agent):
-    return subprocess.run([OURS, "reload", str(agent.process.pid)], capture_output=True, text=True,
+def reload(process):
+    return subprocess.run([OURS, "reload", str(process.pid)], capture_output=True, text=True,
                           timeout=PATIENCE, check=False)
 
 
@@ -25,17 +25,22 @@ class Unit(ServiceCase):
     def test_a_reload_reports_its_result(self):
         a = self.start("a", [])
         a.write("config.json", {"servcie": {"name": "web"}})
-        failed = reload(a)
+        failed = reload(a.process)
         self.assertEqual(failed.returncode, 1)
         self.assertIn("servcie", failed.stdout + failed.stderr)
         a.write("config.json", {"service": {"name": "web"}})
-        self.assertEqual(reload(a).returncode, 0)
+        self.assertEqual(reload(a.process).returncode, 0)
         wait_for_tag(a, "a", "web:0:p")
+
+    def test_a_reload_signals_no_other_program(self):
+        with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as other:
+            self.assertEqual(reload(other).returncode, 1)
+        self.assertEqual(other.returncode, 0)
 
     def test_a_reload_with_too_many_tags_changes_nothing(self):
         a = self.start("a", [])
         a.ask("tags", "-set", "x=" + "x" * 300)
         a.write("config.json", {"tags": {"y": "y" * 300}, "event_handlers": ["user=true"]})
-        self.assertEqual(reload(a).returncode, 1)
+        self.assertEqual(reload(a.process).returncode, 1)
         self.assertNotIn("user:", a.ask("info").stdout)
         self.assertIsNone(advertised(a, "a"))

@@ -1,5 +1,6 @@
 """Several members on one host: the agent's view, and drains of `gossipod run` members."""
 
+import os
 import signal
 import subprocess
 
@@ -21,12 +22,13 @@ def health(agent):
 class HostCase(BlindStateCase):
     profile = "lan"
 
-    def member(self, agent, name, *flags):
+    def member(self, agent, name, *flags, host=None):
         """A member on the agent's host. Its service exits with 1 when stdin is closed."""
+        address = on(host or agent.address.split(":")[0])
         process = self.enterContext(subprocess.Popen(
-            [OURS, "run", "--fleet", f"--name={name}", f"--bind={on(agent.address.split(':')[0])}",
+            [OURS, "run", "--fleet", f"--name={name}", f"--bind={address}",
              f"--join={agent.address}", *flags, "--", "sh", "-c", "read line"],
-            stdin=subprocess.PIPE, stderr=subprocess.DEVNULL))
+            stdin=subprocess.PIPE, stderr=subprocess.PIPE))
         self.addCleanup(process.kill)
         agent.wait_for_member(name)
         return process
@@ -44,8 +46,11 @@ class SharedHosts(HostCase):
             a.wait_for_member(name, "dead")
 
     def test_announced_failures_are_no_partition(self):
-        a = self.agent("a")
+        a = self.agent("a", "-snapshot=snap")
         self.lose_three(a, a, lambda process: process.stdin.close())
+        self.assert_not_blind(a)
+        a.stop()
+        a.start()
         self.assert_not_blind(a)
 
     def test_killed_local_members_are_no_partition_even_after_a_restart(self):
@@ -62,6 +67,16 @@ class SharedHosts(HostCase):
         self.lose_three(a, b, lambda process: process.kill())
         b.stop(signal.SIGKILL)
         a.wait_for_member("b", "dead")
+        self.assert_not_blind(a)
+
+    def test_tied_members_are_on_their_agents_host(self):
+        b = self.agent("b", address=on("127.0.4.2"))
+        tied = [self.member(b, name, "--agent=b", host=f"127.0.4.{name}") for name in "789"]
+        a = self.agent("a", "-join", b.address, "-lha-suspicion=false", address=on("127.0.4.1"))
+        for process in (b.process, *tied):
+            process.kill()
+        for name in "b789":
+            a.wait_for_member(name, "dead")
         self.assert_not_blind(a)
 
     def test_a_local_member_does_not_replace_the_seeds(self):
@@ -106,6 +121,7 @@ class Partitions(HostCase):
         self.assertEqual(a.read("changes"), "")
         subprocess.run(["nft", f"delete table ip t{net}"], check=True)
         a.wait_for_answer("/readyz")
+        self.assertEqual(len(a.get("/v1/services")["services"]), 3)
         self.wait_for_equal(lambda: a.read("changes"), "web\te\tremoved\n")
 
     def test_handlers_get_only_what_changed_during_a_partition(self):
@@ -157,10 +173,10 @@ class TiedMembers(HostCase):
         a.stop(signal.SIGKILL)
         a.flags.append(HANDLER)
         a.start()
-        self.assertRegex(a.ask("maint").stdout, r"service web \(tied members\) .*upgrade")
         self.member(a, "x2", "--agent=a", "--service=web:3")
         wait_until(lambda: "maintenance" in a.read("changes"), "the drain")
         self.assertNotIn("passing", a.read("changes"))
+        self.assertRegex(a.ask("maint").stdout, r"service web \(tied members\) .*upgrade")
 
     def test_a_member_that_does_not_follow_fails_the_command(self):
         a = self.host()
@@ -171,7 +187,29 @@ class TiedMembers(HostCase):
         self.assertIn("not drained yet: b", done.stdout + done.stderr)
         self.assertEqual(health(a), {"b/db": "passing"})
 
-    def test_a_missing_agent_does_not_hide_the_service_for_good(self):
+    def test_a_member_is_not_listed_before_it_has_seen_its_agent(self):
+        b = self.agent("b")
+        x = self.member(b, "x", "--agent=a", "--service=web:1")
+        os.set_blocking(x.stderr.fileno(), False)
+        wait_until(lambda: b"not advertised until it joins" in x.stderr.readline(), "a warning")
+        self.assertEqual(health(b), {"x/web": "starting"})
+        self.agent("a", "-join", b.address)
+        self.wait_for_health(b, {"x/web": "passing"})
+
+    def test_a_name_covers_members_that_start_later(self):
+        a = self.agent("a", "-maintenance-file=m", config={"service": {"name": "web"}})
+        a.ask("maint", "-enable", "-service=web")
+        self.member(a, "x", "--agent=a", "--service=web:1")
+        self.wait_for_health(a, {"a/web": "maintenance", "x/web": "maintenance"})
+
+    def test_a_member_finds_its_restarted_agent_and_is_named_once_it_is_lost(self):
         a = self.host()
-        self.member(a, "x", "--agent=absent", "--service=web:1")
+        x = self.member(a, "x", "--agent=a", "--service=web:1", "--join-retry=1h",
+                        "--reconnect-interval=1h")
         self.wait_for_health(a, {"x/web": "passing"})
+        a.stop()
+        a.start()
+        self.wait_for_health(a, {"x/web": "passing"})
+        x.kill()
+        a.wait_for_member("x", "dead")
+        self.assertIn("'x' is not drained", a.ask("maint", "-enable").stderr)

@@ -226,7 +226,8 @@ class Services(HttpCase):
                      {"enable": True, "name": "web"}):
             self.assertEqual(a.call("POST", "/v1/maintenance", body).outcome(), "422 bad_value")
         self.assertEqual(a.get("/v1/checks"),
-                         {"maintenance": None, "services": [], "unmatched_drains": []})
+                         {"maintenance": None, "services": [], "unmatched_drains": [],
+                          "tied_drains": [], "members": []})
 
     def test_maintenance_drains_and_restores_a_service(self):
         a = self.agent("a", "-maintenance-file=drained.json",

@@ -49,11 +49,12 @@ void HttpResponse::add(std::string_view bytes) {
 }
 
 void HttpResponse::close() {
+  const bool in_header = part_ == Part::header && (has_header_ || !trimmed(line_).empty());
   if (!line_.empty()) add("\n");
   if (finished()) return;
   if (!has_final_status()) return fail(no_final_status);
   if (part_ == Part::header) part_ = part_after_header();
-  if (part_ < Part::trailer && (chunked_ || remaining_))
+  if (in_header || (part_ < Part::trailer && (chunked_ || remaining_)))
     return fail("the connection was closed before the end of the response");
   part_ = Part::end;
 }
@@ -93,6 +94,7 @@ void HttpResponse::on_line(std::string_view line) {
 }
 
 void HttpResponse::on_header(std::string_view line) {
+  has_header_ = true;
   const std::string name = upper_case(take_until(line, ':'));
   if (name == "TRANSFER-ENCODING") chunked_ = upper_case(line).ends_with("CHUNKED");
   if (name != "CONTENT-LENGTH") return;

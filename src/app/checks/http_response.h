@@ -42,6 +42,7 @@ class HttpResponse {
   const bool is_head_;
   Part part_ = Part::status;
   unsigned status_ = 0;
+  bool has_header_ = false;
   bool chunked_ = false;
   std::optional<std::uint64_t> remaining_;  // bytes of the body or the chunk
   std::string line_, status_line_, body_;

@@ -28,13 +28,14 @@ void Invocation::add_format_flag(std::string& format) {
 }
 
 std::optional<int> Invocation::parse() {
-  flags_.add("rpc-addr ADDRESS",
-             "Agent's HOST:PORT or unix:PATH (default: $SERF_RPC_ADDR, or 127.0.0.1:7373 and then "
-             "the systemd unit's socket)",
-             [this](const std::string& value) {
-               address_ = value;
-               return true;
-             });
+  flags_.add(
+      "rpc-addr ADDRESS",
+      "Agent's HOST:PORT or unix:PATH (default: $SERF_RPC_ADDR or 127.0.0.1:7373). If that port "
+      "is closed, the default is the systemd unit's socket",
+      [this](const std::string& value) {
+        address_ = value;
+        return true;
+      });
   flags_.add("rpc-auth TOKEN", "Agent's rpc_auth token (default: $SERF_RPC_AUTH)", token_);
   return parse_own_flags();
 }

@@ -27,6 +27,8 @@ std::string maintenance_text(const Report& report) {
     std::string title = "service " + service.at("name").get<std::string>();
     if (const Report& port = service.at("port"); !port.is_null())
       title += fmt::format(":{}", port.get<int>());
+    if (const Report address = service.value("address", Report{}); !address.is_null())
+      title += " at " + address.get<std::string>();
     add(title + note, service.at("maintenance"));
   };
   for (const Report& service : report.at("services")) add_service(service, "");
@@ -46,7 +48,7 @@ int warn_about_undrained(const Report& report) {
     print_error(fmt::format(
         "member '{}' is not drained: {}", escaped(member.at("node").get<std::string>()),
         member.at("tied") == true
-            ? "it has not responded yet"
+            ? "it has not responded; if it is running, other hosts may still list it"
             : "it has this agent's address, but is not tied to it with 'gossipod run --agent'"));
   }
   return 0;

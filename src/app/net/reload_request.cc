@@ -5,6 +5,7 @@
 
 #include <cerrno>
 #include <csignal>
+#include <fstream>
 #include <string>
 #include <system_error>
 
@@ -12,11 +13,24 @@
 #include "app/text/secrets.h"
 
 namespace gossipod::app {
+namespace {
+
+// SIGHUP would end most other programs.
+bool may_be_agent(pid_t pid) {
+  std::ifstream arguments{fmt::format("/proc/{}/cmdline", pid)};
+  for (std::string word; std::getline(arguments, word, '\0');) {
+    if (word == "agent") return true;
+  }
+  return !arguments.is_open();
+}
+
+}  // namespace
 
 Result<void> request_reload(pid_t agent) {
   const auto failure = [] {
     return Error{Errc::system, "", std::generic_category().message(errno)};
   };
+  if (!may_be_agent(agent)) return Error{Errc::system, "", "that process is not an agent"};
   const LocalInbox inbox;
   if (inbox.name().empty()) return failure();
   sigval value{};

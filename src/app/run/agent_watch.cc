@@ -1,5 +1,7 @@
 #include "app/run/agent_watch.h"
 
+#include <gossipod/async.h>
+
 #include <chrono>
 #include <optional>
 #include <utility>
@@ -18,21 +20,28 @@ AgentWatch::AgentWatch(Gossipod& node, std::string agent,
       thread_{[this] { watch(); }} {}
 
 void AgentWatch::watch() {
-  if (!node_.wait_until([](const Members& all) { return all.size() > 1; }, Duration::max())) return;
-  std::optional<std::string> metadata;
-  for (Duration timeout = std::chrono::seconds{10};; timeout = Duration::max()) {
-    const auto has_changed = [this, metadata](const Members& all) {
+  std::optional<std::string> metadata;  // while the agent is a member
+  std::optional<Endpoint> address;
+  for (Duration timeout = std::chrono::seconds{10};;) {
+    const auto has_changed = [&](const Members& all) {
       const MemberEntry* agent = all.find(agent_);
-      return agent != nullptr && agent->metadata() != metadata;
+      return agent == nullptr ? metadata.has_value() : agent->metadata() != metadata;
     };
-    if (const auto all = node_.wait_until(has_changed, timeout)) {
-      serf::Tags tags = serf::tags_of(metadata.emplace(all->find(agent_)->metadata()));
+    const auto all = node_.wait_until(has_changed, timeout);
+    if (!all && all.error().code != Errc::timed_out) return;
+    timeout = Duration::max();
+    if (const MemberEntry* agent = all ? all->find(agent_) : nullptr) {
+      address = agent->endpoint();
+      serf::Tags tags = serf::tags_of(metadata.emplace(agent->metadata()));
       on_drains_(
           {services_of(tags).host == ServiceHealth::maintenance, tags[std::string{drains_tag}]});
-    } else if (all.error().code == Errc::timed_out) {
-      on_missing_();
+    } else if (address) {
+      // An agent that restarts without seeds joins through a member that pings it.
+      Async::ping_at(node_, agent_, *address, {}, [](const Result<Duration>&) {});
+      metadata.reset();
+      timeout = std::chrono::seconds{1};
     } else {
-      return;
+      on_missing_();
     }
   }
 }

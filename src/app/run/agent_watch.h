@@ -19,7 +19,7 @@ struct AgentDrains {
 
 class AgentWatch {
  public:
-  // Calls `on_missing` if the agent is not a member 10 s after this node has found the cluster.
+  // Calls `on_missing` if the agent has not been seen after 10 s.
   AgentWatch(Gossipod& node, std::string agent, std::function<void(const AgentDrains&)> on_drains,
              std::function<void()> on_missing);
 

@@ -122,11 +122,10 @@ class FleetMember final : public RunMember {
 
   void watch_agent(const std::string& agent) {
     const auto on_drains = [this](const AgentDrains& drains) { change([&] { drains_ = drains; }); };
-    agent_.emplace(serf_.node(), agent, on_drains, [this, agent, on_drains] {
-      on_drains({});
+    agent_.emplace(serf_.node(), agent, on_drains, [this, agent] {
       context_.output.write(context_.presenter.failed(
           "agent",
-          quote(agent) + " is not a member; the service cannot be drained until it joins"));
+          quote(agent) + " is not a member; the service is not advertised until it joins"));
     });
   }
 

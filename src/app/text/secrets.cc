@@ -14,6 +14,7 @@ constexpr std::string_view hidden_mark = "<hidden>";
 // A zero byte separates the arguments of a program.
 constexpr std::string_view quotation_ends{"\"'\n\0", 4};
 constexpr std::string_view shell_word_ends{" \t\"'\n\0", 6};
+constexpr std::string_view url_ends{" \t\n\0", 4};
 constexpr auto secret_name_endings = std::to_array<std::string_view>(
     {"password", "passwd", "-pass", "-pwd", "secret", "token", "-auth", "authorization", "cookie",
      "apikey", "api-key", "access-key", "secret-key"});
@@ -51,6 +52,13 @@ std::string hide_url_secrets(std::string_view rest) {
   std::string shown;
   while (!rest.empty()) {
     std::string word{take_before_any(rest, shell_word_ends)};
+    if (word.find("://") !=
+        none) {  // it may contain quotes, but the closing ones are not part of it
+      const std::string_view more = rest.substr(0, rest.find_first_of(url_ends));
+      const std::size_t size = more.find_last_not_of("\"':;,.)]") + 1;
+      word += more.substr(0, size);
+      rest.remove_prefix(size);
+    }
     const std::size_t scheme = word.find("://"), at = word.rfind('@');
     if (scheme != none) {
       const std::size_t host = scheme + 3, query = word.find('?', host);
@@ -69,20 +77,40 @@ std::string hide_url_secrets(std::string_view rest) {
 bool is_secret_name(std::string_view given) {
   std::string name = lower_case(given);
   std::ranges::replace(name, '_', '-');
-  return std::ranges::any_of(secret_name_endings,
-                             [&](std::string_view ending) { return name.ends_with(ending); });
+  return name == "pass" || std::ranges::any_of(secret_name_endings, [&](std::string_view ending) {
+           return name.ends_with(ending);
+         });
 }
 
 // Skips a shell word, or the rest of a program's argument.
 void skip_secret_value(std::string_view& rest) {
   if (rest.starts_with('"') || rest.starts_with('\'')) {
     const std::string ends{rest.front(), '\0'};
-    rest.remove_prefix(1);
-    take_before_any(rest, ends);
+    do {
+      rest.remove_prefix(1);
+    } while (take_before_any(rest, ends).ends_with('\\') && rest.starts_with('"'));
     if (rest.starts_with(ends.front())) rest.remove_prefix(1);
   } else {
     take_before_any(rest, rest.ends_with('\0') ? std::string_view{"\0", 1} : shell_word_ends);
   }
+}
+
+// The length of what separates a flag from its value. The log has escaped tabs and line breaks.
+std::size_t gap_size(std::string_view text) {
+  constexpr auto gaps = std::to_array<std::string_view>({" ", "\t", "\\\n", R"(\x09)", R"(\\x0a)"});
+  if (text.starts_with('\0')) return 1;
+  for (std::size_t size = 0;;) {
+    const auto* const gap = std::ranges::find_if(
+        gaps, [&](std::string_view each) { return text.substr(size).starts_with(each); });
+    if (gap == gaps.end()) return size;
+    size += gap->size();
+  }
+}
+
+// Such as --user or -fsu.
+bool is_curl_user_flag(std::string_view name) {
+  return name == "--user" ||
+         (name.starts_with('-') && !name.starts_with("--") && name.ends_with('u'));
 }
 
 std::string hide_named_secrets(std::string_view rest) {
@@ -94,7 +122,9 @@ std::string hide_named_secrets(std::string_view rest) {
     if (name == "redis-cli") short_flag = "-a";
     if (name.starts_with("mysql") || name.starts_with("mariadb")) short_flag = "-p";
     const bool is_short = !short_flag.empty() && name.starts_with(short_flag);
-    const bool spaced = rest.starts_with(' ') || rest.starts_with('\0');
+    const std::size_t gap = gap_size(rest);
+    const std::string_view value = rest.substr(gap);
+    const bool spaced = gap > 0;
     if (is_short && (name != short_flag || !spaced)) {
       shown.append(short_flag).append(hidden_mark);
       skip_secret_value(rest);
@@ -102,11 +132,13 @@ std::string hide_named_secrets(std::string_view rest) {
     }
     shown += name;
     const bool secret =
-        is_short || is_secret_name(name) || (name == "--user" && short_flag == "-u");
+        is_short || is_secret_name(name) || (short_flag == "-u" && is_curl_user_flag(name));
     if (!secret || rest.size() < 2) continue;
     const bool is_flag = name.starts_with('-');
-    if (rest.starts_with('=') || (is_flag && spaced && rest[1] != '-' && rest[1] != '(')) {
-      shown.append(take_run(rest, "")).append(hidden_mark);
+    if (rest.starts_with('=') ||
+        (is_flag && spaced && !value.starts_with('-') && !value.starts_with('('))) {
+      shown.append(rest.substr(0, spaced ? gap : 1)).append(hidden_mark);
+      rest.remove_prefix(spaced ? gap : 1);
       skip_secret_value(rest);
     } else if (const std::size_t start = shown.size() - name.size();
                rest.starts_with(':') && (rest[1] < '0' || rest[1] > '9') && start > 0 &&

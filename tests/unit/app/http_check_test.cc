@@ -106,8 +106,8 @@ TEST(HttpCheck, ATruncatedOrMalformedBodyFails) {
   const std::string ok = "HTTP/1.1 200 OK\r\n", chunked = "Transfer-Encoding: chunked\r\n\r\n";
   const std::string large = "Content-Length: 300000\r\n\r\n" + std::string(299999, 'x');
   for (const std::string& rest :
-       {large, chunked, chunked + "2\r\nok\r\n", chunked + "ok\r\n",
-        chunked + "1\r\nok\r\n0\r\n\r\n", std::string{"Content-Length: 2\r\n"},
+       {large, std::string{"Content-Ty"}, std::string{"A: b\r\n"}, chunked, chunked + "2\r\nok\r\n",
+        chunked + "ok\r\n", chunked + "1\r\nok\r\n0\r\n\r\n", std::string{"Content-Length: 2\r\n"},
         std::string{"Content-Length: -1\r\n\r\n"}}) {
     EXPECT_NE(check_server(ok + rest).find("received so far: HTTP/1.1 200 OK"), std::string::npos)
         << rest.substr(0, 60);

@@ -14,7 +14,7 @@
 
 #include "app/agent/log/log.h"
 #include "app/agent/rpc/server.h"
-#include "app/agent/services/neighbours.h"
+#include "app/agent/services/drain_keeper.h"
 #include "app/agent/services/service_tags.h"
 #include "app/agent/tag_keeper.h"
 #include "app/checks/check_loop.h"
@@ -38,14 +38,13 @@ class LocalServices {
   // Cancels the checks. The tag no longer changes.
   void stop();
 
-  [[nodiscard]] const Maintenance& maintenance() const { return maintenance_; }
+  [[nodiscard]] const Maintenance& maintenance() const { return drains_.maintenance(); }
   [[nodiscard]] std::string json() const;
 
  private:
   struct Check;
   struct Instance;
 
-  void follow_drains();
   void run_checks();
   std::unique_ptr<Check> start_check(const NamedCheck& named,
                                      const std::shared_ptr<Instance>& instance);
@@ -53,15 +52,12 @@ class LocalServices {
   bool update_health(const std::shared_ptr<Instance>& instance);
   [[nodiscard]] ServiceHealth health_of(const Instance& instance) const;
   void advertise(SerfAsync::Done<void> done = {});
-  Result<void> store(const rpc::MaintenanceChange& change);
 
   asio::io_context& io_;
   Log& log_;
   const Serf& node_;
   TagKeeper& tags_;
-  MaintenanceFile file_;
-  Maintenance maintenance_;
-  Neighbours neighbours_;
+  DrainKeeper drains_;
   CheckLoop checks_;
   asio::posix::stream_descriptor checks_ready_;
   std::vector<ServiceDefinition> definitions_;

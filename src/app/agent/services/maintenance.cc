@@ -1,156 +1,124 @@
 #include "app/agent/services/maintenance.h"
 
-#include <fmt/format.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <cerrno>
-#include <cstdlib>
-#include <filesystem>
 #include <utility>
 
-#include "app/services/service_tag.h"
-#include "app/text/event_json.h"
-#include "app/text/text.h"
 #include "base/text.h"
-#include "runtime/posix/replace_file.h"
 
 namespace gossipod::app::agent {
 namespace {
 
-constexpr int maintenance_format = 1;
-constexpr unsigned maintenance_file_mode = 0600;
-constexpr std::string_view unsaved_maintenance = "/dev/null";
+bool is_of_member(const ServiceDefinition& service) { return service.address.starts_with('@'); }
 
-const JsonValue* json_member(const JsonValue& object, std::string_view key, JsonValue::Kind kind) {
-  const auto item = std::ranges::find(object.items, key, &JsonValue::key);
-  return item != object.items.end() && item->kind == kind ? &*item : nullptr;
+Drain narrowed_to(const ServiceDefinition& service, const Drain& drain) {
+  return {service.name, service.port,    drain.reason,         drain.since,
+          service.id,   service.address, is_of_member(service)};
 }
 
-std::optional<Drain> drain_of(const JsonValue& entry) {
-  using enum JsonValue::Kind;
-  constexpr double since_max = 1e11;
-  const JsonValue* service = json_member(entry, "service", string);
-  const JsonValue* port = json_member(entry, "port", number);
-  const JsonValue* reason = json_member(entry, "reason", string);
-  const JsonValue* since = json_member(entry, "since", number);
-  if (service == nullptr || (!service->text.empty() && !is_service_name(service->text)) ||
-      (port != nullptr && (port->number < 0 || port->number > UINT16_MAX)))
-    return std::nullopt;
-  Drain drain{service->text};
-  if (port != nullptr && !drain.service.empty())
-    drain.port = static_cast<std::uint16_t>(port->number);
-  if (const JsonValue* id = json_member(entry, "id", string)) drain.id = id->text;
-  if (const JsonValue* address = json_member(entry, "address", string))
-    drain.address = address->text;
-  if (reason != nullptr) drain.reason = reason->text;
-  if (since != nullptr)
-    drain.since = static_cast<std::int64_t>(std::clamp(since->number, 0.0, since_max));
-  return drain;
-}
-
-Json stored_drains(const DrainList& list) {
-  Json entries = Json::array();
-  for (const Drain& drain : list.drains) {
-    Json& entry = entries.emplace_back(Json{{"service", drain.service}});
-    if (drain.port) entry["port"] = *drain.port;
-    if (drain.address) entry["address"] = *drain.address;
-    if (!drain.id.empty()) entry["id"] = drain.id;
-    entry["reason"] = drain.reason;
-    entry["since"] = drain.since;
-  }
-  return entries;
-}
-
-std::string state_folder() {
-  const auto variable = [](const char* name) {
-    const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): at startup
-    return std::string_view{value != nullptr && *value == '/' ? value : ""};
-  };
-  if (std::string_view folders = variable("STATE_DIRECTORY"); !folders.empty())
-    return std::string{take_until(folders, ':')};
-  if (const auto base = variable("XDG_STATE_HOME"); !base.empty())
-    return fmt::format("{}/gossipod", base);
-  const std::string_view home = variable("HOME");
-  return home.empty() ? "" : fmt::format("{}/.local/state/gossipod", home);
-}
-
-std::string default_maintenance_path(const Settings& settings, std::uint16_t port) {
-  if (!settings.snapshot_path.empty() && settings.snapshot_path != "/dev/null")
-    return settings.snapshot_path + ".maintenance";
-  const std::string folder = state_folder();
-  if (folder.empty()) return {};
-  const std::string& name = settings.node_name;
-  return fmt::format("{}/maintenance-{}-{}.json", folder,
-                     is_service_name(name) ? name : digest(name), port);
+// True if `wider` names everything that `drain` names.
+bool includes(const Drain& wider, const Drain& drain) {
+  return drain.service == wider.service && (!wider.port || drain.port == wider.port) &&
+         (!wider.address || drain.address == wider.address);
 }
 
 }  // namespace
 
+ServiceDefinition member_service(const std::string& member, const Service& service) {
+  return {.name = service.name, .id = member, .port = service.port, .address = '@' + member};
+}
+
+std::string Drain::member() const {
+  return tied && address && !address->empty() ? address->substr(1) : "";
+}
+
+bool Drain::covers(const ServiceDefinition& definition) const {
+  const bool same_id = !id.empty() && id == definition.id && tied == is_of_member(definition);
+  return same_id || includes(*this, narrowed_to(definition, {}));
+}
+
+bool Drain::matches_any(Definitions services) const {
+  return service.empty() ||
+         std::ranges::any_of(services, [&](const auto& each) { return covers(each); });
+}
+
+std::optional<Drain> parse_drain_target(std::string_view target, Definitions services) {
+  if (target.empty()) return Drain{};
+  std::string_view port = target;
+  const std::string name = lower_case(take_until(port, ':'));
+  const auto by_id = std::ranges::find(services, target, &ServiceDefinition::id);
+  if (by_id != services.end() &&
+      std::ranges::count(services, target, &ServiceDefinition::name) == 0)
+    return narrowed_to(*by_id, {});
+  if (name.empty() || (name.size() < target.size() && !parse_port(port))) return std::nullopt;
+  return Drain{name, parse_port(port)};
+}
+
 const Drain* Maintenance::of_host() const {
-  const auto drain = std::ranges::find(own.drains, "", &Drain::service);
-  return drain == own.drains.end() ? nullptr : &*drain;
+  const auto drain = std::ranges::find(drains, "", &Drain::service);
+  return drain == drains.end() ? nullptr : &*drain;
 }
 
-Result<Maintenance> maintenance_of(const JsonValue& file, const std::string& path) {
-  using enum JsonValue::Kind;
-  const auto invalid = [&](const JsonValue& at, std::string_view what) {
-    return decoding_error(path, at.line, what);
-  };
-  const JsonValue* version = json_member(file, "version", number);
-  const JsonValue* entries = json_member(file, "drained", list);
-  if (version != nullptr && version->number != maintenance_format)
-    return invalid(*version, "this version of the maintenance file needs a newer agent");
-  if (version == nullptr || entries == nullptr)
-    return invalid(file, "a maintenance file has the keys 'version' and 'drained'");
-  Maintenance maintenance;
-  for (const auto& [stored, into] : {std::pair{entries, &maintenance.own},
-                                     {json_member(file, "tied", list), &maintenance.tied}}) {
-    if (stored == nullptr) continue;
-    for (const JsonValue& entry : stored->items) {
-      auto drain = drain_of(entry);
-      if (!drain) return invalid(entry, R"(expected an entry such as {"service": "web"})");
-      into->drains.push_back(*std::move(drain));
-    }
+const Drain* Maintenance::of(const ServiceDefinition& service) const {
+  const auto drain =
+      std::ranges::find_if(drains, [&](const Drain& each) { return each.covers(service); });
+  return drain == drains.end() ? nullptr : &*drain;
+}
+
+void Maintenance::enable(Drain drain) {
+  // A drain of another id stays, because that id may come to mean other instances.
+  std::erase_if(drains, [&](const Drain& each) {
+    return includes(drain, each) && (each.id.empty() || each.id == drain.id);
+  });
+  drains.insert(drains.begin(), std::move(drain));  // the newest reason is found first
+}
+
+bool Maintenance::disable(std::string_view target, Definitions services) {
+  const auto restored = parse_drain_target(target, services);
+  const bool is_defined = restored && restored->matches_any(services);
+  Maintenance ended;
+  std::erase_if(drains, [&](const Drain& drain) {
+    const auto in_both = [&](const auto& each) {
+      return drain.covers(each) && restored->covers(each);
+    };
+    const bool ends =
+        drain.service == target || (!is_defined && drain.id == target) ||
+        (restored && (includes(*restored, drain) || std::ranges::any_of(services, in_both)));
+    if (ends) ended.drains.push_back(drain);
+    return ends;
+  });
+  if (!is_defined) return !ended.drains.empty();
+  // The other instances of a wider drain stay drained.
+  for (const ServiceDefinition& service : services) {
+    const Drain* drain = ended.of(service);
+    if (drain == nullptr || restored->covers(service) || of(service) != nullptr) continue;
+    Drain& kept = drains.emplace_back(narrowed_to(service, *drain));
+    kept.id.clear();  // the services of a tied member share one
+    const auto has_port = [&](const auto& each) {
+      return each.name == service.name && each.port == service.port;
+    };
+    if (std::ranges::count_if(services, has_port) == 1) kept.address.reset();
   }
-  return maintenance;
+  return true;
 }
 
-MaintenanceFile::MaintenanceFile(const Settings& settings, std::uint16_t port)
-    : path_{settings.maintenance_file}, is_default_{path_.empty()} {
-  if (is_default_) path_ = default_maintenance_path(settings, port);
-}
-
-Result<Maintenance> MaintenanceFile::read() const {
-  // The default folder may belong to another user.
-  if (access(path_.c_str(), F_OK) != 0 && (errno == ENOENT || is_default_)) return Maintenance{};
-  const auto bytes = read_small_file(path_);
-  if (!bytes) return bytes.error();
-  if (trimmed(*bytes).empty()) return Maintenance{};
-  const auto json = parse_json(*bytes, path_);
-  auto maintenance = json ? maintenance_of(*json, path_) : json.error();
-  if (maintenance) return maintenance;
-  return Error{Errc::invalid_config, "",
-               maintenance.error().detail + ". Deleting the file ends all maintenance"};
-}
-
-Result<void> MaintenanceFile::write(const Maintenance& maintenance) const {
-  if (path_ == unsaved_maintenance) return {};
-  const auto refusal = [](const std::string& cause) {
-    return Error{Errc::system, "",
-                 fmt::format("nothing was changed, because the state cannot be stored: {}. Set "
-                             "maintenance_file to a writable file, or to {} to keep it in memory",
-                             cause, unsaved_maintenance)};
-  };
-  if (path_.empty()) return refusal("the agent has no snapshot and no home folder");
-  Json json{{"version", maintenance_format}, {"drained", stored_drains(maintenance.own)}};
-  if (!maintenance.tied.drains.empty()) json["tied"] = stored_drains(maintenance.tied);
-  std::error_code ignored;  // the write reports it
-  if (is_default_)
-    std::filesystem::create_directories(std::filesystem::path{path_}.parent_path(), ignored);
-  const std::string text = json.dump(2, ' ', true, Json::error_handler_t::replace) + "\n";
-  const auto written = runtime::replace_file(path_, text, maintenance_file_mode);
-  return written ? written : refusal(to_string(written.error()));
+void Maintenance::follow(Definitions services) {
+  std::vector<Drain> by_id;
+  std::erase_if(drains, [&](const Drain& drain) {
+    if (!drain.member().empty()) return false;
+    std::size_t matches = 0, with_id = 0;
+    for (const ServiceDefinition& service : services) {
+      if (drain.id.empty() ? !drain.covers(service) : drain.id != service.id) continue;
+      ++matches;
+      if (service.id.empty()) continue;
+      ++with_id;
+      if (std::ranges::count(by_id, service.id, &Drain::id) == 0)
+        by_id.push_back(narrowed_to(service, drain));
+    }
+    // The drain of a name also covers later instances. That of a port must not pass to its next
+    // user.
+    return drain.port && !drain.tied && matches > 0 && with_id == matches;
+  });
+  drains.insert(drains.end(), by_id.begin(), by_id.end());
 }
 
 }  // namespace gossipod::app::agent

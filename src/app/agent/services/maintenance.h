@@ -1,40 +1,57 @@
-// Maintenance: the services that an operator has drained, and the file that stores them.
+// Maintenance: what an operator has drained.
 #pragma once
 
-#include <gossipod/error.h>
-
 #include <cstdint>
+#include <optional>
+#include <span>
 #include <string>
+#include <string_view>
+#include <vector>
 
-#include "app/agent/config/json_file.h"
-#include "app/agent/config/settings.h"
-#include "app/agent/services/drain_list.h"
+#include "app/agent/config/service_definition.h"
 
 namespace gossipod::app::agent {
 
-struct Maintenance {
-  DrainList own{};   // the host and the agent's own services
-  DrainList tied{};  // the services of tied members; see Neighbours
+using Definitions = std::span<const ServiceDefinition>;
 
-  [[nodiscard]] const Drain* of_host() const;
+// The service of another member. Its id is that member's name, and its address is "@NAME".
+[[nodiscard]] ServiceDefinition member_service(const std::string& member, const Service& service);
 
-  friend bool operator==(const Maintenance&, const Maintenance&) = default;
+// Drains outlive the definitions of their services, so that a reload does not restore a service.
+struct Drain {
+  std::string service{};                // empty: the host
+  std::optional<std::uint16_t> port{};  // nullopt: every port
+  std::string reason{};
+  std::int64_t since = 0;  // Unix time in seconds
+  std::string id{};
+  std::optional<std::string> address{};  // nullopt: every address
+  bool tied = false;                     // it is advertised to tied members
+
+  // Empty unless the drain is limited to one tied member. With an id, it covers all its services.
+  [[nodiscard]] std::string member() const;
+  [[nodiscard]] bool covers(const ServiceDefinition& definition) const;
+  // True for the host.
+  [[nodiscard]] bool matches_any(Definitions services) const;
+
+  friend bool operator==(const Drain&, const Drain&) = default;
 };
 
-[[nodiscard]] Result<Maintenance> maintenance_of(const JsonValue& file, const std::string& path);
+// `target` is NAME, NAME:PORT or an id; empty means the host. A name takes precedence over an id.
+[[nodiscard]] std::optional<Drain> parse_drain_target(std::string_view target,
+                                                      Definitions services);
 
-class MaintenanceFile {
- public:
-  // `port` is the configured gossip port. It tells apart agents that have the same name.
-  MaintenanceFile(const Settings& settings, std::uint16_t port);
+struct Maintenance {
+  std::vector<Drain> drains{};
 
-  // A missing or empty file has no drains.
-  [[nodiscard]] Result<Maintenance> read() const;
-  Result<void> write(const Maintenance& maintenance) const;
+  [[nodiscard]] const Drain* of_host() const;
+  [[nodiscard]] const Drain* of(const ServiceDefinition& service) const;
+  void enable(Drain drain);
+  // Returns false if the target matches nothing.
+  bool disable(std::string_view target, Definitions services);
+  // Keeps the drained instances of the agent drained wherever their ids are in `services`.
+  void follow(Definitions services);
 
- private:
-  std::string path_;  // empty if there is no default location
-  bool is_default_;
+  friend bool operator==(const Maintenance&, const Maintenance&) = default;
 };
 
 }  // namespace gossipod::app::agent

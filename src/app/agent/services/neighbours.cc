@@ -1,5 +1,6 @@
 #include "app/agent/services/neighbours.h"
 
+#include <algorithm>
 #include <memory>
 
 #include "app/net/on_io.h"
@@ -8,8 +9,9 @@
 namespace gossipod::app::agent {
 namespace {
 
-ServiceDefinition member_service(const std::string& member, const Service& service) {
-  return {.name = service.name, .id = member, .port = service.port, .address = member};
+bool is_tied_to(const std::string& agent, const serf::Member& member) {
+  const auto tag = member.tags.find(agent_tag);
+  return tag != member.tags.end() && tag->second == agent && member.name != agent;
 }
 
 void add_member_services(std::vector<ServiceDefinition>& all, const std::string& member,
@@ -24,21 +26,25 @@ void add_member_services(std::vector<ServiceDefinition>& all, const std::string&
 std::vector<ServiceDefinition> Neighbours::tied_services() const {
   std::vector<ServiceDefinition> all;
   for (const serf::Member& member : node_.members()) {
-    const auto agent = member.tags.find(agent_tag);
-    if (agent != member.tags.end() && agent->second == name_ && member.name != name_)
-      add_member_services(all, member.name, services_of(member.tags));
+    if (is_tied_to(name_, member)) add_member_services(all, member.name, services_of(member.tags));
   }
   return all;
 }
 
-std::vector<Neighbours::Neighbour> Neighbours::live() const {
+std::vector<Neighbours::Neighbour> Neighbours::present() const {
   std::vector<Neighbour> all;
   const Endpoint own = node_.node().local_endpoint();
   const bool host_drained = maintenance_.of_host() != nullptr;
-  for (const MemberEntry& member : node_.node().members()) {
-    const bool tied = tied_agent(member.metadata()) == name_;
-    if (member.name() == name_ || (!tied && member.endpoint().ip != own.ip)) continue;
-    Neighbour one{std::string{member.name()}, tied, services_of(serf::tags_of(member.metadata()))};
+  for (const serf::Member& member : node_.members()) {
+    const bool tied = is_tied_to(name_, member);
+    if (member.name == name_ || (!tied && member.endpoint.ip != own.ip)) continue;
+    Neighbour one{member.name, tied, member.status == serf::Status::failed,
+                  services_of(member.tags)};
+    // A member withdraws its services before it announces a failure.
+    const bool may_serve =
+        tied && one.failed &&
+        std::ranges::count(one.provided.services, ServiceHealth::passing, &Service::health) > 0;
+    if (member.status != serf::Status::alive && !may_serve) continue;
     const auto compare = [&](bool wanted, ServiceHealth health) {
       one.concerned = one.concerned || wanted;
       if (wanted != (health == ServiceHealth::maintenance))
@@ -47,9 +53,7 @@ std::vector<Neighbours::Neighbour> Neighbours::live() const {
     compare(host_drained, one.provided.host);
     for (const Service& service : one.provided.services) {
       const ServiceDefinition definition = member_service(one.name, service);
-      compare(host_drained || maintenance_.tied.of(definition) != nullptr ||
-                  (!tied && maintenance_.own.of(definition) != nullptr),
-              service.health);
+      compare(host_drained || maintenance_.of(definition) != nullptr, service.health);
     }
     all.push_back(std::move(one));
   }
@@ -58,7 +62,7 @@ std::vector<Neighbours::Neighbour> Neighbours::live() const {
 
 std::vector<std::string> Neighbours::untied_matches(std::string_view target) const {
   std::vector<std::string> names;
-  for (const Neighbour& one : live()) {
+  for (const Neighbour& one : present()) {
     std::vector<ServiceDefinition> services;
     add_member_services(services, one.name, one.provided);
     const auto drain = parse_drain_target(target, services);
@@ -71,13 +75,14 @@ void Neighbours::await_tied(std::chrono::steady_clock::time_point deadline,
                             const SerfAsync::Done<void>& done) const {
   std::string late;
   bool restored = true;
-  for (const Neighbour& one : live()) {
-    if (one.tied && !one.drained) late += (late.empty() ? "" : ", ") + escaped(one.name);
-    if (one.tied && !one.restored) restored = false;
+  for (const Neighbour& one : present()) {
+    if (!one.tied || one.failed) continue;
+    if (!one.drained) late += (late.empty() ? "" : ", ") + escaped(one.name);
+    if (!one.restored) restored = false;
   }
   if ((!late.empty() || !restored) && std::chrono::steady_clock::now() < deadline) {
     const auto timer = std::make_shared<asio::steady_timer>(io_);
-    return call_after(*timer, std::chrono::milliseconds{20},
+    return call_after(*timer, std::chrono::milliseconds{50},
                       [this, timer, deadline, done] { await_tied(deadline, done); });
   }
   if (late.empty()) return done({});  // a member that is stopping stays in maintenance
@@ -87,8 +92,8 @@ void Neighbours::await_tied(std::chrono::steady_clock::time_point deadline,
 
 Json Neighbours::json() const {
   Json all = Json::array();
-  if (maintenance_ == Maintenance{}) return all;
-  for (const Neighbour& one : live()) {
+  if (maintenance_.drains.empty()) return all;
+  for (const Neighbour& one : present()) {
     if (one.concerned)
       all.push_back({{"node", one.name}, {"tied", one.tied}, {"drained", one.drained}});
   }

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/agent/config/settings.h"
 #include "app/agent/services/maintenance.h"
 #include "app/text/event_json.h"
 
@@ -24,27 +25,27 @@ class Neighbours {
              const Maintenance& maintenance)
       : io_{io}, node_{node}, name_{settings.node_name}, maintenance_{maintenance} {}
 
-  // The services of tied members, including stopped ones, which may restart. The id and the
-  // address of each are the member's name.
+  // The services of tied members, including stopped ones, which may restart.
   [[nodiscard]] std::vector<ServiceDefinition> tied_services() const;
   // The names of the live members that `target` would select if they were tied.
   [[nodiscard]] std::vector<std::string> untied_matches(std::string_view target) const;
   // Completes once the live tied members advertise what is drained. Errors: timed_out.
   void await_tied(std::chrono::steady_clock::time_point deadline,
                   const SerfAsync::Done<void>& done) const;
-  // The live members that a drain concerns.
+  // The members that a drain concerns.
   [[nodiscard]] Json json() const;
 
  private:
   struct Neighbour {
     std::string name;
     bool tied = false;
+    bool failed = false;  // as far as this agent knows; other hosts may still list it
     MemberServices provided{};
     bool concerned = false;  // by a drain
     bool drained = true;     // as far as it is concerned
     bool restored = true;    // as far as it is not
   };
-  [[nodiscard]] std::vector<Neighbour> live() const;
+  [[nodiscard]] std::vector<Neighbour> present() const;
 
   asio::io_context& io_;
   const Serf& node_;

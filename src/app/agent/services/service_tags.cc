@@ -15,22 +15,23 @@ serf::Tags service_tags(std::vector<Service> services, const Maintenance& mainte
   serf::Tags tags;
   const ServiceList list{std::move(services), maintenance.of_host() != nullptr};
   if (list != ServiceList{}) tags.emplace(services_tag, encode_services(list));
-  for (const Drain& drain : maintenance.tied.drains) {
+  for (const Drain& drain : maintenance.drains) {
+    if (!drain.tied) continue;
     std::string& value = tags[std::string{drains_tag}];
     if (!value.empty()) value += ';';
-    value += drain.id.empty() ? drain_entry(drain.service, drain.port, drain.address.value_or(""))
+    value += drain.id.empty() ? drain_entry(drain.service, drain.port, drain.member())
                               : drain_entry({}, {}, drain.id);
   }
   return tags;
 }
 
 serf::Tags initial_service_tags(Definitions services, Maintenance maintenance) {
-  maintenance.own.follow(services);
+  maintenance.follow(services);
   std::vector<Service> list;
   for (const ServiceDefinition& service : services) {
     ServiceHealth health =
         service.checks.empty() ? ServiceHealth::passing : ServiceHealth::starting;
-    if (maintenance.own.of(service) != nullptr) health = ServiceHealth::maintenance;
+    if (maintenance.of(service) != nullptr) health = ServiceHealth::maintenance;
     list.push_back(service.advertised(health));
   }
   return service_tags(std::move(list), maintenance);
@@ -38,7 +39,7 @@ serf::Tags initial_service_tags(Definitions services, Maintenance maintenance) {
 
 // An agent with services can always be drained. One without keeps all of the room for its tags.
 serf::Tags longest_service_tags(Definitions services, Maintenance maintenance) {
-  if (!services.empty()) maintenance.own.drains.emplace_back();
+  if (!services.empty()) maintenance.drains.emplace_back();
   return initial_service_tags(services, std::move(maintenance));
 }
 

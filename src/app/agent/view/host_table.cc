@@ -1,7 +1,5 @@
 #include "app/agent/view/host_table.h"
 
-#include <set>
-
 #include "app/services/run_protocol.h"
 
 namespace gossipod::app::agent {
@@ -22,13 +20,32 @@ void HostTable::update(const Member& member, bool announced) {
     own_ = member.endpoint;
     return;
   }
-  if (const auto earlier = members_.extract(member.name)) count(earlier.mapped(), false);
+  if (const auto earlier = members_.extract(member.name)) {
+    count(earlier.mapped(), false);
+    ties_.erase({earlier.mapped().agent, member.name});
+  }
   if (announced) return;
-  Entry entry{member.endpoint, ip_to_string(member.endpoint), member.state != MemberState::dead};
-  if (is_simulated_host(member.endpoint)) entry.host += ' ' + member.name;
-  if (is_local(member.endpoint, member.metadata)) entry.host.clear();
+  Entry& entry = members_[member.name] = {member.endpoint, tied_agent(member.metadata),
+                                          member.state != MemberState::dead};
+  entry.host = host_of(member.name, entry);
   count(entry, true);
-  members_.emplace(member.name, std::move(entry));
+  if (!entry.agent.empty()) ties_.emplace(entry.agent, member.name);
+  // An agent may become known after its tied members.
+  for (auto tie = ties_.lower_bound({member.name, ""});
+       tie != ties_.end() && tie->first == member.name; ++tie) {
+    Entry& tied = members_.at(tie->second);
+    count(tied, false);
+    tied.host = host_of(tie->second, tied);
+    count(tied, true);
+  }
+}
+
+std::string HostTable::host_of(const std::string& name, const Entry& entry) const {
+  if (entry.agent == self_ || is_local(entry.endpoint)) return {};
+  if (const auto agent = members_.find(entry.agent);
+      agent != members_.end() && agent->first != name)
+    return agent->second.host;
+  return ip_to_string(entry.endpoint) + (is_simulated_host(entry.endpoint) ? ' ' + name : "");
 }
 
 void HostTable::count(const Entry& entry, bool add) {

@@ -1,13 +1,14 @@
 // HostTable: groups the other members by host, because a partition separates hosts.
 //
-// A host is an IP address. Members that are tied to this agent are on its host, whatever their
-// address. A cluster on 127.0.0.1 or ::1 simulates one host per member.
+// A host is an IP address. A tied member is on its agent's host, whatever its own address.
+// A cluster on 127.0.0.1 or ::1 simulates one host per member.
 #pragma once
 
 #include <gossipod/member.h>
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -39,15 +40,18 @@ class HostTable {
  private:
   struct Entry {
     Endpoint endpoint;
-    std::string host;  // empty for this agent's own
+    std::string agent;  // that it is tied to
     bool live = false;
+    std::string host{};  // empty for this agent's own
   };
+  [[nodiscard]] std::string host_of(const std::string& name, const Entry& entry) const;
   void count(const Entry& entry, bool add);
 
   const std::string self_;
   Endpoint own_;
   std::map<std::string, Entry> members_;
-  std::map<std::string, std::size_t> known_, live_;  // members by host
+  std::map<std::string, std::size_t> known_, live_;     // members by host
+  std::set<std::pair<std::string, std::string>> ties_;  // agent and member
   std::size_t live_members_ = 0;
   std::size_t local_members_ = 0;
   std::string cursor_ = self_;

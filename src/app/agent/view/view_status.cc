@@ -99,9 +99,12 @@ void ViewStatus::update() {
     if (!awaits_seed_ && snapshot_hosts_.empty()) guard_.on_seed_answered();
   }
   if (hosts_.live_hosts() == 0) contact_.stop();
+  // Members on this host have confirmed the deaths, so the other hosts return one by one.
+  if (guard_.until(now) && !starting_ && hosts_.has_local_peers() && hosts_.lost_hosts() > 0)
+    settled_at_ = now + config_.probing_interval;
   View view{.name_in_use = node_.name_in_use(),
-            .blind = guard_.until(now).has_value(),
-            .alone = guard_.misses_peers(),
+            .blind = guard_.until(now) || now < settled_at_,
+            .alone = guard_.misses_peers() || now < settled_at_,
             .in_doubt = contact_.state() == ContactTest::State::testing};
   starting_ = starting_ && view.blind;
   // After one attempt, the snapshot delays only the end of the blind state, so that a stopped

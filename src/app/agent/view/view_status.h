@@ -46,6 +46,7 @@ class ViewStatus {
   asio::steady_timer timer_;
   std::optional<View> view_;
   std::vector<Endpoint> snapshot_hosts_;  // members of the snapshot on other hosts
+  IsolationGuard::Time settled_at_{};     // the blind state lasts at least until then
   bool in_start_join_;
   bool awaits_seed_;
   bool seeds_are_local_ = true;

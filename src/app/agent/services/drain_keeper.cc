@@ -1,0 +1,137 @@
+#include "app/agent/services/drain_keeper.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <ctime>
+#include <utility>
+
+#include "app/agent/services/service_tags.h"
+#include "app/agent/services/service_text.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+Json named_drain_json(const Drain& drain) {
+  return {{"name", drain.service},
+          {"port", drain.port.value_or(0) == 0 ? Json{} : Json(*drain.port)},
+          {"maintenance", drain_json(&drain)}};
+}
+
+Error unknown_service(std::string_view target, Definitions own, Definitions tied,
+                      const std::vector<std::string>& untied) {
+  constexpr std::size_t shown_bytes_max = 80;
+  std::string known;
+  for (const auto& [services, label] : {std::pair{own, "id"}, {tied, "member"}}) {
+    for (const ServiceDefinition& service : services) {
+      known += (known.empty() ? "it has " : ", ") + service_title(service);
+      if (!service.id.empty()) known += fmt::format(" ({} {})", label, service.id);
+    }
+  }
+  const std::string remedy = untied.empty() ? "To drain the host and its role, omit the service"
+                                            : fmt::format(
+                                                  "These members at its address match, but are not "
+                                                  "tied to it with 'gossipod run --agent': {}",
+                                                  fmt::join(untied, ", "));
+  return {Errc::unknown_member, "",
+          escaped(fmt::format("this agent has no service '{}'; {}. {}",
+                              target.substr(0, shown_bytes_max),
+                              known.empty() ? "it defines none" : known, remedy))};
+}
+
+}  // namespace
+
+DrainKeeper::DrainKeeper(asio::io_context& io, Log& log, const Serf& node, const Settings& settings,
+                         const TagKeeper& tags, MaintenanceFile file, Maintenance maintenance)
+    : log_{log},
+      tags_{tags},
+      file_{std::move(file)},
+      maintenance_{std::move(maintenance)},
+      neighbours_{io, node, settings, maintenance_} {}
+
+void DrainKeeper::on_configured(Definitions own) {
+  const Maintenance before = maintenance_;
+  maintenance_.follow(own);
+  // If this write fails, the next start follows the ids again.
+  if (maintenance_ != before) static_cast<void>(file_.write(maintenance_));
+  for (const ServiceDefinition& service : own) {
+    if (const Drain* drain = maintenance_.of(service)) {
+      log_.warn(fmt::format("agent: Service '{}' is in maintenance: '{}'", service_title(service),
+                            for_log(drain->reason)));
+    }
+  }
+  if (const Drain* drain = maintenance_.of_host())
+    log_.warn(fmt::format("agent: The host is in maintenance: '{}'", for_log(drain->reason)));
+  for (const Drain& drain : maintenance_.drains) {
+    if (drain.matches_any(own) || !drain.member().empty()) continue;
+    log_.warn(fmt::format("agent: The drain of '{}' matches no service in the configuration",
+                          service_title({.name = drain.service, .port = drain.port.value_or(0)})));
+  }
+}
+
+Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitions own) {
+  constexpr std::size_t reason_bytes_max = 1024;
+  if (change.enable && change.reason.size() > reason_bytes_max) {
+    return Error{Errc::too_large, "",
+                 fmt::format("the reason is longer than {} bytes", reason_bytes_max)};
+  }
+  auto next = after(change, own);
+  if (!next) return next.error();
+  next->follow(own);
+  auto stored = check_fit(*next, own);
+  if (stored && *next != maintenance_) stored = file_.write(*next);
+  if (!stored) return stored;
+  maintenance_ = *std::move(next);
+  log_.info(
+      fmt::format("agent: Maintenance {} for {}{}", change.enable ? "enabled" : "disabled",
+                  change.service.empty() ? "the host" : "service '" + for_log(change.service) + "'",
+                  change.reason.empty() ? "" : ": '" + for_log(change.reason) + "'"));
+  return {};
+}
+
+Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
+                                       Definitions own) const {
+  const auto tied = neighbours_.tied_services();
+  std::vector<ServiceDefinition> all{own.begin(), own.end()};
+  all.insert(all.end(), tied.begin(), tied.end());
+  Maintenance next = maintenance_;
+  if (!change.enable && next.disable(change.service, all)) return next;
+  auto drain = parse_drain_target(change.service, all);
+  if (!drain || !drain->matches_any(all))
+    return unknown_service(change.service, own, tied, neighbours_.untied_matches(change.service));
+  drain->reason = change.reason;
+  drain->since = std::time(nullptr);
+  drain->tied = !drain->service.empty() && drain->matches_any(tied);
+  next.enable(*drain);
+  if (drain->service.empty() || drain->port) return next;
+  // A name also covers the tied members that start later, if the tags have room for it.
+  Maintenance wider = next;
+  drain->tied = true;
+  wider.enable(*drain);
+  return check_fit(wider, own) ? wider : next;
+}
+
+Result<void> DrainKeeper::check_fit(const Maintenance& maintenance, Definitions own) const {
+  return check_services_fit(own, maintenance, tags_.tags(), tags_.protocol());
+}
+
+void DrainKeeper::describe(Json& into, Definitions own) const {
+  const auto tied =
+      maintenance_.drains.empty() ? std::vector<ServiceDefinition>{} : neighbours_.tied_services();
+  Json unmatched = Json::array(), of_tied = Json::array();
+  for (const Drain& drain : maintenance_.drains) {
+    const std::string member = drain.member();
+    if (!member.empty() || (drain.tied && drain.matches_any(tied))) {
+      Json& entry = of_tied.emplace_back(named_drain_json(drain));
+      entry["node"] = member.empty() ? Json{} : Json(member);
+      if (!drain.id.empty()) entry["name"] = entry["port"] = nullptr;  // the whole member
+    } else if (!drain.matches_any(own)) {
+      unmatched.push_back(named_drain_json(drain));
+    }
+  }
+  into["unmatched_drains"] = std::move(unmatched);
+  into["tied_drains"] = std::move(of_tied);
+  into["members"] = neighbours_.json();
+}
+
+}  // namespace gossipod::app::agent
