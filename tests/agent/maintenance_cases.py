@@ -96,6 +96,13 @@ class Maintenance(ServiceCase):
         a.ask("maint", "-disable", "-service=db")
         self.assertEqual(a.ask("maint").stdout, "Nothing is in maintenance\n")
 
+    def test_a_drain_follows_a_renamed_id(self):
+        a = self.start("a", SERVICES)
+        a.ask("maint", "-enable", "-service=blue")
+        for port in (2, 3):
+            a.reload([{"name": "web", "id": "navy", "port": port}])
+            self.assertEqual(self.drained(a), ["navy"])
+
     def test_the_rest_of_a_drain_survives_a_new_address(self):
         a = self.start("a", SERVICES)
         a.ask("maint", "-enable", "-service=web")

@@ -32,6 +32,25 @@ class Unit(ServiceCase):
         self.assertEqual(reload(a.process).returncode, 0)
         wait_for_tag(a, "a", "web:0:p")
 
+    def test_a_reload_refuses_what_a_restart_would(self):
+        a = self.start("a", [])
+        for setting in ({"advertise": "7001"}, {"http_addr": ["99999"]}, {"require_key": True},
+                        {"keyring_file": "output"}):
+            a.write("config.json", {"service": {"name": "web"}, **setting})
+            self.assertEqual(reload(a.process).returncode, 1, setting)
+        self.assertIsNone(advertised(a, "a"))
+        key = "A" * 43 + "="
+        for b in (self.start("b", [], f"-encrypt={key}"),
+                  self.start("c", [], env={"GOSSIPOD_KEY": key})):
+            b.write("config.json", {"require_key": True})
+            self.assertEqual(reload(b.process).returncode, 0)
+
+    def test_a_reload_names_another_network_namespace(self):
+        a = self.start("a", [], prefix=["unshare", "-rn"], address="0.0.0.0:7946", rpc="unix:rpc",
+                       settings={"advertise": "127.0.0.1"})
+        refused = reload(a.process)
+        self.assertIn("another network namespace", refused.stdout + refused.stderr)
+
     def test_a_reload_signals_no_other_program(self):
         with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as other:
             self.assertEqual(reload(other).returncode, 1)

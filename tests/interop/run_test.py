@@ -78,10 +78,10 @@ class Exits(RunCase):
         unit = (f"export NOTIFY_SOCKET=@{manager.getsockname()[1:].decode()} LISTEN_PID=$$ "
                 'WATCHDOG_PID=$$ SYSTEMD_EXEC_PID=$$; exec "$@"')
         notify = ("import socket, sys; socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)"
-                  ".sendto(sys.argv[1].encode(), chr(0) + sys.argv[2][1:])")
+                  ".sendto(sys.argv[1].encode(), chr(0) + sys.argv[2][1:]); input()")
         watcher, service = self.joined(
-            f"""'{sys.executable}' -c '{notify}' "$PPID $$ $LISTEN_PID $WATCHDOG_PID" """
-            f"$NOTIFY_SOCKET; {SLEEP}", through=("sh", "-c", unit, "sh"))
+            f"""exec '{sys.executable}' -c '{notify}' "$PPID $$ $LISTEN_PID $WATCHDOG_PID" """
+            "$NOTIFY_SOCKET", through=("sh", "-c", unit, "sh"))
         text, ((_, _, sender),), _, _ = manager.recvmsg(100, 100)
         wrapper, own, *named = map(int, text.split())
         self.assertEqual(int.from_bytes(sender[:4], sys.byteorder), wrapper)

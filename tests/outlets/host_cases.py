@@ -178,6 +178,19 @@ class TiedMembers(HostCase):
         self.assertNotIn("passing", a.read("changes"))
         self.assertRegex(a.ask("maint").stdout, r"service web \(tied members\) .*upgrade")
 
+    def test_restoring_one_member_keeps_an_absent_one_drained(self):
+        a = self.host()
+        both = [self.member(a, name, "--agent=a", f"--service=web:{name}") for name in "12"]
+        a.ask("maint", "-enable", "-service=web")
+        for process in (a.process, *both):
+            process.kill()
+            process.wait()
+        a.start()
+        self.member(a, "1", "--agent=a", "--service=web:1")
+        a.ask("maint", "-disable", "-service=1")
+        self.member(a, "2", "--agent=a", "--service=web:3")
+        self.wait_for_health(a, {"1/web": "passing", "2/web": "maintenance"})
+
     def test_a_member_that_does_not_follow_fails_the_command(self):
         a = self.host()
         self.agent("b", "-join", a.address, "-tag=role=db", "-tag=gossipod_agent=a")
@@ -205,7 +218,7 @@ class TiedMembers(HostCase):
     def test_a_member_finds_its_restarted_agent_and_is_named_once_it_is_lost(self):
         a = self.host()
         x = self.member(a, "x", "--agent=a", "--service=web:1", "--join-retry=1h",
-                        "--reconnect-interval=1h")
+                        "--reconnect-interval=1h", "--gossip-to-the-dead=1h")
         self.wait_for_health(a, {"x/web": "passing"})
         a.stop()
         a.start()

@@ -24,9 +24,9 @@ class Run(SystemdCase):
                    0o755)
         self.write("/etc/systemd/system/web.socket", "[Socket]\nListenStream=127.0.0.1:8080\n")
 
-    def both_units(self):
+    def both_units(self, settings=""):
         """Activates the service through its socket, first without the wrapper."""
-        wrapped = snippet("gossipod run") + SERVER_SETTINGS
+        wrapped = snippet("gossipod run") + SERVER_SETTINGS + settings
         for unit in (re.sub("gossipod run .* -- ", "", wrapped), wrapped):
             self.write("/etc/systemd/system/web.service", unit)
             self.sh("systemctl daemon-reload; systemctl start web.socket")
@@ -36,8 +36,8 @@ class Run(SystemdCase):
                 self.wait_for_member("web-host", "alive")
             yield unit
 
-    def assert_ends(self, script, expected):
-        for unit in self.both_units():
+    def assert_ends(self, script, expected, settings=""):
+        for unit in self.both_units(settings):
             self.sh(script)
             self.wait_for_property("ActiveState", "inactive|failed", "web")
             result = [self.show(name, "web") for name in ("Result", "ExecMainStatus")]
@@ -52,8 +52,27 @@ class Run(SystemdCase):
             self.wait_for_property("StatusText", "reloaded", "web")
             self.sh("systemctl stop web")
 
+    def test_notify_access_decides_about_helpers(self):
+        for access, errno in (("main", "0"), ("all", "5")):
+            for unit in self.both_units(f"NotifyAccess={access}\n"):
+                self.sh("curl 127.0.0.1:8080/helper")
+                self.wait_for_property("StatusText", "helped", "web")
+                self.assertEqual(errno, self.show("StatusErrno", "web"), unit)
+                self.sh("systemctl stop web")
+
+    def test_a_new_main_process_takes_over(self):
+        for unit in self.both_units():
+            self.sh("curl 127.0.0.1:8080/upgrade")
+            self.wait_for_property("StatusText", "upgraded", "web")
+            self.sh("curl 127.0.0.1:8080; systemctl reload web")
+            self.wait_for_property("StatusText", "reloaded", "web")
+            self.sh("curl 127.0.0.1:8080/exit")
+            self.wait_for_property("ActiveState", "failed", "web")
+            self.assertEqual("3", self.show("ExecMainStatus", "web"), unit)
+        self.wait_for_member("web-host", "failed")
+
     def test_a_stop(self):
-        self.assert_ends("systemctl stop web", ["success", "15"])
+        self.assert_ends("systemctl stop web", ["success", "15"], "TimeoutStopSec=1s\n")
         self.wait_for_member("web-host", "left")
 
     def test_a_hang(self):

@@ -25,5 +25,16 @@ while True:
         signal.pause()
     elif request == b"/exit":
         sys.exit(3)
+    elif request == b"/helper":
+        if os.fork() == 0:
+            systemd.sd_notify(0, b"ERRNO=5")
+            systemd.sd_notify_barrier(0, ctypes.c_uint64(10**7))
+            os._exit(0)
+        os.wait()
+        systemd.sd_notify(0, b"STATUS=helped")
+    elif request == b"/upgrade":
+        if successor := os.fork():
+            systemd.sd_notify(0, b"MAINPID=%d\nSTATUS=upgraded" % successor)
+            sys.exit()
     elif request == b"/crash":
         os.kill(os.getpid(), signal.SIGKILL)

@@ -3,12 +3,11 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <array>
 #include <csignal>
 #include <utility>
 
 #include "app/agent/log/syslog.h"
+#include "app/agent/reload_settings.h"
 #include "app/net/on_io.h"
 #include "app/net/reload_request.h"
 
@@ -16,21 +15,11 @@ namespace gossipod::app::agent {
 namespace {
 
 constexpr int events_per_iteration = 64;
-constexpr std::array<std::string_view, 6> reloaded_keys{
-    "log_level", "event_handlers", "script_timeout", "serialize_handlers", "tags", "role"};
 
 std::string event_title(const serf::Event& event) {
   if (event.kind == serf::Event::Kind::user) return "user-event: " + event.name;
   if (event.kind == serf::Event::Kind::query) return "query: " + event.name;
   return to_string(event.kind);
-}
-
-Result<Settings> read_settings(const CommandLine& command_line) {
-  try {
-    return command_line.settings();
-  } catch (const std::bad_alloc&) {
-    return Error{Errc::system, "", "out of memory while reading the configuration"};
-  }
 }
 
 }  // namespace
@@ -373,7 +362,7 @@ Result<void> Agent::reload() {
 
 // Changes nothing if it fails.
 Result<void> Agent::apply_settings() {
-  const auto read = read_settings(command_line_);
+  const auto read = reload_settings(command_line_, settings_, !setup_.config.keys.empty());
   if (!read) return read.error();
   const Settings& fresh = *read;
   // Tags and services change together, because either may need the room that the other gives up.
@@ -388,11 +377,6 @@ Result<void> Agent::apply_settings() {
   log_level_ = *parse_level(fresh.log_level);
   scripts_.configure(fresh);
   services_.configure(fresh.services);  // also gossips the tags
-  for (const Setting& setting : all_settings()) {
-    if (!setting.differs(settings_, fresh) || std::ranges::count(reloaded_keys, setting.key) > 0)
-      continue;
-    console_.say(fmt::format("Warning: the new '{}' needs a restart", setting.key));
-  }
   return {};
 }
 

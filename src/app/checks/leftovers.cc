@@ -8,7 +8,6 @@
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <utility>
 
 namespace gossipod::app {
@@ -23,9 +22,9 @@ bool group_is_running(pid_t group) {
        entry.increment(error)) {
     const pid_t pid = std::atoi(entry->path().filename().c_str());
     if (pid == 0 || getpgid(pid) != group) continue;
-    std::string status;
-    if (!std::getline(std::ifstream{entry->path() / "stat"}, status, '\0')) continue;
-    if (status.compare(status.rfind(')') + 1, 2, " Z") != 0) return true;
+    const auto status = process_status(pid);
+    if (!status) continue;
+    if (!status->zombie) return true;
     has_zombie = true;
   }
   return !has_zombie;  // /proc may hide the processes of other users

@@ -5,6 +5,7 @@
 
 #include <cerrno>
 #include <csignal>
+#include <filesystem>
 #include <fstream>
 #include <string>
 #include <system_error>
@@ -31,6 +32,13 @@ Result<void> request_reload(pid_t agent) {
     return Error{Errc::system, "", std::generic_category().message(errno)};
   };
   if (!may_be_agent(agent)) return Error{Errc::system, "", "that process is not an agent"};
+  if (std::error_code unknown;
+      !std::filesystem::equivalent("/proc/self/ns/net", fmt::format("/proc/{}/ns/net", agent),
+                                   unknown) &&
+      !unknown && kill(agent, 0) == 0) {
+    return Error{Errc::system, "",
+                 "the agent is in another network namespace; run this command there"};
+  }
   const LocalInbox inbox;
   if (inbox.name().empty()) return failure();
   sigval value{};

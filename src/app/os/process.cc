@@ -13,6 +13,7 @@
 #include <charconv>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 
 #include "app/os/output.h"
 #include "app/os/signals.h"
@@ -209,6 +210,14 @@ std::string Process::error_tail() const {
   const ssize_t count = pread(errors_.get(), text.data(), text.size(), from);
   text.resize(static_cast<std::size_t>(std::max<ssize_t>(0, count)));
   return text;
+}
+
+std::optional<ProcessStatus> process_status(pid_t pid) {
+  std::string text;  // "PID (NAME) STATE PARENT ..."
+  std::getline(std::ifstream{"/proc/" + std::to_string(pid) + "/stat"}, text, '\0');
+  const std::size_t name_end = text.rfind(") ");
+  if (name_end == std::string::npos || text.size() < name_end + 4) return std::nullopt;
+  return ProcessStatus{text[name_end + 2] == 'Z', std::atoi(&text[name_end + 3])};
 }
 
 bool read_available(int pipe, std::string& text) {

@@ -79,6 +79,13 @@ class Process {
   runtime::Fd input_, output_, errors_, report_;
 };
 
+struct ProcessStatus {
+  bool zombie = false;
+  pid_t parent = 0;
+};
+// Of any process. Returns nullopt if /proc does not show it.
+[[nodiscard]] std::optional<ProcessStatus> process_status(pid_t pid);
+
 // How long to wait for the end of a child's output after it has exited. A filter such as tee(1) may
 // still be writing, but a daemon may keep the pipe open for good.
 inline constexpr std::chrono::seconds late_output_wait{1};

@@ -9,6 +9,16 @@
 #include "app/services/run_protocol.h"
 
 namespace gossipod::app {
+namespace {
+
+const MemberEntry* find_live(const Members& all, std::string_view name) {
+  const MemberEntry* member = all.find(name);
+  const bool gone = member == nullptr || member->state() == MemberState::dead ||
+                    member->state() == MemberState::left;
+  return gone ? nullptr : member;
+}
+
+}  // namespace
 
 AgentWatch::AgentWatch(Gossipod& node, std::string agent,
                        std::function<void(const AgentDrains&)> on_drains,
@@ -24,13 +34,13 @@ void AgentWatch::watch() {
   std::optional<Endpoint> address;
   for (Duration timeout = std::chrono::seconds{10};;) {
     const auto has_changed = [&](const Members& all) {
-      const MemberEntry* agent = all.find(agent_);
+      const MemberEntry* agent = find_live(all, agent_);
       return agent == nullptr ? metadata.has_value() : agent->metadata() != metadata;
     };
     const auto all = node_.wait_until(has_changed, timeout);
     if (!all && all.error().code != Errc::timed_out) return;
     timeout = Duration::max();
-    if (const MemberEntry* agent = all ? all->find(agent_) : nullptr) {
+    if (const MemberEntry* agent = all ? find_live(*all, agent_) : nullptr) {
       address = agent->endpoint();
       serf::Tags tags = serf::tags_of(metadata.emplace(agent->metadata()));
       on_drains_(

@@ -110,19 +110,20 @@ Process::Exit supervise(RunOptions& options) {
   if (!started) return {.number = print_error(to_string(started.error()))};
   RunMember& member = **started;
 
-  Process service;
+  auto service = std::make_unique<Process>();
   Process::Options launch{.inherit = true, .signal_mask = mask, .parent_death_signal = SIGTERM};
   UnitRelay unit{launch};
-  const int error = service.start(options.command, std::move(launch));
+  const int error = service->start(options.command, std::move(launch));
   if (error != 0) return {.number = report_start_failure(options.command.front(), error)};
-  unit.on_started(service.pid());
+  unit.on_started(service->pid());
   raise_descriptor_limit();  // only now, so that the service inherits the original limit
 
   Membership membership{member, context};
-  SignalRelay relay{service, [&](bool stops) {
-                      stops ? member.withdraw(ServiceHealth::maintenance) : member.on_signal();
-                    }};
-  const Process::Exit exit = *service.exited(true);
+  const auto on_signal = [&](bool stops) {
+    stops ? member.withdraw(ServiceHealth::maintenance) : member.on_signal();
+  };
+  SignalRelay relay{[&] { return unit.service(); }, on_signal};
+  const Process::Exit exit = unit.await_exit(service);
   const int exit_code = exit.code();
   // Announcing the end may have to wait for the first join or for a stop signal.
   member.withdraw(exit_code == 0 ? ServiceHealth::maintenance : ServiceHealth::failing);

@@ -40,9 +40,9 @@ bool is_stop_signal(int number) { return number == SIGTERM || number == SIGINT; 
 
 }  // namespace
 
-SignalRelay::SignalRelay(const Process& service, OnSignal on_signal)
+SignalRelay::SignalRelay(const std::function<pid_t()>& service, OnSignal on_signal)
     : on_signal_{std::move(on_signal)},
-      thread_{[this, &service](const signalfd_siginfo& signal) { forward(service, signal); },
+      thread_{[this, service](const signalfd_siginfo& signal) { forward(service(), signal); },
               Signals::Set::forwarded} {}
 
 bool SignalRelay::explains(int exit_code) {
@@ -53,10 +53,10 @@ bool SignalRelay::explains(int exit_code) {
                            [&] { return received_.contains(signal); });
 }
 
-void SignalRelay::forward(const Process& service, const signalfd_siginfo& signal) {
+void SignalRelay::forward(pid_t service, const signalfd_siginfo& signal) {
   const int number = static_cast<int>(signal.ssi_signo);
   on_signal_(is_stop_signal(number));
-  if (!is_from_terminal(signal) || getpgid(service.pid()) != getpgrp()) service.signal(number);
+  if (!is_from_terminal(signal) || getpgid(service) != getpgrp()) kill(service, number);
   if (suspends_the_job(signal)) Signals::raise_unblocked(number);
   const std::lock_guard lock{mutex_};
   received_.insert(number);

@@ -18,14 +18,14 @@ class SignalRelay {
   // Called before a signal is forwarded. `stops` is true for SIGTERM and SIGINT.
   using OnSignal = std::function<void(bool stops)>;
 
-  SignalRelay(const Process& service, OnSignal on_signal);
+  SignalRelay(const std::function<pid_t()>& service, OnSignal on_signal);
 
   // True if a forwarded stop signal explains the exit code; some services catch the signal and exit
   // with its code. Waits briefly, because a signal sent to a whole group may reach us last.
   bool explains(int exit_code);
 
  private:
-  void forward(const Process& service, const signalfd_siginfo& signal);
+  void forward(pid_t service, const signalfd_siginfo& signal);
 
   const OnSignal on_signal_;
   std::mutex mutex_;

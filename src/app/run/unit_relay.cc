@@ -1,9 +1,13 @@
 #include "app/run/unit_relay.h"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/prctl.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
+#include <array>
+#include <cerrno>
 #include <cstdlib>
 #include <fstream>
 #include <string>
@@ -33,11 +37,35 @@ std::string control_group(pid_t pid) {
   return text;
 }
 
-// Like NotifyAccess=all. Our own user is trusted, because its process may have exited by now.
-bool may_notify(const ucred& sender, pid_t service) {
-  if (sender.pid == service || sender.uid == getuid()) return true;
+// A sender that has exited by now is judged by its user.
+bool is_in_our_unit(const ucred& sender) {
   const std::string group = control_group(sender.pid);
-  return !group.empty() && group == control_group(getpid());
+  return group.empty() ? sender.uid == getuid() : group == control_group(getpid());
+}
+
+bool is_descendant(pid_t pid) {
+  while (const auto status = process_status(pid)) {
+    if (status->parent == getpid()) return true;
+    pid = status->parent;
+  }
+  return false;
+}
+
+// Sends from a child process, so that systemd applies NotifyAccess= as it would to the real sender.
+void notify_as_helper(std::string_view text, std::span<const runtime::Fd> descriptors) {
+  constexpr int barrier_timeout_ms = 1000;
+  const pid_t child = fork();
+  if (child == 0) {
+    notify_service_manager(text, descriptors);
+    // systemd can find the unit of a process only while it lives; see sd_notify_barrier(3).
+    if (std::array<int, 2> ends{}; pipe(ends.data()) == 0) {
+      notify_service_manager("BARRIER=1", std::array{runtime::Fd{ends[1]}});
+      pollfd closed{ends[0], 0, 0};
+      poll(&closed, 1, barrier_timeout_ms);
+    }
+    _exit(0);
+  }
+  if (child > 0) waitpid(child, nullptr, 0);
 }
 
 }  // namespace
@@ -55,7 +83,9 @@ UnitRelay::UnitRelay(Process::Options& options) {
     inbox_.reset();
   if (inbox_) replaced.emplace_back("NOTIFY_SOCKET=");
   auto& environment = options.environment.emplace(environment_without(replaced));
-  if (inbox_) environment.push_back("NOTIFY_SOCKET=" + inbox_->name());
+  if (!inbox_) return;
+  environment.push_back("NOTIFY_SOCKET=" + inbox_->name());
+  prctl(PR_SET_CHILD_SUBREAPER, 1);  // for the exit status of a later main process
 }
 
 void UnitRelay::on_started(pid_t service) {
@@ -66,32 +96,65 @@ void UnitRelay::on_started(pid_t service) {
   for (int at = STDERR_FILENO + 1; at - STDERR_FILENO <= sockets && fcntl(at, F_GETFD) == 0; ++at)
     close(at);
   if (!inbox_) return;
-  forward();
+  watch();
   thread_.emplace(poller_);
+}
+
+Process::Exit UnitRelay::await_exit(std::unique_ptr<Process>& first) {
+  for (Process::Exit exit;;) {
+    // The children of this thread are the service and its orphans.
+    siginfo_t info{};
+    if (waitid(P_ALL, 0, &info, WEXITED | WNOWAIT | __WNOTHREAD) != 0) {
+      if (errno == EINTR) continue;
+      return exit;
+    }
+    exit = {info.si_code != CLD_EXITED, info.si_status};
+    forward();  // it may have named a successor
+    if (info.si_pid == service_ || (kill(service_, 0) != 0 && errno == ESRCH)) return exit;
+    if (first && first->pid() == info.si_pid) {
+      first.reset();
+    } else {
+      waitpid(info.si_pid, nullptr, 0);
+    }
+  }
 }
 
 void UnitRelay::on_exited() {
   thread_.reset();
-  forward();
-  if (names_us("WATCHDOG_PID")) notify_service_manager("WATCHDOG_USEC=0");
+  if (inbox_) notify_service_manager("WATCHDOG_USEC=0\nEXTEND_TIMEOUT_USEC=20000000");
+}
+
+void UnitRelay::watch() {
+  if (!inbox_) return;
+  wait_.start(Poller::Time::max(), {{inbox_->descriptor()}}, [this] {
+    forward();
+    watch();
+  });
 }
 
 void UnitRelay::forward() {
   constexpr int messages_max = 1024;  // more than the socket's queue holds
+  constexpr std::string_view main_pid = "MAINPID=";
   if (!inbox_) return;
+  const std::lock_guard lock{forwarding_};
   for (int left = messages_max; left > 0; --left) {
     const auto message = inbox_->receive();
-    if (!message) break;
-    if (!may_notify(message->sender, service_)) continue;
+    if (!message) return;
+    const bool from_service = message->sender.pid == service_;
+    if (!from_service && !is_in_our_unit(message->sender)) continue;
     std::string text;
     for (std::string_view rest = message->text; !rest.empty();) {
-      const std::string_view line = take_until(rest, '\n');
-      if (line != "MAINPID=" + std::to_string(service_))
+      const std::string line{take_until(rest, '\n')};
+      if (!line.starts_with(main_pid)) {
         text.append(text.empty() ? "" : "\n").append(line);
+      } else if (const pid_t pid = std::atoi(&line[main_pid.size()]); is_descendant(pid)) {
+        service_ = pid;
+      }
     }
-    if (!text.empty()) notify_service_manager(text, message->descriptors);
+    if (text.empty()) continue;
+    if (from_service) notify_service_manager(text, message->descriptors);
+    if (!from_service) notify_as_helper(text, message->descriptors);
   }
-  wait_.start(Poller::Time::max(), {{inbox_->descriptor()}}, [this] { forward(); });
 }
 
 void UnitRelay::repeat_death(const Process::Exit& exit) {

@@ -6,6 +6,9 @@
 // Threads: it forwards notifications on its own thread.
 #pragma once
 
+#include <atomic>
+#include <memory>
+#include <mutex>
 #include <optional>
 
 #include "app/net/local_socket.h"
@@ -20,15 +23,21 @@ class UnitRelay {
   explicit UnitRelay(Process::Options& options);
 
   void on_started(pid_t service);
-  // Forwards the last notifications, and stops the watchdog while gossipod leaves the cluster.
+  // The service's main process, which it may change with MAINPID=.
+  [[nodiscard]] pid_t service() const { return service_; }
+  // Blocks until that process exits. Destroys `first` if it exits earlier.
+  [[nodiscard]] Process::Exit await_exit(std::unique_ptr<Process>& first);
+  // Asks systemd for the time to leave the cluster.
   void on_exited();
   // In a unit's main process, dies from the signal that killed the service. Otherwise returns.
   static void repeat_death(const Process::Exit& exit);
 
  private:
+  void watch();
   void forward();
 
-  pid_t service_ = 0;
+  std::atomic<pid_t> service_ = 0;
+  std::mutex forwarding_;
   std::optional<LocalInbox> inbox_;
   Poller poller_;
   Poller::Wait wait_{poller_};

@@ -47,7 +47,8 @@ inline constexpr std::string_view drains_tag = "gossipod_drain";
                                      const Service& service) {
   while (!drains.empty()) {
     const std::string_view entry = take_until(drains, ';');
-    if (entry == service.name || entry == drain_entry(service.name, service.port, {}) ||
+    if (entry == service.name || entry == drain_entry(service.name, {}, member) ||
+        entry == drain_entry(service.name, service.port, {}) ||
         entry == drain_entry(service.name, service.port, member) ||
         entry == drain_entry({}, {}, member))
       return true;

@@ -103,7 +103,8 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
   drain->since = std::time(nullptr);
   drain->tied = !drain->service.empty() && drain->matches_any(tied);
   next.enable(*drain);
-  if (drain->service.empty() || drain->port) return next;
+  next.remember(tied);
+  if (drain->tied || drain->service.empty() || drain->port) return next;
   // A name also covers the tied members that start later, if the tags have room for it.
   Maintenance wider = next;
   drain->tied = true;
@@ -120,6 +121,7 @@ void DrainKeeper::describe(Json& into, Definitions own) const {
       maintenance_.drains.empty() ? std::vector<ServiceDefinition>{} : neighbours_.tied_services();
   Json unmatched = Json::array(), of_tied = Json::array();
   for (const Drain& drain : maintenance_.drains) {
+    if (maintenance_.is_implied(drain)) continue;
     const std::string member = drain.member();
     if (!member.empty() || (drain.tied && drain.matches_any(tied))) {
       Json& entry = of_tied.emplace_back(named_drain_json(drain));

@@ -15,10 +15,20 @@ Drain narrowed_to(const ServiceDefinition& service, const Drain& drain) {
           service.id,   service.address, is_of_member(service)};
 }
 
-// True if `wider` names everything that `drain` names.
-bool includes(const Drain& wider, const Drain& drain) {
-  return drain.service == wider.service && (!wider.port || drain.port == wider.port) &&
-         (!wider.address || drain.address == wider.address);
+// True if `wider` names everything that `part` names.
+bool includes(const Drain& wider, const Drain& part) {
+  return part.service == wider.service && (!wider.port || part.port == wider.port) &&
+         (!wider.address || part.address == wider.address);
+}
+
+// Names one of `services` by as little as possible, so that the rest may change.
+Drain single_drain(const ServiceDefinition& service, const Drain& wider, Definitions services) {
+  Drain exact = narrowed_to(service, wider);
+  exact.id.clear();  // the services of a tied member share one
+  Drain loose = exact;
+  is_of_member(service) ? loose.port.reset() : loose.address.reset();
+  const auto is_covered = [&](const auto& each) { return loose.covers(each); };
+  return std::ranges::count_if(services, is_covered) == 1 ? loose : exact;
 }
 
 }  // namespace
@@ -81,7 +91,8 @@ bool Maintenance::disable(std::string_view target, Definitions services) {
       return drain.covers(each) && restored->covers(each);
     };
     const bool ends =
-        drain.service == target || (!is_defined && drain.id == target) ||
+        drain.service == target ||
+        (!is_defined && (drain.id == target || drain.member() == target)) ||
         (restored && (includes(*restored, drain) || std::ranges::any_of(services, in_both)));
     if (ends) ended.drains.push_back(drain);
     return ends;
@@ -91,23 +102,37 @@ bool Maintenance::disable(std::string_view target, Definitions services) {
   for (const ServiceDefinition& service : services) {
     const Drain* drain = ended.of(service);
     if (drain == nullptr || restored->covers(service) || of(service) != nullptr) continue;
-    Drain& kept = drains.emplace_back(narrowed_to(service, *drain));
-    kept.id.clear();  // the services of a tied member share one
-    const auto has_port = [&](const auto& each) {
-      return each.name == service.name && each.port == service.port;
-    };
-    if (std::ranges::count_if(services, has_port) == 1) kept.address.reset();
+    drains.push_back(single_drain(service, *drain, services));
   }
   return true;
+}
+
+void Maintenance::remember(Definitions tied) {
+  for (const ServiceDefinition& service : tied) {
+    const auto is_its_own = [&](const Drain& each) { return each.address && each.covers(service); };
+    const Drain* drain = of(service);
+    if (drain != nullptr && drain->tied && !drain->port && std::ranges::none_of(drains, is_its_own))
+      drains.push_back(single_drain(service, *drain, tied));
+  }
+}
+
+bool Maintenance::is_implied(const Drain& drain) const {
+  return !drain.member().empty() && drain.id.empty() &&
+         std::ranges::any_of(drains, [&](const Drain& each) {
+           return each.tied && !each.address && includes(each, drain);
+         });
 }
 
 void Maintenance::follow(Definitions services) {
   std::vector<Drain> by_id;
   std::erase_if(drains, [&](const Drain& drain) {
     if (!drain.member().empty()) return false;
+    // If its id is gone, it may have been renamed.
+    const bool has_id =
+        !drain.id.empty() && std::ranges::count(services, drain.id, &ServiceDefinition::id) > 0;
     std::size_t matches = 0, with_id = 0;
     for (const ServiceDefinition& service : services) {
-      if (drain.id.empty() ? !drain.covers(service) : drain.id != service.id) continue;
+      if (has_id ? drain.id != service.id : !drain.covers(service)) continue;
       ++matches;
       if (service.id.empty()) continue;
       ++with_id;
@@ -116,7 +141,8 @@ void Maintenance::follow(Definitions services) {
     }
     // The drain of a name also covers later instances. That of a port must not pass to its next
     // user.
-    return drain.port && !drain.tied && matches > 0 && with_id == matches;
+    return has_id ||
+           (drain.id.empty() && drain.port && !drain.tied && matches > 0 && with_id == matches);
   });
   drains.insert(drains.end(), by_id.begin(), by_id.end());
 }

@@ -50,6 +50,11 @@ struct Maintenance {
   bool disable(std::string_view target, Definitions services);
   // Keeps the drained instances of the agent drained wherever their ids are in `services`.
   void follow(Definitions services);
+  // Gives each drained service of a tied member a drain of its own. It then stays drained if
+  // another instance is restored while the agent does not know that member.
+  void remember(Definitions tied);
+  // True if the drain of a whole name makes this one redundant.
+  [[nodiscard]] bool is_implied(const Drain& drain) const;
 
   friend bool operator==(const Maintenance&, const Maintenance&) = default;
 };

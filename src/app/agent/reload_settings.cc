@@ -1,0 +1,58 @@
+#include "app/agent/reload_settings.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <new>
+
+#include "app/agent/catalog/service_discovery.h"
+#include "app/agent/config/problems.h"
+#include "app/agent/config/validation.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+constexpr std::array<std::string_view, 6> reloaded_keys{
+    "log_level", "event_handlers", "script_timeout", "serialize_handlers", "tags", "role"};
+
+Result<void> check_restart(Settings fresh, const Settings& running, bool encrypted) {
+  // Secrets that the start has accepted are not read again: they were erased, or came from a pipe.
+  const bool key_erased = fresh.encrypt_key.starts_with('\0');
+  if (key_erased) fresh.encrypt_key.clear();
+  for (const auto file :
+       {&Settings::http_token_file, &Settings::http_read_token_file, &Settings::keyring_file}) {
+    if (fresh.*file == running.*file) (fresh.*file).clear();
+  }
+  Keyring placeholder;
+  if (key_erased || (encrypted && running.encrypt_key.empty())) placeholder.emplace_back(16);
+
+  Problems problems;
+  problems.check(check_startup(fresh, node_setup(fresh, placeholder, /*read_only=*/true)));
+  problems.check(ServiceDiscovery::check(fresh));
+  problems.check(check_later_steps(fresh));
+  return problems.result();
+}
+
+}  // namespace
+
+Result<Settings> reload_settings(const CommandLine& command_line, const Settings& running,
+                                 bool encrypted) try {
+  auto fresh = command_line.settings();
+  if (!fresh) return fresh;
+  bool needs_restart = false;
+  for (const Setting& setting : all_settings()) {
+    if (!setting.differs(running, *fresh) || std::ranges::count(reloaded_keys, setting.key) > 0)
+      continue;
+    fresh->notes.push_back(fmt::format("Warning: the new '{}' needs a restart", setting.key));
+    needs_restart = true;
+  }
+  if (!needs_restart) return fresh;
+  if (const auto checked = check_restart(*fresh, running, encrypted); !checked)
+    return checked.error();
+  return fresh;
+} catch (const std::bad_alloc&) {
+  return Error{Errc::system, "", "out of memory while reading the configuration"};
+}
+
+}  // namespace gossipod::app::agent
