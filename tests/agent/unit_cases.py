@@ -45,6 +45,21 @@ class Unit(ServiceCase):
             b.write("config.json", {"require_key": True})
             self.assertEqual(reload(b.process).returncode, 0)
 
+    def test_a_reload_refuses_to_lose_the_only_key(self):
+        a = self.start("a", [], settings={"keyring_file": "k"}, files={"k": ["A" * 43 + "="]})
+        for setting in ({"keyring_file": "typo"}, {"require_key": True}):
+            a.write("config.json", setting)
+            self.assertEqual(reload(a.process).returncode, 1, setting)
+
+    def test_a_reload_does_not_look_up_unchanged_names(self):
+        script = 'mount --bind hosts /etc/hosts; exec "$@"'
+        a = self.start("a", [], "-advertise=me.test", address="0.0.0.0:7946", rpc="unix:rpc",
+                       prefix=["unshare", "-rnm", "sh", "-ec", script, "sh"],
+                       files={"hosts": "127.0.0.1 me.test\n"})
+        a.write("hosts", "")
+        a.reload([{"name": "web"}], profile="wan")
+        self.assertEqual([each["name"] for each in a.local()["services"]], ["web"])
+
     def test_a_reload_names_another_network_namespace(self):
         a = self.start("a", [], prefix=["unshare", "-rn"], address="0.0.0.0:7946", rpc="unix:rpc",
                        settings={"advertise": "127.0.0.1"})

@@ -180,8 +180,10 @@ class TiedMembers(HostCase):
 
     def test_restoring_one_member_keeps_an_absent_one_drained(self):
         a = self.host()
-        both = [self.member(a, name, "--agent=a", f"--service=web:{name}") for name in "12"]
+        both = [self.member(a, "1", "--agent=a", "--service=web:1")]
         a.ask("maint", "-enable", "-service=web")
+        both.append(self.member(a, "2", "--agent=a", "--service=web:2"))
+        wait_until(lambda: "@2" in a.read("drained.json"), "the later member in the file")
         for process in (a.process, *both):
             process.kill()
             process.wait()

@@ -54,7 +54,7 @@ class Run(SystemdCase):
 
     def test_notify_access_decides_about_helpers(self):
         for access, errno in (("main", "0"), ("all", "5")):
-            for unit in self.both_units(f"NotifyAccess={access}\n"):
+            for unit in self.both_units(f"NotifyAccess={access}\nDelegate=yes\n"):
                 self.sh("curl 127.0.0.1:8080/helper")
                 self.wait_for_property("StatusText", "helped", "web")
                 self.assertEqual(errno, self.show("StatusErrno", "web"), unit)
@@ -70,6 +70,15 @@ class Run(SystemdCase):
             self.wait_for_property("ActiveState", "failed", "web")
             self.assertEqual("3", self.show("ExecMainStatus", "web"), unit)
         self.wait_for_member("web-host", "failed")
+
+    def test_a_stop_succeeds_beside_a_former_or_false_main_process(self):
+        for path, status in (("linger", "upgraded"), ("impostor", "reloaded")):
+            for unit in self.both_units("TimeoutStopSec=20s\n"):
+                self.sh(f"curl 127.0.0.1:8080/{path}")
+                self.wait_for_property("StatusText", status, "web")
+                self.sh("systemctl stop web")
+                self.assertEqual("success", self.show("Result", "web"), unit)
+            self.wait_for_member("web-host", "left")
 
     def test_a_stop(self):
         self.assert_ends("systemctl stop web", ["success", "15"], "TimeoutStopSec=1s\n")

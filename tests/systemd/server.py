@@ -1,12 +1,14 @@
 #!/usr/bin/python3
 """A socket-activated service with a watchdog. It uses libsystemd, as real services do."""
 
+import contextlib
 import ctypes
 import os
 import select
 import signal
 import socket
 import sys
+from pathlib import Path
 
 systemd = ctypes.CDLL("libsystemd.so.0")
 if systemd.sd_listen_fds(0) != 1 or systemd.sd_watchdog_enabled(0, None) <= 0:
@@ -27,14 +29,26 @@ while True:
         sys.exit(3)
     elif request == b"/helper":
         if os.fork() == 0:
+            with contextlib.suppress(OSError):  # needs Delegate=
+                group = Path("/sys/fs/cgroup/system.slice/web.service/helper")
+                group.mkdir()
+                (group / "cgroup.procs").write_text("0")
             systemd.sd_notify(0, b"ERRNO=5")
             systemd.sd_notify_barrier(0, ctypes.c_uint64(10**7))
             os._exit(0)
         os.wait()
         systemd.sd_notify(0, b"STATUS=helped")
-    elif request == b"/upgrade":
+    elif request == b"/impostor":
+        if os.fork() == 0:
+            systemd.sd_notify(0, b"MAINPID=%d" % os.getpid())
+            systemd.sd_notify_barrier(0, ctypes.c_uint64(10**7))
+            os.kill(os.getppid(), signal.SIGHUP)
+            signal.pause()
+    elif request in (b"/upgrade", b"/linger"):
         if successor := os.fork():
             systemd.sd_notify(0, b"MAINPID=%d\nSTATUS=upgraded" % successor)
+            if request == b"/linger":
+                signal.pause()
             sys.exit()
     elif request == b"/crash":
         os.kill(os.getpid(), signal.SIGKILL)

@@ -197,6 +197,7 @@ bool Agent::take_event() {
     return true;
   }
   log_.info("agent: Received event: " + event_title(*event));
+  services_.on_members(event->members);
   telemetry_.on_event(*event);
   scripts_.on_event(*event);
   if (server_) server_->on_event(*event);
@@ -362,7 +363,7 @@ Result<void> Agent::reload() {
 
 // Changes nothing if it fails.
 Result<void> Agent::apply_settings() {
-  const auto read = reload_settings(command_line_, settings_, !setup_.config.keys.empty());
+  const auto read = reload_settings(command_line_, settings_, setup_);
   if (!read) return read.error();
   const Settings& fresh = *read;
   // Tags and services change together, because either may need the room that the other gives up.

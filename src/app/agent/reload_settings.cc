@@ -9,6 +9,7 @@
 #include "app/agent/catalog/service_discovery.h"
 #include "app/agent/config/problems.h"
 #include "app/agent/config/validation.h"
+#include "app/net/addresses.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -16,16 +17,40 @@ namespace {
 constexpr std::array<std::string_view, 6> reloaded_keys{
     "log_level", "event_handlers", "script_timeout", "serialize_handlers", "tags", "role"};
 
-Result<void> check_restart(Settings fresh, const Settings& running, bool encrypted) {
+// A lookup would block the agent, and its failure would not make the files invalid.
+void omit_known_host_names(Settings& fresh, const Settings& running, const Config& config) {
+  if (fresh.bind == running.bind && fresh.interface == running.interface) {
+    fresh.bind = to_string(config.bind);
+    fresh.interface.clear();
+  }
+  if (!fresh.advertise.empty() && fresh.advertise == running.advertise)
+    fresh.advertise = config.advertise ? to_string(*config.advertise) : "";
+  const auto has_name = [](const std::string& address) {
+    const auto parts = parse_host_port(address);
+    return parts && !address.starts_with("unix:") && is_host_name(parts->host);
+  };
+  if (fresh.rpc_addr == running.rpc_addr && has_name(fresh.rpc_addr))
+    fresh.rpc_addr = "127.0.0.1:0";
+  for (const auto list : {&Settings::http_addr, &Settings::dns_addr}) {
+    std::erase_if(fresh.*list, [&](const std::string& address) {
+      return has_name(address) && std::ranges::count(running.*list, address) > 0;
+    });
+  }
+}
+
+Result<void> check_restart(Settings fresh, const Settings& running, const NodeSetup& setup) {
+  omit_known_host_names(fresh, running, setup.config);
   // Secrets that the start has accepted are not read again: they were erased, or came from a pipe.
   const bool key_erased = fresh.encrypt_key.starts_with('\0');
+  const bool same_keyring =
+      !fresh.keyring_file.empty() && fresh.keyring_file == running.keyring_file;
   if (key_erased) fresh.encrypt_key.clear();
   for (const auto file :
        {&Settings::http_token_file, &Settings::http_read_token_file, &Settings::keyring_file}) {
     if (fresh.*file == running.*file) (fresh.*file).clear();
   }
   Keyring placeholder;
-  if (key_erased || (encrypted && running.encrypt_key.empty())) placeholder.emplace_back(16);
+  if (key_erased || same_keyring || setup.has_credentials) placeholder.emplace_back(16);
 
   Problems problems;
   problems.check(check_startup(fresh, node_setup(fresh, placeholder, /*read_only=*/true)));
@@ -37,7 +62,7 @@ Result<void> check_restart(Settings fresh, const Settings& running, bool encrypt
 }  // namespace
 
 Result<Settings> reload_settings(const CommandLine& command_line, const Settings& running,
-                                 bool encrypted) try {
+                                 const NodeSetup& setup) try {
   auto fresh = command_line.settings();
   if (!fresh) return fresh;
   bool needs_restart = false;
@@ -48,8 +73,7 @@ Result<Settings> reload_settings(const CommandLine& command_line, const Settings
     needs_restart = true;
   }
   if (!needs_restart) return fresh;
-  if (const auto checked = check_restart(*fresh, running, encrypted); !checked)
-    return checked.error();
+  if (const auto checked = check_restart(*fresh, running, setup); !checked) return checked.error();
   return fresh;
 } catch (const std::bad_alloc&) {
   return Error{Errc::system, "", "out of memory while reading the configuration"};

@@ -1,8 +1,5 @@
 #include "app/checks/command_check.h"
 
-#include <sys/syscall.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <chrono>
 #include <string>
@@ -96,7 +93,7 @@ class CommandRun final : public CheckRun {
     if (error != 0) return fail_to_start(error);
     child_ = std::move(child);
     child_->input() = {};
-    exit_notice_ = runtime::Fd{static_cast<int>(syscall(SYS_pidfd_open, child_->pid(), 0))};
+    exit_notice_ = open_exit_notice(child_->pid());
     deadline_ = Poller::after(timeout_);
     await_exit();
   }
@@ -116,7 +113,7 @@ class CommandRun final : public CheckRun {
     output_.read(*child_);
     if (Poller::now() >= deadline_)
       return done_(output_.result(false, "timed out after " + to_text(timeout_)));
-    wait_.start(exit_notice_ ? deadline_ : next_poll(),  // there is no pidfd before Linux 5.3
+    wait_.start(exit_notice_ ? deadline_ : next_poll(),
                 {{exit_notice_.get()}, {child_->output().get()}, {child_->errors().get()}},
                 [this] { await_exit(); });
   }

@@ -212,6 +212,8 @@ std::string Process::error_tail() const {
   return text;
 }
 
+Fd open_exit_notice(pid_t pid) { return Fd{static_cast<int>(syscall(SYS_pidfd_open, pid, 0))}; }
+
 std::optional<ProcessStatus> process_status(pid_t pid) {
   std::string text;  // "PID (NAME) STATE PARENT ..."
   std::getline(std::ifstream{"/proc/" + std::to_string(pid) + "/stat"}, text, '\0');

@@ -79,6 +79,9 @@ class Process {
   runtime::Fd input_, output_, errors_, report_;
 };
 
+// Becomes readable when the process exits. Empty before Linux 5.3.
+[[nodiscard]] runtime::Fd open_exit_notice(pid_t pid);
+
 struct ProcessStatus {
   bool zombie = false;
   pid_t parent = 0;

@@ -120,7 +120,9 @@ Process::Exit supervise(RunOptions& options) {
 
   Membership membership{member, context};
   const auto on_signal = [&](bool stops) {
-    stops ? member.withdraw(ServiceHealth::maintenance) : member.on_signal();
+    if (!stops) return member.on_signal();
+    member.withdraw(ServiceHealth::maintenance);
+    unit.on_stop();
   };
   SignalRelay relay{[&] { return unit.service(); }, on_signal};
   const Process::Exit exit = unit.await_exit(service);

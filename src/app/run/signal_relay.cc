@@ -2,9 +2,12 @@
 
 #include <unistd.h>
 
+#include <cerrno>
 #include <chrono>
 #include <csignal>
 #include <utility>
+
+#include "app/os/output.h"
 
 namespace gossipod::app {
 namespace {
@@ -56,7 +59,10 @@ bool SignalRelay::explains(int exit_code) {
 void SignalRelay::forward(pid_t service, const signalfd_siginfo& signal) {
   const int number = static_cast<int>(signal.ssi_signo);
   on_signal_(is_stop_signal(number));
-  if (!is_from_terminal(signal) || getpgid(service) != getpgrp()) kill(service, number);
+  const bool has_it = is_from_terminal(signal) && getpgid(service) == getpgrp();
+  if (!has_it && kill(service, number) != 0 && errno == EPERM)
+    print_error(
+        "cannot forward a signal: the service has changed its user, so gossipod needs CAP_KILL");
   if (suspends_the_job(signal)) Signals::raise_unblocked(number);
   const std::lock_guard lock{mutex_};
   received_.insert(number);

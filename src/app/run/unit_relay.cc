@@ -9,7 +9,6 @@
 #include <array>
 #include <cerrno>
 #include <cstdlib>
-#include <fstream>
 #include <string>
 #include <vector>
 
@@ -31,24 +30,23 @@ bool is_main_process() {
   return std::getenv("INVOCATION_ID") != nullptr && getppid() == 1;  // before systemd 248
 }
 
-std::string control_group(pid_t pid) {
-  std::string text;
-  std::getline(std::ifstream{"/proc/" + std::to_string(pid) + "/cgroup"}, text, '\0');
-  return text;
-}
-
-// A sender that has exited by now is judged by its user.
-bool is_in_our_unit(const ucred& sender) {
-  const std::string group = control_group(sender.pid);
-  return group.empty() ? sender.uid == getuid() : group == control_group(getpid());
-}
-
 bool is_descendant(pid_t pid) {
   while (const auto status = process_status(pid)) {
     if (status->parent == getpid()) return true;
     pid = status->parent;
   }
   return false;
+}
+
+// A sender that has exited by now is judged by its user.
+bool is_of_service(const ucred& sender) {
+  return is_descendant(sender.pid) || (!process_status(sender.pid) && sender.uid == getuid());
+}
+
+// For our own children, waitid() reports the exit instead.
+bool has_vanished(pid_t pid) {
+  if (const auto status = process_status(pid)) return status->zombie && status->parent != getpid();
+  return kill(pid, 0) != 0 && errno == ESRCH;
 }
 
 // Sends from a child process, so that systemd applies NotifyAccess= as it would to the real sender.
@@ -95,22 +93,36 @@ void UnitRelay::on_started(pid_t service) {
   const long sockets = names_us("LISTEN_PID") ? number_in("LISTEN_FDS") : 0;
   for (int at = STDERR_FILENO + 1; at - STDERR_FILENO <= sockets && fcntl(at, F_GETFD) == 0; ++at)
     close(at);
-  if (!inbox_) return;
-  watch();
-  thread_.emplace(poller_);
 }
 
 Process::Exit UnitRelay::await_exit(std::unique_ptr<Process>& first) {
-  for (Process::Exit exit;;) {
-    // The children of this thread are the service and its orphans.
-    siginfo_t info{};
-    if (waitid(P_ALL, 0, &info, WEXITED | WNOWAIT | __WNOTHREAD) != 0) {
-      if (errno == EINTR) continue;
-      return exit;
+  if (!inbox_) return first->exited(true).value();
+  for (;;) {
+    forward();
+    if (const auto exit = reap(first)) return *exit;
+    if (has_vanished(service_)) {  // only its parent learns its status
+      if (stopping_ || !first) return {.number = stopping_ ? 0 : 1};
+      service_ = first->pid();
     }
-    exit = {info.si_code != CLD_EXITED, info.si_status};
+    const runtime::Fd notice = open_exit_notice(service_);
+    std::array<pollfd, 2> polled{{{inbox_->descriptor(), POLLIN, 0}, {notice.get(), POLLIN, 0}}};
+    poll(polled.data(), polled.size(), notice ? 1000 : 50);
+  }
+}
+
+// The children of this thread are the service and its orphans.
+std::optional<Process::Exit> UnitRelay::reap(std::unique_ptr<Process>& first) {
+  for (;;) {
+    siginfo_t info{};
+    waitid(P_ALL, 0, &info, WEXITED | WNOHANG | WNOWAIT | __WNOTHREAD);
+    if (info.si_pid == 0) return std::nullopt;
+    const Process::Exit exit{info.si_code != CLD_EXITED, info.si_status};
     forward();  // it may have named a successor
-    if (info.si_pid == service_ || (kill(service_, 0) != 0 && errno == ESRCH)) return exit;
+    if (info.si_pid == service_ || has_vanished(service_)) {
+      const pid_t next = candidate_.exchange(0);
+      if (exit.code() != 0 || stopping_ || next == info.si_pid || !is_descendant(next)) return exit;
+      service_ = next;
+    }
     if (first && first->pid() == info.si_pid) {
       first.reset();
     } else {
@@ -119,36 +131,32 @@ Process::Exit UnitRelay::await_exit(std::unique_ptr<Process>& first) {
   }
 }
 
-void UnitRelay::on_exited() {
-  thread_.reset();
-  if (inbox_) notify_service_manager("WATCHDOG_USEC=0\nEXTEND_TIMEOUT_USEC=20000000");
+void UnitRelay::on_stop() {
+  stopping_ = true;
+  if (const pid_t other = candidate_; other != service_ && is_descendant(other))
+    kill(other, SIGTERM);
 }
 
-void UnitRelay::watch() {
-  if (!inbox_) return;
-  wait_.start(Poller::Time::max(), {{inbox_->descriptor()}}, [this] {
-    forward();
-    watch();
-  });
+void UnitRelay::on_exited() const {
+  if (inbox_) notify_service_manager("WATCHDOG_USEC=0\nEXTEND_TIMEOUT_USEC=20000000");
 }
 
 void UnitRelay::forward() {
   constexpr int messages_max = 1024;  // more than the socket's queue holds
   constexpr std::string_view main_pid = "MAINPID=";
   if (!inbox_) return;
-  const std::lock_guard lock{forwarding_};
   for (int left = messages_max; left > 0; --left) {
     const auto message = inbox_->receive();
     if (!message) return;
     const bool from_service = message->sender.pid == service_;
-    if (!from_service && !is_in_our_unit(message->sender)) continue;
+    if (!from_service && !is_of_service(message->sender)) continue;
     std::string text;
     for (std::string_view rest = message->text; !rest.empty();) {
       const std::string line{take_until(rest, '\n')};
       if (!line.starts_with(main_pid)) {
         text.append(text.empty() ? "" : "\n").append(line);
       } else if (const pid_t pid = std::atoi(&line[main_pid.size()]); is_descendant(pid)) {
-        service_ = pid;
+        (from_service ? service_ : candidate_) = pid;
       }
     }
     if (text.empty()) continue;

@@ -3,16 +3,14 @@
 // systemd addresses sockets and the watchdog to the main process by its pid, accepts notifications
 // only from it, and distinguishes its death by a signal from an exit code.
 //
-// Threads: it forwards notifications on its own thread.
+// Threads: the one that starts the service, except for service() and on_stop().
 #pragma once
 
 #include <atomic>
 #include <memory>
-#include <mutex>
 #include <optional>
 
 #include "app/net/local_socket.h"
-#include "app/os/poller.h"
 #include "app/os/process.h"
 
 namespace gossipod::app {
@@ -25,23 +23,25 @@ class UnitRelay {
   void on_started(pid_t service);
   // The service's main process, which it may change with MAINPID=.
   [[nodiscard]] pid_t service() const { return service_; }
-  // Blocks until that process exits. Destroys `first` if it exits earlier.
+  // Forwards notifications until that process exits. Destroys `first` if it exits earlier.
   [[nodiscard]] Process::Exit await_exit(std::unique_ptr<Process>& first);
+  // The service is about to get SIGTERM or SIGINT.
+  void on_stop();
   // Asks systemd for the time to leave the cluster.
-  void on_exited();
+  void on_exited() const;
   // In a unit's main process, dies from the signal that killed the service. Otherwise returns.
   static void repeat_death(const Process::Exit& exit);
 
  private:
-  void watch();
+  [[nodiscard]] std::optional<Process::Exit> reap(std::unique_ptr<Process>& first);
   void forward();
 
   std::atomic<pid_t> service_ = 0;
-  std::mutex forwarding_;
+  // Named by another process than the main one. Only systemd knows whether that is allowed, so it
+  // takes over only if the main process exits with 0 by itself.
+  std::atomic<pid_t> candidate_ = 0;
+  std::atomic<bool> stopping_ = false;
   std::optional<LocalInbox> inbox_;
-  Poller poller_;
-  Poller::Wait wait_{poller_};
-  std::optional<PollerThread> thread_;
 };
 
 }  // namespace gossipod::app

@@ -106,7 +106,7 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   if (settings.snapshot_path != "/dev/null") options.snapshot_path = settings.snapshot_path;
   options.rejoin_after_leave = settings.rejoin_after_leave;
   options.keyring_path = settings.keyring_file;
-  return NodeSetup{*config, std::move(options), std::move(warnings)};
+  return NodeSetup{*config, std::move(options), std::move(warnings), !credentials.empty()};
 }
 
 Error start_error(const Settings& settings, const Error& refusal) {

@@ -13,6 +13,7 @@ struct NodeSetup {
   Config config;
   serf::Options options;
   std::vector<std::string> warnings;
+  bool has_credentials = false;  // a key came from GOSSIPOD_KEY or from systemd
 };
 
 // `credentials` are used if the settings provide no key. With `read_only`, no file is created.

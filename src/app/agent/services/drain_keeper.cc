@@ -49,6 +49,14 @@ DrainKeeper::DrainKeeper(asio::io_context& io, Log& log, const Serf& node, const
       maintenance_{std::move(maintenance)},
       neighbours_{io, node, settings, maintenance_} {}
 
+void DrainKeeper::on_members(std::span<const serf::Member> changed) {
+  const std::size_t before = maintenance_.drains.size();
+  if (before == 0) return;
+  maintenance_.remember(neighbours_.tied_services(changed));
+  // If this write fails, the drain of the name still covers them.
+  if (maintenance_.drains.size() != before) static_cast<void>(file_.write(maintenance_));
+}
+
 void DrainKeeper::on_configured(Definitions own) {
   const Maintenance before = maintenance_;
   maintenance_.follow(own);

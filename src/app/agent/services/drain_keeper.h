@@ -17,6 +17,7 @@ class DrainKeeper {
   DrainKeeper(asio::io_context& io, Log& log, const Serf& node, const Settings& settings,
               const TagKeeper& tags, MaintenanceFile file, Maintenance maintenance);
 
+  void on_members(std::span<const serf::Member> changed);
   // In all three, `own` holds the agent's current services.
   void on_configured(Definitions own);
   Result<void> change(const rpc::MaintenanceChange& change, Definitions own);

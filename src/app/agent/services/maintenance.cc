@@ -108,7 +108,9 @@ bool Maintenance::disable(std::string_view target, Definitions services) {
 }
 
 void Maintenance::remember(Definitions tied) {
+  constexpr std::size_t drains_max = 256;  // a crashing member may have a new name each time
   for (const ServiceDefinition& service : tied) {
+    if (drains.size() >= drains_max) return;
     const auto is_its_own = [&](const Drain& each) { return each.address && each.covers(service); };
     const Drain* drain = of(service);
     if (drain != nullptr && drain->tied && !drain->port && std::ranges::none_of(drains, is_its_own))

@@ -23,9 +23,10 @@ void add_member_services(std::vector<ServiceDefinition>& all, const std::string&
 
 }  // namespace
 
-std::vector<ServiceDefinition> Neighbours::tied_services() const {
+std::vector<ServiceDefinition> Neighbours::tied_services(
+    std::span<const serf::Member> members) const {
   std::vector<ServiceDefinition> all;
-  for (const serf::Member& member : node_.members()) {
+  for (const serf::Member& member : members) {
     if (is_tied_to(name_, member)) add_member_services(all, member.name, services_of(member.tags));
   }
   return all;

@@ -26,7 +26,11 @@ class Neighbours {
       : io_{io}, node_{node}, name_{settings.node_name}, maintenance_{maintenance} {}
 
   // The services of tied members, including stopped ones, which may restart.
-  [[nodiscard]] std::vector<ServiceDefinition> tied_services() const;
+  [[nodiscard]] std::vector<ServiceDefinition> tied_services() const {
+    return tied_services(node_.members());
+  }
+  [[nodiscard]] std::vector<ServiceDefinition> tied_services(
+      std::span<const serf::Member> members) const;
   // The names of the live members that `target` would select if they were tied.
   [[nodiscard]] std::vector<std::string> untied_matches(std::string_view target) const;
   // Completes once the live tied members advertise what is drained. Errors: timed_out.
