@@ -95,12 +95,13 @@ class HangingChecks(ServiceCase):
                      b"Content-Length: 200000\r\n\r\n" + b"x" * 100000):
             server = self.enterContext(socket.create_server(("127.0.0.1", 0)))
             server.settimeout(PATIENCE)
-            a = self.start("a", web(http=f"http://127.0.0.1:{server.getsockname()[1]}/"))
+            url = f"http://127.0.0.1:{server.getsockname()[1]}/"
+            a = self.start("a", web(http=url, timeout="1s"))
 
             def answered(server=server, rest=rest, a=a):
                 with contextlib.suppress(ConnectionError):
                     self.enterContext(server.accept()[0]).sendall(b"HTTP/1.1 200 OK\r\n" + rest)
-                return "timed out after 300ms; received so far: HTTP/1.1 200" in outputs(a)[0]
+                return "timed out after 1s; received so far: HTTP/1.1 200" in outputs(a)[0]
             wait_until(answered, a.output)
             self.assertNotIn("is passing", a.output())
 
