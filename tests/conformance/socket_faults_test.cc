@@ -133,6 +133,10 @@ TEST_P(SocketFaults, ManyConnectionsAtOnceAreTakenInShares) {
   }
   std::size_t seen = 0;
   std::size_t most = 0;
+  // A stall ends the first iteration early, so the next one inherits most of its connections.
+  a->sink.accepted = [&](StreamId) {
+    if (seen == 0) std::this_thread::sleep_for(milliseconds{limits::streams_turn_milliseconds});
+  };
   a->sink.turned = [&](TimePoint) {
     most = std::max(most, a->sink.incoming.size() - seen);
     seen = a->sink.incoming.size();

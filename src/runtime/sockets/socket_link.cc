@@ -117,7 +117,10 @@ void SocketLink::request_turn() {
 }
 
 void SocketLink::accept_some(TimePoint now, std::size_t most) {
-  for (std::size_t i = 0; i < most && sink_ != nullptr; ++i) {
+  // Connections that an earlier iteration had no time to report count towards this one's share.
+  const auto unreported =
+      std::ranges::count_if(eventful_, [](const auto& stream) { return stream->accepted; });
+  for (auto i = static_cast<std::size_t>(unreported); i < most && sink_ != nullptr; ++i) {
     sockaddr_storage address{};
     Fd fd = accept_one(sockets_.listener.get(), address);
     if (!fd && (errno == EAGAIN || errno == EWOULDBLOCK)) return;
