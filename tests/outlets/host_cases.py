@@ -183,12 +183,13 @@ class TiedMembers(HostCase):
         both = [self.member(a, "1", "--agent=a", "--service=web:1")]
         a.ask("maint", "-enable", "-service=web")
         both.append(self.member(a, "2", "--agent=a", "--service=web:2"))
-        wait_until(lambda: "@2" in a.read("drained.json"), "the later member in the file")
+        wait_until(lambda: '"member": "2"' in a.read("drained.json"), "the later member")
         for process in (a.process, *both):
             process.kill()
             process.wait()
         a.start()
         self.member(a, "1", "--agent=a", "--service=web:1")
+        a.ask("maint", "-enable", "-service=web")  # repeating it must not forget the absent one
         a.ask("maint", "-disable", "-service=1")
         self.member(a, "2", "--agent=a", "--service=web:3")
         self.wait_for_health(a, {"1/web": "passing", "2/web": "maintenance"})

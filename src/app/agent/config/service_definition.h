@@ -25,6 +25,7 @@ struct ServiceDefinition {
   std::string origin{};   // the file and line
   std::string address{};  // empty: the agent's own
   std::vector<std::string> tags{};
+  std::string member{};  // that provides it; empty for the agent itself
 
   [[nodiscard]] Service advertised(ServiceHealth health) const {
     return {name, port, health, address, tags};

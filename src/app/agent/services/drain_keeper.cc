@@ -44,6 +44,7 @@ Error unknown_service(std::string_view target, Definitions own, Definitions tied
 DrainKeeper::DrainKeeper(asio::io_context& io, Log& log, const Serf& node, const Settings& settings,
                          const TagKeeper& tags, MaintenanceFile file, Maintenance maintenance)
     : log_{log},
+      node_{node},
       tags_{tags},
       file_{std::move(file)},
       maintenance_{std::move(maintenance)},
@@ -71,7 +72,7 @@ void DrainKeeper::on_configured(Definitions own) {
   if (const Drain* drain = maintenance_.of_host())
     log_.warn(fmt::format("agent: The host is in maintenance: '{}'", for_log(drain->reason)));
   for (const Drain& drain : maintenance_.drains) {
-    if (drain.matches_any(own) || !drain.member().empty()) continue;
+    if (drain.matches_any(own) || !drain.member.empty()) continue;
     log_.warn(fmt::format("agent: The drain of '{}' matches no service in the configuration",
                           service_title({.name = drain.service, .port = drain.port.value_or(0)})));
   }
@@ -99,14 +100,19 @@ Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitio
 
 Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
                                        Definitions own) const {
-  const auto tied = neighbours_.tied_services();
+  const auto tied = neighbours_.tied_services(node_.members());
   std::vector<ServiceDefinition> all{own.begin(), own.end()};
   all.insert(all.end(), tied.begin(), tied.end());
-  Maintenance next = maintenance_;
-  if (!change.enable && next.disable(change.service, all)) return next;
-  auto drain = parse_drain_target(change.service, all);
-  if (!drain || !drain->matches_any(all))
+  const auto unknown = [&] {
     return unknown_service(change.service, own, tied, neighbours_.untied_matches(change.service));
+  };
+  Maintenance next = maintenance_;
+  if (!change.enable) {
+    if (!next.disable(change.service, all)) return unknown();
+    return next;
+  }
+  auto drain = parse_drain_target(change.service, all);
+  if (!drain || !drain->matches_any(all)) return unknown();
   drain->reason = change.reason;
   drain->since = std::time(nullptr);
   drain->tied = !drain->service.empty() && drain->matches_any(tied);
@@ -125,12 +131,12 @@ Result<void> DrainKeeper::check_fit(const Maintenance& maintenance, Definitions 
 }
 
 void DrainKeeper::describe(Json& into, Definitions own) const {
-  const auto tied =
-      maintenance_.drains.empty() ? std::vector<ServiceDefinition>{} : neighbours_.tied_services();
+  const auto members = maintenance_.drains.empty() ? std::vector<serf::Member>{} : node_.members();
+  const auto tied = neighbours_.tied_services(members);
   Json unmatched = Json::array(), of_tied = Json::array();
   for (const Drain& drain : maintenance_.drains) {
     if (maintenance_.is_implied(drain)) continue;
-    const std::string member = drain.member();
+    const std::string& member = drain.member;
     if (!member.empty() || (drain.tied && drain.matches_any(tied))) {
       Json& entry = of_tied.emplace_back(named_drain_json(drain));
       entry["node"] = member.empty() ? Json{} : Json(member);
@@ -141,7 +147,7 @@ void DrainKeeper::describe(Json& into, Definitions own) const {
   }
   into["unmatched_drains"] = std::move(unmatched);
   into["tied_drains"] = std::move(of_tied);
-  into["members"] = neighbours_.json();
+  into["members"] = neighbours_.json(members);
 }
 
 }  // namespace gossipod::app::agent

@@ -33,6 +33,7 @@ class DrainKeeper {
   [[nodiscard]] Result<void> check_fit(const Maintenance& maintenance, Definitions own) const;
 
   Log& log_;
+  const Serf& node_;
   const TagKeeper& tags_;
   MaintenanceFile file_;
   Maintenance maintenance_;

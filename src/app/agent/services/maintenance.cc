@@ -8,17 +8,21 @@
 namespace gossipod::app::agent {
 namespace {
 
-bool is_of_member(const ServiceDefinition& service) { return service.address.starts_with('@'); }
+bool is_of_member(const ServiceDefinition& service) { return !service.member.empty(); }
 
 Drain narrowed_to(const ServiceDefinition& service, const Drain& drain) {
-  return {service.name, service.port,    drain.reason,         drain.since,
-          service.id,   service.address, is_of_member(service)};
+  Drain narrow{service.name, service.port, drain.reason, drain.since, service.id};
+  narrow.member = service.member;
+  narrow.tied = is_of_member(service);
+  if (!narrow.tied) narrow.address = service.address;
+  return narrow;
 }
 
 // True if `wider` names everything that `part` names.
 bool includes(const Drain& wider, const Drain& part) {
   return part.service == wider.service && (!wider.port || part.port == wider.port) &&
-         (!wider.address || part.address == wider.address);
+         (!wider.address || part.address == wider.address) &&
+         (wider.member.empty() || part.member == wider.member);
 }
 
 // Names one of `services` by as little as possible, so that the rest may change.
@@ -34,11 +38,7 @@ Drain single_drain(const ServiceDefinition& service, const Drain& wider, Definit
 }  // namespace
 
 ServiceDefinition member_service(const std::string& member, const Service& service) {
-  return {.name = service.name, .id = member, .port = service.port, .address = '@' + member};
-}
-
-std::string Drain::member() const {
-  return tied && address && !address->empty() ? address->substr(1) : "";
+  return {.name = service.name, .id = member, .port = service.port, .member = member};
 }
 
 bool Drain::covers(const ServiceDefinition& definition) const {
@@ -75,9 +75,11 @@ const Drain* Maintenance::of(const ServiceDefinition& service) const {
 }
 
 void Maintenance::enable(Drain drain) {
-  // A drain of another id stays, because that id may come to mean other instances.
+  // A drain of another id stays, because that id may come to mean other instances. So do those
+  // that tied members need, because the agent may not know these members now.
   std::erase_if(drains, [&](const Drain& each) {
-    return includes(drain, each) && (each.id.empty() || each.id == drain.id);
+    return includes(drain, each) && (each.id.empty() || each.id == drain.id) &&
+           each.member == drain.member && (drain.tied || !each.tied);
   });
   drains.insert(drains.begin(), std::move(drain));  // the newest reason is found first
 }
@@ -92,7 +94,7 @@ bool Maintenance::disable(std::string_view target, Definitions services) {
     };
     const bool ends =
         drain.service == target ||
-        (!is_defined && (drain.id == target || drain.member() == target)) ||
+        (!is_defined && (drain.id == target || drain.member == target)) ||
         (restored && (includes(*restored, drain) || std::ranges::any_of(services, in_both)));
     if (ends) ended.drains.push_back(drain);
     return ends;
@@ -111,7 +113,9 @@ void Maintenance::remember(Definitions tied) {
   constexpr std::size_t drains_max = 256;  // a crashing member may have a new name each time
   for (const ServiceDefinition& service : tied) {
     if (drains.size() >= drains_max) return;
-    const auto is_its_own = [&](const Drain& each) { return each.address && each.covers(service); };
+    const auto is_its_own = [&](const Drain& each) {
+      return !each.member.empty() && each.covers(service);
+    };
     const Drain* drain = of(service);
     if (drain != nullptr && drain->tied && !drain->port && std::ranges::none_of(drains, is_its_own))
       drains.push_back(single_drain(service, *drain, tied));
@@ -119,16 +123,16 @@ void Maintenance::remember(Definitions tied) {
 }
 
 bool Maintenance::is_implied(const Drain& drain) const {
-  return !drain.member().empty() && drain.id.empty() &&
+  return !drain.member.empty() && drain.id.empty() &&
          std::ranges::any_of(drains, [&](const Drain& each) {
-           return each.tied && !each.address && includes(each, drain);
+           return each.tied && each.member.empty() && includes(each, drain);
          });
 }
 
 void Maintenance::follow(Definitions services) {
   std::vector<Drain> by_id;
   std::erase_if(drains, [&](const Drain& drain) {
-    if (!drain.member().empty()) return false;
+    if (!drain.member.empty()) return false;
     // If its id is gone, it may have been renamed.
     const bool has_id =
         !drain.id.empty() && std::ranges::count(services, drain.id, &ServiceDefinition::id) > 0;

@@ -14,7 +14,7 @@ namespace gossipod::app::agent {
 
 using Definitions = std::span<const ServiceDefinition>;
 
-// The service of another member. Its id is that member's name, and its address is "@NAME".
+// The service of another member. Its id is that member's name.
 [[nodiscard]] ServiceDefinition member_service(const std::string& member, const Service& service);
 
 // Drains outlive the definitions of their services, so that a reload does not restore a service.
@@ -26,9 +26,9 @@ struct Drain {
   std::string id{};
   std::optional<std::string> address{};  // nullopt: every address
   bool tied = false;                     // it is advertised to tied members
+  // Limits the drain to one tied member. With an id, it covers all services of that member.
+  std::string member{};
 
-  // Empty unless the drain is limited to one tied member. With an id, it covers all its services.
-  [[nodiscard]] std::string member() const;
   [[nodiscard]] bool covers(const ServiceDefinition& definition) const;
   // True for the host.
   [[nodiscard]] bool matches_any(Definitions services) const;

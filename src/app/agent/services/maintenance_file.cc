@@ -44,6 +44,7 @@ std::optional<Drain> drain_of(const JsonValue& entry) {
   if (const JsonValue* address = json_member(entry, "address", string))
     drain.address = address->text;
   if (const JsonValue* tied = json_member(entry, "tied", boolean)) drain.tied = tied->number != 0;
+  if (const JsonValue* member = json_member(entry, "member", string)) drain.member = member->text;
   if (reason != nullptr) drain.reason = reason->text;
   if (since != nullptr)
     drain.since = static_cast<std::int64_t>(std::clamp(since->number, 0.0, since_max));
@@ -58,6 +59,7 @@ Json stored_drains(const Maintenance& list) {
     if (drain.address) entry["address"] = *drain.address;
     if (!drain.id.empty()) entry["id"] = drain.id;
     if (drain.tied) entry["tied"] = true;
+    if (!drain.member.empty()) entry["member"] = drain.member;
     entry["reason"] = drain.reason;
     entry["since"] = drain.since;
   }

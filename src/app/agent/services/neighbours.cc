@@ -32,11 +32,12 @@ std::vector<ServiceDefinition> Neighbours::tied_services(
   return all;
 }
 
-std::vector<Neighbours::Neighbour> Neighbours::present() const {
+std::vector<Neighbours::Neighbour> Neighbours::present(
+    std::span<const serf::Member> members) const {
   std::vector<Neighbour> all;
   const Endpoint own = node_.node().local_endpoint();
   const bool host_drained = maintenance_.of_host() != nullptr;
-  for (const serf::Member& member : node_.members()) {
+  for (const serf::Member& member : members) {
     const bool tied = is_tied_to(name_, member);
     if (member.name == name_ || (!tied && member.endpoint.ip != own.ip)) continue;
     Neighbour one{member.name, tied, member.status == serf::Status::failed,
@@ -63,7 +64,7 @@ std::vector<Neighbours::Neighbour> Neighbours::present() const {
 
 std::vector<std::string> Neighbours::untied_matches(std::string_view target) const {
   std::vector<std::string> names;
-  for (const Neighbour& one : present()) {
+  for (const Neighbour& one : present(node_.members())) {
     std::vector<ServiceDefinition> services;
     add_member_services(services, one.name, one.provided);
     const auto drain = parse_drain_target(target, services);
@@ -76,7 +77,7 @@ void Neighbours::await_tied(std::chrono::steady_clock::time_point deadline,
                             const SerfAsync::Done<void>& done) const {
   std::string late;
   bool restored = true;
-  for (const Neighbour& one : present()) {
+  for (const Neighbour& one : present(node_.members())) {
     if (!one.tied || one.failed) continue;
     if (!one.drained) late += (late.empty() ? "" : ", ") + escaped(one.name);
     if (!one.restored) restored = false;
@@ -91,10 +92,9 @@ void Neighbours::await_tied(std::chrono::steady_clock::time_point deadline,
              "the change is stored, but these tied members are not drained yet: " + late});
 }
 
-Json Neighbours::json() const {
+Json Neighbours::json(std::span<const serf::Member> members) const {
   Json all = Json::array();
-  if (maintenance_.drains.empty()) return all;
-  for (const Neighbour& one : present()) {
+  for (const Neighbour& one : present(members)) {
     if (one.concerned)
       all.push_back({{"node", one.name}, {"tied", one.tied}, {"drained", one.drained}});
   }

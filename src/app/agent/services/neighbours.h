@@ -26,9 +26,6 @@ class Neighbours {
       : io_{io}, node_{node}, name_{settings.node_name}, maintenance_{maintenance} {}
 
   // The services of tied members, including stopped ones, which may restart.
-  [[nodiscard]] std::vector<ServiceDefinition> tied_services() const {
-    return tied_services(node_.members());
-  }
   [[nodiscard]] std::vector<ServiceDefinition> tied_services(
       std::span<const serf::Member> members) const;
   // The names of the live members that `target` would select if they were tied.
@@ -37,7 +34,7 @@ class Neighbours {
   void await_tied(std::chrono::steady_clock::time_point deadline,
                   const SerfAsync::Done<void>& done) const;
   // The members that a drain concerns.
-  [[nodiscard]] Json json() const;
+  [[nodiscard]] Json json(std::span<const serf::Member> members) const;
 
  private:
   struct Neighbour {
@@ -49,7 +46,7 @@ class Neighbours {
     bool drained = true;     // as far as it is concerned
     bool restored = true;    // as far as it is not
   };
-  [[nodiscard]] std::vector<Neighbour> present() const;
+  [[nodiscard]] std::vector<Neighbour> present(std::span<const serf::Member> members) const;
 
   asio::io_context& io_;
   const Serf& node_;

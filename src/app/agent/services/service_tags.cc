@@ -19,7 +19,7 @@ serf::Tags service_tags(std::vector<Service> services, const Maintenance& mainte
     if (!drain.tied || maintenance.is_implied(drain)) continue;
     std::string& value = tags[std::string{drains_tag}];
     if (!value.empty()) value += ';';
-    value += drain.id.empty() ? drain_entry(drain.service, drain.port, drain.member())
+    value += drain.id.empty() ? drain_entry(drain.service, drain.port, drain.member)
                               : drain_entry({}, {}, drain.id);
   }
   return tags;
