@@ -40,6 +40,15 @@ class Installation(SystemdCase):
         self.assert_socket_only()
         self.sh("runuser -u anna gossipod members")
 
+    def test_only_a_trusted_listener_takes_precedence_over_the_socket(self):
+        self.start_cluster()
+        for user, member in (("nobody", "peer"), ("root", "other")):
+            self.sh(f"systemd-run --unit={user} --uid={user} -p Type=notify "
+                    "gossipod agent -node=other -bind=127.0.0.1:7001")
+            self.assertIn(member, self.sh("gossipod members"))
+            self.assertIn("other", self.sh(f"{AS_NOBODY} gossipod members"))
+            self.sh(f"systemctl stop {user}")
+
     def test_a_package_installed_while_systemd_is_not_running(self):
         self.sh("mv /run/systemd/system /run/systemd/hidden")
         self.install()

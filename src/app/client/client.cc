@@ -9,6 +9,7 @@
 #include <csignal>
 
 #include "app/net/socket_address.h"
+#include "app/net/tcp_listeners.h"
 
 namespace gossipod::app::client {
 namespace {
@@ -34,13 +35,28 @@ Result<runtime::Fd> dial(std::string_view text) {
   return *first;
 }
 
-// The port comes first, so that starting the unit does not redirect the clients of another agent.
+// True if only root or the current user listens there.
+bool has_trusted_listener(const Endpoint& endpoint) {
+  bool found = false;
+  for (const TcpListener& listener : tcp_listeners().value_or(std::vector<TcpListener>{})) {
+    if (!listener.serves(endpoint)) continue;
+    if (listener.owner != 0 && listener.owner != ::geteuid()) return false;
+    found = true;
+  }
+  return found;
+}
+
+// Starting the unit must not redirect the clients of the user's own agent. But any other user could
+// listen on the port to receive keys and tokens, so the socket then takes precedence.
 Result<runtime::Fd> dial_local_agent() {
   const std::string unit_socket = "/run/gossipod/rpc.sock";
-  auto port = dial("127.0.0.1:7373");
-  if (port) return port;
+  const Endpoint endpoint = Endpoint::from_ip("127.0.0.1", 7373).value();
   const int refusal = ::access(unit_socket.c_str(), W_OK) == 0 ? 0 : errno;
-  if (refusal == ENOENT) return port;
+  if (refusal == 0 && !has_trusted_listener(endpoint)) {
+    if (auto socket = dial("unix:" + unit_socket)) return socket;
+  }
+  auto port = dial(to_string(endpoint));
+  if (port || refusal == ENOENT) return port;
   auto socket = dial("unix:" + unit_socket);
   if (socket || refusal != EACCES) return socket;
   Error error = socket.error();

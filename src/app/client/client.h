@@ -22,7 +22,7 @@ namespace rpc = agent::rpc;
 class Client {
  public:
   // Connects, performs the handshake, and authenticates unless `token` is empty. Without an
-  // address, it tries the default port and then the socket of the systemd unit.
+  // address, it uses the default port or the socket of the systemd unit.
   static Result<Client> connect(std::optional<std::string_view> address, const std::string& token);
 
   // Makes SIGINT cancel a wait for the agent (Errc::cancelled) instead of killing the process.

@@ -31,7 +31,7 @@ std::optional<int> Invocation::parse() {
   flags_.add(
       "rpc-addr ADDRESS",
       "Agent's HOST:PORT or unix:PATH (default: $SERF_RPC_ADDR or 127.0.0.1:7373). If that port "
-      "is closed, the default is the systemd unit's socket",
+      "is closed or another user's, the default is the systemd unit's socket",
       [this](const std::string& value) {
         address_ = value;
         return true;

@@ -1,67 +1,21 @@
 #include "app/run/port_watch.h"
 
-#include <linux/inet_diag.h>
-#include <linux/netlink.h>
-#include <linux/sock_diag.h>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <sys/socket.h>
-
 #include <algorithm>
-#include <array>
-#include <cstring>
 #include <optional>
 #include <utility>
 
-#include "runtime/sockets/fd.h"
+#include "app/net/tcp_listeners.h"
 
 namespace gossipod::app {
 namespace {
 
-// Appends the listening TCP sockets of one address family; see sock_diag(7).
-bool read_listeners(int socket, std::uint8_t family, std::vector<Endpoint>& all) {
-  struct {
-    nlmsghdr header;
-    inet_diag_req_v2 body;
-  } request{};
-  request.header.nlmsg_len = sizeof request;
-  request.header.nlmsg_type = SOCK_DIAG_BY_FAMILY;
-  request.header.nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP;
-  request.body.sdiag_family = family;
-  request.body.sdiag_protocol = IPPROTO_TCP;
-  request.body.idiag_states = 1U << TCP_LISTEN;
-  if (send(socket, &request, sizeof request, 0) < 0) return false;
-  for (std::array<char, 8192> bytes{};;) {
-    const ssize_t count = recv(socket, bytes.data(), bytes.size(), MSG_DONTWAIT);
-    if (count <= 0) return false;
-    const auto end = static_cast<std::size_t>(count);
-    struct {
-      nlmsghdr header;
-      inet_diag_msg body;
-    } reply{};
-    for (std::size_t at = 0; at < end; at += NLMSG_ALIGN(reply.header.nlmsg_len)) {
-      std::memcpy(&reply, &bytes.at(at), std::min(sizeof reply, end - at));
-      if (reply.header.nlmsg_type != SOCK_DIAG_BY_FAMILY)
-        return reply.header.nlmsg_type == NLMSG_DONE;
-      const Bytes ip{reinterpret_cast<const std::uint8_t*>(reply.body.id.idiag_src),
-                     family == AF_INET ? sizeof(in_addr) : sizeof(in6_addr)};
-      if (const auto found = Endpoint::from_address(ip, ntohs(reply.body.id.idiag_sport)))
-        all.push_back(*found);
-    }
-  }
-}
-
 std::optional<PortWatch::Ports> listening_ports(const std::vector<Endpoint>& endpoints) {
-  const runtime::Fd socket{::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_SOCK_DIAG)};
-  std::vector<Endpoint> listeners;
-  if (!read_listeners(socket.get(), AF_INET, listeners) ||
-      !read_listeners(socket.get(), AF_INET6, listeners))
-    return std::nullopt;
+  const auto listeners = tcp_listeners();
+  if (!listeners) return std::nullopt;
   PortWatch::Ports ports;
-  for (const Endpoint& listener : listeners) {
+  for (const TcpListener& listener : *listeners) {
     for (const Endpoint& wanted : endpoints) {
-      if (listener == wanted || (listener.port == wanted.port && listener.is_unspecified()))
-        ports.insert(wanted.port);
+      if (listener.serves(wanted)) ports.insert(wanted.port);
     }
   }
   return ports;
