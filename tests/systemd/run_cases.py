@@ -71,6 +71,15 @@ class Run(SystemdCase):
             self.assertEqual("3", self.show("ExecMainStatus", "web"), unit)
         self.wait_for_member("web-host", "failed")
 
+    def test_the_status_of_an_orphan_does_not_hide_a_failure(self):
+        for _ in self.both_units():
+            self.sh("curl 127.0.0.1:8080/supervise")
+            self.wait_for_property("StatusText", "upgraded", "web")
+            self.sh("curl 127.0.0.1:8080/exit")
+            self.wait_for_property("ActiveState", "inactive|failed", "web")
+        self.assertEqual("3", self.show("ExecMainStatus", "web"))
+        self.wait_for_member("web-host", "failed")
+
     def test_a_stop_succeeds_beside_a_former_or_false_main_process(self):
         for path, status in (("linger", "upgraded"), ("impostor", "reloaded")):
             for unit in self.both_units("TimeoutStopSec=20s\n"):

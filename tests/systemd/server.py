@@ -50,5 +50,11 @@ while True:
             if request == b"/linger":
                 signal.pause()
             sys.exit()
+    elif request == b"/supervise":
+        if successor := os.fork():
+            systemd.sd_notify(0, b"MAINPID=%d\nSTATUS=upgraded" % successor)
+            sys.exit(os.waitstatus_to_exitcode(os.wait()[1]))
+        if os.fork() == 0:  # stays a zombie until the successor exits
+            os._exit(0)
     elif request == b"/crash":
         os.kill(os.getpid(), signal.SIGKILL)

@@ -118,12 +118,13 @@ std::optional<Process::Exit> UnitRelay::reap(std::unique_ptr<Process>& first) {
     if (info.si_pid == 0) return std::nullopt;
     const Process::Exit exit{info.si_code != CLD_EXITED, info.si_status};
     forward();  // it may have named a successor
-    if (info.si_pid == service_ || has_vanished(service_)) {
+    const bool is_first = first && first->pid() == info.si_pid;
+    if (info.si_pid == service_ || (is_first && has_vanished(service_))) {
       const pid_t next = candidate_.exchange(0);
       if (exit.code() != 0 || stopping_ || next == info.si_pid || !is_descendant(next)) return exit;
       service_ = next;
     }
-    if (first && first->pid() == info.si_pid) {
+    if (is_first) {
       first.reset();
     } else {
       waitpid(info.si_pid, nullptr, 0);
