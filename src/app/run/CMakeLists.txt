@@ -3,5 +3,6 @@ gossipod_app_sources(run
   plain_member.cc port_watch.cc quiet_lines.cc run_command.cc run_member.cc run_options.cc
   signal_relay.cc unit_relay.cc)
 if(NOT GOSSIPOD_WITH_ASIO)  # --keyring-file uses the agent's reader
-  gossipod_app_sources(run ../agent/config/json_file.cc ../agent/config/state_files.cc)
+  gossipod_app_sources(run
+    ../agent/config/json_file.cc ../agent/config/problems.cc ../agent/config/state_files.cc)
 endif()
