@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "app/net/addresses.h"
 #include "app/text/text.h"
 #include "base/text.h"
 
@@ -73,16 +74,8 @@ bool decode_service_tags(std::string_view text, std::vector<std::string>& tags) 
 
 // A canonical IP address, or a lowercase host name without a trailing dot.
 bool is_canonical_address(std::string_view address) {
-  constexpr std::size_t name_bytes_max = 253;
-  if (address.empty() || address.size() > name_bytes_max || address.ends_with('.')) return false;
   if (const auto ip = Endpoint::from_ip(address, 0)) return ip_to_string(*ip) == address;
-  while (!address.empty()) {
-    const std::string_view label = take_until(address, '.');
-    if (label.empty() || label.size() > label_bytes_max || label.starts_with('-') ||
-        label.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_") != std::string_view::npos)
-      return false;
-  }
-  return true;
+  return is_host_name(address) && lower_case(address) == address;
 }
 
 std::optional<Service> decode_service(std::string_view name, std::string_view port_text,

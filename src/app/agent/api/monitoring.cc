@@ -149,13 +149,14 @@ void get_live(const Call& call) { answer_checks(call, "not live", {loop_check(ca
 void get_ready(const Call& call) {
   const Context& context = call.context;
   const std::size_t live = context.directory.live_count();
+  const View& view = context.directory.view();
   const std::int64_t wanted = context.settings.ready_members;
   answer_checks(call, "not ready",
                 {loop_check(call),
                  {"leaving", !context.leaving, "leaving"},
-                 {"name", !context.view.name_in_use, "name in use at another address"},
-                 {"blind", !context.directory.blind(), "blind"},
-                 {"joined", context.view.joined, "joining"},
+                 {"name", !view.name_in_use, "name in use at another address"},
+                 {"blind", !view.blind, "blind"},
+                 {"joined", view.joined, "joining"},
                  {"members", std::cmp_greater_equal(live, wanted),
                   fmt::format("members {} of {}", live, wanted)}});
 }

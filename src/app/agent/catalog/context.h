@@ -18,7 +18,6 @@
 #include "app/agent/config/settings.h"
 #include "app/agent/diagnostics/recorder.h"
 #include "app/agent/rpc/server.h"
-#include "app/agent/view/view.h"
 
 namespace gossipod::app::agent {
 
@@ -48,7 +47,6 @@ struct Context {
   Recorder recorder{};
   EventDelays delays{};
   std::atomic<bool> leaving = false;
-  View view{};
 
   void on_agent(std::function<void()> call) const { asio::post(agent_io, std::move(call)); }
   void warn(std::string message) const {

@@ -18,6 +18,8 @@
 
 #include "app/services/service_tag.h"
 
+#include "app/agent/view/view.h"
+
 namespace gossipod::app::agent {
 
 using WallTime = std::chrono::system_clock::time_point;
@@ -61,16 +63,16 @@ class Directory {
   // Increases when the set of served members, or the address or tags of one of them, changes.
   [[nodiscard]] std::uint64_t served_epoch() const { return served_epoch_; }
 
-  // True while the member list is unreliable. See ViewStatus.
-  [[nodiscard]] bool blind() const { return blind_; }
-  void set_blind(bool blind) { blind_ = blind; }
+  [[nodiscard]] const View& view() const { return view_; }
+  [[nodiscard]] bool blind() const { return view_.blind; }
+  void set_view(const View& view) { view_ = view; }
 
  private:
   Members members_;
   std::array<std::size_t, 4> counts_{};
   std::uint64_t epoch_ = 1;
   std::uint64_t served_epoch_ = 1;
-  bool blind_ = false;
+  View view_;
 };
 
 }  // namespace gossipod::app::agent

@@ -102,8 +102,8 @@ void Dispatcher::publish(ServiceFeed::Changes changes, EventLog::Time happened) 
 }
 
 void Dispatcher::on_view(const View& view) {
-  const bool was_blind = std::exchange(context_.view, view).blind;
-  context_.directory.set_blind(view.blind);
+  const bool was_blind = context_.directory.blind();
+  context_.directory.set_view(view);
   feed_.on_view(view);
   if (listeners_.view) context_.on_agent([&listener = listeners_.view, view] { listener(view); });
   if (view.blind && !was_blind && context_.directory.members().size() > 1 &&

@@ -36,7 +36,8 @@ void TargetFile::on_change() {
 
 void TargetFile::write() {
   changed_ = busy_ = false;
-  if (context_.view.blind || context_.view.in_doubt || context_.leaving) return;
+  const View& view = context_.directory.view();
+  if (view.blind || view.in_doubt || context_.leaving) return;
   const auto port = static_cast<std::uint16_t>(context_.settings.sd_port);
   std::string json = targets(context_.directory, context_.catalog.role_tags(), {}, port).json;
   const std::size_t hash = std::hash<std::string>{}(json);
