@@ -8,6 +8,7 @@ import resource
 import shutil
 import signal
 import socket
+import tempfile
 from pathlib import Path
 
 from agents import PATIENCE, wait_until
@@ -104,6 +105,32 @@ class HangingChecks(ServiceCase):
                 return "timed out after 1s; received so far: HTTP/1.1 200" in outputs(a)[0]
             wait_until(answered, a.output)
             self.assertNotIn("is passing", a.output())
+
+
+class HangingCommands(ServiceCase):
+    """Seed commands and event handlers that cannot be killed."""
+
+    def setUp(self):
+        if os.geteuid() != 0:
+            self.skipTest("needs root")
+        fifo = Path(self.enterContext(tempfile.TemporaryDirectory())) / "hang"
+        os.mkfifo(fifo)
+        self.enterContext(fifo.open("r+b", buffering=0))
+        self.hang = f"exec {AS_NOBODY} cat < {fifo}"
+
+    def test_a_seed_command_is_not_repeated_and_blocks_no_other_seed(self):
+        a = self.start("a", [], f"-retry-join=exec:echo >> runs; {self.hang}",
+                       "-retry-join=file:seeds", "-retry-interval=1s", prefix=WITHOUT_KILL)
+        a.wait_for_line("could not be killed")
+        a.write("seeds", self.start("b", []).address)
+        wait_until(lambda: "b" in a.members(), a.output)
+        self.assertEqual(a.read("runs"), "\n")
+
+    def test_a_handler_is_reported(self):
+        a = self.start("a", [], f"-event-handler=member-join={self.hang}", prefix=WITHOUT_KILL,
+                       settings={"script_timeout": "2s", "script_stop_timeout": "100ms"})
+        a.wait_for_line("could not be killed")
+        self.assertEqual(a.stop(), 0)
 
 
 class ManyChecks(ServiceCase):

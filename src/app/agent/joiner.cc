@@ -75,7 +75,7 @@ void Joiner::join(const std::vector<std::string>& seeds, SerfAsync::Done<JoinRep
     for (const std::string& error : read->errors) log_.warn("agent: error reading seeds: " + error);
     contact_configured(read->seeds, done);
   };
-  reader_.emplace(std::move(split), on_io<SeedReader::Outcome>(io_, on_read));
+  reader_.emplace(std::move(split), shell_, on_io<SeedReader::Outcome>(io_, on_read));
 }
 
 void Joiner::contact(std::vector<std::string> seeds, serf::Replay replay,

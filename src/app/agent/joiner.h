@@ -12,6 +12,7 @@
 #include <asio/steady_timer.hpp>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -65,6 +66,7 @@ class Joiner {
   std::int64_t attempts_ = 0;
   bool self_answered_ = false;  // then retry_max_attempts does not apply, as in Serf
   bool stopped_ = false;
+  std::shared_ptr<Shell> shell_ = std::make_shared<Shell>();
   std::optional<SeedReader> reader_;
 };
 

@@ -10,7 +10,6 @@
 #include <thread>
 #include <utility>
 
-#include "app/os/process.h"
 #include "app/text/text.h"
 #include "app/text/words.h"
 
@@ -52,17 +51,9 @@ void discard_rest(runtime::Fd output, runtime::Fd errors) {
   }
 }
 
-}  // namespace
-
-Result<std::string> run_in_shell(const std::string& command, const ShellLimits& bounds) {
+Result<std::string> read_shell_output(Process& child, const ShellLimits& bounds) {
   constexpr std::size_t error_bytes_max = 2000;
   constexpr int interval_ms = 20;
-  Process child;
-  if (const int error =
-          child.start({"/bin/sh", "-c", command}, {.errors = Process::Errors::pipe})) {
-    return shell_error("cannot start /bin/sh: " + std::generic_category().message(error));
-  }
-  child.input() = {};
   auto deadline = std::chrono::steady_clock::now() + bounds.longest;
   std::optional<Process::Exit> exit;
   for (std::string text, errors;;) {
@@ -84,6 +75,35 @@ Result<std::string> run_in_shell(const std::string& command, const ShellLimits& 
     if (now > deadline) return shell_error("timed out after " + to_text(bounds.longest));
     await_readable(child.output(), child.errors(), interval_ms);
   }
+}
+
+}  // namespace
+
+Result<std::string> Shell::run(const std::string& command, const ShellLimits& bounds) {
+  if (has_survivor(command))
+    return shell_error("not started, because its previous run could not be killed");
+  auto child = std::make_unique<Process>();
+  if (const int error = child->start({"/bin/sh", "-c", command}, {.errors = Process::Errors::pipe}))
+    return shell_error("cannot start /bin/sh: " + std::generic_category().message(error));
+  child->input() = {};
+  auto output = read_shell_output(*child, bounds);
+  if (!child->exited()) kill(command, std::move(child));
+  return output;
+}
+
+bool Shell::has_survivor(const std::string& command) {
+  const std::lock_guard lock{mutex_};
+  std::erase_if(survivors_, [](const auto& entry) { return entry.second->exited().has_value(); });
+  return survivors_.contains(command);
+}
+
+void Shell::kill(const std::string& command, std::unique_ptr<Process> child) {
+  constexpr int exit_wait_ms = 400;
+  child->abandon();
+  await_readable(open_exit_notice(child->pid()), {}, exit_wait_ms);
+  if (child->exited()) return;
+  const std::lock_guard lock{mutex_};
+  survivors_.emplace(command, std::move(child));
 }
 
 }  // namespace gossipod::app

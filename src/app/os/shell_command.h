@@ -1,4 +1,4 @@
-// Runs a user's shell command with a timeout and captures its output.
+// Shell: runs a user's shell command with a timeout and captures its output.
 //
 // Threads: any. The call blocks, for up to `late_output_wait` beyond the shell's exit.
 #pragma once
@@ -8,7 +8,12 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
+#include <memory>
+#include <mutex>
 #include <string>
+
+#include "app/os/process.h"
 
 namespace gossipod::app {
 
@@ -18,9 +23,19 @@ struct ShellLimits {
   std::function<bool()> stopped{};  // polled; true kills the command
 };
 
-// Returns the command's stdout; its stdin is empty. Errc::system: it could not be started, exited
-// with a non-zero status, timed out or was stopped.
-[[nodiscard]] Result<std::string> run_in_shell(const std::string& command,
-                                               const ShellLimits& bounds);
+class Shell {
+ public:
+  // Returns the command's stdout; its stdin is empty. Errc::system: it could not be started, exited
+  // with a non-zero status, timed out or was stopped, or its previous run could not be killed.
+  [[nodiscard]] Result<std::string> run(const std::string& command, const ShellLimits& bounds);
+
+ private:
+  [[nodiscard]] bool has_survivor(const std::string& command);
+  void kill(const std::string& command, std::unique_ptr<Process> child);
+
+  std::mutex mutex_;
+  // By command. A process survives SIGKILL if it is another user's, or waits for a dead mount.
+  std::multimap<std::string, std::unique_ptr<Process>> survivors_;
+};
 
 }  // namespace gossipod::app

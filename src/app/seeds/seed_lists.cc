@@ -10,7 +10,6 @@
 #include <cstring>
 #include <utility>
 
-#include "app/os/shell_command.h"
 #include "app/text/text.h"
 #include "app/text/words.h"
 #include "runtime/sockets/fd.h"
@@ -108,8 +107,9 @@ bool SeedLists::is_list(std::string_view seed) {
   return seed.starts_with(file_prefix) || seed.starts_with(exec_prefix);
 }
 
-SeedLists::SeedLists(const std::vector<std::string>& given, OnError on_error, Stopped stopped)
-    : on_error_{std::move(on_error)}, stopped_{std::move(stopped)} {
+SeedLists::SeedLists(const std::vector<std::string>& given, OnError on_error, Stopped stopped,
+                     std::shared_ptr<Shell> shell)
+    : on_error_{std::move(on_error)}, stopped_{std::move(stopped)}, shell_{std::move(shell)} {
   for (const std::string& seed : given) {
     Source& source = sources_.emplace_back();
     source.given = seed;
@@ -151,7 +151,7 @@ std::optional<Result<std::string>> SeedLists::read(Source& source, Time now) con
 }
 
 Result<std::string> SeedLists::run(const std::string& command) const {
-  auto text = run_in_shell(
+  auto text = shell_->run(
       command, {.longest = seed_command_timeout, .bytes_max = list_bytes_max, .stopped = stopped_});
   if (text && text->size() > list_bytes_max) return too_long();
   return text;

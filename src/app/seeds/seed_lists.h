@@ -14,10 +14,13 @@
 #include <chrono>
 #include <cstddef>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "app/os/shell_command.h"
 
 namespace gossipod::app {
 
@@ -41,7 +44,8 @@ class SeedLists {
   static constexpr std::string_view exec_prefix = "exec:";
   [[nodiscard]] static bool is_list(std::string_view seed);
 
-  SeedLists(const std::vector<std::string>& given, OnError on_error, Stopped stopped);
+  SeedLists(const std::vector<std::string>& given, OnError on_error, Stopped stopped,
+            std::shared_ptr<Shell> shell = std::make_shared<Shell>());
 
   // Reads the lists that are due. Returns true if the seeds changed.
   bool read(Time now, std::size_t members);
@@ -61,6 +65,7 @@ class SeedLists {
 
   const OnError on_error_;
   const Stopped stopped_;
+  const std::shared_ptr<Shell> shell_;
   std::vector<Source> sources_;
   std::size_t members_ = 0;
   bool fast_polling_ = true;

@@ -8,21 +8,23 @@
 
 namespace gossipod::app {
 
-SeedReader::SeedReader(std::vector<std::string> seeds, std::function<void(Outcome)> done) {
+SeedReader::SeedReader(std::vector<std::string> seeds, std::shared_ptr<Shell> shell,
+                       std::function<void(Outcome)> done) {
   shared_->done = std::move(done);
-  std::packaged_task<void()> task{[shared = shared_, seeds = std::move(seeds)] {
-    const auto cancelled = [&] {
-      const std::lock_guard lock{shared->mutex};
-      return !shared->done;
-    };
-    Outcome outcome;
-    SeedLists lists{seeds, [&](const std::string& why) { outcome.errors.push_back(why); },
-                    cancelled};
-    lists.read(SeedLists::Time::clock::now(), 1);
-    outcome.seeds = lists.seeds();
-    const std::lock_guard lock{shared->mutex};
-    if (shared->done) shared->done(std::move(outcome));
-  }};
+  std::packaged_task<void()> task{
+      [shared = shared_, seeds = std::move(seeds), shell = std::move(shell)] {
+        const auto cancelled = [&] {
+          const std::lock_guard lock{shared->mutex};
+          return !shared->done;
+        };
+        Outcome outcome;
+        SeedLists lists{seeds, [&](const std::string& why) { outcome.errors.push_back(why); },
+                        cancelled, shell};
+        lists.read(SeedLists::Time::clock::now(), 1);
+        outcome.seeds = lists.seeds();
+        const std::lock_guard lock{shared->mutex};
+        if (shared->done) shared->done(std::move(outcome));
+      }};
   finished_ = task.get_future();
   std::thread{std::move(task)}.detach();
 }

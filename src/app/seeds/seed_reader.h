@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "app/os/shell_command.h"
+
 namespace gossipod::app {
 
 class SeedReader {
@@ -18,7 +20,8 @@ class SeedReader {
   };
 
   // Calls `done` on the background thread, unless cancel() was called first.
-  SeedReader(std::vector<std::string> seeds, std::function<void(Outcome)> done);
+  SeedReader(std::vector<std::string> seeds, std::shared_ptr<Shell> shell,
+             std::function<void(Outcome)> done);
   // Cancels, and waits for a running command to be killed. Abandons a read that is stuck, as on
   // an unresponsive network file system.
   ~SeedReader();

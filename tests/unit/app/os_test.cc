@@ -17,7 +17,7 @@ TEST(Process, ChildrenOfDifferentThreadsKeepTheirOwnStatusAndOutput) {
   ASSERT_EQ(finished.start({"/bin/sh", "-c", "exit 7"}, {}), 0);
   const auto run_many = [](const std::string& word) {
     for (int i = 0; i < 20; ++i) {
-      const auto text = run_in_shell("echo " + word, {std::chrono::minutes{1}, 100});
+      const auto text = Shell{}.run("echo " + word, {std::chrono::minutes{1}, 100});
       EXPECT_EQ(text ? *text : to_string(text.error()), word + "\n");
     }
   };

@@ -117,7 +117,15 @@ void ScriptRun::limit_time(Duration timeout) {
   after(long_timer_, timeout, [this] {
     timed_out_ = true;
     process_->signal_group(SIGTERM);
-    after(long_timer_, kill_grace_period, [this] { process_->signal_group(SIGKILL); });
+    after(long_timer_, kill_grace_period, [this] { kill(); });
+  });
+}
+
+void ScriptRun::kill() {
+  process_->abandon();
+  after(long_timer_, kill_grace_period, [this] {
+    log_.error(fmt::format("agent: Script '{}' could not be killed; its events wait for process {}",
+                           job_.command, process_->pid()));
   });
 }
 

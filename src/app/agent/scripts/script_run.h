@@ -48,6 +48,7 @@ class ScriptRun : public std::enable_shared_from_this<ScriptRun> {
 
   std::string spawn(const serf::Member& self);
   void limit_time(Duration timeout);
+  void kill();
   void await_output();
   void advance_to(State state);
   // Replaces any pending wait on `timer`. Does not call `act` once this run is destroyed.
