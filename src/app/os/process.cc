@@ -148,7 +148,11 @@ int Process::start(std::vector<std::string> argv, Options options) {
   }
   if (!open_pipe(report_, launch.report)) return errno;
   // While SIGCHLD is ignored, which a process can inherit, the kernel discards exit statuses.
-  launch.inherited_sigchld = std::signal(SIGCHLD, SIG_DFL);
+  // Setting the default action discards a pending SIGCHLD, so it must not be repeated.
+  struct sigaction sigchld {};
+  sigaction(SIGCHLD, nullptr, &sigchld);
+  launch.inherited_sigchld = sigchld.sa_handler;
+  if (sigchld.sa_handler == SIG_IGN) std::signal(SIGCHLD, SIG_DFL);
   may_outlive_us_ = options.parent_death_signal == 0;
   pid_ = spawn_child(launch);
   if (pid_ < 0) return errno;

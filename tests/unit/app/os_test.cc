@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <chrono>
+#include <csignal>
 #include <future>
 #include <string>
 
@@ -25,6 +26,20 @@ TEST(Process, ChildrenOfDifferentThreadsKeepTheirOwnStatusAndOutput) {
   run_many("b");
   other.get();
   EXPECT_EQ(finished.exited(true)->code(), 7);
+}
+
+TEST(Process, StartingAChildKeepsThePendingSignalOfAnother) {
+  std::async(std::launch::async, [] {
+    sigset_t signals;
+    sigemptyset(&signals);
+    sigaddset(&signals, SIGCHLD);
+    pthread_sigmask(SIG_BLOCK, &signals, nullptr);
+    ASSERT_EQ(raise(SIGCHLD), 0);
+    Process child;
+    ASSERT_EQ(child.start({"cat"}, {}), 0);
+    sigpending(&signals);
+    EXPECT_EQ(sigismember(&signals, SIGCHLD), 1);
+  }).get();
 }
 
 TEST(OutputQueue, ReportsDroppedWritesWhereTheyAreMissing) {
