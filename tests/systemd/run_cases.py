@@ -71,6 +71,21 @@ class Run(SystemdCase):
             self.assertEqual("3", self.show("ExecMainStatus", "web"), unit)
         self.wait_for_member("web-host", "failed")
 
+    def assert_names_itself(self, path, settings):
+        for _ in self.both_units(f"NotifyAccess=all\n{settings}\n"):
+            self.sh(f"curl 127.0.0.1:8080/{path}")
+            self.wait_for_property("StatusText", "upgraded", "web")
+            self.sh("systemctl reload web")
+            self.wait_for_property("StatusText", "reloaded", "web")
+            self.sh("systemctl stop web")
+        self.wait_for_member("web-host", "left")
+
+    def test_a_successor_names_itself(self):
+        self.assert_names_itself("succeed", "User=www-data")
+
+    def test_a_successor_names_itself_without_d_bus(self):
+        self.assert_names_itself("replace", "InaccessiblePaths=/run/dbus")
+
     def test_the_status_of_an_orphan_does_not_hide_a_failure(self):
         for _ in self.both_units():
             self.sh("curl 127.0.0.1:8080/supervise")

@@ -50,6 +50,17 @@ while True:
             if request == b"/linger":
                 signal.pause()
             sys.exit()
+    elif request in (b"/succeed", b"/replace"):
+        if os.fork():
+            signal.signal(signal.SIGHUP, signal.SIG_IGN)
+            signal.pause()
+        systemd.sd_notify(0, b"MAINPID=%d" % os.getpid())
+        systemd.sd_notify_barrier(0, ctypes.c_uint64(10**7))
+        if request == b"/replace":
+            predecessor = os.pidfd_open(os.getppid())
+            signal.pidfd_send_signal(predecessor, signal.SIGTERM)
+            select.select([predecessor], [], [])
+        systemd.sd_notify(0, b"STATUS=upgraded")
     elif request == b"/supervise":
         if successor := os.fork():
             systemd.sd_notify(0, b"MAINPID=%d\nSTATUS=upgraded" % successor)

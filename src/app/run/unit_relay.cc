@@ -12,7 +12,9 @@
 #include <string>
 #include <vector>
 
+#include "app/os/shell_command.h"
 #include "app/os/signals.h"
+#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app {
@@ -47,6 +49,15 @@ bool is_of_service(const ucred& sender) {
 bool has_vanished(pid_t pid) {
   if (const auto status = process_status(pid)) return status->zombie && status->parent != getpid();
   return kill(pid, 0) != 0 && errno == ESRCH;
+}
+
+// The unit's NotifyAccess=, or an empty string if systemd cannot be asked, as without D-Bus.
+std::string read_notify_access() {
+  const auto value = Shell{}.run(
+      "unset NOTIFY_SOCKET; exec systemctl ${MANAGERPID:+--user} show --value -p NotifyAccess -- "
+      R"sh("$(grep -o '[^/]*[.]service' /proc/self/cgroup | tail -n 1)")sh",
+      {.longest = std::chrono::seconds{2}, .bytes_max = 64});
+  return value ? std::string{trimmed(*value)} : "";
 }
 
 // Sends from a child process, so that systemd applies NotifyAccess= as it would to the real sender.
@@ -121,7 +132,8 @@ std::optional<Process::Exit> UnitRelay::reap(std::unique_ptr<Process>& first) {
     const bool is_first = first && first->pid() == info.si_pid;
     if (info.si_pid == service_ || (is_first && has_vanished(service_))) {
       const pid_t next = candidate_.exchange(0);
-      if (exit.code() != 0 || stopping_ || next == info.si_pid || !is_descendant(next)) return exit;
+      const bool clean = exit.number == (exit.signalled ? SIGTERM : 0);
+      if (!clean || stopping_ || next == info.si_pid || !is_descendant(next)) return exit;
       service_ = next;
     }
     if (is_first) {
@@ -157,12 +169,22 @@ void UnitRelay::forward() {
       if (!line.starts_with(main_pid)) {
         text.append(text.empty() ? "" : "\n").append(line);
       } else if (const pid_t pid = std::atoi(&line[main_pid.size()]); is_descendant(pid)) {
-        (from_service ? service_ : candidate_) = pid;
+        on_successor(pid, from_service);
       }
     }
     if (text.empty()) continue;
     if (from_service) notify_service_manager(text, message->descriptors);
     if (!from_service) notify_as_helper(text, message->descriptors);
+  }
+}
+
+void UnitRelay::on_successor(pid_t pid, bool named_by_service) {
+  if (pid == service_) return;
+  if (!named_by_service && !notify_access_) notify_access_ = read_notify_access();
+  if (named_by_service || notify_access_ == "all") {
+    service_ = pid;
+  } else if (notify_access_ == "") {
+    candidate_ = pid;
   }
 }
 

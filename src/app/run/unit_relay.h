@@ -9,6 +9,7 @@
 #include <atomic>
 #include <memory>
 #include <optional>
+#include <string>
 
 #include "app/net/local_socket.h"
 #include "app/os/process.h"
@@ -35,10 +36,12 @@ class UnitRelay {
  private:
   [[nodiscard]] std::optional<Process::Exit> reap(std::unique_ptr<Process>& first);
   void forward();
+  void on_successor(pid_t pid, bool named_by_service);
 
   std::atomic<pid_t> service_ = 0;
-  // Named by another process than the main one. Only systemd knows whether that is allowed, so it
-  // takes over only if the main process exits with 0 by itself.
+  std::optional<std::string> notify_access_;  // read when it is first needed
+  // Named by another process than the main one, while NotifyAccess= is unknown. It takes over only
+  // if the main process ends cleanly.
   std::atomic<pid_t> candidate_ = 0;
   std::atomic<bool> stopping_ = false;
   std::optional<LocalInbox> inbox_;
