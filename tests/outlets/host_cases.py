@@ -194,6 +194,20 @@ class TiedMembers(HostCase):
         self.member(a, "2", "--agent=a", "--service=web:3")
         self.wait_for_health(a, {"1/web": "passing", "2/web": "maintenance"})
 
+    def test_the_drain_of_a_port_covers_a_later_member(self):
+        a = self.agent("a", "-maintenance-file=drained.json",
+                       config={"service": {"name": "web", "port": 1}})
+        a.ask("maint", "-enable", "-service=web:1")
+        self.member(a, "x", "--agent=a", "--service=web:1")
+        self.wait_for_health(a, {"a/web": "maintenance", "x/web": "maintenance"})
+
+    def test_nothing_waits_for_a_drain_that_is_not_advertised(self):
+        a = self.agent("a", "-maintenance-file=drained.json",
+                       files={"drained.json": {"version": 1, "drained": [{"service": "web"}]}})
+        self.member(a, "x", "--agent=a", "--service=web:1", "--service=db:2")
+        a.ask("maint", "-enable", "-service=db")
+        self.wait_for_health(a, {"x/web": "passing", "x/db": "maintenance"})
+
     def test_a_member_that_does_not_follow_fails_the_command(self):
         a = self.host()
         self.agent("b", "-join", a.address, "-tag=role=db", "-tag=gossipod_agent=a")

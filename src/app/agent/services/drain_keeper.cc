@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <ctime>
 #include <utility>
 
@@ -86,7 +87,6 @@ Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitio
   }
   auto next = after(change, own);
   if (!next) return next.error();
-  next->follow(own);
   auto stored = check_fit(*next, own);
   if (stored && *next != maintenance_) stored = file_.write(*next);
   if (!stored) return stored;
@@ -109,6 +109,7 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
   Maintenance next = maintenance_;
   if (!change.enable) {
     if (!next.disable(change.service, all)) return unknown();
+    next.follow(own);
     return next;
   }
   auto drain = parse_drain_target(change.service, all);
@@ -118,7 +119,9 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
   drain->tied = !drain->service.empty() && drain->matches_any(tied);
   next.enable(*drain);
   next.remember(tied);
-  if (drain->tied || drain->service.empty() || drain->port) return next;
+  next.follow(own);
+  const bool is_by_id = !drain->id.empty() || std::ranges::count(next.drains, *drain) == 0;
+  if (drain->tied || drain->service.empty() || is_by_id) return next;
   // A name also covers the tied members that start later, if the tags have room for it.
   Maintenance wider = next;
   drain->tied = true;

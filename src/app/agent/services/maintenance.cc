@@ -74,6 +74,11 @@ const Drain* Maintenance::of(const ServiceDefinition& service) const {
   return drain == drains.end() ? nullptr : &*drain;
 }
 
+bool Maintenance::reaches(const ServiceDefinition& service) const {
+  return std::ranges::any_of(drains,
+                             [&](const Drain& each) { return each.tied && each.covers(service); });
+}
+
 void Maintenance::enable(Drain drain) {
   // A drain of another id stays, because that id may come to mean other instances. So do those
   // that tied members need, because the agent may not know these members now.
@@ -102,6 +107,7 @@ bool Maintenance::disable(std::string_view target, Definitions services) {
   if (!is_defined) return !ended.drains.empty();
   // The other instances of a wider drain stay drained.
   for (const ServiceDefinition& service : services) {
+    if (is_of_member(service) && !ended.reaches(service)) continue;
     const Drain* drain = ended.of(service);
     if (drain == nullptr || restored->covers(service) || of(service) != nullptr) continue;
     drains.push_back(single_drain(service, *drain, services));

@@ -45,6 +45,8 @@ struct Maintenance {
 
   [[nodiscard]] const Drain* of_host() const;
   [[nodiscard]] const Drain* of(const ServiceDefinition& service) const;
+  // True if a drain that is advertised to tied members covers the service.
+  [[nodiscard]] bool reaches(const ServiceDefinition& service) const;
   void enable(Drain drain);
   // Returns false if the target matches nothing.
   bool disable(std::string_view target, Definitions services);

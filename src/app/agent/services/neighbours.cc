@@ -55,7 +55,9 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
     compare(host_drained, one.provided.host);
     for (const Service& service : one.provided.services) {
       const ServiceDefinition definition = member_service(one.name, service);
-      compare(host_drained || maintenance_.of(definition) != nullptr, service.health);
+      const bool covered =
+          tied ? maintenance_.reaches(definition) : maintenance_.of(definition) != nullptr;
+      compare(host_drained || covered, service.health);
     }
     all.push_back(std::move(one));
   }
