@@ -1,5 +1,7 @@
 """What a service manager sees of the agent: its start, its status and the result of a reload."""
 
+import os
+import select
 import subprocess
 
 from agents import OURS, PATIENCE, Agent, free_address, wait_until
@@ -33,9 +35,10 @@ class Unit(ServiceCase):
         wait_for_tag(a, "a", "web:0:p")
 
     def test_a_reload_refuses_what_a_restart_would(self):
-        a = self.start("a", [])
+        a = self.start("a", [], state=None, settings={"maintenance_file": "drained.json"})
         for setting in ({"advertise": "7001"}, {"http_addr": ["99999"]}, {"require_key": True},
-                        {"keyring_file": "output"}):
+                        {"keyring_file": "output"}, {"maintenance_file": "output"},
+                        {"protocol": 2}):
             a.write("config.json", {"service": {"name": "web"}, **setting})
             self.assertEqual(reload(a.process).returncode, 1, setting)
         self.assertIsNone(advertised(a, "a"))
@@ -65,6 +68,20 @@ class Unit(ServiceCase):
                        settings={"advertise": "127.0.0.1"})
         refused = reload(a.process)
         self.assertIn("another network namespace", refused.stdout + refused.stderr)
+
+    def test_a_reload_does_not_kill_an_agent_that_is_starting(self):
+        a = self.start("a", [])
+        a.stop()
+        os.mkfifo(a.folder / "slow")
+        a.flags.append("-config-file=slow")
+        with (a.folder / "slow").open("r+b", buffering=0) as config:
+            config.write(b"{")
+            a.start(ready=False)
+            wait_until(lambda: not select.select([config], [], [], 0)[0], "the agent to read")
+            refused = reload(a.process)
+            self.assertIn("still starting", refused.stdout + refused.stderr)
+            config.write(b"}")
+        wait_until(lambda: a.ask("members", check=False).returncode == 0, a.output)
 
     def test_a_reload_signals_no_other_program(self):
         with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as other:

@@ -9,6 +9,8 @@
 #include "app/agent/catalog/service_discovery.h"
 #include "app/agent/config/problems.h"
 #include "app/agent/config/validation.h"
+#include "app/agent/services/maintenance_file.h"
+#include "app/agent/services/service_tags.h"
 #include "app/net/addresses.h"
 
 namespace gossipod::app::agent {
@@ -53,9 +55,13 @@ Result<void> check_restart(Settings fresh, const Settings& running, const NodeSe
   if (key_erased || same_keyring || setup.has_credentials) placeholder.emplace_back(16);
 
   Problems problems;
-  problems.check(check_startup(fresh, node_setup(fresh, placeholder, /*read_only=*/true)));
+  const auto next = node_setup(fresh, placeholder, /*read_only=*/true);
+  problems.check(check_startup(fresh, next));
   problems.check(ServiceDiscovery::check(fresh));
   problems.check(check_later_steps(fresh));
+  if (fresh.maintenance_file != running.maintenance_file)
+    problems.check(MaintenanceFile{fresh, setup.config.bind.port}.read());
+  if (next) problems.check(check_services_fit(fresh.services, {}, {}, next->options.protocol));
   return problems.result();
 }
 

@@ -25,6 +25,20 @@ bool may_be_agent(pid_t pid) {
   return !arguments.is_open();
 }
 
+// True until the agent has read its configuration.
+bool would_die_of_hangup(pid_t pid) {
+  std::ifstream status{fmt::format("/proc/{}/status", pid)};
+  bool has_masks = false;
+  for (std::string word; status >> word;) {
+    if (word != "SigBlk:" && word != "SigIgn:") continue;
+    std::uint64_t mask = 0;
+    status >> std::hex >> mask;
+    if ((mask & (1U << (SIGHUP - 1))) != 0) return false;
+    has_masks = true;
+  }
+  return has_masks;
+}
+
 }  // namespace
 
 Result<void> request_reload(pid_t agent) {
@@ -32,6 +46,7 @@ Result<void> request_reload(pid_t agent) {
     return Error{Errc::system, "", std::generic_category().message(errno)};
   };
   if (!may_be_agent(agent)) return Error{Errc::system, "", "that process is not an agent"};
+  if (would_die_of_hangup(agent)) return Error{Errc::busy, "", "the agent is still starting"};
   if (std::error_code unknown;
       !std::filesystem::equivalent("/proc/self/ns/net", fmt::format("/proc/{}/ns/net", agent),
                                    unknown) &&
