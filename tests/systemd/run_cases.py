@@ -86,14 +86,20 @@ class Run(SystemdCase):
     def test_a_successor_names_itself_without_d_bus(self):
         self.assert_names_itself("replace", "InaccessiblePaths=/run/dbus")
 
-    def test_the_status_of_an_orphan_does_not_hide_a_failure(self):
+    def assert_successor_fails(self, path):
         for _ in self.both_units():
-            self.sh("curl 127.0.0.1:8080/supervise")
+            self.sh(f"curl 127.0.0.1:8080/{path}")
             self.wait_for_property("StatusText", "upgraded", "web")
             self.sh("curl 127.0.0.1:8080/exit")
             self.wait_for_property("ActiveState", "inactive|failed", "web")
         self.assertEqual("3", self.show("ExecMainStatus", "web"))
         self.wait_for_member("web-host", "failed")
+
+    def test_the_status_of_an_orphan_does_not_hide_a_failure(self):
+        self.assert_successor_fails("supervise")
+
+    def test_the_status_of_a_predecessor_does_not_hide_a_failure(self):
+        self.assert_successor_fails("drain")
 
     def test_a_stop_succeeds_beside_a_former_or_false_main_process(self):
         for path, status in (("linger", "upgraded"), ("impostor", "reloaded")):

@@ -61,9 +61,13 @@ while True:
             signal.pidfd_send_signal(predecessor, signal.SIGTERM)
             select.select([predecessor], [], [])
         systemd.sd_notify(0, b"STATUS=upgraded")
-    elif request == b"/supervise":
+    elif request in (b"/supervise", b"/drain"):
         if successor := os.fork():
             systemd.sd_notify(0, b"MAINPID=%d\nSTATUS=upgraded" % successor)
+            if request == b"/drain":  # exits after the successor, without reaping it
+                os.waitid(os.P_PID, successor, os.WEXITED | os.WNOWAIT)
+                systemd.sd_notify_barrier(0, ctypes.c_uint64(10**7))
+                sys.exit()
             sys.exit(os.waitstatus_to_exitcode(os.wait()[1]))
         if os.fork() == 0:  # stays a zombie until the successor exits
             os._exit(0)

@@ -51,6 +51,14 @@ bool has_vanished(pid_t pid) {
   return kill(pid, 0) != 0 && errno == ESRCH;
 }
 
+// A zombie becomes our child when its parent exits without reaping it.
+std::optional<Process::Exit> exit_of_orphan(pid_t pid) {
+  siginfo_t info{};
+  if (pid > 0) waitid(P_PID, static_cast<id_t>(pid), &info, WEXITED | WNOHANG | WNOWAIT);
+  if (info.si_pid == 0) return std::nullopt;
+  return Process::Exit{info.si_code != CLD_EXITED, info.si_status};
+}
+
 // The unit's NotifyAccess=, or an empty string if systemd cannot be asked, as without D-Bus.
 std::string read_notify_access() {
   const auto value = Shell{}.run(
@@ -113,7 +121,7 @@ Process::Exit UnitRelay::await_exit(std::unique_ptr<Process>& first) {
     if (const auto exit = reap(first)) return *exit;
     if (has_vanished(service_)) {  // only its parent learns its status
       if (stopping_ || !first) return {.number = stopping_ ? 0 : 1};
-      service_ = first->pid();
+      vanished_ = service_.exchange(first->pid());
     }
     const runtime::Fd notice = open_exit_notice(service_);
     std::array<pollfd, 2> polled{{{inbox_->descriptor(), POLLIN, 0}, {notice.get(), POLLIN, 0}}};
@@ -133,7 +141,8 @@ std::optional<Process::Exit> UnitRelay::reap(std::unique_ptr<Process>& first) {
     if (info.si_pid == service_ || (is_first && has_vanished(service_))) {
       const pid_t next = candidate_.exchange(0);
       const bool clean = exit.number == (exit.signalled ? SIGTERM : 0);
-      if (!clean || stopping_ || next == info.si_pid || !is_descendant(next)) return exit;
+      if (!clean || stopping_ || next == info.si_pid || !is_descendant(next))
+        return is_first && !stopping_ ? exit_of_orphan(vanished_).value_or(exit) : exit;
       service_ = next;
     }
     if (is_first) {
@@ -179,6 +188,7 @@ void UnitRelay::forward() {
 }
 
 void UnitRelay::on_successor(pid_t pid, bool named_by_service) {
+  if (named_by_service) vanished_ = 0;
   if (pid == service_) return;
   if (!named_by_service && !notify_access_) notify_access_ = read_notify_access();
   if (named_by_service || notify_access_ == "all") {
