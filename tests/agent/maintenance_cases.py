@@ -127,6 +127,14 @@ class Maintenance(ServiceCase):
         self.assertEqual(a.wait(), 1)
         self.assertRegex(a.output(), "'drained.json': line 2: .*Deleting the file")
 
+    def test_a_refusal_names_the_room_that_drains_take(self):
+        a = self.start("a", SERVICES)
+        a.ask("maint", "-enable", "-service=web")
+        refused = a.ask("tags", "-set", "x=" + "x" * 460, check=False)
+        self.assertIn("Drains take 17 bytes", refused.stdout + refused.stderr)
+        a.reload(SERVICES, tags={"x": "x" * 460})
+        a.wait_for_line("shorten their names. Drains take 17 bytes")
+
     def test_refusals_change_nothing(self):
         a = self.start("a", SERVICES, state="missing/drained.json")
         self.assert_refused(a, ["-enable"], "Set maintenance_file to a writable file")

@@ -1,4 +1,5 @@
 #include "app/agent/tag_keeper.h"
+#include "app/services/run_protocol.h"
 
 #include <utility>
 
@@ -11,6 +12,13 @@ namespace gossipod::app::agent {
 serf::Tags with_services(serf::Tags tags, const serf::Tags& services) {
   for (const auto& [name, value] : services) tags[name] = value;
   return tags;
+}
+
+std::string drains_size_note(const serf::Tags& services) {
+  const auto drains = services.find(drains_tag);
+  if (drains == services.end()) return {};
+  return ". Drains take " + std::to_string(drains_tag.size() + drains->second.size()) +
+         " bytes until they end; see gossipod maint";
 }
 
 TagKeeper::TagKeeper(asio::io_context& io, Serf& node, const serf::Options& options,
@@ -82,6 +90,7 @@ Result<void> TagKeeper::store(const serf::Tags& tags, const serf::Tags& services
     std::size_t taken = 0;
     for (const auto& [name, value] : services) taken += value.size();
     if (taken > 0) error.detail += ", of which services take " + std::to_string(taken);
+    error.detail += drains_size_note(services);
     return error;
   }
   serf::Tags stored = tags;

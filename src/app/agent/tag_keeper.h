@@ -15,6 +15,8 @@
 namespace gossipod::app::agent {
 
 [[nodiscard]] serf::Tags with_services(serf::Tags tags, const serf::Tags& services);
+// The end of an error about the limit on tags. Empty unless `services` advertises drains.
+[[nodiscard]] std::string drains_size_note(const serf::Tags& services);
 
 class TagKeeper {
  public:

@@ -62,20 +62,21 @@ Result<void> check_services_fit(Definitions services, const Maintenance& mainten
     return serf::encode_tags(with_services(tags, longest), protocol).has_value();
   };
   if (fit(services.size())) return {};
+  const std::string drains = drains_size_note(longest_service_tags(services, maintenance));
   if (services.empty()) {
     return Error{Errc::too_large, "",
                  fmt::format("The tags leave no room for the maintenance state within {} bytes; "
-                             "remove or shorten a tag",
-                             limits::metadata_bytes_max)};
+                             "remove or shorten a tag{}",
+                             limits::metadata_bytes_max, drains)};
   }
   std::size_t count = 0;
   while (fit(count + 1)) ++count;
   return Error{Errc::too_large, "",
                fmt::format("Services and tags exceed the limit of {} bytes: only {} of {} services "
                            "fit, and '{}' ({}) is the first that does not. Remove services or "
-                           "tags, or shorten their names",
+                           "tags, or shorten their names{}",
                            limits::metadata_bytes_max, count, services.size(), services[count].name,
-                           services[count].origin)};
+                           services[count].origin, drains)};
 }
 
 }  // namespace gossipod::app::agent
