@@ -98,7 +98,7 @@ class SharedHosts(HostCase):
 class Partitions(HostCase):
     """Needs a network namespace."""
 
-    def cut_off(self, net, local_members):
+    def cluster(self, net, local_members):
         own = f"127.0.{net}.1"
         a = self.agent("a", HANDLER, "-reconnect-interval=1s", "-suspicious-timeout=6s",
                        "-lha-suspicion=false", address=on(own))
@@ -109,6 +109,11 @@ class Partitions(HostCase):
             self.member(a, name)
         wait_until(lambda: a.read("changes").count("passing") == 4, "the handler")
         a.write("changes", "")
+        return a, others
+
+    def cut_off(self, net, local_members):
+        own = f"127.0.{net}.1"
+        a, others = self.cluster(net, local_members)
         # All TCP connections come from 127.0.0.1, so the others must do without them too.
         subprocess.run(["nft", f"table ip t{net} {{ chain c {{ type filter hook input priority 0; "
                         f"ip daddr 127.0.{net}.0/24 ip protocol tcp drop; "
@@ -129,6 +134,24 @@ class Partitions(HostCase):
 
     def test_local_members_do_not_hide_a_partition(self):
         self.cut_off(6, "xy")
+
+    def test_the_open_ports_of_frozen_hosts_do_not_hide_a_partition(self):
+        a, others = self.cluster(7, "x")
+        for other in others.values():
+            other.signal(signal.SIGSTOP)
+        for name in others:
+            a.wait_for_member(name, "dead")
+        self.assertTrue(a.get("/v1/self")["blind"])
+        self.assertEqual(a.read("changes"), "")
+
+    def test_a_network_without_udp_is_no_partition(self):
+        a, others = self.cluster(8, "x")
+        subprocess.run(["nft", "table ip t8 { chain c { type filter hook input priority 0; "
+                        "ip saddr 127.0.8.1 ip daddr != 127.0.8.1 ip protocol udp drop; }; }"],
+                       check=True)
+        others["e"].stop(signal.SIGKILL)
+        self.wait_for_equal(lambda: a.read("changes"), "web\te\tremoved\n")
+        self.assert_not_blind(a)
 
 
 class TiedMembers(HostCase):
@@ -193,6 +216,19 @@ class TiedMembers(HostCase):
         a.ask("maint", "-disable", "-service=1")
         self.member(a, "2", "--agent=a", "--service=web:3")
         self.wait_for_health(a, {"1/web": "passing", "2/web": "maintenance"})
+
+    def test_the_drain_of_a_port_remembers_an_absent_member(self):
+        a = self.host()
+        both = [self.member(a, name, "--agent=a", "--service=web:1") for name in "xy"]
+        a.ask("maint", "-enable", "-service=web:1")
+        for process in (a.process, *both):
+            process.kill()
+            process.wait()
+        a.start()
+        self.member(a, "x", "--agent=a", "--service=web:1")
+        a.ask("maint", "-disable", "-service=x")
+        self.member(a, "y", "--agent=a", "--service=web:1")
+        self.wait_for_health(a, {"x/web": "passing", "y/web": "maintenance"})
 
     def test_the_drain_of_a_port_covers_a_later_member(self):
         a = self.agent("a", "-maintenance-file=drained.json",

@@ -123,8 +123,10 @@ void Maintenance::remember(Definitions tied) {
       return !each.member.empty() && each.covers(service);
     };
     const Drain* drain = of(service);
-    if (drain != nullptr && drain->tied && !drain->port && std::ranges::none_of(drains, is_its_own))
-      drains.push_back(single_drain(service, *drain, tied));
+    if (drain == nullptr || !drain->tied || std::ranges::any_of(drains, is_its_own)) continue;
+    Drain own = single_drain(service, *drain, tied);
+    if (drain->port) own.port = drain->port;
+    drains.push_back(std::move(own));
   }
 }
 

@@ -33,7 +33,8 @@ void ContactTest::run_round() {
                 }));
     if (rounds_ == 1) continue;
     // Some networks pass only TCP.
-    test_port(io_, endpoint, [this](PortState port) { on_result(port == PortState::open); });
+    test_port(io_, endpoint, PortProof::accepts_and_closes,
+              [this](PortState port) { on_result(port == PortState::open); });
   }
 }
 
