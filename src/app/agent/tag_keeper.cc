@@ -1,10 +1,10 @@
 #include "app/agent/tag_keeper.h"
-#include "app/services/run_protocol.h"
 
 #include <utility>
 
 #include "app/agent/config/state_files.h"
 #include "app/net/on_io.h"
+#include "app/services/run_protocol.h"
 #include "serf/messages.h"
 
 namespace gossipod::app::agent {

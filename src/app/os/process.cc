@@ -195,12 +195,14 @@ void Process::signal_group(int number) const {
   if (pid_ > 0) kill(-pid_, number);
 }
 
-std::optional<Process::Exit> Process::exited(bool wait) const {
+std::optional<Process::Exit> Process::exited(bool wait) const { return child_exit(pid_, wait); }
+
+std::optional<Process::Exit> child_exit(pid_t pid, bool wait) {
   siginfo_t info{};
   const int flags = WEXITED | WNOWAIT | (wait ? 0 : WNOHANG);
-  while (waitid(P_PID, static_cast<id_t>(pid_), &info, flags) != 0 && errno == EINTR) continue;
+  while (waitid(P_PID, static_cast<id_t>(pid), &info, flags) != 0 && errno == EINTR) continue;
   if (info.si_pid == 0) return std::nullopt;
-  return Exit{info.si_code != CLD_EXITED, info.si_status};
+  return Process::Exit{info.si_code != CLD_EXITED, info.si_status};
 }
 
 void Process::write_line(std::string_view line) const {

@@ -79,6 +79,9 @@ class Process {
   runtime::Fd input_, output_, errors_, report_;
 };
 
+// Like Process::exited(), for any child of ours. Returns nullopt for every other pid.
+[[nodiscard]] std::optional<Process::Exit> child_exit(pid_t pid, bool wait = false);
+
 // Becomes readable when the process exits. Empty before Linux 5.3.
 [[nodiscard]] runtime::Fd open_exit_notice(pid_t pid);
 

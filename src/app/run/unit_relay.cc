@@ -51,14 +51,6 @@ bool has_vanished(pid_t pid) {
   return kill(pid, 0) != 0 && errno == ESRCH;
 }
 
-// A zombie becomes our child when its parent exits without reaping it.
-std::optional<Process::Exit> exit_of_orphan(pid_t pid) {
-  siginfo_t info{};
-  if (pid > 0) waitid(P_PID, static_cast<id_t>(pid), &info, WEXITED | WNOHANG | WNOWAIT);
-  if (info.si_pid == 0) return std::nullopt;
-  return Process::Exit{info.si_code != CLD_EXITED, info.si_status};
-}
-
 // The unit's NotifyAccess=, or an empty string if systemd cannot be asked, as without D-Bus.
 std::string read_notify_access() {
   const auto value = Shell{}.run(
@@ -142,7 +134,7 @@ std::optional<Process::Exit> UnitRelay::reap(std::unique_ptr<Process>& first) {
       const pid_t next = candidate_.exchange(0);
       const bool clean = exit.number == (exit.signalled ? SIGTERM : 0);
       if (!clean || stopping_ || next == info.si_pid || !is_descendant(next))
-        return is_first && !stopping_ ? exit_of_orphan(vanished_).value_or(exit) : exit;
+        return is_first && !stopping_ ? child_exit(vanished_).value_or(exit) : exit;
       service_ = next;
     }
     if (is_first) {

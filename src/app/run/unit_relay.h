@@ -39,7 +39,8 @@ class UnitRelay {
   void on_successor(pid_t pid, bool named_by_service);
 
   std::atomic<pid_t> service_ = 0;
-  pid_t vanished_ = 0;                        // a successor that ended before its parent
+  // A successor that ended before its parent. If it is not reaped, we inherit it with its status.
+  pid_t vanished_ = 0;
   std::optional<std::string> notify_access_;  // read when it is first needed
   // Named by another process than the main one, while NotifyAccess= is unknown. It takes over only
   // if the main process ends cleanly.

@@ -16,9 +16,8 @@
 #include <string>
 #include <string_view>
 
-#include "app/services/service_tag.h"
-
 #include "app/agent/view/view.h"
+#include "app/services/service_tag.h"
 
 namespace gossipod::app::agent {
 
