@@ -45,6 +45,9 @@ class GOSSIPOD_EXPORT Async {
   // Also one that is forgotten.
   static void ping_at(const Gossipod& node, std::string_view member, const Endpoint& at,
                       std::stop_token cancel, Done<Duration> done);
+  // Like ping(), but also over TCP, as the failure detector does. Waits for one probing interval.
+  static void probe(const Gossipod& node, std::string_view member, const std::stop_token& cancel,
+                    Done<Duration> done);
   // The next event, each to one who waits, in order. unsupported: a handler takes them.
   static void next_event(const Gossipod& node, std::stop_token cancel, Done<Event> done);
   // As Gossipod::wait_until; `holds` runs on the protocol's thread.

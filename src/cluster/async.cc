@@ -59,6 +59,11 @@ void Async::ping_at(const Gossipod& node, std::string_view member, const Endpoin
   node.impl_->call(cancel, std::move(done), &NodeCore::ping_at, std::string{member}, at);
 }
 
+void Async::probe(const Gossipod& node, std::string_view member, const std::stop_token& cancel,
+                  Done<Duration> done) {
+  node.impl_->call(cancel, std::move(done), &NodeCore::probe, std::string{member});
+}
+
 void Async::next_event(const Gossipod& node, std::stop_token cancel, Done<Event> done) {
   node.impl_->call(cancel, std::move(done), &NodeCore::next_event);
 }

@@ -369,6 +369,10 @@ void NodeCore::ping(const PendingPointer<Duration>& pending, const std::string& 
   operate(outcome_to(pending), &swim::Node::ping, member);
 }
 
+void NodeCore::probe(const PendingPointer<Duration>& pending, const std::string& member) {
+  operate(outcome_to(pending), &swim::Node::probe, member);
+}
+
 void NodeCore::ping_at(const PendingPointer<Duration>& pending, const std::string& member,
                        const Endpoint& at) {
   operate(outcome_to(pending), &swim::Node::ping_at, Peer{at, member});

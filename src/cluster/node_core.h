@@ -80,6 +80,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   void remove(const PendingPointer<void>& pending, const std::string& member);
   void set_seeds(const PendingPointer<void>& pending, const std::vector<Seed>& seeds);
   void ping(const PendingPointer<Duration>& pending, const std::string& member);
+  void probe(const PendingPointer<Duration>& pending, const std::string& member);
   void ping_at(const PendingPointer<Duration>& pending, const std::string& member,
                const Endpoint& at);
   void add_key(const PendingPointer<void>& pending, const std::shared_ptr<const Secret>& key);

@@ -528,6 +528,13 @@ void Node::ping(TimePoint now, OperationId operation, std::string_view name) {
   p.prober.ping(now, operation, p.table[*member].identity);
 }
 
+void Node::probe(TimePoint now, OperationId operation, std::string_view name) {
+  Parts& p = *parts_;
+  const auto member = p.table.find(name);
+  if (!member) return p.context.done(operation, unknown_member(name));
+  p.prober.ping(now, operation, p.table[*member].identity, /*stream=*/true);
+}
+
 void Node::ping_at(TimePoint now, OperationId operation, const Peer& peer) {
   Parts& p = *parts_;
   if (peer.name.empty() || peer.name.size() > limits::name_bytes_max) {

@@ -85,6 +85,8 @@ class GOSSIPOD_EXPORT Node {
   void broadcast(TimePoint now, OperationId operation, Bytes payload);
   void ping(TimePoint now, OperationId operation, std::string_view name);
   void ping_at(TimePoint now, OperationId operation, const Peer& peer);
+  // Like ping(), but also over TCP.
+  void probe(TimePoint now, OperationId operation, std::string_view name);
   // Forgets a member as if it had said goodbye; one that is dead is not looked for any more. Serf:
   // force-leave
   void remove(TimePoint now, OperationId operation, std::string_view name);

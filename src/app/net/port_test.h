@@ -11,11 +11,8 @@ namespace gossipod::app {
 
 enum class PortState : std::uint8_t { unknown, open, refused, silent };
 
-// The kernel also accepts connections for a frozen process. Only a running one closes its end.
-enum class PortProof : std::uint8_t { accepts, accepts_and_closes };
-
-// Waits for up to 1 s per step. `done` may be called before this returns.
-void test_port(asio::io_context& io, const Endpoint& endpoint, PortProof proof,
+// Waits for up to 1 s. `done` may be called before this returns.
+void test_port(asio::io_context& io, const Endpoint& endpoint,
                const std::function<void(PortState)>& done);
 
 }  // namespace gossipod::app

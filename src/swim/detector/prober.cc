@@ -175,9 +175,9 @@ std::optional<MemberIndex> Prober::asked_helper(SequenceNumber sequence, const E
   return std::nullopt;
 }
 
-void Prober::ping(TimePoint now, OperationId operation, const IdentityRef& target) {
-  probes_.start(now, *this, target,
-                {.timeout = context_.config.ack_timeout, .operation = operation});
+void Prober::ping(TimePoint now, OperationId operation, const IdentityRef& target, bool stream) {
+  const Duration timeout = stream ? context_.config.probing_interval : context_.config.ack_timeout;
+  probes_.start(now, *this, target, {.timeout = timeout, .stream = stream, .operation = operation});
 }
 
 }  // namespace gossipod::swim

@@ -52,7 +52,7 @@ class Prober final : private ProbeOwner {
   }
 
   // Sends one ping for the application. The result does not affect failure detection.
-  void ping(TimePoint now, OperationId operation, const IdentityRef& target);
+  void ping(TimePoint now, OperationId operation, const IdentityRef& target, bool stream = false);
 
  private:
   struct Running {

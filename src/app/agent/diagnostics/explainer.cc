@@ -22,7 +22,7 @@ void Explainer::try_port(const Endpoint& endpoint, const std::function<void(Port
     ports_tried_ = 0;
   }
   if (++ports_tried_ > client_limits::ports_tried_per_second) return done(PortState::unknown);
-  test_port(context_.io, endpoint, PortProof::accepts, done);
+  test_port(context_.io, endpoint, done);
 }
 
 void Explainer::estimate(const std::string& name,

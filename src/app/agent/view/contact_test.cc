@@ -6,7 +6,6 @@
 #include <chrono>
 
 #include "app/net/on_io.h"
-#include "app/net/port_test.h"
 
 namespace gossipod::app::agent {
 
@@ -27,14 +26,11 @@ void ContactTest::run_round() {
   call_after(timer_,
              config_.probing_interval / (state_ == State::testing ? rounds_per_interval : 1),
              [this] { run_round(); });
-  for (const auto& [name, endpoint] : hosts_.next_remote(hosts_per_round)) {
-    Async::ping(node_, name, {}, on_io<Duration>(io_, [this](const Result<Duration>& time) {
-                  on_result(time.has_value());
-                }));
-    if (rounds_ == 1) continue;
-    // Some networks pass only TCP.
-    test_port(io_, endpoint, PortProof::accepts_and_closes,
-              [this](PortState port) { on_result(port == PortState::open); });
+  // Some networks pass only TCP. A connection alone proves nothing: a proxy may have accepted it.
+  for (const std::string& name : hosts_.next_remote(hosts_per_round)) {
+    const auto done =
+        on_io<Duration>(io_, [this](const Result<Duration>& time) { on_result(time.has_value()); });
+    rounds_ == 1 ? Async::ping(node_, name, {}, done) : Async::probe(node_, name, {}, done);
   }
 }
 

@@ -59,14 +59,14 @@ void HostTable::count(const Entry& entry, bool add) {
   if (entry.live && adjust(live_[entry.host]) == 0) live_.erase(entry.host);
 }
 
-std::vector<HostTable::Peer> HostTable::next_remote(std::size_t count) {
-  std::vector<Peer> peers;
+std::vector<std::string> HostTable::next_remote(std::size_t count) {
+  std::vector<std::string> peers;
   std::set<std::string> hosts{""};
   auto at = members_.upper_bound(cursor_);
   for (std::size_t left = members_.size(); left > 0 && peers.size() < count; --left, ++at) {
     if (at == members_.end()) at = members_.begin();
     if (!at->second.live || !hosts.insert(at->second.host).second) continue;
-    peers.push_back({at->first, at->second.endpoint});
+    peers.push_back(at->first);
     cursor_ = at->first;
   }
   return peers;

@@ -18,11 +18,6 @@ namespace gossipod::app::agent {
 
 class HostTable {
  public:
-  struct Peer {
-    std::string name;
-    Endpoint endpoint;
-  };
-
   HostTable(std::string self, const Endpoint& own) : self_{std::move(self)}, own_{own} {}
 
   // A member that has left, or has announced its failure, is forgotten.
@@ -35,7 +30,7 @@ class HostTable {
   [[nodiscard]] std::size_t live_members() const { return live_members_; }
   [[nodiscard]] bool has_local_peers() const { return local_members_ > 0; }
   // Up to `count` live members of different other hosts. Later calls continue with the next ones.
-  [[nodiscard]] std::vector<Peer> next_remote(std::size_t count);
+  [[nodiscard]] std::vector<std::string> next_remote(std::size_t count);
 
  private:
   struct Entry {

@@ -21,13 +21,15 @@ class IsolationGuard {
   void expect_peers(Time now) { until_ = now + timeout_; }
   // No other host is expected after all.
   void on_seed_answered() {
-    if (peak_alive_ == 0) until_.reset();
+    if (peak_alive_ < min_peers) until_.reset();
   }
-  // See HostTable for the counts.
-  void on_members(Time now, std::size_t alive, std::size_t lost, bool graceful_leave) {
+  // See HostTable for the counts. `second_hand`: a member on this host may have reported the hosts,
+  // so only on_response() proves contact.
+  void on_members(Time now, std::size_t alive, std::size_t lost, bool graceful_leave,
+                  bool second_hand = false) {
     peak_alive_ = std::max(peak_alive_, alive);
     const bool none_expected = peak_alive_ > 0 && alive == 0 && lost == 0;
-    if (alive > alive_ || none_expected) {
+    if ((alive > alive_ && !second_hand) || none_expected) {
       isolated_ = false;
       until_.reset();
     } else if (alive == 0 && alive_ > 0 && peak_alive_ >= min_peers && lost >= min_peers &&
@@ -47,6 +49,10 @@ class IsolationGuard {
   }
   void on_reconnected() {
     if (std::exchange(isolated_, false) && alive_ > 0) until_.reset();
+  }
+  void on_response() {
+    isolated_ = false;
+    if (alive_ > 0) until_.reset();
   }
 
   // When the blind state expires, or nullopt if the agent is not blind.

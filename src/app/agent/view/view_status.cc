@@ -17,9 +17,11 @@ ViewStatus::ViewStatus(asio::io_context& io, const Serf& node, const Config& con
       on_change_{std::move(on_change)},
       hosts_{config.name, node.node().local_endpoint()},
       guard_{settings.blind_max},
-      contact_{
-          io, node.node(), config, hosts_,
-          [this](ContactTest::State state) { on_contact(state == ContactTest::State::cut_off); }},
+      contact_{io, node.node(), config, hosts_,
+               [this](ContactTest::State state) {
+                 if (state == ContactTest::State::idle) guard_.on_response();
+                 on_contact(state == ContactTest::State::cut_off);
+               }},
       timer_{io},
       snapshot_hosts_{node.snapshot_peers()},
       in_start_join_{!settings.start_join.empty()},
@@ -95,8 +97,11 @@ void ViewStatus::update() {
   const auto now = std::chrono::steady_clock::now();
   // A join adds many members at once. Stay blind until the events of all have arrived.
   if (!guard_.until(now) || hosts_.live_members() + 1 >= node_.node().members().size()) {
-    guard_.on_members(now, hosts_.live_hosts(), hosts_.lost_hosts(), last_was_announced_);
+    guard_.on_members(now, hosts_.live_hosts(), hosts_.lost_hosts(), last_was_announced_,
+                      hosts_.has_local_peers());
     if (!awaits_seed_ && snapshot_hosts_.empty()) guard_.on_seed_answered();
+    if (guard_.misses_peers() && hosts_.has_local_peers() && hosts_.live_hosts() > 0)
+      contact_.start();
   }
   if (hosts_.live_hosts() == 0) contact_.stop();
   // Members on this host have confirmed the deaths, so the other hosts return one by one.
