@@ -110,13 +110,15 @@ class HangingChecks(ServiceCase):
 class HangingCommands(ServiceCase):
     """Seed commands and event handlers that cannot be killed."""
 
+    script = "exec {}"
+
     def setUp(self):
         if os.geteuid() != 0:
             self.skipTest("needs root")
         fifo = Path(self.enterContext(tempfile.TemporaryDirectory())) / "hang"
         os.mkfifo(fifo)
         self.enterContext(fifo.open("r+b", buffering=0))
-        self.hang = f"exec {AS_NOBODY} cat < {fifo}"
+        self.hang = self.script.format(f"{AS_NOBODY} cat < {fifo}")
 
     def test_a_seed_command_is_not_repeated_and_blocks_no_other_seed(self):
         a = self.start("a", [], f"-retry-join=exec:echo >> runs; {self.hang}",
@@ -131,6 +133,10 @@ class HangingCommands(ServiceCase):
                        settings={"script_timeout": "2s", "script_stop_timeout": "100ms"})
         a.wait_for_line("could not be killed")
         self.assertEqual(a.stop(), 0)
+
+
+class HangingChildren(HangingCommands):
+    script = "{}; true"
 
 
 class ManyChecks(ServiceCase):

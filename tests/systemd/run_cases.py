@@ -101,6 +101,22 @@ class Run(SystemdCase):
     def test_the_status_of_a_predecessor_does_not_hide_a_failure(self):
         self.assert_successor_fails("drain")
 
+    def test_overlapping_predecessors_do_not_hide_a_failure(self):
+        for _ in self.both_units("NotifyAccess=all\nUser=www-data\n"):
+            self.sh("curl 127.0.0.1:8080/overlap")
+            self.wait_for_property("ActiveState", "inactive|failed", "web")
+        self.assertEqual("3", self.show("ExecMainStatus", "web"))
+
+    def test_a_second_upgrade_is_rolled_back(self):
+        for _ in self.both_units("NotifyAccess=all\nUser=www-data\n"):
+            for path, status in (("upgrade", "upgraded"), ("rollback", "restored")):
+                self.sh(f"curl 127.0.0.1:8080/{path}")
+                self.wait_for_property("StatusText", status, "web")
+            self.sh("systemctl reload web")
+            self.wait_for_property("StatusText", "reloaded", "web")
+            self.sh("systemctl stop web")
+        self.wait_for_member("web-host", "left")
+
     def test_a_stop_succeeds_beside_a_former_or_false_main_process(self):
         for path, status in (("linger", "upgraded"), ("impostor", "reloaded")):
             for unit in self.both_units("TimeoutStopSec=20s\n"):
@@ -116,6 +132,13 @@ class Run(SystemdCase):
 
     def test_a_hang(self):
         self.assert_ends("curl 127.0.0.1:8080/hang", ["watchdog", "6"])
+        self.wait_for_member("web-host", "failed")
+
+    def test_a_hang_beside_a_former_main_process(self):
+        for unit in self.both_units("TimeoutStopSec=1h\n"):
+            self.sh("curl 127.0.0.1:8080/linger; curl 127.0.0.1:8080/hang")
+            self.wait_for_property("ActiveState", "failed", "web")
+            self.assertEqual("watchdog", self.show("Result", "web"), unit)
         self.wait_for_member("web-host", "failed")
 
     def test_an_exit_code(self):

@@ -71,5 +71,30 @@ while True:
             sys.exit(os.waitstatus_to_exitcode(os.wait()[1]))
         if os.fork() == 0:  # stays a zombie until the successor exits
             os._exit(0)
+    elif request == b"/rollback":
+        if os.fork() == 0:
+            systemd.sd_notify(0, b"MAINPID=%d" % os.getpid())
+            systemd.sd_notify_barrier(0, ctypes.c_uint64(10**7))
+            os._exit(3)
+        os.wait()
+        for _ in range(2):  # the wrapper notices the exit in between
+            systemd.sd_notify_barrier(0, ctypes.c_uint64(10**7))
+        systemd.sd_notify(0, b"MAINPID=%d\nSTATUS=restored" % os.getpid())
+    elif request == b"/overlap":  # three generations; the last one fails, then the first one exits
+        first = os.pidfd_open(os.getpid())
+        reader, writer = os.pipe()
+        for generation in range(2):
+            if successor := os.fork():
+                if generation == 0:
+                    os.read(reader, 1)
+                else:
+                    os.waitid(os.P_PID, successor, os.WEXITED | os.WNOWAIT)
+                    os.write(writer, b"x")
+                    select.select([first], [], [])
+                systemd.sd_notify_barrier(0, ctypes.c_uint64(10**7))
+                sys.exit()
+            systemd.sd_notify(0, b"MAINPID=%d" % os.getpid())
+            systemd.sd_notify_barrier(0, ctypes.c_uint64(10**7))
+        sys.exit(3)
     elif request == b"/crash":
         os.kill(os.getpid(), signal.SIGKILL)

@@ -1,36 +1,10 @@
 #include "app/checks/leftovers.h"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <cerrno>
 #include <chrono>
-#include <csignal>
-#include <cstdlib>
-#include <filesystem>
 #include <utility>
 
 namespace gossipod::app {
-namespace {
-
-// Zombies do not count, because a container's init may never reap them.
-bool group_is_running(pid_t group) {
-  if (::kill(-group, 0) != 0 && errno == ESRCH) return false;
-  bool has_zombie = false;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry{"/proc", error}, end; entry != end;
-       entry.increment(error)) {
-    const pid_t pid = std::atoi(entry->path().filename().c_str());
-    if (pid == 0 || getpgid(pid) != group) continue;
-    const auto status = process_status(pid);
-    if (!status) continue;
-    if (!status->zombie) return true;
-    has_zombie = true;
-  }
-  return !has_zombie;  // /proc may hide the processes of other users
-}
-
-}  // namespace
 
 void Leftovers::add_finished(const Command& command, Process& process) {
   constexpr int finished_max = 4;

@@ -195,12 +195,10 @@ void Process::signal_group(int number) const {
   if (pid_ > 0) kill(-pid_, number);
 }
 
-std::optional<Process::Exit> Process::exited(bool wait) const { return child_exit(pid_, wait); }
-
-std::optional<Process::Exit> child_exit(pid_t pid, bool wait) {
+std::optional<Process::Exit> Process::exited(bool wait) const {
   siginfo_t info{};
   const int flags = WEXITED | WNOWAIT | (wait ? 0 : WNOHANG);
-  while (waitid(P_PID, static_cast<id_t>(pid), &info, flags) != 0 && errno == EINTR) continue;
+  while (waitid(P_PID, static_cast<id_t>(pid_), &info, flags) != 0 && errno == EINTR) continue;
   if (info.si_pid == 0) return std::nullopt;
   return Process::Exit{info.si_code != CLD_EXITED, info.si_status};
 }
@@ -226,6 +224,22 @@ std::optional<ProcessStatus> process_status(pid_t pid) {
   const std::size_t name_end = text.rfind(") ");
   if (name_end == std::string::npos || text.size() < name_end + 4) return std::nullopt;
   return ProcessStatus{text[name_end + 2] == 'Z', std::atoi(&text[name_end + 3])};
+}
+
+bool group_is_running(pid_t group) {
+  if (::kill(-group, 0) != 0 && errno == ESRCH) return false;
+  bool has_zombie = false;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry{"/proc", error}, end; entry != end;
+       entry.increment(error)) {
+    const pid_t pid = std::atoi(entry->path().filename().c_str());
+    if (pid == 0 || getpgid(pid) != group) continue;
+    const auto status = process_status(pid);
+    if (!status) continue;
+    if (!status->zombie) return true;
+    has_zombie = true;
+  }
+  return !has_zombie;  // /proc may hide the processes of other users
 }
 
 bool read_available(int pipe, std::string& text) {

@@ -79,9 +79,6 @@ class Process {
   runtime::Fd input_, output_, errors_, report_;
 };
 
-// Like Process::exited(), for any child of ours. Returns nullopt for every other pid.
-[[nodiscard]] std::optional<Process::Exit> child_exit(pid_t pid, bool wait = false);
-
 // Becomes readable when the process exits. Empty before Linux 5.3.
 [[nodiscard]] runtime::Fd open_exit_notice(pid_t pid);
 
@@ -91,6 +88,9 @@ struct ProcessStatus {
 };
 // Of any process. Returns nullopt if /proc does not show it.
 [[nodiscard]] std::optional<ProcessStatus> process_status(pid_t pid);
+
+// Zombies do not count, because a container's init may never reap them. Reap the leader first.
+[[nodiscard]] bool group_is_running(pid_t group);
 
 // How long to wait for the end of a child's output after it has exited. A filter such as tee(1) may
 // still be writing, but a daemon may keep the pipe open for good.

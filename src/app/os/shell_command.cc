@@ -91,19 +91,28 @@ Result<std::string> Shell::run(const std::string& command, const ShellLimits& bo
   return output;
 }
 
+bool Shell::Killed::has_ended() {
+  if (shell && shell->exited()) shell.reset();
+  return !shell && !group_is_running(group);
+}
+
 bool Shell::has_survivor(const std::string& command) {
   const std::lock_guard lock{mutex_};
-  std::erase_if(survivors_, [](const auto& entry) { return entry.second->exited().has_value(); });
+  for (auto entry = survivors_.begin(); entry != survivors_.end();)
+    entry = entry->second.has_ended() ? survivors_.erase(entry) : std::next(entry);
   return survivors_.contains(command);
 }
 
 void Shell::kill(const std::string& command, std::unique_ptr<Process> child) {
-  constexpr int exit_wait_ms = 400;
+  constexpr std::chrono::milliseconds pause_max{256};
   child->abandon();
-  await_readable(open_exit_notice(child->pid()), {}, exit_wait_ms);
-  if (child->exited()) return;
+  Killed killed{child->pid(), std::move(child)};
+  for (std::chrono::milliseconds pause{1}; pause <= pause_max; pause *= 2) {
+    std::this_thread::sleep_for(pause);
+    if (killed.has_ended()) return;
+  }
   const std::lock_guard lock{mutex_};
-  survivors_.emplace(command, std::move(child));
+  survivors_.emplace(command, std::move(killed));
 }
 
 }  // namespace gossipod::app

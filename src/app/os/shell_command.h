@@ -30,12 +30,18 @@ class Shell {
   [[nodiscard]] Result<std::string> run(const std::string& command, const ShellLimits& bounds);
 
  private:
+  struct Killed {
+    pid_t group = 0;
+    std::unique_ptr<Process> shell;  // until it is reaped
+    [[nodiscard]] bool has_ended();
+  };
+
   [[nodiscard]] bool has_survivor(const std::string& command);
   void kill(const std::string& command, std::unique_ptr<Process> child);
 
   std::mutex mutex_;
   // By command. A process survives SIGKILL if it is another user's, or waits for a dead mount.
-  std::multimap<std::string, std::unique_ptr<Process>> survivors_;
+  std::multimap<std::string, Killed> survivors_;
 };
 
 }  // namespace gossipod::app

@@ -119,7 +119,8 @@ Process::Exit supervise(RunOptions& options) {
   raise_descriptor_limit();  // only now, so that the service inherits the original limit
 
   Membership membership{member, context};
-  const auto on_signal = [&](bool stops) {
+  const auto on_signal = [&](int number, bool stops) {
+    if (number == SIGABRT) unit.on_abort();
     if (!stops) return member.on_signal();
     member.withdraw(ServiceHealth::maintenance);
     unit.on_stop();

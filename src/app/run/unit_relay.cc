@@ -6,6 +6,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdlib>
@@ -45,10 +46,12 @@ bool is_of_service(const ucred& sender) {
   return is_descendant(sender.pid) || (!process_status(sender.pid) && sender.uid == getuid());
 }
 
+bool is_reaped(pid_t pid) { return kill(pid, 0) != 0 && errno == ESRCH; }
+
 // For our own children, waitid() reports the exit instead.
 bool has_vanished(pid_t pid) {
   if (const auto status = process_status(pid)) return status->zombie && status->parent != getpid();
-  return kill(pid, 0) != 0 && errno == ESRCH;
+  return is_reaped(pid);
 }
 
 // The unit's NotifyAccess=, or an empty string if systemd cannot be asked, as without D-Bus.
@@ -98,7 +101,7 @@ UnitRelay::UnitRelay(Process::Options& options) {
 }
 
 void UnitRelay::on_started(pid_t service) {
-  service_ = service;
+  make_main(service);
   // Our copies would keep a socket open after the service has closed it. Descriptors that we have
   // opened ourselves are close-on-exec.
   const long sockets = names_us("LISTEN_PID") ? number_in("LISTEN_FDS") : 0;
@@ -109,11 +112,13 @@ void UnitRelay::on_started(pid_t service) {
 Process::Exit UnitRelay::await_exit(std::unique_ptr<Process>& first) {
   if (!inbox_) return first->exited(true).value();
   for (;;) {
-    forward();
+    const pid_t before = service_;
+    const bool lost = stopping_ || aborted_ ? has_vanished(before) : newest_living() == 0;
+    update();
     if (const auto exit = reap(first)) return *exit;
-    if (has_vanished(service_)) {  // only its parent learns its status
-      if (stopping_ || !first) return {.number = stopping_ ? 0 : 1};
-      vanished_ = service_.exchange(first->pid());
+    if (lost && service_ == before) {
+      if (aborted_) return {.signalled = true, .number = SIGABRT};
+      return {.number = stopping_ ? 0 : 1};
     }
     const runtime::Fd notice = open_exit_notice(service_);
     std::array<pollfd, 2> polled{{{inbox_->descriptor(), POLLIN, 0}, {notice.get(), POLLIN, 0}}};
@@ -128,21 +133,37 @@ std::optional<Process::Exit> UnitRelay::reap(std::unique_ptr<Process>& first) {
     waitid(P_ALL, 0, &info, WEXITED | WNOHANG | WNOWAIT | __WNOTHREAD);
     if (info.si_pid == 0) return std::nullopt;
     const Process::Exit exit{info.si_code != CLD_EXITED, info.si_status};
-    forward();  // it may have named a successor
-    const bool is_first = first && first->pid() == info.si_pid;
-    if (info.si_pid == service_ || (is_first && has_vanished(service_))) {
+    update();  // it may have named a successor
+    if (info.si_pid == service_) {
       const pid_t next = candidate_.exchange(0);
       const bool clean = exit.number == (exit.signalled ? SIGTERM : 0);
-      if (!clean || stopping_ || next == info.si_pid || !is_descendant(next))
-        return is_first && !stopping_ ? child_exit(vanished_).value_or(exit) : exit;
-      service_ = next;
+      if (!clean || stopping_ || next == info.si_pid || !is_descendant(next)) return exit;
+      make_main(next);
     }
-    if (is_first) {
+    if (first && first->pid() == info.si_pid) {
       first.reset();
     } else {
       waitpid(info.si_pid, nullptr, 0);
     }
   }
+}
+
+void UnitRelay::update() {
+  const pid_t before = service_, living = newest_living();
+  forward();  // the last messages of a process count before its end does
+  if (service_ == before && living != 0 && !stopping_ && !aborted_) service_ = living;
+}
+
+pid_t UnitRelay::newest_living() {
+  std::erase_if(chain_, is_reaped);  // their pids may be reused
+  const auto living = std::ranges::find_if_not(chain_, has_vanished);
+  return living == chain_.end() ? 0 : *living;
+}
+
+void UnitRelay::make_main(pid_t pid) {
+  std::erase(chain_, pid);
+  chain_.insert(chain_.begin(), pid);
+  service_ = pid;
 }
 
 void UnitRelay::on_stop() {
@@ -162,7 +183,8 @@ void UnitRelay::forward() {
   for (int left = messages_max; left > 0; --left) {
     const auto message = inbox_->receive();
     if (!message) return;
-    const bool from_service = message->sender.pid == service_;
+    const pid_t sender = message->sender.pid;  // 0 if it is in another pid namespace
+    const bool from_service = sender == service_ || (sender != 0 && sender == newest_living());
     if (!from_service && !is_of_service(message->sender)) continue;
     std::string text;
     for (std::string_view rest = message->text; !rest.empty();) {
@@ -180,11 +202,10 @@ void UnitRelay::forward() {
 }
 
 void UnitRelay::on_successor(pid_t pid, bool named_by_service) {
-  if (named_by_service) vanished_ = 0;
-  if (pid == service_) return;
+  if (pid == service_ && !named_by_service) return;
   if (!named_by_service && !notify_access_) notify_access_ = read_notify_access();
   if (named_by_service || notify_access_ == "all") {
-    service_ = pid;
+    make_main(pid);
   } else if (notify_access_ == "") {
     candidate_ = pid;
   }

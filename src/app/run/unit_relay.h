@@ -3,13 +3,14 @@
 // systemd addresses sockets and the watchdog to the main process by its pid, accepts notifications
 // only from it, and distinguishes its death by a signal from an exit code.
 //
-// Threads: the one that starts the service, except for service() and on_stop().
+// Threads: the one that starts the service, except for service(), on_stop() and on_abort().
 #pragma once
 
 #include <atomic>
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/net/local_socket.h"
 #include "app/os/process.h"
@@ -28,6 +29,8 @@ class UnitRelay {
   [[nodiscard]] Process::Exit await_exit(std::unique_ptr<Process>& first);
   // The service is about to get SIGTERM or SIGINT.
   void on_stop();
+  // The service is about to get the watchdog's signal. No predecessor may stand in for it.
+  void on_abort() { aborted_ = true; }
   // Asks systemd for the time to leave the cluster.
   void on_exited() const;
   // In a unit's main process, dies from the signal that killed the service. Otherwise returns.
@@ -35,17 +38,22 @@ class UnitRelay {
 
  private:
   [[nodiscard]] std::optional<Process::Exit> reap(std::unique_ptr<Process>& first);
+  void update();
+  [[nodiscard]] pid_t newest_living();
+  void make_main(pid_t pid);
   void forward();
   void on_successor(pid_t pid, bool named_by_service);
 
   std::atomic<pid_t> service_ = 0;
-  // A successor that ended before its parent. If it is not reaped, we inherit it with its status.
-  pid_t vanished_ = 0;
+  // All main processes, the newest first. If one ends and only its parent learns the status, the
+  // next one stands in for it. If that parent exits without reaping it, we inherit the status.
+  std::vector<pid_t> chain_;
   std::optional<std::string> notify_access_;  // read when it is first needed
   // Named by another process than the main one, while NotifyAccess= is unknown. It takes over only
   // if the main process ends cleanly.
   std::atomic<pid_t> candidate_ = 0;
   std::atomic<bool> stopping_ = false;
+  std::atomic<bool> aborted_ = false;
   std::optional<LocalInbox> inbox_;
 };
 

@@ -117,31 +117,50 @@ void ScriptRun::limit_time(Duration timeout) {
   after(long_timer_, timeout, [this] {
     timed_out_ = true;
     process_->signal_group(SIGTERM);
-    after(long_timer_, kill_grace_period, [this] { kill(); });
+    after(long_timer_, kill_grace_period, [this] {
+      if (process_) kill();
+    });
   });
 }
 
 void ScriptRun::kill() {
   process_->abandon();
-  after(long_timer_, kill_grace_period, [this] {
-    log_.error(fmt::format("agent: Script '{}' could not be killed; its events wait for process {}",
-                           job_.command, process_->pid()));
+  after(long_timer_, kill_grace_period, [this, group = process_->pid()] {
+    log_.error(
+        fmt::format("agent: Script '{}' could not be killed; its events wait for process group {}",
+                    job_.command, group));
   });
 }
 
 std::optional<Duration> ScriptRun::reap() {
-  const auto exit = state_ == State::running ? process_->exited() : std::nullopt;
+  const auto exit = state_ == State::running && process_ ? process_->exited() : std::nullopt;
   if (!exit) return std::nullopt;
   if (timed_out_) {
-    process_->signal_group(SIGKILL);
+    kill();
     failure_ = "killed at its time limit; see script_timeout";
-  } else if (exit->number != 0) {
-    failure_ = fmt::format("{} {}", exit->signalled ? "signal" : "exit status", exit->number);
+    await_group(process_->pid(), std::chrono::milliseconds{1});
+  } else {
+    if (exit->number != 0)
+      failure_ = fmt::format("{} {}", exit->signalled ? "signal" : "exit status", exit->number);
+    finish();
   }
   process_.reset();
+  return std::chrono::steady_clock::now() - began_;
+}
+
+// The shell's children may survive it, and must not pile up.
+void ScriptRun::await_group(pid_t group, Duration pause) {
+  after(short_timer_, pause, [this, group, pause] {
+    if (group_is_running(group))
+      return await_group(group, std::min<Duration>(2 * pause, std::chrono::seconds{1}));
+    finish();
+    on_change_();
+  });
+}
+
+void ScriptRun::finish() {
   state_ = output_->read() ? State::exited : State::complete;
   if (state_ == State::exited) await_output();
-  return std::chrono::steady_clock::now() - began_;
 }
 
 void ScriptRun::await_output() {

@@ -49,6 +49,8 @@ class ScriptRun : public std::enable_shared_from_this<ScriptRun> {
   std::string spawn(const serf::Member& self);
   void limit_time(Duration timeout);
   void kill();
+  void await_group(pid_t group, Duration pause);
+  void finish();
   void await_output();
   void advance_to(State state);
   // Replaces any pending wait on `timer`. Does not call `act` once this run is destroyed.
@@ -59,7 +61,7 @@ class ScriptRun : public std::enable_shared_from_this<ScriptRun> {
   ScriptJob job_;
   std::function<void()> on_change_;
   State state_ = State::running;
-  std::unique_ptr<Process> process_;  // while running
+  std::unique_ptr<Process> process_;  // until the shell has exited
   std::shared_ptr<Output> output_;
   std::string failure_;
   bool timed_out_ = false;
