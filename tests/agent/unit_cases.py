@@ -48,6 +48,22 @@ class Unit(ServiceCase):
             b.write("config.json", {"require_key": True})
             self.assertEqual(reload(b.process).returncode, 0)
 
+    def test_a_reload_refuses_files_that_were_damaged_since_the_start(self):
+        files = {"keyring_file": ["A" * 43 + "="], "http_token_file": "t" * 32, "tags_file": "{}",
+                 "maintenance_file": ""}
+        http = ["-http-addr=unix:http"]
+        if not has_http():
+            del files["http_token_file"], http[0]
+        a = self.start("a", [], *http, state=None, files=files,
+                       prefix=["sh", "-c", 'chmod 600 *_file; exec "$@"', "sh"],
+                       settings={name: name for name in files})
+        for name, content in files.items():
+            a.write(name, "[1")
+            self.assertEqual(reload(a.process).returncode, 1, name)
+            a.write(name, content)
+        (a.folder / "http_token_file").unlink(missing_ok=True)
+        self.assertEqual(reload(a.process).returncode, 0)
+
     def test_a_reload_refuses_to_lose_the_only_key(self):
         a = self.start("a", [], settings={"keyring_file": "k"}, files={"k": ["A" * 43 + "="]})
         for setting in ({"keyring_file": "typo"}, {"require_key": True}):

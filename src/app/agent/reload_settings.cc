@@ -1,13 +1,16 @@
 #include "app/agent/reload_settings.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <new>
 
 #include "app/agent/catalog/service_discovery.h"
 #include "app/agent/config/problems.h"
+#include "app/agent/config/state_files.h"
 #include "app/agent/config/validation.h"
 #include "app/agent/services/maintenance_file.h"
 #include "app/agent/services/service_tags.h"
@@ -40,9 +43,33 @@ void omit_known_host_names(Settings& fresh, const Settings& running, const Confi
   }
 }
 
+// A pipe can be read only once, and a secret may be withdrawn once the agent has started.
+bool can_read_again(const std::string& path) {
+  std::error_code missing;
+  return std::filesystem::is_regular_file(path, missing) && access(path.c_str(), R_OK) == 0;
+}
+
+// The files that the settings name may have been damaged since the start.
+Result<void> check_named_files(Settings fresh, const Settings& running, const NodeSetup& setup) {
+  omit_known_host_names(fresh, running, setup.config);
+  Problems problems;
+  for (std::string* path : {&fresh.http_token_file, &fresh.http_read_token_file}) {
+    if (!can_read_again(*path)) path->clear();
+  }
+  problems.check(ServiceDiscovery::check(fresh));
+  if (can_read_again(fresh.keyring_file)) {
+    Keyring placeholder;
+    if (setup.has_credentials) placeholder.emplace_back(16);
+    problems.check(open_keyring_file(fresh.keyring_file, placeholder, /*read_only=*/true));
+  }
+  if (can_read_again(fresh.tags_file)) problems.check(read_tags_file(fresh.tags_file));
+  problems.check(MaintenanceFile{fresh, setup.config.bind.port}.read());
+  return problems.result();
+}
+
 Result<void> check_restart(Settings fresh, const Settings& running, const NodeSetup& setup) {
   omit_known_host_names(fresh, running, setup.config);
-  // Secrets that the start has accepted are not read again: they were erased, or came from a pipe.
+  // Secrets that the start has accepted were erased, or are left to check_named_files().
   const bool key_erased = fresh.encrypt_key.starts_with('\0');
   const bool same_keyring =
       !fresh.keyring_file.empty() && fresh.keyring_file == running.keyring_file;
@@ -59,8 +86,6 @@ Result<void> check_restart(Settings fresh, const Settings& running, const NodeSe
   problems.check(check_startup(fresh, next));
   problems.check(ServiceDiscovery::check(fresh));
   problems.check(check_later_steps(fresh));
-  if (fresh.maintenance_file != running.maintenance_file)
-    problems.check(MaintenanceFile{fresh, setup.config.bind.port}.read());
   if (next) problems.check(check_services_fit(fresh.services, {}, {}, next->options.protocol));
   return problems.result();
 }
@@ -78,8 +103,9 @@ Result<Settings> reload_settings(const CommandLine& command_line, const Settings
     fresh->notes.push_back(fmt::format("Warning: the new '{}' needs a restart", setting.key));
     needs_restart = true;
   }
-  if (!needs_restart) return fresh;
-  if (const auto checked = check_restart(*fresh, running, setup); !checked) return checked.error();
+  auto checked = needs_restart ? check_restart(*fresh, running, setup) : Result<void>{};
+  if (checked) checked = check_named_files(*fresh, running, setup);
+  if (!checked) return checked.error();
   return fresh;
 } catch (const std::bad_alloc&) {
   return Error{Errc::system, "", "out of memory while reading the configuration"};
