@@ -49,6 +49,14 @@ class Installation(SystemdCase):
             self.assertIn("other", self.sh(f"{AS_NOBODY} gossipod members"))
             self.sh(f"systemctl stop {user}")
 
+    def test_clients_prefer_the_port_on_a_host_that_keeps_it(self):
+        self.start_cluster()
+        self.sh("install -D -t /etc/systemd/system/gossipod-agent.service.d "
+                "/usr/share/gossipod/keep-rpc-port.conf")
+        self.sh("systemd-run --uid=nobody -p Type=notify "
+                "gossipod agent -node=other -bind=127.0.0.1:7001")
+        self.assertIn("other", self.sh("gossipod members"))
+
     def test_a_package_installed_while_systemd_is_not_running(self):
         self.sh("mv /run/systemd/system /run/systemd/hidden")
         self.install()

@@ -4,6 +4,7 @@
 #include <sys/time.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
@@ -46,13 +47,21 @@ bool has_trusted_listener(const Endpoint& endpoint) {
   return found;
 }
 
+// Clients on such a host try the port first, as those of earlier releases did.
+bool upgrade_kept_port() {
+  constexpr const char* drop_in = "/systemd/system/gossipod-agent.service.d/keep-rpc-port.conf";
+  return std::ranges::any_of(
+      std::array{"/etc", "/usr/local/lib", "/usr/lib"},
+      [&](const std::string& root) { return ::access((root + drop_in).c_str(), F_OK) == 0; });
+}
+
 // Starting the unit must not redirect the clients of the user's own agent. But any other user could
 // listen on the port to receive keys and tokens, so the socket then takes precedence.
 Result<runtime::Fd> dial_local_agent() {
   const std::string unit_socket = "/run/gossipod/rpc.sock";
   const Endpoint endpoint = Endpoint::from_ip("127.0.0.1", 7373).value();
   const int refusal = ::access(unit_socket.c_str(), W_OK) == 0 ? 0 : errno;
-  if (refusal == 0 && !has_trusted_listener(endpoint)) {
+  if (refusal == 0 && !upgrade_kept_port() && !has_trusted_listener(endpoint)) {
     if (auto socket = dial("unix:" + unit_socket)) return socket;
   }
   auto port = dial(to_string(endpoint));
