@@ -110,6 +110,15 @@ class Maintenance(ServiceCase):
         a.reload([SERVICES[0] | {"address": "127.0.0.1"}])
         wait_for_tag(a, "a", "web:1:m")
 
+    def test_an_undefined_instance_stays_drained_when_another_is_restored(self):
+        a = self.start("a", SERVICES)
+        a.ask("maint", "-enable", "-service=web")
+        a.reload(SERVICES[1:])
+        a.ask("maint", "-enable", "-service=web")
+        a.ask("maint", "-disable", "-service=blue")
+        a.reload(SERVICES)
+        wait_for_tag(a, "a", "web:1:m;web:2:p;db:0:p")
+
     def test_the_agents_own_address_is_not_advertised(self):
         a = self.start("a", [{"name": "web", "address": "127.0.0.1"}])
         wait_for_tag(a, "a", "web:0:p")

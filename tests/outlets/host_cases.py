@@ -2,7 +2,9 @@
 
 import os
 import signal
+import socketserver
 import subprocess
+import threading
 
 from agents import OURS, PATIENCE, steady_port, wait_until
 from health_cases import BlindStateCase
@@ -90,6 +92,19 @@ class SharedHosts(HostCase):
         a.wait_for_answer("/readyz")
         self.wait_for_equal(lambda: a.read("changes"), "api\tx\tpassing\n")
 
+    def test_a_host_that_only_a_local_member_reports_is_no_contact(self):
+        a = self.agent("a", "-snapshot=snap", address=on("127.0.4.1"))
+        b = self.agent("b", "-join", a.address, address=on("127.0.4.2"))
+        self.member(a, "x", "--agent=a", "--probing-interval=10m")  # it keeps b alive
+        wait_until(lambda: "alive: x" in a.read("snap"), "the snapshot")
+        a.stop(signal.SIGKILL)
+        b.signal(signal.SIGSTOP)
+        a.start()
+        wait_until(lambda: "b" in a.members(), "the report")
+        self.assert_blind(a)
+        b.signal(signal.SIGCONT)
+        a.wait_for_answer("/readyz")
+
     def test_a_seed_on_the_same_host_is_enough(self):
         a = self.agent("a", address=on("127.0.4.1"))
         self.agent("b", "-join", a.address, address=on("127.0.4.1")).wait_for_answer("/readyz")
@@ -135,14 +150,27 @@ class Partitions(HostCase):
     def test_local_members_do_not_hide_a_partition(self):
         self.cut_off(6, "xy")
 
-    def test_the_open_ports_of_frozen_hosts_do_not_hide_a_partition(self):
-        a, others = self.cluster(7, "x")
+    def freeze(self, a, others):
         for other in others.values():
             other.signal(signal.SIGSTOP)
         for name in others:
             a.wait_for_member(name, "dead")
         self.assertTrue(a.get("/v1/self")["blind"])
         self.assertEqual(a.read("changes"), "")
+
+    def test_the_open_ports_of_frozen_hosts_do_not_hide_a_partition(self):
+        self.freeze(*self.cluster(7, "x"))
+
+    def test_a_proxy_for_lost_hosts_does_not_hide_a_partition(self):
+        a, others = self.cluster(9, "x")
+        proxy = self.enterContext(
+            socketserver.TCPServer(("127.0.0.1", 0), socketserver.BaseRequestHandler))
+        threading.Thread(target=proxy.serve_forever).start()
+        self.addCleanup(proxy.shutdown)
+        subprocess.run(["nft", "table ip t9 { chain c { type nat hook output priority -100; "
+                        "ip daddr 127.0.9.2-127.0.9.5 ip protocol tcp "
+                        f"dnat to 127.0.0.1:{proxy.server_address[1]}; }}; }}"], check=True)
+        self.freeze(a, others)
 
     def test_a_network_without_udp_is_no_partition(self):
         a, others = self.cluster(8, "x")
@@ -237,12 +265,45 @@ class TiedMembers(HostCase):
         self.member(a, "x", "--agent=a", "--service=web:1")
         self.wait_for_health(a, {"a/web": "maintenance", "x/web": "maintenance"})
 
-    def test_nothing_waits_for_a_drain_that_is_not_advertised(self):
+    def test_a_drain_from_an_earlier_release_covers_tied_members(self):
         a = self.agent("a", "-maintenance-file=drained.json",
                        files={"drained.json": {"version": 1, "drained": [{"service": "web"}]}})
         self.member(a, "x", "--agent=a", "--service=web:1", "--service=db:2")
         a.ask("maint", "-enable", "-service=db")
-        self.wait_for_health(a, {"x/web": "passing", "x/db": "maintenance"})
+        self.wait_for_health(a, {"x/web": "maintenance", "x/db": "maintenance"})
+
+    def test_a_drain_that_did_not_fit_is_reported_and_follows_once_it_does(self):
+        a = self.agent("a", "-maintenance-file=m", "-tag=x=" + "x" * 450,
+                       config={"service": {"name": "web"}})
+        a.ask("maint", "-enable", "-service=web")
+        self.member(a, "x", "--agent=a", "--service=web:1")
+        a.wait_for_line("Member 'x' is not drained")
+        a.ask("tags", "-delete", "x")
+        self.wait_for_health(a, {"a/web": "maintenance", "x/web": "maintenance"})
+
+    def test_a_name_widens_the_drain_of_a_port(self):
+        a = self.host()
+        x = self.member(a, "x", "--agent=a", "--service=web:1")
+        self.member(a, "y", "--agent=a", "--service=web:2")
+        for action, target in (("-enable", "web:1"), ("-enable", "web"), ("-disable", "y")):
+            a.ask("maint", action, f"-service={target}")
+        x.terminate()
+        x.wait(PATIENCE)
+        self.member(a, "x", "--agent=a", "--service=web:3")
+        self.wait_for_health(a, {"x/web": "maintenance", "y/web": "passing"})
+        a.ask("maint", "-disable", "-service=x")
+        self.assertEqual(a.ask("maint").stdout, "Nothing is in maintenance\n")
+
+    def test_the_command_waits_for_members_after_a_restart_without_seeds(self):
+        a = self.host()
+        self.member(a, "x", "--agent=a", "--service=web:1", "--join-retry=1h")
+        for target in ([], ["-service=web"]):
+            self.wait_for_health(a, {"x/web": "passing"})
+            a.stop()
+            a.start()
+            a.ask("maint", "-enable", *target)
+            self.assertIn("web:1:m", a.ask("members").stdout)
+            a.ask("maint", "-disable", *target)
 
     def test_a_member_that_does_not_follow_fails_the_command(self):
         a = self.host()

@@ -51,19 +51,44 @@ DrainKeeper::DrainKeeper(asio::io_context& io, Log& log, const Serf& node, const
       maintenance_{std::move(maintenance)},
       neighbours_{io, node, settings, maintenance_} {}
 
-void DrainKeeper::on_members(std::span<const serf::Member> changed) {
-  const std::size_t before = maintenance_.drains.size();
-  if (before == 0) return;
-  maintenance_.remember(neighbours_.tied_services(changed));
-  // If this write fails, the drain of the name still covers them.
-  if (maintenance_.drains.size() != before) static_cast<void>(file_.write(maintenance_));
+// Adds what follows from the operator's drains.
+void DrainKeeper::complete(Maintenance& maintenance, Definitions own, Definitions tied) const {
+  maintenance.follow(own);
+  maintenance.remember(own);
+  // A name also covers the tied members that start later, as soon as the tags have room for it.
+  for (Drain& drain : maintenance.drains) {
+    if (drain.tied || !drain.is_general() || maintenance.is_implied(drain)) continue;
+    drain.tied = true;
+    if (!check_fit(maintenance, own)) drain.tied = false;
+  }
+  maintenance.remember(tied);
+}
+
+bool DrainKeeper::refresh(Definitions own, Definitions tied) {
+  const Maintenance before = maintenance_;
+  complete(maintenance_, own, tied);
+  if (std::ranges::is_permutation(maintenance_.drains, before.drains)) return false;
+  static_cast<void>(file_.write(maintenance_));  // if it fails, the next start derives them again
+  return true;
+}
+
+bool DrainKeeper::on_members(std::span<const serf::Member> changed, Definitions own) {
+  if (changed.empty() || maintenance_.drains.empty()) return false;
+  const auto tied = neighbours_.tied_services(changed);
+  const bool differs = refresh(own, tied);
+  for (const ServiceDefinition& service : tied) {
+    const Drain* drain = maintenance_.of(service);
+    if (drain == nullptr || !drain->is_general() || maintenance_.reaches(service)) continue;
+    log_.error(
+        fmt::format("agent: Member '{}' is not drained, because the tags have no room for "
+                    "the drain of '{}'; remove or shorten a tag",
+                    for_log(service.member), drain->service));
+  }
+  return differs;
 }
 
 void DrainKeeper::on_configured(Definitions own) {
-  const Maintenance before = maintenance_;
-  maintenance_.follow(own);
-  // If this write fails, the next start follows the ids again.
-  if (maintenance_ != before) static_cast<void>(file_.write(maintenance_));
+  refresh(own, {});
   for (const ServiceDefinition& service : own) {
     if (const Drain* drain = maintenance_.of(service)) {
       log_.warn(fmt::format("agent: Service '{}' is in maintenance: '{}'", service_title(service),
@@ -73,7 +98,7 @@ void DrainKeeper::on_configured(Definitions own) {
   if (const Drain* drain = maintenance_.of_host())
     log_.warn(fmt::format("agent: The host is in maintenance: '{}'", for_log(drain->reason)));
   for (const Drain& drain : maintenance_.drains) {
-    if (drain.matches_any(own) || !drain.member.empty()) continue;
+    if (drain.matches_any(own) || !drain.member.empty() || maintenance_.is_implied(drain)) continue;
     log_.warn(fmt::format("agent: The drain of '{}' matches no service in the configuration",
                           service_title({.name = drain.service, .port = drain.port.value_or(0)})));
   }
@@ -109,7 +134,7 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
   Maintenance next = maintenance_;
   if (!change.enable) {
     if (!next.disable(change.service, all)) return unknown();
-    next.follow(own);
+    complete(next, own, tied);
     return next;
   }
   auto drain = parse_drain_target(change.service, all);
@@ -117,16 +142,9 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
   drain->reason = change.reason;
   drain->since = std::time(nullptr);
   drain->tied = !drain->service.empty() && drain->matches_any(tied);
-  next.enable(*drain);
-  next.remember(tied);
-  next.follow(own);
-  const bool is_by_id = !drain->id.empty() || std::ranges::count(next.drains, *drain) == 0;
-  if (drain->tied || drain->service.empty() || is_by_id) return next;
-  // A name also covers the tied members that start later, if the tags have room for it.
-  Maintenance wider = next;
-  drain->tied = true;
-  wider.enable(*drain);
-  return check_fit(wider, own) ? wider : next;
+  next.enable(*drain, all);
+  complete(next, own, tied);
+  return next;
 }
 
 Result<void> DrainKeeper::check_fit(const Maintenance& maintenance, Definitions own) const {

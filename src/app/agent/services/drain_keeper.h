@@ -17,8 +17,8 @@ class DrainKeeper {
   DrainKeeper(asio::io_context& io, Log& log, const Serf& node, const Settings& settings,
               const TagKeeper& tags, MaintenanceFile file, Maintenance maintenance);
 
-  void on_members(std::span<const serf::Member> changed);
-  // In all three, `own` holds the agent's current services.
+  // In all four, `own` holds the agent's current services. This one returns true after a change.
+  bool on_members(std::span<const serf::Member> changed, Definitions own);
   void on_configured(Definitions own);
   Result<void> change(const rpc::MaintenanceChange& change, Definitions own);
   // Adds the drains that no service of `own` shows, and the other members that drains concern.
@@ -30,6 +30,8 @@ class DrainKeeper {
  private:
   [[nodiscard]] Result<Maintenance> after(const rpc::MaintenanceChange& change,
                                           Definitions own) const;
+  void complete(Maintenance& maintenance, Definitions own, Definitions tied) const;
+  bool refresh(Definitions own, Definitions tied);
   [[nodiscard]] Result<void> check_fit(const Maintenance& maintenance, Definitions own) const;
 
   Log& log_;

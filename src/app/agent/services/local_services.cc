@@ -166,11 +166,18 @@ void LocalServices::advertise(SerfAsync::Done<void> done) {
 void LocalServices::maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done) {
   const Result<void> stored = stopped_ ? Error{Errc::busy, "", "the agent is shutting down"}
                                        : drains_.change(change, definitions_);
+  if (!stored && stored.error().code == Errc::unknown_member &&
+      drains_.neighbours().defer([this, change, done] { maintain(change, done); }))
+    return;
   if (!stored) return on_io(io_, std::move(done))(stored);
   advertise([this, done = std::move(done)](const Result<void>& gossiped) {
     if (!gossiped) return done(gossiped);
-    drains_.neighbours().await_tied(Poller::after(std::chrono::seconds{3}), done);
+    drains_.neighbours().await_tied(done);
   });
+}
+
+void LocalServices::on_members(std::span<const serf::Member> changed) {
+  if (!stopped_ && drains_.on_members(changed, definitions_)) advertise();
 }
 
 void LocalServices::stop() {

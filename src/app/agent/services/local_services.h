@@ -35,7 +35,7 @@ class LocalServices {
   void configure(std::vector<ServiceDefinition> definitions);
   // See rpc::Backend::maintain.
   void maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done);
-  void on_members(std::span<const serf::Member> changed) { drains_.on_members(changed); }
+  void on_members(std::span<const serf::Member> changed);
   // Cancels the checks. The tag no longer changes.
   void stop();
 

@@ -46,6 +46,10 @@ bool Drain::covers(const ServiceDefinition& definition) const {
   return same_id || includes(*this, narrowed_to(definition, {}));
 }
 
+bool Drain::is_general() const {
+  return !service.empty() && id.empty() && !address && member.empty();
+}
+
 bool Drain::matches_any(Definitions services) const {
   return service.empty() ||
          std::ranges::any_of(services, [&](const auto& each) { return covers(each); });
@@ -79,12 +83,15 @@ bool Maintenance::reaches(const ServiceDefinition& service) const {
                              [&](const Drain& each) { return each.tied && each.covers(service); });
 }
 
-void Maintenance::enable(Drain drain) {
-  // A drain of another id stays, because that id may come to mean other instances. So do those
-  // that tied members need, because the agent may not know these members now.
+void Maintenance::enable(Drain drain, Definitions services) {
+  // A drain of another id stays, because that id may come to mean other instances. So do those of
+  // absent instances.
   std::erase_if(drains, [&](const Drain& each) {
-    return includes(drain, each) && (each.id.empty() || each.id == drain.id) &&
-           each.member == drain.member && (drain.tied || !each.tied);
+    const bool replaced = includes(drain, each) && (each.id.empty() || each.id == drain.id) &&
+                          each.member == drain.member &&
+                          (includes(each, drain) || each.matches_any(services));
+    if (replaced && each.tied) drain.tied = true;
+    return replaced;
   });
   drains.insert(drains.begin(), std::move(drain));  // the newest reason is found first
 }
@@ -100,6 +107,7 @@ bool Maintenance::disable(std::string_view target, Definitions services) {
     const bool ends =
         drain.service == target ||
         (!is_defined && (drain.id == target || drain.member == target)) ||
+        (restored && restored->tied && drain.member == restored->member) ||
         (restored && (includes(*restored, drain) || std::ranges::any_of(services, in_both)));
     if (ends) ended.drains.push_back(drain);
     return ends;
@@ -115,26 +123,31 @@ bool Maintenance::disable(std::string_view target, Definitions services) {
   return true;
 }
 
-void Maintenance::remember(Definitions tied) {
+void Maintenance::remember(Definitions services) {
   constexpr std::size_t drains_max = 256;  // a crashing member may have a new name each time
-  for (const ServiceDefinition& service : tied) {
-    if (drains.size() >= drains_max) return;
-    const auto is_its_own = [&](const Drain& each) {
-      return !each.member.empty() && each.covers(service);
-    };
-    const Drain* drain = of(service);
-    if (drain == nullptr || !drain->tied || std::ranges::any_of(drains, is_its_own)) continue;
-    Drain own = single_drain(service, *drain, tied);
-    if (drain->port) own.port = drain->port;
-    drains.push_back(std::move(own));
+  for (const Drain& wider : std::vector{drains}) {
+    if (!wider.is_general()) continue;
+    for (const ServiceDefinition& service : services) {
+      // follow() keeps the agent's instances that have an id.
+      if (!wider.covers(service) || !(is_of_member(service) ? wider.tied : service.id.empty()))
+        continue;
+      Drain own = single_drain(service, wider, services);
+      if (wider.port) own.port = wider.port;
+      const auto is_same = [&](const Drain& each) {
+        return includes(each, own) && includes(own, each);
+      };
+      if (drains.size() < drains_max && std::ranges::none_of(drains, is_same))
+        drains.push_back(std::move(own));
+    }
   }
 }
 
 bool Maintenance::is_implied(const Drain& drain) const {
-  return !drain.member.empty() && drain.id.empty() &&
-         std::ranges::any_of(drains, [&](const Drain& each) {
-           return each.tied && each.member.empty() && includes(each, drain);
-         });
+  if (!drain.id.empty() || (drain.tied && drain.is_general())) return false;
+  return std::ranges::any_of(drains, [&](const Drain& each) {
+    return each.id.empty() && (each.tied || !drain.tied) && includes(each, drain) &&
+           !includes(drain, each);
+  });
 }
 
 void Maintenance::follow(Definitions services) {

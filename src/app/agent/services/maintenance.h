@@ -30,6 +30,8 @@ struct Drain {
   std::string member{};
 
   [[nodiscard]] bool covers(const ServiceDefinition& definition) const;
+  // True if it names a service or its port, and no particular instance.
+  [[nodiscard]] bool is_general() const;
   // True for the host.
   [[nodiscard]] bool matches_any(Definitions services) const;
 
@@ -47,15 +49,15 @@ struct Maintenance {
   [[nodiscard]] const Drain* of(const ServiceDefinition& service) const;
   // True if a drain that is advertised to tied members covers the service.
   [[nodiscard]] bool reaches(const ServiceDefinition& service) const;
-  void enable(Drain drain);
+  void enable(Drain drain, Definitions services);
   // Returns false if the target matches nothing.
   bool disable(std::string_view target, Definitions services);
   // Keeps the drained instances of the agent drained wherever their ids are in `services`.
   void follow(Definitions services);
-  // Gives each drained service of a tied member a drain of its own. It then stays drained if
-  // another instance is restored while the agent does not know that member.
-  void remember(Definitions tied);
-  // True if the drain of a whole name makes this one redundant.
+  // Gives each instance under a wider drain one of its own. It then stays drained if another
+  // instance is restored while it is absent.
+  void remember(Definitions services);
+  // True if a wider drain makes this one redundant.
   [[nodiscard]] bool is_implied(const Drain& drain) const;
 
   friend bool operator==(const Maintenance&, const Maintenance&) = default;

@@ -75,8 +75,26 @@ std::vector<std::string> Neighbours::untied_matches(std::string_view target) con
   return names;
 }
 
-void Neighbours::await_tied(std::chrono::steady_clock::time_point deadline,
-                            const SerfAsync::Done<void>& done) const {
+void Neighbours::retry(const std::function<void()>& step) const {
+  const auto timer = std::make_shared<asio::steady_timer>(io_);
+  call_after(*timer, std::chrono::milliseconds{50}, [timer, step] { step(); });
+}
+
+bool Neighbours::defer(const std::function<void()>& again) const {
+  constexpr std::chrono::seconds rejoin_time{4};
+  if (std::chrono::steady_clock::now() >= started_ + rejoin_time || node_.members().size() > 1)
+    return false;
+  retry(again);
+  return true;
+}
+
+void Neighbours::await_tied(const SerfAsync::Done<void>& done) const {
+  if (defer([this, done] { await_tied(done); })) return;
+  await_known(std::chrono::steady_clock::now() + std::chrono::seconds{3}, done);
+}
+
+void Neighbours::await_known(std::chrono::steady_clock::time_point deadline,
+                             const SerfAsync::Done<void>& done) const {
   std::string late;
   bool restored = true;
   for (const Neighbour& one : present(node_.members())) {
@@ -84,11 +102,8 @@ void Neighbours::await_tied(std::chrono::steady_clock::time_point deadline,
     if (!one.drained) late += (late.empty() ? "" : ", ") + escaped(one.name);
     if (!one.restored) restored = false;
   }
-  if ((!late.empty() || !restored) && std::chrono::steady_clock::now() < deadline) {
-    const auto timer = std::make_shared<asio::steady_timer>(io_);
-    return call_after(*timer, std::chrono::milliseconds{50},
-                      [this, timer, deadline, done] { await_tied(deadline, done); });
-  }
+  if ((!late.empty() || !restored) && std::chrono::steady_clock::now() < deadline)
+    return retry([this, deadline, done] { await_known(deadline, done); });
   if (late.empty()) return done({});  // a member that is stopping stays in maintenance
   done(Error{Errc::timed_out, "",
              "the change is stored, but these tied members are not drained yet: " + late});

@@ -8,6 +8,7 @@
 
 #include <asio/io_context.hpp>
 #include <chrono>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,9 +31,11 @@ class Neighbours {
       std::span<const serf::Member> members) const;
   // The names of the live members that `target` would select if they were tied.
   [[nodiscard]] std::vector<std::string> untied_matches(std::string_view target) const;
+  // After a restart without seeds, the tied members have yet to find the agent. If that may be so,
+  // returns true and calls `again` a little later.
+  [[nodiscard]] bool defer(const std::function<void()>& again) const;
   // Completes once the live tied members advertise what is drained. Errors: timed_out.
-  void await_tied(std::chrono::steady_clock::time_point deadline,
-                  const SerfAsync::Done<void>& done) const;
+  void await_tied(const SerfAsync::Done<void>& done) const;
   // The members that a drain concerns.
   [[nodiscard]] Json json(std::span<const serf::Member> members) const;
 
@@ -47,11 +50,15 @@ class Neighbours {
     bool restored = true;    // as far as it is not
   };
   [[nodiscard]] std::vector<Neighbour> present(std::span<const serf::Member> members) const;
+  void await_known(std::chrono::steady_clock::time_point deadline,
+                   const SerfAsync::Done<void>& done) const;
+  void retry(const std::function<void()>& step) const;
 
   asio::io_context& io_;
   const Serf& node_;
   const std::string& name_;
   const Maintenance& maintenance_;
+  const std::chrono::steady_clock::time_point started_ = std::chrono::steady_clock::now();
 };
 
 }  // namespace gossipod::app::agent
