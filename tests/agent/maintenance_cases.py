@@ -119,6 +119,15 @@ class Maintenance(ServiceCase):
         a.reload(SERVICES)
         wait_for_tag(a, "a", "web:1:m;web:2:p;db:0:p")
 
+    def test_an_undefined_instance_is_restored(self):
+        a = self.start("a", SERVICES)
+        for target, kept, tag in (("web:1", 1, "web:1:p;web:2:m"), ("blue", 0, "web:1:m;web:2:p")):
+            a.ask("maint", "-enable", "-service=web")
+            a.reload([SERVICES[kept]])
+            a.ask("maint", "-disable", f"-service={target}")
+            a.reload(SERVICES[:2])
+            wait_for_tag(a, "a", tag)
+
     def test_the_agents_own_address_is_not_advertised(self):
         a = self.start("a", [{"name": "web", "address": "127.0.0.1"}])
         wait_for_tag(a, "a", "web:0:p")

@@ -63,6 +63,13 @@ class Unit(ServiceCase):
             a.write(name, content)
         (a.folder / "http_token_file").unlink(missing_ok=True)
         self.assertEqual(reload(a.process).returncode, 0)
+        a.write("tags_file", {"x": "x" * 600})
+        self.assertEqual(reload(a.process).returncode, 1)
+
+    def test_a_reload_does_not_read_a_pipe_again(self):
+        a = self.start("a", [], prefix=["bash", "-c", 'exec "$@" -tags-file <(echo {})', "bash"])
+        a.write("config.json", {"retry_interval": "7s"})
+        self.assertEqual(reload(a.process).returncode, 0)
 
     def test_a_reload_refuses_to_lose_the_only_key(self):
         a = self.start("a", [], settings={"keyring_file": "k"}, files={"k": ["A" * 43 + "="]})

@@ -281,6 +281,19 @@ class TiedMembers(HostCase):
         a.ask("tags", "-delete", "x")
         self.wait_for_health(a, {"a/web": "maintenance", "x/web": "maintenance"})
 
+    def test_an_absent_member_is_restored(self):
+        a = self.host()
+        both = [self.member(a, name, "--agent=a", "--service=web:1") for name in "xy"]
+        a.ask("maint", "-enable", "-service=web")
+        for process in (a.process, *both):
+            process.kill()
+            process.wait()
+        a.start()
+        a.ask("maint", "-disable", "-service=x")
+        for name in "xy":
+            self.member(a, name, "--agent=a", "--service=web:1")
+        self.wait_for_health(a, {"x/web": "passing", "y/web": "maintenance"})
+
     def test_a_name_widens_the_drain_of_a_port(self):
         a = self.host()
         x = self.member(a, "x", "--agent=a", "--service=web:1")
@@ -301,9 +314,12 @@ class TiedMembers(HostCase):
             self.wait_for_health(a, {"x/web": "passing"})
             a.stop()
             a.start()
+            first = self.member(a, "first", "--agent=a")  # it knows nothing of x
             a.ask("maint", "-enable", *target)
             self.assertIn("web:1:m", a.ask("members").stdout)
             a.ask("maint", "-disable", *target)
+            first.terminate()
+            first.wait(PATIENCE)
 
     def test_a_member_that_does_not_follow_fails_the_command(self):
         a = self.host()

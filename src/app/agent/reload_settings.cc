@@ -15,6 +15,7 @@
 #include "app/agent/services/maintenance_file.h"
 #include "app/agent/services/service_tags.h"
 #include "app/net/addresses.h"
+#include "serf/messages.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -49,6 +50,15 @@ bool can_read_again(const std::string& path) {
   return std::filesystem::is_regular_file(path, missing) && access(path.c_str(), R_OK) == 0;
 }
 
+Result<void> check_tags_file(const Settings& settings, std::uint8_t protocol) {
+  auto tags = read_tags_file(settings.tags_file);
+  if (!tags) return tags.error();
+  tags->merge(ServiceDiscovery::tags(settings));
+  if (const auto encoded = serf::encode_tags(*tags, protocol); !encoded)
+    return start_error(settings, encoded.error());
+  return check_services_fit(settings.services, {}, *tags, protocol);
+}
+
 // The files that the settings name may have been damaged since the start.
 Result<void> check_named_files(Settings fresh, const Settings& running, const NodeSetup& setup) {
   omit_known_host_names(fresh, running, setup.config);
@@ -62,20 +72,21 @@ Result<void> check_named_files(Settings fresh, const Settings& running, const No
     if (setup.has_credentials) placeholder.emplace_back(16);
     problems.check(open_keyring_file(fresh.keyring_file, placeholder, /*read_only=*/true));
   }
-  if (can_read_again(fresh.tags_file)) problems.check(read_tags_file(fresh.tags_file));
+  if (can_read_again(fresh.tags_file))
+    problems.check(check_tags_file(fresh, setup.options.protocol));
   problems.check(MaintenanceFile{fresh, setup.config.bind.port}.read());
   return problems.result();
 }
 
 Result<void> check_restart(Settings fresh, const Settings& running, const NodeSetup& setup) {
   omit_known_host_names(fresh, running, setup.config);
-  // Secrets that the start has accepted were erased, or are left to check_named_files().
+  // What the start has accepted was erased, or is left to check_named_files().
   const bool key_erased = fresh.encrypt_key.starts_with('\0');
   const bool same_keyring =
       !fresh.keyring_file.empty() && fresh.keyring_file == running.keyring_file;
   if (key_erased) fresh.encrypt_key.clear();
-  for (const auto file :
-       {&Settings::http_token_file, &Settings::http_read_token_file, &Settings::keyring_file}) {
+  for (const auto file : {&Settings::http_token_file, &Settings::http_read_token_file,
+                          &Settings::keyring_file, &Settings::tags_file}) {
     if (fresh.*file == running.*file) (fresh.*file).clear();
   }
   Keyring placeholder;

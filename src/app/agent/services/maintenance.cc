@@ -35,6 +35,21 @@ Drain single_drain(const ServiceDefinition& service, const Drain& wider, Definit
   return std::ranges::count_if(services, is_covered) == 1 ? loose : exact;
 }
 
+// Adds the instances that only their drains still describe.
+std::vector<ServiceDefinition> with_absent(Definitions services, std::span<const Drain> drains) {
+  std::vector<ServiceDefinition> all{services.begin(), services.end()};
+  for (const Drain& drain : drains) {
+    if (drain.matches_any(services) || (drain.is_general() && !drain.port)) continue;
+    ServiceDefinition& absent = all.emplace_back();
+    absent.name = drain.service;
+    absent.id = drain.member.empty() ? drain.id : drain.member;
+    absent.port = drain.port.value_or(0);
+    absent.address = drain.address.value_or("");
+    absent.member = drain.member;
+  }
+  return all;
+}
+
 }  // namespace
 
 ServiceDefinition member_service(const std::string& member, const Service& service) {
@@ -97,8 +112,10 @@ void Maintenance::enable(Drain drain, Definitions services) {
 }
 
 bool Maintenance::disable(std::string_view target, Definitions services) {
-  const auto restored = parse_drain_target(target, services);
+  auto restored = parse_drain_target(target, services);
   const bool is_defined = restored && restored->matches_any(services);
+  const auto known = with_absent(services, is_defined ? std::span<Drain>{} : drains);
+  if (!is_defined) restored = parse_drain_target(target, known);
   Maintenance ended;
   std::erase_if(drains, [&](const Drain& drain) {
     const auto in_both = [&](const auto& each) {
@@ -108,11 +125,11 @@ bool Maintenance::disable(std::string_view target, Definitions services) {
         drain.service == target ||
         (!is_defined && (drain.id == target || drain.member == target)) ||
         (restored && restored->tied && drain.member == restored->member) ||
-        (restored && (includes(*restored, drain) || std::ranges::any_of(services, in_both)));
+        (restored && (includes(*restored, drain) || std::ranges::any_of(known, in_both)));
     if (ends) ended.drains.push_back(drain);
     return ends;
   });
-  if (!is_defined) return !ended.drains.empty();
+  if (!restored || !restored->matches_any(known)) return !ended.drains.empty();
   // The other instances of a wider drain stay drained.
   for (const ServiceDefinition& service : services) {
     if (is_of_member(service) && !ended.reaches(service)) continue;

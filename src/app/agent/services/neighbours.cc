@@ -82,8 +82,7 @@ void Neighbours::retry(const std::function<void()>& step) const {
 
 bool Neighbours::defer(const std::function<void()>& again) const {
   constexpr std::chrono::seconds rejoin_time{4};
-  if (std::chrono::steady_clock::now() >= started_ + rejoin_time || node_.members().size() > 1)
-    return false;
+  if (std::chrono::steady_clock::now() >= started_ + rejoin_time) return false;
   retry(again);
   return true;
 }

@@ -31,7 +31,7 @@ class Neighbours {
       std::span<const serf::Member> members) const;
   // The names of the live members that `target` would select if they were tied.
   [[nodiscard]] std::vector<std::string> untied_matches(std::string_view target) const;
-  // After a restart without seeds, the tied members have yet to find the agent. If that may be so,
+  // Just after a restart, some tied members may have yet to find the agent. During that time,
   // returns true and calls `again` a little later.
   [[nodiscard]] bool defer(const std::function<void()>& again) const;
   // Completes once the live tied members advertise what is drained. Errors: timed_out.
