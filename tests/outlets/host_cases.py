@@ -294,6 +294,20 @@ class TiedMembers(HostCase):
             self.member(a, name, "--agent=a", "--service=web:1")
         self.wait_for_health(a, {"x/web": "passing", "y/web": "maintenance"})
 
+    def test_single_services_of_an_absent_member_are_restored(self):
+        a = self.host()
+        flags = ["--agent=a", "--service=web:1", "--service=db:2", "--service=api:3"]
+        x = self.member(a, "x", *flags)
+        a.ask("maint", "-enable", "-service=x")
+        for process in (a.process, x):
+            process.kill()
+            process.wait()
+        a.start()
+        for target in ("web", "api:3"):
+            a.ask("maint", "-disable", f"-service={target}")
+        self.member(a, "x", *flags)
+        self.wait_for_health(a, {"x/web": "passing", "x/db": "maintenance", "x/api": "passing"})
+
     def test_a_name_widens_the_drain_of_a_port(self):
         a = self.host()
         x = self.member(a, "x", "--agent=a", "--service=web:1")

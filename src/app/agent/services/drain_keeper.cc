@@ -54,20 +54,22 @@ DrainKeeper::DrainKeeper(asio::io_context& io, Log& log, const Serf& node, const
 // Adds what follows from the operator's drains.
 void DrainKeeper::complete(Maintenance& maintenance, Definitions own, Definitions tied) const {
   maintenance.follow(own);
+  maintenance.remember(tied);
   maintenance.remember(own);
   // A name also covers the tied members that start later, as soon as the tags have room for it.
   for (Drain& drain : maintenance.drains) {
-    if (drain.tied || !drain.is_general() || maintenance.is_implied(drain)) continue;
+    if (drain.tied || !drain.is_general()) continue;
     drain.tied = true;
     if (!check_fit(maintenance, own)) drain.tied = false;
   }
-  maintenance.remember(tied);
 }
 
 bool DrainKeeper::refresh(Definitions own, Definitions tied) {
   const Maintenance before = maintenance_;
   complete(maintenance_, own, tied);
-  if (std::ranges::is_permutation(maintenance_.drains, before.drains)) return false;
+  if (std::ranges::is_permutation(maintenance_.drains, before.drains) &&
+      std::ranges::is_permutation(maintenance_.instances, before.instances))
+    return false;
   static_cast<void>(file_.write(maintenance_));  // if it fails, the next start derives them again
   return true;
 }
@@ -98,7 +100,7 @@ void DrainKeeper::on_configured(Definitions own) {
   if (const Drain* drain = maintenance_.of_host())
     log_.warn(fmt::format("agent: The host is in maintenance: '{}'", for_log(drain->reason)));
   for (const Drain& drain : maintenance_.drains) {
-    if (drain.matches_any(own) || !drain.member.empty() || maintenance_.is_implied(drain)) continue;
+    if (drain.matches_any(own) || !drain.member.empty()) continue;
     log_.warn(fmt::format("agent: The drain of '{}' matches no service in the configuration",
                           service_title({.name = drain.service, .port = drain.port.value_or(0)})));
   }
@@ -142,7 +144,7 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
   drain->reason = change.reason;
   drain->since = std::time(nullptr);
   drain->tied = !drain->service.empty() && drain->matches_any(tied);
-  next.enable(*drain, all);
+  next.enable(*drain);
   complete(next, own, tied);
   return next;
 }
@@ -156,7 +158,6 @@ void DrainKeeper::describe(Json& into, Definitions own) const {
   const auto tied = neighbours_.tied_services(members);
   Json unmatched = Json::array(), of_tied = Json::array();
   for (const Drain& drain : maintenance_.drains) {
-    if (maintenance_.is_implied(drain)) continue;
     const std::string& member = drain.member;
     if (!member.empty() || (drain.tied && drain.matches_any(tied))) {
       Json& entry = of_tied.emplace_back(named_drain_json(drain));

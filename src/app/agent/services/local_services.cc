@@ -164,16 +164,29 @@ void LocalServices::advertise(SerfAsync::Done<void> done) {
 }
 
 void LocalServices::maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done) {
+  requests_.push_back({change, std::move(done)});
+  if (requests_.size() == 1) run_requests();
+}
+
+void LocalServices::run_requests() {
+  while (!requests_.empty() && run_request(requests_.front())) requests_.pop_front();
+}
+
+// Returns false if it must wait, because it may name a member that has yet to return.
+bool LocalServices::run_request(const Request& request) {
   const Result<void> stored = stopped_ ? Error{Errc::busy, "", "the agent is shutting down"}
-                                       : drains_.change(change, definitions_);
-  if (!stored && stored.error().code == Errc::unknown_member &&
-      drains_.neighbours().defer([this, change, done] { maintain(change, done); }))
-    return;
-  if (!stored) return on_io(io_, std::move(done))(stored);
-  advertise([this, done = std::move(done)](const Result<void>& gossiped) {
-    if (!gossiped) return done(gossiped);
-    drains_.neighbours().await_tied(done);
-  });
+                                       : drains_.change(request.change, definitions_);
+  if (stored) {
+    advertise([this, done = request.done](const Result<void>& gossiped) {
+      gossiped ? drains_.neighbours().await_tied(done) : done(gossiped);
+    });
+    return true;
+  }
+  if (stored.error().code == Errc::unknown_member &&
+      drains_.neighbours().defer([this] { run_requests(); }))
+    return false;
+  on_io(io_, request.done)(stored);
+  return true;
 }
 
 void LocalServices::on_members(std::span<const serf::Member> changed) {

@@ -7,6 +7,7 @@
 
 #include <asio/io_context.hpp>
 #include <asio/posix/stream_descriptor.hpp>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <string>
@@ -45,7 +46,13 @@ class LocalServices {
  private:
   struct Check;
   struct Instance;
+  struct Request {
+    rpc::MaintenanceChange change;
+    SerfAsync::Done<void> done;
+  };
 
+  void run_requests();
+  [[nodiscard]] bool run_request(const Request& request);
   void run_checks();
   std::unique_ptr<Check> start_check(const NamedCheck& named,
                                      const std::shared_ptr<Instance>& instance);
@@ -63,6 +70,7 @@ class LocalServices {
   asio::posix::stream_descriptor checks_ready_;
   std::vector<ServiceDefinition> definitions_;
   std::vector<std::shared_ptr<Instance>> instances_;  // one for each definition
+  std::deque<Request> requests_;                      // they take effect in order
   bool stopped_ = false;
 };
 

@@ -35,17 +35,26 @@ Drain single_drain(const ServiceDefinition& service, const Drain& wider, Definit
   return std::ranges::count_if(services, is_covered) == 1 ? loose : exact;
 }
 
-// Adds the instances that only their drains still describe.
-std::vector<ServiceDefinition> with_absent(Definitions services, std::span<const Drain> drains) {
+ServiceDefinition definition_of(const Drain& instance) {
+  ServiceDefinition service{.name = instance.service,
+                            .id = instance.id,
+                            .port = instance.port.value_or(0),
+                            .member = instance.member};
+  service.address = instance.address.value_or("");
+  return service;
+}
+
+bool is_present(const Drain& instance, Definitions services) {
+  return std::ranges::any_of(services, [&](const ServiceDefinition& each) {
+    return each.member == instance.member &&
+           (is_of_member(each) ? each.name == instance.service : instance.covers(each));
+  });
+}
+
+std::vector<ServiceDefinition> with_absent(Definitions services, std::span<const Drain> instances) {
   std::vector<ServiceDefinition> all{services.begin(), services.end()};
-  for (const Drain& drain : drains) {
-    if (drain.matches_any(services) || (drain.is_general() && !drain.port)) continue;
-    ServiceDefinition& absent = all.emplace_back();
-    absent.name = drain.service;
-    absent.id = drain.member.empty() ? drain.id : drain.member;
-    absent.port = drain.port.value_or(0);
-    absent.address = drain.address.value_or("");
-    absent.member = drain.member;
+  for (const Drain& instance : instances) {
+    if (!is_present(instance, services)) all.push_back(definition_of(instance));
   }
   return all;
 }
@@ -98,13 +107,10 @@ bool Maintenance::reaches(const ServiceDefinition& service) const {
                              [&](const Drain& each) { return each.tied && each.covers(service); });
 }
 
-void Maintenance::enable(Drain drain, Definitions services) {
-  // A drain of another id stays, because that id may come to mean other instances. So do those of
-  // absent instances.
+void Maintenance::enable(Drain drain) {
+  // A drain of another id stays, because that id may come to mean other instances.
   std::erase_if(drains, [&](const Drain& each) {
-    const bool replaced = includes(drain, each) && (each.id.empty() || each.id == drain.id) &&
-                          each.member == drain.member &&
-                          (includes(each, drain) || each.matches_any(services));
+    const bool replaced = includes(drain, each) && (each.id.empty() || each.id == drain.id);
     if (replaced && each.tied) drain.tied = true;
     return replaced;
   });
@@ -114,7 +120,7 @@ void Maintenance::enable(Drain drain, Definitions services) {
 bool Maintenance::disable(std::string_view target, Definitions services) {
   auto restored = parse_drain_target(target, services);
   const bool is_defined = restored && restored->matches_any(services);
-  const auto known = with_absent(services, is_defined ? std::span<Drain>{} : drains);
+  const auto known = with_absent(services, instances);
   if (!is_defined) restored = parse_drain_target(target, known);
   Maintenance ended;
   std::erase_if(drains, [&](const Drain& drain) {
@@ -131,40 +137,29 @@ bool Maintenance::disable(std::string_view target, Definitions services) {
   });
   if (!restored || !restored->matches_any(known)) return !ended.drains.empty();
   // The other instances of a wider drain stay drained.
-  for (const ServiceDefinition& service : services) {
+  for (const ServiceDefinition& service : known) {
     if (is_of_member(service) && !ended.reaches(service)) continue;
+    const auto is_its_own = [&](const Drain& each) {
+      return each.member == service.member && each.covers(service);
+    };
     const Drain* drain = ended.of(service);
-    if (drain == nullptr || restored->covers(service) || of(service) != nullptr) continue;
-    drains.push_back(single_drain(service, *drain, services));
+    if (drain == nullptr || restored->covers(service) || std::ranges::any_of(drains, is_its_own))
+      continue;
+    drains.push_back(single_drain(service, *drain, known));
   }
   return true;
 }
 
 void Maintenance::remember(Definitions services) {
-  constexpr std::size_t drains_max = 256;  // a crashing member may have a new name each time
-  for (const Drain& wider : std::vector{drains}) {
-    if (!wider.is_general()) continue;
-    for (const ServiceDefinition& service : services) {
-      // follow() keeps the agent's instances that have an id.
-      if (!wider.covers(service) || !(is_of_member(service) ? wider.tied : service.id.empty()))
-        continue;
-      Drain own = single_drain(service, wider, services);
-      if (wider.port) own.port = wider.port;
-      const auto is_same = [&](const Drain& each) {
-        return includes(each, own) && includes(own, each);
-      };
-      if (drains.size() < drains_max && std::ranges::none_of(drains, is_same))
-        drains.push_back(std::move(own));
-    }
-  }
-}
-
-bool Maintenance::is_implied(const Drain& drain) const {
-  if (!drain.id.empty() || (drain.tied && drain.is_general())) return false;
-  return std::ranges::any_of(drains, [&](const Drain& each) {
-    return each.id.empty() && (each.tied || !drain.tied) && includes(each, drain) &&
-           !includes(drain, each);
+  constexpr std::ptrdiff_t instances_max = 256;  // a crashing member may have a new name each time
+  std::erase_if(instances, [&](const Drain& each) {
+    return is_present(each, services) || of(definition_of(each)) == nullptr;
   });
+  for (const ServiceDefinition& service : services) {
+    if (of(service) != nullptr) instances.push_back(narrowed_to(service, {}));
+  }
+  if (std::ssize(instances) > instances_max)
+    instances.erase(instances.begin(), instances.end() - instances_max);
 }
 
 void Maintenance::follow(Definitions services) {

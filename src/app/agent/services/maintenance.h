@@ -44,21 +44,21 @@ struct Drain {
 
 struct Maintenance {
   std::vector<Drain> drains{};
+  // The drained instances as they were last seen, oldest first. With them, disable() treats an
+  // absent instance like a present one.
+  std::vector<Drain> instances{};
 
   [[nodiscard]] const Drain* of_host() const;
   [[nodiscard]] const Drain* of(const ServiceDefinition& service) const;
   // True if a drain that is advertised to tied members covers the service.
   [[nodiscard]] bool reaches(const ServiceDefinition& service) const;
-  void enable(Drain drain, Definitions services);
+  void enable(Drain drain);
   // Returns false if the target matches nothing.
   bool disable(std::string_view target, Definitions services);
   // Keeps the drained instances of the agent drained wherever their ids are in `services`.
   void follow(Definitions services);
-  // Gives each instance under a wider drain one of its own. It then stays drained if another
-  // instance is restored while it is absent.
+  // Updates `instances`. `services` has all services of a member or none.
   void remember(Definitions services);
-  // True if a wider drain makes this one redundant.
-  [[nodiscard]] bool is_implied(const Drain& drain) const;
 
   friend bool operator==(const Maintenance&, const Maintenance&) = default;
 };

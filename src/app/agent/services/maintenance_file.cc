@@ -51,9 +51,9 @@ std::optional<Drain> drain_of(const JsonValue& entry) {
   return drain;
 }
 
-Json stored_drains(const Maintenance& list) {
+Json stored_drains(const std::vector<Drain>& drains) {
   Json entries = Json::array();
-  for (const Drain& drain : list.drains) {
+  for (const Drain& drain : drains) {
     Json& entry = entries.emplace_back(Json{{"service", drain.service}});
     if (drain.port) entry["port"] = *drain.port;
     if (drain.address) entry["address"] = *drain.address;
@@ -103,10 +103,15 @@ Result<Maintenance> maintenance_of(const JsonValue& file, const std::string& pat
   if (version == nullptr || entries == nullptr)
     return invalid(file, "a maintenance file has the keys 'version' and 'drained'");
   Maintenance maintenance;
-  for (const JsonValue& entry : entries->items) {
-    auto drain = drain_of(entry);
-    if (!drain) return invalid(entry, R"(expected an entry such as {"service": "web"})");
-    maintenance.drains.push_back(*std::move(drain));
+  for (const auto& [stored, into] :
+       {std::pair{entries, &maintenance.drains},
+        {json_member(file, "instances", list), &maintenance.instances}}) {
+    if (stored == nullptr) continue;
+    for (const JsonValue& entry : stored->items) {
+      auto drain = drain_of(entry);
+      if (!drain) return invalid(entry, R"(expected an entry such as {"service": "web"})");
+      into->push_back(*std::move(drain));
+    }
   }
   return maintenance;
 }
@@ -138,7 +143,8 @@ Result<void> MaintenanceFile::write(const Maintenance& maintenance) const {
                              cause, unsaved_maintenance)};
   };
   if (path_.empty()) return refusal("the agent has no snapshot and no home folder");
-  Json json{{"version", maintenance_format}, {"drained", stored_drains(maintenance)}};
+  Json json{{"version", maintenance_format}, {"drained", stored_drains(maintenance.drains)}};
+  if (!maintenance.instances.empty()) json["instances"] = stored_drains(maintenance.instances);
   std::error_code ignored;  // the write reports it
   if (is_default_)
     std::filesystem::create_directories(std::filesystem::path{path_}.parent_path(), ignored);

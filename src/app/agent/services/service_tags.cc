@@ -16,7 +16,7 @@ serf::Tags service_tags(std::vector<Service> services, const Maintenance& mainte
   const ServiceList list{std::move(services), maintenance.of_host() != nullptr};
   if (list != ServiceList{}) tags.emplace(services_tag, encode_services(list));
   for (const Drain& drain : maintenance.drains) {
-    if (!drain.tied || maintenance.is_implied(drain)) continue;
+    if (!drain.tied) continue;
     std::string& value = tags[std::string{drains_tag}];
     if (!value.empty()) value += ';';
     value += drain.id.empty() ? drain_entry(drain.service, drain.port, drain.member)
