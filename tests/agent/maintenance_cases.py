@@ -145,13 +145,16 @@ class Maintenance(ServiceCase):
         self.assertEqual(a.wait(), 1)
         self.assertRegex(a.output(), "'drained.json': line 2: .*Deleting the file")
 
-    def test_a_refusal_names_the_room_that_drains_take(self):
-        a = self.start("a", SERVICES)
-        a.ask("maint", "-enable", "-service=web")
-        refused = a.ask("tags", "-set", "x=" + "x" * 460, check=False)
-        self.assertIn("Drains take 17 bytes", refused.stdout + refused.stderr)
-        a.reload(SERVICES, tags={"x": "x" * 460})
-        a.wait_for_line("shorten their names. Drains take 17 bytes")
+    def test_drains_that_no_member_needs_give_up_their_room(self):
+        services = [{"name": f"payments-backend-{n:03}", "port": 8000 + n} for n in range(15)]
+        a = self.start("a", services[:11])
+        for service in services[:8]:
+            a.ask("maint", "-enable", "-service", service["name"])
+        a.ask("tags", "-set", "note=" + "x" * 20)
+        a.reload(services)
+        a.stop()
+        a.start()
+        self.assertEqual([advertised(a, "a").count(health) for health in (":m", ":p")], [8, 7])
 
     def test_refusals_change_nothing(self):
         a = self.start("a", SERVICES, state="missing/drained.json")

@@ -308,6 +308,29 @@ class TiedMembers(HostCase):
         self.member(a, "x", *flags)
         self.wait_for_health(a, {"x/web": "passing", "x/db": "maintenance", "x/api": "passing"})
 
+    def test_a_refusal_names_the_room_that_drains_take(self):
+        config = {"service": {"name": "db"}}
+        a = self.agent("a", "-maintenance-file=m", config=config)
+        self.member(a, "x", "--agent=a", "--service=web:1")
+        a.ask("maint", "-enable", "-service=web")
+        refused = a.ask("tags", "-set", "x=" + "x" * 450, check=False)
+        self.assertIn("Drains take 17 bytes", refused.stdout + refused.stderr)
+        a.write("config.json", config | {"tags": {"x": "x" * 450}})
+        a.signal(signal.SIGHUP)
+        a.wait_for_line("shorten their names. Drains take 17 bytes")
+
+    def test_departed_members_leave_room_to_restore_an_instance(self):
+        a = self.agent("a", "-maintenance-file=m", "-tag=x=" + "x" * 415)
+        members = {name: self.member(a, name, "--agent=a", "--service=web") for name in "vwxyz"}
+        a.ask("maint", "-enable", "-service=web")
+        for name in "vwx":
+            members[name].terminate()
+            a.wait_for_status(name, "left")
+        a.ask("maint", "-disable", "-service=y")
+        self.member(a, "v", "--agent=a", "--service=web")
+        self.wait_for_health(
+            a, {"v/web": "maintenance", "y/web": "passing", "z/web": "maintenance"})
+
     def test_a_name_widens_the_drain_of_a_port(self):
         a = self.host()
         x = self.member(a, "x", "--agent=a", "--service=web:1")

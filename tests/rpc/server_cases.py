@@ -166,6 +166,19 @@ class Requests(Case):
         b.stop(signal.SIGKILL)
         self.assertEqual(client.attempt("list-keys")[1]["PrimaryKeys"], {NEW_KEY: 1})
 
+    def test_maintenance_requests_take_effect_in_order_after_a_start(self):
+        agent = self.agent("a", "-maintenance-file=m", config={"service": {"name": "web"}})
+        first, second = self.connect(agent), self.connect(agent)
+        first.send("gossipod-maintenance", Action="disable", Service="blue")  # not known yet
+        second.call("members")
+        second.send("gossipod-maintenance", Action="enable", Service="web")
+        agent.members()
+        agent.write("config.json", {"service": {"name": "web", "id": "blue"}})
+        agent.signal(signal.SIGHUP)
+        first.read()
+        self.assertEqual(second.read()["Error"], "")
+        self.assertEqual(agent.members()["a"]["tags"]["gossipod_svc"], "web:0:m")
+
 
 class UnixSocket(Case):
     def setUp(self):

@@ -56,8 +56,8 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
       !fit)
     return fit.error();
   // A drained service must not be listed even for a moment.
-  options.tags =
-      with_services(options.tags, initial_service_tags(settings->services, *maintenance));
+  options.tags = advertised_tags(
+      options.tags, initial_service_tags(settings->services, *maintenance), options.protocol);
   if (validates) return print(effective_settings(*settings, setup->config));
 
   Signals::ignore_unused();

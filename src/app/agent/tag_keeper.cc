@@ -14,6 +14,21 @@ serf::Tags with_services(serf::Tags tags, const serf::Tags& services) {
   return tags;
 }
 
+serf::Tags advertised_tags(serf::Tags tags, const serf::Tags& services, std::uint8_t protocol) {
+  tags = with_services(std::move(tags), services);
+  const auto drains = tags.find(drains_tag);
+  if (drains == tags.end()) return tags;
+  while (!serf::encode_tags(tags, protocol)) {
+    const std::size_t last = drains->second.rfind(';');
+    if (last == std::string::npos) {
+      tags.erase(drains);
+      break;
+    }
+    drains->second.resize(last);
+  }
+  return tags;
+}
+
 std::string drains_size_note(const serf::Tags& services) {
   const auto drains = services.find(drains_tag);
   if (drains == services.end()) return {};
@@ -52,13 +67,13 @@ serf::Tags TagKeeper::tags_after(const Change& change) const {
 void TagKeeper::set_services(serf::Tags services, serf::Tags longest, SerfAsync::Done<void> done) {
   services_ = std::move(services);
   longest_services_ = std::move(longest);
-  if (!done && with_services(tags_, services_) == gossiped_) return;
+  if (!done && advertised_tags(tags_, services_, protocol_) == gossiped_) return;
   if (!done) done = [](const Result<void>&) {};  // anti-entropy repairs a timeout
   gossip(on_io(io_, std::move(done)));
 }
 
 void TagKeeper::gossip(SerfAsync::Done<void> done) {
-  gossiped_ = with_services(tags_, services_);
+  gossiped_ = advertised_tags(tags_, services_, protocol_);
   SerfAsync::set_tags(node_, gossiped_, {}, std::move(done));
 }
 

@@ -15,6 +15,9 @@
 namespace gossipod::app::agent {
 
 [[nodiscard]] serf::Tags with_services(serf::Tags tags, const serf::Tags& services);
+// The same, without the last drains if they do not fit.
+[[nodiscard]] serf::Tags advertised_tags(serf::Tags tags, const serf::Tags& services,
+                                         std::uint8_t protocol);
 // The end of an error about the limit on tags. Empty unless `services` advertises drains.
 [[nodiscard]] std::string drains_size_note(const serf::Tags& services);
 
@@ -27,7 +30,7 @@ class TagKeeper {
   };
 
   // `file` may be empty. The `fixed` tags cannot be changed and are not written to it.
-  // The node was started with with_services(options.tags, services).
+  // The node was started with advertised_tags().
   TagKeeper(asio::io_context& io, Serf& node, const serf::Options& options, serf::Tags fixed,
             std::string file, serf::Tags services);
 
@@ -53,7 +56,7 @@ class TagKeeper {
   std::string file_;
   serf::Tags services_;
   serf::Tags longest_services_;
-  serf::Tags gossiped_ = with_services(tags_, services_);
+  serf::Tags gossiped_ = advertised_tags(tags_, services_, protocol_);
   std::deque<Change> changes_;
 };
 

@@ -53,14 +53,17 @@ DrainKeeper::DrainKeeper(asio::io_context& io, Log& log, const Serf& node, const
 
 // Adds what follows from the operator's drains.
 void DrainKeeper::complete(Maintenance& maintenance, Definitions own, Definitions tied) const {
+  const auto live = neighbours_.live_tied_services();
   maintenance.follow(own);
-  maintenance.remember(tied);
-  maintenance.remember(own);
-  // A name also covers the tied members that start later, as soon as the tags have room for it.
+  for (const Definitions services : {tied, Definitions{live}, own}) maintenance.remember(services);
   for (Drain& drain : maintenance.drains) {
-    if (drain.tied || !drain.is_general()) continue;
-    drain.tied = true;
-    if (!check_fit(maintenance, own)) drain.tied = false;
+    if (drain.is_general()) drain.tied = true;  // it also covers members that start later
+    drain.reserved = drain.reserved && drain.matches_any(live);
+  }
+  for (Drain& drain : maintenance.drains) {
+    if (!drain.tied || drain.reserved || !drain.matches_any(live)) continue;
+    drain.reserved = true;
+    if (!check_fit(maintenance, own)) drain.reserved = false;
   }
 }
 
@@ -78,13 +81,15 @@ bool DrainKeeper::on_members(std::span<const serf::Member> changed, Definitions 
   if (changed.empty() || maintenance_.drains.empty()) return false;
   const auto tied = neighbours_.tied_services(changed);
   const bool differs = refresh(own, tied);
-  for (const ServiceDefinition& service : tied) {
-    const Drain* drain = maintenance_.of(service);
-    if (drain == nullptr || !drain->is_general() || maintenance_.reaches(service)) continue;
+  if (tied.empty()) return differs;
+  for (const ServiceDefinition& service : neighbours_.live_tied_services()) {
+    const auto has_room = [&](const Drain& each) { return each.reserved && each.covers(service); };
+    if (!maintenance_.reaches(service) || std::ranges::any_of(maintenance_.drains, has_room))
+      continue;
     log_.error(
         fmt::format("agent: Member '{}' is not drained, because the tags have no room for "
                     "the drain of '{}'; remove or shorten a tag",
-                    for_log(service.member), drain->service));
+                    for_log(service.member), service.name));
   }
   return differs;
 }
@@ -114,6 +119,11 @@ Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitio
   }
   auto next = after(change, own);
   if (!next) return next.error();
+  // A new drain that a live member needs must fit.
+  for (Drain& drain : next->drains) {
+    if (std::ranges::count(maintenance_.drains, drain) == 0) drain.reserved = drain.tied;
+  }
+  complete(*next, own, neighbours_.tied_services(node_.members()));
   auto stored = check_fit(*next, own);
   if (stored && *next != maintenance_) stored = file_.write(*next);
   if (!stored) return stored;
@@ -136,7 +146,6 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
   Maintenance next = maintenance_;
   if (!change.enable) {
     if (!next.disable(change.service, all)) return unknown();
-    complete(next, own, tied);
     return next;
   }
   auto drain = parse_drain_target(change.service, all);
@@ -145,7 +154,6 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
   drain->since = std::time(nullptr);
   drain->tied = !drain->service.empty() && drain->matches_any(tied);
   next.enable(*drain);
-  complete(next, own, tied);
   return next;
 }
 

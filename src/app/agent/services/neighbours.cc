@@ -32,6 +32,12 @@ std::vector<ServiceDefinition> Neighbours::tied_services(
   return all;
 }
 
+std::vector<ServiceDefinition> Neighbours::live_tied_services() const {
+  auto members = node_.members();
+  std::erase_if(members, [](const auto& each) { return each.status != serf::Status::alive; });
+  return tied_services(members);
+}
+
 std::vector<Neighbours::Neighbour> Neighbours::present(
     std::span<const serf::Member> members) const {
   std::vector<Neighbour> all;

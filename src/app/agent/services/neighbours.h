@@ -29,6 +29,7 @@ class Neighbours {
   // The services of tied members, including stopped ones, which may restart.
   [[nodiscard]] std::vector<ServiceDefinition> tied_services(
       std::span<const serf::Member> members) const;
+  [[nodiscard]] std::vector<ServiceDefinition> live_tied_services() const;
   // The names of the live members that `target` would select if they were tied.
   [[nodiscard]] std::vector<std::string> untied_matches(std::string_view target) const;
   // Just after a restart, some tied members may have yet to find the agent. During that time,

@@ -15,12 +15,11 @@ serf::Tags service_tags(std::vector<Service> services, const Maintenance& mainte
   serf::Tags tags;
   const ServiceList list{std::move(services), maintenance.of_host() != nullptr};
   if (list != ServiceList{}) tags.emplace(services_tag, encode_services(list));
-  for (const Drain& drain : maintenance.drains) {
-    if (!drain.tied) continue;
+  for (const Drain* drain : maintenance.advertised()) {
     std::string& value = tags[std::string{drains_tag}];
     if (!value.empty()) value += ';';
-    value += drain.id.empty() ? drain_entry(drain.service, drain.port, drain.member)
-                              : drain_entry({}, {}, drain.id);
+    value += drain->id.empty() ? drain_entry(drain->service, drain->port, drain->member)
+                               : drain_entry({}, {}, drain->id);
   }
   return tags;
 }
@@ -39,6 +38,7 @@ serf::Tags initial_service_tags(Definitions services, Maintenance maintenance) {
 
 // An agent with services can always be drained. One without keeps all of the room for its tags.
 serf::Tags longest_service_tags(Definitions services, Maintenance maintenance) {
+  std::erase_if(maintenance.drains, [](const Drain& each) { return each.tied && !each.reserved; });
   if (!services.empty()) maintenance.drains.emplace_back();
   return initial_service_tags(services, std::move(maintenance));
 }

@@ -14,7 +14,7 @@ namespace gossipod::app::agent {
                                       const Maintenance& maintenance);
 // What the agent advertises before any check has run.
 [[nodiscard]] serf::Tags initial_service_tags(Definitions services, Maintenance maintenance);
-// The most room that they can take without a reload or another drain of a service.
+// The room that they need until a reload or another drain of a tied member.
 [[nodiscard]] serf::Tags longest_service_tags(Definitions services, Maintenance maintenance);
 
 // Fails if the services do not fit beside `tags`, and names the first one that does not.
