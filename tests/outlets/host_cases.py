@@ -331,6 +331,25 @@ class TiedMembers(HostCase):
         self.wait_for_health(
             a, {"v/web": "maintenance", "y/web": "passing", "z/web": "maintenance"})
 
+    def test_a_drained_member_keeps_its_room_across_a_restart(self):
+        first, second = "n" * 40, "o" * 40
+        a = self.agent("a", "-maintenance-file=m", "-tag=x=" + "x" * 305,
+                       config={"services": [{"name": first}, {"name": second}]})
+        self.member(a, "x", "--agent=a", f"--service={first}")
+        for name in (first, second):
+            a.ask("maint", "-enable", f"-service={name}")
+        self.member(a, "y", "--agent=a", f"--service={second}")
+        a.wait_for_line("Member 'y' is not drained")
+        warning = a.ask("maint").stderr
+        a.stop(signal.SIGKILL)
+        a.start()
+        self.assertEqual(a.members()["a"]["tags"]["gossipod_drain"], first)
+        self.assertIn("no room", warning)
+        a.stop(signal.SIGKILL)
+        a.flags.append("-tag=y=" + "y" * 40)
+        a.start()  # although no drain fits now
+        self.assertNotIn("gossipod_drain", a.members()["a"]["tags"])
+
     def test_a_name_widens_the_drain_of_a_port(self):
         a = self.host()
         x = self.member(a, "x", "--agent=a", "--service=web:1")

@@ -48,13 +48,15 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
   }
   if (!problems.empty()) return problems.error();
   const MaintenanceFile maintenance_file{*settings, setup->config.bind.port};
-  const auto maintenance = maintenance_file.read();
+  auto maintenance = maintenance_file.read();
   if (!maintenance) return maintenance.error();
   serf::Options options = setup->options;
-  if (auto fit =
-          check_services_fit(settings->services, *maintenance, options.tags, options.protocol);
-      !fit)
-    return fit.error();
+  const auto check_fit = [&] {
+    return check_services_fit(settings->services, *maintenance, options.tags, options.protocol);
+  };
+  // The drains of tied members never prevent a start, because only a running agent can end them.
+  for (Drain& drain : maintenance->drains) drain.reserved = drain.reserved && check_fit();
+  if (const auto fit = check_fit(); !fit) return fit.error();
   // A drained service must not be listed even for a moment.
   options.tags = advertised_tags(
       options.tags, initial_service_tags(settings->services, *maintenance), options.protocol);

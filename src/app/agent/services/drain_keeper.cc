@@ -58,7 +58,7 @@ void DrainKeeper::complete(Maintenance& maintenance, Definitions own, Definition
   for (const Definitions services : {tied, Definitions{live}, own}) maintenance.remember(services);
   for (Drain& drain : maintenance.drains) {
     if (drain.is_general()) drain.tied = true;  // it also covers members that start later
-    drain.reserved = drain.reserved && drain.matches_any(live);
+    if (!neighbours_.is_rejoining() && !drain.matches_any(live)) drain.reserved = false;
   }
   for (Drain& drain : maintenance.drains) {
     if (!drain.tied || drain.reserved || !drain.matches_any(live)) continue;
@@ -120,8 +120,10 @@ Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitio
   auto next = after(change, own);
   if (!next) return next.error();
   // A new drain that a live member needs must fit.
+  const auto live = neighbours_.live_tied_services();
   for (Drain& drain : next->drains) {
-    if (std::ranges::count(maintenance_.drains, drain) == 0) drain.reserved = drain.tied;
+    if (std::ranges::count(maintenance_.drains, drain) == 0)
+      drain.reserved = drain.tied && drain.matches_any(live);
   }
   complete(*next, own, neighbours_.tied_services(node_.members()));
   auto stored = check_fit(*next, own);

@@ -62,6 +62,8 @@ LocalServices::LocalServices(asio::io_context& io, Log& log, const Serf& node,
       drains_{io, log, node, settings, tags, std::move(file), std::move(maintenance)},
       checks_ready_{io, fcntl(checks_.poller().descriptor(), F_DUPFD_CLOEXEC, 0)} {
   run_checks();
+  if (std::ranges::any_of(drains_.maintenance().drains, &Drain::reserved))
+    asio::post(io_, [this] { release_unused_room(); });
 }
 
 LocalServices::~LocalServices() = default;
@@ -191,6 +193,11 @@ bool LocalServices::run_request(const Request& request) {
 
 void LocalServices::on_members(std::span<const serf::Member> changed) {
   if (!stopped_ && drains_.on_members(changed, definitions_)) advertise();
+}
+
+// Stored reservations last until their members have had the time to return.
+void LocalServices::release_unused_room() {
+  if (!drains_.neighbours().defer([this] { release_unused_room(); })) on_members(node_.members());
 }
 
 void LocalServices::stop() {

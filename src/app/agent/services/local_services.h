@@ -51,6 +51,7 @@ class LocalServices {
     SerfAsync::Done<void> done;
   };
 
+  void release_unused_room();
   void run_requests();
   [[nodiscard]] bool run_request(const Request& request);
   void run_checks();

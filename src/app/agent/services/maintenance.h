@@ -28,7 +28,7 @@ struct Drain {
   bool tied = false;                     // it is advertised to tied members
   // Limits the drain to one tied member. With an id, it covers all services of that member.
   std::string member{};
-  // A live tied member depends on it, so the tags must keep room for it. Not stored.
+  // A live tied member depends on it, so the tags must keep room for it.
   bool reserved = false;
 
   [[nodiscard]] bool covers(const ServiceDefinition& definition) const;

@@ -86,9 +86,13 @@ void Neighbours::retry(const std::function<void()>& step) const {
   call_after(*timer, std::chrono::milliseconds{50}, [timer, step] { step(); });
 }
 
-bool Neighbours::defer(const std::function<void()>& again) const {
+bool Neighbours::is_rejoining() const {
   constexpr std::chrono::seconds rejoin_time{4};
-  if (std::chrono::steady_clock::now() >= started_ + rejoin_time) return false;
+  return std::chrono::steady_clock::now() < started_ + rejoin_time;
+}
+
+bool Neighbours::defer(const std::function<void()>& again) const {
+  if (!is_rejoining()) return false;
   retry(again);
   return true;
 }
@@ -111,7 +115,8 @@ void Neighbours::await_known(std::chrono::steady_clock::time_point deadline,
     return retry([this, deadline, done] { await_known(deadline, done); });
   if (late.empty()) return done({});  // a member that is stopping stays in maintenance
   done(Error{Errc::timed_out, "",
-             "the change is stored, but these tied members are not drained yet: " + late});
+             "the change is stored, but these tied members are not drained yet: " + late +
+                 ". They have not responded, or the tags have no room for their drains"});
 }
 
 Json Neighbours::json(std::span<const serf::Member> members) const {

@@ -32,8 +32,9 @@ class Neighbours {
   [[nodiscard]] std::vector<ServiceDefinition> live_tied_services() const;
   // The names of the live members that `target` would select if they were tied.
   [[nodiscard]] std::vector<std::string> untied_matches(std::string_view target) const;
-  // Just after a restart, some tied members may have yet to find the agent. During that time,
-  // returns true and calls `again` a little later.
+  // Just after a restart, some tied members may have yet to find the agent.
+  [[nodiscard]] bool is_rejoining() const;
+  // During that time, returns true and calls `again` a little later.
   [[nodiscard]] bool defer(const std::function<void()>& again) const;
   // Completes once the live tied members advertise what is drained. Errors: timed_out.
   void await_tied(const SerfAsync::Done<void>& done) const;
