@@ -235,4 +235,5 @@ def main():
 
 
 if __name__ == "__main__":
+    signal.signal(signal.SIGQUIT, signal.SIG_DFL)  # a background job starts with it ignored
     sys.exit(main())

@@ -350,6 +350,18 @@ class TiedMembers(HostCase):
         a.start()  # although no drain fits now
         self.assertNotIn("gossipod_drain", a.members()["a"]["tags"])
 
+    def test_a_drain_waits_for_the_room_of_a_member_that_does_not_return(self):
+        a = self.agent("a", "-maintenance-file=m", "-tag=x=" + "x" * 440)
+        x = self.member(a, "x", "--agent=a", "--service=web")
+        a.ask("maint", "-enable", "-service=x")
+        for process in (a.process, x):
+            process.kill()
+            process.wait()
+        a.start()
+        self.member(a, "y", "--agent=a", "--service=web")
+        a.ask("maint", "-enable", "-service=y")
+        self.wait_for_health(a, {"y/web": "maintenance"})
+
     def test_a_name_widens_the_drain_of_a_port(self):
         a = self.host()
         x = self.member(a, "x", "--agent=a", "--service=web:1")

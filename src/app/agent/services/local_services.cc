@@ -174,7 +174,7 @@ void LocalServices::run_requests() {
   while (!requests_.empty() && run_request(requests_.front())) requests_.pop_front();
 }
 
-// Returns false if it must wait, because it may name a member that has yet to return.
+// Returns false if it must wait, because its refusal may depend on which members return.
 bool LocalServices::run_request(const Request& request) {
   const Result<void> stored = stopped_ ? Error{Errc::busy, "", "the agent is shutting down"}
                                        : drains_.change(request.change, definitions_);
@@ -184,7 +184,8 @@ bool LocalServices::run_request(const Request& request) {
     });
     return true;
   }
-  if (stored.error().code == Errc::unknown_member &&
+  const Errc refusal = stored.error().code;
+  if ((refusal == Errc::unknown_member || refusal == Errc::too_large) &&
       drains_.neighbours().defer([this] { run_requests(); }))
     return false;
   on_io(io_, request.done)(stored);
