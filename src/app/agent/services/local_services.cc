@@ -176,6 +176,7 @@ void LocalServices::run_requests() {
 
 // Returns false if it must wait, because its refusal may depend on which members return.
 bool LocalServices::run_request(const Request& request) {
+  const bool may_wait = drains_.neighbours().is_rejoining();  // may end during the attempt
   const Result<void> stored = stopped_ ? Error{Errc::busy, "", "the agent is shutting down"}
                                        : drains_.change(request.change, definitions_);
   if (stored) {
@@ -185,9 +186,10 @@ bool LocalServices::run_request(const Request& request) {
     return true;
   }
   const Errc refusal = stored.error().code;
-  if ((refusal == Errc::unknown_member || refusal == Errc::too_large) &&
-      drains_.neighbours().defer([this] { run_requests(); }))
+  if (may_wait && (refusal == Errc::unknown_member || refusal == Errc::too_large)) {
+    drains_.neighbours().retry([this] { run_requests(); });
     return false;
+  }
   on_io(io_, request.done)(stored);
   return true;
 }
@@ -198,7 +200,8 @@ void LocalServices::on_members(std::span<const serf::Member> changed) {
 
 // Stored reservations last until their members have had the time to return.
 void LocalServices::release_unused_room() {
-  if (!drains_.neighbours().defer([this] { release_unused_room(); })) on_members(node_.members());
+  if (!drains_.neighbours().is_rejoining()) return on_members(node_.members());
+  drains_.neighbours().retry([this] { release_unused_room(); });
 }
 
 void LocalServices::stop() {

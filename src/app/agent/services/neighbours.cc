@@ -91,14 +91,8 @@ bool Neighbours::is_rejoining() const {
   return std::chrono::steady_clock::now() < started_ + rejoin_time;
 }
 
-bool Neighbours::defer(const std::function<void()>& again) const {
-  if (!is_rejoining()) return false;
-  retry(again);
-  return true;
-}
-
 void Neighbours::await_tied(const SerfAsync::Done<void>& done) const {
-  if (defer([this, done] { await_tied(done); })) return;
+  if (is_rejoining()) return retry([this, done] { await_tied(done); });
   await_known(std::chrono::steady_clock::now() + std::chrono::seconds{3}, done);
 }
 

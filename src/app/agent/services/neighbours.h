@@ -34,8 +34,8 @@ class Neighbours {
   [[nodiscard]] std::vector<std::string> untied_matches(std::string_view target) const;
   // Just after a restart, some tied members may have yet to find the agent.
   [[nodiscard]] bool is_rejoining() const;
-  // During that time, returns true and calls `again` a little later.
-  [[nodiscard]] bool defer(const std::function<void()>& again) const;
+  // Calls `step` a little later.
+  void retry(const std::function<void()>& step) const;
   // Completes once the live tied members advertise what is drained. Errors: timed_out.
   void await_tied(const SerfAsync::Done<void>& done) const;
   // The members that a drain concerns.
@@ -54,7 +54,6 @@ class Neighbours {
   [[nodiscard]] std::vector<Neighbour> present(std::span<const serf::Member> members) const;
   void await_known(std::chrono::steady_clock::time_point deadline,
                    const SerfAsync::Done<void>& done) const;
-  void retry(const std::function<void()>& step) const;
 
   asio::io_context& io_;
   const Serf& node_;
