@@ -141,6 +141,30 @@ class Run(SystemdCase):
             self.assertEqual("watchdog", self.show("Result", "web"), unit)
         self.wait_for_member("web-host", "failed")
 
+    def test_another_watchdog_signal_beside_a_former_main_process(self):
+        for unit in self.both_units("TimeoutStopSec=1h\nWatchdogSignal=SIGUSR2\nUser=www-data\n"):
+            self.sh("curl 127.0.0.1:8080/linger; curl 127.0.0.1:8080/hang")
+            self.wait_for_property("ActiveState", "failed", "web")
+            self.assertEqual("watchdog", self.show("Result", "web"), unit)
+        self.wait_for_member("web-host", "failed")
+
+    def test_another_stop_signal_beside_a_former_main_process(self):
+        for name in ("SIGQUIT", "SIGPWR"):  # their numbers are below and above that of SIGCONT
+            for _ in self.both_units(f"TimeoutStopSec=20s\nKillSignal={name}\n"):
+                self.sh("curl 127.0.0.1:8080/linger")
+                self.wait_for_property("StatusText", "upgraded", "web")
+                self.sh("systemctl stop web")
+            # systemd alone cannot wait for the successor, and may kill it before it has exited.
+            self.assertEqual("success", self.show("Result", "web"), name)
+            self.wait_for_member("web-host", "left")
+
+    def test_a_signal_that_cannot_be_forwarded_is_reported(self):
+        self.sh("systemd-run --unit=web -p 'CapabilityBoundingSet=~CAP_KILL' gossipod run "
+                "--bind 127.0.0.1:7001 -- setpriv --reuid=www-data sleep infinity")
+        self.wait_for("pgrep -u www-data sleep")
+        self.sh("systemctl kill --kill-whom=main -s HUP web")
+        self.wait_for("journalctl --unit=web | grep 'needs CAP_KILL'")
+
     def test_an_exit_code(self):
         self.assert_ends("curl 127.0.0.1:8080/exit", ["exit-code", "3"])
 

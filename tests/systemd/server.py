@@ -15,6 +15,8 @@ if systemd.sd_listen_fds(0) != 1 or systemd.sd_watchdog_enabled(0, None) <= 0:
     sys.exit("the socket or the watchdog is missing")
 listener = socket.socket(fileno=3)
 signal.signal(signal.SIGHUP, lambda *_: systemd.sd_notify(0, b"STATUS=reloaded"))
+for stop_signal in (signal.SIGQUIT, signal.SIGPWR):
+    signal.signal(stop_signal, lambda *_: os._exit(0))
 systemd.sd_notify(0, b"READY=1\nSTATUS=serving")
 while True:
     systemd.sd_notify(0, b"WATCHDOG=1")

@@ -119,8 +119,8 @@ Process::Exit supervise(RunOptions& options) {
   raise_descriptor_limit();  // only now, so that the service inherits the original limit
 
   Membership membership{member, context};
-  const auto on_signal = [&](int number, bool stops) {
-    if (number == SIGABRT) unit.on_abort();
+  const auto on_signal = [&](int number, pid_t sender, bool stops) {
+    unit.on_signal(number, sender);
     if (!stops) return member.on_signal();
     member.withdraw(ServiceHealth::maintenance);
     unit.on_stop();

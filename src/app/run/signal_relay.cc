@@ -58,7 +58,7 @@ bool SignalRelay::explains(int exit_code) {
 
 void SignalRelay::forward(pid_t service, const signalfd_siginfo& signal) {
   const int number = static_cast<int>(signal.ssi_signo);
-  on_signal_(number, is_stop_signal(number));
+  on_signal_(number, static_cast<pid_t>(signal.ssi_pid), is_stop_signal(number));
   const bool has_it = is_from_terminal(signal) && getpgid(service) == getpgrp();
   if (!has_it && kill(service, number) != 0 && errno == EPERM)
     print_error(

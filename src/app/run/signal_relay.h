@@ -16,7 +16,7 @@ namespace gossipod::app {
 class SignalRelay {
  public:
   // Called before a signal is forwarded. `stops` is true for SIGTERM and SIGINT.
-  using OnSignal = std::function<void(int number, bool stops)>;
+  using OnSignal = std::function<void(int number, pid_t sender, bool stops)>;
 
   SignalRelay(const std::function<pid_t()>& service, OnSignal on_signal);
 

@@ -11,6 +11,7 @@
 #include <cerrno>
 #include <cstdlib>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/os/shell_command.h"
@@ -54,11 +55,11 @@ bool has_vanished(pid_t pid) {
   return is_reaped(pid);
 }
 
-// The unit's NotifyAccess=, or an empty string if systemd cannot be asked, as without D-Bus.
-std::string read_notify_access() {
+// A property of the unit, or an empty string if systemd cannot be asked, as without D-Bus.
+std::string read_unit_property(const std::string& name) {
   const auto value = Shell{}.run(
-      "unset NOTIFY_SOCKET; exec systemctl ${MANAGERPID:+--user} show --value -p NotifyAccess -- "
-      R"sh("$(grep -o '[^/]*[.]service' /proc/self/cgroup | tail -n 1)")sh",
+      "unset NOTIFY_SOCKET; exec systemctl ${MANAGERPID:+--user} show --value -p " + name +
+          R"sh( -- "$(grep -o '[^/]*[.]service' /proc/self/cgroup | tail -n 1)")sh",
       {.longest = std::chrono::seconds{2}, .bytes_max = 64});
   return value ? std::string{trimmed(*value)} : "";
 }
@@ -113,17 +114,22 @@ Process::Exit UnitRelay::await_exit(std::unique_ptr<Process>& first) {
   if (!inbox_) return first->exited(true).value();
   for (;;) {
     const pid_t before = service_;
-    const bool lost = stopping_ || aborted_ ? has_vanished(before) : newest_living() == 0;
+    const bool lost = ending_ != 0 ? has_vanished(ending_) : newest_living() == 0;
     update();
     if (const auto exit = reap(first)) return *exit;
-    if (lost && service_ == before) {
-      if (aborted_) return {.signalled = true, .number = SIGABRT};
-      return {.number = stopping_ ? 0 : 1};
-    }
+    if (lost && service_ == before) return presumed_exit();
     const runtime::Fd notice = open_exit_notice(service_);
     std::array<pollfd, 2> polled{{{inbox_->descriptor(), POLLIN, 0}, {notice.get(), POLLIN, 0}}};
     poll(polled.data(), polled.size(), notice ? 1000 : 50);
   }
+}
+
+// For a main process whose status only its parent has learned.
+Process::Exit UnitRelay::presumed_exit() const {
+  if (aborted_) return {.signalled = true, .number = SIGABRT};
+  const bool stopped =
+      stopping_ || (ending_ != 0 && read_unit_property("SubState") != "stop-watchdog");
+  return {.number = stopped ? 0 : 1};
 }
 
 // The children of this thread are the service and its orphans.
@@ -151,7 +157,7 @@ std::optional<Process::Exit> UnitRelay::reap(std::unique_ptr<Process>& first) {
 void UnitRelay::update() {
   const pid_t before = service_, living = newest_living();
   forward();  // the last messages of a process count before its end does
-  if (service_ == before && living != 0 && !stopping_ && !aborted_) service_ = living;
+  if (service_ == before && living != 0 && ending_ == 0) service_ = living;
 }
 
 pid_t UnitRelay::newest_living() {
@@ -164,10 +170,26 @@ void UnitRelay::make_main(pid_t pid) {
   std::erase(chain_, pid);
   chain_.insert(chain_.begin(), pid);
   service_ = pid;
+  if (ending_ != 0) ending_ = pid;
+}
+
+void UnitRelay::on_signal(int number, pid_t sender) {
+  if (number == SIGABRT) {
+    aborted_ = true;
+    ending_ = service();
+  }
+  if (sender != getppid() || ending_ != 0) return;
+  // systemd sends SIGCONT along with KillSignal= and WatchdogSignal=. They arrive in either order.
+  const auto now = std::chrono::steady_clock::now();
+  const ManagerSignal previous = std::exchange(last_signal_, {number, service_, now});
+  if ((number == SIGCONT) != (previous.number == SIGCONT) &&
+      now - previous.time < std::chrono::seconds{1})
+    ending_ = previous.target;
 }
 
 void UnitRelay::on_stop() {
   stopping_ = true;
+  ending_ = service();
   if (const pid_t other = candidate_; other != service_ && is_descendant(other))
     kill(other, SIGTERM);
 }
@@ -203,7 +225,7 @@ void UnitRelay::forward() {
 
 void UnitRelay::on_successor(pid_t pid, bool named_by_service) {
   if (pid == service_ && !named_by_service) return;
-  if (!named_by_service && !notify_access_) notify_access_ = read_notify_access();
+  if (!named_by_service && !notify_access_) notify_access_ = read_unit_property("NotifyAccess");
   if (named_by_service || notify_access_ == "all") {
     make_main(pid);
   } else if (notify_access_ == "") {

@@ -3,10 +3,11 @@
 // systemd addresses sockets and the watchdog to the main process by its pid, accepts notifications
 // only from it, and distinguishes its death by a signal from an exit code.
 //
-// Threads: the one that starts the service, except for service(), on_stop() and on_abort().
+// Threads: the one that starts the service, except for service(), on_stop() and on_signal().
 #pragma once
 
 #include <atomic>
+#include <chrono>
 #include <memory>
 #include <optional>
 #include <string>
@@ -29,14 +30,21 @@ class UnitRelay {
   [[nodiscard]] Process::Exit await_exit(std::unique_ptr<Process>& first);
   // The service is about to get SIGTERM or SIGINT.
   void on_stop();
-  // The service is about to get the watchdog's signal. No predecessor may stand in for it.
-  void on_abort() { aborted_ = true; }
+  // The service is about to get this signal.
+  void on_signal(int number, pid_t sender);
   // Asks systemd for the time to leave the cluster.
   void on_exited() const;
   // In a unit's main process, dies from the signal that killed the service. Otherwise returns.
   static void repeat_death(const Process::Exit& exit);
 
  private:
+  struct ManagerSignal {
+    int number = 0;
+    pid_t target = 0;
+    std::chrono::steady_clock::time_point time{};
+  };
+
+  [[nodiscard]] Process::Exit presumed_exit() const;
   [[nodiscard]] std::optional<Process::Exit> reap(std::unique_ptr<Process>& first);
   void update();
   [[nodiscard]] pid_t newest_living();
@@ -54,6 +62,9 @@ class UnitRelay {
   std::atomic<pid_t> candidate_ = 0;
   std::atomic<bool> stopping_ = false;
   std::atomic<bool> aborted_ = false;
+  // The main process once it has been told to end. No predecessor may stand in for it.
+  std::atomic<pid_t> ending_ = 0;
+  ManagerSignal last_signal_;
   std::optional<LocalInbox> inbox_;
 };
 
