@@ -66,6 +66,14 @@ class Unit(ServiceCase):
         a.write("tags_file", {"x": "x" * 600})
         self.assertEqual(reload(a.process).returncode, 1)
 
+    def test_a_reload_reports_a_wrong_setting_and_a_damaged_file_together(self):
+        a = self.start("a", [])
+        a.write("config.json", {"protocol": 99})
+        a.write("drained.json", "[1")
+        self.assertEqual(reload(a.process).returncode, 1)
+        a.wait_for_line("version '99'")
+        a.wait_for_line("Deleting the file ends all maintenance")
+
     def test_a_reload_does_not_read_a_pipe_again(self):
         a = self.start("a", [], prefix=["bash", "-c", 'exec "$@" -tags-file <(echo {})', "bash"])
         a.write("config.json", {"retry_interval": "7s"})

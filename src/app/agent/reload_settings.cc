@@ -59,43 +59,45 @@ Result<void> check_tags_file(const Settings& settings, std::uint8_t protocol) {
   return check_services_fit(settings.services, {}, *tags, protocol);
 }
 
-// The files that the settings name may have been damaged since the start.
-Result<void> check_named_files(Settings fresh, const Settings& running, const NodeSetup& setup) {
-  omit_known_host_names(fresh, running, setup.config);
-  Problems problems;
-  for (std::string* path : {&fresh.http_token_file, &fresh.http_read_token_file}) {
-    if (!can_read_again(*path)) path->clear();
-  }
-  problems.check(ServiceDiscovery::check(fresh));
+// Stands for a key that the start has accepted and erased.
+Keyring placeholder_keys(bool has_key) {
+  Keyring keys;
+  if (has_key) keys.emplace_back(16);
+  return keys;
+}
+
+// They may have been damaged since the start.
+void check_state_files(const Settings& fresh, const NodeSetup& setup, Problems& problems) {
   if (can_read_again(fresh.keyring_file)) {
-    Keyring placeholder;
-    if (setup.has_credentials) placeholder.emplace_back(16);
-    problems.check(open_keyring_file(fresh.keyring_file, placeholder, /*read_only=*/true));
+    problems.check(open_keyring_file(fresh.keyring_file, placeholder_keys(setup.has_credentials),
+                                     /*read_only=*/true));
   }
   if (can_read_again(fresh.tags_file))
     problems.check(check_tags_file(fresh, setup.options.protocol));
   problems.check(MaintenanceFile{fresh, setup.config.bind.port}.read());
-  return problems.result();
 }
 
-Result<void> check_restart(Settings fresh, const Settings& running, const NodeSetup& setup) {
+// Checks as much as a start would, apart from what the running agent has proved.
+Result<void> check_next_start(Settings fresh, const Settings& running, const NodeSetup& setup,
+                              bool needs_restart) {
   omit_known_host_names(fresh, running, setup.config);
-  // What the start has accepted was erased, or is left to check_named_files().
+  for (const auto file : {&Settings::http_token_file, &Settings::http_read_token_file}) {
+    if (fresh.*file == running.*file && !can_read_again(fresh.*file)) (fresh.*file).clear();
+  }
+  Problems problems;
+  problems.check(ServiceDiscovery::check(fresh));
+  check_state_files(fresh, setup, problems);
+  if (!needs_restart) return problems.result();
+
   const bool key_erased = fresh.encrypt_key.starts_with('\0');
   const bool same_keyring =
       !fresh.keyring_file.empty() && fresh.keyring_file == running.keyring_file;
   if (key_erased) fresh.encrypt_key.clear();
-  for (const auto file : {&Settings::http_token_file, &Settings::http_read_token_file,
-                          &Settings::keyring_file, &Settings::tags_file}) {
-    if (fresh.*file == running.*file) (fresh.*file).clear();
-  }
-  Keyring placeholder;
-  if (key_erased || same_keyring || setup.has_credentials) placeholder.emplace_back(16);
-
-  Problems problems;
-  const auto next = node_setup(fresh, placeholder, /*read_only=*/true);
+  if (same_keyring) fresh.keyring_file.clear();
+  if (fresh.tags_file == running.tags_file) fresh.tags_file.clear();
+  Keyring keys = placeholder_keys(key_erased || same_keyring || setup.has_credentials);
+  const auto next = node_setup(fresh, keys, /*read_only=*/true);
   problems.check(check_startup(fresh, next));
-  problems.check(ServiceDiscovery::check(fresh));
   problems.check(check_later_steps(fresh));
   if (next) problems.check(check_services_fit(fresh.services, {}, {}, next->options.protocol));
   return problems.result();
@@ -114,8 +116,7 @@ Result<Settings> reload_settings(const CommandLine& command_line, const Settings
     fresh->notes.push_back(fmt::format("Warning: the new '{}' needs a restart", setting.key));
     needs_restart = true;
   }
-  auto checked = needs_restart ? check_restart(*fresh, running, setup) : Result<void>{};
-  if (checked) checked = check_named_files(*fresh, running, setup);
+  const auto checked = check_next_start(*fresh, running, setup, needs_restart);
   if (!checked) return checked.error();
   return fresh;
 } catch (const std::bad_alloc&) {
