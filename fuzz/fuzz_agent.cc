@@ -1,6 +1,6 @@
-// Parses the input as a config file, a keyring, a tags file, a maintenance file, a services tag and
-// an mDNS packet. Every file error must name its line, and everything that is encoded must decode
-// again.
+// Parses the input as a config file, a keyring, a tags file, a maintenance file, a services tag,
+// a drain message and an mDNS packet. Every file error must name its line, and everything that is
+// encoded must decode again.
 #include <gossipod/assert.h>
 #include <gossipod/bytes.h>
 
@@ -10,6 +10,7 @@
 #include "app/agent/mdns/mdns_service.h"
 #include "app/agent/scripts/event_script.h"
 #include "app/agent/services/maintenance_file.h"
+#include "app/services/drain_message.h"
 #include "app/services/service_tag.h"
 #include "app/text/secrets.h"
 
@@ -50,6 +51,12 @@ void read_as_services(std::string_view text) {
   if (list) GOSSIPOD_ASSERT(decode_services(encode_services(*list)) == list);
 }
 
+void read_as_drain_message(std::string_view text) {
+  const auto message = decode_drain_message(text);
+  if (!message || text.size() > 1024) return;  // escaping could exceed the limit on its size
+  GOSSIPOD_ASSERT(decode_drain_message(encode_drain_message(*message)) == message);
+}
+
 void read_as_packet(std::string_view bytes) {
   const auto message = decode_dns(bytes);
   if (!message) return;
@@ -66,6 +73,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   GOSSIPOD_ASSERT(without_secrets(as_text({data, size})).empty() == (size == 0));
   read_as_files(as_text({data, size}));
   read_as_services(as_text({data, size}));
+  read_as_drain_message(as_text({data, size}));
   read_as_packet(as_text({data, size}));
   return 0;
 }

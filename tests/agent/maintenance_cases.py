@@ -145,7 +145,7 @@ class Maintenance(ServiceCase):
         self.assertEqual(a.wait(), 1)
         self.assertRegex(a.output(), "'drained.json': line 2: .*Deleting the file")
 
-    def test_drains_that_no_member_needs_give_up_their_room(self):
+    def test_drains_take_no_room_in_the_tags(self):
         services = [{"name": f"payments-backend-{n:03}", "port": 8000 + n} for n in range(15)]
         a = self.start("a", services[:11])
         for service in services[:8]:

@@ -9,7 +9,7 @@ from access_cases import Access
 from diagnosis_cases import Explain, Reach
 from event_cases import Events
 from health_cases import BlindState, Health, Isolation
-from host_cases import SharedHosts, TiedMembers
+from host_cases import SharedHosts
 from metric_cases import Metrics
 from origin_cases import Origins
 from protocol_cases import Protocol
@@ -20,6 +20,7 @@ from start_cases import Start
 from state_cases import ReplicatedState
 from target_cases import Targets
 from text_cases import OddText
+from tied_cases import TiedMembers
 from token_file_cases import TokenFiles
 
 if __name__ == "__main__":

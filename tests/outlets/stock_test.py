@@ -13,10 +13,12 @@ from load_cases import Load
 from network_cases import REMOTE, Links, RemoteClients
 from runner import run
 from stock_cases import Prometheus, Tools
+from tied_cases import TiedMembersWithoutUdp
 
 if __name__ == "__main__":
     os.environ["PATH"] += ":/usr/sbin"
     os.environ["no_proxy"] = "*"
     sandbox.enter()
     subprocess.run(["ip", "addr", "add", f"{REMOTE}.1/24", "dev", "lo"], check=True)
-    sys.exit(run([Partitions, Prometheus, Links, Tools, RemoteClients, Load], 9, *sys.argv[1:]))
+    sys.exit(run([Partitions, Prometheus, Links, Tools, RemoteClients, Load, TiedMembersWithoutUdp],
+                 9, *sys.argv[1:]))

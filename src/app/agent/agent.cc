@@ -26,8 +26,8 @@ std::string event_title(const serf::Event& event) {
 
 Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
              const CommandLine& command_line, const Settings& settings, const NodeSetup& setup,
-             Serf& node, ServiceDiscovery& discovery, const MaintenanceFile& maintenance_file,
-             const Maintenance& maintenance)
+             Serf& node, DrainInbox& drain_inbox, ServiceDiscovery& discovery,
+             const MaintenanceFile& maintenance_file, const Maintenance& maintenance)
     : io_{io},
       console_{console},
       log_{log},
@@ -43,8 +43,8 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
             setup.options,
             ServiceDiscovery::tags(settings),
             settings.tags_file,
-            initial_service_tags(settings.services, maintenance)},
-      services_{io, log, node, settings, tags_, maintenance_file, maintenance},
+            initial_services_tag(settings.services, maintenance)},
+      services_{io, log, node, drain_inbox, settings, tags_, maintenance_file, maintenance},
       joiner_{io, node, log, settings},
       unit_{io, settings.systemd_join_wait},
       mdns_{io, node, joiner_, log},
@@ -371,7 +371,7 @@ Result<void> Agent::apply_settings() {
   auto accepted =
       check_services_fit(fresh.services, services_.maintenance(), tags, tags_.protocol());
   if (accepted && tags != tags_.tags())
-    accepted = tags_.store(tags, longest_service_tags(fresh.services, services_.maintenance()));
+    accepted = tags_.store(tags, longest_services_tag(fresh.services, services_.maintenance()));
   if (!accepted) return accepted;
   configured_tags_ = fresh.tags;
   for (const std::string& note : fresh.notes) console_.warn(note);

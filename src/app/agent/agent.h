@@ -34,8 +34,8 @@ class Agent final : private rpc::Backend {
   // destroyed.
   Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
         const CommandLine& command_line, const Settings& settings, const NodeSetup& setup,
-        Serf& node, ServiceDiscovery& discovery, const MaintenanceFile& maintenance_file,
-        const Maintenance& maintenance);
+        Serf& node, DrainInbox& drain_inbox, ServiceDiscovery& discovery,
+        const MaintenanceFile& maintenance_file, const Maintenance& maintenance);
   ~Agent() override {
     node_.stop();
     discovery_.stop();

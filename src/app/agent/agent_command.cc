@@ -51,15 +51,12 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
   auto maintenance = maintenance_file.read();
   if (!maintenance) return maintenance.error();
   serf::Options options = setup->options;
-  const auto check_fit = [&] {
-    return check_services_fit(settings->services, *maintenance, options.tags, options.protocol);
-  };
-  // The drains of tied members never prevent a start, because only a running agent can end them.
-  for (Drain& drain : maintenance->drains) drain.reserved = drain.reserved && check_fit();
-  if (const auto fit = check_fit(); !fit) return fit.error();
+  const auto fit =
+      check_services_fit(settings->services, *maintenance, options.tags, options.protocol);
+  if (!fit) return fit.error();
   // A drained service must not be listed even for a moment.
-  options.tags = advertised_tags(
-      options.tags, initial_service_tags(settings->services, *maintenance), options.protocol);
+  options.tags =
+      with_services(options.tags, initial_services_tag(settings->services, *maintenance));
   if (validates) return print(effective_settings(*settings, setup->config));
 
   Signals::ignore_unused();
@@ -78,14 +75,16 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
       std::make_shared<FactLog>(io, log, parse_level(settings->log_level) == Log::Level::trace);
   parts.observer = facts;
   ServiceDiscovery discovery{io, log, *settings, parts};
+  const auto drain_inbox = std::make_shared<DrainInbox>(parts.handler);
+  parts.handler = drain_inbox;
   auto node = start_with_retry([&] { return Serf::start(setup->config, options, nullptr, parts); });
   if (!node) return start_error(*settings, node.error());
   // From here on only the node's keyring holds keys, so that removing one there erases it.
   command_line->forget_key();
   replace_with_checksum(settings->encrypt_key);
   for (auto& key : setup->config.keys) wipe(key);
-  Agent agent(io, console, log, *facts, *command_line, *settings, *setup, *node, discovery,
-              maintenance_file, *maintenance);
+  Agent agent(io, console, log, *facts, *command_line, *settings, *setup, *node, *drain_inbox,
+              discovery, maintenance_file, *maintenance);
   return agent.run();
 }
 

@@ -4,40 +4,18 @@
 
 #include "app/agent/config/state_files.h"
 #include "app/net/on_io.h"
-#include "app/services/run_protocol.h"
+#include "app/services/service_tag.h"
 #include "serf/messages.h"
 
 namespace gossipod::app::agent {
 
-serf::Tags with_services(serf::Tags tags, const serf::Tags& services) {
-  for (const auto& [name, value] : services) tags[name] = value;
+serf::Tags with_services(serf::Tags tags, const std::string& services) {
+  if (!services.empty()) tags[std::string{services_tag}] = services;
   return tags;
-}
-
-serf::Tags advertised_tags(serf::Tags tags, const serf::Tags& services, std::uint8_t protocol) {
-  tags = with_services(std::move(tags), services);
-  const auto drains = tags.find(drains_tag);
-  if (drains == tags.end()) return tags;
-  while (!serf::encode_tags(tags, protocol)) {
-    const std::size_t last = drains->second.rfind(';');
-    if (last == std::string::npos) {
-      tags.erase(drains);
-      break;
-    }
-    drains->second.resize(last);
-  }
-  return tags;
-}
-
-std::string drains_size_note(const serf::Tags& services) {
-  const auto drains = services.find(drains_tag);
-  if (drains == services.end()) return {};
-  return ". Drains take " + std::to_string(drains_tag.size() + drains->second.size()) +
-         " bytes until they end; see gossipod maint";
 }
 
 TagKeeper::TagKeeper(asio::io_context& io, Serf& node, const serf::Options& options,
-                     serf::Tags fixed, std::string file, serf::Tags services)
+                     serf::Tags fixed, std::string file, std::string services)
     : io_{io},
       node_{node},
       protocol_{options.protocol},
@@ -64,24 +42,25 @@ serf::Tags TagKeeper::tags_after(const Change& change) const {
   return next;
 }
 
-void TagKeeper::set_services(serf::Tags services, serf::Tags longest, SerfAsync::Done<void> done) {
+void TagKeeper::set_services(std::string services, std::string longest,
+                             SerfAsync::Done<void> done) {
   services_ = std::move(services);
   longest_services_ = std::move(longest);
-  if (!done && advertised_tags(tags_, services_, protocol_) == gossiped_) return;
+  if (!done && with_services(tags_, services_) == gossiped_) return;
   if (!done) done = [](const Result<void>&) {};  // anti-entropy repairs a timeout
   gossip(on_io(io_, std::move(done)));
 }
 
 void TagKeeper::gossip(SerfAsync::Done<void> done) {
-  gossiped_ = advertised_tags(tags_, services_, protocol_);
+  gossiped_ = with_services(tags_, services_);
   SerfAsync::set_tags(node_, gossiped_, {}, std::move(done));
 }
 
 void TagKeeper::start_change() {
   const Change& change = changes_.front();
   const auto done = on_io<void>(io_, [this](const Result<void>& result) { finish_change(result); });
-  for (const auto& [reserved, value] : longest_services_) {
-    if (!change.set.contains(reserved)) continue;
+  const std::string reserved{services_tag};
+  if (!longest_services_.empty() && change.set.contains(reserved)) {
     return done(
         Error{Errc::invalid_config, "",
               "the agent sets the tag " + reserved +
@@ -98,14 +77,12 @@ void TagKeeper::finish_change(const Result<void>& result) {
   done(result);
 }
 
-Result<void> TagKeeper::store(const serf::Tags& tags, const serf::Tags& services) {
+Result<void> TagKeeper::store(const serf::Tags& tags, const std::string& services) {
   // Tags that are too large must never reach the file, or the next start would fail.
   if (auto encoded = serf::encode_tags(with_services(tags, services), protocol_); !encoded) {
     Error error = encoded.error();
-    std::size_t taken = 0;
-    for (const auto& [name, value] : services) taken += value.size();
-    if (taken > 0) error.detail += ", of which services take " + std::to_string(taken);
-    error.detail += drains_size_note(services);
+    if (!services.empty())
+      error.detail += ", of which services take " + std::to_string(services.size());
     return error;
   }
   serf::Tags stored = tags;

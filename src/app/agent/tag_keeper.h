@@ -1,5 +1,5 @@
 // TagKeeper: serializes tag changes, and writes each to the tags file before gossiping it.
-// It adds the tags for services, whose changes neither wait for other changes nor reach the file.
+// It adds the services tag, whose changes neither wait for other changes nor reach the file.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -14,12 +14,7 @@
 
 namespace gossipod::app::agent {
 
-[[nodiscard]] serf::Tags with_services(serf::Tags tags, const serf::Tags& services);
-// The same, without the last drains if they do not fit.
-[[nodiscard]] serf::Tags advertised_tags(serf::Tags tags, const serf::Tags& services,
-                                         std::uint8_t protocol);
-// The end of an error about the limit on tags. Empty unless `services` advertises drains.
-[[nodiscard]] std::string drains_size_note(const serf::Tags& services);
+[[nodiscard]] serf::Tags with_services(serf::Tags tags, const std::string& services);
 
 class TagKeeper {
  public:
@@ -30,18 +25,18 @@ class TagKeeper {
   };
 
   // `file` may be empty. The `fixed` tags cannot be changed and are not written to it.
-  // The node was started with advertised_tags().
+  // The node was started with with_services(options.tags, services).
   TagKeeper(asio::io_context& io, Serf& node, const serf::Options& options, serf::Tags fixed,
-            std::string file, serf::Tags services);
+            std::string file, std::string services);
 
-  [[nodiscard]] const serf::Tags& tags() const { return tags_; }  // without those for services
+  [[nodiscard]] const serf::Tags& tags() const { return tags_; }  // without the services tag
   [[nodiscard]] serf::Tags tags_after(const Change& change) const;
   [[nodiscard]] std::uint8_t protocol() const { return protocol_; }
   void change(Change change);
   // Replaces the tags and writes the file, if they leave room for `services`. Does not gossip.
-  Result<void> store(const serf::Tags& tags, const serf::Tags& services);
+  Result<void> store(const serf::Tags& tags, const std::string& services);
   // Gossips all tags at once. Later tag changes must leave room for `longest`.
-  void set_services(serf::Tags services, serf::Tags longest, SerfAsync::Done<void> done);
+  void set_services(std::string services, std::string longest, SerfAsync::Done<void> done);
 
  private:
   void start_change();
@@ -54,9 +49,9 @@ class TagKeeper {
   serf::Tags tags_;
   serf::Tags fixed_;
   std::string file_;
-  serf::Tags services_;
-  serf::Tags longest_services_;
-  serf::Tags gossiped_ = advertised_tags(tags_, services_, protocol_);
+  std::string services_;
+  std::string longest_services_;
+  serf::Tags gossiped_ = with_services(tags_, services_);
   std::deque<Change> changes_;
 };
 

@@ -48,8 +48,7 @@ int warn_about_undrained(const Report& report) {
     print_error(fmt::format(
         "member '{}' is not drained: {}", escaped(member.at("node").get<std::string>()),
         member.at("tied") == true
-            ? "it has not responded, or the tags have no room for its drain; if it is running, "
-              "other hosts may still list it"
+            ? "it has not responded; if it is running, other hosts may still list it"
             : "it has this agent's address, but is not tied to it with 'gossipod run --agent'"));
   }
   return 0;

@@ -16,8 +16,8 @@
 #include "app/run/fleet_events.h"
 #include "app/run/port_watch.h"
 #include "app/run/run_member.h"
-#include "app/services/run_protocol.h"
 #include "base/secret.h"
+#include "base/text.h"
 
 namespace gossipod::app {
 namespace {
@@ -41,8 +41,10 @@ std::vector<Endpoint> checked_endpoints(const std::optional<CheckDefinition>& ch
 
 class FleetMember final : public RunMember {
  public:
-  FleetMember(Serf serf, const FleetOptions& fleet, const RunContext& context)
+  FleetMember(Serf serf, std::shared_ptr<DrainInbox> inbox, const FleetOptions& fleet,
+              const RunContext& context)
       : serf_{std::move(serf)},
+        inbox_{std::move(inbox)},
         tags_{fleet.tags},
         context_{context},
         gossiped_{serf_.local_member().tags},
@@ -121,12 +123,16 @@ class FleetMember final : public RunMember {
   }
 
   void watch_agent(const std::string& agent) {
-    const auto on_drains = [this](const AgentDrains& drains) { change([&] { drains_ = drains; }); };
-    agent_.emplace(serf_.node(), agent, on_drains, [this, agent] {
-      context_.output.write(context_.presenter.failed(
-          "agent",
-          quote(agent) + " is not a member; the service is not advertised until it joins"));
-    });
+    const auto on_drains = [this](const ServiceList& drains) { change([&] { drains_ = drains; }); };
+    const auto on_silence = [this, agent](bool is_member) {
+      const char* const problem =
+          is_member ? " does not respond; the service is not advertised until it does. It must be "
+                      "a gossipod agent of release 0.11 or later"
+                    : " is not a member; the service is not advertised until it joins";
+      context_.output.write(context_.presenter.failed("agent", quote(agent) + problem));
+    };
+    agent_.emplace(serf_.node(), *inbox_, agent, tags_.all_services(),
+                   AgentWatch::Callbacks{on_drains, on_silence});
   }
 
   void change(const std::function<void()>& apply) {
@@ -145,24 +151,24 @@ class FleetMember final : public RunMember {
   [[nodiscard]] serf::Tags current_tags() const {
     using enum ServiceHealth;
     if (!drains_) return tags_.with_health(health_ == passing ? starting : health_);
-    ServiceHealth health = drains_->host ? maintenance : health_;
+    ServiceHealth health = drains_->host_maintenance ? maintenance : health_;
     // The advertised port may be mapped to the checked one. Until a signal, the thresholds apply.
     if (health == passing && signalled_ && closed_.contains(checked_port_)) health = failing;
     return tags_.with_health(health, [&](const Service& service) {
-      if (is_drained(drains_->services, context_.options.node.config.name, service))
-        return maintenance;
+      if (std::ranges::count(drains_->services, drain_entry(service)) > 0) return maintenance;
       return health == passing && closed_.contains(service.port) ? failing : health;
     });
   }
 
   Serf serf_;
+  const std::shared_ptr<DrainInbox> inbox_;
   const FleetTags tags_;
   const RunContext context_;
   const std::chrono::steady_clock::time_point started_ = std::chrono::steady_clock::now();
   std::mutex mutex_;
   serf::Tags gossiped_;
   ServiceHealth health_;               // from the check, or the final one
-  std::optional<AgentDrains> drains_;  // nullopt until the agent is known
+  std::optional<ServiceList> drains_;  // nullopt until the agent has responded
   PortWatch::Ports closed_;
   std::uint16_t checked_port_ = 0;
   bool signalled_ = false;
@@ -199,7 +205,8 @@ Result<std::unique_ptr<RunMember>> start_fleet_member(const RunContext& context,
     }
   }
   const auto events = std::make_shared<FleetEvents>(context);
-  parts.handler = events;
+  const auto inbox = std::make_shared<DrainInbox>(events);
+  parts.handler = inbox;
   // A drained service must not be listed even for a moment.
   const auto health =
       fleet.agent.empty() ? initial_fleet_health(context.options) : ServiceHealth::starting;
@@ -210,7 +217,7 @@ Result<std::unique_ptr<RunMember>> start_fleet_member(const RunContext& context,
   for (auto& key : config.keys) wipe(key);
   if (!serf) return serf.error();
   return std::unique_ptr<RunMember>{
-      std::make_unique<FleetMember>(*std::move(serf), fleet, context)};
+      std::make_unique<FleetMember>(*std::move(serf), inbox, fleet, context)};
 }
 
 }  // namespace gossipod::app

@@ -1,1 +1,1 @@
-gossipod_app_sources(services service_tag.cc)
+gossipod_app_sources(services drain_message.cc service_tag.cc)

@@ -40,58 +40,49 @@ Error unknown_service(std::string_view target, Definitions own, Definitions tied
                               known.empty() ? "it defines none" : known, remedy))};
 }
 
+// Adds what follows from the operator's drains.
+void complete_drains(Maintenance& maintenance, Definitions own, Definitions tied) {
+  maintenance.follow(own);
+  maintenance.remember(tied);
+  maintenance.remember(own);
+  for (Drain& drain : maintenance.drains) {
+    if (drain.is_general()) drain.tied = true;  // it also covers members that start later
+  }
+}
+
 }  // namespace
 
-DrainKeeper::DrainKeeper(asio::io_context& io, Log& log, const Serf& node, const Settings& settings,
-                         const TagKeeper& tags, MaintenanceFile file, Maintenance maintenance)
+DrainKeeper::DrainKeeper(asio::io_context& io, Log& log, const Serf& node, DrainInbox& inbox,
+                         const Settings& settings, const TagKeeper& tags, MaintenanceFile file,
+                         Maintenance maintenance)
     : log_{log},
       node_{node},
       tags_{tags},
       file_{std::move(file)},
       maintenance_{std::move(maintenance)},
-      neighbours_{io, node, settings, maintenance_} {}
+      neighbours_{io, node, settings, maintenance_},
+      server_{io, node.node(), inbox, settings.node_name, maintenance_} {}
 
-// Adds what follows from the operator's drains.
-void DrainKeeper::complete(Maintenance& maintenance, Definitions own, Definitions tied) const {
-  const auto live = neighbours_.live_tied_services();
-  maintenance.follow(own);
-  for (const Definitions services : {tied, Definitions{live}, own}) maintenance.remember(services);
-  for (Drain& drain : maintenance.drains) {
-    if (drain.is_general()) drain.tied = true;  // it also covers members that start later
-    if (!neighbours_.is_rejoining() && !drain.matches_any(live)) drain.reserved = false;
-  }
-  for (Drain& drain : maintenance.drains) {
-    if (!drain.tied || drain.reserved || !drain.matches_any(live)) continue;
-    drain.reserved = true;
-    if (!check_fit(maintenance, own)) drain.reserved = false;
-  }
-}
-
-bool DrainKeeper::refresh(Definitions own, Definitions tied) {
+void DrainKeeper::refresh(Definitions own, Definitions tied) {
   const Maintenance before = maintenance_;
-  complete(maintenance_, own, tied);
+  complete_drains(maintenance_, own, tied);
   if (std::ranges::is_permutation(maintenance_.drains, before.drains) &&
       std::ranges::is_permutation(maintenance_.instances, before.instances))
-    return false;
+    return;
   static_cast<void>(file_.write(maintenance_));  // if it fails, the next start derives them again
-  return true;
 }
 
-bool DrainKeeper::on_members(std::span<const serf::Member> changed, Definitions own) {
-  if (changed.empty() || maintenance_.drains.empty()) return false;
-  const auto tied = neighbours_.tied_services(changed);
-  const bool differs = refresh(own, tied);
-  if (tied.empty()) return differs;
-  for (const ServiceDefinition& service : neighbours_.live_tied_services()) {
-    const auto has_room = [&](const Drain& each) { return each.reserved && each.covers(service); };
-    if (!maintenance_.reaches(service) || std::ranges::any_of(maintenance_.drains, has_room))
-      continue;
-    log_.error(
-        fmt::format("agent: Member '{}' is not drained, because the tags have no room for "
-                    "the drain of '{}'; remove or shorten a tag",
-                    for_log(service.member), service.name));
+void DrainKeeper::on_members(std::span<const serf::Member> changed, Definitions own) {
+  if (maintenance_.drains.empty()) return;
+  auto tied = neighbours_.tied(changed);
+  if (tied.empty()) return;
+  // Live members count as just seen, so that short-lived ones do not displace them.
+  for (serf::Member& member : neighbours_.tied(node_.members())) {
+    if (member.status != serf::Status::alive) continue;
+    std::erase_if(tied, [&](const serf::Member& each) { return each.name == member.name; });
+    tied.push_back(std::move(member));
   }
-  return differs;
+  refresh(own, member_services(tied));
 }
 
 void DrainKeeper::on_configured(Definitions own) {
@@ -117,19 +108,16 @@ Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitio
     return Error{Errc::too_large, "",
                  fmt::format("the reason is longer than {} bytes", reason_bytes_max)};
   }
-  auto next = after(change, own);
+  const auto members = neighbours_.tied(node_.members());
+  const auto tied = member_services(members);
+  auto next = after(change, own, tied);
   if (!next) return next.error();
-  // A new drain that a live member needs must fit.
-  const auto live = neighbours_.live_tied_services();
-  for (Drain& drain : next->drains) {
-    if (std::ranges::count(maintenance_.drains, drain) == 0)
-      drain.reserved = drain.tied && drain.matches_any(live);
-  }
-  complete(*next, own, neighbours_.tied_services(node_.members()));
-  auto stored = check_fit(*next, own);
+  complete_drains(*next, own, tied);
+  auto stored = check_services_fit(own, *next, tags_.tags(), tags_.protocol());
   if (stored && *next != maintenance_) stored = file_.write(*next);
   if (!stored) return stored;
   maintenance_ = *std::move(next);
+  for (const serf::Member& member : members) server_.notify(member.name);
   log_.info(
       fmt::format("agent: Maintenance {} for {}{}", change.enable ? "enabled" : "disabled",
                   change.service.empty() ? "the host" : "service '" + for_log(change.service) + "'",
@@ -137,9 +125,8 @@ Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitio
   return {};
 }
 
-Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
-                                       Definitions own) const {
-  const auto tied = neighbours_.tied_services(node_.members());
+Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change, Definitions own,
+                                       Definitions tied) const {
   std::vector<ServiceDefinition> all{own.begin(), own.end()};
   all.insert(all.end(), tied.begin(), tied.end());
   const auto unknown = [&] {
@@ -159,13 +146,9 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change,
   return next;
 }
 
-Result<void> DrainKeeper::check_fit(const Maintenance& maintenance, Definitions own) const {
-  return check_services_fit(own, maintenance, tags_.tags(), tags_.protocol());
-}
-
 void DrainKeeper::describe(Json& into, Definitions own) const {
   const auto members = maintenance_.drains.empty() ? std::vector<serf::Member>{} : node_.members();
-  const auto tied = neighbours_.tied_services(members);
+  const auto tied = member_services(neighbours_.tied(members));
   Json unmatched = Json::array(), of_tied = Json::array();
   for (const Drain& drain : maintenance_.drains) {
     const std::string& member = drain.member;

@@ -5,6 +5,7 @@
 
 #include "app/agent/log/log.h"
 #include "app/agent/rpc/server.h"
+#include "app/agent/services/drain_server.h"
 #include "app/agent/services/maintenance_file.h"
 #include "app/agent/services/neighbours.h"
 #include "app/agent/tag_keeper.h"
@@ -14,11 +15,12 @@ namespace gossipod::app::agent {
 class DrainKeeper {
  public:
   // Borrows the references.
-  DrainKeeper(asio::io_context& io, Log& log, const Serf& node, const Settings& settings,
-              const TagKeeper& tags, MaintenanceFile file, Maintenance maintenance);
+  DrainKeeper(asio::io_context& io, Log& log, const Serf& node, DrainInbox& inbox,
+              const Settings& settings, const TagKeeper& tags, MaintenanceFile file,
+              Maintenance maintenance);
 
-  // In all four, `own` holds the agent's current services. This one returns true after a change.
-  bool on_members(std::span<const serf::Member> changed, Definitions own);
+  // In all four, `own` holds the agent's current services.
+  void on_members(std::span<const serf::Member> changed, Definitions own);
   void on_configured(Definitions own);
   Result<void> change(const rpc::MaintenanceChange& change, Definitions own);
   // Adds the drains that no service of `own` shows, and the other members that drains concern.
@@ -28,11 +30,9 @@ class DrainKeeper {
   [[nodiscard]] const Neighbours& neighbours() const { return neighbours_; }
 
  private:
-  [[nodiscard]] Result<Maintenance> after(const rpc::MaintenanceChange& change,
-                                          Definitions own) const;
-  void complete(Maintenance& maintenance, Definitions own, Definitions tied) const;
-  bool refresh(Definitions own, Definitions tied);
-  [[nodiscard]] Result<void> check_fit(const Maintenance& maintenance, Definitions own) const;
+  [[nodiscard]] Result<Maintenance> after(const rpc::MaintenanceChange& change, Definitions own,
+                                          Definitions tied) const;
+  void refresh(Definitions own, Definitions tied);
 
   Log& log_;
   const Serf& node_;
@@ -40,6 +40,7 @@ class DrainKeeper {
   MaintenanceFile file_;
   Maintenance maintenance_;
   Neighbours neighbours_;
+  DrainServer server_;
 };
 
 }  // namespace gossipod::app::agent

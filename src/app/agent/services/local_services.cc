@@ -52,18 +52,16 @@ struct LocalServices::Instance {
   asio::steady_timer hold_timer;
 };
 
-LocalServices::LocalServices(asio::io_context& io, Log& log, const Serf& node,
+LocalServices::LocalServices(asio::io_context& io, Log& log, const Serf& node, DrainInbox& inbox,
                              const Settings& settings, TagKeeper& tags, MaintenanceFile file,
                              Maintenance maintenance)
     : io_{io},
       log_{log},
       node_{node},
       tags_{tags},
-      drains_{io, log, node, settings, tags, std::move(file), std::move(maintenance)},
+      drains_{io, log, node, inbox, settings, tags, std::move(file), std::move(maintenance)},
       checks_ready_{io, fcntl(checks_.poller().descriptor(), F_DUPFD_CLOEXEC, 0)} {
   run_checks();
-  if (std::ranges::any_of(drains_.maintenance().drains, &Drain::reserved))
-    asio::post(io_, [this] { release_unused_room(); });
 }
 
 LocalServices::~LocalServices() = default;
@@ -161,8 +159,8 @@ void LocalServices::advertise(SerfAsync::Done<void> done) {
     services.push_back(instance->definition.advertised(health_of(*instance)));
   // Files often repeat the host's own address. Without it, earlier releases list the service too.
   clear_own_address(services, node_.node().local_endpoint());
-  tags_.set_services(service_tags(std::move(services), maintenance()),
-                     longest_service_tags(definitions_, maintenance()), std::move(done));
+  tags_.set_services(current_services_tag(std::move(services), maintenance()),
+                     longest_services_tag(definitions_, maintenance()), std::move(done));
 }
 
 void LocalServices::maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done) {
@@ -185,8 +183,7 @@ bool LocalServices::run_request(const Request& request) {
     });
     return true;
   }
-  const Errc refusal = stored.error().code;
-  if (may_wait && (refusal == Errc::unknown_member || refusal == Errc::too_large)) {
+  if (may_wait && stored.error().code == Errc::unknown_member) {
     drains_.neighbours().retry([this] { run_requests(); });
     return false;
   }
@@ -195,13 +192,7 @@ bool LocalServices::run_request(const Request& request) {
 }
 
 void LocalServices::on_members(std::span<const serf::Member> changed) {
-  if (!stopped_ && drains_.on_members(changed, definitions_)) advertise();
-}
-
-// Stored reservations last until their members have had the time to return.
-void LocalServices::release_unused_room() {
-  if (!drains_.neighbours().is_rejoining()) return on_members(node_.members());
-  drains_.neighbours().retry([this] { release_unused_room(); });
+  if (!stopped_) drains_.on_members(changed, definitions_);
 }
 
 void LocalServices::stop() {

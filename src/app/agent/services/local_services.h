@@ -26,8 +26,9 @@ namespace gossipod::app::agent {
 class LocalServices {
  public:
   // Borrows the references.
-  LocalServices(asio::io_context& io, Log& log, const Serf& node, const Settings& settings,
-                TagKeeper& tags, MaintenanceFile file, Maintenance maintenance);
+  LocalServices(asio::io_context& io, Log& log, const Serf& node, DrainInbox& inbox,
+                const Settings& settings, TagKeeper& tags, MaintenanceFile file,
+                Maintenance maintenance);
   ~LocalServices();
   LocalServices(const LocalServices&) = delete;
   LocalServices& operator=(const LocalServices&) = delete;
@@ -51,7 +52,6 @@ class LocalServices {
     SerfAsync::Done<void> done;
   };
 
-  void release_unused_room();
   void run_requests();
   [[nodiscard]] bool run_request(const Request& request);
   void run_checks();

@@ -1,7 +1,6 @@
 #include "app/agent/services/maintenance.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "base/text.h"
@@ -106,21 +105,6 @@ const Drain* Maintenance::of(const ServiceDefinition& service) const {
 bool Maintenance::reaches(const ServiceDefinition& service) const {
   return std::ranges::any_of(drains,
                              [&](const Drain& each) { return each.tied && each.covers(service); });
-}
-
-std::vector<const Drain*> Maintenance::advertised() const {
-  std::multimap<std::ptrdiff_t, const Drain*> by_rank;
-  for (const Drain& drain : drains) {
-    if (!drain.tied) continue;
-    const auto newest = std::find_if(instances.rbegin(), instances.rend(), [&](const Drain& each) {
-      return each.tied && (each.member == drain.member || includes(drain, each));
-    });
-    by_rank.emplace(drain.reserved ? -1 : newest - instances.rbegin(), &drain);
-  }
-  std::vector<const Drain*> ordered;
-  ordered.reserve(by_rank.size());
-  for (const auto& [rank, drain] : by_rank) ordered.push_back(drain);
-  return ordered;
 }
 
 void Maintenance::enable(Drain drain) {

@@ -25,11 +25,9 @@ struct Drain {
   std::int64_t since = 0;  // Unix time in seconds
   std::string id{};
   std::optional<std::string> address{};  // nullopt: every address
-  bool tied = false;                     // it is advertised to tied members
+  bool tied = false;                     // it applies to tied members
   // Limits the drain to one tied member. With an id, it covers all services of that member.
   std::string member{};
-  // A live tied member depends on it, so the tags must keep room for it.
-  bool reserved = false;
 
   [[nodiscard]] bool covers(const ServiceDefinition& definition) const;
   // True if it names a service or its port, and no particular instance.
@@ -52,10 +50,8 @@ struct Maintenance {
 
   [[nodiscard]] const Drain* of_host() const;
   [[nodiscard]] const Drain* of(const ServiceDefinition& service) const;
-  // True if a drain that is advertised to tied members covers the service.
+  // True if a drain that applies to tied members covers the service.
   [[nodiscard]] bool reaches(const ServiceDefinition& service) const;
-  // The drains for tied members: the reserved ones, those of recent members, then the others.
-  [[nodiscard]] std::vector<const Drain*> advertised() const;
   void enable(Drain drain);
   // Returns false if the target matches nothing.
   bool disable(std::string_view target, Definitions services);

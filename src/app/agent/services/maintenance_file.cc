@@ -45,8 +45,6 @@ std::optional<Drain> drain_of(const JsonValue& entry) {
     drain.address = address->text;
   if (const JsonValue* tied = json_member(entry, "tied", boolean)) drain.tied = tied->number != 0;
   if (const JsonValue* member = json_member(entry, "member", string)) drain.member = member->text;
-  if (const JsonValue* reserved = json_member(entry, "reserved", boolean))
-    drain.reserved = reserved->number != 0;
   if (reason != nullptr) drain.reason = reason->text;
   if (since != nullptr)
     drain.since = static_cast<std::int64_t>(std::clamp(since->number, 0.0, since_max));
@@ -62,7 +60,6 @@ Json stored_drains(const std::vector<Drain>& drains) {
     if (!drain.id.empty()) entry["id"] = drain.id;
     if (drain.tied) entry["tied"] = true;
     if (!drain.member.empty()) entry["member"] = drain.member;
-    if (drain.reserved) entry["reserved"] = true;
     entry["reason"] = drain.reason;
     entry["since"] = drain.since;
   }

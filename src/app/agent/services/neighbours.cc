@@ -1,10 +1,12 @@
 #include "app/agent/services/neighbours.h"
 
 #include <algorithm>
+#include <iterator>
 #include <memory>
 
 #include "app/net/on_io.h"
 #include "app/services/run_protocol.h"
+#include "app/text/text.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -23,19 +25,20 @@ void add_member_services(std::vector<ServiceDefinition>& all, const std::string&
 
 }  // namespace
 
-std::vector<ServiceDefinition> Neighbours::tied_services(
-    std::span<const serf::Member> members) const {
+std::vector<ServiceDefinition> member_services(std::span<const serf::Member> members) {
   std::vector<ServiceDefinition> all;
-  for (const serf::Member& member : members) {
-    if (is_tied_to(name_, member)) add_member_services(all, member.name, services_of(member.tags));
-  }
+  for (const serf::Member& member : members)
+    add_member_services(all, member.name, services_of(member.tags));
   return all;
 }
 
-std::vector<ServiceDefinition> Neighbours::live_tied_services() const {
-  auto members = node_.members();
-  std::erase_if(members, [](const auto& each) { return each.status != serf::Status::alive; });
-  return tied_services(members);
+std::vector<serf::Member> Neighbours::tied(std::span<const serf::Member> members) const {
+  std::vector<serf::Member> all;
+  std::ranges::copy_if(members, std::back_inserter(all),
+                       [this](const serf::Member& each) { return is_tied_to(name_, each); });
+  std::ranges::stable_sort(all, {},
+                           [](const auto& each) { return each.status == serf::Status::alive; });
+  return all;
 }
 
 std::vector<Neighbours::Neighbour> Neighbours::present(
@@ -44,13 +47,13 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
   const Endpoint own = node_.node().local_endpoint();
   const bool host_drained = maintenance_.of_host() != nullptr;
   for (const serf::Member& member : members) {
-    const bool tied = is_tied_to(name_, member);
-    if (member.name == name_ || (!tied && member.endpoint.ip != own.ip)) continue;
-    Neighbour one{member.name, tied, member.status == serf::Status::failed,
+    const bool is_tied = is_tied_to(name_, member);
+    if (member.name == name_ || (!is_tied && member.endpoint.ip != own.ip)) continue;
+    Neighbour one{member.name, is_tied, member.status == serf::Status::failed,
                   services_of(member.tags)};
     // A member withdraws its services before it announces a failure.
     const bool may_serve =
-        tied && one.failed &&
+        is_tied && one.failed &&
         std::ranges::count(one.provided.services, ServiceHealth::passing, &Service::health) > 0;
     if (member.status != serf::Status::alive && !may_serve) continue;
     const auto compare = [&](bool wanted, ServiceHealth health) {
@@ -62,7 +65,7 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
     for (const Service& service : one.provided.services) {
       const ServiceDefinition definition = member_service(one.name, service);
       const bool covered =
-          tied ? maintenance_.reaches(definition) : maintenance_.of(definition) != nullptr;
+          is_tied ? maintenance_.reaches(definition) : maintenance_.of(definition) != nullptr;
       compare(host_drained || covered, service.health);
     }
     all.push_back(std::move(one));
@@ -109,8 +112,7 @@ void Neighbours::await_known(std::chrono::steady_clock::time_point deadline,
     return retry([this, deadline, done] { await_known(deadline, done); });
   if (late.empty()) return done({});  // a member that is stopping stays in maintenance
   done(Error{Errc::timed_out, "",
-             "the change is stored, but these tied members are not drained yet: " + late +
-                 ". They have not responded, or the tags have no room for their drains"});
+             "the change is stored, but these tied members are not drained yet: " + late});
 }
 
 Json Neighbours::json(std::span<const serf::Member> members) const {

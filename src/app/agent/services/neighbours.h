@@ -19,6 +19,8 @@
 
 namespace gossipod::app::agent {
 
+[[nodiscard]] std::vector<ServiceDefinition> member_services(std::span<const serf::Member> members);
+
 class Neighbours {
  public:
   // Borrows all arguments.
@@ -26,10 +28,9 @@ class Neighbours {
              const Maintenance& maintenance)
       : io_{io}, node_{node}, name_{settings.node_name}, maintenance_{maintenance} {}
 
-  // The services of tied members, including stopped ones, which may restart.
-  [[nodiscard]] std::vector<ServiceDefinition> tied_services(
-      std::span<const serf::Member> members) const;
-  [[nodiscard]] std::vector<ServiceDefinition> live_tied_services() const;
+  // Those of `members` that are tied, including stopped ones, which may restart. Live ones come
+  // last.
+  [[nodiscard]] std::vector<serf::Member> tied(std::span<const serf::Member> members) const;
   // The names of the live members that `target` would select if they were tied.
   [[nodiscard]] std::vector<std::string> untied_matches(std::string_view target) const;
   // Just after a restart, some tied members may have yet to find the agent.

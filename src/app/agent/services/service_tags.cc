@@ -6,25 +6,15 @@
 #include <utility>
 
 #include "app/agent/tag_keeper.h"
-#include "app/services/run_protocol.h"
 #include "serf/messages.h"
 
 namespace gossipod::app::agent {
 
-serf::Tags service_tags(std::vector<Service> services, const Maintenance& maintenance) {
-  serf::Tags tags;
-  const ServiceList list{std::move(services), maintenance.of_host() != nullptr};
-  if (list != ServiceList{}) tags.emplace(services_tag, encode_services(list));
-  for (const Drain* drain : maintenance.advertised()) {
-    std::string& value = tags[std::string{drains_tag}];
-    if (!value.empty()) value += ';';
-    value += drain->id.empty() ? drain_entry(drain->service, drain->port, drain->member)
-                               : drain_entry({}, {}, drain->id);
-  }
-  return tags;
+std::string current_services_tag(std::vector<Service> services, const Maintenance& maintenance) {
+  return encode_services({std::move(services), maintenance.of_host() != nullptr});
 }
 
-serf::Tags initial_service_tags(Definitions services, Maintenance maintenance) {
+std::string initial_services_tag(Definitions services, Maintenance maintenance) {
   maintenance.follow(services);
   std::vector<Service> list;
   for (const ServiceDefinition& service : services) {
@@ -33,20 +23,19 @@ serf::Tags initial_service_tags(Definitions services, Maintenance maintenance) {
     if (maintenance.of(service) != nullptr) health = ServiceHealth::maintenance;
     list.push_back(service.advertised(health));
   }
-  return service_tags(std::move(list), maintenance);
+  return current_services_tag(std::move(list), maintenance);
 }
 
 // An agent with services can always be drained. One without keeps all of the room for its tags.
-serf::Tags longest_service_tags(Definitions services, Maintenance maintenance) {
-  std::erase_if(maintenance.drains, [](const Drain& each) { return each.tied && !each.reserved; });
+std::string longest_services_tag(Definitions services, Maintenance maintenance) {
   if (!services.empty()) maintenance.drains.emplace_back();
-  return initial_service_tags(services, std::move(maintenance));
+  return initial_services_tag(services, std::move(maintenance));
 }
 
 Result<void> check_services_fit(Definitions services, const Maintenance& maintenance,
                                 const serf::Tags& tags, std::uint8_t protocol) {
   constexpr std::uint8_t first_protocol_with_tags = 3;
-  if (longest_service_tags(services, maintenance).empty()) return {};
+  if (longest_services_tag(services, maintenance).empty()) return {};
   if (!services.empty() && tags.contains(services_tag)) {
     return Error{Errc::invalid_config, "",
                  fmt::format("The tag '{}' is reserved while services are defined; remove it",
@@ -58,25 +47,24 @@ Result<void> check_services_fit(Definitions services, const Maintenance& mainten
                  "setting 'protocol'"};
   }
   const auto fit = [&](std::size_t count) {
-    const serf::Tags longest = longest_service_tags(services.first(count), maintenance);
+    const std::string longest = longest_services_tag(services.first(count), maintenance);
     return serf::encode_tags(with_services(tags, longest), protocol).has_value();
   };
   if (fit(services.size())) return {};
-  const std::string drains = drains_size_note(longest_service_tags(services, maintenance));
   if (services.empty()) {
     return Error{Errc::too_large, "",
                  fmt::format("The tags leave no room for the maintenance state within {} bytes; "
-                             "remove or shorten a tag{}",
-                             limits::metadata_bytes_max, drains)};
+                             "remove or shorten a tag",
+                             limits::metadata_bytes_max)};
   }
   std::size_t count = 0;
   while (fit(count + 1)) ++count;
   return Error{Errc::too_large, "",
                fmt::format("Services and tags exceed the limit of {} bytes: only {} of {} services "
                            "fit, and '{}' ({}) is the first that does not. Remove services or "
-                           "tags, or shorten their names{}",
+                           "tags, or shorten their names",
                            limits::metadata_bytes_max, count, services.size(), services[count].name,
-                           services[count].origin, drains)};
+                           services[count].origin)};
 }
 
 }  // namespace gossipod::app::agent

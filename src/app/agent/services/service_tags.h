@@ -1,21 +1,22 @@
-// The tags that the agent derives from its services and drains, and whether they fit.
+// The value of the agent's services tag, and whether it fits. An empty value means no tag.
 #pragma once
 
 #include <gossipod/serf/types.h>
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "app/agent/services/maintenance.h"
 
 namespace gossipod::app::agent {
 
-[[nodiscard]] serf::Tags service_tags(std::vector<Service> services,
-                                      const Maintenance& maintenance);
+[[nodiscard]] std::string current_services_tag(std::vector<Service> services,
+                                               const Maintenance& maintenance);
 // What the agent advertises before any check has run.
-[[nodiscard]] serf::Tags initial_service_tags(Definitions services, Maintenance maintenance);
-// The room that they need until a reload or another drain of a tied member.
-[[nodiscard]] serf::Tags longest_service_tags(Definitions services, Maintenance maintenance);
+[[nodiscard]] std::string initial_services_tag(Definitions services, Maintenance maintenance);
+// The room that it needs until a reload.
+[[nodiscard]] std::string longest_services_tag(Definitions services, Maintenance maintenance);
 
 // Fails if the services do not fit beside `tags`, and names the first one that does not.
 Result<void> check_services_fit(Definitions services, const Maintenance& maintenance,

@@ -1,0 +1,31 @@
+// The direct messages by which a tied member learns its drains from its agent. docs/wire.md has the
+// format and the rules.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "app/services/service_tag.h"
+
+namespace gossipod::app {
+
+struct DrainMessage {
+  enum class Kind : std::uint8_t { request, response, changed };
+
+  Kind kind = Kind::request;
+  std::uint64_t id = 0;  // a response repeats that of its request
+  ServiceList list{};    // request: the member's services; response: what is drained of them
+  std::string sender{};
+
+  friend bool operator==(const DrainMessage&, const DrainMessage&) = default;
+};
+
+// The entry that stands for `service` in a message.
+[[nodiscard]] Service drain_entry(const Service& service);
+
+[[nodiscard]] std::string encode_drain_message(const DrainMessage& message);
+[[nodiscard]] std::optional<DrainMessage> decode_drain_message(std::string_view text);
+
+}  // namespace gossipod::app
