@@ -54,6 +54,7 @@ class TiedMembers(HostCase):
         wait_until(lambda: "maintenance" in a.read("changes"), "the drain")
         self.assertNotIn("passing", a.read("changes"))
         self.assertRegex(a.ask("maint").stdout, r"service web \(tied members\) .*upgrade")
+        self.assertNotIn("matches no service", a.output())
 
     def test_restoring_one_member_keeps_an_absent_one_drained(self):
         a = self.host()
@@ -160,6 +161,20 @@ class TiedMembers(HostCase):
         self.member(a, "x", "--agent=a", "--service=web:1", "--tag=role=a b;c")
         a.ask("maint", "-enable", "-service=x")
         self.wait_for_health(a, {"x/web": "maintenance", "x/a b;c": "maintenance"})
+        # The services tag can drain such a role only with the whole member.
+        self.assertIn("'x' is still in", a.ask("maint", "-disable", "-service=web").stderr)
+        self.assertEqual(health(a)["x/a b;c"], "maintenance")
+        a.ask("maint", "-disable", "-service=x")
+        self.wait_for_health(a, {"x/web": "passing", "x/a b;c": "passing"})
+
+    def test_a_member_that_is_not_restored_is_named(self):
+        a = self.agent("a", "-maintenance-file=m", "-suspicious-timeout=5m")
+        x = self.member(a, "x", "--agent=a", "--service=web:1")
+        a.ask("maint", "-enable")
+        x.send_signal(signal.SIGSTOP)
+        self.assertIn("'x' is still in maintenance", a.ask("maint", "-disable").stderr)
+        x.send_signal(signal.SIGCONT)
+        self.wait_for_health(a, {"x/web": "passing"})
 
     def test_a_name_widens_the_drain_of_a_port(self):
         a = self.host()

@@ -42,11 +42,15 @@ std::string maintenance_text(const Report& report) {
   return rows.empty() ? "Nothing is in maintenance" : columns(std::move(rows));
 }
 
-int warn_about_undrained(const Report& report) {
+int warn_about_members(const Report& report) {
   for (const Report& member : report.value("members", Report::array())) {
+    const std::string name = escaped(member.at("node").get<std::string>());
+    if (!member.value("restored", true))
+      print_error(fmt::format(
+          "member '{}' is still in maintenance; it may be stopping, or not responding", name));
     if (member.at("drained") == true) continue;
     print_error(fmt::format(
-        "member '{}' is not drained: {}", escaped(member.at("node").get<std::string>()),
+        "member '{}' is not drained: {}", name,
         member.at("tied") == true
             ? "it has not responded; if it is running, other hosts may still list it"
             : "it has this agent's address, but is not tied to it with 'gossipod run --agent'"));
@@ -82,7 +86,7 @@ int run_maint(Invocation& invocation) {
     return invocation.usage_error("-service needs -enable or -disable");
   if (enable || disable) request.action = enable ? "enable" : "disable";
   return show_report(
-      invocation, format, request, maintenance_text, warn_about_undrained,
+      invocation, format, request, maintenance_text, warn_about_members,
       request.action.empty() ? "Error querying agent" : "Error changing maintenance");
 }
 

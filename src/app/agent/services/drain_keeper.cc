@@ -96,7 +96,10 @@ void DrainKeeper::on_configured(Definitions own) {
   if (const Drain* drain = maintenance_.of_host())
     log_.warn(fmt::format("agent: The host is in maintenance: '{}'", for_log(drain->reason)));
   for (const Drain& drain : maintenance_.drains) {
-    if (drain.matches_any(own) || !drain.member.empty()) continue;
+    const bool has_member = std::ranges::any_of(maintenance_.instances, [&](const Drain& each) {
+      return each.tied && each.service == drain.service;
+    });
+    if (drain.matches_any(own) || !drain.member.empty() || (drain.tied && has_member)) continue;
     log_.warn(fmt::format("agent: The drain of '{}' matches no service in the configuration",
                           service_title({.name = drain.service, .port = drain.port.value_or(0)})));
   }
@@ -117,6 +120,7 @@ Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitio
   if (stored && *next != maintenance_) stored = file_.write(*next);
   if (!stored) return stored;
   maintenance_ = *std::move(next);
+  has_changed_ = true;
   for (const serf::Member& member : members) server_.notify(member.name);
   log_.info(
       fmt::format("agent: Maintenance {} for {}{}", change.enable ? "enabled" : "disabled",
@@ -147,7 +151,8 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change, Def
 }
 
 void DrainKeeper::describe(Json& into, Definitions own) const {
-  const auto members = maintenance_.drains.empty() ? std::vector<serf::Member>{} : node_.members();
+  const bool unused = maintenance_.drains.empty() && !has_changed_;
+  const auto members = unused ? std::vector<serf::Member>{} : node_.members();
   const auto tied = member_services(neighbours_.tied(members));
   Json unmatched = Json::array(), of_tied = Json::array();
   for (const Drain& drain : maintenance_.drains) {

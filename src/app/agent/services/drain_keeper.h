@@ -41,6 +41,7 @@ class DrainKeeper {
   Maintenance maintenance_;
   Neighbours neighbours_;
   DrainServer server_;
+  bool has_changed_ = false;  // by a request
 };
 
 }  // namespace gossipod::app::agent

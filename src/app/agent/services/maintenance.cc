@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/services/drain_message.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent {
@@ -62,7 +63,7 @@ std::vector<ServiceDefinition> with_absent(Definitions services, std::span<const
 }  // namespace
 
 ServiceDefinition member_service(const std::string& member, const Service& service) {
-  return {.name = service.name, .id = member, .port = service.port, .member = member};
+  return {.name = drain_entry(service).name, .id = member, .port = service.port, .member = member};
 }
 
 bool Drain::covers(const ServiceDefinition& definition) const {

@@ -18,9 +18,7 @@ bool is_tied_to(const std::string& agent, const serf::Member& member) {
 
 void add_member_services(std::vector<ServiceDefinition>& all, const std::string& member,
                          const MemberServices& provided) {
-  for (const Service& service : provided.services) {
-    if (is_service_name(service.name)) all.push_back(member_service(member, service));
-  }
+  for (const Service& service : provided.services) all.push_back(member_service(member, service));
 }
 
 }  // namespace
@@ -118,8 +116,12 @@ void Neighbours::await_known(std::chrono::steady_clock::time_point deadline,
 Json Neighbours::json(std::span<const serf::Member> members) const {
   Json all = Json::array();
   for (const Neighbour& one : present(members)) {
-    if (one.concerned)
-      all.push_back({{"node", one.name}, {"tied", one.tied}, {"drained", one.drained}});
+    const bool restored = one.restored || !one.tied;
+    if (one.concerned || !restored)
+      all.push_back({{"node", one.name},
+                     {"tied", one.tied},
+                     {"drained", one.drained},
+                     {"restored", restored}});
   }
   return all;
 }

@@ -39,7 +39,7 @@ class Neighbours {
   void retry(const std::function<void()>& step) const;
   // Completes once the live tied members advertise what is drained. Errors: timed_out.
   void await_tied(const SerfAsync::Done<void>& done) const;
-  // The members that a drain concerns.
+  // The members that a drain concerns, and tied ones that still advertise an ended drain.
   [[nodiscard]] Json json(std::span<const serf::Member> members) const;
 
  private:
