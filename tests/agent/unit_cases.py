@@ -74,6 +74,13 @@ class Unit(ServiceCase):
         a.wait_for_line("version '99'")
         a.wait_for_line("Deleting the file ends all maintenance")
 
+    def test_a_reload_reports_a_new_damaged_file_once(self):
+        a = self.start("a", [], files={"bad": "{"})
+        a.write("config.json", {"tags_file": "bad"})
+        self.assertEqual(reload(a.process).returncode, 1)
+        a.wait_for_line("Failed to reload")
+        self.assertEqual(a.output().count("ends too early"), 1)
+
     def test_a_reload_does_not_read_a_pipe_again(self):
         a = self.start("a", [], prefix=["bash", "-c", 'exec "$@" -tags-file <(echo {})', "bash"])
         a.write("config.json", {"retry_interval": "7s"})

@@ -67,12 +67,13 @@ Keyring placeholder_keys(bool has_key) {
 }
 
 // They may have been damaged since the start.
-void check_state_files(const Settings& fresh, const NodeSetup& setup, Problems& problems) {
-  if (can_read_again(fresh.keyring_file)) {
+void check_state_files(const Settings& fresh, const Settings& running, const NodeSetup& setup,
+                       Problems& problems) {
+  if (fresh.keyring_file == running.keyring_file && can_read_again(fresh.keyring_file)) {
     problems.check(open_keyring_file(fresh.keyring_file, placeholder_keys(setup.has_credentials),
                                      /*read_only=*/true));
   }
-  if (can_read_again(fresh.tags_file))
+  if (fresh.tags_file == running.tags_file && can_read_again(fresh.tags_file))
     problems.check(check_tags_file(fresh, setup.options.protocol));
   problems.check(MaintenanceFile{fresh, setup.config.bind.port}.read());
 }
@@ -86,7 +87,7 @@ Result<void> check_next_start(Settings fresh, const Settings& running, const Nod
   }
   Problems problems;
   problems.check(ServiceDiscovery::check(fresh));
-  check_state_files(fresh, setup, problems);
+  check_state_files(fresh, running, setup, problems);
   if (!needs_restart) return problems.result();
 
   const bool key_erased = fresh.encrypt_key.starts_with('\0');
@@ -99,7 +100,11 @@ Result<void> check_next_start(Settings fresh, const Settings& running, const Nod
   const auto next = node_setup(fresh, keys, /*read_only=*/true);
   problems.check(check_startup(fresh, next));
   problems.check(check_later_steps(fresh));
-  if (next) problems.check(check_services_fit(fresh.services, {}, {}, next->options.protocol));
+  if (!next) return problems.result();
+  const std::uint8_t protocol = next->options.protocol;
+  problems.check(can_read_again(fresh.tags_file)
+                     ? check_tags_file(fresh, protocol)
+                     : check_services_fit(fresh.services, {}, {}, protocol));
   return problems.result();
 }
 
