@@ -8,6 +8,8 @@ import resource
 import shutil
 import signal
 import socket
+import subprocess
+import sys
 import tempfile
 from pathlib import Path
 
@@ -73,7 +75,10 @@ class HangingChecks(ServiceCase):
     def test_a_silent_child_of_another_user(self):
         self.survives_as_another_user(f"{AS_NOBODY} cat > /dev/null 2>&1; true")
 
-    def test_a_child_in_another_process_group(self):
+    def test_a_silent_child_in_another_process_group(self):
+        self.survives_as_another_user(f"{AS_NOBODY} timeout 1h cat > /dev/null 2>&1; true")
+
+    def test_a_child_in_another_session(self):
         self.survives("setsid cat; true")
 
     def test_a_program_that_cannot_be_loaded(self):
@@ -137,6 +142,38 @@ class HangingCommands(ServiceCase):
 
 class HangingChildren(HangingCommands):
     script = "{}; true"
+
+
+class DeadMounts(ServiceCase):
+    def start_beside_mount(self, *arguments):
+        prefix = ["unshare", "--mount", sys.executable, Path(__file__).with_name("dead_mount.py")]
+        with tempfile.TemporaryDirectory() as folder:
+            if subprocess.run([*prefix, "true"], cwd=folder, capture_output=True,
+                              check=False).returncode != 0:
+                self.skipTest("needs FUSE and a mount namespace")
+        a = self.start("a", *arguments, prefix=prefix)
+        a.prefix = []  # its clients need no mount
+        return a
+
+    def test_checks_do_not_pile_up(self):
+        checks = [{"command": f"{wrapper} stat mnt > /dev/null 2>&1; test -e revive",
+                   "interval": "20ms", "timeout": "1s"}
+                  for wrapper in ("", "timeout 1h", "timeout 0.2", "timeout -s KILL 0.2")]
+        a = self.start_beside_mount(spread(checks))
+        wait_for_output(a, "could not be killed")
+        a.write("revive", "")
+        wait_for_tag(a, "a", "s0:0:p")
+
+    def test_a_check_whose_second_thread_hangs(self):
+        script = "import os, threading; threading.Thread(target=os.stat, args=['mnt']).start()"
+        a = self.start_beside_mount(
+            web(command=f'{sys.executable} -Sc "{script}" > /dev/null 2>&1; true', timeout="1s"))
+        wait_for_output(a, "could not be killed")
+
+    def test_seed_commands_do_not_pile_up(self):
+        a = self.start_beside_mount([], "-retry-join=exec:timeout -s KILL 0.2 stat mnt; false",
+                                    "-retry-interval=1s")
+        a.wait_for_line("could not be killed")
 
 
 class ManyChecks(ServiceCase):

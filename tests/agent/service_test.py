@@ -2,7 +2,7 @@
 
 import sys
 
-from check_cases import HangingChecks, HangingChildren, HangingCommands, ManyChecks
+from check_cases import DeadMounts, HangingChecks, HangingChildren, HangingCommands, ManyChecks
 from maintenance_cases import Maintenance
 from readiness import has_http
 from runner import run
@@ -11,6 +11,6 @@ from unit_cases import Unit
 
 if __name__ == "__main__":
     events = [ServiceEvents] if has_http() else []  # they come from service discovery
-    cases = [HangingCommands, HangingChildren, HangingChecks, ManyChecks, Services, *events,
-             Maintenance, ServiceDefinitions, Unit]
+    cases = [HangingCommands, HangingChildren, HangingChecks, DeadMounts, ManyChecks, Services,
+             *events, Maintenance, ServiceDefinitions, Unit]
     sys.exit(run(cases, 8, *sys.argv[1:]))

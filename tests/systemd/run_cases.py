@@ -142,7 +142,7 @@ class Run(SystemdCase):
         self.wait_for_member("web-host", "failed")
 
     def test_another_watchdog_signal_beside_a_former_main_process(self):
-        for unit in self.both_units("TimeoutStopSec=1h\nWatchdogSignal=SIGUSR2\nUser=www-data\n"):
+        for unit in self.both_units("TimeoutStopSec=1h\nWatchdogSignal=SIGUSR2\n"):
             self.sh("curl 127.0.0.1:8080/linger; curl 127.0.0.1:8080/hang")
             self.wait_for_property("ActiveState", "failed", "web")
             self.assertEqual("watchdog", self.show("Result", "web"), unit)
@@ -157,6 +157,15 @@ class Run(SystemdCase):
             # systemd alone cannot wait for the successor, and may kill it before it has exited.
             self.assertEqual("success", self.show("Result", "web"), name)
             self.wait_for_member("web-host", "left")
+
+    def test_signals_from_an_operator_are_no_stop(self):
+        for _ in self.both_units("NotifyAccess=all\nUser=www-data\n"):
+            self.sh("for name in WINCH CONT; do systemctl kill --kill-whom=main -s $name web; done")
+            self.sh("curl 127.0.0.1:8080/rollback")
+            self.wait_for_property("StatusText", "restored", "web")
+            self.sh("systemctl reload web")
+            self.wait_for_property("StatusText", "reloaded", "web")
+            self.sh("systemctl stop web")
 
     def test_a_signal_that_cannot_be_forwarded_is_reported(self):
         self.sh("systemd-run --unit=web -p 'CapabilityBoundingSet=~CAP_KILL' gossipod run "

@@ -59,7 +59,7 @@ class CommandRun final : public CheckRun {
   }
   ~CommandRun() override {
     wait_.cancel();
-    if (child_ && exit_) leftovers_.add_finished(command_, *child_);
+    if (child_ && exit_) leftovers_.add_finished(command_, *child_, Poller::now() - started_);
     if (child_ && !exit_) leftovers_.kill(command_, std::move(child_));
   }
 
@@ -73,13 +73,12 @@ class CommandRun final : public CheckRun {
 
   void await_survivors() {
     constexpr std::size_t survivors_max = 3;
-    const std::vector<pid_t> groups = leftovers_.survivors(command_);
-    if (groups.size() < survivors_max) return start();
+    const std::vector<pid_t> jobs = leftovers_.survivors(command_);
+    if (jobs.size() < survivors_max) return start();
     if (Poller::now() < deadline_)
       return wait_.start(next_poll(), {}, [this] { await_survivors(); });
-    std::string text =
-        "not started, because earlier runs could not be killed; their process groups:";
-    for (const pid_t group : groups) text += ' ' + std::to_string(group);
+    std::string text = "not started, because earlier runs could not be killed; their sessions:";
+    for (const pid_t job : jobs) text += ' ' + std::to_string(job);
     done_({false, text});
   }
 
@@ -89,7 +88,8 @@ class CommandRun final : public CheckRun {
     const int error =
         child->start(command_, {.errors = Process::Errors::pipe,
                                 .environment = environment_without({"NOTIFY_SOCKET=", "WATCHDOG_"}),
-                                .await_exec = uses_shell_});
+                                .await_exec = uses_shell_,
+                                .own_session = true});
     if (error != 0) return fail_to_start(error);
     child_ = std::move(child);
     child_->input() = {};

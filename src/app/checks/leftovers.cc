@@ -4,30 +4,36 @@
 #include <chrono>
 #include <utility>
 
+#include "app/os/process_table.h"
+
 namespace gossipod::app {
 
-void Leftovers::add_finished(const Command& command, Process& process) {
+void Leftovers::add_finished(const Command& command, Process& process, Duration took) {
   constexpr int finished_max = 4;
   const auto is_same = [&](const Run& run) { return run.command == command; };
-  if ((process.output() || process.errors()) &&
-      std::ranges::count_if(runs_, is_same) < finished_max)
-    update(add(command, process));
+  const bool stuck = took >= shortest_inner_timeout && job_is_stuck(process.pid());
+  const bool piped = process.output() || process.errors();
+  if (!stuck && (!piped || std::ranges::count_if(runs_, is_same) >= finished_max)) return;
+  const auto run = add(command, process);
+  run->finished = true;
+  if (stuck) run->killed_job = process.pid();
+  update(run);
 }
 
 void Leftovers::kill(const Command& command, std::unique_ptr<Process> process) {
   process->abandon();
   const auto run = add(command, *process);
-  run->killed_group = process->pid();
+  run->killed_job = process->pid();
   run->process = std::move(process);
   update(run);
 }
 
 std::vector<pid_t> Leftovers::survivors(const Command& command) const {
-  std::vector<pid_t> groups;
+  std::vector<pid_t> jobs;
   for (const Run& run : runs_) {
-    if (run.killed_group != 0 && run.command == command) groups.push_back(run.killed_group);
+    if (run.killed_job != 0 && run.command == command) jobs.push_back(run.killed_job);
   }
-  return groups;
+  return jobs;
 }
 
 Leftovers::Place Leftovers::add(const Command& command, Process& process) {
@@ -47,10 +53,11 @@ void Leftovers::update(Place run) {
   read_or_close(run->output, discarded);
   read_or_close(run->errors, discarded);
   if (run->process && run->process->exited()) run->process.reset();
-  const bool killed = run->killed_group != 0;
-  // An open pipe also reveals a process that has left the group, as under sudo(8) or timeout(1).
+  if (run->finished && run->killed_job != 0 && !job_is_stuck(run->killed_job)) run->killed_job = 0;
+  const bool killed = run->killed_job != 0;
+  // An open pipe also reveals a process that has left the session, as under sudo(8).
   if (!run->process && !run->output && !run->errors &&
-      !(killed && group_is_running(run->killed_group))) {
+      !(killed && job_is_running(run->killed_job))) {
     runs_.erase(run);
     return;
   }

@@ -25,9 +25,9 @@ class Leftovers {
   // Keeps the pipes of at most `piped_max` runs open.
   Leftovers(Poller& poller, std::size_t piped_max) : poller_{poller}, piped_max_{piped_max} {}
 
-  void add_finished(const Command& command, Process& process);
+  void add_finished(const Command& command, Process& process, Duration took);
   void kill(const Command& command, std::unique_ptr<Process> process);
-  // The process groups of the killed runs that have not ended.
+  // The jobs of the runs whose killed processes have not ended.
   [[nodiscard]] std::vector<pid_t> survivors(const Command& command) const;
 
  private:
@@ -35,7 +35,8 @@ class Leftovers {
     explicit Run(Poller& poller) : wait{poller} {}
 
     Command command;
-    pid_t killed_group = 0;            // 0 if the command finished by itself
+    pid_t killed_job = 0;   // 0 if none of its processes is known to have survived a kill
+    bool finished = false;  // by itself, so its background processes may stay
     std::unique_ptr<Process> process;  // until it is reaped
     runtime::Fd output, errors;
     Poller::Time since = Poller::now();

@@ -13,9 +13,9 @@
 #include <charconv>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 
 #include "app/os/output.h"
+#include "app/os/process_table.h"
 #include "app/os/signals.h"
 
 namespace gossipod::app {
@@ -100,7 +100,7 @@ std::vector<int> open_descriptors() {
     Signals::unblock(Signals::Set::stop);
     execvpe(launch.argv[0], launch.argv.data(), environment);
   } else {
-    setpgid(0, 0);
+    launch.options.own_session ? setsid() : setpgid(0, 0);
     Signals::reset_all();
     int standard = STDIN_FILENO;
     for (const Fd& stream : launch.streams) dup2(stream.get(), standard++);
@@ -178,7 +178,7 @@ void Process::abandon() {
 
 void Process::kill_all() const {
   signal(SIGKILL);  // it may not be in its group yet, or have left it
-  signal_group(SIGKILL);
+  if (pid_ > 0) kill_job(pid_);
 }
 
 Process::~Process() {
@@ -217,30 +217,6 @@ std::string Process::error_tail() const {
 }
 
 Fd open_exit_notice(pid_t pid) { return Fd{static_cast<int>(syscall(SYS_pidfd_open, pid, 0))}; }
-
-std::optional<ProcessStatus> process_status(pid_t pid) {
-  std::string text;  // "PID (NAME) STATE PARENT ..."
-  std::getline(std::ifstream{"/proc/" + std::to_string(pid) + "/stat"}, text, '\0');
-  const std::size_t name_end = text.rfind(") ");
-  if (name_end == std::string::npos || text.size() < name_end + 4) return std::nullopt;
-  return ProcessStatus{text[name_end + 2] == 'Z', std::atoi(&text[name_end + 3])};
-}
-
-bool group_is_running(pid_t group) {
-  if (::kill(-group, 0) != 0 && errno == ESRCH) return false;
-  bool has_zombie = false;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry{"/proc", error}, end; entry != end;
-       entry.increment(error)) {
-    const pid_t pid = std::atoi(entry->path().filename().c_str());
-    if (pid == 0 || getpgid(pid) != group) continue;
-    const auto status = process_status(pid);
-    if (!status) continue;
-    if (!status->zombie) return true;
-    has_zombie = true;
-  }
-  return !has_zombie;  // /proc may hide the processes of other users
-}
 
 bool read_available(int pipe, std::string& text) {
   std::array<char, 16384> bytes;

@@ -40,6 +40,9 @@ class Process {
     // False: start() returns before the program is loaded, which can hang on a dead mount. See
     // exec_error().
     bool await_exec = true;
+    // Without `inherit`: it also gets its own session, and loses our terminal. Its job then
+    // includes children that change their group, as timeout(1) does. See process_table.h.
+    bool own_session = false;
   };
   struct Exit {
     static constexpr int signal_base = 128;
@@ -49,7 +52,7 @@ class Process {
   };
 
   Process() = default;
-  ~Process();  // kills the process group if the child is still running
+  ~Process();  // kills the job if the child is still running
   Process(const Process&) = delete;
   Process& operator=(const Process&) = delete;
 
@@ -58,7 +61,7 @@ class Process {
   [[nodiscard]] pid_t pid() const { return pid_; }
   void signal(int number) const;
   void signal_group(int number) const;
-  // Sends SIGKILL to the child and its group. The destructor then does not wait for the child.
+  // Sends SIGKILL to the child and its job. The destructor then does not wait for the child.
   void abandon();
   // The errno value of a failed exec, or 0. Call it once; it blocks until the exec or the exit.
   [[nodiscard]] int exec_error();
@@ -81,16 +84,6 @@ class Process {
 
 // Becomes readable when the process exits. Empty before Linux 5.3.
 [[nodiscard]] runtime::Fd open_exit_notice(pid_t pid);
-
-struct ProcessStatus {
-  bool zombie = false;
-  pid_t parent = 0;
-};
-// Of any process. Returns nullopt if /proc does not show it.
-[[nodiscard]] std::optional<ProcessStatus> process_status(pid_t pid);
-
-// Zombies do not count, because a container's init may never reap them. Reap the leader first.
-[[nodiscard]] bool group_is_running(pid_t group);
 
 // How long to wait for the end of a child's output after it has exited. A filter such as tee(1) may
 // still be writing, but a daemon may keep the pipe open for good.

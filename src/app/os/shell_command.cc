@@ -10,6 +10,7 @@
 #include <thread>
 #include <utility>
 
+#include "app/os/process_table.h"
 #include "app/text/text.h"
 #include "app/text/words.h"
 
@@ -83,17 +84,22 @@ Result<std::string> Shell::run(const std::string& command, const ShellLimits& bo
   if (has_survivor(command))
     return shell_error("not started, because its previous run could not be killed");
   auto child = std::make_unique<Process>();
-  if (const int error = child->start({"/bin/sh", "-c", command}, {.errors = Process::Errors::pipe}))
+  if (const int error = child->start({"/bin/sh", "-c", command},
+                                     {.errors = Process::Errors::pipe, .own_session = true}))
     return shell_error("cannot start /bin/sh: " + std::generic_category().message(error));
   child->input() = {};
+  const auto started = std::chrono::steady_clock::now();
   auto output = read_shell_output(*child, bounds);
-  if (!child->exited()) kill(command, std::move(child));
+  const bool finished = child->exited().has_value();
+  if (!finished) child->abandon();
+  if (!finished || std::chrono::steady_clock::now() - started >= shortest_inner_timeout)
+    await_end(command, {child->pid(), finished, std::move(child)});
   return output;
 }
 
 bool Shell::Killed::has_ended() {
   if (shell && shell->exited()) shell.reset();
-  return !shell && !group_is_running(group);
+  return !shell && !(finished ? job_is_stuck(job) : job_is_running(job));
 }
 
 bool Shell::has_survivor(const std::string& command) {
@@ -103,10 +109,8 @@ bool Shell::has_survivor(const std::string& command) {
   return survivors_.contains(command);
 }
 
-void Shell::kill(const std::string& command, std::unique_ptr<Process> child) {
+void Shell::await_end(const std::string& command, Killed killed) {
   constexpr std::chrono::milliseconds pause_max{256};
-  child->abandon();
-  Killed killed{child->pid(), std::move(child)};
   for (std::chrono::milliseconds pause{1}; pause <= pause_max; pause *= 2) {
     std::this_thread::sleep_for(pause);
     if (killed.has_ended()) return;

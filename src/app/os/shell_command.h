@@ -31,13 +31,14 @@ class Shell {
 
  private:
   struct Killed {
-    pid_t group = 0;
+    pid_t job = 0;
+    bool finished = false;           // the command ended by itself, after it had killed a child
     std::unique_ptr<Process> shell;  // until it is reaped
     [[nodiscard]] bool has_ended();
   };
 
   [[nodiscard]] bool has_survivor(const std::string& command);
-  void kill(const std::string& command, std::unique_ptr<Process> child);
+  void await_end(const std::string& command, Killed killed);
 
   std::mutex mutex_;
   // By command. A process survives SIGKILL if it is another user's, or waits for a dead mount.

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/os/process_table.h"
 #include "app/os/shell_command.h"
 #include "app/os/signals.h"
 #include "app/text/text.h"
@@ -117,19 +118,25 @@ Process::Exit UnitRelay::await_exit(std::unique_ptr<Process>& first) {
     const bool lost = ending_ != 0 ? has_vanished(ending_) : newest_living() == 0;
     update();
     if (const auto exit = reap(first)) return *exit;
-    if (lost && service_ == before) return presumed_exit();
+    if (const auto exit = lost && service_ == before ? presumed_exit() : std::nullopt) return *exit;
     const runtime::Fd notice = open_exit_notice(service_);
     std::array<pollfd, 2> polled{{{inbox_->descriptor(), POLLIN, 0}, {notice.get(), POLLIN, 0}}};
     poll(polled.data(), polled.size(), notice ? 1000 : 50);
   }
 }
 
-// For a main process whose status only its parent has learned.
-Process::Exit UnitRelay::presumed_exit() const {
-  if (aborted_) return {.signalled = true, .number = SIGABRT};
-  const bool stopped =
-      stopping_ || (ending_ != 0 && read_unit_property("SubState") != "stop-watchdog");
-  return {.number = stopped ? 0 : 1};
+// For a main process that was not our child. Returns nullopt if it was not told to end after all.
+std::optional<Process::Exit> UnitRelay::presumed_exit() {
+  if (ending_ == 0) return Process::Exit{.number = 1};
+  if (aborted_) return Process::Exit{.signalled = true, .number = SIGABRT};
+  const int status = process_status(ending_).value_or(ProcessStatus{}).wait_status;
+  const std::string state = stopping_ ? "" : read_unit_property("SubState");
+  if (state == "running" && !stopping_) {
+    ending_ = 0;
+    return std::nullopt;
+  }
+  if (WIFSIGNALED(status)) return Process::Exit{.signalled = true, .number = WTERMSIG(status)};
+  return Process::Exit{.number = state == "stop-watchdog" ? 1 : WEXITSTATUS(status)};
 }
 
 // The children of this thread are the service and its orphans.
@@ -170,7 +177,8 @@ void UnitRelay::make_main(pid_t pid) {
   std::erase(chain_, pid);
   chain_.insert(chain_.begin(), pid);
   service_ = pid;
-  if (ending_ != 0) ending_ = pid;
+  ending_ = 0;  // a handover disproves what on_signal() has guessed
+  if (stopping_ || aborted_) ending_ = pid;
 }
 
 void UnitRelay::on_signal(int number, pid_t sender) {

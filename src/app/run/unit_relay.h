@@ -44,7 +44,7 @@ class UnitRelay {
     std::chrono::steady_clock::time_point time{};
   };
 
-  [[nodiscard]] Process::Exit presumed_exit() const;
+  [[nodiscard]] std::optional<Process::Exit> presumed_exit();
   [[nodiscard]] std::optional<Process::Exit> reap(std::unique_ptr<Process>& first);
   void update();
   [[nodiscard]] pid_t newest_living();
