@@ -159,7 +159,9 @@ class TiedMembers(HostCase):
     def test_the_drain_of_a_member_covers_a_role_that_is_no_service_name(self):
         a = self.host()
         self.member(a, "x", "--agent=a", "--service=web:1", "--tag=role=a b;c")
-        a.ask("maint", "-enable", "-service=x")
+        self.assertEqual(a.ask("maint", "-enable", "-service=web").stderr, "")
+        self.wait_for_health(a, {"x/web": "maintenance", "x/a b;c": "passing"})
+        self.assertEqual(a.ask("maint", "-enable", "-service=x").stderr, "")
         self.wait_for_health(a, {"x/web": "maintenance", "x/a b;c": "maintenance"})
         # The services tag can drain such a role only with the whole member.
         self.assertIn("'x' is still in", a.ask("maint", "-disable", "-service=web").stderr)

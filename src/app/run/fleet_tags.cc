@@ -30,6 +30,9 @@ serf::Tags FleetTags::with_health(
     if (service.health != health) exception = service.health;
   }
   if (exception == health) return tags;
+  // The role comes last, and needs no entry while it has the member's health.
+  if (list.services.size() == services.size() + 1 && list.services.back().health == health)
+    list.services.pop_back();
   // If the role can have no entry of its own, the whole member is withdrawn.
   tags[std::string{services_tag}] = encode_services(list);
   const bool usable = std::ranges::all_of(list.services, is_service_name, &Service::name) &&

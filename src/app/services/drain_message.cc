@@ -5,7 +5,6 @@
 #include <charconv>
 #include <utility>
 
-#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app {
@@ -19,7 +18,7 @@ constexpr std::array<std::string_view, 3> drain_keywords{"gossipod_drains?",
 
 Service drain_entry(const Service& service) {
   // A role may be any text.
-  return {is_service_name(service.name) ? service.name : digest(service.name), service.port};
+  return {is_service_name(service.name) ? service.name : "unnamed-role", service.port};
 }
 
 std::string encode_drain_message(const DrainMessage& message) {

@@ -59,7 +59,8 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
       if (wanted != (health == ServiceHealth::maintenance))
         (wanted ? one.drained : one.restored) = false;
     };
-    compare(host_drained, one.provided.host);
+    // A member may drain itself as a whole to drain its role.
+    if (host_drained || one.provided.services.empty()) compare(host_drained, one.provided.host);
     for (const Service& service : one.provided.services) {
       const ServiceDefinition definition = member_service(one.name, service);
       const bool covered =
