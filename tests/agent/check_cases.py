@@ -78,8 +78,19 @@ class HangingChecks(ServiceCase):
     def test_a_silent_child_in_another_process_group(self):
         self.survives_as_another_user(f"{AS_NOBODY} timeout 1h cat > /dev/null 2>&1; true")
 
-    def test_a_child_in_another_session(self):
-        self.survives("setsid cat; true")
+    def test_an_orphan_in_another_session(self):
+        self.survives("setsid --fork cat; cat")
+
+    def test_a_child_in_another_session_is_killed(self):
+        # The lock is free only once the previous child has ended.
+        a = self.start("a", web(command="setsid flock lock sh -c 'echo >> runs; exec tail "
+                                        "--pid=$0 -f /dev/null' $PPID; true"))
+        wait_until(lambda: len(a.read("runs")) > 5, a.output)
+
+    def test_a_command_may_set_its_process_group(self):
+        script = "import os; os.setpgrp()"
+        a = self.start("a", web(args=[sys.executable, "-Sc", script], timeout="1m"))
+        wait_for_tag(a, "a", "web:0:p")
 
     def test_a_program_that_cannot_be_loaded(self):
         a = self.start("a", web(args=["./probe"]))
@@ -163,6 +174,11 @@ class DeadMounts(ServiceCase):
         wait_for_output(a, "could not be killed")
         a.write("revive", "")
         wait_for_tag(a, "a", "s0:0:p")
+
+    def test_a_check_that_gives_up_on_its_child(self):
+        a = self.start_beside_mount(web(command="stat mnt > /dev/null 2>&1 & sleep 0.2; false",
+                                        timeout="1s"))
+        wait_for_output(a, "could not be killed")
 
     def test_a_check_whose_second_thread_hangs(self):
         script = "import os, threading; threading.Thread(target=os.stat, args=['mnt']).start()"

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/os/process.h"
+#include "app/os/process_tree.h"
 #include "base/text.h"
 
 namespace gossipod::app {
@@ -59,8 +59,7 @@ class CommandRun final : public CheckRun {
   }
   ~CommandRun() override {
     wait_.cancel();
-    if (child_ && exit_) leftovers_.add_finished(command_, *child_, Poller::now() - started_);
-    if (child_ && !exit_) leftovers_.kill(command_, std::move(child_));
+    if (tree_) leftovers_.add(command_, std::move(*tree_));
   }
 
  private:
@@ -73,12 +72,13 @@ class CommandRun final : public CheckRun {
 
   void await_survivors() {
     constexpr std::size_t survivors_max = 3;
-    const std::vector<pid_t> jobs = leftovers_.survivors(command_);
-    if (jobs.size() < survivors_max) return start();
+    const std::vector<pid_t> groups = leftovers_.survivors(command_);
+    if (groups.size() < survivors_max) return start();
     if (Poller::now() < deadline_)
       return wait_.start(next_poll(), {}, [this] { await_survivors(); });
-    std::string text = "not started, because earlier runs could not be killed; their sessions:";
-    for (const pid_t job : jobs) text += ' ' + std::to_string(job);
+    std::string text =
+        "not started, because earlier runs could not be killed; their process groups:";
+    for (const pid_t group : groups) text += ' ' + std::to_string(group);
     done_({false, text});
   }
 
@@ -88,12 +88,11 @@ class CommandRun final : public CheckRun {
     const int error =
         child->start(command_, {.errors = Process::Errors::pipe,
                                 .environment = environment_without({"NOTIFY_SOCKET=", "WATCHDOG_"}),
-                                .await_exec = uses_shell_,
-                                .own_session = true});
+                                .await_exec = uses_shell_});
     if (error != 0) return fail_to_start(error);
-    child_ = std::move(child);
-    child_->input() = {};
-    exit_notice_ = open_exit_notice(child_->pid());
+    tree_ = std::make_unique<ProcessTree>(std::move(child));
+    tree_->root().input() = {};
+    exit_notice_ = open_exit_notice(tree_->root().pid());
     deadline_ = Poller::after(timeout_);
     await_exit();
   }
@@ -104,25 +103,25 @@ class CommandRun final : public CheckRun {
   }
 
   void await_exit() {
-    exit_ = child_->exited();
-    if (exit_) {
-      if (const int error = child_->exec_error()) return fail_to_start(error);
+    if (const auto exit = tree_->root().exited()) {
+      if (const int error = tree_->root().exec_error()) return fail_to_start(error);
       deadline_ = std::min(deadline_, Poller::after(late_output_wait));
-      return await_output(exit_->code());
+      return await_output(exit->code());
     }
-    output_.read(*child_);
+    output_.read(tree_->root());
     if (Poller::now() >= deadline_)
       return done_(output_.result(false, "timed out after " + to_text(timeout_)));
-    wait_.start(exit_notice_ ? deadline_ : next_poll(),
-                {{exit_notice_.get()}, {child_->output().get()}, {child_->errors().get()}},
-                [this] { await_exit(); });
+    wait_.start(
+        std::min(tree_->observe(), exit_notice_ ? deadline_ : next_poll()),
+        {{exit_notice_.get()}, {tree_->root().output().get()}, {tree_->root().errors().get()}},
+        [this] { await_exit(); });
   }
 
   // A filter such as tee(1) may still be writing the reason for a failure.
   void await_output(int code) {
-    output_.read(*child_);
-    if (code != 0 && child_->errors() && Poller::now() < deadline_)
-      return wait_.start(deadline_, {{child_->errors().get()}},
+    output_.read(tree_->root());
+    if (code != 0 && tree_->root().errors() && Poller::now() < deadline_)
+      return wait_.start(deadline_, {{tree_->root().errors().get()}},
                          [this, code] { await_output(code); });
     done_(output_.result(code == 0, "exited with status " + std::to_string(code)));
   }
@@ -134,9 +133,8 @@ class CommandRun final : public CheckRun {
   const Done done_;
   const Poller::Time started_ = Poller::now();
   Poller::Time deadline_ = Poller::after(timeout_);
-  std::unique_ptr<Process> child_;
+  std::unique_ptr<ProcessTree> tree_;
   runtime::Fd exit_notice_;
-  std::optional<Process::Exit> exit_;
   CheckOutput output_;
   Poller::Wait wait_;
 };

@@ -4,67 +4,62 @@
 #include <chrono>
 #include <utility>
 
-#include "app/os/process_table.h"
-
 namespace gossipod::app {
 
-void Leftovers::add_finished(const Command& command, Process& process, Duration took) {
-  constexpr int finished_max = 4;
-  const auto is_same = [&](const Run& run) { return run.command == command; };
-  const bool stuck = took >= shortest_inner_timeout && job_is_stuck(process.pid());
-  const bool piped = process.output() || process.errors();
-  if (!stuck && (!piped || std::ranges::count_if(runs_, is_same) >= finished_max)) return;
-  const auto run = add(command, process);
-  run->finished = true;
-  if (stuck) run->killed_job = process.pid();
-  update(run);
-}
-
-void Leftovers::kill(const Command& command, std::unique_ptr<Process> process) {
-  process->abandon();
-  const auto run = add(command, *process);
-  run->killed_job = process->pid();
-  run->process = std::move(process);
+void Leftovers::add(const Command& command, ProcessTree tree) {
+  constexpr int piped_per_command_max = 4;
+  int piped = 0, same_piped = 0, same_failed = 0;
+  for (const Run& other : runs_) {
+    const bool has_pipe = other.output || other.errors;
+    if (has_pipe) ++piped;
+    if (other.command != command) continue;
+    if (has_pipe) ++same_piped;
+    if (other.tree.failed_with_background()) ++same_failed;
+  }
+  const auto run = runs_.emplace(runs_.end(), poller_, std::move(tree));
+  Process& root = run->tree.root();
+  run->command = command;
+  run->finished = root.exited().has_value();
+  run->output = std::move(root.output());
+  run->errors = std::move(root.errors());
+  run->tree.end(same_failed);
+  if (std::cmp_greater_equal(piped, piped_max_) ||
+      (run->finished && same_piped >= piped_per_command_max)) {
+    run->output = {};
+    run->errors = {};
+  }
   update(run);
 }
 
 std::vector<pid_t> Leftovers::survivors(const Command& command) const {
-  std::vector<pid_t> jobs;
+  std::vector<pid_t> groups;
   for (const Run& run : runs_) {
-    if (run.killed_job != 0 && run.command == command) jobs.push_back(run.killed_job);
+    if (run.command != command) continue;
+    if (const pid_t group = run.tree.survivor()) {
+      groups.push_back(group);
+    } else if (!run.finished) {  // its open pipe reveals a process that the kill has missed
+      groups.push_back(run.tree.group());
+    }
   }
-  return jobs;
-}
-
-Leftovers::Place Leftovers::add(const Command& command, Process& process) {
-  const auto run = runs_.emplace(runs_.end(), poller_);
-  run->command = command;
-  run->output = std::move(process.output());
-  run->errors = std::move(process.errors());
-  if (runs_.size() > piped_max_) {
-    run->output = {};
-    run->errors = {};
-  }
-  return run;
+  return groups;
 }
 
 void Leftovers::update(Place run) {
   std::string discarded;
   read_or_close(run->output, discarded);
   read_or_close(run->errors, discarded);
-  if (run->process && run->process->exited()) run->process.reset();
-  if (run->finished && run->killed_job != 0 && !job_is_stuck(run->killed_job)) run->killed_job = 0;
-  const bool killed = run->killed_job != 0;
-  // An open pipe also reveals a process that has left the session, as under sudo(8).
-  if (!run->process && !run->output && !run->errors &&
-      !(killed && job_is_running(run->killed_job))) {
+  // Output may be frequent, and must not cause a search of /proc each time.
+  if (const Poller::Time now = Poller::now(); now >= run->next_poll) {
+    const auto pause = std::clamp<Duration>((now - run->since) / 2, std::chrono::milliseconds{5},
+                                            std::chrono::seconds{5});
+    run->next_poll = run->tree.update() ? Poller::after(pause) : Poller::Time::max();
+  }
+  if (run->next_poll == Poller::Time::max() && !run->output && !run->errors) {
     runs_.erase(run);
     return;
   }
-  const auto pause = std::clamp<Duration>((Poller::now() - run->since) / 2,
-                                          std::chrono::milliseconds{5}, std::chrono::seconds{5});
-  run->wait.start(killed ? Poller::after(pause) : Poller::Time::max(),
-                  {{run->output.get()}, {run->errors.get()}}, [this, run] { update(run); });
+  run->wait.start(run->next_poll, {{run->output.get()}, {run->errors.get()}},
+                  [this, run] { update(run); });
 }
 
 }  // namespace gossipod::app

@@ -9,12 +9,12 @@
 
 #include <cstddef>
 #include <list>
-#include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/os/poller.h"
-#include "app/os/process.h"
+#include "app/os/process_tree.h"
 
 namespace gossipod::app {
 
@@ -25,26 +25,25 @@ class Leftovers {
   // Keeps the pipes of at most `piped_max` runs open.
   Leftovers(Poller& poller, std::size_t piped_max) : poller_{poller}, piped_max_{piped_max} {}
 
-  void add_finished(const Command& command, Process& process, Duration took);
-  void kill(const Command& command, std::unique_ptr<Process> process);
-  // The jobs of the runs whose killed processes have not ended.
+  // Ends the run; see ProcessTree::end().
+  void add(const Command& command, ProcessTree tree);
+  // A process group for each run whose killed processes have not ended.
   [[nodiscard]] std::vector<pid_t> survivors(const Command& command) const;
 
  private:
   struct Run {
-    explicit Run(Poller& poller) : wait{poller} {}
+    Run(Poller& poller, ProcessTree processes) : tree{std::move(processes)}, wait{poller} {}
 
     Command command;
-    pid_t killed_job = 0;   // 0 if none of its processes is known to have survived a kill
-    bool finished = false;  // by itself, so its background processes may stay
-    std::unique_ptr<Process> process;  // until it is reaped
+    ProcessTree tree;
+    bool finished = false;  // by itself
     runtime::Fd output, errors;
     Poller::Time since = Poller::now();
+    Poller::Time next_poll = since;
     Poller::Wait wait;
   };
   using Place = std::list<Run>::iterator;
 
-  Place add(const Command& command, Process& process);
   void update(Place run);
 
   Poller& poller_;

@@ -15,7 +15,6 @@
 #include <filesystem>
 
 #include "app/os/output.h"
-#include "app/os/process_table.h"
 #include "app/os/signals.h"
 
 namespace gossipod::app {
@@ -100,7 +99,7 @@ std::vector<int> open_descriptors() {
     Signals::unblock(Signals::Set::stop);
     execvpe(launch.argv[0], launch.argv.data(), environment);
   } else {
-    launch.options.own_session ? setsid() : setpgid(0, 0);
+    setpgid(0, 0);
     Signals::reset_all();
     int standard = STDIN_FILENO;
     for (const Fd& stream : launch.streams) dup2(stream.get(), standard++);
@@ -178,7 +177,7 @@ void Process::abandon() {
 
 void Process::kill_all() const {
   signal(SIGKILL);  // it may not be in its group yet, or have left it
-  if (pid_ > 0) kill_job(pid_);
+  signal_group(SIGKILL);
 }
 
 Process::~Process() {

@@ -40,9 +40,6 @@ class Process {
     // False: start() returns before the program is loaded, which can hang on a dead mount. See
     // exec_error().
     bool await_exec = true;
-    // Without `inherit`: it also gets its own session, and loses our terminal. Its job then
-    // includes children that change their group, as timeout(1) does. See process_table.h.
-    bool own_session = false;
   };
   struct Exit {
     static constexpr int signal_base = 128;
@@ -52,7 +49,7 @@ class Process {
   };
 
   Process() = default;
-  ~Process();  // kills the job if the child is still running
+  ~Process();  // kills the process group if the child is still running
   Process(const Process&) = delete;
   Process& operator=(const Process&) = delete;
 
@@ -61,7 +58,7 @@ class Process {
   [[nodiscard]] pid_t pid() const { return pid_; }
   void signal(int number) const;
   void signal_group(int number) const;
-  // Sends SIGKILL to the child and its job. The destructor then does not wait for the child.
+  // Sends SIGKILL to the child and its group. The destructor then does not wait for the child.
   void abandon();
   // The errno value of a failed exec, or 0. Call it once; it blocks until the exec or the exit.
   [[nodiscard]] int exec_error();

@@ -18,13 +18,17 @@
 namespace gossipod::app {
 namespace {
 
-std::vector<pid_t> job_processes(pid_t job) {
-  std::vector<pid_t> all;
+bool group_exists(pid_t group) { return kill(-group, 0) == 0 || errno != ESRCH; }
+
+std::vector<ProcessStatus> group_members(pid_t group) {
+  std::vector<ProcessStatus> all;
+  if (!group_exists(group)) return all;
   std::error_code error;
   for (std::filesystem::directory_iterator entry{"/proc", error}, end; entry != end;
        entry.increment(error)) {
     const pid_t pid = std::atoi(entry->path().filename().c_str());
-    if (pid != 0 && (getsid(pid) == job || getpgid(pid) == job)) all.push_back(pid);
+    if (pid == 0 || getpgid(pid) != group) continue;
+    if (const auto status = process_status(pid)) all.push_back(*status);
   }
   return all;
 }
@@ -58,31 +62,31 @@ std::optional<ProcessStatus> process_status(pid_t pid) {
   return status;
 }
 
-void kill_job(pid_t job) {
-  kill(-job, SIGKILL);
-  for (const pid_t pid : job_processes(job)) {
-    // Each group as a whole, because its processes may be forking.
-    if (const pid_t group = getpgid(pid); group > 1 && group != job) kill(-group, SIGKILL);
+std::vector<pid_t> children_of(pid_t pid) {
+  std::vector<pid_t> children;
+  std::error_code error;
+  // The /proc of another pid namespace would name unrelated processes.
+  if (std::filesystem::read_symlink("/proc/self", error) != std::to_string(getpid()))
+    return children;
+  const std::string tasks = "/proc/" + std::to_string(pid) + "/task";
+  for (std::filesystem::directory_iterator task{tasks, error}, end; task != end;
+       task.increment(error)) {
+    std::ifstream list{task->path() / "children"};
+    for (pid_t child = 0; list >> child;) children.push_back(child);
   }
+  return children;
 }
 
-bool job_is_running(pid_t job) {
-  bool has_zombie = false;
-  for (const pid_t pid : job_processes(job)) {
-    const auto status = process_status(pid);
-    if (!status) continue;
-    if (!status->zombie) return true;
-    has_zombie = true;
-  }
+bool group_is_running(pid_t group) {
+  const auto members = group_members(group);
   // /proc may hide the processes of other users.
-  return !has_zombie && (kill(-job, 0) == 0 || errno != ESRCH);
+  return members.empty() ? group_exists(group)
+                         : !std::ranges::all_of(members, &ProcessStatus::zombie);
 }
 
-bool job_is_stuck(pid_t job) {
-  return std::ranges::any_of(job_processes(job), [](pid_t pid) {
-    const auto status = process_status(pid);
-    return status && status->killed && !status->zombie;
-  });
+bool group_is_stuck(pid_t group) {
+  return std::ranges::any_of(group_members(group),
+                             [](const ProcessStatus& each) { return each.killed && !each.zombie; });
 }
 
 }  // namespace gossipod::app

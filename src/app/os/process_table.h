@@ -1,12 +1,10 @@
 // What /proc tells about processes that need not be our children.
-//
-// A job is a process group together with the session that has the same id, if there is one.
 #pragma once
 
 #include <sys/types.h>
 
-#include <chrono>
 #include <optional>
+#include <vector>
 
 namespace gossipod::app {
 
@@ -19,14 +17,12 @@ struct ProcessStatus {
 // Returns nullopt if /proc does not show it.
 [[nodiscard]] std::optional<ProcessStatus> process_status(pid_t pid);
 
-// Sends SIGKILL. Do not reap the leader first, or its id may be reused.
-void kill_job(pid_t job);
-// Zombies do not count, because a container's init may never reap them. Reap the leader first.
-[[nodiscard]] bool job_is_running(pid_t job);
-// True while one of its processes has been killed but cannot end, as on a dead mount.
-[[nodiscard]] bool job_is_stuck(pid_t job);
+// Empty on a kernel without CONFIG_PROC_CHILDREN.
+[[nodiscard]] std::vector<pid_t> children_of(pid_t pid);
 
-// A quicker command has not timed out a child, so job_is_stuck() need not search for one.
-inline constexpr std::chrono::milliseconds shortest_inner_timeout{50};
+// Zombies do not count, because a container's init may never reap them. Reap the leader first.
+[[nodiscard]] bool group_is_running(pid_t group);
+// True while one of its processes has been killed but cannot end, as on a dead mount.
+[[nodiscard]] bool group_is_stuck(pid_t group);
 
 }  // namespace gossipod::app

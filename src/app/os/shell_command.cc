@@ -10,7 +10,6 @@
 #include <thread>
 #include <utility>
 
-#include "app/os/process_table.h"
 #include "app/text/text.h"
 #include "app/text/words.h"
 
@@ -52,15 +51,17 @@ void discard_rest(runtime::Fd output, runtime::Fd errors) {
   }
 }
 
-Result<std::string> read_shell_output(Process& child, const ShellLimits& bounds) {
+Result<std::string> read_shell_output(ProcessTree& run, const ShellLimits& bounds) {
   constexpr std::size_t error_bytes_max = 2000;
   constexpr int interval_ms = 20;
+  Process& child = run.root();
   auto deadline = std::chrono::steady_clock::now() + bounds.longest;
   std::optional<Process::Exit> exit;
   for (std::string text, errors;;) {
     // End of file alone proves nothing: the shell may close stdout early.
     const auto now = std::chrono::steady_clock::now();
     if (!exit) {
+      run.observe();
       exit = child.exited();
       if (exit) deadline = now + late_output_wait;
     }
@@ -84,39 +85,35 @@ Result<std::string> Shell::run(const std::string& command, const ShellLimits& bo
   if (has_survivor(command))
     return shell_error("not started, because its previous run could not be killed");
   auto child = std::make_unique<Process>();
-  if (const int error = child->start({"/bin/sh", "-c", command},
-                                     {.errors = Process::Errors::pipe, .own_session = true}))
+  if (const int error = child->start({"/bin/sh", "-c", command}, {.errors = Process::Errors::pipe}))
     return shell_error("cannot start /bin/sh: " + std::generic_category().message(error));
   child->input() = {};
-  const auto started = std::chrono::steady_clock::now();
-  auto output = read_shell_output(*child, bounds);
-  const bool finished = child->exited().has_value();
-  if (!finished) child->abandon();
-  if (!finished || std::chrono::steady_clock::now() - started >= shortest_inner_timeout)
-    await_end(command, {child->pid(), finished, std::move(child)});
+  ProcessTree tree{std::move(child)};
+  auto output = read_shell_output(tree, bounds);
+  end(command, std::move(tree));
   return output;
-}
-
-bool Shell::Killed::has_ended() {
-  if (shell && shell->exited()) shell.reset();
-  return !shell && !(finished ? job_is_stuck(job) : job_is_running(job));
 }
 
 bool Shell::has_survivor(const std::string& command) {
   const std::lock_guard lock{mutex_};
-  for (auto entry = survivors_.begin(); entry != survivors_.end();)
-    entry = entry->second.has_ended() ? survivors_.erase(entry) : std::next(entry);
-  return survivors_.contains(command);
+  for (auto entry = leftovers_.begin(); entry != leftovers_.end();)
+    entry = entry->second.update() ? std::next(entry) : leftovers_.erase(entry);
+  const auto [first, last] = leftovers_.equal_range(command);
+  return std::any_of(first, last, [](const auto& each) { return each.second.survivor() != 0; });
 }
 
-void Shell::await_end(const std::string& command, Killed killed) {
+void Shell::end(const std::string& command, ProcessTree run) {
   constexpr std::chrono::milliseconds pause_max{256};
+  std::unique_lock lock{mutex_};
+  run.end(static_cast<std::ptrdiff_t>(leftovers_.count(command)));
+  lock.unlock();
   for (std::chrono::milliseconds pause{1}; pause <= pause_max; pause *= 2) {
+    if (!run.update()) return;
+    if (run.survivor() == 0) break;
     std::this_thread::sleep_for(pause);
-    if (killed.has_ended()) return;
   }
-  const std::lock_guard lock{mutex_};
-  survivors_.emplace(command, std::move(killed));
+  lock.lock();
+  leftovers_.emplace(command, std::move(run));
 }
 
 }  // namespace gossipod::app

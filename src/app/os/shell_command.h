@@ -9,11 +9,10 @@
 #include <cstddef>
 #include <functional>
 #include <map>
-#include <memory>
 #include <mutex>
 #include <string>
 
-#include "app/os/process.h"
+#include "app/os/process_tree.h"
 
 namespace gossipod::app {
 
@@ -30,19 +29,11 @@ class Shell {
   [[nodiscard]] Result<std::string> run(const std::string& command, const ShellLimits& bounds);
 
  private:
-  struct Killed {
-    pid_t job = 0;
-    bool finished = false;           // the command ended by itself, after it had killed a child
-    std::unique_ptr<Process> shell;  // until it is reaped
-    [[nodiscard]] bool has_ended();
-  };
-
   [[nodiscard]] bool has_survivor(const std::string& command);
-  void await_end(const std::string& command, Killed killed);
+  void end(const std::string& command, ProcessTree run);
 
   std::mutex mutex_;
-  // By command. A process survives SIGKILL if it is another user's, or waits for a dead mount.
-  std::multimap<std::string, Killed> survivors_;
+  std::multimap<std::string, ProcessTree> leftovers_;  // by command
 };
 
 }  // namespace gossipod::app
