@@ -169,6 +169,15 @@ class TiedMembers(HostCase):
         a.ask("maint", "-disable", "-service=x")
         self.wait_for_health(a, {"x/web": "passing", "x/a b;c": "passing"})
 
+    def test_the_drain_of_a_member_covers_a_role_from_another_tag(self):
+        a = self.agent("a", "-maintenance-file=m", config={"dns_service_tag": "app"})
+        self.member(a, "x", "--agent=a", "--service=web:1", "--tag=app=api")
+        self.member(a, "y", "--agent=a", "--tag=app=db")
+        for action, wanted in (("-enable", "maintenance"), ("-disable", "passing")):
+            for name in "xy":
+                self.assertEqual(a.ask("maint", action, f"-service={name}").stderr, "")
+            self.wait_for_health(a, dict.fromkeys(["x/web", "x/api", "y/db"], wanted))
+
     def test_a_member_that_is_not_restored_is_named(self):
         a = self.agent("a", "-maintenance-file=m", "-suspicious-timeout=5m")
         x = self.member(a, "x", "--agent=a", "--service=web:1")

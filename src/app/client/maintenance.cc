@@ -46,8 +46,10 @@ int warn_about_members(const Report& report) {
   for (const Report& member : report.value("members", Report::array())) {
     const std::string name = escaped(member.at("node").get<std::string>());
     if (!member.value("restored", true))
-      print_error(fmt::format(
-          "member '{}' is still in maintenance; it may be stopping, or not responding", name));
+      print_error(
+          fmt::format("member '{}' is still in maintenance; it may be stopping, not responding, or "
+                      "drained as a whole with its role",
+                      name));
     if (member.at("drained") == true) continue;
     print_error(fmt::format(
         "member '{}' is not drained: {}", name,

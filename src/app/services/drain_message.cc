@@ -18,7 +18,8 @@ constexpr std::array<std::string_view, 3> drain_keywords{"gossipod_drains?",
 
 Service drain_entry(const Service& service) {
   // A role may be any text.
-  return {is_service_name(service.name) ? service.name : "unnamed-role", service.port};
+  return is_service_name(service.name) ? Service{service.name, service.port}
+                                       : Service{"unnamed-role"};
 }
 
 std::string encode_drain_message(const DrainMessage& message) {

@@ -22,7 +22,7 @@ struct DrainMessage {
   friend bool operator==(const DrainMessage&, const DrainMessage&) = default;
 };
 
-// The entry that stands for `service` in a message.
+// The entry that stands for `service` in a message. All invalid names share one.
 [[nodiscard]] Service drain_entry(const Service& service);
 
 [[nodiscard]] std::string encode_drain_message(const DrainMessage& message);

@@ -82,7 +82,7 @@ void DrainKeeper::on_members(std::span<const serf::Member> changed, Definitions 
     std::erase_if(tied, [&](const serf::Member& each) { return each.name == member.name; });
     tied.push_back(std::move(member));
   }
-  refresh(own, member_services(tied));
+  refresh(own, neighbours_.services(tied));
 }
 
 void DrainKeeper::on_configured(Definitions own) {
@@ -112,7 +112,7 @@ Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitio
                  fmt::format("the reason is longer than {} bytes", reason_bytes_max)};
   }
   const auto members = neighbours_.tied(node_.members());
-  const auto tied = member_services(members);
+  const auto tied = neighbours_.services(members);
   auto next = after(change, own, tied);
   if (!next) return next.error();
   complete_drains(*next, own, tied);
@@ -153,7 +153,7 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change, Def
 void DrainKeeper::describe(Json& into, Definitions own) const {
   const bool unused = maintenance_.drains.empty() && !has_changed_;
   const auto members = unused ? std::vector<serf::Member>{} : node_.members();
-  const auto tied = member_services(neighbours_.tied(members));
+  const auto tied = neighbours_.services(neighbours_.tied(members));
   Json unmatched = Json::array(), of_tied = Json::array();
   for (const Drain& drain : maintenance_.drains) {
     const std::string& member = drain.member;

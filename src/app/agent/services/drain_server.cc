@@ -25,7 +25,9 @@ void DrainServer::notify(const std::string& member) const {
 }
 
 void DrainServer::respond(const DrainMessage& request, bool by_stream) const {
-  ServiceList drained{request.list.services, maintenance_.of_host() != nullptr};
+  const bool whole =
+      maintenance_.of_host() != nullptr || maintenance_.reaches(unnamed_role(request.sender));
+  ServiceList drained{request.list.services, whole};
   std::erase_if(drained.services, [&](const Service& service) {
     return !maintenance_.reaches(member_service(request.sender, service));
   });

@@ -63,7 +63,8 @@ std::vector<ServiceDefinition> with_absent(Definitions services, std::span<const
 }  // namespace
 
 ServiceDefinition member_service(const std::string& member, const Service& service) {
-  return {.name = drain_entry(service).name, .id = member, .port = service.port, .member = member};
+  const Service entry = drain_entry(service);
+  return {.name = entry.name, .id = member, .port = entry.port, .member = member};
 }
 
 bool Drain::covers(const ServiceDefinition& definition) const {

@@ -16,6 +16,10 @@ using Definitions = std::span<const ServiceDefinition>;
 
 // The service of another member. Its id is that member's name.
 [[nodiscard]] ServiceDefinition member_service(const std::string& member, const Service& service);
+// Stands for what a member provides beyond the services that it can drain one by one.
+[[nodiscard]] inline ServiceDefinition unnamed_role(const std::string& member) {
+  return member_service(member, {});
+}
 
 // Drains outlive the definitions of their services, so that a reload does not restore a service.
 struct Drain {

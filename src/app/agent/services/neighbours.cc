@@ -23,10 +23,19 @@ void add_member_services(std::vector<ServiceDefinition>& all, const std::string&
 
 }  // namespace
 
-std::vector<ServiceDefinition> member_services(std::span<const serf::Member> members) {
+std::vector<ServiceDefinition> Neighbours::services(std::span<const serf::Member> members) const {
   std::vector<ServiceDefinition> all;
-  for (const serf::Member& member : members)
-    add_member_services(all, member.name, services_of(member.tags));
+  for (const serf::Member& member : members) {
+    const MemberServices provided = services_of(member.tags);
+    add_member_services(all, member.name, provided);
+    // The member does not know from which tag this agent takes its role.
+    const auto is_unknown = [&](const Service& each) {
+      return std::ranges::count(provided.services, each.name, &Service::name) == 0;
+    };
+    if (provided.services.empty() ||
+        std::ranges::any_of(services_of(member.tags, {role_tag_}).services, is_unknown))
+      all.push_back(unnamed_role(member.name));
+  }
   return all;
 }
 
@@ -60,7 +69,8 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
         (wanted ? one.drained : one.restored) = false;
     };
     // A member may drain itself as a whole to drain its role.
-    if (host_drained || one.provided.services.empty()) compare(host_drained, one.provided.host);
+    const bool whole = host_drained || (is_tied && maintenance_.reaches(unnamed_role(one.name)));
+    if (whole || one.provided.services.empty()) compare(whole, one.provided.host);
     for (const Service& service : one.provided.services) {
       const ServiceDefinition definition = member_service(one.name, service);
       const bool covered =
@@ -75,10 +85,10 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
 std::vector<std::string> Neighbours::untied_matches(std::string_view target) const {
   std::vector<std::string> names;
   for (const Neighbour& one : present(node_.members())) {
-    std::vector<ServiceDefinition> services;
-    add_member_services(services, one.name, one.provided);
-    const auto drain = parse_drain_target(target, services);
-    if (!one.tied && drain && drain->matches_any(services)) names.push_back(one.name);
+    std::vector<ServiceDefinition> offered;
+    add_member_services(offered, one.name, one.provided);
+    const auto drain = parse_drain_target(target, offered);
+    if (!one.tied && drain && drain->matches_any(offered)) names.push_back(one.name);
   }
   return names;
 }

@@ -19,18 +19,22 @@
 
 namespace gossipod::app::agent {
 
-[[nodiscard]] std::vector<ServiceDefinition> member_services(std::span<const serf::Member> members);
-
 class Neighbours {
  public:
   // Borrows all arguments.
   Neighbours(asio::io_context& io, const Serf& node, const Settings& settings,
              const Maintenance& maintenance)
-      : io_{io}, node_{node}, name_{settings.node_name}, maintenance_{maintenance} {}
+      : io_{io},
+        node_{node},
+        name_{settings.node_name},
+        role_tag_{settings.dns_service_tag},
+        maintenance_{maintenance} {}
 
   // Those of `members` that are tied, including stopped ones, which may restart. Live ones come
   // last.
   [[nodiscard]] std::vector<serf::Member> tied(std::span<const serf::Member> members) const;
+  [[nodiscard]] std::vector<ServiceDefinition> services(
+      std::span<const serf::Member> members) const;
   // The names of the live members that `target` would select if they were tied.
   [[nodiscard]] std::vector<std::string> untied_matches(std::string_view target) const;
   // Just after a restart, some tied members may have yet to find the agent.
@@ -59,6 +63,7 @@ class Neighbours {
   asio::io_context& io_;
   const Serf& node_;
   const std::string& name_;
+  const std::string& role_tag_;
   const Maintenance& maintenance_;
   const std::chrono::steady_clock::time_point started_ = std::chrono::steady_clock::now();
 };
