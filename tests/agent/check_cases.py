@@ -78,14 +78,27 @@ class HangingChecks(ServiceCase):
     def test_a_silent_child_in_another_process_group(self):
         self.survives_as_another_user(f"{AS_NOBODY} timeout 1h cat > /dev/null 2>&1; true")
 
-    def test_an_orphan_in_another_session(self):
-        self.survives("setsid --fork cat; cat")
+    def assert_child_is_killed(self, script):
+        # The lock is free only once the previous child has ended.
+        child = "flock -n lock sh -c 'echo >> runs; exec tail --pid=$0 -f /dev/null' $agent"
+        a = self.start("a", web(command="export agent=$PPID; " + script.format(child),
+                                timeout="2s"))
+        wait_until(lambda: len(a.read("runs")) > 2, a.output)
 
     def test_a_child_in_another_session_is_killed(self):
-        # The lock is free only once the previous child has ended.
-        a = self.start("a", web(command="setsid flock lock sh -c 'echo >> runs; exec tail "
-                                        "--pid=$0 -f /dev/null' $PPID; true"))
-        wait_until(lambda: len(a.read("runs")) > 5, a.output)
+        self.assert_child_is_killed("setsid {} > /dev/null; true")
+
+    def test_an_orphan_in_another_group_is_killed(self):
+        self.assert_child_is_killed("(timeout 1h {} > /dev/null & sleep 1.5); sleep 60")
+
+    def test_a_daemon_survives_the_timeout(self):
+        daemon = "timeout 1m sh -c 'until test -e go; do sleep 0.1; done; touch ok'"
+        a = self.start("a", web(command=f"mkdir once && setsid {daemon} "
+                                        "> /dev/null 2>&1 & test -e ok || sleep 60",
+                                timeout="2s"))
+        wait_for_output(a, "timed out")
+        a.write("go", "")
+        wait_for_tag(a, "a", "web:0:p")
 
     def test_a_command_may_set_its_process_group(self):
         script = "import os; os.setpgrp()"
@@ -176,8 +189,9 @@ class DeadMounts(ServiceCase):
         wait_for_tag(a, "a", "s0:0:p")
 
     def test_a_check_that_gives_up_on_its_child(self):
-        a = self.start_beside_mount(web(command="stat mnt > /dev/null 2>&1 & sleep 0.2; false",
-                                        timeout="1s"))
+        a = self.start_beside_mount(spread([
+            {"command": f"{wrapper} stat mnt > /dev/null 2>&1 & sleep 0.2; false",
+             "interval": "20ms", "timeout": "1s"} for wrapper in ("", "timeout 1h")]))
         wait_for_output(a, "could not be killed")
 
     def test_a_check_whose_second_thread_hangs(self):

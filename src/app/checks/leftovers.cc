@@ -5,61 +5,75 @@
 #include <utility>
 
 namespace gossipod::app {
+namespace {
+
+constexpr std::chrono::seconds inspection_pause_max{5};
+
+}  // namespace
 
 void Leftovers::add(const Command& command, ProcessTree tree) {
-  constexpr int piped_per_command_max = 4;
-  int piped = 0, same_piped = 0, same_failed = 0;
-  for (const Run& other : runs_) {
-    const bool has_pipe = other.output || other.errors;
-    if (has_pipe) ++piped;
-    if (other.command != command) continue;
-    if (has_pipe) ++same_piped;
-    if (other.tree.failed_with_background()) ++same_failed;
-  }
-  const auto run = runs_.emplace(runs_.end(), poller_, std::move(tree));
-  Process& root = run->tree.root();
-  run->command = command;
-  run->finished = root.exited().has_value();
-  run->output = std::move(root.output());
-  run->errors = std::move(root.errors());
-  run->tree.end(same_failed);
-  if (std::cmp_greater_equal(piped, piped_max_) ||
-      (run->finished && same_piped >= piped_per_command_max)) {
-    run->output = {};
-    run->errors = {};
-  }
-  update(run);
+  keep_pipes(command, tree.root());
+  const auto [first, last] = trees_.equal_range(command);
+  tree.end(std::count_if(first, last,
+                         [](const auto& each) { return each.second.failed_with_background(); }));
+  if (!tree.prune()) return;
+  trees_.emplace(command, std::move(tree));
+  last_added_ = Poller::now();
+  inspect_later();
 }
 
-std::vector<pid_t> Leftovers::survivors(const Command& command) const {
+std::vector<pid_t> Leftovers::survivors(const Command& command) {
   std::vector<pid_t> groups;
-  for (const Run& run : runs_) {
-    if (run.command != command) continue;
-    if (const pid_t group = run.tree.survivor()) {
-      groups.push_back(group);
-    } else if (!run.finished) {  // its open pipe reveals a process that the kill has missed
-      groups.push_back(run.tree.group());
-    }
+  for (auto [each, last] = trees_.equal_range(command); each != last; ++each) {
+    each->second.prune();
+    if (const pid_t group = each->second.survivor()) groups.push_back(group);
   }
   return groups;
 }
 
-void Leftovers::update(Place run) {
-  std::string discarded;
-  read_or_close(run->output, discarded);
-  read_or_close(run->errors, discarded);
-  // Output may be frequent, and must not cause a search of /proc each time.
-  if (const Poller::Time now = Poller::now(); now >= run->next_poll) {
-    const auto pause = std::clamp<Duration>((now - run->since) / 2, std::chrono::milliseconds{5},
-                                            std::chrono::seconds{5});
-    run->next_poll = run->tree.update() ? Poller::after(pause) : Poller::Time::max();
-  }
-  if (run->next_poll == Poller::Time::max() && !run->output && !run->errors) {
-    runs_.erase(run);
+void Leftovers::keep_pipes(const Command& command, Process& root) {
+  constexpr int per_command_max = 4;
+  runtime::Fd output = std::move(root.output()), errors = std::move(root.errors());
+  if ((!output && !errors) || pipes_.size() >= piped_max_ ||
+      std::ranges::count(pipes_, command, &Pipes::command) >= per_command_max)
+    return;
+  const auto pipes = pipes_.emplace(pipes_.end(), poller_);
+  pipes->command = command;
+  pipes->output = std::move(output);
+  pipes->errors = std::move(errors);
+  discard(pipes);
+}
+
+void Leftovers::discard(std::list<Pipes>::iterator pipes) {
+  std::string text;
+  read_or_close(pipes->output, text);
+  read_or_close(pipes->errors, text);
+  if (!pipes->output && !pipes->errors) {
+    pipes_.erase(pipes);
     return;
   }
-  run->wait.start(run->next_poll, {{run->output.get()}, {run->errors.get()}},
-                  [this, run] { update(run); });
+  pipes->wait.start(Poller::Time::max(), {{pipes->output.get()}, {pipes->errors.get()}},
+                    [this, pipes] { discard(pipes); });
+}
+
+// The pause after it grows with its cost, so that many processes do not delay the checks.
+void Leftovers::inspect() {
+  const Poller::Time started = Poller::now();
+  ProcessGroups groups;
+  for (auto each = trees_.begin(); each != trees_.end();)
+    each = each->second.inspect(groups) ? std::next(each) : trees_.erase(each);
+  earliest_inspection_ =
+      started + std::min<Duration>(20 * (Poller::now() - started), inspection_pause_max);
+  next_inspection_ = Poller::Time::max();
+  if (!trees_.empty()) inspect_later();
+}
+
+void Leftovers::inspect_later() {
+  const auto pause = std::clamp<Duration>((Poller::now() - last_added_) / 2,
+                                          std::chrono::milliseconds{5}, inspection_pause_max);
+  next_inspection_ =
+      std::min(next_inspection_, std::max(earliest_inspection_, Poller::after(pause)));
+  wait_.start(next_inspection_, {}, [this] { inspect(); });
 }
 
 }  // namespace gossipod::app

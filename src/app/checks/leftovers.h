@@ -9,8 +9,8 @@
 
 #include <cstddef>
 #include <list>
+#include <map>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "app/os/poller.h"
@@ -28,27 +28,30 @@ class Leftovers {
   // Ends the run; see ProcessTree::end().
   void add(const Command& command, ProcessTree tree);
   // A process group for each run whose killed processes have not ended.
-  [[nodiscard]] std::vector<pid_t> survivors(const Command& command) const;
+  [[nodiscard]] std::vector<pid_t> survivors(const Command& command);
 
  private:
-  struct Run {
-    Run(Poller& poller, ProcessTree processes) : tree{std::move(processes)}, wait{poller} {}
+  struct Pipes {
+    explicit Pipes(Poller& poller) : wait{poller} {}
 
     Command command;
-    ProcessTree tree;
-    bool finished = false;  // by itself
     runtime::Fd output, errors;
-    Poller::Time since = Poller::now();
-    Poller::Time next_poll = since;
     Poller::Wait wait;
   };
-  using Place = std::list<Run>::iterator;
 
-  void update(Place run);
+  void keep_pipes(const Command& command, Process& root);
+  void discard(std::list<Pipes>::iterator pipes);
+  void inspect();
+  void inspect_later();
 
   Poller& poller_;
   const std::size_t piped_max_;
-  std::list<Run> runs_;
+  std::list<Pipes> pipes_;
+  std::multimap<Command, ProcessTree> trees_;
+  Poller::Time last_added_;
+  Poller::Time earliest_inspection_;
+  Poller::Time next_inspection_ = Poller::Time::max();
+  Poller::Wait wait_{poller_};
 };
 
 }  // namespace gossipod::app

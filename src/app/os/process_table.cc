@@ -16,24 +16,6 @@
 #include "base/text.h"
 
 namespace gossipod::app {
-namespace {
-
-bool group_exists(pid_t group) { return kill(-group, 0) == 0 || errno != ESRCH; }
-
-std::vector<ProcessStatus> group_members(pid_t group) {
-  std::vector<ProcessStatus> all;
-  if (!group_exists(group)) return all;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry{"/proc", error}, end; entry != end;
-       entry.increment(error)) {
-    const pid_t pid = std::atoi(entry->path().filename().c_str());
-    if (pid == 0 || getpgid(pid) != group) continue;
-    if (const auto status = process_status(pid)) all.push_back(*status);
-  }
-  return all;
-}
-
-}  // namespace
 
 std::optional<ProcessStatus> process_status(pid_t pid) {
   // The numbers of the fields in proc_pid_stat(5).
@@ -77,15 +59,43 @@ std::vector<pid_t> children_of(pid_t pid) {
   return children;
 }
 
-bool group_is_running(pid_t group) {
-  const auto members = group_members(group);
-  // /proc may hide the processes of other users.
-  return members.empty() ? group_exists(group)
-                         : !std::ranges::all_of(members, &ProcessStatus::zombie);
+bool is_daemon(pid_t pid) {
+  const auto stream = [&](int number) {
+    std::error_code hidden;
+    const std::string link = "/proc/" + std::to_string(pid) + "/fd/" + std::to_string(number);
+    return std::filesystem::read_symlink(link, hidden).string();
+  };
+  return getsid(pid) != getsid(0) && stream(STDIN_FILENO) == "/dev/null" &&
+         !stream(STDOUT_FILENO).starts_with("pipe:");
 }
 
-bool group_is_stuck(pid_t group) {
-  return std::ranges::any_of(group_members(group),
+bool group_exists(pid_t group) { return kill(-group, 0) == 0 || errno != ESRCH; }
+
+std::vector<ProcessStatus> ProcessGroups::members(pid_t group) {
+  std::vector<ProcessStatus> all;
+  if (!group_exists(group)) return all;
+  if (by_group_.empty()) {
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry{"/proc", error}, end; entry != end;
+         entry.increment(error)) {
+      if (const pid_t pid = std::atoi(entry->path().filename().c_str()))
+        by_group_.emplace(getpgid(pid), pid);
+    }
+  }
+  for (auto [each, last] = by_group_.equal_range(group); each != last; ++each) {
+    if (const auto status = process_status(each->second)) all.push_back(*status);
+  }
+  return all;
+}
+
+bool ProcessGroups::is_running(pid_t group) {
+  const auto all = members(group);
+  // /proc may hide the processes of other users.
+  return all.empty() ? group_exists(group) : !std::ranges::all_of(all, &ProcessStatus::zombie);
+}
+
+bool ProcessGroups::is_stuck(pid_t group) {
+  return std::ranges::any_of(members(group),
                              [](const ProcessStatus& each) { return each.killed && !each.zombie; });
 }
 

@@ -3,6 +3,7 @@
 
 #include <sys/types.h>
 
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -20,9 +21,24 @@ struct ProcessStatus {
 // Empty on a kernel without CONFIG_PROC_CHILDREN.
 [[nodiscard]] std::vector<pid_t> children_of(pid_t pid);
 
-// Zombies do not count, because a container's init may never reap them. Reap the leader first.
-[[nodiscard]] bool group_is_running(pid_t group);
-// True while one of its processes has been killed but cannot end, as on a dead mount.
-[[nodiscard]] bool group_is_stuck(pid_t group);
+// True if it has left our session, reads from /dev/null and does not write to a pipe.
+[[nodiscard]] bool is_daemon(pid_t pid);
+
+// Quick, but zombies count.
+[[nodiscard]] bool group_exists(pid_t group);
+
+// Answers questions about many process groups with one search of /proc. Do not keep it.
+class ProcessGroups {
+ public:
+  // Zombies do not count, because a container's init may never reap them. Reap the leader first.
+  [[nodiscard]] bool is_running(pid_t group);
+  // True while one of its processes has been killed but cannot end, as on a dead mount.
+  [[nodiscard]] bool is_stuck(pid_t group);
+
+ private:
+  [[nodiscard]] std::vector<ProcessStatus> members(pid_t group);
+
+  std::multimap<pid_t, pid_t> by_group_;
+};
 
 }  // namespace gossipod::app

@@ -4,21 +4,25 @@
 
 #include <algorithm>
 #include <csignal>
+#include <utility>
 #include <vector>
-
-#include "app/os/process_table.h"
 
 namespace gossipod::app {
 
-std::set<pid_t> ProcessTree::current_groups() const {
-  std::set<pid_t> groups{group_};
-  for (std::vector<pid_t> pending = children_of(group_); !pending.empty();) {
-    const pid_t pid = pending.back();
+void ProcessTree::find_children() {
+  // Each process comes with the group that it or its parent had.
+  std::vector<std::pair<pid_t, pid_t>> pending{group_of_.begin(), group_of_.end()};
+  pending.emplace_back(root_->pid(), root_->pid());
+  group_of_.clear();
+  while (!pending.empty()) {
+    const auto [pid, inherited] = pending.back();
     pending.pop_back();
-    if (getpgid(pid) == pid) groups.insert(pid);  // a group that it has only joined is not ours
-    for (const pid_t child : children_of(pid)) pending.push_back(child);
+    const pid_t group = getpgid(pid);
+    // A group that it has only joined may belong to others.
+    if ((group != pid && group != inherited) || is_daemon(pid)) continue;
+    if (!group_of_.emplace(pid, group).second) continue;
+    for (const pid_t child : children_of(pid)) pending.emplace_back(child, group);
   }
-  return groups;
 }
 
 ProcessTree::Time ProcessTree::observe() {
@@ -26,35 +30,47 @@ ProcessTree::Time ProcessTree::observe() {
       (observed_ - started_) / 4, std::chrono::milliseconds{40}, std::chrono::milliseconds{500});
   if (const Time now = std::chrono::steady_clock::now(); now >= observed_ + pause) {
     observed_ = now;
-    seen_.merge(current_groups());
+    find_children();
   }
   return observed_ + pause;
 }
 
 void ProcessTree::end(std::ptrdiff_t failed_runs) {
+  // A failed command may have given up on a child that hangs, or may have restarted its service.
+  constexpr int failed_runs_max = 16;
   const auto exit = root_->exited();
-  if (exit && (exit->code() == 0 || failed_runs < failed_runs_max)) {
-    failed_with_background_ = exit->code() != 0;
-    return;
-  }
-  killed_ = current_groups();
+  if (!exit || !group_of_.empty()) find_children();
+  groups_.insert(root_->pid());
+  for (const auto& [pid, group] : std::exchange(group_of_, {})) groups_.insert(group);
+  if (exit && exit->code() == 0) return;
+  outcome_ = exit && failed_runs < failed_runs_max ? Outcome::failed : Outcome::killed;
+  if (outcome_ == Outcome::failed) return;
   root_->abandon();
-  for (const pid_t group : killed_) kill(-group, SIGKILL);
+  for (const pid_t group : groups_) kill(-group, SIGKILL);
 }
 
-bool ProcessTree::update() {
+bool ProcessTree::prune() {
   if (root_ && !root_->exited()) return true;
   root_.reset();
-  std::erase_if(killed_, [](pid_t each) { return !group_is_running(each); });
-  std::erase_if(seen_,
-                [this](pid_t each) { return killed_.contains(each) || !group_is_stuck(each); });
-  failed_with_background_ = failed_with_background_ && group_is_running(group_);
-  return survivor() != 0 || failed_with_background_;
+  std::erase_if(groups_, [](pid_t each) { return !group_exists(each); });
+  return !groups_.empty();
+}
+
+bool ProcessTree::inspect(ProcessGroups& all) {
+  if (!prune()) return false;
+  if (root_) return true;
+  stuck_group_ = 0;
+  std::erase_if(groups_, [&](pid_t each) {
+    if (!all.is_stuck(each)) return outcome_ == Outcome::passed || !all.is_running(each);
+    stuck_group_ = each;
+    return false;
+  });
+  return !groups_.empty();
 }
 
 pid_t ProcessTree::survivor() const {
-  if (!killed_.empty()) return *killed_.begin();
-  return seen_.empty() ? 0 : *seen_.begin();
+  if (groups_.contains(stuck_group_)) return stuck_group_;
+  return outcome_ == Outcome::killed && !groups_.empty() ? *groups_.begin() : 0;
 }
 
 }  // namespace gossipod::app

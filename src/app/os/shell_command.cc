@@ -96,8 +96,9 @@ Result<std::string> Shell::run(const std::string& command, const ShellLimits& bo
 
 bool Shell::has_survivor(const std::string& command) {
   const std::lock_guard lock{mutex_};
+  ProcessGroups groups;
   for (auto entry = leftovers_.begin(); entry != leftovers_.end();)
-    entry = entry->second.update() ? std::next(entry) : leftovers_.erase(entry);
+    entry = entry->second.inspect(groups) ? std::next(entry) : leftovers_.erase(entry);
   const auto [first, last] = leftovers_.equal_range(command);
   return std::any_of(first, last, [](const auto& each) { return each.second.survivor() != 0; });
 }
@@ -108,7 +109,7 @@ void Shell::end(const std::string& command, ProcessTree run) {
   run.end(static_cast<std::ptrdiff_t>(leftovers_.count(command)));
   lock.unlock();
   for (std::chrono::milliseconds pause{1}; pause <= pause_max; pause *= 2) {
-    if (!run.update()) return;
+    if (ProcessGroups groups; !run.inspect(groups)) return;
     if (run.survivor() == 0) break;
     std::this_thread::sleep_for(pause);
   }
