@@ -177,6 +177,15 @@ class TiedMembers(HostCase):
             for name in "xy":
                 self.assertEqual(a.ask("maint", action, f"-service={name}").stderr, "")
             self.wait_for_health(a, dict.fromkeys(["x/web", "x/api", "y/db"], wanted))
+        a.ask("maint", "-enable", "-service=db")
+        self.wait_for_health(a, {"x/web": "passing", "x/api": "passing", "y/db": "maintenance"})
+
+    def test_the_drain_of_a_role_without_a_name_spares_other_members(self):
+        a = self.host()
+        self.member(a, "x", "--agent=a", "--tag=role=my app")
+        self.member(a, "y", "--agent=a", "--service=web:1")
+        self.assertEqual(a.ask("maint", "-enable", "-service=unnamed-role").stderr, "")
+        self.wait_for_health(a, {"x/my app": "maintenance", "y/web": "passing"})
 
     def test_a_member_that_is_not_restored_is_named(self):
         a = self.agent("a", "-maintenance-file=m", "-suspicious-timeout=5m")

@@ -61,7 +61,7 @@ DrainKeeper::DrainKeeper(asio::io_context& io, Log& log, const Serf& node, Drain
       file_{std::move(file)},
       maintenance_{std::move(maintenance)},
       neighbours_{io, node, settings, maintenance_},
-      server_{io, node.node(), inbox, settings.node_name, maintenance_} {}
+      server_{io, node.node(), inbox, settings, maintenance_} {}
 
 void DrainKeeper::refresh(Definitions own, Definitions tied) {
   const Maintenance before = maintenance_;

@@ -7,8 +7,12 @@
 namespace gossipod::app::agent {
 
 DrainServer::DrainServer(asio::io_context& io, const Gossipod& node, DrainInbox& inbox,
-                         const std::string& name, const Maintenance& maintenance)
-    : node_{node}, inbox_{inbox}, name_{name}, maintenance_{maintenance} {
+                         const Settings& settings, const Maintenance& maintenance)
+    : node_{node},
+      inbox_{inbox},
+      name_{settings.node_name},
+      role_{settings.dns_service_tag, settings.dns_port_tag},
+      maintenance_{maintenance} {
   inbox_.set_listener([this, &io](const DrainMessage& message, bool by_stream) {
     constexpr int queued_max = 1024;  // a member repeats a dropped request
     if (message.kind != DrainMessage::Kind::request || queued_ >= queued_max) return;
@@ -25,8 +29,12 @@ void DrainServer::notify(const std::string& member) const {
 }
 
 void DrainServer::respond(const DrainMessage& request, bool by_stream) const {
-  const bool whole =
-      maintenance_.of_host() != nullptr || maintenance_.reaches(unnamed_role(request.sender));
+  // A member gets no response until the agent knows it, and can wait for it.
+  const Members members = node_.members();
+  const MemberEntry* member = members.find(request.sender);
+  if (member == nullptr) return;
+  const auto role = unlisted_role(request.sender, serf::tags_of(member->metadata()), role_);
+  const bool whole = maintenance_.of_host() != nullptr || (role && maintenance_.reaches(*role));
   ServiceList drained{request.list.services, whole};
   std::erase_if(drained.services, [&](const Service& service) {
     return !maintenance_.reaches(member_service(request.sender, service));
@@ -34,7 +42,6 @@ void DrainServer::respond(const DrainMessage& request, bool by_stream) const {
   send(request.sender, {DrainMessage::Kind::response, request.id, drained, name_}, by_stream);
 }
 
-// Sends by name, so a member gets no response until the agent knows it, and can wait for it.
 void DrainServer::send(const std::string& member, const DrainMessage& message,
                        bool by_stream) const {
   const auto transmit = by_stream ? Async::send_reliable : Async::send;

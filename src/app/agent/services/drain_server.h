@@ -7,6 +7,7 @@
 #include <atomic>
 #include <string>
 
+#include "app/agent/config/settings.h"
 #include "app/agent/services/maintenance.h"
 #include "app/services/drain_inbox.h"
 
@@ -16,7 +17,7 @@ class DrainServer {
  public:
   // Borrows all arguments.
   DrainServer(asio::io_context& io, const Gossipod& node, DrainInbox& inbox,
-              const std::string& name, const Maintenance& maintenance);
+              const Settings& settings, const Maintenance& maintenance);
   ~DrainServer() { inbox_.set_listener({}); }
   DrainServer(const DrainServer&) = delete;
   DrainServer& operator=(const DrainServer&) = delete;
@@ -31,6 +32,7 @@ class DrainServer {
   const Gossipod& node_;
   DrainInbox& inbox_;
   const std::string& name_;
+  const RoleTags role_;
   const Maintenance& maintenance_;
   std::atomic<int> queued_ = 0;
 };

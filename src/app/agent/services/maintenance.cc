@@ -67,6 +67,16 @@ ServiceDefinition member_service(const std::string& member, const Service& servi
   return {.name = entry.name, .id = member, .port = entry.port, .member = member};
 }
 
+std::optional<ServiceDefinition> unlisted_role(const std::string& member, const serf::Tags& tags,
+                                               RoleTags role) {
+  const std::vector<Service> listed = services_of(tags).services;
+  for (const Service& service : services_of(tags, role).services) {
+    if (std::ranges::count(listed, service.name, &Service::name) == 0)
+      return member_service(member, service);
+  }
+  return listed.empty() ? std::optional{member_service(member, {})} : std::nullopt;
+}
+
 bool Drain::covers(const ServiceDefinition& definition) const {
   const bool same_id = !id.empty() && id == definition.id && tied == is_of_member(definition);
   return same_id || includes(*this, narrowed_to(definition, {}));

@@ -16,10 +16,10 @@ using Definitions = std::span<const ServiceDefinition>;
 
 // The service of another member. Its id is that member's name.
 [[nodiscard]] ServiceDefinition member_service(const std::string& member, const Service& service);
-// Stands for what a member provides beyond the services that it can drain one by one.
-[[nodiscard]] inline ServiceDefinition unnamed_role(const std::string& member) {
-  return member_service(member, {});
-}
+// What a member can drain only as a whole: a role from a tag that it does not know to be one, or a
+// placeholder if it has no service at all.
+[[nodiscard]] std::optional<ServiceDefinition> unlisted_role(const std::string& member,
+                                                             const serf::Tags& tags, RoleTags role);
 
 // Drains outlive the definitions of their services, so that a reload does not restore a service.
 struct Drain {

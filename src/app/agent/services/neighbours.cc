@@ -26,15 +26,8 @@ void add_member_services(std::vector<ServiceDefinition>& all, const std::string&
 std::vector<ServiceDefinition> Neighbours::services(std::span<const serf::Member> members) const {
   std::vector<ServiceDefinition> all;
   for (const serf::Member& member : members) {
-    const MemberServices provided = services_of(member.tags);
-    add_member_services(all, member.name, provided);
-    // The member does not know from which tag this agent takes its role.
-    const auto is_unknown = [&](const Service& each) {
-      return std::ranges::count(provided.services, each.name, &Service::name) == 0;
-    };
-    if (provided.services.empty() ||
-        std::ranges::any_of(services_of(member.tags, {role_tag_}).services, is_unknown))
-      all.push_back(unnamed_role(member.name));
+    add_member_services(all, member.name, services_of(member.tags));
+    if (const auto role = unlisted_role(member.name, member.tags, role_)) all.push_back(*role);
   }
   return all;
 }
@@ -68,15 +61,14 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
       if (wanted != (health == ServiceHealth::maintenance))
         (wanted ? one.drained : one.restored) = false;
     };
-    // A member may drain itself as a whole to drain its role.
-    const bool whole = host_drained || (is_tied && maintenance_.reaches(unnamed_role(one.name)));
-    if (whole || one.provided.services.empty()) compare(whole, one.provided.host);
-    for (const Service& service : one.provided.services) {
-      const ServiceDefinition definition = member_service(one.name, service);
-      const bool covered =
-          is_tied ? maintenance_.reaches(definition) : maintenance_.of(definition) != nullptr;
-      compare(host_drained || covered, service.health);
-    }
+    const auto is_covered = [&](const ServiceDefinition& service) {
+      return host_drained ||
+             (is_tied ? maintenance_.reaches(service) : maintenance_.of(service) != nullptr);
+    };
+    const auto role = unlisted_role(one.name, member.tags, role_);
+    if (host_drained || role) compare(!role || is_covered(*role), one.provided.host);
+    for (const Service& service : one.provided.services)
+      compare(is_covered(member_service(one.name, service)), service.health);
     all.push_back(std::move(one));
   }
   return all;

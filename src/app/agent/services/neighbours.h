@@ -27,7 +27,7 @@ class Neighbours {
       : io_{io},
         node_{node},
         name_{settings.node_name},
-        role_tag_{settings.dns_service_tag},
+        role_{settings.dns_service_tag, settings.dns_port_tag},
         maintenance_{maintenance} {}
 
   // Those of `members` that are tied, including stopped ones, which may restart. Live ones come
@@ -63,7 +63,7 @@ class Neighbours {
   asio::io_context& io_;
   const Serf& node_;
   const std::string& name_;
-  const std::string& role_tag_;
+  const RoleTags role_;
   const Maintenance& maintenance_;
   const std::chrono::steady_clock::time_point started_ = std::chrono::steady_clock::now();
 };
