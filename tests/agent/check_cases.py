@@ -78,27 +78,41 @@ class HangingChecks(ServiceCase):
     def test_a_silent_child_in_another_process_group(self):
         self.survives_as_another_user(f"{AS_NOBODY} timeout 1h cat > /dev/null 2>&1; true")
 
-    def assert_child_is_killed(self, script):
-        # The lock is free only once the previous child has ended.
-        child = "flock -n lock sh -c 'echo >> runs; exec tail --pid=$0 -f /dev/null' $agent"
-        a = self.start("a", web(command="export agent=$PPID; " + script.format(child),
-                                timeout="2s"))
-        wait_until(lambda: len(a.read("runs")) > 2, a.output)
+    def test_children_in_another_session_are_bounded(self):
+        child = "sh -c 'echo $$ >> pids; exec tail --pid=$0 -f /dev/null' $PPID"
+        a = self.start("a", web(command=f"setsid {child} > /dev/null & wait"))
+        wait_until(lambda: len(a.read("pids").split()) > 20, a.output)
+        pids = a.read("pids").split()
 
-    def test_a_child_in_another_session_is_killed(self):
-        self.assert_child_is_killed("setsid {} > /dev/null; true")
+        def is_running(pid):
+            with contextlib.suppress(OSError):
+                return Path(f"/proc/{pid}/cmdline").read_bytes() != b""
+            return False
+        wait_until(lambda: sum(map(is_running, pids)) == 16, "the end of the others")
 
     def test_an_orphan_in_another_group_is_killed(self):
-        self.assert_child_is_killed("(timeout 1h {} > /dev/null & sleep 1.5); sleep 60")
+        # The lock is free only once the previous child has ended.
+        child = "flock -n lock sh -c 'echo >> runs; exec tail --pid=$0 -f /dev/null' $PPID"
+        command = f"(timeout 1h {child} > /dev/null & sleep 1.5); sleep 60"
+        a = self.start("a", web(command=command, timeout="2s"))
+        wait_until(lambda: len(a.read("runs")) > 2, a.output)
 
     def test_a_daemon_survives_the_timeout(self):
         daemon = "timeout 1m sh -c 'until test -e go; do sleep 0.1; done; touch ok'"
         a = self.start("a", web(command=f"mkdir once && setsid {daemon} "
-                                        "> /dev/null 2>&1 & test -e ok || sleep 60",
+                                        "2>&1 | cat & test -e ok || sleep 60",
                                 timeout="2s"))
         wait_for_output(a, "timed out")
         a.write("go", "")
         wait_for_tag(a, "a", "web:0:p")
+
+    def test_a_run_waits_for_the_end_of_the_killed_one(self):
+        # A process frees its memory before its locks.
+        script = "import signal; memory = b'x' * 50_000_000; signal.pause()"
+        a = self.start("a", web(command=f'echo >> runs; flock -n lock {sys.executable} -Sc '
+                                        f'"{script}"; echo >> overlaps', timeout="500ms"))
+        wait_until(lambda: len(a.read("runs")) > 10, a.output)
+        self.assertEqual(a.read("overlaps"), "")
 
     def test_a_command_may_set_its_process_group(self):
         script = "import os; os.setpgrp()"

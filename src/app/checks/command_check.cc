@@ -72,10 +72,14 @@ class CommandRun final : public CheckRun {
 
   void await_survivors() {
     constexpr std::size_t survivors_max = 3;
+    // A run that is just dying may still hold a lock or a port.
+    constexpr std::chrono::milliseconds dying_time{500};
     const std::vector<pid_t> groups = leftovers_.survivors(command_);
-    if (groups.size() < survivors_max) return start();
-    if (Poller::now() < deadline_)
+    const bool too_many = groups.size() >= survivors_max;
+    if (!groups.empty() &&
+        Poller::now() < (too_many ? deadline_ : std::min(deadline_, started_ + dying_time)))
       return wait_.start(next_poll(), {}, [this] { await_survivors(); });
+    if (!too_many) return start();
     std::string text =
         "not started, because earlier runs could not be killed; their process groups:";
     for (const pid_t group : groups) text += ' ' + std::to_string(group);

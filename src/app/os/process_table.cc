@@ -59,16 +59,6 @@ std::vector<pid_t> children_of(pid_t pid) {
   return children;
 }
 
-bool is_daemon(pid_t pid) {
-  const auto stream = [&](int number) {
-    std::error_code hidden;
-    const std::string link = "/proc/" + std::to_string(pid) + "/fd/" + std::to_string(number);
-    return std::filesystem::read_symlink(link, hidden).string();
-  };
-  return getsid(pid) != getsid(0) && stream(STDIN_FILENO) == "/dev/null" &&
-         !stream(STDOUT_FILENO).starts_with("pipe:");
-}
-
 bool group_exists(pid_t group) { return kill(-group, 0) == 0 || errno != ESRCH; }
 
 std::vector<ProcessStatus> ProcessGroups::members(pid_t group) {

@@ -21,9 +21,6 @@ struct ProcessStatus {
 // Empty on a kernel without CONFIG_PROC_CHILDREN.
 [[nodiscard]] std::vector<pid_t> children_of(pid_t pid);
 
-// True if it has left our session, reads from /dev/null and does not write to a pipe.
-[[nodiscard]] bool is_daemon(pid_t pid);
-
 // Quick, but zombies count.
 [[nodiscard]] bool group_exists(pid_t group);
 

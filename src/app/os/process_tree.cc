@@ -19,7 +19,7 @@ void ProcessTree::find_children() {
     pending.pop_back();
     const pid_t group = getpgid(pid);
     // A group that it has only joined may belong to others.
-    if ((group != pid && group != inherited) || is_daemon(pid)) continue;
+    if (group != pid && group != inherited) continue;
     if (!group_of_.emplace(pid, group).second) continue;
     for (const pid_t child : children_of(pid)) pending.emplace_back(child, group);
   }
@@ -40,37 +40,44 @@ void ProcessTree::end(std::ptrdiff_t failed_runs) {
   constexpr int failed_runs_max = 16;
   const auto exit = root_->exited();
   if (!exit || !group_of_.empty()) find_children();
-  groups_.insert(root_->pid());
-  for (const auto& [pid, group] : std::exchange(group_of_, {})) groups_.insert(group);
-  if (exit && exit->code() == 0) return;
-  outcome_ = exit && failed_runs < failed_runs_max ? Outcome::failed : Outcome::killed;
-  if (outcome_ == Outcome::failed) return;
-  root_->abandon();
-  for (const pid_t group : groups_) kill(-group, SIGKILL);
+  failed_ = !exit || exit->code() != 0;
+  const bool kills_all = failed_ && failed_runs >= failed_runs_max;
+  groups_[root_->pid()].killed = kills_all || !exit;
+  for (const auto& [pid, group] : std::exchange(group_of_, {}))
+    groups_[group].killed |= kills_all || (!exit && getsid(pid) == getsid(0));
+  if (!exit) root_->abandon();
+  for (const auto& [id, group] : groups_) {
+    if (group.killed) kill(-id, SIGKILL);
+  }
 }
 
 bool ProcessTree::prune() {
   if (root_ && !root_->exited()) return true;
   root_.reset();
-  std::erase_if(groups_, [](pid_t each) { return !group_exists(each); });
+  std::erase_if(groups_, [](const auto& each) { return !group_exists(each.first); });
   return !groups_.empty();
 }
 
 bool ProcessTree::inspect(ProcessGroups& all) {
   if (!prune()) return false;
   if (root_) return true;
-  stuck_group_ = 0;
-  std::erase_if(groups_, [&](pid_t each) {
-    if (!all.is_stuck(each)) return outcome_ == Outcome::passed || !all.is_running(each);
-    stuck_group_ = each;
-    return false;
+  for (auto& [id, group] : groups_) group.stuck = all.is_stuck(id);
+  std::erase_if(groups_, [&](const auto& each) {
+    return !each.second.stuck && (!failed_ || !all.is_running(each.first));
   });
   return !groups_.empty();
 }
 
 pid_t ProcessTree::survivor() const {
-  if (groups_.contains(stuck_group_)) return stuck_group_;
-  return outcome_ == Outcome::killed && !groups_.empty() ? *groups_.begin() : 0;
+  for (const auto& [id, group] : groups_) {
+    if (group.killed || group.stuck) return id;
+  }
+  return 0;
+}
+
+bool ProcessTree::failed_with_background() const {
+  return failed_ &&
+         std::ranges::any_of(groups_, [](const auto& each) { return !each.second.killed; });
 }
 
 }  // namespace gossipod::app

@@ -1,5 +1,5 @@
 // ProcessTree: one run of a command that is repeated, so that its processes must not pile up. It
-// includes children that change their process group, as under timeout(1) or su(1), but no daemons.
+// includes children that change their process group, as under timeout(1) or su(1).
 //
 // A session for each run would be simpler, but it breaks setpgrp() and nice(1) in the command.
 #pragma once
@@ -7,10 +7,8 @@
 #include <sys/types.h>
 
 #include <chrono>
-#include <cstdint>
 #include <map>
 #include <memory>
-#include <set>
 
 #include "app/os/process.h"
 #include "app/os/process_table.h"
@@ -27,8 +25,8 @@ class ProcessTree {
   [[nodiscard]] Process& root() { return *root_; }  // until end()
   // Notes the children before they become orphans. Returns when to call it again.
   Time observe();
-  // Kills everything if the root is still running. Otherwise background processes stay, unless the
-  // root has failed and `failed_runs` other runs, too many, have kept theirs.
+  // Kills a root that is still running, with its children in our session. The rest are background
+  // processes. They stay, unless this run has failed and too many `failed_runs` have kept theirs.
   void end(std::ptrdiff_t failed_runs);
 
   // After end(), both forget what has ended, and return false once nothing is left to track. The
@@ -38,12 +36,13 @@ class ProcessTree {
 
   // A group with a process that has been killed but still exists, or 0.
   [[nodiscard]] pid_t survivor() const;
-  [[nodiscard]] bool failed_with_background() const {
-    return outcome_ == Outcome::failed && !groups_.empty();
-  }
+  [[nodiscard]] bool failed_with_background() const;
 
  private:
-  enum class Outcome : std::uint8_t { passed, failed, killed };
+  struct Group {
+    bool killed = false;  // by us
+    bool stuck = false;
+  };
 
   void find_children();
 
@@ -51,9 +50,8 @@ class ProcessTree {
   Time started_ = std::chrono::steady_clock::now();
   Time observed_ = started_;
   std::map<pid_t, pid_t> group_of_;  // the known processes, until end()
-  std::set<pid_t> groups_;           // from then on
-  pid_t stuck_group_ = 0;
-  Outcome outcome_ = Outcome::passed;
+  std::map<pid_t, Group> groups_;    // from then on
+  bool failed_ = false;
 };
 
 }  // namespace gossipod::app
