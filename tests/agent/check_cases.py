@@ -13,7 +13,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from agents import PATIENCE, wait_until
+from agents import OURS, PATIENCE, steady_port, wait_until
 from service_agent import ServiceCase, wait_for_tag
 
 # Root without CAP_KILL cannot signal the processes of other users.
@@ -31,6 +31,12 @@ def outputs(agent):
 
 def wait_for_output(agent, text):
     wait_until(lambda: all(text in each for each in outputs(agent)), lambda: outputs(agent))
+
+
+def is_running(pid):
+    with contextlib.suppress(OSError):
+        return Path(f"/proc/{pid}/cmdline").read_bytes() != b""
+    return False
 
 
 def spread(checks):
@@ -80,15 +86,31 @@ class HangingChecks(ServiceCase):
 
     def test_children_in_another_session_are_bounded(self):
         child = "sh -c 'echo $$ >> pids; exec tail --pid=$0 -f /dev/null' $PPID"
-        a = self.start("a", web(command=f"setsid {child} > /dev/null & wait"))
+        heal = "if test -e heal; then (sleep 1; touch healed) > /dev/null 2>&1 & exit 1; fi"
+        a = self.start("a", web(command=f"{heal}; setsid {child} > /dev/null & wait"))
         wait_until(lambda: len(a.read("pids").split()) > 20, a.output)
         pids = a.read("pids").split()
-
-        def is_running(pid):
-            with contextlib.suppress(OSError):
-                return Path(f"/proc/{pid}/cmdline").read_bytes() != b""
-            return False
         wait_until(lambda: sum(map(is_running, pids)) == 16, "the end of the others")
+        a.write("heal", "")
+        wait_until((a.folder / "healed").exists, "a background process of a run that has failed")
+        (a.folder / "heal").unlink()
+        wait_for_output(a, "too many earlier ones remain")
+
+    def test_a_pipeline_under_job_control_is_killed(self):
+        script = "set -m; true | sh -c 'echo $$ >> pids; exec sleep 100'"
+        a = self.start("a", web(args=["bash", "-c", script]))
+        first = wait_until(lambda: a.read("pids").split(), a.output)[0]
+        wait_until(lambda: not is_running(first), "its end")
+
+    def test_run_kills_its_check_when_it_ends(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for at in range(10):
+            subprocess.run([OURS, "run", "--service=web", f"--bind=127.0.0.1:{steady_port()}",
+                            f"--check=sleep 100 & echo $! > {at}; wait", "--check-timeout=1m", "--",
+                            "sh", "-c", f"until test -s {at}; do sleep 0.1; done"],
+                           cwd=folder, check=True, timeout=PATIENCE)
+        pids = [int(each.read_text()) for each in folder.iterdir()]
+        wait_until(lambda: not any(map(is_running, pids)), "their end")
 
     def test_an_orphan_in_another_group_is_killed(self):
         # The lock is free only once the previous child has ended.

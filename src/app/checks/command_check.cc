@@ -59,7 +59,7 @@ class CommandRun final : public CheckRun {
   }
   ~CommandRun() override {
     wait_.cancel();
-    if (tree_) leftovers_.add(command_, std::move(*tree_));
+    if (tree_) leftovers_.add(command_, std::move(*tree_), outcome_);
   }
 
  private:
@@ -108,13 +108,13 @@ class CommandRun final : public CheckRun {
 
   void await_exit() {
     if (const auto exit = tree_->root().exited()) {
+      outcome_ = outcome_of(exit);
       if (const int error = tree_->root().exec_error()) return fail_to_start(error);
       deadline_ = std::min(deadline_, Poller::after(late_output_wait));
       return await_output(exit->code());
     }
     output_.read(tree_->root());
-    if (Poller::now() >= deadline_)
-      return done_(output_.result(false, "timed out after " + to_text(timeout_)));
+    if (Poller::now() >= deadline_) return finish("timed out after " + to_text(timeout_));
     wait_.start(
         std::min(tree_->observe(), exit_notice_ ? deadline_ : next_poll()),
         {{exit_notice_.get()}, {tree_->root().output().get()}, {tree_->root().errors().get()}},
@@ -127,7 +127,16 @@ class CommandRun final : public CheckRun {
     if (code != 0 && tree_->root().errors() && Poller::now() < deadline_)
       return wait_.start(deadline_, {{tree_->root().errors().get()}},
                          [this, code] { await_output(code); });
-    done_(output_.result(code == 0, "exited with status " + std::to_string(code)));
+    finish("exited with status " + std::to_string(code));
+  }
+
+  void finish(std::string summary) {
+    CheckResult result =
+        output_.result(outcome_ == ProcessTree::Outcome::passed, std::move(summary));
+    if (leftovers_.is_full(command_, outcome_))
+      result.output +=
+          "\nIts background processes are killed, because too many earlier ones remain";
+    done_(result);
   }
 
   Leftovers& leftovers_;
@@ -138,6 +147,8 @@ class CommandRun final : public CheckRun {
   const Poller::Time started_ = Poller::now();
   Poller::Time deadline_ = Poller::after(timeout_);
   std::unique_ptr<ProcessTree> tree_;
+  // Not derived at the end, when the exit of our thread may have killed the shell alone.
+  ProcessTree::Outcome outcome_ = ProcessTree::Outcome::aborted;
   runtime::Fd exit_notice_;
   CheckOutput output_;
   Poller::Wait wait_;

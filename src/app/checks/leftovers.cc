@@ -11,11 +11,9 @@ constexpr std::chrono::seconds inspection_pause_max{5};
 
 }  // namespace
 
-void Leftovers::add(const Command& command, ProcessTree tree) {
+void Leftovers::add(const Command& command, ProcessTree tree, ProcessTree::Outcome outcome) {
   keep_pipes(command, tree.root());
-  const auto [first, last] = trees_.equal_range(command);
-  tree.end(std::count_if(first, last,
-                         [](const auto& each) { return each.second.failed_with_background(); }));
+  tree.end(outcome, is_full(command, outcome));
   if (!tree.prune()) return;
   trees_.emplace(command, std::move(tree));
   last_added_ = Poller::now();

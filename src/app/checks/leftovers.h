@@ -26,7 +26,10 @@ class Leftovers {
   Leftovers(Poller& poller, std::size_t piped_max) : poller_{poller}, piped_max_{piped_max} {}
 
   // Ends the run; see ProcessTree::end().
-  void add(const Command& command, ProcessTree tree);
+  void add(const Command& command, ProcessTree tree, ProcessTree::Outcome outcome);
+  [[nodiscard]] bool is_full(const Command& command, ProcessTree::Outcome outcome) const {
+    return background_is_full(trees_, command, outcome);
+  }
   // A process group for each run whose killed processes have not ended.
   [[nodiscard]] std::vector<pid_t> survivors(const Command& command);
 

@@ -10,18 +10,17 @@
 namespace gossipod::app {
 
 void ProcessTree::find_children() {
-  // Each process comes with the group that it or its parent had.
-  std::vector<std::pair<pid_t, pid_t>> pending{group_of_.begin(), group_of_.end()};
-  pending.emplace_back(root_->pid(), root_->pid());
-  group_of_.clear();
+  std::vector<pid_t> pending{root_->pid()};
+  for (const auto& [pid, group] : std::exchange(group_of_, {})) {
+    if (const pid_t now = getpgid(pid); now == group || now == pid) pending.push_back(pid);
+  }
   while (!pending.empty()) {
-    const auto [pid, inherited] = pending.back();
+    const pid_t pid = pending.back();
     pending.pop_back();
     const pid_t group = getpgid(pid);
-    // A group that it has only joined may belong to others.
-    if (group != pid && group != inherited) continue;
-    if (!group_of_.emplace(pid, group).second) continue;
-    for (const pid_t child : children_of(pid)) pending.emplace_back(child, group);
+    // The root is in our group until it has set its own.
+    if (group <= 1 || group == getpgrp() || !group_of_.emplace(pid, group).second) continue;
+    for (const pid_t child : children_of(pid)) pending.push_back(child);
   }
 }
 
@@ -35,17 +34,14 @@ ProcessTree::Time ProcessTree::observe() {
   return observed_ + pause;
 }
 
-void ProcessTree::end(std::ptrdiff_t failed_runs) {
-  // A failed command may have given up on a child that hangs, or may have restarted its service.
-  constexpr int failed_runs_max = 16;
-  const auto exit = root_->exited();
-  if (!exit || !group_of_.empty()) find_children();
-  failed_ = !exit || exit->code() != 0;
-  const bool kills_all = failed_ && failed_runs >= failed_runs_max;
-  groups_[root_->pid()].killed = kills_all || !exit;
+void ProcessTree::end(Outcome outcome, bool kill_background) {
+  outcome_ = outcome;
+  const bool aborted = outcome == Outcome::aborted;
+  if (aborted || !group_of_.empty()) find_children();
+  groups_[root_->pid()].killed = kill_background || aborted;
   for (const auto& [pid, group] : std::exchange(group_of_, {}))
-    groups_[group].killed |= kills_all || (!exit && getsid(pid) == getsid(0));
-  if (!exit) root_->abandon();
+    groups_[group].killed |= kill_background || (aborted && getsid(pid) == getsid(0));
+  if (aborted) root_->abandon();
   for (const auto& [id, group] : groups_) {
     if (group.killed) kill(-id, SIGKILL);
   }
@@ -63,7 +59,7 @@ bool ProcessTree::inspect(ProcessGroups& all) {
   if (root_) return true;
   for (auto& [id, group] : groups_) group.stuck = all.is_stuck(id);
   std::erase_if(groups_, [&](const auto& each) {
-    return !each.second.stuck && (!failed_ || !all.is_running(each.first));
+    return !each.second.stuck && (outcome_ == Outcome::passed || !all.is_running(each.first));
   });
   return !groups_.empty();
 }
@@ -75,9 +71,14 @@ pid_t ProcessTree::survivor() const {
   return 0;
 }
 
-bool ProcessTree::failed_with_background() const {
-  return failed_ &&
+bool ProcessTree::has_background_after(Outcome outcome) const {
+  return outcome == outcome_ && outcome != Outcome::passed &&
          std::ranges::any_of(groups_, [](const auto& each) { return !each.second.killed; });
+}
+
+ProcessTree::Outcome outcome_of(const std::optional<Process::Exit>& exit) {
+  if (!exit) return ProcessTree::Outcome::aborted;
+  return exit->code() == 0 ? ProcessTree::Outcome::passed : ProcessTree::Outcome::failed;
 }
 
 }  // namespace gossipod::app

@@ -6,9 +6,12 @@
 
 #include <sys/types.h>
 
+#include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 
 #include "app/os/process.h"
 #include "app/os/process_table.h"
@@ -18,6 +21,7 @@ namespace gossipod::app {
 class ProcessTree {
  public:
   using Time = std::chrono::steady_clock::time_point;
+  enum class Outcome : std::uint8_t { passed, failed, aborted };
 
   // `root` has been started in its own process group.
   explicit ProcessTree(std::unique_ptr<Process> root) : root_{std::move(root)} {}
@@ -25,9 +29,8 @@ class ProcessTree {
   [[nodiscard]] Process& root() { return *root_; }  // until end()
   // Notes the children before they become orphans. Returns when to call it again.
   Time observe();
-  // Kills a root that is still running, with its children in our session. The rest are background
-  // processes. They stay, unless this run has failed and too many `failed_runs` have kept theirs.
-  void end(std::ptrdiff_t failed_runs);
+  // An aborted run is killed with its children in our session. The rest are background processes.
+  void end(Outcome outcome, bool kill_background);
 
   // After end(), both forget what has ended, and return false once nothing is left to track. The
   // first is quick, but may keep too much, and does not notice what the command itself has killed.
@@ -36,7 +39,8 @@ class ProcessTree {
 
   // A group with a process that has been killed but still exists, or 0.
   [[nodiscard]] pid_t survivor() const;
-  [[nodiscard]] bool failed_with_background() const;
+  // Always false for `passed`, because those background processes are not limited.
+  [[nodiscard]] bool has_background_after(Outcome outcome) const;
 
  private:
   struct Group {
@@ -51,7 +55,20 @@ class ProcessTree {
   Time observed_ = started_;
   std::map<pid_t, pid_t> group_of_;  // the known processes, until end()
   std::map<pid_t, Group> groups_;    // from then on
-  bool failed_ = false;
+  Outcome outcome_ = Outcome::passed;
 };
+
+[[nodiscard]] ProcessTree::Outcome outcome_of(const std::optional<Process::Exit>& exit);
+
+// True if a further run of `command` with this outcome must not keep its background processes. Such
+// a process may be a child that hangs, or a service that the command has restarted.
+template <class Command>
+[[nodiscard]] bool background_is_full(const std::multimap<Command, ProcessTree>& runs,
+                                      const Command& command, ProcessTree::Outcome outcome) {
+  constexpr int runs_max = 16;
+  const auto [first, last] = runs.equal_range(command);
+  const auto counts = [&](const auto& each) { return each.second.has_background_after(outcome); };
+  return std::count_if(first, last, counts) >= runs_max;
+}
 
 }  // namespace gossipod::app

@@ -106,7 +106,8 @@ bool Shell::has_survivor(const std::string& command) {
 void Shell::end(const std::string& command, ProcessTree run) {
   constexpr std::chrono::milliseconds pause_max{256};
   std::unique_lock lock{mutex_};
-  run.end(static_cast<std::ptrdiff_t>(leftovers_.count(command)));
+  const auto outcome = outcome_of(run.root().exited());
+  run.end(outcome, background_is_full(leftovers_, command, outcome));
   lock.unlock();
   for (std::chrono::milliseconds pause{1}; pause <= pause_max; pause *= 2) {
     if (ProcessGroups groups; !run.inspect(groups)) return;
