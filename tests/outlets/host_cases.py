@@ -1,6 +1,7 @@
 """Several members on one host: the agent's view."""
 
 import signal
+import socket
 import socketserver
 import subprocess
 import threading
@@ -100,6 +101,26 @@ class SharedHosts(HostCase):
         b.signal(signal.SIGSTOP)
         a.start()
         wait_until(lambda: "b" in a.members(), "the report")
+        self.assert_blind(a)
+        b.signal(signal.SIGCONT)
+        a.wait_for_answer("/readyz")
+
+    def test_a_report_that_overtakes_its_local_sender_is_no_contact(self):
+        a = self.agent("a", "-snapshot=snap", address=on("127.0.4.1"))
+        b = self.agent("b", "-join", a.address, address=on("127.0.4.2"))
+        x = self.member(a, "x")
+        wait_until(lambda: all(f"alive: {name}" in a.read("snap") for name in "bx"), "the snapshot")
+        a.stop(signal.SIGKILL)
+        b.signal(signal.SIGSTOP)
+        x.send_signal(signal.SIGSTOP)
+        a.start()
+        # The gossip that x would send: b is alive.
+        alive = (b"\x04\x85\xa4Addr\xa4\x7f\x00\x04\x02\xabIncarnation\x01\xa4Node\xa1b"
+                 b"\xa3Vsn\xa6\x01\x05\x02\x02\x05\x05\xa4Port\xcd"
+                 + int(b.address.split(":")[1]).to_bytes(2, "big"))
+        with socket.socket(type=socket.SOCK_DGRAM) as sender:
+            sender.sendto(alive, ("127.0.4.1", int(a.address.split(":")[1])))
+        a.wait_for_member("b")
         self.assert_blind(a)
         b.signal(signal.SIGCONT)
         a.wait_for_answer("/readyz")

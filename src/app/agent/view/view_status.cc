@@ -97,11 +97,12 @@ void ViewStatus::update() {
   const auto now = std::chrono::steady_clock::now();
   // A join adds many members at once. Stay blind until the events of all have arrived.
   if (!guard_.until(now) || hosts_.live_members() + 1 >= node_.node().members().size()) {
+    // At the start, the gossip of a local member may arrive before that member is known.
+    const bool second_hand = starting_ || hosts_.has_local_peers();
     guard_.on_members(now, hosts_.live_hosts(), hosts_.lost_hosts(), last_was_announced_,
-                      hosts_.has_local_peers());
+                      second_hand);
     if (!awaits_seed_ && snapshot_hosts_.empty()) guard_.on_seed_answered();
-    if (guard_.misses_peers() && hosts_.has_local_peers() && hosts_.live_hosts() > 0)
-      contact_.start();
+    if (guard_.misses_peers() && second_hand && hosts_.live_hosts() > 0) contact_.start();
   }
   if (hosts_.live_hosts() == 0) contact_.stop();
   // Members on this host have confirmed the deaths, so the other hosts return one by one.
