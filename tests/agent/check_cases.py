@@ -19,6 +19,8 @@ from service_agent import ServiceCase, wait_for_tag
 # Root without CAP_KILL cannot signal the processes of other users.
 WITHOUT_KILL = ["setpriv", "--bounding-set=-kill"]
 AS_NOBODY = "setpriv --reuid=65534"
+# Records its pid, and ends with the agent.
+CHILD = "sh -c 'echo $$ >> pids; exec tail --pid=$0 -f /dev/null' $PPID"
 
 
 def web(**check):
@@ -37,6 +39,10 @@ def is_running(pid):
     with contextlib.suppress(OSError):
         return Path(f"/proc/{pid}/cmdline").read_bytes() != b""
     return False
+
+
+def running_children(agent):
+    return sum(map(is_running, agent.read("pids").split()))
 
 
 def spread(checks):
@@ -85,16 +91,53 @@ class HangingChecks(ServiceCase):
         self.survives_as_another_user(f"{AS_NOBODY} timeout 1h cat > /dev/null 2>&1; true")
 
     def test_children_in_another_session_are_bounded(self):
-        child = "sh -c 'echo $$ >> pids; exec tail --pid=$0 -f /dev/null' $PPID"
         heal = "if test -e heal; then (sleep 1; touch healed) > /dev/null 2>&1 & exit 1; fi"
-        a = self.start("a", web(command=f"{heal}; setsid {child} > /dev/null & wait"))
+        a = self.start("a", web(command=f"{heal}; setsid {CHILD} > /dev/null & wait"))
         wait_until(lambda: len(a.read("pids").split()) > 20, a.output)
-        pids = a.read("pids").split()
-        wait_until(lambda: sum(map(is_running, pids)) == 16, "the end of the others")
         a.write("heal", "")
         wait_until((a.folder / "healed").exists, "a background process of a run that has failed")
+        wait_until(lambda: running_children(a) == 16, "the end of the others")
         (a.folder / "heal").unlink()
-        wait_for_output(a, "too many earlier ones remain")
+        wait_for_output(a, "too many failed runs")
+
+    def test_an_orphan_in_another_session(self):
+        self.assert_orphans_are_bounded("setsid --fork {} > /dev/null; sleep 60")
+
+    def test_orphans_of_a_command_that_fails_at_once(self):
+        for script in ("timeout 1h {} &", "(sleep 0.1; env -i setsid --fork {}) &"):
+            self.assert_orphans_are_bounded(f"exec > /dev/null 2>&1; {script} exit 1")
+
+    def assert_orphans_are_bounded(self, script):
+        a = self.start("a", web(command=f"test -e ok && exit; echo >> runs; {script.format(CHILD)}"))
+        wait_until(lambda: len(a.read("runs")) > 24, a.output)
+        a.wait_for_line("too many failed runs")
+        a.write("ok", "")
+        wait_for_tag(a, "a", "web:0:p")
+        wait_until(lambda: running_children(a) == 16, lambda: running_children(a))
+        self.assertEqual(a.output().count("too many failed runs"), 1)
+
+    def test_a_check_at_the_limit_can_restart_its_service(self):
+        restart = "mkdir once && { (sleep 1; touch ok) & }"
+        a = self.start("a", web(command="exec > /dev/null 2>&1; test -e ok && exit; "
+                                        f"if test -e down; then {restart}; else {CHILD} & fi; false"))
+        a.wait_for_line("too many")
+        a.write("down", "")
+        wait_for_tag(a, "a", "web:0:p")
+
+    def test_orphans_of_a_seed_command_are_bounded(self):
+        command = f"echo >> runs; setsid --fork {CHILD} > /dev/null 2>&1; false"
+        a = self.start("a", [], f"-retry-join=exec:{command}", "-retry-interval=1s")
+        for count in range(19):
+            wait_until(lambda count=count: len(a.read("runs")) > count, a.output)
+        a.wait_for_line("too many failed runs")
+        wait_until(lambda: running_children(a) == 16, lambda: running_children(a))
+
+    def test_a_stop_kills_the_orphans_of_a_running_check(self):
+        command = "(timeout 100 sh -c 'echo $$ >> pids; exec sleep 100' &); sleep 100"
+        a = self.start("a", web(command=command, timeout="1m"))
+        wait_until(lambda: running_children(a) == 1, a.output)
+        self.assertEqual(a.stop(), 0)
+        wait_until(lambda: running_children(a) == 0, "its end")
 
     def test_a_pipeline_under_job_control_is_killed(self):
         script = "set -m; true | sh -c 'echo $$ >> pids; exec sleep 100'"

@@ -74,7 +74,7 @@ class CommandRun final : public CheckRun {
     constexpr std::size_t survivors_max = 3;
     // A run that is just dying may still hold a lock or a port.
     constexpr std::chrono::milliseconds dying_time{500};
-    const std::vector<pid_t> groups = leftovers_.survivors(command_);
+    const std::vector<pid_t> groups = leftovers_.runs().survivors(command_);
     const bool too_many = groups.size() >= survivors_max;
     if (!groups.empty() &&
         Poller::now() < (too_many ? deadline_ : std::min(deadline_, started_ + dying_time)))
@@ -87,14 +87,14 @@ class CommandRun final : public CheckRun {
   }
 
   void start() {
-    auto child = std::make_unique<Process>();
+    auto tree = std::make_unique<ProcessTree>();
     // A check must not be able to report to our service manager.
     const int error =
-        child->start(command_, {.errors = Process::Errors::pipe,
-                                .environment = environment_without({"NOTIFY_SOCKET=", "WATCHDOG_"}),
-                                .await_exec = uses_shell_});
+        tree->start(command_, {.errors = Process::Errors::pipe,
+                               .environment = environment_without({"NOTIFY_SOCKET=", "WATCHDOG_"}),
+                               .await_exec = uses_shell_});
     if (error != 0) return fail_to_start(error);
-    tree_ = std::make_unique<ProcessTree>(std::move(child));
+    tree_ = std::move(tree);
     tree_->root().input() = {};
     exit_notice_ = open_exit_notice(tree_->root().pid());
     deadline_ = Poller::after(timeout_);
@@ -133,9 +133,8 @@ class CommandRun final : public CheckRun {
   void finish(std::string summary) {
     CheckResult result =
         output_.result(outcome_ == ProcessTree::Outcome::passed, std::move(summary));
-    if (leftovers_.is_full(command_, outcome_))
-      result.output +=
-          "\nIts background processes are killed, because too many earlier ones remain";
+    result.warning = leftovers_.runs().limit_warning(command_, outcome_);
+    if (!result.warning.empty()) result.output += "\nWarning: " + result.warning;
     done_(result);
   }
 

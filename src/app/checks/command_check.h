@@ -8,7 +8,7 @@
 
 namespace gossipod::app {
 
-// Passes on exit status 0. A timeout or a cancellation kills the command's process group.
+// Passes on exit status 0. A timeout or a cancellation kills the command with its children.
 [[nodiscard]] std::unique_ptr<CheckRun> start_command_check(CheckLoop& loop,
                                                             const CheckDefinition& check,
                                                             CheckRun::Done done);

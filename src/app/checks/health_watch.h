@@ -45,6 +45,7 @@ class HealthWatch {
   Health thresholds_;
   Duration interval_;
   Poller::Time started_{};
+  bool has_warned_ = false;
   std::unique_ptr<CheckRun> run_;
   Poller::Wait wait_;
 };

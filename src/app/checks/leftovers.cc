@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <string>
 #include <utility>
 
 namespace gossipod::app {
@@ -13,20 +14,9 @@ constexpr std::chrono::seconds inspection_pause_max{5};
 
 void Leftovers::add(const Command& command, ProcessTree tree, ProcessTree::Outcome outcome) {
   keep_pipes(command, tree.root());
-  tree.end(outcome, is_full(command, outcome));
-  if (!tree.prune()) return;
-  trees_.emplace(command, std::move(tree));
+  if (!runs_.add(command, std::move(tree), outcome)) return;
   last_added_ = Poller::now();
   inspect_later();
-}
-
-std::vector<pid_t> Leftovers::survivors(const Command& command) {
-  std::vector<pid_t> groups;
-  for (auto [each, last] = trees_.equal_range(command); each != last; ++each) {
-    each->second.prune();
-    if (const pid_t group = each->second.survivor()) groups.push_back(group);
-  }
-  return groups;
 }
 
 void Leftovers::keep_pipes(const Command& command, Process& root) {
@@ -57,13 +47,11 @@ void Leftovers::discard(std::list<Pipes>::iterator pipes) {
 // The pause after it grows with its cost, so that many processes do not delay the checks.
 void Leftovers::inspect() {
   const Poller::Time started = Poller::now();
-  ProcessGroups groups;
-  for (auto each = trees_.begin(); each != trees_.end();)
-    each = each->second.inspect(groups) ? std::next(each) : trees_.erase(each);
+  const bool runs_remain = runs_.inspect();
   earliest_inspection_ =
       started + std::min<Duration>(20 * (Poller::now() - started), inspection_pause_max);
   next_inspection_ = Poller::Time::max();
-  if (!trees_.empty()) inspect_later();
+  if (runs_remain) inspect_later();
 }
 
 void Leftovers::inspect_later() {

@@ -92,6 +92,7 @@ std::vector<int> open_descriptors() {
   if (getppid() != launch.parent) _exit(1);
   char* const* const environment = launch.environment.empty() ? environ : launch.environment.data();
   for (char* value : launch.pid_values) std::to_chars(value, value + pid_digits_max, getpid());
+  if (const auto& limit = launch.options.lock_limit) setrlimit(RLIMIT_LOCKS, &*limit);
   int report = launch.report.get();
   if (launch.options.inherit) {
     std::signal(SIGCHLD, launch.inherited_sigchld);

@@ -5,6 +5,7 @@
 // outlive the child, because its exit triggers `parent_death_signal`.
 #pragma once
 
+#include <sys/resource.h>
 #include <sys/types.h>
 
 #include <chrono>
@@ -40,6 +41,7 @@ class Process {
     // False: start() returns before the program is loaded, which can hang on a dead mount. See
     // exec_error().
     bool await_exec = true;
+    std::optional<rlimit> lock_limit{};  // RLIMIT_LOCKS; see ProcessMark
   };
   struct Exit {
     static constexpr int signal_base = 128;

@@ -4,24 +4,24 @@
 
 #include <algorithm>
 #include <csignal>
+#include <iterator>
 #include <utility>
 #include <vector>
 
 namespace gossipod::app {
 
+int ProcessTree::start(std::vector<std::string> argv, Process::Options options) {
+  options.lock_limit = marked_lock_limit();
+  if (options.lock_limit) mark_ = options.lock_limit->rlim_cur;
+  return root_->start(std::move(argv), std::move(options));
+}
+
 void ProcessTree::find_children() {
-  std::vector<pid_t> pending{root_->pid()};
-  for (const auto& [pid, group] : std::exchange(group_of_, {})) {
-    if (const pid_t now = getpgid(pid); now == group || now == pid) pending.push_back(pid);
+  std::vector<pid_t> known{root_->pid()};
+  for (const auto& [pid, group] : group_of_) {
+    if (const pid_t now = getpgid(pid); now == group || now == pid) known.push_back(pid);
   }
-  while (!pending.empty()) {
-    const pid_t pid = pending.back();
-    pending.pop_back();
-    const pid_t group = getpgid(pid);
-    // The root is in our group until it has set its own.
-    if (group <= 1 || group == getpgrp() || !group_of_.emplace(pid, group).second) continue;
-    for (const pid_t child : children_of(pid)) pending.push_back(child);
-  }
+  group_of_ = groups_of_family(std::move(known));
 }
 
 ProcessTree::Time ProcessTree::observe() {
@@ -34,46 +34,66 @@ ProcessTree::Time ProcessTree::observe() {
   return observed_ + pause;
 }
 
-void ProcessTree::end(Outcome outcome, bool kill_background) {
+void ProcessTree::kill_group(pid_t group) {
+  if (!std::exchange(groups_[group].killed, true)) kill(-group, SIGKILL);
+}
+
+void ProcessTree::add(pid_t pid, pid_t group) {
+  groups_.try_emplace(group);
+  if (outcome_ == Outcome::aborted && getsid(pid) == getsid(0)) kill_group(group);
+}
+
+void ProcessTree::end(Outcome outcome) {
   outcome_ = outcome;
+  if (outcome == Outcome::passed) mark_.reset();
   const bool aborted = outcome == Outcome::aborted;
   if (aborted || !group_of_.empty()) find_children();
-  groups_[root_->pid()].killed = kill_background || aborted;
-  for (const auto& [pid, group] : std::exchange(group_of_, {}))
-    groups_[group].killed |= kill_background || (aborted && getsid(pid) == getsid(0));
   if (aborted) root_->abandon();
-  for (const auto& [id, group] : groups_) {
-    if (group.killed) kill(-id, SIGKILL);
-  }
+  groups_[root_->pid()].killed = aborted;
+  for (const auto& [pid, group] : std::exchange(group_of_, {})) add(pid, group);
 }
 
 bool ProcessTree::prune() {
-  if (root_ && !root_->exited()) return true;
-  root_.reset();
+  if (root_ && root_->exited()) root_.reset();
   std::erase_if(groups_, [](const auto& each) { return !group_exists(each.first); });
-  return !groups_.empty();
+  return root_ || mark_ || !groups_.empty();
 }
 
-bool ProcessTree::inspect(ProcessGroups& all) {
+bool ProcessTree::inspect(ProcessTable& table) {
+  using enum ProcessTable::GroupState;
   if (!prune()) return false;
-  if (root_) return true;
-  for (auto& [id, group] : groups_) group.stuck = all.is_stuck(id);
+  for (const pid_t pid : mark_ ? table.marked(*mark_) : std::vector<pid_t>{}) {
+    if (const pid_t group = getpgid(pid); group > 1 && group != getpgrp()) add(pid, group);
+  }
+  for (auto& [id, group] : groups_) group.state = table.state_of(id);
   std::erase_if(groups_, [&](const auto& each) {
-    return !each.second.stuck && (outcome_ == Outcome::passed || !all.is_running(each.first));
+    return each.second.state == ended ||
+           (outcome_ == Outcome::passed && each.second.state != stuck);
   });
-  return !groups_.empty();
+  // One search can miss a process that forks and exits meanwhile.
+  if (std::exchange(seemed_empty_, groups_.empty()) && groups_.empty()) mark_.reset();
+  return root_ || mark_ || !groups_.empty();
+}
+
+void ProcessTree::kill_background(ProcessTable& table) {
+  std::vector<pid_t> known;
+  for (const auto& [id, group] : groups_)
+    std::ranges::copy(table.members(id), std::back_inserter(known));
+  for (const auto& [pid, group] : groups_of_family(std::move(known))) groups_.try_emplace(group);
+  for (const auto& [id, group] : groups_) kill_group(id);
 }
 
 pid_t ProcessTree::survivor() const {
   for (const auto& [id, group] : groups_) {
-    if (group.killed || group.stuck) return id;
+    if (group.killed || group.state == ProcessTable::GroupState::stuck) return id;
   }
-  return 0;
+  return root_ ? root_->pid() : 0;
 }
 
-bool ProcessTree::has_background_after(Outcome outcome) const {
-  return outcome == outcome_ && outcome != Outcome::passed &&
-         std::ranges::any_of(groups_, [](const auto& each) { return !each.second.killed; });
+bool ProcessTree::has_background() const {
+  return outcome_ != Outcome::passed && std::ranges::any_of(groups_, [](const auto& each) {
+           return each.second.state && !each.second.killed;
+         });
 }
 
 ProcessTree::Outcome outcome_of(const std::optional<Process::Exit>& exit) {

@@ -1,17 +1,19 @@
 // ProcessTree: one run of a command that is repeated, so that its processes must not pile up. It
 // includes children that change their process group, as under timeout(1) or su(1).
 //
-// A session for each run would be simpler, but it breaks setpgrp() and nice(1) in the command.
+// Orphans are found by their ProcessMark. A login session resets that, so children are also noted
+// while the command runs. A session for each run would break setpgrp() and nice(1) in the command.
 #pragma once
 
 #include <sys/types.h>
 
-#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "app/os/process.h"
 #include "app/os/process_table.h"
@@ -23,34 +25,40 @@ class ProcessTree {
   using Time = std::chrono::steady_clock::time_point;
   enum class Outcome : std::uint8_t { passed, failed, aborted };
 
-  // `root` has been started in its own process group.
-  explicit ProcessTree(std::unique_ptr<Process> root) : root_{std::move(root)} {}
+  // Like Process::start().
+  [[nodiscard]] int start(std::vector<std::string> argv, Process::Options options);
 
   [[nodiscard]] Process& root() { return *root_; }  // until end()
   // Notes the children before they become orphans. Returns when to call it again.
   Time observe();
   // An aborted run is killed with its children in our session. The rest are background processes.
-  void end(Outcome outcome, bool kill_background);
+  void end(Outcome outcome);
 
   // After end(), both forget what has ended, and return false once nothing is left to track. The
-  // first is quick, but may keep too much, and does not notice what the command itself has killed.
+  // first is quick, but may keep too much, and notices neither orphans nor stuck processes.
   bool prune();
-  bool inspect(ProcessGroups& all);
+  bool inspect(ProcessTable& table);
+  void kill_background(ProcessTable& table);
 
+  [[nodiscard]] Outcome outcome() const { return outcome_; }
   // A group with a process that has been killed but still exists, or 0.
   [[nodiscard]] pid_t survivor() const;
-  // Always false for `passed`, because those background processes are not limited.
-  [[nodiscard]] bool has_background_after(Outcome outcome) const;
+  // As of the last inspection. Those of a run that has passed are not tracked.
+  [[nodiscard]] bool has_background() const;
 
  private:
   struct Group {
-    bool killed = false;  // by us
-    bool stuck = false;
+    bool killed = false;                            // by us
+    std::optional<ProcessTable::GroupState> state;  // once inspected
   };
 
   void find_children();
+  void add(pid_t pid, pid_t group);
+  void kill_group(pid_t group);
 
-  std::unique_ptr<Process> root_;  // until it is reaped
+  std::unique_ptr<Process> root_ = std::make_unique<Process>();  // until it is reaped
+  std::optional<ProcessMark> mark_;                              // while processes may have it
+  bool seemed_empty_ = false;                                    // at the last inspection
   Time started_ = std::chrono::steady_clock::now();
   Time observed_ = started_;
   std::map<pid_t, pid_t> group_of_;  // the known processes, until end()
@@ -59,16 +67,5 @@ class ProcessTree {
 };
 
 [[nodiscard]] ProcessTree::Outcome outcome_of(const std::optional<Process::Exit>& exit);
-
-// True if a further run of `command` with this outcome must not keep its background processes. Such
-// a process may be a child that hangs, or a service that the command has restarted.
-template <class Command>
-[[nodiscard]] bool background_is_full(const std::multimap<Command, ProcessTree>& runs,
-                                      const Command& command, ProcessTree::Outcome outcome) {
-  constexpr int runs_max = 16;
-  const auto [first, last] = runs.equal_range(command);
-  const auto counts = [&](const auto& each) { return each.second.has_background_after(outcome); };
-  return std::count_if(first, last, counts) >= runs_max;
-}
 
 }  // namespace gossipod::app

@@ -82,40 +82,39 @@ Result<std::string> read_shell_output(ProcessTree& run, const ShellLimits& bound
 }  // namespace
 
 Result<std::string> Shell::run(const std::string& command, const ShellLimits& bounds) {
-  if (has_survivor(command))
+  const FinishedRuns::Command argv{"/bin/sh", "-c", command};
+  if (!await_killed(argv))
     return shell_error("not started, because its previous run could not be killed");
-  auto child = std::make_unique<Process>();
-  if (const int error = child->start({"/bin/sh", "-c", command}, {.errors = Process::Errors::pipe}))
+  ProcessTree tree;
+  if (const int error = tree.start(argv, {.errors = Process::Errors::pipe}))
     return shell_error("cannot start /bin/sh: " + std::generic_category().message(error));
-  child->input() = {};
-  ProcessTree tree{std::move(child)};
+  tree.root().input() = {};
   auto output = read_shell_output(tree, bounds);
-  end(command, std::move(tree));
-  return output;
+  const std::string warning = end(argv, std::move(tree));
+  if (output || warning.empty()) return output;
+  return shell_error(output.error().detail + "; " + warning);
 }
 
-bool Shell::has_survivor(const std::string& command) {
-  const std::lock_guard lock{mutex_};
-  ProcessGroups groups;
-  for (auto entry = leftovers_.begin(); entry != leftovers_.end();)
-    entry = entry->second.inspect(groups) ? std::next(entry) : leftovers_.erase(entry);
-  const auto [first, last] = leftovers_.equal_range(command);
-  return std::any_of(first, last, [](const auto& each) { return each.second.survivor() != 0; });
-}
-
-void Shell::end(const std::string& command, ProcessTree run) {
+bool Shell::await_killed(const FinishedRuns::Command& command) {
+  // A process that has just been killed needs a moment to end.
   constexpr std::chrono::milliseconds pause_max{256};
-  std::unique_lock lock{mutex_};
-  const auto outcome = outcome_of(run.root().exited());
-  run.end(outcome, background_is_full(leftovers_, command, outcome));
-  lock.unlock();
-  for (std::chrono::milliseconds pause{1}; pause <= pause_max; pause *= 2) {
-    if (ProcessGroups groups; !run.inspect(groups)) return;
-    if (run.survivor() == 0) break;
+  for (std::chrono::milliseconds pause{1};; pause *= 2) {
+    if (const std::lock_guard lock{mutex_};
+        !finished_.inspect() || finished_.survivors(command).empty())
+      return true;
+    if (pause > pause_max) return false;
     std::this_thread::sleep_for(pause);
   }
-  lock.lock();
-  leftovers_.emplace(command, std::move(run));
+}
+
+std::string Shell::end(const FinishedRuns::Command& command, ProcessTree run) {
+  const auto outcome = outcome_of(run.root().exited());
+  std::unique_lock lock{mutex_};
+  std::string warning = finished_.limit_warning(command, outcome);
+  const bool remains = finished_.add(command, std::move(run), outcome);
+  lock.unlock();
+  if (remains) await_killed(command);
+  return warning;
 }
 
 }  // namespace gossipod::app

@@ -8,11 +8,10 @@
 
 #include <cstddef>
 #include <functional>
-#include <map>
 #include <mutex>
 #include <string>
 
-#include "app/os/process_tree.h"
+#include "app/os/finished_runs.h"
 
 namespace gossipod::app {
 
@@ -29,11 +28,13 @@ class Shell {
   [[nodiscard]] Result<std::string> run(const std::string& command, const ShellLimits& bounds);
 
  private:
-  [[nodiscard]] bool has_survivor(const std::string& command);
-  void end(const std::string& command, ProcessTree run);
+  // Returns false if a killed process of the command survives.
+  bool await_killed(const FinishedRuns::Command& command);
+  // Returns FinishedRuns::limit_warning().
+  std::string end(const FinishedRuns::Command& command, ProcessTree run);
 
   std::mutex mutex_;
-  std::multimap<std::string, ProcessTree> leftovers_;  // by command
+  FinishedRuns finished_;
 };
 
 }  // namespace gossipod::app

@@ -67,7 +67,7 @@ class Membership {
     }
     if (const auto& check = options.check) {
       health_.emplace(checks_, *check, member.watch_options(*check),
-                      std::bind_front(&RunMember::on_check, &member));
+                      std::bind_front(&Membership::on_check, this));
       check_thread_.emplace(checks_.poller());
     }
   }
@@ -87,6 +87,12 @@ class Membership {
   }
 
  private:
+  void on_check(ServiceHealth health, const CheckResult& result) {
+    member_.on_check(health, result);
+    if (!result.warning.empty())
+      context_.output.write(context_.presenter.failed("check", result.warning));
+  }
+
   RunMember& member_;
   const RunContext context_;
   std::optional<Readiness> readiness_;

@@ -152,7 +152,7 @@ std::optional<Duration> ScriptRun::reap() {
 // The shell's children may survive it, and must not pile up.
 void ScriptRun::await_group(pid_t group, Duration pause) {
   after(short_timer_, pause, [this, group, pause] {
-    if (ProcessGroups{}.is_running(group))
+    if (ProcessTable{}.state_of(group) != ProcessTable::GroupState::ended)
       return await_group(group, std::min<Duration>(2 * pause, std::chrono::seconds{1}));
     finish();
     on_change_();

@@ -106,8 +106,13 @@ std::unique_ptr<LocalServices::Check> LocalServices::start_check(
   check->named = named;
   check->health = instance->health;  // a reload changes no health by itself
   check->watch.emplace(checks_, named.definition, HealthWatch::Options{.initial = check->health},
-                       [this, &state = *check, owner = std::weak_ptr{instance}](
-                           ServiceHealth health, const CheckResult& result) {
+                       [this, &state = *check, owner = std::weak_ptr{instance},
+                        title = service_title(instance->definition)](ServiceHealth health,
+                                                                     const CheckResult& result) {
+                         if (!result.warning.empty()) {
+                           log_.warn(fmt::format("agent: Service '{}': check '{}': {}", title,
+                                                 for_log(state.named.name), result.warning));
+                         }
                          state.on_result(health, result);
                          on_health(owner.lock());
                        });
