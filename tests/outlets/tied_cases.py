@@ -196,6 +196,16 @@ class TiedMembers(HostCase):
         x.send_signal(signal.SIGCONT)
         self.wait_for_health(a, {"x/web": "passing"})
 
+    def test_a_member_that_is_not_restored_is_named_before_any_change(self):
+        a = self.host()
+        self.agent("x", f"-join={a.address}", "-tag=gossipod_agent=a", "-tag=gossipod_svc=web:1:m")
+        wait_until(lambda: "'x' is still in maintenance" in a.ask("maint").stderr, a.output)
+
+    def test_an_untied_member_with_a_role_from_another_tag_is_named(self):
+        a = self.agent("a", "-maintenance-file=m", config={"dns_service_tag": "app"})
+        self.member(a, "x", "--service=web:1", "--tag=app=api")
+        self.assertIn("--agent': x", a.ask("maint", "-enable", "-service=api", check=False).stderr)
+
     def test_a_name_widens_the_drain_of_a_port(self):
         a = self.host()
         x = self.member(a, "x", "--agent=a", "--service=web:1")

@@ -73,9 +73,10 @@ void DrainKeeper::refresh(Definitions own, Definitions tied) {
 }
 
 void DrainKeeper::on_members(std::span<const serf::Member> changed, Definitions own) {
-  if (maintenance_.drains.empty()) return;
   auto tied = neighbours_.tied(changed);
   if (tied.empty()) return;
+  has_seen_tied_ = true;
+  if (maintenance_.drains.empty()) return;
   // Live members count as just seen, so that short-lived ones do not displace them.
   for (serf::Member& member : neighbours_.tied(node_.members())) {
     if (member.status != serf::Status::alive) continue;
@@ -120,7 +121,6 @@ Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitio
   if (stored && *next != maintenance_) stored = file_.write(*next);
   if (!stored) return stored;
   maintenance_ = *std::move(next);
-  has_changed_ = true;
   for (const serf::Member& member : members) server_.notify(member.name);
   log_.info(
       fmt::format("agent: Maintenance {} for {}{}", change.enable ? "enabled" : "disabled",
@@ -151,7 +151,7 @@ Result<Maintenance> DrainKeeper::after(const rpc::MaintenanceChange& change, Def
 }
 
 void DrainKeeper::describe(Json& into, Definitions own) const {
-  const bool unused = maintenance_.drains.empty() && !has_changed_;
+  const bool unused = maintenance_.drains.empty() && !has_seen_tied_;
   const auto members = unused ? std::vector<serf::Member>{} : node_.members();
   const auto tied = neighbours_.services(neighbours_.tied(members));
   Json unmatched = Json::array(), of_tied = Json::array();

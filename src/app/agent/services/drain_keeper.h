@@ -41,7 +41,7 @@ class DrainKeeper {
   Maintenance maintenance_;
   Neighbours neighbours_;
   DrainServer server_;
-  bool has_changed_ = false;  // by a request
+  bool has_seen_tied_ = false;
 };
 
 }  // namespace gossipod::app::agent

@@ -16,17 +16,13 @@ bool is_tied_to(const std::string& agent, const serf::Member& member) {
   return tag != member.tags.end() && tag->second == agent && member.name != agent;
 }
 
-void add_member_services(std::vector<ServiceDefinition>& all, const std::string& member,
-                         const MemberServices& provided) {
-  for (const Service& service : provided.services) all.push_back(member_service(member, service));
-}
-
 }  // namespace
 
 std::vector<ServiceDefinition> Neighbours::services(std::span<const serf::Member> members) const {
   std::vector<ServiceDefinition> all;
   for (const serf::Member& member : members) {
-    add_member_services(all, member.name, services_of(member.tags));
+    for (const Service& service : services_of(member.tags).services)
+      all.push_back(member_service(member.name, service));
     if (const auto role = unlisted_role(member.name, member.tags, role_)) all.push_back(*role);
   }
   return all;
@@ -49,12 +45,12 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
   for (const serf::Member& member : members) {
     const bool is_tied = is_tied_to(name_, member);
     if (member.name == name_ || (!is_tied && member.endpoint.ip != own.ip)) continue;
-    Neighbour one{member.name, is_tied, member.status == serf::Status::failed,
-                  services_of(member.tags)};
+    Neighbour one{member, is_tied, member.status == serf::Status::failed};
+    const MemberServices provided = services_of(member.tags);
     // A member withdraws its services before it announces a failure.
     const bool may_serve =
         is_tied && one.failed &&
-        std::ranges::count(one.provided.services, ServiceHealth::passing, &Service::health) > 0;
+        std::ranges::count(provided.services, ServiceHealth::passing, &Service::health) > 0;
     if (member.status != serf::Status::alive && !may_serve) continue;
     const auto compare = [&](bool wanted, ServiceHealth health) {
       one.concerned = one.concerned || wanted;
@@ -65,22 +61,23 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
       return host_drained ||
              (is_tied ? maintenance_.reaches(service) : maintenance_.of(service) != nullptr);
     };
-    const auto role = unlisted_role(one.name, member.tags, role_);
-    if (host_drained || role) compare(!role || is_covered(*role), one.provided.host);
-    for (const Service& service : one.provided.services)
-      compare(is_covered(member_service(one.name, service)), service.health);
-    all.push_back(std::move(one));
+    const auto role = unlisted_role(member.name, member.tags, role_);
+    if (host_drained || role) compare(!role || is_covered(*role), provided.host);
+    for (const Service& service : provided.services)
+      compare(is_covered(member_service(member.name, service)), service.health);
+    all.push_back(one);
   }
   return all;
 }
 
 std::vector<std::string> Neighbours::untied_matches(std::string_view target) const {
   std::vector<std::string> names;
-  for (const Neighbour& one : present(node_.members())) {
-    std::vector<ServiceDefinition> offered;
-    add_member_services(offered, one.name, one.provided);
+  const auto members = node_.members();
+  for (const Neighbour& one : present(members)) {
+    if (one.tied) continue;
+    const auto offered = services({&one.member, 1});
     const auto drain = parse_drain_target(target, offered);
-    if (!one.tied && drain && drain->matches_any(offered)) names.push_back(one.name);
+    if (drain && drain->matches_any(offered)) names.push_back(one.member.name);
   }
   return names;
 }
@@ -104,9 +101,10 @@ void Neighbours::await_known(std::chrono::steady_clock::time_point deadline,
                              const SerfAsync::Done<void>& done) const {
   std::string late;
   bool restored = true;
-  for (const Neighbour& one : present(node_.members())) {
+  const auto members = node_.members();
+  for (const Neighbour& one : present(members)) {
     if (!one.tied || one.failed) continue;
-    if (!one.drained) late += (late.empty() ? "" : ", ") + escaped(one.name);
+    if (!one.drained) late += (late.empty() ? "" : ", ") + escaped(one.member.name);
     if (!one.restored) restored = false;
   }
   if ((!late.empty() || !restored) && std::chrono::steady_clock::now() < deadline)
@@ -121,7 +119,7 @@ Json Neighbours::json(std::span<const serf::Member> members) const {
   for (const Neighbour& one : present(members)) {
     const bool restored = one.restored || !one.tied;
     if (one.concerned || !restored)
-      all.push_back({{"node", one.name},
+      all.push_back({{"node", one.member.name},
                      {"tied", one.tied},
                      {"drained", one.drained},
                      {"restored", restored}});

@@ -48,10 +48,9 @@ class Neighbours {
 
  private:
   struct Neighbour {
-    std::string name;
+    const serf::Member& member;
     bool tied = false;
-    bool failed = false;  // as far as this agent knows; other hosts may still list it
-    MemberServices provided{};
+    bool failed = false;     // as far as this agent knows; other hosts may still list it
     bool concerned = false;  // by a drain
     bool drained = true;     // as far as it is concerned
     bool restored = true;    // as far as it is not

@@ -27,9 +27,9 @@ std::string initial_services_tag(Definitions services, Maintenance maintenance) 
 }
 
 // An agent with services can always be drained. One without keeps all of the room for its tags.
-std::string longest_services_tag(Definitions services, Maintenance maintenance) {
-  if (!services.empty()) maintenance.drains.emplace_back();
-  return initial_services_tag(services, std::move(maintenance));
+std::string longest_services_tag(Definitions services, const Maintenance& maintenance) {
+  if (services.empty()) return current_services_tag({}, maintenance);
+  return initial_services_tag(services, {.drains = {Drain{}}});
 }
 
 Result<void> check_services_fit(Definitions services, const Maintenance& maintenance,

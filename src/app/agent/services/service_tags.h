@@ -16,7 +16,8 @@ namespace gossipod::app::agent {
 // What the agent advertises before any check has run.
 [[nodiscard]] std::string initial_services_tag(Definitions services, Maintenance maintenance);
 // The room that it needs until a reload.
-[[nodiscard]] std::string longest_services_tag(Definitions services, Maintenance maintenance);
+[[nodiscard]] std::string longest_services_tag(Definitions services,
+                                               const Maintenance& maintenance);
 
 // Fails if the services do not fit beside `tags`, and names the first one that does not.
 Result<void> check_services_fit(Definitions services, const Maintenance& maintenance,
