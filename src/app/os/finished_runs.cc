@@ -37,7 +37,7 @@ bool FinishedRuns::inspect() {
     for (const auto outcome : {ProcessTree::Outcome::failed, ProcessTree::Outcome::aborted}) {
       const auto indexes = runs_with_background(runs, outcome);
       for (std::size_t at = oldest_runs_kept; at + newest_runs_kept < indexes.size(); ++at)
-        runs[indexes[at]].kill_background(table_);
+        runs[indexes[at]].kill_background();
     }
   }
   std::erase_if(runs_, [](const auto& each) { return each.second.empty(); });

@@ -9,6 +9,14 @@
 #include <vector>
 
 namespace gossipod::app {
+namespace {
+
+bool is_zombie_or_gone(pid_t pid) {
+  const auto status = process_status(pid);
+  return status ? status->zombie : getpgid(pid) < 0;
+}
+
+}  // namespace
 
 int ProcessTree::start(std::vector<std::string> argv, Process::Options options) {
   options.lock_limit = marked_lock_limit();
@@ -39,7 +47,7 @@ void ProcessTree::kill_group(pid_t group) {
 }
 
 void ProcessTree::add(pid_t pid, pid_t group) {
-  groups_.try_emplace(group);
+  groups_[group].processes.push_back(pid);
   if (outcome_ == Outcome::aborted && getsid(pid) == getsid(0)) kill_group(group);
 }
 
@@ -65,7 +73,10 @@ bool ProcessTree::inspect(ProcessTable& table) {
   for (const pid_t pid : mark_ ? table.marked(*mark_) : std::vector<pid_t>{}) {
     if (const pid_t group = getpgid(pid); group > 1 && group != getpgrp()) add(pid, group);
   }
-  for (auto& [id, group] : groups_) group.state = table.state_of(id);
+  for (auto& [id, group] : groups_) {
+    group.state = table.state_of(id);
+    group.processes = table.members(id);
+  }
   std::erase_if(groups_, [&](const auto& each) {
     return each.second.state == ended ||
            (outcome_ == Outcome::passed && each.second.state != stuck);
@@ -75,17 +86,19 @@ bool ProcessTree::inspect(ProcessTable& table) {
   return root_ || mark_ || !groups_.empty();
 }
 
-void ProcessTree::kill_background(ProcessTable& table) {
+void ProcessTree::kill_background() {
   std::vector<pid_t> known;
   for (const auto& [id, group] : groups_)
-    std::ranges::copy(table.members(id), std::back_inserter(known));
-  for (const auto& [pid, group] : groups_of_family(std::move(known))) groups_.try_emplace(group);
+    std::ranges::copy(group.processes, std::back_inserter(known));
+  for (const auto& [pid, group] : groups_of_family(std::move(known))) add(pid, group);
   for (const auto& [id, group] : groups_) kill_group(id);
 }
 
 pid_t ProcessTree::survivor() const {
   for (const auto& [id, group] : groups_) {
-    if (group.killed || group.state == ProcessTable::GroupState::stuck) return id;
+    if (!group.killed && group.state != ProcessTable::GroupState::stuck) continue;
+    if (group.processes.empty() || !std::ranges::all_of(group.processes, is_zombie_or_gone))
+      return id;
   }
   return root_ ? root_->pid() : 0;
 }

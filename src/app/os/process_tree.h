@@ -38,7 +38,7 @@ class ProcessTree {
   // first is quick, but may keep too much, and notices neither orphans nor stuck processes.
   bool prune();
   bool inspect(ProcessTable& table);
-  void kill_background(ProcessTable& table);
+  void kill_background();
 
   [[nodiscard]] Outcome outcome() const { return outcome_; }
   // A group with a process that has been killed but still exists, or 0.
@@ -50,6 +50,7 @@ class ProcessTree {
   struct Group {
     bool killed = false;                            // by us
     std::optional<ProcessTable::GroupState> state;  // once inspected
+    std::vector<pid_t> processes;                   // as far as they are known
   };
 
   void find_children();

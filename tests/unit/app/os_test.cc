@@ -1,11 +1,15 @@
 // Child processes and buffered output.
 #include <gtest/gtest.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
 
 #include <chrono>
 #include <csignal>
 #include <future>
 #include <string>
+#include <thread>
 
+#include "app/os/finished_runs.h"
 #include "app/os/output.h"
 #include "app/os/process.h"
 #include "app/os/shell_command.h"
@@ -40,6 +44,24 @@ TEST(Process, StartingAChildKeepsThePendingSignalOfAnother) {
     sigpending(&signals);
     EXPECT_EQ(sigismember(&signals, SIGCHLD), 1);
   }).get();
+}
+
+TEST(FinishedRuns, ZombiesDoNotCountAsSurvivors) {
+  const FinishedRuns::Command command{"/bin/sh", "-c", "sleep 100 & echo $!; wait"};
+  prctl(PR_SET_CHILD_SUBREAPER, 1);  // like an init that does not reap
+  ProcessTree run;
+  ASSERT_EQ(run.start(command, {}), 0);
+  std::string child;
+  while (child.empty() && read_available(run.root().output().get(), child))
+    std::this_thread::yield();
+  const auto pids = {run.root().pid(), std::stoi(child)};
+  FinishedRuns runs;
+  runs.add(command, std::move(run), ProcessTree::Outcome::aborted);
+  siginfo_t info{};
+  for (const pid_t pid : pids) waitid(P_PID, static_cast<id_t>(pid), &info, WEXITED | WNOWAIT);
+  EXPECT_TRUE(runs.survivors(command).empty());
+  EXPECT_GT(waitpid(std::stoi(child), nullptr, 0), 0);
+  prctl(PR_SET_CHILD_SUBREAPER, 0);
 }
 
 TEST(OutputQueue, ReportsDroppedWritesWhereTheyAreMissing) {
