@@ -66,6 +66,7 @@ class HangingChecks(ServiceCase):
         with hanging():
             wait_for_tag(a, "a", "web:0:f")
             wait_for_output(a, "could not be killed")
+            a.wait_for_line("could not be killed")
             runs = a.read("runs")
             a.reload([])
             a.reload(services)
@@ -93,10 +94,10 @@ class HangingChecks(ServiceCase):
     def test_children_in_another_session_are_bounded(self):
         heal = "if test -e heal; then (sleep 1; touch healed) > /dev/null 2>&1 & exit 1; fi"
         a = self.start("a", web(command=f"{heal}; setsid {CHILD} > /dev/null & wait"))
-        wait_until(lambda: len(a.read("pids").split()) > 20, a.output)
+        wait_until(lambda: len(a.read("pids").split()) > 68, a.output)
         a.write("heal", "")
         wait_until((a.folder / "healed").exists, "a background process of a run that has failed")
-        wait_until(lambda: running_children(a) == 16, "the end of the others")
+        wait_until(lambda: running_children(a) == 64, "the end of the others")
         (a.folder / "heal").unlink()
         wait_for_output(a, "too many failed runs")
 
@@ -108,29 +109,33 @@ class HangingChecks(ServiceCase):
             self.assert_orphans_are_bounded(f"exec > /dev/null 2>&1; {script} exit 1")
 
     def assert_orphans_are_bounded(self, script):
-        a = self.start("a", web(command=f"test -e ok && exit; echo >> runs; {script.format(CHILD)}"))
-        wait_until(lambda: len(a.read("runs")) > 24, a.output)
+        a = self.start("a", web(command="test -e ok && exit; test -e pause && exit 1; "
+                                        f"echo >> runs; {script.format(CHILD)}"))
+        wait_until(lambda: len(a.read("runs")) > 72, a.output)
         a.wait_for_line("too many failed runs")
+        a.write("pause", "")
+        wait_until(lambda: running_children(a) == 64, lambda: running_children(a))
         a.write("ok", "")
         wait_for_tag(a, "a", "web:0:p")
-        wait_until(lambda: running_children(a) == 16, lambda: running_children(a))
         self.assertEqual(a.output().count("too many failed runs"), 1)
 
     def test_a_check_at_the_limit_can_restart_its_service(self):
-        restart = "mkdir once && { (sleep 1; touch ok) & }"
-        a = self.start("a", web(command="exec > /dev/null 2>&1; test -e ok && exit; "
-                                        f"if test -e down; then {restart}; else {CHILD} & fi; false"))
-        a.wait_for_line("too many")
-        a.write("down", "")
-        wait_for_tag(a, "a", "web:0:p")
+        # Each failed run leaks a probe. Run 80 starts the service, and run 100 passes.
+        script = (f"echo >> runs; case $(wc -l < runs) in 80) {CHILD} & echo $! > service;; "
+                  f"100) exit 0;; 2??) echo > done;; *) test -e done || {CHILD} & esac; false")
+        a = self.start("a", web(command=f"exec > /dev/null 2>&1; {script}", timeout="1m"))
+        wait_until(lambda: a.read("done"), a.output)
+        last = a.read("pids").split()[-90:]
+        wait_until(lambda: sum(map(is_running, last)) <= 64, "the limit")
+        self.assertTrue(is_running(int(a.read("service"))))
 
     def test_orphans_of_a_seed_command_are_bounded(self):
         command = f"echo >> runs; setsid --fork {CHILD} > /dev/null 2>&1; false"
         a = self.start("a", [], f"-retry-join=exec:{command}", "-retry-interval=1s")
-        for count in range(19):
+        for count in range(67):
             wait_until(lambda count=count: len(a.read("runs")) > count, a.output)
         a.wait_for_line("too many failed runs")
-        wait_until(lambda: running_children(a) == 16, lambda: running_children(a))
+        wait_until(lambda: running_children(a) == 64, lambda: running_children(a))
 
     def test_a_stop_kills_the_orphans_of_a_running_check(self):
         command = "(timeout 100 sh -c 'echo $$ >> pids; exec sleep 100' &); sleep 100"

@@ -83,7 +83,7 @@ class CommandRun final : public CheckRun {
     std::string text =
         "not started, because earlier runs could not be killed; their process groups:";
     for (const pid_t group : groups) text += ' ' + std::to_string(group);
-    done_({false, text});
+    done_({.passed = false, .output = text, .warning = text});
   }
 
   void start() {

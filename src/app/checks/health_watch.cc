@@ -50,8 +50,8 @@ void HealthWatch::finish(CheckResult result) {
   schedule(Poller::after(interval_, started_));
   interval_ += std::min(interval_ / 10, check_.interval - interval_);
   result.output.resize(std::min(result.output.size(), check_output_bytes_max));
-  if (has_warned_) result.warning.clear();
-  has_warned_ = !result.passed && (has_warned_ || !result.warning.empty());
+  if (result.warning == last_warning_) result.warning.clear();
+  if (result.passed || !result.warning.empty()) last_warning_ = result.warning;
   on_result_(thresholds_.on_check(result.passed), result);
 }
 

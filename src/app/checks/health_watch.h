@@ -8,6 +8,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <string>
 
 #include "app/checks/check.h"
 #include "app/checks/check_definition.h"
@@ -45,7 +46,7 @@ class HealthWatch {
   Health thresholds_;
   Duration interval_;
   Poller::Time started_{};
-  bool has_warned_ = false;
+  std::string last_warning_;
   std::unique_ptr<CheckRun> run_;
   Poller::Wait wait_;
 };

@@ -49,7 +49,7 @@ void Leftovers::inspect() {
   const Poller::Time started = Poller::now();
   const bool runs_remain = runs_.inspect();
   earliest_inspection_ =
-      started + std::min<Duration>(20 * (Poller::now() - started), inspection_pause_max);
+      started + std::min<Duration>(100 * (Poller::now() - started), inspection_pause_max);
   next_inspection_ = Poller::Time::max();
   if (runs_remain) inspect_later();
 }

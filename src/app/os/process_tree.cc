@@ -53,7 +53,7 @@ void ProcessTree::add(pid_t pid, pid_t group) {
 
 void ProcessTree::end(Outcome outcome) {
   outcome_ = outcome;
-  if (outcome == Outcome::passed) mark_.reset();
+  if (outcome == Outcome::passed) release_background();
   const bool aborted = outcome == Outcome::aborted;
   if (aborted || !group_of_.empty()) find_children();
   if (aborted) root_->abandon();
@@ -78,8 +78,9 @@ bool ProcessTree::inspect(ProcessTable& table) {
     group.processes = table.members(id);
   }
   std::erase_if(groups_, [&](const auto& each) {
-    return each.second.state == ended ||
-           (outcome_ == Outcome::passed && each.second.state != stuck);
+    const Group& group = each.second;
+    return group.state == ended ||
+           (outcome_ == Outcome::passed && !group.killed && group.state != stuck);
   });
   // One search can miss a process that forks and exits meanwhile.
   if (std::exchange(seemed_empty_, groups_.empty()) && groups_.empty()) mark_.reset();
@@ -92,6 +93,11 @@ void ProcessTree::kill_background() {
     std::ranges::copy(group.processes, std::back_inserter(known));
   for (const auto& [pid, group] : groups_of_family(std::move(known))) add(pid, group);
   for (const auto& [id, group] : groups_) kill_group(id);
+}
+
+void ProcessTree::release_background() {
+  outcome_ = Outcome::passed;
+  mark_.reset();
 }
 
 pid_t ProcessTree::survivor() const {
