@@ -99,7 +99,7 @@ class HangingChecks(ServiceCase):
         wait_until((a.folder / "healed").exists, "a background process of a run that has failed")
         wait_until(lambda: running_children(a) == 64, "the end of the others")
         (a.folder / "heal").unlink()
-        wait_for_output(a, "too many failed runs")
+        wait_for_output(a, "too many runs")
 
     def test_an_orphan_in_another_session(self):
         self.assert_orphans_are_bounded("setsid --fork {} > /dev/null; sleep 60")
@@ -108,25 +108,28 @@ class HangingChecks(ServiceCase):
         for script in ("timeout 1h {} &", "(sleep 0.1; env -i setsid --fork {}) &"):
             self.assert_orphans_are_bounded(f"exec > /dev/null 2>&1; {script} exit 1")
 
+    def test_orphans_of_a_check_that_sometimes_passes(self):
+        self.assert_orphans_are_bounded(
+            "case $(wc -l < runs) in 30|60) exit;; esac; {} > /dev/null 2>&1 & exit 1")
+
     def assert_orphans_are_bounded(self, script):
         a = self.start("a", web(command="test -e ok && exit; test -e pause && exit 1; "
                                         f"echo >> runs; {script.format(CHILD)}"))
         wait_until(lambda: len(a.read("runs")) > 72, a.output)
-        a.wait_for_line("too many failed runs")
+        a.wait_for_line("too many runs")
         a.write("pause", "")
         wait_until(lambda: running_children(a) == 64, lambda: running_children(a))
         a.write("ok", "")
         wait_for_tag(a, "a", "web:0:p")
-        self.assertEqual(a.output().count("too many failed runs"), 1)
+        self.assertEqual(a.output().count("too many runs"), 1)
 
     def test_a_check_at_the_limit_can_restart_its_service(self):
-        # Each failed run leaks a probe. Run 80 starts the service, and run 100 passes.
-        script = (f"echo >> runs; case $(wc -l < runs) in 80) {CHILD} & echo $! > service;; "
-                  f"100) exit 0;; 2??) echo > done;; *) test -e done || {CHILD} & esac; false")
+        # Each run leaks a probe. Run 80 starts the service, which is ready 20 runs later.
+        script = (f"echo >> runs; n=$(wc -l < runs); test $n -gt 100 && exit; {CHILD} & "
+                  "test $n = 80 && echo $! > service; false")
         a = self.start("a", web(command=f"exec > /dev/null 2>&1; {script}", timeout="1m"))
-        wait_until(lambda: a.read("done"), a.output)
-        last = a.read("pids").split()[-90:]
-        wait_until(lambda: sum(map(is_running, last)) <= 64, "the limit")
+        wait_for_tag(a, "a", "web:0:p")
+        wait_until(lambda: running_children(a) == 64, "the limit")
         self.assertTrue(is_running(int(a.read("service"))))
 
     def test_orphans_of_a_seed_command_are_bounded(self):
@@ -134,7 +137,7 @@ class HangingChecks(ServiceCase):
         a = self.start("a", [], f"-retry-join=exec:{command}", "-retry-interval=1s")
         for count in range(67):
             wait_until(lambda count=count: len(a.read("runs")) > count, a.output)
-        a.wait_for_line("too many failed runs")
+        a.wait_for_line("too many runs")
         wait_until(lambda: running_children(a) == 64, lambda: running_children(a))
 
     def test_a_stop_kills_the_orphans_of_a_running_check(self):

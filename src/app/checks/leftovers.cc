@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <ctime>
 #include <string>
 #include <utility>
 
@@ -9,6 +10,12 @@ namespace gossipod::app {
 namespace {
 
 constexpr std::chrono::seconds inspection_pause_max{5};
+
+Duration thread_cpu_time() {
+  timespec time{};
+  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+  return std::chrono::seconds{time.tv_sec} + std::chrono::nanoseconds{time.tv_nsec};
+}
 
 }  // namespace
 
@@ -46,10 +53,10 @@ void Leftovers::discard(std::list<Pipes>::iterator pipes) {
 
 // The pause after it grows with its cost, so that many processes do not delay the checks.
 void Leftovers::inspect() {
-  const Poller::Time started = Poller::now();
+  const Duration before = thread_cpu_time();
   const bool runs_remain = runs_.inspect();
   earliest_inspection_ =
-      started + std::min<Duration>(100 * (Poller::now() - started), inspection_pause_max);
+      Poller::after(std::min<Duration>(100 * (thread_cpu_time() - before), inspection_pause_max));
   next_inspection_ = Poller::Time::max();
   if (runs_remain) inspect_later();
 }

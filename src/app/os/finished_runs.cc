@@ -22,13 +22,6 @@ std::vector<std::size_t> runs_with_background(const std::vector<ProcessTree>& ru
 }  // namespace
 
 bool FinishedRuns::add(const Command& command, ProcessTree run, ProcessTree::Outcome outcome) {
-  const auto earlier = runs_.find(command);
-  if (outcome == ProcessTree::Outcome::passed && earlier != runs_.end()) {
-    // One of the failed runs may have started the service that now works.
-    for (ProcessTree& each : earlier->second) {
-      if (each.outcome() == ProcessTree::Outcome::failed) each.release_background();
-    }
-  }
   run.end(outcome);
   if (!run.prune()) return false;
   runs_[command].push_back(std::move(run));
@@ -68,7 +61,7 @@ std::string FinishedRuns::limit_warning(const Command& command,
   if (found == runs_.end() ||
       runs_with_background(found->second, outcome).size() < oldest_runs_kept + newest_runs_kept)
     return {};
-  return "too many failed runs have left background processes; any excess is killed";
+  return "too many runs have left background processes; any excess is killed";
 }
 
 }  // namespace gossipod::app

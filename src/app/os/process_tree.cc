@@ -53,7 +53,7 @@ void ProcessTree::add(pid_t pid, pid_t group) {
 
 void ProcessTree::end(Outcome outcome) {
   outcome_ = outcome;
-  if (outcome == Outcome::passed) release_background();
+  if (outcome == Outcome::passed) mark_.reset();
   const bool aborted = outcome == Outcome::aborted;
   if (aborted || !group_of_.empty()) find_children();
   if (aborted) root_->abandon();
@@ -79,8 +79,7 @@ bool ProcessTree::inspect(ProcessTable& table) {
   }
   std::erase_if(groups_, [&](const auto& each) {
     const Group& group = each.second;
-    return group.state == ended ||
-           (outcome_ == Outcome::passed && !group.killed && group.state != stuck);
+    return group.state == ended || (outcome_ == Outcome::passed && group.state != stuck);
   });
   // One search can miss a process that forks and exits meanwhile.
   if (std::exchange(seemed_empty_, groups_.empty()) && groups_.empty()) mark_.reset();
@@ -93,11 +92,6 @@ void ProcessTree::kill_background() {
     std::ranges::copy(group.processes, std::back_inserter(known));
   for (const auto& [pid, group] : groups_of_family(std::move(known))) add(pid, group);
   for (const auto& [id, group] : groups_) kill_group(id);
-}
-
-void ProcessTree::release_background() {
-  outcome_ = Outcome::passed;
-  mark_.reset();
 }
 
 pid_t ProcessTree::survivor() const {

@@ -39,7 +39,6 @@ class ProcessTree {
   bool prune();
   bool inspect(ProcessTable& table);
   void kill_background();
-  void release_background();  // treats the run as one that has passed
 
   [[nodiscard]] Outcome outcome() const { return outcome_; }
   // A group with a process that has been killed but still exists, or 0.
