@@ -122,6 +122,9 @@ class HangingChecks(ServiceCase):
         a.write("ok", "")
         wait_for_tag(a, "a", "web:0:p")
         self.assertEqual(a.output().count("too many runs"), 1)
+        for name in ("pause", "ok"):
+            (a.folder / name).unlink()
+        wait_until(lambda: a.output().count("': too many runs") == 2, "a second warning")
 
     def test_a_check_at_the_limit_can_restart_its_service(self):
         # Each run leaks a probe. Run 80 starts the service, which is ready 20 runs later.
@@ -139,6 +142,17 @@ class HangingChecks(ServiceCase):
             wait_until(lambda count=count: len(a.read("runs")) > count, a.output)
         a.wait_for_line("too many runs")
         wait_until(lambda: running_children(a) == 64, lambda: running_children(a))
+
+    def test_a_seed_command_keeps_few_pipes_open(self):
+        command = f"{CHILD} > /dev/null & echo 127.0.0.1:{steady_port()}"
+        a = self.start("a", [], f"-retry-join=exec:{command}", "-retry-interval=1s")
+        wait_until(lambda: len(a.read("pids").split()) > 8, a.output)
+        theirs = {os.readlink(f"/proc/{pid}/fd/2") for pid in a.read("pids").split()[:7]}
+        ours = set()
+        for descriptor in Path(f"/proc/{a.process.pid}/fd").iterdir():
+            with contextlib.suppress(FileNotFoundError):
+                ours.add(os.readlink(descriptor))
+        self.assertEqual(len(ours & theirs), 4)
 
     def test_a_stop_kills_the_orphans_of_a_running_check(self):
         command = "(timeout 100 sh -c 'echo $$ >> pids; exec sleep 100' &); sleep 100"

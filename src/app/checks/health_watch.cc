@@ -51,7 +51,7 @@ void HealthWatch::finish(CheckResult result) {
   interval_ += std::min(interval_ / 10, check_.interval - interval_);
   result.output.resize(std::min(result.output.size(), check_output_bytes_max));
   if (result.warning == last_warning_) result.warning.clear();
-  if (!result.warning.empty()) last_warning_ = result.warning;
+  if (result.passed || !result.warning.empty()) last_warning_ = result.warning;
   on_result_(thresholds_.on_check(result.passed), result);
 }
 

@@ -27,10 +27,9 @@ void Leftovers::add(const Command& command, ProcessTree tree, ProcessTree::Outco
 }
 
 void Leftovers::keep_pipes(const Command& command, Process& root) {
-  constexpr int per_command_max = 4;
   runtime::Fd output = std::move(root.output()), errors = std::move(root.errors());
   if ((!output && !errors) || pipes_.size() >= piped_max_ ||
-      std::ranges::count(pipes_, command, &Pipes::command) >= per_command_max)
+      std::ranges::count(pipes_, command, &Pipes::command) >= piped_runs_max)
     return;
   const auto pipes = pipes_.emplace(pipes_.end(), poller_);
   pipes->command = command;

@@ -16,6 +16,9 @@
 
 namespace gossipod::app {
 
+// The output of background processes is read for this many runs of one command.
+inline constexpr int piped_runs_max = 4;
+
 class FinishedRuns {
  public:
   using Command = std::vector<std::string>;

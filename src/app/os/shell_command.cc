@@ -36,10 +36,11 @@ Result<std::string> shell_result(Process::Exit exit, std::string output, std::st
 }
 
 // Reads on while background processes of the command live, so that they get no SIGPIPE.
-void discard_rest(runtime::Fd output, runtime::Fd errors) {
-  if (!output && !errors) return;
+void discard_rest(runtime::Fd output, runtime::Fd errors, std::shared_ptr<void>& readers) {
+  if ((!output && !errors) || readers.use_count() > piped_runs_max) return;
+  if (!readers) readers = std::make_shared<char>();
   try {
-    std::thread{[output = std::move(output), errors = std::move(errors)]() mutable {
+    std::thread{[output = std::move(output), errors = std::move(errors), readers]() mutable {
       for (std::string text; output || errors; text.clear()) {
         await_readable(output, errors, -1);
         read_or_close(output, text);
@@ -70,7 +71,6 @@ Result<std::string> read_shell_output(ProcessTree& run, const ShellLimits& bound
     errors.erase(0, errors.size() - std::min(errors.size(), error_bytes_max));
     if (text.size() > bounds.bytes_max) return text;
     if (exit && (now > deadline || !(exit->code() == 0 ? child.output() : child.errors()))) {
-      discard_rest(std::move(child.output()), std::move(child.errors()));
       return shell_result(*exit, std::move(text), errors);
     }
     if (bounds.stopped && bounds.stopped()) return shell_error("was stopped");
@@ -90,7 +90,9 @@ Result<std::string> Shell::run(const std::string& command, const ShellLimits& bo
     return shell_error("cannot start /bin/sh: " + std::generic_category().message(error));
   tree.root().input() = {};
   auto output = read_shell_output(tree, bounds);
-  const std::string warning = end(argv, std::move(tree));
+  const auto outcome = outcome_of(tree.root().exited());
+  if (output && output->size() > bounds.bytes_max) tree.root().output() = {};  // ends the writer
+  const std::string warning = end(argv, std::move(tree), outcome);
   if (output || warning.empty()) return output;
   return shell_error(output.error().detail + "; " + warning);
 }
@@ -107,9 +109,11 @@ bool Shell::await_killed(const FinishedRuns::Command& command) {
   }
 }
 
-std::string Shell::end(const FinishedRuns::Command& command, ProcessTree run) {
-  const auto outcome = outcome_of(run.root().exited());
+std::string Shell::end(const FinishedRuns::Command& command, ProcessTree run,
+                       ProcessTree::Outcome outcome) {
   std::unique_lock lock{mutex_};
+  if (outcome != ProcessTree::Outcome::aborted)
+    discard_rest(std::move(run.root().output()), std::move(run.root().errors()), readers_[command]);
   std::string warning = finished_.limit_warning(command, outcome);
   const bool remains = finished_.add(command, std::move(run), outcome);
   lock.unlock();

@@ -8,6 +8,8 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
+#include <memory>
 #include <mutex>
 #include <string>
 
@@ -31,10 +33,13 @@ class Shell {
   // Returns false if a killed process of the command survives.
   bool await_killed(const FinishedRuns::Command& command);
   // Returns FinishedRuns::limit_warning().
-  std::string end(const FinishedRuns::Command& command, ProcessTree run);
+  std::string end(const FinishedRuns::Command& command, ProcessTree run,
+                  ProcessTree::Outcome outcome);
 
   std::mutex mutex_;
   FinishedRuns finished_;
+  // Each thread that discards late output of the command holds a copy.
+  std::map<FinishedRuns::Command, std::shared_ptr<void>> readers_;
 };
 
 }  // namespace gossipod::app
