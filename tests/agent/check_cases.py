@@ -200,6 +200,7 @@ class HangingChecks(ServiceCase):
                                         f'"{script}"; echo >> overlaps', timeout="500ms"))
         wait_until(lambda: len(a.read("runs")) > 10, a.output)
         self.assertEqual(a.read("overlaps"), "")
+        self.assertEqual(a.stop(), 0)  # SIGKILL would leave the running check's children
 
     def test_a_command_may_set_its_process_group(self):
         script = "import os; os.setpgrp()"
