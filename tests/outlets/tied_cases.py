@@ -180,6 +180,14 @@ class TiedMembers(HostCase):
         a.ask("maint", "-enable", "-service=db")
         self.wait_for_health(a, {"x/web": "passing", "x/api": "passing", "y/db": "maintenance"})
 
+    def test_a_role_is_selected_by_its_port_from_another_tag(self):
+        a = self.agent("a", "-maintenance-file=m", config={"dns_port_tag": "p"})
+        self.member(a, "x", "--agent=a", "--service=web:1", "--tag=role=db", "--tag=p=2")
+        self.member(a, "y", "--agent=a", "--tag=role=db", "--tag=p=3", "--tag=port=2")
+        for action, wanted in (("-enable", "maintenance"), ("-disable", "passing")):
+            self.assertEqual(a.ask("maint", action, "-service=db:2").stderr, "")
+            self.wait_for_health(a, {"x/web": "passing", "x/db": wanted, "y/db": "passing"})
+
     def test_the_drain_of_a_role_without_a_name_spares_other_members(self):
         a = self.host()
         self.member(a, "x", "--agent=a", "--tag=role=my app")

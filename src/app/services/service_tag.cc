@@ -169,6 +169,11 @@ std::optional<ServiceList> decode_services(std::string_view text) {
   return list;
 }
 
+Service role_of(const serf::Tags& tags, RoleTags role) {
+  return {lower_case(tag_value(tags, role.service)),
+          parse_port(tag_value(tags, role.port)).value_or(0), ServiceHealth::passing};
+}
+
 MemberServices services_of(const serf::Tags& tags, RoleTags role) {
   auto list = decode_services(tag_value(tags, services_tag));
   MemberServices member{.malformed = !list};
@@ -176,11 +181,9 @@ MemberServices services_of(const serf::Tags& tags, RoleTags role) {
   if (tag_value(tags, "health") == "failing") member.host = ServiceHealth::failing;
   if (list && list->host_maintenance) member.host = ServiceHealth::maintenance;
 
-  std::string name = lower_case(tag_value(tags, role.service));
-  if (!name.empty() && std::ranges::count(member.services, name, &Service::name) == 0) {
-    member.services.push_back({std::move(name), parse_port(tag_value(tags, role.port)).value_or(0),
-                               ServiceHealth::passing});
-  }
+  Service plain = role_of(tags, role);
+  if (!plain.name.empty() && std::ranges::count(member.services, plain.name, &Service::name) == 0)
+    member.services.push_back(std::move(plain));
   for (Service& service : member.services) {
     if (member.host != ServiceHealth::passing && service.health != ServiceHealth::maintenance)
       service.health = member.host;

@@ -70,6 +70,8 @@ struct MemberServices {
 
 // All services of a member. The role tag adds one, unless the services tag has that name.
 [[nodiscard]] MemberServices services_of(const serf::Tags& tags, RoleTags role = {});
+// The service that the role tags describe. Its name is empty if there is none.
+[[nodiscard]] Service role_of(const serf::Tags& tags, RoleTags role);
 
 // Clears each address that is the member's own. Of two instances that then coincide, the first
 // stays.

@@ -33,13 +33,13 @@ void DrainServer::respond(const DrainMessage& request, bool by_stream) const {
   const Members members = node_.members();
   const MemberEntry* member = members.find(request.sender);
   if (member == nullptr) return;
-  const auto role = maintenance_.drains.empty()
-                        ? std::nullopt
-                        : unlisted_role(request.sender, serf::tags_of(member->metadata()), role_);
+  const serf::Tags tags =
+      maintenance_.drains.empty() ? serf::Tags{} : serf::tags_of(member->metadata());
+  const auto role = unlisted_role(request.sender, tags, role_);
   const bool whole = maintenance_.of_host() != nullptr || (role && maintenance_.reaches(*role));
   ServiceList drained{request.list.services, whole};
   std::erase_if(drained.services, [&](const Service& service) {
-    return !maintenance_.reaches(member_service(request.sender, service));
+    return !maintenance_.reaches(member_service(request.sender, tags, role_, service));
   });
   send(request.sender, {DrainMessage::Kind::response, request.id, drained, name_}, by_stream);
 }

@@ -22,7 +22,7 @@ std::vector<ServiceDefinition> Neighbours::services(std::span<const serf::Member
   std::vector<ServiceDefinition> all;
   for (const serf::Member& member : members) {
     for (const Service& service : services_of(member.tags).services)
-      all.push_back(member_service(member.name, service));
+      all.push_back(member_service(member.name, member.tags, role_, service));
     if (const auto role = unlisted_role(member.name, member.tags, role_)) all.push_back(*role);
   }
   return all;
@@ -64,7 +64,7 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
     const auto role = unlisted_role(member.name, member.tags, role_);
     if (host_drained || role) compare(!role || is_covered(*role), provided.host);
     for (const Service& service : provided.services)
-      compare(is_covered(member_service(member.name, service)), service.health);
+      compare(is_covered(member_service(member.name, member.tags, role_, service)), service.health);
     all.push_back(one);
   }
   return all;
