@@ -1,7 +1,9 @@
 """An agent with services. A service made by switched() passes while its file NAME.up exists."""
 
+import contextlib
 import json
 import signal
+import subprocess
 import unittest
 
 from agents import Agent, wait_until
@@ -19,6 +21,14 @@ class ServiceAgent(Agent):
         stored = [f"-maintenance-file={state}"] if state else []
         super().__init__(name, *stored, *flags, config={"services": services, **(settings or {})},
                          **named)
+
+    def close(self):
+        """SIGKILL alone would leave the children of a running check."""
+        if self.process:
+            self.signal(signal.SIGCONT)
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                self.stop(signal.SIGTERM)
+        super().close()
 
     def switch(self, name, up):
         self.write(f"{name}.up", "") if up else (self.folder / f"{name}.up").unlink()
