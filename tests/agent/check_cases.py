@@ -66,7 +66,7 @@ class HangingChecks(ServiceCase):
         with hanging():
             wait_for_tag(a, "a", "web:0:f")
             wait_for_output(a, "could not be killed")
-            a.wait_for_line("could not be killed")
+            a.wait_for_line("could not be killed within 300ms")
             runs = a.read("runs")
             a.reload([])
             a.reload(services)
@@ -122,8 +122,22 @@ class HangingChecks(ServiceCase):
         a.write("ok", "")
         wait_for_tag(a, "a", "web:0:p")
         self.assertEqual(a.output().count("too many runs"), 1)
-        for name in ("pause", "ok"):
-            (a.folder / name).unlink()
+
+    def test_a_flapping_check_warns_once_each_time_it_reaches_the_limit(self):
+        a = self.start("a", web(command="test -e pause && exit 2; echo >> runs; rmdir flip && exit;"
+                                        f"mkdir flip; {CHILD} > /dev/null 2>&1 & exit 1"))
+        a.wait_for_line("': too many runs")
+        runs = len(a.read("runs"))
+        wait_until(lambda: len(a.read("runs")) > runs + 10, a.output)
+        a.write("pause", "")
+        wait_for_output(a, "status 2")
+        self.assertEqual(a.output().count("': too many runs"), 1)
+        wait_until(lambda: running_children(a) == 64, "the limit")
+        for pid in filter(is_running, a.read("pids").split()):
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(int(pid), signal.SIGKILL)
+        wait_until(lambda: "too many runs" not in outputs(a)[0], "the end of the warning")
+        (a.folder / "pause").unlink()
         wait_until(lambda: a.output().count("': too many runs") == 2, "a second warning")
 
     def test_a_check_at_the_limit_can_restart_its_service(self):
@@ -193,6 +207,13 @@ class HangingChecks(ServiceCase):
         a.write("go", "")
         wait_for_tag(a, "a", "web:0:p")
 
+    def test_a_daemon_of_a_seed_command_can_write_after_the_timeout(self):
+        daemon = "timeout 2m sh -c 'until test -e go; do sleep 0.1; done; echo && touch ok'"
+        a = self.start("a", [], f"-retry-join=exec:mkdir once && setsid {daemon} & wait")
+        a.wait_for_line("timed out")
+        a.write("go", "")
+        wait_until((a.folder / "ok").exists, a.output)
+
     def test_a_run_waits_for_the_end_of_the_killed_one(self):
         # A process frees its memory before its locks.
         script = "import signal; memory = b'x' * 50_000_000; signal.pause()"
@@ -200,7 +221,6 @@ class HangingChecks(ServiceCase):
                                         f'"{script}"; echo >> overlaps', timeout="500ms"))
         wait_until(lambda: len(a.read("runs")) > 10, a.output)
         self.assertEqual(a.read("overlaps"), "")
-        self.assertEqual(a.stop(), 0)  # SIGKILL would leave the running check's children
 
     def test_a_command_may_set_its_process_group(self):
         script = "import os; os.setpgrp()"

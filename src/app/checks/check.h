@@ -18,7 +18,7 @@ struct CheckResult {
   // Raw bytes. The first line is the HTTP status line, the command's exit status or the error. The
   // start of the body or the end of the command's output follows.
   std::string output;
-  std::string warning{};  // for the log; HealthWatch omits repetitions until the check passes
+  std::string warning{};  // for the log; HealthWatch omits repetitions
 };
 
 // Destroying a run cancels it.

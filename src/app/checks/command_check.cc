@@ -80,8 +80,8 @@ class CommandRun final : public CheckRun {
         Poller::now() < (too_many ? deadline_ : std::min(deadline_, started_ + dying_time)))
       return wait_.start(next_poll(), {}, [this] { await_survivors(); });
     if (!too_many) return start();
-    std::string text =
-        "not started, because earlier runs could not be killed; their process groups:";
+    std::string text = "not started, because earlier runs could not be killed within " +
+                       to_text(timeout_) + "; their process groups:";
     for (const pid_t group : groups) text += ' ' + std::to_string(group);
     done_({.passed = false, .output = text, .warning = text});
   }
@@ -133,8 +133,8 @@ class CommandRun final : public CheckRun {
   void finish(std::string summary) {
     CheckResult result =
         output_.result(outcome_ == ProcessTree::Outcome::passed, std::move(summary));
-    result.warning = leftovers_.runs().limit_warning(command_, outcome_);
-    if (!result.warning.empty()) result.output += "\nWarning: " + result.warning;
+    result.warning = leftovers_.runs().limit_warning(command_);
+    if (!result.passed && !result.warning.empty()) result.output += "\nWarning: " + result.warning;
     done_(result);
   }
 

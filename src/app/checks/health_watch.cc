@@ -50,8 +50,7 @@ void HealthWatch::finish(CheckResult result) {
   schedule(Poller::after(interval_, started_));
   interval_ += std::min(interval_ / 10, check_.interval - interval_);
   result.output.resize(std::min(result.output.size(), check_output_bytes_max));
-  if (result.warning == last_warning_) result.warning.clear();
-  if (result.passed || !result.warning.empty()) last_warning_ = result.warning;
+  if (std::exchange(last_warning_, result.warning) == result.warning) result.warning.clear();
   on_result_(thresholds_.on_check(result.passed), result);
 }
 

@@ -1,5 +1,6 @@
 #include "app/os/finished_runs.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <utility>
 
@@ -9,6 +10,7 @@ namespace {
 // For each command and outcome.
 constexpr std::size_t oldest_runs_kept = 32;
 constexpr std::size_t newest_runs_kept = 32;
+constexpr std::size_t runs_kept = oldest_runs_kept + newest_runs_kept;
 
 std::vector<std::size_t> runs_with_background(const std::vector<ProcessTree>& runs,
                                               ProcessTree::Outcome outcome) {
@@ -34,11 +36,15 @@ bool FinishedRuns::inspect() {
     for (ProcessTree& run : std::exchange(runs, {})) {
       if (run.inspect(table_)) runs.push_back(std::move(run));
     }
+    std::size_t count = 0;
     for (const auto outcome : {ProcessTree::Outcome::failed, ProcessTree::Outcome::aborted}) {
       const auto indexes = runs_with_background(runs, outcome);
       for (std::size_t at = oldest_runs_kept; at + newest_runs_kept < indexes.size(); ++at)
         runs[indexes[at]].kill_background();
+      count = std::max(count, indexes.size());
     }
+    if (count >= runs_kept) at_limit_.insert(command);
+    if (count <= runs_kept / 2) at_limit_.erase(command);
   }
   std::erase_if(runs_, [](const auto& each) { return each.second.empty(); });
   return !runs_.empty();
@@ -55,12 +61,8 @@ std::vector<pid_t> FinishedRuns::survivors(const Command& command) {
   return groups;
 }
 
-std::string FinishedRuns::limit_warning(const Command& command,
-                                        ProcessTree::Outcome outcome) const {
-  const auto found = runs_.find(command);
-  if (found == runs_.end() ||
-      runs_with_background(found->second, outcome).size() < oldest_runs_kept + newest_runs_kept)
-    return {};
+std::string FinishedRuns::limit_warning(const Command& command) const {
+  if (!at_limit_.contains(command)) return {};
   return "too many runs have left background processes; any excess is killed";
 }
 

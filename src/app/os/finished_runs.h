@@ -9,6 +9,7 @@
 #include <sys/types.h>
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,12 +30,12 @@ class FinishedRuns {
   bool inspect();
   // A process group for each run whose killed processes have not ended.
   [[nodiscard]] std::vector<pid_t> survivors(const Command& command);
-  // Empty unless the runs with this outcome have reached the limit.
-  [[nodiscard]] std::string limit_warning(const Command& command,
-                                          ProcessTree::Outcome outcome) const;
+  // Not empty from when the command reaches the limit until it has fallen to half of it.
+  [[nodiscard]] std::string limit_warning(const Command& command) const;
 
  private:
   std::map<Command, std::vector<ProcessTree>> runs_;  // oldest first
+  std::set<Command> at_limit_;
   ProcessTable table_;
 };
 

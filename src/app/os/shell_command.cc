@@ -112,9 +112,9 @@ bool Shell::await_killed(const FinishedRuns::Command& command) {
 std::string Shell::end(const FinishedRuns::Command& command, ProcessTree run,
                        ProcessTree::Outcome outcome) {
   std::unique_lock lock{mutex_};
-  if (outcome != ProcessTree::Outcome::aborted)
-    discard_rest(std::move(run.root().output()), std::move(run.root().errors()), readers_[command]);
-  std::string warning = finished_.limit_warning(command, outcome);
+  std::erase_if(readers_, [](const auto& each) { return each.second.use_count() <= 1; });
+  discard_rest(std::move(run.root().output()), std::move(run.root().errors()), readers_[command]);
+  std::string warning = finished_.limit_warning(command);
   const bool remains = finished_.add(command, std::move(run), outcome);
   lock.unlock();
   if (remains) await_killed(command);
