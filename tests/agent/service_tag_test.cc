@@ -37,6 +37,16 @@ TEST(ServiceTag, GoldenTextWithTagsAndAddresses) {
   EXPECT_EQ(decode_services(text), list);
 }
 
+TEST(ServiceTag, GoldenTextWithARole) {
+  const ServiceList list{{{"web", 80, passing}, {"db", 1, failing}}, false, "db"};
+  const std::string text = "web:80:p;db:1:f:r";
+  EXPECT_EQ(encode_services(list), text);
+  EXPECT_EQ(decode_services(text), list);
+  const serf::Tags tags{{std::string{services_tag}, text}, {"role", "db"}, {"p", "2"}};
+  EXPECT_EQ(services_of(tags).services, list.services);
+  EXPECT_EQ(services_of(tags, {.port = "p"}).services.back().port, 2);
+}
+
 // Commit 9bde24b1 reads three fields per entry, and ignores the tag if a name and port repeat.
 std::vector<Service> read_as_released(std::string_view text) {
   std::string known;

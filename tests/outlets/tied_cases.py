@@ -183,10 +183,16 @@ class TiedMembers(HostCase):
     def test_a_role_is_selected_by_its_port_from_another_tag(self):
         a = self.agent("a", "-maintenance-file=m", config={"dns_port_tag": "p"})
         self.member(a, "x", "--agent=a", "--service=web:1", "--tag=role=db", "--tag=p=2")
-        self.member(a, "y", "--agent=a", "--tag=role=db", "--tag=p=3", "--tag=port=2")
+        tags = ["--agent=a", "--tag=role=db", "--tag=p=3", "--tag=port=2"]
+        self.member(a, "y", *tags, "--check=true")
+        self.member(a, "z", *tags, "--service=db:2")
         for action, wanted in (("-enable", "maintenance"), ("-disable", "passing")):
             self.assertEqual(a.ask("maint", action, "-service=db:2").stderr, "")
-            self.wait_for_health(a, {"x/web": "passing", "x/db": wanted, "y/db": "passing"})
+            self.wait_for_health(
+                a, {"x/web": "passing", "x/db": wanted, "y/db": "passing", "z/db": wanted})
+            listed = a.get("/v1/services?all=true")["services"]
+            self.assertCountEqual([(each["node"], each["port"]) for each in listed],
+                                  [("x", 1), ("x", 2), ("y", 3), ("z", 2)])
 
     def test_the_drain_of_a_role_without_a_name_spares_other_members(self):
         a = self.host()

@@ -83,6 +83,16 @@ Result<std::vector<Service>> parse_fleet_services(const std::vector<std::string>
   return services;
 }
 
+// The name of the role, if agents with another dns_port_tag may give it a different port.
+std::string role_with_port_tag(const std::vector<std::string>& texts, const serf::Tags& tags) {
+  const std::string name = services_of(tags).role.name;
+  const bool has_other_port = std::ranges::any_of(
+      tags, [](const auto& tag) { return tag.first != RoleTags{}.port && parse_port(tag.second); });
+  const bool is_explicit = std::ranges::any_of(
+      texts, [&](const std::string& text) { return lower_case(text).starts_with(name + ':'); });
+  return has_other_port && !is_explicit ? name : "";
+}
+
 }  // namespace
 
 void FleetArguments::declare(CLI::App& app) {
@@ -117,8 +127,11 @@ Result<std::optional<FleetOptions>> FleetArguments::options(std::string_view met
   if (!tags) return tags.error();
   const auto services = parse_fleet_services(services_, *tags, has_check);
   if (!services) return services.error();
-  FleetOptions options{{*tags, *services}, keyring_file_.value_or(""), agent_.value_or("")};
+  FleetOptions options{{*tags, *services, role_with_port_tag(services_, *tags)},
+                       keyring_file_.value_or(""),
+                       agent_.value_or("")};
   if (agent_) options.tags.given[std::string{agent_tag}] = *agent_;
+  if (!options.tags.check_size()) options.tags.role.clear();  // earlier releases had no such field
   if (!options.tags.check_size()) {
     return Error{Errc::invalid_config, tags->empty() ? "--service" : "--tag",
                  "the tags, the services and their health need more than " +

@@ -8,7 +8,7 @@
 namespace gossipod::app {
 
 serf::Tags FleetTags::with_health(ServiceHealth health) const {
-  ServiceList list{services, health == ServiceHealth::maintenance};
+  ServiceList list{services, health == ServiceHealth::maintenance, role};
   for (Service& service : list.services) service.health = health;
   serf::Tags tags = given;
   if (list != ServiceList{}) tags[std::string{services_tag}] = encode_services(list);
@@ -23,7 +23,7 @@ serf::Tags FleetTags::with_health(ServiceHealth health) const {
 serf::Tags FleetTags::with_health(
     ServiceHealth health, const std::function<ServiceHealth(const Service&)>& health_of) const {
   serf::Tags tags = with_health(health);
-  ServiceList list{all_services(), health == ServiceHealth::maintenance};
+  ServiceList list{all_services(), health == ServiceHealth::maintenance, role};
   ServiceHealth exception = health;
   for (Service& service : list.services) {
     service.health = health_of(service);

@@ -4,6 +4,7 @@
 #include <gossipod/serf/types.h>
 
 #include <functional>
+#include <string>
 #include <vector>
 
 #include "app/services/service_tag.h"
@@ -13,6 +14,7 @@ namespace gossipod::app {
 struct FleetTags {
   serf::Tags given{};
   std::vector<Service> services{};
+  std::string role{};  // see ServiceList::role
 
   // Unless the health is passing, no service remains in DNS, including that of the role tag.
   [[nodiscard]] serf::Tags with_health(ServiceHealth health) const;

@@ -100,22 +100,25 @@ std::optional<Service> decode_address_field(std::string_view name, std::string_v
   return service;
 }
 
-bool decode_entry(std::string_view entry, std::vector<Service>& services) {
+bool decode_entry(std::string_view entry, ServiceList& list) {
   const std::string_view name = take_until(entry, ':');
   const std::string_view port = take_until(entry, ':');
   auto own = decode_service(name, port, take_until(entry, ':'));
   if (!own) return false;
-  bool placeholder = false;
+  bool placeholder = false, is_role = false;
   while (!entry.empty()) {
     const std::string_view field = take_until(entry, ':');
     if (field == "-") placeholder = true;
+    if (field == "r") is_role = true;
     if (field.starts_with('+') && !decode_service_tags(field, own->tags)) return false;
     if (!field.starts_with('@')) continue;
     auto other = decode_address_field(name, field.substr(1));
     if (!other) return false;
-    services.push_back(*std::move(other));
+    list.services.push_back(*std::move(other));
   }
-  if (!placeholder) services.push_back(*std::move(own));
+  if (placeholder) return true;
+  if (is_role) list.role = name;
+  list.services.push_back(*std::move(own));
   return true;
 }
 
@@ -137,6 +140,7 @@ std::string encode_services(const ServiceList& list) {
     if (!service.address.empty()) continue;
     if (!text.empty()) text += ';';
     text += service.name + ':' + std::to_string(service.port) + ':' + health_letter(service);
+    if (service.name == list.role) text += ":r";
     if (!service.tags.empty()) text += ':' + encode_service_tags(service);
     if (names.insert(service.name).second) text += encode_address_fields(list, service.name);
   }
@@ -156,7 +160,7 @@ std::optional<ServiceList> decode_services(std::string_view text) {
       list.host_maintenance = true;
       continue;
     }
-    if (!decode_entry(entry, list.services)) return std::nullopt;
+    if (!decode_entry(entry, list)) return std::nullopt;
   }
   // The order must not depend on which entry carries an instance.
   std::ranges::stable_sort(list.services, {}, [](const Service& service) {
@@ -169,11 +173,6 @@ std::optional<ServiceList> decode_services(std::string_view text) {
   return list;
 }
 
-Service role_of(const serf::Tags& tags, RoleTags role) {
-  return {lower_case(tag_value(tags, role.service)),
-          parse_port(tag_value(tags, role.port)).value_or(0), ServiceHealth::passing};
-}
-
 MemberServices services_of(const serf::Tags& tags, RoleTags role) {
   auto list = decode_services(tag_value(tags, services_tag));
   MemberServices member{.malformed = !list};
@@ -181,9 +180,15 @@ MemberServices services_of(const serf::Tags& tags, RoleTags role) {
   if (tag_value(tags, "health") == "failing") member.host = ServiceHealth::failing;
   if (list && list->host_maintenance) member.host = ServiceHealth::maintenance;
 
-  Service plain = role_of(tags, role);
-  if (!plain.name.empty() && std::ranges::count(member.services, plain.name, &Service::name) == 0)
-    member.services.push_back(std::move(plain));
+  const std::string name = lower_case(tag_value(tags, role.service));
+  const auto port = parse_port(tag_value(tags, role.port));
+  const auto entries = std::ranges::count(member.services, name, &Service::name);
+  if (!name.empty() && (entries == 0 || (entries == 1 && list && list->role == name))) {
+    if (entries == 0) member.services.push_back({name, 0, ServiceHealth::passing});
+    Service& service = *std::ranges::find(member.services, name, &Service::name);
+    service.port = port.value_or(service.port);
+    member.role = Service{name, service.port};
+  }
   for (Service& service : member.services) {
     if (member.host != ServiceHealth::passing && service.health != ServiceHealth::maintenance)
       service.health = member.host;

@@ -8,8 +8,9 @@
 //   +v1+blue             the tags of the instance, percent-encoded
 //   @10.0.0.9/80/p+v1    an instance of the same name at another address; "~" stands for ":"
 //   -                    the entry itself is no instance
+//   r                    the port is that of the role, so the reader's own port tag replaces it
 //
-// Earlier releases skip all three, so they never see an instance at the wrong address. A name that
+// Earlier releases skip all four, so they never see an instance at the wrong address. A name that
 // has only other addresses gets the entry "NAME:0:s:-". Those releases never serve or scrape it,
 // and it stops them from serving a role of that name.
 #pragma once
@@ -46,6 +47,7 @@ struct Service {
 struct ServiceList {
   std::vector<Service> services{};
   bool host_maintenance = false;
+  std::string role{};  // the name of the entry with the field "r"
 
   friend bool operator==(const ServiceList&, const ServiceList&) = default;
 };
@@ -66,12 +68,11 @@ struct MemberServices {
   // Maintenance for a drained host, failing for the tag health=failing, otherwise passing.
   ServiceHealth host = ServiceHealth::passing;
   bool malformed = false;  // the services tag was ignored
+  Service role{};          // the name and port of the one that the role tags describe, if any
 };
 
 // All services of a member. The role tag adds one, unless the services tag has that name.
 [[nodiscard]] MemberServices services_of(const serf::Tags& tags, RoleTags role = {});
-// The service that the role tags describe. Its name is empty if there is none.
-[[nodiscard]] Service role_of(const serf::Tags& tags, RoleTags role);
 
 // Clears each address that is the member's own. Of two instances that then coincide, the first
 // stays.

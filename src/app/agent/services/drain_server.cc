@@ -38,8 +38,10 @@ void DrainServer::respond(const DrainMessage& request, bool by_stream) const {
   const auto role = unlisted_role(request.sender, tags, role_);
   const bool whole = maintenance_.of_host() != nullptr || (role && maintenance_.reaches(*role));
   ServiceList drained{request.list.services, whole};
+  const Service theirs = services_of(tags).role, ours = drainable_services(tags, role_).role;
   std::erase_if(drained.services, [&](const Service& service) {
-    return !maintenance_.reaches(member_service(request.sender, tags, role_, service));
+    const bool is_role = drain_entry(service) == theirs;
+    return !maintenance_.reaches(member_service(request.sender, is_role ? ours : service));
   });
   send(request.sender, {DrainMessage::Kind::response, request.id, drained, name_}, by_stream);
 }

@@ -62,15 +62,14 @@ std::vector<ServiceDefinition> with_absent(Definitions services, std::span<const
 
 }  // namespace
 
-ServiceDefinition member_service(const std::string& member, const serf::Tags& tags, RoleTags role,
-                                 const Service& service) {
-  Service entry = drain_entry(service);
-  // The member does not know which tag holds the port of its role for us.
-  const Service ours = role_of(tags, role), theirs = role_of(tags, {});
-  if (ours.port != 0 && service.name == ours.name && service.name == theirs.name &&
-      service.port == theirs.port)
-    entry.port = ours.port;
+ServiceDefinition member_service(const std::string& member, const Service& service) {
+  const Service entry = drain_entry(service);
   return {.name = entry.name, .id = member, .port = entry.port, .member = member};
+}
+
+MemberServices drainable_services(const serf::Tags& tags, RoleTags role) {
+  MemberServices theirs = services_of(tags), ours = services_of(tags, role);
+  return ours.role.name == theirs.role.name ? std::move(ours) : std::move(theirs);
 }
 
 std::optional<ServiceDefinition> unlisted_role(const std::string& member, const serf::Tags& tags,
@@ -78,9 +77,9 @@ std::optional<ServiceDefinition> unlisted_role(const std::string& member, const 
   const std::vector<Service> listed = services_of(tags).services;
   for (const Service& service : services_of(tags, role).services) {
     if (std::ranges::count(listed, service.name, &Service::name) == 0)
-      return member_service(member, tags, role, service);
+      return member_service(member, service);
   }
-  return listed.empty() ? std::optional{member_service(member, {}, role, {})} : std::nullopt;
+  return listed.empty() ? std::optional{member_service(member, {})} : std::nullopt;
 }
 
 bool Drain::covers(const ServiceDefinition& definition) const {

@@ -15,8 +15,9 @@ namespace gossipod::app::agent {
 using Definitions = std::span<const ServiceDefinition>;
 
 // The service of another member. Its id is that member's name.
-[[nodiscard]] ServiceDefinition member_service(const std::string& member, const serf::Tags& tags,
-                                               RoleTags role, const Service& service);
+[[nodiscard]] ServiceDefinition member_service(const std::string& member, const Service& service);
+// The services that a member can drain separately, with the ports that this agent lists.
+[[nodiscard]] MemberServices drainable_services(const serf::Tags& tags, RoleTags role);
 // What a member can drain only as a whole: a role from a tag that it does not know to be one, or a
 // placeholder if it has no service at all.
 [[nodiscard]] std::optional<ServiceDefinition> unlisted_role(const std::string& member,

@@ -21,8 +21,8 @@ bool is_tied_to(const std::string& agent, const serf::Member& member) {
 std::vector<ServiceDefinition> Neighbours::services(std::span<const serf::Member> members) const {
   std::vector<ServiceDefinition> all;
   for (const serf::Member& member : members) {
-    for (const Service& service : services_of(member.tags).services)
-      all.push_back(member_service(member.name, member.tags, role_, service));
+    for (const Service& service : drainable_services(member.tags, role_).services)
+      all.push_back(member_service(member.name, service));
     if (const auto role = unlisted_role(member.name, member.tags, role_)) all.push_back(*role);
   }
   return all;
@@ -46,7 +46,7 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
     const bool is_tied = is_tied_to(name_, member);
     if (member.name == name_ || (!is_tied && member.endpoint.ip != own.ip)) continue;
     Neighbour one{member, is_tied, member.status == serf::Status::failed};
-    const MemberServices provided = services_of(member.tags);
+    const MemberServices provided = drainable_services(member.tags, role_);
     // A member withdraws its services before it announces a failure.
     const bool may_serve =
         is_tied && one.failed &&
@@ -64,7 +64,7 @@ std::vector<Neighbours::Neighbour> Neighbours::present(
     const auto role = unlisted_role(member.name, member.tags, role_);
     if (host_drained || role) compare(!role || is_covered(*role), provided.host);
     for (const Service& service : provided.services)
-      compare(is_covered(member_service(member.name, member.tags, role_, service)), service.health);
+      compare(is_covered(member_service(member.name, service)), service.health);
     all.push_back(one);
   }
   return all;
