@@ -24,9 +24,9 @@ def health(agent):
 class HostCase(BlindStateCase):
     profile = "lan"
 
-    def member(self, agent, name, *flags, host=None):
+    def member(self, agent, name, *flags, host=None, address=None):
         """A member on the agent's host. Its service exits with 1 when stdin is closed."""
-        address = on(host or agent.address.split(":")[0])
+        address = address or on(host or agent.address.split(":")[0])
         process = self.enterContext(subprocess.Popen(
             [OURS, "run", "--fleet", f"--name={name}", f"--bind={address}",
              f"--join={agent.address}", *flags, "--", "sh", "-c", "read line"],

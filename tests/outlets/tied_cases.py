@@ -1,6 +1,7 @@
 """Drains of `gossipod run` members that are tied to an agent."""
 
 import os
+import re
 import signal
 import subprocess
 
@@ -193,6 +194,31 @@ class TiedMembers(HostCase):
             listed = a.get("/v1/services?all=true")["services"]
             self.assertCountEqual([(each["node"], each["port"]) for each in listed],
                                   [("x", 1), ("x", 2), ("y", 3), ("z", 2)])
+
+    def test_a_drained_role_keeps_its_port_when_the_tags_are_nearly_full(self):
+        a = self.agent("a", "-maintenance-file=m", config={"dns_port_tag": "p"})
+        self.member(a, "x", "--agent=a", "--tag=role=web", "--tag=p=81", "--tag=z=" + "x" * 450)
+        self.member(a, "y", "--agent=a", "--tag=role=web", "--tag=p=82")
+        self.assertEqual(a.ask("maint", "-enable", "-service=web:81").stderr, "")
+        self.wait_for_health(a, {"x/web": "maintenance", "y/web": "passing"})
+        listed = a.get("/v1/services?all=true")["services"]
+        self.assertCountEqual([each["port"] for each in listed], [81, 82])
+        self.assertNotIn("gossipod_svc", a.members()["y"]["tags"])
+
+    def test_a_member_that_restarts_with_a_drained_role_never_passes(self):
+        a = self.agent("a", "-maintenance-file=m", "-event-handler=service=cat >> changes",
+                       config={"dns_port_tag": "p"})
+        self.member(a, "y", "--agent=a", "--service=web:85")
+        a.ask("maint", "-enable", "-service=web:85")
+        address = on(a.address.split(":")[0])
+        for port, wanted in [(81, "passing"), (85, "maintenance")] * 8:
+            x = self.member(a, "x", "--agent=a", "--tag=role=web", f"--tag=p={port}",
+                            address=address)
+            self.wait_for_health(a, {"x/web": wanted, "y/web": "maintenance"})
+            x.kill()
+            x.wait(PATIENCE)
+        wait_until(lambda: re.search(r"\tx\t\S+\t85\t", a.read("changes")), a.output)
+        self.assertNotRegex(a.read("changes"), r"\tx\t\S+\t85\tpassing")
 
     def test_the_drain_of_a_role_without_a_name_spares_other_members(self):
         a = self.host()

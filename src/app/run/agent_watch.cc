@@ -18,10 +18,12 @@ const MemberEntry* find_live(const Members& all, std::string_view name) {
   return gone ? nullptr : member;
 }
 
-DrainMessage first_drain_request(std::string member, std::span<const Service> services) {
+DrainMessage first_drain_request(const Member& member, std::span<const Service> services) {
   // A response to an earlier process at this address must not count.
   const auto now = std::chrono::steady_clock::now().time_since_epoch();
-  DrainMessage request{.id = static_cast<std::uint64_t>(now.count()), .sender = std::move(member)};
+  DrainMessage request{.id = static_cast<std::uint64_t>(now.count()),
+                       .sender = member.name,
+                       .tags_digest = fixed_tags_digest(serf::tags_of(member.metadata))};
   for (const Service& service : services) {
     if (std::ranges::count(request.list.services, drain_entry(service)) == 0)
       request.list.services.push_back(drain_entry(service));
@@ -37,7 +39,7 @@ AgentWatch::AgentWatch(Gossipod& node, DrainInbox& inbox, std::string agent,
       inbox_{inbox},
       agent_{std::move(agent)},
       callbacks_{std::move(callbacks)},
-      request_{first_drain_request(node.local_member().name, services)},
+      request_{first_drain_request(node.local_member(), services)},
       answered_id_{request_.id},
       thread_{[this] { watch(); }} {
   inbox_.set_listener([this](const DrainMessage& message, bool) { on_message(message); });

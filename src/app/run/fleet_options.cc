@@ -131,7 +131,8 @@ Result<std::optional<FleetOptions>> FleetArguments::options(std::string_view met
                        keyring_file_.value_or(""),
                        agent_.value_or("")};
   if (agent_) options.tags.given[std::string{agent_tag}] = *agent_;
-  if (!options.tags.check_size()) options.tags.role.clear();  // earlier releases had no such field
+  // Tags that earlier releases accepted must still fit.
+  if (!agent_ && !options.tags.check_size()) options.tags.role.clear();
   if (!options.tags.check_size()) {
     return Error{Errc::invalid_config, tags->empty() ? "--service" : "--tag",
                  "the tags, the services and their health need more than " +

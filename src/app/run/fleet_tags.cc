@@ -11,7 +11,8 @@ serf::Tags FleetTags::with_health(ServiceHealth health) const {
   ServiceList list{services, health == ServiceHealth::maintenance, role};
   for (Service& service : list.services) service.health = health;
   serf::Tags tags = given;
-  if (list != ServiceList{}) tags[std::string{services_tag}] = encode_services(list);
+  if (!services.empty() || list.host_maintenance)
+    tags[std::string{services_tag}] = encode_services(list);
   // Without a services tag that covers everything, only the health tag can withdraw the member.
   const bool covered = !services.empty() && services_of(tags).services.size() == services.size();
   if (!covered && (health == ServiceHealth::starting || health == ServiceHealth::failing)) {

@@ -5,6 +5,7 @@
 #include <charconv>
 #include <utility>
 
+#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app {
@@ -22,9 +23,18 @@ Service drain_entry(const Service& service) {
                                        : Service{"unnamed-role"};
 }
 
+std::string fixed_tags_digest(serf::Tags tags) {
+  tags.erase(std::string{services_tag});
+  tags.erase("health");
+  std::string text;
+  for (const auto& [key, value] : tags) text.append(key).append("=").append(value).append(",");
+  return digest(text);
+}
+
 std::string encode_drain_message(const DrainMessage& message) {
   return std::string{drain_keywords.at(static_cast<std::size_t>(message.kind))} + ',' +
-         std::to_string(message.id) + ',' + encode_services(message.list) + ',' + message.sender;
+         std::to_string(message.id) + (message.tags_digest.empty() ? "" : "/") +
+         message.tags_digest + ',' + encode_services(message.list) + ',' + message.sender;
 }
 
 std::optional<DrainMessage> decode_drain_message(std::string_view text) {
@@ -32,13 +42,14 @@ std::optional<DrainMessage> decode_drain_message(std::string_view text) {
   if (text.size() > message_bytes_max) return std::nullopt;
   const auto* keyword = std::ranges::find(drain_keywords, take_until(text, ','));
   if (keyword == drain_keywords.end()) return std::nullopt;
-  const std::string_view digits = take_until(text, ',');
+  std::string_view tags_digest = take_until(text, ',');
+  const std::string_view digits = take_until(tags_digest, '/');
   std::uint64_t id = 0;
   const auto [end, error] = std::from_chars(digits.begin(), digits.end(), id);
   auto list = decode_services(take_until(text, ','));
   if (error != std::errc{} || end != digits.end() || !list || text.empty()) return std::nullopt;
   return DrainMessage{static_cast<DrainMessage::Kind>(keyword - drain_keywords.begin()), id,
-                      *std::move(list), std::string{text}};
+                      *std::move(list), std::string{text}, std::string{tags_digest}};
 }
 
 }  // namespace gossipod::app

@@ -33,15 +33,18 @@ void DrainServer::respond(const DrainMessage& request, bool by_stream) const {
   const Members members = node_.members();
   const MemberEntry* member = members.find(request.sender);
   if (member == nullptr) return;
-  const serf::Tags tags =
-      maintenance_.drains.empty() ? serf::Tags{} : serf::tags_of(member->metadata());
+  serf::Tags tags;
+  if (!maintenance_.drains.empty()) {
+    tags = serf::tags_of(member->metadata());
+    if (fixed_tags_digest(tags) != request.tags_digest) return;  // they are of an earlier process
+  }
   const auto role = unlisted_role(request.sender, tags, role_);
   const bool whole = maintenance_.of_host() != nullptr || (role && maintenance_.reaches(*role));
   ServiceList drained{request.list.services, whole};
-  const Service theirs = services_of(tags).role, ours = drainable_services(tags, role_).role;
+  const Service listed = drainable_services(tags, role_).role;
   std::erase_if(drained.services, [&](const Service& service) {
-    const bool is_role = drain_entry(service) == theirs;
-    return !maintenance_.reaches(member_service(request.sender, is_role ? ours : service));
+    return !maintenance_.reaches(
+        member_service(request.sender, service.name == listed.name ? listed : service));
   });
   send(request.sender, {DrainMessage::Kind::response, request.id, drained, name_}, by_stream);
 }
