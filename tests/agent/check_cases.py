@@ -11,6 +11,7 @@ import socket
 import subprocess
 import sys
 import tempfile
+import time
 from pathlib import Path
 
 from agents import OURS, PATIENCE, steady_port, wait_until
@@ -213,6 +214,20 @@ class HangingChecks(ServiceCase):
         a.wait_for_line("timed out")
         a.write("go", "")
         wait_until((a.folder / "ok").exists, a.output)
+
+    def test_an_endless_writer_in_the_background_is_slowed_down(self):
+        command = "mkdir once || exit; yes >&2 & echo $! > pid; false"
+        for arguments in ([web(command=command)], [[], f"-retry-join=exec:{command}"]):
+            a = self.start("a", *arguments)
+            a.wait_for_line("exited with status 1")
+            counters = Path(f"/proc/{int(a.read('pid'))}/io")
+
+            def mebibytes(counters=counters):
+                return int(counters.read_text().split()[3]) >> 20
+            started, before = time.monotonic(), mebibytes()
+            wait_until(lambda before=before: mebibytes() > before + 10, "more output")
+            # At most about 1 MiB is read every 20 ms. A slow machine only lowers the rate.
+            self.assertLess(mebibytes() - before, 4 + 60 * (time.monotonic() - started))
 
     def test_a_run_waits_for_the_end_of_the_killed_one(self):
         # A process frees its memory before its locks.

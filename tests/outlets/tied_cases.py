@@ -206,14 +206,19 @@ class TiedMembers(HostCase):
         self.assertNotIn("gossipod_svc", a.members()["y"]["tags"])
 
     def test_a_member_that_restarts_with_a_drained_role_never_passes(self):
+        self.assert_drained_after_crashes("--tag=p=81", "--tag=p=85")
+
+    def test_a_member_that_restarts_with_a_drained_service_never_passes(self):
+        self.assert_drained_after_crashes("--join-retry=1s", "--service=web:85")
+
+    def assert_drained_after_crashes(self, passing, drained):
         a = self.agent("a", "-maintenance-file=m", "-event-handler=service=cat >> changes",
                        config={"dns_port_tag": "p"})
         self.member(a, "y", "--agent=a", "--service=web:85")
         a.ask("maint", "-enable", "-service=web:85")
         address = on(a.address.split(":")[0])
-        for port, wanted in [(81, "passing"), (85, "maintenance")] * 8:
-            x = self.member(a, "x", "--agent=a", "--tag=role=web", f"--tag=p={port}",
-                            address=address)
+        for flag, wanted in [(passing, "passing"), (drained, "maintenance")] * 8:
+            x = self.member(a, "x", "--agent=a", "--tag=role=web", flag, address=address)
             self.wait_for_health(a, {"x/web": wanted, "y/web": "maintenance"})
             x.kill()
             x.wait(PATIENCE)

@@ -46,8 +46,9 @@ void Leftovers::discard(std::list<Pipes>::iterator pipes) {
     pipes_.erase(pipes);
     return;
   }
-  pipes->wait.start(Poller::Time::max(), {{pipes->output.get()}, {pipes->errors.get()}},
-                    [this, pipes] { discard(pipes); });
+  const auto again = [this, pipes] { discard(pipes); };
+  if (!text.empty()) return pipes->wait.start(Poller::after(discard_pause), {}, again);
+  pipes->wait.start(Poller::Time::max(), {{pipes->output.get()}, {pipes->errors.get()}}, again);
 }
 
 // The pause after it grows with its cost, so that many processes do not delay the checks.

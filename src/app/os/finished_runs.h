@@ -8,6 +8,7 @@
 
 #include <sys/types.h>
 
+#include <chrono>
 #include <map>
 #include <set>
 #include <string>
@@ -19,6 +20,8 @@ namespace gossipod::app {
 
 // The output of background processes is read for this many runs of one command.
 inline constexpr int piped_runs_max = 4;
+// The pause after each read of that output, so that an endless writer cannot keep us busy.
+inline constexpr std::chrono::milliseconds discard_pause{20};
 
 class FinishedRuns {
  public:

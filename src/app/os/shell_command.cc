@@ -45,6 +45,7 @@ void discard_rest(runtime::Fd output, runtime::Fd errors, std::shared_ptr<void>&
         await_readable(output, errors, -1);
         read_or_close(output, text);
         read_or_close(errors, text);
+        if (!text.empty()) std::this_thread::sleep_for(discard_pause);
       }
     }}.detach();
   } catch (const std::system_error&) {

@@ -18,13 +18,14 @@ const MemberEntry* find_live(const Members& all, std::string_view name) {
   return gone ? nullptr : member;
 }
 
-DrainMessage first_drain_request(const Member& member, std::span<const Service> services) {
+DrainMessage first_drain_request(const Member& member, const ServiceList& list) {
   // A response to an earlier process at this address must not count.
   const auto now = std::chrono::steady_clock::now().time_since_epoch();
   DrainMessage request{.id = static_cast<std::uint64_t>(now.count()),
+                       .list = {.role = list.role},
                        .sender = member.name,
                        .tags_digest = fixed_tags_digest(serf::tags_of(member.metadata))};
-  for (const Service& service : services) {
+  for (const Service& service : list.services) {
     if (std::ranges::count(request.list.services, drain_entry(service)) == 0)
       request.list.services.push_back(drain_entry(service));
   }
@@ -34,12 +35,12 @@ DrainMessage first_drain_request(const Member& member, std::span<const Service> 
 }  // namespace
 
 AgentWatch::AgentWatch(Gossipod& node, DrainInbox& inbox, std::string agent,
-                       std::span<const Service> services, Callbacks callbacks)
+                       const ServiceList& list, Callbacks callbacks)
     : node_{node},
       inbox_{inbox},
       agent_{std::move(agent)},
       callbacks_{std::move(callbacks)},
-      request_{first_drain_request(node.local_member(), services)},
+      request_{first_drain_request(node.local_member(), list)},
       answered_id_{request_.id},
       thread_{[this] { watch(); }} {
   inbox_.set_listener([this](const DrainMessage& message, bool) { on_message(message); });

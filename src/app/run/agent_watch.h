@@ -10,7 +10,6 @@
 #include <functional>
 #include <mutex>
 #include <optional>
-#include <span>
 #include <string>
 #include <thread>
 
@@ -26,8 +25,8 @@ class AgentWatch {
   };
 
   // Borrows the references.
-  AgentWatch(Gossipod& node, DrainInbox& inbox, std::string agent,
-             std::span<const Service> services, Callbacks callbacks);
+  AgentWatch(Gossipod& node, DrainInbox& inbox, std::string agent, const ServiceList& list,
+             Callbacks callbacks);
   ~AgentWatch();
   AgentWatch(const AgentWatch&) = delete;
   AgentWatch& operator=(const AgentWatch&) = delete;

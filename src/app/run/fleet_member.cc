@@ -131,7 +131,8 @@ class FleetMember final : public RunMember {
                     : " is not a member; the service is not advertised until it joins";
       context_.output.write(context_.presenter.failed("agent", quote(agent) + problem));
     };
-    agent_.emplace(serf_.node(), *inbox_, agent, tags_.all_services(),
+    agent_.emplace(serf_.node(), *inbox_, agent,
+                   ServiceList{.services = tags_.all_services(), .role = tags_.role},
                    AgentWatch::Callbacks{on_drains, on_silence});
   }
 

@@ -37,6 +37,7 @@ void DrainServer::respond(const DrainMessage& request, bool by_stream) const {
   if (!maintenance_.drains.empty()) {
     tags = serf::tags_of(member->metadata());
     if (fixed_tags_digest(tags) != request.tags_digest) return;  // they are of an earlier process
+    tags[std::string{services_tag}] = encode_services(request.list);  // the digest omits this one
   }
   const auto role = unlisted_role(request.sender, tags, role_);
   const bool whole = maintenance_.of_host() != nullptr || (role && maintenance_.reaches(*role));
