@@ -195,6 +195,17 @@ class TiedMembers(HostCase):
             self.assertCountEqual([(each["node"], each["port"]) for each in listed],
                                   [("x", 1), ("x", 2), ("y", 3), ("z", 2)])
 
+    def test_a_drain_gives_no_port_to_a_role_without_one(self):
+        a = self.agent("a", "-maintenance-file=m", config={"dns_port_tag": "p"})
+        self.member(a, "y", "--agent=a", "--service=web:94")
+        a.ask("maint", "-enable", "-service=web:94")
+        self.member(a, "x", "--agent=a", "--tag=role=web", "--tag=port=94")
+        self.wait_for_health(a, {"x/web": "passing", "y/web": "maintenance"})
+        a.ask("maint", "-enable", "-service=web")
+        self.wait_for_health(a, {"x/web": "maintenance", "y/web": "maintenance"})
+        listed = a.get("/v1/services?all=true")["services"]
+        self.assertCountEqual([each["port"] for each in listed], [None, 94])
+
     def test_a_drained_role_keeps_its_port_when_the_tags_are_nearly_full(self):
         a = self.agent("a", "-maintenance-file=m", config={"dns_port_tag": "p"})
         self.member(a, "x", "--agent=a", "--tag=role=web", "--tag=p=81", "--tag=z=" + "x" * 450)

@@ -84,13 +84,14 @@ Result<std::vector<Service>> parse_fleet_services(const std::vector<std::string>
 }
 
 // The name of the role, if agents with another dns_port_tag may give it a different port.
-std::string role_with_port_tag(const std::vector<std::string>& texts, const serf::Tags& tags) {
+std::string role_with_port_tag(const std::vector<std::string>& texts, const serf::Tags& tags,
+                               bool tied) {
   const std::string name = services_of(tags).role.name;
   const bool has_other_port = std::ranges::any_of(
       tags, [](const auto& tag) { return tag.first != RoleTags{}.port && parse_port(tag.second); });
   const bool is_explicit = std::ranges::any_of(
       texts, [&](const std::string& text) { return lower_case(text).starts_with(name + ':'); });
-  return has_other_port && !is_explicit ? name : "";
+  return (tied || has_other_port) && !is_explicit ? name : "";
 }
 
 }  // namespace
@@ -127,7 +128,7 @@ Result<std::optional<FleetOptions>> FleetArguments::options(std::string_view met
   if (!tags) return tags.error();
   const auto services = parse_fleet_services(services_, *tags, has_check);
   if (!services) return services.error();
-  FleetOptions options{{*tags, *services, role_with_port_tag(services_, *tags)},
+  FleetOptions options{{*tags, *services, role_with_port_tag(services_, *tags, agent_.has_value())},
                        keyring_file_.value_or(""),
                        agent_.value_or("")};
   if (agent_) options.tags.given[std::string{agent_tag}] = *agent_;

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "app/net/addresses.h"
+#include "app/services/run_protocol.h"
 #include "app/text/text.h"
 #include "base/text.h"
 
@@ -186,7 +187,8 @@ MemberServices services_of(const serf::Tags& tags, RoleTags role) {
   if (!name.empty() && (entries == 0 || (entries == 1 && list && list->role == name))) {
     if (entries == 0) member.services.push_back({name, 0, ServiceHealth::passing});
     Service& service = *std::ranges::find(member.services, name, &Service::name);
-    service.port = port.value_or(service.port);
+    // A drain adds the entry of a tied member, and must not give the role a port.
+    service.port = port.value_or(tags.contains(agent_tag) ? 0 : service.port);
     member.role = Service{name, service.port};
   }
   for (Service& service : member.services) {
