@@ -61,6 +61,7 @@ check dnsmasq-base        dnsmasq      -              a real DNS server
 check serf                serf         -              a real Serf agent
 check systemd             systemd-analyze -           checks the agent's unit
 check prometheus          prometheus   -              scrapes the agent and its targets; promtool
+check prometheus-alertmanager prometheus-alertmanager - a program built on memberlist
 check haproxy             haproxy      -              finds its servers through the agent's DNS
 check nginx               nginx        -              the same, and a proxy for the status page
 check openssl             openssl      -              a certificate for nginx
@@ -211,7 +212,7 @@ install_with_apt() {
 disable_servers() {
   local name
   for name in "$@"; do
-    case $name in haproxy | nginx | prometheus | unbound)
+    case $name in haproxy | nginx | prometheus | prometheus-alertmanager | unbound)
       invoke-rc.d "$name" stop >/dev/null 2>&1 || true
       update-rc.d "$name" disable >/dev/null 2>&1 || true
       ;;
