@@ -41,16 +41,13 @@ Outcome loss_without_streams(const Variant& variant, std::uint64_t seed) {
 
 // Disables one rule at a time to show its effect.
 Experiment without() {
-  Experiment experiment{
-      "without",
-      "Effect of each rule",
-      "Each row disables one rule of the failure detector. The columns are six scenarios: a "
-      "process crash; a host failure; 25 % packet loss for 5 minutes, followed by a host "
-      "failure; 50 % datagram loss with TCP blocked; 2 of 20 members disconnected for 10 s in "
-      "every 20 s; and the part of the Lifeguard interval experiment that causes the most false"
-      " positives, with packets delayed.",
-      {},
-      true};
+  Experiment experiment{"without",
+                        "Effect of each rule",
+                        "Each row disables one rule. Packet loss lasts 5 minutes. Flapping members "
+                        "are disconnected for 10 s in every 20 s. The last column uses the worst "
+                        "cases of the Lifeguard interval experiment, with packets delayed.",
+                        {},
+                        true};
   std::vector<Variant> variants = ablations();
   variants.insert(variants.begin(), gossipod_defaults());
   variants.push_back(memberlist_rules());
@@ -70,7 +67,7 @@ Experiment without() {
        {},
        lost_host_under_loss,
        0.2,
-       {false_events({}), detection_time({})}},
+       {false_events({}), as_detail(detection_time({}))}},
       30, 3);
   add({"20 members, 50 % loss, no TCP", {}, loss_without_streams, 0.5, {false_events({})}}, 6, 1);
   const Figure removed{"False positives", {per_run("dead", &Outcome::removed)}};

@@ -70,7 +70,7 @@ Experiment crash() {
                                                                  size.failures, false);
                                     },
                                     size.seconds,
-                                    {detection_time({.p99 = 0.5}), first_detection(),
+                                    {detection_time({.p99 = 0.5}), as_detail(first_detection()),
                                      datagrams_per_failure(), detection_errors()}});
     experiment.scenarios.back().members = size.members;
   }
@@ -83,17 +83,17 @@ Experiment crash_many() {
                         "A tenth of the processes are killed at the same moment.",
                         {}};
   const auto add = [&](std::size_t killed, const Size& size, TimeGoals goals) {
-    experiment.scenarios.push_back(
-        {std::to_string(killed) + " of " + members_text(size.members),
-         both(size),
-         [size, killed](const Variant& variant, std::uint64_t seed) {
-           Testbed testbed{seed, size.members, variant};
-           Outcome outcome;
-           inject(testbed, {.victims = testbed.choose(killed)}, outcome);
-           return outcome;
-         },
-         size.seconds,
-         {detection_time(goals), first_detection(), datagrams_per_failure(), detection_errors()}});
+    experiment.scenarios.push_back({std::to_string(killed) + " of " + members_text(size.members),
+                                    both(size),
+                                    [size, killed](const Variant& variant, std::uint64_t seed) {
+                                      Testbed testbed{seed, size.members, variant};
+                                      Outcome outcome;
+                                      inject(testbed, {.victims = testbed.choose(killed)}, outcome);
+                                      return outcome;
+                                    },
+                                    size.seconds,
+                                    {detection_time(goals), as_detail(first_detection()),
+                                     as_detail(datagrams_per_failure()), detection_errors()}});
   };
   add(20, {200, 1, 20, 3, 2}, {.max = 1.5});
   add(100, {1000, 1, 2, 0, 40}, {.max = 1.5});
@@ -101,13 +101,11 @@ Experiment crash_many() {
 }
 
 Experiment host() {
-  Experiment experiment{
-      "host",
-      "Host failure",
-      "A host or its network fails, so nothing answers at its address. gossipod runs with "
-      "`witness_timeout` set to 2.5 s and to its default of 4 s. memberlist has no such "
-      "setting.",
-      {}};
+  Experiment experiment{"host",
+                        "Host failure",
+                        "Nothing answers at a host's address. gossipod runs with a "
+                        "`witness_timeout` of 2.5 s and the default of 4 s.",
+                        {}};
   const std::vector<Size> sizes{
       {10, 1, 300, 40, 0.05}, {50, 1, 200, 20, 0.2}, {200, 20, 6, 2, 6}, {1000, 10, 1, 0, 60}};
   for (const Size& size : sizes) {
@@ -121,8 +119,9 @@ Experiment host() {
          variants,
          run,
          size.seconds,
-         {detection_time({3.5, 5, 8}), datagrams_per_failure(), detection_errors()}});
+         {detection_time({3.5, 5, 8}), as_detail(datagrams_per_failure()), detection_errors()}});
     experiment.scenarios.back().members = size.members;
+    experiment.scenarios.back().detail = size.members != 50;
     variants = both(size);
     variants[0].seeds = variants[0].quick = 0;  // identical to the previous scenario
     experiment.scenarios.push_back(
@@ -130,20 +129,19 @@ Experiment host() {
          variants,
          run,
          size.seconds,
-         {detection_time({5, 6.5, 8}), datagrams_per_failure(), detection_errors()}});
+         {detection_time({5, 6.5, 8}), as_detail(datagrams_per_failure()), detection_errors()}});
     experiment.scenarios.back().members = size.members;
+    experiment.scenarios.back().detail = size.members != 50;
   }
   return experiment;
 }
 
 Experiment small() {
-  Experiment experiment{
-      "small",
-      "Small clusters",
-      "Members fail one at a time, or all but one fail at once, until one is left. No peer can "
-      "confirm the suspicions of the last member, so it waits for the ordinary suspicion "
-      "timeout unless an idle TCP connection (bond) to the failed member was closed.",
-      {}};
+  Experiment experiment{"small",
+                        "Small clusters",
+                        "Members fail until one is left. No peer can confirm its suspicions, so it "
+                        "waits for the suspicion timeout unless a watch connection closes.",
+                        {}};
   for (std::size_t members = 2; members <= 5; ++members) {
     for (const FailureKind kind : {FailureKind::process, FailureKind::host}) {
       const bool killed = kind == FailureKind::process;
@@ -166,6 +164,7 @@ Experiment small() {
            0.05,
            {detection_time(goals), detection_errors()},
            title + ", one at a time"});
+      experiment.scenarios.back().detail = members != 3 && members != 5;
       if (members == 2) continue;
       experiment.scenarios.push_back(
           {name + " at once, but one",
@@ -179,19 +178,17 @@ Experiment small() {
            0.05,
            {detection_time(goals_at_once), detection_errors()},
            title + ", all but one at once"});
+      experiment.scenarios.back().detail = members != 5;
     }
   }
   return experiment;
 }
 
 Experiment mixed() {
-  Experiment experiment{
-      "mixed",
-      "Mixed clusters",
-      "In the gossipod column, half of the members follow memberlist's rules. The goals are a "
-      "median no worse than that of a pure memberlist cluster, and detection of the crash of a "
-      "gossipod node within 4 s.",
-      {}};
+  Experiment experiment{"mixed",
+                        "Mixed clusters",
+                        "In the gossipod column, half of the members follow memberlist's rules.",
+                        {}};
   for (const std::size_t members : {std::size_t{10}, std::size_t{50}}) {
     for (const FailureKind kind : {FailureKind::process, FailureKind::host}) {
       for (const std::size_t parity : {std::size_t{0}, std::size_t{1}}) {
@@ -217,6 +214,7 @@ Experiment mixed() {
              members == 10 ? 0.06 : 0.3,
              {detection, detection_errors()},
              title});
+        experiment.scenarios.back().detail = members != 50;
       }
     }
   }

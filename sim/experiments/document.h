@@ -12,4 +12,8 @@ namespace gossipod::sim::experiments {
 [[nodiscard]] std::string document_of(const std::vector<Table>& tables, const RunOptions& options,
                                       const std::string& command, bool with_plots);
 
+// A table of the goals that were missed, or an empty string.
+[[nodiscard]] std::string missed_goals_of(const std::vector<Table>& tables,
+                                          const RunOptions& options);
+
 }  // namespace gossipod::sim::experiments

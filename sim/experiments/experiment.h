@@ -19,6 +19,7 @@ struct Measure {
   std::string name;
   std::function<double(const Outcome&)> of;
   std::optional<double> limit;
+  bool detail = false;  // shown only with --full
 };
 
 // Related numbers that share a table cell.
@@ -28,6 +29,7 @@ struct Figure {
   std::string published{};           // the corresponding result in a paper, if any
   bool limited_by_baseline = false;  // the first measure must not exceed that of the first variant
   std::string if_zero{};             // a sentence that replaces the columns if all values are 0
+  bool detail = false;               // shown only with --full
 };
 
 struct Runs {
@@ -45,6 +47,7 @@ struct Scenario {
   std::vector<Figure> figures;
   std::string title{};      // empty: the key
   std::size_t members = 0;  // set where the summary plots against cluster size
+  bool detail = false;      // shown only with --full
 
   [[nodiscard]] const std::string& label() const { return title.empty() ? key : title; }
 };

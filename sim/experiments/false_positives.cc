@@ -204,6 +204,7 @@ Experiment loss() {
            },
            0.04 * static_cast<double>(members),
            {false_events(), traffic()}});
+      experiment.scenarios.back().detail = members != 50 || percent == 5;
     }
   }
   return experiment;
@@ -216,25 +217,26 @@ Experiment one_way() {
       "For 5 minutes, UDP works in only one direction for 3 of 50 members. TCP works in both.",
       {}};
   for (const bool inbound : {true, false}) {
-    experiment.scenarios.push_back({inbound ? "nothing arrives" : "nothing leaves",
-                                    {{memberlist_rules(), 10, 2}, {gossipod_defaults(), 20, 3}},
-                                    [=](const Variant& variant, std::uint64_t seed) {
-                                      Testbed testbed{seed, 50, variant};
-                                      const auto bad = testbed.choose(3);
-                                      for (const std::size_t member : bad) {
-                                        if (inbound) {
-                                          testbed.world().deafen(member);
-                                        } else {
-                                          testbed.world().mute(member);
-                                        }
-                                      }
-                                      Outcome outcome;
-                                      testbed.watch(minutes{5}, all_but(50, bad), outcome);
-                                      return outcome;
-                                    },
-                                    1,
-                                    {false_events(), state_changes(2), traffic()},
-                                    inbound ? "Inbound dropped" : "Outbound dropped"});
+    experiment.scenarios.push_back(
+        {inbound ? "nothing arrives" : "nothing leaves",
+         {{memberlist_rules(), 10, 2}, {gossipod_defaults(), 20, 3}},
+         [=](const Variant& variant, std::uint64_t seed) {
+           Testbed testbed{seed, 50, variant};
+           const auto bad = testbed.choose(3);
+           for (const std::size_t member : bad) {
+             if (inbound) {
+               testbed.world().deafen(member);
+             } else {
+               testbed.world().mute(member);
+             }
+           }
+           Outcome outcome;
+           testbed.watch(minutes{5}, all_but(50, bad), outcome);
+           return outcome;
+         },
+         1,
+         {false_events(), as_detail(state_changes(2)), as_detail(traffic())},
+         inbound ? "Inbound dropped" : "Outbound dropped"});
   }
   return experiment;
 }
@@ -250,12 +252,13 @@ struct Seeds {
 Scenario faulty_among(std::size_t members,
                       Outcome (*run)(const Variant&, std::uint64_t seed, std::size_t members),
                       const Seeds& seeds, std::string published) {
-  return {members_text(members),
-          {{memberlist_rules(), (seeds.all + 1) / 2, seeds.quick},
-           {gossipod_defaults(), seeds.all, seeds.quick}},
-          [=](const Variant& variant, std::uint64_t seed) { return run(variant, seed, members); },
-          seeds.seconds,
-          {false_events(), state_changes(2), smallest_member_count(std::move(published))}};
+  return {
+      members_text(members),
+      {{memberlist_rules(), (seeds.all + 1) / 2, seeds.quick},
+       {gossipod_defaults(), seeds.all, seeds.quick}},
+      [=](const Variant& variant, std::uint64_t seed) { return run(variant, seed, members); },
+      seeds.seconds,
+      {false_events(), state_changes(2), as_detail(smallest_member_count(std::move(published)))}};
 }
 
 }  // namespace

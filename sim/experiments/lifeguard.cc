@@ -256,7 +256,7 @@ Figure by_blocked(std::string published) {
                                },
                                {}});
   }
-  return figure;
+  return as_detail(std::move(figure));
 }
 
 Figure latency(std::string title, std::vector<double> Outcome::*samples,
@@ -296,16 +296,12 @@ Experiment interval() {
   Experiment experiment{
       "interval",
       "Lifeguard interval experiment",
-      "From the Lifeguard paper (Dadgar, Phillips and Currey, arXiv 1707.00788). For two "
-      "minutes, C of 128 members are alternately blocked for a time D and released for a time "
-      "I. C ranges from 1 to 32, D from 0.1 to 33 s, and I from 1 ms to 16 s. As in the paper, "
-      "a blocked member stops at its next send or receive. With packets delayed, its timers "
-      "keep running instead, so a probe fails in every interval. Each row names the paper's "
-      "configuration that the memberlist column uses; gossipod uses its defaults.\n\nFP counts "
-      "dead events about members that were never blocked. FP− counts those reported by members "
-      "that were never blocked themselves. All totals are estimates, scaled from the runs shown"
-      " to the paper's 4,320 (ten for each of 432 parameter combinations). In the Lifeguard "
-      "row, gossipod runs each combination once.",
+      "From the Lifeguard paper (arXiv 1707.00788). For two minutes, 1 to 32 of 128 members are "
+      "alternately blocked for 0.1 to 33 s and released for 1 ms to 16 s. A blocked member stops "
+      "at its next send or receive; with packets delayed, its timers keep running. The memberlist "
+      "column uses the paper's configuration.\n\nFP counts dead events about members that were "
+      "never blocked, and FP− those that such members reported. Totals are scaled to the paper's "
+      "4,320 runs.",
       {}};
   const auto add = [&](std::string name, Variant baseline, std::size_t seeds,
                        std::size_t gossipod_seeds, std::size_t quick, Block block,
@@ -325,6 +321,7 @@ Experiment interval() {
     if (is_last) figures.push_back(by_blocked("110 / 573 / 842 / 1,197"));
     add(each.name, lifeguard(each.parts), is_first || is_last ? grid / 12 : grid / 16,
         is_last ? grid : 0, 4, Block::loops, std::move(figures));
+    experiment.scenarios.back().detail = !is_last;
   }
   const Variant last = lifeguard(table.back());
   add("Lifeguard, packets wait", last, grid / 16, grid / 8, 4, Block::packets,
@@ -337,14 +334,11 @@ Experiment interval() {
 }
 
 Experiment threshold() {
-  Experiment experiment{
-      "threshold",
-      "Lifeguard threshold experiment",
-      "From the same paper. C of 128 members are blocked once, for 8, 16 or 33 s; the paper's "
-      "shorter durations cause no detections. Detection time covers the members that were not "
-      "blocked. The goals are the paper's medians for α = 4, where α and β are the multipliers "
-      "of the minimum and maximum suspicion timeout.",
-      {}};
+  Experiment experiment{"threshold",
+                        "Lifeguard threshold experiment",
+                        "From the same paper. Members are blocked once, for 8, 16 or 33 s. "
+                        "Detection time covers the members that were not blocked.",
+                        {}};
   constexpr std::size_t points = 3 * blocked_at_once.size();
   const auto add = [&](std::string name, Variant baseline, std::size_t seeds,
                        std::size_t gossipod_seeds, std::size_t quick, Block block,
@@ -360,24 +354,31 @@ Experiment threshold() {
          },
          2, std::move(figures)});
   };
+  // The goals are the paper's medians for α = 4. α and β are the multipliers of the minimum and
+  // maximum suspicion timeout.
   const auto latencies = [](const Configuration& each) {
-    return std::vector<Figure>{latency("First detection, s", &Outcome::first, 10.34, each.first),
-                               latency("Detection time, s", &Outcome::all, 10.89, each.all)};
+    return std::vector<Figure>{
+        as_detail(latency("First detection, s", &Outcome::first, 10.34, each.first)),
+        latency("Detection time, s", &Outcome::all, 10.89, each.all)};
   };
   for (const Configuration& each : configurations()) {
     const bool is_last = each.name == "Lifeguard";
     add(each.name, lifeguard(each.parts), points, is_last ? 2 * points : 0, 6, Block::loops,
         latencies(each));
+    experiment.scenarios.back().detail = !is_last;
   }
   const Variant last = lifeguard(table.back());
   add("Lifeguard, packets wait", last, points, points, 6, Block::packets, latencies({}));
   experiment.scenarios.back().title = packets_delayed;
+  experiment.scenarios.back().detail = true;
   add("Lifeguard, the process stands still", last, points, points, 6, Block::process,
       latencies({}));
   experiment.scenarios.back().title = process_paused;
+  experiment.scenarios.back().detail = true;
   for (const Multipliers& each : table) {
     add("Lifeguard, " + text_of(each), lifeguard(each), points / 3, 0, 0, Block::loops,
         {latency("First detection, s", &Outcome::first, {}, each.first)});
+    experiment.scenarios.back().detail = true;
   }
   return experiment;
 }

@@ -1,5 +1,5 @@
 // Measures failure detection time and false positives in simulated clusters, and writes
-// docs/experiments.md.
+// docs/experiments.md. Missed goals go to stderr.
 //
 // Exit codes: 0 all runs finished, even if goals were missed; 1 a file could not be written; 2
 // usage error.
@@ -61,6 +61,7 @@ int main(int argc, char** argv) {
   app.add_option("--seeds", options.seeds, "Runs per scenario (default: set by each scenario)");
   app.add_option("--first", options.first, "First seed (default: 1)");
   app.add_flag("--quick", options.quick, "Use few runs, and skip clusters of 1,000 members");
+  app.add_flag("--full", options.full, "Also show the scenarios and figures that the manual omits");
   app.add_flag("--each", options.verbose, "Print the result of each run to stderr");
   app.add_option("--threads", options.threads, "Worker threads (default: one per core)")
       ->check(CLI::PositiveNumber);
@@ -81,6 +82,7 @@ int main(int argc, char** argv) {
     });
   }
   const auto tables = results_of(experiments, options);
+  std::fputs(missed_goals_of(tables, options).c_str(), stderr);
   const bool with_plots = !plots_file.empty();
   if (with_plots && !write_file(plots_file, plot_data_of(tables))) return 1;
   const std::string text =

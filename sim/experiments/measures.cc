@@ -25,7 +25,7 @@ double per_member_second(std::uint64_t count, const Outcome& outcome) {
 Figure detection_time(TimeGoals goals) {
   return {"Detection time, s",
           {percentile("median", &Outcome::all, 0.5, goals.median),
-           percentile("p99", &Outcome::all, 0.99, goals.p99),
+           as_detail(percentile("p99", &Outcome::all, 0.99, goals.p99)),
            percentile("max", &Outcome::all, 1, goals.max)}};
 }
 

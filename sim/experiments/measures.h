@@ -29,4 +29,11 @@ struct TimeGoals {
 [[nodiscard]] Figure state_changes(std::optional<double> limit);
 [[nodiscard]] Figure traffic();
 
+// Marks a measure or figure as shown only with --full.
+template <class Item>
+[[nodiscard]] Item as_detail(Item item) {
+  item.detail = true;
+  return item;
+}
+
 }  // namespace gossipod::sim::experiments

@@ -15,6 +15,7 @@ struct RunOptions {
   std::size_t seeds = 0;    // per scenario; 0: the scenario's default
   std::uint64_t first = 1;  // seed
   bool quick = false;
+  bool full = false;     // also show the details that the manual omits
   bool verbose = false;  // print the start and result of each run to stderr
   unsigned threads = 1;
   std::string cache_file;  // the cache file; see run_cache.h

@@ -37,16 +37,16 @@ std::vector<Variant> ablations() {
       without("`adaptive_ack_timeout`",
               [](Config& config) { config.adaptive_ack_timeout = false; }),
       without("`early_verdict`", [](Config& config) { config.early_verdict = false; }),
-      without("`private_checks`", [](Config& config) { config.private_checks = false; }),
-      without("`self_doubt`", [](Config& config) { config.self_doubt = false; }),
+      without("`confirmation_probes`", [](Config& config) { config.private_checks = false; }),
+      without("`isolation_detection`", [](Config& config) { config.self_doubt = false; }),
       without("`refusals`", [](Config& config) { config.refusals = false; }),
-      without("`bonds`", [](Config& config) { config.bonds = 0; }),
+      without("`watch_connections`", [](Config& config) { config.bonds = 0; }),
       without("`witness_timeout`", [](Config& config) { config.witness_timeout = Duration{0}; }),
       without("`verification`", [](Config& config) { config.verification = false; }),
       without("`staggered_probes`", [](Config& config) { config.staggered_probes = false; }),
       without("`flap_damping`", [](Config& config) { config.flap_damping = false; }),
       without("`eager_gossip`", [](Config& config) { config.eager_gossip = false; }),
-      without("`last_calls`", [](Config& config) { config.last_calls = false; }),
+      without("`final_probes`", [](Config& config) { config.last_calls = false; }),
   };
 }
 

@@ -131,6 +131,10 @@ std::string page_of(const std::vector<Experiment>& experiments, bool with_plots 
   return document_of(results_of(experiments, {}), {}, "experiments", with_plots);
 }
 
+std::string missed_goals_in(const std::vector<Experiment>& experiments) {
+  return missed_goals_of(results_of(experiments, {}), {});
+}
+
 bool contains(const std::string& text, const std::string& part) {
   return text.find(part) != std::string::npos;
 }
@@ -149,17 +153,44 @@ TEST(ExperimentsPage, SummaryAndPlotsShowTheSameResults) {
 TEST(ExperimentsPage, ErrorsAreASentenceOnlyIfThereAreNone) {
   const std::string clean = page_of(synthetic_experiment(detection_time({}), 0));
   EXPECT_PRED2(contains, clean, "with no false positives");
-  EXPECT_PRED2(contains, clean, "| ten | 3 / 3 / 3 | 1.50 / 1.50 / 1.50 | 1, 2 |");
+  EXPECT_PRED2(contains, clean, "| ten | 3 / 3 | 1.50 / 1.50 | 1, 2 |");
   const std::string faulty = page_of(synthetic_experiment(detection_time({}), 4));
   EXPECT_FALSE(contains(faulty, "with no false positives"));
-  EXPECT_PRED2(contains, faulty, "| Title: ten | Errors per run: false positives | 4 | 0 | 1 |");
+  EXPECT_PRED2(contains, faulty, "| 0 / 4 | 0 / 4 |");
+  EXPECT_PRED2(contains, missed_goals_in(synthetic_experiment(detection_time({}), 4)),
+               "| Title: ten | Errors per run: false positives | 4 | 0 | 1 |");
+}
+
+TEST(ExperimentsPage, DetailsAppearOnlyOnRequest) {
+  auto experiments = synthetic_experiment(detection_time({}), 0);
+  Scenario& scenario = experiments[0].scenarios[0];
+  scenario.figures.push_back(as_detail(first_detection()));
+  EXPECT_FALSE(contains(page_of(experiments), "First detection"));
+  scenario.detail = true;
+  EXPECT_FALSE(contains(page_of(experiments), "| ten |"));
+  RunOptions full;
+  full.full = true;
+  RunOptions one_row;
+  one_row.row = "ten";
+  for (const RunOptions& options : {full, one_row}) {
+    EXPECT_PRED2(contains, document_of(results_of(experiments, options), options, "", false),
+                 "| ten | 3 / 3 / 3 | 1.50 / 1.50 / 1.50 | 1 / 1 | 1 / 1 | 1, 2 |");
+  }
+}
+
+TEST(ExperimentsPage, GoalsAreCheckedButNotShown) {
+  const auto missed = synthetic_experiment(detection_time({.p99 = 1}), 0);
+  const auto met = synthetic_experiment(detection_time({.p99 = 2}), 0);
+  EXPECT_EQ(page_of(missed), page_of(met));
+  EXPECT_PRED2(contains, missed_goals_in(missed), "p99 | 1.50 | 1 |");
+  EXPECT_EQ(missed_goals_in(met), "");
 }
 
 TEST(ExperimentsPage, AMissedGoalThatIsSetByTheBaselineShowsTheBaseline) {
   Figure figure{"Speed",
                 {{"median", [](const Outcome& outcome) { return 3 / outcome.all[0]; }, {}}}};
   figure.limited_by_baseline = true;
-  EXPECT_PRED2(contains, page_of(synthetic_experiment(figure, 0)),
+  EXPECT_PRED2(contains, missed_goals_in(synthetic_experiment(figure, 0)),
                "| Title: ten | Speed | 2 | 1 | 1 |");
 }
 
