@@ -5,7 +5,7 @@ The text between `<!-- table NAME ... -->` and `<!-- end of table -->` is genera
 
 * counters, gauges: the rows of src/base/metric_table.h, and the comments above them
 * facts: the comments above the enumerators of Fact::Id in include/gossipod/observer.h
-* limits: the comments above the constants of include/gossipod/limits.h
+* limits: the comments above the constants of include/gossipod/limits.h, except UNLISTED
 
 With --check, writes nothing and exits with 1 if a page is out of date.
 """
@@ -32,6 +32,17 @@ GAUGE = r"\{&Stats::(\w+),"
 FACT = r"(\w+) = \d+,"
 LIMIT = r"inline constexpr [\w:]+ (\w+)\s*="
 
+# Sections and constants of limits.h that docs/limits.md leaves out.
+UNLISTED = {
+    # Defaults and ranges of options, which docs/configuration.md lists.
+    "Configuration values", "packet_bytes", "packet_bytes_min", "label_bytes_max", "bonds_most",
+    "state_bytes_max", "state_generation_max",
+    # Sizes of fields, which limit nothing.
+    "Packet overhead", "versions_bytes",
+}
+# The manual's terms for those of the headers.
+TERMS = {"`with_bonds`": "`watch_connections`", "idle connections (bonds)": "watch connections"}
+
 
 class Trouble(Exception):
     """A source file does not have the expected format. The message gives the location."""
@@ -52,7 +63,10 @@ class Section:
 
 
 def paragraph(lines: list[str]) -> str:
-    return " ".join(line.strip() for line in lines).strip()
+    text = " ".join(line.strip() for line in lines).strip()
+    for old, new in TERMS.items():
+        text = text.replace(old, new)
+    return text
 
 
 def blocks(text: str) -> Iterator[tuple[list[str], str]]:
@@ -92,7 +106,7 @@ def metric_row(item: Item) -> list[str]:
     texts = re.findall(r'"((?:[^"\\]|\\.)*)"', item.code)
     if len(texts) < 3 or texts[0] != item.name:
         raise Trouble(f"{METRICS}: {item.name}: not {{..., \"{item.name}\", unit, help}}")
-    return [f"`{item.name}`", texts[1], "".join(texts[2:]), item.about.rstrip(".")]
+    return [f"`{item.name}`", "".join(texts[2:]), item.about.rstrip(".")]
 
 
 def fact_row(item: Item) -> list[str]:
@@ -127,12 +141,11 @@ def format_value(value: int, unit: str) -> str:
     if unit.startswith("bytes"):
         for size, name in ((1 << 30, "GiB"), (1 << 20, "MiB"), (1 << 10, "KiB")):
             if value >= 64 << 10 and value % size == 0:
-                return f"{value // size} {name}{unit.removeprefix('bytes')}"
+                return f"{value // size:,} {name}{unit.removeprefix('bytes')}"
     return f"{value:,} {unit}".strip()
 
 
 def limit_row(item: Item, known: dict[str, int]) -> list[str]:
-    known[item.name] = value_of(item.code, known)
     found = re.fullmatch(r"([a-z]*(?: per [\w ]+)?): (.+?)\.?"
                          r"(?: ((?:If exceeded|If below|If reached): .+))?", item.about)
     if not found:
@@ -155,12 +168,13 @@ def strip_common_prefixes(rows: list[list[str]]) -> list[list[str]]:
     return [list(row) for row in zip(*columns, strict=True)]
 
 
+def metric_table(kind: str, section: Section) -> str:
+    return table([kind, "description", "notes"], [metric_row(item) for item in section.items])
+
+
 def table(head: list[str], rows: list[list[str]]) -> str:
     if len(rows) > 1:
         rows = strip_common_prefixes(rows)
-        # Omit columns whose cells are all equal.
-        kept = [i for i in range(len(head)) if i == 0 or len({row[i] for row in rows}) > 1]
-        head, rows = [head[i] for i in kept], [[row[i] for i in kept] for row in rows]
     if not any(row[-1] for row in rows):  # the last column is empty
         head, rows = head[:-1], [row[:-1] for row in rows]
     rule = ["---"] * len(head)
@@ -178,6 +192,18 @@ def with_headings(found: list[Section], level: int, tables: list[str]) -> str:
     return "\n".join(parts)
 
 
+def limit_tables(found: list[Section]) -> str:
+    known: dict[str, int] = {}
+    for section in found:
+        for item in section.items:
+            known[item.name] = value_of(item.code, known)
+    listed = [section for section in found if section.title not in UNLISTED]
+    return with_headings(listed, 2, [
+        table(["limit", "value", "applies to", "if exceeded"],
+              [limit_row(item, known) for item in section.items if item.name not in UNLISTED])
+        for section in listed])
+
+
 def generate(name: str, root: Path) -> str:
     def read(path: str, start: str) -> list[Section]:
         found = sections((root / path).read_text(encoding="utf-8"), start)
@@ -187,23 +213,16 @@ def generate(name: str, root: Path) -> str:
 
     if name == "counters":
         found = read(METRICS, COUNTER)
-        head = ["counter", "unit", "description", "notes"]
-        return with_headings(found, 3, [table(head, [metric_row(item) for item in section.items])
-                                        for section in found])
+        return with_headings(found, 3, [metric_table("counter", section) for section in found])
     if name == "gauges":
         (gauges,) = read(METRICS, GAUGE)
-        head = ["gauge", "unit", "description", "notes"]
-        return table(head, [metric_row(item) for item in gauges.items])
+        return metric_table("gauge", gauges)
     if name == "facts":
         (facts,) = read(FACTS, FACT)
         head = ["record", "level", "fields", "description"]
         return table(head, [fact_row(item) for item in facts.items])
     if name == "limits":
-        found = read(LIMITS, LIMIT)
-        head = ["limit", "value", "applies to", "if exceeded"]
-        known: dict[str, int] = {}
-        return with_headings(found, 2, [
-            table(head, [limit_row(item, known) for item in section.items]) for section in found])
+        return limit_tables(read(LIMITS, LIMIT))
     raise Trouble(f"unknown table {name}")
 
 

@@ -6,7 +6,7 @@ from agents import TESTS, wait_until
 from http_agent import HttpCase
 from rpc_wire import Connection
 
-MANUAL = TESTS.parent / "docs/prometheus.md"
+MANUAL = TESTS.parent / "docs/metrics.md"
 OPEN = "application/openmetrics-text"
 OPEN_TYPE = OPEN + "; version=1.0.0; charset=utf-8"
 TEXT_TYPE = "text/plain; version=0.0.4; charset=utf-8"

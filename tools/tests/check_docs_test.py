@@ -14,7 +14,7 @@ GOOD = {
     "src/base/metric_table.h": """
     // --- Probes
 
-    {Counter::probes, "probes", "times", "probes"},
+    {Counter::probes, "probes", "times", "started"},
     // --- Gauges
 
     {&Stats::health, "health", "", "health"},
@@ -35,9 +35,9 @@ inline constexpr std::size_t names_max = 1;
 
 ### Probes
 
-| counter | unit | description |
-| --- | --- | --- |
-| `probes` | times | probes |
+| counter | description |
+| --- | --- |
+| `probes` | started |
 
 <!-- end of table -->
 """,
@@ -80,8 +80,8 @@ class Rules(unittest.TestCase):
         self.assertEqual([], self.offences({}))
 
     def test_tables(self):
-        self.expect("docs/metrics.md", "` | times |", "` | hours |", "is out of date")
-        self.expect("src/base/metric_table.h", '"times"', '"hours"', "docs/metrics.md: is out of")
+        self.expect("docs/metrics.md", "started", "ended", "is out of date")
+        self.expect("src/base/metric_table.h", "started", "ended", "docs/metrics.md: is out of")
         self.expect("docs/limits.md", "names_max", "name_max", "docs/limits.md: is out of date")
         self.expect("include/gossipod/limits.h", "// names: known", "// known", "the comment above")
 

@@ -39,15 +39,22 @@ constexpr GaugeRow gauge_table[] = {
 FACTS = """
     // info: by (a name. Any), who. It failed.
     died = 1,
-    // error. It ended.
+    // error. It ended (`with_bonds`).
     ended = 2,
 """
 LIMITS = """
+// --- Packet overhead
+
+// bytes: a constant in an unlisted section.
+inline constexpr std::size_t one = 1;
+
 // --- Names
 
+// bytes: an unlisted constant.
+inline constexpr std::size_t packet_bytes = 20;
 // bytes: of a name. If exceeded:
 // `too_large`.
-inline constexpr std::size_t name_max = 1 << 20;
+inline constexpr std::size_t name_max = one << packet_bytes;
 // : twice that. It fits.
 inline constexpr std::uint32_t twice = 0x1'0u - 2 * name_max
                                        + 2 * name_max;
@@ -79,25 +86,24 @@ class Tables(unittest.TestCase):
 
     def test_counters(self):
         self.expect("counters", "### Probes", "", "Each is one.", "",
-                    "| counter | unit | description | notes |", "| --- | --- | --- | --- |",
-                    "| `probes` | times | probes started | |",
-                    "| `lost` | times | probes that were lost | A bad link; see `x` |",
-                    "| `late` | turns | late ones | |", "", "### Drops", "",
+                    "| counter | description | notes |", "| --- | --- | --- |",
+                    "| `probes` | probes started | |",
+                    "| `lost` | probes that were lost | A bad link; see `x` |",
+                    "| `late` | late ones | |", "", "### Drops", "",
                     "| counter | description |", "| --- | --- |", "| `crc` | damaged |",
                     "| `label` | of others |")
         self.expect_error("counters", doc_tables.METRICS, METRICS.replace('"late",', '"lat",'),
                           "late: not")
 
     def test_gauges(self):
-        self.expect("gauges", "| gauge | unit | description |", "| --- | --- | --- |",
-                    "| `health` | | health |")
+        self.expect("gauges", "| gauge | description |", "| --- | --- |", "| `health` | health |")
         self.expect_error("gauges", doc_tables.METRICS, "", "nothing matches")
 
     def test_facts(self):
         self.expect("facts", "| record | level | fields | description |",
                     "| --- | --- | --- | --- |",
                     "| `died` | info | by (a name. Any), who | It failed |",
-                    "| `ended` | error | | It ended |")
+                    "| `ended` | error | | It ended (`watch_connections`) |")
         self.expect_error("facts", doc_tables.FACTS, FACTS + "    more = 3,\n",
                           "more: the comment above")
 
@@ -109,6 +115,12 @@ class Tables(unittest.TestCase):
                           "value of")
         self.expect_error("limits", doc_tables.LIMITS, LIMITS.replace("// bytes:", "//"),
                           "name_max: the")
+
+    def test_unlisted_limits_exist(self):
+        text = (ROOT / doc_tables.LIMITS).read_text(encoding="utf-8")
+        found = doc_tables.sections(text, doc_tables.LIMIT)
+        names = {item.name for section in found for item in section.items}
+        self.assertEqual(set(), doc_tables.UNLISTED - names - {each.title for each in found})
 
     def test_pages(self):
         text = "# A\n<!-- table {} by x -->\nold\n<!-- end of table -->\nkept\n"
