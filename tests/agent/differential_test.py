@@ -165,13 +165,13 @@ def faults_of_the_table(cases, names):
     starting = [case for case in cases if case.expected.serf_starts and case.expected.ours_starts]
     for name in sorted(names.difference(*map(names_in, starting))):
         yield f"no case starts both agents with {name}"
-    manual = (TESTS.parent / "docs/agent.md").read_text()
-    table = manual.partition("## Differences from `serf agent`")[2].partition("\n## ")[0]
+    manual = (TESTS.parent / "docs/migrating.md").read_text()
+    table = manual.partition("\n### Agent\n")[2].partition("\n#")[0]
     rows = re.findall(r"^\| (.*?) \|", table, re.M)
     for row in sorted({case.expected.row for case in cases
                        if case.expected.serf_starts != case.expected.ours_starts
                        or case.expected.ours_shows}.difference(rows)):
-        yield f"docs/agent.md does not list the difference {row!r}"
+        yield f"docs/migrating.md does not list the difference {row!r}"
 
 
 def main():

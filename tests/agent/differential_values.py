@@ -16,7 +16,7 @@ from differential_host import SEED_IP
 class Expected:
     serf_starts: bool
     ours_starts: bool
-    row: str = ""  # documents a difference: the first column of the table in docs/agent.md
+    row: str = ""  # documents a difference: the first column of the table in docs/migrating.md
     ours_shows: dict = field(default_factory=dict)  # instead of what Serf shows
 
 

@@ -88,6 +88,7 @@ if(TARGET gossipod_command)
       ENVIRONMENT PYTHONPATH=${PROJECT_BINARY_DIR}/python)
     add_dependencies(tests_interop example_fleet_member example_fleet_member_cpp gossipod_python)
   endif()
+  gossipod_interop_test(interop_alertmanager alertmanager_test.py --command ${command})
   # A real DNS server that learns of the members late.
   gossipod_interop_test(interop_names names_test.py --command ${command})
   # The command's own stories.
@@ -100,6 +101,8 @@ if(TARGET gossipod_command)
   if(GOSSIPOD_WITH_OUTLETS)
     gossipod_interop_test(integration_run_fleet run_fleet_test.py --command ${command})
     set_tests_properties(integration_run_fleet PROPERTIES LABELS integration)
+    gossipod_interop_test(interop_reference_examples reference_examples_test.py
+      --command ${command})
   endif()
   if(NOT GOSSIPOD_WITH_ASIO)  # the manual describes the agent, which such a build lacks
     set_tests_properties(integration_command_files PROPERTIES DISABLED ON)

@@ -1,6 +1,6 @@
 """serf_command_test.py [SERF]: runs the same command lines with all four combinations of Serf's and
 our client and agent. Output and exit codes must match those of Serf's client with Serf's agent,
-except for values that vary between runs and for DIFFERENCES, which docs/rpc.md lists.
+except for values that vary between runs and for DIFFERENCES, which docs/migrating.md lists.
 """
 
 import re

@@ -1,0 +1,160 @@
+"""A node in a cluster of Debian's Alertmanager, as docs/migrating.md describes it.
+
+  alertmanager_test.py --command gossipod
+"""
+
+import argparse
+import contextlib
+import http.client
+import json
+import re
+import shlex
+import shutil
+import signal
+import sys
+import tempfile
+import unittest
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import runner
+import story
+from harness import PATIENCE, Node, Process, until
+from steady_ports import reserved
+
+sys.path.append(str(Path(__file__).resolve().parent.parent / "support"))
+from code_blocks import code_block  # noqa: E402
+
+ARGS = argparse.Namespace()
+PROGRAM = "prometheus-alertmanager"
+
+
+class Alertmanager(Process):
+    def __init__(self, folder, peer):
+        self.addr, self.web = reserved(), reserved()
+        config = Path(folder, "config.yml")
+        config.write_text("route: {receiver: nobody}\nreceivers: [{name: nobody}]\n")
+        super().__init__(
+            [PROGRAM, f"--config.file={config}", f"--storage.path={folder}",
+             f"--web.listen-address={self.web}", f"--cluster.listen-address={self.addr}",
+             "--cluster.pushpull-interval=2s",  # repairs missed gossip before a wait times out
+             *([f"--cluster.peer={peer.addr}"] if peer else [])], "alertmanager")
+        with self.closed_on_failure():
+            until(lambda: "Listening on" in self.stderr(), "Alertmanager listens", self)
+            self.name = self.api("status")["cluster"]["name"]
+
+    def request(self, path, body=None):
+        with contextlib.closing(http.client.HTTPConnection(self.web, timeout=PATIENCE)) as client:
+            client.request("POST" if body else "GET", path, body and json.dumps(body),
+                           {"Content-Type": "application/json"})
+            response = client.getresponse()
+            text = response.read().decode()
+            assert response.status == 200, text
+            return text
+
+    def api(self, resource, body=None):
+        return json.loads(self.request(f"/api/v2/{resource}", body))
+
+    def metric(self, name):
+        return int(re.search(rf"^alertmanager_{name} (\d+)$", self.request("/metrics"), re.M)[1])
+
+    def peers(self):
+        return {peer["name"]: peer["address"] for peer in self.api("status")["cluster"]["peers"]}
+
+    def add_silence(self, comment):
+        now = datetime.now(UTC)
+        return self.api("silences", {
+            "matchers": [{"name": "job", "value": "web", "isRegex": False}],
+            "startsAt": now.isoformat(), "endsAt": (now + timedelta(hours=1)).isoformat(),
+            "createdBy": "test", "comment": comment})["silenceID"]
+
+    def silences(self):
+        return {silence["id"] for silence in self.api("silences")}
+
+
+class Cluster(unittest.TestCase):
+    def setUp(self):
+        self.first = self.start_alertmanager()
+        self.second = self.start_alertmanager(self.first)
+        self.node = self.start_node()
+        self.wait_for_peers(self.node)
+        for instance in (self.first, self.second):
+            self.node.wait_kind("join", node=instance.name, addr=instance.addr)
+
+    def start_alertmanager(self, peer=None):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        return self.enterContext(contextlib.closing(Alertmanager(folder, peer)))
+
+    def start_node(self, name=None):
+        argv = [ARGS.command, *shlex.split(code_block("alertmanager-join"))[1:]]
+        name = name or argv[argv.index("--name") + 1]
+        for flag, value in (("--name", name), ("--bind", reserved()), ("--join", self.first.addr)):
+            argv[argv.index(flag) + 1] = value
+        return self.enterContext(contextlib.closing(Node(argv, name)))
+
+    def wait_for_peers(self, *nodes):
+        members = (self.first, self.second, *nodes)
+        expected = {member.name: member.addr for member in members}
+        until(lambda: self.first.peers() == self.second.peers() == expected,
+              f"both instances list {expected}", *members)
+
+    def positions(self):
+        return {instance.metric("peer_position") for instance in (self.first, self.second)}
+
+    def check_replication(self, source, target, comment):
+        silence = source.add_silence(comment)
+        until(lambda: silence in target.silences(), "the silence arrives", source, target)
+
+    def test_both_sides_list_and_probe_each_other(self):
+        self.assertEqual({name: row["addr"] for name, row in self.node.members().items()},
+                         self.first.peers())
+        self.assertEqual(self.first.metric("cluster_members"), 3)
+        until(lambda: self.node.ask(f"ping {self.first.name}", "pinged")["error"] is None,
+              "the node's ping is answered", self.node, self.first)
+        answered = f'cluster_pings_seconds_count{{peer="{self.node.name}"}}'
+        until(lambda: answered in self.first.request("/metrics"),
+              "Alertmanager's ping is answered", self.node, self.first)
+
+    def test_silences_replicate(self):
+        self.check_replication(self.first, self.second, "small enough for gossip")
+        self.check_replication(self.second, self.first, "sent over TCP " * 100)
+        self.node.wait_kind("message", reliable=True)
+        for instance in (self.first, self.second):
+            self.assertNotRegex(instance.stderr(), "decode broadcast|merge remote state")
+
+    def test_only_a_name_that_sorts_first_changes_the_positions(self):
+        self.assertEqual(self.positions(), {0, 1})
+        self.wait_for_peers(self.node, self.start_node("00"))
+        self.assertEqual(self.positions(), {1, 2})
+
+    def test_the_node_leaves(self):
+        self.node.signal(signal.SIGTERM)
+        self.assertEqual(self.node.exit_code(), 0)
+        self.wait_for_peers()
+        self.assertEqual(self.first.metric("cluster_failed_peers"), 1)
+
+    def test_the_node_crashes(self):
+        self.node.kill()
+        self.wait_for_peers()
+        self.check_replication(self.first, self.second, "after the crash")
+
+    def test_an_instance_leaves(self):
+        self.second.signal(signal.SIGTERM)
+        self.node.wait_kind("leave", node=self.second.name)
+
+    def test_an_instance_crashes(self):
+        self.second.kill()
+        self.node.wait_kind("dead", node=self.second.name)
+
+
+def main():
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--command", required=True, type=story.executable)
+    parser.add_argument("--only", help="tests whose name contains this")
+    parser.parse_args(namespace=ARGS)
+    story.executable(shutil.which(PROGRAM) or PROGRAM)
+    return runner.run([Cluster], 7, ARGS.only)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
