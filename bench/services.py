@@ -24,7 +24,8 @@ from pathlib import Path
 from agent import AGENTS_PER_KIND, cpu_ms, median_and_range, resident_mib
 
 sys.path += [str(Path(__file__).resolve().parent.parent / "tests" / folder)
-             for folder in ("agent", "chaos", "dns", "hostile", "interop", "outlets", "rpc")]
+             for folder in ("agent", "chaos", "dns", "hostile", "interop", "outlets", "rpc",
+                            "support")]
 from agents import SERF, Agent, free_address, wait_until  # type: ignore[import-not-found]
 from rpc_wire import Connection  # type: ignore[import-not-found]
 from socket_cases import query  # type: ignore[import-not-found]

@@ -1,4 +1,4 @@
-# Three agents on one host. See docs/containers.md.
+# Three agents on one host. See docs/deploying.md.
 name: gossipod
 
 x-agent: &agent

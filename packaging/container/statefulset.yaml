@@ -1,4 +1,4 @@
-# Three agents and their headless Service. They need secret.yaml. See docs/containers.md.
+# Three agents and their headless Service. They need secret.yaml. See docs/deploying.md.
 apiVersion: v1
 kind: Service
 metadata:

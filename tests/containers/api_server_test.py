@@ -12,13 +12,15 @@ import tempfile
 import unittest
 from pathlib import Path
 
-sys.path += [str(Path(__file__).resolve().parent.parent / folder) for folder in ("agent", "chaos")]
+sys.path += [str(Path(__file__).resolve().parent.parent / folder)
+             for folder in ("agent", "chaos", "support")]
 import sandbox  # noqa: E402
 from agents import TESTS, wait_until  # noqa: E402
+from code_blocks import code_block  # noqa: E402
 
 PROGRAMS = TESTS.parent / "build/kubernetes"
 FILES = TESTS.parent / "packaging/container"
-APPLY = "apply -f secret.yaml -f statefulset.yaml"
+APPLY = code_block("container-kubernetes-apply").removeprefix("kubectl ")
 
 
 def install_programs():
@@ -70,7 +72,6 @@ class ApiServer(unittest.TestCase):
         return json.loads(self.kubectl(f"get {kind} --output=json"))["items"]
 
     def test_restricted_pods_are_created_and_published_before_they_are_ready(self):
-        self.assertIn(f"kubectl {APPLY}\n", (TESTS.parent / "docs/containers.md").read_text())
         self.kubectl("label namespace default pod-security.kubernetes.io/enforce=restricted "
                      "pod-security.kubernetes.io/warn=restricted")
         for _ in range(2):  # the second time is an update

@@ -1,14 +1,13 @@
 """Gives each test an image, a bridge and a DNS server. No address is used twice."""
 
 import itertools
-import re
 import shlex
 import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
-from agents import OURS, TESTS
+from agents import OURS
 from container import Container
 from image import Image
 from names_server import NamesServer
@@ -22,10 +21,9 @@ def keygen():
     return subprocess.check_output([OURS, "keygen"], text=True).strip()
 
 
-def documented(start):
-    """Returns the remaining words of the manual's command that starts with this text."""
-    manual = (TESTS.parent / "docs/containers.md").read_text().replace("\\\n", "")
-    return shlex.split(re.search(rf"^{re.escape(start)} (.*)", manual, re.M)[1], comments=True)
+def words_after(start, command):
+    assert command.startswith(start + " "), command
+    return shlex.split(command.removeprefix(start))
 
 
 class ContainerCase(unittest.TestCase):

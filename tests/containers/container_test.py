@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 
 sys.path += [str(Path(__file__).resolve().parent.parent / folder)
-             for folder in ("agent", "interop", "chaos")]
+             for folder in ("agent", "interop", "chaos", "support")]
 import sandbox  # noqa: E402
 from docker_cases import Docker  # noqa: E402
 from kubernetes_cases import Kubernetes  # noqa: E402

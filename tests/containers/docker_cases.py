@@ -6,8 +6,10 @@ import signal
 import subprocess
 
 import yaml
+from agents import OURS
+from code_blocks import code_block
 from container import Spec
-from container_case import ContainerCase, documented, keygen
+from container_case import ContainerCase, keygen, words_after
 from image import FILES, known
 
 RESOLVER = "options ndots:0"
@@ -55,10 +57,17 @@ class Docker(ContainerCase):
         self.wait_for_cluster()
 
     def test_compose_up_restart_after_a_crash_down_and_up(self):
+        write_key, up, members = code_block("container-compose").splitlines()
+        subprocess.run(["sh", "-c", write_key.replace("docker run --rm gossipod", '"$0"'), OURS],
+                       cwd=self.folder, check=True)
+        self.assertEqual(0o600, (self.folder / ".env").stat().st_mode & 0o777)
+        self.shell = dict([(self.folder / ".env").read_text().strip().split("=", 1)])
+        self.assertEqual("docker compose up --wait", up)
         names = list(self.compose["services"])
         first, *_ = [self.up(name) for name in names]
         self.wait_until_healthy()
-        self.assertIn(names[2], first.run(*documented(f"docker compose exec {names[0]}")).stdout)
+        listed = first.run(*words_after(f"docker compose exec {names[0]}", members))
+        self.assertIn(names[2], listed.stdout)
 
         first.kill()
         first.start()
@@ -88,7 +97,7 @@ class Docker(ContainerCase):
         parser.add_argument("--hostname")
         parser.add_argument("image")
         parser.add_argument("command", nargs=argparse.REMAINDER)
-        given = parser.parse_args(documented("docker run --rm -d"))
+        given = parser.parse_args(words_after("docker run --rm -d", code_block("container-run")))
         container = self.create(lambda _: Spec(
             given.hostname, self.image.entrypoint + given.command, self.image.user,
             [self.image.group], given.read_only, False, False), RESOLVER)

@@ -8,8 +8,9 @@ from contextlib import closing
 
 import yaml
 from agents import PATIENCE
+from code_blocks import code_block
 from container import Spec
-from container_case import ContainerCase, documented, keygen
+from container_case import ContainerCase, keygen, words_after
 from image import FILES, known
 
 DOMAIN = "cluster.test"
@@ -125,7 +126,9 @@ class Kubernetes(StatefulSetCase):
     def test_a_rolling_restart_keeps_the_rotated_key_and_repeats_no_event(self):
         self.start_all()
         first, key = self.containers[self.pods[0]], keygen()
-        self.assertIn(self.pods[2], first.run(*documented(f"kubectl exec {first.name} --")).stdout)
+        members = words_after(f"kubectl exec {first.name} --",
+                              code_block("container-kubernetes-members"))
+        self.assertIn(self.pods[2], first.run(*members).stdout)
         for step in (f"-install={key}", f"-use={key}", f"-remove={self.secret['key']}"):
             first.run("gossipod", "keys", step)
         first.run("gossipod", "event", "-coalesce=false", "before")

@@ -7,7 +7,8 @@ import threading
 from signal import SIGKILL
 
 from agents import PATIENCE
-from dns_case import LONG_TIMEOUTS, PORT, SERVICE, DnsCase, dig, fetch, output_of, snippet
+from code_blocks import code_block
+from dns_case import LONG_TIMEOUTS, PORT, SERVICE, DnsCase, dig, fetch, output_of
 from http_agent import HttpAgent
 from stand_ins import StandIns
 
@@ -94,7 +95,7 @@ class BalancerCase(DnsCase):
               mode http
               bind 127.0.0.1:80
               default_backend web
-            {config or snippet("HAProxy")}"""))
+            {config or code_block("dns-haproxy")}"""))
 
     def launch_nginx(self, server, folder, prefix=()):
         folders = "".join(f"{kind}_temp_path {kind};"
@@ -109,7 +110,7 @@ class BalancerCase(DnsCase):
         return self.launch(*prefix, "nginx", "-e", "stderr", "-p", folder, "-c", config)
 
     def start_nginx(self):
-        self.launch_nginx(f"listen 127.0.0.1:80; {snippet('nginx')}", self.folder)
+        self.launch_nginx("listen 127.0.0.1:80; " + code_block("dns-nginx"), self.folder)
 
     def wait_for_traffic(self, load, hosts):
         """Waits until 60 new consecutive requests have gone to exactly these hosts."""

@@ -1,7 +1,8 @@
 """Names, response codes and sizes, checked with dig."""
 
 from agents import wait_until
-from dns_case import DOMAIN, PORT, SERVICE, DnsCase, dig, output_of, snippet
+from code_blocks import code_block
+from dns_case import DOMAIN, PORT, SERVICE, DnsCase, dig, output_of
 
 TRANSPORTS = ("+notcp +noedns", "+notcp +bufsize=1232", "+tcp")
 
@@ -17,7 +18,7 @@ class Dig(DnsCase):
             self.assertEqual("+noedns" not in transport, "OPT PSEUDOSECTION" in reply.text)
 
     def test_the_first_example(self):
-        start, ask = snippet("DNS interface").splitlines()
+        start, ask = code_block("dns-first-query").splitlines()
         self.agent("web-7", *start.split()[4:])
         self.assertEqual(f"0 1 8080 web-7.node.{DOMAIN}.\n", output_of(*ask.split()))
 

@@ -9,7 +9,7 @@ import unittest
 from contextlib import closing
 from pathlib import Path
 
-from agents import PATIENCE, TESTS, Agent, wait_until
+from agents import PATIENCE, Agent, wait_until
 from http_agent import HttpAgent
 from stand_ins import StandIns
 
@@ -18,12 +18,6 @@ SERVICE = f"web.service.{DOMAIN}"
 PORT = 7953
 LONG_TIMEOUTS = "-profile=wan"  # a stand-in that answers late cannot refute a suspicion
 CLONE_NEWNET = 0x40000000
-
-
-def snippet(heading, page="dns.md"):
-    """Returns the first code block below this heading in the manual."""
-    manual = (TESTS.parent / "docs" / page).read_text()
-    return re.search(rf"^#+ {heading}\n.*?^```\w+\n(.*?)^```", manual, re.M | re.S)[1]
 
 
 def output_of(*command):

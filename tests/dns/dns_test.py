@@ -1,11 +1,11 @@
-"""Tests the DNS server with dig, raw sockets and the programs in docs/dns.md."""
+"""Tests the DNS server with dig, raw sockets and the programs in docs/services.md."""
 
 import os
 import sys
 from pathlib import Path
 
 sys.path += [str(Path(__file__).resolve().parent.parent / folder)
-             for folder in ("agent", "interop", "rpc", "hostile", "chaos", "outlets")]
+             for folder in ("agent", "interop", "rpc", "hostile", "chaos", "outlets", "support")]
 import sandbox  # noqa: E402
 from balancer_cases import Balancers  # noqa: E402
 from dig_cases import Dig  # noqa: E402

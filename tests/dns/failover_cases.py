@@ -6,14 +6,14 @@ import subprocess
 import threading
 import time
 
-from agents import PATIENCE
+from agents import PATIENCE, TESTS
 from balancer_cases import BalancerCase, Load, haproxy_servers
 from dns_case import SERVICE, dig, fetch, output_of
 from hosts import BRIDGE_ADDRESS, HostsCase
-from tutorial_cases import tutorial
 
 CHECK = {"http": "http://127.0.0.1:8080/", "interval": "500ms"}
-DRAIN_SECONDS = int(re.search(r"Wait (\d+) s before you stop", tutorial())[1])
+MANUAL = TESTS.parent / "docs/services.md"
+DRAIN_SECONDS = int(re.search(r"Wait (\d+) s before you stop", MANUAL.read_text())[1])
 
 
 def nft(commands, prefix=()):

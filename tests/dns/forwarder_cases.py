@@ -2,7 +2,8 @@
 
 import json
 
-from dns_case import DOMAIN, SERVICE, DnsCase, dig, fetch, output_of, snippet
+from code_blocks import code_block
+from dns_case import DOMAIN, SERVICE, DnsCase, dig, fetch, output_of
 
 
 class Forwarders(DnsCase):
@@ -16,7 +17,7 @@ class Forwarders(DnsCase):
 
     def start_dnsmasq(self):
         self.launch("dnsmasq", "--no-daemon", "--no-resolv", "--no-hosts", "--stop-dns-rebind",
-                    "-C", self.file("dnsmasq.conf", snippet("dnsmasq")))
+                    "-C", self.file("dnsmasq.conf", code_block("dns-dnsmasq")))
         self.wait_for_addresses("10.0.0.2", "10.0.0.3")
 
     def with_local_resolver(self, *command, servers=("127.0.0.1",)):
@@ -56,13 +57,13 @@ class Forwarders(DnsCase):
               use-caps-for-id: yes
               local-zone: "." refuse
               local-zone: "{DOMAIN}" transparent
-            {snippet("unbound")}"""))
+            {code_block("dns-unbound")}"""))
         self.wait_for_addresses("10.0.0.2", "10.0.0.3")
         self.check_forwarding()
 
     def test_glibc(self):
         self.start_dnsmasq()
-        found = output_of(*self.with_local_resolver(*snippet("glibc").split()))
+        found = output_of(*self.with_local_resolver(*code_block("dns-glibc").split()))
         self.assertCountEqual([["10.0.0.2", SERVICE], ["10.0.0.3", SERVICE]],
                               [line.split() for line in found.splitlines()])
 
@@ -78,7 +79,7 @@ class Forwarders(DnsCase):
 
     def test_prometheus(self):
         self.start_dnsmasq()
-        self.file("prometheus.yml", snippet("Prometheus"))
+        self.file("prometheus.yml", code_block("targets-dns"))
         self.launch(*self.with_local_resolver(
             "prometheus", "--config.file=prometheus.yml", "--storage.tsdb.path=data",
             "--web.listen-address=127.0.0.1:9090"))

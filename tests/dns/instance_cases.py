@@ -4,8 +4,8 @@ import time
 
 from agents import SERF, wait_until
 from balancer_cases import Balancers, WebServer, haproxy_servers
-from dns_case import DOMAIN, SERVICE, DnsCase, dig, fetch, snippet
-from tutorial_cases import tutorial
+from code_blocks import code_block
+from dns_case import DOMAIN, SERVICE, DnsCase, dig, fetch
 
 TAG = "gossipod_svc"
 
@@ -122,11 +122,10 @@ class Instances(DnsCase):
         self.wait_for(is_dropped, "the server to go")
 
     def test_haproxy_drops_the_last_server_within_5_s(self):
-        self.check_haproxy_drops_the_last_server_in_time(snippet("HAProxy"))
+        self.check_haproxy_drops_the_last_server_in_time(code_block("dns-haproxy"))
 
     def test_the_tutorials_haproxy_drops_the_last_server_within_5_s(self):
-        self.check_haproxy_drops_the_last_server_in_time(
-            tutorial().partition("```haproxy\n")[2].partition("```")[0])
+        self.check_haproxy_drops_the_last_server_in_time(code_block("tutorial-haproxy"))
 
     def test_haproxy_removes_and_restores_the_last_instances(self):
         agent = self.server(f"-tag={TAG}=web:8080:p;web:8081:p")

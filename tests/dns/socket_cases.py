@@ -6,7 +6,8 @@ import struct
 import subprocess
 
 from agents import OURS, PATIENCE, TESTS, wait_until
-from dns_case import DOMAIN, PORT, SERVICE, DnsCase, dig, output_of, snippet
+from code_blocks import code_block
+from dns_case import DOMAIN, PORT, SERVICE, DnsCase, dig, output_of
 
 TRUNCATED = 0x200
 SRV = 33
@@ -65,7 +66,7 @@ class Sockets(DnsCase):
             self.assertRegex(agent.output(), rf"{key}: .*{why}.*config\.json")
 
     def test_the_drop_in_for_port_53(self):
-        drop_in, name = snippet("Port 53", "systemd.md"), "gossipod-agent.service"
+        drop_in, name = code_block("systemd-port-53"), "gossipod-agent.service"
         unit = (TESTS.parent / "packaging/systemd" / name).read_text()
         (self.folder / f"{name}.d").mkdir()
         self.file(f"{name}.d/override.conf", drop_in)

@@ -4,4 +4,4 @@ import sys
 from pathlib import Path
 
 sys.path += [str(Path(__file__).resolve().parent.parent / folder)
-             for folder in ("agent", "interop", "rpc", "hostile", "chaos")]
+             for folder in ("agent", "interop", "rpc", "hostile", "chaos", "support")]

@@ -12,17 +12,16 @@ import threading
 from urllib.parse import quote
 
 from agents import PATIENCE, free_address, steady_port, wait_until
+from code_blocks import code_block
 from http_agent import READ_TOKEN, WITH_READ_TOKEN, HttpCase
 from http_wire import Client
-from metric_cases import MANUAL, OPEN, OPEN_TYPE, TEXT_TYPE, samples, scrape
+from metric_cases import OPEN, OPEN_TYPE, TEXT_TYPE, samples, scrape
 from text_cases import ODD, shown
 
 MANUAL_ADDRESS = "127.0.0.1:7374"
 
 
-def snippet(word, changes):
-    blocks = re.findall(r"(?ms)^```\w+\n(.*?)^```", MANUAL.read_text())
-    (text,) = (block for block in blocks if word in block)
+def adapted(text, changes):
     for old, new in changes.items():
         assert old in text, old
         text = text.replace(old, str(new))
@@ -81,8 +80,8 @@ class Prometheus(StockCase):
 
     def discover(self, agent):
         self.start_prometheus(
-            snippet("tag=role=web", {MANUAL_ADDRESS: agent.http, "15s": "1s"}),
-            snippet("file_sd", {"/var/lib/prometheus/gossipod": agent.folder}))
+            adapted(code_block("targets-members"), {MANUAL_ADDRESS: agent.http, "15s": "1s"}),
+            adapted(code_block("targets-file"), {"/var/lib/prometheus/gossipod": agent.folder}))
 
     def wait_for_targets(self, **health):
         self.wait_for_equal(lambda: (self.targets("web"), self.targets("members")), (health,) * 2)
@@ -99,7 +98,7 @@ class Prometheus(StockCase):
         threading.Thread(target=relay.serve_forever).start()
         self.addCleanup(relay.shutdown)
         relay.agent.write("copy", READ_TOKEN + "\n")
-        self.start_prometheus(snippet("static_configs", {
+        self.start_prometheus(adapted(code_block("monitoring-scrape"), {
             MANUAL_ADDRESS: f"127.0.0.1:{relay.server_port}",
             "/etc/prometheus/gossipod.token": relay.agent.folder / "copy"}))
 
@@ -129,7 +128,8 @@ class Prometheus(StockCase):
     def test_a_failing_service_is_scraped_at_its_own_port(self):
         port = steady_port()
         a = self.agent("a", f"-tag=gossipod_svc=api:{port}:f", http=port)
-        self.start_prometheus(snippet("service=*", {MANUAL_ADDRESS: a.http, "15s": "1s"}))
+        self.start_prometheus(
+            adapted(code_block("targets-services"), {MANUAL_ADDRESS: a.http, "15s": "1s"}))
         wait_until(lambda: self.query('up{service="api"} == 1'), "a scrape of the service")
 
     def test_the_targets_stay_when_all_others_are_gone(self):
@@ -165,8 +165,8 @@ class Tools(StockCase):
     def test_promtool_reads_both_formats(self):
         a, folder = self.agent("a", "-dns-addr=127.0.0.1:0"), self.folder()
         text = scrape(a, OPEN)
-        self.assertEqual(output_of("bash", "-o", "pipefail", "-c",
-                                   snippet("promtool", {MANUAL_ADDRESS: a.http})), "")
+        command = adapted(code_block("monitoring-promtool"), {MANUAL_ADDRESS: a.http})
+        self.assertEqual(output_of("bash", "-o", "pipefail", "-c", command), "")
         # Only the import command parses OpenMetrics, and it needs a timestamp on each sample.
         (folder / "in").write_text(re.sub(r"(?m)^\w.*", r"\g<0> 1700000000", text))
         blocks = output_of("promtool", "tsdb", "create-blocks-from", "openmetrics", folder / "in",
@@ -176,7 +176,7 @@ class Tools(StockCase):
     def test_the_key_alert_fires_at_half_of_the_limit_and_ends_with_a_rotation(self):
         folder, metric = self.folder(), "gossipod_primary_key_seals"
         self.assertIn(metric, samples(scrape(self.agent("a"))))
-        (folder / "rules").write_text(snippet("alert:", {}))
+        (folder / "rules").write_text(code_block("monitoring-key-alert"))
         # Ten members would use up the key in 57 hours, and rotate it after 40.
         series = [{"series": f'{metric}{{job="busy",instance="{number}"}}',
                    "values": f"0+{2**31 // (10 * 57 * 60)}x2400 0+1x120"} for number in range(10)]
@@ -195,7 +195,8 @@ class Tools(StockCase):
         (folder / "config").write_text(
             f"global\n maxconn 20\n stats socket {folder}/stats\ndefaults\n mode http\n"
             " timeout connect 1m\n timeout server 1m\n timeout check 1m\n"
-            + snippet("httpchk", {"10.0.0.1": "127.0.0.1", "7374": a.tcp[1], "2s": "200ms"}))
+            + adapted(code_block("monitoring-haproxy"),
+                      {"10.0.0.1": "127.0.0.1", "7374": a.tcp[1], "2s": "200ms"}))
         self.start("haproxy", "-q", "-db", "-f", folder / "config")
 
         def state():

@@ -4,10 +4,9 @@ import os
 import re
 
 from access_cases import WRITE
-from agents import TESTS
+from code_blocks import code_block
 from http_agent import TOKEN, HttpAgent, HttpCase, bearer
 
-HTTP_MANUAL = TESTS.parent / "docs/http.md"
 # Root would be able to read a file of any mode.
 UNPRIVILEGED = ("setpriv", "--bounding-set=-all", "--inh-caps=-all") if os.geteuid() == 0 else ()
 
@@ -30,7 +29,7 @@ class TokenFiles(HttpCase):
             return a.output()
 
     def test_the_message_and_the_manual_give_a_mode_that_works(self):
-        (remedy,) = set(re.findall(r"defaultMode: \d+", HTTP_MANUAL.read_text()))
+        (remedy,) = set(re.findall(r"defaultMode: \d+", code_block("http-token")))
         for flag in ("-http-token-file", "-http-read-token-file"):
             for mode in (0o644, 0o444):
                 self.assertRegex(self.refusal(flag, mode), f"chmod 600.*{remedy}.*fsGroup")
@@ -43,7 +42,7 @@ class TokenFiles(HttpCase):
 
     def test_a_systemd_credential(self):
         name, variable, value = re.search(r"LoadCredential=(.*?):.*\nEnvironment=(\w+)=(.*)",
-                                          HTTP_MANUAL.with_name("systemd.md").read_text()).groups()
+                                          code_block("systemd-token")).groups()
         for mode in (0o400, 0o440):  # the second is how a credential with an ACL appears
             credentials = self.folder()
             (credentials / name).write_text(TOKEN + "\n")

@@ -6,7 +6,7 @@ import unittest
 from pathlib import Path
 
 sys.path += [str(Path(__file__).resolve().parent.parent / folder)
-             for folder in ("agent", "interop", "rpc", "hostile", "outlets", "dns")]
+             for folder in ("agent", "interop", "rpc", "hostile", "outlets", "dns", "support")]
 
 from runner import run  # noqa: E402
 

@@ -1,13 +1,13 @@
 """DNS on port 53, and behind systemd-resolved wherever the host's own server is configured."""
 
-from manual import snippet
+from code_blocks import code_block
 from systemd_case import UNIT, SystemdCase
 
 
 class Dns(SystemdCase):
     def test_port_53(self):
         self.start_cluster()
-        self.edit_unit(snippet("CAP_NET_BIND_SERVICE"))
+        self.edit_unit(code_block("systemd-port-53"))
         self.assertEqual("10.0.0.1", self.sh("dig @127.0.0.1 +short peer.node.gossipod.internal"))
 
     def start_upstream(self):
@@ -26,8 +26,8 @@ class Dns(SystemdCase):
         self.start_upstream()
         self.sh("systemctl restart systemd-resolved")
         self.start_cluster(dns_addr=["7953"], retry_interval="1s", systemd_join_wait="2s")
-        self.write("/etc/systemd/system/gossipod-dns.service", snippet("resolvectl"))
-        self.sh(snippet("--now gossipod-dns"))
+        self.write("/etc/systemd/system/gossipod-dns.service", code_block("systemd-resolved-unit"))
+        self.sh(code_block("systemd-resolved-enable"))
         self.assert_both_resolve()
         for unit in ("systemd-resolved", "gossipod-dns", UNIT):
             self.sh(f"systemctl restart {unit}")

@@ -1,25 +1,10 @@
-"""The manual's systemd snippets, and which of them the tests have used."""
+"""The manual's table of remedies for the unit's restrictions."""
 
 import re
 
 from agents import TESTS
 
-PAGE = TESTS.parent / "docs/systemd.md"
-ABOUT_SYSTEMD = r"(?m)systemd|(system|journal|resolve)ctl|^\[(Unit|Service|Socket|Resolve)\]"
-
-
-def blocks(page):
-    return re.findall(r"(?ms)^ *```\w*\n(.*?)^ *```", page.read_text())
-
-
-unused = {(page, block) for page in [*TESTS.parent.glob("*.md"), *PAGE.parent.glob("*.md")]
-          for block in blocks(page) if page == PAGE or re.search(ABOUT_SYSTEMD, block)}
-
-
-def snippet(word, page=PAGE):
-    (block,) = (each for each in blocks(page) if word in each)
-    unused.discard((page, block))
-    return block
+PAGE = TESTS.parent / "docs/deploying.md"
 
 
 def remedies():

@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from manual import snippet
+from code_blocks import code_block
 from systemd_case import KEY, SystemdCase
 
 SERVER_SETTINGS = """Type=notify
@@ -26,7 +26,7 @@ class Run(SystemdCase):
 
     def both_units(self, settings=""):
         """Activates the service through its socket, first without the wrapper."""
-        wrapped = snippet("gossipod run") + SERVER_SETTINGS + settings
+        wrapped = code_block("systemd-run") + SERVER_SETTINGS + settings
         for unit in (re.sub("gossipod run .* -- ", "", wrapped), wrapped):
             self.write("/etc/systemd/system/web.service", unit)
             self.sh("systemctl daemon-reload; systemctl start web.socket")

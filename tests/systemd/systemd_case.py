@@ -6,7 +6,7 @@ import os
 import shutil
 import unittest
 
-from manual import PAGE, snippet
+from code_blocks import code_block
 
 UNIT = "gossipod-agent"
 SOCKET = "unix:/run/gossipod/rpc.sock"
@@ -54,10 +54,10 @@ class SystemdCase(unittest.TestCase):
 
     def start_agent(self, **settings):
         """Follows the manual, with the example configuration and these further settings."""
-        example = json.loads(snippet('"keyring_file"', PAGE.with_name("agent.md")))
+        example = json.loads(code_block("agent-config"))
         self.write("/srv/agent.json", json.dumps(example | settings))
         self.write("/srv/cluster.key", KEY + "\n")
-        return self.sh(snippet("cluster.key"))
+        return self.sh(code_block("systemd-start"))
 
     def start_cluster(self, **settings):
         self.install()

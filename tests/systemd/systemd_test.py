@@ -8,8 +8,7 @@ import sys
 from pathlib import Path
 
 sys.path += [str(Path(__file__).resolve().parent.parent / folder)
-             for folder in ("agent", "interop", "packages")]
-import manual  # noqa: E402
+             for folder in ("agent", "interop", "packages", "support")]
 import root  # noqa: E402
 from agents import OURS, TESTS  # noqa: E402
 from distribution import Distribution, output_of  # noqa: E402
@@ -68,11 +67,7 @@ def main():
     SystemdCase.current, SystemdCase.released = current, released
     SystemdCase.new_machine = staticmethod(functools.partial(Machine, system, folder, cgroup))
 
-    code = run([Lifecycle, Installation, Access, Restrictions, Dns, Run], 3, args.only)
-    for page, block in () if args.only else manual.unused:
-        print(f"FAILED no test ran this snippet of {page.name}:\n{block}")
-        code = 1
-    return code
+    return run([Lifecycle, Installation, Access, Restrictions, Dns, Run], 3, args.only)
 
 
 if __name__ == "__main__":

@@ -2,7 +2,8 @@
 
 import json
 
-from manual import remedies, snippet
+from code_blocks import code_block
+from manual import remedies
 from systemd_case import AS_NOBODY, PEER, SOCKET, UNIT, SystemdCase
 
 STATUS_OF = "curl -s -o /dev/null -w '%{http_code}' http://127.0.0.1:7374"
@@ -62,7 +63,7 @@ class Access(SystemdCase):
     def test_a_port_with_a_token(self):
         self.start_cluster()
         self.write("/srv/rpc.json", json.dumps({"rpc_addr": "127.0.0.1:7373", "rpc_auth": "t0"}))
-        self.sh(snippet("rpc.json") + f"systemctl restart {UNIT}; systemctl reload {UNIT}")
+        self.sh(code_block("systemd-rpc") + f"systemctl restart {UNIT}; systemctl reload {UNIT}")
         self.sh(f"{AS_NOBODY} gossipod members -rpc-auth t0")
         self.sh(f"{AS_NOBODY} gossipod members", succeeds=False)
         self.sh(f"{AS_NOBODY} cat /etc/gossipod/rpc.json", succeeds=False)
@@ -85,7 +86,7 @@ class Access(SystemdCase):
         self.start_cluster()
         token = self.sh("gossipod keygen")
         self.write("/etc/credstore/gossipod-http.token", token, 0o600)
-        self.edit_unit(snippet("http.token"))
+        self.edit_unit(code_block("systemd-token"))
         write = STATUS_OF + """/v1/user-events --json '{"name": "e"}'"""
         self.assertEqual("401", self.sh(write))
         self.assertEqual("202", self.sh(f"{write} -H 'Authorization: Bearer {token}'"))

@@ -4,7 +4,8 @@ import sys
 import unittest
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parent.parent / "agent"))
+sys.path += [str(Path(__file__).resolve().parent.parent / folder)
+             for folder in ("agent", "support")]
 from agents import Agent, free_address  # noqa: E402
 
 

@@ -6,8 +6,9 @@ import socket
 import subprocess
 
 from agent_cases import READ_TOKEN, TOKEN
-from agents import TESTS, wait_until
+from agents import wait_until
 from browser import NAMES
+from code_blocks import code_block
 from page_case import PageAgent, PageCase
 
 NAME = "status.example.com"
@@ -32,8 +33,7 @@ class WithProxy(PageCase):
 
     def start_nginx(self, agent, changes):
         """`changes` maps regular expressions to their replacements in the snippet."""
-        (server,) = re.findall(r"(?ms)^```nginx\n(.*?)^```",
-                               (TESTS.parent / "docs/http.md").read_text())
+        server = code_block("proxy-nginx")
         paths = {r"127\.0\.0\.1:7374": agent.http, "/etc/nginx/": ""}
         for old, new in (paths | changes).items():
             server, count = re.subn(old, new, server)

@@ -311,7 +311,7 @@ class SerfAgent(Member):
             entry["result"] = "busy"  # RPC has no error codes
 
     def _leave(self, _timeout):
-        with self._call({"type": "leave", "timeout": 11}) as entry:  # as docs/agent.md says
+        with self._call({"type": "leave", "timeout": 11}) as entry:  # as docs/migrating.md says
             if error := self._calls.error("leave"):
                 entry.update(result="timed_out", reason=error)
         return error
