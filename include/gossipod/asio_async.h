@@ -119,6 +119,36 @@ class AsioGossipod {
                         Duration longest = forever) const {
     return call<Members>(longest, std::forward<Token>(token), Async::wait_until, std::move(holds));
   }
+  // void(Result<void>), also for the next five operations.
+  template <class Token>
+  auto async_fail(std::string by, Token&& token, Duration timeout = forever) const {
+    return call<void>(timeout, std::forward<Token>(token), Async::fail, std::move(by));
+  }
+  template <class Token>
+  auto async_remove(std::string member, Token&& token) const {
+    return call<void>(forever, std::forward<Token>(token), Async::remove, std::move(member));
+  }
+  template <class Token>
+  auto async_send_to(const Endpoint& to, std::string data, Token&& token) const {
+    return call<void>(forever, std::forward<Token>(token), Async::send_to, to, std::move(data));
+  }
+  template <class Token>
+  auto async_add_key(std::vector<std::uint8_t> key, Token&& token) const {
+    return call<void>(forever, std::forward<Token>(token), Async::add_key, std::move(key));
+  }
+  template <class Token>
+  auto async_use_key(std::vector<std::uint8_t> key, Token&& token) const {
+    return call<void>(forever, std::forward<Token>(token), Async::use_key, std::move(key));
+  }
+  template <class Token>
+  auto async_remove_key(std::vector<std::uint8_t> key, Token&& token) const {
+    return call<void>(forever, std::forward<Token>(token), Async::remove_key, std::move(key));
+  }
+  // void(Result<Async::Keys>)
+  template <class Token>
+  auto async_keys(Token&& token) const {
+    return call<Async::Keys>(forever, std::forward<Token>(token), Async::keys);
+  }
 
  private:
   friend class AsioSerf;

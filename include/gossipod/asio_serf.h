@@ -49,13 +49,14 @@ class AsioSerf {
     return call<void>(longest, std::forward<Token>(token), SerfAsync::leave_for_restart);
   }
   template <class Token>
-  auto async_force_leave(std::string member, bool prune, Token&& token) const {
-    return call<void>(forever, std::forward<Token>(token), SerfAsync::force_leave,
+  auto async_force_leave(std::string member, bool prune, Token&& token,
+                         Duration timeout = forever) const {
+    return call<void>(timeout, std::forward<Token>(token), SerfAsync::force_leave,
                       std::move(member), prune);
   }
   template <class Token>
-  auto async_set_tags(serf::Tags tags, Token&& token) const {
-    return call<void>(forever, std::forward<Token>(token), SerfAsync::set_tags, std::move(tags));
+  auto async_set_tags(serf::Tags tags, Token&& token, Duration timeout = forever) const {
+    return call<void>(timeout, std::forward<Token>(token), SerfAsync::set_tags, std::move(tags));
   }
   template <class Token>
   auto async_event(std::string name, std::string payload, bool coalesce, Token&& token) const {
@@ -92,8 +93,9 @@ class AsioSerf {
   }
   // void(Result<serf::KeyReport>)
   template <class Token>
-  auto async_keys(serf::KeyAction action, std::vector<std::uint8_t> key, Token&& token) const {
-    return call<serf::KeyReport>(forever, std::forward<Token>(token), SerfAsync::keys, action,
+  auto async_keys(serf::KeyAction action, std::vector<std::uint8_t> key, Token&& token,
+                  Duration timeout = forever) const {
+    return call<serf::KeyReport>(timeout, std::forward<Token>(token), SerfAsync::keys, action,
                                  std::move(key));
   }
   // void(Result<serf::Event>)

@@ -10,11 +10,13 @@
 
 #include <gossipod/gossipod.h>
 
+#include <cstdint>
 #include <functional>
 #include <span>
 #include <stop_token>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace gossipod::inline v0 {
 
@@ -22,6 +24,7 @@ class GOSSIPOD_EXPORT Async {
  public:
   template <class T>
   using Done = std::function<void(Result<T>)>;
+  using Keys = std::vector<std::vector<std::uint8_t>>;  // the primary key first
 
   // JoinOptions::longest does not count here: without a seed that answers it may take minutes.
   static void join(const Gossipod& node, std::span<const std::string> seeds,
@@ -53,6 +56,24 @@ class GOSSIPOD_EXPORT Async {
   // As Gossipod::wait_until; `holds` runs on the protocol's thread.
   static void wait_until(const Gossipod& node, std::function<bool(const Members&)> holds,
                          std::stop_token cancel, Done<Members> done);
+
+  // Like join(), but ends after `timeout` with the same result as Gossipod::join.
+  static void join_within(const Gossipod& node, std::span<const std::string> seeds,
+                          const JoinOptions& options, Duration timeout, Done<JoinReport> done);
+  // Like the same functions of Gossipod. The arguments are copied.
+  static void fail(const Gossipod& node, std::string_view by, const std::stop_token& cancel,
+                   Done<void> done);
+  static void remove(const Gossipod& node, std::string_view member, const std::stop_token& cancel,
+                     Done<void> done);
+  static void send_to(const Gossipod& node, const Endpoint& to, std::string_view data,
+                      const std::stop_token& cancel, Done<void> done);
+  static void add_key(const Gossipod& node, Bytes key, const std::stop_token& cancel,
+                      Done<void> done);
+  static void use_key(const Gossipod& node, Bytes key, const std::stop_token& cancel,
+                      Done<void> done);
+  static void remove_key(const Gossipod& node, Bytes key, const std::stop_token& cancel,
+                         Done<void> done);
+  static void keys(const Gossipod& node, const std::stop_token& cancel, Done<Keys> done);
 };
 
 }  // namespace gossipod::inline v0

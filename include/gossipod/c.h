@@ -165,6 +165,7 @@ typedef struct gossipod_event {  // allocated by the library
   uint64_t missed;                // missed: the number of messages
   // state_changed; NULL for other kinds
   const gossipod_state_change* state;
+  gossipod_bytes sender_name;  // message: the member that sent it, or empty if that is unknown
 } gossipod_event;
 
 typedef struct gossipod_done {  // result of an asynchronous operation; allocated by the library
@@ -229,7 +230,7 @@ GOSSIPOD_EXPORT gossipod_status gossipod_config_add_key(gossipod_config* config,
 GOSSIPOD_EXPORT gossipod_status gossipod_config_check(const gossipod_config* config,
                                                       gossipod_error* error);
 // Returns the name of the option at `index`, or NULL past the end. If `kind` is not NULL, it
-// receives "text", "number", "flag", "time" or "choice".
+// receives "text", "number", "flag", "time" or "choice". The aliases follow the original names.
 GOSSIPOD_EXPORT const char* gossipod_config_option(size_t index, const char** kind);
 
 // --- A node
@@ -310,6 +311,8 @@ GOSSIPOD_EXPORT gossipod_status gossipod_send_reliable(gossipod_node* node, cons
                                                        size_t size, const void* data,
                                                        size_t data_size, int64_t longest,
                                                        gossipod_error* error);
+// The size of the largest message that gossipod_broadcast accepts.
+GOSSIPOD_EXPORT size_t gossipod_max_broadcast_bytes(const gossipod_node* node);
 // Sends a message to all other members; see docs/delivery.md. It must fit into one packet. Fails
 // with GOSSIPOD_BUSY if this node sends too fast.
 GOSSIPOD_EXPORT gossipod_status gossipod_broadcast(gossipod_node* node, const void* data,
@@ -342,6 +345,9 @@ GOSSIPOD_EXPORT void gossipod_begin_set_metadata(gossipod_node* node, const void
                                                  size_t data_size, uint64_t tag);
 GOSSIPOD_EXPORT void gossipod_begin_ping(gossipod_node* node, const char* member, size_t size,
                                          uint64_t tag);
+// Completes once gossipod_members_epoch would differ from `epoch`.
+GOSSIPOD_EXPORT void gossipod_begin_wait_for_change(gossipod_node* node, uint64_t epoch,
+                                                    uint64_t tag);
 // The operation still completes once, usually with GOSSIPOD_CANCELLED. Unknown tags are ignored.
 GOSSIPOD_EXPORT void gossipod_cancel(gossipod_node* node, uint64_t tag);
 // Returns a descriptor that is readable while a result is queued. The node owns it: only poll it.

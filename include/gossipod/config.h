@@ -39,6 +39,7 @@ enum class OwnDeath : std::uint8_t { refute, leave };
 // Which body of loops and links to run on: io_uring where the kernel and the sandbox let us, else
 // Asio; or the one that is named, or none.
 enum class Body : std::uint8_t { automatic, asio, io_uring };
+using IoBackend = Body;  // the standard name
 
 struct Config {
   GOSSIPOD_EXPORT ~Config();  // wipes the keys
@@ -116,7 +117,7 @@ struct Config {
   // the next time; half of that is forgotten in 7 minutes.
   bool flap_damping = true;
 
-  // The process was stopped, swapped out or starved: see docs/design.md on late turns.
+  // The process was stopped, swapped out or starved: see docs/failure_detection.md on late turns.
   bool drain_before_judging = true;  // judge no deadline while datagrams wait to be read
   bool excuse_late_turns = true;     // timeouts move by the longest stall
 
@@ -293,6 +294,13 @@ class GOSSIPOD_EXPORT ConfigBuilder {
   ConfigBuilder& with_members_per_source_max(std::uint32_t members);
   ConfigBuilder& with_event_queue_bytes(std::size_t bytes);
   ConfigBuilder& with_socket_buffer_bytes(std::size_t bytes);
+
+  // Standard names for some of the options above. Config and Error::field use the original names.
+  ConfigBuilder& with_io_backend(IoBackend backend);                 // body
+  ConfigBuilder& with_watch_connections(std::uint32_t connections);  // bonds
+  ConfigBuilder& with_final_probes(bool on);                         // last_calls
+  ConfigBuilder& with_confirmation_probes(bool on);                  // private_checks
+  ConfigBuilder& with_isolation_detection(bool on);                  // self_doubt
 
   // invalid_config: the first field that makes no sense, its value, and why.
   [[nodiscard]] Result<Config> build() const;

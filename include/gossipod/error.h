@@ -7,6 +7,7 @@
 #include <gossipod/export.h>
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -64,6 +65,9 @@ class [[nodiscard]] Result {
   using Value = std::conditional_t<std::is_void_v<T>, std::monostate, T>;
 
  public:
+  using value_type = T;
+  using error_type = Error;
+
   Result() requires std::is_void_v<T>
   = default;
   Result(Value value) : state_{std::in_place_index<0>, std::move(value)} {}
@@ -95,8 +99,85 @@ class [[nodiscard]] Result {
     if (error == nullptr) error_absent();
     return *error;
   }
+  // Returns the error, or `other` if there is a value.
+  [[nodiscard]] Error error_or(const Error& other) const { return has_value() ? other : error(); }
+
+  // Returns f(value), which must be a Result, or else the error. For void, f has no parameter.
+  template <class F>
+  auto and_then(F&& f) & {
+    return chain(*this, std::forward<F>(f));
+  }
+  template <class F>
+  auto and_then(F&& f) const& {
+    return chain(*this, std::forward<F>(f));
+  }
+  template <class F>
+  auto and_then(F&& f) && {
+    return chain(std::move(*this), std::forward<F>(f));
+  }
+  // Returns a Result that holds f(value), or else the error.
+  template <class F>
+  auto transform(F&& f) & {
+    return map(*this, std::forward<F>(f));
+  }
+  template <class F>
+  auto transform(F&& f) const& {
+    return map(*this, std::forward<F>(f));
+  }
+  template <class F>
+  auto transform(F&& f) && {
+    return map(std::move(*this), std::forward<F>(f));
+  }
+  // Returns the value, or else f(error), which must convert to this type.
+  template <class F>
+  Result or_else(F&& f) const& {
+    if (has_value()) return *this;
+    return std::invoke(std::forward<F>(f), error());
+  }
+  template <class F>
+  Result or_else(F&& f) && {
+    if (has_value()) return std::move(*this);
+    return std::invoke(std::forward<F>(f), error());
+  }
+  // Returns the value, or else the Error f(error).
+  template <class F>
+  Result transform_error(F&& f) const& {
+    if (has_value()) return *this;
+    return Error{std::invoke(std::forward<F>(f), error())};
+  }
+  template <class F>
+  Result transform_error(F&& f) && {
+    if (has_value()) return std::move(*this);
+    return Error{std::invoke(std::forward<F>(f), error())};
+  }
 
  private:
+  template <class Self, class F>
+  static decltype(auto) apply([[maybe_unused]] Self&& self, F&& f) {
+    if constexpr (std::is_void_v<T>) {
+      return std::invoke(std::forward<F>(f));
+    } else {
+      return std::invoke(std::forward<F>(f), *std::forward<Self>(self));
+    }
+  }
+  template <class Self, class F>
+  static auto chain(Self&& self, F&& f) {
+    using Next = std::remove_cvref_t<decltype(apply(std::declval<Self>(), std::declval<F>()))>;
+    if (!self) return Next{self.error()};
+    return apply(std::forward<Self>(self), std::forward<F>(f));
+  }
+  template <class Self, class F>
+  static auto map(Self&& self, F&& f) {
+    using U = std::remove_cvref_t<decltype(apply(std::declval<Self>(), std::declval<F>()))>;
+    if (!self) return Result<U>{self.error()};
+    if constexpr (std::is_void_v<U>) {
+      apply(std::forward<Self>(self), std::forward<F>(f));
+      return Result<U>{};
+    } else {
+      return Result<U>{apply(std::forward<Self>(self), std::forward<F>(f))};
+    }
+  }
+
   [[nodiscard]] const Value* checked() const {
     const Value* const value = std::get_if<0>(&state_);
     if (value == nullptr) value_absent(error());

@@ -17,6 +17,8 @@
 
 namespace gossipod::inline v0 {
 
+class Gossipod;
+
 struct Event {
   enum class Kind : std::uint8_t {
     join = 0,      // a new member, or one that was lost is back
@@ -54,6 +56,9 @@ struct Event {
   bool reliable = false;     // message: came by stream
   std::uint64_t missed = 0;  // missed: the number of messages
   StateChanged state;        // state_changed
+  // message: the member that sent it; for a broadcast its origin, not a relay. It can be empty if
+  // the message comes from memberlist or an older release: see docs/cpp.md.
+  std::string sender_name{};
 };
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Event::Kind kind);
 
@@ -112,6 +117,10 @@ class EventHandler {
   virtual void on_reconnected() {}
   virtual void on_missed(const Endpoint& /*from*/, std::uint64_t /*count*/) {}
   virtual void on_state_changed(const StateChanged& /*change*/) {}
+  // Called once by start(), on the caller's thread, before any event. `node` refers to the same
+  // member as the result of start(), and stays valid until that result, wherever it was moved, has
+  // been destroyed. Do not move from it or assign to it.
+  virtual void on_start(Gossipod& /*node*/) {}
 };
 
 }  // namespace gossipod::inline v0

@@ -47,6 +47,7 @@ struct Parts {
   // Runs the handler's calls; must keep their order and run one at a time. Default: a thread.
   std::function<void(std::function<void()>)> executor;
 };
+using Components = Parts;  // the standard name
 
 // A running member of one cluster.
 //
@@ -137,6 +138,9 @@ class GOSSIPOD_EXPORT Gossipod {
   Result<void> broadcast(std::string_view data);
   // The same, but waits up to `longest` for capacity. After `busy` the message is never sent.
   Result<void> broadcast_within(std::string_view data, Duration longest);
+  // The size of the largest message that broadcast() accepts, unless the node has a custom queue.
+  // It depends on the packet size, the label and encryption, and is fixed at the start.
+  [[nodiscard]] std::size_t max_broadcast_bytes() const;
   // Changes our metadata, at most limits::metadata_bytes_max, and waits until it is gossiped.
   Result<void> set_metadata(std::string_view metadata, Duration longest);
   // Round trip to a member, directly. unknown_member, timed_out.

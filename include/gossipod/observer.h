@@ -161,6 +161,7 @@ struct Fact {
   [[nodiscard]] GOSSIPOD_EXPORT std::string_view text(std::string_view name) const;
   [[nodiscard]] GOSSIPOD_EXPORT std::int64_t number(std::string_view name) const;
 };
+using LogRecord = Fact;  // the standard name
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Fact::Level level);
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Fact::Id id);
 // "warning packet_dropped reason=crc from=10.0.0.9:5555", without the time; what is not printable
@@ -173,7 +174,9 @@ class Observer {
   virtual ~Observer() = default;
   // Facts below this level are not even put together.
   [[nodiscard]] virtual Fact::Level level() const noexcept { return Fact::Level::warning; }
-  virtual void on_fact(const Fact& fact) noexcept = 0;
+  // Override one of these two to receive the log records.
+  virtual void on_fact(const Fact& fact) noexcept { on_log_record(fact); }
+  virtual void on_log_record(const LogRecord& /*record*/) noexcept {}
 };
 
 // The default: a line on stderr for each warning and error.

@@ -22,6 +22,10 @@
 #include <string_view>
 #include <vector>
 
+namespace gossipod::inline v0 {
+class Serf;
+}
+
 namespace gossipod::serf {
 
 // Receives events one at a time, outside the protocol code, like an EventHandler.
@@ -29,6 +33,8 @@ class Handler {
  public:
   virtual ~Handler() = default;
   virtual void on_event(const Event& event) = 0;
+  // Provides the node before the first event, like EventHandler::on_start.
+  virtual void on_start(Serf& /*node*/) {}
 };
 
 // Whether a joining node receives the user events that were sent before it joined.
@@ -139,6 +145,12 @@ class GOSSIPOD_EXPORT Serf {
   // timeout expires. KeyReport::error reports partial failures.
   Result<serf::KeyReport> keys(serf::KeyAction action, Bytes key = {});
 
+  // Like the calls above, but they fail with timed_out after `timeout` at the latest. The operation
+  // may still complete.
+  Result<void> force_leave_within(std::string_view member, bool prune, Duration timeout);
+  Result<void> set_tags_within(const serf::Tags& tags, Duration timeout);
+  Result<serf::KeyReport> keys_within(serf::KeyAction action, Bytes key, Duration timeout);
+
   // Replicated state, like the same functions of Gossipod. Changes arrive as
   // serf::Event::Kind::state_changed. For the non-blocking versions, pass node() to Async.
   Result<Stamp> update_state(const StateBatch& batch) { return node().update_state(batch); }
@@ -173,6 +185,10 @@ class GOSSIPOD_EXPORT SerfAsync {
 
   static void join(const Serf& node, std::span<const std::string> seeds, const JoinOptions& options,
                    serf::Replay replay, Done<JoinReport> done);
+  // Like Async::join_within.
+  static void join_within(const Serf& node, std::span<const std::string> seeds,
+                          const JoinOptions& options, serf::Replay replay, Duration timeout,
+                          Done<JoinReport> done);
   static void leave(const Serf& node, const std::stop_token& cancel, Done<void> done);
   static void leave_for_restart(const Serf& node, const std::stop_token& cancel, Done<void> done);
   static void force_leave(const Serf& node, std::string_view member, bool prune,

@@ -124,10 +124,12 @@ class ConfigCheck {
     using namespace std::chrono_literals;
 #define OPTION(name, group, range, help) take(#name, named_.name, config_.name, range);
 #define DERIVED(...)
+#define ALIAS(...)
 #define CUSTOM(...)
 #include "base/option_list.inc"
 #undef OPTION
 #undef DERIVED
+#undef ALIAS
 #undef CUSTOM
   }
 
@@ -345,11 +347,16 @@ Result<Config> ConfigBuilder::build() const { return ConfigCheck{*this}.run(); }
     named_.name = value;                                                                          \
     return *this;                                                                                 \
   }
+#define ALIAS(alias, name)                                                              \
+  ConfigBuilder& ConfigBuilder::with_##alias(decltype(Named::name)::value_type value) { \
+    return with_##name(value);                                                          \
+  }
 #define DERIVED OPTION
 #define CUSTOM(...)
 #include "base/option_list.inc"
 #undef OPTION
 #undef DERIVED
+#undef ALIAS
 #undef CUSTOM
 
 ConfigBuilder& ConfigBuilder::with_delegate_versions(std::uint8_t least, std::uint8_t most,

@@ -8,6 +8,7 @@
 //   OPTION(name, group, range, help)          sets the Config field of the same name
 //   DERIVED(name, group, range, help, value)  config.cc converts it; `value` reads it from `config`
 //   CUSTOM(name, group, range, help, value)   the same, and config.cc defines its setter
+//   ALIAS(alias, name)                        a standard name, which every front end accepts too
 
 OPTION(name, common, bytes_up_to(limits::name_bytes_max), "Member name, unique in the cluster")
 DERIVED(addr, common, any, "IP address to listen on", ip_to_string(config.bind))
@@ -182,3 +183,9 @@ OPTION(probe_order, experiments, any,
 OPTION(drain_before_judging, experiments, any,
        "Read pending packets, for up to 8 event-loop iterations, before expiring a probe")
 OPTION(excuse_late_turns, experiments, any, "Extend timeouts by the longest event-loop stall")
+
+ALIAS(io_backend, body)
+ALIAS(watch_connections, bonds)
+ALIAS(final_probes, last_calls)
+ALIAS(confirmation_probes, private_checks)
+ALIAS(isolation_detection, self_doubt)

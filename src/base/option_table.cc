@@ -139,12 +139,26 @@ constexpr Option row(const char* name, const char* heading, Range range, const c
       []([[maybe_unused]] const Config& config) { return to_value_text(value); }),
 #define CUSTOM                             DERIVED
 #define OPTION(name, heading, range, help) DERIVED(name, heading, range, help, config.name)
+#define ALIAS(...)
 constexpr std::array option_rows{
 #include "base/option_list.inc"
 };
 #undef OPTION
 #undef CUSTOM
 #undef DERIVED
+#undef ALIAS
+
+#define OPTION(...)
+#define CUSTOM(...)
+#define DERIVED(...)
+#define ALIAS(alias, name) std::pair<std::string_view, const char*>{#name, #alias},
+constexpr std::array alias_rows{
+#include "base/option_list.inc"
+};
+#undef OPTION
+#undef CUSTOM
+#undef DERIVED
+#undef ALIAS
 
 std::string expected_value(const Option& option) {
   if (option.kind == Kind::flag) return "true or false (on or off)";
@@ -167,6 +181,13 @@ std::string shown_value(const Value& value) {
 
 const char* name_of(Kind kind) {
   return std::array{"text", "number", "flag", "time", "choice"}[static_cast<std::size_t>(kind)];
+}
+
+const char* Option::standard_name() const {
+  for (const auto& [original, alias] : alias_rows) {
+    if (original == name) return alias;
+  }
+  return name;
 }
 
 Result<void> Option::set(ConfigBuilder& builder, const Value& value) const {
@@ -213,8 +234,10 @@ std::string Option::range_text() const {
 std::span<const Option> all() { return option_rows; }
 
 const Option* find(std::string_view name) {
-  const auto* const found = std::ranges::find(option_rows, name, &Option::name);
-  return found == option_rows.end() ? nullptr : found;
+  for (const Option& option : option_rows) {
+    if (name == option.name || name == option.standard_name()) return &option;
+  }
+  return nullptr;
 }
 
 }  // namespace gossipod::options

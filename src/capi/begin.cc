@@ -82,6 +82,15 @@ void gossipod_begin_ping(gossipod_node* node, const char* member, size_t size, u
   });
 }
 
+void gossipod_begin_wait_for_change(gossipod_node* node, uint64_t epoch, uint64_t tag) {
+  begin(node, tag, [&](const auto& operation) -> Result<void> {
+    const auto changed = [epoch](const gossipod::Members& now) { return now.epoch() != epoch; };
+    Async::wait_until(node->running(), changed, operation->cancel(),
+                      completion<gossipod::Members>(operation));
+    return {};
+  });
+}
+
 void gossipod_cancel(gossipod_node* node, uint64_t tag) {
   GOSSIPOD_ASSERT(node != nullptr);
   capi::call_or_default([&] {

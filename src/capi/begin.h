@@ -17,6 +17,9 @@ namespace gossipod::capi {
 inline std::int64_t number_of(const JoinReport& report) {
   return static_cast<std::int64_t>(report.contacted());
 }
+inline std::int64_t number_of(const Members& members) {
+  return static_cast<std::int64_t>(members.size());
+}
 inline std::int64_t number_of(Duration round_trip) { return round_trip.count(); }
 
 // Returns a callback that records the operation's result.

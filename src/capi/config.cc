@@ -18,7 +18,9 @@ Result<void> set_option(gossipod_config& config, const char* name,
                         const gossipod::options::Value& value) {
   const auto* const option = gossipod::options::find(name);
   if (option == nullptr) return Error{Errc::invalid_config, name, "there is no such option"};
-  return option->set(config.builder, value);
+  return option->set(config.builder, value).transform_error([name](const Error& error) {
+    return Error{error.code, name, error.detail};  // `name` may be an alias
+  });
 }
 
 }  // namespace
@@ -66,8 +68,12 @@ gossipod_status gossipod_config_check(const gossipod_config* config, gossipod_er
 }
 
 const char* gossipod_config_option(size_t index, const char** kind) {
-  const auto options = gossipod::options::all();
-  if (index >= options.size()) return nullptr;
-  if (kind != nullptr) *kind = name_of(options[index].kind);
-  return options[index].name;
+  for (const bool aliases : {false, true}) {
+    for (const auto& option : gossipod::options::all()) {
+      if ((aliases && option.standard_name() == option.name) || index-- > 0) continue;
+      if (kind != nullptr) *kind = name_of(option.kind);
+      return aliases ? option.standard_name() : option.name;
+    }
+  }
+  return nullptr;
 }

@@ -46,6 +46,11 @@ gossipod_status gossipod_send_reliable(gossipod_node* node, const char* member, 
   });
 }
 
+size_t gossipod_max_broadcast_bytes(const gossipod_node* node) {
+  GOSSIPOD_ASSERT(node != nullptr);
+  return node->running().max_broadcast_bytes();
+}
+
 gossipod_status gossipod_broadcast(gossipod_node* node, const void* data, size_t data_size,
                                    gossipod_error* error) {
   GOSSIPOD_ASSERT(node != nullptr);

@@ -45,6 +45,7 @@ EventView::EventView(const Event& event) : gossipod_event{}, subject_{event.memb
   member = is_message || is_missed ? nullptr : subject_.get();
   from = bytes_of(from_);
   data = bytes_of(event.data);
+  sender_name = bytes_of(event.sender_name);
   by = bytes_of(event.by);
   accuser = bytes_of(event.accuser);
   confirmations = event.confirmations;

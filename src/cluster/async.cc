@@ -17,6 +17,15 @@ void Async::join(const Gossipod& node, std::span<const std::string> seeds,
   node.impl_->begin(join, options.cancel, [join](NodeCore& core) { core.join(join); });
 }
 
+void Async::join_within(const Gossipod& node, std::span<const std::string> seeds,
+                        const JoinOptions& options, Duration timeout, Done<JoinReport> done) {
+  const auto join =
+      std::make_shared<cluster::Join>(node.impl_->parse(seeds), options, std::move(done));
+  node.impl_->begin(join, options.cancel, [join, timeout](NodeCore& core) {
+    core.join(join, /*replay=*/false, timeout);
+  });
+}
+
 void Async::leave(const Gossipod& node, std::stop_token cancel, Done<void> done) {
   node.impl_->call(cancel, std::move(done), &NodeCore::leave, false);
 }
@@ -71,6 +80,43 @@ void Async::next_event(const Gossipod& node, std::stop_token cancel, Done<Event>
 void Async::wait_until(const Gossipod& node, std::function<bool(const Members&)> holds,
                        std::stop_token cancel, Done<Members> done) {
   node.impl_->call(cancel, std::move(done), &NodeCore::wait_until, std::move(holds));
+}
+
+void Async::fail(const Gossipod& node, std::string_view by, const std::stop_token& cancel,
+                 Done<void> done) {
+  node.impl_->call(cancel, std::move(done), &NodeCore::fail, std::string{by});
+}
+
+void Async::remove(const Gossipod& node, std::string_view member, const std::stop_token& cancel,
+                   Done<void> done) {
+  node.impl_->call(cancel, std::move(done), &NodeCore::remove, std::string{member});
+}
+
+void Async::send_to(const Gossipod& node, const Endpoint& to, std::string_view data,
+                    const std::stop_token& cancel, Done<void> done) {
+  node.impl_->call(cancel, std::move(done), &NodeCore::send_to, to, std::string{data});
+}
+
+void Async::add_key(const Gossipod& node, Bytes key, const std::stop_token& cancel,
+                    Done<void> done) {
+  node.impl_->call(cancel, std::move(done), &NodeCore::add_key,
+                   std::make_shared<const Secret>(key));
+}
+
+void Async::use_key(const Gossipod& node, Bytes key, const std::stop_token& cancel,
+                    Done<void> done) {
+  node.impl_->call(cancel, std::move(done), &NodeCore::change_keys, &session::Keys::use,
+                   std::make_shared<const Secret>(key));
+}
+
+void Async::remove_key(const Gossipod& node, Bytes key, const std::stop_token& cancel,
+                       Done<void> done) {
+  node.impl_->call(cancel, std::move(done), &NodeCore::change_keys, &session::Keys::remove,
+                   std::make_shared<const Secret>(key));
+}
+
+void Async::keys(const Gossipod& node, const std::stop_token& cancel, Done<Keys> done) {
+  node.impl_->call(cancel, std::move(done), &NodeCore::list_keys);
 }
 
 }  // namespace gossipod::inline v0

@@ -54,8 +54,24 @@ Result<Gossipod> Gossipod::Impl::start(const Config& config, const Parts& parts,
   }
   auto core = opened->wait(turned, Duration::max());
   if (!core) return core.error();
-  return Gossipod{std::shared_ptr<Impl>{new Impl{std::move(loop), *std::move(core), ends_loop},
-                                        cluster::LeaveInFork{}}};
+  Gossipod node{std::shared_ptr<Impl>{new Impl{std::move(loop), *std::move(core), ends_loop},
+                                      cluster::LeaveInFork{}}};
+  if (layer == nullptr && parts.handler != nullptr) {
+    node.impl_->start_handler();
+    node.impl_->release_handlers();
+  }
+  return node;
+}
+
+void Gossipod::Impl::start_handler() {
+  handler_node_.reset(new Gossipod{shared_from_this()});
+  core_->start_handler(*handler_node_);
+}
+
+void Gossipod::Impl::release_handlers() {
+  // call() would run such a loop, and with it the handler.
+  if (loop().turned_by_caller()) return core_->release_handlers(std::make_shared<Pending<void>>());
+  static_cast<void>(call(Duration::max(), &NodeCore::release_handlers));
 }
 
 Gossipod::Gossipod(std::shared_ptr<Impl> impl) : impl_{std::move(impl)} {}
@@ -66,7 +82,9 @@ Gossipod& Gossipod::operator=(Gossipod&& other) noexcept {
   return *this;
 }
 Gossipod::~Gossipod() {
-  if (impl_ != nullptr) impl_->stop();  // who still waits for it keeps the rest a little longer
+  if (impl_ == nullptr) return;
+  impl_->stop();  // who still waits for it keeps the rest a little longer
+  impl_->drop_handler_node();
 }
 
 void Gossipod::stop() {
@@ -223,6 +241,8 @@ Result<void> Gossipod::broadcast_within(std::string_view data, Duration longest)
   return impl_->call(cluster::bounded(longest) + Impl::answer_timeout, &NodeCore::broadcast_within,
                      std::string{data}, longest);
 }
+
+std::size_t Gossipod::max_broadcast_bytes() const { return impl_->core().max_broadcast_bytes(); }
 
 Result<void> Gossipod::set_metadata(std::string_view metadata, Duration longest) {
   return impl_->call(longest, &NodeCore::set_metadata, std::string{metadata});

@@ -39,6 +39,14 @@ class Gossipod::Impl : public std::enable_shared_from_this<Impl> {
   Impl& operator=(const Impl&) = delete;
   void stop();
 
+  // The two last steps of a start. With a layer, its owner takes them.
+  void start_handler();
+  void release_handlers();
+  // The handler's reference to the node keeps this alive, so the node's destructor must drop it.
+  void drop_handler_node() {
+    if (const auto node = std::move(handler_node_)) node->impl_ = nullptr;
+  }
+
   // Runs a command and waits for its outcome.
   template <class T, class... Parameters, class... Arguments>
   Result<T> call(Duration timeout, Command<T, Parameters...> command, Arguments... arguments) {
@@ -103,6 +111,7 @@ class Gossipod::Impl : public std::enable_shared_from_this<Impl> {
   const std::shared_ptr<cluster::SharedLoop> loop_;
   const std::shared_ptr<cluster::NodeCore> core_;
   const bool ends_loop_;
+  std::unique_ptr<Gossipod> handler_node_;
 };
 
 }  // namespace gossipod::inline v0

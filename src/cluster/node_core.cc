@@ -110,6 +110,7 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
                    layer_ ? Protocol{*layer_, layer_->open(*this, shared, *fitted, node, now)}
                           : Protocol{swim::Node{*fitted, node, now}});
   driver_->join(*session_, *link_, fitted->packet_bytes);
+  max_broadcast_bytes_ = machine().max_broadcast_bytes();
 
   loop_ = &shared;
   shared.nodes().push_back(this);
@@ -166,6 +167,13 @@ void NodeCore::make_runner(SharedLoop& shared) {
   if (!handled_) return;
   runner_ = std::make_shared<HandlerRunner>(parts_.handler, events_, executor(shared),
                                             on_handler_failure(shared));
+  runner_->hold();
+}
+
+void NodeCore::release_handlers(const PendingPointer<void>& pending) {
+  if (layer_) layer_->release_handler();
+  if (runner_ != nullptr) runner_->release();
+  pending->tell({});
 }
 
 Executor NodeCore::executor(SharedLoop& shared) {
@@ -232,7 +240,14 @@ void NodeCore::stop_handler() {
 
 // --- Commands
 
-void NodeCore::join(const std::shared_ptr<Join>& request, bool replay) {
+void NodeCore::join(const std::shared_ptr<Join>& request, bool replay,
+                    std::optional<Duration> timeout) {
+  if (timeout) {
+    call_in(bounded(*timeout), [this, weak = std::weak_ptr{request}] {
+      if (const auto held = weak.lock()) held->give_up(Errc::timed_out);
+      sweep();
+    });
+  }
   if (Layer* const layer = open_layer()) {
     const auto begun = layer->begin_join(replay, [weak = std::weak_ptr{request}] {
       const auto held = weak.lock();  // a seed may answer after a timeout

@@ -58,6 +58,9 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
 
   // Binds and begins; a cluster of one when it returns. An error: nothing is left of it.
   Result<void> open(SharedLoop& loop, const Config& config);
+  // After open(), on any thread: calls the handler's on_start. Events wait for release_handlers().
+  void start_handler(Gossipod& node) { runner_->start(node); }
+  void release_handlers(const PendingPointer<void>& pending);
   // Ends; what still runs ends with `stopped`. Idempotent.
   void close();
   // After close(), any thread but the loop's: the handler gets what waits, and then nothing more.
@@ -65,7 +68,8 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
 
   // --- Commands of the application, for Gossipod::Impl to start; join/join.h is one more. Closed,
   // they end with `stopped`
-  void join(const std::shared_ptr<Join>& request, bool replay = false);
+  void join(const std::shared_ptr<Join>& request, bool replay = false,
+            std::optional<Duration> timeout = std::nullopt);
   void leave(const PendingPointer<void>& pending, bool for_restart);  // see Serf
   void fail(const PendingPointer<void>& pending, const std::string& by);
   void set_metadata(const PendingPointer<void>& pending, const std::string& metadata);
@@ -150,6 +154,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   [[nodiscard]] EventQueue& events() { return *events_; }
   [[nodiscard]] bool has_handler() const { return handled_; }
   [[nodiscard]] std::uint16_t bind_port() const { return bind_port_; }
+  [[nodiscard]] std::size_t max_broadcast_bytes() const { return max_broadcast_bytes_; }
 
  private:
   using Session = session::Session<Protocol>;
@@ -202,6 +207,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   std::vector<WaitingEvent> state_events_;   // they follow the membership events of their turn
   std::vector<std::pair<PendingPointer<Stamp>, Result<Stamp>>> state_writes_;  // of this turn
   std::uint16_t bind_port_ = 0;
+  std::size_t max_broadcast_bytes_ = 0;
   std::shared_ptr<EventQueue> events_;
   std::shared_ptr<HandlerRunner> runner_;  // none: no handler, or not begun
 

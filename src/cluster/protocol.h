@@ -38,6 +38,8 @@ class Layer {
   [[nodiscard]] virtual TimePoint next_deadline() const = 0;
   // Returns the node's events that the layer passes through.
   virtual std::optional<swim::Event> poll_event() = 0;
+  // Lets events reach the layer's handler.
+  virtual void release_handler() = 0;
   // Called at the end of each loop iteration.
   virtual void publish() = 0;
   // Called after publish().

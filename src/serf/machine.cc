@@ -26,6 +26,7 @@ bool is_valid_name(std::string_view name) {
 
 swim::NodeContext with_delegate(swim::NodeContext given, swim::Delegate* layer) {
   given.delegate = layer;
+  given.layer_message_types = message_types;
   return given;
 }
 

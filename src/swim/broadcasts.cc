@@ -9,14 +9,14 @@
 #include "swim/gossip/broadcast_number.h"
 #include "swim/multicast/gossip_number.h"
 #include "swim/multicast/session_number.h"
+#include "wire/name_trailer.h"
 
 namespace gossipod::swim {
 
 // --- Sending
 
 Result<void> Broadcasts::broadcast(TimePoint now, Bytes payload) {
-  const std::size_t most = context_.packet_room - Dissemination::broadcast_overhead;
-  if (payload.size() > most) return message_too_large(payload.size(), most);
+  if (payload.size() > max_bytes()) return message_too_large(payload.size(), max_bytes());
   if (uses_multicast()) {
     auto accepted = accept(now, {.payload = {payload.begin(), payload.end()}}, false);
     if (!accepted) return accepted;
@@ -25,7 +25,7 @@ Result<void> Broadcasts::broadcast(TimePoint now, Bytes payload) {
     while (broadcast_id(number) == 0 && context_.config.level != Level::basic) {
       number = broadcast_number(static_cast<std::uint32_t>(context_.rng.next() >> 33U), payload);
     }
-    if (!gossip(now, {number, payload, {now}})) {
+    if (!gossip(now, {number, payload, {now, {}, context_.config.name}})) {
       context_.reporter.count(Counter::broadcasts_refused);
       return Error{Errc::busy, {}, "the gossip queue is full; send less"};
     }
@@ -85,7 +85,7 @@ void Broadcasts::settle(TimePoint now) {
     if (message.content != wire::Content::layer) {
       const GossipedBroadcast copy{GossipNumber::of(outbox->session(), *index),
                                    message.payload,
-                                   {message.accepted, std::move(id)}};
+                                   {message.accepted, std::move(id), context_.config.name}};
       if (!gossip(now, copy)) context_.drop_overload(now);
     } else if (gossip_copies_.size() < limits::user_broadcasts_max) {
       gossip_copies_.push({message.payload, message.deadline, message.accepted, std::move(id)});
@@ -116,16 +116,20 @@ bool Broadcasts::gossip(TimePoint now, const GossipedBroadcast& broadcast) {
 // --- Receiving by gossip
 
 bool Broadcasts::on_nack(TimePoint now, const Arrival& arrival, const wire::Nack& nack) {
+  const std::string_view name = wire::checked_name(nack.sender_name);
   if (!nack.frame.empty()) {
-    if (comparison_.on()) open_multicast().on_frame(now, arrival, nack.frame);
+    if (comparison_.on()) open_multicast().on_frame(now, arrival, nack.frame, name);
     return true;
   }
-  if (nack.broadcast == 0 && nack.broadcast_id == 0) return false;
+  if (nack.broadcast == 0 && nack.broadcast_id == 0) {
+    if (!name.empty()) on_announcement(now, arrival, nack.announced, name);
+    return !name.empty();
+  }
   marker_ = {arrival.from,
              arrival.at,
              nack.broadcast,
              static_cast<std::uint32_t>(nack.broadcast_id),
-             {wire::decode_age(std::min(arrival.at, now), nack.age)}};
+             {wire::decode_age(std::min(arrival.at, now), nack.age), {}, std::string{name}}};
   if (wire::decode_message_id(nack.message_id)) {
     marker_.provenance.message_id = as_text(nack.message_id);
   }
@@ -134,36 +138,57 @@ bool Broadcasts::on_nack(TimePoint now, const Arrival& arrival, const wire::Nack
 }
 
 bool Broadcasts::on_user_message(TimePoint now, const Arrival& arrival, Bytes payload) {
-  const Marker marker = std::exchange(marker_, {});
+  Marker marker = std::exchange(marker_, {});
   const bool marked = marker.number != 0 || marker.id != 0;
   if (!marked || marker.from != arrival.from || marker.at != arrival.at) return false;
   const std::int64_t number = marker.id != 0 ? broadcast_number(marker.id, payload) : marker.number;
+  on_gossip(now, arrival, {number, payload, std::move(marker.provenance)});
+  return true;
+}
+
+void Broadcasts::on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
+                                 std::string_view name) {
+  if (number != 0 && log_.contains(number)) return;
+  announced_.add(arrival.at, arrival.from, number, name);
+  const auto found = std::ranges::find(unnamed_, number, &Unnamed::number);
+  if (found == unnamed_.end()) return;
+  const Unnamed waiting = std::move(*found);
+  unnamed_.erase(found);
+  on_gossip(now, waiting.arrival, {number, waiting.payload, waiting.provenance});
+}
+
+void Broadcasts::on_gossip(TimePoint now, const Arrival& arrival, GossipedBroadcast broadcast) {
+  auto& [number, payload, provenance] = broadcast;
   if (log_.contains(number)) {
     if (const auto* known = recent_.find(number)) {
       dissemination_.on_heard(known->ticket, arrival.from);
     }
-    context_.reporter.count(Counter::broadcasts_repeated);
-    return true;
+    return context_.reporter.count(Counter::broadcasts_repeated);
+  }
+  if (provenance.origin_name == wire::announced_name) {
+    std::string name = announced_.take(number);
+    if (name.empty()) {
+      constexpr std::size_t unnamed_max = 8;  // gossip repeats those that are evicted
+      if (unnamed_.size() == unnamed_max) unnamed_.erase(unnamed_.begin());
+      return unnamed_.push_back({arrival, number, {payload.begin(), payload.end()}, provenance});
+    }
+    provenance.origin_name = std::move(name);
   }
   // Before it is logged, because on_multicast() skips logged numbers.
-  const GossipedBroadcast broadcast{number, payload, marker.provenance};
   const auto copy = offer_to_multicast(now, broadcast);
-  if (copy == Copy::ignored) return true;
-  if (log_.add(number, arrival.at) == BroadcastLog::Seen::full) {
-    context_.drop_overload(now);
-    return true;
-  }
+  if (copy == Copy::ignored) return;
+  if (log_.add(number, arrival.at) == BroadcastLog::Seen::full) return context_.drop_overload(now);
   forward(now, arrival.from, broadcast);
   // An earlier process of this member may have received what is older than this one.
-  if (copy == Copy::unknown && marker.provenance.sent_at.value_or(now) >= context_.started) {
-    context_.deliver(now, {.from = arrival.from, .payload = payload});
+  if (copy == Copy::unknown && provenance.sent_at.value_or(now) >= context_.started) {
+    context_.deliver(
+        now, {.from = arrival.from, .payload = payload, .sender_name = provenance.origin_name});
   }
-  return true;
 }
 
 Broadcasts::Copy Broadcasts::offer_to_multicast(TimePoint now, const GossipedBroadcast& broadcast) {
   if (!comparison_.on()) return Copy::unknown;
-  const auto& [sent_at, encoded_id] = broadcast.provenance;
+  const auto& [sent_at, encoded_id, origin_name] = broadcast.provenance;
   auto id = wire::decode_message_id(as_bytes(encoded_id));
   if (!id && multicast_) id = multicast_->identify(broadcast.number);
   if (!id) {
@@ -175,7 +200,8 @@ Broadcasts::Copy Broadcasts::offer_to_multicast(TimePoint now, const GossipedBro
   if (sent_at) {
     multicast.on_copy(
         now, *id,
-        {.payload = {broadcast.payload.begin(), broadcast.payload.end()}, .accepted = *sent_at});
+        {.payload = {broadcast.payload.begin(), broadcast.payload.end()}, .accepted = *sent_at},
+        origin_name);
   }
   return multicast.has(*id) ? Copy::handled : Copy::ignored;
 }
@@ -227,14 +253,18 @@ void Broadcasts::keep(TimePoint now, const GossipedBroadcast& broadcast,
 
 // --- Receiving by multicast
 
-void Broadcasts::on_multicast(TimePoint now, const Endpoint& origin, std::int64_t number,
+void Broadcasts::on_multicast(TimePoint now, const ReceivedOrigin& origin, std::int64_t number,
                               const StoredMessage& message) {
   // The gossiped copy of an older release was delivered before the session was known.
   if (!has_session_tag(number) && log_.contains(number)) {
     return context_.reporter.count(Counter::broadcasts_repeated);
   }
-  context_.deliver(now,
-                   {.from = origin, .payload = message.payload, .multicast_at = message.accepted});
+  const bool is_listed_only = origin.name.empty() && origin.member;
+  context_.deliver(
+      now, {.from = origin.endpoint,
+            .payload = message.payload,
+            .multicast_at = message.accepted,
+            .sender_name = is_listed_only ? origin.member->name() : std::string_view{origin.name}});
 }
 
 void Broadcasts::on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) {

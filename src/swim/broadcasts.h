@@ -12,9 +12,11 @@
 
 #include <memory>
 #include <optional>
+#include <vector>
 
 #include "swim/context.h"
 #include "swim/fifo.h"
+#include "swim/gossip/announced_names.h"
 #include "swim/gossip/broadcast_log.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/recent_broadcasts.h"
@@ -27,7 +29,7 @@ class Broadcasts final : private MulticastReceiver {
  public:
   Broadcasts(Context& context, MemberTable& table, Dissemination& dissemination,
              Comparison& comparison, BroadcastLog& log, RecentBroadcasts& recent,
-             const Reconnect& reconnect, Probes& probes)
+             const Reconnect& reconnect, Probes& probes, AnnouncedNames& announced)
       : context_{context},
         table_{table},
         dissemination_{dissemination},
@@ -35,18 +37,22 @@ class Broadcasts final : private MulticastReceiver {
         log_{log},
         recent_{recent},
         reconnect_{reconnect},
-        probes_{probes} {}
+        probes_{probes},
+        announced_{announced} {}
 
   // --- Sending. Errors: too_large, busy.
   Result<void> broadcast(TimePoint now, Bytes payload);
   Result<void> multicast(TimePoint now, Bytes payload, const MulticastOptions& options);
+  [[nodiscard]] std::size_t max_bytes() const {
+    return context_.packet_room - Dissemination::broadcast_overhead;
+  }
   // As in Node.
   void begin_draining(TimePoint refuse_from);
   void end_draining();
   [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy() { return gossip_copies_.pop(); }
 
   // --- Input
-  // Returns false if the nack is an ordinary one, not a marker or a multicast frame.
+  // Returns false if the nack is an ordinary one, not a marker, a frame or an announcement.
   bool on_nack(TimePoint now, const Arrival& arrival, const wire::Nack& nack);
   // Returns false if the user message has no marker.
   bool on_user_message(TimePoint now, const Arrival& arrival, Bytes payload);
@@ -89,8 +95,18 @@ class Broadcasts final : private MulticastReceiver {
     Bytes payload{};
     Provenance provenance{};
   };
+  // A broadcast that has overtaken the announcement of its origin.
+  struct Unnamed {
+    Arrival arrival;
+    std::int64_t number = 0;
+    std::vector<std::uint8_t> payload;
+    Provenance provenance;
+  };
 
-  void on_multicast(TimePoint now, const Endpoint& origin, std::int64_t number,
+  void on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
+                       std::string_view name);
+  void on_gossip(TimePoint now, const Arrival& arrival, GossipedBroadcast broadcast);
+  void on_multicast(TimePoint now, const ReceivedOrigin& origin, std::int64_t number,
                     const StoredMessage& message) override;
   void on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) override;
 
@@ -114,7 +130,9 @@ class Broadcasts final : private MulticastReceiver {
   RecentBroadcasts& recent_;
   const Reconnect& reconnect_;
   Probes& probes_;
+  AnnouncedNames& announced_;
   Marker marker_;
+  std::vector<Unnamed> unnamed_;
   TimePoint refuses_from_ = never;
   std::uint32_t drains_ = 0;
   std::unique_ptr<Multicast> multicast_;

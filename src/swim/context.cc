@@ -4,6 +4,8 @@
 #include <string>
 #include <utility>
 
+#include "wire/name_trailer.h"
+
 namespace gossipod::swim {
 
 void Context::deliver(TimePoint now, const UserMessage& message) {
@@ -26,6 +28,7 @@ void Context::deliver(TimePoint now, const UserMessage& message) {
   event.kind = Event::Kind::message;
   event.from = message.from;
   event.payload.assign(message.payload.begin(), message.payload.end());
+  event.sender_name = wire::checked_name(message.sender_name);
   event.reliable = message.reliable;
   event.multicast_at = message.multicast_at;
   event.arrived = std::min(message.arrived.value_or(now), now);

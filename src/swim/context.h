@@ -40,6 +40,7 @@ struct Context {
   Context(const Config& configuration, const NodeContext& given)
       : config{for_level(without_keys(configuration))},
         packet_room{configuration.packet_bytes - packet_overhead(configuration).total()},
+        has_keys{!configuration.keys.empty()},
         rng{given.seed},
         pool{given.pool},
         delegate{given.delegate},
@@ -79,6 +80,7 @@ struct Context {
     bool reliable = false;
     std::optional<TimePoint> multicast_at{};
     std::optional<TimePoint> arrived{};  // if it may have waited in the socket
+    std::string_view sender_name{};
   };
   // Passes a message to the delegate or the application.
   void deliver(TimePoint now, const UserMessage& message);
@@ -133,6 +135,7 @@ struct Context {
   const Config config;
   // The longest message that can go out as a datagram, alone.
   const std::size_t packet_room;
+  const bool has_keys;  // at the start
   Rng rng;
   std::shared_ptr<IdentityPool> pool;
   Delegate* delegate;  // may be null

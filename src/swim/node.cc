@@ -64,6 +64,7 @@ struct Node::Parts {
     claims.begin(now, own_identity(config, *context.pool, told, config.metadata),
                  given.incarnation);
     transmitter.begin(now);
+    dissemination.names().begin(context.config.name, given.layer_message_types);
     prober.begin(now);
     push_pull.begin(now);
     reconnect.begin(now);
@@ -218,9 +219,11 @@ struct Node::Parts {
   Strangers strangers{context, table, push_pull, transmitter};
   UptimeQueries uptime_queries{context, table, probes};
   Responder responder{context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds};
-  UserMessages user_messages{context, table, transmitter, exchanges};
+  AnnouncedNames announced;
+  UserMessages user_messages{context,  table, transmitter, exchanges, dissemination.names(),
+                             announced};
   Broadcasts broadcasts{context,           table,     dissemination, comparison, broadcast_log,
-                        recent_broadcasts, reconnect, probes};
+                        recent_broadcasts, reconnect, probes,        announced};
   StreamHandler streams{context, table,  exchanges, push_pull, join_retries,
                         seeds,   probes, responder, bonds,     user_messages};
   std::unique_ptr<Replicator> state;     // null without Config::state
@@ -304,7 +307,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     }
     void operator()(const wire::User& m) const {
       if (p.broadcasts.on_user_message(now, arrival, m.payload)) return;
-      p.context.deliver(now, {.from = arrival.from, .payload = m.payload, .arrived = arrival.at});
+      p.user_messages.on_datagram(now, arrival, m);
     }
   };
   if (p.context.reporter.wants(Fact::Level::trace)) {
@@ -470,6 +473,8 @@ Result<void> Node::try_broadcast(TimePoint now, Bytes payload) {
   parts_->transmitter.on_input(now);
   return parts_->broadcasts.broadcast(now, payload);
 }
+
+std::size_t Node::max_broadcast_bytes() const { return parts_->broadcasts.max_bytes(); }
 
 bool Node::uses_multicast() const { return parts_->broadcasts.uses_multicast(); }
 

@@ -24,6 +24,8 @@ Fields summary_of(const wire::Nack& m) {
   if (!m.frame.empty()) return {"MULTICAST", {}, m.frame.size(), "bytes"};
   if (!m.state_frame.empty()) return {"STATE", {}, m.state_frame.size(), "bytes"};
   const std::int64_t id = m.broadcast != 0 ? m.broadcast : m.broadcast_id;
+  if (id == 0 && !m.sender_name.empty())
+    return {"NAME", m.sender_name, static_cast<std::uint64_t>(m.announced), "id"};
   if (id == 0) return {"NACK", {}, m.sequence.value(), "sequence"};
   return {"BROADCAST USER", {}, static_cast<std::uint64_t>(id), "id"};
 }

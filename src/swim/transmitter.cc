@@ -152,6 +152,17 @@ TimePoint Transmitter::next_deadline() const {
 }
 
 std::optional<Transmit> Transmitter::poll(TimePoint now, MutableBytes out) {
+  OutgoingNames& names = dissemination_.names();
+  if (auto queued = names.poll(out)) return queued;
+  const auto packet = write_next(now, out);
+  if (!packet || !names.is_incomplete()) return packet;
+  // An untrusted peer's ping must not yield several datagrams.
+  const bool may_announce =
+      polled_->kind == Intention::Kind::user || table_.find(packet->to.endpoint);
+  return names.finish(*packet, out, may_announce);
+}
+
+std::optional<Transmit> Transmitter::write_next(TimePoint now, MutableBytes out) {
   dissemination_.drop_longer_than(out.size());
   while ((polled_ = intentions_.pop())) {
     user_bytes_ -= polled_->payload.size();
@@ -329,7 +340,10 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
       transmit.wants_crc = wants_crc(intention.peer);
       break;
     case Intention::Kind::user:
-      add(now, packet, wire::User{.payload = intention.payload}, to);
+      if (const PacketTrace trace{context_.reporter, now, to};
+          dissemination_.names().add_own(packet, intention.payload, &trace)) {
+        context_.reporter.count(Counter::messages_sent);
+      }
       context_.reporter.count(Counter::user_messages_sent);
       transmit.wants_crc = wants_crc(intention.peer);
       break;

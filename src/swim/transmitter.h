@@ -108,6 +108,7 @@ class Transmitter {
   [[nodiscard]] M asked_by_us(M message, const Intention& intention) const;
   // The number at which a suspect is to hear with its ping that it is one.
   [[nodiscard]] std::optional<Incarnation> accused_at(const Intention& intention) const;
+  std::optional<Transmit> write_next(TimePoint now, MutableBytes out);
   Transmit write(TimePoint now, const Intention& intention, MutableBytes out);
   std::optional<Transmit> write_gossip(TimePoint now, MutableBytes out);
   std::optional<Transmit> write_direct(TimePoint now, MutableBytes out);

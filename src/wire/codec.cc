@@ -43,7 +43,8 @@ void encode(Writer& out, const Nack& message) {
   if (message.broadcast_id == 0 && message.age == 0) return write_message(out, Type::nack, message);
   const std::int64_t number = message.broadcast_id == 0 ? message.broadcast : 0;
   write_message(out, Type::nack,
-                BroadcastMark{number, message.broadcast_id, message.age, message.message_id});
+                BroadcastMark{number, message.broadcast_id, message.age, message.message_id,
+                              message.sender_name});
 }
 void encode(Writer& out, const Suspect& message) { write_message(out, Type::suspect, message); }
 void encode(Writer& out, const Alive& message) { write_message(out, Type::alive, message); }

@@ -42,6 +42,7 @@ struct PushPullHeader {
 };
 struct UserHeader {
   std::int64_t length = 0;
+  std::string_view sender_name{};
 };
 void encode(Writer& out, const PushPullHeader& header);  // with its type byte
 void encode(Writer& out, const Record& record);          // has no type byte

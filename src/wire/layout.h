@@ -57,7 +57,9 @@ inline constexpr auto fields_of<Nack> =
                field("Refused", &Nack::refused, Presence::extension),
                field("K", &Nack::state_frame, Presence::extension),
                field("A", &Nack::age, Presence::extension),
-               field("I", &Nack::message_id, Presence::extension)};
+               field("I", &Nack::message_id, Presence::extension),
+               field("N", &Nack::sender_name, Presence::extension),
+               field("O", &Nack::announced, Presence::extension)};
 
 // A nack that is none, and so has no sequence number.
 struct BroadcastMark {
@@ -65,13 +67,15 @@ struct BroadcastMark {
   std::int64_t id = 0;
   std::uint32_t age = 0;
   Bytes message_id{};
+  std::string_view sender_name{};
 };
 template <>
 inline constexpr auto fields_of<BroadcastMark> =
     std::tuple{field("Broadcast", &BroadcastMark::number, Presence::omit_zero),
                field("B", &BroadcastMark::id, Presence::omit_zero),
                field("A", &BroadcastMark::age, Presence::omit_zero),
-               field("I", &BroadcastMark::message_id, Presence::extension)};
+               field("I", &BroadcastMark::message_id, Presence::extension),
+               field("N", &BroadcastMark::sender_name, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<Suspect> =
@@ -118,6 +122,8 @@ inline constexpr auto fields_of<Record> = std::tuple{field("Name", &Record::name
                                                      field("Vsn", &Record::versions)};
 
 template <>
-inline constexpr auto fields_of<UserHeader> = std::tuple{field("UserMsgLen", &UserHeader::length)};
+inline constexpr auto fields_of<UserHeader> =
+    std::tuple{field("UserMsgLen", &UserHeader::length),
+               field("N", &UserHeader::sender_name, Presence::extension)};
 
 }  // namespace gossipod::wire

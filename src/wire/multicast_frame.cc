@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "wire/endpoint_codec.h"
+#include "wire/name_trailer.h"
 
 namespace gossipod::wire {
 namespace {
@@ -168,6 +169,15 @@ FrameWriter::FrameWriter(MutableBytes out, const std::optional<Endpoint>& relay_
   if (relay_to) write_endpoint(out_.byte(relay_frame), *relay_to);
 }
 
+void FrameWriter::reserve_name(std::string_view name, std::size_t frame_bytes) {
+  if (out_.size() + frame_bytes + name_field_bytes(name) <= buffer_.size()) origin_name_ = name;
+}
+
+void FrameWriter::write_encoded(Bytes frame, std::string_view origin_name) {
+  reserve_name(origin_name, frame.size());
+  out_.raw(frame);
+}
+
 void FrameWriter::write(const AckFrame& frame) {
   out_.byte(ack_frame).unsigned_integer(
       (frame.relayed ? flag_relayed : 0U) | (frame.addressed ? flag_addressed : 0U) |
@@ -188,6 +198,8 @@ void FrameWriter::write(const AckFrame& frame) {
 }
 
 void FrameWriter::write(const DataFrame& frame) {
+  constexpr std::size_t useful_frame_bytes = 128;  // the longest header and a fragment
+  reserve_name(frame.origin_name, useful_frame_bytes);
   flags_at_ = out_.byte(data_frame).size();
   out_.unsigned_integer(
       (frame.wants_ack ? flag_wants_ack : 0U) | (frame.relayed ? flag_relayed : 0U) |
@@ -216,7 +228,7 @@ void FrameWriter::request_ack() {
 
 std::optional<std::uint32_t> FrameWriter::add(MessagePiece message, std::uint32_t offset) {
   if (!out_.ok()) return std::nullopt;
-  const std::size_t room = buffer_.size() - out_.size();
+  const std::size_t room = buffer_.size() - out_.size() - name_field_bytes(origin_name_);
   message.size = static_cast<std::uint32_t>(message.bytes.size());
   message.offset = offset;
   const bool fragment =
@@ -239,7 +251,9 @@ std::size_t FrameWriter::finish() {
   const std::size_t length = out_.size() - nack_prefix.size();
   buffer_[nack_prefix.size() - 2] = static_cast<std::uint8_t>(length >> 8U);
   buffer_[nack_prefix.size() - 1] = static_cast<std::uint8_t>(length);
-  return out_.size();
+  if (origin_name_.empty()) return out_.size();
+  Writer{buffer_.subspan(1)}.map(2);
+  return out_.size() + Writer{buffer_.subspan(out_.size())}.text("N").text(origin_name_).size();
 }
 
 }  // namespace gossipod::wire

@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <string_view>
 #include <variant>
 
 #include "wire/reader.h"
@@ -71,15 +72,16 @@ struct DataFrame {
   Coverage coverage = Coverage::unknown;
   std::uint64_t session = 0;
   Endpoint origin{};
-  std::uint32_t token = 0;        // the origin's name for the receiver; echoed in acks
-  std::uint32_t serial = 0;       // counts the frames for this receiver; echoed in acks
-  std::uint16_t time_ms = 0;      // the origin's clock, which wraps around; echoed in acks
-  MessageIndex base = 0;          // the first message that the receiver has not acknowledged
-  MessageIndex floor = 0;         // the first one that is still available; at least `base`
-  MessageIndex sent = 0;          // all before it were sent in earlier frames; at least `floor`
-  MessageIndex stable = 0;        // all responsive members have those before it; at most `base`
-  std::uint32_t lost_age_ms = 0;  // the age of the message before `floor`, if `floor` > `base`
-  Bytes pieces{};                 // encoded, in ascending order; see MessagePieces
+  std::uint32_t token = 0;         // the origin's name for the receiver; echoed in acks
+  std::uint32_t serial = 0;        // counts the frames for this receiver; echoed in acks
+  std::uint16_t time_ms = 0;       // the origin's clock, which wraps around; echoed in acks
+  MessageIndex base = 0;           // the first message that the receiver has not acknowledged
+  MessageIndex floor = 0;          // the first one that is still available; at least `base`
+  MessageIndex sent = 0;           // all before it were sent in earlier frames; at least `floor`
+  MessageIndex stable = 0;         // all responsive members have those before it; at most `base`
+  std::uint32_t lost_age_ms = 0;   // the age of the message before `floor`, if `floor` > `base`
+  Bytes pieces{};                  // encoded, in ascending order; see MessagePieces
+  std::string_view origin_name{};  // travels beside the frame, in the field `N` of the nack
 };
 
 // A message that was sent before the receiver's process started.
@@ -148,7 +150,7 @@ class FrameWriter {
 
   void write(const AckFrame& frame);   // with as many of its ranges as fit
   void write(const DataFrame& frame);  // ignores `pieces`; add() appends them
-  void write_encoded(Bytes frame) { out_.raw(frame); }
+  void write_encoded(Bytes frame, std::string_view origin_name = {});
   // Sets `wants_ack` in the data frame.
   void request_ack();
   // Appends the message from `offset` on. A message is split only if it is the first of the frame.
@@ -159,7 +161,11 @@ class FrameWriter {
   [[nodiscard]] std::size_t finish();
 
  private:
+  // The name is left out unless `frame_bytes` more still fit.
+  void reserve_name(std::string_view name, std::size_t frame_bytes);
+
   MutableBytes buffer_;
+  std::string_view origin_name_;
   Writer out_;
   std::size_t flags_at_ = 0;
   MessageIndex previous_ = 0;

@@ -102,7 +102,9 @@ StreamReader::Status StreamReader::read_tail(Bytes buffer) {
   if (buffer.size() - at_ < tail_size_) return Status::more;
   const Bytes tail = buffer.subspan(at_, tail_size_);
   if (type_ == Type::user) {
-    message_ = User{tail};
+    UserHeader header;  // decoded again, because the buffer may have moved
+    Reader in{buffer.subspan(1)};
+    message_ = User{tail, decode(in, header) ? header.sender_name : std::string_view{}};
   } else {
     message_ = PushPull{push_pull_.join,
                         static_cast<std::size_t>(push_pull_.nodes),

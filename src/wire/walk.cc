@@ -2,6 +2,7 @@
 
 #include "wire/codec.h"
 #include "wire/lzw.h"
+#include "wire/name_trailer.h"
 
 namespace gossipod::wire {
 namespace {
@@ -119,7 +120,7 @@ void Walk::take(const Span& part) {
       return take_as<Dead>(body, message_, reporter_);
     case Type::user:
       reporter_.count(Counter::messages_received);
-      message_ = User{body};
+      message_ = User{body, sender_name()};
       return;
     case Type::compound:
       push_compound(part);
@@ -137,6 +138,20 @@ void Walk::take(const Span& part) {
   reporter_.count(Counter::drop_type);
 }
 
+// The name in the trailer of the innermost layer, if it has one.
+std::string_view Walk::sender_name() {
+  Layer& layer = layers_[depth_ - 1];
+  const Bytes all = bytes(layer.in_scratch).first(layer.end);
+  if (layer.trailer == 0) {
+    layer.trailer = layer.at;
+    for (std::size_t at = layer.lengths; at < layer.lengths + 2 * layer.parts_left; at += 2) {
+      layer.trailer += std::size_t{all[at]} << 8 | all[at + 1];
+    }
+  }
+  return layer.trailer < layer.end ? read_name_trailer(all.subspan(layer.trailer)).name
+                                   : std::string_view{};
+}
+
 void Walk::push_compound(const Span& part) {
   const Bytes message = bytes(part.in_scratch).subspan(part.at, part.size);
   if (message.size() < 2 || message.size() - 2 < 2 * std::size_t{message[1]}) {
@@ -144,6 +159,12 @@ void Walk::push_compound(const Span& part) {
     return;
   }
   const std::size_t count = message[1];
+  const NameTrailer announced = count == 0 ? read_name_trailer(message.subspan(2)) : NameTrailer{};
+  if (!announced.name.empty()) {
+    reporter_.count(Counter::messages_received);
+    message_ = Nack{.sender_name = announced.name, .announced = announced.number};
+    return;
+  }
   push({.in_scratch = part.in_scratch,
         .compound = true,
         .at = part.at + 2 + 2 * count,

@@ -42,6 +42,7 @@ class Walk {
     std::size_t end = 0;         // and of the end of the bytes
     std::size_t lengths = 0;     // compound: offset of the next part's length
     std::size_t parts_left = 1;  // a layer that is no compound has one
+    std::size_t trailer = 0;     // compound: offset after the last part, or 0 until it is needed
   };
   // Where a message is.
   struct Span {
@@ -60,6 +61,7 @@ class Walk {
   [[nodiscard]] bool waits(const Span& part) const;
   void put_back(const Span& part);
   void take(const Span& part);
+  [[nodiscard]] std::string_view sender_name();
   void push_compound(const Span& part);
   void push_compressed(const Span& part);
   void push(const Layer& layer);

@@ -10,6 +10,8 @@
 #include "golden/vectors.h"
 #include "wire/codec.h"
 #include "wire/message_id.h"
+#include "wire/name_trailer.h"
+#include "wire/walk.h"
 
 namespace gossipod::wire {
 namespace {
@@ -53,6 +55,42 @@ AckFrame example_ack() {
           .next = 5,
           .ranges = {{{{5}, {7}}, {{10}, {11}}}},
           .range_count = 2};
+}
+
+template <class M>
+std::string sender_in(Bytes packet) {
+  std::vector<std::uint8_t> scratch;
+  Counters counters;
+  Reporter reporter{nullptr, &counters};
+  const auto message = Walk{packet, scratch, reporter}.next();
+  return message ? std::string{std::get<M>(*message).sender_name} : "no message";
+}
+
+TEST(SenderNames, TrailersMatchTheGoldenBytes) {
+  golden::Octets packet{8, 'h', 'i'};
+  packet.resize(11);
+  EXPECT_EQ(append_name_trailer(packet, 3, {"ab"}), 0U);
+  EXPECT_EQ(append_name_trailer(packet, 3, {"a"}), 11U);
+  EXPECT_EQ(packet, golden_frame("named datagram"));
+  EXPECT_EQ(sender_in<User>(packet), "a");
+  for (std::size_t size = 7; size < 11; ++size)
+    EXPECT_EQ(sender_in<User>(Bytes{packet}.first(size)), "");
+  packet.resize(append_name_trailer(packet, 0, {"a", 7}));
+  EXPECT_EQ(packet, golden_frame("announcement"));
+  EXPECT_EQ(sender_in<Nack>(packet), "a");
+}
+
+TEST(SenderNames, FieldsMatchTheGoldenBytes) {
+  golden::Octets bytes(20);
+  Writer out{bytes};
+  encode(out, UserHeader{2, "a"});
+  out.raw(as_bytes("hi"));
+  EXPECT_EQ(bytes, golden_frame("named reliable message"));
+  FrameWriter frame{bytes, std::nullopt};
+  frame.write_encoded(as_bytes("hi"), "a");
+  bytes.resize(frame.finish());
+  EXPECT_EQ(bytes, golden_frame("named frame"));
+  EXPECT_EQ(sender_in<Nack>(bytes), "a");
 }
 
 TEST(MulticastFrame, DataMatchesTheGoldenBytes) {

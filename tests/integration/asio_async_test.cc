@@ -165,5 +165,24 @@ TEST(AsioAsyncThread, TheContextMayGoAsSoonAsTheOutcomeIsTold) {
   }
 }
 
+TEST_F(AsioAsync, KeysSendToFailAndRemove) {
+  const std::vector<std::uint8_t> first(16, 1), second(16, 2);
+  Gossipod a = start(quick("a").with_key(first));
+  Gossipod b = start(quick("b").with_key(first).with_key(second));
+  ASSERT_TRUE(a.join(address(b), patience));
+  EXPECT_EQ(code(wait(face(a).async_use_key(second, asio::use_future))), Errc::key_absent);
+  EXPECT_TRUE(wait(face(a).async_add_key(second, asio::use_future)));
+  EXPECT_TRUE(wait(face(a).async_use_key(second, asio::use_future)) && b.use_key(second));
+  EXPECT_TRUE(wait(face(a).async_remove_key(first, asio::use_future)));
+  EXPECT_EQ(*wait(face(a).async_keys(asio::use_future)), Async::Keys{second});
+
+  EXPECT_TRUE(wait(face(a).async_send_to(b.local_endpoint(), "hi", asio::use_future)));
+  EXPECT_TRUE(test::sees(b, Kind::message, ""));
+  EXPECT_TRUE(wait(face(a).async_fail("watchdog", asio::use_future)));
+  EXPECT_TRUE(test::sees(b, Kind::dead, "a"));
+  EXPECT_TRUE(wait(face(b).async_remove("a", asio::use_future)));
+  EXPECT_EQ(code(wait(face(b).async_remove("nobody", asio::use_future))), Errc::unknown_member);
+}
+
 }  // namespace
 }  // namespace gossipod

@@ -145,7 +145,8 @@ class GOSSIPOD_EXPORT Node {
 
   // --- Looking in
   [[nodiscard]] MemberIndex self() const;
-  [[nodiscard]] std::size_t live_members() const;  // including this node
+  [[nodiscard]] std::size_t max_broadcast_bytes() const;  // the most that broadcast() accepts
+  [[nodiscard]] std::size_t live_members() const;         // including this node
   [[nodiscard]] std::size_t slots() const;  // indices below this are places, some of them empty
   [[nodiscard]] MemberView member(MemberIndex index) const;
   [[nodiscard]] std::optional<MemberIndex> find(std::string_view name) const;

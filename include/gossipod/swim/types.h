@@ -42,6 +42,8 @@ struct NodeContext {
   Duration wall_clock{};  // time since 1970 at the start; see Config::state_generation
   // Calls Link::ends. Without it, a closed bond is no evidence of a crash.
   std::function<std::optional<StreamEnds>(StreamId)> stream_ends{};
+  // User messages whose first byte is lower belong to a protocol layer, and carry no sender name.
+  std::uint8_t layer_message_types = 0;
 };
 
 // Chosen by the caller to match a result to its request. 0 means no request.
@@ -131,6 +133,7 @@ struct Event {
   TimePoint arrived{};  // message: before it waited in the socket
   // missed: the sender's multicast session, if its number identifies the sender's name
   std::optional<std::uint64_t> session;
+  std::string sender_name;  // message: empty if it is unknown
 };
 
 }  // namespace gossipod::swim

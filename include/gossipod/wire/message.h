@@ -96,6 +96,10 @@ struct Nack {
   // one. With it the message has nothing else.
   std::uint32_t age = 0;
   Bytes message_id{};  // gossipod, with `age`: the broadcast's place in its multicast session
+  // gossipod: the name of the origin of a broadcast or a frame. Otherwise the message announces the
+  // sender of the message with the number `announced`, or with 0 that of the next datagram.
+  std::string_view sender_name{};
+  std::int64_t announced = 0;
 };
 
 struct Suspect {
@@ -125,6 +129,7 @@ struct Dead {
 
 struct User {  // in a packet: the bytes after the type byte; on a stream: after the header
   Bytes payload{};
+  std::string_view sender_name{};  // gossipod: from the packet's trailer or the stream's header
 };
 
 struct ErrorReply {  // streams only

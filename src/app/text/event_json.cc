@@ -8,6 +8,7 @@ namespace {
 
 void set_message(Json& into, const Event& event, std::size_t data_bytes_max) {
   into["from"] = to_string(event.from);
+  into["sender_name"] = event.sender_name;
   into["reliable"] = event.reliable;
   into["size"] = event.data.size();
   if (event.data.size() > shown_message_bytes) into["fnv1a"] = digest(event.data);

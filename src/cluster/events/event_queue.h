@@ -27,7 +27,8 @@ struct NodeEventPolicy {
     return item.kind == Event::Kind::state_changed ? Role::state : Role::membership;
   }
   static std::size_t cost(const Item& item) {
-    return item.is_about_messages() ? sizeof item + sizeof(Notice) + item.more->data.size() : 1;
+    if (!item.is_about_messages()) return 1;
+    return sizeof item + sizeof(Notice) + item.more->data.size() + item.more->sender_name.size();
   }
   static Event to_value(const Item& item) { return to_event(item); }
   static Notice& notice_of(Item& item) { return *item.more; }

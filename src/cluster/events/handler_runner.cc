@@ -16,10 +16,24 @@ BasicHandlerRunner<Handler, Queue>::BasicHandlerRunner(std::shared_ptr<Handler> 
       handler_{std::move(handler)} {}
 
 template <class Handler, class Queue>
+void BasicHandlerRunner<Handler, Queue>::start(Node& node) {
+  handle(&node);
+}
+
+template <class Handler, class Queue>
+void BasicHandlerRunner<Handler, Queue>::release() {
+  {
+    const std::lock_guard lock{mutex_};
+    held_ = false;
+  }
+  if (queue_->size() > 0) wake();
+}
+
+template <class Handler, class Queue>
 void BasicHandlerRunner<Handler, Queue>::wake() {
   {
     const std::lock_guard lock{mutex_};
-    if (stopped_ || scheduled_) return;
+    if (stopped_ || scheduled_ || held_) return;
     scheduled_ = true;
   }
   // Without the lock: an executor may run the task at once.
@@ -62,7 +76,11 @@ void BasicHandlerRunner<Handler, Queue>::handle(const auto& event) {
   }
 #if defined(__cpp_exceptions)
   try {
-    handler->on_event(event);
+    if constexpr (std::is_convertible_v<decltype(event), Node*>) {
+      handler->on_start(*event);
+    } else {
+      handler->on_event(event);
+    }
   } catch (const std::exception& error) {
     on_failure_(error.what());
   } catch (...) {
@@ -102,7 +120,7 @@ void BasicHandlerRunner<Handler, Queue>::stop(bool here) {
   std::shared_ptr<Handler> handler;  // destroyed without the lock: it is the user's code
   std::unique_lock lock{mutex_};
   const bool from_within = running_on_ == std::this_thread::get_id();
-  if (!stopped_ && !from_within) handle_the_last(lock, here);
+  if (!stopped_ && !from_within && !held_) handle_the_last(lock, here);
   stopped_ = true;
   if (running_on_ != std::this_thread::get_id()) {
     idle_.wait(lock, [&] { return running_on_ == std::thread::id{}; });

@@ -19,6 +19,7 @@
 #include <mutex>
 #include <string>
 #include <thread>
+#include <type_traits>
 
 #include "cluster/events/event_queue.h"
 #include "cluster/events/serf_queue.h"
@@ -34,6 +35,8 @@ using Executor = std::function<void(std::function<void()>)>;
 // would promise it, and not keep it.
 void call_handler(EventHandler& handler, const Event& event) noexcept;
 void call_handler(serf::Handler& handler, const serf::Event& event) noexcept;
+void call_handler(EventHandler& handler, Gossipod* node) noexcept;
+void call_handler(serf::Handler& handler, Serf* node) noexcept;
 
 template <class Handler, class Queue>
 class BasicHandlerRunner : public std::enable_shared_from_this<BasicHandlerRunner<Handler, Queue>> {
@@ -41,6 +44,12 @@ class BasicHandlerRunner : public std::enable_shared_from_this<BasicHandlerRunne
   // `on_failure` is told, on the thread of the handler, what a handler threw.
   BasicHandlerRunner(std::shared_ptr<Handler> handler, std::shared_ptr<Queue> queue,
                      Executor executor, std::function<void(std::string)> on_failure);
+
+  // Events wait from hold() to release(). In between, start() calls on_start on this thread.
+  using Node = std::conditional_t<std::is_same_v<Handler, EventHandler>, Gossipod, Serf>;
+  void hold() { held_ = true; }
+  void start(Node& node);
+  void release();
 
   // Something is in the queue.
   void wake();
@@ -64,6 +73,7 @@ class BasicHandlerRunner : public std::enable_shared_from_this<BasicHandlerRunne
   std::shared_ptr<Handler> handler_;
   std::thread::id running_on_;  // none: nowhere
   std::thread::id ran_on_;      // the last task
+  bool held_ = false;
   bool scheduled_ = false;
   bool taken_over_ = false;  // by stop(): tasks do nothing any more
   bool stopped_ = false;

@@ -59,6 +59,7 @@ WaitingEvent to_waiting(swim::Event&& event) {
     waiting.more->accuser = std::move(event.accuser);
     waiting.more->confirmations = event.confirmations;
     waiting.more->from = event.from;
+    waiting.more->sender_name = std::move(event.sender_name);
     waiting.more->data = std::move(event.payload);
     waiting.more->reliable = event.reliable;
     waiting.more->missed = event.missed;
@@ -84,6 +85,7 @@ Event to_event(const WaitingEvent& waiting) {
   if (more.accuser) event.accuser = more.accuser->name();
   event.confirmations = more.confirmations;
   event.from = more.from;
+  event.sender_name = more.sender_name;
   event.data = as_text(more.data);
   event.reliable = more.reliable;
   event.missed = more.missed;

@@ -14,6 +14,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <string>
 #include <vector>
 
 namespace gossipod::cluster {
@@ -25,6 +26,7 @@ struct WaitingEvent {
     swim::IdentityRef accuser;
     std::uint32_t confirmations = 0;
     Endpoint from;
+    std::string sender_name;
     std::vector<std::uint8_t> data;
     std::uint64_t missed = 0;
     std::unique_ptr<StateChanged> change;

@@ -37,13 +37,22 @@ class Serf::Impl {
 
   void stop() { node_.stop(); }
 
-  // No timeout: the state machine completes the operation itself.
+  // As in Gossipod::Impl.
+  void start_handler(Serf node) {
+    handler_node_ = std::make_unique<Serf>(std::move(node));
+    core_->start_handler(*handler_node_);
+  }
+  void drop_handler_node() {
+    if (const auto node = std::move(handler_node_)) node->impl_ = nullptr;
+  }
+
+  // Without a timeout, the state machine completes the operation itself.
   template <class T>
-  Result<T> wait(Command<T> command) const {
+  Result<T> wait(Command<T> command, Duration timeout = Duration::max()) const {
     const auto below = node_.impl_;  // another thread may destroy the Serf meanwhile
     const auto pending = std::make_shared<cluster::Pending<T>>();
     begin(pending, {}, std::move(command));
-    return below->wait(*pending, Duration::max());
+    return below->wait(*pending, timeout);
   }
   template <class T>
   void tell(Command<T> command, const std::stop_token& cancel, Done<T> done) const {
@@ -58,13 +67,13 @@ class Serf::Impl {
     return wait<T>([&](auto& machine, const auto& done) { done(read(machine)); }).value_or(T{});
   }
 
-  [[nodiscard]] std::shared_ptr<cluster::Join> join(std::span<const std::string> seeds,
-                                                    const JoinOptions& options, serf::Replay replay,
-                                                    Done<JoinReport> done) const {
+  [[nodiscard]] std::shared_ptr<cluster::Join> join(
+      std::span<const std::string> seeds, const JoinOptions& options, serf::Replay replay,
+      Done<JoinReport> done, std::optional<Duration> timeout = std::nullopt) const {
     auto join =
         std::make_shared<cluster::Join>(node_.impl_->parse(seeds), options, std::move(done));
-    node_.impl_->begin(join, options.cancel, [join, replay](cluster::NodeCore& below) {
-      below.join(join, replay == serf::Replay::yes);
+    node_.impl_->begin(join, options.cancel, [join, replay, timeout](cluster::NodeCore& below) {
+      below.join(join, replay == serf::Replay::yes, timeout);
     });
     return join;
   }
@@ -167,6 +176,7 @@ class Serf::Impl {
 
   Gossipod node_;
   const std::shared_ptr<cluster::SerfCore> core_;
+  std::unique_ptr<Serf> handler_node_;
 };
 
 // --- Startup and shutdown
@@ -183,7 +193,12 @@ Result<Serf> Serf::start(const Config& config, const serf::Options& options,
   if (const auto loaded = core->load(); !loaded) return loaded.error();
   auto node = Gossipod::Impl::start(*configured, parts, core);
   if (!node) return node.error();
-  return Serf{std::make_shared<Impl>(*std::move(node), std::move(core))};
+  const auto below = node->impl_;
+  Serf started{std::make_shared<Impl>(*std::move(node), core)};
+  if (parts.handler != nullptr) below->start_handler();
+  if (core->has_handler()) started.impl_->start_handler(Serf{started.impl_});
+  below->release_handlers();
+  return started;
 }
 
 Serf::Serf(std::shared_ptr<Impl> impl) : impl_{std::move(impl)} {}
@@ -194,7 +209,9 @@ Serf& Serf::operator=(Serf&& other) noexcept {
   return *this;
 }
 Serf::~Serf() {
-  if (impl_ != nullptr) stop();
+  if (impl_ == nullptr) return;
+  stop();
+  impl_->drop_handler_node();
 }
 
 void Serf::stop() {
@@ -288,6 +305,18 @@ Result<serf::KeyReport> Serf::keys(serf::KeyAction action, Bytes key) {
   return impl_->wait(Impl::keys(action, key));
 }
 
+Result<void> Serf::force_leave_within(std::string_view member, bool prune, Duration timeout) {
+  return impl_->wait(Impl::force_leave(member, prune), timeout);
+}
+
+Result<void> Serf::set_tags_within(const serf::Tags& tags, Duration timeout) {
+  return impl_->wait(Impl::set_tags(tags), timeout);
+}
+
+Result<serf::KeyReport> Serf::keys_within(serf::KeyAction action, Bytes key, Duration timeout) {
+  return impl_->wait(Impl::keys(action, key), timeout);
+}
+
 std::optional<serf::Event> Serf::next_event(Duration longest) {
   const auto impl = impl_;
   if (!impl->gives_events()) return std::nullopt;
@@ -314,6 +343,12 @@ void tell_next(Queue& queue, const std::stop_token& cancel, SerfAsync::Done<T> d
 void SerfAsync::join(const Serf& node, std::span<const std::string> seeds,
                      const JoinOptions& options, serf::Replay replay, Done<JoinReport> done) {
   static_cast<void>(node.impl_->join(seeds, options, replay, std::move(done)));
+}
+
+void SerfAsync::join_within(const Serf& node, std::span<const std::string> seeds,
+                            const JoinOptions& options, serf::Replay replay, Duration timeout,
+                            Done<JoinReport> done) {
+  static_cast<void>(node.impl_->join(seeds, options, replay, std::move(done), timeout));
 }
 
 void SerfAsync::leave(const Serf& node, const std::stop_token& cancel, Done<void> done) {

@@ -76,6 +76,7 @@ swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& confi
   if (handler_ != nullptr) {
     runner_ = std::make_shared<SerfHandlerRunner>(std::move(handler_), events_, core.executor(loop),
                                                   core.on_handler_failure(loop));
+    runner_->hold();
   }
   files_.begin(loop.loop().body() != "virtual", [this](const Error& why) {
     post([this, why] { log_file_problem(Fact::Level::error, why.field, why.detail); });

@@ -31,6 +31,7 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   [[nodiscard]] Result<void> load();  // before any other call
   [[nodiscard]] SerfQueue& events() { return *events_; }
   [[nodiscard]] bool has_handler() const { return runner_ != nullptr; }
+  void start_handler(Serf& node) { runner_->start(node); }
   [[nodiscard]] bool name_in_use() const { return name_in_use_; }
   [[nodiscard]] bool rejoining() const { return rejoining_; }
   [[nodiscard]] const std::vector<Endpoint>& snapshot_peers() const { return snapshot_peers_; }
@@ -52,6 +53,9 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   void publish() override;
   void on_state_changed(const StateChanged& change) override;
   void finish() override;
+  void release_handler() override {
+    if (runner_ != nullptr) runner_->release();
+  }
   Result<void> begin_join(bool replay, std::function<bool()> running) override;
   void leave(const PendingPointer<void>& pending, bool for_restart) override;
   void remove(const PendingPointer<void>& pending, const std::string& member) override;

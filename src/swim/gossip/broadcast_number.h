@@ -48,6 +48,7 @@ namespace gossipod::swim {
 struct Provenance {
   std::optional<TimePoint> sent_at{};
   std::string message_id{};  // an encoded wire::MessageId, if the broadcast was also multicast
+  std::string origin_name{};
 
   // What the ID adds to a mark.
   [[nodiscard]] std::size_t id_bytes() const {
@@ -58,8 +59,13 @@ struct Provenance {
 [[nodiscard]] inline wire::Nack mark_of(std::int64_t number, bool short_one, TimePoint now = {},
                                         const Provenance& provenance = {}) {
   const std::uint32_t age = wire::encode_age(now, provenance.sent_at);
-  if (short_one) return {.broadcast_id = broadcast_id(number), .age = age};
-  return {.broadcast = number, .age = age, .message_id = as_bytes(provenance.message_id)};
+  if (short_one)
+    return {
+        .broadcast_id = broadcast_id(number), .age = age, .sender_name = provenance.origin_name};
+  return {.broadcast = number,
+          .age = age,
+          .message_id = as_bytes(provenance.message_id),
+          .sender_name = provenance.origin_name};
 }
 
 }  // namespace gossipod::swim

@@ -292,7 +292,7 @@ std::size_t Dissemination::take_from(Delegate& delegate, wire::PacketBuilder& pa
     const Bytes payload = delegate.next_broadcast(most);
     // A delegate that ignores the limit is not listened to.
     if (payload.data() == nullptr || payload.size() > most ||
-        !add_traced(packet, wire::User{.payload = payload}, trace)) {
+        !names_.add_own(packet, payload, trace)) {
       break;
     }
     used = std::min(room - packet.room(), bytes_max);
@@ -449,14 +449,14 @@ void Dissemination::give_up_memory() {
 }
 
 bool Dissemination::add_directly(wire::PacketBuilder& packet, const Item& item, MemberIndex to,
-                                 const PacketTrace* trace) const {
+                                 const PacketTrace* trace) {
   if (trace == nullptr) return add_to(packet, item, nullptr);
   const PacketTrace known{trace->reporter, trace->now, table_[to].identity->endpoint()};
   return add_to(packet, item, &known);
 }
 
 bool Dissemination::add_to(wire::PacketBuilder& packet, const Item& item, const PacketTrace* trace,
-                           const Listener& to) const {
+                           const Listener& to) {
   switch (item.kind) {
     case Kind::alive: {
       wire::Alive message = alive_of(item);
@@ -481,14 +481,11 @@ bool Dissemination::add_to(wire::PacketBuilder& packet, const Item& item, const 
       const Extra& extra = extras_[item.extra];
       // Both or neither: the item's length leaves room for the two.
       if (packet.parts() + 2 > limits::compound_parts_max) return false;
-      if (extra.broadcast != 0 &&
-          !add_traced(
-              packet,
-              mark_of(extra.broadcast, to.compares && extra.short_mark, to.now, extra.provenance),
-              trace)) {
-        return false;
-      }
-      return add_traced(packet, wire::User{.payload = extra.payload}, trace);
+      if (extra.broadcast == 0) return names_.add_own(packet, extra.payload, trace);
+      return names_.add_broadcast(
+          packet, extra.broadcast,
+          mark_of(extra.broadcast, to.compares && extra.short_mark, to.now, extra.provenance),
+          extra.payload, trace);
     }
   }
   return false;

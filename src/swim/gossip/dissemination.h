@@ -33,6 +33,7 @@
 #include <vector>
 
 #include "swim/gossip/broadcast_number.h"
+#include "swim/gossip/outgoing_names.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/recent_changes.h"
 #include "swim/trace.h"
@@ -145,6 +146,7 @@ class Dissemination {
   // Without gossip: this member has to be told of us, and of nothing else.
   void greet(MemberIndex member) { greeted_.push_back(member); }
 
+  [[nodiscard]] OutgoingNames& names() { return names_; }
   [[nodiscard]] bool empty() const { return live_ == 0; }
   [[nodiscard]] std::size_t size() const { return live_; }
   [[nodiscard]] std::size_t users() const { return users_live_; }
@@ -202,8 +204,8 @@ class Dissemination {
   Tier& tier_of(const Item& item);
   std::size_t take_from(Rank rank, wire::PacketBuilder& packet, std::size_t bytes_max,
                         const PacketTrace* trace, const Listener& to);
-  static std::size_t take_from(Delegate& delegate, wire::PacketBuilder& packet,
-                               std::size_t bytes_max, const PacketTrace* trace);
+  std::size_t take_from(Delegate& delegate, wire::PacketBuilder& packet, std::size_t bytes_max,
+                        const PacketTrace* trace);
   [[nodiscard]] bool must_hear(MemberIndex member, const Item& item, MemberIndex self) const;
   [[nodiscard]] bool before(std::uint32_t a, std::uint32_t b) const;
   // The member's among those who know the item. Among many members several share one: others than
@@ -221,13 +223,14 @@ class Dissemination {
   // After a burst, when all is told: there may be hundreds of nodes in this process.
   void give_up_memory();
   bool add_to(wire::PacketBuilder& packet, const Item& item, const PacketTrace* trace,
-              const Listener& to = {}) const;
+              const Listener& to = {});
   bool add_directly(wire::PacketBuilder& packet, const Item& item, MemberIndex to,
-                    const PacketTrace* trace) const;
+                    const PacketTrace* trace);
   void insert(std::uint32_t slot);  // into the tier for how often it was told
   [[nodiscard]] wire::Alive alive_of(const Item& item) const;
 
   MemberTable& table_;
+  OutgoingNames names_;
   std::vector<Item> items_;
   std::vector<std::uint32_t> free_;
   std::vector<Extra> extras_;

@@ -102,11 +102,10 @@ std::size_t Piggyback::add_broadcasts(TimePoint now, wire::PacketBuilder& packet
                       packet.room() >= one.payload.size() + Dissemination::broadcast_overhead +
                                            one.provenance.id_bytes();
     if (!lacking || !fits) continue;
-    add_traced(packet,
-               mark_of(one.number, has_short_mark(one.number, one.payload), now, one.provenance),
-               trace);
-    add_traced(packet, wire::User{.payload = one.payload}, trace);
-    ++added;
+    const wire::Nack marker =
+        mark_of(one.number, has_short_mark(one.number, one.payload), now, one.provenance);
+    if (dissemination_.names().add_broadcast(packet, one.number, marker, one.payload, trace))
+      ++added;
   }
   return added;
 }

@@ -1,4 +1,4 @@
-// UserMessages: sends an application's message to one member, as a datagram or over a stream.
+// UserMessages: an application's messages for one member, as datagrams or over streams.
 //
 // Threads: not thread-safe.
 #pragma once
@@ -6,6 +6,7 @@
 #include <gossipod/swim/types.h>
 
 #include "swim/context.h"
+#include "swim/gossip/announced_names.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/exchanges.h"
 #include "swim/transmitter.h"
@@ -14,12 +15,17 @@ namespace gossipod::swim {
 
 class UserMessages {
  public:
-  UserMessages(Context& context, MemberTable& table, Transmitter& transmitter, Exchanges& exchanges)
-      : context_{context}, table_{table}, transmitter_{transmitter}, exchanges_{exchanges} {}
+  UserMessages(Context& context, MemberTable& table, Transmitter& transmitter, Exchanges& exchanges,
+               OutgoingNames& names, AnnouncedNames& announced)
+      : context_{context},
+        table_{table},
+        transmitter_{transmitter},
+        exchanges_{exchanges},
+        names_{names},
+        announced_{announced} {}
 
-  void deliver(TimePoint now, const Endpoint& from, Bytes payload, bool reliable) {
-    context_.deliver(now, {.from = from, .payload = payload, .reliable = reliable});
-  }
+  void on_datagram(TimePoint now, const Arrival& arrival, const wire::User& message);
+  void on_reliable(TimePoint now, const Endpoint& from, const wire::User& message);
   void send(TimePoint now, OperationId operation, const Peer& to, Bytes payload);
   void send_reliable(TimePoint now, OperationId operation, const Peer& to, Bytes payload);
 
@@ -31,6 +37,8 @@ class UserMessages {
   MemberTable& table_;
   Transmitter& transmitter_;
   Exchanges& exchanges_;
+  OutgoingNames& names_;
+  AnnouncedNames& announced_;
 };
 
 }  // namespace gossipod::swim

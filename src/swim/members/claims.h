@@ -6,7 +6,7 @@
 // changes, detector/verdicts.cc what our own failure detector claims, and detector/stale_claims.cc
 // the accusations that may be out of date.
 //
-// SWIM 4.2; memberlist-compatible but for the quirks named in docs/moving_from_memberlist.md.
+// SWIM 4.2; memberlist-compatible but for the quirks named in docs/migrating.md.
 #pragma once
 
 #include <gossipod/swim/types.h>

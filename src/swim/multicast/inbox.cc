@@ -63,6 +63,7 @@ Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
     at->second.heard_at = now;
   }
   Origin& origin = at->second;
+  if (origin.name.empty()) origin.name = frame.origin_name;
   const bool shows_name = frame.coverage != wire::Coverage::unknown && !origin.is_named();
   if (shows_name) {
     origin.complete_to = 0;
@@ -240,8 +241,7 @@ Inbox::Outcome Inbox::add(TimePoint now, TimePoint arrived, Origin& origin,
                       message->accepted >= context_.started;
   if (wanted) {
     origin.first_new = std::min(origin.first_new, piece.index);
-    receiver_.on_multicast(now, origin.endpoint, GossipNumber::of(origin.session, piece.index),
-                           *message);
+    receiver_.on_multicast(now, origin, GossipNumber::of(origin.session, piece.index), *message);
   }
   if (message->accepted < context_.started && !from_peer) {
     origin.old = {piece.index, to_wire_milliseconds(context_.started - message->accepted)};
@@ -255,8 +255,10 @@ void Inbox::on_news(TimePoint now, Origin& origin, Duration offer_delay) {
   review_at_ = std::min(review_at_, origin.offer_at);
 }
 
-void Inbox::on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message) {
-  const wire::DataFrame header = peer_header_for(id);
+void Inbox::on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message,
+                    std::string_view origin_name) {
+  wire::DataFrame header = peer_header_for(id);
+  header.origin_name = origin_name;
   Origin* const origin = find_or_add(now, header);
   if (origin == nullptr) return;
   if (message.accepted >= context_.started) on_peer_header(now, *origin, header);

@@ -19,7 +19,7 @@ class MulticastReceiver {
  public:
   virtual ~MulticastReceiver() = default;
   // `number` identifies a gossiped copy of the message.
-  virtual void on_multicast(TimePoint now, const Endpoint& origin, std::int64_t number,
+  virtual void on_multicast(TimePoint now, const ReceivedOrigin& origin, std::int64_t number,
                             const StoredMessage& message) = 0;
   virtual void on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) = 0;
 };
@@ -33,7 +33,8 @@ class Inbox {
   // An ack for a frame that this node sent as a peer.
   void on_peer_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& ack);
   // Takes a gossiped copy like a message from a peer.
-  void on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message);
+  void on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message,
+               std::string_view origin_name);
   // The origin's response shows whether this process is owed the message.
   void ask_origin(TimePoint now, const wire::MessageId& id);
   // For a copy without an ID. Returns nullopt if the session is unknown.

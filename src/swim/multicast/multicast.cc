@@ -27,17 +27,19 @@ Outbox& Multicast::open_outbox(const Reconnect& failed, Probes& probes) {
   return *outbox_;
 }
 
-void Multicast::on_frame(TimePoint now, const Arrival& arrival, Bytes encoded) {
-  const auto frame = wire::decode_frame(encoded);
+void Multicast::on_frame(TimePoint now, const Arrival& arrival, Bytes encoded,
+                         std::string_view origin_name) {
+  auto frame = wire::decode_frame(encoded);
   if (!frame) return context_.drop(now, Counter::drop_malformed, arrival.from);
   if (context_.reporter.wants(Fact::Level::trace)) {
     trace_broadcasts(now, Fact::Id::message_received, arrival.from, encoded);
   }
-  if (const auto* data = std::get_if<wire::DataFrame>(&*frame)) {
+  if (auto* data = std::get_if<wire::DataFrame>(&*frame)) {
+    data->origin_name = origin_name;
     if (!is_own(data->session)) return inbox_.on_data(now, arrival, *data);
     if (data->from_peer) outbox_->on_inquiry(arrival.from);
   } else if (const auto* relay = std::get_if<wire::RelayFrame>(&*frame)) {
-    forward(now, arrival, *relay);
+    forward(now, arrival, *relay, origin_name);
   } else if (const auto& ack = *std::get_if<wire::AckFrame>(&*frame); is_own(ack.session)) {
     outbox_->on_ack(now, arrival.from, ack);
   } else {
@@ -60,7 +62,8 @@ void Multicast::trace_broadcasts(TimePoint now, Fact::Id id, const Endpoint& pee
 
 // Only to members, so that the node cannot be used to reach other hosts. The frame counts
 // against its origin's bandwidth, not this node's.
-void Multicast::forward(TimePoint now, const Arrival& arrival, const wire::RelayFrame& frame) {
+void Multicast::forward(TimePoint now, const Arrival& arrival, const wire::RelayFrame& frame,
+                        std::string_view origin_name) {
   if (!context_.config.relay_broadcasts) return;
   // The source of a member behind NAT is not its address.
   const bool is_refused = context_.config.answer_members_only && !table_.find(arrival.from);
@@ -71,7 +74,7 @@ void Multicast::forward(TimePoint now, const Arrival& arrival, const wire::Relay
   if (now - arrival.at > std::chrono::milliseconds{250}) return;
   context_.reporter.count(Counter::broadcasts_relayed);
   replies_.add(now, frame.to, std::nullopt,
-               [&](wire::FrameWriter& out) { out.write_encoded(frame.inner); });
+               [&](wire::FrameWriter& out) { out.write_encoded(frame.inner, origin_name); });
 }
 
 std::optional<wire::MessageId> Multicast::identify(std::int64_t gossip_number) const {

@@ -25,11 +25,12 @@ class Multicast {
   [[nodiscard]] Outbox* outbox() const { return outbox_.get(); }  // null if nothing was sent
   [[nodiscard]] const Inbox& inbox() const { return inbox_; }
 
-  void on_frame(TimePoint now, const Arrival& arrival, Bytes encoded);
+  void on_frame(TimePoint now, const Arrival& arrival, Bytes encoded, std::string_view origin_name);
   // --- Gossiped copies, as in Inbox. This node's own messages count as received.
   [[nodiscard]] std::optional<wire::MessageId> identify(std::int64_t gossip_number) const;
-  void on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message) {
-    if (!is_own(id.session)) inbox_.on_copy(now, id, message);
+  void on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message,
+               std::string_view origin_name = {}) {
+    if (!is_own(id.session)) inbox_.on_copy(now, id, message, origin_name);
   }
   void ask_origin(TimePoint now, const wire::MessageId& id) { inbox_.ask_origin(now, id); }
   [[nodiscard]] bool has(const wire::MessageId& id) const {
@@ -49,7 +50,8 @@ class Multicast {
   }
   // Traces each broadcast of a frame like a gossiped one: its number, then its size.
   void trace_broadcasts(TimePoint now, Fact::Id id, const Endpoint& peer, Bytes encoded);
-  void forward(TimePoint now, const Arrival& arrival, const wire::RelayFrame& frame);
+  void forward(TimePoint now, const Arrival& arrival, const wire::RelayFrame& frame,
+               std::string_view origin_name);
   [[nodiscard]] std::optional<WrittenFrame> poll_outbox(TimePoint now, MutableBytes out);
 
   Context& context_;

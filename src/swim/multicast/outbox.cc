@@ -4,6 +4,8 @@
 #include <chrono>
 #include <utility>
 
+#include "wire/name_trailer.h"
+
 namespace gossipod::swim {
 namespace {
 
@@ -76,8 +78,9 @@ Result<void> Outbox::accept(TimePoint now, StoredMessage message, bool also_goss
 
   batch_bytes_ += size + piece_bytes_typical;
   releases_.set_gap(batch_interval(recipients_.live()));
-  const bool full =
-      batch_bytes_ + size + piece_bytes_typical + header_bytes_typical > context_.packet_room;
+  const bool full = batch_bytes_ + size + piece_bytes_typical + header_bytes_typical +
+                        wire::name_field_bytes(context_.config.name) >
+                    context_.packet_room;
   if (full || releases_.take(now)) {
     release(now);
   } else if (release_at_ == never) {
@@ -218,7 +221,8 @@ wire::DataFrame Outbox::header_for(const IdentityRef& relay) const {
           .coverage = complete_ ? wire::Coverage::complete : wire::Coverage::incomplete,
           .session = session_,
           .origin = table_[context_.self].identity->endpoint(),
-          .stable = announced_};
+          .stable = announced_,
+          .origin_name = context_.config.name};
 }
 
 std::optional<WrittenFrame> Outbox::poll_trial(TimePoint now, MutableBytes out) {

@@ -105,7 +105,8 @@ wire::DataFrame PeerRepair::peer_header(TimePoint now, const Endpoint& member,
           .floor = floor,
           .sent = messages.end(),
           .stable = base,
-          .lost_age_ms = freed ? to_wire_milliseconds(now - *freed) : UINT32_MAX};
+          .lost_age_ms = freed ? to_wire_milliseconds(now - *freed) : UINT32_MAX,
+          .origin_name = origin.name};
 }
 
 // --- When to offer

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 #include "swim/multicast/received_session.h"
 #include "swim/multicast/reorder_window.h"
@@ -24,6 +25,7 @@ struct ReceivedOrigin {
   std::uint64_t session;
   ReceivedSession messages;
   Endpoint endpoint;
+  std::string name;      // from its frames; older releases send none
   IdentityRef member;    // null until it is in the member table
   TimePoint heard_at{};  // the last frame of the origin, or new message from a peer
   TimePoint origin_heard_at = TimePoint::min();

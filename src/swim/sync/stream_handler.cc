@@ -104,7 +104,7 @@ void StreamHandler::on_request(TimePoint now, StreamId stream, const Endpoint& f
     }
   } else if (const auto* user = std::get_if<wire::User>(&message)) {
     // Unlike in a packet, nothing is not a message here.
-    if (!user->payload.empty()) user_messages_.deliver(now, from, user->payload, true);
+    if (!user->payload.empty()) user_messages_.on_reliable(now, from, *user);
   } else {
     context_.reporter.count(Counter::stream_drop_type);
   }

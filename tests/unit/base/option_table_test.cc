@@ -65,5 +65,22 @@ TEST(OptionTable, ErrorsSayWhatIsExpectedAndHideWhatMayBeAKey) {
   EXPECT_EQ(applied(*find("allowed"), "10.0.0.0/8 fd00::/8"), "10.0.0.0/8,fd00::/8");
 }
 
+TEST(OptionAliases, SetTheOriginalOptions) {
+  const auto config = ConfigBuilder{}
+                          .with_name("a")
+                          .with_io_backend(IoBackend::asio)
+                          .with_watch_connections(3)
+                          .with_final_probes(false)
+                          .with_confirmation_probes(false)
+                          .with_isolation_detection(false)
+                          .build();
+  EXPECT_EQ(config->body, Body::asio);
+  EXPECT_EQ(config->bonds, 3U);
+  EXPECT_FALSE(config->last_calls || config->private_checks || config->self_doubt);
+  EXPECT_STREQ(options::find("body")->standard_name(), "io_backend");
+  for (const options::Option& option : options::all())
+    EXPECT_EQ(options::find(option.standard_name()), &option);
+}
+
 }  // namespace
 }  // namespace gossipod::options

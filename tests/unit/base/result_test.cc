@@ -44,5 +44,32 @@ TEST(ResultDeathTest, AccessWithoutAValuePrintsTheError) {
   EXPECT_DEATH(static_cast<void>(text(true).error()), "holds a value");
 }
 
+TEST(Result, ChainsMoveOnlyValuesAndVoid) {
+  int seen = 0;
+  const Result<void> done =
+      Result<void>{}
+          .transform([] { return std::make_unique<int>(20); })
+          .or_else([](const Error& error) { return error; })
+          .transform_error([](const Error& error) { return error; })
+          .and_then([](std::unique_ptr<int> held) { return Result<int>{*held + 1}; })
+          .transform([&](int value) { seen = 2 * value; });
+  EXPECT_EQ(seen, 42);
+  EXPECT_EQ(done.error_or({Errc::busy, {}, {}}).code, Errc::busy);
+  Result<std::string> text{"a"};
+  EXPECT_EQ(*text.transform([](auto& value) { return value += "b"; }), "ab");
+  EXPECT_EQ(*text, "ab");
+}
+
+TEST(Result, AnErrorSkipsTheChainUntilItIsHandled) {
+  const Result<int> failed = Error{Errc::busy, {}, "why"};
+  const auto renamed = failed.and_then([](int) { return Result<void>{}; })
+                           .transform([] { return 1; })
+                           .transform_error([](const Error& error) {
+                             return Error{error.code, "field", error.detail};
+                           });
+  EXPECT_EQ(to_string(renamed.error()), "field: why");
+  EXPECT_EQ(*renamed.or_else([](const Error&) { return Result<int>{7}; }), 7);
+}
+
 }  // namespace
 }  // namespace gossipod

@@ -1,4 +1,4 @@
-// Resource limits for HTTP and DNS clients. docs/service_discovery.md and docs/dns.md describe what
+// Resource limits for HTTP and DNS clients. docs/limits.md describes what
 // happens when one is exceeded.
 #pragma once
 

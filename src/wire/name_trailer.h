@@ -1,0 +1,69 @@
+// The name trailer follows the last part of a compound message, where memberlist and older releases
+// do not read. It names the sender of the user messages in that compound. A compound without parts
+// is an announcement, which carries a name that did not fit beside its message.
+#pragma once
+
+#include <gossipod/bytes.h>
+#include <gossipod/limits.h>
+#include <gossipod/wire/message.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "wire/reader.h"
+#include "wire/writer.h"
+
+namespace gossipod::wire {
+
+inline constexpr std::uint8_t name_trailer_tag = 0xc1;
+// In a broadcast's marker: the origin's name is in an announcement.
+inline constexpr std::string_view announced_name{"\0", 1};
+
+struct NameTrailer {
+  std::string_view name{};
+  std::int64_t number = 0;  // as Nack::announced
+};
+
+// The most that a name adds to a msgpack map, with its key.
+[[nodiscard]] constexpr std::size_t name_field_bytes(std::string_view name) {
+  return name.empty() ? 0 : name.size() + 5;
+}
+
+// Returns an empty name if a peer's is too long.
+[[nodiscard]] constexpr std::string_view checked_name(std::string_view name) {
+  return name.size() <= limits::name_bytes_max ? name : std::string_view{};
+}
+
+// The name is empty if `bytes` are no trailer.
+[[nodiscard]] inline NameTrailer read_name_trailer(Bytes bytes) {
+  if (bytes.empty() || bytes[0] != name_trailer_tag) return {};
+  Reader in{bytes.subspan(1)};
+  const NameTrailer trailer{as_text(in.blob()),
+                            static_cast<std::int64_t>(in.unsigned_integer(UINT64_MAX))};
+  return in.ok() ? trailer : NameTrailer{};
+}
+
+// Adds the trailer to the packet of `size` bytes in `out`. With size 0 that yields an announcement.
+// Returns the new size, or 0 if it does not fit, which leaves the packet unchanged.
+[[nodiscard]] inline std::size_t append_name_trailer(MutableBytes out, std::size_t size,
+                                                     const NameTrailer& trailer) {
+  constexpr auto compound = static_cast<std::uint8_t>(Type::compound);
+  const std::uint8_t parts = size == 0 ? 0 : 1;
+  const std::size_t head = size > 0 && out[0] == compound ? 0 : 2 + 2 * std::size_t{parts};
+  Writer end{out.subspan(std::min(head + size, out.size()))};
+  end.byte(name_trailer_tag).text(trailer.name);
+  if (!end.unsigned_integer(static_cast<std::uint64_t>(trailer.number)).ok()) return 0;
+  if (head > 0) {
+    std::ranges::copy_backward(out.first(size), out.first(head + size).end());
+    Writer begin{out};
+    begin.byte(compound).byte(parts);
+    if (parts > 0) {
+      begin.byte(static_cast<std::uint8_t>(size >> 8U)).byte(static_cast<std::uint8_t>(size));
+    }
+  }
+  return head + size + end.size();
+}
+
+}  // namespace gossipod::wire
