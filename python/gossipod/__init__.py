@@ -13,6 +13,7 @@
 from gossipod import sync
 from gossipod._library import version
 from gossipod._node import Node, Serf
+from gossipod._signals import exit_on_sigterm
 from gossipod.errors import (
     AddressInUse,
     AlreadyLeft,
@@ -141,6 +142,7 @@ __all__ = [
     "UserEvent",
     "Versions",
     "candidacy",
+    "exit_on_sigterm",
     "leader_hint",
     "sync",
 ]

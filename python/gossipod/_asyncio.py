@@ -13,13 +13,17 @@ from gossipod._core import (
     Core,
     Done,
     E,
+    M,
+    MemberOrName,
     leaves_gracefully,
     listed,
+    name_of,
     stamp_of,
     state_update,
     timed_out,
 )
 from gossipod._library import Data, lib
+from gossipod._waiting import Deadline
 from gossipod.errors import Stopped
 from gossipod.options import to_number
 from gossipod.serf import Reply
@@ -81,9 +85,9 @@ class AsyncCore(Core[E]):
         """
         await self._leave(lib.gossipod_begin_leave, timeout)
 
-    async def send_reliable(self, member: str, data: Data) -> None:
+    async def send_reliable(self, member: MemberOrName, data: Data) -> None:
         """Sends a message over TCP. Returns once the operating system has accepted it."""
-        name, data = _library.encoded(member), _library.bytes_of("data", data)
+        name, data = name_of(member), _library.bytes_of("data", data)
         await self._run(lib.gossipod_begin_send_reliable, name, len(name), data, len(data))
 
     async def broadcast_within(self, data: Data, timeout: float) -> None:
@@ -91,9 +95,9 @@ class AsyncCore(Core[E]):
         data, longest = _library.bytes_of("data", data), to_number("timeout", "time", timeout)
         await self._run(lib.gossipod_begin_broadcast_within, data, len(data), longest)
 
-    async def ping(self, member: str) -> float:
+    async def ping(self, member: MemberOrName) -> float:
         """Returns the round-trip time to a member, in seconds."""
-        name = _library.encoded(member)
+        name = name_of(member)
         return (await self._run(lib.gossipod_begin_ping, name, len(name))).number / 1e9
 
     async def update_state(self, batch: StateBatch) -> Stamp:
@@ -141,6 +145,20 @@ class AsyncCore(Core[E]):
             raise cancelled
         if done.done():
             done.result().checked()
+
+    async def _wait_until(
+        self, members: Callable[[], M], condition: Callable[[M], object], timeout: float | None
+    ) -> M:
+        """Waits in slices, because a Serf member's status can change within an epoch."""
+        deadline = Deadline(timeout)
+        while True:
+            epoch = self._epoch()
+            if condition(current := members()):
+                return current
+            if deadline.passed():
+                raise timed_out(timeout, None)
+            with self._operation(lib.gossipod_begin_wait_for_change, epoch) as done:
+                await asyncio.wait([done], timeout=deadline.next_wait())
 
     async def _run(self, begin: Callable[..., None], *arguments: Any) -> Done:
         """Starts an operation and waits for its result."""

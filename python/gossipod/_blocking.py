@@ -10,8 +10,11 @@ from gossipod._core import (
     Core,
     Done,
     E,
+    M,
+    MemberOrName,
     leaves_gracefully,
     listed,
+    name_of,
     stamp_of,
     state_update,
     timed_out,
@@ -65,9 +68,9 @@ class BlockingCore(Core[E]):
         """
         self._run(timeout, lib.gossipod_begin_leave)
 
-    def send_reliable(self, member: str, data: Data, timeout: float | None = None) -> None:
+    def send_reliable(self, member: MemberOrName, data: Data, timeout: float | None = None) -> None:
         """Sends a message over TCP. Returns once the operating system has accepted it."""
-        name, data = _library.encoded(member), _library.bytes_of("data", data)
+        name, data = name_of(member), _library.bytes_of("data", data)
         self._run(timeout, lib.gossipod_begin_send_reliable, name, len(name), data, len(data))
 
     def broadcast_within(self, data: Data, timeout: float) -> None:
@@ -75,9 +78,9 @@ class BlockingCore(Core[E]):
         data, longest = _library.bytes_of("data", data), to_number("timeout", "time", timeout)
         self._run(None, lib.gossipod_begin_broadcast_within, data, len(data), longest)
 
-    def ping(self, member: str, timeout: float | None = None) -> float:
+    def ping(self, member: MemberOrName, timeout: float | None = None) -> float:
         """Returns the round-trip time to a member, in seconds."""
-        name = _library.encoded(member)
+        name = name_of(member)
         return self._run(timeout, lib.gossipod_begin_ping, name, len(name)).number / 1e9
 
     def update_state(self, batch: StateBatch, timeout: float | None = None) -> Stamp:
@@ -108,6 +111,20 @@ class BlockingCore(Core[E]):
                     return
                 wait_readable(self._event_descriptors(), deadline)
             yield event
+
+    def _wait_until(
+        self, members: Callable[[], M], condition: Callable[[M], object], timeout: float | None
+    ) -> M:
+        """Waits in slices, because a Serf member's status can change within an epoch."""
+        deadline = Deadline(timeout)
+        while True:
+            epoch = self._epoch()
+            if condition(current := members()):
+                return current
+            if deadline.passed():
+                raise timed_out(timeout, None)
+            with contextlib.suppress(TimedOut):
+                self._run(deadline.next_wait(), lib.gossipod_begin_wait_for_change, epoch)
 
     def _run(self, timeout: float | None, begin: Callable[..., None], *arguments: Any) -> Done:
         """Starts an operation and waits for its result."""

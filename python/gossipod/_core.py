@@ -5,20 +5,26 @@ import itertools
 import os
 import warnings
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any, Generic, TypeVar, Unpack
+from typing import Any, Generic, TypeAlias, TypeVar, Unpack
 
 from gossipod import _event_values, _library, _serf_values, options
 from gossipod._library import Data, Handle, check, ffi, lib
 from gossipod.errors import ConfigError, Error, Stopped, TimedOut
 from gossipod.events import Event
-from gossipod.members import Members
-from gossipod.serf import ClusterKeysFailed
+from gossipod.members import Member, Members
+from gossipod.serf import ClusterKeysFailed, SerfMember
 from gossipod.state import Stamp, StateBatch, StateSnapshot
 
 DEFAULT_BIND = "127.0.0.1:7946"
 LEAVE_TIMEOUT = 10.0  # seconds; how long the end of a `with` block waits for a graceful leave
 
 E = TypeVar("E")  # the events of a node
+M = TypeVar("M")  # its member list
+MemberOrName: TypeAlias = str | Member | SerfMember
+
+
+def name_of(member: MemberOrName) -> bytes:
+    return _library.encoded(member.name if isinstance(member, Member | SerfMember) else member)
 
 
 def leaves_gracefully(ending: BaseException | None) -> bool:
@@ -187,6 +193,11 @@ class Core(Generic[E]):
             lib.gossipod_local_address(self._started(), text, len(text))
         return _library.text_at(text)
 
+    @property
+    def max_broadcast_bytes(self) -> int:
+        """The size of the largest message that broadcast() accepts."""
+        return int(lib.gossipod_max_broadcast_bytes(self._started()))
+
     def __repr__(self) -> str:
         if self._node is None:
             return f"<{type(self).__name__} {self.name}, not started>"
@@ -206,9 +217,9 @@ class Core(Generic[E]):
 
     # --- Messages
 
-    def send(self, member: str, data: Data) -> None:
+    def send(self, member: MemberOrName, data: Data) -> None:
         """Sends a UDP datagram to a member. Delivery is best effort."""
-        error, name = _library.new_error(), _library.encoded(member)
+        error, name = _library.new_error(), name_of(member)
         data = _library.bytes_of("data", data)
         check(lib.gossipod_send(self._started(), name, len(name), data, len(data), error), error)
 
@@ -219,7 +230,7 @@ class Core(Generic[E]):
         check(lib.gossipod_send_to(self._started(), to, data, len(data), error), error)
 
     def broadcast(self, data: Data) -> None:
-        """Sends a message to all other members. It must fit into one packet (about 1,300 bytes).
+        """Sends a message to all other members. It may have up to max_broadcast_bytes.
         Raises PeerBusy if this node sends too fast.
         """
         error = _library.new_error()
@@ -228,9 +239,9 @@ class Core(Generic[E]):
 
     # --- Replicated state
 
-    def state(self, member: str) -> StateSnapshot | None:
+    def state(self, member: MemberOrName) -> StateSnapshot | None:
         """The map of a live member, which may be this node, or None if this node holds none."""
-        error, name = _library.new_error(), _library.encoded(member)
+        error, name = _library.new_error(), name_of(member)
         taken = ffi.new("gossipod_state**")
         check(lib.gossipod_state_take(self._started(), name, len(name), taken, error), error)
         return StateSnapshot(Handle(taken[0], lib.gossipod_state_free)) if taken[0] else None
@@ -304,6 +315,14 @@ class Core(Generic[E]):
             raise Stopped(f"{self.name} belongs to the parent process: start a new node after fork")
         return node
 
+    def _epoch(self) -> int:
+        """Changes with the member list. Raises Stopped once no change can come."""
+        taken = _library.allocated(lib.gossipod_members_take(self._own(), False))
+        with ffi.gc(taken, lib.gossipod_members_free) as members:
+            if not self.running:
+                raise Stopped("the node has stopped")
+            return int(lib.gossipod_members_epoch(members))
+
     def _over(self) -> bool:
         """True if no more events will arrive."""
         return self._stopped or self._process != os.getpid()
@@ -352,9 +371,9 @@ class NodeCore(Core[Event]):
         ffi.release(taken)
         return known
 
-    def remove(self, member: str) -> None:
+    def remove(self, member: MemberOrName) -> None:
         """Removes a permanently failed member from the whole cluster."""
-        error, name = _library.new_error(), _library.encoded(member)
+        error, name = _library.new_error(), name_of(member)
         check(lib.gossipod_remove(self._started(), name, len(name), error), error)
 
     def _launch(self, node: Any, error: Any) -> int:

@@ -26,7 +26,8 @@ from gossipod.state import StateChanged, StateSnapshot
 def to_event(event: Any) -> Event:
     """Converts a gossipod_event."""
     if event.kind == lib.GOSSIPOD_EVENT_MESSAGE:
-        return Message(_from(event), bytes_at(event.data), bool(event.reliable))
+        return Message(_from(event), bytes_at(event.data), bool(event.reliable),
+                       text(bytes_at(event.sender_name)))
     if event.kind == lib.GOSSIPOD_EVENT_MISSED:
         return Missed(_from(event), event.missed)
     if event.kind == lib.GOSSIPOD_EVENT_STATE_CHANGED:

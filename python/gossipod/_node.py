@@ -2,17 +2,18 @@
 
 import contextlib
 from collections import deque
-from collections.abc import AsyncIterator, Iterable, Mapping
+from collections.abc import AsyncIterator, Callable, Iterable, Mapping
 from typing import Any
 
 from gossipod import _library, _serf_core
 from gossipod._asyncio import AsyncCore
-from gossipod._core import Done, NodeCore
+from gossipod._core import Done, MemberOrName, NodeCore
 from gossipod._library import Data, lib
 from gossipod._serf_core import SerfCore
 from gossipod.errors import Stopped
 from gossipod.events import Event
-from gossipod.serf import KeyAction, KeyReport, Query, Reply, SerfEvent
+from gossipod.members import Members
+from gossipod.serf import KeyAction, KeyReport, Query, Reply, SerfEvent, SerfMember
 
 
 class Node(AsyncCore[Event], NodeCore):
@@ -21,8 +22,14 @@ class Node(AsyncCore[Event], NodeCore):
         async with gossipod.Node("anna", bind="10.0.0.1:7946", seeds=["10.0.0.2"]) as node:
             async for event in node.events(): ...
 
-    Coroutines take no timeout argument, so use `asyncio.timeout`. A node cannot be restarted.
+    Most coroutines take no timeout, so use `asyncio.timeout`. A node cannot be restarted.
     """
+
+    async def wait_until(
+        self, condition: Callable[[Members], object], timeout: float | None = None
+    ) -> Members:
+        """Returns members() as soon as `condition` is true for it. Consumes no events."""
+        return await self._wait_until(self.members, condition, timeout)
 
     async def set_metadata(self, metadata: Data) -> None:
         """Sets this node's metadata and waits until the update has been gossiped."""
@@ -45,9 +52,15 @@ class Serf(AsyncCore[SerfEvent], SerfCore):
         """Like Node.leave. With `restart`, the snapshot keeps its members for the next start."""
         await self._leave(self._choose_leave(restart), timeout)
 
-    async def force_leave(self, member: str, *, prune: bool = False) -> None:
+    async def force_leave(self, member: MemberOrName, *, prune: bool = False) -> None:
         """Marks a failed member as left on all members. `prune` also removes it from the lists."""
         await self._run(_serf_core.force_leave(member, prune))
+
+    async def wait_until(
+        self, condition: Callable[[dict[str, SerfMember]], object], timeout: float | None = None
+    ) -> dict[str, SerfMember]:
+        """Like Node.wait_until."""
+        return await self._wait_until(self.members, condition, timeout)
 
     async def set_tags(self, tags: Mapping[str, str]) -> None:
         """Replaces all tags and waits until the update has been gossiped."""

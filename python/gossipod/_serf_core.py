@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, TypeAlias, Unpack, get_args
 
 from gossipod import _library, _serf_values, options
-from gossipod._core import DEFAULT_BIND, Core, Done, c_key, listed
+from gossipod._core import Core, DEFAULT_BIND, Done, MemberOrName, c_key, listed, name_of
 from gossipod._library import Data, check, encoded, ffi, lib
 from gossipod._serf_values import Arguments
 from gossipod.errors import ConfigError
@@ -72,11 +72,11 @@ class SerfCore(Core[SerfEvent]):
         finally:
             lib.gossipod_serf_members_free(taken)
 
-    def rtt(self, member: str, other: str = "") -> float:
+    def rtt(self, member: MemberOrName, other: MemberOrName = "") -> float:
         """Estimates the round-trip time in seconds between `member` and `other`, or this node.
         Sends nothing. Raises UnknownMember until this node has probed them.
         """
-        one, two = encoded(member), encoded(other)
+        one, two = name_of(member), name_of(other)
         time, error = ffi.new("int64_t*"), _library.new_error()
         check(lib.gossipod_rtt(self._started(), one, len(one), two, len(two), time, error), error)
         return float(time[0] / 1e9)
@@ -156,8 +156,8 @@ def join(seeds: Iterable[str], replay: bool) -> Begin:
     return _call(begin, texts, len(kept), kept=kept)
 
 
-def force_leave(member: str, prune: bool) -> Begin:
-    return _call(lib.gossipod_begin_force_leave, *_sized(encoded(member)), prune)
+def force_leave(member: MemberOrName, prune: bool) -> Begin:
+    return _call(lib.gossipod_begin_force_leave, *_sized(name_of(member)), prune)
 
 
 def set_tags(tags: Mapping[str, str]) -> Begin:

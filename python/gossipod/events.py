@@ -1,6 +1,6 @@
 """Event classes, designed for `match` statements."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import IntEnum
 from typing import TypeAlias
 
@@ -103,6 +103,8 @@ class Message:
     sender: str  # the sender's address; for a broadcast, that of the last hop
     data: bytes
     reliable: bool = False  # True if it arrived over TCP
+    # The member that sent it; for a broadcast its origin. Empty if that is unknown.
+    sender_name: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True, slots=True)

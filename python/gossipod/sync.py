@@ -8,20 +8,27 @@ signal handler may call any method meanwhile.
 """
 
 import contextlib
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from gossipod import _library, _serf_core
 from gossipod._blocking import BlockingCore
-from gossipod._core import Done, NodeCore
+from gossipod._core import Done, MemberOrName, NodeCore
 from gossipod._library import Data, lib
 from gossipod._serf_core import SerfCore
 from gossipod.errors import Stopped
 from gossipod.events import Event
-from gossipod.serf import KeyAction, KeyReport, Query, Reply, SerfEvent
+from gossipod.members import Members
+from gossipod.serf import KeyAction, KeyReport, Query, Reply, SerfEvent, SerfMember
 
 
 class Node(BlockingCore[Event], NodeCore):
     """A member of a cluster. It is thread-safe and cannot be restarted."""
+
+    def wait_until(
+        self, condition: Callable[[Members], object], timeout: float | None = None
+    ) -> Members:
+        """Returns members() as soon as `condition` is true for it. Consumes no events."""
+        return self._wait_until(self.members, condition, timeout)
 
     def set_metadata(self, metadata: Data, timeout: float | None = None) -> None:
         """Sets this node's metadata and waits until the update has been gossiped."""
@@ -43,10 +50,16 @@ class Serf(BlockingCore[SerfEvent], SerfCore):
         self._run(timeout, self._choose_leave(restart))
 
     def force_leave(
-        self, member: str, timeout: float | None = None, *, prune: bool = False
+        self, member: MemberOrName, timeout: float | None = None, *, prune: bool = False
     ) -> None:
         """Marks a failed member as left on all members. `prune` also removes it from the lists."""
         self._run(timeout, _serf_core.force_leave(member, prune))
+
+    def wait_until(
+        self, condition: Callable[[dict[str, SerfMember]], object], timeout: float | None = None
+    ) -> dict[str, SerfMember]:
+        """Like Node.wait_until."""
+        return self._wait_until(self.members, condition, timeout)
 
     def set_tags(self, tags: Mapping[str, str], timeout: float | None = None) -> None:
         """Replaces all tags and waits until the update has been gossiped."""

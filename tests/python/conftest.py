@@ -16,6 +16,7 @@ ROOT = Path(__file__).resolve().parent.parent.parent
 PATIENCE = 30.0  # seconds: far beyond what any step takes, so that a slow machine does not fail
 
 sys.path.insert(0, str(ROOT / "tests" / "interop"))  # for its harness
+sys.path.append(str(ROOT / "tests" / "support"))
 
 T = TypeVar("T")
 _count = itertools.count()

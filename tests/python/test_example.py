@@ -14,7 +14,9 @@ from pathlib import Path
 import harness
 import pytest
 import steady_ports
+from code_blocks import code_block
 from conftest import ROOT
+from gossipod import Message, sync
 
 PROGRAM = ROOT / "python" / "examples" / "partitions.py"
 FLEET_MEMBER = PROGRAM.with_name("fleet_member.py")
@@ -92,27 +94,20 @@ def test_partitions(anna: Worker) -> None:
         shared(anna)
 
 
-@pytest.mark.parametrize(("title", "program"), [("Workers", PROGRAM), ("A member", FLEET_MEMBER)])
-def test_the_manual_shows_it(title: str, program: Path) -> None:
-    manual = (ROOT / "docs" / "python.md").read_text(encoding="utf-8")
-    section = manual[manual.index(f"## {title}") :].split("\n## ")[0]
-    parts = re.findall(r"```python\n(.*?)```", section, re.S)
-    assert parts
-    for part in parts:
-        assert part in program.read_text(encoding="utf-8")
-
-
 def test_the_manual_begins_with_a_program(anna: Worker) -> None:
-    manual = (ROOT / "docs" / "python.md").read_text(encoding="utf-8")
-    found = re.search(r"```python\n(.*?)```", manual, re.S)
-    assert found is not None
-    program = found.group(1).replace("10.0.0.1:7946", "127.0.0.1:0").replace('"anna"', '"emil"')
+    address = f"127.0.0.1:{steady_ports.steady_port()}"
+    program = code_block("python-first").replace("10.0.0.1:7946", address)
+    program = program.replace('"anna"', '"emil"')
     program = program.replace("10.0.0.2", f"127.0.0.1:{anna.port}")
     shared(anna)
     with closing(harness.Process([sys.executable, "-uc", program], "emil")) as emil:
         emil.wait(lambda line: line == "anna 2", "they meet")
         assert interrupted(anna) == 0
         emil.wait(lambda line: line == "anna 1", "they part")
+        with sync.Node("fred", port=0, seeds=address) as fred:
+            emil.wait(lambda line: line == "fred 2", "it lists the sender")
+            fred.send("emil", b"ping")
+            assert Message(address, b"pong") in fred.events(timeout=30)
         assert interrupted(emil) != 0
         assert "KeyboardInterrupt" in emil.stderr()
 

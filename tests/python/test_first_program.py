@@ -1,0 +1,99 @@
+"""Replies, wait_until, shared seeds, SIGTERM and the standard option names."""
+
+import asyncio
+import signal
+import subprocess
+import sys
+import threading
+
+import gossipod
+import pytest
+import steady_ports
+from conftest import PATIENCE
+from gossipod import Failed, Left, Message, sync
+
+SERVICES = {
+    "sync": """
+with gossipod.sync.Node("bert", **options) as node:
+    print(flush=True)
+    list(node.events())
+""",
+    "asyncio": """
+async def main():
+    async with gossipod.Node("bert", **options) as node:
+        print(flush=True)
+        async for _ in node.events(): pass
+asyncio.run(main())
+""",
+}
+
+
+def first(node, kind):
+    return next(event for event in node.events(PATIENCE) if isinstance(event, kind))
+
+
+@pytest.mark.parametrize("kind", [sync.Node, sync.Serf])
+def test_replies_by_name_and_sends_to_a_member(kind, options):
+    with kind("anna", **options) as anna, kind("bert", seeds=anna.address, **options) as bert:
+        member = anna.wait_until(lambda members: "bert" in members, PATIENCE)["bert"]
+        anna.send(member, b"datagram")
+        anna.send_reliable(member, b"reliable")
+        anna.broadcast(b"x" * anna.max_broadcast_bytes)
+        for _ in range(3):
+            bert.send(first(bert, Message).sender_name, b"reply")
+            reply = first(anna, Message)
+            assert (reply.sender_name, reply) == ("bert", Message(bert.address, b"reply"))
+        assert anna.ping(member) > 0
+        with pytest.raises(gossipod.TooLarge):
+            anna.broadcast(b"x" * (anna.max_broadcast_bytes + 1))
+
+
+@pytest.mark.parametrize("kind", [gossipod.Node, gossipod.Serf])
+async def test_wait_until_leaves_the_events(kind, options):
+    async with kind("anna", **options) as anna:
+        waiting = asyncio.create_task(anna.wait_until(lambda members: len(members) == 2, PATIENCE))
+        with pytest.raises(gossipod.TimedOut):
+            await anna.wait_until(lambda members: len(members) == 2, 0.01)
+        async with kind("bert", seeds=anna.address, **options):
+            assert set(await waiting) == {"anna", "bert"}
+        assert (await anext(anna.events())).member.name == "anna"
+
+
+def test_a_stop_ends_wait_until(options):
+    with sync.Node("anna", **options) as anna:
+        with pytest.raises(gossipod.TimedOut):
+            anna.wait_until(lambda _: False, 0)
+        with pytest.raises(gossipod.Stopped):
+            anna.wait_until(lambda _: threading.Thread(target=anna.stop).start(), PATIENCE)
+
+
+@pytest.mark.parametrize("kind", [sync.Node, sync.Serf])
+def test_all_nodes_share_one_seed_list(kind, options):
+    hosts = [f"127.0.0.1:{steady_ports.steady_port()}" for _ in range(3)]
+    options = {**options, "seeds": [host + "+self" for host in hosts]}
+    with (kind("anna", **{**options, "bind": hosts[1]}),
+          kind("bert", **{**options, "bind": hosts[0]}) as bert):
+        assert set(bert.members()) == {"anna", "bert"}
+
+
+@pytest.mark.parametrize("style", SERVICES)
+def test_sigterm_is_a_leave(style, options):
+    with sync.Node("anna", **options) as anna:
+        program = (f"import asyncio, gossipod\noptions = {dict(options, seeds=anna.address)!r}\n"
+                   f"gossipod.exit_on_sigterm(){SERVICES[style]}")
+        with subprocess.Popen([sys.executable, "-c", program], stdout=subprocess.PIPE,
+                              stderr=subprocess.PIPE) as bert:
+            bert.stdout.readline()
+            bert.send_signal(signal.SIGTERM)
+            assert b"Traceback" not in bert.communicate(timeout=PATIENCE)[1]
+        assert bert.returncode == 0
+        assert isinstance(first(anna, Left | Failed), Left)
+
+
+def test_standard_option_names():
+    sync.Node("anna", io_backend="asio", final_probes=False, confirmation_probes=False,
+              isolation_detection=False)
+    for name in ("watch_connections", "bonds"):
+        with pytest.raises(gossipod.ConfigError) as raised:
+            sync.Node("anna", **{name: 1000})
+        assert raised.value.field == name
