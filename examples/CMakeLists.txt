@@ -40,6 +40,7 @@ gossipod_example(consistent_hashing)
 gossipod_example(shard_router)
 gossipod_example(own_loop)
 gossipod_example(own_machine)
+gossipod_example(virtual_network)
 
 gossipod_c_example(member)
 gossipod_c_example(fleet_member)
@@ -50,6 +51,13 @@ add_executable(example_fleet_member_cpp fleet_member.cc)
 target_link_libraries(example_fleet_member_cpp PRIVATE gossipod_cluster)
 gossipod_quick(example_fleet_member_cpp SEPARATE)
 gossipod_shown(fleet_member_cpp)
+
+# cache/ is a project of its own. This target applies our warnings and linters to its sources.
+add_library(example_cache OBJECT cache/cache.cc cache/cache_test.cc cache/main.cc)
+target_link_libraries(example_cache PRIVATE gossipod_cluster)
+gossipod_quick(example_cache SEPARATE)
+set_target_properties(example_cache PROPERTIES UNITY_BUILD OFF)
+gossipod_shown(cache)
 
 if(GOSSIPOD_WITH_ASIO)
   set(CMAKE_REQUIRED_FLAGS -std=c++20)

@@ -22,7 +22,7 @@ if(GOSSIPOD_COMMAND)
   target_link_libraries(experiments PRIVATE gossipod_options gossipod_experiments CLI11::CLI11)
 endif()
 
-# Seeded combinations of faults, and the detector's guarantees under them: docs/testing.md.
+# Seeded combinations of faults, and the detector's guarantees under them: CONTRIBUTING.md.
 add_library(gossipod_schedules STATIC
   schedules/bounds.cc schedules/death_checks.cc schedules/generator.cc schedules/healing_checks.cc
   schedules/history.cc schedules/injector.cc schedules/isolation_checks.cc

@@ -3,7 +3,7 @@
 
 * the tables of docs/metrics.md and docs/limits.md are those that doc_tables.py makes
 * every knob of ConfigBuilder is in docs/configuration.md and, with the knobs of memberlist that
-  config.h names, in docs/moving_from_memberlist.md; no document names a knob that does not exist
+  config.h names, in docs/migrating.md; no document names a knob that does not exist
 * every row of tests/interop/README.md names tests, and they exist, or says why there is none
 * the tests that the lists of Serf's behaviours name exist
 * links between documents lead somewhere
@@ -68,15 +68,16 @@ def check_configuration(check):
     if not knobs:
         check.say("tools/check_docs.py", "found no knobs in config.h")
     library = check.text("docs/configuration.md").split("end library options")[0]
-    described = ["with_" + name for name in re.findall(r"^\| `(\w+)` \|", library, re.M)]
+    names = re.findall(r"^\| `(\w+)` \|", library, re.M) + re.findall(r"Also `(\w+)`", library)
+    described = ["with_" + name for name in names]
     check.same("docs/configuration.md", "knob", described, knobs)
     for path in documents(check.root):
         for name in set(re.findall(r"\b(with_\w+)\b", check.text(path))) - knobs:
             check.say(path, f"knob {name} does not exist")
-    moving = check.text("docs/moving_from_memberlist.md")
+    moving = check.text("docs/migrating.md")
     shared = knobs & {"with_" + name for name in MEMBERLIST_OPTIONS}
     for name in sorted(shared - set(re.findall(r"\b(with_\w+)\b", moving))):
-        check.say("docs/moving_from_memberlist.md", f"knob {name} is not there")
+        check.say("docs/migrating.md", f"knob {name} is not there")
 
 
 def tests_of(root):

@@ -3,7 +3,7 @@
 
 Builds the "coverage" preset, runs the tests of those layers, and prints each layer's coverage and
 its uncovered lines. A layer consists of src/LAYER and its public headers. Exits with 1 if a layer
-is below 95 %. docs/testing.md explains the uncovered lines.
+is below 95 %.
 
   --report   print the results of the last run, without building or running anything
 """

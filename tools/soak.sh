@@ -8,7 +8,7 @@
 # attacker, a minute for each of its stories (SOAK_HOSTILE_SECONDS); then, until the seconds are
 # over, the tests with threads, real sockets and real peers again and again, in another order each
 # time: what fails once in a hundred times fails here. The first failure ends it. What was measured
-# is printed, and kept in build/dev/soak_figures.txt; docs/testing.md has the last ones.
+# is printed, and kept in build/dev/soak_figures.txt.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -1,5 +1,5 @@
 // schedules: runs seeded fault schedules in virtual time and checks the failure detector's
-// guarantees. See docs/testing.md.
+// guarantees. See CONTRIBUTING.md.
 //
 // Exit codes: 0 no violation; 1 a violation; 2 usage.
 #include <CLI/CLI.hpp>

@@ -6,6 +6,7 @@ import json
 import re
 import signal
 import sys
+import textwrap
 import unittest
 from pathlib import Path
 
@@ -14,6 +15,8 @@ sys.path.insert(0, str(ROOT / "tests" / "examples"))
 from examples_test import Running  # noqa: E402
 
 sys.path.insert(0, str(ROOT / "tests" / "interop"))
+sys.path.append(str(ROOT / "tests" / "support"))
+from code_blocks import code_block  # noqa: E402
 from steady_ports import steady_port  # noqa: E402
 
 
@@ -128,10 +131,8 @@ class Member(unittest.TestCase):
         member.wait_for(".*belongs to an agent fleet.*Serf API.*")
 
     def test_matches_the_manual(self):
-        page = (ROOT / "docs" / "c.md").read_text(encoding="utf-8")
-        programs = [(ROOT / "examples" / name).read_text(encoding="utf-8")
-                    for name in ("member.c", "shards.c")]
-        self.assertEqual(programs, re.findall(r"^```c\n(.*?)^```", page, re.M | re.S))
+        program = (ROOT / "examples" / "member.c").read_text(encoding="utf-8")
+        self.assertIn(textwrap.indent(code_block("c-member"), "  "), program)
 
 
 if __name__ == "__main__":

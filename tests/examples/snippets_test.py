@@ -2,9 +2,9 @@
 """What the documents show is true: programs, commands, what they print, and bytes.
 
 * every ```cpp block compiles: all of them together, as one unit, without code being made
-* every ```sh line is a command that exists: a goal of the Makefile, an option of the command, an
-  example, or one of a few tools
-* every ```console block of an example is run, and prints what is printed there
+* every other block has a name, by which a test reads and runs it
+* the options of each `gossipod` command are in its help, and each goal of `make` exists
+* the example of README.md prints what is shown
 * the bytes that docs/wire.md shows are in the vectors of tests/golden
 * the index in README.md links to every page of the manual
 
@@ -17,11 +17,15 @@ import argparse
 import os
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
+sys.path.append(str(ROOT / "tests" / "support"))
+from code_blocks import all_blocks, code_block, pages  # noqa: E402
+
 ARGS = argparse.Namespace()
 WERROR = ["-Werror"] if os.environ.get("GOSSIPOD_WERROR") == "ON" else []
 TOOLS = {"until", "openssl", "chmod", "cmake", "ldconfig", "apt-get", "c++", "pip", "serf",
@@ -35,11 +39,7 @@ def documents():
 
 def blocks(language):
     """(where, text) of each block in that language."""
-    for path in documents():
-        text = path.read_text(encoding="utf-8")
-        for found in re.finditer(rf"^```{re.escape(language)}\n(.*?)^```", text, re.M | re.S):
-            line = text[:found.start()].count("\n") + 2
-            yield f"{path.relative_to(ROOT)}:{line}", found.group(1)
+    return [(block.where, block.text) for block in all_blocks() if block.language == language]
 
 
 def compiled_form(where, text, number):
@@ -119,7 +119,8 @@ class Snippets(unittest.TestCase):
         """Subcommand and options are in the command's own help."""
         plain = [word for word in words if not word.startswith("-")]
         sub = plain[:1] if words and not words[0].startswith("-") else []
-        done = subprocess.run([ARGS.command, *sub, "--help"], capture_output=True, text=True,
+        flag = "--help-all" if sub == ["agent"] else "--help"
+        done = subprocess.run([ARGS.command, *sub, flag], capture_output=True, text=True,
                               check=False, timeout=60)
         self.assertEqual(0, done.returncode, done.stdout + done.stderr)
         for word in words[:words.index("--")] if "--" in words else words:
@@ -127,42 +128,43 @@ class Snippets(unittest.TestCase):
                 self.assertRegex(done.stdout, rf"{re.escape(word.split('=')[0])}\b")
 
     def test_examples_print_what_is_shown(self):
-        shown = 0
-        for where, text in blocks("console"):
-            runs = re.finditer(r"^\$ build/release/examples/(\w+)\n((?:(?!\$ ).*\n)*)", text, re.M)
-            for run in runs:
-                with self.subTest(where):
-                    done = subprocess.run([ARGS.examples / run.group(1)], capture_output=True,
-                                          text=True, check=False, timeout=60)
-                    self.assertEqual((0, run.group(2), ""),
-                                     (done.returncode, done.stdout, done.stderr))
-                    shown += 1
-        self.assertGreater(shown, 0)
+        command, shown = code_block("readme-hello").split("\n", 1)
+        done = subprocess.run([ARGS.examples / command.removeprefix("$ build/release/examples/")],
+                              capture_output=True, text=True, check=False, timeout=60)
+        self.assertEqual((0, shown, ""), (done.returncode, done.stdout, done.stderr))
 
     def test_bytes_are_those_of_the_vectors(self):
         golden = "".join(path.read_text(encoding="utf-8")
                          for path in sorted((ROOT / "tests" / "golden").glob("*.json")))
         text = (ROOT / "docs" / "wire.md").read_text(encoding="utf-8")
         shown = re.findall(r"`([0-9a-f ]{10,})`", text)
-        for block in re.findall(r"^```\n(.*?)^```", text, re.M | re.S):
+        for _, block in blocks("hex"):
             begins = [re.match(r"(?: {3})?((?:[0-9a-f]{2,} +)+)", line)
                       for line in block.rstrip("\n").split("\n")]
-            if len(begins) > 2 and all(begins):  # a message, field by field
-                shown.append("".join(begin.group(1) for begin in begins))
+            shown.append("".join(begin.group(1) for begin in begins))
         self.assertGreater(len(shown), 6)
         for each in shown:
             self.assertIn(each.replace(" ", ""), golden)
 
     def test_the_index_lists_every_page(self):
-        readme, *pages = documents()
+        readme, *others = documents()
         index = readme.read_text(encoding="utf-8").split("\n## Manual\n")[1]
-        for page in pages:
+        for page in others:
             self.assertIn(f"](docs/{page.name})", index)
 
-    def test_no_program_is_passed_over(self):
-        """Blocks of programs say what they are written in, so that they are looked at."""
-        for where, text in blocks(""):
-            self.assertNotRegex(text, r"(?m)^(?:#include|\$ |sudo |make |gossipod node)", where)
+    def test_every_block_is_read_by_a_test(self):
+        tests = "".join(path.read_text(encoding="utf-8") for path in ROOT.glob("tests/**/*.py"))
+        read = set(re.findall(r'code_block\(\s*"([\w-]+)"', tests))
+        self.assertEqual([], [block.where for block in all_blocks()
+                              if block.language not in ("cpp", "hex") and block.name not in read])
+        for name in read:
+            code_block(name)
+
+    def test_the_manual_is_short(self):
+        words = {page.name: len(page.read_text(encoding="utf-8").split()) for page in pages()}
+        self.assertLessEqual(len(words), 30)
+        self.assertLessEqual(sum(words.values()), 62_000)
+        self.assertLess(words["README.md"] + words["getting_started.md"] + words["cpp.md"], 4_500)
 
 
 def main():

@@ -15,7 +15,6 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import threading
 import unittest
 from pathlib import Path
 
@@ -145,27 +144,6 @@ class Install(unittest.TestCase):
         self.check(build, False)
         self.check_snippet(build)
         self.check_own_machine(build)
-
-    def test_getting_started(self):
-        """What docs/getting_started.md tells to write builds as it says, and runs."""
-        text = (ROOT / "docs" / "getting_started.md").read_text(encoding="utf-8")
-        folder = self.build("started")
-        folder.mkdir()
-        for language, name in (("cmake", "CMakeLists.txt"), ("cpp", "main.cc")):
-            block = re.search(rf"^```{language}\n(.*?)^```", text, re.M | re.S).group(1)
-            (folder / name).write_text(block, encoding="utf-8")
-        run(ARGS.cmake, "-S", folder, "-B", folder / "build", "-G", "Ninja",
-            f"-DCMAKE_PREFIX_PATH={self.tree}", f"-DCMAKE_CXX_COMPILER={ARGS.compiler}")
-        run(ARGS.cmake, "--build", folder / "build")
-        with subprocess.Popen([folder / "build" / "member", "carl", "127.0.0.1:0"], text=True,
-                              stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                              env={**os.environ, **self.env}) as member:
-            patience = threading.Timer(60, member.kill)
-            patience.start()
-            self.assertEqual("carl is here\n", member.stdout.readline())
-            member.communicate()  # closes its stdin: it says goodbye
-            patience.cancel()
-        self.assertEqual(0, member.returncode)
 
     def test_embedded(self):
         # embedding_test.py also compiles it.

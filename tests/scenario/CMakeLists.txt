@@ -37,7 +37,7 @@ endif()
 gossipod_test(scenario_virtual_cluster
   USES cluster SOURCES accusations_test.cc virtual_cluster_test.cc LABELS scenario TIMEOUT 600)
 
-# Numbers that theory and the papers give; docs/testing.md.
+# Numbers that theory and the papers give; CONTRIBUTING.md.
 gossipod_test(scenario_theory_swim
   USES swim ring
   SOURCES theory_swim_test.cc

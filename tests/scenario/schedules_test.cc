@@ -1,4 +1,4 @@
-// The failure detector's guarantees under combinations of faults: see docs/testing.md.
+// The failure detector's guarantees under combinations of faults: see CONTRIBUTING.md.
 #include <gtest/gtest.h>
 
 #include <algorithm>

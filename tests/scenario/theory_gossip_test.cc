@@ -1,5 +1,5 @@
 // How many rounds of gossip until a change is known: synchronous push, fan-out 1 to 4, no loss. The
-// production machine's gossip tick, everybody's at the same time; docs/testing.md tells what is
+// production machine's gossip tick, everybody's at the same time; CONTRIBUTING.md tells what is
 // what.
 #include <gtest/gtest.h>
 

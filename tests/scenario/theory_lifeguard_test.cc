@@ -1,6 +1,6 @@
 // The numbers of Lifeguard (Dadgar, Phillips, Currey, 2018) and memberlist that one member shows:
 // how often it tells, how long it suspects, how often it compares everything, how far its health
-// stretches its probes. Exact, unless said otherwise; docs/testing.md tells what is what.
+// stretches its probes. Exact, unless said otherwise; CONTRIBUTING.md tells what is what.
 #include <gtest/gtest.h>
 
 #include <cstdio>

@@ -1,5 +1,5 @@
 // The numbers of SWIM's paper (Das, Gupta, Motivala, DSN 2002), reproduced by the production
-// machine in virtual time. Each prints what was measured beside what theory says; docs/testing.md
+// machine in virtual time. Each prints what was measured beside what theory says; CONTRIBUTING.md
 // tells what is what.
 #include <gtest/gtest.h>
 

@@ -42,7 +42,7 @@ inline constexpr std::size_t names_max = 1;
 <!-- end of table -->
 """,
     "docs/configuration.md": "| `name` | x |\n| `key` | x |\n",
-    "docs/moving_from_memberlist.md": "| Keys | `with_key` |\n",
+    "docs/migrating.md": "| Keys | `with_key` |\n",
     "docs/limits.md": """# Limits
 <!-- table limits -->
 
@@ -89,7 +89,7 @@ class Rules(unittest.TestCase):
         self.expect("docs/configuration.md", "| `name` | x |\n", "", "knob with_name is not")
         self.expect("docs/configuration.md", "name", "x", "knob with_x does not exist")
         self.expect("README.md", "See", "`with_color`, see", "knob with_color does not exist")
-        self.expect("docs/moving_from_memberlist.md", "with_key", "key", "knob with_key is not")
+        self.expect("docs/migrating.md", "with_key", "key", "knob with_key is not")
 
     def test_parity(self):
         for old, new, what in (

@@ -1,0 +1,85 @@
+// Tests the cache on the virtual network. It needs no test framework, and works in any.
+#include "cache.h"
+
+#include <gossipod/virtual.h>
+
+#include <chrono>
+#include <cstdlib>
+#include <iostream>
+#include <memory>
+#include <vector>
+
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr std::size_t keys = 100;
+
+void expect(bool holds, const char* what) {
+  std::cout << (holds ? "ok: " : "FAILED: ") << what << std::endl;
+  if (!holds) std::abort();
+}
+
+struct Cluster {
+  void add(const std::string& ip) {
+    caches.push_back(std::make_shared<Cache>([this](const std::string& key, const auto& value) {
+      ++replies;
+      if (value == "value of " + key) ++hits;
+    }));
+    gossipod::Components components;
+    components.loop = network;
+    components.handler = caches.back();
+    const auto config = gossipod::ConfigBuilder{}.with_name(ip).with_addr(ip).build();
+    nodes.push_back(*gossipod::Gossipod::start(*config, components));
+    expect(nodes.back().join("10.0.0.1+self", 5s).has_value(), "a member joins");
+  }
+
+  // Lets the cluster settle, and asks the first member for all keys.
+  std::size_t count_hits() {
+    network->run_for(1min);
+    replies = hits = 0;
+    bool sent = true;
+    for (std::size_t key = 0; key < keys; ++key) sent = sent && caches[0]->get(std::to_string(key));
+    network->run_for(1s);
+    expect(sent && replies == keys, "each request gets a reply");
+    return hits;
+  }
+
+  std::size_t replies = 0;
+  std::size_t hits = 0;
+  std::shared_ptr<gossipod::VirtualLoop> network = std::make_shared<gossipod::VirtualLoop>();
+  std::vector<std::shared_ptr<Cache>> caches;
+  std::vector<gossipod::Gossipod> nodes;
+};
+
+}  // namespace
+
+int main() {
+  Cluster cluster;
+  cluster.add("10.0.0.1");
+  cluster.add("10.0.0.2");
+  bool sent = true;
+  for (std::size_t number = 0; number < keys; ++number) {
+    const std::string key = std::to_string(number);
+    sent = sent && cluster.caches[1]->put(key, "value of " + key);
+  }
+  expect(sent && cluster.count_hits() == keys, "one member reads what another has written");
+
+  cluster.add("10.0.0.3");
+  cluster.add("10.0.0.4");
+  expect(cluster.count_hits() == keys && cluster.caches[3]->size() > 0, "new members get a shard");
+
+  const std::size_t unreachable = cluster.caches[3]->size();
+  cluster.network->set_group(cluster.nodes[3].local_endpoint(), 1);
+  expect(cluster.count_hits() == keys - unreachable, "a partition hides one shard");
+  cluster.network->heal_all();
+  expect(cluster.count_hits() == keys, "the shard returns");
+
+  expect(cluster.caches[1]->leave().has_value(), "a member leaves");
+  cluster.nodes[1].stop();
+  expect(cluster.count_hits() == keys, "a leave loses nothing");
+
+  const std::size_t lost = cluster.caches[2]->size();
+  cluster.network->kill(cluster.nodes[2].local_endpoint());
+  expect(cluster.count_hits() == keys - lost, "a crash loses one shard");
+}
