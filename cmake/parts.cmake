@@ -90,6 +90,7 @@ set(asio_found OFF)
 if(EXISTS "${GOSSIPOD_ASIO_INCLUDE}/asio/io_context.hpp")
   set(asio_found ON)
 endif()
+set(asio_wanted ${GOSSIPOD_ASIO})
 if(GOSSIPOD_ASIO STREQUAL "AUTO")
   if(NOT GOSSIPOD_EXCEPTIONS)
     set(GOSSIPOD_ASIO OFF)
@@ -119,4 +120,18 @@ if(NOT GOSSIPOD_WITH_ASIO AND NOT GOSSIPOD_WITH_IO_URING AND NOT GOSSIPOD_OWN_LO
   message(FATAL_ERROR "gossipod: an I/O backend is required. Install and enable Asio or liburing "
     "(Debian: libasio-dev, or liburing-dev and pkg-config). If your program provides its own "
     "event loop, set -DGOSSIPOD_OWN_LOOP=ON")
+endif()
+
+# A status line is easy to miss in another project's output, and these gaps show only at run time.
+# An explicit OFF confirms the choice.
+if(NOT PROJECT_IS_TOP_LEVEL)
+  if(GOSSIPOD_WITH_IO_URING AND NOT GOSSIPOD_WITH_ASIO AND asio_wanted)
+    message(WARNING "gossipod: io_uring is the only I/O backend, and containers often block it. "
+      "The Asio backend needs Asio (Debian: libasio-dev) and exceptions. To do without: "
+      "-DGOSSIPOD_ASIO=OFF")
+  endif()
+  if(GOSSIPOD_CARES AND NOT GOSSIPOD_WITH_CARES)
+    message(WARNING "gossipod: host names cannot be resolved, so seeds must be IP addresses. "
+      "Install c-ares (Debian: libc-ares-dev and pkg-config). To do without: -DGOSSIPOD_CARES=OFF")
+  endif()
 endif()

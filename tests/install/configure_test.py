@@ -77,6 +77,24 @@ class Configure(unittest.TestCase):
         self.assert_refused(["libasio-dev", "liburing-dev", "-DGOSSIPOD_OWN_LOOP=ON"], *neither)
         self.assert_configures(*neither, "-DGOSSIPOD_OWN_LOOP=ON")
 
+    def embedded_warnings(self, *options, env=None):
+        output = self.assert_configures("--fresh", f"-DGOSSIPOD={ROOT}", *options, env=env,
+                                        source=ROOT / "tests/install/embedded")
+        return re.findall(r"CMake Warning at .*? gossipod: ([^,]*)", output)
+
+    def test_a_complete_embedded_build_does_not_warn(self):
+        self.assertEqual([], self.embedded_warnings())
+
+    def test_an_embedded_build_warns_if_it_has_only_io_uring(self):
+        for options in (NO_HEADERS, ["-DGOSSIPOD_EXCEPTIONS=OFF"]):
+            self.assertEqual(["io_uring is the only I/O backend"], self.embedded_warnings(*options))
+        self.assertEqual([], self.embedded_warnings("-DGOSSIPOD_ASIO=OFF"))
+
+    def test_an_embedded_build_warns_if_it_has_no_host_names(self):
+        self.assertEqual(["host names cannot be resolved"],
+                         self.embedded_warnings(env=self.without_modules()))
+        self.assertEqual([], self.embedded_warnings("-DGOSSIPOD_CARES=OFF"))
+
     def test_invalid_option_value(self):
         self.assert_refused(["GOSSIPOD_ASIO", "yse", "AUTO, ON or OFF"], "-DGOSSIPOD_ASIO=yse")
 
