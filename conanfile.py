@@ -1,6 +1,7 @@
 """The Conan 2 recipe: `conan create .`
 
 The package ships gossipod's own CMake files, so the target names match a regular installation.
+A consumer needs the generators CMakeDeps and CMakeToolchain.
 """
 
 import re
@@ -98,6 +99,9 @@ class Gossipod(ConanFile):
     def package(self) -> None:
         CMake(self).install()
         copy(self, "LICENSE", self.source_folder, str(Path(self.package_folder) / "licenses"))
+        if not self.options.system_dependencies:
+            copy(self, "conan_dependencies.cmake", str(Path(self.source_folder) / "cmake"),
+                 str(Path(self.package_folder) / "lib/cmake/gossipod"))
 
     def package_info(self) -> None:
         self.cpp_info.libs = ["gossipod"]

@@ -9,7 +9,7 @@ from conan.tools.cmake import CMake, cmake_layout
 
 class Test(ConanFile):
     settings = "os", "arch", "compiler", "build_type"
-    generators = "CMakeToolchain", "CMakeDeps", "PkgConfigDeps"
+    generators = "CMakeToolchain", "CMakeDeps"
 
     def requirements(self) -> None:
         self.requires(self.tested_reference_str)
@@ -19,7 +19,9 @@ class Test(ConanFile):
 
     def build(self) -> None:
         cmake = CMake(self)
-        cmake.configure()
+        # With Conan's libraries, pkg-config could hide a missing one by finding the system's.
+        from_conan = not self.dependencies["gossipod"].options.system_dependencies
+        cmake.configure({"CMAKE_DISABLE_FIND_PACKAGE_PkgConfig": from_conan})
         cmake.build()
 
     def test(self) -> None:

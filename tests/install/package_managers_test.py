@@ -61,6 +61,16 @@ class Conan(unittest.TestCase):
         """Without system libraries, the recipe requests them from Conan, which fails offline."""
         self.assertIn("openssl", self.create(fails=True))
 
+    def test_a_consumer_needs_only_the_cmake_generators(self):
+        for name, version in (("openssl", "3.0"), ("zlib", "1.3"), ("liburing", "2.3"),
+                              ("c-ares", "1.18"), ("re2", "20220601"), ("asio", "1.22")):
+            self.addCleanup(run, self.conan, "remove", "--confirm", name, env=self.env)
+            run(self.conan, "create", HERE / "conan_stand_in.py", "--no-remote", "--name", name,
+                "--version", version, env=self.env)
+        _, consumer = self.create().split("Launching test_package")
+        self.assertNotIn("PkgConfigDeps", consumer)
+        self.assertIn("c-ares::cares", consumer)
+
 
 class Vcpkg(unittest.TestCase):
     def port(self, linkage, *features):
@@ -89,6 +99,10 @@ class Vcpkg(unittest.TestCase):
 
     def test_dynamic(self):
         self.check("dynamic", "libgossipod.so", "asio", "cares", "io-uring")
+
+    def test_the_defaults_include_asio_and_host_names(self):
+        port = json.loads((ROOT / "packaging/vcpkg/gossipod/vcpkg.json").read_text("utf-8"))
+        self.assertLessEqual({"asio", "cares"}, set(port["default-features"]))
 
     def test_the_version_matches(self):
         port = json.loads((ROOT / "packaging/vcpkg/gossipod/vcpkg.json").read_text("utf-8"))
