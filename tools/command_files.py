@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """command_files.py [--check] COMMAND: generates the files that list the options.
 
-Runs the built COMMAND with --help and `help --json`, and writes
+Runs the built COMMAND with --help, `agent --help-all` and `help --json`, and writes
 
 * packaging/completion/: for bash, zsh and fish
 * in packaging/man/gossipod.1 the lists between `.\\" options of NAME` and `.\\" end`
@@ -70,7 +70,8 @@ def read_program(command):
     rows = entries(output_of(command, "--help"))
     program = Program({}, {term: about for term, _, about in rows if term[0] != "-"})
     for name in ("", *program.subcommands):
-        rows = entries(output_of(command, *name.split(), "--help"))
+        flag = "--help-all" if name == "agent" else "--help"
+        rows = entries(output_of(command, *name.split(), flag))
         program.options[name] = [option_of(*row) for row in rows if row[0][0] == "-"]
     return program
 

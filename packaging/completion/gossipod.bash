@@ -408,7 +408,7 @@ _gossipod() {
         -refusals -private-checks -self-doubt -verification -staggered-probes -flap-damping
         -early-verdict -adaptive-ack-timeout -last-calls -stream-fallback -buddy-system
         -lha-probe -lha-suspicion -on-own-death -level -probe-order -drain-before-judging
-        -excuse-late-turns
+        -excuse-late-turns -help-all
       ' -- "$word")) ;;
     help)
       COMPREPLY=($(compgen -W '

@@ -330,6 +330,7 @@ complete -c gossipod -n '__fish_seen_subcommand_from agent' -o level -x -a 'basi
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o probe-order -x -a 'round_robin random' -d 'Order of probes. Random order puts no bound on the detection time (default: round_robin)'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o drain-before-judging -d 'Read pending packets, for up to 8 event-loop iterations, before expiring a probe (default: on)'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o excuse-late-turns -d 'Extend timeouts by the longest event-loop stall (default: on)'
+complete -c gossipod -n '__fish_seen_subcommand_from agent' -o help-all -d 'Print all options; -help prints only the common ones'
 complete -c gossipod -n '__fish_seen_subcommand_from help' -l json -d 'Print all options and agent settings as JSON'
 complete -c gossipod -n '__fish_seen_subcommand_from help' -l help -d 'Print this help'
 complete -c gossipod -n '__fish_seen_subcommand_from event' -o coalesce -d 'Let members deliver only the latest event of this name (default: true)'

@@ -4,6 +4,7 @@
 """
 
 import argparse
+import json
 import re
 import subprocess
 import sys
@@ -27,9 +28,13 @@ def subcommands():
     return re.findall(r"^  ([a-z][a-z-]+) ", part, re.M)
 
 
+def options_in(page):
+    return set(re.findall(r"^  (--?[\w-]+)", page, re.M))
+
+
 def options(*subcommand):
-    return set(re.findall(r"^  (--?[\w-]+)", said(ARGS.command, *subcommand, "--help"),
-                          re.M))
+    flag = "--help-all" if subcommand == ("agent",) else "--help"
+    return options_in(said(ARGS.command, *subcommand, flag))
 
 
 def text(path):
@@ -52,6 +57,21 @@ def completed(*words):
 class CommandFiles(unittest.TestCase):
     def test_they_are_what_the_tool_writes(self):
         said(sys.executable, ROOT / "tools/command_files.py", "--check", ARGS.command)
+
+    def test_the_agents_help_shows_the_common_options(self):
+        page = said(ARGS.command, "agent", "--help")
+        self.assertLessEqual(len(page.splitlines()), 80)
+        everything = said(ARGS.command, "agent", "--help-all")
+        common = options_in(everything.split("Common options:")[1].split("\n\n")[0])
+        self.assertLess(common | {"-encrypt", "-rpc-addr", "-help-all"}, options_in(page))
+        self.assertLess(options_in(page), options_in(everything))
+
+    def test_help_all_shows_every_setting_of_the_agent(self):
+        page = said(ARGS.command, "agent", "--help-all")
+        self.assertEqual(page, said(ARGS.command, "agent", "-help-all"))
+        self.assertLessEqual(max(map(len, page.splitlines())), 100)
+        settings = json.loads(said(ARGS.command, "help", "--json"))["agent"]
+        self.assertLess({"-" + row["flag"] for row in settings if row["flag"]}, options_in(page))
 
     def test_the_manual_describes_every_option(self):
         self.assertEqual(manual_part("gossipod"), options())

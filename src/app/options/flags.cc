@@ -61,6 +61,11 @@ void Flags::add(std::string_view flag, std::string help, Duration& target) {
   });
 }
 
+void Flags::add_help_all() {
+  begin_group("Help");
+  add("help-all", "Print all options; -help prints only the common ones", Setter{});
+}
+
 Result<Flags::Parsed> Flags::parse(std::span<const std::string> words) const {
   while (!words.empty() && words.front().size() > 1 && words.front().starts_with('-')) {
     std::string_view word = words.front();
@@ -80,6 +85,7 @@ Result<Flags::Parsed> Flags::parse(std::span<const std::string> words) const {
       if (!similar.empty()) complaint.append(" (did you mean -").append(similar).append("?)");
       return flag_error(complaint);
     }
+    if (name == "help-all") return Parsed{.help = true, .help_all = true};
     const bool has_value = name.size() < word.size();
     std::string value{has_value ? word.substr(name.size() + 1) : "true"};
     if (flag->value_name.empty()) {
@@ -102,9 +108,10 @@ Result<Flags::Parsed> Flags::parse(std::span<const std::string> words) const {
   return Parsed{.arguments = {words.begin(), words.end()}};
 }
 
-std::string Flags::help() const {
+std::string Flags::help(std::span<const std::string_view> only) const {
   std::vector<HelpRow> rows;
   for (const Flag& flag : flags_) {
+    if (!only.empty() && std::ranges::count(only, flag.name) == 0) continue;
     const std::string value = flag.value_name.empty() ? "" : " " + flag.value_name;
     rows.push_back({flag.group, "-" + flag.name + value, flag.help});
   }

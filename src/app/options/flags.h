@@ -21,7 +21,8 @@ class Flags {
   using Setter = std::function<bool(const std::string& value)>;
 
   struct Parsed {
-    bool help = false;  // -h or -help; later words were not parsed
+    bool help = false;      // -h or -help; later words were not parsed
+    bool help_all = false;  // -help-all, which also sets `help`
     std::vector<std::string> arguments{};
   };
 
@@ -40,9 +41,13 @@ class Flags {
   void add(std::string_view flag, std::string help, std::int64_t& target);
   void add(std::string_view flag, std::string help, Duration& target);
 
+  // Adds -help-all, for a command whose -help shows only some of the flags.
+  void add_help_all();
+
   // `words` follow the subcommand. Fails with invalid_config and Serf's error text.
   [[nodiscard]] Result<Parsed> parse(std::span<const std::string> words) const;
-  [[nodiscard]] std::string help() const;
+  // Shows the flags that `only` names, or all flags if it is empty.
+  [[nodiscard]] std::string help(std::span<const std::string_view> only = {}) const;
 
  private:
   struct Flag {

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <string_view>
 #include <utility>
 
 #include "app/agent/config/adjustments.h"
@@ -17,6 +19,35 @@
 
 namespace gossipod::app::agent {
 namespace {
+
+// The flags that -help shows.
+constexpr auto common_flags = std::to_array<std::string_view>({"config-file",
+                                                               "config-dir",
+                                                               "validate",
+                                                               "node",
+                                                               "bind",
+                                                               "advertise",
+                                                               "join",
+                                                               "retry-join",
+                                                               "tag",
+                                                               "profile",
+                                                               "event-handler",
+                                                               "snapshot",
+                                                               "keyring-file",
+                                                               "log-level",
+                                                               "iface",
+                                                               "rejoin",
+                                                               "discover",
+                                                               "rpc-addr",
+                                                               "http-addr",
+                                                               "http-token-file",
+                                                               "dns-addr",
+                                                               "leave-on-terminate",
+                                                               "encrypt",
+                                                               "allowed",
+                                                               "probing-interval",
+                                                               "witness-timeout",
+                                                               "help-all"});
 
 std::string flag_help(const Setting& setting) {
   const bool repeatable = setting.holds<Setting::List>() || setting.holds<serf::Tags>();
@@ -132,13 +163,14 @@ Result<CommandLine> CommandLine::parse(std::span<const std::string> words) {
   flags.begin_group(options::group::network);
   flags.add("disable-compression", "The same as -enable-compression=false",
             line.disable_compression_);
+  flags.add_help_all();
 
   const auto parsed = flags.parse(words);
   if (!parsed)
     return Error{Errc::invalid_config, "",
                  parsed.error().detail + reason + "; see gossipod agent -help"};
   if (parsed->help) {
-    line.help_ = flags.help();
+    line.help_ = parsed->help_all ? flags.help() : flags.help(common_flags);
     return line;
   }
   // An empty argument is what a script's "$EXTRA_FLAGS" leaves. Others are not shown: one may be a

@@ -16,7 +16,7 @@ class CommandLine {
   // `words` follow "agent". No other thread may run.
   [[nodiscard]] static Result<CommandLine> parse(std::span<const std::string> words);
 
-  // Empty unless -help was given.
+  // Empty unless -help or -help-all was given.
   [[nodiscard]] const std::string& help() const { return help_; }
   [[nodiscard]] bool validate_only() const { return validate_only_; }
   // Reads the config files again, and applies the environment and then the flags.
