@@ -15,6 +15,7 @@
 #include "app/node/json_lines.h"
 #include "app/node/node_console.h"
 #include "app/node/node_options.h"
+#include "app/options/cli.h"
 #include "app/os/line_buffer.h"
 #include "app/text/text.h"
 #include "app/text/words.h"

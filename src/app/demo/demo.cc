@@ -20,6 +20,7 @@
 #include "app/demo/demo_cluster.h"
 #include "app/demo/demo_guest.h"
 #include "app/node/people_lines.h"
+#include "app/options/cli.h"
 #include "app/os/output.h"
 #include "app/text/text.h"
 

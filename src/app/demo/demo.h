@@ -2,8 +2,9 @@
 // make of it. Every step is checked; the exit code is 0 only if all of it happened.
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <string>
+
+#include "app/options/cli_fwd.h"
 
 namespace gossipod::app {
 

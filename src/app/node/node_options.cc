@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/net/addresses.h"
+#include "app/options/cli.h"
 #include "app/options/front_ends.h"
 #include "app/options/key_sources.h"
 #include "app/seeds/seed_lists.h"

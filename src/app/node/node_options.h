@@ -4,7 +4,6 @@
 #include <gossipod/config.h>
 #include <gossipod/observer.h>
 
-#include <CLI/CLI.hpp>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -12,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/options/cli_fwd.h"
 #include "base/option_table.h"
 
 namespace gossipod::app {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/options/cli.h"
 #include "app/options/optional_option.h"
 #include "app/services/run_protocol.h"
 #include "app/text/text.h"

@@ -3,12 +3,12 @@
 
 #include <gossipod/error.h>
 
-#include <CLI/CLI.hpp>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "app/options/cli_fwd.h"
 #include "app/run/fleet_tags.h"
 
 namespace gossipod::app {

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "app/checks/check.h"
+#include "app/options/cli.h"
 #include "app/options/optional_option.h"
 #include "app/run/health_metadata.h"
 #include "app/text/words.h"

@@ -4,13 +4,13 @@
 #include <gossipod/error.h>
 #include <gossipod/time.h>
 
-#include <CLI/CLI.hpp>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "app/checks/check_definition.h"
 #include "app/node/node_options.h"
+#include "app/options/cli_fwd.h"
 #include "app/run/fleet_options.h"
 
 namespace gossipod::app {

@@ -14,6 +14,7 @@
 
 #include "app/node/node_command.h"
 #include "app/node/node_options.h"
+#include "app/options/cli.h"
 
 namespace {
 

@@ -8,6 +8,8 @@
 #include <array>
 #include <chrono>
 
+#include "app/options/cli.h"
+
 namespace gossipod::app {
 namespace {
 

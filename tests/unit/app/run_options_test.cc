@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/options/cli.h"
 #include "app/run/health_metadata.h"
 
 namespace gossipod::app {
