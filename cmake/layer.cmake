@@ -1,33 +1,60 @@
-# gossipod_layer(wire USES base SOURCES a.cc b.cc [LINKS ZLIB::ZLIB])
+# gossipod_layer(wire UNIT protocol USES base SOURCES a.cc b.cc
+#                [SERF_SOURCES c.cc] [LINKS ZLIB::ZLIB] [DEFINES NAME])
 #
 # One folder of src = one target = one namespace. What is not under USES does not link, and
 # tools/tidy.py holds the includes to the same list. The layer's objects also become part of the
 # library that users get.
+#
+# In a merged build (see quick_build.cmake), the layers share one target, and those with the same
+# UNIT share a translation unit. SERF_SOURCES always go to the unit "serf", so that a program
+# without a Serf member links neither that layer nor RE2.
 function(gossipod_layer name)
-  cmake_parse_arguments(PARSE_ARGV 1 layer "" "" "USES;SOURCES;LINKS")
-  set(objects gossipod_${name}_objects)
-  add_library(${objects} OBJECT ${layer_SOURCES})
-  target_include_directories(${objects} PUBLIC ${PROJECT_SOURCE_DIR}/include
-                                               ${PROJECT_SOURCE_DIR}/src)
-  target_link_libraries(${objects} PRIVATE gossipod_options PUBLIC ${layer_LINKS})
+  cmake_parse_arguments(PARSE_ARGV 1 layer "" "UNIT" "USES;SOURCES;SERF_SOURCES;LINKS;DEFINES")
+  set(archive gossipod_${name})
+  if(gossipod_merged)
+    set(archive gossipod_layers)
+  endif()
+  set(objects ${archive}_objects)
+  if(NOT TARGET ${archive})
+    gossipod_layer_targets(${archive} ${objects})
+  endif()
+
+  target_sources(${objects} PRIVATE ${layer_SOURCES} ${layer_SERF_SOURCES})
+  set_property(SOURCE ${layer_SOURCES} TARGET_DIRECTORY ${objects}
+    PROPERTY UNITY_GROUP ${layer_UNIT})
+  set_property(SOURCE ${layer_SERF_SOURCES} TARGET_DIRECTORY ${objects} PROPERTY UNITY_GROUP serf)
+  target_compile_definitions(${objects} PRIVATE ${layer_DEFINES})
+  target_link_libraries(${objects} PUBLIC ${layer_LINKS})
+  target_link_libraries(${archive} PUBLIC ${layer_LINKS})
+  set_property(GLOBAL APPEND PROPERTY gossipod_links ${layer_LINKS})
+
+  if(gossipod_merged)
+    add_library(gossipod_${name} ALIAS ${archive})
+  else()
+    list(TRANSFORM layer_USES PREPEND gossipod_)
+    target_link_libraries(${archive} PUBLIC ${layer_USES})
+  endif()
+endfunction()
+
+# Creates an empty object library, and an archive of its objects for tests and programs to link.
+function(gossipod_layer_targets archive objects)
+  add_library(${objects} OBJECT)
+  target_link_libraries(${objects} PRIVATE gossipod_options)
   target_compile_definitions(${objects} PRIVATE GOSSIPOD_BUILDING)
-  if(name STREQUAL "swim")  # the layer that tests/mutants changes
+  if(archive STREQUAL "gossipod_swim")  # the layer that tests/mutants changes
     gossipod_quick(${objects} SEPARATE)
   else()
     gossipod_quick(${objects})
   endif()
+  set_target_properties(${objects} PROPERTIES UNITY_BUILD_MODE GROUP)
   set_property(GLOBAL APPEND PROPERTY gossipod_objects ${objects})
-  set_property(GLOBAL APPEND PROPERTY gossipod_links ${layer_LINKS})
 
-  # For tests of this layer alone: the same objects as an archive, linked to what it uses.
-  add_library(gossipod_${name} STATIC EXCLUDE_FROM_ALL $<TARGET_OBJECTS:${objects}>)
-  target_include_directories(gossipod_${name} PUBLIC ${PROJECT_SOURCE_DIR}/include
-                                                     ${PROJECT_SOURCE_DIR}/src)
-  target_link_libraries(gossipod_${name} PUBLIC ${layer_LINKS})
-  foreach(used IN LISTS layer_USES)
-    target_link_libraries(gossipod_${name} PUBLIC gossipod_${used})
+  add_library(${archive} STATIC EXCLUDE_FROM_ALL $<TARGET_OBJECTS:${objects}>)
+  set_target_properties(${archive} PROPERTIES LINKER_LANGUAGE CXX)
+  foreach(target ${objects} ${archive})
+    target_include_directories(${target} PUBLIC ${PROJECT_SOURCE_DIR}/include
+                                                ${PROJECT_SOURCE_DIR}/src)
   endforeach()
-  set_target_properties(gossipod_${name} PROPERTIES LINKER_LANGUAGE CXX)
 endfunction()
 
 # gossipod_test(unit_wire USES wire SOURCES lzw_test.cc ...

@@ -5,6 +5,24 @@
 # includes, and editing one file repeatedly.
 option(GOSSIPOD_QUICK_BUILD "Precompiled headers for tests, joined sources" ON)
 
+# A build without tests is seldom repeated, so it merges the sources further: into three units for
+# the library and three for the command. Each unit saved is one less pass over the common headers
+# and their templates. Fewer units would leave cores idle and need too much memory.
+set(gossipod_merged OFF)
+if(GOSSIPOD_QUICK_BUILD AND NOT (GOSSIPOD_TESTS OR GOSSIPOD_FUZZ OR GOSSIPOD_SANITIZE))
+  set(gossipod_merged ON)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12)
+    # The first skips garbage collections below 512 MiB, which these units exceed anyway. The second
+    # keeps an unoptimised build from emitting a function for each std::move and std::forward.
+    target_compile_options(gossipod_options INTERFACE
+      "$<$<COMPILE_LANGUAGE:CXX>:--param=ggc-min-heapsize=524288;-ffold-simple-inlines>")
+  endif()
+endif()
+
+# Only the release preset sets this, so a packager's optimisation level applies to all code.
+set(GOSSIPOD_COLD_FLAGS "" CACHE STRING "Compiler flags for the command's parsers and clients")
+mark_as_advanced(GOSSIPOD_COLD_FLAGS)
+
 # gossipod_quick(target [SEPARATE]), after its options are known
 #
 # SEPARATE: in a build for tests, each source has its own object and uses precompiled headers. That

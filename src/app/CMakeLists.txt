@@ -34,25 +34,51 @@ set(said "GOSSIPOD_TRANSPORTS=\"${transports}\"" "GOSSIPOD_LIBRARIES=\"${librari
 set_source_files_properties(version.cc PROPERTIES COMPILE_DEFINITIONS "${said}")
 
 add_library(gossipod_app STATIC version.cc)
-target_link_libraries(gossipod_app PRIVATE gossipod_options PUBLIC
-  gossipod_cluster CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)
+set(archives gossipod_app)
+if(gossipod_merged)
+  add_library(gossipod_app_cold STATIC)
+  separate_arguments(cold_flags NATIVE_COMMAND "${GOSSIPOD_COLD_FLAGS}")
+  target_compile_options(gossipod_app_cold PRIVATE ${cold_flags})
+  target_compile_definitions(gossipod_app_cold PRIVATE
+    $<TARGET_PROPERTY:gossipod_app,COMPILE_DEFINITIONS>)
+  gossipod_quick(gossipod_app_cold)
+  list(APPEND archives gossipod_app_cold)
+endif()
 set_target_properties(gossipod_app PROPERTIES
   UNITY_BUILD ${GOSSIPOD_QUICK_BUILD} UNITY_BUILD_MODE GROUP)
 target_compile_options(gossipod_app PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-# Asio 1.22 selects aligned_alloc only if a standard header precedes it. Translation units that
-# disagreed would free each other's memory with the wrong function.
-target_compile_options(gossipod_app PRIVATE "SHELL:-include cstddef")
+foreach(archive IN LISTS archives)
+  target_link_libraries(${archive} PRIVATE gossipod_options PUBLIC
+    gossipod_cluster CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)
+  # Asio 1.22 selects aligned_alloc only if a standard header precedes it. Translation units that
+  # disagreed would free each other's memory with the wrong function.
+  target_compile_options(${archive} PRIVATE "SHELL:-include cstddef")
+endforeach()
 
-# gossipod_app_sources(group a.cc b.cc ...)
+# gossipod_app_sources(group a.cc b.cc ... [COLD c.cc ...])
 #
 # The headers of Asio, CLI11 and JSON take most of the compile time, so each group is compiled as
-# one translation unit.
+# one translation unit. A merged build has only three units: the groups that write JSON, the other
+# groups, and the COLD sources. Those run at startup, at a reload or in a client command, never for
+# a packet or a request. Only they may include CLI11.
 function(gossipod_app_sources group)
-  target_sources(gossipod_app PRIVATE ${ARGN})
-  set_source_files_properties(${ARGN} TARGET_DIRECTORY gossipod_app PROPERTIES UNITY_GROUP ${group})
+  cmake_parse_arguments(PARSE_ARGV 1 app "" "" "COLD")
+  set(sources ${app_UNPARSED_ARGUMENTS})
+  if(gossipod_merged)
+    target_sources(gossipod_app_cold PRIVATE ${app_COLD})
+    if(group MATCHES "^(agent|checks|services)$")
+      set(group agent)
+    else()
+      set(group json)
+    endif()
+  else()
+    list(APPEND sources ${app_COLD})
+  endif()
+  target_sources(gossipod_app PRIVATE ${sources})
+  set_property(SOURCE ${sources} TARGET_DIRECTORY gossipod_app PROPERTY UNITY_GROUP ${group})
 endfunction()
 
-gossipod_app_sources(commands reference.cc)
+gossipod_app_sources(commands COLD reference.cc)
 
 # Shared by all commands.
 add_subdirectory(text)
@@ -72,13 +98,21 @@ if(GOSSIPOD_WITH_ASIO)
   add_subdirectory(client)
 endif()
 
-add_executable(gossipod_command main.cc)
+if(gossipod_merged)
+  # The linker keeps the first copy of an inline function, and it reads objects before archives. So
+  # the other code never calls a copy that was compiled with GOSSIPOD_COLD_FLAGS.
+  add_executable(gossipod_command
+    $<TARGET_OBJECTS:gossipod_layers_objects> $<TARGET_OBJECTS:gossipod_app>)
+  target_sources(gossipod_app_cold PRIVATE main.cc)
+else()
+  add_executable(gossipod_command main.cc)
+endif()
 if(NOT GOSSIPOD_SANITIZE)  # sanitizers bring their own allocator
   target_sources(gossipod_command PRIVATE wiping_allocator.cc)
 endif()
 set_target_properties(gossipod_command PROPERTIES
   OUTPUT_NAME gossipod RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
-target_link_libraries(gossipod_command PRIVATE gossipod_options gossipod_app)
+target_link_libraries(gossipod_command PRIVATE gossipod_options ${archives})
 target_link_options(gossipod_command PRIVATE LINKER:-z,now)  # see os/eager_binding.h
 # The kernel maps code in blocks, so unused functions would add to the agent's resident memory.
 target_link_options(gossipod_command PRIVATE

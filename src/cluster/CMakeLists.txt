@@ -1,6 +1,9 @@
-gossipod_layer(cluster
+gossipod_layer(cluster UNIT node
   USES base wire envelope swim session runtime serf
   LINKS Threads::Threads
+  DEFINES
+    $<$<BOOL:${GOSSIPOD_WITH_IO_URING}>:GOSSIPOD_WITH_IO_URING>
+    $<$<BOOL:${GOSSIPOD_WITH_ASIO}>:GOSSIPOD_WITH_ASIO>
   SOURCES
     async.cc gossipod.cc host.cc node_config.cc node_core.cc own_address.cc to_string.cc
     events/handler_call.cc events/handler_runner.cc events/merge_waiting.cc events/serf_queue.cc
@@ -9,19 +12,9 @@ gossipod_layer(cluster
     loop/dispatcher.cc loop/loop_clock.cc loop/shared_loop.cc
     members/leader.cc members/members.cc members/members_builder.cc members/rendezvous.cc
     monitoring/member_monitor.cc monitoring/prometheus.cc
-    serf/serf.cc serf/serf_core.cc serf/serf_members.cc serf/state_files.cc
-    state/state_calls.cc)
-
-# Objects of their own: a program that has no Serf links neither that layer nor RE2.
-set_source_files_properties(
-  serf/serf.cc serf/serf_core.cc serf/serf_members.cc serf/state_files.cc
-  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+    state/state_calls.cc
+  SERF_SOURCES serf/serf.cc serf/serf_core.cc serf/serf_members.cc serf/state_files.cc)
 
 # See events/handler_runner.h.
-set_source_files_properties(events/handler_call.cc PROPERTIES COMPILE_OPTIONS -fexceptions)
-if(GOSSIPOD_WITH_IO_URING)
-  target_compile_definitions(gossipod_cluster_objects PRIVATE GOSSIPOD_WITH_IO_URING)
-endif()
-if(GOSSIPOD_WITH_ASIO)
-  target_compile_definitions(gossipod_cluster_objects PRIVATE GOSSIPOD_WITH_ASIO)
-endif()
+set_source_files_properties(events/handler_call.cc TARGET_DIRECTORY gossipod_cluster
+  PROPERTIES COMPILE_OPTIONS -fexceptions)

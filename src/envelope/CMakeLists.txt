@@ -1,2 +1,2 @@
-gossipod_layer(
-    envelope USES base LINKS OpenSSL::Crypto ZLIB::ZLIB SOURCES cipher.cc envelope.cc keyring.cc)
+gossipod_layer(envelope UNIT node
+  USES base LINKS OpenSSL::Crypto ZLIB::ZLIB SOURCES cipher.cc envelope.cc keyring.cc)

@@ -31,7 +31,7 @@ else()
   list(APPEND sources resolver/no_resolver.cc)
 endif()
 
-gossipod_layer(runtime
+gossipod_layer(runtime UNIT node
   USES base wire swim envelope session
   LINKS ${links}
   SOURCES ${sources})

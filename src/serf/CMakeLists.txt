@@ -2,13 +2,11 @@ set(re2 "")
 if(GOSSIPOD_WITH_RE2)
   set(re2 PkgConfig::re2)
 endif()
-gossipod_layer(serf
+gossipod_layer(serf UNIT serf
   USES base wire swim
   LINKS ${re2}
+  DEFINES $<$<BOOL:${GOSSIPOD_WITH_RE2}>:GOSSIPOD_WITH_RE2>
   SOURCES
     broadcast_queue.cc coalescer.cc context.cc cutoff.cc gossip_fallback.cc history.cc
     key_manager.cc machine.cc message_age.cc messages.cc name_vote.cc pattern.cc queries.cc
     rejoin.cc roster.cc snapshot.cc types.cc user_events.cc vivaldi.cc)
-if(GOSSIPOD_WITH_RE2)
-  target_compile_definitions(gossipod_serf_objects PRIVATE GOSSIPOD_WITH_RE2)
-endif()

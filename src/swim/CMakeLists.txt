@@ -1,4 +1,4 @@
-gossipod_layer(swim
+gossipod_layer(swim UNIT protocol
   USES base wire
   SOURCES broadcasts.cc context.cc departure.cc node.cc trace.cc transmitter.cc
           members/claim_checks.cc members/claims.cc members/compatibility.cc members/identity.cc

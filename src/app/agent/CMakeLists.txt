@@ -1,6 +1,7 @@
 # `gossipod agent`.
-gossipod_app_sources(agent agent.cc agent_command.cc joiner.cc reload_settings.cc
-  tag_keeper.cc unit_status.cc watchdog.cc)
+gossipod_app_sources(agent
+  agent.cc agent_command.cc joiner.cc tag_keeper.cc unit_status.cc watchdog.cc
+  COLD reload_settings.cc)
 add_subdirectory(config)
 add_subdirectory(scripts)
 add_subdirectory(services)

@@ -1,1 +1,1 @@
-gossipod_app_sources(commands demo.cc demo_cluster.cc demo_guest.cc)
+gossipod_app_sources(commands COLD demo.cc demo_cluster.cc demo_guest.cc)

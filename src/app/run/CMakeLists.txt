@@ -1,7 +1,7 @@
 gossipod_app_sources(run
-  agent_watch.cc fleet_events.cc fleet_member.cc fleet_options.cc fleet_tags.cc health_metadata.cc
-  plain_member.cc port_watch.cc quiet_lines.cc run_command.cc run_member.cc run_options.cc
-  signal_relay.cc unit_relay.cc)
+  agent_watch.cc fleet_events.cc fleet_member.cc fleet_tags.cc health_metadata.cc plain_member.cc
+  port_watch.cc quiet_lines.cc run_command.cc run_member.cc signal_relay.cc unit_relay.cc
+  COLD fleet_options.cc run_options.cc)
 if(NOT GOSSIPOD_WITH_ASIO)  # --keyring-file uses the agent's reader
   gossipod_app_sources(run
     ../agent/config/json_file.cc ../agent/config/problems.cc ../agent/config/state_files.cc)

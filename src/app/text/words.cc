@@ -9,7 +9,7 @@
 namespace gossipod::app {
 namespace {
 
-constexpr std::string_view blanks = " \t\r\n";
+constexpr std::string_view white_space = " \t\r\n";
 constexpr std::string_view separators = ", \t\r\n";
 
 // Decodes the escape after a backslash: its character and its length, or length 0 if there is none.
@@ -44,7 +44,7 @@ std::optional<std::pair<std::string, std::string_view>> unquoted(std::string_vie
 
 std::pair<std::string_view, std::string_view> split_word(std::string_view text) {
   text = trimmed(text);
-  const auto end = text.find_first_of(blanks);
+  const auto end = text.find_first_of(white_space);
   if (end == std::string_view::npos) return {text, {}};
   return {text.substr(0, end), trimmed(text.substr(end))};
 }
@@ -53,7 +53,8 @@ std::optional<std::pair<std::string, std::string_view>> split_quoted(std::string
   auto found = unquoted(trimmed(text));
   if (!found) return std::nullopt;
   std::string_view& rest = found->second;
-  if (!rest.empty() && blanks.find(rest.front()) == std::string_view::npos) return std::nullopt;
+  if (!rest.empty() && white_space.find(rest.front()) == std::string_view::npos)
+    return std::nullopt;
   rest = trimmed(rest);
   return found;
 }

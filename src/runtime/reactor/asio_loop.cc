@@ -15,3 +15,5 @@ namespace gossipod::runtime {
 std::unique_ptr<Loop> make_asio_loop() { return std::make_unique<AsioLoop>(); }
 
 }  // namespace gossipod::runtime
+
+#undef asio  // later sources of a unity build use Body::asio

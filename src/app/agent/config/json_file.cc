@@ -43,7 +43,7 @@ std::string syntax_remedy(std::string_view read, std::string_view message) {
   return "this is not JSON; look for a missing comma, colon, quote or bracket here or just before";
 }
 
-class JsonReader final : public nlohmann::json::json_sax_t {
+class JsonReader final : public nlohmann::ordered_json::json_sax_t {
  public:
   JsonReader(std::string text, const std::string& path)
       : text_{std::move(text)}, stream_{text_}, path_{path} {}
@@ -56,7 +56,7 @@ class JsonReader final : public nlohmann::json::json_sax_t {
       return decoding_error(path_, line_at(zero),
                             "a zero byte; save the file as UTF-8, or restore it from a copy");
     }
-    if (!nlohmann::json::sax_parse(stream_, this)) return error_;
+    if (!nlohmann::ordered_json::sax_parse(stream_, this)) return error_;
     return std::move(top_.items.front());
   }
 
@@ -86,7 +86,7 @@ class JsonReader final : public nlohmann::json::json_sax_t {
   }
 
   bool parse_error(std::size_t end, const std::string&,
-                   const nlohmann::json::exception& error) override {
+                   const nlohmann::ordered_json::exception& error) override {
     const std::string_view read = std::string_view{text_}.substr(0, std::max<std::size_t>(end, 1));
     const auto before = read.substr(0, read.size() - 1).find_last_not_of(" \t\r\n");
     if ((read.ends_with('}') || read.ends_with(']')) && before < read.size() &&
@@ -194,7 +194,8 @@ Result<serf::Tags> tags_of(const JsonValue& object, const std::string& path) {
 }
 
 std::string json_text(const serf::Tags& tags) {
-  return nlohmann::json(tags).dump(2, ' ', false, nlohmann::json::error_handler_t::replace);
+  return nlohmann::ordered_json(tags).dump(2, ' ', false,
+                                           nlohmann::ordered_json::error_handler_t::replace);
 }
 
 Error reading_error(const std::string& path, int error_number) {
