@@ -1,7 +1,8 @@
 // Reader, the mirror image of Writer, for all forms peers have ever sent. A read past the end, or
 // of the wrong kind, yields nothing and makes ok() false for good; incomplete() says which it was.
 //
-// The forms that honest peers send are decoded inline, the others in reader.cc.
+// The forms that honest peers send are decoded inline, the others in reader.cc. Those are noinline
+// because a unity build would otherwise copy them into each field of the flattened decoders.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -74,8 +75,8 @@ class Reader {
     }
     return other_blob();
   }
-  std::string_view key();  // a map's key: text, neither nil nor empty
-  void skip();             // one value of any kind, bounded in depth and in number
+  [[gnu::noinline]] std::string_view key();  // a map's key: text, neither nil nor empty
+  [[gnu::noinline]] void skip();  // one value of any kind, bounded in depth and in number
   // Consumes the next value if it is nil.
   [[nodiscard]] bool nil() { return literal(std::array<std::uint8_t, 1>{0xc0}); }
   void reject() { fail_malformed(); }  // for a well-formed value that the caller cannot accept
@@ -97,10 +98,10 @@ class Reader {
     incomplete_ = incomplete_ || ok_;
     return fail_malformed();
   }
-  Container other_container();
-  std::uint64_t other_unsigned(std::uint64_t max);
-  std::int64_t other_signed();
-  Bytes other_blob();
+  [[gnu::noinline]] Container other_container();
+  [[gnu::noinline]] std::uint64_t other_unsigned(std::uint64_t max);
+  [[gnu::noinline]] std::int64_t other_signed();
+  [[gnu::noinline]] Bytes other_blob();
   std::uint64_t get(std::size_t width);
   Bytes take(std::uint64_t size);
 
