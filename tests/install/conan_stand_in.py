@@ -1,6 +1,6 @@
 """A Conan recipe that offers a system library under the names of ConanCenter's package."""
 
-from conan import ConanFile  # type: ignore[import-not-found,unused-ignore]
+from conan import ConanFile
 
 # Package: library, CMake package, CMake target, pkg-config module.
 NAMES = {
@@ -12,7 +12,7 @@ NAMES = {
 }
 
 
-class StandIn(ConanFile):  # type: ignore[misc,unused-ignore]
+class StandIn(ConanFile):
     package_type = "static-library"
 
     def package_info(self) -> None:
