@@ -245,7 +245,8 @@ def state_steps():
 def seeds():
     return {
         "fuzz_msgpack": [bytes([KINDS.index(kind)]) + body for kind, body in bodies()],
-        "fuzz_packet": [*packets(), *map(bytes.fromhex, ["07010003086869c1a16100", "0700c1a16107"])],
+        "fuzz_packet": [*packets(),
+                        *map(bytes.fromhex, ["07010003086869c1a16100", "0700c1a16107"])],
         "fuzz_stream": list(streams()),
         "fuzz_lzw": list(lzw()),
         "fuzz_envelope": list(envelopes()),

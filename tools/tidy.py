@@ -17,7 +17,7 @@ from pathlib import Path
 
 # --- The law ------------------------------------------------------------------------------------
 
-# The arrows: a layer may use these and whatever they may use. docs/design.md draws them.
+# The arrows: a layer may use these and whatever they may use. docs/design.md lists them.
 LAW = {
     "base": [],
     "wire": ["base"],

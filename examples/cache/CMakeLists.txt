@@ -9,7 +9,7 @@ if(GOSSIPOD_REPOSITORY)
     GIT_TAG 0000000000000000000000000000000000000000)
   FetchContent_MakeAvailable(gossipod)
 else()
-  find_package(gossipod 0.11 REQUIRED)
+  find_package(gossipod 0.12 REQUIRED)
 endif()
 
 add_library(sharded_cache STATIC cache.cc)

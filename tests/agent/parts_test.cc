@@ -44,7 +44,8 @@ TEST(AgentConfig, EachKeyChangesItsOwnSettingOnly) {
     if (setting.holds<serf::Tags>()) value = R"({"k": "v"})";
     const Settings read = merged({"{\""s.append(setting.key).append("\":").append(value) + "}"});
     for (const Setting& other : all_settings()) {
-      EXPECT_EQ(other.differs(defaults, read), &other == &setting) << setting.key;
+      const bool is_same_option = other.option() != nullptr && other.option() == setting.option();
+      EXPECT_EQ(other.differs(defaults, read), &other == &setting || is_same_option) << setting.key;
     }
   }
 }

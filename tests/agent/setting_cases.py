@@ -80,6 +80,19 @@ class FrontEnds(unittest.TestCase):
                              effective(f"-{flag}={typed(value)}")):
                 self.assertEqual(settings[key], "<hidden>" if value == KEY else value, key)
 
+    def test_every_front_end_accepts_the_standard_names(self):
+        aliased = [row for row in library_options() if row["standard_name"] != row["name"]]
+        self.assertEqual(len(aliased), 5)
+        for option in aliased:
+            name, alias, value = option["name"], option["standard_name"], other_value(option)
+            flag = f"--{alias.replace('_', '-')}={typed(value)}"
+            self.assertEqual(execute("node", "--bind=127.0.0.1:0", flag).returncode, 0)
+            for settings in (effective(config={alias: value}),
+                             effective(env={f"GOSSIPOD_{alias.upper()}": typed(value)}),
+                             effective(flag, config={name: option["default"]}),
+                             effective(flag, env={f"GOSSIPOD_{name.upper()}": "invalid"})):
+                self.assertEqual(settings[name], value, alias)
+
     def test_library_options_reach_the_running_agent(self):
         with Agent("a", config={"label": "blue"}) as a, \
                 Agent("b", "-join", a.address, env={"GOSSIPOD_LABEL": "blue"}), \
@@ -98,6 +111,8 @@ class FrontEnds(unittest.TestCase):
         for command in ("node", "run", "agent"):
             text = execute("help", command).stdout
             self.assertEqual(text, execute(command, "--help").stdout)
+            if command == "agent":
+                text = execute(command, "--help-all").stdout
             self.assertLess(text.index("Common options:"), text.index("Failure detection:"))
             self.assertIn("(default: 4s; local: 2500ms; wan: 10s)", " ".join(text.split()))
             self.assertLessEqual(max(map(len, text.splitlines())), 100)

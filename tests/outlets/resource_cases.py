@@ -141,7 +141,7 @@ class Writes(HttpCase):
         for path, sent, expected in (
                 ("messages", {"to": "b", "data": "é"}, {"data": "é", "reliable": False}),
                 ("messages", {"to": "b", "data_base64": "/wA=", "reliable": True},
-                 {"data_hex": "ff00", "reliable": True}),
+                 {"data_hex": "ff00", "reliable": True, "sender_name": "a"}),
                 ("user-events", {"name": "x", "payload": "1"}, {"name": "x", "payload": "1"}),
                 ("user-events", {"name": "y", "coalesce": False}, {"name": "y", "payload": ""}),
                 ("messages", {"data": "to all"}, {"data": "to all"})):

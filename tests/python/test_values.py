@@ -164,5 +164,5 @@ def test_event_fields_match_the_header() -> None:
     """Fails if gossipod_event gains a field that Python does not convert."""
     fields = {name for name, _ in ffi.typeof("gossipod_event").fields}
     assert fields == {"struct_size", "kind", "cause", "member", "from", "data", "by", "accuser",
-                      "confirmations", "reliable", "evidence", "missed", "state"}
+                      "confirmations", "reliable", "evidence", "missed", "state", "sender_name"}
     assert gossipod.__version__ == gossipod._library.text_at(lib.gossipod_version_text())

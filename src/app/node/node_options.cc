@@ -66,8 +66,9 @@ void NodeArguments::declare(CLI::App& app) {
 void NodeArguments::declare_option(CLI::App& app, const options::Option& option) {
   const std::string flag = node_flag_of(option).name;
   if (flag.empty()) return;
-  const std::string alias = dashed(option.name);
-  const std::string names = "--" + flag + (alias == flag ? "" : ",--" + alias);
+  std::string names = "--" + flag;
+  if (dashed(option.name) != flag) names += ",--" + dashed(option.name);
+  if (option.standard_name() != option.name) names += ",--" + dashed(option.standard_name());
   const auto keep = [this, &option](const std::string& text) {
     given_.emplace_back(&option, text);
   };

@@ -73,7 +73,7 @@ Setting::Merge merge_of_flag(const Setting& setting) {
 bool is_set_by_flag(const GivenSettings& flags, const Setting& setting) {
   Settings trial;
   for (const auto& [flag, value] : flags) flag->merge(trial, value, "", merge_of_flag(*flag));
-  return trial.origins.contains(std::string{setting.key});
+  return trial.origins.contains(setting.original_key());
 }
 
 // In "TOKEN=x notify", the split at = separates the secret from the name that reveals it.

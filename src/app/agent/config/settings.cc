@@ -85,7 +85,7 @@ void Setting::merge(Settings& settings, const Value& value, const std::string& o
                     Merge how) const {
   const auto merge_into = [&]<class Member>(Member pointer) {
     if constexpr (std::is_pointer_v<Member>) {
-      std::string& target = settings.library[std::string{key}];
+      std::string& target = settings.library[original_key()];
       const bool appends = key == "allowed" && how != Merge::replace && !target.empty();
       target = (appends ? target + "," : "") + std::get<std::string>(value);
     } else {
@@ -105,7 +105,7 @@ void Setting::merge(Settings& settings, const Value& value, const std::string& o
         target = given;
       }
     }
-    settings.origins[std::string{key}] = origin;
+    settings.origins[original_key()] = origin;
   };
   std::visit(merge_into, member);
 }
@@ -113,7 +113,7 @@ void Setting::merge(Settings& settings, const Value& value, const std::string& o
 Setting::Value Setting::value_in(const Settings& settings) const {
   const auto read = [&]<class Member>(Member pointer) -> Value {
     if constexpr (std::is_pointer_v<Member>) {
-      const auto found = settings.library.find(std::string{key});
+      const auto found = settings.library.find(original_key());
       return found == settings.library.end() ? "" : found->second;
     } else {
       return settings.*pointer;

@@ -154,6 +154,7 @@ Result<void> check_later_steps(const Settings& settings) {
 std::string effective_settings(const Settings& settings, const Config& config) {
   SettingJson json;
   for (const Setting& setting : all_settings()) {
+    if (setting.is_alias()) continue;
     std::string path = "/" + std::string{setting.key};
     std::ranges::replace(path, '.', '/');
     json[SettingJson::json_pointer{path}] =
