@@ -69,7 +69,7 @@ class Conan(unittest.TestCase):
                 "--version", version, env=self.env)
         _, consumer = self.create().split("Launching test_package")
         self.assertNotIn("PkgConfigDeps", consumer)
-        self.assertIn("c-ares::cares", consumer)
+        self.assertIn("Built target member", consumer)
 
 
 class Vcpkg(unittest.TestCase):
