@@ -160,6 +160,7 @@ _gossipod() {
       agent:-indirect-checks | \
       agent:-witness-timeout | \
       agent:-refused-timeout | \
+      agent:-watch-connections | \
       agent:-bonds | \
       agent:-suspicious-timeout | \
       agent:-suspicion-multiplier | \
@@ -298,6 +299,7 @@ _gossipod() {
       COMPREPLY=($(compgen -W 'on off' -- "$word")); return ;;
     node:--transport | \
       run:--transport | \
+      agent:-io-backend | \
       agent:-body)
       COMPREPLY=($(compgen -W 'automatic asio io_uring' -- "$word")); return ;;
     node:--on-own-death | \
@@ -399,16 +401,17 @@ _gossipod() {
         -enable-compression -label -skip-inbound-label-check -packet-bytes -stream-timeout
         -protocol-version -disable-compression -reconnect-interval -reconnect-timeout
         -join-retry -dns-servers -probing-interval -ack-timeout -indirect-ack-timeout
-        -indirect-checks -witness-timeout -refused-timeout -bonds -suspicious-timeout
-        -suspicion-multiplier -suspicion-max-multiplier -health-max-multiplier -gossip-interval
-        -gossip-nodes -eager-gossip -retransmit-multiplier -gossip-to-the-dead
-        -dead-reclaim-time -relay-broadcasts -broadcast-bandwidth -push-pull-interval
-        -incarnation-from-clock -state -state-bytes -state-generation -body -members-max
-        -members-per-source-max -event-queue-bytes -socket-buffer-bytes -memberlist-detector
-        -refusals -private-checks -self-doubt -verification -staggered-probes -flap-damping
-        -early-verdict -adaptive-ack-timeout -last-calls -stream-fallback -buddy-system
-        -lha-probe -lha-suspicion -on-own-death -level -probe-order -drain-before-judging
-        -excuse-late-turns -help-all
+        -indirect-checks -witness-timeout -refused-timeout -watch-connections -bonds
+        -suspicious-timeout -suspicion-multiplier -suspicion-max-multiplier
+        -health-max-multiplier -gossip-interval -gossip-nodes -eager-gossip
+        -retransmit-multiplier -gossip-to-the-dead -dead-reclaim-time -relay-broadcasts
+        -broadcast-bandwidth -push-pull-interval -incarnation-from-clock -state -state-bytes
+        -state-generation -io-backend -body -members-max -members-per-source-max
+        -event-queue-bytes -socket-buffer-bytes -memberlist-detector -refusals
+        -confirmation-probes -private-checks -isolation-detection -self-doubt -verification
+        -staggered-probes -flap-damping -early-verdict -adaptive-ack-timeout -final-probes
+        -last-calls -stream-fallback -buddy-system -lha-probe -lha-suspicion -on-own-death
+        -level -probe-order -drain-before-judging -excuse-late-turns -help-all
       ' -- "$word")) ;;
     help)
       COMPREPLY=($(compgen -W '

@@ -31,6 +31,7 @@ class Options(TypedDict, total=False):
     indirect_checks: int
     witness_timeout: Time
     refused_timeout: Time
+    watch_connections: int
     bonds: int
     suspicious_timeout: Time
     suspicion_multiplier: int
@@ -78,6 +79,7 @@ class Options(TypedDict, total=False):
     delegate_versions: str
 
     # Resources
+    io_backend: Literal["automatic", "asio", "io_uring"]
     body: Literal["automatic", "asio", "io_uring"]
     members_max: int
     members_per_source_max: int
@@ -87,13 +89,16 @@ class Options(TypedDict, total=False):
     # Failure detector mechanisms
     memberlist_detector: bool
     refusals: bool
+    confirmation_probes: bool
     private_checks: bool
+    isolation_detection: bool
     self_doubt: bool
     verification: bool
     staggered_probes: bool
     flap_damping: bool
     early_verdict: bool
     adaptive_ack_timeout: bool
+    final_probes: bool
     last_calls: bool
     stream_fallback: bool
     buddy_system: bool
