@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, TypeAlias, Unpack, get_args
 
 from gossipod import _library, _serf_values, options
-from gossipod._core import Core, DEFAULT_BIND, Done, MemberOrName, c_key, listed, name_of
+from gossipod._core import DEFAULT_BIND, Core, Done, MemberOrName, c_key, listed, name_of
 from gossipod._library import Data, check, encoded, ffi, lib
 from gossipod._serf_values import Arguments
 from gossipod.errors import ConfigError

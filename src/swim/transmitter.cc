@@ -314,7 +314,7 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
         add(now, packet,
             wire::Dead{.incarnation = intention.incarnation, .node = name, .from = name}, to);
       }
-      answer();
+      if (intention.uptime != support_query) answer();  // that ack must be as short as its ping
       break;
     case Intention::Kind::relayed_ack: {
       const DigestField digest = comparison_.answer(intention.digest);

@@ -26,9 +26,10 @@ struct NameTrailer {
   std::int64_t number = 0;  // as Nack::announced
 };
 
-// The most that a name adds to a msgpack map, with its key.
+// What a name adds to a msgpack map, with its key.
 [[nodiscard]] constexpr std::size_t name_field_bytes(std::string_view name) {
-  return name.empty() ? 0 : name.size() + 5;
+  if (name.empty()) return 0;
+  return name.size() + (name.size() < 32 ? 3 : 5);
 }
 
 // Returns an empty name if a peer's is too long.

@@ -30,7 +30,8 @@ ARGS = argparse.Namespace()
 WERROR = ["-Werror"] if os.environ.get("GOSSIPOD_WERROR") == "ON" else []
 TOOLS = {"until", "openssl", "chmod", "cmake", "ldconfig", "apt-get", "c++", "pip", "serf",
          "install", "systemctl", "journalctl", "curl", "dig", "getent", "promtool", "cd", "echo",
-         "docker", "kubectl", "haproxy", "mkdir", "python3", "rm", "touch", "systemd-sysusers"}
+         "docker", "kubectl", "haproxy", "mkdir", "python3", "rm", "touch", "systemd-sysusers",
+         "cat"}
 
 
 def documents():

@@ -170,7 +170,9 @@ class GoldenNode {
                              .local = config.bind,
                              .pool = std::make_shared<swim::IdentityPool>(1),
                              .delegate = &keeper_,
-                             .counters = &counters_},
+                             .counters = &counters_,
+                             // Without sender names, which the recorded peers do not have.
+                             .layer_message_types = UINT8_MAX},
                             now_}} {
     (void)look();
   }

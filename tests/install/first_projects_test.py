@@ -121,8 +121,9 @@ class Fetched(Projects, unittest.TestCase):
     def build_tutorial(self, project, commands):
         """Builds on a bare Debian, which gets only the packages that the tutorial lists."""
         (self.folder / "CMakeLists.txt").write_text(project)
+        packages = code_block("library-packages")
         (self.folder / "steps").write_text(
-            f"yes | {code_block('library-packages')}cd /srv\nREPOSITORY=/repository\n{commands}")
+            f"yes | {packages}cd /srv\nREPOSITORY=/repository\n{commands}")
         hooks = ['git clone --quiet "$REPOSITORY" "$1/repository"', "sync-in . /srv",
                  'chroot "$1" env -i PATH=/usr/sbin:/usr/bin sh -e /srv/steps', "sync-out /srv ."]
         self.shell("unshare --mount --pid --fork --kill-child --mount-proc "

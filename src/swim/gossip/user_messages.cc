@@ -59,7 +59,8 @@ void UserMessages::send_reliable(TimePoint now, OperationId operation, const Pee
   if (payload.size() > limits::user_message_max) {
     return refuse(operation, payload.size(), limits::user_message_max);
   }
-  std::string_view name = names_.name_for(payload);
+  // Receivers discard an empty reliable message.
+  std::string_view name = payload.empty() ? std::string_view{} : names_.name_for(payload);
   const std::size_t header_bytes_max = 32 + wire::name_field_bytes(name);
   if (auto room = exchanges_.check_room(to.endpoint, header_bytes_max + payload.size()); !room) {
     return context_.done(operation, room.error());
