@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG 1b77bb09ca050388e392c420ebeeedf656b4ba3b)
+    GIT_TAG d5e66b099e2aa800f527b20fca022cba0a7ccda8)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.12 REQUIRED)
