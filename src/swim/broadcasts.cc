@@ -158,7 +158,9 @@ void Broadcasts::on_announcement(TimePoint now, const Arrival& arrival, std::int
 }
 
 void Broadcasts::on_gossip(TimePoint now, const Arrival& arrival, GossipedBroadcast broadcast) {
-  auto& [number, payload, provenance] = broadcast;
+  const std::int64_t number = broadcast.number;
+  const Bytes payload = broadcast.payload;
+  Provenance& provenance = broadcast.provenance;
   if (log_.contains(number)) {
     if (const auto* known = recent_.find(number)) {
       dissemination_.on_heard(known->ticket, arrival.from);
