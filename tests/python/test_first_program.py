@@ -5,6 +5,7 @@ import signal
 import subprocess
 import sys
 import threading
+from typing import Any
 
 import gossipod
 import pytest
@@ -28,12 +29,12 @@ asyncio.run(main())
 }
 
 
-def first(node, kind):
+def first(node: Any, kind: Any) -> Any:
     return next(event for event in node.events(PATIENCE) if isinstance(event, kind))
 
 
 @pytest.mark.parametrize("kind", [sync.Node, sync.Serf])
-def test_replies_by_name_and_sends_to_a_member(kind, options):
+def test_replies_by_name_and_sends_to_a_member(kind: Any, options: dict[str, Any]) -> None:
     with kind("anna", **options) as anna, kind("bert", seeds=anna.address, **options) as bert:
         member = anna.wait_until(lambda members: "bert" in members, PATIENCE)["bert"]
         anna.send(member, b"datagram")
@@ -49,7 +50,7 @@ def test_replies_by_name_and_sends_to_a_member(kind, options):
 
 
 @pytest.mark.parametrize("kind", [gossipod.Node, gossipod.Serf])
-async def test_wait_until_leaves_the_events(kind, options):
+async def test_wait_until_leaves_the_events(kind: Any, options: dict[str, Any]) -> None:
     async with kind("anna", **options) as anna:
         waiting = asyncio.create_task(anna.wait_until(lambda members: len(members) == 2, PATIENCE))
         with pytest.raises(gossipod.TimedOut):
@@ -59,7 +60,7 @@ async def test_wait_until_leaves_the_events(kind, options):
         assert (await anext(anna.events())).member.name == "anna"
 
 
-def test_a_stop_ends_wait_until(options):
+def test_a_stop_ends_wait_until(options: dict[str, Any]) -> None:
     with sync.Node("anna", **options) as anna:
         with pytest.raises(gossipod.TimedOut):
             anna.wait_until(lambda _: False, 0)
@@ -68,7 +69,7 @@ def test_a_stop_ends_wait_until(options):
 
 
 @pytest.mark.parametrize("kind", [sync.Node, sync.Serf])
-def test_all_nodes_share_one_seed_list(kind, options):
+def test_all_nodes_share_one_seed_list(kind: Any, options: dict[str, Any]) -> None:
     hosts = [f"127.0.0.1:{steady_ports.steady_port()}" for _ in range(3)]
     options = {**options, "seeds": [host + "+self" for host in hosts]}
     with (kind("anna", **{**options, "bind": hosts[1]}),
@@ -77,12 +78,13 @@ def test_all_nodes_share_one_seed_list(kind, options):
 
 
 @pytest.mark.parametrize("style", SERVICES)
-def test_sigterm_is_a_leave(style, options):
+def test_sigterm_is_a_leave(style: str, options: dict[str, Any]) -> None:
     with sync.Node("anna", **options) as anna:
         program = (f"import asyncio, gossipod\noptions = {dict(options, seeds=anna.address)!r}\n"
                    f"gossipod.exit_on_sigterm(){SERVICES[style]}")
         with subprocess.Popen([sys.executable, "-c", program], stdout=subprocess.PIPE,
                               stderr=subprocess.PIPE) as bert:
+            assert bert.stdout is not None
             bert.stdout.readline()
             bert.send_signal(signal.SIGTERM)
             assert b"Traceback" not in bert.communicate(timeout=PATIENCE)[1]
@@ -90,10 +92,11 @@ def test_sigterm_is_a_leave(style, options):
         assert isinstance(first(anna, Left | Failed), Left)
 
 
-def test_standard_option_names():
+def test_standard_option_names() -> None:
     sync.Node("anna", io_backend="asio", final_probes=False, confirmation_probes=False,
               isolation_detection=False)
     for name in ("watch_connections", "bonds"):
+        too_many: dict[str, Any] = {name: 1000}
         with pytest.raises(gossipod.ConfigError) as raised:
-            sync.Node("anna", **{name: 1000})
+            sync.Node("anna", **too_many)
         assert raised.value.field == name

@@ -2,6 +2,7 @@
 
 import re
 import textwrap
+from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
@@ -16,11 +17,11 @@ class Block(NamedTuple):
     text: str
 
 
-def pages():
+def pages() -> list[Path]:
     return sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/*.md")])
 
 
-def all_blocks():
+def all_blocks() -> Iterator[Block]:
     for page in pages():
         text = page.read_text(encoding="utf-8")
         for found in FENCE.finditer(text):
@@ -29,7 +30,7 @@ def all_blocks():
                         textwrap.dedent(found[3]))
 
 
-def code_block(name):
+def code_block(name: str) -> str:
     """The text of the one block with that name."""
     found = [block.text for block in all_blocks() if block.name == name]
     assert len(found) == 1, f"the manual has {len(found)} code blocks named {name}"
