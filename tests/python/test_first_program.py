@@ -71,7 +71,7 @@ def test_a_stop_ends_wait_until(options: dict[str, Any]) -> None:
 @pytest.mark.parametrize("kind", [sync.Node, sync.Serf])
 def test_all_nodes_share_one_seed_list(kind: Any, options: dict[str, Any]) -> None:
     hosts = [f"127.0.0.1:{steady_ports.steady_port()}" for _ in range(3)]
-    options = {**options, "seeds": [host + "+self" for host in hosts]}
+    options = {"label": options["label"], "seeds": [host + "+self" for host in hosts]}
     with (kind("anna", **{**options, "bind": hosts[1]}),
           kind("bert", **{**options, "bind": hosts[0]}) as bert):
         assert set(bert.members()) == {"anna", "bert"}
