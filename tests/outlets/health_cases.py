@@ -66,13 +66,19 @@ class BlindState(BlindStateCase):
         self.assertEqual(a.read("t.json"), '["old"]')
         self.agent("b", address=seed)
         a.wait_for_member("b")
+        a.wait_for_answer("/readyz")
         self.assert_not_blind(a)
         self.wait_for_equal(lambda: len(json.loads(a.read("t.json"))), 2)
 
-    def test_until_a_peer_joins_if_the_snapshot_has_members(self):
+    def test_until_a_peer_responds_if_the_snapshot_has_members(self):
         a = self.agent("a", "-snapshot=snap", files={"snap": f"alive: b {free_address()}\n"})
         self.assert_blind(a)
-        self.stand_ins(a, {"c": {}})
+        others = self.stand_ins(a, {})
+        others.answers_pings = False
+        others.join({"c": {}})
+        self.assert_blind(a)  # being listed is not yet a response
+        others.answers_pings = True
+        a.wait_for_answer("/readyz")
         self.assert_not_blind(a)
 
     def test_not_if_it_was_alone_before(self):

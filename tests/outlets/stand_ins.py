@@ -32,6 +32,7 @@ class StandIns:
         self.packets = socket.socket(type=socket.SOCK_DGRAM)
         self.packets.bind((HOST, self.port))
         self.ended = False
+        self.answers_pings = True
         self.thread = threading.Thread(target=self._serve, daemon=True)
         self.thread.start()
 
@@ -57,6 +58,8 @@ class StandIns:
 
     def _answer(self):
         packet, sender = self.packets.recvfrom(65536)
+        if not self.answers_pings:
+            return
         for rest in packet.split(lies.packed("SeqNo"))[1:]:  # direct and indirect pings
             number = read_value(io.BytesIO(rest))[0]
             self.packets.sendto(lies.message(lies.ACK, SeqNo=number), sender)
