@@ -60,6 +60,7 @@ struct Option {
 
   // The alias if there is one, otherwise `name`. The manual and --help show this.
   [[nodiscard]] const char* standard_name() const;
+  [[nodiscard]] bool has_alias() const { return std::string_view{name} != standard_name(); }
   // Fails with invalid_config for a value that is wrong regardless of the other options.
   [[nodiscard]] Result<void> set(ConfigBuilder& builder, const Value& value) const;
   // "1s; wan: 5s", or empty if there is no default.

@@ -70,7 +70,7 @@ gossipod_status gossipod_config_check(const gossipod_config* config, gossipod_er
 const char* gossipod_config_option(size_t index, const char** kind) {
   for (const bool aliases : {false, true}) {
     for (const auto& option : gossipod::options::all()) {
-      if ((aliases && option.standard_name() == option.name) || index-- > 0) continue;
+      if ((aliases && !option.has_alias()) || index-- > 0) continue;
       if (kind != nullptr) *kind = name_of(option.kind);
       return aliases ? option.standard_name() : option.name;
     }

@@ -12,18 +12,12 @@ using cluster::NodeCore;
 
 void Async::join(const Gossipod& node, std::span<const std::string> seeds,
                  const JoinOptions& options, Done<JoinReport> done) {
-  const auto join =
-      std::make_shared<cluster::Join>(node.impl_->parse(seeds), options, std::move(done));
-  node.impl_->begin(join, options.cancel, [join](NodeCore& core) { core.join(join); });
+  node.impl_->begin_join(seeds, options, std::move(done));
 }
 
 void Async::join_within(const Gossipod& node, std::span<const std::string> seeds,
                         const JoinOptions& options, Duration timeout, Done<JoinReport> done) {
-  const auto join =
-      std::make_shared<cluster::Join>(node.impl_->parse(seeds), options, std::move(done));
-  node.impl_->begin(join, options.cancel, [join, timeout](NodeCore& core) {
-    core.join(join, /*replay=*/false, timeout);
-  });
+  node.impl_->begin_join(seeds, options, std::move(done), timeout);
 }
 
 void Async::leave(const Gossipod& node, std::stop_token cancel, Done<void> done) {

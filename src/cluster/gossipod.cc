@@ -187,9 +187,18 @@ Result<JoinReport> Gossipod::join(std::initializer_list<std::string_view> seeds,
 
 Result<JoinReport> Gossipod::join(std::span<const std::string> seeds, const JoinOptions& options) {
   const auto impl = impl_;  // as for a call
-  const auto join = std::make_shared<cluster::Join>(impl->parse(seeds), options);
-  impl->begin(join, options.cancel, [join](NodeCore& core) { core.join(join); });
-  return impl->wait(*join, options.longest);
+  return impl->wait(*impl->begin_join(seeds, options), options.longest);
+}
+
+std::shared_ptr<cluster::Join> Gossipod::Impl::begin_join(std::span<const std::string> seeds,
+                                                          const JoinOptions& options,
+                                                          cluster::Pending<JoinReport>::Done done,
+                                                          std::optional<Duration> timeout,
+                                                          bool replay) {
+  auto join = std::make_shared<cluster::Join>(parse(seeds), options, std::move(done));
+  begin(join, options.cancel,
+        [join, replay, timeout](NodeCore& core) { core.join(join, replay, timeout); });
+  return join;
 }
 
 Result<void> Gossipod::set_seeds(std::span<const std::string> seeds) {

@@ -8,6 +8,7 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <span>
 #include <stop_token>
 #include <string>
@@ -86,6 +87,11 @@ class Gossipod::Impl : public std::enable_shared_from_this<Impl> {
     return result;
   }
 
+  std::shared_ptr<cluster::Join> begin_join(std::span<const std::string> seeds,
+                                            const JoinOptions& options,
+                                            cluster::Pending<JoinReport>::Done done = {},
+                                            std::optional<Duration> timeout = std::nullopt,
+                                            bool replay = false);
   [[nodiscard]] std::vector<cluster::Seed> parse(std::span<const std::string> seeds) const;
   [[nodiscard]] cluster::NodeCore& core() { return *core_; }
   [[nodiscard]] Loop& loop() { return loop_->loop(); }

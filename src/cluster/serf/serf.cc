@@ -70,12 +70,8 @@ class Serf::Impl {
   [[nodiscard]] std::shared_ptr<cluster::Join> join(
       std::span<const std::string> seeds, const JoinOptions& options, serf::Replay replay,
       Done<JoinReport> done, std::optional<Duration> timeout = std::nullopt) const {
-    auto join =
-        std::make_shared<cluster::Join>(node_.impl_->parse(seeds), options, std::move(done));
-    node_.impl_->begin(join, options.cancel, [join, replay, timeout](cluster::NodeCore& below) {
-      below.join(join, replay == serf::Replay::yes, timeout);
-    });
-    return join;
+    return node_.impl_->begin_join(seeds, options, std::move(done), timeout,
+                                   replay == serf::Replay::yes);
   }
 
   // Begins to send an event as soon as there is capacity.

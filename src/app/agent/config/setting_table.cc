@@ -175,7 +175,7 @@ std::span<const Setting> all_settings() {
         rows.push_back({name, &option, option.group,
                         dashed(name) + (is_switch ? "" : " " + value_name(option)), option.help});
       };
-      if (option.standard_name() != option.name) add(option.standard_name());
+      if (option.has_alias()) add(option.standard_name());
       add(option.name);
     }
     return rows;
