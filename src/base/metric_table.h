@@ -223,7 +223,7 @@ inline constexpr auto counter_table = std::to_array<CounterRow>({
     {Counter::broadcasts_missed, "broadcasts_missed", "messages",
      "broadcasts, events and queries that their sender could no longer retransmit"},
     {Counter::user_messages_dropped, "user_messages_dropped", "messages",
-     "received user messages dropped by a full queue"},
+     "received user messages dropped by a full queue, or because the sender's name was lost"},
     {Counter::handler_exceptions, "handler_exceptions", "exceptions",
      "exceptions caught from the application's event handler"},
     {Counter::facts_suppressed, "facts_suppressed", "facts",

@@ -9,6 +9,7 @@
 #include "session/mismatch.h"
 #include "wire/codec.h"
 #include "wire/lzw.h"
+#include "wire/name_trailer.h"
 
 namespace gossipod::session {
 namespace {
@@ -90,9 +91,12 @@ MutableBytes PacketPath::room(MutableBytes frame) const {
 }
 
 TxDatagram PacketPath::seal(MutableBytes frame, const swim::Transmit& transmit) {
-  const MutableBytes packet = room(frame);
-  GOSSIPOD_ASSERT(transmit.bytes > 0 && transmit.bytes <= packet.size());
-  const std::size_t size = compress(packet.first(transmit.bytes));
+  const std::size_t room_bytes = room(frame).size();
+  GOSSIPOD_ASSERT(transmit.bytes > 0 && transmit.bytes <= room_bytes);
+  const MutableBytes all = envelope_.room(frame);
+  const MutableBytes packet = all.first(std::min(all.size(), room_bytes + limits::crc_bytes));
+  const std::size_t size = compress(packet.first(mark_announced(packet, transmit.bytes)));
+  const bool crc = transmit.wants_crc && size <= room_bytes;
   envelope::Nonce nonce{};
   if (envelope_.seals()) {
     GOSSIPOD_ASSERT(entropy_ != nullptr);
@@ -101,7 +105,16 @@ TxDatagram PacketPath::seal(MutableBytes frame, const swim::Transmit& transmit) 
     wipe(scratch_.packed);
     reporter_.count(Counter::seals);
   }
-  return {.to = transmit.to, .bytes = envelope_.wrap(frame, size, transmit.wants_crc, nonce)};
+  return {.to = transmit.to, .bytes = envelope_.wrap(frame, size, crc, nonce)};
+}
+
+std::size_t PacketPath::mark_announced(MutableBytes packet, std::size_t size) {
+  if (const auto announced = wire::read_announcement(packet.first(size)); !announced.name.empty()) {
+    if (announced.number == 0) is_announced_ = true;
+    return size;
+  }
+  if (!std::exchange(is_announced_, false)) return size;
+  return std::max(size, wire::append_name_trailer(packet, size, {wire::announced_name}));
 }
 
 std::size_t PacketPath::compress(MutableBytes packet) {

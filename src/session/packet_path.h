@@ -48,6 +48,9 @@ class PacketPath {
  private:
   // The plain packet, inside the datagram or the scratch; or nothing, counted.
   [[nodiscard]] std::optional<Bytes> unwrap(const RxDatagram& datagram);
+  // Adds the short trailer to the packet that follows an announcement of this node's name, and
+  // returns its size. The machine cannot do that, because it may take the checksum's bytes.
+  std::size_t mark_announced(MutableBytes packet, std::size_t size);
   // Puts the compressed form of `packet` in its place if that is shorter; returns its length.
   std::size_t compress(MutableBytes packet);
 
@@ -57,6 +60,7 @@ class PacketPath {
   Entropy* entropy_;
   std::size_t packet_bytes_;
   bool compression_;
+  bool is_announced_ = false;  // the name for the next packet
   Sources sources_;
   std::optional<wire::Walk> walk_;  // through the packet that is open
   Bytes received_;                  // that one, as far as it was not opened where it lies

@@ -15,7 +15,8 @@ void Context::deliver(TimePoint now, const UserMessage& message) {
     return;
   }
   const std::size_t most = limits::undelivered_bytes_max * (message.reliable ? 2 : 1);
-  const std::size_t bytes = cost_of(message.payload.size());
+  const std::string_view name = wire::checked_name(message.sender_name);
+  const std::size_t bytes = cost_of(message.payload.size() + name.size());
   // Multicast messages are already acknowledged, so reliable messages must not displace them.
   if (undelivered_bytes > 0 &&
       undelivered_bytes + bytes > (message.multicast_at ? 3 * most : most)) {
@@ -28,7 +29,7 @@ void Context::deliver(TimePoint now, const UserMessage& message) {
   event.kind = Event::Kind::message;
   event.from = message.from;
   event.payload.assign(message.payload.begin(), message.payload.end());
-  event.sender_name = wire::checked_name(message.sender_name);
+  event.sender_name = name;
   event.reliable = message.reliable;
   event.multicast_at = message.multicast_at;
   event.arrived = std::min(message.arrived.value_or(now), now);
@@ -52,7 +53,7 @@ void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t
 std::optional<Event> Context::next_event() {
   std::optional<Event> event = events.pop();
   if (event && event->kind == Event::Kind::message) {
-    undelivered_bytes -= cost_of(event->payload.size());
+    undelivered_bytes -= cost_of(event->payload.size() + event->sender_name.size());
   } else if (!event && dropped_messages > 0) {
     event = Event{};
     event->kind = Event::Kind::missed;

@@ -135,7 +135,7 @@ struct Context {
   const Config config;
   // The longest message that can go out as a datagram, alone.
   const std::size_t packet_room;
-  const bool has_keys;  // at the start
+  const bool has_keys;
   Rng rng;
   std::shared_ptr<IdentityPool> pool;
   Delegate* delegate;  // may be null

@@ -282,7 +282,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
         if (p.state) p.state->on_frame(now, arrival.from, m.state_frame);
         return;
       }
-      if (p.broadcasts.on_nack(now, arrival, m)) return;
+      if (p.broadcasts.on_nack(now, arrival, m)) return p.user_messages.deliver_held(now, arrival);
       p.context.reporter.count(Counter::nacks_received);
       p.compare(now, p.prober.asked_helper(m.sequence, sender), arrival.from, m.digest);
       if (p.probes.on_nack(now, arrival.from, m)) return;

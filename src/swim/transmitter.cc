@@ -158,7 +158,7 @@ std::optional<Transmit> Transmitter::poll(TimePoint now, MutableBytes out) {
   if (!packet || !names.is_incomplete()) return packet;
   // An untrusted peer's ping must not yield several datagrams.
   const bool may_announce =
-      polled_->kind == Intention::Kind::user || table_.find(packet->to.endpoint);
+      polled_->kind == Intention::Kind::user || table_.find(table_.sender_at(packet->to.endpoint));
   return names.finish(*packet, out, may_announce);
 }
 

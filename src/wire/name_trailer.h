@@ -1,6 +1,7 @@
 // The name trailer follows the last part of a compound message, where memberlist and older releases
 // do not read. It names the sender of the user messages in that compound. A compound without parts
-// is an announcement, which carries a name that did not fit beside its message.
+// is an announcement, which carries a name that did not fit beside its message. That message has a
+// short trailer, which consists of the tag alone.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -11,6 +12,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
+#include <vector>
 
 #include "wire/reader.h"
 #include "wire/writer.h"
@@ -18,7 +20,7 @@
 namespace gossipod::wire {
 
 inline constexpr std::uint8_t name_trailer_tag = 0xc1;
-// In a broadcast's marker: the origin's name is in an announcement.
+// Stands for a name that is in an announcement.
 inline constexpr std::string_view announced_name{"\0", 1};
 
 struct NameTrailer {
@@ -40,10 +42,18 @@ struct NameTrailer {
 // The name is empty if `bytes` are no trailer.
 [[nodiscard]] inline NameTrailer read_name_trailer(Bytes bytes) {
   if (bytes.empty() || bytes[0] != name_trailer_tag) return {};
+  if (bytes.size() == 1) return {announced_name};
   Reader in{bytes.subspan(1)};
   const NameTrailer trailer{as_text(in.blob()),
                             static_cast<std::int64_t>(in.unsigned_integer(UINT64_MAX))};
   return in.ok() ? trailer : NameTrailer{};
+}
+
+// The name is empty if `packet` is no announcement.
+[[nodiscard]] inline NameTrailer read_announcement(Bytes packet) {
+  if (packet.size() < 2 || Type{packet[0]} != Type::compound || packet[1] != 0) return {};
+  const NameTrailer trailer = read_name_trailer(packet.subspan(2));
+  return trailer.name == announced_name ? NameTrailer{} : trailer;
 }
 
 // Adds the trailer to the packet of `size` bytes in `out`. With size 0 that yields an announcement.
@@ -54,8 +64,11 @@ struct NameTrailer {
   const std::uint8_t parts = size == 0 ? 0 : 1;
   const std::size_t head = size > 0 && out[0] == compound ? 0 : 2 + 2 * std::size_t{parts};
   Writer end{out.subspan(std::min(head + size, out.size()))};
-  end.byte(name_trailer_tag).text(trailer.name);
-  if (!end.unsigned_integer(static_cast<std::uint64_t>(trailer.number)).ok()) return 0;
+  end.byte(name_trailer_tag);
+  if (trailer.name != announced_name) {
+    end.text(trailer.name).unsigned_integer(static_cast<std::uint64_t>(trailer.number));
+  }
+  if (!end.ok()) return 0;
   if (head > 0) {
     std::ranges::copy_backward(out.first(size), out.first(head + size).end());
     Writer begin{out};
@@ -65,6 +78,12 @@ struct NameTrailer {
     }
   }
   return head + size + end.size();
+}
+
+[[nodiscard]] inline std::vector<std::uint8_t> encode_announcement(const NameTrailer& trailer) {
+  std::vector<std::uint8_t> bytes(limits::packet_bytes_min);
+  bytes.resize(append_name_trailer(bytes, 0, trailer));
+  return bytes;
 }
 
 }  // namespace gossipod::wire

@@ -159,7 +159,7 @@ void Walk::push_compound(const Span& part) {
     return;
   }
   const std::size_t count = message[1];
-  const NameTrailer announced = count == 0 ? read_name_trailer(message.subspan(2)) : NameTrailer{};
+  const NameTrailer announced = read_announcement(message);
   if (!announced.name.empty()) {
     reporter_.count(Counter::messages_received);
     message_ = Nack{.sender_name = announced.name, .announced = announced.number};

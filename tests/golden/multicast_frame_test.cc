@@ -73,8 +73,11 @@ TEST(SenderNames, TrailersMatchTheGoldenBytes) {
   EXPECT_EQ(append_name_trailer(packet, 3, {"a"}), 11U);
   EXPECT_EQ(packet, golden_frame("named datagram"));
   EXPECT_EQ(sender_in<User>(packet), "a");
-  for (std::size_t size = 7; size < 11; ++size)
+  for (const std::size_t size : {7U, 9U, 10U})
     EXPECT_EQ(sender_in<User>(Bytes{packet}.first(size)), "");
+  packet.resize(append_name_trailer(packet, 7, {announced_name}));
+  EXPECT_EQ(packet, golden_frame("announced datagram"));
+  EXPECT_EQ(sender_in<User>(packet), announced_name);
   packet.resize(append_name_trailer(packet, 0, {"a", 7}));
   EXPECT_EQ(packet, golden_frame("announcement"));
   EXPECT_EQ(sender_in<Nack>(packet), "a");

@@ -19,6 +19,9 @@ namespace gossipod::swim {
 
 class AnnouncedNames {
  public:
+  // Short, because another process may take the address.
+  static constexpr Duration source_lifetime = std::chrono::seconds{1};
+
   void add(TimePoint now, const Endpoint& source, std::int64_t number, std::string_view name) {
     if (number == 0) std::erase_if(entries_, [&](const Entry& one) { return one.names(source); });
     if (entries_.size() == entries_max) entries_.erase(entries_.begin());
@@ -43,8 +46,6 @@ class AnnouncedNames {
 
  private:
   static constexpr std::size_t entries_max = 128;
-  // Short, because another process may take the address.
-  static constexpr Duration source_lifetime = std::chrono::seconds{1};
 
   struct Entry {
     TimePoint arrived;

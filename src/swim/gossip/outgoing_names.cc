@@ -1,13 +1,26 @@
 #include "swim/gossip/outgoing_names.h"
 
-#include <gossipod/limits.h>
-
 #include <algorithm>
 #include <utility>
 
 #include "wire/name_trailer.h"
 
 namespace gossipod::swim {
+namespace {
+
+bool fits(const wire::Nack& marker, Bytes payload, std::size_t room) {
+  constexpr std::size_t framing_bytes = 7;      // a compound's header, two lengths and a type
+  constexpr std::size_t marker_bytes_max = 64;  // without its two strings
+  const std::size_t rest = framing_bytes + payload.size();
+  if (rest + marker_bytes_max + marker.sender_name.size() + marker.message_id.size() <= room) {
+    return true;
+  }
+  wire::Writer counter{{}};
+  wire::encode(counter, marker);
+  return rest + counter.needed() <= room;
+}
+
+}  // namespace
 
 bool OutgoingNames::add_own(wire::PacketBuilder& packet, Bytes payload, const PacketTrace* trace) {
   if (!add_traced(packet, wire::User{.payload = payload}, trace)) return false;
@@ -17,11 +30,7 @@ bool OutgoingNames::add_own(wire::PacketBuilder& packet, Bytes payload, const Pa
 
 bool OutgoingNames::add_broadcast(wire::PacketBuilder& packet, std::int64_t number,
                                   wire::Nack marker, Bytes payload, const PacketTrace* trace) {
-  constexpr std::size_t framing_bytes = 7;  // a compound's header, two lengths and a type
-  wire::Writer counter{{}};
-  wire::encode(counter, marker);
-  if (!marker.sender_name.empty() &&
-      counter.needed() + framing_bytes + payload.size() > packet.room()) {
+  if (!marker.sender_name.empty() && !fits(marker, payload, packet.room())) {
     if (unnamed_broadcast_ != 0) return false;
     unnamed_broadcast_ = number;
     origin_name_ = std::exchange(marker.sender_name, wire::announced_name);
@@ -35,26 +44,17 @@ Transmit OutgoingNames::finish(Transmit packet, MutableBytes out, bool may_annou
     if (const std::size_t bytes = wire::append_name_trailer(out, packet.bytes, {own_}); bytes > 0) {
       packet.bytes = bytes;
     } else if (may_announce) {
-      queue_announcement(packet, own_, 0);
+      queue_.push({packet, wire::encode_announcement({own_})});
     }
   }
   const std::int64_t number = std::exchange(unnamed_broadcast_, 0);
-  if (number != 0 && may_announce) queue_announcement(packet, origin_name_, number);
+  if (number != 0 && may_announce) {
+    queue_.push({packet, wire::encode_announcement({origin_name_, number})});
+  }
   if (queue_.empty()) return packet;
   const Bytes written = out.first(packet.bytes);
   queue_.push({packet, {written.begin(), written.end()}});
   return poll(out).value_or(packet);
-}
-
-void OutgoingNames::announce(const Endpoint& to, std::int64_t number) {
-  queue_announcement({.to = {to, {}}}, own_, number);
-}
-
-void OutgoingNames::queue_announcement(const Transmit& to, std::string_view name,
-                                       std::int64_t number) {
-  std::vector<std::uint8_t> bytes(limits::packet_bytes_min);
-  bytes.resize(wire::append_name_trailer(bytes, 0, {name, number}));
-  queue_.push({to, std::move(bytes)});
 }
 
 std::optional<Transmit> OutgoingNames::poll(MutableBytes out) {

@@ -39,8 +39,6 @@ class OutgoingNames {
   // Completes the packet in `out`, and returns it or an announcement that precedes it.
   [[nodiscard]] Transmit finish(Transmit packet, MutableBytes out, bool may_announce);
 
-  // Names this node as the sender of the reliable message with that number.
-  void announce(const Endpoint& to, std::int64_t number);
   // Call before writing another packet.
   [[nodiscard]] std::optional<Transmit> poll(MutableBytes out);
 
@@ -49,8 +47,6 @@ class OutgoingNames {
     Transmit transmit;  // borrows the peer's name, which is valid until another packet is written
     std::vector<std::uint8_t> bytes;
   };
-
-  void queue_announcement(const Transmit& to, std::string_view name, std::int64_t number);
 
   std::string_view own_;
   std::uint8_t layer_message_types_ = 0;

@@ -5,6 +5,10 @@
 
 #include <gossipod/swim/types.h>
 
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
 #include "swim/context.h"
 #include "swim/gossip/announced_names.h"
 #include "swim/members/member_table.h"
@@ -25,11 +29,23 @@ class UserMessages {
         announced_{announced} {}
 
   void on_datagram(TimePoint now, const Arrival& arrival, const wire::User& message);
+  // Call after a nack that may have been an announcement.
+  void deliver_held(TimePoint now, const Arrival& announcement);
   void on_reliable(TimePoint now, const Endpoint& from, const wire::User& message);
   void send(TimePoint now, OperationId operation, const Peer& to, Bytes payload);
   void send_reliable(TimePoint now, OperationId operation, const Peer& to, Bytes payload);
 
  private:
+  // A datagram that has overtaken the announcement of its sender.
+  struct Held {
+    Arrival arrival;
+    std::vector<std::uint8_t> payload;
+  };
+
+  [[nodiscard]] std::string_view name_at(const Arrival& arrival) const;
+  void hold(const Arrival& arrival, Bytes payload);
+  [[nodiscard]] Exchange exchange_for(OperationId operation, const Peer& to,
+                                      const wire::User& message);
   [[nodiscard]] IdentityRef known(const Peer& peer) const;
   void refuse(OperationId operation, std::size_t bytes, std::size_t bytes_max);
 
@@ -39,6 +55,7 @@ class UserMessages {
   Exchanges& exchanges_;
   OutgoingNames& names_;
   AnnouncedNames& announced_;
+  std::vector<Held> held_;
 };
 
 }  // namespace gossipod::swim

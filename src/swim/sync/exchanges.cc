@@ -79,6 +79,14 @@ void Exchanges::send_user(TimePoint now, Exchange exchange) {
   }
 }
 
+void Exchanges::fail_next(const Exchange& failed, const Error& why) {
+  Backlog& backlog = backlogs_[failed.to];
+  if (backlog.waiting.empty()) return;
+  release(backlog, backlog.waiting.front());
+  context_.done(backlog.waiting.front().operation, why);
+  backlog.waiting.pop_front();
+}
+
 void Exchanges::fail_waiting(const Exchange& failed, const Error& why) {
   Backlog& backlog = backlogs_[failed.to];
   backlog.waiting.remove_if([&](const Exchange& next) {

@@ -50,6 +50,7 @@ struct Exchange {
   bool closed_by_peer = false;  // in order, not by a reset or a timeout
 
   std::shared_ptr<LargeBytes> message{};  // user
+  bool announces_next = false;            // user: carries the name for the message behind it
 };
 
 class Exchanges {
@@ -67,6 +68,8 @@ class Exchanges {
   // Fails with `busy` unless a user message of that size may be queued.
   [[nodiscard]] Result<void> check_room(const Endpoint& to, std::size_t size) const;
   void send_user(TimePoint now, Exchange exchange);
+  // Fails the user message directly behind `failed`.
+  void fail_next(const Exchange& failed, const Error& why);
   // Fails the user messages to the same member that wait behind `failed`.
   void fail_waiting(const Exchange& failed, const Error& why);
   // The result stays valid until that exchange ends.

@@ -103,8 +103,7 @@ void StreamHandler::on_request(TimePoint now, StreamId stream, const Endpoint& f
       context_.reporter.count(Counter::stream_drop_wrong_node);
     }
   } else if (const auto* user = std::get_if<wire::User>(&message)) {
-    // Unlike in a packet, nothing is not a message here.
-    if (!user->payload.empty()) user_messages_.on_reliable(now, from, *user);
+    user_messages_.on_reliable(now, from, *user);
   } else {
     context_.reporter.count(Counter::stream_drop_type);
   }
@@ -245,6 +244,7 @@ void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* wh
   }
   if (exchange.kind == Exchange::Kind::push_pull) seeds_.on_end(now, exchange.to, why == nullptr);
   context_.done(exchange.operation, why == nullptr ? std::nullopt : std::optional{*why});
+  if (exchange.announces_next && why != nullptr) exchanges_.fail_next(exchange, *why);
   if (exchange.kind == Exchange::Kind::user && why != nullptr && exchange.peer) {
     // The backlog of a dead member would hold its memory for one timeout per message.
     const auto member = table_.find(exchange.peer->name());

@@ -72,13 +72,32 @@ TEST_F(SenderName, IsSetForEachKindOfMessageAtEachLevel) {
 }
 
 TEST_F(SenderName, NamesAnUnlistedSenderUpToTheLargestDatagram) {
-  network->set_conditions({.latency_min = 1ms, .latency_max = 1ms});
+  network->set_conditions({.latency_min = 1ms, .latency_max = 50ms});
   Gossipod& a = start(longest_name);
   Gossipod& b = start("b");
   for (std::size_t size = 1100; size <= 1394; ++size) {
     ASSERT_TRUE(a.send_to(b.local_endpoint(), std::string(size, 'x')));
     ASSERT_EQ(senders_at(b), Names{longest_name}) << size;
   }
+}
+
+TEST_F(SenderName, FullDatagramsOfAnUnlistedSenderAreNeverDeliveredWithoutIt) {
+  config.with_compression(false).with_key(cluster_key);
+  network->set_conditions({.loss_per_thousand = 200});
+  Gossipod& a = start("a");
+  Gossipod& b = start("b");
+  std::size_t received = 0;
+  for (std::size_t round = 0; round < 100; ++round) {
+    const auto bytes_before = a.stats()[Counter::packets_sent_bytes];
+    ASSERT_TRUE(a.send_to(b.local_endpoint(), std::string(1394 - 29 - round % 7, 'x')));
+    const Names names = senders_at(b);
+    ASSERT_EQ(names, Names(names.size(), "a"));
+    constexpr std::size_t announcement_bytes = 29 + 6;
+    EXPECT_LE(a.stats()[Counter::packets_sent_bytes] - bytes_before, 1400 + announcement_bytes);
+    received += names.size();
+  }
+  EXPECT_GT(received, 50U);
+  EXPECT_GT(b.stats()[Counter::user_messages_dropped], 0U);
 }
 
 TEST_F(SenderName, FullDatagramsOfAMemberKeepItUnderLoss) {
@@ -149,9 +168,24 @@ TEST_F(SenderName, LeavesRoomForTheLargestEncryptedReliableMessage) {
   Gossipod& a = start(longest_name);
   Gossipod& b = start("b");
   join_all();
+  network->cut_datagrams(a.local_endpoint(), b.local_endpoint());
   constexpr std::size_t framing_bytes = 29 + 18;
   ASSERT_TRUE(a.send_reliable("b", std::string(limits::stream_frame_max - framing_bytes, 'x'), 9s));
   EXPECT_EQ(senders_at(b), Names{longest_name});
+}
+
+TEST_F(SenderName, TheLargestReliableMessageFailsAfterOneTimeout) {
+  config.with_key(cluster_key).with_compression(false).with_stream_timeout(2s);
+  Gossipod& a = start("a");
+  Gossipod& b = start("b");
+  join_all();
+  network->cut_streams(a.local_endpoint(), b.local_endpoint());
+  const TimePoint began = network->now();
+  EXPECT_FALSE(a.send_reliable("b", std::string(limits::stream_frame_max - 50, 'x'), 9s));
+  EXPECT_LT(network->now() - began, 3s);
+  network->heal_all();
+  EXPECT_TRUE(a.send_reliable("b", "x", 9s));
+  EXPECT_EQ(senders_at(b), Names{"a"});
 }
 
 TEST_F(SenderName, TheBroadcastLimitIsExactAndIgnoresTheName) {
