@@ -1,5 +1,5 @@
-// Resource limits for HTTP and DNS clients. docs/limits.md describes what
-// happens when one is exceeded.
+// Resource limits for HTTP and DNS clients. docs/limits.md describes what happens when one is
+// exceeded.
 #pragma once
 
 #include <chrono>
