@@ -4,6 +4,7 @@ import asyncio
 import itertools
 import os
 import warnings
+import weakref
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, Generic, TypeAlias, TypeVar, Unpack
 
@@ -106,6 +107,19 @@ def stamp_of(done: Done) -> Stamp:
     return done.stamp
 
 
+_started_nodes: "weakref.WeakValueDictionary[int, Core[Any]]" = weakref.WeakValueDictionary()
+
+
+def leave_all() -> None:
+    """Makes this process's running nodes leave, without an event loop. Ignores errors."""
+    for reference in _started_nodes.valuerefs():
+        node = reference()
+        if node is not None and node._process == os.getpid() and node.running:
+            restarts = node._begin_leave is not lib.gossipod_begin_leave
+            leave = lib.gossipod_leave_for_restart if restarts else lib.gossipod_leave
+            leave(node._node, int(node._leave_timeout * 1e9), _library.new_error())
+
+
 class Core(Generic[E]):
     """One member of one cluster."""
 
@@ -167,6 +181,7 @@ class Core(Generic[E]):
         self._handle = Handle(node[0], lib.gossipod_node_free)
         self._process = os.getpid()
         self._config = None
+        _started_nodes[id(self)] = self
 
     def stop(self) -> None:
         """Stops the node without notifying peers, unlike leave(). Idempotent."""

@@ -1,6 +1,7 @@
 """Replies, wait_until, shared seeds, SIGTERM and the standard option names."""
 
 import asyncio
+import contextlib
 import signal
 import subprocess
 import sys
@@ -27,6 +28,19 @@ async def main():
 asyncio.run(main())
 """,
 }
+SERVICES["own loop"] = SERVICES["asyncio"].replace(
+    "asyncio.run", "asyncio.new_event_loop().run_until_complete")
+SERVICES["blocked loop"] = SERVICES["asyncio"].replace(
+    "async for _ in node.events(): pass", "import time; time.sleep(999)")
+IGNORES_EXIT = """
+import time
+with gossipod.sync.Node("bert", **options):
+    while True:
+        try:
+            print(flush=True)
+            time.sleep(999)
+        except SystemExit: pass
+"""
 
 
 def first(node: Any, kind: Any) -> Any:
@@ -89,6 +103,22 @@ def test_sigterm_is_a_leave(style: str, options: dict[str, Any]) -> None:
             bert.send_signal(signal.SIGTERM)
             assert b"Traceback" not in bert.communicate(timeout=PATIENCE)[1]
         assert bert.returncode == 0
+        assert isinstance(first(anna, Left | Failed), Left)
+
+
+def test_a_later_sigterm_ends_a_program_that_lost_the_first(options: dict[str, Any]) -> None:
+    with sync.Node("anna", **options) as anna:
+        program = (f"import gossipod\noptions = {dict(options, seeds=anna.address)!r}\n"
+                   f"gossipod.exit_on_sigterm(){IGNORES_EXIT}")
+        with subprocess.Popen([sys.executable, "-c", program], stdout=subprocess.PIPE) as bert:
+            assert bert.stdout is not None
+            bert.stdout.readline()
+            for _ in range(int(PATIENCE)):
+                bert.terminate()
+                with contextlib.suppress(subprocess.TimeoutExpired):
+                    bert.wait(1)
+            bert.kill()
+        assert bert.returncode == -signal.SIGTERM
         assert isinstance(first(anna, Left | Failed), Left)
 
 
