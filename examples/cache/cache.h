@@ -1,9 +1,10 @@
 // A cache that is sharded over the members of a cluster. Rendezvous hashing gives each key an
 // owner, and entries move when members join or leave. A crash loses that member's entries, and a
-// partition or concurrent writes can leave an old value behind.
+// partition or concurrent writes can leave an old value behind. An entry that is moving is a miss.
 #pragma once
 
 #include <gossipod/gossipod.h>
+#include <gossipod/rendezvous.h>
 
 #include <cstddef>
 #include <functional>
@@ -20,25 +21,37 @@ class Cache final : public gossipod::EventHandler {
 
   explicit Cache(OnReply on_reply) : on_reply_{std::move(on_reply)} {}
 
+  // The owner does not confirm it, so an overloaded or leaving owner can lose the write.
   gossipod::Result<void> put(const std::string& key, const std::string& value);
   // The owner's reply goes to `on_reply`. None comes if the owner fails first.
   gossipod::Result<void> get(const std::string& key);
-  // Leaves the cluster and hands all entries to their next owners.
+  // Hands all entries to their next owners, and leaves the cluster.
   gossipod::Result<void> leave();
   [[nodiscard]] std::size_t size() const;  // of this member's shard
 
  private:
   using Entries = std::map<std::string, std::string>;
+  // The entries for one new owner. They travel one batch at a time, which cannot overflow its event
+  // queue, and stay here until it confirms them.
+  struct Transfer {
+    Entries waiting;
+    Entries unconfirmed;
+    std::size_t batch = 0;  // the number of `unconfirmed`
+  };
 
   void on_start(gossipod::Gossipod& node) override;
   void on_event(const gossipod::Event& event) override;
   gossipod::Result<void> receive(const std::string& sender, const std::string& message);
-  gossipod::Result<void> send(const std::string& member, const std::string& verb,
-                              const Entries& entries);
-  gossipod::Result<void> route(const std::string& verb, const Entries& entries,
-                               const std::string& sender = {});
-  gossipod::Result<void> rebalance();
-  void store(const Entries& entries, bool overwrite);
+  gossipod::Result<void> reply(const std::string& sender, const std::string& message);
+  gossipod::Result<void> write(const std::string& key, const std::string& value,
+                               const std::string& sender);
+  [[nodiscard]] bool accept(Entries entries, const std::string& sender);
+  void confirm(const std::string& owner, std::size_t batch);
+  void rebalance();
+  void place(Entries entries, const std::string& sender);
+  gossipod::Result<void> send_batches();
+  [[nodiscard]] std::size_t moving() const;
+  [[nodiscard]] gossipod::Rendezvous owners() const;
   [[nodiscard]] std::optional<std::string> find(const std::string& key) const;
 
   OnReply on_reply_;
@@ -46,4 +59,7 @@ class Cache final : public gossipod::EventHandler {
   std::string name_;
   mutable std::mutex mutex_;  // not held while sending, which runs handlers in a unit test
   Entries entries_;
+  std::map<std::string, Transfer> transfers_;  // by owner
+  std::size_t batches_ = 0;
+  bool leaving_ = false;
 };

@@ -81,6 +81,7 @@ class Projects:
         puts = "".join(f'put {key} a "value" {key}\n' for key in range(40))
         self.assertEqual("40", ask(anna, puts + "size", "size"))
         bert = self.start(f"build/cache bert 127.0.0.1:0 {seed}")
+        next_seed = read_until(bert, "listening on")
         while ask(bert, "size", "size") == "0":
             pass
         for key in range(40):
@@ -88,7 +89,19 @@ class Projects:
         self.end(anna)
         while ask(bert, "size", "size") != "40":
             pass
+
+        # Two members leave together, with more than the last one's event queue holds.
+        puts = "".join(f"put {key} {'x' * 100_000}\n" for key in range(40, 640))
+        self.assertEqual("640", ask(bert, puts + "size", "size"))
+        carl, dora = (self.start(f"build/cache {name} 127.0.0.1:0 {next_seed}")
+                      for name in ("carl", "dora"))
+        while "0" in (ask(carl, "size", "size"), ask(dora, "size", "size")):
+            pass
+        carl.stdin.close()
         self.end(bert)
+        self.assertEqual(0, carl.wait())
+        self.assertEqual("640", ask(dora, "size", "size"))
+        self.end(dora)
 
 
 class Installed(Projects, unittest.TestCase):
