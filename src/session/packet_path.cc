@@ -110,7 +110,7 @@ TxDatagram PacketPath::seal(MutableBytes frame, const swim::Transmit& transmit) 
 
 std::size_t PacketPath::mark_announced(MutableBytes packet, std::size_t size) {
   if (const auto announced = wire::read_announcement(packet.first(size)); !announced.name.empty()) {
-    if (announced.number == 0) is_announced_ = true;
+    if (wire::names_a_datagram(announced.number)) is_announced_ = true;
     return size;
   }
   if (!std::exchange(is_announced_, false)) return size;

@@ -1,6 +1,7 @@
 #include "session/stream_output.h"
 
 #include <gossipod/assert.h>
+#include <gossipod/limits.h>
 
 #include <utility>
 #include <vector>
@@ -40,6 +41,9 @@ SharedBytes StreamOutput::wrap(const SharedBytes& message, const Endpoint& to, b
   const bool pays = compression_ && !is_large_pull(*message) &&
                     (message->size() < copied_from || !to.is_loopback());
   SharedBytes inner = pays ? compress(message) : message;
+  if (exceeds_frame(*inner)) inner = message;  // compression enlarges random data
+  // Any other exchange fails visibly when the peer rejects the frame.
+  if (exceeds_frame(*inner) && wire::Type{message->front()} == wire::Type::user) return nullptr;
   const bool label = with_label && !envelope_.settings().label.empty();
   if (!envelope_.seals() && !label) return inner;
   envelope::Nonce nonce{};
@@ -48,6 +52,11 @@ SharedBytes StreamOutput::wrap(const SharedBytes& message, const Endpoint& to, b
     entropy_->fill(nonce);
   }
   return std::make_shared<const LargeBytes>(envelope_.wrap_stream(*inner, with_label, nonce));
+}
+
+bool StreamOutput::exceeds_frame(Bytes message) const {
+  return envelope_.seals() && envelope::sealed_size(envelope_.settings().seal_version,
+                                                    message.size()) > limits::stream_frame_max;
 }
 
 SharedBytes StreamOutput::compress(const SharedBytes& message) {

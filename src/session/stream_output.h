@@ -21,6 +21,7 @@ class StreamOutput {
       : envelope_{envelope}, entropy_{entropy}, compression_{compression} {}
 
   // `with_label`: these are the first bytes on a stream that we dialed.
+  // Returns null if a user message is too large for an encrypted frame.
   [[nodiscard]] SharedBytes wrap(const SharedBytes& message, const Endpoint& to, bool with_label);
   // The compressed form of what nobody holds any more.
   void forget_what_is_gone() {
@@ -31,6 +32,7 @@ class StreamOutput {
   // Within one machine so many bytes are sooner copied than compressed.
   static constexpr std::size_t copied_from = 64 << 10;
 
+  [[nodiscard]] bool exceeds_frame(Bytes message) const;
   [[nodiscard]] SharedBytes compress(const SharedBytes& message);
 
   envelope::Envelope& envelope_;

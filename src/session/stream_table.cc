@@ -119,7 +119,7 @@ StreamNews StreamTable::peer_finished(TimePoint now, StreamId id) {
   if (!stream->input->empty()) return read(now, *stream, {}, true);
   // Nobody owes us a first byte, but to a question. That is how memberlist turns away whoever comes
   // while it has too much to do.
-  if (!id.incoming()) {
+  if (!id.incoming() && !stream->one_way) {
     const std::string why =
         "closed without an answer, so this may not be a gossip port; " + label_doubt(envelope_);
     return give_up(now, *stream, Counter::stream_failed, {Errc::busy, {}, why}, why);
@@ -223,6 +223,10 @@ StreamNews StreamTable::order(TimePoint now, const swim::StreamOrder& order) {
   switch (order.kind) {
     case swim::StreamOrder::Kind::write:
       if (const auto full = write(now, *stream, order.bytes)) {
+        if (*full == Counter::stream_drop_limit) {
+          return give_up(now, *stream, *full,
+                         {Errc::too_large, {}, "the message exceeds 20 MiB once it is encrypted"});
+        }
         return give_up(now, *stream, *full,
                        {Errc::busy, {}, "too many bytes are waiting to be written"});
       }
@@ -261,9 +265,11 @@ void StreamTable::open(TimePoint now, const swim::StreamOrder& order) {
 std::optional<Counter> StreamTable::write(TimePoint now, Stream& stream,
                                           const SharedBytes& message) {
   SharedBytes wrapped = output_.wrap(message, stream.peer, !stream.greeted);
+  if (wrapped == nullptr) return Counter::stream_drop_limit;
   if (envelope_.seals()) reporter_.count(Counter::seals);
   if (const auto full = hold(stream, wrapped)) return full;
   stream.greeted = true;
+  stream.one_way = wire::Type{message->front()} == wire::Type::user;
   if (stream.connecting) return std::nullopt;
   hand_over(stream, std::move(wrapped));
   if (stream.id.incoming()) set_deadline(stream, now + timeout_);

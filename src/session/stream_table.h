@@ -100,6 +100,7 @@ class StreamTable {
     bool connecting = false;
     bool peer_down = false;  // dialed: no response is expected
     bool greeted = false;    // a label is not, or no longer, to be sent
+    bool one_way = false;    // it carries a user message, which gets no response
     bool known = false;      // to the machine
     bool reading = true;     // its message is still to come
     bool writing = false;    // the link has not written everything yet

@@ -28,6 +28,11 @@ struct NameTrailer {
   std::int64_t number = 0;  // as Nack::announced
 };
 
+// Other announcements are for broadcasts and reliable messages.
+[[nodiscard]] constexpr bool names_a_datagram(std::int64_t number) {
+  return number >= 0 && number <= UINT32_MAX;
+}
+
 // What a name adds to a msgpack map, with its key.
 [[nodiscard]] constexpr std::size_t name_field_bytes(std::string_view name) {
   if (name.empty()) return 0;

@@ -1,6 +1,6 @@
 // AnnouncedNames: the names that peers have sent ahead of messages that had no room for them.
 //
-// Bounded: the oldest announcement is evicted.
+// Bounded: the oldest announcement is evicted, preferably a datagram's.
 #pragma once
 
 #include <gossipod/endpoint.h>
@@ -15,7 +15,14 @@
 #include <utility>
 #include <vector>
 
+#include "swim/gossip/broadcast_number.h"
+#include "wire/name_trailer.h"
+
 namespace gossipod::swim {
+
+[[nodiscard]] inline std::int64_t datagram_number(Bytes payload) {
+  return broadcast_number(0, payload);
+}
 
 class AnnouncedNames {
  public:
@@ -23,17 +30,26 @@ class AnnouncedNames {
   static constexpr Duration source_lifetime = std::chrono::seconds{1};
 
   void add(TimePoint now, const Endpoint& source, std::int64_t number, std::string_view name) {
-    if (number == 0) std::erase_if(entries_, [&](const Entry& one) { return one.names(source); });
-    if (entries_.size() == entries_max) entries_.erase(entries_.begin());
+    if (entries_.size() == entries_max) {
+      const auto found = std::ranges::find_if(entries_, wire::names_a_datagram, &Entry::number);
+      entries_.erase(found != entries_.end() ? found : entries_.begin());
+    }
     entries_.push_back({now, source, number, std::string{name}});
   }
 
-  // The sender of a datagram from `source`, or an empty name.
-  [[nodiscard]] std::string_view at(TimePoint now, const Endpoint& source) const {
-    for (const Entry& one : entries_) {
-      if (one.names(source) && now - one.arrived < source_lifetime) return one.name;
+  // The sender of a datagram, or an empty name. Members behind a proxy may share a source.
+  [[nodiscard]] std::string take_for_datagram(TimePoint now, const Endpoint& source,
+                                              Bytes payload) {
+    const std::int64_t number = datagram_number(payload);
+    std::string name;
+    for (auto one = entries_.begin(); one != entries_.end(); ++one) {
+      if (one->source != source || now - one->arrived >= source_lifetime) continue;
+      if (one->number == 0 || one->number == number) name = one->name;
+      if (one->number != number) continue;
+      entries_.erase(one);
+      break;
     }
-    return {};
+    return name;
   }
   // Uses up one announcement for the message with that number. The name is empty if there is none.
   [[nodiscard]] std::string take(std::int64_t number) {
@@ -52,10 +68,6 @@ class AnnouncedNames {
     Endpoint source;
     std::int64_t number = 0;
     std::string name;
-
-    [[nodiscard]] bool names(const Endpoint& address) const {
-      return number == 0 && source == address;
-    }
   };
 
   std::vector<Entry> entries_;

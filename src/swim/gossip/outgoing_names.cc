@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "swim/gossip/announced_names.h"
 #include "wire/name_trailer.h"
 
 namespace gossipod::swim {
@@ -44,7 +45,10 @@ Transmit OutgoingNames::finish(Transmit packet, MutableBytes out, bool may_annou
     if (const std::size_t bytes = wire::append_name_trailer(out, packet.bytes, {own_}); bytes > 0) {
       packet.bytes = bytes;
     } else if (may_announce) {
-      queue_.push({packet, wire::encode_announcement({own_})});
+      const bool is_alone = wire::Type{out[0]} == wire::Type::user;
+      const std::int64_t number =
+          is_alone ? datagram_number(out.first(packet.bytes).subspan(1)) : 0;
+      queue_.push({packet, wire::encode_announcement({own_, number})});
     }
   }
   const std::int64_t number = std::exchange(unnamed_broadcast_, 0);

@@ -27,10 +27,13 @@ std::int64_t reliable_number(Bytes payload) { return broadcast_number(1, payload
 void UserMessages::on_datagram(TimePoint now, const Arrival& arrival, const wire::User& message) {
   std::string_view name = message.sender_name;
   const bool is_announced = name == wire::announced_name;
+  std::string announced;
   if (names_.name_for(message.payload).empty()) {
     name = {};
   } else if (is_announced || name.empty()) {
-    name = name_at(arrival);
+    if (is_announced)
+      announced = announced_.take_for_datagram(arrival.at, arrival.from, message.payload);
+    name = announced.empty() ? member_at(arrival.from) : std::string_view{announced};
     if (is_announced && name.empty()) return hold(arrival, message.payload);
   }
   context_.deliver(now, {.from = arrival.from,
@@ -39,9 +42,8 @@ void UserMessages::on_datagram(TimePoint now, const Arrival& arrival, const wire
                          .sender_name = name});
 }
 
-std::string_view UserMessages::name_at(const Arrival& arrival) const {
-  if (const auto name = announced_.at(arrival.at, arrival.from); !name.empty()) return name;
-  const auto member = table_.find(table_.sender_at(arrival.from));
+std::string_view UserMessages::member_at(const Endpoint& source) const {
+  const auto member = table_.find(table_.sender_at(source));
   if (!member || is_gone(table_[*member].state)) return {};
   return table_[*member].identity->name();
 }

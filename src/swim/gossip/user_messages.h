@@ -42,7 +42,7 @@ class UserMessages {
     std::vector<std::uint8_t> payload;
   };
 
-  [[nodiscard]] std::string_view name_at(const Arrival& arrival) const;
+  [[nodiscard]] std::string_view member_at(const Endpoint& source) const;
   void hold(const Arrival& arrival, Bytes payload);
   [[nodiscard]] Exchange exchange_for(OperationId operation, const Peer& to,
                                       const wire::User& message);

@@ -46,7 +46,8 @@ void StreamHandler::on_opened(StreamId stream) {
       break;
     case Exchange::Kind::user:
       exchanges_.write(stream, exchange->message);
-      exchanges_.finish(stream);
+      // The peer closes once it has read an announcement. Only then may the message follow.
+      if (!exchange->announces_next) exchanges_.finish(stream);
       break;
     case Exchange::Kind::ping: {
       const Identity& self = *table_[context_.self].identity;

@@ -92,12 +92,30 @@ TEST_F(SenderName, FullDatagramsOfAnUnlistedSenderAreNeverDeliveredWithoutIt) {
     ASSERT_TRUE(a.send_to(b.local_endpoint(), std::string(1394 - 29 - round % 7, 'x')));
     const Names names = senders_at(b);
     ASSERT_EQ(names, Names(names.size(), "a"));
-    constexpr std::size_t announcement_bytes = 29 + 6;
+    constexpr std::size_t announcement_bytes = 29 + 10;
     EXPECT_LE(a.stats()[Counter::packets_sent_bytes] - bytes_before, 1400 + announcement_bytes);
     received += names.size();
   }
   EXPECT_GT(received, 50U);
   EXPECT_GT(b.stats()[Counter::user_messages_dropped], 0U);
+}
+
+TEST_F(SenderName, DistinguishesSendersThatShareASourceAddress) {
+  network->set_conditions({.latency_min = 1ms, .latency_max = 50ms});
+  Gossipod& receiver = start("receiver");
+  for (const char* name : {"a", "b"}) {
+    Gossipod& sender = start(name);
+    network->set_nat(sender.local_endpoint(), *Endpoint::from_ip("10.9.9.9", 1234));
+    for (int count = 0; count < 20; ++count) {
+      ASSERT_TRUE(sender.send_to(receiver.local_endpoint(), std::string(1394, name[0])));
+    }
+  }
+  network->run_for(1s);
+  int named = 0;
+  while (const auto event = receiver.next_event()) {
+    if (!event->data.empty() && event->sender_name == event->data.substr(0, 1)) ++named;
+  }
+  EXPECT_EQ(named, 40);
 }
 
 TEST_F(SenderName, FullDatagramsOfAMemberKeepItUnderLoss) {
