@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG d5e66b099e2aa800f527b20fca022cba0a7ccda8)
+    GIT_TAG 0032fe506c10dc6ef8d43111264a41c306af566e)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.12 REQUIRED)
