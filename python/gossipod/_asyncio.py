@@ -15,6 +15,7 @@ from gossipod._core import (
     E,
     M,
     MemberOrName,
+    ends_wait,
     leaves_gracefully,
     listed,
     name_of,
@@ -153,10 +154,8 @@ class AsyncCore(Core[E]):
         deadline = Deadline(timeout)
         while True:
             epoch = self._epoch()
-            if condition(current := members()):
+            if ends_wait(condition(current := members()), deadline.passed(), timeout):
                 return current
-            if deadline.passed():
-                raise timed_out(timeout, None)
             with self._operation(lib.gossipod_begin_wait_for_change, epoch) as done:
                 await asyncio.wait([done], timeout=deadline.next_wait())
 

@@ -12,6 +12,7 @@ from gossipod._core import (
     E,
     M,
     MemberOrName,
+    ends_wait,
     leaves_gracefully,
     listed,
     name_of,
@@ -119,10 +120,8 @@ class BlockingCore(Core[E]):
         deadline = Deadline(timeout)
         while True:
             epoch = self._epoch()
-            if condition(current := members()):
+            if ends_wait(condition(current := members()), deadline.passed(), timeout):
                 return current
-            if deadline.passed():
-                raise timed_out(timeout, None)
             with contextlib.suppress(TimedOut):
                 self._run(deadline.next_wait(), lib.gossipod_begin_wait_for_change, epoch)
 

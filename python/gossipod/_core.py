@@ -1,6 +1,7 @@
 """The non-blocking methods that all nodes share: plain or Serf, with or without asyncio."""
 
 import asyncio
+import inspect
 import itertools
 import os
 import warnings
@@ -110,14 +111,28 @@ def stamp_of(done: Done) -> Stamp:
 _started_nodes: "weakref.WeakValueDictionary[int, Core[Any]]" = weakref.WeakValueDictionary()
 
 
+def running_nodes() -> "list[Core[Any]]":
+    """Excludes those that were inherited through fork()."""
+    nodes = (reference() for reference in _started_nodes.valuerefs())
+    return [node for node in nodes if node and node._process == os.getpid() and node.running]
+
+
 def leave_all() -> None:
-    """Makes this process's running nodes leave, without an event loop. Ignores errors."""
-    for reference in _started_nodes.valuerefs():
-        node = reference()
-        if node is not None and node._process == os.getpid() and node.running:
-            restarts = node._begin_leave is not lib.gossipod_begin_leave
-            leave = lib.gossipod_leave_for_restart if restarts else lib.gossipod_leave
-            leave(node._node, int(node._leave_timeout * 1e9), _library.new_error())
+    """Makes the running nodes leave, without an event loop. Ignores errors."""
+    for node in running_nodes():
+        restarts = node._begin_leave is not lib.gossipod_begin_leave
+        leave = lib.gossipod_leave_for_restart if restarts else lib.gossipod_leave
+        leave(node._node, int(node._leave_timeout * 1e9), _library.new_error())
+
+
+def ends_wait(verdict: object, expired: bool, timeout: float | None) -> bool:
+    """Interprets what the condition of wait_until returned."""
+    if inspect.iscoroutine(verdict):
+        verdict.close()
+        raise TypeError("the condition must not be a coroutine function")
+    if expired and not verdict:
+        raise timed_out(timeout, None)
+    return bool(verdict)
 
 
 class Core(Generic[E]):

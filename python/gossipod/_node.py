@@ -81,7 +81,7 @@ class Serf(AsyncCore[SerfEvent], SerfCore):
         name: str,
         payload: Data = b"",
         *,
-        nodes: Iterable[str] = (),
+        nodes: Iterable[MemberOrName] = (),
         tags: Mapping[str, str] | None = None,
         acks: bool = False,
         relay_factor: int = 0,

@@ -32,6 +32,24 @@ SERVICES["own loop"] = SERVICES["asyncio"].replace(
     "asyncio.run", "asyncio.new_event_loop().run_until_complete")
 SERVICES["blocked loop"] = SERVICES["asyncio"].replace(
     "async for _ in node.events(): pass", "import time; time.sleep(999)")
+SERVICES["no with block"] = """
+def main():
+    node = gossipod.sync.Node("bert", **options)
+    node.start()
+    node.join(options["seeds"])
+    print(flush=True)
+    list(node.events())
+main()"""
+SERVICES["forked child"] = SERVICES["no with block"].removesuffix("main()") + """
+import multiprocessing, signal
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+def unblocked(run):
+    signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGTERM])
+    run()
+child = multiprocessing.get_context("fork").Process(target=unblocked, args=[main], daemon=True)
+child.start()
+unblocked(child.join)
+"""
 IGNORES_EXIT = """
 import time
 with gossipod.sync.Node("bert", **options):
@@ -120,6 +138,16 @@ def test_a_later_sigterm_ends_a_program_that_lost_the_first(options: dict[str, A
             bert.kill()
         assert bert.returncode == -signal.SIGTERM
         assert isinstance(first(anna, Left | Failed), Left)
+
+
+def test_a_query_selects_member_objects(options: dict[str, Any]) -> None:
+    with sync.Serf("anna", **options) as anna:
+        assert next(iter(anna.query("q", nodes=anna.members().values(), acks=True)))
+
+
+def test_wait_until_refuses_a_coroutine(options: dict[str, Any]) -> None:
+    with sync.Node("anna", **options) as anna, pytest.raises(TypeError, match="coroutine"):
+        anna.wait_until(lambda _: asyncio.sleep(0))
 
 
 def test_standard_option_names() -> None:
