@@ -13,6 +13,19 @@ namespace {
 
 constexpr std::chrono::seconds timeout{5};
 constexpr std::size_t batch_bytes = 256 << 10;
+constexpr std::size_t entry_bytes_max = 1 << 20;
+constexpr int time_digits = 20;
+
+// The later of two such values compares greater.
+std::string with_time(const std::string& value) {
+  std::ostringstream out;
+  out << std::setw(time_digits) << std::chrono::system_clock::now().time_since_epoch().count();
+  return out.str() + value;
+}
+
+void keep_later(std::string& stored, std::string value) {
+  if (value > stored) stored = std::move(value);
+}
 
 std::string encode(const char* verb, const std::map<std::string, std::string>& entries,
                    std::size_t batch = 0) {
@@ -21,6 +34,16 @@ std::string encode(const char* verb, const std::map<std::string, std::string>& e
   for (const auto& [key, value] : entries)
     out << ' ' << std::quoted(key) << ' ' << std::quoted(value);
   return out.str();
+}
+
+std::map<std::string, std::string> take_batch(std::map<std::string, std::string>& entries) {
+  std::map<std::string, std::string> batch;
+  for (std::size_t bytes = 0; bytes < batch_bytes && !entries.empty();) {
+    auto entry = entries.extract(entries.begin());
+    bytes += entry.key().size() + entry.mapped().size();
+    batch.insert(std::move(entry));
+  }
+  return batch;
 }
 
 }  // namespace
@@ -39,7 +62,10 @@ Rendezvous Cache::owners() const {
 // --- Requests and replies
 
 Result<void> Cache::put(const std::string& key, const std::string& value) {
-  return write(key, value, name_);
+  if (key.size() + value.size() > entry_bytes_max) {
+    return gossipod::Error{gossipod::Errc::too_large, {}, "the entry exceeds 1 MiB"};
+  }
+  return write(key, with_time(value), name_);
 }
 
 // Nothing goes back to its sender, because two members may disagree about the owner for a moment.
@@ -49,7 +75,7 @@ Result<void> Cache::write(const std::string& key, const std::string& value,
   const Rendezvous all = owners();
   const auto* const owner = all.owner(key);
   if (owner == nullptr || owner->name() == name_ || owner->name() == sender) {
-    entries_[key] = value;
+    keep_later(entries_[key], value);
     return {};
   }
   lock.unlock();
@@ -73,7 +99,7 @@ void Cache::on_event(const Event& event) {
   } else if (const auto handled = receive(event.sender_name, event.data); !handled) {
     report(handled.error());
   }
-  if (const auto sent = send_batches(); !sent) report(sent.error());
+  send_batches();
 }
 
 Result<void> Cache::receive(const std::string& sender, const std::string& message) {
@@ -110,7 +136,8 @@ Result<void> Cache::reply(const std::string& sender, const std::string& message)
 std::optional<std::string> Cache::find(const std::string& key) const {
   const std::lock_guard lock{mutex_};
   const auto found = entries_.find(key);
-  return found == entries_.end() ? std::nullopt : std::optional{found->second};
+  if (found == entries_.end() || found->second.size() < time_digits) return std::nullopt;
+  return found->second.substr(time_digits);
 }
 
 std::size_t Cache::size() const {
@@ -127,13 +154,14 @@ Result<void> Cache::leave() {
   }
   if (auto announced = node_->set_metadata("leaving", timeout); !announced) return announced;
   rebalance();
-  if (const auto sent = send_batches(); !sent) report(sent.error());
+  send_batches();
   constexpr std::chrono::milliseconds pause{50};
   std::chrono::milliseconds stalled{0};
   while (const std::size_t remaining = moving()) {
     // Unlike a sleep, this also advances the virtual network.
     static_cast<void>(node_->wait_until([](const Members&) { return false; }, pause));
     stalled = moving() == remaining ? stalled + pause : std::chrono::milliseconds{0};
+    if (stalled % std::chrono::seconds{1} == 10 * pause) retry();
     if (stalled > 6 * timeout)
       return gossipod::Error{gossipod::Errc::timed_out, {}, "the next owners do not respond"};
   }
@@ -155,44 +183,52 @@ void Cache::confirm(const std::string& owner, std::size_t batch) {
 
 void Cache::rebalance() {
   const std::lock_guard lock{mutex_};
-  for (auto& [owner, transfer] : std::exchange(transfers_, {})) {
-    entries_.merge(transfer.waiting);
-    entries_.merge(transfer.unconfirmed);
-  }
+  auto transfers = std::exchange(transfers_, {});
   place(std::exchange(entries_, {}), name_);
+  for (auto& [owner, transfer] : transfers) {
+    place(std::move(transfer.waiting), name_);
+    place(std::move(transfer.unconfirmed), name_);
+  }
 }
 
-// Stores each entry or queues it for its owner, unless a newer value is there. Needs the lock.
+// Stores each entry or queues it for its owner. Needs the lock.
 void Cache::place(Entries entries, const std::string& sender) {
   const Rendezvous all = owners();
   while (!entries.empty()) {
     auto entry = entries.extract(entries.begin());
     const auto* const owner = all.owner(entry.key());
     const bool stays = owner == nullptr || owner->name() == name_ || owner->name() == sender;
-    (stays ? entries_ : transfers_[std::string{owner->name()}].waiting).insert(std::move(entry));
+    Entries& target = stays ? entries_ : transfers_[std::string{owner->name()}].waiting;
+    keep_later(target[entry.key()], std::move(entry.mapped()));
   }
 }
 
-// A batch that is lost is sent again after the next change of the members.
-Result<void> Cache::send_batches() {
+void Cache::retry() {
+  {
+    const std::lock_guard lock{mutex_};
+    for (auto& [owner, transfer] : transfers_) ++transfer.age;
+  }
+  send_batches();
+}
+
+void Cache::send_batches() {
   std::map<std::string, std::string> messages;
   std::unique_lock lock{mutex_};
   for (auto& [owner, transfer] : transfers_) {
-    if (!transfer.unconfirmed.empty() || transfer.waiting.empty()) continue;
-    for (std::size_t bytes = 0; bytes < batch_bytes && !transfer.waiting.empty();) {
-      auto entry = transfer.waiting.extract(transfer.waiting.begin());
-      bytes += entry.key().size() + entry.mapped().size();
-      transfer.unconfirmed.insert(std::move(entry));
+    if (transfer.unconfirmed.empty()) {
+      transfer.unconfirmed = take_batch(transfer.waiting);
+      transfer.batch = ++batches_;
+    } else if (transfer.age < 2) {
+      continue;
     }
-    transfer.batch = ++batches_;
+    transfer.age = 0;
+    if (transfer.unconfirmed.empty()) continue;
     messages[owner] = encode("move", transfer.unconfirmed, transfer.batch);
   }
   lock.unlock();
-  Result<void> result;
   for (const auto& [owner, message] : messages) {
-    if (auto sent = node_->send_reliable(owner, message, timeout); !sent) result = sent;
+    if (auto sent = node_->send_reliable(owner, message, timeout); !sent) report(sent.error());
   }
-  return result;
 }
 
 std::size_t Cache::moving() const {

@@ -1,6 +1,6 @@
 // A cache that is sharded over the members of a cluster. Rendezvous hashing gives each key an
-// owner, and entries move when members join or leave. A crash loses that member's entries, and a
-// partition or concurrent writes can leave an old value behind. An entry that is moving is a miss.
+// owner, and entries move when members join or leave. A crash loses that member's entries. An entry
+// that is moving is a miss. When two copies meet, the later write wins, by the writers' clocks.
 #pragma once
 
 #include <gossipod/gossipod.h>
@@ -21,22 +21,25 @@ class Cache final : public gossipod::EventHandler {
 
   explicit Cache(OnReply on_reply) : on_reply_{std::move(on_reply)} {}
 
-  // The owner does not confirm it, so an overloaded or leaving owner can lose the write.
+  // Up to 1 MiB. It is not confirmed, so an overloaded or leaving owner can lose the write.
   gossipod::Result<void> put(const std::string& key, const std::string& value);
   // The owner's reply goes to `on_reply`. None comes if the owner fails first.
   gossipod::Result<void> get(const std::string& key);
+  // Call about once a second. Repeats the transfers that were not confirmed.
+  void retry();
   // Hands all entries to their next owners, and leaves the cluster.
   gossipod::Result<void> leave();
   [[nodiscard]] std::size_t size() const;  // of this member's shard
 
  private:
-  using Entries = std::map<std::string, std::string>;
+  using Entries = std::map<std::string, std::string>;  // a value begins with its write time
   // The entries for one new owner. They travel one batch at a time, which cannot overflow its event
   // queue, and stay here until it confirms them.
   struct Transfer {
     Entries waiting;
     Entries unconfirmed;
     std::size_t batch = 0;  // the number of `unconfirmed`
+    int age = 0;            // calls of retry() since it was sent
   };
 
   void on_start(gossipod::Gossipod& node) override;
@@ -49,7 +52,7 @@ class Cache final : public gossipod::EventHandler {
   void confirm(const std::string& owner, std::size_t batch);
   void rebalance();
   void place(Entries entries, const std::string& sender);
-  gossipod::Result<void> send_batches();
+  void send_batches();
   [[nodiscard]] std::size_t moving() const;
   [[nodiscard]] gossipod::Rendezvous owners() const;
   [[nodiscard]] std::optional<std::string> find(const std::string& key) const;

@@ -34,6 +34,14 @@ struct Cluster {
     expect(nodes.back().join("10.0.0.1+self", 5s).has_value(), "a member joins");
   }
 
+  void put_all(std::size_t member, const std::string& prefix) {
+    bool sent = true;
+    for (std::size_t key = 0; key < keys; ++key) {
+      sent = sent && caches[member]->put(std::to_string(key), prefix + std::to_string(key));
+    }
+    expect(sent, "a member writes all keys");
+  }
+
   // Lets the cluster settle, and asks the first member for all keys.
   std::size_t count_hits() {
     network->run_for(1min);
@@ -52,18 +60,42 @@ struct Cluster {
   std::vector<gossipod::Gossipod> nodes;
 };
 
+// The second member joins, but does not receive its shard.
+void interrupt_a_transfer(Cluster& cluster, const std::string& prefix) {
+  cluster.add("10.0.0.1");
+  cluster.put_all(0, prefix);
+  cluster.network->reject_streams(cluster.nodes[0].local_endpoint(),
+                                  *gossipod::Endpoint::from_ip("10.0.0.2", 7946));
+  cluster.add("10.0.0.2");
+  cluster.network->run_for(1min);
+  cluster.network->heal_all();
+  expect(cluster.caches[1]->size() == 0, "a transfer fails");
+}
+
+void test_failed_transfers() {
+  Cluster retried;
+  interrupt_a_transfer(retried, "value of ");
+  retried.caches[0]->retry();
+  retried.caches[0]->retry();
+  expect(retried.count_hits() == keys, "it is repeated");
+  expect(!retried.caches[0]->put("key", std::string(1 << 20, 'x')), "a huge entry is refused");
+
+  Cluster overtaken;
+  interrupt_a_transfer(overtaken, "worn-out value of ");
+  overtaken.put_all(1, "value of ");
+  expect(overtaken.caches[1]->leave() && overtaken.count_hits() == keys, "later writes win");
+}
+
 }  // namespace
 
 int main() {
+  test_failed_transfers();
+
   Cluster cluster;
   cluster.add("10.0.0.1");
   cluster.add("10.0.0.2");
-  bool sent = true;
-  for (std::size_t number = 0; number < keys; ++number) {
-    const std::string key = std::to_string(number);
-    sent = sent && cluster.caches[1]->put(key, "value of " + key);
-  }
-  expect(sent && cluster.count_hits() == keys, "one member reads what another has written");
+  cluster.put_all(1, "value of ");
+  expect(cluster.count_hits() == keys, "one member reads what another has written");
 
   cluster.add("10.0.0.3");
   cluster.add("10.0.0.4");

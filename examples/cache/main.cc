@@ -3,6 +3,7 @@
 #include <iostream>
 #include <memory>
 #include <sstream>
+#include <thread>
 
 #include "cache.h"
 
@@ -43,6 +44,13 @@ int main(int count, char** arguments) {
     const auto joined = node->join(arguments[3], std::chrono::seconds{10});
     if (!joined) return report(joined.error());
   }
+
+  const std::jthread timer{[&](const std::stop_token& stop) {
+    while (!stop.stop_requested()) {
+      cache->retry();
+      std::this_thread::sleep_for(std::chrono::seconds{1});
+    }
+  }};
 
   print("listening on " + to_string(node->local_endpoint()));
   for (std::string line; std::getline(std::cin, line);) {
