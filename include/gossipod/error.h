@@ -64,6 +64,10 @@ template <class T>
 class [[nodiscard]] Result {
   using Value = std::conditional_t<std::is_void_v<T>, std::monostate, T>;
 
+  // Excludes conversions, which would turn the exit code of report() into a value.
+  template <class F, class R = std::remove_cvref_t<std::invoke_result_t<F, const Error&>>>
+  static constexpr bool recovers = std::is_same_v<R, Result> || std::is_same_v<R, Error>;
+
  public:
   using value_type = T;
   using error_type = Error;
@@ -128,14 +132,15 @@ class [[nodiscard]] Result {
   auto transform(F&& f) && {
     return map(std::move(*this), std::forward<F>(f));
   }
-  // Returns the value, or else f(error), which must convert to this type.
+  // Returns the value, or else f(error), which must be this type or an Error.
   template <class F>
-  Result or_else(F&& f) const& {
+  requires recovers<F> Result or_else(F&& f)
+  const& {
     if (has_value()) return *this;
     return std::invoke(std::forward<F>(f), error());
   }
   template <class F>
-  Result or_else(F&& f) && {
+  requires recovers<F> Result or_else(F&& f) && {
     if (has_value()) return std::move(*this);
     return std::invoke(std::forward<F>(f), error());
   }

@@ -68,6 +68,10 @@ TEST(Result, AnErrorSkipsTheChainUntilItIsHandled) {
                              return Error{error.code, "field", error.detail};
                            });
   EXPECT_EQ(to_string(renamed.error()), "field: why");
+  const auto accepts = [](auto recover) {
+    return requires { Result<int>{1}.or_else(recover); };
+  };
+  EXPECT_FALSE(accepts([](const Error&) { return 1; }));
   EXPECT_EQ(*renamed.or_else([](const Error&) { return Result<int>{7}; }), 7);
 }
 
