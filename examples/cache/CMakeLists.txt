@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG 0032fe506c10dc6ef8d43111264a41c306af566e)
+    GIT_TAG 681dd8eee7b053a969ac4403dff818aa97e386ec)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.12 REQUIRED)
