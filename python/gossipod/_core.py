@@ -118,11 +118,12 @@ def running_nodes() -> "list[Core[Any]]":
 
 
 def leave_all() -> None:
-    """Makes the running nodes leave, without an event loop. Ignores errors."""
+    """Makes the running nodes leave and stop, without an event loop. Ignores errors."""
     for node in running_nodes():
         restarts = node._begin_leave is not lib.gossipod_begin_leave
         leave = lib.gossipod_leave_for_restart if restarts else lib.gossipod_leave
         leave(node._node, int(node._leave_timeout * 1e9), _library.new_error())
+        node.stop()
 
 
 def ends_wait(verdict: object, expired: bool, timeout: float | None) -> bool:

@@ -40,6 +40,11 @@ def main():
     print(flush=True)
     list(node.events())
 main()"""
+SERVICES["thread"] = SERVICES["no with block"].removesuffix("main()") + """
+import threading, time
+threading.Thread(target=main).start()
+time.sleep(999)
+"""
 SERVICES["forked child"] = SERVICES["no with block"].removesuffix("main()") + """
 import multiprocessing, signal
 signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
