@@ -27,7 +27,8 @@ class Cache final : public gossipod::EventHandler {
   gossipod::Result<void> get(const std::string& key);
   // Call about once a second. Repeats the transfers that were not confirmed.
   void retry();
-  // Hands all entries to their next owners, and leaves the cluster.
+  // Hands all entries to their next owners, and leaves the cluster. If they do not respond, it
+  // fails and keeps the rest.
   gossipod::Result<void> leave();
   [[nodiscard]] std::size_t size() const;  // of this member's shard
 
