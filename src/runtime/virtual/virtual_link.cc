@@ -47,6 +47,8 @@ Result<LinkRef> VirtualLinks::attach(const LinkOptions& options, Sink& sink) {
   bound_.emplace(port.local, link);
   sinks_.emplace(&sink, link);
   if (port.local.is_unspecified()) ++wildcards_;
+  ever_bound_.insert(port.local);
+  had_wildcards_ = had_wildcards_ || wildcards_ > 0;
   network_.set_deadline(link);
   return link;
 }
@@ -116,6 +118,15 @@ std::optional<LinkRef> VirtualLinks::bound_to(const Endpoint& endpoint) const {
   return found == bound_.end() ? std::nullopt : std::optional{found->second};
 }
 
+Endpoint VirtualLinks::binding_of(const Endpoint& endpoint) const {
+  if (!had_wildcards_ || ever_bound_.contains(endpoint)) return endpoint;
+  if (const auto link = find(endpoint)) return ports_[link->slot]->local;
+  for (const Endpoint& any : wildcards(endpoint.port)) {
+    if (ever_bound_.contains(any)) return any;
+  }
+  return endpoint;
+}
+
 std::optional<LinkRef> VirtualLinks::of(const Sink& sink) const {
   const auto found = sinks_.find(&sink);
   return found == sinks_.end() ? std::nullopt : std::optional{found->second};
@@ -138,7 +149,7 @@ std::size_t VirtualLinks::send(LinkRef link, std::span<const TxDatagram> batch) 
   if (from == nullptr) return 0;
   for (const TxDatagram& datagram : batch) {
     ++tally_.sent;
-    const Endpoint to = network_.conditions().inside_of(datagram.to.endpoint);
+    const Endpoint to = binding_of(network_.conditions().inside_of(datagram.to.endpoint));
     const bool twice = network_.conditions().duplicates();
     const bool lost = network_.conditions().loses() ||
                       !network_.conditions().passes_datagrams(from->local, to) ||

@@ -36,7 +36,7 @@ class LinkHandle final : public Link {
   }
 
   void open(StreamId stream, const Peer& to) override {
-    network_->streams().open(self_, stream, to.endpoint);
+    network_->streams().open(self_, stream, network_->links().binding_of(to.endpoint));
   }
   void write(StreamId stream, SharedBytes bytes) override {
     network_->streams().write(self_, stream, std::move(bytes));
@@ -98,6 +98,10 @@ struct VirtualLoop::Impl {
   explicit Impl(const VirtualOptions& options)
       : network{std::make_shared<VirtualNetwork>(options)}, entropy{~options.seed} {}
 
+  [[nodiscard]] Endpoint bound(const Endpoint& member) const {
+    return network->links().binding_of(member);
+  }
+
   std::shared_ptr<VirtualNetwork> network;
   SeededEntropy entropy;
 };
@@ -148,64 +152,67 @@ void VirtualLoop::set_conditions(const VirtualConditions& conditions) {
   impl_->network->conditions().set_conditions(conditions);
 }
 void VirtualLoop::cut(const Endpoint& from, const Endpoint& to) {
-  impl_->network->conditions().cut(from, to);
+  impl_->network->conditions().cut(impl_->bound(from), impl_->bound(to));
 }
 void VirtualLoop::cut_datagrams(const Endpoint& from, const Endpoint& to) {
-  impl_->network->conditions().cut_datagrams(from, to);
+  impl_->network->conditions().cut_datagrams(impl_->bound(from), impl_->bound(to));
 }
 void VirtualLoop::cut_streams(const Endpoint& from, const Endpoint& to) {
-  impl_->network->conditions().cut_streams(from, to);
+  impl_->network->conditions().cut_streams(impl_->bound(from), impl_->bound(to));
 }
 void VirtualLoop::reject_streams(const Endpoint& from, const Endpoint& to) {
-  impl_->network->conditions().reject_streams(from, to);
+  impl_->network->conditions().reject_streams(impl_->bound(from), impl_->bound(to));
 }
 void VirtualLoop::cut_both_ways(const Endpoint& one, const Endpoint& other) {
   cut(one, other);
   cut(other, one);
 }
 void VirtualLoop::heal(const Endpoint& from, const Endpoint& to) {
-  impl_->network->conditions().heal(from, to);
+  impl_->network->conditions().heal(impl_->bound(from), impl_->bound(to));
 }
 void VirtualLoop::set_group(const Endpoint& member, std::uint32_t group) {
-  impl_->network->conditions().set_group(member, group);
+  impl_->network->conditions().set_group(impl_->bound(member), group);
 }
 void VirtualLoop::heal_all() { impl_->network->conditions().heal_all(); }
 void VirtualLoop::stall(const Endpoint& member, Duration span) {
-  impl_->network->stall(member, span);
+  impl_->network->stall(impl_->bound(member), span);
 }
-void VirtualLoop::kill(const Endpoint& member) { impl_->network->links().kill(member); }
+void VirtualLoop::kill(const Endpoint& member) {
+  impl_->network->links().kill(impl_->bound(member));
+}
 void VirtualLoop::lose_host(const Endpoint& member) {
-  impl_->network->conditions().set_down(member, true);
-  impl_->network->streams().lose_all(member);
+  impl_->network->conditions().set_down(impl_->bound(member), true);
+  impl_->network->streams().lose_all(impl_->bound(member));
   kill(member);
 }
 void VirtualLoop::boot_host(const Endpoint& member) {
-  impl_->network->conditions().set_down(member, false);
+  impl_->network->conditions().set_down(impl_->bound(member), false);
 }
 void VirtualLoop::forget_flows(const Endpoint& member, VirtualUnknownFlow then) {
-  impl_->network->streams().forget_flows(member, then);
+  impl_->network->streams().forget_flows(impl_->bound(member), then);
 }
 void VirtualLoop::set_flow_timeout(const Endpoint& member, Duration idle, VirtualUnknownFlow then) {
-  impl_->network->conditions().set_flow_timeout(member, {idle, then});
+  impl_->network->conditions().set_flow_timeout(impl_->bound(member), {idle, then});
 }
 void VirtualLoop::set_proxy(const Endpoint& member, VirtualProxy proxy) {
-  impl_->network->conditions().set_proxy(member, proxy);
+  impl_->network->conditions().set_proxy(impl_->bound(member), proxy);
 }
 void VirtualLoop::set_proxy_state(const Endpoint& member, VirtualProxyState state) {
-  if (state == VirtualProxyState::stopped) impl_->network->streams().close_flows(member);
-  impl_->network->conditions().set_proxy_state(member, state);
+  if (state == VirtualProxyState::stopped)
+    impl_->network->streams().close_flows(impl_->bound(member));
+  impl_->network->conditions().set_proxy_state(impl_->bound(member), state);
 }
 void VirtualLoop::set_nat(const Endpoint& member, const Endpoint& outside) {
-  impl_->network->conditions().set_nat(member, outside);
+  impl_->network->conditions().set_nat(impl_->bound(member), outside);
 }
 void VirtualLoop::set_delay(const Endpoint& member, Duration one_way) {
-  impl_->network->conditions().set_delay(member, one_way);
+  impl_->network->conditions().set_delay(impl_->bound(member), one_way);
 }
 
 std::uint64_t VirtualLoop::trace_hash() const { return impl_->network->trace().hash(); }
 const VirtualTally& VirtualLoop::tally() const { return impl_->network->links().tally(); }
 VirtualKeptStreams VirtualLoop::kept_streams(const Endpoint& member) const {
-  return impl_->network->streams().kept_streams(member);
+  return impl_->network->streams().kept_streams(impl_->bound(member));
 }
 
 }  // namespace gossipod::inline v0

@@ -5,6 +5,6 @@ gossipod_test(unit_cluster
     isolation_test.cc leader_test.cc members_builder_test.cc merge_waiting_test.cc metadata_test.cc
     own_address_test.cc parts_test.cc pending_test.cc rendezvous_test.cc seeds_test.cc
     to_string_test.cc operation_results_test.cc capacity_queue_test.cc state_events_test.cc
-    missed_notices_test.cc serf_queue_test.cc key_usage_test.cc reliable_size_test.cc sender_name_test.cc
-    timeouts_test.cc
+    missed_notices_test.cc serf_queue_test.cc key_usage_test.cc reliable_size_test.cc
+    sender_name_test.cc timeouts_test.cc virtual_faults_test.cc
   LABELS unit threads)
