@@ -43,7 +43,8 @@ SharedBytes StreamOutput::wrap(const SharedBytes& message, const Endpoint& to, b
   SharedBytes inner = pays ? compress(message) : message;
   if (exceeds_frame(*inner)) inner = message;  // compression enlarges random data
   // Any other exchange fails visibly when the peer rejects the frame.
-  if (exceeds_frame(*inner) && wire::Type{message->front()} == wire::Type::user) return nullptr;
+  const bool is_one_way = with_label && wire::Type{message->front()} == wire::Type::user;
+  if (is_one_way && exceeds_frame(*inner)) return nullptr;
   const bool label = with_label && !envelope_.settings().label.empty();
   if (!envelope_.seals() && !label) return inner;
   envelope::Nonce nonce{};

@@ -21,7 +21,7 @@ class StreamOutput {
       : envelope_{envelope}, entropy_{entropy}, compression_{compression} {}
 
   // `with_label`: these are the first bytes on a stream that we dialed.
-  // Returns null if a user message is too large for an encrypted frame.
+  // Returns null if they are a user message that is too large for an encrypted frame.
   [[nodiscard]] SharedBytes wrap(const SharedBytes& message, const Endpoint& to, bool with_label);
   // The compressed form of what nobody holds any more.
   void forget_what_is_gone() {
