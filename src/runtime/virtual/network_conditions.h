@@ -38,6 +38,7 @@ class NetworkConditions {
   void cut_streams(const Endpoint& from, const Endpoint& to) { stream_cuts_.insert({from, to}); }
   void reject_streams(const Endpoint& from, const Endpoint& to) { rejections_.insert({from, to}); }
   void set_down(const Endpoint& host, bool down);
+  void boot_if(const auto& selects) { std::erase_if(down_, selects); }
   void set_flow_timeout(const Endpoint& host, FlowTimeout timeout) { timeouts_[host] = timeout; }
   void set_proxy(const Endpoint& host, VirtualProxy proxy) { proxies_[host] = proxy; }
   void set_proxy_state(const Endpoint& host, VirtualProxyState state) {

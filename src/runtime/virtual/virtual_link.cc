@@ -49,6 +49,9 @@ Result<LinkRef> VirtualLinks::attach(const LinkOptions& options, Sink& sink) {
   if (port.local.is_unspecified()) ++wildcards_;
   ever_bound_.insert(port.local);
   had_wildcards_ = had_wildcards_ || wildcards_ > 0;
+  if (port.local.is_unspecified()) {
+    network_.conditions().boot_if([&](const Endpoint& host) { return binding_of(host) == *local; });
+  }
   network_.set_deadline(link);
   return link;
 }
@@ -149,7 +152,7 @@ std::size_t VirtualLinks::send(LinkRef link, std::span<const TxDatagram> batch) 
   if (from == nullptr) return 0;
   for (const TxDatagram& datagram : batch) {
     ++tally_.sent;
-    const Endpoint to = binding_of(network_.conditions().inside_of(datagram.to.endpoint));
+    const Endpoint to = network_.conditions().inside_of(datagram.to.endpoint);
     const bool twice = network_.conditions().duplicates();
     const bool lost = network_.conditions().loses() ||
                       !network_.conditions().passes_datagrams(from->local, to) ||

@@ -57,7 +57,7 @@ class VirtualLinks {
   [[nodiscard]] std::optional<LinkRef> find(const Endpoint& endpoint) const;
   // Who is bound to exactly that.
   [[nodiscard]] std::optional<LinkRef> bound_to(const Endpoint& endpoint) const;
-  // The address under which faults apply to `endpoint`: a wildcard if only that was bound for it.
+  // Returns `endpoint`, or a wildcard if only that was ever bound for it.
   [[nodiscard]] Endpoint binding_of(const Endpoint& endpoint) const;
   [[nodiscard]] std::optional<LinkRef> of(const Sink& sink) const;
   [[nodiscard]] const VirtualTally& tally() const { return tally_; }

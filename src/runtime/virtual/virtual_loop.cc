@@ -5,6 +5,7 @@
 
 #include <memory>
 #include <utility>
+#include <vector>
 
 #include "base/rng.h"
 #include "runtime/virtual/virtual_link.h"
@@ -36,7 +37,7 @@ class LinkHandle final : public Link {
   }
 
   void open(StreamId stream, const Peer& to) override {
-    network_->streams().open(self_, stream, network_->links().binding_of(to.endpoint));
+    network_->streams().open(self_, stream, to.endpoint);
   }
   void write(StreamId stream, SharedBytes bytes) override {
     network_->streams().write(self_, stream, std::move(bytes));
@@ -98,8 +99,13 @@ struct VirtualLoop::Impl {
   explicit Impl(const VirtualOptions& options)
       : network{std::make_shared<VirtualNetwork>(options)}, entropy{~options.seed} {}
 
+  // A link on a wildcard sends from that address, and receives at the one that its peers use.
   [[nodiscard]] Endpoint bound(const Endpoint& member) const {
     return network->links().binding_of(member);
+  }
+  [[nodiscard]] std::vector<Endpoint> addresses(const Endpoint& member) const {
+    if (bound(member) == member) return {member};
+    return {member, bound(member)};
   }
 
   std::shared_ptr<VirtualNetwork> network;
@@ -152,26 +158,38 @@ void VirtualLoop::set_conditions(const VirtualConditions& conditions) {
   impl_->network->conditions().set_conditions(conditions);
 }
 void VirtualLoop::cut(const Endpoint& from, const Endpoint& to) {
-  impl_->network->conditions().cut(impl_->bound(from), impl_->bound(to));
+  for (const Endpoint& one : impl_->addresses(from)) {
+    impl_->network->conditions().cut(one, to);
+  }
 }
 void VirtualLoop::cut_datagrams(const Endpoint& from, const Endpoint& to) {
-  impl_->network->conditions().cut_datagrams(impl_->bound(from), impl_->bound(to));
+  for (const Endpoint& one : impl_->addresses(from)) {
+    impl_->network->conditions().cut_datagrams(one, to);
+  }
 }
 void VirtualLoop::cut_streams(const Endpoint& from, const Endpoint& to) {
-  impl_->network->conditions().cut_streams(impl_->bound(from), impl_->bound(to));
+  for (const Endpoint& one : impl_->addresses(from)) {
+    impl_->network->conditions().cut_streams(one, to);
+  }
 }
 void VirtualLoop::reject_streams(const Endpoint& from, const Endpoint& to) {
-  impl_->network->conditions().reject_streams(impl_->bound(from), impl_->bound(to));
+  for (const Endpoint& one : impl_->addresses(from)) {
+    impl_->network->conditions().reject_streams(one, to);
+  }
 }
 void VirtualLoop::cut_both_ways(const Endpoint& one, const Endpoint& other) {
   cut(one, other);
   cut(other, one);
 }
 void VirtualLoop::heal(const Endpoint& from, const Endpoint& to) {
-  impl_->network->conditions().heal(impl_->bound(from), impl_->bound(to));
+  for (const Endpoint& one : impl_->addresses(from)) {
+    impl_->network->conditions().heal(one, to);
+  }
 }
 void VirtualLoop::set_group(const Endpoint& member, std::uint32_t group) {
-  impl_->network->conditions().set_group(impl_->bound(member), group);
+  for (const Endpoint& one : impl_->addresses(member)) {
+    impl_->network->conditions().set_group(one, group);
+  }
 }
 void VirtualLoop::heal_all() { impl_->network->conditions().heal_all(); }
 void VirtualLoop::stall(const Endpoint& member, Duration span) {
@@ -181,32 +199,45 @@ void VirtualLoop::kill(const Endpoint& member) {
   impl_->network->links().kill(impl_->bound(member));
 }
 void VirtualLoop::lose_host(const Endpoint& member) {
-  impl_->network->conditions().set_down(impl_->bound(member), true);
-  impl_->network->streams().lose_all(impl_->bound(member));
+  for (const Endpoint& one : impl_->addresses(member)) {
+    impl_->network->conditions().set_down(one, true);
+    impl_->network->streams().lose_all(one);
+  }
   kill(member);
 }
 void VirtualLoop::boot_host(const Endpoint& member) {
-  impl_->network->conditions().set_down(impl_->bound(member), false);
+  for (const Endpoint& one : impl_->addresses(member)) {
+    impl_->network->conditions().set_down(one, false);
+  }
 }
 void VirtualLoop::forget_flows(const Endpoint& member, VirtualUnknownFlow then) {
-  impl_->network->streams().forget_flows(impl_->bound(member), then);
+  for (const Endpoint& one : impl_->addresses(member)) {
+    impl_->network->streams().forget_flows(one, then);
+  }
 }
 void VirtualLoop::set_flow_timeout(const Endpoint& member, Duration idle, VirtualUnknownFlow then) {
-  impl_->network->conditions().set_flow_timeout(impl_->bound(member), {idle, then});
+  for (const Endpoint& one : impl_->addresses(member)) {
+    impl_->network->conditions().set_flow_timeout(one, {idle, then});
+  }
 }
 void VirtualLoop::set_proxy(const Endpoint& member, VirtualProxy proxy) {
-  impl_->network->conditions().set_proxy(impl_->bound(member), proxy);
+  for (const Endpoint& one : impl_->addresses(member)) {
+    impl_->network->conditions().set_proxy(one, proxy);
+  }
 }
 void VirtualLoop::set_proxy_state(const Endpoint& member, VirtualProxyState state) {
-  if (state == VirtualProxyState::stopped)
-    impl_->network->streams().close_flows(impl_->bound(member));
-  impl_->network->conditions().set_proxy_state(impl_->bound(member), state);
+  for (const Endpoint& one : impl_->addresses(member)) {
+    if (state == VirtualProxyState::stopped) impl_->network->streams().close_flows(one);
+    impl_->network->conditions().set_proxy_state(one, state);
+  }
 }
 void VirtualLoop::set_nat(const Endpoint& member, const Endpoint& outside) {
   impl_->network->conditions().set_nat(impl_->bound(member), outside);
 }
 void VirtualLoop::set_delay(const Endpoint& member, Duration one_way) {
-  impl_->network->conditions().set_delay(impl_->bound(member), one_way);
+  for (const Endpoint& one : impl_->addresses(member)) {
+    impl_->network->conditions().set_delay(one, one_way);
+  }
 }
 
 std::uint64_t VirtualLoop::trace_hash() const { return impl_->network->trace().hash(); }
