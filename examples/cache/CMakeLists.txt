@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG 2c6def3f2b85fdc47f21879894504ec508434e78)
+    GIT_TAG c23af9d7be3bff920621f00c4073cf01a01a5109)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.12 REQUIRED)
