@@ -123,7 +123,8 @@ OPTION(packet_bytes, network, between(limits::packet_bytes_min, limits::udp_payl
 OPTION(stream_timeout, network, from(1ms),
        "Timeout for a TCP connect and for each phase of a TCP exchange")
 OPTION(protocol_version, network, between(1, 5),
-       "Version of memberlist's protocol to send; 1 is only for very old clusters, and needs one port for all members")
+       "Version of memberlist's protocol to send; 1 is only for very old clusters, "
+       "and needs one port for all members")
 CUSTOM(delegate_versions, network, any,
        "MIN:MAX:CURRENT protocol versions of a layer on top; Serf requires 2:5:5",
        to_value_text(config.delegate_min) + ":" + to_value_text(config.delegate_max) + ":" +
