@@ -4,6 +4,7 @@ import asyncio
 import inspect
 import itertools
 import os
+import time
 import warnings
 import weakref
 from collections.abc import Callable, Iterable, Mapping
@@ -22,6 +23,7 @@ LEAVE_TIMEOUT = 10.0  # seconds; how long the end of a `with` block waits for a 
 
 E = TypeVar("E")  # the events of a node
 M = TypeVar("M")  # its member list
+T = TypeVar("T")
 MemberOrName: TypeAlias = str | Member | SerfMember
 
 
@@ -37,9 +39,9 @@ def leaves_gracefully(ending: BaseException | None) -> bool:
     return ending is None or isinstance(ending, requests)
 
 
-def listed(texts: Iterable[str]) -> list[str]:
+def listed(items: Iterable[T]) -> list[T | str]:
     """Treats a single string as one item, not as a sequence of characters."""
-    return [texts] if isinstance(texts, str) else list(texts)
+    return [items] if isinstance(items, str) else list(items)
 
 
 def c_key(key: bytes | str) -> Any:
@@ -119,10 +121,14 @@ def running_nodes() -> "list[Core[Any]]":
 
 def leave_all() -> None:
     """Makes the running nodes leave and stop, without an event loop. Ignores errors."""
-    for node in running_nodes():
+    nodes, began = running_nodes(), time.monotonic()
+    for node in nodes:  # so that a slow leave does not delay the others
+        node._begin_leave(node._node, next(node._tags))
+    for node in nodes:
         restarts = node._begin_leave is not lib.gossipod_begin_leave
         leave = lib.gossipod_leave_for_restart if restarts else lib.gossipod_leave
-        leave(node._node, int(node._leave_timeout * 1e9), _library.new_error())
+        remaining = max(0.0, began + node._leave_timeout - time.monotonic())
+        leave(node._node, int(remaining * 1e9), _library.new_error())
         node.stop()
 
 

@@ -190,7 +190,7 @@ def query(
     if timeout is not None and duration <= 0:
         raise ConfigError(f"{timeout}: must be greater than zero", "timeout")
     made = Arguments()
-    names = [made.data(name_of(node)) for node in ([nodes] if isinstance(nodes, str) else nodes)]
+    names = [made.data(name_of(node)) for node in listed(nodes)]
     patterns = made.tags({} if tags is None else tags)
     settings = ffi.new("gossipod_query_options*", {
         "struct_size": ffi.sizeof("gossipod_query_options"),

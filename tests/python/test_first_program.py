@@ -145,6 +145,29 @@ def test_a_later_sigterm_ends_a_program_that_lost_the_first(options: dict[str, A
         assert isinstance(first(anna, Left | Failed), Left)
 
 
+def test_a_slow_leave_does_not_delay_the_other_nodes(options: dict[str, Any]) -> None:
+    with sync.Serf("anna", **options) as anna:
+        program = f"""
+import gossipod, time
+gossipod.exit_on_sigterm()
+nodes = [gossipod.sync.Serf(name, leave_propagate_delay=600, **{options!r}) for name in "bc"]
+for node in nodes:
+    node.start()
+    node.join({anna.address!r})
+print(flush=True)
+time.sleep(999)"""
+        with subprocess.Popen([sys.executable, "-c", program], stdout=subprocess.PIPE) as others:
+            assert others.stdout is not None
+            try:
+                others.stdout.readline()
+                anna.wait_until(lambda members: len(members) == 3, PATIENCE)
+                others.terminate()
+                anna.wait_until(lambda members: len(members) == 1, PATIENCE)
+                assert others.poll() is None
+            finally:
+                others.kill()
+
+
 def test_a_query_selects_member_objects(options: dict[str, Any]) -> None:
     with sync.Serf("anna", **options) as anna:
         assert next(iter(anna.query("q", nodes=anna.members().values(), acks=True)))
