@@ -59,6 +59,15 @@ Rendezvous Cache::owners() const {
                     }};
 }
 
+// Returns the key's owner, unless the key stays here. Nothing goes back to its sender, because two
+// members may disagree about the owner for a moment.
+std::optional<std::string> Cache::next_hop(const Rendezvous& all, const std::string& key,
+                                           const std::string& sender) const {
+  const auto* const owner = all.owner(key);
+  if (owner == nullptr || owner->name() == name_ || owner->name() == sender) return std::nullopt;
+  return std::string{owner->name()};
+}
+
 // --- Requests and replies
 
 Result<void> Cache::put(const std::string& key, const std::string& value) {
@@ -68,25 +77,21 @@ Result<void> Cache::put(const std::string& key, const std::string& value) {
   return write(key, with_time(value), name_);
 }
 
-// Nothing goes back to its sender, because two members may disagree about the owner for a moment.
 Result<void> Cache::write(const std::string& key, const std::string& value,
                           const std::string& sender) {
   std::unique_lock lock{mutex_};
-  const Rendezvous all = owners();
-  const auto* const owner = all.owner(key);
-  if (owner == nullptr || owner->name() == name_ || owner->name() == sender) {
+  const auto owner = next_hop(owners(), key, sender);
+  if (!owner) {
     keep_later(entries_[key], value);
     return {};
   }
   lock.unlock();
-  return node_->send_reliable(owner->name(), encode("put", {{key, value}}), timeout);
+  return node_->send_reliable(*owner, encode("put", {{key, value}}), timeout);
 }
 
 Result<void> Cache::get(const std::string& key) {
-  const Rendezvous all = owners();
-  const auto* const owner = all.owner(key);
-  if (owner != nullptr && owner->name() != name_) {
-    return node_->send_reliable(owner->name(), encode("get", {{key, ""}}), timeout);
+  if (const auto owner = next_hop(owners(), key, name_)) {
+    return node_->send_reliable(*owner, encode("get", {{key, ""}}), timeout);
   }
   on_reply_(key, find(key));
   return {};
@@ -196,9 +201,8 @@ void Cache::place(Entries entries, const std::string& sender) {
   const Rendezvous all = owners();
   while (!entries.empty()) {
     auto entry = entries.extract(entries.begin());
-    const auto* const owner = all.owner(entry.key());
-    const bool stays = owner == nullptr || owner->name() == name_ || owner->name() == sender;
-    Entries& target = stays ? entries_ : transfers_[std::string{owner->name()}].waiting;
+    const auto owner = next_hop(all, entry.key(), sender);
+    Entries& target = owner ? transfers_[*owner].waiting : entries_;
     keep_later(target[entry.key()], std::move(entry.mapped()));
   }
 }

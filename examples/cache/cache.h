@@ -56,6 +56,9 @@ class Cache final : public gossipod::EventHandler {
   void send_batches();
   [[nodiscard]] std::size_t moving() const;
   [[nodiscard]] gossipod::Rendezvous owners() const;
+  [[nodiscard]] std::optional<std::string> next_hop(const gossipod::Rendezvous& all,
+                                                    const std::string& key,
+                                                    const std::string& sender) const;
   [[nodiscard]] std::optional<std::string> find(const std::string& key) const;
 
   OnReply on_reply_;

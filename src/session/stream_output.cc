@@ -36,14 +36,13 @@ bool is_large_pull(Bytes message) {
 
 }  // namespace
 
-SharedBytes StreamOutput::wrap(const SharedBytes& message, const Endpoint& to, bool with_label) {
+SharedBytes StreamOutput::wrap(const SharedBytes& message, const Endpoint& to, bool with_label,
+                               bool is_one_way) {
   GOSSIPOD_ASSERT(message != nullptr && !message->empty());
   const bool pays = compression_ && !is_large_pull(*message) &&
                     (message->size() < copied_from || !to.is_loopback());
   SharedBytes inner = pays ? compress(message) : message;
   if (exceeds_frame(*inner)) inner = message;  // compression enlarges random data
-  // Any other exchange fails visibly when the peer rejects the frame.
-  const bool is_one_way = with_label && wire::Type{message->front()} == wire::Type::user;
   if (is_one_way && exceeds_frame(*inner)) return nullptr;
   const bool label = with_label && !envelope_.settings().label.empty();
   if (!envelope_.seals() && !label) return inner;

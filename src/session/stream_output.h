@@ -21,8 +21,10 @@ class StreamOutput {
       : envelope_{envelope}, entropy_{entropy}, compression_{compression} {}
 
   // `with_label`: these are the first bytes on a stream that we dialed.
-  // Returns null if they are a user message that is too large for an encrypted frame.
-  [[nodiscard]] SharedBytes wrap(const SharedBytes& message, const Endpoint& to, bool with_label);
+  // Returns null if a one-way message is too large for an encrypted frame. Any other exchange fails
+  // visibly when the peer rejects the frame.
+  [[nodiscard]] SharedBytes wrap(const SharedBytes& message, const Endpoint& to, bool with_label,
+                                 bool is_one_way);
   // The compressed form of what nobody holds any more.
   void forget_what_is_gone() {
     if (last_packed_ != nullptr && last_.expired()) last_packed_.reset();

@@ -264,12 +264,12 @@ void StreamTable::open(TimePoint now, const swim::StreamOrder& order) {
 
 std::optional<Counter> StreamTable::write(TimePoint now, Stream& stream,
                                           const SharedBytes& message) {
-  SharedBytes wrapped = output_.wrap(message, stream.peer, !stream.greeted);
+  stream.one_way = !stream.id.incoming() && wire::Type{message->front()} == wire::Type::user;
+  SharedBytes wrapped = output_.wrap(message, stream.peer, !stream.greeted, stream.one_way);
   if (wrapped == nullptr) return Counter::stream_drop_limit;
   if (envelope_.seals()) reporter_.count(Counter::seals);
   if (const auto full = hold(stream, wrapped)) return full;
   stream.greeted = true;
-  stream.one_way = wire::Type{message->front()} == wire::Type::user;
   if (stream.connecting) return std::nullopt;
   hand_over(stream, std::move(wrapped));
   if (stream.id.incoming()) set_deadline(stream, now + timeout_);
