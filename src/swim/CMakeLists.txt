@@ -9,7 +9,8 @@ gossipod_layer(swim UNIT protocol
           detector/prober.cc detector/probes.cc detector/responder.cc detector/sender_watch.cc
           detector/stale_claims.cc detector/suspicions.cc detector/verdicts.cc
           gossip/dissemination.cc gossip/piggyback.cc gossip/recent_broadcasts.cc
-          gossip/outgoing_names.cc gossip/retransmission.cc gossip/user_messages.cc
+          gossip/origin_names.cc gossip/outgoing_names.cc gossip/retransmission.cc
+          gossip/user_messages.cc
           multicast/inbox.cc multicast/multicast.cc multicast/outbox.cc multicast/peer_repair.cc
           multicast/received_session.cc multicast/recipient.cc multicast/recipients.cc
           multicast/route_finder.cc

@@ -21,10 +21,11 @@ Result<void> Broadcasts::broadcast(TimePoint now, Bytes payload) {
     auto accepted = accept(now, {.payload = {payload.begin(), payload.end()}}, false);
     if (!accepted) return accepted;
   } else {
-    std::int64_t number = 0;  // at Level::basic every member gets it directly, without a marker
-    while (broadcast_id(number) == 0 && context_.config.level != Level::basic) {
-      number = broadcast_number(static_cast<std::uint32_t>(context_.rng.next() >> 33U), payload);
-    }
+    // At Level::basic every member gets it directly, without a marker.
+    const std::int64_t number =
+        context_.config.level == Level::basic
+            ? 0
+            : draw_named_number(context_.rng, context_.config.name, payload);
     if (!gossip(now, {number, payload, {now, {}, context_.config.name}})) {
       context_.reporter.count(Counter::broadcasts_refused);
       return Error{Errc::busy, {}, "the gossip queue is full; send less"};
@@ -74,6 +75,9 @@ Result<void> Broadcasts::accept(TimePoint now, StoredMessage message, bool also_
 }
 
 void Broadcasts::settle(TimePoint now) {
+  while (const auto one = origins_.poll(now)) {
+    context_.deliver(now, {.from = one->from, .payload = one->payload, .sender_name = one->origin});
+  }
   if (!multicast_) return;
   multicast_->watch(now);
   Outbox* const outbox = multicast_->outbox();
@@ -118,13 +122,14 @@ bool Broadcasts::gossip(TimePoint now, const GossipedBroadcast& broadcast) {
 bool Broadcasts::on_nack(TimePoint now, const Arrival& arrival, const wire::Nack& nack) {
   const std::string_view name = wire::checked_name(nack.sender_name);
   if (!nack.frame.empty()) {
-    if (comparison_.on()) open_multicast().on_frame(now, arrival, nack.frame, name);
+    if (comparison_.on()) {
+      open_multicast().on_frame(now, arrival, nack.frame, name);
+    } else {
+      origins_.on_frame(table_, nack.frame, name);
+    }
     return true;
   }
-  if (nack.broadcast == 0 && nack.broadcast_id == 0) {
-    if (!name.empty()) on_announcement(now, arrival, nack.announced, name);
-    return !name.empty();
-  }
+  if (nack.broadcast == 0 && nack.broadcast_id == 0) return false;
   marker_ = {arrival.from,
              arrival.at,
              nack.broadcast,
@@ -148,7 +153,8 @@ bool Broadcasts::on_user_message(TimePoint now, const Arrival& arrival, Bytes pa
 
 void Broadcasts::on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
                                  std::string_view name) {
-  if (number != 0 && log_.contains(number)) return;
+  if (!comparison_.on()) origins_.remember(number, name);
+  if (log_.contains(number)) return;
   announced_.add(arrival.at, arrival.from, number, name);
   const auto found = std::ranges::find(unnamed_, number, &Unnamed::number);
   if (found == unnamed_.end()) return;
@@ -161,6 +167,9 @@ void Broadcasts::on_gossip(TimePoint now, const Arrival& arrival, GossipedBroadc
   const std::int64_t number = broadcast.number;
   const Bytes payload = broadcast.payload;
   Provenance& provenance = broadcast.provenance;
+  if (!comparison_.on() && provenance.origin_name != wire::announced_name) {
+    origins_.remember(number, provenance.origin_name);
+  }
   if (log_.contains(number)) {
     if (const auto* known = recent_.find(number)) {
       dissemination_.on_heard(known->ticket, arrival.from);
@@ -176,6 +185,9 @@ void Broadcasts::on_gossip(TimePoint now, const Arrival& arrival, GossipedBroadc
     }
     provenance.origin_name = std::move(name);
   }
+  if (provenance.origin_name.empty()) {
+    provenance.origin_name = origins_.find(table_, number, payload);
+  }
   // Before it is logged, because on_multicast() skips logged numbers.
   const auto copy = offer_to_multicast(now, broadcast);
   if (copy == Copy::ignored) return;
@@ -183,6 +195,7 @@ void Broadcasts::on_gossip(TimePoint now, const Arrival& arrival, GossipedBroadc
   forward(now, arrival.from, broadcast);
   // An earlier process of this member may have received what is older than this one.
   if (copy == Copy::unknown && provenance.sent_at.value_or(now) >= context_.started) {
+    if (provenance.origin_name.empty() && origins_.hold(now, arrival.from, number, payload)) return;
     context_.deliver(
         now, {.from = arrival.from, .payload = payload, .sender_name = provenance.origin_name});
   }
@@ -193,11 +206,8 @@ Broadcasts::Copy Broadcasts::offer_to_multicast(TimePoint now, const GossipedBro
   const auto& [sent_at, encoded_id, origin_name] = broadcast.provenance;
   auto id = wire::decode_message_id(as_bytes(encoded_id));
   if (!id && multicast_) id = multicast_->identify(broadcast.number);
-  if (!id) {
-    const bool is_multicast =
-        has_session_tag(broadcast.number) && !has_short_mark(broadcast.number, broadcast.payload);
-    return is_multicast ? Copy::ignored : Copy::unknown;
-  }
+  if (!id)
+    return is_multicast_copy(broadcast.number, broadcast.payload) ? Copy::ignored : Copy::unknown;
   Multicast& multicast = open_multicast();
   if (sent_at) {
     multicast.on_copy(

@@ -10,6 +10,7 @@
 
 #include <gossipod/swim/types.h>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -19,6 +20,7 @@
 #include "swim/gossip/announced_names.h"
 #include "swim/gossip/broadcast_log.h"
 #include "swim/gossip/dissemination.h"
+#include "swim/gossip/origin_names.h"
 #include "swim/gossip/recent_broadcasts.h"
 #include "swim/multicast/multicast.h"
 #include "swim/sync/comparison.h"
@@ -52,8 +54,10 @@ class Broadcasts final : private MulticastReceiver {
   [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy() { return gossip_copies_.pop(); }
 
   // --- Input
-  // Returns false if the nack is an ordinary one, not a marker, a frame or an announcement.
+  // Returns false if the nack is neither a marker nor a frame.
   bool on_nack(TimePoint now, const Arrival& arrival, const wire::Nack& nack);
+  void on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
+                       std::string_view name);
   // Returns false if the user message has no marker.
   bool on_user_message(TimePoint now, const Arrival& arrival, Bytes payload);
   void on_gossip_copy(TimePoint now, const GossipCopy& copy);
@@ -64,7 +68,7 @@ class Broadcasts final : private MulticastReceiver {
     if (multicast_) multicast_->on_deadline(now);
   }
   [[nodiscard]] TimePoint next_deadline() const {
-    return multicast_ ? multicast_->next_deadline() : never;
+    return std::min(origins_.next_deadline(), multicast_ ? multicast_->next_deadline() : never);
   }
 
   // --- Output
@@ -103,8 +107,6 @@ class Broadcasts final : private MulticastReceiver {
     Provenance provenance;
   };
 
-  void on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
-                       std::string_view name);
   void on_gossip(TimePoint now, const Arrival& arrival, GossipedBroadcast broadcast);
   void on_multicast(TimePoint now, const ReceivedOrigin& origin, std::int64_t number,
                     const StoredMessage& message) override;
@@ -131,6 +133,7 @@ class Broadcasts final : private MulticastReceiver {
   const Reconnect& reconnect_;
   Probes& probes_;
   AnnouncedNames& announced_;
+  OriginNames origins_;
   Marker marker_;
   std::vector<Unnamed> unnamed_;
   TimePoint refuses_from_ = never;

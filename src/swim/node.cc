@@ -38,6 +38,7 @@
 #include "swim/sync/stream_handler.h"
 #include "swim/trace.h"
 #include "swim/transmitter.h"
+#include "wire/name_trailer.h"
 
 namespace gossipod::swim {
 
@@ -282,7 +283,12 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
         if (p.state) p.state->on_frame(now, arrival.from, m.state_frame);
         return;
       }
-      if (p.broadcasts.on_nack(now, arrival, m)) return p.user_messages.deliver_held(now, arrival);
+      if (p.broadcasts.on_nack(now, arrival, m)) return;
+      if (const std::string_view name = wire::checked_name(m.sender_name); !name.empty()) {
+        return wire::names_a_datagram(m.announced)
+                   ? p.user_messages.on_announcement(now, arrival, m.announced, name)
+                   : p.broadcasts.on_announcement(now, arrival, m.announced, name);
+      }
       p.context.reporter.count(Counter::nacks_received);
       p.compare(now, p.prober.asked_helper(m.sequence, sender), arrival.from, m.digest);
       if (p.probes.on_nack(now, arrival.from, m)) return;

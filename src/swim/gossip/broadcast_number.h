@@ -4,6 +4,7 @@
 // identify the same broadcast, and two broadcasts collide with a probability of 2^-63.
 //
 // The first release drew the whole number at random, so its broadcasts have no short mark.
+// Neither have the numbers of origin_names.h and gossip_number.h.
 #pragma once
 
 #include <gossipod/bytes.h>

@@ -57,11 +57,13 @@ void UserMessages::hold(const Arrival& arrival, Bytes payload) {
   held_.push_back({arrival, {payload.begin(), payload.end()}});
 }
 
-void UserMessages::deliver_held(TimePoint now, const Arrival& announcement) {
+void UserMessages::on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
+                                   std::string_view name) {
+  announced_.add(arrival.at, arrival.from, number, name);
   for (Held& held : std::exchange(held_, {})) {
-    if (announcement.at - held.arrival.at >= AnnouncedNames::source_lifetime) {
+    if (arrival.at - held.arrival.at >= AnnouncedNames::source_lifetime) {
       context_.reporter.count(Counter::user_messages_dropped);
-    } else if (held.arrival.from == announcement.from) {
+    } else if (held.arrival.from == arrival.from) {
       on_datagram(now, held.arrival, {held.payload, wire::announced_name});
     } else {
       held_.push_back(std::move(held));

@@ -29,8 +29,8 @@ class UserMessages {
         announced_{announced} {}
 
   void on_datagram(TimePoint now, const Arrival& arrival, const wire::User& message);
-  // Call after a nack that may have been an announcement.
-  void deliver_held(TimePoint now, const Arrival& announcement);
+  void on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
+                       std::string_view name);
   void on_reliable(TimePoint now, const Endpoint& from, const wire::User& message);
   void send(TimePoint now, OperationId operation, const Peer& to, Bytes payload);
   void send_reliable(TimePoint now, OperationId operation, const Peer& to, Bytes payload);
