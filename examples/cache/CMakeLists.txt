@@ -9,7 +9,7 @@ if(GOSSIPOD_REPOSITORY)
     GIT_TAG c23af9d7be3bff920621f00c4073cf01a01a5109)
   FetchContent_MakeAvailable(gossipod)
 else()
-  find_package(gossipod 0.12 REQUIRED)
+  find_package(gossipod 0.13 REQUIRED)
 endif()
 
 add_library(sharded_cache STATIC cache.cc)

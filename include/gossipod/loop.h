@@ -81,6 +81,8 @@ class Loop {
       const = 0;  // the backend: "asio", "io_uring", "virtual"
   // What it uses of its kernel that not every kernel has, in words; for the log.
   [[nodiscard]] virtual std::string features() const { return {}; }
+  // A node has started on the link at `bound`, and its peers will know it as `advertised`.
+  virtual void on_advertised(const Endpoint& /*bound*/, const Endpoint& /*advertised*/) {}
 
   // What the nodes on this loop share: theirs; to be touched on the loop's thread only.
   [[nodiscard]] std::weak_ptr<void>& attachment() { return attachment_; }

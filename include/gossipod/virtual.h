@@ -92,6 +92,8 @@ class GOSSIPOD_EXPORT VirtualLoop final : public Loop {
   [[nodiscard]] Entropy& entropy() override;
   [[nodiscard]] bool turned_by_caller() const override;
   [[nodiscard]] std::string_view body() const override;
+  // Makes the faults of `advertised` apply to a link on 0.0.0.0 or ::.
+  void on_advertised(const Endpoint& bound, const Endpoint& advertised) override;
 
   // Turns until that much time has passed.
   void run_for(Duration span);

@@ -81,6 +81,7 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
     abandon();
     return fitted.error();
   }
+  loop.on_advertised(link_->local(), fitted->advertise.value_or(link_->local()));
 
   const TimePoint now = loop.now();
   swim::NodeContext node;

@@ -5,16 +5,40 @@
 #include <algorithm>
 
 namespace gossipod::runtime {
-namespace {
 
-template <class Map>
-typename Map::mapped_type setting_of(const Map& settings, const Endpoint& host,
-                                     const typename Map::mapped_type& fallback = {}) {
-  const auto found = settings.empty() ? settings.end() : settings.find(host);
-  return found == settings.end() ? fallback : found->second;
+void NetworkConditions::set_advertised(const Endpoint& bound, const Endpoint& advertised) {
+  std::erase_if(advertised_, [&](const auto& entry) { return entry.second == advertised; });
+  if (!bound.is_unspecified()) return;
+  advertised_[bound] = advertised;
+  set_down(advertised, false);
 }
 
-}  // namespace
+Endpoint NetworkConditions::binding_of(const Endpoint& host) const {
+  for (const auto& [wildcard, advertised] : advertised_) {
+    if (advertised == host) return wildcard;
+  }
+  return host;
+}
+
+const Endpoint& NetworkConditions::advertised_by(const Endpoint& host) const {
+  const auto found = advertised_.empty() ? advertised_.end() : advertised_.find(host);
+  return found == advertised_.end() ? host : found->second;
+}
+
+bool NetworkConditions::contains(const Ways& ways, const Endpoint& from, const Endpoint& to) const {
+  if (ways.empty()) return false;
+  return ways.contains({from, to}) ||
+         (!advertised_.empty() && ways.contains({advertised_by(from), advertised_by(to)}));
+}
+
+template <class T>
+T NetworkConditions::setting_of(const std::unordered_map<Endpoint, T, EndpointHash>& settings,
+                                const Endpoint& host, const T& fallback) const {
+  if (settings.empty()) return fallback;
+  auto found = settings.find(host);
+  if (found == settings.end() && !advertised_.empty()) found = settings.find(advertised_by(host));
+  return found == settings.end() ? fallback : found->second;
+}
 
 void NetworkConditions::set_conditions(const VirtualConditions& conditions) {
   GOSSIPOD_ASSERT(conditions.latency_min >= Duration::zero());
@@ -62,15 +86,15 @@ void NetworkConditions::heal_all() {
 
 bool NetworkConditions::passes(const Endpoint& from, const Endpoint& to) const {
   if (!groups_.empty() && group(from) != group(to)) return false;
-  return cuts_.empty() || !cuts_.contains({from, to});
+  return !contains(cuts_, from, to);
 }
 
 bool NetworkConditions::passes_datagrams(const Endpoint& from, const Endpoint& to) const {
-  return passes(from, to) && (datagram_cuts_.empty() || !datagram_cuts_.contains({from, to}));
+  return passes(from, to) && !contains(datagram_cuts_, from, to);
 }
 
 bool NetworkConditions::passes_streams(const Endpoint& from, const Endpoint& to) const {
-  return passes(from, to) && (stream_cuts_.empty() || !stream_cuts_.contains({from, to}));
+  return passes(from, to) && !contains(stream_cuts_, from, to);
 }
 
 NetworkConditions::FlowTimeout NetworkConditions::flow_timeout(const Endpoint& host) const {

@@ -38,7 +38,6 @@ class NetworkConditions {
   void cut_streams(const Endpoint& from, const Endpoint& to) { stream_cuts_.insert({from, to}); }
   void reject_streams(const Endpoint& from, const Endpoint& to) { rejections_.insert({from, to}); }
   void set_down(const Endpoint& host, bool down);
-  void boot_if(const auto& selects) { std::erase_if(down_, selects); }
   void set_flow_timeout(const Endpoint& host, FlowTimeout timeout) { timeouts_[host] = timeout; }
   void set_proxy(const Endpoint& host, VirtualProxy proxy) { proxies_[host] = proxy; }
   void set_proxy_state(const Endpoint& host, VirtualProxyState state) {
@@ -52,16 +51,20 @@ class NetworkConditions {
   void heal(const Endpoint& from, const Endpoint& to);
   void set_group(const Endpoint& member, std::uint32_t group);
   void heal_all();
+  // A link on a wildcard sends from that address, but has the conditions of `advertised` too.
+  void set_advertised(const Endpoint& bound, const Endpoint& advertised);
+  // Returns the wildcard that advertises `host`, or else `host`.
+  [[nodiscard]] Endpoint binding_of(const Endpoint& host) const;
 
   [[nodiscard]] bool passes(const Endpoint& from, const Endpoint& to) const;
   // Datagrams too.
   [[nodiscard]] bool passes_datagrams(const Endpoint& from, const Endpoint& to) const;
   [[nodiscard]] bool passes_streams(const Endpoint& from, const Endpoint& to) const;
   [[nodiscard]] bool rejects(const Endpoint& opener, const Endpoint& acceptor) const {
-    return !rejections_.empty() && rejections_.contains({opener, acceptor});
+    return contains(rejections_, opener, acceptor);
   }
   [[nodiscard]] bool is_down(const Endpoint& host) const {
-    return !down_.empty() && down_.contains(host);
+    return !down_.empty() && (down_.contains(host) || down_.contains(advertised_by(host)));
   }
   [[nodiscard]] FlowTimeout flow_timeout(const Endpoint& host) const;
   [[nodiscard]] VirtualProxy proxy(const Endpoint& host) const;
@@ -83,7 +86,13 @@ class NetworkConditions {
       return EndpointHash{}(pair.first) * 31 + EndpointHash{}(pair.second);
     }
   };
+  using Ways = std::unordered_set<std::pair<Endpoint, Endpoint>, PairHash>;
 
+  [[nodiscard]] const Endpoint& advertised_by(const Endpoint& host) const;
+  [[nodiscard]] bool contains(const Ways& ways, const Endpoint& from, const Endpoint& to) const;
+  template <class T>
+  [[nodiscard]] T setting_of(const std::unordered_map<Endpoint, T, EndpointHash>& settings,
+                             const Endpoint& host, const T& fallback = {}) const;
   bool chance(std::uint32_t per_thousand) {
     return per_thousand > 0 && rng_.below(std::uint32_t{1000}) < per_thousand;
   }
@@ -92,7 +101,6 @@ class NetworkConditions {
   Rng rng_;
   VirtualConditions conditions_;
   Duration spread_{};
-  using Ways = std::unordered_set<std::pair<Endpoint, Endpoint>, PairHash>;
   Ways cuts_;
   Ways datagram_cuts_;                                                // cut for datagrams only
   std::unordered_map<Endpoint, std::uint32_t, EndpointHash> groups_;  // those not in group 0
@@ -105,6 +113,7 @@ class NetworkConditions {
   std::unordered_map<Endpoint, Duration, EndpointHash> delays_;
   std::unordered_map<Endpoint, Endpoint, EndpointHash> outside_;
   std::unordered_map<Endpoint, Endpoint, EndpointHash> inside_;
+  std::unordered_map<Endpoint, Endpoint, EndpointHash> advertised_;  // by wildcard
 };
 
 }  // namespace gossipod::runtime

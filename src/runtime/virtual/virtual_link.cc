@@ -47,11 +47,6 @@ Result<LinkRef> VirtualLinks::attach(const LinkOptions& options, Sink& sink) {
   bound_.emplace(port.local, link);
   sinks_.emplace(&sink, link);
   if (port.local.is_unspecified()) ++wildcards_;
-  ever_bound_.insert(port.local);
-  had_wildcards_ = had_wildcards_ || wildcards_ > 0;
-  if (port.local.is_unspecified()) {
-    network_.conditions().boot_if([&](const Endpoint& host) { return binding_of(host) == *local; });
-  }
   network_.set_deadline(link);
   return link;
 }
@@ -119,15 +114,6 @@ std::optional<LinkRef> VirtualLinks::find(const Endpoint& endpoint) const {
 std::optional<LinkRef> VirtualLinks::bound_to(const Endpoint& endpoint) const {
   const auto found = bound_.find(endpoint);
   return found == bound_.end() ? std::nullopt : std::optional{found->second};
-}
-
-Endpoint VirtualLinks::binding_of(const Endpoint& endpoint) const {
-  if (!had_wildcards_ || ever_bound_.contains(endpoint)) return endpoint;
-  if (const auto link = find(endpoint)) return ports_[link->slot]->local;
-  for (const Endpoint& any : wildcards(endpoint.port)) {
-    if (ever_bound_.contains(any)) return any;
-  }
-  return endpoint;
 }
 
 std::optional<LinkRef> VirtualLinks::of(const Sink& sink) const {

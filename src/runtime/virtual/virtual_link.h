@@ -14,7 +14,6 @@
 #include <optional>
 #include <span>
 #include <unordered_map>
-#include <unordered_set>
 #include <vector>
 
 #include "runtime/virtual/endpoint_hash.h"
@@ -57,8 +56,6 @@ class VirtualLinks {
   [[nodiscard]] std::optional<LinkRef> find(const Endpoint& endpoint) const;
   // Who is bound to exactly that.
   [[nodiscard]] std::optional<LinkRef> bound_to(const Endpoint& endpoint) const;
-  // Returns `endpoint`, or a wildcard if only that was ever bound for it.
-  [[nodiscard]] Endpoint binding_of(const Endpoint& endpoint) const;
   [[nodiscard]] std::optional<LinkRef> of(const Sink& sink) const;
   [[nodiscard]] const VirtualTally& tally() const { return tally_; }
 
@@ -91,8 +88,6 @@ class VirtualLinks {
   std::unordered_map<Endpoint, LinkRef, EndpointHash> bound_;
   std::unordered_map<const Sink*, LinkRef> sinks_;  // only searched
   std::size_t wildcards_ = 0;
-  std::unordered_set<Endpoint, EndpointHash> ever_bound_;
-  bool had_wildcards_ = false;
   std::uint16_t next_port_ = 0;
 
   std::vector<Packet> packets_;

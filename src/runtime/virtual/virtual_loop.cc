@@ -99,11 +99,11 @@ struct VirtualLoop::Impl {
   explicit Impl(const VirtualOptions& options)
       : network{std::make_shared<VirtualNetwork>(options)}, entropy{~options.seed} {}
 
-  // A link on a wildcard sends from that address, and receives at the one that its peers use.
   [[nodiscard]] Endpoint bound(const Endpoint& member) const {
-    return network->links().binding_of(member);
+    return network->conditions().binding_of(member);
   }
-  [[nodiscard]] std::vector<Endpoint> addresses(const Endpoint& member) const {
+  // A link on a wildcard dials from that address, and accepts at the one that it advertises.
+  [[nodiscard]] std::vector<Endpoint> stream_ends(const Endpoint& member) const {
     if (bound(member) == member) return {member};
     return {member, bound(member)};
   }
@@ -149,6 +149,10 @@ Entropy& VirtualLoop::entropy() { return impl_->entropy; }
 bool VirtualLoop::turned_by_caller() const { return true; }
 std::string_view VirtualLoop::body() const { return "virtual"; }
 
+void VirtualLoop::on_advertised(const Endpoint& bound, const Endpoint& advertised) {
+  impl_->network->conditions().set_advertised(bound, advertised);
+}
+
 void VirtualLoop::run_for(Duration span) {
   const TimePoint until = now() + span;
   while (now() < until) turn(until - now());
@@ -158,38 +162,26 @@ void VirtualLoop::set_conditions(const VirtualConditions& conditions) {
   impl_->network->conditions().set_conditions(conditions);
 }
 void VirtualLoop::cut(const Endpoint& from, const Endpoint& to) {
-  for (const Endpoint& one : impl_->addresses(from)) {
-    impl_->network->conditions().cut(one, to);
-  }
+  impl_->network->conditions().cut(from, to);
 }
 void VirtualLoop::cut_datagrams(const Endpoint& from, const Endpoint& to) {
-  for (const Endpoint& one : impl_->addresses(from)) {
-    impl_->network->conditions().cut_datagrams(one, to);
-  }
+  impl_->network->conditions().cut_datagrams(from, to);
 }
 void VirtualLoop::cut_streams(const Endpoint& from, const Endpoint& to) {
-  for (const Endpoint& one : impl_->addresses(from)) {
-    impl_->network->conditions().cut_streams(one, to);
-  }
+  impl_->network->conditions().cut_streams(from, to);
 }
 void VirtualLoop::reject_streams(const Endpoint& from, const Endpoint& to) {
-  for (const Endpoint& one : impl_->addresses(from)) {
-    impl_->network->conditions().reject_streams(one, to);
-  }
+  impl_->network->conditions().reject_streams(from, to);
 }
 void VirtualLoop::cut_both_ways(const Endpoint& one, const Endpoint& other) {
   cut(one, other);
   cut(other, one);
 }
 void VirtualLoop::heal(const Endpoint& from, const Endpoint& to) {
-  for (const Endpoint& one : impl_->addresses(from)) {
-    impl_->network->conditions().heal(one, to);
-  }
+  impl_->network->conditions().heal(from, to);
 }
 void VirtualLoop::set_group(const Endpoint& member, std::uint32_t group) {
-  for (const Endpoint& one : impl_->addresses(member)) {
-    impl_->network->conditions().set_group(one, group);
-  }
+  impl_->network->conditions().set_group(member, group);
 }
 void VirtualLoop::heal_all() { impl_->network->conditions().heal_all(); }
 void VirtualLoop::stall(const Endpoint& member, Duration span) {
@@ -199,45 +191,37 @@ void VirtualLoop::kill(const Endpoint& member) {
   impl_->network->links().kill(impl_->bound(member));
 }
 void VirtualLoop::lose_host(const Endpoint& member) {
-  for (const Endpoint& one : impl_->addresses(member)) {
-    impl_->network->conditions().set_down(one, true);
-    impl_->network->streams().lose_all(one);
-  }
+  impl_->network->conditions().set_down(member, true);
+  for (const Endpoint& end : impl_->stream_ends(member)) impl_->network->streams().lose_all(end);
   kill(member);
 }
 void VirtualLoop::boot_host(const Endpoint& member) {
-  for (const Endpoint& one : impl_->addresses(member)) {
-    impl_->network->conditions().set_down(one, false);
-  }
+  impl_->network->conditions().set_down(member, false);
 }
 void VirtualLoop::forget_flows(const Endpoint& member, VirtualUnknownFlow then) {
-  for (const Endpoint& one : impl_->addresses(member)) {
-    impl_->network->streams().forget_flows(one, then);
+  for (const Endpoint& end : impl_->stream_ends(member)) {
+    impl_->network->streams().forget_flows(end, then);
   }
 }
 void VirtualLoop::set_flow_timeout(const Endpoint& member, Duration idle, VirtualUnknownFlow then) {
-  for (const Endpoint& one : impl_->addresses(member)) {
-    impl_->network->conditions().set_flow_timeout(one, {idle, then});
-  }
+  impl_->network->conditions().set_flow_timeout(member, {idle, then});
 }
 void VirtualLoop::set_proxy(const Endpoint& member, VirtualProxy proxy) {
-  for (const Endpoint& one : impl_->addresses(member)) {
-    impl_->network->conditions().set_proxy(one, proxy);
-  }
+  impl_->network->conditions().set_proxy(member, proxy);
 }
 void VirtualLoop::set_proxy_state(const Endpoint& member, VirtualProxyState state) {
-  for (const Endpoint& one : impl_->addresses(member)) {
-    if (state == VirtualProxyState::stopped) impl_->network->streams().close_flows(one);
-    impl_->network->conditions().set_proxy_state(one, state);
+  if (state == VirtualProxyState::stopped) {
+    for (const Endpoint& end : impl_->stream_ends(member)) {
+      impl_->network->streams().close_flows(end);
+    }
   }
+  impl_->network->conditions().set_proxy_state(member, state);
 }
 void VirtualLoop::set_nat(const Endpoint& member, const Endpoint& outside) {
-  impl_->network->conditions().set_nat(impl_->bound(member), outside);
+  impl_->network->conditions().set_nat(member, outside);
 }
 void VirtualLoop::set_delay(const Endpoint& member, Duration one_way) {
-  for (const Endpoint& one : impl_->addresses(member)) {
-    impl_->network->conditions().set_delay(one, one_way);
-  }
+  impl_->network->conditions().set_delay(member, one_way);
 }
 
 std::uint64_t VirtualLoop::trace_hash() const { return impl_->network->trace().hash(); }
