@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG c23af9d7be3bff920621f00c4073cf01a01a5109)
+    GIT_TAG 68908f0b5cdf47b9754d2657c54598290531a677)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.13 REQUIRED)
