@@ -12,6 +12,7 @@ namespace {
 constexpr Duration departure_round = std::chrono::milliseconds{100};
 constexpr std::size_t announcements_min = 3;  // per round
 constexpr std::size_t announcements_max = 64;
+constexpr std::size_t final_announcements_max = 512;
 constexpr std::size_t rounds_per_pass = 8;      // until every member has been tried
 constexpr std::uint32_t udp_check_rounds = 10;  // with one ping each
 constexpr std::size_t udp_checks_max = 16;      // at a time
@@ -105,16 +106,35 @@ void Departure::run_round(TimePoint now) {
 }
 
 void Departure::announce(TimePoint now) {
-  const MemberTable& table = parts_.table;
-  std::size_t left =
-      std::clamp(table.live() / rounds_per_pass, announcements_min, announcements_max);
-  for (std::size_t seen = 0; left > 0 && seen < table.slots(); ++seen) {
-    const MemberIndex member{next_slot_++ % static_cast<std::uint32_t>(table.slots())};
-    const Row& row = table[member];
-    if (!row.identity || is_gone(row.state)) continue;
-    --left;
-    announce_to(now, row.identity);
+  const std::size_t count =
+      std::clamp(parts_.table.live() / rounds_per_pass, announcements_min, announcements_max);
+  for (const MemberIndex member : next_live_members(count)) {
+    announce_to(now, parts_.table[member].identity);
     check(now, member);
+  }
+}
+
+std::vector<MemberIndex> Departure::next_live_members(std::size_t count) {
+  const MemberTable& table = parts_.table;
+  std::vector<MemberIndex> members;
+  for (std::size_t seen = 0; members.size() < count && seen < table.slots(); ++seen) {
+    const MemberIndex member{next_slot_++ % static_cast<std::uint32_t>(table.slots())};
+    if (table[member].identity && !is_gone(table[member].state)) members.push_back(member);
+  }
+  return members;
+}
+
+// All members that have heard of this leave may exit before they forward it. The more of them go,
+// the more announcements it takes to reach one that stays.
+void Departure::announce_if_others_leave(TimePoint now) {
+  const MemberTable& table = parts_.table;
+  std::size_t count = 0;
+  for (const MemberIndex member : table.order()) {
+    if (member == parts_.context.self || !is_gone(table[member].state)) continue;
+    if (table[member].changed + departure_round >= first_began_) count += announcements_max;
+  }
+  for (const MemberIndex member : next_live_members(std::min(count, final_announcements_max))) {
+    announce_to(now, table[member].identity);
   }
 }
 
@@ -200,6 +220,7 @@ void Departure::finish(TimePoint now, bool succeeded) {
     // the holder of a bond would report a crash when it closes.
     for (const IdentityRef& origin : parts_.broadcasts.waiting_origins()) announce_to(now, origin);
     for (const IdentityRef& holder : parts_.bonds.leaving_holders()) announce_to(now, holder);
+    announce_if_others_leave(now);
   } else {
     error = Error{Errc::timed_out, {}, obstacle_};
   }

@@ -55,6 +55,8 @@ class Departure final : private ProbeOwner {
   [[nodiscard]] bool take_turn_to_check(TimePoint now);
   void run_round(TimePoint now);
   void announce(TimePoint now);
+  [[nodiscard]] std::vector<MemberIndex> next_live_members(std::size_t count);
+  void announce_if_others_leave(TimePoint now);
   void announce_to(TimePoint now, const IdentityRef& member);
   void check(TimePoint now, MemberIndex member);
   void check_udp(TimePoint now, const std::vector<Outbox::Laggard>& behind);
