@@ -14,6 +14,7 @@
 #include "cluster/join/join.h"
 #include "cluster/node_config.h"
 #include "runtime/sockets/routes.h"
+#include "swim/members/own_identity.h"
 
 namespace gossipod::cluster {
 namespace {
@@ -81,7 +82,7 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
     abandon();
     return fitted.error();
   }
-  loop.on_advertised(link_->local(), fitted->advertise.value_or(link_->local()));
+  loop.on_advertised(link_->local(), swim::advertised(*fitted, link_->local()));
 
   const TimePoint now = loop.now();
   swim::NodeContext node;

@@ -19,7 +19,7 @@ class VirtualFaults : public testing::Test {
   }
   Gossipod start_wildcard() {
     return start(
-        ConfigBuilder{}.with_name("a").with_bind("0.0.0.0:7946").with_advertise("10.0.0.1:7946"));
+        ConfigBuilder{}.with_name("a").with_bind("0.0.0.0:7946").with_advertise("10.0.0.1"));
   }
 
   std::shared_ptr<VirtualLoop> network = std::make_shared<VirtualLoop>();
