@@ -2,12 +2,14 @@
 // hit, miss, move and moved.
 #include "cache.h"
 
+#include <algorithm>
 #include <chrono>
 #include <iomanip>
 #include <iostream>
 #include <sstream>
 
-using gossipod::Event, gossipod::Members, gossipod::Rendezvous, gossipod::Result;
+using gossipod::Event, gossipod::MemberEntry, gossipod::Members, gossipod::Rendezvous,
+    gossipod::Result;
 
 namespace {
 
@@ -54,7 +56,7 @@ void Cache::on_start(gossipod::Gossipod& node) {
 }
 
 Rendezvous Cache::owners() const {
-  return Rendezvous{node_->members(), [](const gossipod::MemberEntry& member) {
+  return Rendezvous{node_->members(), [](const MemberEntry& member) {
                       return member.metadata() == "leaving" ? 0U : 1U;
                     }};
 }
@@ -80,7 +82,7 @@ Result<void> Cache::put(const std::string& key, const std::string& value) {
 Result<void> Cache::write(const std::string& key, const std::string& value,
                           const std::string& sender) {
   std::unique_lock lock{mutex_};
-  const auto owner = next_hop(owners(), key, sender);
+  const auto owner = next_hop(owners(), key, leaving_ ? name_ : sender);
   if (!owner) {
     keep_later(entries_[key], value);
     return {};
@@ -133,7 +135,10 @@ Result<void> Cache::receive(const std::string& sender, const std::string& messag
 Result<void> Cache::reply(const std::string& sender, const std::string& message) {
   // A request can overtake the news that its sender has joined.
   const auto listed = node_->wait_until(
-      [sender](const Members& members) { return members.find(sender) != nullptr; }, timeout);
+      [sender](const Members& members) {
+        return std::ranges::count(members, sender, &MemberEntry::name) > 0;
+      },
+      timeout);
   if (!listed) return listed.error();
   return node_->send_reliable(sender, message, timeout);
 }
@@ -160,6 +165,8 @@ Result<void> Cache::leave() {
   if (auto announced = node_->set_metadata("leaving", timeout); !announced) return announced;
   rebalance();
   send_batches();
+  const gossipod::Error no_response{
+      gossipod::Errc::timed_out, {}, "the next owners do not respond"};
   constexpr std::chrono::milliseconds pause{50};
   std::chrono::milliseconds stalled{0};
   while (const std::size_t remaining = moving()) {
@@ -167,8 +174,12 @@ Result<void> Cache::leave() {
     static_cast<void>(node_->wait_until([](const Members&) { return false; }, pause));
     stalled = moving() == remaining ? stalled + pause : std::chrono::milliseconds{0};
     if (stalled % std::chrono::seconds{1} == 10 * pause) retry();
-    if (stalled > 6 * timeout)
-      return gossipod::Error{gossipod::Errc::timed_out, {}, "the next owners do not respond"};
+    if (stalled > 6 * timeout) return no_response;
+  }
+  // Entries come back if all their next owners are declared dead.
+  const Members members = node_->members();
+  for (const MemberEntry& member : members.everyone()) {
+    if (member.state() == gossipod::MemberState::dead && size() > 0) return no_response;
   }
   return node_->leave(timeout);
 }

@@ -86,10 +86,20 @@ void test_failed_transfers() {
   expect(overtaken.caches[1]->leave() && overtaken.count_hits() == keys, "later writes win");
 }
 
+void test_leave_without_a_next_owner() {
+  Cluster cluster;
+  for (const char* ip : {"10.0.0.1", "10.0.0.2", "10.0.0.3"}) cluster.add(ip);
+  expect(cluster.nodes[2].set_metadata("leaving", 5s).has_value(), "a member begins to leave");
+  cluster.put_all(0, "value of ");
+  cluster.network->lose_host(cluster.nodes[1].local_endpoint());
+  expect(!cluster.caches[0]->leave() && cluster.caches[0]->size() > 0, "a failed leave keeps all");
+}
+
 }  // namespace
 
 int main() {
   test_failed_transfers();
+  test_leave_without_a_next_owner();
 
   Cluster cluster;
   cluster.add("10.0.0.1");

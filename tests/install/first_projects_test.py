@@ -66,10 +66,11 @@ class Projects:
                                code_block("first-run")).splitlines()
         anna = self.start(first)
         read_until(anna, "join anna")
-        bert = self.start(second)
-        read_until(bert, "anna says welcome")
-        self.end(bert)
-        read_until(anna, "leave bert")
+        for _ in range(5):  # after a restart, the greeting often overtakes the join
+            bert = self.start(second)
+            read_until(bert, "anna says welcome")
+            self.end(bert)
+            read_until(anna, "leave bert")
         self.end(anna)
 
     def test_cache(self):

@@ -103,10 +103,11 @@ def test_the_manual_begins_with_a_program(anna: Worker) -> None:
         emil.wait(lambda line: line == "anna 2", "they meet")
         assert interrupted(anna) == 0
         emil.wait(lambda line: line == "anna 1", "they part")
-        with sync.Node("fred", port=0, seeds=address) as fred:
-            emil.wait(lambda line: line == "fred 2", "it lists the sender")
-            fred.send("emil", b"ping")
-            assert Message(address, b"pong") in fred.events(timeout=30)
+        port = steady_ports.steady_port()
+        for _ in range(3):  # after a restart, the message overtakes the join
+            with sync.Node("fred", port=port, seeds=address) as fred:
+                fred.broadcast(b"ping")
+                assert Message(address, b"pong") in fred.events(timeout=30)
         assert interrupted(emil) != 0
         assert "KeyboardInterrupt" in emil.stderr()
 
