@@ -206,8 +206,9 @@ Broadcasts::Copy Broadcasts::offer_to_multicast(TimePoint now, const GossipedBro
   const auto& [sent_at, encoded_id, origin_name] = broadcast.provenance;
   auto id = wire::decode_message_id(as_bytes(encoded_id));
   if (!id && multicast_) id = multicast_->identify(broadcast.number);
-  if (!id)
+  if (!id) {
     return is_multicast_copy(broadcast.number, broadcast.payload) ? Copy::ignored : Copy::unknown;
+  }
   Multicast& multicast = open_multicast();
   if (sent_at) {
     multicast.on_copy(

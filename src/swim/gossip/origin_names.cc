@@ -51,9 +51,8 @@ void OriginNames::remember(std::int64_t number, std::string_view name) {
 }
 
 bool OriginNames::hold(TimePoint now, const Endpoint& from, std::int64_t number, Bytes payload) {
-  // An origin that has messages sends a frame to a member without multicast at least every 20 s.
-  constexpr std::chrono::seconds wait_max{25};
-  constexpr std::size_t waiting_max = 2500;  // gossip carries about 100 per second
+  constexpr std::chrono::seconds wait_max{2};
+  constexpr std::size_t waiting_max = 256;  // gossip carries about 100 per second
   if (!is_multicast_copy(number, payload) || waiting_.size() == waiting_max) return false;
   waiting_.push_back({from, number, {payload.begin(), payload.end()}, {}, now + wait_max});
   return true;

@@ -105,7 +105,7 @@ TEST_F(OldRelay, DeliversABroadcastWhoseOriginNeverReachesTheReceiver) {
   Gossipod receiver = start("3", false);
   network->cut_datagrams(origin.local_endpoint(), receiver.local_endpoint());
   ASSERT_TRUE(origin.broadcast("x"));
-  network->run_for(30s);
+  network->run_for(3s);
   std::string received;
   while (const auto event = receiver.next_event()) received += event->data;
   EXPECT_EQ(received, "x");
