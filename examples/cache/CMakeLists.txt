@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG 68908f0b5cdf47b9754d2657c54598290531a677)
+    GIT_TAG af8322c009932828f86bd72ea390f47126a852eb)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.13 REQUIRED)
