@@ -47,7 +47,8 @@ void OriginNames::remember(std::int64_t number, std::string_view name) {
   if (sessions_.size() == sessions_max) sessions_.erase(sessions_.begin());
   sessions_.push_back({GossipNumber::parse(number).session_prefix, std::string{name}});
   for (Waiting& one : waiting_) one.origin = origin_of_session(one.number);
-  std::ranges::stable_partition(waiting_, [](const Waiting& one) { return !one.origin.empty(); });
+  std::stable_partition(waiting_.begin(), waiting_.end(),
+                        [](const Waiting& one) { return !one.origin.empty(); });
 }
 
 bool OriginNames::hold(TimePoint now, const Endpoint& from, std::int64_t number, Bytes payload) {

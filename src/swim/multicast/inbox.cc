@@ -132,9 +132,14 @@ std::uint64_t Inbox::give_up(Origin& origin, MessageIndex end) {
 
 void Inbox::find_member(Origin& origin) {
   const auto member = origin.member ? std::nullopt : table_.find(origin.endpoint);
-  if (member && !is_gone(table_[*member].state)) {
-    const IdentityRef& listed = table_[*member].identity;
-    if (!origin.is_named() || is_session_of(origin.session, listed->name())) origin.member = listed;
+  if (member) {
+    const Row& row = table_[*member];
+    const bool matches = is_session_of(origin.session, row.identity->name());
+    if (is_gone(row.state)) {
+      if (matches && origin.name.empty()) origin.name = row.identity->name();
+    } else if (matches || !origin.is_named()) {
+      origin.member = row.identity;
+    }
   }
   origin.absent = is_absent(origin);
 }

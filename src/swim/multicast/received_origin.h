@@ -25,7 +25,7 @@ struct ReceivedOrigin {
   std::uint64_t session;
   ReceivedSession messages;
   Endpoint endpoint;
-  std::string name;      // from its frames; older releases send none
+  std::string name;      // from its frames or its row after it has gone; may be empty
   IdentityRef member;    // null until it is in the member table
   TimePoint heard_at{};  // the last frame of the origin, or new message from a peer
   TimePoint origin_heard_at = TimePoint::min();

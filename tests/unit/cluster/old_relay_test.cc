@@ -99,6 +99,16 @@ TEST_P(OldRelay, LeavesTheOriginKnownAcrossRestartsOfTheReceiver) {
   }
 }
 
+TEST_P(OldRelay, LeavesTheOriginKnownAfterItsLeave) {
+  Gossipod origin = start("1", std::get<0>(GetParam()));
+  Gossipod receiver = start("2", std::get<1>(GetParam()));
+  ASSERT_TRUE(origin.leave(5s) && origin.broadcast("x"));
+  network->run_for(3s);
+  std::string senders;
+  while (const auto event = receiver.next_event()) senders += event->sender_name;
+  EXPECT_EQ(senders, "node1");
+}
+
 TEST_F(OldRelay, DeliversABroadcastWhoseOriginNeverReachesTheReceiver) {
   Gossipod origin = start("1", true);
   const Gossipod relay = start("2", false);
