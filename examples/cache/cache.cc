@@ -2,7 +2,6 @@
 // hit, miss, move and moved.
 #include "cache.h"
 
-#include <algorithm>
 #include <chrono>
 #include <iomanip>
 #include <iostream>
@@ -103,6 +102,7 @@ void Cache::on_event(const Event& event) {
   if (event.kind == Event::Kind::missed) std::cerr << "lost " << event.missed << " messages\n";
   if (event.kind != Event::Kind::message) {
     rebalance();
+    reply_to_deferred();
   } else if (const auto handled = receive(event.sender_name, event.data); !handled) {
     report(handled.error());
   }
@@ -117,9 +117,9 @@ Result<void> Cache::receive(const std::string& sender, const std::string& messag
   Entries entries;
   for (std::string key, value; in >> std::quoted(key) >> std::quoted(value);) entries[key] = value;
   if (verb == "moved") confirm(sender, batch);
-  if (verb == "move") {
-    return accept(std::move(entries), sender) ? reply(sender, encode("moved", {}, batch))
-                                              : Result<void>{};
+  if (verb == "move") {  // the sender repeats it until it gets the confirmation
+    if (!accept(std::move(entries), sender)) return {};
+    return node_->send_reliable(sender, encode("moved", {}, batch), timeout);
   }
   if (entries.empty()) return {};
 
@@ -127,20 +127,28 @@ Result<void> Cache::receive(const std::string& sender, const std::string& messag
   if (verb == "put") return write(key, value, sender);
   if (verb == "hit") on_reply_(key, value);
   if (verb == "miss") on_reply_(key, std::nullopt);
-  if (verb != "get") return {};
-  const auto found = find(key);
-  return reply(sender, encode(found ? "hit" : "miss", {{key, found.value_or("")}}));
+  if (verb == "get") return reply({sender, key});
+  return {};
 }
 
-Result<void> Cache::reply(const std::string& sender, const std::string& message) {
-  // A request can overtake the news that its sender has joined.
-  const auto listed = node_->wait_until(
-      [sender](const Members& members) {
-        return std::ranges::count(members, sender, &MemberEntry::name) > 0;
-      },
-      timeout);
-  if (!listed) return listed.error();
-  return node_->send_reliable(sender, message, timeout);
+Result<void> Cache::reply(const Request& request) {
+  const auto found = find(request.key);
+  const std::string message = encode(found ? "hit" : "miss", {{request.key, found.value_or("")}});
+  auto sent = node_->send_reliable(request.sender, message, timeout);
+  if (sent || sent.error().code != gossipod::Errc::unknown_member) return sent;
+  // The request has overtaken its sender's join event, or the sender has gone.
+  const std::lock_guard lock{mutex_};
+  deferred_.push_back(request);
+  return {};
+}
+
+void Cache::reply_to_deferred() {
+  std::unique_lock lock{mutex_};
+  const std::vector<Request> requests = std::exchange(deferred_, {});
+  lock.unlock();
+  for (const Request& request : requests) {
+    if (const auto sent = reply(request); !sent) report(sent.error());
+  }
 }
 
 std::optional<std::string> Cache::find(const std::string& key) const {
@@ -158,6 +166,7 @@ std::size_t Cache::size() const {
 // --- Rebalancing
 
 Result<void> Cache::leave() {
+  const Members before = node_->members();
   {
     const std::lock_guard lock{mutex_};
     leaving_ = true;
@@ -177,9 +186,12 @@ Result<void> Cache::leave() {
     if (stalled > 6 * timeout) return no_response;
   }
   // Entries come back if all their next owners are declared dead.
-  const Members members = node_->members();
-  for (const MemberEntry& member : members.everyone()) {
-    if (member.state() == gossipod::MemberState::dead && size() > 0) return no_response;
+  const Members after = node_->members();
+  for (const MemberEntry& member : before) {
+    const MemberEntry* const now = after.find(member.name());
+    if (now != nullptr && now->state() == gossipod::MemberState::dead && size() > 0) {
+      return no_response;
+    }
   }
   return node_->leave(timeout);
 }
@@ -222,6 +234,8 @@ void Cache::retry() {
   {
     const std::lock_guard lock{mutex_};
     for (auto& [owner, transfer] : transfers_) ++transfer.age;
+    for (Request& request : deferred_) ++request.age;
+    std::erase_if(deferred_, [](const Request& request) { return request.age > timeout.count(); });
   }
   send_batches();
 }

@@ -13,6 +13,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 // Pass it as Components::handler, and use it while that node exists. It is thread-safe.
 class Cache final : public gossipod::EventHandler {
@@ -25,7 +26,7 @@ class Cache final : public gossipod::EventHandler {
   gossipod::Result<void> put(const std::string& key, const std::string& value);
   // The owner's reply goes to `on_reply`. None comes if the owner fails first.
   gossipod::Result<void> get(const std::string& key);
-  // Call about once a second. Repeats the transfers that were not confirmed.
+  // Call about once a second. Repeats unconfirmed transfers, and expires deferred requests.
   void retry();
   // Hands all entries to their next owners, and leaves the cluster. If they do not respond, it
   // fails and keeps the rest.
@@ -42,11 +43,17 @@ class Cache final : public gossipod::EventHandler {
     std::size_t batch = 0;  // the number of `unconfirmed`
     int age = 0;            // calls of retry() since it was sent
   };
+  struct Request {
+    std::string sender;
+    std::string key;
+    int age = 0;  // calls of retry() since it arrived
+  };
 
   void on_start(gossipod::Gossipod& node) override;
   void on_event(const gossipod::Event& event) override;
   gossipod::Result<void> receive(const std::string& sender, const std::string& message);
-  gossipod::Result<void> reply(const std::string& sender, const std::string& message);
+  gossipod::Result<void> reply(const Request& request);
+  void reply_to_deferred();
   gossipod::Result<void> write(const std::string& key, const std::string& value,
                                const std::string& sender);
   [[nodiscard]] bool accept(Entries entries, const std::string& sender);
@@ -67,6 +74,7 @@ class Cache final : public gossipod::EventHandler {
   mutable std::mutex mutex_;  // not held while sending, which runs handlers in a unit test
   Entries entries_;
   std::map<std::string, Transfer> transfers_;  // by owner
+  std::vector<Request> deferred_;              // their senders are not listed
   std::size_t batches_ = 0;
   bool leaving_ = false;
 };

@@ -95,10 +95,31 @@ void test_leave_without_a_next_owner() {
   expect(!cluster.caches[0]->leave() && cluster.caches[0]->size() > 0, "a failed leave keeps all");
 }
 
+void test_requests_of_an_unlisted_member() {
+  Cluster cluster;
+  cluster.add("10.0.0.1");
+  cluster.add("10.0.0.2");
+  expect(cluster.caches[1]->leave().has_value(), "a member leaves");
+  const auto began = cluster.network->now();
+  expect(cluster.caches[1]->get("key").has_value(), "it asks for a key");
+  cluster.network->run_for(1s);
+  expect(cluster.network->now() - began < 2s && cluster.replies == 0, "the owner does not wait");
+  cluster.nodes[1].stop();
+  cluster.add("10.0.0.2");
+  cluster.network->run_for(1s);
+  expect(cluster.replies == 1, "it replies once the sender has joined");
+
+  cluster.nodes[2].stop();
+  cluster.network->run_for(15s);
+  cluster.put_all(0, "value of ");
+  expect(cluster.caches[0]->leave().has_value(), "the last member leaves after a crash");
+}
+
 }  // namespace
 
 int main() {
   test_failed_transfers();
+  test_requests_of_an_unlisted_member();
   test_leave_without_a_next_owner();
 
   Cluster cluster;
