@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG af8322c009932828f86bd72ea390f47126a852eb)
+    GIT_TAG d119193f4eedf700b90faffbd574f3aa5de8763d)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.13 REQUIRED)
