@@ -104,6 +104,10 @@ def test_the_manual_begins_with_a_program(anna: Worker) -> None:
         assert interrupted(anna) == 0
         emil.wait(lambda line: line == "anna 1", "they part")
         port = steady_ports.steady_port()
+        with sync.Node("fred", port=port, seeds=address) as fred:
+            emil.wait(lambda line: line == "fred 2", "it lists the sender")
+            fred.send("emil", b"ping")
+            assert Message(address, b"pong") in fred.events(timeout=30)
         for _ in range(3):  # after a restart, the message overtakes the join
             with sync.Node("fred", port=port, seeds=address) as fred:
                 fred.broadcast(b"ping")
