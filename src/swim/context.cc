@@ -25,15 +25,14 @@ void Context::deliver(TimePoint now, const UserMessage& message) {
     return tell_overload(now);
   }
   undelivered_bytes += bytes;
-  Event event;
+  Event& event = events.emplace();
   event.kind = Event::Kind::message;
   event.from = message.from;
   event.payload.assign(message.payload.begin(), message.payload.end());
-  event.sender_name = name;
+  event.sender_name.append(name);
   event.reliable = message.reliable;
   event.multicast_at = message.multicast_at;
   event.arrived = std::min(message.arrived.value_or(now), now);
-  events.push(std::move(event));
 }
 
 void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t count,

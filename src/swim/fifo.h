@@ -15,13 +15,16 @@ template <class T, std::size_t bytes_kept_max = (8 << 10)>
 class Fifo {
  public:
   void reserve(std::size_t items) { items_.reserve(items); }
-  void push(T item) {
-    if (items_.size() == items_.capacity() && head_ > items_.size() / 2) compact();
-    items_.push_back(std::move(item));
+  void push(T item) { emplace(std::move(item)); }
+  template <class... Arguments>
+  T& emplace(Arguments&&... arguments) {
+    if (items_.size() == items_.capacity()) make_room();
+    return items_.emplace_back(std::forward<Arguments>(arguments)...);
   }
   std::optional<T> pop() {
-    if (empty()) return std::nullopt;
-    std::optional<T> item{std::move(items_[head_++])};
+    std::optional<T> item;
+    if (empty()) return item;
+    item.emplace(std::move(items_[head_++]));
     if (head_ == items_.size()) clear();
     if (empty() && items_.capacity() * sizeof(T) > bytes_kept_max) items_.shrink_to_fit();
     return item;
@@ -35,6 +38,12 @@ class Fifo {
   }
 
  private:
+  void make_room() {
+    // A second item usually belongs to a batch, which doubling would move several times.
+    constexpr std::size_t batch = 16;
+    if (bytes_kept_max == 0 && items_.size() == 1) items_.reserve(batch);
+    if (head_ > items_.size() / 2) compact();
+  }
   void compact() {
     items_.erase(items_.begin(), items_.begin() + static_cast<std::ptrdiff_t>(head_));
     head_ = 0;

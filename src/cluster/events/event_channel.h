@@ -212,6 +212,13 @@ class EventChannel {
   using Lock = std::unique_lock<std::mutex>;
   static constexpr std::size_t idle_capacity_max = 64;
 
+  // Lets a value be constructed inside its optional, because moving an event is costly.
+  struct Conversion {
+    Policy& policy;
+    Item& item;
+    operator Value() const { return policy.to_value(item); }  // NOLINT(*-explicit-*)
+  };
+
   [[nodiscard]] static bool is_limited(Role role) {
     return role != Role::membership && role != Role::state;
   }
@@ -288,7 +295,7 @@ class EventChannel {
     Item taken = std::move(item);
     if (!Policy::released_on_loop && empty() && items_.capacity() > idle_capacity_max) free_all();
     if (is_message) lock.unlock();  // it may be large
-    return policy_.to_value(taken);
+    return std::optional<Value>{std::in_place, Conversion{policy_, taken}};
   }
 
   // Dequeues a value only for a waiter that is still pending, and completes it without the lock.

@@ -85,8 +85,8 @@ Event to_event(const WaitingEvent& waiting) {
   if (more.accuser) event.accuser = more.accuser->name();
   event.confirmations = more.confirmations;
   event.from = more.from;
-  event.sender_name = more.sender_name;
-  event.data = as_text(more.data);
+  event.sender_name.append(more.sender_name);
+  event.data.append(as_text(more.data));
   event.reliable = more.reliable;
   event.missed = more.missed;
   if (more.change) event.state = *more.change;

@@ -387,6 +387,7 @@ void Dissemination::finish_what_all_know(bool repairs_quickly) {
 }
 
 void Dissemination::drop_longer_than(std::size_t packet_bytes) {
+  if (empty()) return;
   for (Tiers& tiers : tiers_) {
     for (Tier& tier : tiers) {
       while (!tier.empty() && items_[tier.front()].length > packet_bytes) {
