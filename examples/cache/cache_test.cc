@@ -95,6 +95,18 @@ void test_leave_without_a_next_owner() {
   expect(!cluster.caches[0]->leave() && cluster.caches[0]->size() > 0, "a failed leave keeps all");
 }
 
+// The writer has not heard of the leave yet, and is itself the next owner.
+void test_write_during_a_leave() {
+  Cluster cluster;
+  cluster.add("10.0.0.1");
+  cluster.add("10.0.0.2");
+  expect(cluster.caches[1]->leave().has_value(), "a member has handed over its shard");
+  expect(cluster.nodes[0].send_to(cluster.nodes[1].local_endpoint(), "put 0 key value").has_value(),
+         "a late write arrives");
+  cluster.network->run_for(1s);
+  expect(cluster.caches[0]->size() == 1 && cluster.caches[1]->size() == 0, "it is forwarded");
+}
+
 void test_requests_of_an_unlisted_member() {
   Cluster cluster;
   cluster.add("10.0.0.1");
@@ -121,6 +133,7 @@ int main() {
   test_failed_transfers();
   test_requests_of_an_unlisted_member();
   test_leave_without_a_next_owner();
+  test_write_during_a_leave();
 
   Cluster cluster;
   cluster.add("10.0.0.1");
