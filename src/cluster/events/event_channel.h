@@ -6,7 +6,7 @@
 // * At most one state change waits for each member.
 //
 // The policy describes the queued `Item` and the `Value` that the application gets. It is called
-// with the lock held, except for to_value() of a message, and needs only what the caller uses:
+// with the lock held, except for to_value() of a long message, and needs only what is used:
 //
 //   role(item), cost(item)    bytes for a message, otherwise the number of members it is about
 //   to_value(item)            may move from the item
@@ -211,6 +211,7 @@ class EventChannel {
  private:
   using Lock = std::unique_lock<std::mutex>;
   static constexpr std::size_t idle_capacity_max = 64;
+  static constexpr std::size_t short_message_max = 1024;
 
   // Lets a value be constructed inside its optional, because moving an event is costly.
   struct Conversion {
@@ -291,7 +292,10 @@ class EventChannel {
     show_readiness();
     taken_any_.store(true, std::memory_order_relaxed);
     const bool is_message = is_limited(Policy::role(item));
-    if (Policy::released_on_loop && !is_message) return policy_.to_value(item);
+    // The loop also releases short messages, because freeing another thread's memory is slow.
+    if (Policy::released_on_loop && (!is_message || Policy::cost(item) <= short_message_max)) {
+      return std::optional<Value>{std::in_place, Conversion{policy_, item}};
+    }
     Item taken = std::move(item);
     if (!Policy::released_on_loop && empty() && items_.capacity() > idle_capacity_max) free_all();
     if (is_message) lock.unlock();  // it may be large
