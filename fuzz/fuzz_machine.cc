@@ -98,9 +98,11 @@ class World {
                                        .nack = (detail & 1) != 0,
                                        .source_node = by,
                                        .digest = digest,
-                                       .refusal = std::uint8_t(detail & 1)});
+                                       .refusal = std::uint8_t(detail & 1),
+                                       .asks_support = std::uint8_t(detail / 2u % 2u)});
       case 2:
-        return hear(wire::Ack{.sequence = sequence, .digest = digest});
+        return hear(wire::Ack{
+            .sequence = sequence, .digest = digest, .multicast = std::uint8_t(detail % 4u)});
       case 3:
         return hear(wire::Nack{.sequence = sequence,
                                .broadcast = detail % 2 == 0 ? 0 : detail,

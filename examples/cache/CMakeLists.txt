@@ -9,7 +9,7 @@ if(GOSSIPOD_REPOSITORY)
     GIT_TAG d119193f4eedf700b90faffbd574f3aa5de8763d)
   FetchContent_MakeAvailable(gossipod)
 else()
-  find_package(gossipod 0.13 REQUIRED)
+  find_package(gossipod 0.14 REQUIRED)
 endif()
 
 add_library(sharded_cache STATIC cache.cc)

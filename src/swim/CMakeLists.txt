@@ -13,7 +13,7 @@ gossipod_layer(swim UNIT protocol
           gossip/user_messages.cc
           multicast/inbox.cc multicast/multicast.cc multicast/outbox.cc multicast/peer_repair.cc
           multicast/received_session.cc multicast/recipient.cc multicast/recipients.cc
-          multicast/route_finder.cc
+          multicast/route_finder.cc multicast/support_check.cc
           state/change_log.cc state/own_map.cc state/publisher.cc state/pull_server.cc
           state/puller.cc state/records.cc state/replicas.cc state/replicator.cc
           state/support_finder.cc state/sync_calls.cc

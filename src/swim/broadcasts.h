@@ -58,6 +58,9 @@ class Broadcasts final : private MulticastReceiver {
   bool on_nack(TimePoint now, const Arrival& arrival, const wire::Nack& nack);
   void on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
                        std::string_view name);
+  void on_ping(const wire::Ping& ping) {
+    if (ping.session != 0 && !comparison_.on()) origins_.on_session(ping.session, ping.source_node);
+  }
   // Returns false if the user message has no marker.
   bool on_user_message(TimePoint now, const Arrival& arrival, Bytes payload);
   void on_gossip_copy(TimePoint now, const GossipCopy& copy);

@@ -87,6 +87,7 @@ void Departure::run_round(TimePoint now) {
   obstacle_.clear();
   TimePoint give_up_at = never;
   if (!acknowledged_ || may_be_cut_off()) announce(now);
+  if (rounds_ > 1 && !parts_.context.gossips() && !is_gossiped(now)) gossip_by_pings(now);
   if (!acknowledged_) {
     obstacle_ = leave_unacknowledged;
     give_up_at = began_ + multicast_retention;
@@ -111,6 +112,14 @@ void Departure::announce(TimePoint now) {
   for (const MemberIndex member : next_live_members(count)) {
     announce_to(now, parts_.table[member].identity);
     check(now, member);
+  }
+}
+
+// Without a gossip timer only pings carry the leave, and the regular ones are too rare.
+void Departure::gossip_by_pings(TimePoint now) {
+  for (const MemberIndex member : next_live_members(announcements_min)) {
+    parts_.probes.start(now, *this, parts_.table[member].identity,
+                        {.valid_for = 4 * parts_.context.config.ack_timeout});
   }
 }
 

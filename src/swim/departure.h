@@ -55,6 +55,7 @@ class Departure final : private ProbeOwner {
   [[nodiscard]] bool take_turn_to_check(TimePoint now);
   void run_round(TimePoint now);
   void announce(TimePoint now);
+  void gossip_by_pings(TimePoint now);
   [[nodiscard]] std::vector<MemberIndex> next_live_members(std::size_t count);
   void announce_if_others_leave(TimePoint now);
   void announce_to(TimePoint now, const IdentityRef& member);

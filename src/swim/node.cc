@@ -225,8 +225,8 @@ struct Node::Parts {
                              announced};
   Broadcasts broadcasts{context,           table,     dissemination, comparison, broadcast_log,
                         recent_broadcasts, reconnect, probes,        announced};
-  StreamHandler streams{context, table,  exchanges, push_pull, join_retries,
-                        seeds,   probes, responder, bonds,     user_messages};
+  StreamHandler streams{context, table,     exchanges, push_pull,     join_retries, seeds,
+                        probes,  responder, bonds,     user_messages, comparison};
   std::unique_ptr<Replicator> state;     // null without Config::state
   std::unique_ptr<Departure> departure;  // null until the node leaves
 };
@@ -261,6 +261,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     void operator()(const wire::Ping& m) const {
       p.responder.on_ping(now, arrival.from, m);
       p.push_pull.on_ping(sender, m);
+      p.broadcasts.on_ping(m);
       p.strangers.on_ping(now, answer_to(arrival.from, m.source_address, m.source_port), m);
       if (p.state) p.state->on_ping(now, m);
     }
@@ -273,7 +274,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       p.skips_packet = p.join_retries.on_ack(now, m.sequence);
       if (p.skips_packet) return;
       p.compare(now, p.prober.asked(m.sequence, sender), arrival.from, m.digest, m.broadcasts);
-      const bool known = p.probes.on_ack(now, arrival, m) || p.responder.on_ack(now, m.sequence);
+      const bool known = p.probes.on_ack(now, arrival, m) || p.responder.on_ack(now, m);
       if (p.state && p.prober.answered()) p.state->on_probe_ack(now, *p.prober.answered(), m);
       if (known) return;
       p.context.reporter.count(Counter::drop_unexpected);
@@ -345,6 +346,7 @@ void Node::on_stream_message(TimePoint now, StreamId stream, const Endpoint& fro
   Parts& p = *parts_;
   p.transmitter.on_input(now);
   p.sender_watch.on_stream_message(now, stream, from, message);
+  if (const auto* ping = std::get_if<wire::Ping>(&message)) p.broadcasts.on_ping(*ping);
   if (!p.state || !p.state->on_stream_message(now, stream, message)) {
     p.streams.on_message(now, stream, from, message);
   }

@@ -213,12 +213,15 @@ void Transmitter::add_ping(TimePoint now, wire::PacketBuilder& packet, const Int
   auto ping = asked_by_us(
       wire::Ping{.sequence = intention.sequence, .node = intention.subject->name()}, intention);
   ping.uptime = intention.uptime;
+  ping.session = intention.session;
   ping.digest = digest.bytes();
   if (!ping.digest.empty()) ping.broadcasts = broadcasts_.ids(now);
   const StateDigest state{context_.state_digest};
   ping.state_digest = state.bytes();
   if (add(now, packet, ping, intention.to)) return;
   ping.digest = ping.broadcasts = ping.state_digest = {};
+  ping.session = 0;
+  if (ping.uptime == support_query && add(now, packet, ping, intention.to)) return;
   ping.uptime = 0;
   add(now, packet, ping, intention.to);
 }
@@ -229,7 +232,7 @@ void Transmitter::add_ack(TimePoint now, wire::PacketBuilder& packet, const Inte
   ack.state_match = intention.state_match;
   if (context_.delegate != nullptr) ack.payload = context_.delegate->ack_payload();
   if (intention.uptime != 0) ack.uptime = context_.uptime(now);
-  ack.multicast = intention.uptime == support_query && comparison_.on() ? 1 : 0;
+  ack.multicast = intention.uptime == support_query && comparison_.on() ? multicast_supported : 0;
   const bool asks = intention.missed.we_lack && !digest.bytes().empty();
   if (asks) ack.broadcasts = broadcasts_.ids_or_none(now);
   if (add(now, packet, ack, intention.to)) return;
@@ -292,6 +295,7 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
           to);
       break;
     case Intention::Kind::indirect_ping: {
+      const bool asks_support = intention.uptime == support_query;
       const DigestField digest = comparison_.ours();
       add(now, packet,
           asked_by_us(
@@ -301,10 +305,11 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
                                  .node = intention.subject->name(),
                                  .nack = intention.nack,
                                  .digest = digest.bytes(),
-                                 .refusal = intention.refusal ? std::uint8_t{1} : std::uint8_t{0}},
+                                 .refusal = intention.refusal ? std::uint8_t{1} : std::uint8_t{0},
+                                 .asks_support = asks_support ? std::uint8_t{1} : std::uint8_t{0}},
               intention),
           to);
-      piggyback_.on_ping(now, packet, to);
+      if (!asks_support) piggyback_.on_ping(now, packet, to);
       break;
     }
     case Intention::Kind::ack:
@@ -319,8 +324,12 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
     case Intention::Kind::relayed_ack: {
       const DigestField digest = comparison_.answer(intention.digest);
       add(now, packet,
-          wire::Ack{.sequence = intention.sequence, .payload = {}, .digest = digest.bytes()}, to);
-      answer();
+          wire::Ack{.sequence = intention.sequence,
+                    .payload = {},
+                    .digest = digest.bytes(),
+                    .multicast = intention.support},
+          to);
+      if (intention.support == 0) answer();
       break;
     }
     case Intention::Kind::nack: {

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "swim/context.h"
+#include "swim/detector/multicast_support.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/piggyback.h"
 #include "swim/gossip/recent_broadcasts.h"
@@ -55,10 +56,12 @@ struct Intention {
   std::uint8_t uptime = 0;       // as in the ping; in an ack, as in the ping that it answers
   std::uint8_t refused = 0;      // nack: see wire::Nack
   std::uint8_t state_match = 0;  // ack: see wire::Ack
+  std::uint8_t support = 0;      // relayed ack: wire::Ack::multicast
   std::optional<std::uint32_t> digest{};  // theirs: of whom we answer, if it has one
   RecentBroadcasts::Difference missed{};  // of broadcasts, by them or by us
   std::vector<std::uint8_t> payload;      // user
   IdentityRef leave_by{};                 // ping: see ProbePlan
+  std::uint64_t session = 0;              // likewise
 };
 
 class Transmitter {

@@ -20,7 +20,8 @@ inline constexpr auto fields_of<Ping> =
                field("Uptime", &Ping::uptime, Presence::extension),
                field("S", &Ping::state_digest, Presence::extension),
                field("P", &Ping::state_request, Presence::extension),
-               field("E", &Ping::ends, Presence::extension)};
+               field("E", &Ping::ends, Presence::extension),
+               field("G", &Ping::session, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<IndirectPing> =
@@ -33,7 +34,8 @@ inline constexpr auto fields_of<IndirectPing> =
                field("SourcePort", &IndirectPing::source_port, Presence::omit_zero),
                field("SourceNode", &IndirectPing::source_node, Presence::omit_zero),
                field("D", &IndirectPing::digest, Presence::extension),
-               field("Refusal", &IndirectPing::refusal, Presence::extension)};
+               field("Refusal", &IndirectPing::refusal, Presence::extension),
+               field("M", &IndirectPing::asks_support, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<Ack> =

@@ -46,6 +46,8 @@ struct Ping {
   Bytes state_digest{};     // gossipod: 8 bytes that summarize the sender's replicated maps
   Bytes state_request{};    // gossipod, on a stream: a pull of replicated maps
   Bytes ends{};  // gossipod, with `keep`: both endpoints of the stream, the sender's first
+  // gossipod: the sender's multicast session. On a stream it also requests Ack::multicast.
+  std::uint64_t session = 0;
 };
 
 struct IndirectPing {
@@ -59,6 +61,7 @@ struct IndirectPing {
   std::string_view source_node{};
   Bytes digest{};            // as in a ping
   std::uint8_t refusal = 0;  // ours: 1: ask by stream too, and tell me at once if that is refused
+  std::uint8_t asks_support = 0;  // gossipod: 1: report whether the target has multicast
 };
 
 struct Ack {
@@ -73,7 +76,7 @@ struct Ack {
   std::int64_t uptime = 0;
   std::uint8_t state_match = 0;  // gossipod, to a ping with a state digest: 1: equal; 2: different
   Bytes state_response{};        // gossipod, on a stream: the response to a pull
-  std::uint8_t multicast = 0;    // gossipod, if the ping asked for the uptime: 1: it has multicast
+  std::uint8_t multicast = 0;    // gossipod, on request: 1: it has multicast; 2: it has none
 };
 
 struct Nack {

@@ -148,7 +148,8 @@ void Probes::ping(TimePoint now, const Probe& probe) {
                            .buddy = accused.has_value(),
                            .uptime = probe.plan.asks_support ? support_query : uptime,
                            .payload = {},
-                           .leave_by = probe.plan.leave_by});
+                           .leave_by = probe.plan.leave_by,
+                           .session = probe.plan.session});
 }
 
 void Probes::ping_by_stream(TimePoint now, Probe& probe) {
@@ -160,7 +161,9 @@ void Probes::ping_by_stream(TimePoint now, Probe& probe) {
   const Duration wait = std::min(probe.plan.valid_for, context_.config.stream_timeout);
   const TimePoint deadline =
       std::max(probe.timeout_at == never ? now : probe.timeout_at, probe.started + wait);
-  exchanges_.ping(deadline, probe.target, probe.sequence, Exchange::Asks::probe);
+  exchanges_.ping(deadline, probe.target, probe.sequence,
+                  probe.plan.asks_support ? Exchange::Asks::support : Exchange::Asks::probe,
+                  probe.plan.session);
 }
 
 void Probes::choose_helpers(const Probe& probe) {
@@ -203,6 +206,7 @@ void Probes::ask(TimePoint now, const Probe& probe, const Probe::Helper& helper)
                       .incarnation = {},
                       .nack = helper.knows_nacks && role != ProbePlan::Helpers::silent,
                       .refusal = context_.config.refusals && role == ProbePlan::Helpers::witnesses,
+                      .uptime = probe.plan.asks_support ? support_query : std::uint8_t{0},
                       .payload = {}});
 }
 
@@ -224,10 +228,11 @@ bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack)
   // The time of arrival counts: the ack may have waited in our socket during a stall.
   Probe* const found = find_valid(arrival.at, ack.sequence);
   if (found == nullptr) return false;
-  found->has_multicast = ack.multicast != 0;
+  found->support = found->plan.only_through ? ack.multicast : support_shown_by(ack);
   found->has_state = ack.state_match != 0;
   const Probe probe = take(*found);
-  if (!probe.asked_helpers) table_.note_source(probe.target->endpoint(), arrival.from);
+  const bool is_direct = !probe.asked_helpers && !probe.plan.only_through;
+  if (is_direct) table_.note_source(probe.target->endpoint(), arrival.from);
   const Endpoint sender = table_.sender_at(arrival.from);
   context_.isolation.on_answer(now, sender, probe.started);
   const TimePoint arrived = std::max(arrival.at, probe.started);
@@ -235,7 +240,7 @@ bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack)
   probe.owner->on_ack(now, probe, arrived, ack.payload);
   if (!probe.asks_uptime) return true;
   // A relayed ack has no uptime either, but says nothing about the process.
-  if (ack.uptime > 0 || (sender == probe.target->endpoint() && !probe.asked_helpers)) {
+  if (ack.uptime > 0 || (sender == probe.target->endpoint() && is_direct)) {
     context_.history.on_answer(now, probe.target->name(), uptime_of(ack));
   }
   return true;
@@ -274,6 +279,13 @@ void Probes::on_stream_ack(TimePoint now, SequenceNumber sequence) {
   }
   const Probe probe = take(*found);
   probe.owner->on_ack(now, probe, now, {});
+}
+
+void Probes::on_stream_support(TimePoint now, const wire::Ack& ack) {
+  Probe* const probe = find_valid(now, ack.sequence);
+  if (probe == nullptr) return;
+  probe->support = ack.multicast;
+  probe->owner->on_evidence(now, Probe{*probe});
 }
 
 void Probes::on_stream_refused(TimePoint now, SequenceNumber sequence) {

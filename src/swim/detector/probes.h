@@ -51,7 +51,8 @@ struct ProbePlan {
   bool repeats_all = false;  // the stream and unanswered indirect pings are repeated too
   OperationId operation = 0;
   std::uint64_t owner_data = 0;  // any value that the owner needs with the result
-  bool asks_support = false;     // for Probe::has_multicast
+  bool asks_support = false;     // for Probe::support
+  std::uint64_t session = 0;     // with asks_support: wire::Ping::session
   IdentityRef only_through{};    // one indirect ping through this member, instead of a direct one
   IdentityRef leave_by{};        // the ping carries this node's leave, in that member's name
 };
@@ -76,12 +77,12 @@ struct Probe {
   std::vector<Helper> helpers{};
   bool asks_uptime = false;
   bool asked_helpers = false;
-  bool listens = false;        // the TCP connection was accepted
-  bool stream_acked = false;   // with awaits_datagram
-  bool refused = false;        // the TCP connection was refused
-  bool has_multicast = false;  // according to its ack
-  bool has_state = false;      // likewise
-  bool bond_open = false;      // a helper was refused, but its bond to the target is open
+  bool listens = false;       // the TCP connection was accepted
+  bool stream_acked = false;  // with awaits_datagram
+  bool refused = false;       // the TCP connection was refused
+  std::uint8_t support = 0;   // wire::Ack::multicast
+  bool has_state = false;     // according to its ack
+  bool bond_open = false;     // a helper was refused, but its bond to the target is open
 
   [[nodiscard]] std::size_t nacks() const {
     return static_cast<std::size_t>(std::ranges::count(helpers, true, &Helper::nacked));
@@ -94,7 +95,8 @@ class ProbeOwner {
   // The probe is over.
   virtual void on_ack(TimePoint /*now*/, const Probe& /*probe*/, TimePoint /*arrived*/,
                       Bytes /*payload*/) {}
-  // A nack arrived, or the TCP ping was refused or (with awaits_datagram) acknowledged.
+  // A nack arrived, or the TCP ping was refused or (with awaits_datagram or asks_support)
+  // acknowledged.
   virtual void on_evidence(TimePoint /*now*/, const Probe& /*probe*/) {}
   virtual void on_timeout(TimePoint /*now*/, const Probe& /*probe*/) {}
 
@@ -132,6 +134,7 @@ class Probes {
   bool on_nack(TimePoint now, const Endpoint& from, const wire::Nack& nack);
   void on_stream_opened(SequenceNumber sequence);
   void on_stream_ack(TimePoint now, SequenceNumber sequence);
+  void on_stream_support(TimePoint now, const wire::Ack& ack);
   void on_stream_refused(TimePoint now, SequenceNumber sequence);
 
   void on_deadline(TimePoint now);

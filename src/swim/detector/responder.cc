@@ -101,13 +101,15 @@ void Responder::on_indirect_ping(TimePoint now, const Endpoint& from,
                                      .versions = {}});
   }
   const Duration timeout = context_.config.ack_timeout;
+  const bool asks_support = request.asks_support != 0 && comparison_.on();
   relays_.push_back({.ours = transmitter_.next_sequence(),
                      .theirs = request.sequence,
                      .requester = requester,
                      .asked_by = source,
                      .nack_at = request.nack ? now + timeout * 3 / 5 : never,
                      .ends_at = now + timeout,
-                     .digest = digest_of(requester, request.digest)});
+                     .digest = digest_of(requester, request.digest),
+                     .asks_support = asks_support});
   transmitter_.queue(now, {.kind = Intention::Kind::ping,
                            .to = *target,
                            .peer = subject,
@@ -116,6 +118,7 @@ void Responder::on_indirect_ping(TimePoint now, const Endpoint& from,
                            .incarnation = {},
                            .relayed = true,
                            .with_address = request.node == request.source_node,  // see Strangers
+                           .uptime = asks_support ? support_query : std::uint8_t{0},
                            .payload = {}});
   // Nobody can make us connect to where no member lives.
   if (request.refusal != 0 && is_member && context_.config.stream_fallback) {
@@ -134,8 +137,8 @@ Responder::Relay* Responder::find(SequenceNumber ours) {
   return relay == relays_.end() || relay->ours != ours ? nullptr : &*relay;
 }
 
-bool Responder::on_ack(TimePoint now, SequenceNumber sequence) {
-  Relay* const relay = find(sequence);
+bool Responder::on_ack(TimePoint now, const wire::Ack& ack) {
+  Relay* const relay = find(ack.sequence);
   if (relay == nullptr || relay->answered) return false;
   transmitter_.queue(now, {.kind = Intention::Kind::relayed_ack,
                            .to = relay->requester,
@@ -143,6 +146,7 @@ bool Responder::on_ack(TimePoint now, SequenceNumber sequence) {
                            .subject = {},
                            .sequence = relay->theirs,
                            .incarnation = {},
+                           .support = relay->asks_support ? support_shown_by(ack) : std::uint8_t{0},
                            .digest = relay->digest,
                            .payload = {}});
   relay->answered = true;

@@ -49,7 +49,7 @@ class Responder {
   void on_datagram() { answered_ = 0; }
   void on_ping(TimePoint now, const Endpoint& from, const wire::Ping& ping);
   void on_indirect_ping(TimePoint now, const Endpoint& from, const wire::IndirectPing& request);
-  bool on_ack(TimePoint now, SequenceNumber sequence);  // false: not ours
+  bool on_ack(TimePoint now, const wire::Ack& ack);  // false: not ours
   // A stream for somebody else was refused: that is told at once, and so is a bond of ours that is
   // still open, since then the refusal may be a firewall's.
   void on_stream_refused(TimePoint now, SequenceNumber sequence);
@@ -65,6 +65,7 @@ class Responder {
     TimePoint nack_at;  // never: not wanted, or said
     TimePoint ends_at;
     std::optional<std::uint32_t> digest;  // the requester's
+    bool asks_support = false;
     bool answered = false;
     IdentityRef subject{};  // whom we ask by a stream too
     bool refused = false;   // and its host refused that

@@ -8,6 +8,7 @@
 #include "swim/gossip/broadcast_number.h"
 #include "swim/multicast/session_number.h"
 #include "wire/multicast_frame.h"
+#include "wire/name_trailer.h"
 
 namespace gossipod::swim {
 namespace {
@@ -38,15 +39,23 @@ void OriginNames::on_frame(const MemberTable& table, Bytes encoded, std::string_
   if (const auto member = table.find(data->origin); member && name.empty()) {
     name = table[*member].identity->name();
   }
-  if (is_session_of(data->session, name)) remember(GossipNumber::of(data->session, 0), name);
+  on_session(data->session, name);
+}
+
+void OriginNames::on_session(std::uint64_t session, std::string_view name) {
+  if (is_session_of(session, name))
+    remember(GossipNumber::of(session, 0), wire::checked_name(name));
 }
 
 void OriginNames::remember(std::int64_t number, std::string_view name) {
   constexpr std::size_t sessions_max = 1024;
   if (name.empty() || !has_session_tag(number) || !origin_of_session(number).empty()) return;
   if (sessions_.size() == sessions_max) sessions_.erase(sessions_.begin());
-  sessions_.push_back({GossipNumber::parse(number).session_prefix, std::string{name}});
-  for (Waiting& one : waiting_) one.origin = origin_of_session(one.number);
+  const std::uint64_t prefix = GossipNumber::parse(number).session_prefix;
+  sessions_.push_back({prefix, std::string{name}});
+  for (Waiting& one : waiting_) {
+    if (GossipNumber::parse(one.number).session_prefix == prefix) one.origin = name;
+  }
   std::stable_partition(waiting_.begin(), waiting_.end(),
                         [](const Waiting& one) { return !one.origin.empty(); });
 }

@@ -34,6 +34,7 @@ class OriginNames {
 
   // These are for a node without multicast, which tracks no sessions otherwise.
   void on_frame(const MemberTable& table, Bytes encoded, std::string_view name);
+  void on_session(std::uint64_t session, std::string_view name);
   void remember(std::int64_t number, std::string_view name);
   // Keeps a broadcast until its session has a name. Returns false if it cannot wait for one.
   [[nodiscard]] bool hold(TimePoint now, const Endpoint& from, std::int64_t number, Bytes payload);

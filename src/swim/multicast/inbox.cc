@@ -63,7 +63,11 @@ Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
     at->second.heard_at = now;
   }
   Origin& origin = at->second;
-  if (origin.name.empty()) origin.name = frame.origin_name;
+  // A name from a row or a peer may rest on the session's short hash.
+  const bool is_own_name = !frame.from_peer && !frame.origin_name.empty();
+  if (origin.name.empty() || (is_own_name && origin.name != frame.origin_name)) {
+    origin.name = frame.origin_name;
+  }
   const bool shows_name = frame.coverage != wire::Coverage::unknown && !origin.is_named();
   if (shows_name) {
     origin.complete_to = 0;

@@ -45,7 +45,7 @@ Outbox::Outbox(Context& context, const MemberTable& table, std::uint64_t session
       table_{table},
       session_{session},
       recipients_{context, table, failed},
-      support_{context, probes, recipients_},
+      support_{context, probes, recipients_, session},
       senders_{probes, recipients_,
                [this](TimePoint now, Recipient& one, MessageIndex next) {
                  on_verified(now, one, next);
@@ -161,9 +161,10 @@ void Outbox::review(TimePoint now) {
   bool has_silent_member = false;
   for (Recipient& one : recipients_.all()) {
     if (one.is_live()) one.on_row(table_[one.row]);
+    review_by(support_.recheck(now, one, window_.end()));
     if (one.on_deadline(now, window_)) {
       routes_.on_timeout(now, one);
-      support_.on_overdue_ack(now, one);
+      support_.on_overdue_ack(now, one, window_.end());
     }
     if (one.has_left()) continue;
     if (one.is_served()) wanted_from = std::min(wanted_from, one.needs_from());
@@ -286,9 +287,12 @@ std::vector<Outbox::Laggard> Outbox::laggards(TimePoint now) {
   if (!recipients_.is_current()) review(now);
   std::vector<Laggard> members;
   for (const Recipient& one : recipients_.all()) {
-    if (one.is_served() && !one.lacks_multicast() && one.acked() < window_.end()) {
-      members.push_back({one.who, window_.end() - one.acked(), one.progress_at(),
-                         one.needs_from() == window_.end(),
+    const bool is_exempt = one.needs_gossip() && one.support.exempt_to == window_.end() &&
+                           one.support.exempt_from <= now;
+    if (one.is_served() && !is_exempt && one.acked() < window_.end()) {
+      const MessageIndex exempt_to = std::min(one.support.exempt_to, window_.end() - 1);
+      members.push_back({one.who, window_.end() - std::max(one.acked(), exempt_to),
+                         one.progress_at(), one.needs_from() == window_.end(),
                          one.is_confirmed() && !one.is_silent()});
     }
   }

@@ -53,7 +53,8 @@ Recipient::Recipient(IdentityRef member, std::uint32_t id, Start start, Duration
 
 void Recipient::on_join(TimePoint now) {
   live_ = served_ = true;
-  awaits_ack_ = answered_without_support_ = ends_with_silence_ = false;
+  awaits_ack_ = ends_with_silence_ = false;
+  support = {};
   timeouts_ = fruitless_repairs_ = 0;
   timer_ = never;
   trust = {};
@@ -74,7 +75,7 @@ void Recipient::on_row(const Row& member) {
   const bool unsupported = member.compares == Row::Compares::no;
   // It may have been upgraded.
   if (member.incarnation != incarnation_ || (probably_unsupported_ && !unsupported)) {
-    answered_without_support_ = false;
+    support = {};
   }
   incarnation_ = member.incarnation;
   probably_unsupported_ = unsupported;
@@ -119,7 +120,7 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
   if (timeouts_ == 0 && ack.serial != answered_) frame_size_.on_arrival(ack.serial);
   if (repairs_.settle(ack, timeouts_ > 0) && !frames_arrive) count_failure(now, packet_bytes);
   confirmed_ = true;
-  answered_without_support_ = false;
+  support = {};
   timeouts_ = 0;
   answered_ = ack.serial;
   window_ = std::max<std::uint32_t>(ack.window, 1);

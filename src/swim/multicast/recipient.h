@@ -36,7 +36,7 @@ class Recipient {
   void on_gone(TimePoint since, bool left = false);
   // Call with its current row while it is live.
   void on_row(const Row& member);
-  void on_answer_without_support() { answered_without_support_ = true; }
+  void on_restart_without_support() { confirmed_ = false; }
 
   // --- Input
   [[nodiscard]] bool has_token_of(const wire::AckFrame& ack) const;
@@ -92,12 +92,24 @@ class Recipient {
     return live_ && !confirmed_ && (probably_unsupported_ || is_silent());
   }
   // True if it answers pings, but not as a member with multicast does.
-  [[nodiscard]] bool lacks_multicast() const { return answered_without_support_ && needs_gossip(); }
+  [[nodiscard]] bool lacks_multicast() const { return support.is_missing && needs_gossip(); }
   // True if the origin refuses new messages rather than drop those that this member lacks.
   [[nodiscard]] bool holds_window(TimePoint now) const;
   // True if its last progress is so recent that even the oldest messages are kept for it. It may
   // have been declared dead since.
   [[nodiscard]] bool is_catching_up(TimePoint now) const;
+
+  struct Support {                 // see SupportCheck
+    bool is_missing = false;       // according to its answer to a direct UDP ping
+    bool is_certain = false;       // its last answer proved that
+    std::uint8_t streams = 0;      // TCP pings about the messages before streams_for
+    std::uint32_t unanswered = 0;  // direct UDP pings in a row
+    MessageIndex streams_for = 0;
+    MessageIndex exempt_to = 0;  // it had no multicast when the messages before this were sent
+    TimePoint exempt_from = TimePoint::min();  // a leave waits that long after its restart
+    TimePoint asked_at{};
+  };
+  Support support;
 
   struct Route {          // see RouteFinder
     IdentityRef relay{};  // the member that forwards its frames, if any
@@ -164,7 +176,6 @@ class Recipient {
   bool ends_with_silence_ = false;
   bool confirmed_ = false;
   bool probably_unsupported_ = false;  // its last ping or ack had no digest
-  bool answered_without_support_ = false;
   bool awaits_ack_ = false;
   bool poll_due_ = false;
   bool stable_due_ = false;

@@ -1,8 +1,13 @@
 // SupportCheck: tells a member without multicast from one that is unreachable, since neither sends
-// acks. It pings the member, whose answer says whether it has multicast.
+// acks. It pings the member, whose answer says whether it has multicast. A member that stays silent
+// is also pinged through a relay and over TCP. It may restart unnoticed, so an answer covers
+// only the messages so far.
+//
+// The ping carries the session, from which a member without multicast names relayed copies.
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 
 #include "swim/detector/probes.h"
 #include "swim/multicast/recipients.h"
@@ -12,31 +17,29 @@ namespace gossipod::swim {
 
 class SupportCheck final : private ProbeOwner {
  public:
-  SupportCheck(const Context& context, Probes& probes, Recipients& recipients)
-      : context_{context}, probes_{probes}, recipients_{recipients} {}
+  SupportCheck(const Context& context, Probes& probes, Recipients& recipients,
+               std::uint64_t session)
+      : context_{context}, probes_{probes}, recipients_{recipients}, session_{session} {}
 
-  void on_overdue_ack(TimePoint now, const Recipient& recipient) {
-    const bool unknown = !recipient.is_confirmed() && !recipient.lacks_multicast();
-    if (!unknown || !recipient.is_live() || recipient.timeouts() % 2 == 0 || !rate_.take(now)) {
-      return;
-    }
-    probes_.start(now, *this, recipient.who,
-                  {.valid_for = 4 * context_.config.ack_timeout, .asks_support = true});
-  }
+  // `end` is the number of messages so far.
+  void on_overdue_ack(TimePoint now, Recipient& recipient, MessageIndex end);
+  // Asks a member without multicast again if there are new messages. Returns when to call again.
+  [[nodiscard]] TimePoint recheck(TimePoint now, Recipient& recipient, MessageIndex end);
 
  private:
-  void on_ack(TimePoint /*now*/, const Probe& probe, TimePoint /*arrived*/,
-              Bytes /*payload*/) override {
-    if (probe.has_multicast) return;
-    for (Recipient& one : recipients_.all()) {
-      if (one.who == probe.target) one.on_answer_without_support();
-    }
-  }
+  void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
+  void on_evidence(TimePoint now, const Probe& probe) override;
+  // Returns false if the rate limit forbids it.
+  bool ask(TimePoint now, Recipient& recipient, MessageIndex end, const IdentityRef& relay = {});
+  [[nodiscard]] bool take_stream(TimePoint now, Recipient::Support& support, MessageIndex end);
+  void record(TimePoint now, const Probe& probe, bool is_direct);
 
   const Context& context_;
   Probes& probes_;
   Recipients& recipients_;
+  std::uint64_t session_;
   TokenBucket rate_{256, std::chrono::milliseconds{2}};
+  TokenBucket stream_rate_{16, std::chrono::milliseconds{50}};
 };
 
 }  // namespace gossipod::swim

@@ -16,7 +16,8 @@ std::size_t cost(std::size_t size) { return sizeof(Exchange) + size; }
 StreamId Exchanges::open(TimePoint deadline, Exchange exchange) {
   exchange.stream = StreamId{next_stream_++ & ~StreamId::incoming_bit};
   // A live member may have taken over the address of the lost one that is greeted.
-  exchange.peer_down = exchange.asks == Exchange::Asks::greeting || is_down(exchange.to);
+  exchange.peer_down = exchange.asks == Exchange::Asks::greeting ||
+                       exchange.asks == Exchange::Asks::support || is_down(exchange.to);
   StreamOrder order{.kind = StreamOrder::Kind::open,
                     .stream = exchange.stream,
                     .peer = {exchange.to, {}},
@@ -29,11 +30,12 @@ StreamId Exchanges::open(TimePoint deadline, Exchange exchange) {
 }
 
 StreamId Exchanges::ping(TimePoint deadline, const IdentityRef& whom, SequenceNumber sequence,
-                         Exchange::Asks asks) {
+                         Exchange::Asks asks, std::uint64_t session) {
   return open(deadline, {.kind = Exchange::Kind::ping,
                          .to = whom->endpoint(),
                          .peer = whom,
                          .sequence = sequence,
+                         .session = session,
                          .asks = asks});
 }
 

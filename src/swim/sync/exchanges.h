@@ -38,11 +38,13 @@ struct Exchange {
   std::uint32_t tries = 0;                  // push-pull: so often it was asked in vain
   TimePoint since{};                        // push-pull: when it was asked first
   SequenceNumber sequence{};                // ping
+  std::uint64_t session = 0;                // ping: wire::Ping::session
   enum class Asks : std::uint8_t {
     probe,     // see Probes
     relay,     // for somebody else
     greeting,  // if that is who answers, we compare everything
     bond,      // whether it keeps the stream, see Bonds
+    support,   // whether it has multicast, see SupportCheck
   };
   Asks asks = Asks::probe;      // ping
   bool peer_down = false;       // when the stream was opened; see StreamOrder
@@ -60,7 +62,7 @@ class Exchanges {
 
   StreamId open(TimePoint deadline, Exchange exchange);
   StreamId ping(TimePoint deadline, const IdentityRef& whom, SequenceNumber sequence,
-                Exchange::Asks asks);
+                Exchange::Asks asks, std::uint64_t session = 0);
   // True if the member at that address is known to be suspect, dead or left.
   [[nodiscard]] bool is_down(const Endpoint& endpoint) const;
   // A buffer of that size for a user message, with unspecified contents.

@@ -63,7 +63,8 @@ void StreamHandler::on_opened(StreamId stream) {
                        .keep = keep ? std::uint8_t{1} : std::uint8_t{0},
                        .uptime = context_.history.has(exchange->peer->name()) ? uptime_query
                                                                               : std::uint8_t{0},
-                       .ends = ends});
+                       .ends = ends,
+                       .session = exchange->session});
       break;
     }
   }
@@ -95,10 +96,12 @@ void StreamHandler::on_request(TimePoint now, StreamId stream, const Endpoint& f
   if (const auto* ping = std::get_if<wire::Ping>(&message)) {
     if (ping->node.empty() || ping->node == table_[context_.self].identity->name()) {
       const std::uint8_t keep = ping->keep != 0 ? bonds_.accept(stream, from, *ping) : 0;
+      const std::uint8_t support = comparison_.on() ? multicast_supported : multicast_unsupported;
       write(stream, wire::Ack{.sequence = ping->sequence,
                               .payload = {},
                               .keep = keep,
-                              .uptime = ping->uptime != 0 ? context_.uptime(now) : 0});
+                              .uptime = ping->uptime != 0 ? context_.uptime(now) : 0,
+                              .multicast = ping->session != 0 ? support : std::uint8_t{0}});
       if (keep != 0) return exchanges_.keep(stream);
     } else {
       context_.reporter.count(Counter::stream_drop_wrong_node);
@@ -176,6 +179,7 @@ std::optional<Error> StreamHandler::take_reply(TimePoint now, const Exchange& ex
     const auto* ack = std::get_if<wire::Ack>(&message);
     if (ack != nullptr && ack->sequence == exchange.sequence) {
       if (ack->uptime > 0) context_.history.on_answer(now, exchange.peer->name(), uptime_of(*ack));
+      if (exchange.asks == Exchange::Asks::support) probes_.on_stream_support(now, *ack);
       return std::nullopt;
     }
   }
@@ -191,11 +195,12 @@ void StreamHandler::on_answered(TimePoint now, const Exchange& ping) {
     case Exchange::Asks::probe:
       return probes_.on_stream_ack(now, ping.sequence);
     case Exchange::Asks::relay:
-      responder_.on_ack(now, ping.sequence);
+      responder_.on_ack(now, {.sequence = ping.sequence});
       return;
     case Exchange::Asks::bond:
       return bonds_.on_end(now, ping, nullptr);
     case Exchange::Asks::greeting:
+    case Exchange::Asks::support:
       return;
   }
 }

@@ -31,7 +31,7 @@ class StreamHandler {
  public:
   StreamHandler(Context& context, MemberTable& table, Exchanges& exchanges, PushPull& push_pull,
                 JoinRetries& join_retries, Seeds& seeds, Probes& probes, Responder& responder,
-                Bonds& bonds, UserMessages& user_messages)
+                Bonds& bonds, UserMessages& user_messages, const Comparison& comparison)
       : context_{context},
         table_{table},
         exchanges_{exchanges},
@@ -41,7 +41,8 @@ class StreamHandler {
         probes_{probes},
         responder_{responder},
         bonds_{bonds},
-        user_messages_{user_messages} {}
+        user_messages_{user_messages},
+        comparison_{comparison} {}
 
   // Compares everything with a lost member, if it is the one that lives there.
   void greet(TimePoint now, const IdentityRef& lost);
@@ -97,6 +98,7 @@ class StreamHandler {
   Responder& responder_;
   Bonds& bonds_;
   UserMessages& user_messages_;
+  const Comparison& comparison_;
   std::vector<Owed> owed_;       // push-pulls that were taken and not answered
   TimePoint answer_at_ = never;  // all of them, at the latest
   std::size_t unheard_ = 0;

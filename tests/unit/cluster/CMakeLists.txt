@@ -6,6 +6,7 @@ gossipod_test(unit_cluster
     own_address_test.cc parts_test.cc pending_test.cc rendezvous_test.cc seeds_test.cc
     to_string_test.cc operation_results_test.cc capacity_queue_test.cc state_events_test.cc
     missed_notices_test.cc serf_queue_test.cc key_usage_test.cc reliable_size_test.cc
-    concurrent_leaves_test.cc old_relay_test.cc sender_name_test.cc
+    concurrent_leaves_test.cc leave_without_gossip_test.cc
+    old_relay_test.cc relayed_leave_test.cc sender_name_test.cc
     timeouts_test.cc virtual_faults_test.cc
   LABELS unit threads)

@@ -59,8 +59,7 @@ class FieldHider final : public Sink {
   Sink& node_;
 };
 
-// The parameters are eager_gossip of the origins and of the receiver.
-class OldRelay : public testing::TestWithParam<std::tuple<bool, bool>> {
+class OldRelayFixture : public testing::Test {
  protected:
   Gossipod start(const std::string& digit, bool eager) {
     Components components;
@@ -79,6 +78,10 @@ class OldRelay : public testing::TestWithParam<std::tuple<bool, bool>> {
   std::shared_ptr<VirtualLoop> network = std::make_shared<VirtualLoop>();
   std::deque<FieldHider> hiders;
 };
+
+// The parameters are eager_gossip of the origins and of the receiver.
+class OldRelay : public OldRelayFixture,
+                 public testing::WithParamInterface<std::tuple<bool, bool>> {};
 
 TEST_P(OldRelay, LeavesTheOriginKnownAcrossRestartsOfTheReceiver) {
   const auto [eager_origin, eager_receiver] = GetParam();
@@ -113,7 +116,7 @@ TEST_F(OldRelay, DeliversABroadcastWhoseOriginNeverReachesTheReceiver) {
   Gossipod origin = start("1", true);
   const Gossipod relay = start("2", false);
   Gossipod receiver = start("3", false);
-  network->cut_datagrams(origin.local_endpoint(), receiver.local_endpoint());
+  network->cut(origin.local_endpoint(), receiver.local_endpoint());
   ASSERT_TRUE(origin.broadcast("x"));
   network->run_for(3s);
   std::string received;
@@ -121,6 +124,30 @@ TEST_F(OldRelay, DeliversABroadcastWhoseOriginNeverReachesTheReceiver) {
   EXPECT_EQ(received, "x");
 }
 
+// The parameter is the first run of the receiver that the origin's datagrams do not reach.
+class OldRelayAndRestarts : public OldRelayFixture, public testing::WithParamInterface<int> {};
+
+TEST_P(OldRelayAndRestarts, LeaveTheOriginKnown) {
+  Gossipod origin = start("1", true);
+  const Gossipod relay = start("2", false);
+  for (int run = 0; run < 8; ++run) {
+    if (run == GetParam()) {
+      network->cut_datagrams(origin.local_endpoint(), *Endpoint::from_ip("10.0.0.3", 7946));
+    }
+    Gossipod receiver = start("3", false);
+    ASSERT_TRUE(origin.broadcast("x"));
+    if (run == 7) {
+      ASSERT_TRUE(origin.leave(5s));
+      origin.stop();
+    }
+    network->run_for(7s);
+    std::string senders;
+    while (const auto event = receiver.next_event()) senders += event->sender_name;
+    EXPECT_EQ(senders, "node1") << run;
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(Udp, OldRelayAndRestarts, testing::Values(0, 2, 8));
 INSTANTIATE_TEST_SUITE_P(EagerGossip, OldRelay, testing::Combine(testing::Bool(), testing::Bool()));
 
 }  // namespace

@@ -13,5 +13,6 @@ gossipod_test(unit_swim
           suspicions_test.cc trace_test.cc incremental_sync_test.cc
           detector_test.cc isolation_test.cc old_deaths_test.cc detector_details_test.cc
           borrowed_address_test.cc nat_test.cc push_pull_log_test.cc reliable_queue_test.cc
-          exchanges_test.cc forgotten_members_test.cc own_leave_test.cc source_aliases_test.cc)
+          exchanges_test.cc forgotten_members_test.cc own_leave_test.cc source_aliases_test.cc
+          origin_name_test.cc support_check_test.cc)
 gossipod_test(unit_swim_state USES swim SOURCES state_node_test.cc LABELS unit)

@@ -48,6 +48,18 @@ TEST(Codec, OptionalFieldsInTheMiddleOfAnUnknownWorld) {
   EXPECT_TRUE(message.source_node.empty());
 }
 
+TEST(Codec, QueriesForMulticastSupport) {
+  EXPECT_EQ(encoded(IndirectPing{.target = address, .port = 5, .node = "b", .asks_support = 1}),
+            octets("01 86 a1 'M' 01 a4 'Nack' c2 a4 'Node' a1 'b' a4 'Port' 05 a5 'SeqNo' 00 "
+                   "a6 'Target' a4 0a000002"));
+  const Octets ping = octets("00 83 a1 'G' cf fedcba9876543210 a4 'Node' a1 'b' a5 'SeqNo' 00");
+  EXPECT_EQ(encoded(Ping{.node = "b", .session = 0xfedc'ba98'7654'3210}), ping);
+  Ping read;
+  Reader in{Bytes{ping}.subspan(1)};
+  ASSERT_TRUE(decode(in, read));
+  EXPECT_EQ(read.session, 0xfedc'ba98'7654'3210);
+}
+
 // What the detector says, in these bytes for ever; members of memberlist skip it.
 TEST(Codec, RefusalsAndKeptStreams) {
   EXPECT_EQ(encoded(IndirectPing{.sequence = SequenceNumber{7},

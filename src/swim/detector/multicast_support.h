@@ -1,0 +1,21 @@
+// What an ack says about its sender's multicast.
+#pragma once
+
+#include <gossipod/wire/message.h>
+
+#include <cstdint>
+
+namespace gossipod::swim {
+
+// The values of Ack::multicast. A direct UDP ack omits the second, which older releases misread.
+inline constexpr std::uint8_t multicast_supported = 1;
+inline constexpr std::uint8_t multicast_unsupported = 2;
+
+// For the direct UDP ack of a support query with a digest. Returns 0 if it proves nothing: releases
+// 0.4 and 0.5 have multicast without saying so, and then send a digest and their uptime.
+[[nodiscard]] inline std::uint8_t support_shown_by(const wire::Ack& ack) {
+  const bool is_missing = ack.multicast == 0 && (ack.digest.empty() || ack.uptime == 0);
+  return is_missing ? multicast_unsupported : ack.multicast;
+}
+
+}  // namespace gossipod::swim
