@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG d119193f4eedf700b90faffbd574f3aa5de8763d)
+    GIT_TAG 03536118e568d023a6158539043565aa131cdbf0)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.14 REQUIRED)
