@@ -2,7 +2,7 @@
 // coordinates while members join and leave. It must be able to parse everything it writes.
 #include <gossipod/assert.h>
 
-#include "../tests/serf/lone_machine.h"
+#include "../tests/unit/serf/lone_machine.h"
 #include "input.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

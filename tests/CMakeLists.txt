@@ -13,16 +13,10 @@ if(GOSSIPOD_WITH_IO_URING)
 endif()
 
 add_subdirectory(support)
-
-# unit/ mirrors src/: a test of a layer links that layer and what it uses, and nothing else.
-foreach(layer base wire envelope swim session runtime cluster app)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${layer}/CMakeLists.txt)
-    add_subdirectory(unit/${layer})
-  endif()
-endforeach()
+add_subdirectory(unit)
 foreach(folder abi capi golden scenario explorer mutants conformance hostile integration interop
         chaos install builds packages ports python asio_kinds libraries examples agent rpc serf
-        outlets outlets/parts dns containers systemd ui released)
+        outlets dns containers systemd ui released)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

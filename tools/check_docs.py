@@ -118,7 +118,7 @@ def check_parity(check):
 
 def check_indexes(check):
     existing = tests_of(check.root)
-    for path in (f"tests/{folder}/README.md" for folder in ("serf", "agent", "rpc")):
+    for path in (f"tests/{folder}/README.md" for folder in ("unit/serf", "agent", "rpc")):
         if (check.root / path).is_file():
             named = re.findall(r"`(?:\w+\.)?(test_\w+)`|`([A-Z]\w+\.[A-Z]\w+)`", check.text(path))
             for name in sorted({python or cpp for python, cpp in named} - existing):

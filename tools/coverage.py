@@ -22,8 +22,7 @@ ROOT = Path(__file__).resolve().parent.parent
 BUILD = ROOT / "build/coverage"
 LAYERS = tidy.PURE
 # A layer's own tests, what was recorded of real peers, the explorer, and whole clusters.
-PROGRAMS = [*(f"tests/unit/{layer}/unit_{layer}" for layer in LAYERS if layer != "serf"),
-            "tests/serf/serf_layer",
+PROGRAMS = [*(f"tests/unit/{layer}/unit_{layer}" for layer in LAYERS),
             "tests/golden/golden_wire", "tests/golden/golden_envelope",
             "tests/golden/golden_session", "tests/explorer/explorer",
             "tests/scenario/scenario_stories"]

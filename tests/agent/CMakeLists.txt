@@ -13,8 +13,6 @@ function(gossipod_agent_test name label script)
   add_dependencies(tests_${label} gossipod_command)
 endfunction()
 
-gossipod_test(unit_agent USES app LABELS unit
-  SOURCES drain_message_test.cc parts_test.cc service_tag_test.cc)
 gossipod_agent_test(integration_agent integration agent_test.py)
 gossipod_agent_test(integration_agent_services integration service_test.py)
 gossipod_agent_test(integration_failed_leave integration leave_test.py)

@@ -69,3 +69,12 @@ if(GOSSIPOD_WITH_CARES)
     BODIES ${gossipod_bodies}
     LABELS integration threads)
 endif()
+if(GOSSIPOD_WITH_ASIO)
+  gossipod_test(serf_sockets
+    USES cluster
+    SOURCES serf_sockets_test.cc
+    BODIES ${gossipod_bodies}
+    LABELS integration threads)
+  # g++ 12 does not see that Asio's coroutine frames are allocated by the class that frees them.
+  target_compile_options(serf_sockets PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>)
+endif()

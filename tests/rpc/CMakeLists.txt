@@ -4,7 +4,5 @@ if(NOT TARGET gossipod_command OR NOT GOSSIPOD_WITH_ASIO)
 endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
-gossipod_test(unit_rpc USES app vectors SOURCES codec_test.cc flags_test.cc LABELS unit golden)
-
 gossipod_agent_test(integration_rpc integration own_agent_test.py)
 gossipod_agent_test(interop_serf_command interop serf_command_test.py)

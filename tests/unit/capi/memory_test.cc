@@ -9,7 +9,7 @@
 #include <new>
 #include <string>
 
-#include "capi/world.h"
+#include "unit/capi/world.h"
 
 namespace {
 

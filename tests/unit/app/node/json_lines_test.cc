@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/text/text.h"
-#include "unit/app/said.h"
+#include "unit/app/node/said.h"
 
 namespace gossipod::app {
 namespace {

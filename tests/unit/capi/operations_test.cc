@@ -11,8 +11,8 @@
 #include <thread>
 #include <vector>
 
-#include "capi/world.h"
 #include "integration/mute.h"
+#include "unit/capi/world.h"
 
 namespace gossipod::test {
 namespace {

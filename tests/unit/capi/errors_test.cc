@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "capi/failures.h"
-#include "capi/world.h"
+#include "unit/capi/world.h"
 
 namespace gossipod::test {
 namespace {

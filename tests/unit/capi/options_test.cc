@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "capi/config.h"
-#include "capi/world.h"
+#include "unit/capi/world.h"
 
 namespace gossipod::test {
 namespace {

@@ -12,7 +12,7 @@
 #include <thread>
 
 #include "app/node/json_lines.h"
-#include "unit/app/said.h"
+#include "unit/app/node/said.h"
 
 namespace gossipod::app {
 namespace {

@@ -7,7 +7,7 @@
 #include <future>
 #include <string>
 
-#include "world.h"
+#include "unit/capi/world.h"
 
 namespace gossipod::test {
 namespace {

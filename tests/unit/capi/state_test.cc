@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "capi/world.h"
+#include "unit/capi/world.h"
 
 namespace gossipod::test {
 namespace {

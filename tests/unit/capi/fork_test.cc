@@ -12,7 +12,7 @@
 #include <string>
 #include <thread>
 
-#include "capi/world.h"
+#include "unit/capi/world.h"
 
 namespace gossipod::test {
 namespace {

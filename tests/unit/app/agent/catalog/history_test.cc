@@ -3,7 +3,6 @@
 
 #include <deque>
 
-#include "../../serf/virtual_fleet.h"
 #include "app/agent/catalog/event_log.h"
 #include "app/agent/catalog/limits.h"
 #include "app/agent/catalog/member_json.h"
@@ -11,6 +10,7 @@
 #include "app/agent/diagnostics/explanation.h"
 #include "app/agent/view/isolation_guard.h"
 #include "base/rng.h"
+#include "unit/serf/virtual_fleet.h"
 
 namespace gossipod::app::agent {
 namespace {

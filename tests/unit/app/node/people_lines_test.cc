@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "unit/app/said.h"
+#include "unit/app/node/said.h"
 
 namespace gossipod::app {
 namespace {

@@ -9,8 +9,8 @@
 #include <atomic>
 #include <future>
 #include <thread>
-#include "folder.h"
 #include "integration/world.h"
+#include "unit/serf/folder.h"
 
 namespace gossipod::serf::test {
 namespace {

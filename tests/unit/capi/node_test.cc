@@ -9,7 +9,7 @@
 #include <thread>
 #include <vector>
 
-#include "capi/world.h"
+#include "unit/capi/world.h"
 
 namespace gossipod::test {
 namespace {
