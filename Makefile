@@ -5,6 +5,7 @@ T ?= 900
 N ?= 50
 SEED ?=
 export JOBS
+chaos deb-check: export PYTHONPATH = $(CURDIR)/tests
 
 .PHONY: help deps build examples reference test check check-slow nightly demo demo-page bench \
         experiments fuzz schedules coverage mutants interop-latest soak format format-check tidy lint \
@@ -102,7 +103,7 @@ mutants:  ## run mutation tests on src/swim with N mutants (default 50; SEED=; 1
 	@tools/deps.sh test
 	@tools/build.sh dev unit_swim golden_session explorer scenario_stories scenario_theory_swim \
 	  scenario_theory_lifeguard scenario_chaos
-	@python3 -B tests/mutants/random_mutants.py --build build/dev --jobs $(JOBS) --count $(N) \
+	@python3 -B tools/mutants/random_mutants.py --build build/dev --jobs $(JOBS) --count $(N) \
 	  $(if $(SEED),--seed $(SEED))
 
 interop-latest:  ## test against the newest memberlist, fetched from the Go module proxy
@@ -145,7 +146,7 @@ deb:  ## build the Debian packages into build/deb
 
 deb-check:  ## test the packages in a fresh Debian and run lintian (5 minutes)
 	@tools/deps.sh check
-	@python3 -B tests/packages/deb_test.py fresh
+	@python3 -B tests/distribution/packages/deb_test.py fresh
 
 release:  ## test, package and tag the current commit; output in build/dist (2 hours)
 	@tools/deps.sh check

@@ -20,10 +20,10 @@ from pathlib import Path
 
 from agent import cpu_ms
 
-sys.path += [str(Path(__file__).resolve().parent.parent / "tests" / folder)
-             for folder in ("agent", "rpc")]
-from agents import Agent, wait_until  # type: ignore[import-not-found]
-from rpc_wire import Connection, request  # type: ignore[import-not-found]
+sys.path.append(str(Path(__file__).resolve().parent.parent / "tests"))
+from support.agents import Agent
+from support.rpc_wire import Connection, request
+from support.waiting import wait_until
 
 TICK_SECONDS = 0.002
 GRACE_SECONDS = 0.25  # for a sender that is behind when the time is up

@@ -72,11 +72,11 @@ def main() -> None:
     parser.add_argument("--seconds", type=int, default=20, help="length of each CPU measurement")
     options = parser.parse_args()
     os.environ["GOSSIPOD_COMMAND"] = str(options.command)  # read when the harness is imported
-    sys.path += [str(TESTS / "ui"), str(TESTS / "chaos")]
-    sandbox, browser, page_case, stand_in = map(
-        importlib.import_module, ("sandbox", "browser", "page_case", "stand_in"))
+    sys.path += [str(TESTS), str(TESTS / "integration/ui")]
+    sandbox, browser, page_fixture, stand_in = map(
+        importlib.import_module, ("support.sandbox", "browser", "page_fixture", "stand_in"))
     sandbox.enter()
-    with (page_case.PageAgent("bench") as agent,
+    with (page_fixture.PageAgent("bench") as agent,
           contextlib.closing(browser.Browser(log_requests=False)) as page):
         measure_agent("without a page", options.command.name, options.seconds)
         page.open(agent.url)

@@ -23,12 +23,11 @@ from pathlib import Path
 
 from agent import AGENTS_PER_KIND, cpu_ms, median_and_range, resident_mib
 
-sys.path += [str(Path(__file__).resolve().parent.parent / "tests" / folder)
-             for folder in ("agent", "chaos", "dns", "hostile", "interop", "outlets", "rpc",
-                            "support")]
-from agents import SERF, Agent, free_address, wait_until  # type: ignore[import-not-found]
-from rpc_wire import Connection  # type: ignore[import-not-found]
-from socket_cases import query  # type: ignore[import-not-found]
+sys.path.append(str(Path(__file__).resolve().parent.parent / "tests"))
+from support.agents import SERF, Agent, free_address
+from support.dns_wire import query
+from support.rpc_wire import Connection
+from support.waiting import wait_until
 
 POLL_SECONDS = 0.002
 PAUSE_SECONDS = 0.5  # between two changes

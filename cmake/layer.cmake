@@ -41,7 +41,7 @@ function(gossipod_layer_targets archive objects)
   add_library(${objects} OBJECT)
   target_link_libraries(${objects} PRIVATE gossipod_options)
   target_compile_definitions(${objects} PRIVATE GOSSIPOD_BUILDING)
-  if(archive STREQUAL "gossipod_swim")  # the layer that tests/mutants changes
+  if(archive STREQUAL "gossipod_swim")  # the layer that tools/mutants changes
     gossipod_quick(${objects} SEPARATE)
   else()
     gossipod_quick(${objects})

@@ -26,7 +26,7 @@ mark_as_advanced(GOSSIPOD_COLD_FLAGS)
 # gossipod_quick(target [SEPARATE]), after its options are known
 #
 # SEPARATE: in a build for tests, each source has its own object and uses precompiled headers. That
-# is faster for a target of one source, and lets tests/mutants replace single objects.
+# is faster for a target of one source, and lets tools/mutants replace single objects.
 function(gossipod_quick target)
   cmake_parse_arguments(PARSE_ARGV 1 quick "SEPARATE" "" "")
   set(joined OFF)

@@ -12,12 +12,44 @@ if(GOSSIPOD_WITH_IO_URING)
   list(APPEND gossipod_bodies io_uring)
 endif()
 
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+# A command prefix that lets a script import the package tests/support.
+set(with_support env PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR})
+set(run_python ${with_support} ${Python3_EXECUTABLE} -B)
+
+# gossipod_python_test(name label script.py arguments...)
+function(gossipod_python_test name label script)
+  add_test(NAME ${name}
+    COMMAND ${with_support} ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
+  set_tests_properties(${name} PROPERTIES TIMEOUT 300 LABELS ${label} SKIP_RETURN_CODE 77)
+endfunction()
+
+# The same for a test of the command, which support/agents.py finds in the environment.
+function(gossipod_agent_test name label script)
+  gossipod_python_test(${ARGV})
+  set_tests_properties(${name} PROPERTIES
+    ENVIRONMENT GOSSIPOD_COMMAND=$<TARGET_FILE:gossipod_command>)
+  add_dependencies(tests_${label} gossipod_command)
+endfunction()
+
 add_subdirectory(support)
 add_subdirectory(unit)
-foreach(folder abi capi golden scenario explorer mutants conformance hostile integration interop
-        chaos install builds packages ports python asio_kinds libraries examples agent rpc serf
-        outlets dns containers systemd ui released)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-    add_subdirectory(${folder})
-  endif()
-endforeach()
+add_subdirectory(golden)
+add_subdirectory(scenario)
+add_subdirectory(interop)  # before the folders that use its peer
+add_subdirectory(integration)
+add_subdirectory(chaos)
+add_subdirectory(distribution)
+add_subdirectory(examples)
+add_subdirectory(released)
+
+# released/ never changes, and its command_test.py imports modules of support/ by their plain names.
+# CMake 3.25 cannot set properties of another folder's test, so ctest does it on its way down.
+if(GOSSIPOD_COMMAND)
+  file(CONFIGURE OUTPUT released_imports.cmake CONTENT [[
+set_tests_properties(released_command PROPERTIES ENVIRONMENT_MODIFICATION
+  "PYTHONPATH=set:@CMAKE_CURRENT_SOURCE_DIR@:@CMAKE_CURRENT_SOURCE_DIR@/support")
+]])
+  set_property(DIRECTORY released/examples
+    PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/released_imports.cmake)
+endif()

@@ -116,9 +116,13 @@ def check_parity(check):
             check.say(path, f"the rows {letter} are not numbered from 1 on")
 
 
+INDEXES = ("tests/unit/serf/README.md", "tests/integration/agent/README.md",
+           "tests/integration/rpc/README.md")
+
+
 def check_indexes(check):
     existing = tests_of(check.root)
-    for path in (f"tests/{folder}/README.md" for folder in ("unit/serf", "agent", "rpc")):
+    for path in INDEXES:
         if (check.root / path).is_file():
             named = re.findall(r"`(?:\w+\.)?(test_\w+)`|`([A-Z]\w+\.[A-Z]\w+)`", check.text(path))
             for name in sorted({python or cpp for python, cpp in named} - existing):

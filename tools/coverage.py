@@ -24,7 +24,7 @@ LAYERS = tidy.PURE
 # A layer's own tests, what was recorded of real peers, the explorer, and whole clusters.
 PROGRAMS = [*(f"tests/unit/{layer}/unit_{layer}" for layer in LAYERS),
             "tests/golden/golden_wire", "tests/golden/golden_envelope",
-            "tests/golden/golden_session", "tests/explorer/explorer",
+            "tests/golden/golden_session", "tests/scenario/explorer/explorer",
             "tests/scenario/scenario_stories"]
 WANTED = 95.0
 

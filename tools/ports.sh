@@ -118,7 +118,8 @@ take_musl() {
   libraries=$tree/usr/lib from=/usr/lib/$(c++ -print-multiarch)
   take_library_headers
   cp "$from/libcrypto.a" "$from/libz.a" "$libraries/"
-  "$work/bin/cc" -O1 -c tests/ports/on_musl.c -o "$work/on_musl.o" >"$work/log" 2>&1 &&
+  "$work/bin/cc" -O1 -c tests/distribution/ports/on_musl.c -o "$work/on_musl.o" \
+    >"$work/log" 2>&1 &&
     "$work/bin/ar" r "$libraries/libcrypto.a" "$work/on_musl.o" >"$work/log" 2>&1 &&
     take_googletest &&
     configure_ours "$libraries/libcrypto.a" "$libraries/libz.a" "" -DGOSSIPOD_CARES=OFF \

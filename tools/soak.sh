@@ -16,7 +16,7 @@ seconds=$1
 build=build/dev
 figures=$build/soak_figures.txt
 log=$build/soak.log
-export GTEST_SHUFFLE=1
+export GTEST_SHUFFLE=1 PYTHONPATH=$PWD/tests
 
 figure() { printf '%-48s %s\n' "$1" "$2" | tee -a "$figures"; }
 give_up() {
@@ -31,7 +31,7 @@ figure "processors" "$(nproc)"
 python3 -B tests/interop/soak_test.py --command "$build/bin/gossipod" --peer "$build/interop/peer" \
   --seconds "${SOAK_CROWD_SECONDS:-300}" | tee -a "$figures"
 
-python3 -B tests/serf/fleet_test.py --hosts 30 | tee -a "$figures"
+python3 -B tests/interop/serf/fleet_test.py --hosts 30 | tee -a "$figures"
 
 chaos_seeds=${GOSSIPOD_SEEDS:-200}
 seeds=${GOSSIPOD_SEEDS:-500}
@@ -69,7 +69,7 @@ wait "$large" || give_up "dissemination in large clusters with $news_seeds seeds
 grep -E '^\|' "$virtual" | tee -a "$figures"
 
 for mode in Keyed Plain EndOfNumbers; do
-  python3 -B tests/hostile/hostile_test.py --command "$build/bin/gossipod" \
+  python3 -B tests/chaos/hostile/hostile_test.py --command "$build/bin/gossipod" \
     --peer "$build/interop/peer" --seconds "${SOAK_HOSTILE_SECONDS:-60}" $mode >"$log" 2>&1 ||
     give_up "the attacks, $mode" "$log"
   # Not always at the beginning of a line: the test's own report comes before.

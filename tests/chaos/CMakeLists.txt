@@ -1,17 +1,17 @@
 # Bad networks and bad machines on real sockets, in namespaces that nobody else sees. Each waits
 # mostly. Where the kernel does not permit namespaces they say so and are skipped; .ci/run takes
 # that for a failure.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(peer ${CMAKE_BINARY_DIR}/interop/peer)
 
 function(gossipod_chaos_test name script)
-  add_test(NAME ${name}
-    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
-  set_tests_properties(${name} PROPERTIES TIMEOUT 900 LABELS chaos SKIP_RETURN_CODE 77)
+  gossipod_python_test(${name} chaos ${script} ${ARGN})
+  set_tests_properties(${name} PROPERTIES TIMEOUT 900)
 endfunction()
 
+gossipod_python_test(chaos_judge tool chaos_judge_test.py)
+set_tests_properties(chaos_judge PROPERTIES TIMEOUT 120)
 gossipod_chaos_test(chaos_sandbox sandbox_test.py)
-if(TARGET gossipod_command)
+if(GOSSIPOD_COMMAND)
   add_dependencies(tests_chaos gossipod_command)
   foreach(whose ours mixed)
     gossipod_chaos_test(chaos_${whose} chaos_test.py
@@ -30,7 +30,7 @@ if(TARGET gossipod_command)
     chaos_healing PROPERTIES COST 300 TIMEOUT 300)
 endif()
 
-if(TARGET gossipod_command AND TARGET contract)
+if(GOSSIPOD_COMMAND AND GOSSIPOD_SIM)
   add_executable(contract_member contract/member.cc)
   set_target_properties(contract_member PROPERTIES
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
@@ -45,3 +45,5 @@ endif()
 if(TARGET gossipod_interop_peer)
   add_dependencies(tests_chaos gossipod_interop_peer)
 endif()
+
+add_subdirectory(hostile)

@@ -8,16 +8,12 @@ Each host is a network namespace in the sandbox. Exit code 77: the kernel does n
 
 import argparse
 import itertools
-import os
 import sys
 import unittest
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "interop"))
-
-import sandbox  # noqa: E402
-import story  # noqa: E402
-from harness import until  # noqa: E402
-from network import run  # noqa: E402
+from support import sandbox, story
+from support.harness import until
+from support.network import run
 
 PORT = 7946
 BRIDGE = "lan"

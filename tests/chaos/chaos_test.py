@@ -17,14 +17,12 @@ import signal
 import sys
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "interop"))
-
-import sandbox  # noqa: E402
-import story  # noqa: E402
-from cluster import Cluster  # noqa: E402
-from harness import Missing  # noqa: E402
-from network import Network  # noqa: E402
-from troubles import DIRECT, RELAYED, Stories, Told  # noqa: E402
+from support import sandbox
+from support import story
+from cluster import Cluster
+from support.harness import Missing
+from support.network import Network
+from troubles import DIRECT, RELAYED, Stories, Told
 
 
 def judge(whose, name, told, blamed):

@@ -2,8 +2,8 @@
 
 import time
 
-import story
-from harness import Missing, until
+from support import story
+from support.harness import Missing, until
 
 PORT = 7946
 LOSSES = ("dead", "leave")

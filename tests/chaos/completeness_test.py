@@ -3,16 +3,13 @@
 See scenario.py for the options.
 """
 
-import os
 import sys
 import threading
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "interop"))
-
 from detection_test import BONDS
-from harness import PAUSE, RESUME, Missing, until
 from scenario import Scenario, case, main
+from support.harness import PAUSE, RESUME, Missing, until
 
 from cluster import PORT
 

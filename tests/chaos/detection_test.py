@@ -17,14 +17,11 @@ import sys
 import threading
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "interop"))
+from support import sandbox, story
+from support.harness import PAUSE, RESUME, Missing, Process, always, until
+from support.network import Network
 
-import sandbox  # noqa: E402
-import story  # noqa: E402
-from harness import PAUSE, RESUME, Missing, Process, always, until  # noqa: E402
-from network import Network  # noqa: E402
-
-from cluster import LOSSES, PORT, Cluster  # noqa: E402
+from cluster import LOSSES, PORT, Cluster
 
 SQUATTER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "squatter.py")
 MEMBERS = 7

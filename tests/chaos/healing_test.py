@@ -4,16 +4,13 @@ See scenario.py for the options.
 """
 
 import collections
-import os
 import statistics
 import sys
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "interop"))
-
-from harness import Missing, always, until
 from scenario import case, main
 from seeded_clusters import AgentCluster, SeededCluster
+from support.harness import Missing, always, until
 
 from cluster import PORT
 

@@ -3,15 +3,12 @@
 See scenario.py for the options.
 """
 
-import os
 import sys
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "interop"))
-
-from harness import PAUSE, RESUME, Missing
 from middleboxes import NatCluster, ProxiedCluster, SidecarCluster, require_proxies
 from scenario import case, main
+from support.harness import PAUSE, RESUME, Missing
 
 AFTERMATH = 8  # seconds in which a verdict could still follow a fault
 SLOW_VERDICT_MIN = 3  # seconds that a member gets if there is no evidence that its process ended

@@ -6,8 +6,8 @@ import signal
 import sys
 import time
 
-from harness import Missing, Process, until
-from network import run
+from support.harness import Missing, Process, until
+from support.network import run
 
 from cluster import PORT, Cluster
 

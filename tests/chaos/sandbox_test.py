@@ -14,8 +14,8 @@ import tempfile
 import time
 import unittest
 
-import sandbox
-from network import Network
+from support import sandbox
+from support.network import Network
 
 MARK = "GOSSIPOD_CHAOS_MARK"
 PATIENCE = 30

@@ -17,11 +17,10 @@ import signal
 import sys
 import time
 
-import sandbox
-import story
 from detection_test import BONDS, accepted, describe, write_logs
-from harness import Missing, always, until
-from routed_network import RoutedNetwork
+from support import sandbox, story
+from support.harness import Missing, always, until
+from support.routed_network import RoutedNetwork
 
 from cluster import LOSSES, Cluster
 

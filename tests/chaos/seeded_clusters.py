@@ -6,8 +6,8 @@ import json
 import subprocess
 import threading
 
-from harness import PATIENCE, Missing, Node, Process
-from sandbox import entered
+from support.harness import PATIENCE, Missing, Node, Process
+from support.sandbox import entered
 
 from cluster import PORT, Cluster
 

@@ -10,7 +10,7 @@ import dataclasses
 import time
 
 from cluster import LOSSES
-from harness import PAUSE, RESUME, Missing
+from support.harness import PAUSE, RESUME, Missing
 
 # How long each lasts: in every test run, and in a whole soak. A split lasts in any case until all
 # is forgotten.

@@ -17,14 +17,12 @@ import argparse
 import os
 import re
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-sys.path.append(str(ROOT / "tests" / "support"))
-from code_blocks import all_blocks, code_block, pages  # noqa: E402
+from support.code_blocks import all_blocks, code_block, pages
+from support.paths import ROOT
 
 ARGS = argparse.Namespace()
 WERROR = ["-Werror"] if os.environ.get("GOSSIPOD_WERROR") == "ON" else []

@@ -1,6 +1,5 @@
 # Real peers: Debian's memberlist (a small Go program of ours on it) and Debian's serf. Both are in
 # tools/deps.sh, so a test whose peer is not there fails, and says what to install.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 find_program(GOSSIPOD_DEBIAN_GO go PATHS /usr/bin /usr/lib/go-1.19/bin NO_DEFAULT_PATH)
 find_program(GOSSIPOD_SERF serf)
 set(gocode /usr/share/gocode)
@@ -23,7 +22,7 @@ if(GOSSIPOD_DEBIAN_GO AND EXISTS ${gocode}/src/github.com/hashicorp/memberlist)
 endif()
 
 # Our command with a delegate, for what only a program on the library can do.
-if(TARGET gossipod_command)
+if(GOSSIPOD_COMMAND)
   add_executable(gossipod_interop_node ours/node.cc)
   set_target_properties(gossipod_interop_node PROPERTIES
     OUTPUT_NAME ours RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/interop)
@@ -39,18 +38,14 @@ add_dependencies(tests_interop gossipod_interop_state_member)
 
 # gossipod_interop_test(name script.py arguments...): waits mostly, so ctest may run others beside.
 function(gossipod_interop_test name script)
-  add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B ${interop_folder}/${script} ${ARGN})
-  set_tests_properties(${name} PROPERTIES TIMEOUT 300 LABELS interop SKIP_RETURN_CODE 77)
+  gossipod_python_test(${name} interop ${script} ${ARGN})
 endfunction()
 
-gossipod_interop_test(tool_test_ports steady_ports_test.py)
-gossipod_interop_test(tool_test_harness harness_test.py)
-set_tests_properties(tool_test_ports tool_test_harness PROPERTIES LABELS tool)
 gossipod_interop_test(interop_harness memberlist_test.py
   --seed peer --joiner peer --peer ${peer})
 gossipod_interop_test(interop_state state_test.py
   --member $<TARGET_FILE:gossipod_interop_state_member> --peer ${peer} --serf "${GOSSIPOD_SERF}")
-if(TARGET gossipod_command)
+if(GOSSIPOD_COMMAND)
   add_dependencies(tests_interop gossipod_command)
   add_dependencies(tests_integration gossipod_command)
   set(command $<TARGET_FILE:gossipod_command>)
@@ -76,35 +71,16 @@ if(TARGET gossipod_command)
   set_tests_properties(interop_faults PROPERTIES TIMEOUT 600)
   gossipod_interop_test(interop_matrix matrix_test.py
     --peer ${peer} --ours $<TARGET_FILE:gossipod_interop_node> --transport ${best})
-  gossipod_interop_test(interop_demo command_test.py
-    --command ${command} --guest ${peer} --serf "${GOSSIPOD_SERF}" --only Demo)
-  gossipod_interop_test(interop_run run_test.py
-    --command ${command} --peer ${peer} --serf "${GOSSIPOD_SERF}")
-  if(GOSSIPOD_WITH_ASIO AND TARGET example_fleet_member AND NOT GOSSIPOD_SANITIZE)
-    gossipod_interop_test(interop_fleet fleet_test.py
-      --command ${command} --serf "${GOSSIPOD_SERF}" --python ${GOSSIPOD_SYSTEM_PYTHON}
-      --cpp $<TARGET_FILE:example_fleet_member_cpp> --c $<TARGET_FILE:example_fleet_member>)
-    set_tests_properties(interop_fleet PROPERTIES
-      ENVIRONMENT PYTHONPATH=${PROJECT_BINARY_DIR}/python)
+  if(GOSSIPOD_WITH_ASIO AND GOSSIPOD_EXAMPLES AND NOT GOSSIPOD_SANITIZE)
+    block()
+      string(APPEND with_support :${PROJECT_BINARY_DIR}/python)
+      gossipod_interop_test(interop_fleet fleet_test.py
+        --command ${command} --serf "${GOSSIPOD_SERF}" --python ${GOSSIPOD_SYSTEM_PYTHON}
+        --cpp $<TARGET_FILE:example_fleet_member_cpp> --c $<TARGET_FILE:example_fleet_member>)
+    endblock()
     add_dependencies(tests_interop example_fleet_member example_fleet_member_cpp gossipod_python)
   endif()
   gossipod_interop_test(interop_alertmanager alertmanager_test.py --command ${command})
-  # A real DNS server that learns of the members late.
-  gossipod_interop_test(interop_names names_test.py --command ${command})
-  # The command's own stories.
-  gossipod_interop_test(integration_command command_test.py --command ${command})
-  gossipod_interop_test(integration_command_files command_files_test.py --command ${command})
-  gossipod_interop_test(integration_command_seeds seeds_test.py --command ${command})
-  gossipod_interop_test(integration_run run_test.py --command ${command})
-  set_tests_properties(integration_command integration_command_files integration_command_seeds
-    integration_run PROPERTIES LABELS integration)
-  if(GOSSIPOD_WITH_OUTLETS)
-    gossipod_interop_test(integration_run_fleet run_fleet_test.py --command ${command})
-    set_tests_properties(integration_run_fleet PROPERTIES LABELS integration)
-    gossipod_interop_test(interop_reference_examples reference_examples_test.py
-      --command ${command})
-  endif()
-  if(NOT GOSSIPOD_WITH_ASIO)  # the manual describes the agent, which such a build lacks
-    set_tests_properties(integration_command_files PROPERTIES DISABLED ON)
-  endif()
 endif()
+
+add_subdirectory(serf)

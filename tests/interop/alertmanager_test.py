@@ -17,13 +17,10 @@ import unittest
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-import runner
-import story
-from harness import PATIENCE, Node, Process, until
-from steady_ports import reserved
-
-sys.path.append(str(Path(__file__).resolve().parent.parent / "support"))
-from code_blocks import code_block  # noqa: E402
+from support import runner, story
+from support.code_blocks import code_block
+from support.harness import PATIENCE, Node, Process, until
+from support.steady_ports import reserved
 
 ARGS = argparse.Namespace()
 PROGRAM = "prometheus-alertmanager"

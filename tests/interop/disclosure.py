@@ -7,8 +7,8 @@ another what it would refuse itself.
 import select
 import socket
 
-from harness import PATIENCE, until
-from story import KEY, Story
+from support.harness import PATIENCE, until
+from support.story import KEY, Story
 
 PING, PUSH_PULL = 0, 6
 SECRET_NAME = "the-name-of-the-seed"

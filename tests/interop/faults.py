@@ -4,9 +4,9 @@ The peer keeps a barrier for its datagrams and streams (`block`), counts what ea
 (`traffic`), and shows whom it remembers (`table`). A path is blocked where a peer ends it.
 """
 
-from harness import PAUSE, RESUME, until
-from steady_ports import reserved
-from story import Story
+from support.harness import PAUSE, RESUME, until
+from support.steady_ports import reserved
+from support.story import Story
 
 
 class Faults(Story):

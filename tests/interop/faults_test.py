@@ -9,9 +9,9 @@ import argparse
 import sys
 
 import faults
-import runner
+from support import runner
 import splits
-import story
+from support import story
 
 
 def main():

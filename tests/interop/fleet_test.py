@@ -12,14 +12,11 @@ import secrets
 import sys
 import unittest
 from contextlib import closing
-from pathlib import Path
 
-from harness import Process, until
-from steady_ports import reserved
-
-ROOT = Path(__file__).resolve().parents[2]
-sys.path.append(str(ROOT / "tests" / "agent"))
-from agents import Agent  # noqa: E402
+from support.agents import Agent
+from support.harness import Process, until
+from support.paths import ROOT
+from support.steady_ports import reserved
 
 NAMES = ["agent", "c", "cpp", "python", "run", "serf"]
 

@@ -24,10 +24,12 @@ folder=$PWD/build/interop
 mkdir -p "$folder"
 (cd tests/interop/peer && go build -o "$folder/peer_latest" .)
 GOBIN=$folder go install "github.com/hashicorp/serf/cmd/serf@$serf_version"
-(cd tests/rpc/go_client && go build -o "$folder/go_client" .)
+(cd tests/integration/rpc/go_client && go build -o "$folder/go_client" .)
 [ -x "$folder/venv/bin/pip" ] || python3 -m venv "$folder/venv"
-"$folder/venv/bin/pip" install --quiet --disable-pip-version-check -r tests/rpc/requirements.txt
+"$folder/venv/bin/pip" install --quiet --disable-pip-version-check \
+  -r tests/integration/rpc/requirements.txt
 
+export PYTHONPATH=$PWD/tests
 status=0
 run() {
   echo "--- $*"
@@ -45,11 +47,11 @@ run matrix_test.py --peer "$folder/peer_latest" --peer-labels --ours "$build/int
 run serf_test.py --command "$command" --serf "$folder/serf"
 run state_test.py --member "$build/interop/state_member" --peer "$folder/peer_latest" \
   --serf "$folder/serf"
-GOSSIPOD_COMMAND=$command run ../rpc/serf_command_test.py "$folder/serf"
-GOSSIPOD_COMMAND=$command run ../agent/differential_test.py --serf "$folder/serf"
+GOSSIPOD_COMMAND=$command run ../integration/rpc/serf_command_test.py "$folder/serf"
+GOSSIPOD_COMMAND=$command run ../integration/agent/differential_test.py --serf "$folder/serf"
 echo "--- client_libraries_test.py"
-GOSSIPOD_COMMAND=$command "$folder/venv/bin/python" -B tests/rpc/client_libraries_test.py \
-  "$folder/go_client" "$folder/serf" || status=1
+GOSSIPOD_COMMAND=$command "$folder/venv/bin/python" -B \
+  tests/integration/rpc/client_libraries_test.py "$folder/go_client" "$folder/serf" || status=1
 wait "$faults" || status=1
 echo "--- faults_test.py --long"
 cat "$folder/faults.log"

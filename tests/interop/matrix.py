@@ -7,9 +7,9 @@ import itertools
 import unittest
 
 import cover
-from harness import digest, until
-from steady_ports import steady_port
-from story import LOOPBACK, LOOPBACK6, Story
+from support.harness import digest, until
+from support.steady_ports import steady_port
+from support.story import LOOPBACK, LOOPBACK6, Story
 
 KEYS = {"none": [], "16": ["11" * 16], "24": ["22" * 24], "32": ["33" * 32],
         "rotation": ["44" * 32, "55" * 16]}  # two at once, and then the first is taken away

@@ -7,8 +7,8 @@ import argparse
 import sys
 
 import matrix
-import runner
-import story
+from support import runner
+from support import story
 
 
 def main():

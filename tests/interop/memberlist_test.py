@@ -6,9 +6,9 @@
 import argparse
 import sys
 
-import runner
+from support import runner
 import stories
-import story
+from support import story
 
 
 def main():

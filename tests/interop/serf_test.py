@@ -14,10 +14,10 @@ import sys
 import tempfile
 import unittest
 
-import runner
-import story
-from harness import Process, always, until
-from steady_ports import reserved
+from support import runner
+from support import story
+from support.harness import Process, always, until
+from support.steady_ports import reserved
 
 VERSIONS = "2:5:5"
 

@@ -15,8 +15,8 @@ import statistics
 import sys
 import time
 
-import story
-from harness import Missing, until
+from support import story
+from support.harness import Missing, until
 
 PATIENCE = 300  # seconds, for what gossip, or a comparison every half minute, settles at last
 LOSSES = ("dead", "leave")

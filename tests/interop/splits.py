@@ -5,9 +5,9 @@ the other: memberlist alone never heals that. Our nodes remember whom they lost,
 import time
 
 from faults import Faults
-from harness import until
-from steady_ports import reserved
-from story import KEY, OTHER_KEY, remembered
+from support.harness import until
+from support.steady_ports import reserved
+from support.story import KEY, OTHER_KEY, remembered
 
 PATIENCE = 300  # until all is forgotten, or found again: many intervals of asking
 

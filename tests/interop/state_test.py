@@ -13,11 +13,10 @@ import re
 import sys
 import unittest
 
-import runner
-import story
-from harness import GOSSIP_PATIENCE, Node, until
 from serf_test import Agent
-from steady_ports import reserved
+from support import runner, story
+from support.harness import GOSSIP_PATIENCE, Node, until
+from support.steady_ports import reserved
 
 # late_turn reports an overloaded machine, and does not depend on what a member receives.
 WARNING = re.compile(r"\[WARN|\[ERR|\bwarning\b(?! late_turn)|\berror\b")

@@ -5,8 +5,8 @@ harness, with one of ours they test interoperation.
 """
 
 from disclosure import Disclosure, LabelDisclosure
-from harness import GOSSIP_PATIENCE, PAUSE, RESUME, always, digest, until
-from story import KEY, LOOPBACK6, OTHER_KEY, Story, variants
+from support.harness import GOSSIP_PATIENCE, PAUSE, RESUME, always, digest, until
+from support.story import KEY, LOOPBACK6, OTHER_KEY, Story, variants
 
 
 class Meeting(Story):

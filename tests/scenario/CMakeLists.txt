@@ -52,3 +52,5 @@ gossipod_test(scenario_theory_gossip
   SOURCES theory_gossip_test.cc
   LABELS theory
   TIMEOUT 900)
+
+add_subdirectory(explorer)

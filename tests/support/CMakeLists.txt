@@ -16,3 +16,6 @@ target_link_libraries(gossipod_ring PRIVATE gossipod_options PUBLIC gossipod_swi
 
 add_executable(skip_sample skip_sample.cc)
 target_link_libraries(skip_sample PRIVATE gossipod_options GTest::gtest_main)
+
+gossipod_python_test(tool_test_ports tool steady_ports_test.py)
+gossipod_python_test(tool_test_harness tool harness_test.py)

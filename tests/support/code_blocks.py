@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-ROOT = Path(__file__).resolve().parent.parent.parent
+from support.paths import ROOT
+
 FENCE = re.compile(r"^ *```(\S*) *(\S*)\n(.*?)^ *```", re.M | re.S)
 
 

@@ -9,10 +9,9 @@ import unittest
 from pathlib import Path
 from xml.etree import ElementTree
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-sys.path.insert(0, str(ROOT / "bench"))
-from compare import jobs, record, rows, summary, table  # noqa: E402
+from compare import jobs, record, rows, summary, table
 
+ROOT = Path(__file__).resolve().parent.parent.parent
 ABOUT = {"machine": "a synthetic machine", "load": "a synthetic load"}
 
 

@@ -10,9 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-sys.path.insert(0, str(ROOT / "bench"))
-from compare import jobs, runner, syscalls  # noqa: E402
+from compare import jobs, runner, syscalls
 
 BODIES = (jobs.ASIO, jobs.URING)
 

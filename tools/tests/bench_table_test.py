@@ -7,9 +7,9 @@ import sys
 import unittest
 from pathlib import Path
 
+from compare import figures, goals, jobs, load, rows, runner, syscalls, table
+
 ROOT = Path(__file__).resolve().parent.parent.parent
-sys.path.insert(0, str(ROOT / "bench"))
-from compare import figures, goals, jobs, load, rows, runner, syscalls, table  # noqa: E402
 
 
 class Figures(unittest.TestCase):

@@ -7,13 +7,10 @@ import subprocess
 import sys
 import threading
 import unittest
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-sys.path.insert(0, str(ROOT / "bench"))
-from bench_page_test import ABOUT, synthetic_results  # noqa: E402
-from compare import goals, jobs, loss, record, rows, runner, summary, table  # noqa: E402
-from compare.jobs import ASIO, BASELINE, THEIRS, URING  # noqa: E402
+from bench_page_test import ABOUT, synthetic_results
+from compare import goals, jobs, loss, record, rows, runner, summary, table
+from compare.jobs import ASIO, BASELINE, THEIRS, URING
 
 
 def results_of(**values):

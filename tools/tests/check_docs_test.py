@@ -1,14 +1,11 @@
 #!/usr/bin/env python3
 """Each rule of tools/check_docs.py bites: a small tree that is right, then one bad change."""
 
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-sys.path.insert(0, str(ROOT / "tools"))
-import check_docs  # noqa: E402
+import check_docs
 
 GOOD = {
     "src/base/metric_table.h": """

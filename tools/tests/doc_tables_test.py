@@ -1,15 +1,13 @@
 #!/usr/bin/env python3
 """tools/doc_tables.py: the output for each kind of source, and the errors for bad input."""
 
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-sys.path.insert(0, str(ROOT / "tools"))
-import doc_tables  # noqa: E402
+import doc_tables
 
+ROOT = Path(__file__).resolve().parent.parent.parent
 METRICS = """
 constexpr CounterRow counter_table[] = {
     // --- Probes

@@ -1,13 +1,12 @@
 #!/usr/bin/env python3
 """tools/doxygen_filter.py: what becomes documentation, and what stays a comment."""
 
-import sys
 import unittest
 from pathlib import Path
 
+from doxygen_filter import converted
+
 ROOT = Path(__file__).resolve().parent.parent.parent
-sys.path.insert(0, str(ROOT / "tools"))
-from doxygen_filter import converted  # noqa: E402
 
 
 class Filter(unittest.TestCase):

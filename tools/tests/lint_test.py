@@ -4,16 +4,14 @@ because two of them have to be downloaded."""
 
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 from unittest import mock
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-sys.path.insert(0, str(ROOT / "tools"))
-import lint  # noqa: E402
+import lint
 
+ROOT = Path(__file__).resolve().parent.parent.parent
 HALVES = ["".join(f"int {half}{number};\n" for number in range(50)) for half in "ab"]
 
 

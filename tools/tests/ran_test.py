@@ -14,10 +14,9 @@ add_test(chaos_ours sh -c "exit 0")
 add_test(chaos_mixed {command})
 set_tests_properties(chaos_mixed PROPERTIES SKIP_RETURN_CODE 77 DISABLED {disabled})
 """
-PYTHON_SAMPLE = f"""
-import sys, unittest
-sys.path.append({str(ROOT / "tests" / "interop")!r})
-import runner
+PYTHON_SAMPLE = """
+import unittest
+from support import runner
 class Sample(unittest.TestCase):
     def test_passes(self): pass
     def test_skips(self): self.skipTest("needs a larger machine")

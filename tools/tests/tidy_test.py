@@ -1,15 +1,13 @@
 #!/usr/bin/env python3
 """Each rule of tools/tidy.py bites: a small good tree, and one bad change to it per case."""
 
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-sys.path.insert(0, str(ROOT / "tools"))
-import tidy  # noqa: E402
+import tidy
 
+ROOT = Path(__file__).resolve().parent.parent.parent
 HEADER = "// An idea.\n#pragma once\n"
 GOOD = {
     "CMakeLists.txt": "add_subdirectory(src)\n",

@@ -13,17 +13,15 @@ import traceback
 from concurrent.futures import FIRST_COMPLETED, ProcessPoolExecutor, wait
 from pathlib import Path
 
-TESTS = Path(__file__).resolve().parents[2]
-sys.path += [str(TESTS / folder) for folder in ("chaos", "interop", "rpc", "agent")]
+import generated
+from history import now
+from scripted import SCENARIOS
+from support import sandbox
+from support.paths import ROOT
+from support.story import executable
+from testbed import Testbed
 
-import generated  # noqa: E402
-import sandbox  # noqa: E402
-from history import now  # noqa: E402
-from scripted import SCENARIOS  # noqa: E402
-from story import executable  # noqa: E402
-from testbed import Testbed  # noqa: E402
-
-BUILD = TESTS.parent / "build/dev"
+BUILD = ROOT / "build/dev"
 PLACES = 250  # a place is the third byte of a cluster's addresses
 
 

@@ -12,10 +12,10 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 from time import sleep
 
-from harness import PAUSE, RESUME, Missing, Node, Process, digest
 from history import now
-from rpc_wire import Connection
-from sandbox import entered
+from support.harness import PAUSE, RESUME, Missing, Node, Process, digest
+from support.rpc_wire import Connection
+from support.sandbox import entered
 
 PORT = 7946
 CALL_PATIENCE = 300  # a burst may wait for capacity, and its member may be paused

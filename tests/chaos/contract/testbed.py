@@ -5,11 +5,11 @@ import contextlib
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from harness import Missing, until
 from history import LAG, History, check, now
 from members import PORT, Agent, LibraryMember, MemberlistMember, SerfAgent
-from routed_network import RoutedNetwork
 from stalls import StallMonitor
+from support.harness import Missing, until
+from support.routed_network import RoutedNetwork
 
 CHECK_INTERVAL = 5
 REUNION_PATIENCE = 70  # two of the default reconnect intervals

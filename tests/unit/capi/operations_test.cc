@@ -11,7 +11,7 @@
 #include <thread>
 #include <vector>
 
-#include "integration/mute.h"
+#include "integration/cluster/mute.h"
 #include "unit/capi/world.h"
 
 namespace gossipod::test {

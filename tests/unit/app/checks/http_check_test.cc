@@ -1,4 +1,4 @@
-// URL parsing and status handling. tests/interop/run_test.py covers the whole command.
+// URL parsing and status handling. tests/integration/command/run_test.py covers the whole command.
 #include "app/checks/http_check.h"
 
 #include <gtest/gtest.h>

@@ -1,0 +1,6 @@
+# A project without C++ that links the static library.
+cmake_minimum_required(VERSION 3.25)
+project(c_consumer LANGUAGES C)
+find_package(gossipod REQUIRED COMPONENTS static)
+add_executable(member ../../../../examples/member.c)
+target_link_libraries(member PRIVATE gossipod::gossipod)

@@ -1,0 +1,26 @@
+# `gossipod node`, `run` and `demo`, as processes.
+if(NOT GOSSIPOD_COMMAND)
+  return()
+endif()
+set(command --command $<TARGET_FILE:gossipod_command>)
+set(peer ${CMAKE_BINARY_DIR}/interop/peer)
+add_dependencies(tests_integration gossipod_command)
+add_dependencies(tests_interop gossipod_command)
+
+gossipod_python_test(integration_command integration command_test.py ${command})
+gossipod_python_test(integration_command_files integration command_files_test.py ${command})
+gossipod_python_test(integration_command_seeds integration seeds_test.py ${command})
+gossipod_python_test(integration_run integration run_test.py ${command})
+gossipod_python_test(interop_demo interop command_test.py
+  ${command} --guest ${peer} --serf "${GOSSIPOD_SERF}" --only Demo)
+gossipod_python_test(interop_run interop run_test.py
+  ${command} --peer ${peer} --serf "${GOSSIPOD_SERF}")
+# A real DNS server that learns of the members late.
+gossipod_python_test(interop_names interop names_test.py ${command})
+if(GOSSIPOD_WITH_OUTLETS)
+  gossipod_python_test(integration_run_fleet integration run_fleet_test.py ${command})
+  gossipod_python_test(interop_reference_examples interop reference_examples_test.py ${command})
+endif()
+if(NOT GOSSIPOD_WITH_ASIO)  # the manual describes the agent, which such a build lacks
+  set_tests_properties(integration_command_files PROPERTIES DISABLED ON)
+endif()

@@ -1,0 +1,5 @@
+if(GOSSIPOD_COMMAND AND GOSSIPOD_WITH_ASIO)
+  gossipod_agent_test(serf_peers interop peers_test.py)
+  gossipod_agent_test(serf_fleet interop fleet_test.py)
+  set_tests_properties(serf_fleet PROPERTIES TIMEOUT 600 COST 100)
+endif()

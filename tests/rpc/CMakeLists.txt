@@ -1,8 +1,0 @@
-# The agent's RPC and its client commands. tests/interop/latest.sh runs the client libraries.
-if(NOT TARGET gossipod_command OR NOT GOSSIPOD_WITH_ASIO)
-  return()
-endif()
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
-
-gossipod_agent_test(integration_rpc integration own_agent_test.py)
-gossipod_agent_test(interop_serf_command interop serf_command_test.py)

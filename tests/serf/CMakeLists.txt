@@ -1,6 +1,0 @@
-if(COMMAND gossipod_agent_test)
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
-  gossipod_agent_test(serf_peers interop peers_test.py)
-  gossipod_agent_test(serf_fleet interop fleet_test.py)
-  set_tests_properties(serf_fleet PROPERTIES TIMEOUT 600 COST 100)
-endif()
