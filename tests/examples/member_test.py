@@ -118,7 +118,7 @@ class Member(unittest.TestCase):
                              [line for line in member.lines if line.startswith("event")])
         self.assertEqual(2, len(run("members", "-status=left").splitlines()))
 
-    def test_a_plain_member_of_a_fleet_is_told_the_remedy(self):
+    def test_a_plain_member_of_a_fleet_is_shown_the_remedy(self):
         address, _ = self.started_agent()
         member = self.started("member", "bert", "127.0.0.1:0", address)
         member.wait_for(".*belongs to an agent fleet.*Serf API.*")

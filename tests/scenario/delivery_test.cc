@@ -136,7 +136,7 @@ TEST_F(Delivery, AMemberCatchesUpIfTheSenderCrashedDuringItsOutage) {
 }
 
 // The others have freed the messages by then, so it can only be told.
-TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatIsGone) {
+TEST_F(Delivery, AMemberIsNotifiedOfWhatItMissedFromASenderThatIsGone) {
   for (const bool knows_sender : {true, false}) {
     for (const bool restarts : {true, false}) {
       SCOPED_TRACE(testing::Message() << knows_sender << restarts);
@@ -164,7 +164,7 @@ TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatIsGone) {
   }
 }
 
-TEST_F(Delivery, AMemberIsToldWhatItMissedInALongPartition) {
+TEST_F(Delivery, AMemberIsNotifiedOfWhatItMissedInALongPartition) {
   start({.members = 5});
   world->split(4);
   send_at_rate(10, 10s, 4);
@@ -177,7 +177,7 @@ TEST_F(Delivery, AMemberIsToldWhatItMissedInALongPartition) {
   EXPECT_EQ(world->counter(4, Counter::broadcasts_missed), 100U);
 }
 
-TEST_F(Delivery, AMemberThatFailedBeforeTheFirstBroadcastIsToldToo) {
+TEST_F(Delivery, AMemberThatFailedBeforeTheFirstBroadcastIsNotifiedToo) {
   for (const Duration outage : {Duration{15s}, Duration{5min}}) {  // the second is reaped
     start({.members = 5});
     world->split(4);
@@ -191,7 +191,7 @@ TEST_F(Delivery, AMemberThatFailedBeforeTheFirstBroadcastIsToldToo) {
   }
 }
 
-TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatNeverListedIt) {
+TEST_F(Delivery, AMemberIsNotifiedOfWhatItMissedFromASenderThatNeverListedIt) {
   for (const bool sender_ends : {false, true}) {
     start({.members = 5});
     world->split(4);
@@ -212,7 +212,7 @@ TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatNeverListedIt) {
 }
 
 // The sender has reported that all members of its own group have the first ten.
-TEST_F(Delivery, AMergedGroupThatGetsTheLastMessagesOfACrashedSenderIsToldOfTheOthers) {
+TEST_F(Delivery, AMergedGroupThatGetsTheLastMessagesOfACrashedSenderIsNotifiedOfTheOthers) {
   start_two_pairs(4);
   send_at_rate(10, 1s, 1);
   world->run_for(1s);
@@ -229,7 +229,7 @@ TEST_F(Delivery, AMergedGroupThatGetsTheLastMessagesOfACrashedSenderIsToldOfTheO
   EXPECT_EQ(reported_by(1), 0U);
 }
 
-TEST_F(Delivery, OnlyAMemberThatKnewOthersIsToldOfMessagesBeforeItsJoin) {
+TEST_F(Delivery, OnlyAMemberThatKnewOthersIsNotifiedOfMessagesBeforeItsJoin) {
   start_two_pairs(5);
   send_at_rate(10, 1s, 1);
   world->run_for(1min);
@@ -241,7 +241,7 @@ TEST_F(Delivery, OnlyAMemberThatKnewOthersIsToldOfMessagesBeforeItsJoin) {
   EXPECT_EQ(world->missed().size(), 2U);
 }
 
-TEST_F(Delivery, AMemberIsToldOfASenderThatCameAndWentWhileItWasSuspect) {
+TEST_F(Delivery, AMemberIsNotifiedOfASenderThatCameAndWentWhileItWasSuspect) {
   world = std::make_unique<World>(1, WorldOptions{.members = 4});
   for (std::size_t member = 0; member < 3; ++member) world->start(member);
   for (std::size_t member = 1; member < 3; ++member) world->join(member, 0);
@@ -281,7 +281,7 @@ TEST_F(Delivery, AProcessThatJoinsLongAfterItsStartGetsNoNotice) {
   }
 }
 
-TEST_F(Delivery, AMemberThatOnlyTcpKeptAliveIsToldWhatItMissed) {
+TEST_F(Delivery, AMemberThatOnlyTcpKeptAliveIsNotifiedOfWhatItMissed) {
   start({.members = 3});
   world->deafen(2);
   ASSERT_TRUE(send(0));
@@ -693,7 +693,7 @@ TEST_F(Delivery, AGossipedCopyOfAnOlderReleaseIsDeliveredWithoutItsSession) {
 }
 
 // The others never see the sender absent.
-TEST_F(Delivery, AMemberIsToldWhatItMissedFromASenderThatRestartedAtOnce) {
+TEST_F(Delivery, AMemberIsNotifiedOfWhatItMissedFromASenderThatRestartedAtOnce) {
   start({.members = 5});
   world->deafen(4);
   send_at_rate(10, 10s, 1);
@@ -754,7 +754,7 @@ TEST_F(Delivery, AnOutageOfTheSenderDoesNotMakeAMemberGiveUp) {
   expect_exactly_once();
 }
 
-TEST_F(Delivery, AMemberThatJoinsLaterIsNotToldOfASenderThatLeftCompletely) {
+TEST_F(Delivery, AMemberThatJoinsLaterIsNotNotifiedOfASenderThatLeftCompletely) {
   world = std::make_unique<World>(1, WorldOptions{.members = 4});
   for (std::size_t member = 0; member < 4; ++member) world->start(member);
   for (std::size_t member = 1; member < 3; ++member) world->join(member, 0);

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import tidy
 
-ROOT = Path(__file__).resolve().parent.parent.parent
 HEADER = "// An idea.\n#pragma once\n"
 GOOD = {
     "CMakeLists.txt": "add_subdirectory(src)\n",

@@ -124,9 +124,9 @@ class Leave {
       if (std::ranges::any_of(changes, is_leave)) return true;
       // The history cannot show that these have heard it.
       const Record* last = latest_at(changes, call_.t2);
-      const bool is_blind = last == nullptr || last->status != Status::alive ||
-                            (other->lag > 0 && due > model_.header().end);
-      return is_blind && !is_severed(*other);
+      const bool is_unobservable = last == nullptr || last->status != Status::alive ||
+                                   (other->lag > 0 && due > model_.header().end);
+      return is_unobservable && !is_severed(*other);
     });
   }
 

@@ -68,7 +68,7 @@ class FailedLeave(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assert_agent_logs_the_reason(agent)
 
-    def test_an_event_that_still_waits_is_told_of_the_leave(self):
+    def test_an_event_that_still_waits_is_notified_of_the_leave(self):
         agent = self.agent("-broadcast-timeout=2s")
         self.pause_peer()
         agent.signal(signal.SIGTERM)

@@ -31,21 +31,21 @@ class SideOnAsio final : public Side {
   void join(const std::string& seed) override {
     const std::vector<std::string> seeds{seed};
     face_.async_join(seeds, JoinOptions{.longest = patience},
-                     [this](const Result<JoinReport>& joined) { tell(joined); });
+                     [this](const Result<JoinReport>& joined) { complete(joined); });
   }
   void send(const std::string& member, const std::string& text) override {
     face_.async_send_reliable(
-        member, text, [this](const Result<void>& sent) { tell(sent); }, patience);
+        member, text, [this](const Result<void>& sent) { complete(sent); }, patience);
   }
   void wait_forever() override {
     face_.async_wait_until(
         [](const Members& members) { return members.size() == 99; },
         asio::bind_cancellation_slot(signal_.slot(),
-                                     [this](const Result<Members>& found) { tell(found); }));
+                                     [this](const Result<Members>& found) { complete(found); }));
   }
   void cancel() override { signal_.emit(asio::cancellation_type::terminal); }
   void leave() override {
-    face_.async_leave([this](const Result<void>& left) { tell(left); }, patience);
+    face_.async_leave([this](const Result<void>& left) { complete(left); }, patience);
   }
 
  private:
@@ -62,7 +62,7 @@ class SideOnAsio final : public Side {
     });
   }
   template <class T>
-  void tell(const Result<T>& result) {
+  void complete(const Result<T>& result) {
     done = result ? "ok" : to_string(result.error().code);
   }
 

@@ -94,7 +94,7 @@ class Dig(DnsCase):
         for transfer in ("AXFR", "IXFR=1"):
             self.assertEqual("REFUSED", dig(f"{DOMAIN} {transfer} +comments").status)
 
-    def test_blind_until_the_seed_answers(self):
+    def test_isolated_until_the_seed_answers(self):
         self.server("-retry-join=10.0.0.2", "-retry-interval=1s")
         self.check(SERVICE, "SERVFAIL")
         self.agent("seed", "-tag=role=web", address="10.0.0.2:7946")

@@ -1,4 +1,4 @@
-"""Liveness, readiness, and the blind state of an isolated agent."""
+"""Liveness, readiness, and the `blind` status of an isolated agent."""
 
 import contextlib
 import json
@@ -40,8 +40,8 @@ class Health(HttpCase):
                          (b"not ready: leaving\n", 200, "409 leaving"))
 
 
-class BlindStateCase(HttpCase):
-    def assert_blind(self, agent):
+class IsolatedStateCase(HttpCase):
+    def assert_isolated(self, agent):
         ready = agent.call("GET", "/readyz")
         self.assertEqual((ready.status, ready.body), (503, b"not ready: blind\n"))
         for path in ("/sd/prometheus", "/v1/members?tag=role=web"):
@@ -51,77 +51,77 @@ class BlindStateCase(HttpCase):
         self.assertEqual(samples(scrape(agent))["gossipod_blind"], 1)
         self.assertEqual(agent.call("GET", "/livez").status, 200)
 
-    def assert_not_blind(self, agent):
+    def assert_not_isolated(self, agent):
         for path in ("/readyz", "/sd/prometheus"):
             self.assertEqual(agent.call("GET", path).status, 200)
         self.assertEqual(samples(scrape(agent))["gossipod_blind"], 0)
 
 
-class BlindState(BlindStateCase):
+class IsolatedState(IsolatedStateCase):
     def test_until_a_seed_answers(self):
         seed = free_address()
         a = self.agent("a", "-retry-join", seed, "-retry-interval=1s", "-sd-file=t.json",
                        "-sd-port=1", files={"t.json": '["old"]'})
-        self.assert_blind(a)
+        self.assert_isolated(a)
         a.wait_for_line("Join failed", 3)
         self.assertEqual(a.read("t.json"), '["old"]')
         self.agent("b", address=seed)
         a.wait_for_member("b")
         a.wait_for_answer("/readyz")
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
         self.wait_for_equal(lambda: len(json.loads(a.read("t.json"))), 2)
 
     def test_until_a_peer_responds_if_the_snapshot_has_members(self):
         a = self.agent("a", "-snapshot=snap", files={"snap": f"alive: b {free_address()}\n"})
-        self.assert_blind(a)
+        self.assert_isolated(a)
         others = self.stand_ins(a, {})
         others.answers_pings = False
         others.join({"c": {}})
-        self.assert_blind(a)  # being listed is not yet a response
+        self.assert_isolated(a)  # being listed is not yet a response
         others.answers_pings = True
         a.wait_for_answer("/readyz")
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
 
     def test_not_if_it_was_alone_before(self):
         own = free_address()
-        self.assert_not_blind(self.agent("a", "-snapshot=snap", address=own,
+        self.assert_not_isolated(self.agent("a", "-snapshot=snap", address=own,
                                     files={"snap": f"alive: a {own}\n"}))
 
     def test_when_three_have_failed_until_one_rejoins(self):
         a = self.agent("a")
         others = self.stand_ins(a, THREE)
         for name in THREE:
-            self.assert_not_blind(a)
+            self.assert_not_isolated(a)
             others.fail(name)
-        self.assert_blind(a)
+        self.assert_isolated(a)
         others.join({"c": {}})
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
 
     def test_not_when_two_have_failed(self):
         a = self.agent("a")
         others = self.stand_ins(a, {"b": {}, "c": {}})
         others.fail("b")
         others.fail("c")
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
 
     def test_not_when_all_left_gracefully(self):
         a = self.agent("a")
         others = self.stand_ins(a, THREE)
         for name in THREE:
             others.leave(name)
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
 
     def test_blind_max_applies_at_startup_and_after_failures(self):
         a = self.agent("a", "-retry-join", free_address(), "-blind-max=300ms", "-sd-file=t.json")
         wait_until(lambda: a.read("t.json"), "the targets")
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
         others = self.stand_ins(a, THREE)
         for name in THREE:
             others.fail(name)
         a.wait_for_answer("/readyz")
 
 
-class Isolation(BlindStateCase):
+class Isolation(IsolatedStateCase):
     profile = "lan"
 
     def cluster(self, names):
@@ -157,13 +157,13 @@ class Isolation(BlindStateCase):
         expect("reconnected", False)
         a.wait_for_answer("/readyz")
 
-    def test_is_blind_without_three_peers(self):
+    def test_is_isolated_without_three_peers(self):
         with self.isolate("bcd") as a:
-            self.assert_blind(a)
+            self.assert_isolated(a)
 
-    def test_is_not_blind_without_two_peers(self):
+    def test_is_not_isolated_without_two_peers(self):
         with self.isolate("bc") as a:
-            self.assert_not_blind(a)
+            self.assert_not_isolated(a)
 
     def survivor_of(self, names):
         a, others = self.cluster(names)
@@ -180,9 +180,9 @@ class Isolation(BlindStateCase):
             a.ask("force-leave", name)
         a.wait_for_answer("/readyz")
 
-    def test_stays_blind_after_all_others_are_killed(self):
+    def test_stays_isolated_after_all_others_are_killed(self):
         a = self.survivor_of("bcd")
-        self.assert_blind(a)
+        self.assert_isolated(a)
         self.agent("e", "-join", a.address)
         a.wait_for_answer("/readyz")
         self.wait_for_equal(lambda: a.get("/v1/self")["isolated"], False)

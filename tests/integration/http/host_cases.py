@@ -6,7 +6,7 @@ import socketserver
 import subprocess
 import threading
 
-from health_cases import BlindStateCase
+from health_cases import IsolatedStateCase
 from support.agents import OURS
 from support.steady_ports import steady_port
 from support.waiting import wait_until
@@ -23,7 +23,7 @@ def health(agent):
             for each in agent.get("/v1/services?all=true")["services"]}
 
 
-class HostCase(BlindStateCase):
+class HostCase(IsolatedStateCase):
     profile = "lan"
 
     def member(self, agent, name, *flags, host=None, address=None):
@@ -52,18 +52,18 @@ class SharedHosts(HostCase):
     def test_announced_failures_are_no_partition(self):
         a = self.agent("a", "-snapshot=snap")
         self.lose_three(a, a, lambda process: process.stdin.close())
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
         a.stop()
         a.start()
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
 
     def test_killed_local_members_are_no_partition_even_after_a_restart(self):
         a = self.agent("a", "-snapshot=snap", address=on("127.0.4.1"))
         self.lose_three(a, a, lambda process: process.kill())
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
         a.stop()
         a.start()
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
 
     def test_one_lost_host_is_no_partition(self):
         a = self.agent("a", address=on("127.0.4.1"))
@@ -71,7 +71,7 @@ class SharedHosts(HostCase):
         self.lose_three(a, b, lambda process: process.kill())
         b.stop(signal.SIGKILL)
         a.wait_for_member("b", "dead")
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
 
     def test_tied_members_are_on_their_agents_host(self):
         b = self.agent("b", address=on("127.0.4.2"))
@@ -81,14 +81,14 @@ class SharedHosts(HostCase):
             process.kill()
         for name in "b789":
             a.wait_for_member(name, "dead")
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)
 
     def test_a_local_member_does_not_replace_the_seeds(self):
         seed = on("127.0.4.2")
         a = self.agent("a", "-retry-join", seed, "-retry-interval=1s", HANDLER,
                        address=on("127.0.4.1"))
         self.member(a, "x", "--service=api")
-        self.assert_blind(a)
+        self.assert_isolated(a)
         self.assertEqual(a.read("changes"), "")
         self.agent("b", address=seed)
         a.wait_for_answer("/readyz")
@@ -103,7 +103,7 @@ class SharedHosts(HostCase):
         b.signal(signal.SIGSTOP)
         a.start()
         wait_until(lambda: "b" in a.members(), "the report")
-        self.assert_blind(a)
+        self.assert_isolated(a)
         b.signal(signal.SIGCONT)
         a.wait_for_answer("/readyz")
 
@@ -123,7 +123,7 @@ class SharedHosts(HostCase):
         with socket.socket(type=socket.SOCK_DGRAM) as sender:
             sender.sendto(alive, ("127.0.4.1", int(a.address.split(":")[1])))
         a.wait_for_member("b")
-        self.assert_blind(a)
+        self.assert_isolated(a)
         b.signal(signal.SIGCONT)
         a.wait_for_answer("/readyz")
 
@@ -201,4 +201,4 @@ class Partitions(HostCase):
                        check=True)
         others["e"].stop(signal.SIGKILL)
         self.wait_for_equal(lambda: a.read("changes"), "web\te\tremoved\n")
-        self.assert_not_blind(a)
+        self.assert_not_isolated(a)

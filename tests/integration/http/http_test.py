@@ -5,7 +5,7 @@ import sys
 from access_cases import Access
 from diagnosis_cases import Explain, Reach
 from event_cases import Events
-from health_cases import BlindState, Health, Isolation
+from health_cases import Health, IsolatedState, Isolation
 from host_cases import SharedHosts
 from metric_cases import Metrics
 from origin_cases import Origins
@@ -21,6 +21,6 @@ from tied_cases import TiedMembers
 from token_file_cases import TokenFiles
 
 if __name__ == "__main__":
-    sys.exit(run([TiedMembers, SharedHosts, Writes, Reach, Explain, Targets, Isolation, BlindState,
-                  Health, OddText, Metrics, Events, Start, Reads, Access, Origins, Protocol,
-                  TokenFiles, Services, ReplicatedState], 6, *sys.argv[1:]))
+    sys.exit(run([TiedMembers, SharedHosts, Writes, Reach, Explain, Targets, Isolation,
+                  IsolatedState, Health, OddText, Metrics, Events, Start, Reads, Access, Origins,
+                  Protocol, TokenFiles, Services, ReplicatedState], 6, *sys.argv[1:]))

@@ -75,7 +75,7 @@ class Links(HttpCase):
         a.ask("query", "-timeout=1s", "later")
         self.wait_for_equal(lambda: serf.read("asked"), "later\n")
 
-    def test_an_agent_is_blind_while_all_others_are_silent(self):
+    def test_an_agent_is_isolated_while_all_others_are_silent(self):
         a = self.agent("a")
         others = [self.agent(name, "-join", a.address) for name in "bcd"]
         for each in others:

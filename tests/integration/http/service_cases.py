@@ -145,7 +145,7 @@ class Services(HttpCase):
                 lines += "\n".join(tags).replace("\0", r"\x00") + "\n"
         self.wait_for_equal(lambda: a.read("changes"), lines)
 
-    def test_a_blind_agent_says_so(self):
+    def test_an_isolated_agent_says_so(self):
         a = self.agent("a", "-retry-join", free_address(), f"-tag={TAG}=web:80:p")
         self.assertTrue(a.wait_for_answer("/v1/services").json()["blind"])
         for path in ("/v1/services?name=db", "/sd/prometheus?service=web"):

@@ -17,7 +17,7 @@ struct Spdlog : testing::Test {
     logger->set_pattern("%l|%v");
     logger->set_level(spdlog::level::trace);
   }
-  static void tell(Observer& observer, Fact::Level level, std::string_view reason) {
+  static void emit(Observer& observer, Fact::Level level, std::string_view reason) {
     const std::array<Fact::Field, 1> fields{{{"reason", reason}}};
     observer.on_fact({level, Fact::Id::packet_dropped, {}, fields});
   }
@@ -31,7 +31,7 @@ TEST_F(Spdlog, LogsEachRecordAtItsLevel) {
   EXPECT_EQ(observer.level(), Fact::Level::trace);
   for (const auto level : {Fact::Level::trace, Fact::Level::debug, Fact::Level::info,
                            Fact::Level::warning, Fact::Level::error}) {
-    tell(observer, level, "crc");
+    emit(observer, level, "crc");
   }
   EXPECT_EQ(out.str(),
             "trace|packet_dropped reason=crc\ndebug|packet_dropped reason=crc\n"
@@ -41,7 +41,7 @@ TEST_F(Spdlog, LogsEachRecordAtItsLevel) {
 
 TEST_F(Spdlog, DoesNotAlterText) {
   SpdlogObserver observer{logger};
-  tell(observer, Fact::Level::info, "{} {0:x} %v\nerror|forged");
+  emit(observer, Fact::Level::info, "{} {0:x} %v\nerror|forged");
   EXPECT_EQ(out.str(), "info|packet_dropped reason=\"{} {0:x} %v\\nerror|forged\"\n");
 }
 
@@ -50,9 +50,9 @@ TEST_F(Spdlog, FollowsTheLevelOfTheLogger) {
   EXPECT_EQ(SpdlogObserver{logger}.level(), Fact::Level::warning);
   SpdlogObserver observer{logger, Fact::Level::info};
   EXPECT_EQ(observer.level(), Fact::Level::info);
-  tell(observer, Fact::Level::info, "unheard");
+  emit(observer, Fact::Level::info, "unheard");
   logger->set_level(spdlog::level::info);
-  tell(observer, Fact::Level::info, "heard");
+  emit(observer, Fact::Level::info, "heard");
   EXPECT_EQ(out.str(), "info|packet_dropped reason=heard\n");
   logger->set_level(spdlog::level::off);
   EXPECT_EQ(SpdlogObserver{logger}.level(), Fact::Level::error);

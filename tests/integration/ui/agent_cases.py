@@ -98,9 +98,9 @@ class WithAgents(PageCase):
 
     def check_appearance(self):
         page = self.browser
-        self.addCleanup(page.look)
+        self.addCleanup(page.set_display)
         for width, colours in itertools.product((1400, 800, 400), ("light", "dark")):
-            page.look(width, colours)
+            page.set_display(width, colours)
             page.run("document.activeElement.blur(); scrollTo(0, 0)")
             page.screenshot(self.options.screenshots / f"page-{width}-{colours}.png")
             with self.subTest(width=width, colours=colours):

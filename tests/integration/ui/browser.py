@@ -34,13 +34,13 @@ class Browser:
                                        options=options)
         self.run = self.driver.execute_script
         self.devtools = self.driver.execute_cdp_cmd
-        self.look()
+        self.set_display()
 
     def close(self):
         self.driver.quit()
         self.home.cleanup()
 
-    def look(self, width=1400, colours="light"):
+    def set_display(self, width=1400, colours="light"):
         self.devtools("Emulation.setDeviceMetricsOverride",
                       {"width": width, "height": 1000, "deviceScaleFactor": 1, "mobile": False})
         self.devtools("Emulation.setEmulatedMedia",

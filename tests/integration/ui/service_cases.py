@@ -50,9 +50,9 @@ class WithServices(PageCase):
         self.assertIsNone(page.run("return document.querySelector('main img')"))
         self.assertNotRegex(page.run("return document.body.outerHTML"), "[\x1b\u202e]")
 
-        self.addCleanup(page.look)
+        self.addCleanup(page.set_display)
         for width, colours in ((400, "dark"), (1400, "light")):
-            page.look(width, colours)
+            page.set_display(width, colours)
             page.screenshot(self.options.screenshots / f"services-{width}.png")
             self.assertLessEqual(page.run("return document.body.scrollWidth"), width)
             self.assertGreaterEqual(page.run(CONTRAST), 5)

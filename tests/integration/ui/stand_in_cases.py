@@ -105,8 +105,8 @@ class WithStandIn(PageCase):
 
     def test_long_names_are_shown_in_full(self):
         server, page = self.serve(0)
-        self.addCleanup(page.look)
-        page.look(1366)
+        self.addCleanup(page.set_display)
+        page.set_display(1366)
         for kind, pattern in LONG_NAMES.items():
             names = [pattern.format(number) for number in range(6)]
             server.members = {name: member(number) | {"name": name}

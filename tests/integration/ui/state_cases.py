@@ -27,9 +27,9 @@ class WithState(PageCase):
         other.ask("state", "set", "-clear", "k" * 255, "x" * 65536, *pairs)
         page.expect("#state", "State: 4,096 keys, the first 100 shown")
         self.assertEqual(page.texts(VALUES), ["x" * 300 + "…"] + ["primary"] * 99)
-        self.addCleanup(page.look)
+        self.addCleanup(page.set_display)
         for width in (400, 1400):
-            page.look(width)
+            page.set_display(width)
             page.screenshot(self.options.screenshots / f"state-{width}.png")
             self.assertTrue(page.run("const e = document.getElementById('member-scroll');"
                                      "return e.scrollWidth <= e.clientWidth"))

@@ -27,8 +27,8 @@ inline Members snapshot(const std::vector<Person>& persons) {
   struct Table {  // the part of a node that MembersBuilder uses
     std::optional<std::size_t> poll_changed_page() {
       const std::size_t pages = (rows.size() + Members::page_entries - 1) / Members::page_entries;
-      if (told == pages) return std::nullopt;
-      return told++;
+      if (next_page == pages) return std::nullopt;
+      return next_page++;
     }
     [[nodiscard]] std::size_t slots() const { return rows.size(); }
     [[nodiscard]] swim::MemberView member(MemberIndex index) const {
@@ -36,7 +36,7 @@ inline Members snapshot(const std::vector<Person>& persons) {
       return {identity.get(), Incarnation{1}, state, {}};
     }
     std::vector<std::pair<swim::IdentityRef, MemberState>> rows;
-    std::size_t told = 0;
+    std::size_t next_page = 0;
   };
   People people;
   Table table;

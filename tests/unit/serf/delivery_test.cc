@@ -313,7 +313,7 @@ TEST_F(SerfDelivery, AWaitingBroadcastThatIsCancelledOrStoppedIsNeverSent) {
   EXPECT_EQ(messages, Texts{"sent"});
 }
 
-TEST_F(SerfDelivery, AMemberIsToldWhatItMissedInAPartition) {
+TEST_F(SerfDelivery, AMemberIsNotifiedOfWhatItMissedInAPartition) {
   config.with_push_pull_interval(0s);
   start_cluster(2);
   loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 2).endpoint);
@@ -354,7 +354,7 @@ TEST_F(SerfDelivery, MissedNamesTheSenderAlthoughItsAddressIsReused) {
   EXPECT_EQ(got.missed_from, "n1");
 }
 
-TEST_F(SerfDelivery, ASlowApplicationIsToldHowManyMessagesItsQueueDropped) {
+TEST_F(SerfDelivery, ASlowApplicationLearnsHowManyMessagesItsQueueDropped) {
   config.with_event_queue_bytes(64 << 10);
   start_cluster(2);
   for (int i = 0; i < 1'000; ++i, pass(1ms)) {

@@ -186,7 +186,7 @@ TEST_F(SerfLeave, MembersThatHadDeclaredItDeadReportTheLeave) {
   for (const int i : {2, 3, 4}) EXPECT_EQ(seen(i, 1).status, Status::left);
 }
 
-TEST_P(Leave, ARemovedMemberThatReturnsIsToldWhatItMissed) {
+TEST_P(Leave, ARemovedMemberThatReturnsIsNotifiedOfWhatItMissed) {
   add_members(3);
   send(1);
   pass(1s);
@@ -199,7 +199,7 @@ TEST_P(Leave, ARemovedMemberThatReturnsIsToldWhatItMissed) {
   EXPECT_GE(received_by(2) + member(2).stats()[Counter::broadcasts_missed], 21U);
 }
 
-TEST_P(Leave, ARemovedMemberIsAlsoToldIfTheSenderHasEnded) {
+TEST_P(Leave, ARemovedMemberIsAlsoNotifiedIfTheSenderHasEnded) {
   add_members(3);
   loop->stall(at(2), 15s);
   EXPECT_TRUE(member(1).remove(name(2)));

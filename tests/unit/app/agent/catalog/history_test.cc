@@ -172,7 +172,7 @@ TEST(Explanation, DescribesOnlyTheLastIncident) {
   EXPECT_PRED_FORMAT2(IsSubstring, ": it announced a graceful leave.", text(MemberState::left));
 }
 
-TEST(Blind, WhenThreeOrMorePeersFail) {
+TEST(AgentIsIsolated, WhenThreeOrMorePeersFail) {
   const IsolationGuard::Time t;
   const auto after = [&](std::size_t alive, std::size_t lost, bool graceful_leave) {
     IsolationGuard guard{10min};
@@ -187,7 +187,7 @@ TEST(Blind, WhenThreeOrMorePeersFail) {
   EXPECT_FALSE(after(5, 4, true));
 }
 
-TEST(Blind, UntilAllFailedMembersAreRemoved) {
+TEST(AgentIsIsolated, UntilAllFailedMembersAreRemoved) {
   const IsolationGuard::Time t;
   IsolationGuard guard{10min};
   guard.on_members(t, 3, 0, false);
@@ -198,7 +198,7 @@ TEST(Blind, UntilAllFailedMembersAreRemoved) {
   EXPECT_FALSE(guard.until(t));
 }
 
-TEST(Blind, FromIsolationUntilReconnection) {
+TEST(AgentIsIsolated, FromIsolationUntilReconnection) {
   const IsolationGuard::Time t;
   IsolationGuard guard{10min};
   guard.on_members(t, 3, 0, false);
