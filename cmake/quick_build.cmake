@@ -53,44 +53,20 @@ function(gossipod_quick target)
   target_precompile_headers(${target} REUSE_FROM gossipod_headers)
 endfunction()
 
-# gossipod_joined(sources name a.cc b.cc ...)
+# gossipod_unity_test(target)
 #
 # Test sources are mostly headers and templates, so joining eight of them cuts compile time to a
-# third. Each file's anonymous namespace gets a unique name, so names cannot collide. A source with
-# its own compile options is compiled separately.
-set(GOSSIPOD_JOIN_SCRIPT ${CMAKE_CURRENT_LIST_DIR}/join_sources.cmake)
-
-function(gossipod_joined result name)
-  set(alone "")
-  foreach(source IN LISTS ARGN)
-    get_source_file_property(options ${source} COMPILE_OPTIONS)
-    if(options OR NOT GOSSIPOD_QUICK_BUILD)
-      list(APPEND alone ${source})
-    else()
-      list(APPEND joined ${source})
-    endif()
-  endforeach()
-  list(LENGTH joined count)
-  if(count LESS 2)
-    set(${result} ${ARGN} PARENT_SCOPE)
+# third. The batches have similar sizes. A source with its own compile options is left out.
+function(gossipod_unity_test target)
+  get_target_property(sources ${target} SOURCES)
+  list(LENGTH sources count)
+  if(NOT GOSSIPOD_QUICK_BUILD OR count LESS 2)
     return()
   endif()
   math(EXPR batches "(${count} + 7) / 8")
   math(EXPR size "(${count} + ${batches} - 1) / ${batches}")
-  math(EXPR last "${batches} - 1")
-  foreach(at RANGE ${last})
-    math(EXPR begin "${at} * ${size}")
-    list(SUBLIST joined ${begin} ${size} batch)
-    set(output ${CMAKE_CURRENT_BINARY_DIR}/${name}_${at}.cc)
-    list(TRANSFORM batch PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
-    add_custom_command(OUTPUT ${output}
-      COMMAND ${CMAKE_COMMAND} -DGOSSIPOD_BUILD=${CMAKE_BINARY_DIR} -P ${GOSSIPOD_JOIN_SCRIPT}
-              ${output} ${batch}
-      DEPENDS ${batch} ${GOSSIPOD_JOIN_SCRIPT}
-      COMMENT "Joining the sources of ${name}" VERBATIM)
-    # A name in one file may shadow a name in another.
-    set_source_files_properties(${output} PROPERTIES COMPILE_OPTIONS -Wno-shadow)
-    list(APPEND alone ${output})
-  endforeach()
-  set(${result} ${alone} PARENT_SCOPE)
+  # A name in one file may shadow a name in another.
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${size}
+    UNITY_BUILD_CODE_BEFORE_INCLUDE [[#pragma GCC diagnostic ignored "-Wshadow"]])
+  target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endfunction()

@@ -105,18 +105,20 @@ def group_of(name: str) -> str:
 
 
 def join(root: Path, group: list[str], output: Path) -> None:
-    """Writes the group's sources, followed by includes of its headers, as one file."""
-    subprocess.run(
-        ["cmake", f"-DGOSSIPOD_BUILD={root}", "-P", root / "cmake" / "join_sources.cmake", output,
-         *(root / name for name in group if name.endswith(".cc"))], check=True)
-    lines, folder = [], root
-    for line in output.read_text("utf-8").split("\n"):
-        if marker := MARKER.fullmatch(line):
-            folder = (root / marker[1]).parent
-        # Two folders may have headers with the same name.
-        local = re.match(r'#include "(.+?)"', line)
-        lines.append(f'#include "{folder / local[1]}"' if local and (folder / local[1]).is_file()
-                     else line)
+    """Writes the group's sources, followed by includes of its headers, as one file. A unity
+    build cannot replace this, because some of clang-tidy's checks see only the main file."""
+    lines = []
+    for name in (name for name in group if name.endswith(".cc")):
+        source = root / name
+        lines.append(f'#line 1 "{name}"')
+        for line in source.read_text("utf-8").split("\n"):
+            local = re.match(r'#include "(.+?)"', line)
+            if local and (source.parent / local[1]).is_file():  # folders may share header names
+                line = f'#include "{source.parent / local[1]}"'
+            elif line == "namespace {":  # and files may share local names
+                own = f"namespace in_{source.stem}"
+                line = f"{own} {{}} using {own}; {own} {{"
+            lines.append(line)
     for header in (name for name in group if name.endswith(".h")):
         lines += [f'#line 1 "{header}"', f'#include "{root / header}"']
     output.write_text("\n".join(lines) + "\n", "utf-8")

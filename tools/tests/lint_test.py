@@ -2,7 +2,6 @@
 """tools/lint.py: detection of new files, and its errors. The linters themselves are not run,
 because two of them have to be downloaded."""
 
-import shutil
 import subprocess
 import tempfile
 import unittest
@@ -95,7 +94,6 @@ class JoinedFiles(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.root = Path(scratch.name)
-        shutil.copytree(ROOT / "cmake", self.root / "cmake")
         for name, text in {"a/one.cc": '#include "same.h"\n#include "far.h"\nint one;\n',
                            "b/two.cc": '#include "same.h"\nint two;\n',
                            "a/same.h": "", "b/same.h": "", "b/lone.h": ""}.items():

@@ -6,7 +6,7 @@
 #include "unit/envelope/support.h"
 
 namespace gossipod::envelope {
-namespace {
+namespace stream_test {
 
 const Octets ack_42 = unhex("0282a75061796c6f6164c0a55365714e6f2a");
 const char* const ack_42_sealed =
@@ -133,5 +133,5 @@ TEST(StreamLabels, AreJudgedAsTheyCome) {
   }
 }
 
-}  // namespace
+}  // namespace stream_test
 }  // namespace gossipod::envelope

@@ -5,7 +5,7 @@
 #include "octets.h"
 
 namespace gossipod::wire {
-namespace {
+namespace stream_reader_test {
 
 using Status = StreamReader::Status;
 
@@ -138,5 +138,5 @@ TEST(StreamReader, BytesOneByOneCostNoMoreThanAllAtOnce) {
   }
 }
 
-}  // namespace
+}  // namespace stream_reader_test
 }  // namespace gossipod::wire

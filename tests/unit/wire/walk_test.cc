@@ -8,7 +8,7 @@
 #include "wire/lzw.h"
 
 namespace gossipod::wire {
-namespace {
+namespace walk_test {
 
 const Octets nack_bytes = octets("0b 81 a5 'SeqNo' 07");
 
@@ -180,5 +180,5 @@ TEST(Walk, ViewsLieWhereTheBytesAre) {
   EXPECT_EQ(scratch.size(), alive.size());
 }
 
-}  // namespace
+}  // namespace walk_test
 }  // namespace gossipod::wire

@@ -33,7 +33,7 @@ class TracePipe : public testing::Test {
   std::string read_all() const {
     std::string text;
     std::array<char, 65536> bytes;
-    for (ssize_t count; (count = read(ends_[0], bytes.data(), bytes.size())) > 0;) {
+    for (ssize_t count; (count = ::read(ends_[0], bytes.data(), bytes.size())) > 0;) {
       text.append(bytes.data(), static_cast<std::size_t>(count));
     }
     return text;
