@@ -123,10 +123,9 @@ INDEXES = ("tests/unit/serf/README.md", "tests/integration/agent/README.md",
 def check_indexes(check):
     existing = tests_of(check.root)
     for path in INDEXES:
-        if (check.root / path).is_file():
-            named = re.findall(r"`(?:\w+\.)?(test_\w+)`|`([A-Z]\w+\.[A-Z]\w+)`", check.text(path))
-            for name in sorted({python or cpp for python, cpp in named} - existing):
-                check.say(path, f"there is no test {name}")
+        named = re.findall(r"`(?:\w+\.)?(test_\w+)`|`([A-Z]\w+\.[A-Z]\w+)`", check.text(path))
+        for name in sorted({python or cpp for python, cpp in named} - existing):
+            check.say(path, f"there is no test {name}")
 
 
 def documents(root):

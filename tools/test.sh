@@ -3,7 +3,7 @@
 # `make nightly` in order, and stops at the first failure.
 #
 #   test      what proves the product, with few seeds for each story in virtual time
-#   style     checks that depend on a tool's version: clang-format, Doxygen, groff
+#   style     checks that depend on a tool's version: clang-format, Doxygen, groff; unused tests
 #   peers     memberlist and Serf as Debian has them, attackers, bad networks
 #   latest    the same peers in their newest versions
 #   packages  the source archive, the release process, the Python package and the C ABI
@@ -132,10 +132,15 @@ for stage in "${stages[@]}"; do
       tools/build.sh dev tests_style
       run_ctest style dev -L '^style$'
       ;;
-    packages | nightly)
+    packages)
       tools/build.sh dev tests_packages
       build_ahead
-      run_ctest "$stage" dev -L "^$stage\$"
+      run_ctest packages dev -L '^packages$'
+      ;;
+    nightly)
+      tools/build.sh dev tests_packages
+      build_ahead
+      run_ctest nightly dev -L '^nightly$'
       ;;
     latest)
       tools/build.sh dev tests_interop

@@ -120,6 +120,15 @@ FORBIDDEN_WORDS_IN_PURE = [
     (re.compile(r"\b(?:throw|try|catch)\b"), "exceptions", "errors are values here"),
 ]
 
+# Files that a script builds instead of CMake.
+BUILT_BY_SCRIPTS = (
+    "bench/baseline/CMakeLists.txt",
+    "tests/distribution/builds/without_exceptions.cc",
+    "tests/distribution/builds/without_io_uring.cc",
+    "tests/distribution/install/consumer/snippet.cc",
+    "tests/distribution/ports/on_musl.c",
+)
+
 COLUMNS_MAX = 100
 
 UNFINISHED = re.compile(r"\b(?:TODO|FIXME|XXX|HACK)\b|\bDISABLED_|\bGTEST_SKIP\(\)\s*;")
@@ -127,7 +136,8 @@ MACHINE_PATH = re.compile(r"(?<![\w.$}*])/(?:work|farm|home|root|Users)/")
 
 SOURCE_DIRS = ("include", "src", "sim", "tests", "bench", "fuzz", "examples")
 TEXT_DIRS = SOURCE_DIRS + ("tools", "docs", "cmake", ".ci")
-TEXT_SUFFIXES = (".h", ".cc", ".inc", ".py", ".sh", ".md", ".cmake", ".txt", ".go", ".yml", "")
+TEXT_SUFFIXES = (".h", ".c", ".cc", ".inc", ".py", ".sh", ".md", ".cmake", ".txt", ".go", ".yml",
+                 "")
 CODE_SUFFIXES = (".h", ".cc")
 COLUMN_SUFFIXES = (".h", ".cc", ".inc", ".py", ".sh", ".cmake", ".txt")
 
@@ -342,25 +352,31 @@ def purity(root, sources):
 
 
 def forgotten(root, sources):
-    """Every .cc is named in a CMakeLists.txt of its folder or one above it; no globbing."""
+    """Every source and CMake folder is named in a CMakeLists.txt at or above it; no globbing."""
     lists = {}
     for source in sources:
         if os.path.basename(source.path) != "CMakeLists.txt":
             continue
         text = re.sub(r"#[^\n]*", "", source.text)
-        lists[os.path.dirname(source.path)] = set(re.split(r"[\s()\";]+", text))
+        words = set(re.split(r"[\s()\";]+", text))
+        words |= {f"{name}/CMakeLists.txt"
+                  for name in re.findall(r"add_subdirectory\(([\w/]+)", text)}
+        if source.path == "CMakeLists.txt" or "project" in words:
+            words.add("CMakeLists.txt")
+        if source.path.startswith("tests/released/examples/"):  # lists its programs by name
+            words |= {f"{word}.cc" for word in words}
+        lists[os.path.dirname(source.path)] = words
         if re.search(r"file\s*\(\s*GLOB[^)]*\.(?:cc|\*)", text):
             yield Offence(source.path, 1, "forgotten", "file(GLOB) hides what is built")
     for source in sources:
-        if not source.path.endswith(".cc"):
+        if not source.path.endswith((".c", ".cc", "CMakeLists.txt")):
+            continue
+        if source.path in BUILT_BY_SCRIPTS:
             continue
         folder = os.path.dirname(source.path)
         while True:
             relative = os.path.relpath(source.path, folder or ".")
-            stem = relative[:-3]
-            words = lists.get(folder, set())
-            if relative in words or stem in words or any(
-                    word.endswith(("}/" + relative, "}.cc")) for word in words):
+            if relative in lists.get(folder, ()):
                 break
             if not folder:
                 yield Offence(source.path, 1, "forgotten", "no CMakeLists.txt names it")

@@ -18,6 +18,10 @@ add_test(NAME man_page
 set_tests_properties(man_page PROPERTIES FAIL_REGULAR_EXPRESSION ".")
 # These depend on the version of a tool, so they belong to `make check`.
 set_tests_properties(format man_page PROPERTIES LABELS style)
+# This one needs a build with all optional parts, which only `make check` has.
+gossipod_tool_test(registration tools/check_tests.py ${PROJECT_BINARY_DIR} ${CMAKE_CTEST_COMMAND})
+set_tests_properties(registration PROPERTIES LABELS style)
+gossipod_tool_test(registration_rules tools/tests/check_tests_test.py)
 gossipod_tool_test(docs tools/check_docs.py)
 gossipod_tool_test(docs_rules tools/tests/check_docs_test.py)
 gossipod_tool_test(docs_tables tools/tests/doc_tables_test.py)

@@ -4,6 +4,7 @@
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import check_docs
 
@@ -52,6 +53,7 @@ inline constexpr std::size_t names_max = 1;
 <!-- end of table -->
 """,
     "tests/interop/README.md": "| P1 | x | `A.B`, `test_c` |\n| Q1 | x | none: y |\n",
+    **dict.fromkeys(check_docs.INDEXES, "`A.B`, `test_c`\n"),
     "tests/a_test.cc": "TEST_F(A, B) {}\n",
     "tests/c_test.py": "class C:\n    def test_c(self):\n        pass\n",
     "README.md": "See [keys](docs/limits.md#limits).\n```cpp\nint main() {}\n```\n",
@@ -87,6 +89,11 @@ class Rules(unittest.TestCase):
         self.expect("docs/configuration.md", "name", "x", "knob with_x does not exist")
         self.expect("README.md", "See", "`with_color`, see", "knob with_color does not exist")
         self.expect("docs/migrating.md", "with_key", "key", "knob with_key is not")
+
+    def test_indexes(self) -> None:
+        self.expect(check_docs.INDEXES[0], "test_c", "test_d", "there is no test test_d")
+        with mock.patch.object(check_docs, "INDEXES", ["tests/moved.md"]):
+            self.assertEqual(["tests/moved.md: is missing"], self.offences({}))
 
     def test_parity(self):
         for old, new, what in (

@@ -9,7 +9,8 @@ import tidy
 
 HEADER = "// An idea.\n#pragma once\n"
 GOOD = {
-    "CMakeLists.txt": "add_subdirectory(src)\n",
+    "CMakeLists.txt": "".join(f"add_subdirectory({folder})\n"
+                              for folder in ("src/base", "src/wire", "src/envelope", "tests")),
     "src/base/CMakeLists.txt": "gossipod_layer(base\n  SOURCES rng.cc)\n",
     "src/base/rng.h": HEADER,
     "src/base/rng.cc": '#include "base/rng.h"\n\n#include <array>\n',
@@ -128,6 +129,21 @@ class Rules(unittest.TestCase):
         self.expect("forgotten", "src/wire/CMakeLists.txt",
                     "gossipod_layer(wire USES base SOURCES codec.cc)\nfile(GLOB all *.cc)\n")
         self.expect("forgotten", "src/wire/lost.cc", "int x;\n# gossipod lost.cc\n")
+
+    def forgotten(self, changes: dict[str, str]) -> list[str]:
+        return [each.path for each in self.offences(changes) if each.rule == "forgotten"]
+
+    def test_only_its_full_name_registers_a_source(self) -> None:
+        lost = ["examples/hello.c", "examples/hello.cc", "examples/lost.cc"]
+        listed = "project(x)\nadd_executable(hello ${name}.cc ${other}/lost.cc built.cc)\n"
+        self.assertEqual(lost, self.forgotten({"examples/CMakeLists.txt": listed,
+                                               "examples/built.cc": "", **dict.fromkeys(lost, "")}))
+
+    def test_no_folder_is_forgotten(self) -> None:
+        suite = {"tests/new/CMakeLists.txt": ""}
+        self.assertEqual(list(suite), self.forgotten(suite))
+        parent = GOOD["tests/CMakeLists.txt"] + "add_subdirectory(new)\n"
+        self.assertEqual([], self.forgotten({**suite, "tests/CMakeLists.txt": parent}))
 
     def test_length_of_lines(self):
         self.expect("columns", "src/wire/codec.cc", "//" + "x" * 99 + "\n")
