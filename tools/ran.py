@@ -2,7 +2,8 @@
 """ran.py REPORT [TEST ...]: lists what a ctest run skipped, down to single test cases.
 
 REPORT is the file that `ctest --output-junit` wrote. ctest counts a program as passed even if it
-skipped some of its cases, so this reads each program's output too. Each TEST must have passed.
+skipped some of its cases, so this also reads GoogleTest's reports, gtest/TEST.xml beside REPORT,
+and the output of scripts. A program that ran no case counts as skipped. Each TEST must have passed.
 With GOSSIPOD_SKIPS=fail, as in CI, any skip is a failure.
 """
 
@@ -10,13 +11,12 @@ import os
 import re
 import sys
 from collections.abc import Iterator
+from pathlib import Path
 from xml.etree import ElementTree
 
 COLOUR = re.compile(r"\x1b\[[\d;]*m|\[NON-XML-CHAR-0x1B\]\[[\d;]*m")
-GOOGLETEST_SKIP = re.compile(r"(?:: Skipped\n(?P<reason>.*)\n+)?^\[  SKIPPED \] (?P<case>[^\s,]+)"
-                             r".*\(\d+ ms\)$", re.M)
-OTHER_SKIP = re.compile("|".join([
-    r"YOU HAVE \d+ DISABLED TESTS?",  # GoogleTest
+SKIP = re.compile("|".join([
+    r"^Ran 0 tests",  # unittest
     r"^.* \.\.\. skipped .*",  # unittest, verbose
     r"^skipped\b.*",  # our own scripts
     r"^SKIPPED \[\d+\].*",  # pytest -rs
@@ -25,21 +25,28 @@ OTHER_SKIP = re.compile("|".join([
 SKIP_COUNT = re.compile(r"\bskipped=\d+|\b[1-9]\d* skipped\b")  # unittest's and pytest's summaries
 
 
-def skips_in(output: str) -> list[str]:
-    output = COLOUR.sub("", output)
-    cases = [f"{found['case']}: {found['reason'] or 'no reason given'}"
-             for found in GOOGLETEST_SKIP.finditer(output)]
-    return cases + (OTHER_SKIP.findall(output) or SKIP_COUNT.findall(output))
+def googletest_skips(report: Path) -> Iterator[str]:
+    cases = ElementTree.fromstring(report.read_text("utf-8", "replace")).findall("*/testcase")
+    if not cases:
+        yield "no test case ran"
+    for case in cases:
+        if case.get("result") != "completed":
+            reason = case.findtext("skipped", "disabled").strip().rpartition("\n")[2]
+            yield f"{case.get('classname')}.{case.get('name')}: {reason}"
 
 
-def skips(tests: list[ElementTree.Element]) -> Iterator[str]:
+def skips(tests: list[ElementTree.Element], reports: Path) -> Iterator[str]:
     for test in tests:
-        output = test.findtext("system-out", "").strip()
-        if test.get("status") in ("notrun", "disabled"):
+        name, status = test.get("name"), test.get("status")
+        output = COLOUR.sub("", test.findtext("system-out", "")).strip()
+        if status in ("notrun", "disabled"):
             reason = output.rpartition("\n")[2]
-            yield f"{test.get('name')} (all cases): {reason}"
-        else:
-            yield from (f"{test.get('name')}: {skip}" for skip in skips_in(output))
+            yield f"{name} (all cases): {reason}"
+            continue
+        found = SKIP.findall(output) or SKIP_COUNT.findall(output)
+        if status == "run" and "[==========]" in output:  # GoogleTest, so the report must exist
+            found += googletest_skips(reports / f"{name}.xml")
+        yield from (f"{name}: {skip}" for skip in found)
 
 
 def main() -> int:
@@ -48,10 +55,10 @@ def main() -> int:
     report, *required = sys.argv[1:]
     try:
         tests = ElementTree.parse(report).findall("testcase")
+        skipped = list(skips(tests, Path(report).with_name("gtest")))
     except (OSError, ElementTree.ParseError) as error:
-        sys.exit(f"ran.py: cannot read {report}: {error}")
+        sys.exit(f"ran.py: cannot read a report: {error}")
 
-    skipped = list(skips(tests))
     print("\n  ".join(["Skipped:", *skipped]) if skipped else "No test case was skipped.",
           flush=True)
     passed = {test.get("name") for test in tests if test.get("status") == "run"}

@@ -1,4 +1,4 @@
-// Input for ran_test.py: what the installed GoogleTest prints when a case is skipped.
+// Input for ran_test.py: what the installed GoogleTest reports when a case is skipped.
 #include <gtest/gtest.h>
 
 TEST(Sample, Passes) { SUCCEED(); }

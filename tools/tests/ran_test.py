@@ -12,7 +12,8 @@ CTEST, SAMPLE = sys.argv.pop(1), sys.argv.pop(1)
 TESTS = """
 add_test(chaos_ours sh -c "exit 0")
 add_test(chaos_mixed {command})
-set_tests_properties(chaos_mixed PROPERTIES SKIP_RETURN_CODE 77 DISABLED {disabled})
+set_tests_properties(chaos_mixed PROPERTIES SKIP_RETURN_CODE 77 DISABLED {disabled}
+  ENVIRONMENT GTEST_OUTPUT=xml:gtest/chaos_mixed.xml)
 """
 PYTHON_SAMPLE = """
 import unittest
@@ -60,6 +61,16 @@ class SkippedTests(unittest.TestCase):
     def test_one_googletest_case_is_found(self):
         for colour in ("no", "yes"):
             self.assert_reported("Sample.Skips: needs a larger", SAMPLE, f"--gtest_color={colour}")
+
+    def test_a_selection_of_no_case_is_found(self) -> None:
+        self.assert_reported("no test case ran", SAMPLE, "--gtest_filter=Gone.*")
+        self.assert_reported("Ran 0 tests", sys.executable, "-c",
+                             "import unittest; unittest.main(exit=False)")
+
+    def test_a_missing_googletest_report_is_an_error(self) -> None:
+        done = self.ran(command=(SAMPLE, "--gtest_output="), skips="")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("chaos_mixed.xml", done.stderr)
 
     def test_one_python_case_is_found(self):
         for main, pattern in (("unittest.main(verbosity=2)", "test_skips.*needs a larger"),
