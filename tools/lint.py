@@ -3,9 +3,9 @@
 Python, mypy for Python other than tests, and tsc for JSDoc types. --list prints these files.
 
 A file is new if git finds no predecessor for it in RELEASE. Renamed files and files merged from
-older ones are not new. clang-tidy is slow, so it checks files in groups, and repeats a check that
-passed only when its files, their project headers or .clang-tidy change.
-All output goes to build/lint.
+older ones are not new, nor are those in tools/moved_code.txt. clang-tidy is slow, so it checks
+files in groups, and repeats a check that passed only when its files, their project headers or
+.clang-tidy change. All output goes to build/lint.
 """
 
 import argparse
@@ -25,6 +25,7 @@ RELEASE = "660ec10"  # the linters' baseline; it never moves, not even with a ne
 # Programs that are kept as users of that commit wrote them.
 EXEMPT = tuple(f"tests/released/{name}" for name in (
     "examples/", "asio_test.cc", "machine_test.cc", "node_test.cc", "values_test.cc"))
+MOVED = "tools/moved_code.txt"
 C = ("--", "-x", "c", "-std=c99", "-Iinclude")  # flags for a header that C code includes too
 # clang-tidy runs once for each of these trees (the first match counts), and once per other folder.
 JOINED = ("src/app/", "src/", "sim/", "tests/unit/")
@@ -60,7 +61,27 @@ def new_files(root: Path, release: str = RELEASE) -> list[str]:
     found = git(root, "diff", "-M40%", "-l0", "--diff-filter=A", "--name-only", "-z", release)
     if found.returncode != 0:
         raise SetupError(f"git diff failed: {found.stderr.strip()}")
-    return [name for name in found.stdout.split("\0") if name and not name.startswith(EXEMPT)]
+    added = [name for name in found.stdout.split("\0") if name and not name.startswith(EXEMPT)]
+    moved = moved_code(root, release, added)
+    return [name for name in added if name not in moved]
+
+
+def moved_code(root: Path, release: str, added: list[str]) -> set[str]:
+    """Returns the new files in MOVED, after checking each line."""
+    tracked = set(git(root, "ls-files").stdout.splitlines())
+    old = tracked.difference(added).union(
+        git(root, "ls-tree", "-r", "--name-only", release).stdout.splitlines())
+    moved = set()
+    for number, line in enumerate((root / MOVED).read_text("utf-8").splitlines(), 1):
+        match line.partition("#")[0].split():
+            case []:
+                pass
+            case [new, source] if new in tracked and source in old:
+                moved.add(new)
+            case _:
+                raise SetupError(f"{MOVED}:{number}: expected a tracked file, then a file that "
+                                 f"predates {release}")
+    return moved
 
 
 def is_test(name: str) -> bool:

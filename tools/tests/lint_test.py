@@ -37,6 +37,7 @@ class NewFiles(unittest.TestCase):
 
     def released(self):
         self.git("init", "-q")
+        self.write(lint.MOVED, "# none\n")
         self.write("src/first.cc", HALVES[0])
         self.write("src/second.cc", HALVES[1])
         return self.commit()
@@ -56,6 +57,21 @@ class NewFiles(unittest.TestCase):
         self.write("src/whole.cc", "".join(HALVES))
         self.commit()
         self.assertEqual([], lint.new_files(self.root, release))
+
+    def test_are_not_those_listed_as_moved_out_of_an_old_file(self) -> None:
+        release = self.released()
+        self.write("src/new.cc", "void f();\n")
+        self.write("src/part.cc", "int b0;\n")
+        self.git("mv", "src/second.cc", "src/renamed.cc")
+        self.commit()
+        for old in ("src/second.cc", "src/renamed.cc"):
+            self.write(lint.MOVED, f"src/part.cc {old}\n")
+            self.assertEqual(["src/new.cc"], lint.new_files(self.root, release))
+        for wrong in ("src/part.cc", "src/part.cc src/new.cc", "src/part.cc src/gone.cc",
+                      "src/gone.cc src/first.cc"):
+            self.write(lint.MOVED, wrong)
+            with self.assertRaisesRegex(lint.SetupError, "moved_code.txt:1: "):
+                lint.new_files(self.root, release)
 
     def test_need_the_release(self):
         release = self.released()
