@@ -91,8 +91,7 @@ def start_fleet(stack: contextlib.ExitStack, count: int,
     agents = [stack.enter_context(start(number)) for number in range(count)]
     for agent in agents[1:]:
         agent.ask("join", agents[0].address)
-    for agent in agents:
-        wait_until(lambda agent=agent: len(agent.members()) == count, "the fleet")
+    wait_until(lambda: all(len(agent.members()) == count for agent in agents), "the fleet")
     time.sleep(5)  # until the gossip about the joins has ended
     return agents
 
@@ -168,7 +167,7 @@ def check_cost(program: str, seconds: float) -> bool:
         if len(listed) != len(services) * AGENTS_PER_KIND:
             raise RuntimeError("the checks do not pass")
         time.sleep(10)
-        pids = [agent.process.pid for agent in agents]
+        pids = [agent.process.pid for agent in agents if agent.process]
         before = [cpu_ms(pid) for pid in pids]
         time.sleep(seconds)
         cpu = [(cpu_ms(pid) - start) / seconds for pid, start in zip(pids, before, strict=True)]
