@@ -37,13 +37,14 @@ Incarnation clock_incarnation() {
 
 // Tells the outcome of an operation to whoever gave the command.
 template <class T>
-NodeCore::Done outcome_to(const PendingPointer<T>& pending) {
-  return [pending](const Result<Duration>& result) {
-    if (!result) return pending->tell(result.error());
+NodeCore::Operation outcome_to(const PendingPointer<T>& pending) {
+  return [pending](const swim::Event& event) {
+    if (event.kind == swim::Event::Kind::delayed) return;
+    if (event.error) return pending->tell(*event.error);
     if constexpr (std::is_void_v<T>) {
       pending->tell({});
     } else {
-      pending->tell(*result);
+      pending->tell(event.round_trip);
     }
   };
 }
@@ -220,9 +221,16 @@ void NodeCore::close() {
   next_call_.reset();
   calls_.clear();
   if (waiting_sends_) waiting_sends_->fail_all(stopped());
-  for (const auto& [id, operation] : std::exchange(operations_, {})) operation.done(stopped());
+  for (const auto& [id, operation] : std::exchange(operations_, {})) operation(stopped_event());
   events_->close(handled_);
   for (const Watch& watch : std::exchange(watches_, {})) watch.pending->tell(stopped());
+}
+
+swim::Event NodeCore::stopped_event() {
+  swim::Event event;
+  event.kind = swim::Event::Kind::done;
+  event.error = stopped();
+  return event;
 }
 
 void NodeCore::abandon() {
@@ -560,7 +568,7 @@ void NodeCore::end_operation(const swim::Event& event) {
   // Whoever hears that the goodbye is out may end the process at once: so nothing may wait to be
   // sent.
   flush();
-  operation.mapped().done(event.error ? Result<Duration>{*event.error} : event.round_trip);
+  operation.mapped()(event);
 }
 
 void NodeCore::publish(TimePoint now) {
@@ -594,9 +602,7 @@ void NodeCore::publish(TimePoint now) {
     }
     if (event->kind == swim::Event::Kind::delayed) {
       const auto operation = operations_.find(event->operation);
-      if (operation != operations_.end() && operation->second.delayed) {
-        operation->second.delayed(*event->error);
-      }
+      if (operation != operations_.end()) operation->second(*event);
       continue;
     }
     if (event->kind == swim::Event::Kind::join) notice_serf(now, *event->who);

@@ -44,9 +44,8 @@ class Join;
 
 class NodeCore : public std::enable_shared_from_this<NodeCore> {
  public:
-  // Called once, at the end of a turn or before the call returns. The time is a ping's round trip,
-  // and nothing for everything else.
-  using Done = std::function<void(const Result<Duration>&)>;
+  // Receives an operation's `delayed` events, and then the one event that ends it.
+  using Operation = std::function<void(const swim::Event&)>;
   using Key = std::vector<std::uint8_t>;
   using KeyChange = Result<void> (session::Keys::*)(Bytes);
 
@@ -98,23 +97,12 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   void sweep();
 
   // --- For joins
-  // Called each time the machine says why an operation takes longer.
-  using Delayed = std::function<void(const Error&)>;
   // Starts an operation of the machine, between turns.
-  template <class... Parameters, class... Arguments>
-  void operate(Done done, void (swim::Node::*begin)(TimePoint, swim::OperationId, Parameters...),
-               const Arguments&... arguments) {
-    operate(Operation{std::move(done), {}}, begin, arguments...);
-  }
-  struct Operation {
-    Done done;
-    Delayed delayed;  // may be absent
-  };
   template <class... Parameters, class... Arguments>
   void operate(Operation operation,
                void (swim::Node::*begin)(TimePoint, swim::OperationId, Parameters...),
                const Arguments&... arguments) {
-    if (loop_ == nullptr) return operation.done(stopped());
+    if (loop_ == nullptr) return operation(stopped_event());
     operations_.emplace(++last_operation_, std::move(operation));
     (machine().*begin)(loop_->loop().now(), last_operation_, arguments...);
     touch();
@@ -169,6 +157,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   [[nodiscard]] Layer* open_layer() const { return loop_ != nullptr ? layer_.get() : nullptr; }
   [[nodiscard]] Result<void> check_message(std::string_view data) const;
   Result<void> attach(SharedLoop& loop, const Config& config);
+  [[nodiscard]] static swim::Event stopped_event();
   void abandon();
   void make_runner(SharedLoop& loop);
   [[nodiscard]] swim::Delegate* delegate();

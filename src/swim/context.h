@@ -55,12 +55,14 @@ struct Context {
                         advertised(configuration, given.local) == given.local} {}
 
   // The outcome of something the application asked for.
-  void done(OperationId operation, std::optional<Error> error = std::nullopt) {
+  void done(OperationId operation, std::optional<Error> error = std::nullopt,
+            bool reached_self = false) {
     if (operation == 0) return;
     Event event;
     event.kind = Event::Kind::done;
     event.operation = operation;
     event.error = std::move(error);
+    event.reached_self = reached_self;
     events.push(std::move(event));
   }
 

@@ -121,8 +121,9 @@ struct Event {
   std::uint32_t confirmations = 0;     // dead by suspicion: number of confirmations
   Evidence evidence = Evidence::none;  // dead: how this node detected the failure
   std::vector<std::uint8_t> payload;
-  Endpoint from;          // message: the sender's address
-  bool reliable = false;  // message
+  Endpoint from;              // message: the sender's address
+  bool reliable = false;      // message
+  bool reached_self = false;  // done: a join failed because its seed is this node
   OperationId operation = 0;
   std::optional<Error> error;
   Duration round_trip{};

@@ -6,17 +6,9 @@
 #include <utility>
 
 #include "cluster/node_core.h"
-#include "swim/sync/own_address_reason.h"
 
 namespace gossipod::cluster {
 namespace {
-
-constexpr std::string_view only_self_reason = "resolves only to this node";
-
-// The seed is one of this node's addresses, or leads back to it through NAT or a load balancer.
-bool means_self(const Error& error) {
-  return error.detail == only_self_reason || error.detail == swim::own_address_reason;
-}
 
 const char* unfinished_text(Errc reason) {
   switch (reason) {
@@ -67,11 +59,11 @@ Join::Join(std::vector<Seed> seeds, const JoinOptions& options, Done done)
 }
 
 // Records the result of one attempt.
-void Join::Row::settle(std::optional<Error> what) {
+void Join::Row::settle(std::optional<Error> what, bool is_self) {
   if (attempts > 0) --attempts;
   if (settled) return;
   settled = !what || attempts == 0;
-  (what && means_self(*what) ? has_self : has_others) = true;
+  (is_self ? has_self : has_others) = true;
   if (!what) {
     error.reset();
   } else if (!error || what->code == Errc::name_taken) {
@@ -117,29 +109,30 @@ void Join::contact(NodeCore& core, std::size_t index, const Endpoint& where) {
   const Seed& seed = rows_[index].seed;
   if (core.is_own(where)) {
     return on_result(core, index,
-                     Error{Errc::no_seed_answered, seed.address, std::string{only_self_reason}});
+                     Error{Errc::no_seed_answered, seed.address, "resolves only to this node"},
+                     /*is_self=*/true);
   }
   // Once the seed has closed a connection, this attempt does not count towards `at_once`.
-  const auto closed = std::make_shared<bool>(false);
-  const auto done = [this, self = shared_from_this(), &core, index, closed](const auto& result) {
-    if (*closed) {
-      --rows_[index].closed;
-      ++running_;
+  auto on_event = [this, self = shared_from_this(), &core, index,
+                   closed = false](const swim::Event& event) mutable {
+    if (event.kind != swim::Event::Kind::delayed) {
+      if (closed) {
+        --rows_[index].closed;
+        ++running_;
+      }
+      return on_result(core, index, event.error, event.reached_self);
     }
-    on_result(core, index, result ? std::nullopt : std::optional{result.error()});
-  };
-  const auto delayed = [this, self = shared_from_this(), &core, index, closed](const Error& why) {
-    if (why.code == Errc::busy && !std::exchange(*closed, true)) {
+    if (event.error->code == Errc::busy && !std::exchange(closed, true)) {
       ++rows_[index].closed;
       --running_;
     }
     complete_if([&] {
-      rows_[index].delayed = why;
+      rows_[index].delayed = event.error;
       return outcome_if_decided();
     });
     start_attempts(core);
   };
-  core.operate({done, delayed}, &swim::Node::join, Peer{where, seed.name});
+  core.operate(std::move(on_event), &swim::Node::join, Peer{where, seed.name});
 }
 
 void Join::look_up(NodeCore& core, std::size_t index) {
@@ -167,13 +160,13 @@ void Join::mark_self(std::size_t index) {
   });
 }
 
-void Join::on_result(NodeCore& core, std::size_t index, std::optional<Error> error) {
+void Join::on_result(NodeCore& core, std::size_t index, std::optional<Error> error, bool is_self) {
   --running_;
   if (error && error->code == Errc::stopped) give_up(Errc::stopped);
   const bool succeeded = !error;
   if (succeeded) ++successes_;
   const bool over = complete_if([&] {
-    rows_[index].settle(std::move(error));
+    rows_[index].settle(std::move(error), is_self);
     return outcome_if_decided();
   });
   if (succeeded && !over) wait_for_others(core);

@@ -40,7 +40,8 @@ class Join final : public Pending<JoinReport> {
     std::size_t closed = 0;        // attempts that retry a closed connection; event loop only
     bool has_self = false;         // one of its addresses is this node
     bool has_others = false;       // one of its addresses is not
-    void settle(std::optional<Error> what);
+    // `is_self`: the address is this node's, or leads back to it through NAT or a load balancer.
+    void settle(std::optional<Error> what, bool is_self = false);
     void give_up(Errc code, std::string text);
   };
   // An address to contact or, if `where` is empty, a host name to resolve.
@@ -52,7 +53,8 @@ class Join final : public Pending<JoinReport> {
   void start_attempts(NodeCore& core);
   void contact(NodeCore& core, std::size_t index, const Endpoint& where);
   void look_up(NodeCore& core, std::size_t index);
-  void on_result(NodeCore& core, std::size_t index, std::optional<Error> error);
+  void on_result(NodeCore& core, std::size_t index, std::optional<Error> error,
+                 bool is_self = false);
   void mark_self(std::size_t index);
   [[nodiscard]] std::optional<Result<JoinReport>> outcome_if_decided();
   [[nodiscard]] Result<JoinReport> outcome_so_far();

@@ -9,7 +9,6 @@
 
 #include "swim/formulas.h"
 #include "swim/members/compatibility.h"
-#include "swim/sync/own_address_reason.h"
 #include "wire/codec.h"
 
 namespace gossipod::swim {
@@ -255,10 +254,10 @@ std::optional<PushPull::Doubt> PushPull::find_doubt(const Endpoint& seed,
                  JoinRetries::Namesake{*at, lives}};
   }
   if (others) return std::nullopt;
-  return Doubt{{Errc::no_seed_answered,
-                {},
-                ours && !is_another_node ? std::string{own_address_reason}
-                                         : "the seed reported no members"}};
+  const bool reached_self = ours && !is_another_node;
+  const char* const why =
+      reached_self ? "that is this node's own address" : "the seed reported no members";
+  return Doubt{.why = {Errc::no_seed_answered, {}, why}, .reached_self = reached_self};
 }
 
 Bytes PushPull::user_state(bool join) const {

@@ -80,6 +80,7 @@ class PushPull {
   struct Doubt {
     Error why;
     std::optional<JoinRetries::Namesake> namesake{};
+    bool reached_self = false;
     // The namesake is suspected or dead, so this node is about to become a member.
     [[nodiscard]] bool merge() const { return namesake && !namesake->alive; }
   };

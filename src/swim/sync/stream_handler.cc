@@ -154,7 +154,7 @@ void StreamHandler::on_reply(TimePoint now, const Exchange& exchange, const Endp
     return bonds_.on_kept(now, exchange.stream, std::get<wire::Ack>(message));
   }
   exchanges_.finish(exchange.stream);
-  if (doubt && !error) return end(now, exchange, &doubt->why, doubt->namesake);
+  if (doubt && !error) return end(now, exchange, &doubt->why, doubt->namesake, doubt->reached_self);
   const bool greeted = exchange.asks == Exchange::Asks::greeting && !error;
   const IdentityRef met = greeted ? exchange.peer : IdentityRef{};
   auto repeat =
@@ -226,7 +226,7 @@ void StreamHandler::on_closed(TimePoint now, StreamId stream, const Error* why) 
 }
 
 void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* why,
-                        const std::optional<JoinRetries::Namesake>& namesake) {
+                        const std::optional<JoinRetries::Namesake>& namesake, bool reached_self) {
   const bool closed = why != nullptr && why->code == Errc::busy;
   if (namesake ? join_retries_.retry_name(now, exchange, *namesake)
                : closed && join_retries_.retry_closed(now, exchange)) {
@@ -249,7 +249,8 @@ void StreamHandler::end(TimePoint now, const Exchange& exchange, const Error* wh
     }
   }
   if (exchange.kind == Exchange::Kind::push_pull) seeds_.on_end(now, exchange.to, why == nullptr);
-  context_.done(exchange.operation, why == nullptr ? std::nullopt : std::optional{*why});
+  context_.done(exchange.operation, why == nullptr ? std::nullopt : std::optional{*why},
+                reached_self);
   if (exchange.announces_next && why != nullptr) exchanges_.fail_next(exchange, *why);
   if (exchange.kind == Exchange::Kind::user && why != nullptr && exchange.peer) {
     // The backlog of a dead member would hold its memory for one timeout per message.

@@ -75,7 +75,7 @@ class StreamHandler {
   void on_answered(TimePoint now, const Exchange& ping);
   void on_unanswered(TimePoint now, const Exchange& ping, const Error& why);
   void end(TimePoint now, const Exchange& exchange, const Error* why,
-           const std::optional<JoinRetries::Namesake>& namesake = {});
+           const std::optional<JoinRetries::Namesake>& namesake = {}, bool reached_self = false);
   void answer(StreamId stream, const PushPull::Scope& scope);
   void owe(TimePoint now, StreamId stream, const PushPull::Scope& scope);
   void answer_owed();
