@@ -10,8 +10,8 @@
 #include <deque>
 #include <string>
 
+#include "base/token_bucket.h"
 #include "serf/context.h"
-#include "swim/token_bucket.h"
 
 namespace gossipod::serf {
 
@@ -45,7 +45,7 @@ class GossipFallback {
   Context& context_;
   BroadcastQueue& queue_;
   std::deque<Waiting> waiting_;
-  swim::TokenBucket rate_{burst, gap};
+  TokenBucket rate_{burst, gap};
   TimePoint flushed_at_{};
   TimePoint check_at_{};           // never while a ping is outstanding
   std::size_t checked_ = 0;        // selects the member to ping

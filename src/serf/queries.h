@@ -9,13 +9,13 @@
 #include <string_view>
 #include <utility>
 
+#include "base/token_bucket.h"
 #include "serf/context.h"
 #include "serf/cutoff.h"
 #include "serf/history.h"
 #include "serf/lamport_clock.h"
 #include "serf/messages.h"
 #include "serf/roster.h"
-#include "swim/token_bucket.h"
 
 namespace gossipod::serf {
 
@@ -82,7 +82,7 @@ class Queries {
   std::map<QueryId, Incoming> incoming_;
   QueryId last_id_ = 0;
   // Replies to non-members (such as new nodes) are rate limited to prevent reflection attacks.
-  swim::TokenBucket non_member_budget_{32, std::chrono::milliseconds{250}};
+  TokenBucket non_member_budget_{32, std::chrono::milliseconds{250}};
 };
 
 }  // namespace gossipod::serf

@@ -15,6 +15,7 @@
 #include <optional>
 #include <vector>
 
+#include "base/token_bucket.h"
 #include "swim/context.h"
 #include "swim/detector/multicast_support.h"
 #include "swim/gossip/dissemination.h"
@@ -22,7 +23,6 @@
 #include "swim/gossip/recent_broadcasts.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/comparison.h"
-#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 

@@ -24,12 +24,12 @@
 #include <vector>
 
 #include "base/source.h"
+#include "base/token_bucket.h"
 #include "swim/context.h"
 #include "swim/detector/detector.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/comparison.h"
 #include "swim/sync/exchanges.h"
-#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 

@@ -10,11 +10,11 @@
 #include <chrono>
 #include <cstddef>
 
+#include "base/token_bucket.h"
 #include "swim/context.h"
 #include "swim/detector/probes.h"
 #include "swim/sync/push_pull.h"
 #include "swim/sync/reconnect.h"
-#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 

@@ -15,7 +15,8 @@ Multicast::Multicast(Context& context, MemberTable& table, MulticastReceiver& re
     : context_{context},
       table_{table},
       inbox_{context, table, replies_, receiver},
-      bandwidth_{context.config.broadcast_bandwidth, std::chrono::milliseconds{100}} {}
+      bandwidth_{TokenBucket::per_second(context.config.broadcast_bandwidth,
+                                         std::chrono::milliseconds{100})} {}
 
 Outbox& Multicast::open_outbox(const Reconnect& failed, Probes& probes) {
   while (!outbox_) {

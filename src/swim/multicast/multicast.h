@@ -8,8 +8,8 @@
 #include <memory>
 #include <optional>
 
+#include "base/token_bucket.h"
 #include "swim/multicast/burst_pacer.h"
-#include "swim/multicast/byte_budget.h"
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/inbox.h"
 #include "swim/multicast/outbox.h"
@@ -59,7 +59,7 @@ class Multicast {
   FrameQueue replies_{context_, table_};
   Inbox inbox_;
   std::unique_ptr<Outbox> outbox_;
-  ByteBudget bandwidth_;
+  TokenBucket bandwidth_;
   BurstPacer pacer_;
   IdentityRef polled_;  // keeps alive the name that the last Transmit borrows
 };

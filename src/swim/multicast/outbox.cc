@@ -50,7 +50,7 @@ Outbox::Outbox(Context& context, const MemberTable& table, std::uint64_t session
                [this](TimePoint now, Recipient& one, MessageIndex next) {
                  on_verified(now, one, next);
                }},
-      admission_{context.config.broadcast_bandwidth, 1s},
+      admission_{TokenBucket::per_second(context.config.broadcast_bandwidth, 1s)},
       releases_{unbatched_burst, batch_interval(0)} {}
 
 // --- Admission and batching
@@ -77,7 +77,7 @@ Result<void> Outbox::accept(TimePoint now, StoredMessage message, bool also_goss
   accepted_at_ = now;
 
   batch_bytes_ += size + piece_bytes_typical;
-  releases_.set_gap(batch_interval(recipients_.live()));
+  releases_.set_rate(unbatched_burst, batch_interval(recipients_.live()));
   const bool full = batch_bytes_ + size + piece_bytes_typical + header_bytes_typical +
                         wire::name_field_bytes(context_.config.name) >
                     context_.packet_room;

@@ -8,14 +8,13 @@
 #include <optional>
 #include <vector>
 
+#include "base/token_bucket.h"
 #include "swim/fifo.h"
-#include "swim/multicast/byte_budget.h"
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/recipients.h"
 #include "swim/multicast/route_finder.h"
 #include "swim/multicast/sender_check.h"
 #include "swim/multicast/support_check.h"
-#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 
@@ -80,7 +79,7 @@ class Outbox {
   SenderCheck senders_;
   Fifo<std::uint32_t> ready_;  // tokens of the recipients that have a frame
 
-  ByteBudget admission_;
+  TokenBucket admission_;
   TokenBucket releases_;         // limits the rate of frames that are not full
   MessageIndex released_ = 0;    // later messages wait to be batched
   std::size_t batch_bytes_ = 0;  // their size

@@ -12,10 +12,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "swim/multicast/byte_budget.h"
+#include "base/token_bucket.h"
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/received_origin.h"
-#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 
@@ -27,8 +26,9 @@ class PeerRepair {
       : context_{context},
         table_{table},
         frames_{frames},
-        budget_{std::max(context.config.broadcast_bandwidth / 4, bandwidth_min),
-                std::chrono::milliseconds{100}} {}
+        budget_{
+            TokenBucket::per_second(std::max(context.config.broadcast_bandwidth / 4, bandwidth_min),
+                                    std::chrono::milliseconds{100})} {}
 
   // A frame of the origin or something new has arrived. Offers begin after `delay`.
   static void restart(TimePoint now, ReceivedOrigin& origin, Duration delay);
@@ -68,7 +68,7 @@ class PeerRepair {
   Context& context_;
   MemberTable& table_;
   FrameQueue& frames_;
-  ByteBudget budget_;
+  TokenBucket budget_;
   std::uint64_t cookie_key_ = context_.rng.next();
   TokenBucket follow_ups_{64, std::chrono::milliseconds{30}};  // frames, for all origins
   std::vector<MemberIndex> chosen_;

@@ -21,8 +21,9 @@ void RouteFinder::on_timeout(TimePoint now, Recipient& recipient) {
   if (recipient.timeouts() < timeouts_before_search || recipient.lacks_multicast()) return;
   if (recipient.route.relay) try_direct(now, recipient);
   const std::vector<Recipient>& all = recipients_.all();
-  rate_.set_gap(Duration{std::chrono::seconds{1}} /
-                static_cast<Duration::rep>(std::max<std::size_t>(2 * all.size(), burst)));
+  rate_.set_rate(burst,
+                 Duration{std::chrono::seconds{1}} /
+                     static_cast<Duration::rep>(std::max<std::size_t>(2 * all.size(), burst)));
   const std::size_t wanted = all.size() / timeouts_per_search + 1;
   std::size_t tried = 0;
   for (std::size_t seen = 0; tried < wanted && seen < all.size(); ++seen) {

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <optional>
 
+#include "base/token_bucket.h"
 #include "swim/fifo.h"
 #include "swim/multicast/recipients.h"
-#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 

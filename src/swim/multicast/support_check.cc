@@ -38,8 +38,8 @@ TimePoint SupportCheck::recheck(TimePoint now, Recipient& recipient, MessageInde
 
 bool SupportCheck::ask(TimePoint now, Recipient& recipient, MessageIndex end,
                        const IdentityRef& relay) {
-  rate_.set_gap(Duration{1s} /
-                static_cast<Duration::rep>(std::max<std::size_t>(recipients_.live(), 500)));
+  rate_.set_rate(burst, Duration{1s} / static_cast<Duration::rep>(
+                                           std::max<std::size_t>(recipients_.live(), 500)));
   if (!rate_.take(now)) return false;
   ProbePlan plan{.valid_for = 4 * context_.config.ack_timeout,
                  .owner_data = end,

@@ -9,9 +9,9 @@
 #include <chrono>
 #include <cstdint>
 
+#include "base/token_bucket.h"
 #include "swim/detector/probes.h"
 #include "swim/multicast/recipients.h"
-#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 
@@ -27,6 +27,8 @@ class SupportCheck final : private ProbeOwner {
   [[nodiscard]] TimePoint recheck(TimePoint now, Recipient& recipient, MessageIndex end);
 
  private:
+  static constexpr std::uint32_t burst = 256;
+
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
   void on_evidence(TimePoint now, const Probe& probe) override;
   // Returns false if the rate limit forbids it.
@@ -38,7 +40,7 @@ class SupportCheck final : private ProbeOwner {
   Probes& probes_;
   Recipients& recipients_;
   std::uint64_t session_;
-  TokenBucket rate_{256, std::chrono::milliseconds{2}};
+  TokenBucket rate_{burst, std::chrono::milliseconds{2}};
   TokenBucket stream_rate_{16, std::chrono::milliseconds{50}};
 };
 

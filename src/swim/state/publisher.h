@@ -14,9 +14,9 @@
 #include <optional>
 #include <vector>
 
+#include "base/token_bucket.h"
 #include "swim/context.h"
 #include "swim/multicast/burst_pacer.h"
-#include "swim/multicast/byte_budget.h"
 #include "swim/state/reader_pace.h"
 #include "swim/state/replicas.h"
 
@@ -93,11 +93,12 @@ class Publisher {
   Update update_;      // borrows from the local map, so it is valid only for its stamp
   Stamp published_{};  // at the start of the last round
   bool greets_ = false;
-  bool paces_ = false;                                    // the write load is high
-  TimePoint next_at_ = never;                             // the earliest of all readers
-  TimePoint round_at_ = never;                            // when the next round starts
-  ByteBudget rounds_{500, std::chrono::milliseconds{8}};  // in rounds
-  ByteBudget budget_{limits::state_updates_per_second_max, std::chrono::seconds{1}};  // in packets
+  bool paces_ = false;          // the write load is high
+  TimePoint next_at_ = never;   // the earliest of all readers
+  TimePoint round_at_ = never;  // when the next round starts
+  TokenBucket rounds_ = TokenBucket::per_second(500, std::chrono::milliseconds{8});  // in rounds
+  TokenBucket budget_ = TokenBucket::per_second(limits::state_updates_per_second_max,
+                                                std::chrono::seconds{1});  // in packets
   BurstPacer pacer_;
   IdentityRef polled_;  // keeps alive the name that the last Transmit borrows
 };

@@ -5,7 +5,7 @@
 
 #include <chrono>
 
-#include "swim/multicast/byte_budget.h"
+#include "base/token_bucket.h"
 #include "swim/state/replicas.h"
 #include "wire/state_frame.h"
 
@@ -20,7 +20,8 @@ class PullServer {
 
  private:
   const Replicas& replicas_;
-  ByteBudget budget_{limits::state_serving_bytes_max, std::chrono::seconds{2}};
+  TokenBucket budget_ =
+      TokenBucket::per_second(limits::state_serving_bytes_max, std::chrono::seconds{2});
 };
 
 }  // namespace gossipod::swim

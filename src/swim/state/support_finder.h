@@ -4,10 +4,10 @@
 
 #include <chrono>
 
+#include "base/token_bucket.h"
 #include "swim/context.h"
 #include "swim/detector/probes.h"
 #include "swim/state/replicas.h"
-#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 

@@ -78,7 +78,8 @@ RecentChanges::Set Comparison::correct(TimePoint now, MemberIndex member, std::u
 
 // Allows bursts, but on average only the rate of periodic push-pulls.
 bool Comparison::may_ask(TimePoint now) {
-  push_pulls_.set_gap(context_.config.push_pull_interval * push_pull_scale(table_.size()));
+  push_pulls_.set_rate(push_pull_burst,
+                       context_.config.push_pull_interval * push_pull_scale(table_.size()));
   return push_pulls_.take(now);
 }
 

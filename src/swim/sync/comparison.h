@@ -20,11 +20,11 @@
 #include <optional>
 #include <utility>
 
+#include "base/token_bucket.h"
 #include "swim/context.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/digest.h"
 #include "swim/sync/recent_changes.h"
-#include "swim/token_bucket.h"
 
 namespace gossipod::swim {
 
@@ -94,6 +94,7 @@ class Comparison {
 
  private:
   static constexpr std::uint16_t all = 0xffff;
+  static constexpr std::uint32_t push_pull_burst = 4;
   static constexpr std::size_t resent_max = 8;  // changes sent for an unexplained difference
   static constexpr Duration settled = std::chrono::milliseconds{1500};      // without any change
   static constexpr Duration unexplained_timeout = std::chrono::seconds{2};  // even with changes
@@ -119,7 +120,7 @@ class Comparison {
   TokenBucket answers_{16, std::chrono::microseconds{62'500}};
   // Start of a run of unexplained differences, which suggests that this node missed an update.
   std::optional<TimePoint> unexplained_since_;
-  TokenBucket push_pulls_{4, Duration{0}};
+  TokenBucket push_pulls_{push_pull_burst, Duration{0}};
   std::optional<MemberIndex> partner_;
   std::size_t comparing_ = 0;
   TimePoint count_at_ = TimePoint::min();  // when to recount comparing_

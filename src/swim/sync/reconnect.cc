@@ -7,7 +7,7 @@
 
 namespace gossipod::swim {
 
-void Reconnect::begin(TimePoint now) { wake(now); }
+void Reconnect::begin(TimePoint now) { timer_.start(now, interval(now), context_.rng); }
 
 void Reconnect::on_restart(TimePoint now) { fast_until_ = now + std::chrono::minutes{1}; }
 
@@ -16,21 +16,11 @@ Duration Reconnect::interval(TimePoint now) const {
   return now < fast_until_ ? std::min<Duration>(usual, std::chrono::seconds{1}) : usual;
 }
 
-TimePoint Reconnect::next_deadline() const { return lost_.empty() ? never : next_at_; }
-
-// next_at_ does not advance while the list is empty, so it may be in the past.
-void Reconnect::wake(TimePoint now) {
-  const Duration span = interval(now);
-  if (span == Duration{0}) {
-    next_at_ = never;
-  } else if (next_at_ <= now || next_at_ - now > span + span / 20) {
-    next_at_ = now + context_.rng.below(span);
-  }
-}
+TimePoint Reconnect::next_deadline() const { return lost_.empty() ? never : timer_.deadline(); }
 
 void Reconnect::on_lost(TimePoint now, const IdentityRef& who, Incarnation incarnation,
                         bool own_verdict) {
-  wake(now);
+  timer_.start(now, interval(now), context_.rng);
   on_found(*who);
   if (lost_.size() >= limits::lost_members_max) {
     // Evict at random, so that no pattern of failures evicts one whole side of a partition.
@@ -53,11 +43,8 @@ const Reconnect::Lost* Reconnect::find(std::string_view name) const {
 }
 
 IdentityRef Reconnect::poll(TimePoint now) {
-  if (next_at_ > now) return {};
-  const Duration span = interval(now);
-  // 10% jitter keeps the two sides of a partition out of lockstep.
-  next_at_ = span == Duration{0} ? never : now + span - span / 20 + context_.rng.below(span / 10);
-  if (span == Duration{0} || context_.leaving) return {};
+  if (timer_.deadline() > now) return {};
+  if (!timer_.repeat(now, interval(now), context_.rng) || context_.leaving) return {};
   forget_old(now);
   return choose();
 }

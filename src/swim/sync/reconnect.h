@@ -18,6 +18,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/retry_timer.h"
 #include "swim/context.h"
 
 namespace gossipod::swim {
@@ -55,12 +56,11 @@ class Reconnect {
  private:
   [[nodiscard]] IdentityRef choose();
   [[nodiscard]] Duration interval(TimePoint now) const;
-  void wake(TimePoint now);
   void forget_old(TimePoint now);
 
   Context& context_;
   std::vector<Lost> lost_;
-  TimePoint next_at_ = never;
+  RetryTimer timer_;
   TimePoint fast_until_ = TimePoint::min();
 };
 

@@ -49,7 +49,7 @@ std::int64_t Seeds::share() const {
 
 TimePoint Seeds::next_deadline() const {
   if (context_.leaving || (seeds_.empty() && !sourced_)) return never;
-  return std::min(round_at_, batch_at_);
+  return std::min(timer_.deadline(), batch_at_);
 }
 
 void Seeds::hurry(TimePoint now) {
@@ -59,17 +59,7 @@ void Seeds::hurry(TimePoint now) {
   const std::int64_t sharers = share();
   ask_at_ =
       std::min(ask_at_, sharers == 1 ? now : now + context_.rng.below(fast_interval * sharers));
-  wake(now);
-}
-
-// round_at_ does not advance while there are no seeds, so it may be in the past.
-void Seeds::wake(TimePoint now) {
-  const Duration span = interval(now);
-  if (span == Duration{0}) {
-    round_at_ = never;
-  } else if (round_at_ <= now || round_at_ - now > span + span / 20) {
-    round_at_ = now + context_.rng.below(span);
-  }
+  timer_.start(now, interval(now), context_.rng);
 }
 
 void Seeds::on_join(TimePoint now, const Endpoint& seed) {
@@ -144,10 +134,7 @@ bool Seeds::is_tried(TimePoint now, const Seed& seed) const {
 }
 
 void Seeds::begin_round(TimePoint now) {
-  const Duration span = interval(now);
-  // 10% jitter keeps the two sides of a partition out of lockstep.
-  round_at_ = span == Duration{0} ? never : now + span - span / 20 + context_.rng.below(span / 10);
-  if (span == Duration{0}) return;
+  if (!timer_.repeat(now, interval(now), context_.rng)) return;
   ask_sources(now);
   const bool all = is_fast(now);
   for (std::size_t i = 0; i < seeds_.size(); ++i) {
@@ -168,7 +155,7 @@ void Seeds::ask_sources(TimePoint now) {
 
 std::optional<Endpoint> Seeds::poll(TimePoint now) {
   if (next_deadline() > now) return std::nullopt;
-  if (round_at_ <= now) begin_round(now);
+  if (timer_.deadline() <= now) begin_round(now);
   if (batch_at_ > now) return std::nullopt;
   for (Seed& seed : seeds_) {
     if (!seed.due) continue;

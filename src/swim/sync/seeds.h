@@ -18,6 +18,7 @@
 #include <span>
 #include <vector>
 
+#include "base/retry_timer.h"
 #include "swim/context.h"
 #include "swim/members/member_table.h"
 
@@ -58,7 +59,6 @@ class Seeds {
   [[nodiscard]] bool has_member_at(const Endpoint& endpoint) const;
   [[nodiscard]] bool is_tried(TimePoint now, const Seed& seed) const;
   void hurry(TimePoint now);
-  void wake(TimePoint now);
   void begin_round(TimePoint now);
   void ask_sources(TimePoint now);
 
@@ -67,7 +67,7 @@ class Seeds {
   const bool skips_left_;
   std::vector<Seed> seeds_;
   std::size_t next_seed_ = 0;  // round-robin position
-  TimePoint round_at_ = never;
+  RetryTimer timer_;
   TimePoint batch_at_ = never;  // start of the next batch
   std::size_t batch_ = 0;       // seeds tried in this batch
   TimePoint fast_until_ = TimePoint::min();

@@ -14,10 +14,10 @@
 #include <chrono>
 #include <string>
 
+#include "base/token_bucket.h"
 #include "swim/context.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/push_pull.h"
-#include "swim/token_bucket.h"
 #include "swim/transmitter.h"
 
 namespace gossipod::swim {
