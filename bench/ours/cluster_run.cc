@@ -13,7 +13,7 @@
 #include "figures.h"
 #include "process.h"
 #include "runs.h"
-#include "swim/formulas.h"
+#include "swim/common/formulas.h"
 
 namespace gossipod::bench {
 namespace {

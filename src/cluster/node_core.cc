@@ -14,7 +14,7 @@
 #include "cluster/join/join.h"
 #include "cluster/node_config.h"
 #include "runtime/sockets/routes.h"
-#include "swim/members/own_identity.h"
+#include "swim/common/own_identity.h"
 
 namespace gossipod::cluster {
 namespace {

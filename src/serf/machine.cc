@@ -7,8 +7,8 @@
 
 #include "base/long_timeouts.h"
 #include "serf/codec.h"
+#include "swim/common/formulas.h"
 #include "swim/departure.h"
-#include "swim/formulas.h"
 #include "swim/multicast/session_number.h"
 
 namespace gossipod::serf {

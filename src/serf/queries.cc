@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "serf/codec.h"
-#include "swim/formulas.h"
+#include "swim/common/formulas.h"
 
 namespace gossipod::serf {
 namespace {

@@ -38,7 +38,7 @@
 #include "session/sources.h"
 #include "session/stream_input.h"
 #include "session/stream_output.h"
-#include "swim/fifo.h"
+#include "swim/common/fifo.h"
 
 namespace gossipod::session {
 

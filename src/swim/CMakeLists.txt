@@ -1,20 +1,22 @@
 gossipod_layer(swim UNIT protocol
   USES base wire
-  SOURCES broadcasts.cc context.cc departure.cc node.cc trace.cc transmitter.cc
-          members/claim_checks.cc members/claims.cc members/compatibility.cc members/identity.cc
-          members/member_table.cc members/moving.cc members/own_identity.cc members/reaper.cc
-          members/refutation.cc
-          gossip/dissemination.cc gossip/origin_names.cc gossip/outgoing_names.cc
-          gossip/piggyback.cc gossip/recent_broadcasts.cc gossip/retransmission.cc
-          gossip/user_messages.cc
-          sync/catch_up.cc sync/comparison.cc sync/exchanges.cc sync/forgotten_members.cc
-          sync/join_retries.cc sync/push_pull.cc sync/recent_changes.cc sync/reconnect.cc
-          sync/seeds.cc sync/strangers.cc sync/stream_handler.cc
-          detector/bonds.cc detector/detector.cc detector/history.cc detector/isolation_watch.cc
-          detector/last_calls.cc detector/lost_pings.cc detector/probe_schedule.cc
-          detector/prober.cc detector/probes.cc detector/responder.cc detector/sender_watch.cc
-          detector/stale_claims.cc detector/suspicions.cc detector/verdicts.cc
-          multicast/inbox.cc multicast/multicast.cc multicast/outbox.cc multicast/peer_repair.cc
+  SOURCES departure.cc node.cc
+          common/context.cc common/own_identity.cc common/trace.cc
+          members/comparison.cc members/identity.cc members/member_table.cc
+          members/recent_changes.cc members/reconnect.cc
+          health/history.cc
+          gossip/dissemination.cc gossip/outgoing_names.cc gossip/piggyback.cc
+          gossip/recent_broadcasts.cc gossip/retransmission.cc gossip/transmitter.cc
+          unicast/exchanges.cc unicast/probes.cc unicast/user_messages.cc
+          claims/claim_checks.cc claims/claims.cc claims/moving.cc claims/refutation.cc
+          claims/stale_claims.cc claims/suspicions.cc
+          sync/catch_up.cc sync/compatibility.cc sync/forgotten_members.cc sync/join_retries.cc
+          sync/push_pull.cc sync/reaper.cc sync/seeds.cc sync/strangers.cc sync/stream_handler.cc
+          detector/bonds.cc detector/detector.cc detector/isolation_watch.cc detector/last_calls.cc
+          detector/lost_pings.cc detector/probe_schedule.cc detector/prober.cc
+          detector/responder.cc detector/sender_watch.cc detector/verdicts.cc
+          multicast/broadcasts.cc multicast/inbox.cc multicast/multicast.cc
+          multicast/origin_names.cc multicast/outbox.cc multicast/peer_repair.cc
           multicast/received_session.cc multicast/recipient.cc multicast/recipients.cc
           multicast/route_finder.cc multicast/support_check.cc
           state/change_log.cc state/own_map.cc state/publisher.cc state/pull_server.cc

@@ -11,14 +11,14 @@
 #include <string>
 #include <vector>
 
-#include "swim/broadcasts.h"
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/detector/bonds.h"
 #include "swim/detector/detector.h"
-#include "swim/detector/probes.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/piggyback.h"
-#include "swim/sync/reconnect.h"
+#include "swim/members/reconnect.h"
+#include "swim/multicast/broadcasts.h"
+#include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 

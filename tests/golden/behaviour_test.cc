@@ -13,7 +13,7 @@
 #include "golden/deviations.h"
 #include "golden/vectors.h"
 #include "session/key_face.h"
-#include "swim/formulas.h"
+#include "swim/common/formulas.h"
 #include "swim/gossip/dissemination.h"
 #include "wire/walk.h"
 

@@ -1,6 +1,6 @@
 #include "scenario/excuses.h"
 
-#include "swim/formulas.h"
+#include "swim/common/formulas.h"
 
 namespace gossipod::sim::test {
 namespace {

@@ -33,15 +33,15 @@ import mutations  # noqa: E402
 ROOT = Path(__file__).resolve().parent.parent.parent
 # The files of src/swim to mutate, by group. A file with a marker is mutated only from there on.
 GROUPS = {
-    "rule": {"members/merge_rule.h": "", "members/claims.cc": "", "members/refutation.cc": "",
-             "members/claim_checks.cc": "", "members/moves.h": ""},
-    "suspicion": {"detector/suspicions.h": "", "detector/suspicions.cc": "",
-                  "detector/last_calls.cc": "", "detector/loss_watch.h": "",
-                  "formulas.h": "// The shortest suspicion"},
-    "prober": {"detector/prober.h": "", "detector/prober.cc": "", "detector/local_health.h": ""},
-    "detector": {"detector/detector.cc": "", "detector/probes.cc": "", "detector/verdicts.cc": "",
-                 "detector/history.cc": "", "detector/stale_claims.cc": ""},
-    "reachability": {"detector/bonds.cc": "", "detector/isolation.h": "",
+    "rule": {"members/merge_rule.h": "", "claims/claims.cc": "", "claims/refutation.cc": "",
+             "claims/claim_checks.cc": "", "claims/moves.h": ""},
+    "suspicion": {"claims/suspicions.h": "", "claims/suspicions.cc": "",
+                  "detector/last_calls.cc": "", "health/loss_watch.h": "",
+                  "common/formulas.h": "// The shortest suspicion"},
+    "prober": {"detector/prober.h": "", "detector/prober.cc": "", "health/local_health.h": ""},
+    "detector": {"detector/detector.cc": "", "unicast/probes.cc": "", "detector/verdicts.cc": "",
+                 "health/history.cc": "", "claims/stale_claims.cc": ""},
+    "reachability": {"detector/bonds.cc": "", "health/isolation.h": "",
                      "detector/lost_pings.cc": "", "detector/isolation_watch.cc": ""},
 }
 # The tests, by stage, and what they find in their environment.

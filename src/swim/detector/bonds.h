@@ -25,11 +25,11 @@
 
 #include "base/source.h"
 #include "base/token_bucket.h"
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/detector/detector.h"
+#include "swim/members/comparison.h"
 #include "swim/members/member_table.h"
-#include "swim/sync/comparison.h"
-#include "swim/sync/exchanges.h"
+#include "swim/unicast/exchanges.h"
 
 namespace gossipod::swim {
 

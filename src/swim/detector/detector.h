@@ -18,14 +18,14 @@
 #include <string_view>
 #include <vector>
 
-#include "swim/context.h"
-#include "swim/detector/probes.h"
-#include "swim/detector/stall_shift.h"
-#include "swim/members/claims.h"
+#include "swim/claims/claims.h"
+#include "swim/common/context.h"
+#include "swim/gossip/transmitter.h"
+#include "swim/health/stall_shift.h"
+#include "swim/members/comparison.h"
 #include "swim/members/member_table.h"
-#include "swim/sync/comparison.h"
 #include "swim/sync/push_pull.h"
-#include "swim/transmitter.h"
+#include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 

@@ -9,11 +9,11 @@
 #include <cstddef>
 #include <vector>
 
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/detector/detector.h"
 #include "swim/members/member_table.h"
+#include "swim/members/reconnect.h"
 #include "swim/sync/push_pull.h"
-#include "swim/sync/reconnect.h"
 
 namespace gossipod::swim {
 

@@ -11,10 +11,10 @@
 #include <cstddef>
 
 #include "base/token_bucket.h"
-#include "swim/context.h"
-#include "swim/detector/probes.h"
+#include "swim/common/context.h"
+#include "swim/members/reconnect.h"
 #include "swim/sync/push_pull.h"
-#include "swim/sync/reconnect.h"
+#include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 

@@ -16,7 +16,7 @@
 #include <optional>
 #include <vector>
 
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/members/member_table.h"
 
 namespace gossipod::swim {

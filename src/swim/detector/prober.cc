@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "swim/formulas.h"
+#include "swim/common/formulas.h"
 
 namespace gossipod::swim {
 

@@ -14,12 +14,12 @@
 #include <utility>
 #include <vector>
 
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/detector/detector.h"
 #include "swim/detector/probe_schedule.h"
-#include "swim/detector/probes.h"
 #include "swim/members/member_table.h"
-#include "swim/members/reaper.h"
+#include "swim/sync/reaper.h"
+#include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "swim/state/state_digest.h"
+#include "swim/common/state_digest.h"
 
 namespace gossipod::swim {
 

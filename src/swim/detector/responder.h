@@ -21,11 +21,11 @@
 #include <vector>
 
 #include "base/source.h"
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/detector/bonds.h"
+#include "swim/gossip/transmitter.h"
 #include "swim/members/member_table.h"
-#include "swim/sync/exchanges.h"
-#include "swim/transmitter.h"
+#include "swim/unicast/exchanges.h"
 
 namespace gossipod::swim {
 

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "swim/common/digest.h"
 #include "swim/members/member_table.h"
-#include "swim/sync/digest.h"
 
 namespace gossipod::swim {
 

@@ -8,10 +8,10 @@
 
 #include <string_view>
 
+#include "swim/claims/claims.h"
 #include "swim/detector/detector.h"
-#include "swim/detector/probes.h"
-#include "swim/members/claims.h"
 #include "swim/members/member_table.h"
+#include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 

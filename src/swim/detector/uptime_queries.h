@@ -2,9 +2,9 @@
 // it is still the same process, or still slow. Probes adds the question and passes the answer on.
 #pragma once
 
-#include "swim/context.h"
-#include "swim/detector/probes.h"
+#include "swim/common/context.h"
 #include "swim/members/member_table.h"
+#include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 

@@ -4,8 +4,8 @@
 // agrees and our network worked recently. Otherwise the state stays local (Row::local).
 #include <algorithm>
 
-#include "swim/formulas.h"
-#include "swim/members/claims.h"
+#include "swim/claims/claims.h"
+#include "swim/common/formulas.h"
 
 namespace gossipod::swim {
 

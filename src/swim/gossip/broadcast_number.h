@@ -17,7 +17,7 @@
 #include <optional>
 #include <string>
 
-#include "swim/sync/digest.h"
+#include "swim/common/digest.h"
 #include "wire/age.h"
 
 namespace gossipod::swim {

@@ -32,11 +32,11 @@
 #include <utility>
 #include <vector>
 
+#include "swim/common/trace.h"
 #include "swim/gossip/broadcast_number.h"
 #include "swim/gossip/outgoing_names.h"
 #include "swim/members/member_table.h"
-#include "swim/sync/recent_changes.h"
-#include "swim/trace.h"
+#include "swim/members/recent_changes.h"
 #include "wire/packet_builder.h"
 
 namespace gossipod::swim {

@@ -12,8 +12,8 @@
 #include <string_view>
 #include <vector>
 
-#include "swim/fifo.h"
-#include "swim/trace.h"
+#include "swim/common/fifo.h"
+#include "swim/common/trace.h"
 #include "wire/packet_builder.h"
 
 namespace gossipod::swim {

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "swim/formulas.h"
+#include "swim/common/formulas.h"
+#include "swim/common/trace.h"
 #include "swim/gossip/broadcast_number.h"
-#include "swim/trace.h"
 
 namespace gossipod::swim {
 

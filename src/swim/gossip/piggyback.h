@@ -10,12 +10,12 @@
 #include <cstdint>
 #include <optional>
 
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/recent_broadcasts.h"
+#include "swim/members/comparison.h"
 #include "swim/members/member_table.h"
-#include "swim/sync/comparison.h"
-#include "swim/sync/recent_changes.h"
+#include "swim/members/recent_changes.h"
 #include "wire/packet_builder.h"
 
 namespace gossipod::swim {

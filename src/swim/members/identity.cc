@@ -6,7 +6,7 @@
 #include <cstring>
 #include <new>
 
-#include "swim/fold_product.h"
+#include "swim/common/fold_product.h"
 #include "swim/members/identity_slab.h"
 
 namespace gossipod::swim {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "swim/sync/digest.h"
+#include "swim/common/digest.h"
 
 namespace gossipod::swim {
 namespace {

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "swim/sync/digest.h"
+#include "swim/common/digest.h"
 
 namespace gossipod::swim {
 

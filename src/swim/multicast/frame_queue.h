@@ -9,8 +9,8 @@
 #include <optional>
 #include <vector>
 
-#include "swim/context.h"
-#include "swim/fifo.h"
+#include "swim/common/context.h"
+#include "swim/common/fifo.h"
 #include "swim/members/member_table.h"
 #include "wire/multicast_frame.h"
 

@@ -4,9 +4,9 @@
 #include <chrono>
 #include <variant>
 
+#include "swim/common/trace.h"
 #include "swim/multicast/gossip_number.h"
 #include "swim/multicast/session_number.h"
-#include "swim/trace.h"
 #include "wire/codec.h"
 
 namespace gossipod::swim {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/token_bucket.h"
-#include "swim/fifo.h"
+#include "swim/common/fifo.h"
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/recipients.h"
 #include "swim/multicast/route_finder.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <span>
 
-#include "swim/sync/digest.h"
+#include "swim/common/digest.h"
 
 namespace gossipod::swim {
 namespace {

@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/members/member_table.h"
+#include "swim/members/reconnect.h"
 #include "swim/multicast/recipient.h"
-#include "swim/sync/reconnect.h"
 
 namespace gossipod::swim {
 

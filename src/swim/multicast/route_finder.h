@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "base/token_bucket.h"
-#include "swim/fifo.h"
+#include "swim/common/fifo.h"
 #include "swim/multicast/recipients.h"
 
 namespace gossipod::swim {

@@ -9,8 +9,8 @@
 #include <functional>
 #include <utility>
 
-#include "swim/detector/probes.h"
 #include "swim/multicast/recipients.h"
+#include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 

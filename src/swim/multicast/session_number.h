@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "swim/common/digest.h"
 #include "swim/multicast/gossip_number.h"
-#include "swim/sync/digest.h"
 
 namespace gossipod::swim {
 

@@ -10,8 +10,8 @@
 #include <cstdint>
 
 #include "base/token_bucket.h"
-#include "swim/detector/probes.h"
 #include "swim/multicast/recipients.h"
+#include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 

@@ -7,7 +7,7 @@
 
 #include <optional>
 
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/state/replicas.h"
 
 namespace gossipod::swim {

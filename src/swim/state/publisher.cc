@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "swim/common/trace.h"
 #include "swim/state/records.h"
-#include "swim/trace.h"
 #include "wire/codec.h"
 
 namespace gossipod::swim {

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "base/token_bucket.h"
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/multicast/burst_pacer.h"
 #include "swim/state/reader_pace.h"
 #include "swim/state/replicas.h"

@@ -12,11 +12,11 @@
 #include <vector>
 
 #include "base/token_bucket.h"
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/state/publisher.h"
 #include "swim/state/replicas.h"
 #include "swim/state/sync_calls.h"
-#include "swim/sync/exchanges.h"
+#include "swim/unicast/exchanges.h"
 
 namespace gossipod::swim {
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "swim/sync/digest.h"
+#include "swim/common/digest.h"
 
 namespace gossipod::swim {
 

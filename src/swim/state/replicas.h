@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/members/member_table.h"
 #include "swim/state/replica.h"
 #include "swim/state/retired_stamps.h"

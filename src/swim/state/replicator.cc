@@ -6,7 +6,7 @@
 #include <utility>
 #include <variant>
 
-#include "swim/state/state_digest.h"
+#include "swim/common/state_digest.h"
 #include "wire/codec.h"
 
 namespace gossipod::swim {

@@ -5,9 +5,9 @@
 #include <chrono>
 
 #include "base/token_bucket.h"
-#include "swim/context.h"
-#include "swim/detector/probes.h"
+#include "swim/common/context.h"
 #include "swim/state/replicas.h"
+#include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 

@@ -11,7 +11,7 @@
 #include <optional>
 #include <vector>
 
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/state/replicas.h"
 
 namespace gossipod::swim {

@@ -6,8 +6,8 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "swim/formulas.h"
-#include "swim/members/claim_checks.h"
+#include "swim/claims/claim_checks.h"
+#include "swim/common/formulas.h"
 
 namespace gossipod::swim {
 namespace {

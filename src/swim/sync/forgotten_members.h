@@ -14,10 +14,10 @@
 #include <string>
 #include <vector>
 
-#include "swim/context.h"
-#include "swim/detector/probes.h"
-#include "swim/members/claims.h"
+#include "swim/claims/claims.h"
+#include "swim/common/context.h"
 #include "swim/members/member_table.h"
+#include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 

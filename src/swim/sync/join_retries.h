@@ -16,10 +16,10 @@
 #include <optional>
 #include <vector>
 
-#include "swim/context.h"
-#include "swim/members/claims.h"
-#include "swim/sync/exchanges.h"
-#include "swim/transmitter.h"
+#include "swim/claims/claims.h"
+#include "swim/common/context.h"
+#include "swim/gossip/transmitter.h"
+#include "swim/unicast/exchanges.h"
 
 namespace gossipod::swim {
 

@@ -7,8 +7,8 @@
 #include <bit>
 #include <utility>
 
-#include "swim/formulas.h"
-#include "swim/members/compatibility.h"
+#include "swim/common/formulas.h"
+#include "swim/sync/compatibility.h"
 #include "wire/codec.h"
 
 namespace gossipod::swim {

@@ -26,15 +26,15 @@
 #include <utility>
 #include <vector>
 
-#include "swim/context.h"
-#include "swim/members/claims.h"
+#include "swim/claims/claims.h"
+#include "swim/common/context.h"
+#include "swim/members/comparison.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/catch_up.h"
-#include "swim/sync/comparison.h"
-#include "swim/sync/exchanges.h"
 #include "swim/sync/forgotten_members.h"
 #include "swim/sync/formation.h"
 #include "swim/sync/join_retries.h"
+#include "swim/unicast/exchanges.h"
 
 namespace gossipod::swim {
 

@@ -19,7 +19,7 @@
 #include <vector>
 
 #include "base/retry_timer.h"
-#include "swim/context.h"
+#include "swim/common/context.h"
 #include "swim/members/member_table.h"
 
 namespace gossipod::swim {

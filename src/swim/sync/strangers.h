@@ -15,10 +15,10 @@
 #include <string>
 
 #include "base/token_bucket.h"
-#include "swim/context.h"
+#include "swim/common/context.h"
+#include "swim/gossip/transmitter.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/push_pull.h"
-#include "swim/transmitter.h"
 
 namespace gossipod::swim {
 

@@ -18,12 +18,12 @@
 #include <vector>
 
 #include "swim/detector/bonds.h"
-#include "swim/detector/probes.h"
 #include "swim/detector/responder.h"
-#include "swim/gossip/user_messages.h"
-#include "swim/sync/exchanges.h"
 #include "swim/sync/push_pull.h"
 #include "swim/sync/seeds.h"
+#include "swim/unicast/exchanges.h"
+#include "swim/unicast/probes.h"
+#include "swim/unicast/user_messages.h"
 
 namespace gossipod::swim {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "swim/members/admissions.h"
+#include "swim/claims/admissions.h"
 #include "unit/swim/machine_bench.h"
 
 namespace gossipod::swim::test {

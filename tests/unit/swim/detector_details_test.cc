@@ -6,7 +6,7 @@
 #include <string>
 #include <variant>
 
-#include "swim/detector/suspicions.h"
+#include "swim/claims/suspicions.h"
 #include "unit/swim/machine_bench.h"
 #include "wire/reader.h"
 #include "wire/stream_reader.h"

@@ -1,12 +1,12 @@
 // Digest values, which must never change, and how differences are explained.
-#include "swim/sync/digest.h"
+#include "swim/common/digest.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
 #include "base/rng.h"
-#include "swim/sync/recent_changes.h"
+#include "swim/members/recent_changes.h"
 
 namespace gossipod::swim::test {
 namespace {

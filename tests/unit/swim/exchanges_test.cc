@@ -1,5 +1,5 @@
 // Exchanges: the lifetime of a running exchange.
-#include "swim/sync/exchanges.h"
+#include "swim/unicast/exchanges.h"
 
 #include <gtest/gtest.h>
 

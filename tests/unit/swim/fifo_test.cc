@@ -1,5 +1,5 @@
 // The queue of events and orders: first in, first out, in little memory.
-#include "swim/fifo.h"
+#include "swim/common/fifo.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "swim/fold_product.h"
+#include "swim/common/fold_product.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // The formulas against values recorded from a real peer.
-#include "swim/formulas.h"
+#include "swim/common/formulas.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include <string>
 
 #include "golden/vectors.h"
-#include "swim/detector/local_health.h"
+#include "swim/health/local_health.h"
 
 namespace gossipod::swim {
 namespace {

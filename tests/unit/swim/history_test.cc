@@ -1,5 +1,5 @@
 // Flap penalties and exemptions: how long they last, and that they belong to one process.
-#include "swim/detector/history.h"
+#include "swim/health/history.h"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "swim/sync/digest.h"
+#include "swim/common/digest.h"
 #include "unit/swim/machine_bench.h"
 #include "unit/swim/said.h"
 

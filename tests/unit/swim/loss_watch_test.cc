@@ -1,6 +1,6 @@
 // LossWatch: what is a sign that packets are lost, and for how long; only then are there last
 // calls.
-#include "swim/detector/loss_watch.h"
+#include "swim/health/loss_watch.h"
 
 #include <gtest/gtest.h>
 

@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
+#include "swim/common/digest.h"
 #include "swim/members/merge_rule.h"
-#include "swim/sync/digest.h"
 #include "wire/codec.h"
 #include "wire/walk.h"
 

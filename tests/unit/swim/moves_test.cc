@@ -4,7 +4,7 @@
 #include <array>
 #include <string>
 
-#include "swim/members/moves.h"
+#include "swim/claims/moves.h"
 #include "unit/swim/machine_bench.h"
 #include "unit/swim/said.h"
 

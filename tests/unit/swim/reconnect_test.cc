@@ -1,5 +1,5 @@
 // Whom a machine calls that it lost; when, and until when.
-#include "swim/sync/reconnect.h"
+#include "swim/members/reconnect.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Lifeguard's suspicions: shortened by each new accuser, over once, lifted without a trace.
-#include "swim/detector/suspicions.h"
+#include "swim/claims/suspicions.h"
 
 #include <gtest/gtest.h>
 

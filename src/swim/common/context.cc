@@ -1,0 +1,69 @@
+#include "swim/common/context.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "wire/name_trailer.h"
+
+namespace gossipod::swim {
+
+void Context::deliver(TimePoint now, const UserMessage& message) {
+  reporter.count(Counter::user_messages_received);
+  if (delegate != nullptr &&
+      delegate->take_user_message(message.from, message.payload, message.reliable)) {
+    return;
+  }
+  const std::size_t most = limits::undelivered_bytes_max * (message.reliable ? 2 : 1);
+  const std::string_view name = wire::checked_name(message.sender_name);
+  const std::size_t bytes = cost_of(message.payload.size() + name.size());
+  // Multicast messages are already acknowledged, so reliable messages must not displace them.
+  if (undelivered_bytes > 0 &&
+      undelivered_bytes + bytes > (message.multicast_at ? 3 * most : most)) {
+    reporter.count(Counter::user_messages_dropped);
+    ++dropped_messages;
+    return tell_overload(now);
+  }
+  undelivered_bytes += bytes;
+  Event& event = events.emplace();
+  event.kind = Event::Kind::message;
+  event.from = message.from;
+  event.payload.assign(message.payload.begin(), message.payload.end());
+  event.sender_name.append(name);
+  event.reliable = message.reliable;
+  event.multicast_at = message.multicast_at;
+  event.arrived = std::min(message.arrived.value_or(now), now);
+}
+
+void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t count,
+                            std::optional<std::uint64_t> session) {
+  reporter.count(Counter::broadcasts_missed, count);
+  const std::string peer = to_string(origin);
+  reporter.tell_limited(now, Fact::Level::warning, Fact::Id::messages_missed,
+                        {{"peer", std::string_view{peer}}, {"count", count}});
+  Event event;
+  event.kind = Event::Kind::missed;
+  event.from = origin;
+  event.missed = count;
+  event.session = session;
+  events.push(std::move(event));
+}
+
+std::optional<Event> Context::next_event() {
+  std::optional<Event> event = events.pop();
+  if (event && event->kind == Event::Kind::message) {
+    undelivered_bytes -= cost_of(event->payload.size() + event->sender_name.size());
+  } else if (!event && dropped_messages > 0) {
+    event = Event{};
+    event->kind = Event::Kind::missed;
+    event->missed = std::exchange(dropped_messages, 0);
+  }
+  return event;
+}
+
+Error message_too_large(std::size_t bytes, std::size_t bytes_max) {
+  return {Errc::too_large, "data",
+          std::to_string(bytes) + " bytes; at most " + std::to_string(bytes_max) + " fit"};
+}
+
+}  // namespace gossipod::swim

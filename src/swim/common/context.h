@@ -1,0 +1,189 @@
+// Context: what all parts of one machine share: who we are, chance, the seams, and what is told to
+// the application.
+#pragma once
+
+#include <gossipod/config.h>
+#include <gossipod/limits.h>
+#include <gossipod/swim/delegate.h>
+#include <gossipod/swim/identity.h>
+#include <gossipod/swim/types.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "base/packet_overhead.h"
+#include "base/reporter.h"
+#include "base/rng.h"
+#include "base/secret.h"
+#include "swim/common/fifo.h"
+#include "swim/common/own_identity.h"
+#include "swim/health/history.h"
+#include "swim/health/isolation.h"
+#include "swim/health/local_health.h"
+#include "swim/health/loss_watch.h"
+#include "swim/members/absences.h"
+
+namespace gossipod::swim {
+
+// Our own ways to find out who is dead belong to suspicions.
+[[nodiscard]] inline Config for_level(Config config) {
+  if (config.level != Level::suspicion) use_memberlist_detector(config);
+  return config;
+}
+
+struct Context {
+  Context(const Config& configuration, const NodeContext& given)
+      : config{for_level(without_keys(configuration))},
+        packet_room{configuration.packet_bytes - packet_overhead(configuration).total()},
+        has_keys{!configuration.keys.empty()},
+        rng{given.seed},
+        pool{given.pool},
+        delegate{given.delegate},
+        reporter{given.observer, given.counters},
+        health{configuration.health_max_multiplier},
+        losses{configuration.probing_interval},
+        isolation{configuration.probing_interval},
+        bind_port{given.local.port},
+        keeps_streams{given.keeps_streams},
+        stream_ends{given.stream_ends},
+        answers_find_us{given.sends_from_local &&
+                        advertised(configuration, given.local) == given.local} {}
+
+  // The outcome of something the application asked for.
+  void done(OperationId operation, std::optional<Error> error = std::nullopt,
+            bool reached_self = false) {
+    if (operation == 0) return;
+    Event event;
+    event.kind = Event::Kind::done;
+    event.operation = operation;
+    event.error = std::move(error);
+    event.reached_self = reached_self;
+    events.push(std::move(event));
+  }
+
+  // It has not come to that yet.
+  void delayed(OperationId operation, const Error& why) {
+    if (operation == 0) return;
+    Event event;
+    event.kind = Event::Kind::delayed;
+    event.operation = operation;
+    event.error = why;
+    events.push(std::move(event));
+  }
+
+  struct UserMessage {
+    const Endpoint& from;
+    Bytes payload;
+    bool reliable = false;
+    std::optional<TimePoint> multicast_at{};
+    std::optional<TimePoint> arrived{};  // if it may have waited in the socket
+    std::string_view sender_name{};
+  };
+  // Passes a message to the delegate or the application.
+  void deliver(TimePoint now, const UserMessage& message);
+  void report_missed(TimePoint now, const Endpoint& origin, std::uint64_t count,
+                     std::optional<std::uint64_t> session);
+  [[nodiscard]] std::optional<Event> next_event();
+  // An empty message takes memory too.
+  [[nodiscard]] static std::size_t cost_of(std::size_t payload) { return sizeof(Event) + payload; }
+
+  // The failure detector runs until a leave is over, because dead members must not delay it.
+  [[nodiscard]] bool has_left() const { return leaving && !departing; }
+
+  // There are ticks at which something is told.
+  [[nodiscard]] bool gossips() const {
+    return config.level != Level::basic && config.gossip_nodes > 0 &&
+           config.gossip_interval > Duration{0};
+  }
+
+  // Every change of the local health score goes through these, and is reported.
+  void worsen_health(TimePoint now, std::uint32_t amount = 1) {
+    const std::uint32_t before = health.score();
+    health.on_trouble(amount);
+    report_health(now, before);
+  }
+  void improve_health(TimePoint now) {
+    const std::uint32_t before = health.score();
+    health.on_probe_answered();
+    report_health(now, before);
+  }
+  void report_health(TimePoint now, std::uint32_t before) {
+    if (health.score() == before) return;
+    reporter.tell(now, Fact::Level::debug, Fact::Id::health_changed,
+                  {{"score", std::uint64_t{health.score()}}});
+  }
+
+  // Dropped because a bound is reached: counted and told.
+  void drop(TimePoint now, Counter why, const Endpoint& from) {
+    reporter.count(why);
+    reporter.tell_drop(now, why, from);
+  }
+
+  // Dropped because too much of its kind waits already.
+  void drop_overload(TimePoint now) {
+    reporter.count(Counter::drop_overload);
+    tell_overload(now);
+  }
+  void tell_overload(TimePoint now) {
+    reporter.tell_limited(now, Fact::Level::warning, Fact::Id::packet_dropped,
+                          {{"reason", std::string_view{"overload"}}});
+  }
+
+  const Config config;
+  // The longest message that can go out as a datagram, alone.
+  const std::size_t packet_room;
+  const bool has_keys;
+  Rng rng;
+  std::shared_ptr<IdentityPool> pool;
+  Delegate* delegate;  // may be null
+  Reporter reporter;
+  LocalHealth health;
+  LossWatch losses;
+  Isolation isolation;
+  History history;
+  Absences absences;
+  Fifo<Event, 0> events;               // in the steady state there are none
+  std::size_t undelivered_bytes = 0;   // of them, the messages
+  std::uint64_t dropped_messages = 0;  // by deliver(), and not yet reported
+  // How late our turns have been of late. Others on this machine answer as late.
+  Duration lateness{};
+  void on_turn(Duration late) { lateness = std::max(late, lateness - lateness / 8); }
+  Duration round_trip{};  // of prompt acks, smoothed as in TCP; 0 if there is no sample yet
+  // For wire::Ack::uptime.
+  [[nodiscard]] std::int64_t uptime(TimePoint now) const {
+    return 1 + (now - started) / std::chrono::milliseconds{1};
+  }
+  // The time by which the detector extends its timeouts for this member.
+  [[nodiscard]] Duration round_trip_to(std::string_view name) const {
+    if (!config.adaptive_ack_timeout) return Duration{0};
+    return std::max(round_trip, history.round_trip(name));
+  }
+  MemberIndex self;
+  const std::uint16_t bind_port;  // what a claim without a port means
+  const bool keeps_streams;       // the link does
+  const std::function<std::optional<StreamEnds>(StreamId)> stream_ends;  // may be empty
+  bool answers_find_us;                       // what is sent back to where our datagrams come from
+  std::optional<std::uint64_t> state_digest;  // set by Replicas, with Config::state
+  TimePoint started;
+  TimePoint refuted_at = TimePoint::min();
+  bool leaving = false;      // from leave() on, for good
+  bool departing = false;    // a leave is in progress: see Departure
+  bool moving = false;       // others hear our goodbye from the old address
+  bool catching_up = false;  // thousands are starting: see CatchUp
+  bool in_a_crowd = false;   // hundreds are, or more
+  bool mass_start = false;   // hundreds are, and all of them catch up by push-pull: see Formation
+};
+
+// True if packets to this member get a checksum. `peer` may be null.
+[[nodiscard]] inline bool wants_crc(const IdentityRef& peer) {
+  return peer && peer->versions().protocol_max >= 5;
+}
+
+[[nodiscard]] Error message_too_large(std::size_t bytes, std::size_t bytes_max);
+
+}  // namespace gossipod::swim

@@ -1,0 +1,406 @@
+#include "swim/gossip/transmitter.h"
+
+#include <gossipod/limits.h>
+
+#include <algorithm>
+
+#include "swim/common/formulas.h"
+#include "swim/common/state_digest.h"
+#include "swim/common/trace.h"
+
+namespace gossipod::swim {
+
+void Transmitter::begin(TimePoint now) {
+  intentions_.reserve(owed_when_idle);
+  at_once_.begin_empty(now);  // many may start together: they learn more than they can tell
+  // Anything that is not predictable: a stranger who could guess it could answer for others.
+  next_sequence_ = static_cast<std::uint32_t>(context_.rng.next());
+  const Duration interval = context_.config.gossip_interval;
+  if (context_.gossips()) {
+    // Anywhere in the interval: nodes started together do not tick together.
+    gossip_at_ = tick_after(now, context_.rng.below(interval), interval);
+  }
+}
+
+void Transmitter::queue(TimePoint now, Intention intention) {
+  const bool full = intentions_.size() >= limits::intentions_max ||
+                    user_bytes_ + intention.payload.size() > limits::user_queue_bytes_max;
+  if (full) return context_.drop_overload(now);
+  user_bytes_ += intention.payload.size();
+  intentions_.push(std::move(intention));
+}
+
+void Transmitter::skip_to(TimePoint now) {
+  if (gossip_at_ > now) return;
+  const Duration interval = context_.config.gossip_interval;
+  gossip_at_ += interval * ((now - gossip_at_) / interval + 1);
+}
+
+void Transmitter::on_input(TimePoint now) {
+  if (piggyback_.has_gossip() && table_.size() > 1) return;
+  skip_to(now);
+  // It was no deadline meanwhile, so we are not late for it.
+  if (context_.delegate != nullptr) hurry_at_ = std::max(hurry_at_, now);
+}
+
+void Transmitter::on_deadline(TimePoint now) {
+  if (hurry_at_ <= now) {
+    hurry(now);
+  }
+  if (gossip_at_ > now) return;
+  skip_to(now);
+  // What has just been told at once was this interval's share.
+  const bool told = told_at_ > now - context_.config.gossip_interval && !context_.leaving;
+  if (piggyback_.has_gossip() && !told) choose_listeners(now);
+}
+
+bool Transmitter::hears_gossip(TimePoint now, MemberIndex member) const {
+  const Row& row = table_[member];
+  if (member == context_.self || !row.identity) return false;
+  // All others have left as well, lately perhaps: who leaves with us may still wait for our
+  // goodbye.
+  const bool last = context_.leaving && table_.live() == 0;
+  if (last) return true;
+  // If we were wrongly accused and all others seem to have left, that may be wrong too. Nobody else
+  // could hear our refutation, and they would never contact us again.
+  if (row.state == MemberState::left) {
+    return !context_.leaving && table_.count(MemberState::alive) == 1 &&
+           context_.refuted_at > now - context_.config.gossip_to_the_dead;
+  }
+  // The dead are told for a while, so that those who are not dead hear of it and refute.
+  return row.state != MemberState::dead || now - row.changed <= context_.config.gossip_to_the_dead;
+}
+
+// Mostly those who do not compare: they never notice what they have missed. One of the others, who
+// meet few to compare with where most do not.
+template <class Lacks>
+void Transmitter::choose_who_lacks(Lacks lacks) {
+  const std::uint32_t count = context_.config.gossip_nodes;
+  // In a mass start all members compare, but finding one that is known to would take O(n) draws.
+  if (comparison_.repairs_quickly() || context_.mass_start) {
+    return table_.pick(count, lacks, gossip_to_);
+  }
+  const auto compares = [&](MemberIndex member) { return comparison_.compares(member); };
+  table_.pick(
+      count, [&](MemberIndex m) { return lacks(m) && compares(m); }, others_);
+  table_.pick(
+      count, [&](MemberIndex m) { return lacks(m) && !compares(m); }, gossip_to_);
+  if (!others_.empty() && gossip_to_.size() == count) gossip_to_.pop_back();
+  for (const MemberIndex member : others_) {
+    if (gossip_to_.size() < count) gossip_to_.push_back(member);
+  }
+}
+
+void Transmitter::choose_listeners(TimePoint now) {
+  const auto hears = [&](MemberIndex member) { return hears_gossip(now, member); };
+  const std::uint32_t count = context_.config.gossip_nodes;
+  if (!context_.config.eager_gossip) return table_.pick(count, hears, gossip_to_);
+  const auto lacks = [&](MemberIndex member) {
+    return hears(member) && dissemination_.lacks_something(member, all_knew_);
+  };
+  // What is in a delegate's queue we cannot see: so anybody may lack some of it.
+  gossip_to_.clear();
+  if (!piggyback_.delegate_waits()) choose_who_lacks(lacks);
+  if (gossip_to_.empty() && !dissemination_.empty()) {
+    // Few are left, if any: they are not found by chance.
+    const auto& all = table_.order();
+    const auto last = std::ranges::find_if(all, lacks);
+    if (last != all.end()) {
+      gossip_to_.push_back(*last);
+    } else if (std::ranges::any_of(all, hears)) {  // else who comes next will be told
+      dissemination_.finish_what_all_know(comparison_.repairs_quickly());
+      if (!dissemination_.empty()) choose_who_lacks(lacks);
+    }
+  }
+  if (piggyback_.delegate_waits()) table_.pick(count, hears, gossip_to_);
+}
+
+void Transmitter::tell_at_once(TimePoint now, std::uint32_t urgent) {
+  if (urgent > 0) {
+    hurries_ = std::max(hurries_, urgent);
+    if (now - told_at_ > calm) breath_ = breath;
+    if (hurry_at_ == never) hurry_at_ = std::max(now, told_at_ + breath_);
+    if (hurry_at_ <= now) hurry(now);
+  } else if (now - told_at_ >= context_.config.gossip_interval && dissemination_.size() <= few) {
+    // Where very much happens the ticks pack it into few packets.
+    choose_who_hears_at_once(now, at_once_);
+  }
+}
+
+void Transmitter::hurry(TimePoint now) {
+  choose_who_hears_at_once(now, urgent_);
+  --hurries_;
+  hurry_at_ = hurries_ > 0 && !gossip_to_.empty() ? now + breath_ : never;
+  // Where many die the packets get fewer and fuller.
+  breath_ = std::min<Duration>(2 * breath_, context_.config.gossip_interval);
+}
+
+void Transmitter::choose_who_hears_at_once(TimePoint now, TokenBucket& credit) {
+  if (!credit.covers(now, told_at_once)) return;
+  const auto lacks = [&](MemberIndex member) {
+    return !is_gone(table_[member].state) && member != context_.self &&
+           (delegate_news_ || dissemination_.lacks_something(member));
+  };
+  table_.pick(told_at_once, lacks, gossip_to_);
+  credit.spend(now, static_cast<std::uint32_t>(gossip_to_.size()));
+  if (!gossip_to_.empty()) told_at_ = now;
+}
+
+TimePoint Transmitter::next_deadline() const {
+  if (table_.size() == 1) return never;  // there is nobody to gossip to
+  return piggyback_.has_gossip() ? std::min(gossip_at_, hurry_at_) : never;
+}
+
+std::optional<Transmit> Transmitter::poll(TimePoint now, MutableBytes out) {
+  OutgoingNames& names = dissemination_.names();
+  if (auto queued = names.poll(out)) return queued;
+  const auto packet = write_next(now, out);
+  if (!packet || !names.is_incomplete()) return packet;
+  // An untrusted peer's ping must not yield several datagrams.
+  const bool may_announce =
+      polled_->kind == Intention::Kind::user || table_.find(table_.sender_at(packet->to.endpoint));
+  return names.finish(*packet, out, may_announce);
+}
+
+std::optional<Transmit> Transmitter::write_next(TimePoint now, MutableBytes out) {
+  dissemination_.drop_longer_than(out.size());
+  while ((polled_ = intentions_.pop())) {
+    user_bytes_ -= polled_->payload.size();
+    const Transmit transmit = write(now, *polled_, out);
+    if (transmit.bytes > 0) return transmit;
+    if (polled_->kind == Intention::Kind::difference) continue;  // there is none by now
+    context_.reporter.count(Counter::packets_not_sent);  // it does not fit the room that was lent
+  }
+  const std::uint32_t urgent = dissemination_.take_urgent();
+  if (context_.delegate != nullptr) {
+    on_input(now);
+    delegate_news_ = piggyback_.ask_delegate();
+  }
+  const bool fresh = dissemination_.take_fresh() || delegate_news_;
+  if (fresh && context_.config.eager_gossip && context_.gossips()) {
+    if (gossip_to_.empty()) tell_at_once(now, urgent);
+  }
+  auto gossip =
+      context_.config.level == Level::basic ? write_direct(now, out) : write_gossip(now, out);
+  context_.reporter.count(Counter::gossip_dropped, dissemination_.take_dropped());
+  return gossip;
+}
+
+template <class M>
+bool Transmitter::add(TimePoint now, wire::PacketBuilder& packet, const M& message,
+                      const Endpoint& to) {
+  if (!packet.add(message)) return false;
+  context_.reporter.count(Counter::messages_sent);
+  PacketTrace{context_.reporter, now, to}.sent(message, packet.parts());
+  return true;
+}
+
+// Who asks, and where the answer goes, unless it finds us anyway: that is half of a ping.
+template <class M>
+M Transmitter::asked_by_us(M message, const Intention& intention) const {
+  const Identity& self = *table_[context_.self].identity;
+  message.source_node = self.name();
+  // A node with failed probes may be suspected itself, and must be recognised even behind NAT.
+  const bool with_address = intention.with_address || context_.health.score() > 0;
+  if (context_.answers_find_us && !with_address) return message;
+  message.source_address = self.address();
+  message.source_port = self.endpoint().port;
+  return message;
+}
+
+void Transmitter::add_ping(TimePoint now, wire::PacketBuilder& packet, const Intention& intention) {
+  const DigestField digest = comparison_.ours();
+  auto ping = asked_by_us(
+      wire::Ping{.sequence = intention.sequence, .node = intention.subject->name()}, intention);
+  ping.uptime = intention.uptime;
+  ping.session = intention.session;
+  ping.digest = digest.bytes();
+  if (!ping.digest.empty()) ping.broadcasts = broadcasts_.ids(now);
+  const StateDigest state{context_.state_digest};
+  ping.state_digest = state.bytes();
+  if (add(now, packet, ping, intention.to)) return;
+  ping.digest = ping.broadcasts = ping.state_digest = {};
+  ping.session = 0;
+  if (ping.uptime == support_query && add(now, packet, ping, intention.to)) return;
+  ping.uptime = 0;
+  add(now, packet, ping, intention.to);
+}
+
+void Transmitter::add_ack(TimePoint now, wire::PacketBuilder& packet, const Intention& intention) {
+  const DigestField digest = comparison_.answer(intention.digest);
+  wire::Ack ack{.sequence = intention.sequence, .digest = digest.bytes()};
+  ack.state_match = intention.state_match;
+  if (context_.delegate != nullptr) ack.payload = context_.delegate->ack_payload();
+  if (intention.uptime != 0) ack.uptime = context_.uptime(now);
+  ack.multicast = intention.uptime == support_query && comparison_.on() ? multicast_supported : 0;
+  const bool asks = intention.missed.we_lack && !digest.bytes().empty();
+  if (asks) ack.broadcasts = broadcasts_.ids_or_none(now);
+  if (add(now, packet, ack, intention.to)) return;
+  ack.digest = ack.broadcasts = {};
+  ack.uptime = 0;
+  ack.state_match = 0;
+  if (add(now, packet, ack, intention.to)) return;
+  ack.payload = {};  // better an ack without it than none, and a member lost
+  add(now, packet, ack, intention.to);
+}
+
+std::optional<Incarnation> Transmitter::accused_at(const Intention& intention) const {
+  if (intention.buddy) return intention.incarnation;
+  if (!intention.relayed || !context_.config.buddy_system) return std::nullopt;
+  const auto member = table_.find(intention.subject->name());
+  if (!member || table_[*member].state != MemberState::suspect || table_[*member].local)
+    return std::nullopt;
+  return table_[*member].incarnation;
+}
+
+Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBytes out) {
+  wire::PacketBuilder packet{out};
+  Transmit transmit{.to = {intention.to, {}}};
+  const Endpoint& to = intention.to;
+  const auto answer = [&] {
+    piggyback_.on_answer(now, packet, to, intention.digest, intention.missed);
+  };
+  if (intention.peer) transmit.to.name = intention.peer->name();
+
+  switch (intention.kind) {
+    case Intention::Kind::ping:
+      if (intention.leave_by) {
+        // The leave comes first, so that the ack confirms it.
+        const Row& self = table_[context_.self];
+        add(now, packet,
+            wire::Dead{.incarnation = self.incarnation,
+                       .node = self.identity->name(),
+                       .from = intention.leave_by->name()},
+            to);
+      }
+      add_ping(now, packet, intention);
+      if (const auto accused = accused_at(intention)) {
+        // Lifeguard's buddy system: the suspect learns it from whoever pings it, and from nothing
+        // else in this packet. This is the one message to a member known by record, hence the CRC.
+        add(now, packet,
+            wire::Suspect{.incarnation = *accused,
+                          .node = intention.subject->name(),
+                          .from = table_[context_.self].identity->name()},
+            to);
+        transmit.wants_crc = wants_crc(intention.peer);
+      } else if (!intention.leave_by && intention.uptime != support_query) {
+        // Those two must also pass a path that drops large datagrams.
+        piggyback_.on_ping(now, packet, to);
+      }
+      break;
+    case Intention::Kind::plain_ping:
+      add(now, packet,
+          wire::Ping{.sequence = intention.sequence,
+                     .node = intention.subject ? intention.subject->name() : std::string_view{}},
+          to);
+      break;
+    case Intention::Kind::indirect_ping: {
+      const bool asks_support = intention.uptime == support_query;
+      const DigestField digest = comparison_.ours();
+      add(now, packet,
+          asked_by_us(
+              wire::IndirectPing{.sequence = intention.sequence,
+                                 .target = intention.subject->address(),
+                                 .port = intention.subject->endpoint().port,
+                                 .node = intention.subject->name(),
+                                 .nack = intention.nack,
+                                 .digest = digest.bytes(),
+                                 .refusal = intention.refusal ? std::uint8_t{1} : std::uint8_t{0},
+                                 .asks_support = asks_support ? std::uint8_t{1} : std::uint8_t{0}},
+              intention),
+          to);
+      if (!asks_support) piggyback_.on_ping(now, packet, to);
+      break;
+    }
+    case Intention::Kind::ack:
+      add_ack(now, packet, intention);
+      if (intention.subject) {
+        const std::string_view name = intention.subject->name();
+        add(now, packet,
+            wire::Dead{.incarnation = intention.incarnation, .node = name, .from = name}, to);
+      }
+      if (intention.uptime != support_query) answer();  // that ack must be as short as its ping
+      break;
+    case Intention::Kind::relayed_ack: {
+      const DigestField digest = comparison_.answer(intention.digest);
+      add(now, packet,
+          wire::Ack{.sequence = intention.sequence,
+                    .payload = {},
+                    .digest = digest.bytes(),
+                    .multicast = intention.support},
+          to);
+      if (intention.support == 0) answer();
+      break;
+    }
+    case Intention::Kind::nack: {
+      const DigestField digest = comparison_.answer(intention.digest);
+      add(now, packet,
+          wire::Nack{.sequence = intention.sequence,
+                     .digest = digest.bytes(),
+                     .refused = intention.refused},
+          to);
+      answer();
+      break;
+    }
+    case Intention::Kind::difference:
+      if (const auto member = table_.find(intention.peer->name())) {
+        piggyback_.on_difference(now, packet, *member, intention.digest, intention.missed);
+      }
+      transmit.wants_crc = wants_crc(intention.peer);
+      break;
+    case Intention::Kind::user:
+      if (const PacketTrace trace{context_.reporter, now, to};
+          dissemination_.names().add_own(packet, intention.payload, &trace)) {
+        context_.reporter.count(Counter::messages_sent);
+      }
+      context_.reporter.count(Counter::user_messages_sent);
+      transmit.wants_crc = wants_crc(intention.peer);
+      break;
+  }
+  transmit.bytes = packet.finish();
+  return transmit;
+}
+
+std::optional<Transmit> Transmitter::write_gossip(TimePoint now, MutableBytes out) {
+  while (!gossip_to_.empty()) {
+    const MemberIndex member = gossip_to_.back();
+    const Row& row = table_[member];
+    gossip_to_.pop_back();
+    if (!row.identity) continue;  // forgotten since it was chosen
+    wire::PacketBuilder packet{out};
+    piggyback_.on_gossip(now, packet, member);
+    all_knew_ = packet.parts() == 0;
+    if (all_knew_) continue;
+    polled_.emplace();
+    polled_->peer = row.identity;
+    return Transmit{.to = {row.identity->endpoint(), polled_->peer->name()},
+                    .bytes = packet.finish(),
+                    .wants_crc = wants_crc(row.identity)};
+  }
+  return std::nullopt;
+}
+
+std::optional<Transmit> Transmitter::write_direct(TimePoint now, MutableBytes out) {
+  wire::PacketBuilder packet{out};
+  const PacketTrace trace{context_.reporter, now, {}};
+  const PacketTrace* heard = context_.reporter.wants(Fact::Level::trace) ? &trace : nullptr;
+  auto member = dissemination_.tell_next(packet, context_.self, heard);
+  if (!member && context_.delegate != nullptr) {
+    const std::size_t room = context_.packet_room - 1;  // one byte is for the type
+    context_.delegate->begin_packet();
+    const Bytes payload = context_.delegate->next_broadcast(room);
+    const bool fits = payload.data() != nullptr && payload.size() <= room;
+    if (fits && dissemination_.tell_user(payload, limits::user_queue_bytes_max)) {
+      member = dissemination_.tell_next(packet, context_.self, heard);
+    }
+  }
+  if (!member) return std::nullopt;
+  context_.reporter.count(Counter::messages_sent);
+  polled_.emplace();
+  polled_->peer = table_[*member].identity;
+  return Transmit{.to = {polled_->peer->endpoint(), polled_->peer->name()},
+                  .bytes = packet.finish(),
+                  .wants_crc = wants_crc(polled_->peer)};
+}
+
+}  // namespace gossipod::swim

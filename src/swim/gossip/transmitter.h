@@ -1,0 +1,148 @@
+// Transmitter: what leaves as datagrams. The other parts leave intentions here (ping this one,
+// answer that one); nothing is encoded before the packet is asked for, so that it carries the
+// freshest gossip.
+//
+// It also keeps the gossip tick: for claims that no ping happens to carry. What we have just
+// learned leaves at once, to a few, unless much is learned: then the tick packs it into fewer
+// packets.
+//
+// Threads: none. Allocates: when queues grow; they keep their memory.
+#pragma once
+
+#include <gossipod/swim/types.h>
+#include <gossipod/wire/message.h>
+
+#include <optional>
+#include <vector>
+
+#include "base/token_bucket.h"
+#include "swim/common/context.h"
+#include "swim/common/multicast_support.h"
+#include "swim/gossip/dissemination.h"
+#include "swim/gossip/piggyback.h"
+#include "swim/gossip/recent_broadcasts.h"
+#include "swim/members/comparison.h"
+#include "swim/members/member_table.h"
+
+namespace gossipod::swim {
+
+// The values of Ping::uptime.
+inline constexpr std::uint8_t uptime_query = 1;
+inline constexpr std::uint8_t support_query = 2;  // also asks whether the member has multicast
+
+struct Intention {
+  enum class Kind : std::uint8_t {
+    ping,           // piggybacks; to a suspect with `buddy`: the suspicion instead of gossip
+    plain_ping,     // to a non-member: no gossip and no sender; `subject` may be empty
+    indirect_ping,  // to `to`, about `subject`
+    ack,            // of a ping to us
+    relayed_ack,    // of a ping we sent for somebody else
+    nack,
+    difference,  // to `peer`, whose answer showed that it believes otherwise
+    user,
+  };
+  Kind kind = Kind::ping;
+  Endpoint to;
+  IdentityRef peer;  // whom `to` belongs to, if known
+  // ping: who we think it is; indirect ping: whom to ping; ack: the sender, if it is listed as left
+  IdentityRef subject;
+  SequenceNumber sequence;
+  Incarnation incarnation;  // ping with buddy: at which it is suspected
+  bool buddy = false;
+  bool nack = false;             // indirect ping: the receiver understands nacks
+  bool refusal = false;          // indirect ping: and is to ask by stream as well
+  bool relayed = false;          // ping: for somebody else; a suspect is told so all the same
+  bool with_address = false;     // ping: it always includes this node's address
+  std::uint8_t uptime = 0;       // as in the ping; in an ack, as in the ping that it answers
+  std::uint8_t refused = 0;      // nack: see wire::Nack
+  std::uint8_t state_match = 0;  // ack: see wire::Ack
+  std::uint8_t support = 0;      // relayed ack: wire::Ack::multicast
+  std::optional<std::uint32_t> digest{};  // theirs: of whom we answer, if it has one
+  RecentBroadcasts::Difference missed{};  // of broadcasts, by them or by us
+  std::vector<std::uint8_t> payload;      // user
+  IdentityRef leave_by{};                 // ping: see ProbePlan
+  std::uint64_t session = 0;              // likewise
+};
+
+class Transmitter {
+ public:
+  Transmitter(Context& context, MemberTable& table, Dissemination& dissemination,
+              const Comparison& comparison, RecentBroadcasts& broadcasts, Piggyback& piggyback)
+      : context_{context},
+        table_{table},
+        dissemination_{dissemination},
+        comparison_{comparison},
+        broadcasts_{broadcasts},
+        piggyback_{piggyback} {}
+
+  void begin(TimePoint now);
+  // An accusation would leave at once, now.
+  [[nodiscard]] bool can_hurry(TimePoint now) const { return urgent_.covers(now, told_at_once); }
+  // Counted and dropped if we owe too much already.
+  void queue(TimePoint now, Intention intention);
+  // Before an input changes anything: an idle gossip tick keeps its phase without ever firing.
+  void on_input(TimePoint now);
+  void on_deadline(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const;
+
+  [[nodiscard]] std::optional<Transmit> poll(TimePoint now, MutableBytes out);
+  [[nodiscard]] SequenceNumber next_sequence() { return SequenceNumber{next_sequence_++}; }
+
+ private:
+  // A ping of our own, and the acks of as many pings as may come in one turn where nothing happens.
+  static constexpr std::size_t owed_when_idle = 4;
+
+  // To how many members we tell at once what we have just learned.
+  static constexpr std::uint32_t told_at_once = 5;
+  static constexpr std::size_t few = 8;  // things that are queued then, at most
+  // Between two packets of what cannot wait, at first, and again after a while without.
+  static constexpr Duration breath = std::chrono::milliseconds{10};
+  static constexpr Duration calm = std::chrono::milliseconds{150};
+
+  [[nodiscard]] bool hears_gossip(TimePoint now, MemberIndex member) const;
+  void choose_listeners(TimePoint now);
+  template <class Lacks>
+  void choose_who_lacks(Lacks lacks);
+  void tell_at_once(TimePoint now, std::uint32_t urgent);
+  void choose_who_hears_at_once(TimePoint now, TokenBucket& credit);
+  void hurry(TimePoint now);
+  void skip_to(TimePoint now);
+  template <class M>
+  [[nodiscard]] M asked_by_us(M message, const Intention& intention) const;
+  // The number at which a suspect is to hear with its ping that it is one.
+  [[nodiscard]] std::optional<Incarnation> accused_at(const Intention& intention) const;
+  std::optional<Transmit> write_next(TimePoint now, MutableBytes out);
+  Transmit write(TimePoint now, const Intention& intention, MutableBytes out);
+  std::optional<Transmit> write_gossip(TimePoint now, MutableBytes out);
+  std::optional<Transmit> write_direct(TimePoint now, MutableBytes out);
+  // With what we believe and have heard, if that fits.
+  void add_ping(TimePoint now, wire::PacketBuilder& packet, const Intention& intention);
+  void add_ack(TimePoint now, wire::PacketBuilder& packet, const Intention& intention);
+  // False: it does not fit.
+  template <class M>
+  bool add(TimePoint now, wire::PacketBuilder& packet, const M& message, const Endpoint& to);
+
+  Context& context_;
+  MemberTable& table_;
+  Dissemination& dissemination_;
+  const Comparison& comparison_;
+  RecentBroadcasts& broadcasts_;
+  Piggyback& piggyback_;
+  Fifo<Intention> intentions_;
+  std::optional<Intention> polled_;  // keeps alive what the last Transmit borrows
+  std::vector<MemberIndex> gossip_to_;
+  std::vector<MemberIndex> others_;  // scratch
+  TimePoint gossip_at_ = never;
+  TimePoint told_at_{};         // when something left at once
+  TimePoint hurry_at_ = never;  // the next packets of what cannot wait
+  Duration breath_ = breath;
+  std::uint32_t hurries_ = 0;                               // so often yet
+  bool all_knew_ = false;                                   // whom we chose last for gossip
+  bool delegate_news_ = false;                              // which anybody may lack
+  TokenBucket at_once_{40, std::chrono::milliseconds{60}};  // packets
+  TokenBucket urgent_{150, std::chrono::milliseconds{60}};  // the same, of life and death
+  std::size_t user_bytes_ = 0;
+  std::uint32_t next_sequence_ = 0;
+};
+
+}  // namespace gossipod::swim

@@ -1,0 +1,148 @@
+// Broadcasts: messages for all members. They go by multicast to the members that implement it, and
+// by gossip to the others. This class chooses the path, and delivers each message once even if it
+// arrives by both.
+//
+// A gossiped broadcast is a user message, which every implementation delivers, behind a marker that
+// makes gossipod forward it once.
+//
+// Threads: not thread-safe.
+#pragma once
+
+#include <gossipod/swim/types.h>
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "swim/common/context.h"
+#include "swim/common/fifo.h"
+#include "swim/gossip/announced_names.h"
+#include "swim/gossip/broadcast_log.h"
+#include "swim/gossip/dissemination.h"
+#include "swim/gossip/recent_broadcasts.h"
+#include "swim/members/comparison.h"
+#include "swim/multicast/multicast.h"
+#include "swim/multicast/origin_names.h"
+
+namespace gossipod::swim {
+
+class Broadcasts final : private MulticastReceiver {
+ public:
+  Broadcasts(Context& context, MemberTable& table, Dissemination& dissemination,
+             Comparison& comparison, BroadcastLog& log, RecentBroadcasts& recent,
+             const Reconnect& reconnect, Probes& probes, AnnouncedNames& announced)
+      : context_{context},
+        table_{table},
+        dissemination_{dissemination},
+        comparison_{comparison},
+        log_{log},
+        recent_{recent},
+        reconnect_{reconnect},
+        probes_{probes},
+        announced_{announced} {}
+
+  // --- Sending. Errors: too_large, busy.
+  Result<void> broadcast(TimePoint now, Bytes payload);
+  Result<void> multicast(TimePoint now, Bytes payload, const MulticastOptions& options);
+  [[nodiscard]] std::size_t max_bytes() const {
+    return context_.packet_room - Dissemination::broadcast_overhead;
+  }
+  // As in Node.
+  void begin_draining(TimePoint refuse_from);
+  void end_draining();
+  [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy() { return gossip_copies_.pop(); }
+
+  // --- Input
+  // Returns false if the nack is neither a marker nor a frame.
+  bool on_nack(TimePoint now, const Arrival& arrival, const wire::Nack& nack);
+  void on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
+                       std::string_view name);
+  void on_ping(const wire::Ping& ping) {
+    if (ping.session != 0 && !comparison_.on()) origins_.on_session(ping.session, ping.source_node);
+  }
+  // Returns false if the user message has no marker.
+  bool on_user_message(TimePoint now, const Arrival& arrival, Bytes payload);
+  void on_gossip_copy(TimePoint now, const GossipCopy& copy);
+  bool ask_for_message(TimePoint now, Bytes encoded_id);  // as in Node
+  // Call after each input.
+  void settle(TimePoint now);
+  void on_deadline(TimePoint now) {
+    if (multicast_) multicast_->on_deadline(now);
+  }
+  [[nodiscard]] TimePoint next_deadline() const {
+    return std::min(origins_.next_deadline(), multicast_ ? multicast_->next_deadline() : never);
+  }
+
+  // --- Output
+  [[nodiscard]] std::optional<Transmit> poll(TimePoint now, MutableBytes out) {
+    return multicast_ ? multicast_->poll(now, out) : std::nullopt;
+  }
+  [[nodiscard]] Outbox* outbox() const { return multicast_ ? multicast_->outbox() : nullptr; }
+  [[nodiscard]] std::vector<IdentityRef> waiting_origins() const {
+    return multicast_ ? multicast_->inbox().waiting_origins() : std::vector<IdentityRef>{};
+  }
+  [[nodiscard]] bool uses_multicast() const { return comparison_.on() && context_.gossips(); }
+
+ private:
+  struct Marker {
+    Endpoint from;
+    TimePoint at;
+    std::int64_t number = 0;
+    std::uint32_t id = 0;  // of a short marker
+    Provenance provenance{};
+  };
+  enum class Copy : std::uint8_t {
+    unknown,  // it is not known to have been multicast
+    handled,  // multicast delivers it now, or has done so
+    ignored,  // it is left to multicast, because its age or its session is unknown
+  };
+  struct GossipedBroadcast {
+    std::int64_t number = 0;
+    Bytes payload{};
+    Provenance provenance{};
+  };
+  // A broadcast that has overtaken the announcement of its origin.
+  struct Unnamed {
+    Arrival arrival;
+    std::int64_t number = 0;
+    std::vector<std::uint8_t> payload;
+    Provenance provenance;
+  };
+
+  void on_gossip(TimePoint now, const Arrival& arrival, GossipedBroadcast broadcast);
+  void on_multicast(TimePoint now, const ReceivedOrigin& origin, std::int64_t number,
+                    const StoredMessage& message) override;
+  void on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) override;
+
+  [[nodiscard]] Multicast& open_multicast();
+  Result<void> accept(TimePoint now, StoredMessage message, bool also_gossip);
+  // Returns false if the gossip queue is full.
+  bool gossip(TimePoint now, const GossipedBroadcast& broadcast);
+  [[nodiscard]] Copy offer_to_multicast(TimePoint now, const GossipedBroadcast& broadcast);
+  void forward(TimePoint now, const Endpoint& from, const GossipedBroadcast& broadcast);
+  [[nodiscard]] std::optional<Dissemination::Ticket> enqueue(const GossipedBroadcast& broadcast,
+                                                             std::uint8_t transmissions = 0);
+  // Stores a gossiped broadcast for members whose pings show that they missed it.
+  void keep(TimePoint now, const GossipedBroadcast& broadcast,
+            const std::optional<Dissemination::Ticket>& ticket);
+
+  Context& context_;
+  MemberTable& table_;
+  Dissemination& dissemination_;
+  Comparison& comparison_;
+  BroadcastLog& log_;
+  RecentBroadcasts& recent_;
+  const Reconnect& reconnect_;
+  Probes& probes_;
+  AnnouncedNames& announced_;
+  OriginNames origins_;
+  Marker marker_;
+  std::vector<Unnamed> unnamed_;
+  TimePoint refuses_from_ = never;
+  std::uint32_t drains_ = 0;
+  std::unique_ptr<Multicast> multicast_;
+  Fifo<GossipCopy, 0> gossip_copies_;
+};
+
+}  // namespace gossipod::swim

@@ -1,0 +1,347 @@
+#include "swim/unicast/probes.h"
+
+#include <utility>
+
+#include "swim/common/formulas.h"
+
+namespace gossipod::swim {
+namespace {
+
+constexpr std::uint8_t first_protocol_with_stream_pings = 3;
+constexpr std::uint8_t first_protocol_with_nacks = 4;
+constexpr std::uint8_t nack_bond_open = 2;  // wire::Nack::refused
+
+bool is_valid(TimePoint now, const Probe& probe) {
+  return probe.timeout_at != never || now - probe.started <= probe.plan.valid_for;
+}
+
+}  // namespace
+
+std::optional<Duration> uptime_of(const wire::Ack& ack) {
+  constexpr auto longest = std::chrono::floor<std::chrono::milliseconds>(Duration::max());
+  if (ack.uptime <= 0) return std::nullopt;
+  return std::min(std::chrono::milliseconds{ack.uptime}, longest);
+}
+
+Probes::Probes(Context& context, MemberTable& table, const Comparison& comparison,
+               Transmitter& transmitter, Exchanges& exchanges)
+    : context_{context},
+      table_{table},
+      comparison_{comparison},
+      transmitter_{transmitter},
+      exchanges_{exchanges} {
+  probes_.reserve(1);
+}
+
+SequenceNumber Probes::start(TimePoint now, ProbeOwner& owner, const IdentityRef& target,
+                             const ProbePlan& plan) {
+  const auto after = [now](Duration span) { return span > Duration{0} ? now + span : never; };
+  probes_.push_back({.owner = &owner,
+                     .plan = plan,
+                     .target = target,
+                     .sequence = transmitter_.next_sequence(),
+                     .started = now,
+                     .helpers_at = plan.helpers_after ? now + *plan.helpers_after : never,
+                     .repeat_at = after(plan.repeat_after),
+                     .timeout_at = after(plan.timeout),
+                     .asks_uptime = context_.history.has(target->name())});
+  Probe& probe = probes_.back();
+  if (plan.only_through) {
+    ask(now, probe, {plan.only_through});
+  } else {
+    ping(now, probe);
+  }
+  if (probe.helpers_at <= now) ask_helpers(now, probe);
+  if (!plan.helpers_after) ping_by_stream(now, probe);
+  return probe.sequence;
+}
+
+void Probes::stop(SequenceNumber sequence) {
+  Probe* const probe = find(sequence);
+  if (probe != nullptr) probe->helpers_at = probe->repeat_at = probe->timeout_at = never;
+}
+
+void Probes::stop_all(const ProbeOwner& owner, std::string_view name, TimePoint until) {
+  for (Probe& probe : probes_) {
+    if (probe.owner != &owner || probe.target->name() != name) continue;
+    stop(probe.sequence);
+    probe.plan.valid_for = std::min(probe.plan.valid_for, until - probe.started);
+  }
+}
+
+void Probes::hurry(TimePoint now, SequenceNumber sequence, Duration gap) {
+  Probe* const probe = find(sequence);
+  if (probe == nullptr) return;
+  probe->plan.repeat_max = std::min(probe->plan.repeat_max, gap);
+  repeat(now, *probe);
+}
+
+void Probes::cancel(const ProbeOwner& owner, std::string_view name) {
+  std::erase_if(probes_, [&](const Probe& probe) {
+    return probe.owner == &owner && probe.target->name() == name;
+  });
+}
+
+Probe* Probes::find(SequenceNumber sequence) {
+  const auto found = std::ranges::find(probes_, sequence, &Probe::sequence);
+  return found == probes_.end() ? nullptr : &*found;
+}
+
+Probe* Probes::find_valid(TimePoint now, SequenceNumber sequence) {
+  Probe* const probe = find(sequence);
+  return probe != nullptr && is_valid(now, *probe) ? probe : nullptr;
+}
+
+Probe Probes::take(Probe& probe) {
+  const auto place = probes_.begin() + (&probe - probes_.data());
+  Probe taken = std::move(*place);
+  probes_.erase(place);
+  return taken;
+}
+
+bool Probes::is_waiting() const {
+  return std::ranges::any_of(probes_, [](const Probe& probe) { return probe.timeout_at != never; });
+}
+
+bool Probes::is_waiting_for(std::string_view name) const {
+  return std::ranges::any_of(probes_, [&](const Probe& probe) {
+    return probe.timeout_at != never && probe.target->name() == name;
+  });
+}
+
+Duration Probes::slowest_ack() const {
+  const Config& config = context_.config;
+  if (!config.adaptive_ack_timeout) return config.indirect_ack_timeout;
+  return config.suspicion_max_multiplier * suspicion_low(config, table_.size());
+}
+
+// A repeated or relayed ping overestimates the round trip, which only lengthens timeouts.
+void Probes::measure(TimePoint now, const Probe& probe, Duration took) {
+  if (!probe.plan.measures) return;
+  const bool is_slow = took > context_.config.indirect_ack_timeout;
+  if (context_.config.adaptive_ack_timeout) {
+    context_.history.set_round_trip(now, probe.target, is_slow ? took : Duration{0});
+  }
+  if (is_slow) return;
+  Duration& usual = context_.round_trip;
+  usual = usual == Duration{0} ? took : usual + (took - usual) / 8;
+}
+
+// --- Requests
+
+void Probes::ping(TimePoint now, const Probe& probe) {
+  const std::string_view name = probe.target->name();
+  const bool may_accuse =
+      probe.plan.buddy && context_.config.buddy_system && table_.count(MemberState::suspect) > 0;
+  const auto member = may_accuse ? table_.find(name) : std::nullopt;
+  std::optional<Incarnation> accused = probe.plan.accuses_at;
+  if (member && table_[*member].shared_state() == MemberState::suspect) {
+    accused = table_[*member].incarnation;
+  }
+  const std::uint8_t uptime = probe.asks_uptime ? uptime_query : 0;
+  transmitter_.queue(now, {.kind = Intention::Kind::ping,
+                           .to = probe.target->endpoint(),
+                           .peer = probe.target,
+                           .subject = probe.target,
+                           .sequence = probe.sequence,
+                           .incarnation = accused.value_or(Incarnation{}),
+                           .buddy = accused.has_value(),
+                           .uptime = probe.plan.asks_support ? support_query : uptime,
+                           .payload = {},
+                           .leave_by = probe.plan.leave_by,
+                           .session = probe.plan.session});
+}
+
+void Probes::ping_by_stream(TimePoint now, Probe& probe) {
+  if (!probe.plan.stream || !context_.config.stream_fallback) return;
+  if (probe.target->versions().protocol_max < first_protocol_with_stream_pings) return;
+  if (probe.timeout_at <= now) return;
+  probe.listens = false;
+  probe.stream_at = std::min(probe.stream_at, now);
+  const Duration wait = std::min(probe.plan.valid_for, context_.config.stream_timeout);
+  const TimePoint deadline =
+      std::max(probe.timeout_at == never ? now : probe.timeout_at, probe.started + wait);
+  exchanges_.ping(deadline, probe.target, probe.sequence,
+                  probe.plan.asks_support ? Exchange::Asks::support : Exchange::Asks::probe,
+                  probe.plan.session);
+}
+
+void Probes::choose_helpers(const Probe& probe) {
+  const std::string_view target = probe.target->name();
+  const auto usable = [&](MemberIndex member) {
+    const Row& row = table_[member];
+    return member != context_.self && row.state == MemberState::alive &&
+           row.identity->name() != target;
+  };
+  table_.pick(context_.config.indirect_checks, usable, chosen_);
+  // Only a gossipod member reports a refusal at once, so one of them should be asked.
+  const auto is_ours = [&](MemberIndex member) { return comparison_.is_ours(member); };
+  if (probe.plan.helpers != ProbePlan::Helpers::witnesses) return;
+  if (chosen_.empty() || std::ranges::any_of(chosen_, is_ours)) return;
+  table_.pick(
+      1, [&](MemberIndex member) { return usable(member) && is_ours(member); }, extra_);
+  if (!extra_.empty()) chosen_.front() = extra_.front();
+}
+
+void Probes::ask_helpers(TimePoint now, Probe& probe) {
+  probe.helpers_at = never;
+  probe.asked_helpers = true;
+  choose_helpers(probe);
+  for (const MemberIndex member : chosen_) {
+    const IdentityRef& who = table_[member].identity;
+    probe.helpers.push_back({who, who->versions().protocol_max >= first_protocol_with_nacks});
+    ask(now, probe, probe.helpers.back());
+  }
+  ping_by_stream(now, probe);
+}
+
+void Probes::ask(TimePoint now, const Probe& probe, const Probe::Helper& helper) {
+  const ProbePlan::Helpers role = probe.plan.helpers;
+  transmitter_.queue(now,
+                     {.kind = Intention::Kind::indirect_ping,
+                      .to = helper.who->endpoint(),
+                      .peer = helper.who,
+                      .subject = probe.target,
+                      .sequence = probe.sequence,
+                      .incarnation = {},
+                      .nack = helper.knows_nacks && role != ProbePlan::Helpers::silent,
+                      .refusal = context_.config.refusals && role == ProbePlan::Helpers::witnesses,
+                      .uptime = probe.plan.asks_support ? support_query : std::uint8_t{0},
+                      .payload = {}});
+}
+
+void Probes::repeat(TimePoint now, Probe& probe) {
+  Duration& gap = probe.plan.repeat_after;
+  gap = std::min(2 * gap, probe.plan.repeat_max);
+  probe.repeat_at = gap == Duration{0} ? never : now + gap;
+  ping(now, probe);
+  if (!probe.plan.repeats_all && !probe.refused && !probe.extended) return;
+  for (const Probe::Helper& helper : probe.helpers) {
+    if (!helper.nacked) ask(now, probe, helper);
+  }
+  if (probe.asked_helpers && !probe.refused) ping_by_stream(now, probe);
+}
+
+// --- Replies
+
+bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack) {
+  // The time of arrival counts: the ack may have waited in our socket during a stall.
+  Probe* const found = find_valid(arrival.at, ack.sequence);
+  if (found == nullptr) return false;
+  found->support = found->plan.only_through ? ack.multicast : support_shown_by(ack);
+  found->has_state = ack.state_match != 0;
+  const Probe probe = take(*found);
+  const bool is_direct = !probe.asked_helpers && !probe.plan.only_through;
+  if (is_direct) table_.note_source(probe.target->endpoint(), arrival.from);
+  const Endpoint sender = table_.sender_at(arrival.from);
+  context_.isolation.on_answer(now, sender, probe.started);
+  const TimePoint arrived = std::max(arrival.at, probe.started);
+  measure(now, probe, arrived - probe.started);
+  probe.owner->on_ack(now, probe, arrived, ack.payload);
+  if (!probe.asks_uptime) return true;
+  // A relayed ack has no uptime either, but says nothing about the process.
+  if (ack.uptime > 0 || (sender == probe.target->endpoint() && is_direct)) {
+    context_.history.on_answer(now, probe.target->name(), uptime_of(ack));
+  }
+  return true;
+}
+
+bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::Nack& nack) {
+  Probe* const probe = find_valid(now, nack.sequence);
+  if (probe == nullptr) return false;
+  auto helper = std::ranges::find_if(
+      probe->helpers, [&](const Probe::Helper& one) { return one.who->endpoint() == from; });
+  // It may reply from another of its addresses.
+  if (helper == probe->helpers.end()) {
+    helper = std::ranges::find(probe->helpers, false, &Probe::Helper::nacked);
+  }
+  if (helper == probe->helpers.end()) return true;
+  helper->nacked = true;
+  probe->bond_open = probe->bond_open || nack.refused == nack_bond_open;
+  context_.isolation.on_answer(now, table_.sender_at(from), probe->started);
+  probe->owner->on_evidence(now, Probe{*probe});
+  return true;
+}
+
+void Probes::on_stream_opened(SequenceNumber sequence) {
+  Probe* const probe = find(sequence);
+  if (probe != nullptr) probe->listens = true;
+}
+
+void Probes::on_stream_ack(TimePoint now, SequenceNumber sequence) {
+  Probe* const found = find_valid(now, sequence);
+  if (found == nullptr) return;
+  context_.isolation.on_answer(now, found->target->endpoint(), found->started);
+  found->stream_acked = true;
+  measure(now, *found, now - found->stream_at);
+  if (found->plan.awaits_datagram && found->timeout_at != never) {
+    return found->owner->on_evidence(now, Probe{*found});
+  }
+  const Probe probe = take(*found);
+  probe.owner->on_ack(now, probe, now, {});
+}
+
+void Probes::on_stream_support(TimePoint now, const wire::Ack& ack) {
+  Probe* const probe = find_valid(now, ack.sequence);
+  if (probe == nullptr) return;
+  probe->support = ack.multicast;
+  probe->owner->on_evidence(now, Probe{*probe});
+}
+
+void Probes::on_stream_refused(TimePoint now, SequenceNumber sequence) {
+  Probe* const probe = find_valid(now, sequence);
+  if (probe == nullptr) return;
+  probe->refused = true;
+  probe->owner->on_evidence(now, Probe{*probe});
+}
+
+// --- Time
+
+void Probes::on_deadline(TimePoint now) {
+  for (Probe& probe : probes_) {
+    if (probe.repeat_at <= now && probe.timeout_at > now) repeat(now, probe);
+    if (probe.helpers_at <= now) ask_helpers(now, probe);
+  }
+  const auto is_due = [now](const Probe& probe) { return probe.timeout_at <= now; };
+  for (auto due = std::ranges::find_if(probes_, is_due); due != probes_.end();
+       due = std::ranges::find_if(probes_, is_due)) {
+    const Probe probe = *due;
+    stop(probe.sequence);
+    probe.owner->on_timeout(now, probe);
+  }
+  std::erase_if(probes_, [now](const Probe& probe) { return !is_valid(now, probe); });
+}
+
+TimePoint Probes::next_deadline() const {
+  TimePoint next = never;
+  for (const Probe& probe : probes_) {
+    next = std::min({next, probe.helpers_at, probe.repeat_at, probe.timeout_at});
+  }
+  return next;
+}
+
+void Probes::on_stall(TimePoint now, Duration stall) {
+  for (Probe& probe : probes_) {
+    if (probe.timeout_at == never) {
+      // Its ack may be waiting in our socket.
+      if (!is_valid(now, probe) && is_valid(now - stall, probe) && !probe.extended) {
+        probe.extended = true;
+        probe.plan.valid_for = now - probe.started + context_.config.ack_timeout / 2;
+      }
+      continue;
+    }
+    Duration shift{};
+    if (probe.helpers_at < now) {
+      shift = now - probe.helpers_at;
+    } else if (probe.timeout_at <= now && !probe.extended) {
+      // The whole machine may have been paused, and then the replies are lost.
+      probe.extended = true;
+      probe.repeat_at = now;
+      shift = now + context_.config.ack_timeout - probe.timeout_at;
+    }
+    probe.timeout_at += shift;
+    probe.shifted += shift;
+  }
+}
+
+}  // namespace gossipod::swim

@@ -1,0 +1,61 @@
+// UserMessages: an application's messages for one member, as datagrams or over streams.
+//
+// Threads: not thread-safe.
+#pragma once
+
+#include <gossipod/swim/types.h>
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "swim/common/context.h"
+#include "swim/gossip/announced_names.h"
+#include "swim/gossip/transmitter.h"
+#include "swim/members/member_table.h"
+#include "swim/unicast/exchanges.h"
+
+namespace gossipod::swim {
+
+class UserMessages {
+ public:
+  UserMessages(Context& context, MemberTable& table, Transmitter& transmitter, Exchanges& exchanges,
+               OutgoingNames& names, AnnouncedNames& announced)
+      : context_{context},
+        table_{table},
+        transmitter_{transmitter},
+        exchanges_{exchanges},
+        names_{names},
+        announced_{announced} {}
+
+  void on_datagram(TimePoint now, const Arrival& arrival, const wire::User& message);
+  void on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
+                       std::string_view name);
+  void on_reliable(TimePoint now, const Endpoint& from, const wire::User& message);
+  void send(TimePoint now, OperationId operation, const Peer& to, Bytes payload);
+  void send_reliable(TimePoint now, OperationId operation, const Peer& to, Bytes payload);
+
+ private:
+  // A datagram that has overtaken the announcement of its sender.
+  struct Held {
+    Arrival arrival;
+    std::vector<std::uint8_t> payload;
+  };
+
+  [[nodiscard]] std::string_view member_at(const Endpoint& source) const;
+  void hold(const Arrival& arrival, Bytes payload);
+  [[nodiscard]] Exchange exchange_for(OperationId operation, const Peer& to,
+                                      const wire::User& message);
+  [[nodiscard]] IdentityRef known(const Peer& peer) const;
+  void refuse(OperationId operation, std::size_t bytes, std::size_t bytes_max);
+
+  Context& context_;
+  MemberTable& table_;
+  Transmitter& transmitter_;
+  Exchanges& exchanges_;
+  OutgoingNames& names_;
+  AnnouncedNames& announced_;
+  std::vector<Held> held_;
+};
+
+}  // namespace gossipod::swim
