@@ -37,16 +37,16 @@ std::string messages_unacknowledged(const std::vector<Outbox::Laggard>& laggards
 
 }  // namespace
 
-Departure::Departure(const Parts& parts, IdentityRef by)
-    : parts_{parts},
+Departure::Departure(const DepartureParts& parts, IdentityRef by)
+    : DepartureParts{parts},
       by_{std::move(by)},
-      next_slot_{parts.context.rng.below(static_cast<std::uint32_t>(parts.table.slots()))} {}
+      next_slot_{context_.rng.below(static_cast<std::uint32_t>(table_.slots()))} {}
 
 void Departure::begin(TimePoint now, OperationId operation) {
-  if (operations_.empty()) parts_.broadcasts.begin_draining(now + leave_sending_grace);
+  if (operations_.empty()) broadcasts_.begin_draining(now + leave_sending_grace);
   operations_.push_back(operation);
-  parts_.context.departing = true;
-  had_members_ = parts_.table.live() > 0;
+  context_.departing = true;
+  had_members_ = table_.live() > 0;
   began_ = round_at_ = now;
   first_began_ = std::min(first_began_, now);
   rounds_ = 0;
@@ -55,9 +55,9 @@ void Departure::begin(TimePoint now, OperationId operation) {
 
 void Departure::settle(TimePoint now) {
   if (operations_.empty()) return;
-  const bool alone = parts_.table.live() == 0;
+  const bool alone = table_.live() == 0;
   // Members that leave at the same time may still wait for this node's leave.
-  const bool unsent = parts_.dissemination.transmissions(parts_.context.self) == 0U;
+  const bool unsent = dissemination_.transmissions(context_.self) == 0U;
   const bool announced =
       alone ? !had_members_ || !unsent || is_gossiped(now) : acknowledged_ && is_gossiped(now);
   if (announced && take_turn_to_check(now)) {
@@ -75,8 +75,7 @@ void Departure::settle(TimePoint now) {
 // Looking for laggards costs O(members), which is too much for each packet.
 bool Departure::take_turn_to_check(TimePoint now) {
   if (now <= checked_at_ && now < round_at_) return false;
-  checked_at_ =
-      now + static_cast<Duration::rep>(parts_.table.size()) * std::chrono::microseconds{1};
+  checked_at_ = now + static_cast<Duration::rep>(table_.size()) * std::chrono::microseconds{1};
   return true;
 }
 
@@ -87,7 +86,7 @@ void Departure::run_round(TimePoint now) {
   obstacle_.clear();
   TimePoint give_up_at = never;
   if (!acknowledged_ || may_be_cut_off()) announce(now);
-  if (rounds_ > 1 && !parts_.context.gossips() && !is_gossiped(now)) gossip_by_pings(now);
+  if (rounds_ > 1 && !context_.gossips() && !is_gossiped(now)) gossip_by_pings(now);
   if (!acknowledged_) {
     obstacle_ = leave_unacknowledged;
     give_up_at = began_ + multicast_retention;
@@ -100,7 +99,7 @@ void Departure::run_round(TimePoint now) {
   }
   if (now >= give_up_at) return finish(now, false);
   for (const Outbox::Laggard& one : behind) {
-    const auto member = parts_.table.find(one.who->name());
+    const auto member = table_.find(one.who->name());
     if (member && one.progress_at <= began_) check(now, *member);
   }
   if (rounds_ % udp_check_rounds == 2) check_udp(now, behind);
@@ -108,9 +107,9 @@ void Departure::run_round(TimePoint now) {
 
 void Departure::announce(TimePoint now) {
   const std::size_t count =
-      std::clamp(parts_.table.live() / rounds_per_pass, announcements_min, announcements_max);
+      std::clamp(table_.live() / rounds_per_pass, announcements_min, announcements_max);
   for (const MemberIndex member : next_live_members(count)) {
-    announce_to(now, parts_.table[member].identity);
+    announce_to(now, table_[member].identity);
     check(now, member);
   }
 }
@@ -118,17 +117,16 @@ void Departure::announce(TimePoint now) {
 // Without a gossip timer only pings carry the leave, and the regular ones are too rare.
 void Departure::gossip_by_pings(TimePoint now) {
   for (const MemberIndex member : next_live_members(announcements_min)) {
-    parts_.probes.start(now, *this, parts_.table[member].identity,
-                        {.valid_for = 4 * parts_.context.config.ack_timeout});
+    probes_.start(now, *this, table_[member].identity,
+                  {.valid_for = 4 * context_.config.ack_timeout});
   }
 }
 
 std::vector<MemberIndex> Departure::next_live_members(std::size_t count) {
-  const MemberTable& table = parts_.table;
   std::vector<MemberIndex> members;
-  for (std::size_t seen = 0; members.size() < count && seen < table.slots(); ++seen) {
-    const MemberIndex member{next_slot_++ % static_cast<std::uint32_t>(table.slots())};
-    if (table[member].identity && !is_gone(table[member].state)) members.push_back(member);
+  for (std::size_t seen = 0; members.size() < count && seen < table_.slots(); ++seen) {
+    const MemberIndex member{next_slot_++ % static_cast<std::uint32_t>(table_.slots())};
+    if (table_[member].identity && !is_gone(table_[member].state)) members.push_back(member);
   }
   return members;
 }
@@ -136,29 +134,28 @@ std::vector<MemberIndex> Departure::next_live_members(std::size_t count) {
 // All members that have heard of this leave may exit before they forward it. The more of them go,
 // the more announcements it takes to reach one that stays.
 void Departure::announce_if_others_leave(TimePoint now) {
-  const MemberTable& table = parts_.table;
   std::size_t count = 0;
-  for (const MemberIndex member : table.order()) {
-    if (member == parts_.context.self || !is_gone(table[member].state)) continue;
-    if (table[member].changed + departure_round >= first_began_) count += announcements_max;
+  for (const MemberIndex member : table_.order()) {
+    if (member == context_.self || !is_gone(table_[member].state)) continue;
+    if (table_[member].changed + departure_round >= first_began_) count += announcements_max;
   }
   for (const MemberIndex member : next_live_members(std::min(count, final_announcements_max))) {
-    announce_to(now, table[member].identity);
+    announce_to(now, table_[member].identity);
   }
 }
 
 void Departure::announce_to(TimePoint now, const IdentityRef& member) {
-  parts_.probes.start(now, *this, member,
-                      {.valid_for = 4 * parts_.context.config.ack_timeout, .leave_by = by_});
+  probes_.start(now, *this, member,
+                {.valid_for = 4 * context_.config.ack_timeout, .leave_by = by_});
 }
 
 // A member that has crashed must not delay the leave until its regular probe. So those that have
 // not responded in the first round are checked once.
 void Departure::check(TimePoint now, MemberIndex member) {
-  const bool wanted = rounds_ == 2 && parts_.context.config.private_checks &&
-                      parts_.table[member].state == MemberState::alive;
-  if (wanted && parts_.detector.room() > 0) {
-    parts_.detector.check(now, member, Detector::Trigger::silence);
+  const bool wanted =
+      rounds_ == 2 && context_.config.private_checks && table_[member].state == MemberState::alive;
+  if (wanted && detector_.room() > 0) {
+    detector_.check(now, member, Detector::Trigger::silence);
   }
 }
 
@@ -168,13 +165,13 @@ void Departure::check_udp(TimePoint now, const std::vector<Outbox::Laggard>& beh
   std::size_t started = 0;
   for (const Outbox::Laggard& one : behind) {
     if (!one.joined_later || ++started > udp_checks_max) continue;
-    parts_.probes.start(now, *this, one.who,
-                        {.timeout = udp_check_rounds * departure_round,
-                         .helpers_after = Duration{0},
-                         .stream = true,
-                         .awaits_datagram = true,
-                         .repeat_after = departure_round,
-                         .repeat_max = departure_round});
+    probes_.start(now, *this, one.who,
+                  {.timeout = udp_check_rounds * departure_round,
+                   .helpers_after = Duration{0},
+                   .stream = true,
+                   .awaits_datagram = true,
+                   .repeat_after = departure_round,
+                   .repeat_max = departure_round});
   }
 }
 
@@ -190,31 +187,29 @@ void Departure::on_timeout(TimePoint /*now*/, const Probe& probe) {
 // Broadcasts for members without multicast share the packets of the leave message. A long queue of
 // them can hold it back, so it gets no more time than it needs on its own.
 bool Departure::is_gossiped(TimePoint now) const {
-  const Context& context = parts_.context;
-  if (!parts_.dissemination.transmissions(context.self)) return true;
-  return context.gossips() &&
-         now - began_ >= context.config.gossip_interval * parts_.piggyback.limit();
+  if (!dissemination_.transmissions(context_.self)) return true;
+  return context_.gossips() && now - began_ >= context_.config.gossip_interval * piggyback_.limit();
 }
 
 bool Departure::may_be_cut_off() const {
-  return parts_.context.isolation.has_unexplained_loss() && parts_.reconnect.lost() > 0;
+  return context_.isolation.has_unexplained_loss() && reconnect_.lost() > 0;
 }
 
 // True if a member that was declared dead may be running, and only this node was cut off.
 bool Departure::doubts_death(TimePoint now, const Row& member) const {
   if (may_be_cut_off()) return member.local || member.changed >= first_began_;
-  const bool has_no_witness = member.local || parts_.table.live() == 0;
-  return has_no_witness && parts_.context.isolation.explained_at() > now - return_wait;
+  const bool has_no_witness = member.local || table_.live() == 0;
+  return has_no_witness && context_.isolation.explained_at() > now - return_wait;
 }
 
 std::vector<Outbox::Laggard> Departure::laggards(TimePoint now) const {
-  Outbox* const outbox = parts_.broadcasts.outbox();
+  Outbox* const outbox = broadcasts_.outbox();
   if (outbox == nullptr) return {};
   std::vector<Outbox::Laggard> behind = outbox->laggards(now);
   std::erase_if(behind, [&](const Outbox::Laggard& one) {
-    const auto member = parts_.table.find(one.who->name());
+    const auto member = table_.find(one.who->name());
     if (!member) return true;
-    const Row& row = parts_.table[*member];
+    const Row& row = table_[*member];
     if (row.state == MemberState::left) return true;
     if (row.state == MemberState::dead && !one.responds && !doubts_death(now, row)) return true;
     return one.joined_later && std::ranges::find(without_udp_, one.who) != without_udp_.end();
@@ -227,18 +222,18 @@ void Departure::finish(TimePoint now, bool succeeded) {
   if (succeeded) {
     // Members that leave too get no gossip any more. A sender would wait for this node's ack, and
     // the holder of a bond would report a crash when it closes.
-    for (const IdentityRef& origin : parts_.broadcasts.waiting_origins()) announce_to(now, origin);
-    for (const IdentityRef& holder : parts_.bonds.leaving_holders()) announce_to(now, holder);
+    for (const IdentityRef& origin : broadcasts_.waiting_origins()) announce_to(now, origin);
+    for (const IdentityRef& holder : bonds_.leaving_holders()) announce_to(now, holder);
     announce_if_others_leave(now);
   } else {
     error = Error{Errc::timed_out, {}, obstacle_};
   }
   obstacle_.clear();
   round_at_ = never;
-  parts_.context.departing = false;
-  parts_.broadcasts.end_draining();
+  context_.departing = false;
+  broadcasts_.end_draining();
   for (const OperationId operation : std::exchange(operations_, {})) {
-    parts_.context.done(operation, error);
+    context_.done(operation, error);
   }
 }
 

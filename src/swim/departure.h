@@ -25,21 +25,22 @@ namespace gossipod::swim {
 // After this, a leave refuses new messages, because a steady stream is never all acknowledged.
 inline constexpr Duration leave_sending_grace = std::chrono::seconds{1};
 
-class Departure final : private ProbeOwner {
+struct DepartureParts {
+  Context& context_;
+  MemberTable& table_;
+  const Dissemination& dissemination_;
+  const Piggyback& piggyback_;
+  Broadcasts& broadcasts_;
+  const Reconnect& reconnect_;
+  Probes& probes_;
+  Detector& detector_;
+  const Bonds& bonds_;
+};
+
+class Departure final : private DepartureParts, private ProbeOwner {
  public:
-  struct Parts {
-    Context& context;
-    MemberTable& table;
-    const Dissemination& dissemination;
-    const Piggyback& piggyback;
-    Broadcasts& broadcasts;
-    const Reconnect& reconnect;
-    Probes& probes;
-    Detector& detector;
-    const Bonds& bonds;
-  };
   // `by` is the member in whose name the leave is announced.
-  Departure(const Parts& parts, IdentityRef by);
+  Departure(const DepartureParts& parts, IdentityRef by);
 
   // Call for each request to leave, after the leave message has been queued.
   void begin(TimePoint now, OperationId operation);
@@ -67,7 +68,6 @@ class Departure final : private ProbeOwner {
   [[nodiscard]] std::vector<Outbox::Laggard> laggards(TimePoint now) const;
   void finish(TimePoint now, bool succeeded);
 
-  Parts parts_;
   IdentityRef by_;
   std::vector<OperationId> operations_;
   std::vector<IdentityRef> without_udp_;  // they have answered only over TCP since the request

@@ -71,8 +71,8 @@ struct Node::Parts {
     reconnect.begin(now);
     reaper.begin(now);
     if (config.state) {
-      state = std::make_unique<Replicator>(Replicator::Parts{context, table, exchanges, probes},
-                                           now, given.wall_clock);
+      state = std::make_unique<Replicator>(ReplicatorParts{context, table, exchanges, probes}, now,
+                                           given.wall_clock);
     }
   }
 
@@ -135,12 +135,8 @@ struct Node::Parts {
     transmitter.queue(now, {.kind = Intention::Kind::difference,
                             .to = from,
                             .peer = table[*member].identity,
-                            .subject = {},
-                            .sequence = {},
-                            .incarnation = {},
                             .digest = theirs,
-                            .missed = missed,
-                            .payload = {}});
+                            .missed = missed});
   }
 
   // In our own name, or as a death that `by` tells.
@@ -153,8 +149,8 @@ struct Node::Parts {
     IdentityRef from = claims.leave(now, by);
     if (!departure) {
       departure = std::make_unique<Departure>(
-          Departure::Parts{context, table, dissemination, piggyback, broadcasts, reconnect, probes,
-                           detector, bonds},
+          DepartureParts{context, table, dissemination, piggyback, broadcasts, reconnect, probes,
+                         detector, bonds},
           std::move(from));
     }
     departure->begin(now, operation);
@@ -200,31 +196,33 @@ struct Node::Parts {
   Seeds seeds{context, table, !retries_seeds};
   RecentChanges changes;
   Comparison comparison{context, table, changes};
-  Claims claims{context, table, suspicions, dissemination, reconnect, changes, comparison};
+  Claims claims{{context, table, suspicions, dissemination, reconnect, changes, comparison}};
   BroadcastLog broadcast_log;
   RecentBroadcasts recent_broadcasts{broadcast_log};
-  Piggyback piggyback{context, table, dissemination, changes, comparison, recent_broadcasts};
-  Transmitter transmitter{context, table, dissemination, comparison, recent_broadcasts, piggyback};
+  Piggyback piggyback{{context, table, dissemination, changes, comparison, recent_broadcasts}};
+  Transmitter transmitter{
+      {context, table, dissemination, comparison, recent_broadcasts, piggyback}};
   Exchanges exchanges{context, table, reconnect};
-  Probes probes{context, table, comparison, transmitter, exchanges};
+  Probes probes{{context, table, comparison, transmitter, exchanges}};
   ForgottenMembers forgotten{context, table, claims, probes};
   Reaper reaper{context, table, dissemination, forgotten};
   PushPull push_pull{context, table, claims, exchanges, comparison, forgotten};
-  JoinRetries join_retries{context, claims, exchanges, transmitter};
-  Detector detector{context, table, claims, comparison, transmitter, push_pull, probes};
-  Prober prober{context, table, reaper, probes, detector};
-  Bonds bonds{context, table, comparison, detector, exchanges};
-  IsolationWatch isolation_watch{context, table, reconnect, push_pull, detector};
+  JoinRetries join_retries{{context, claims, exchanges, transmitter}};
+  Detector detector{{context, table, claims, comparison, transmitter, push_pull, probes}};
+  Prober prober{{context, table, reaper, probes, detector}};
+  Bonds bonds{{context, table, comparison, detector, exchanges}};
+  IsolationWatch isolation_watch{{context, table, reconnect, push_pull, detector}};
   SenderWatch sender_watch{table, claims, probes, detector};
-  LostPings lost_pings{context, reconnect, push_pull, probes};
-  Strangers strangers{context, table, push_pull, transmitter};
+  LostPings lost_pings{{context, reconnect, push_pull, probes}};
+  Strangers strangers{{context, table, push_pull, transmitter}};
   UptimeQueries uptime_queries{context, table, probes};
-  Responder responder{context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds};
+  Responder responder{
+      {context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds}};
   AnnouncedNames announced;
-  UserMessages user_messages{context,  table, transmitter, exchanges, dissemination.names(),
-                             announced};
-  Broadcasts broadcasts{context,           table,     dissemination, comparison, broadcast_log,
-                        recent_broadcasts, reconnect, probes,        announced};
+  UserMessages user_messages{
+      {context, table, transmitter, exchanges, dissemination.names(), announced}};
+  Broadcasts broadcasts{{context, table, dissemination, comparison, broadcast_log,
+                         recent_broadcasts, reconnect, probes, announced}};
   StreamHandler streams{context, table,     exchanges, push_pull,     join_retries, seeds,
                         probes,  responder, bonds,     user_messages, comparison};
   std::unique_ptr<Replicator> state;     // null without Config::state

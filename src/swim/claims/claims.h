@@ -58,23 +58,23 @@ struct Finding {
   std::size_t cluster_size = 0;
 };
 
-class Claims {
+struct ClaimsParts {
+  Context& context_;
+  MemberTable& table_;
+  Suspicions& suspicions_;
+  Dissemination& dissemination_;
+  Reconnect& reconnect_;
+  RecentChanges& changes_;
+  const Comparison& comparison_;
+};
+
+class Claims : private ClaimsParts {
  public:
   // Who has just sent an accusation. Empty if it may be old: it waited in the socket during a
   // stall, or is a record in the member list of a third member.
   using Sender = std::optional<Endpoint>;
 
-  Claims(Context& context, MemberTable& table, Suspicions& suspicions, Dissemination& dissemination,
-         Reconnect& reconnect, RecentChanges& changes, const Comparison& comparison)
-      : context_{context},
-        table_{table},
-        suspicions_{suspicions},
-        dissemination_{dissemination},
-        reconnect_{reconnect},
-        changes_{changes},
-        comparison_{comparison},
-        moves_{context.config.gossip_to_the_dead},
-        admissions_{context.config.members_per_source_max} {}
+  explicit Claims(const ClaimsParts& parts) : ClaimsParts{parts} {}
 
   // We are, with this identity: the first claim of all, and a join for the application.
   void begin(TimePoint now, IdentityRef self, Incarnation incarnation);
@@ -244,16 +244,9 @@ class Claims {
             const Reason& reason = {});
   void refuse(TimePoint now, Counter counter, std::string_view member, std::string_view reason);
 
-  Context& context_;
-  MemberTable& table_;
-  Suspicions& suspicions_;
-  Dissemination& dissemination_;
-  Reconnect& reconnect_;
-  RecentChanges& changes_;
-  const Comparison& comparison_;
-  Moves moves_;
+  Moves moves_{context_.config.gossip_to_the_dead};
   DeferredRejoins deferred_rejoins_;
-  Admissions admissions_;
+  Admissions admissions_{context_.config.members_per_source_max};
   DeferredAccusations deferred_;
   RecentSenders senders_;
   ReportedConflicts conflicts_;

@@ -33,15 +33,17 @@
 
 namespace gossipod::swim {
 
-class Bonds {
+struct BondsParts {
+  Context& context_;
+  MemberTable& table_;
+  Comparison& comparison_;
+  Detector& detector_;
+  Exchanges& exchanges_;
+};
+
+class Bonds : private BondsParts {
  public:
-  Bonds(Context& context, MemberTable& table, Comparison& comparison, Detector& detector,
-        Exchanges& exchanges)
-      : context_{context},
-        table_{table},
-        comparison_{comparison},
-        detector_{detector},
-        exchanges_{exchanges} {}
+  explicit Bonds(const BondsParts& parts) : BondsParts{parts} {}
 
   // Updates the bonds after membership changes. It needs no deadline, because the node runs at
   // least once per probing interval.
@@ -96,11 +98,6 @@ class Bonds {
   void on_descriptor_shortage(TimePoint now, const Error& why);
   void skip(TimePoint now, IdentityRef who, Duration how_long);
 
-  Context& context_;
-  MemberTable& table_;
-  Comparison& comparison_;
-  Detector& detector_;
-  Exchanges& exchanges_;
   std::vector<Bond> bonds_;
   std::vector<Accepted> accepted_;
   std::vector<Skipped> skipped_;

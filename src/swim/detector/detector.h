@@ -29,7 +29,17 @@
 
 namespace gossipod::swim {
 
-class Detector final : private ProbeOwner {
+struct DetectorParts {
+  Context& context_;
+  MemberTable& table_;
+  Claims& claims_;
+  Comparison& comparison_;
+  const Transmitter& transmitter_;
+  PushPull& push_pull_;
+  Probes& probes_;
+};
+
+class Detector final : private DetectorParts, private ProbeOwner {
  public:
   // Why a member is checked, from the weakest reason to the strongest.
   enum class Trigger : std::uint8_t {
@@ -40,15 +50,7 @@ class Detector final : private ProbeOwner {
     bond_closed,     // a direct bond was closed in order, so its process has ended
   };
 
-  Detector(Context& context, MemberTable& table, Claims& claims, Comparison& comparison,
-           const Transmitter& transmitter, PushPull& push_pull, Probes& probes)
-      : context_{context},
-        table_{table},
-        claims_{claims},
-        comparison_{comparison},
-        transmitter_{transmitter},
-        push_pull_{push_pull},
-        probes_{probes} {}
+  explicit Detector(const DetectorParts& parts) : DetectorParts{parts} {}
 
   void on_probe_answered(TimePoint now, const Probe& probe);
   // `incarnation` is the target's incarnation when the probe started.
@@ -142,13 +144,6 @@ class Detector final : private ProbeOwner {
   [[nodiscard]] bool calls_by_stream(const Suspicions::Call& call) const;
   [[nodiscard]] bool may_call(TimePoint now);
 
-  Context& context_;
-  MemberTable& table_;
-  Claims& claims_;
-  Comparison& comparison_;
-  const Transmitter& transmitter_;
-  PushPull& push_pull_;
-  Probes& probes_;
   std::vector<Case> cases_;
   TimePoint calls_since_ = TimePoint::min();
   std::size_t calls_ = 0;  // since calls_since_

@@ -17,15 +17,17 @@
 
 namespace gossipod::swim {
 
-class IsolationWatch {
+struct IsolationWatchParts {
+  Context& context_;
+  MemberTable& table_;
+  Reconnect& reconnect_;
+  PushPull& push_pull_;
+  Detector& detector_;
+};
+
+class IsolationWatch : private IsolationWatchParts {
  public:
-  IsolationWatch(Context& context, MemberTable& table, Reconnect& reconnect, PushPull& push_pull,
-                 Detector& detector)
-      : context_{context},
-        table_{table},
-        reconnect_{reconnect},
-        push_pull_{push_pull},
-        detector_{detector} {}
+  explicit IsolationWatch(const IsolationWatchParts& parts) : IsolationWatchParts{parts} {}
 
   // Call after every input.
   void update(TimePoint now);
@@ -38,11 +40,6 @@ class IsolationWatch {
   void end(TimePoint now);
   void emit(Event::Kind kind);
 
-  Context& context_;
-  MemberTable& table_;
-  Reconnect& reconnect_;
-  PushPull& push_pull_;
-  Detector& detector_;
   std::vector<MemberIndex> picked_;  // scratch
 };
 

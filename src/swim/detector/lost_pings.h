@@ -18,10 +18,16 @@
 
 namespace gossipod::swim {
 
-class LostPings final : private ProbeOwner {
+struct LostPingsParts {
+  Context& context_;
+  const Reconnect& reconnect_;
+  PushPull& push_pull_;
+  Probes& probes_;
+};
+
+class LostPings final : private LostPingsParts, private ProbeOwner {
  public:
-  LostPings(Context& context, const Reconnect& reconnect, PushPull& push_pull, Probes& probes)
-      : context_{context}, reconnect_{reconnect}, push_pull_{push_pull}, probes_{probes} {}
+  explicit LostPings(const LostPingsParts& parts) : LostPingsParts{parts} {}
 
   // It needs no deadline, because the node runs at least once per probing interval.
   void on_deadline(TimePoint now);
@@ -29,10 +35,6 @@ class LostPings final : private ProbeOwner {
  private:
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
 
-  Context& context_;
-  const Reconnect& reconnect_;
-  PushPull& push_pull_;
-  Probes& probes_;
   TokenBucket rejoins_{3, std::chrono::seconds{5}};
   TimePoint next_at_{};
   std::size_t turn_ = 0;  // round-robin position among the lost members

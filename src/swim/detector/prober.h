@@ -23,15 +23,17 @@
 
 namespace gossipod::swim {
 
-class Prober final : private ProbeOwner {
+struct ProberParts {
+  Context& context_;
+  MemberTable& table_;
+  Reaper& reaper_;
+  Probes& probes_;
+  Detector& detector_;
+};
+
+class Prober final : private ProberParts, private ProbeOwner {
  public:
-  Prober(Context& context, MemberTable& table, Reaper& reaper, Probes& probes, Detector& detector)
-      : context_{context},
-        table_{table},
-        reaper_{reaper},
-        probes_{probes},
-        detector_{detector},
-        schedule_{context, table} {}
+  explicit Prober(const ProberParts& parts) : ProberParts{parts} {}
 
   // Also call after an address change, because acks to the old address are lost.
   void begin(TimePoint now);
@@ -74,12 +76,7 @@ class Prober final : private ProbeOwner {
   void succeed(TimePoint now, const Probe& probe, Duration took);
   void judge(TimePoint now, const Probe& probe);
 
-  Context& context_;
-  MemberTable& table_;
-  Reaper& reaper_;
-  Probes& probes_;
-  Detector& detector_;
-  ProbeSchedule schedule_;
+  ProbeSchedule schedule_{context_, table_};
   std::optional<Running> running_;
   IdentityRef answered_;
   IdentityRef answered_indirectly_;

@@ -64,15 +64,13 @@ void Responder::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& p
   const bool has_left = sender && table_[*sender].state == MemberState::left;
   transmitter_.queue(now, {.kind = Intention::Kind::ack,
                            .to = to,
-                           .peer = {},
                            .subject = has_left ? table_[*sender].identity : IdentityRef{},
                            .sequence = ping.sequence,
                            .incarnation = has_left ? table_[*sender].incarnation : Incarnation{},
                            .uptime = ping.uptime,
                            .state_match = state_match,
                            .digest = digest,
-                           .missed = missed,
-                           .payload = {}});
+                           .missed = missed});
 }
 
 void Responder::on_indirect_ping(TimePoint now, const Endpoint& from,
@@ -115,11 +113,9 @@ void Responder::on_indirect_ping(TimePoint now, const Endpoint& from,
                            .peer = subject,
                            .subject = subject,
                            .sequence = relays_.back().ours,
-                           .incarnation = {},
                            .relayed = true,
                            .with_address = request.node == request.source_node,  // see Strangers
-                           .uptime = asks_support ? support_query : std::uint8_t{0},
-                           .payload = {}});
+                           .uptime = asks_support ? support_query : std::uint8_t{0}});
   // Nobody can make us connect to where no member lives.
   if (request.refusal != 0 && is_member && context_.config.stream_fallback) {
     relays_.back().subject = subject;
@@ -142,13 +138,9 @@ bool Responder::on_ack(TimePoint now, const wire::Ack& ack) {
   if (relay == nullptr || relay->answered) return false;
   transmitter_.queue(now, {.kind = Intention::Kind::relayed_ack,
                            .to = relay->requester,
-                           .peer = {},
-                           .subject = {},
                            .sequence = relay->theirs,
-                           .incarnation = {},
                            .support = relay->asks_support ? support_shown_by(ack) : std::uint8_t{0},
-                           .digest = relay->digest,
-                           .payload = {}});
+                           .digest = relay->digest});
   relay->answered = true;
   relay->nack_at = never;
   return true;
@@ -167,13 +159,9 @@ void Responder::say_nack(TimePoint now, const Relay& relay) {
   if (relay.refused) refused = bonds_.is_open(relay.subject->name()) ? 2 : 1;
   transmitter_.queue(now, {.kind = Intention::Kind::nack,
                            .to = relay.requester,
-                           .peer = {},
-                           .subject = {},
                            .sequence = relay.theirs,
-                           .incarnation = {},
                            .refused = refused,
-                           .digest = relay.digest,
-                           .payload = {}});
+                           .digest = relay.digest});
 }
 
 void Responder::on_deadline(TimePoint now) {

@@ -33,17 +33,19 @@ namespace gossipod::swim {
 [[nodiscard]] Endpoint answer_to(const Endpoint& from, Bytes source_address,
                                  std::uint16_t source_port);
 
-class Responder {
+struct ResponderParts {
+  Context& context_;
+  MemberTable& table_;
+  Transmitter& transmitter_;
+  Comparison& comparison_;
+  RecentBroadcasts& broadcasts_;
+  Exchanges& exchanges_;
+  const Bonds& bonds_;
+};
+
+class Responder : private ResponderParts {
  public:
-  Responder(Context& context, MemberTable& table, Transmitter& transmitter, Comparison& comparison,
-            RecentBroadcasts& broadcasts, Exchanges& exchanges, const Bonds& bonds)
-      : context_{context},
-        table_{table},
-        transmitter_{transmitter},
-        comparison_{comparison},
-        broadcasts_{broadcasts},
-        exchanges_{exchanges},
-        bonds_{bonds} {}
+  explicit Responder(const ResponderParts& parts) : ResponderParts{parts} {}
 
   // Another datagram: what was answered of the last one does not count any more.
   void on_datagram() { answered_ = 0; }
@@ -82,13 +84,6 @@ class Responder {
   // nothing.
   std::optional<std::uint32_t> digest_of(const Endpoint& sender, Bytes digest);
 
-  Context& context_;
-  MemberTable& table_;
-  Transmitter& transmitter_;
-  Comparison& comparison_;
-  RecentBroadcasts& broadcasts_;
-  Exchanges& exchanges_;
-  const Bonds& bonds_;
   std::size_t answered_ = 0;   // of the datagram that is being handled
   std::vector<Relay> relays_;  // in the order of their deadlines: all wait equally long
 };

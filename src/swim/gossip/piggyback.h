@@ -20,17 +20,18 @@
 
 namespace gossipod::swim {
 
-class Piggyback {
+struct PiggybackParts {
+  Context& context_;
+  MemberTable& table_;
+  Dissemination& dissemination_;
+  const RecentChanges& changes_;
+  Comparison& comparison_;
+  const RecentBroadcasts& broadcasts_;
+};
+
+class Piggyback : private PiggybackParts {
  public:
-  Piggyback(Context& context, MemberTable& table, Dissemination& dissemination,
-            const RecentChanges& changes, Comparison& comparison,
-            const RecentBroadcasts& broadcasts)
-      : context_{context},
-        table_{table},
-        dissemination_{dissemination},
-        changes_{changes},
-        comparison_{comparison},
-        broadcasts_{broadcasts} {}
+  explicit Piggyback(const PiggybackParts& parts) : PiggybackParts{parts} {}
 
   // How many times each member transmits an update.
   [[nodiscard]] std::uint32_t limit() const;
@@ -81,12 +82,6 @@ class Piggyback {
   std::size_t add_broadcasts(TimePoint now, wire::PacketBuilder& packet, RecentBroadcasts::Set set,
                              const PacketTrace* trace);
 
-  Context& context_;
-  MemberTable& table_;
-  Dissemination& dissemination_;
-  const RecentChanges& changes_;
-  Comparison& comparison_;
-  const RecentBroadcasts& broadcasts_;
   bool delegate_waits_ = context_.delegate != nullptr;
 };
 

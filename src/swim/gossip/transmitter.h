@@ -43,11 +43,11 @@ struct Intention {
   };
   Kind kind = Kind::ping;
   Endpoint to;
-  IdentityRef peer;  // whom `to` belongs to, if known
+  IdentityRef peer{};  // whom `to` belongs to, if known
   // ping: who we think it is; indirect ping: whom to ping; ack: the sender, if it is listed as left
-  IdentityRef subject;
-  SequenceNumber sequence;
-  Incarnation incarnation;  // ping with buddy: at which it is suspected
+  IdentityRef subject{};
+  SequenceNumber sequence{};
+  Incarnation incarnation{};  // ping with buddy: at which it is suspected
   bool buddy = false;
   bool nack = false;             // indirect ping: the receiver understands nacks
   bool refusal = false;          // indirect ping: and is to ask by stream as well
@@ -59,21 +59,23 @@ struct Intention {
   std::uint8_t support = 0;      // relayed ack: wire::Ack::multicast
   std::optional<std::uint32_t> digest{};  // theirs: of whom we answer, if it has one
   RecentBroadcasts::Difference missed{};  // of broadcasts, by them or by us
-  std::vector<std::uint8_t> payload;      // user
+  std::vector<std::uint8_t> payload{};    // user
   IdentityRef leave_by{};                 // ping: see ProbePlan
   std::uint64_t session = 0;              // likewise
 };
 
-class Transmitter {
+struct TransmitterParts {
+  Context& context_;
+  MemberTable& table_;
+  Dissemination& dissemination_;
+  const Comparison& comparison_;
+  RecentBroadcasts& broadcasts_;
+  Piggyback& piggyback_;
+};
+
+class Transmitter : private TransmitterParts {
  public:
-  Transmitter(Context& context, MemberTable& table, Dissemination& dissemination,
-              const Comparison& comparison, RecentBroadcasts& broadcasts, Piggyback& piggyback)
-      : context_{context},
-        table_{table},
-        dissemination_{dissemination},
-        comparison_{comparison},
-        broadcasts_{broadcasts},
-        piggyback_{piggyback} {}
+  explicit Transmitter(const TransmitterParts& parts) : TransmitterParts{parts} {}
 
   void begin(TimePoint now);
   // An accusation would leave at once, now.
@@ -122,12 +124,6 @@ class Transmitter {
   template <class M>
   bool add(TimePoint now, wire::PacketBuilder& packet, const M& message, const Endpoint& to);
 
-  Context& context_;
-  MemberTable& table_;
-  Dissemination& dissemination_;
-  const Comparison& comparison_;
-  RecentBroadcasts& broadcasts_;
-  Piggyback& piggyback_;
   Fifo<Intention> intentions_;
   std::optional<Intention> polled_;  // keeps alive what the last Transmit borrows
   std::vector<MemberIndex> gossip_to_;

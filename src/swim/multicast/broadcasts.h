@@ -27,20 +27,21 @@
 
 namespace gossipod::swim {
 
-class Broadcasts final : private MulticastReceiver {
+struct BroadcastsParts {
+  Context& context_;
+  MemberTable& table_;
+  Dissemination& dissemination_;
+  Comparison& comparison_;
+  BroadcastLog& log_;
+  RecentBroadcasts& recent_;
+  const Reconnect& reconnect_;
+  Probes& probes_;
+  AnnouncedNames& announced_;
+};
+
+class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
  public:
-  Broadcasts(Context& context, MemberTable& table, Dissemination& dissemination,
-             Comparison& comparison, BroadcastLog& log, RecentBroadcasts& recent,
-             const Reconnect& reconnect, Probes& probes, AnnouncedNames& announced)
-      : context_{context},
-        table_{table},
-        dissemination_{dissemination},
-        comparison_{comparison},
-        log_{log},
-        recent_{recent},
-        reconnect_{reconnect},
-        probes_{probes},
-        announced_{announced} {}
+  explicit Broadcasts(const BroadcastsParts& parts) : BroadcastsParts{parts} {}
 
   // --- Sending. Errors: too_large, busy.
   Result<void> broadcast(TimePoint now, Bytes payload);
@@ -127,15 +128,6 @@ class Broadcasts final : private MulticastReceiver {
   void keep(TimePoint now, const GossipedBroadcast& broadcast,
             const std::optional<Dissemination::Ticket>& ticket);
 
-  Context& context_;
-  MemberTable& table_;
-  Dissemination& dissemination_;
-  Comparison& comparison_;
-  BroadcastLog& log_;
-  RecentBroadcasts& recent_;
-  const Reconnect& reconnect_;
-  Probes& probes_;
-  AnnouncedNames& announced_;
   OriginNames origins_;
   Marker marker_;
   std::vector<Unnamed> unnamed_;

@@ -32,14 +32,8 @@ std::string_view name_of_peer(const Pull& pull) { return pull.peer->name(); }
 
 }  // namespace
 
-Puller::Puller(const Parts& parts, TimePoint now)
-    : context_{parts.context},
-      table_{parts.table},
-      replicas_{parts.replicas},
-      exchanges_{parts.exchanges},
-      publisher_{parts.publisher},
-      syncs_{parts.syncs},
-      check_at_{now + intervals(check_intervals)} {}
+Puller::Puller(const PullerParts& parts, TimePoint now)
+    : PullerParts{parts}, check_at_{now + intervals(check_intervals)} {}
 
 // --- Reasons to pull
 

@@ -34,17 +34,18 @@ struct Pull {
   std::vector<MemberIndex> listed{};  // in the request
 };
 
-class Puller {
+struct PullerParts {
+  Context& context_;
+  MemberTable& table_;
+  Replicas& replicas_;
+  Exchanges& exchanges_;
+  Publisher& publisher_;
+  SyncCalls& syncs_;
+};
+
+class Puller : private PullerParts {
  public:
-  struct Parts {
-    Context& context;
-    MemberTable& table;
-    Replicas& replicas;
-    Exchanges& exchanges;
-    Publisher& publisher;
-    SyncCalls& syncs;
-  };
-  Puller(const Parts& parts, TimePoint now);
+  Puller(const PullerParts& parts, TimePoint now);
 
   // --- Reasons to pull
   // Call when the replica may have become wanted. `delay` leaves time for an update in transit.
@@ -97,12 +98,6 @@ class Puller {
   void back_off(const Pull& pull, PullSource& source) const;
   void on_comparison(TimePoint now, const Pull& pull, std::size_t covered, bool advanced);
 
-  Context& context_;
-  MemberTable& table_;
-  Replicas& replicas_;
-  Exchanges& exchanges_;
-  Publisher& publisher_;
-  SyncCalls& syncs_;
   std::vector<Pull> running_;    // oldest first
   std::vector<Pull> continued_;  // comparisons whose response was truncated
   TimePoint due_ = never;

@@ -24,12 +24,10 @@ constexpr std::size_t ping_content_max = limits::packet_bytes_min / 2;
 
 }  // namespace
 
-Replicator::Replicator(const Parts& parts, TimePoint now, Duration wall_clock)
-    : context_{parts.context},
-      table_{parts.table},
-      exchanges_{parts.exchanges},
+Replicator::Replicator(const ReplicatorParts& parts, TimePoint now, Duration wall_clock)
+    : ReplicatorParts{parts},
       publisher_{context_, table_, replicas_},
-      finder_{context_, table_, replicas_, parts.probes, *this},
+      finder_{context_, table_, replicas_, probes_, *this},
       puller_{{context_, table_, replicas_, exchanges_, publisher_, syncs_}, now} {
   table_.set_listener(this);
   replicas_.on_live(context_.self);

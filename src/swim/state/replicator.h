@@ -20,15 +20,16 @@
 
 namespace gossipod::swim {
 
-class Replicator final : private LivenessListener, private ProbeOwner {
+struct ReplicatorParts {
+  Context& context_;
+  MemberTable& table_;
+  Exchanges& exchanges_;
+  Probes& probes_;
+};
+
+class Replicator final : private ReplicatorParts, private LivenessListener, private ProbeOwner {
  public:
-  struct Parts {
-    Context& context;
-    MemberTable& table;
-    Exchanges& exchanges;
-    Probes& probes;
-  };
-  Replicator(const Parts& parts, TimePoint now, Duration wall_clock);
+  Replicator(const ReplicatorParts& parts, TimePoint now, Duration wall_clock);
 
   // --- The application
   Result<Stamp> update(TimePoint now, const StateBatch& batch);
@@ -74,9 +75,6 @@ class Replicator final : private LivenessListener, private ProbeOwner {
   template <class Message>
   void write(StreamId stream, const Message& message);
 
-  Context& context_;
-  MemberTable& table_;
-  Exchanges& exchanges_;
   Replicas replicas_{context_, table_};
   OwnMap own_map_{context_, replicas_};
   PullServer server_{replicas_};

@@ -77,9 +77,7 @@ void JoinRetries::ping(TimePoint now, const Endpoint& to, const IdentityRef& exp
                            .to = to,
                            .peer = expected,
                            .subject = expected,
-                           .sequence = known->sequence,
-                           .incarnation = {},
-                           .payload = {}});
+                           .sequence = known->sequence});
 }
 
 bool JoinRetries::on_ack(TimePoint now, SequenceNumber sequence) {

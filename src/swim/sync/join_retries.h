@@ -23,7 +23,14 @@
 
 namespace gossipod::swim {
 
-class JoinRetries {
+struct JoinRetriesParts {
+  Context& context_;
+  const Claims& claims_;
+  Exchanges& exchanges_;
+  Transmitter& transmitter_;
+};
+
+class JoinRetries : private JoinRetriesParts {
  public:
   // Another member that has this node's name, according to a seed.
   struct Namesake {
@@ -31,9 +38,7 @@ class JoinRetries {
     bool alive = false;  // not suspected or dead
   };
 
-  JoinRetries(Context& context, const Claims& claims, Exchanges& exchanges,
-              Transmitter& transmitter)
-      : context_{context}, claims_{claims}, exchanges_{exchanges}, transmitter_{transmitter} {}
+  explicit JoinRetries(const JoinRetriesParts& parts) : JoinRetriesParts{parts} {}
 
   // These return false if the failure is final.
   [[nodiscard]] bool retry_closed(TimePoint now, const Exchange& join);
@@ -60,10 +65,6 @@ class JoinRetries {
   void ping(TimePoint now, const Endpoint& to, const IdentityRef& expected);
   [[nodiscard]] bool has_answered(const Endpoint& endpoint, TimePoint since) const;
 
-  Context& context_;
-  const Claims& claims_;
-  Exchanges& exchanges_;
-  Transmitter& transmitter_;
   std::vector<Retry> retries_;
   std::vector<Pinged> pinged_;
   TimePoint next_at_ = never;

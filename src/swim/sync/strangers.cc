@@ -32,11 +32,8 @@ void Strangers::on_deadline(TimePoint now) {
   if (has_address_) return;
   transmitter_.queue(now, {.kind = Intention::Kind::indirect_ping,
                            .to = endpoint_,
-                           .peer = {},
                            .subject = table_[context_.self].identity,
-                           .sequence = transmitter_.next_sequence(),
-                           .incarnation = {},
-                           .payload = {}});
+                           .sequence = transmitter_.next_sequence()});
 }
 
 }  // namespace gossipod::swim

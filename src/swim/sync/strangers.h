@@ -22,11 +22,16 @@
 
 namespace gossipod::swim {
 
-class Strangers {
+struct StrangersParts {
+  Context& context_;
+  const MemberTable& table_;
+  PushPull& push_pull_;
+  Transmitter& transmitter_;
+};
+
+class Strangers : private StrangersParts {
  public:
-  Strangers(Context& context, const MemberTable& table, PushPull& push_pull,
-            Transmitter& transmitter)
-      : context_{context}, table_{table}, push_pull_{push_pull}, transmitter_{transmitter} {}
+  explicit Strangers(const StrangersParts& parts) : StrangersParts{parts} {}
 
   // `sender` is the address to which the ping is answered.
   void on_ping(TimePoint now, const Endpoint& sender, const wire::Ping& ping);
@@ -34,10 +39,6 @@ class Strangers {
   [[nodiscard]] TimePoint next_deadline() const { return join_at_; }
 
  private:
-  Context& context_;
-  const MemberTable& table_;
-  PushPull& push_pull_;
-  Transmitter& transmitter_;
   TokenBucket joins_{4, std::chrono::seconds{10}};
   Endpoint endpoint_;
   std::string name_;

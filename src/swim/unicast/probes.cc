@@ -23,16 +23,6 @@ std::optional<Duration> uptime_of(const wire::Ack& ack) {
   return std::min(std::chrono::milliseconds{ack.uptime}, longest);
 }
 
-Probes::Probes(Context& context, MemberTable& table, const Comparison& comparison,
-               Transmitter& transmitter, Exchanges& exchanges)
-    : context_{context},
-      table_{table},
-      comparison_{comparison},
-      transmitter_{transmitter},
-      exchanges_{exchanges} {
-  probes_.reserve(1);
-}
-
 SequenceNumber Probes::start(TimePoint now, ProbeOwner& owner, const IdentityRef& target,
                              const ProbePlan& plan) {
   const auto after = [now](Duration span) { return span > Duration{0} ? now + span : never; };
@@ -147,7 +137,6 @@ void Probes::ping(TimePoint now, const Probe& probe) {
                            .incarnation = accused.value_or(Incarnation{}),
                            .buddy = accused.has_value(),
                            .uptime = probe.plan.asks_support ? support_query : uptime,
-                           .payload = {},
                            .leave_by = probe.plan.leave_by,
                            .session = probe.plan.session});
 }
@@ -203,11 +192,9 @@ void Probes::ask(TimePoint now, const Probe& probe, const Probe::Helper& helper)
                       .peer = helper.who,
                       .subject = probe.target,
                       .sequence = probe.sequence,
-                      .incarnation = {},
                       .nack = helper.knows_nacks && role != ProbePlan::Helpers::silent,
                       .refusal = context_.config.refusals && role == ProbePlan::Helpers::witnesses,
-                      .uptime = probe.plan.asks_support ? support_query : std::uint8_t{0},
-                      .payload = {}});
+                      .uptime = probe.plan.asks_support ? support_query : std::uint8_t{0}});
 }
 
 void Probes::repeat(TimePoint now, Probe& probe) {

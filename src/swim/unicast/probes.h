@@ -109,10 +109,17 @@ class ProbeOwner {
 
 [[nodiscard]] std::optional<Duration> uptime_of(const wire::Ack& ack);
 
-class Probes {
+struct ProbesParts {
+  Context& context_;
+  MemberTable& table_;
+  const Comparison& comparison_;
+  Transmitter& transmitter_;
+  Exchanges& exchanges_;
+};
+
+class Probes : private ProbesParts {
  public:
-  Probes(Context& context, MemberTable& table, const Comparison& comparison,
-         Transmitter& transmitter, Exchanges& exchanges);
+  explicit Probes(const ProbesParts& parts) : ProbesParts{parts} { probes_.reserve(1); }
 
   SequenceNumber start(TimePoint now, ProbeOwner& owner, const IdentityRef& target,
                        const ProbePlan& plan);
@@ -156,11 +163,6 @@ class Probes {
   void ask_helpers(TimePoint now, Probe& probe);
   void ask(TimePoint now, const Probe& probe, const Probe::Helper& helper);
 
-  Context& context_;
-  MemberTable& table_;
-  const Comparison& comparison_;
-  Transmitter& transmitter_;
-  Exchanges& exchanges_;
   std::vector<Probe> probes_;
   std::vector<MemberIndex> chosen_;  // scratch
   std::vector<MemberIndex> extra_;   // scratch

@@ -92,9 +92,6 @@ void UserMessages::send(TimePoint now, OperationId operation, const Peer& to, By
   transmitter_.queue(now, {.kind = Intention::Kind::user,
                            .to = to.endpoint,
                            .peer = known(to),
-                           .subject = {},
-                           .sequence = {},
-                           .incarnation = {},
                            .payload = {payload.begin(), payload.end()}});
   context_.done(operation);
 }

@@ -17,16 +17,18 @@
 
 namespace gossipod::swim {
 
-class UserMessages {
+struct UserMessagesParts {
+  Context& context_;
+  MemberTable& table_;
+  Transmitter& transmitter_;
+  Exchanges& exchanges_;
+  OutgoingNames& names_;
+  AnnouncedNames& announced_;
+};
+
+class UserMessages : private UserMessagesParts {
  public:
-  UserMessages(Context& context, MemberTable& table, Transmitter& transmitter, Exchanges& exchanges,
-               OutgoingNames& names, AnnouncedNames& announced)
-      : context_{context},
-        table_{table},
-        transmitter_{transmitter},
-        exchanges_{exchanges},
-        names_{names},
-        announced_{announced} {}
+  explicit UserMessages(const UserMessagesParts& parts) : UserMessagesParts{parts} {}
 
   void on_datagram(TimePoint now, const Arrival& arrival, const wire::User& message);
   void on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
@@ -49,12 +51,6 @@ class UserMessages {
   [[nodiscard]] IdentityRef known(const Peer& peer) const;
   void refuse(OperationId operation, std::size_t bytes, std::size_t bytes_max);
 
-  Context& context_;
-  MemberTable& table_;
-  Transmitter& transmitter_;
-  Exchanges& exchanges_;
-  OutgoingNames& names_;
-  AnnouncedNames& announced_;
   std::vector<Held> held_;
 };
 
