@@ -192,14 +192,14 @@ bool Departure::is_gossiped(TimePoint now) const {
 }
 
 bool Departure::may_be_cut_off() const {
-  return context_.isolation.has_unexplained_loss() && reconnect_.lost() > 0;
+  return observed_.isolation.has_unexplained_loss() && reconnect_.lost() > 0;
 }
 
 // True if a member that was declared dead may be running, and only this node was cut off.
 bool Departure::doubts_death(TimePoint now, const Row& member) const {
   if (may_be_cut_off()) return member.local || member.changed >= first_began_;
   const bool has_no_witness = member.local || table_.live() == 0;
-  return has_no_witness && context_.isolation.explained_at() > now - return_wait;
+  return has_no_witness && observed_.isolation.explained_at() > now - return_wait;
 }
 
 std::vector<Outbox::Laggard> Departure::laggards(TimePoint now) const {

@@ -16,6 +16,7 @@
 #include "swim/detector/detector.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/piggyback.h"
+#include "swim/health/observations.h"
 #include "swim/members/reconnect.h"
 #include "swim/multicast/broadcasts.h"
 #include "swim/unicast/probes.h"
@@ -35,6 +36,7 @@ struct DepartureParts {
   Probes& probes_;
   Detector& detector_;
   const Bonds& bonds_;
+  const Observations& observed_;
 };
 
 class Departure final : private DepartureParts, private ProbeOwner {

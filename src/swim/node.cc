@@ -71,8 +71,8 @@ struct Node::Parts {
     reconnect.begin(now);
     reaper.begin(now);
     if (config.state) {
-      state = std::make_unique<Replicator>(ReplicatorParts{context, table, exchanges, probes}, now,
-                                           given.wall_clock);
+      state = std::make_unique<Replicator>(
+          ReplicatorParts{context, table, exchanges, probes, observed}, now, given.wall_clock);
     }
   }
 
@@ -87,8 +87,8 @@ struct Node::Parts {
     context.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::late_turn,
                                   {{"lateness_ns", std::int64_t{lateness.count()}}});
     // One point at most, or regular stalls would stretch every probe to its longest.
-    if (context.health.score() == 0) context.worsen_health(now);
-    context.isolation.on_stall(now, lateness);
+    if (observed.health.score() == 0) observed.worsen_health(now);
+    observed.isolation.on_stall(now, lateness);
     probes.on_stall(now, lateness);
     detector.on_stall(now, lateness);
     claims.excuse(now, lateness);
@@ -96,7 +96,7 @@ struct Node::Parts {
 
   [[nodiscard]] TimePoint next_deadline() const {
     return std::min({prober.next_deadline(), probes.next_deadline(), detector.next_deadline(),
-                     context.isolation.next_deadline(), context.history.next_deadline(),
+                     observed.isolation.next_deadline(), observed.history.next_deadline(),
                      responder.next_deadline(), claims.next_deadline(), push_pull.next_deadline(),
                      transmitter.next_deadline(), reconnect.next_deadline(), seeds.next_deadline(),
                      reaper.next_deadline(), streams.next_deadline(), join_retries.next_deadline(),
@@ -150,7 +150,7 @@ struct Node::Parts {
     if (!departure) {
       departure = std::make_unique<Departure>(
           DepartureParts{context, table, dissemination, piggyback, broadcasts, reconnect, probes,
-                         detector, bonds},
+                         detector, bonds, observed},
           std::move(from));
     }
     departure->begin(now, operation);
@@ -190,32 +190,35 @@ struct Node::Parts {
   TimePoint last_turn = TimePoint::min();  // all earlier deadlines have been handled
   Context context;
   MemberTable table;
+  Observations observed{context};
+  JoinPhase phase;
   Suspicions suspicions;
   Dissemination dissemination{table, context.config.level};
   Reconnect reconnect{context};
   Seeds seeds{context, table, !retries_seeds};
   RecentChanges changes;
-  Comparison comparison{context, table, changes};
-  Claims claims{{context, table, suspicions, dissemination, reconnect, changes, comparison}};
+  Comparison comparison{context, phase, table, changes};
+  Claims claims{
+      {context, table, suspicions, dissemination, reconnect, changes, comparison, observed}};
   BroadcastLog broadcast_log;
   RecentBroadcasts recent_broadcasts{broadcast_log};
   Piggyback piggyback{{context, table, dissemination, changes, comparison, recent_broadcasts}};
   Transmitter transmitter{
-      {context, table, dissemination, comparison, recent_broadcasts, piggyback}};
+      {context, table, dissemination, comparison, recent_broadcasts, piggyback, observed, phase}};
   Exchanges exchanges{context, table, reconnect};
-  Probes probes{{context, table, comparison, transmitter, exchanges}};
+  Probes probes{{context, table, comparison, transmitter, exchanges, observed}};
   ForgottenMembers forgotten{context, table, claims, probes};
   Reaper reaper{context, table, dissemination, forgotten};
-  PushPull push_pull{context, table, claims, exchanges, comparison, forgotten};
+  PushPull push_pull{context, phase, table, claims, exchanges, comparison, forgotten};
   JoinRetries join_retries{{context, claims, exchanges, transmitter}};
-  Detector detector{{context, table, claims, comparison, transmitter, push_pull, probes}};
-  Prober prober{{context, table, reaper, probes, detector}};
-  Bonds bonds{{context, table, comparison, detector, exchanges}};
-  IsolationWatch isolation_watch{{context, table, reconnect, push_pull, detector}};
+  Detector detector{{context, table, claims, comparison, transmitter, push_pull, probes, observed}};
+  Prober prober{{context, table, reaper, probes, detector, observed, phase}};
+  Bonds bonds{{context, table, comparison, detector, exchanges, phase}};
+  IsolationWatch isolation_watch{{context, table, reconnect, push_pull, detector, observed, phase}};
   SenderWatch sender_watch{table, claims, probes, detector};
-  LostPings lost_pings{{context, reconnect, push_pull, probes}};
-  Strangers strangers{{context, table, push_pull, transmitter}};
-  UptimeQueries uptime_queries{context, table, probes};
+  LostPings lost_pings{{context, reconnect, push_pull, probes, observed}};
+  Strangers strangers{{context, table, push_pull, transmitter, phase}};
+  UptimeQueries uptime_queries{context, observed, table, probes};
   Responder responder{
       {context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds}};
   AnnouncedNames announced;
@@ -223,8 +226,8 @@ struct Node::Parts {
       {context, table, transmitter, exchanges, dissemination.names(), announced}};
   Broadcasts broadcasts{{context, table, dissemination, comparison, broadcast_log,
                          recent_broadcasts, reconnect, probes, announced}};
-  StreamHandler streams{context, table,     exchanges, push_pull,     join_retries, seeds,
-                        probes,  responder, bonds,     user_messages, comparison};
+  StreamHandler streams{context, observed, table,     exchanges, push_pull,     join_retries,
+                        seeds,   probes,   responder, bonds,     user_messages, comparison};
   std::unique_ptr<Replicator> state;     // null without Config::state
   std::unique_ptr<Departure> departure;  // null until the node leaves
 };
@@ -634,10 +637,10 @@ std::optional<std::size_t> Node::poll_changed_page() { return parts_->table.poll
 
 void Node::fill(Stats& stats) const {
   const Parts& p = *parts_;
-  stats.health_score = p.context.health.score();
+  stats.health_score = p.observed.health.score();
   stats.queue_length = p.dissemination.size();
   stats.bonds = p.bonds.size();
-  stats.isolated = p.context.isolation.isolated() ? 1 : 0;
+  stats.isolated = p.observed.isolation.isolated() ? 1 : 0;
   stats.members_alive = p.table.count(MemberState::alive);
   stats.members_suspect = p.table.count(MemberState::suspect);
   stats.members_dead = p.table.count(MemberState::dead);

@@ -215,7 +215,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   const Identity& known = *table_[member].identity;
   const bool moved = known.endpoint() != identity->endpoint();
   const bool changed = moved || !std::ranges::equal(known.metadata(), identity->metadata());
-  if (moved) context_.history.forget(known.name());
+  if (moved) observed_.history.forget(known.name());
   lift_suspicion(now, member);
   table_.set_identity(member, std::move(identity));
   table_.set_incarnation(member, incarnation);
@@ -239,7 +239,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   if (is_gone(before)) {
     ++learned_;
     reconnect_.on_found(*table_[member].identity);
-    if (member != context_.self) context_.absences.on_alive(now, *table_[member].identity);
+    if (member != context_.self) table_.absences().on_alive(now, *table_[member].identity);
     context_.reporter.count(Counter::joins);
     note(now, Fact::Id::joined, member);
     return tell(Event::Kind::join, member);
@@ -357,7 +357,7 @@ void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
 
 Suspicions::Course Claims::usual_course(TimePoint now, MemberIndex member) const {
   const Duration low = damped(now, member, suspicion_low(context_.config, table_.size()));
-  const Duration round_trip = context_.round_trip_to(table_[member].identity->name());
+  const Duration round_trip = observed_.round_trip_to(table_[member].identity->name());
   const bool calls = context_.config.last_calls || context_.config.verification;
   // memberlist also expects confirmations from members that are gone, until it forgets them.
   const std::size_t members =
@@ -376,7 +376,7 @@ void Claims::begin_suspicion(TimePoint now, MemberIndex member, Incarnation inca
                              const IdentityRef& from, TimePoint start) {
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, MemberState::suspect, now);
-  context_.absences.on_absent(now, *table_[member].identity, true);
+  table_.absences().on_absent(now, *table_[member].identity, true);
   table_.row(member).suspicion = suspicions_.begin(member, from, usual_course(now, member), start);
 }
 
@@ -395,8 +395,8 @@ void Claims::report_suspect(TimePoint now, MemberIndex member, const IdentityRef
 }
 
 void Claims::report_alive_again(TimePoint now, MemberIndex member, bool unreported) {
-  context_.losses.on_sign(now);
-  context_.absences.on_alive(now, *table_[member].identity);
+  observed_.losses.on_sign(now);
+  table_.absences().on_alive(now, *table_[member].identity);
   if (unreported) return;
   note(now, Fact::Id::alive_again, member);
   tell(Event::Kind::alive, member);
@@ -540,18 +540,18 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
       // A leave must not rely on any verdict except a closed bond until another member answers.
       const bool is_doubtful = reason.evidence != Evidence::bond_ended &&
                                (context_.departing || reason.evidence != Evidence::none);
-      if (is_doubtful) context_.isolation.on_unexplained_loss(now);
+      if (is_doubtful) observed_.isolation.on_unexplained_loss(now);
       // Without a witness the link that flapped may be our own, unless there is no other.
       const bool has_witness = !reason.local || reason.confirmations > 0;
       const bool flapped =
           was_silent && (has_witness || table_.size_without_left(context_.self) == 2);
       if (flapped && keeps_history(context_.config)) {
-        context_.history.add_flap(now, row.identity, suspected_at);
+        observed_.history.add_flap(now, row.identity, suspected_at);
       }
     }
-    context_.absences.on_absent(now, *row.identity);
-    if (self_reported && !reason.removed) context_.absences.on_leave(*row.identity);
-    context_.history.on_death(row.identity->name());
+    table_.absences().on_absent(now, *row.identity);
+    if (self_reported && !reason.removed) table_.absences().on_leave(*row.identity);
+    observed_.history.on_death(row.identity->name());
     table_.set_local(member, reason.local);
     table_.set_removed(member, reason.removed);
     if (!reason.local) spread_accusation(member, gone, from);

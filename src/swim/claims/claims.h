@@ -27,6 +27,7 @@
 #include "swim/common/context.h"
 #include "swim/detector/recent_senders.h"
 #include "swim/gossip/dissemination.h"
+#include "swim/health/observations.h"
 #include "swim/members/comparison.h"
 #include "swim/members/member_table.h"
 #include "swim/members/recent_changes.h"
@@ -66,6 +67,7 @@ struct ClaimsParts {
   Reconnect& reconnect_;
   RecentChanges& changes_;
   const Comparison& comparison_;
+  Observations& observed_;
 };
 
 class Claims : private ClaimsParts {

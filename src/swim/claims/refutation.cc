@@ -19,7 +19,7 @@ void Claims::refute(TimePoint now, Incarnation accused, std::string_view by) {
   table_.set_incarnation(context_.self, answer);
   context_.refuted_at = now;
   remember(now, context_.self);
-  context_.worsen_health(now);
+  observed_.worsen_health(now);
   answered_at_ = now;
   gossip_self();
   dissemination_.hurry(1);

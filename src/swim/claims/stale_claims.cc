@@ -45,7 +45,7 @@ bool Claims::may_have_crossed(TimePoint now, MemberIndex member, MemberState sta
   const bool is_from_memberlist = accuser && !comparison_.is_ours(*accuser);
   const bool is_anybody = !is_death && (!from || !comparison_.is_ours(*from) || is_from_memberlist);
   const Duration retention = std::max(dead_for_long, context_.config.gossip_to_the_dead);
-  return std::ranges::any_of(context_.absences.all(), [&](const Absences::Absence& absence) {
+  return std::ranges::any_of(table_.absences().all(), [&](const Absences::Absence& absence) {
     if (absence.has_left || absence.name_hash == table_[member].identity->name_hash()) return false;
     // Suspicions and removals cross even a partition that is too short for a verdict.
     const bool is_sign = absence.suspected || state == MemberState::left;
@@ -69,7 +69,7 @@ bool Claims::may_be_stale(TimePoint now, MemberIndex member, MemberState state,
   // The reporter of a leave is the member itself, or a process with the same name.
   if (state == MemberState::left) return has_conflict(now, member);
   return (by && is_gone(table_[*by].state)) ||
-         context_.history.round_trip(accused.name()) > Duration{0};
+         observed_.history.round_trip(accused.name()) > Duration{0};
 }
 
 void Claims::reveal_suspicion(TimePoint now, MemberIndex member) {
@@ -81,7 +81,7 @@ void Claims::reveal_suspicion(TimePoint now, MemberIndex member) {
 // Allows for the TCP ping of the challenge, which takes two round trips.
 Duration Claims::time_to_refute(const Identity& who) const {
   const Duration round_trip =
-      std::max(context_.config.ack_timeout, context_.round_trip_to(who.name()));
+      std::max(context_.config.ack_timeout, observed_.round_trip_to(who.name()));
   return challenge_gap(context_.config) + 2 * round_trip;
 }
 
@@ -90,7 +90,7 @@ bool Claims::could_have_refuted(TimePoint now, MemberIndex member) const {
   constexpr Duration gossip_time = std::chrono::milliseconds{100};
   const Row& row = table_[member];
   return row.state == MemberState::suspect &&
-         now - row.changed >= gossip_time + context_.round_trip_to(row.identity->name());
+         now - row.changed >= gossip_time + observed_.round_trip_to(row.identity->name());
 }
 
 bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,

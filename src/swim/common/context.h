@@ -22,11 +22,6 @@
 #include "base/secret.h"
 #include "swim/common/fifo.h"
 #include "swim/common/own_identity.h"
-#include "swim/health/history.h"
-#include "swim/health/isolation.h"
-#include "swim/health/local_health.h"
-#include "swim/health/loss_watch.h"
-#include "swim/members/absences.h"
 
 namespace gossipod::swim {
 
@@ -45,9 +40,6 @@ struct Context {
         pool{given.pool},
         delegate{given.delegate},
         reporter{given.observer, given.counters},
-        health{configuration.health_max_multiplier},
-        losses{configuration.probing_interval},
-        isolation{configuration.probing_interval},
         bind_port{given.local.port},
         keeps_streams{given.keeps_streams},
         stream_ends{given.stream_ends},
@@ -101,23 +93,6 @@ struct Context {
            config.gossip_interval > Duration{0};
   }
 
-  // Every change of the local health score goes through these, and is reported.
-  void worsen_health(TimePoint now, std::uint32_t amount = 1) {
-    const std::uint32_t before = health.score();
-    health.on_trouble(amount);
-    report_health(now, before);
-  }
-  void improve_health(TimePoint now) {
-    const std::uint32_t before = health.score();
-    health.on_probe_answered();
-    report_health(now, before);
-  }
-  void report_health(TimePoint now, std::uint32_t before) {
-    if (health.score() == before) return;
-    reporter.tell(now, Fact::Level::debug, Fact::Id::health_changed,
-                  {{"score", std::uint64_t{health.score()}}});
-  }
-
   // Dropped because a bound is reached: counted and told.
   void drop(TimePoint now, Counter why, const Endpoint& from) {
     reporter.count(why);
@@ -142,26 +117,15 @@ struct Context {
   std::shared_ptr<IdentityPool> pool;
   Delegate* delegate;  // may be null
   Reporter reporter;
-  LocalHealth health;
-  LossWatch losses;
-  Isolation isolation;
-  History history;
-  Absences absences;
   Fifo<Event, 0> events;               // in the steady state there are none
   std::size_t undelivered_bytes = 0;   // of them, the messages
   std::uint64_t dropped_messages = 0;  // by deliver(), and not yet reported
   // How late our turns have been of late. Others on this machine answer as late.
   Duration lateness{};
   void on_turn(Duration late) { lateness = std::max(late, lateness - lateness / 8); }
-  Duration round_trip{};  // of prompt acks, smoothed as in TCP; 0 if there is no sample yet
   // For wire::Ack::uptime.
   [[nodiscard]] std::int64_t uptime(TimePoint now) const {
     return 1 + (now - started) / std::chrono::milliseconds{1};
-  }
-  // The time by which the detector extends its timeouts for this member.
-  [[nodiscard]] Duration round_trip_to(std::string_view name) const {
-    if (!config.adaptive_ack_timeout) return Duration{0};
-    return std::max(round_trip, history.round_trip(name));
   }
   MemberIndex self;
   const std::uint16_t bind_port;  // what a claim without a port means
@@ -171,12 +135,9 @@ struct Context {
   std::optional<std::uint64_t> state_digest;  // set by Replicas, with Config::state
   TimePoint started;
   TimePoint refuted_at = TimePoint::min();
-  bool leaving = false;      // from leave() on, for good
-  bool departing = false;    // a leave is in progress: see Departure
-  bool moving = false;       // others hear our goodbye from the old address
-  bool catching_up = false;  // thousands are starting: see CatchUp
-  bool in_a_crowd = false;   // hundreds are, or more
-  bool mass_start = false;   // hundreds are, and all of them catch up by push-pull: see Formation
+  bool leaving = false;    // from leave() on, for good
+  bool departing = false;  // a leave is in progress: see Departure
+  bool moving = false;     // others hear our goodbye from the old address
 };
 
 // True if packets to this member get a checksum. `peer` may be null.

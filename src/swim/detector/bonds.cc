@@ -41,7 +41,7 @@ void Bonds::look(TimePoint now) {
   if (count == 0 || context_.leaving) return;
   if (std::exchange(seen_passages_, table_.passages()) != table_.passages())
     forget_failures_of_the_dead(now);
-  if (context_.in_a_crowd) {
+  if (phase_.in_a_crowd) {
     // All members of a mass join finish at about the same time, so jitter their connections.
     const Duration spread = opening_gap * static_cast<Duration::rep>(table_.size());
     look_at_ = now + context_.rng.below(spread);

@@ -39,6 +39,7 @@ struct BondsParts {
   Comparison& comparison_;
   Detector& detector_;
   Exchanges& exchanges_;
+  const JoinPhase& phase_;
 };
 
 class Bonds : private BondsParts {

@@ -159,14 +159,14 @@ void Detector::escalate(TimePoint now, Case& one, Trigger trigger) {
 
 void Detector::start_probe(TimePoint now, Case& one, State state) {
   const Duration ack_timeout = context_.config.ack_timeout;
-  const Duration delay = context_.round_trip + 4 * context_.lateness;
+  const Duration delay = observed_.round_trip + 4 * context_.lateness;
   const bool sudden = one.trigger == Trigger::bond_closed;
   const Duration usual = ack_timeout * 6 / 5;  // memberlist sends its nack after ack_timeout
   // Replies get at least as long as in a probe of the protocol period.
   const Duration rest = one.silent_since + context_.config.indirect_ack_timeout - now;
   const Duration timeout =
       std::max(rest, delay + (sudden ? std::max(usual, quick_timeout_min) : usual)) +
-      context_.history.round_trip(one.who->name());
+      observed_.history.round_trip(one.who->name());
   if (one.probe) probes_.stop(*one.probe);
   one.state = state;
   one.next_at = never;
@@ -180,7 +180,7 @@ void Detector::start_probe(TimePoint now, Case& one, State state) {
                  .repeat_max = ack_timeout,
                  .repeats_all = sudden};
   // While we are isolated only the protocol period keeps trying helpers and streams.
-  if (one.trigger == Trigger::silence && context_.isolation.isolated()) {
+  if (one.trigger == Trigger::silence && observed_.isolation.isolated()) {
     plan.helpers_after.reset();
     plan.stream = false;
     plan.repeat_after = Duration{0};
@@ -212,7 +212,7 @@ void Detector::advance(TimePoint now, Case& one) {
       return declare_dead(now, one, *member);
     case State::unreachable:
       if (table_[*member].state != MemberState::suspect) return close(one);
-      if (context_.isolation.is_connected(now) && room() > 0) {
+      if (observed_.isolation.is_connected(now) && room() > 0) {
         return escalate(now, one, Trigger::silence);
       }
       one.checks_while_connected = 0;
@@ -259,7 +259,7 @@ void Detector::on_timeout(TimePoint now, const Probe& probe) {
   if (has_crashed(*one, probe, true)) return on_refusal(now, *one, *member);
   // A check that was interrupted by a local stall is inconclusive.
   const TimePoint recent = probe.started - context_.config.probing_interval;
-  if (!probe.extended && context_.isolation.answered_since(recent)) ++one->checks_while_connected;
+  if (!probe.extended && observed_.isolation.answered_since(recent)) ++one->checks_while_connected;
   on_silence(now, *one, *member, probe.listens);
 }
 
@@ -311,7 +311,7 @@ Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
     // An isolated node finds many members at once. Their timeouts start no faster than Lifeguard
     // would probe them, so that a long isolation does not remove more members than it must.
     const auto earlier = shared ? 0 : watched();
-    suspect_at = now + earlier * context_.health.stretch(context_.config.probing_interval);
+    suspect_at = now + earlier * observed_.health.stretch(context_.config.probing_interval);
   }
   return {.suspect_at = suspect_at,
           .local = !shared,
@@ -368,7 +368,7 @@ void Detector::on_reconnected(TimePoint now) {
 void Detector::on_alive(TimePoint now, const Case& one) {
   context_.reporter.count(Counter::checks_answered);
   if (one.was_refused) context_.reporter.count(Counter::pardons);
-  if (one.trigger == Trigger::probe_failed) context_.losses.on_sign(now);
+  if (one.trigger == Trigger::probe_failed) observed_.losses.on_sign(now);
   close(one);
 }
 

@@ -21,6 +21,7 @@
 #include "swim/claims/claims.h"
 #include "swim/common/context.h"
 #include "swim/gossip/transmitter.h"
+#include "swim/health/observations.h"
 #include "swim/health/stall_shift.h"
 #include "swim/members/comparison.h"
 #include "swim/members/member_table.h"
@@ -37,6 +38,7 @@ struct DetectorParts {
   const Transmitter& transmitter_;
   PushPull& push_pull_;
   Probes& probes_;
+  Observations& observed_;
 };
 
 class Detector final : private DetectorParts, private ProbeOwner {
@@ -138,7 +140,7 @@ class Detector final : private DetectorParts, private ProbeOwner {
   void send_final_probes(TimePoint now);
   // An ack is valid once and briefly, so that a replayed ack cannot keep a dead member alive.
   [[nodiscard]] Duration final_probe_validity(const Identity& who) const {
-    return 4 * context_.config.ack_timeout + 2 * context_.round_trip_to(who.name());
+    return 4 * context_.config.ack_timeout + 2 * observed_.round_trip_to(who.name());
   }
   [[nodiscard]] bool verifies(TimePoint now, const Suspicions::Call& call);
   [[nodiscard]] bool calls_by_stream(const Suspicions::Call& call) const;

@@ -17,20 +17,20 @@ bool IsolationWatch::has_others() const { return table_.live() > (context_.leavi
 
 void IsolationWatch::update(TimePoint now) {
   if (!context_.config.self_doubt) return;
-  Isolation& isolation = context_.isolation;
+  Isolation& isolation = observed_.isolation;
   // Failed members are expected to return, unlike those that left or were removed.
   if (context_.has_left() || (!has_others() && !reconnect_.has_recent_loss(now))) {
     if (isolation.isolated()) end(now);
     return isolation.stop();
   }
   // During a mass join, all responses are slow.
-  const bool busy = context_.catching_up && !isolation.isolated();
+  const bool busy = phase_.catching_up && !isolation.isolated();
   if (isolation.next_deadline() == never || busy) isolation.restart(now);
   if (isolation.is_answered() && has_others()) end(now);
 }
 
 void IsolationWatch::on_deadline(TimePoint now) {
-  Isolation& isolation = context_.isolation;
+  Isolation& isolation = observed_.isolation;
   if (isolation.next_deadline() > now) return;
   if (isolation.step(now) && !isolation.isolated()) begin(now);
   check_others(now, isolation.isolated() ? checked_when_isolated : checked_in_doubt);
@@ -47,7 +47,7 @@ void IsolationWatch::check_others(TimePoint now, std::size_t count) {
   for (std::uint32_t place = 0; place < table_.slots(); ++place) {
     const MemberIndex member{place};
     const IdentityRef& who = table_[member].identity;
-    if (who && who->endpoint() == context_.isolation.answered_by() && is_unchecked(member)) {
+    if (who && who->endpoint() == observed_.isolation.answered_by() && is_unchecked(member)) {
       detector_.check(now, member, Detector::Trigger::silence);
     }
   }
@@ -56,8 +56,8 @@ void IsolationWatch::check_others(TimePoint now, std::size_t count) {
 }
 
 void IsolationWatch::begin(TimePoint now) {
-  context_.isolation.begin(now);
-  const auto last = table_.find(context_.isolation.answered_by());
+  observed_.isolation.begin(now);
+  const auto last = table_.find(observed_.isolation.answered_by());
   const std::string_view name = last ? table_[*last].identity->name() : std::string_view{};
   context_.reporter.tell(now, Fact::Level::warning, Fact::Id::isolated,
                          {{"member", name}, {"silence", std::uint64_t{1}}});
@@ -65,14 +65,14 @@ void IsolationWatch::begin(TimePoint now) {
 }
 
 void IsolationWatch::end(TimePoint now) {
-  const Duration lasted = context_.isolation.end(now);
+  const Duration lasted = observed_.isolation.end(now);
   context_.reporter.tell(now, Fact::Level::info, Fact::Id::reconnected,
                          {{"duration_ns", std::int64_t{lasted.count()}}});
   emit(Event::Kind::reconnected);
   detector_.on_reconnected(now);
   // Members that were declared dead meanwhile must learn of it in order to refute it.
   if (context_.leaving || table_.count(MemberState::dead) == 0) return;
-  if (const auto partner = table_.find(context_.isolation.answered_by())) {
+  if (const auto partner = table_.find(observed_.isolation.answered_by())) {
     push_pull_.compare_all(now, *partner);
   }
 }

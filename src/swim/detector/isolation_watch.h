@@ -11,6 +11,7 @@
 
 #include "swim/common/context.h"
 #include "swim/detector/detector.h"
+#include "swim/health/observations.h"
 #include "swim/members/member_table.h"
 #include "swim/members/reconnect.h"
 #include "swim/sync/push_pull.h"
@@ -23,6 +24,8 @@ struct IsolationWatchParts {
   Reconnect& reconnect_;
   PushPull& push_pull_;
   Detector& detector_;
+  Observations& observed_;
+  const JoinPhase& phase_;
 };
 
 class IsolationWatch : private IsolationWatchParts {

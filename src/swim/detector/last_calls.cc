@@ -48,7 +48,7 @@ void Detector::send_final_probes(TimePoint now) {
       continue;
     }
     if (!context_.config.last_calls) continue;
-    const bool lossy = context_.losses.lossy(now);
+    const bool lossy = observed_.losses.lossy(now);
     if (!lossy && !call->alone && !call->checked) continue;
     const bool syncs = lossy && !row.local;
     if (syncs && call->doubtful && requests_state(*call)) push_pull_.ask_for_an_opinion(now);

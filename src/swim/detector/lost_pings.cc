@@ -17,10 +17,11 @@ void LostPings::on_deadline(TimePoint now) {
   for (std::size_t left = all.size(); left > 0 && sent < pings_per_round; --left) {
     const Reconnect::Lost& lost = all[turn_++ % all.size()];
     const bool is_recent = lost.own_verdict && now - lost.since <= config.gossip_to_the_dead;
-    if (!is_recent && !context_.isolation.isolated()) continue;
+    if (!is_recent && !observed_.isolation.isolated()) continue;
     ++sent;
-    probes_.start(now, *this, lost.who,
-                  {.valid_for = 2 * config.ack_timeout + context_.round_trip_to(lost.who->name())});
+    probes_.start(
+        now, *this, lost.who,
+        {.valid_for = 2 * config.ack_timeout + observed_.round_trip_to(lost.who->name())});
   }
 }
 

@@ -12,6 +12,7 @@
 
 #include "base/token_bucket.h"
 #include "swim/common/context.h"
+#include "swim/health/observations.h"
 #include "swim/members/reconnect.h"
 #include "swim/sync/push_pull.h"
 #include "swim/unicast/probes.h"
@@ -23,6 +24,7 @@ struct LostPingsParts {
   const Reconnect& reconnect_;
   PushPull& push_pull_;
   Probes& probes_;
+  const Observations& observed_;
 };
 
 class LostPings final : private LostPingsParts, private ProbeOwner {

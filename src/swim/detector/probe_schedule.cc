@@ -15,7 +15,7 @@ void ProbeSchedule::on_wall_clock(Duration ahead) {
 }
 
 bool ProbeSchedule::holds() const {
-  return ahead_ && !context_.catching_up && context_.config.staggered_probes &&
+  return ahead_ && !phase_.catching_up && context_.config.staggered_probes &&
          context_.config.probe_order == ProbeOrder::round_robin;
 }
 
@@ -83,7 +83,7 @@ std::optional<MemberIndex> ProbeSchedule::next_target(TimePoint now) {
   // repeatedly if they followed the clock.
   const Duration gap = now - std::exchange(probed_at_, now).value_or(now);
   const bool has_skipped = gap > context_.config.probing_interval * 3 / 2;  // see next_turn()
-  turn_ = context_.health.score() > 0 || has_skipped ? turn_ + 1 : interval_at(now);
+  turn_ = observed_.health.score() > 0 || has_skipped ? turn_ + 1 : interval_at(now);
   const std::size_t first = rank_ + 2 * size - 1 - turn_ % (size - 1);
   for (std::size_t back = 0; back < size; ++back) {
     const MemberIndex member = ring_[(first - back) % size];

@@ -17,14 +17,17 @@
 #include <vector>
 
 #include "swim/common/context.h"
+#include "swim/common/join_phase.h"
+#include "swim/health/observations.h"
 #include "swim/members/member_table.h"
 
 namespace gossipod::swim {
 
 class ProbeSchedule {
  public:
-  ProbeSchedule(const Context& context, const MemberTable& table)
-      : context_{context}, table_{table} {}
+  ProbeSchedule(const Context& context, const Observations& observed, const JoinPhase& phase,
+                const MemberTable& table)
+      : context_{context}, observed_{observed}, phase_{phase}, table_{table} {}
 
   // `ahead` is the offset of the wall clock from the monotonic clock.
   void on_wall_clock(Duration ahead);
@@ -49,6 +52,8 @@ class ProbeSchedule {
   [[nodiscard]] Duration phase() const;
 
   const Context& context_;
+  const Observations& observed_;
+  const JoinPhase& phase_;
   const MemberTable& table_;
   std::optional<Duration> ahead_;  // rounded to whole steps
   std::vector<MemberIndex> ring_;  // alive and suspect members

@@ -45,7 +45,7 @@ std::optional<MemberIndex> Prober::next_target(TimePoint now) {
 Duration Prober::until_helpers_are_asked() const {
   constexpr Duration least = std::chrono::milliseconds{200};
   const Duration most = context_.config.ack_timeout;
-  const Duration round_trip = context_.round_trip;
+  const Duration round_trip = observed_.round_trip;
   if (!context_.config.adaptive_ack_timeout || round_trip == Duration{0}) return most;
   return std::clamp(4 * std::max(round_trip, context_.lateness), std::min(least, most), most);
 }
@@ -58,16 +58,16 @@ void Prober::start(TimePoint now) {
   const Duration wait = interval - (now - tick_at_) % interval;
   tick_at_ = schedule_.holds() ? schedule_.next_turn(now) : tick_after(now, wait, interval);
   if (!target) return;
-  Duration ack_timeout = context_.health.stretch(until_helpers_are_asked());
-  Duration timeout = context_.health.stretch(config.indirect_ack_timeout);
-  if (context_.catching_up && config.adaptive_ack_timeout) {
+  Duration ack_timeout = observed_.health.stretch(until_helpers_are_asked());
+  Duration timeout = observed_.health.stretch(config.indirect_ack_timeout);
+  if (phase_.catching_up && config.adaptive_ack_timeout) {
     // All members are busy with full state syncs and respond slowly. Retries would add load.
     ack_timeout = config.ack_timeout * config.health_max_multiplier;
     timeout = config.indirect_ack_timeout * config.health_max_multiplier;
   }
   ack_timeout = std::min(ack_timeout, timeout);
   context_.reporter.count(Counter::probes);
-  if (context_.health.score() > 0) context_.reporter.count(Counter::probes_degraded);
+  if (observed_.health.score() > 0) context_.reporter.count(Counter::probes_degraded);
   const Row& row = table_[*target];
   // After an adaptive timeout the ping may only have been lost, so it is sent once more.
   const ProbePlan plan{.timeout = timeout,
@@ -100,7 +100,7 @@ void Prober::on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes 
   }
   if (!is_running(probe)) return detector_.on_probe_answered(now, probe);
   if (probe.asked_helpers) {
-    context_.losses.on_sign(now);
+    observed_.losses.on_sign(now);
   } else {
     answered_ = probe.target;
     if (context_.delegate != nullptr)
@@ -131,7 +131,7 @@ void Prober::succeed(TimePoint now, const Probe& probe, Duration took) {
                           {"direct", std::uint64_t{!probe.asked_helpers}}});
   if (probe.asked_helpers || probe.stream_acked) answered_indirectly_ = probe.target;
   end(now);
-  context_.improve_health(now);
+  observed_.improve_health(now);
   detector_.on_probe_answered(now, probe);
 }
 
@@ -140,7 +140,7 @@ void Prober::judge(TimePoint now, const Probe& probe) {
     context_.reporter.count(Counter::probe_fallbacks);
     context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::stream_fallback,
                                    {{"member", probe.target->name()}});
-    context_.losses.on_sign(now);
+    observed_.losses.on_sign(now);
     return succeed(now, probe, now - probe.started);
   }
   const Incarnation incarnation = running_.value_or(Running{}).incarnation;
@@ -152,7 +152,7 @@ void Prober::judge(TimePoint now, const Probe& probe) {
   const auto expected = static_cast<std::size_t>(
       std::ranges::count(probe.helpers, true, &Probe::Helper::knows_nacks));
   const std::size_t missing = expected - std::min(expected, probe.nacks());
-  context_.worsen_health(now, expected > 0 ? static_cast<std::uint32_t>(missing) : 1);
+  observed_.worsen_health(now, expected > 0 ? static_cast<std::uint32_t>(missing) : 1);
   detector_.on_probe_failed(now, probe, incarnation);
 }
 

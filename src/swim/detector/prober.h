@@ -17,6 +17,7 @@
 #include "swim/common/context.h"
 #include "swim/detector/detector.h"
 #include "swim/detector/probe_schedule.h"
+#include "swim/health/observations.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/reaper.h"
 #include "swim/unicast/probes.h"
@@ -29,6 +30,8 @@ struct ProberParts {
   Reaper& reaper_;
   Probes& probes_;
   Detector& detector_;
+  Observations& observed_;
+  const JoinPhase& phase_;
 };
 
 class Prober final : private ProberParts, private ProbeOwner {
@@ -76,7 +79,7 @@ class Prober final : private ProberParts, private ProbeOwner {
   void succeed(TimePoint now, const Probe& probe, Duration took);
   void judge(TimePoint now, const Probe& probe);
 
-  ProbeSchedule schedule_{context_, table_};
+  ProbeSchedule schedule_{context_, observed_, phase_, table_};
   std::optional<Running> running_;
   IdentityRef answered_;
   IdentityRef answered_indirectly_;

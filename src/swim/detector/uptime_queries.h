@@ -3,6 +3,7 @@
 #pragma once
 
 #include "swim/common/context.h"
+#include "swim/health/observations.h"
 #include "swim/members/member_table.h"
 #include "swim/unicast/probes.h"
 
@@ -10,12 +11,12 @@ namespace gossipod::swim {
 
 class UptimeQueries final : private ProbeOwner {
  public:
-  UptimeQueries(Context& context, const MemberTable& table, Probes& probes)
-      : context_{context}, table_{table}, probes_{probes} {}
+  UptimeQueries(Context& context, Observations& observed, const MemberTable& table, Probes& probes)
+      : context_{context}, observed_{observed}, table_{table}, probes_{probes} {}
 
   void on_deadline(TimePoint now) {
     const Config& config = context_.config;
-    while (const IdentityRef who = context_.history.poll_query(now, config.probing_interval)) {
+    while (const IdentityRef who = observed_.history.poll_query(now, config.probing_interval)) {
       const auto member = table_.find(who->name());
       if (!member || is_gone(table_[*member].state)) continue;
       probes_.start(now, *this, table_[*member].identity,
@@ -25,6 +26,7 @@ class UptimeQueries final : private ProbeOwner {
 
  private:
   Context& context_;
+  Observations& observed_;
   const MemberTable& table_;
   Probes& probes_;
 };

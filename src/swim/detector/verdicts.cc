@@ -42,7 +42,7 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
   }
   TimePoint start = finding.suspect_at;
   const Duration tolerated = damped(now, member, finding.tolerated);
-  const Duration round_trip = context_.round_trip_to(row.identity->name());
+  const Duration round_trip = observed_.round_trip_to(row.identity->name());
   if (tolerated > Duration{0} && tolerated + round_trip <= course.low) {
     course.low = tolerated + round_trip;
     course.high = tolerated * context_.config.suspicion_max_multiplier + round_trip;
@@ -58,7 +58,7 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
 
 Duration Claims::damped(TimePoint now, MemberIndex member, Duration timeout) const {
   if (!context_.config.flap_damping) return timeout;
-  return context_.history.damped(now, table_[member].identity->name(), timeout);
+  return observed_.history.damped(now, table_[member].identity->name(), timeout);
 }
 
 // Our own confirmation always shortens our timeout, but is not sent if the fault may be ours.
@@ -101,15 +101,15 @@ void Claims::conclude_dead(TimePoint now, MemberIndex member, Evidence evidence,
 // The member is alive at a new incarnation, or new to the table. It may have restarted.
 void Claims::update_history(TimePoint now, MemberIndex member, bool was_dead) {
   const std::string_view name = table_[member].identity->name();
-  if (!context_.history.has(name)) return;
+  if (!observed_.history.has(name)) return;
   if (was_dead && context_.config.adaptive_ack_timeout) {
-    context_.history.on_return(now, name, suspicion_low(context_.config, table_.size()));
+    observed_.history.on_return(now, name, suspicion_low(context_.config, table_.size()));
   }
   // Every member sends this query, so add jitter in proportion to the cluster size.
   constexpr int askers_per_interval = 256;
   const Duration spread = context_.config.probing_interval *
                           static_cast<Duration::rep>(table_.size()) / askers_per_interval;
-  context_.history.ask_at(name, now + context_.rng.below(spread + Duration{1}));
+  observed_.history.ask_at(name, now + context_.rng.below(spread + Duration{1}));
 }
 
 void Claims::on_heard(TimePoint now, MemberIndex member) {
@@ -117,7 +117,7 @@ void Claims::on_heard(TimePoint now, MemberIndex member) {
   if (!config.private_checks) return;
   Duration memory = suspicion_low(config, table_.size());
   if (config.witness_timeout > Duration{0}) memory = std::min(memory, config.witness_timeout);
-  senders_.add(now, member, memory + context_.round_trip_to(table_[member].identity->name()));
+  senders_.add(now, member, memory + observed_.round_trip_to(table_[member].identity->name()));
 }
 
 void Claims::expire_suspicions(TimePoint now) {
@@ -139,7 +139,7 @@ void Claims::expire_suspicions(TimePoint now) {
     const bool others_agree =
         outcome.witnessed || outcome.confirmations > 0 || outcome.accuser->name() != self()->name();
     const bool connected =
-        context_.isolation.answered_since(now - context_.config.probing_interval);
+        observed_.isolation.answered_since(now - context_.config.probing_interval);
     conclude_dead(now, *member, outcome.refused ? Evidence::refused : Evidence::silence,
                   others_agree && connected);
   }

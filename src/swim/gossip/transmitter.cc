@@ -77,7 +77,7 @@ template <class Lacks>
 void Transmitter::choose_who_lacks(Lacks lacks) {
   const std::uint32_t count = context_.config.gossip_nodes;
   // In a mass start all members compare, but finding one that is known to would take O(n) draws.
-  if (comparison_.repairs_quickly() || context_.mass_start) {
+  if (comparison_.repairs_quickly() || phase_.mass_start) {
     return table_.pick(count, lacks, gossip_to_);
   }
   const auto compares = [&](MemberIndex member) { return comparison_.compares(member); };
@@ -201,7 +201,7 @@ M Transmitter::asked_by_us(M message, const Intention& intention) const {
   const Identity& self = *table_[context_.self].identity;
   message.source_node = self.name();
   // A node with failed probes may be suspected itself, and must be recognised even behind NAT.
-  const bool with_address = intention.with_address || context_.health.score() > 0;
+  const bool with_address = intention.with_address || observed_.health.score() > 0;
   if (context_.answers_find_us && !with_address) return message;
   message.source_address = self.address();
   message.source_port = self.endpoint().port;

@@ -21,6 +21,7 @@
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/piggyback.h"
 #include "swim/gossip/recent_broadcasts.h"
+#include "swim/health/observations.h"
 #include "swim/members/comparison.h"
 #include "swim/members/member_table.h"
 
@@ -71,6 +72,8 @@ struct TransmitterParts {
   const Comparison& comparison_;
   RecentBroadcasts& broadcasts_;
   Piggyback& piggyback_;
+  const Observations& observed_;
+  const JoinPhase& phase_;
 };
 
 class Transmitter : private TransmitterParts {

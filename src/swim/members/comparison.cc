@@ -62,7 +62,7 @@ RecentChanges::Set Comparison::correct(TimePoint now, MemberIndex member, std::u
     unexplained_since_.reset();
     return set;
   }
-  if (context_.mass_start) return 0;  // all lists differ, and the catch-up repairs them
+  if (phase_.mass_start) return 0;  // all lists differ, and the catch-up repairs them
   ++unexplained_;
   const bool first = !unexplained_since_;
   if (first) unexplained_since_ = now;
@@ -70,7 +70,7 @@ RecentChanges::Set Comparison::correct(TimePoint now, MemberIndex member, std::u
       now - changes_.moved_at() >= settled || now - *unexplained_since_ >= unexplained_timeout;
   const bool regular = context_.config.push_pull_interval > Duration{0};
   // A node that is catching up starts push-pulls anyway.
-  const bool asks = lasts && regular && !context_.catching_up;
+  const bool asks = lasts && regular && !phase_.catching_up;
   if (first || !asks) return RecentChanges::latest(resent_max);
   if (may_ask(now)) partner_ = member;
   return 0;  // only a push-pull could help
@@ -84,7 +84,7 @@ bool Comparison::may_ask(TimePoint now) {
 }
 
 RecentChanges::Set Comparison::remind(TimePoint now, MemberIndex member) const {
-  if (context_.mass_start && table_[member].compares != Row::Compares::no) return 0;
+  if (phase_.mass_start && table_[member].compares != Row::Compares::no) return 0;
   return may_compare(member) ? 0 : changes_.since(now - recent_window(), resent_max);
 }
 

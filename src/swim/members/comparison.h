@@ -23,6 +23,7 @@
 #include "base/token_bucket.h"
 #include "swim/common/context.h"
 #include "swim/common/digest.h"
+#include "swim/common/join_phase.h"
 #include "swim/members/member_table.h"
 #include "swim/members/recent_changes.h"
 
@@ -30,8 +31,9 @@ namespace gossipod::swim {
 
 class Comparison {
  public:
-  Comparison(Context& context, MemberTable& table, const RecentChanges& changes)
-      : context_{context}, table_{table}, changes_{changes} {}
+  Comparison(Context& context, const JoinPhase& phase, MemberTable& table,
+             const RecentChanges& changes)
+      : context_{context}, phase_{phase}, table_{table}, changes_{changes} {}
 
   // --- Input
   // `compares` is true if the ping had a digest.
@@ -112,6 +114,7 @@ class Comparison {
   [[nodiscard]] bool may_ask(TimePoint now);
 
   Context& context_;
+  const JoinPhase& phase_;
   MemberTable& table_;
   const RecentChanges& changes_;
   std::uint16_t partners_ = 0;  // one bit per recent peer: it supports digests

@@ -24,6 +24,7 @@
 #include <vector>
 
 #include "base/rng.h"
+#include "swim/members/absences.h"
 #include "swim/members/merge_rule.h"
 #include "swim/members/paged_vector.h"
 #include "swim/members/row_index.h"
@@ -150,6 +151,8 @@ class MemberTable {
   template <class Wanted>
   void pick(std::size_t k, Wanted wanted, std::vector<MemberIndex>& out);
 
+  [[nodiscard]] Absences& absences() { return absences_; }
+
   // Pages of 64 places that changed since this was asked last.
   [[nodiscard]] std::optional<std::size_t> poll_changed_page();
 
@@ -174,6 +177,7 @@ class MemberTable {
   std::vector<MemberIndex> draw_;
   std::array<std::size_t, 4> counts_{};
   SourceAliases aliases_;
+  Absences absences_;
   std::uint64_t epoch_ = 0;
   std::uint64_t passages_ = 0;
   std::uint32_t digest_ = 0;

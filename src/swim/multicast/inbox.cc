@@ -82,7 +82,7 @@ Inbox::Origin* Inbox::find_or_add(TimePoint now, const wire::DataFrame& frame) {
 // are those from before its first join, unless the origin says that they were meant for it.
 MessageIndex Inbox::first_owed(TimePoint now, const wire::DataFrame& frame) const {
   const bool is_recipient = !frame.to_newcomer && !frame.from_peer;
-  const TimePoint since = is_recipient ? context_.started : context_.absences.first_join();
+  const TimePoint since = is_recipient ? context_.started : table_.absences().first_join();
   return now - std::chrono::milliseconds{frame.lost_age_ms} >= since ? frame.base : frame.floor;
 }
 
@@ -164,7 +164,7 @@ std::vector<IdentityRef> Inbox::waiting_origins() const {
 
 void Inbox::watch() {
   if (std::exchange(epoch_, table_.epoch()) == table_.epoch()) return;
-  const TimePoint returned = context_.absences.last_return();
+  const TimePoint returned = table_.absences().last_return();
   const bool is_new_return = std::exchange(last_return_, returned) != returned;
   for (auto& [session, origin] : origins_) {
     origin.absent = origin.absent || is_absent(origin);

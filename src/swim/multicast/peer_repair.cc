@@ -70,7 +70,7 @@ MessageIndex PeerRepair::complete_to(const ReceivedOrigin& origin) const {
            origin.complete_at < absence.until + return_skew &&
            !(origin.member && origin.member->name_hash() == absence.name_hash);
   };
-  if (std::ranges::any_of(context_.absences.all(), is_uncovered)) return 0;
+  if (std::ranges::any_of(table_.absences().all(), is_uncovered)) return 0;
   return origin.complete_to.value_or(0);
 }
 

@@ -165,7 +165,7 @@ void Publisher::start_round(TimePoint now) {
 Duration Publisher::ack_timeout(const Reader& reader) const {
   const Duration least = std::chrono::milliseconds{25};
   // The probes' estimate includes their repetitions, so loss inflates it.
-  const Duration round_trip = reader.pace.round_trip().value_or(context_.round_trip);
+  const Duration round_trip = reader.pace.round_trip().value_or(observed_.round_trip);
   const Duration measured = 3 * std::max(round_trip, context_.lateness);
   return std::max(least, std::min(measured, 2 * context_.config.ack_timeout));
 }

@@ -16,6 +16,7 @@
 
 #include "base/token_bucket.h"
 #include "swim/common/context.h"
+#include "swim/health/observations.h"
 #include "swim/multicast/burst_pacer.h"
 #include "swim/state/reader_pace.h"
 #include "swim/state/replicas.h"
@@ -24,8 +25,9 @@ namespace gossipod::swim {
 
 class Publisher {
  public:
-  Publisher(Context& context, const MemberTable& table, Replicas& replicas)
-      : context_{context}, table_{table}, replicas_{replicas} {}
+  Publisher(Context& context, const Observations& observed, const MemberTable& table,
+            Replicas& replicas)
+      : context_{context}, observed_{observed}, table_{table}, replicas_{replicas} {}
 
   // The member is new, or has just shown that it has replicated state.
   void greet(MemberIndex member);
@@ -85,6 +87,7 @@ class Publisher {
                                               MutableBytes out);
 
   Context& context_;
+  const Observations& observed_;
   const MemberTable& table_;
   Replicas& replicas_;
   std::vector<Reader> readers_;  // by member

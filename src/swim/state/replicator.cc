@@ -26,7 +26,7 @@ constexpr std::size_t ping_content_max = limits::packet_bytes_min / 2;
 
 Replicator::Replicator(const ReplicatorParts& parts, TimePoint now, Duration wall_clock)
     : ReplicatorParts{parts},
-      publisher_{context_, table_, replicas_},
+      publisher_{context_, observed_, table_, replicas_},
       finder_{context_, table_, replicas_, probes_, *this},
       puller_{{context_, table_, replicas_, exchanges_, publisher_, syncs_}, now} {
   table_.set_listener(this);

@@ -10,6 +10,7 @@
 #include <optional>
 #include <string_view>
 
+#include "swim/health/observations.h"
 #include "swim/state/own_map.h"
 #include "swim/state/publisher.h"
 #include "swim/state/pull_server.h"
@@ -25,6 +26,7 @@ struct ReplicatorParts {
   MemberTable& table_;
   Exchanges& exchanges_;
   Probes& probes_;
+  const Observations& observed_;
 };
 
 class Replicator final : private ReplicatorParts, private LivenessListener, private ProbeOwner {

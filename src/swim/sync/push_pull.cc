@@ -86,12 +86,12 @@ void PushPull::watch(TimePoint now) {
   // The seed of a very large cluster may serve joins for longer than it counts as a joiner.
   const bool serves = table_.size() > CatchUp::large_from && joined_by_at_ > now - join_gap_max;
   if (table_.size() > 1 && !catch_up_.is_joiner(now) && !serves) formation_.end();
-  const bool kept_before = context_.catching_up || context_.mass_start;
-  context_.catching_up = catch_up_.keeps_to_itself(table_.size());
-  context_.in_a_crowd = catch_up_.in_a_crowd(table_.size());
-  context_.mass_start = formation_.is_forming() && catch_up_.in_a_mass_join(table_.size());
-  had_mass_start_ = had_mass_start_ || context_.mass_start;
-  const bool kept = context_.catching_up || context_.mass_start;
+  const bool kept_before = phase_.catching_up || phase_.mass_start;
+  phase_.catching_up = catch_up_.keeps_to_itself(table_.size());
+  phase_.in_a_crowd = catch_up_.in_a_crowd(table_.size());
+  phase_.mass_start = formation_.is_forming() && catch_up_.in_a_mass_join(table_.size());
+  had_mass_start_ = had_mass_start_ || phase_.mass_start;
+  const bool kept = phase_.catching_up || phase_.mass_start;
   if (kept != kept_before) claims_.forget_newcomers();  // all ask, or have asked
   claims_.keep_to_ourselves(kept);
 }
@@ -500,7 +500,7 @@ std::optional<Error> PushPull::merge(TimePoint now, const Endpoint& from,
   const bool alone = table_.size() == 1 && remote.size() > told_on_up_to;
   const bool again = ours != nullptr && ours->again;
   // In a large burst others are told by who tells us, or will ask; but a joiner nobody knows yet.
-  const bool mass_start = context_.mass_start && formation_.is_forming();
+  const bool mass_start = phase_.mass_start && formation_.is_forming();
   const bool burst = (catch_up_.keeps_to_itself(table_.size()) || mass_start) && !remote.join();
   const bool common = again || burst || (ours != nullptr && alone);
   const std::uint64_t learned = claims_.learned();

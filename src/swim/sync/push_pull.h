@@ -28,6 +28,7 @@
 
 #include "swim/claims/claims.h"
 #include "swim/common/context.h"
+#include "swim/common/join_phase.h"
 #include "swim/members/comparison.h"
 #include "swim/members/member_table.h"
 #include "swim/sync/catch_up.h"
@@ -40,9 +41,10 @@ namespace gossipod::swim {
 
 class PushPull {
  public:
-  PushPull(Context& context, MemberTable& table, Claims& claims, Exchanges& exchanges,
-           const Comparison& comparison, ForgottenMembers& forgotten)
+  PushPull(Context& context, JoinPhase& phase, MemberTable& table, Claims& claims,
+           Exchanges& exchanges, const Comparison& comparison, ForgottenMembers& forgotten)
       : context_{context},
+        phase_{phase},
         table_{table},
         claims_{claims},
         exchanges_{exchanges},
@@ -187,6 +189,7 @@ class PushPull {
     std::vector<std::uint8_t> user_state;
   };
   Context& context_;
+  JoinPhase& phase_;
   MemberTable& table_;
   Claims& claims_;
   Exchanges& exchanges_;

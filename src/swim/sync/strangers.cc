@@ -27,7 +27,7 @@ void Strangers::on_deadline(TimePoint now) {
   if (join_at_ > now) return;
   join_at_ = never;
   // In a mass join, every node is pinged by members that it has not heard of yet.
-  if (table_.find(name_) || context_.leaving || context_.in_a_crowd || !joins_.take(now)) return;
+  if (table_.find(name_) || context_.leaving || phase_.in_a_crowd || !joins_.take(now)) return;
   push_pull_.dial(now, 0, {endpoint_, name_}, true);
   if (has_address_) return;
   transmitter_.queue(now, {.kind = Intention::Kind::indirect_ping,

@@ -27,6 +27,7 @@ struct StrangersParts {
   const MemberTable& table_;
   PushPull& push_pull_;
   Transmitter& transmitter_;
+  const JoinPhase& phase_;
 };
 
 class Strangers : private StrangersParts {

@@ -61,8 +61,8 @@ void StreamHandler::on_opened(StreamId stream) {
                        .source_port = self.endpoint().port,
                        .source_node = self.name(),
                        .keep = keep ? std::uint8_t{1} : std::uint8_t{0},
-                       .uptime = context_.history.has(exchange->peer->name()) ? uptime_query
-                                                                              : std::uint8_t{0},
+                       .uptime = observed_.history.has(exchange->peer->name()) ? uptime_query
+                                                                               : std::uint8_t{0},
                        .ends = ends,
                        .session = exchange->session});
       break;
@@ -178,7 +178,7 @@ std::optional<Error> StreamHandler::take_reply(TimePoint now, const Exchange& ex
   if (exchange.kind == Exchange::Kind::ping) {
     const auto* ack = std::get_if<wire::Ack>(&message);
     if (ack != nullptr && ack->sequence == exchange.sequence) {
-      if (ack->uptime > 0) context_.history.on_answer(now, exchange.peer->name(), uptime_of(*ack));
+      if (ack->uptime > 0) observed_.history.on_answer(now, exchange.peer->name(), uptime_of(*ack));
       if (exchange.asks == Exchange::Asks::support) probes_.on_stream_support(now, *ack);
       return std::nullopt;
     }

@@ -19,6 +19,7 @@
 
 #include "swim/detector/bonds.h"
 #include "swim/detector/responder.h"
+#include "swim/health/observations.h"
 #include "swim/sync/push_pull.h"
 #include "swim/sync/seeds.h"
 #include "swim/unicast/exchanges.h"
@@ -29,10 +30,12 @@ namespace gossipod::swim {
 
 class StreamHandler {
  public:
-  StreamHandler(Context& context, MemberTable& table, Exchanges& exchanges, PushPull& push_pull,
-                JoinRetries& join_retries, Seeds& seeds, Probes& probes, Responder& responder,
-                Bonds& bonds, UserMessages& user_messages, const Comparison& comparison)
+  StreamHandler(Context& context, Observations& observed, MemberTable& table, Exchanges& exchanges,
+                PushPull& push_pull, JoinRetries& join_retries, Seeds& seeds, Probes& probes,
+                Responder& responder, Bonds& bonds, UserMessages& user_messages,
+                const Comparison& comparison)
       : context_{context},
+        observed_{observed},
         table_{table},
         exchanges_{exchanges},
         push_pull_{push_pull},
@@ -89,6 +92,7 @@ class StreamHandler {
   static constexpr Duration answer_longest = std::chrono::milliseconds{50};
 
   Context& context_;
+  Observations& observed_;
   MemberTable& table_;
   Exchanges& exchanges_;
   PushPull& push_pull_;

@@ -34,7 +34,7 @@ SequenceNumber Probes::start(TimePoint now, ProbeOwner& owner, const IdentityRef
                      .helpers_at = plan.helpers_after ? now + *plan.helpers_after : never,
                      .repeat_at = after(plan.repeat_after),
                      .timeout_at = after(plan.timeout),
-                     .asks_uptime = context_.history.has(target->name())});
+                     .asks_uptime = observed_.history.has(target->name())});
   Probe& probe = probes_.back();
   if (plan.only_through) {
     ask(now, probe, {plan.only_through});
@@ -110,10 +110,10 @@ void Probes::measure(TimePoint now, const Probe& probe, Duration took) {
   if (!probe.plan.measures) return;
   const bool is_slow = took > context_.config.indirect_ack_timeout;
   if (context_.config.adaptive_ack_timeout) {
-    context_.history.set_round_trip(now, probe.target, is_slow ? took : Duration{0});
+    observed_.history.set_round_trip(now, probe.target, is_slow ? took : Duration{0});
   }
   if (is_slow) return;
-  Duration& usual = context_.round_trip;
+  Duration& usual = observed_.round_trip;
   usual = usual == Duration{0} ? took : usual + (took - usual) / 8;
 }
 
@@ -221,14 +221,14 @@ bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack)
   const bool is_direct = !probe.asked_helpers && !probe.plan.only_through;
   if (is_direct) table_.note_source(probe.target->endpoint(), arrival.from);
   const Endpoint sender = table_.sender_at(arrival.from);
-  context_.isolation.on_answer(now, sender, probe.started);
+  observed_.isolation.on_answer(now, sender, probe.started);
   const TimePoint arrived = std::max(arrival.at, probe.started);
   measure(now, probe, arrived - probe.started);
   probe.owner->on_ack(now, probe, arrived, ack.payload);
   if (!probe.asks_uptime) return true;
   // A relayed ack has no uptime either, but says nothing about the process.
   if (ack.uptime > 0 || (sender == probe.target->endpoint() && is_direct)) {
-    context_.history.on_answer(now, probe.target->name(), uptime_of(ack));
+    observed_.history.on_answer(now, probe.target->name(), uptime_of(ack));
   }
   return true;
 }
@@ -245,7 +245,7 @@ bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::Nack& nack
   if (helper == probe->helpers.end()) return true;
   helper->nacked = true;
   probe->bond_open = probe->bond_open || nack.refused == nack_bond_open;
-  context_.isolation.on_answer(now, table_.sender_at(from), probe->started);
+  observed_.isolation.on_answer(now, table_.sender_at(from), probe->started);
   probe->owner->on_evidence(now, Probe{*probe});
   return true;
 }
@@ -258,7 +258,7 @@ void Probes::on_stream_opened(SequenceNumber sequence) {
 void Probes::on_stream_ack(TimePoint now, SequenceNumber sequence) {
   Probe* const found = find_valid(now, sequence);
   if (found == nullptr) return;
-  context_.isolation.on_answer(now, found->target->endpoint(), found->started);
+  observed_.isolation.on_answer(now, found->target->endpoint(), found->started);
   found->stream_acked = true;
   measure(now, *found, now - found->stream_at);
   if (found->plan.awaits_datagram && found->timeout_at != never) {

@@ -20,6 +20,7 @@
 
 #include "swim/common/context.h"
 #include "swim/gossip/transmitter.h"
+#include "swim/health/observations.h"
 #include "swim/members/comparison.h"
 #include "swim/members/member_table.h"
 #include "swim/unicast/exchanges.h"
@@ -115,6 +116,7 @@ struct ProbesParts {
   const Comparison& comparison_;
   Transmitter& transmitter_;
   Exchanges& exchanges_;
+  Observations& observed_;
 };
 
 class Probes : private ProbesParts {

@@ -47,7 +47,9 @@ class Member {
   Counters counters;
   Context context;
   MemberTable table{*context.pool, context.rng};
-  ProbeSchedule schedule{context, table};
+  Observations observed{context};
+  JoinPhase phase;
+  ProbeSchedule schedule{context, observed, phase, table};
   TimePoint turn{};
 };
 
@@ -167,7 +169,9 @@ TEST(ProbeSchedule, IsInactiveWithoutAWallClock) {
       .local = {}, .pool = std::make_shared<IdentityPool>(1), .counters = &counters};
   Context context{Config{}, given};
   const MemberTable table{*context.pool, context.rng};
-  ProbeSchedule schedule{context, table};
+  Observations observed{context};
+  JoinPhase phase;
+  ProbeSchedule schedule{context, observed, phase, table};
   EXPECT_FALSE(schedule.holds());
   schedule.on_wall_clock(5s);
   EXPECT_TRUE(schedule.holds());
