@@ -38,7 +38,7 @@
 #include "swim/unicast/exchanges.h"
 #include "swim/unicast/probes.h"
 #include "swim/unicast/user_messages.h"
-#include "wire/name_trailer.h"
+#include "wire/nack_meaning.h"
 
 namespace gossipod::swim {
 
@@ -280,17 +280,20 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
       if (known) return;
       p.context.reporter.count(Counter::drop_unexpected);
     }
-    void operator()(const wire::Nack& m) const {
-      if (!m.state_frame.empty()) {
-        if (p.state) p.state->on_frame(now, arrival.from, m.state_frame);
-        return;
-      }
-      if (p.broadcasts.on_nack(now, arrival, m)) return;
-      if (const std::string_view name = wire::checked_name(m.sender_name); !name.empty()) {
-        return wire::names_a_datagram(m.announced)
-                   ? p.user_messages.on_announcement(now, arrival, m.announced, name)
-                   : p.broadcasts.on_announcement(now, arrival, m.announced, name);
-      }
+    void operator()(const wire::Nack& m) const { std::visit(*this, wire::classify(m)); }
+    void operator()(const wire::StateBytes& m) const {
+      if (p.state) p.state->on_frame(now, arrival.from, m.frame);
+    }
+    void operator()(const wire::MulticastBytes& m) const { p.broadcasts.on_frame(now, arrival, m); }
+    void operator()(const wire::BroadcastMarker& m) const {
+      p.broadcasts.on_marker(now, arrival, m);
+    }
+    void operator()(const wire::NameTrailer& m) const {
+      return wire::names_a_datagram(m.number)
+                 ? p.user_messages.on_announcement(now, arrival, m.number, m.name)
+                 : p.broadcasts.on_announcement(now, arrival, m.number, m.name);
+    }
+    void operator()(const wire::ProbeNack& m) const {
       p.context.reporter.count(Counter::nacks_received);
       p.compare(now, p.prober.asked_helper(m.sequence, sender), arrival.from, m.digest);
       if (p.probes.on_nack(now, arrival.from, m)) return;

@@ -2,6 +2,7 @@
 
 #include <string>
 #include <type_traits>
+#include "wire/nack_meaning.h"
 
 namespace gossipod::swim {
 namespace {
@@ -20,14 +21,22 @@ Fields summary_of(const wire::IndirectPing& m) {
   return {"PING-REQ", m.node, m.sequence.value(), "sequence"};
 }
 Fields summary_of(const wire::Ack& m) { return {"ACK", {}, m.sequence.value(), "sequence"}; }
+Fields summary_of(const wire::ProbeNack& m) { return {"NACK", {}, m.sequence.value(), "sequence"}; }
+Fields summary_of(const wire::MulticastBytes& m) {
+  return {"MULTICAST", {}, m.frame.size(), "bytes"};
+}
+Fields summary_of(const wire::StateBytes& m) { return {"STATE", {}, m.frame.size(), "bytes"}; }
+Fields summary_of(const wire::NameTrailer& m) {
+  return {"NAME", m.name, static_cast<std::uint64_t>(m.number), "id"};
+}
+Fields summary_of(const wire::BroadcastMarker& m) {
+  return {"BROADCAST USER",
+          {},
+          static_cast<std::uint64_t>(m.number != 0 ? m.number : m.short_id),
+          "id"};
+}
 Fields summary_of(const wire::Nack& m) {
-  if (!m.frame.empty()) return {"MULTICAST", {}, m.frame.size(), "bytes"};
-  if (!m.state_frame.empty()) return {"STATE", {}, m.state_frame.size(), "bytes"};
-  const std::int64_t id = m.broadcast != 0 ? m.broadcast : m.broadcast_id;
-  if (id == 0 && !m.sender_name.empty())
-    return {"NAME", m.sender_name, static_cast<std::uint64_t>(m.announced), "id"};
-  if (id == 0) return {"NACK", {}, m.sequence.value(), "sequence"};
-  return {"BROADCAST USER", {}, static_cast<std::uint64_t>(id), "id"};
+  return std::visit([](const auto& one) { return summary_of(one); }, wire::classify(m));
 }
 Fields summary_of(const wire::Suspect& m) {
   return {"BROADCAST SUSPECT", m.node, m.incarnation.value(), "incarnation"};

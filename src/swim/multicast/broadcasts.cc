@@ -119,27 +119,19 @@ bool Broadcasts::gossip(TimePoint now, const GossipedBroadcast& broadcast) {
 
 // --- Receiving by gossip
 
-bool Broadcasts::on_nack(TimePoint now, const Arrival& arrival, const wire::Nack& nack) {
-  const std::string_view name = wire::checked_name(nack.sender_name);
-  if (!nack.frame.empty()) {
-    if (comparison_.on()) {
-      open_multicast().on_frame(now, arrival, nack.frame, name);
-    } else {
-      origins_.on_frame(table_, nack.frame, name);
-    }
-    return true;
-  }
-  if (nack.broadcast == 0 && nack.broadcast_id == 0) return false;
+void Broadcasts::on_marker(TimePoint now, const Arrival& arrival,
+                           const wire::BroadcastMarker& marker) {
   marker_ = {arrival.from,
              arrival.at,
-             nack.broadcast,
-             static_cast<std::uint32_t>(nack.broadcast_id),
-             {wire::decode_age(std::min(arrival.at, now), nack.age), {}, std::string{name}}};
-  if (wire::decode_message_id(nack.message_id)) {
-    marker_.provenance.message_id = as_text(nack.message_id);
+             marker.number,
+             static_cast<std::uint32_t>(marker.short_id),
+             {wire::decode_age(std::min(arrival.at, now), marker.age),
+              {},
+              std::string{marker.origin_name}}};
+  if (wire::decode_message_id(marker.message_id)) {
+    marker_.provenance.message_id = as_text(marker.message_id);
   }
   if (marker_.id != 0) comparison_.on_short_mark(arrival.from);
-  return true;
 }
 
 bool Broadcasts::on_user_message(TimePoint now, const Arrival& arrival, Bytes payload) {
@@ -265,6 +257,12 @@ void Broadcasts::keep(TimePoint now, const GossipedBroadcast& broadcast,
 }
 
 // --- Receiving by multicast
+
+void Broadcasts::on_frame(TimePoint now, const Arrival& arrival,
+                          const wire::MulticastBytes& bytes) {
+  if (!comparison_.on()) return origins_.on_frame(table_, bytes.frame, bytes.origin_name);
+  open_multicast().on_frame(now, arrival, bytes.frame, bytes.origin_name);
+}
 
 void Broadcasts::on_multicast(TimePoint now, const ReceivedOrigin& origin, std::int64_t number,
                               const StoredMessage& message) {

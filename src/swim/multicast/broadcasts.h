@@ -24,6 +24,7 @@
 #include "swim/members/comparison.h"
 #include "swim/multicast/multicast.h"
 #include "swim/multicast/origin_names.h"
+#include "wire/nack_meaning.h"
 
 namespace gossipod::swim {
 
@@ -55,8 +56,8 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
   [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy() { return gossip_copies_.pop(); }
 
   // --- Input
-  // Returns false if the nack is neither a marker nor a frame.
-  bool on_nack(TimePoint now, const Arrival& arrival, const wire::Nack& nack);
+  void on_frame(TimePoint now, const Arrival& arrival, const wire::MulticastBytes& bytes);
+  void on_marker(TimePoint now, const Arrival& arrival, const wire::BroadcastMarker& marker);
   void on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
                        std::string_view name);
   void on_ping(const wire::Ping& ping) {

@@ -233,7 +233,7 @@ bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack)
   return true;
 }
 
-bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::Nack& nack) {
+bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::ProbeNack& nack) {
   Probe* const probe = find_valid(now, nack.sequence);
   if (probe == nullptr) return false;
   auto helper = std::ranges::find_if(

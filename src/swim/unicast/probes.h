@@ -24,6 +24,7 @@
 #include "swim/members/comparison.h"
 #include "swim/members/member_table.h"
 #include "swim/unicast/exchanges.h"
+#include "wire/nack_meaning.h"
 
 namespace gossipod::swim {
 
@@ -140,7 +141,7 @@ class Probes : private ProbesParts {
 
   // --- Replies. These return false if no probe has the sequence number.
   bool on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack);
-  bool on_nack(TimePoint now, const Endpoint& from, const wire::Nack& nack);
+  bool on_nack(TimePoint now, const Endpoint& from, const wire::ProbeNack& nack);
   void on_stream_opened(SequenceNumber sequence);
   void on_stream_ack(TimePoint now, SequenceNumber sequence);
   void on_stream_support(TimePoint now, const wire::Ack& ack);
