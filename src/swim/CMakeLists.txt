@@ -5,8 +5,9 @@ gossipod_layer(swim UNIT protocol
           members/comparison.cc members/identity.cc members/member_table.cc
           members/recent_changes.cc members/reconnect.cc
           health/history.cc
-          gossip/dissemination.cc gossip/outgoing_names.cc gossip/piggyback.cc
-          gossip/recent_broadcasts.cc gossip/retransmission.cc gossip/transmitter.cc
+          gossip/dissemination.cc gossip/gossip_schedule.cc gossip/outgoing_names.cc
+          gossip/piggyback.cc gossip/recent_broadcasts.cc gossip/retransmission.cc
+          gossip/transmitter.cc
           unicast/exchanges.cc unicast/probes.cc unicast/user_messages.cc
           claims/claim_checks.cc claims/claims.cc claims/moving.cc claims/refutation.cc
           claims/stale_claims.cc claims/suspicions.cc

@@ -64,7 +64,8 @@ struct Node::Parts {
     context.started = now;
     claims.begin(now, own_identity(config, *context.pool, told, config.metadata),
                  given.incarnation);
-    transmitter.begin(now);
+    transmitter.begin();
+    gossip.begin(now);
     dissemination.names().begin(context.config.name, given.layer_message_types);
     prober.begin(now);
     push_pull.begin(now);
@@ -98,7 +99,7 @@ struct Node::Parts {
     return std::min({prober.next_deadline(), probes.next_deadline(), detector.next_deadline(),
                      observed.isolation.next_deadline(), observed.history.next_deadline(),
                      responder.next_deadline(), claims.next_deadline(), push_pull.next_deadline(),
-                     transmitter.next_deadline(), reconnect.next_deadline(), seeds.next_deadline(),
+                     gossip.next_deadline(), reconnect.next_deadline(), seeds.next_deadline(),
                      reaper.next_deadline(), streams.next_deadline(), join_retries.next_deadline(),
                      strangers.next_deadline(), exchanges.next_deadline(),
                      broadcasts.next_deadline(), state ? state->next_deadline() : never,
@@ -145,7 +146,7 @@ struct Node::Parts {
       context.leaving = true;
       return context.done(operation);
     }
-    transmitter.on_input(now);
+    gossip.on_input(now);
     IdentityRef from = claims.leave(now, by);
     if (!departure) {
       departure = std::make_unique<Departure>(
@@ -203,15 +204,16 @@ struct Node::Parts {
   BroadcastLog broadcast_log;
   RecentBroadcasts recent_broadcasts{broadcast_log};
   Piggyback piggyback{{context, table, dissemination, changes, comparison, recent_broadcasts}};
+  GossipSchedule gossip{{context, table, dissemination, comparison, piggyback, phase}};
   Transmitter transmitter{
-      {context, table, dissemination, comparison, recent_broadcasts, piggyback, observed, phase}};
+      {context, table, dissemination, comparison, recent_broadcasts, piggyback, observed, gossip}};
   Exchanges exchanges{context, table, reconnect};
   Probes probes{{context, table, comparison, transmitter, exchanges, observed}};
   ForgottenMembers forgotten{context, table, claims, probes};
   Reaper reaper{context, table, dissemination, forgotten};
   PushPull push_pull{context, phase, table, claims, exchanges, comparison, forgotten};
   JoinRetries join_retries{{context, claims, exchanges, transmitter}};
-  Detector detector{{context, table, claims, comparison, transmitter, push_pull, probes, observed}};
+  Detector detector{{context, table, claims, comparison, gossip, push_pull, probes, observed}};
   Prober prober{{context, table, reaper, probes, detector, observed, phase}};
   Bonds bonds{{context, table, comparison, detector, exchanges, phase}};
   IsolationWatch isolation_watch{{context, table, reconnect, push_pull, detector, observed, phase}};
@@ -330,7 +332,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
   p.skips_packet = p.skips_packet && arrival.piggyback;
   if (p.skips_packet) return;
   if (!arrival.piggyback) p.responder.on_datagram();
-  p.transmitter.on_input(now);
+  p.gossip.on_input(now);
   const Endpoint sender = p.sender_watch.identify(now, arrival.from, message, arrival.piggyback);
   std::visit(Route{p, now, arrival, sender}, message);
   p.sender_watch.on_message(now, sender, message, arrival.piggyback);
@@ -348,7 +350,7 @@ void Node::on_stream_opened(TimePoint now, StreamId stream) {
 void Node::on_stream_message(TimePoint now, StreamId stream, const Endpoint& from,
                              const wire::StreamMessage& message) {
   Parts& p = *parts_;
-  p.transmitter.on_input(now);
+  p.gossip.on_input(now);
   p.sender_watch.on_stream_message(now, stream, from, message);
   if (const auto* ping = std::get_if<wire::Ping>(&message)) p.broadcasts.on_ping(*ping);
   if (!p.state || !p.state->on_stream_message(now, stream, message)) {
@@ -361,7 +363,7 @@ void Node::on_stream_refused(TimePoint, StreamId stream) { parts_->streams.on_re
 
 void Node::on_stream_closed(TimePoint now, StreamId stream, const Error* why) {
   Parts& p = *parts_;
-  p.transmitter.on_input(now);
+  p.gossip.on_input(now);
   if (!p.state || !p.state->on_stream_closed(now, stream, why))
     p.streams.on_closed(now, stream, why);
   p.settle(now);
@@ -372,7 +374,7 @@ void Node::on_deadline(TimePoint now) {
   const TimePoint due = next_deadline();
   if (due > now) return;
   p.last_turn = now;
-  p.transmitter.on_input(now);
+  p.gossip.on_input(now);
   const Config& config = p.context.config;
   p.context.on_turn(std::min<Duration>(now - due, config.ack_timeout / 2));
   if (config.excuse_late_turns && now - due > config.ack_timeout) p.excuse(now, now - due);
@@ -394,7 +396,7 @@ void Node::on_deadline(TimePoint now) {
   if (const IdentityRef lost = p.reconnect.poll(now)) p.streams.greet(now, lost);
   while (const auto seed = p.seeds.poll(now)) p.push_pull.dial(now, 0, {*seed, {}}, true);
   p.broadcasts.on_deadline(now);
-  p.transmitter.on_deadline(now);
+  p.gossip.on_deadline(now);
   p.settle(now);
   p.settle_departure(now);
 }
@@ -448,7 +450,7 @@ void Node::set_metadata(TimePoint now, OperationId operation, std::string_view m
     return p.context.done(operation,
                           Error{Errc::stopped, "metadata", "this node has left the cluster"});
   }
-  p.transmitter.on_input(now);
+  p.gossip.on_input(now);
   const Endpoint endpoint = p.claims.self()->endpoint();
   const bool alone = p.alone();
   p.claims.announce(now, own_identity(p.context.config, *p.context.pool, endpoint, metadata),
@@ -461,7 +463,7 @@ void Node::move(TimePoint now, OperationId operation, const Endpoint& to) {
   Parts& p = *parts_;
   const Identity& self = *p.claims.self();
   if (p.context.leaving || to == self.endpoint()) return p.context.done(operation);
-  p.transmitter.on_input(now);
+  p.gossip.on_input(now);
   p.context.answers_find_us = false;
   p.prober.begin(now);
   p.claims.move(now, moved(self, *p.context.pool, to), operation);
@@ -482,7 +484,7 @@ void Node::broadcast(TimePoint now, OperationId operation, Bytes payload) {
 }
 
 Result<void> Node::try_broadcast(TimePoint now, Bytes payload) {
-  parts_->transmitter.on_input(now);
+  parts_->gossip.on_input(now);
   return parts_->broadcasts.broadcast(now, payload);
 }
 
@@ -495,19 +497,19 @@ void Node::begin_draining(TimePoint refuse_from) { parts_->broadcasts.begin_drai
 void Node::end_draining() { parts_->broadcasts.end_draining(); }
 
 Result<void> Node::multicast(TimePoint now, Bytes payload, const MulticastOptions& options) {
-  parts_->transmitter.on_input(now);
+  parts_->gossip.on_input(now);
   return parts_->broadcasts.multicast(now, payload, options);
 }
 
 std::optional<GossipCopy> Node::poll_gossip_copy() { return parts_->broadcasts.poll_gossip_copy(); }
 
 void Node::on_gossip_copy(TimePoint now, const GossipCopy& copy) {
-  parts_->transmitter.on_input(now);
+  parts_->gossip.on_input(now);
   parts_->broadcasts.on_gossip_copy(now, copy);
 }
 
 bool Node::ask_for_message(TimePoint now, Bytes id) {
-  parts_->transmitter.on_input(now);
+  parts_->gossip.on_input(now);
   return parts_->broadcasts.ask_for_message(now, id);
 }
 
@@ -567,7 +569,7 @@ void Node::ping_at(TimePoint now, OperationId operation, const Peer& peer) {
 
 void Node::remove(TimePoint now, OperationId operation, std::string_view name) {
   Parts& p = *parts_;
-  p.transmitter.on_input(now);
+  p.gossip.on_input(now);
   const bool removed = p.claims.remove(now, name);
   p.context.done(operation, removed ? std::nullopt : std::optional{unknown_member(name)});
   p.settle(now);

@@ -285,7 +285,7 @@ void Detector::on_refusal(TimePoint now, Case& one, MemberIndex member) {
     return wait(one, State::refused, now + std::min(time / 3, context_.config.probing_interval));
   }
   // If the suspicion cannot be sent immediately, allow more time for the refutation.
-  if (!transmitter_.can_hurry(now)) {
+  if (!gossip_.can_hurry(now)) {
     one.dead_at = std::max<TimePoint>(one.dead_at, now + refusal_time_when_busy);
   }
   one.dead_at = std::max(one.dead_at, now);

@@ -20,7 +20,7 @@
 
 #include "swim/claims/claims.h"
 #include "swim/common/context.h"
-#include "swim/gossip/transmitter.h"
+#include "swim/gossip/gossip_schedule.h"
 #include "swim/health/observations.h"
 #include "swim/health/stall_shift.h"
 #include "swim/members/comparison.h"
@@ -35,7 +35,7 @@ struct DetectorParts {
   MemberTable& table_;
   Claims& claims_;
   Comparison& comparison_;
-  const Transmitter& transmitter_;
+  const GossipSchedule& gossip_;
   PushPull& push_pull_;
   Probes& probes_;
   Observations& observed_;

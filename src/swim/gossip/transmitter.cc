@@ -4,22 +4,15 @@
 
 #include <algorithm>
 
-#include "swim/common/formulas.h"
 #include "swim/common/state_digest.h"
 #include "swim/common/trace.h"
 
 namespace gossipod::swim {
 
-void Transmitter::begin(TimePoint now) {
+void Transmitter::begin() {
   intentions_.reserve(owed_when_idle);
-  at_once_.begin_empty(now);  // many may start together: they learn more than they can tell
   // Anything that is not predictable: a stranger who could guess it could answer for others.
   next_sequence_ = static_cast<std::uint32_t>(context_.rng.next());
-  const Duration interval = context_.config.gossip_interval;
-  if (context_.gossips()) {
-    // Anywhere in the interval: nodes started together do not tick together.
-    gossip_at_ = tick_after(now, context_.rng.below(interval), interval);
-  }
 }
 
 void Transmitter::queue(TimePoint now, Intention intention) {
@@ -28,127 +21,6 @@ void Transmitter::queue(TimePoint now, Intention intention) {
   if (full) return context_.drop_overload(now);
   user_bytes_ += intention.payload.size();
   intentions_.push(std::move(intention));
-}
-
-void Transmitter::skip_to(TimePoint now) {
-  if (gossip_at_ > now) return;
-  const Duration interval = context_.config.gossip_interval;
-  gossip_at_ += interval * ((now - gossip_at_) / interval + 1);
-}
-
-void Transmitter::on_input(TimePoint now) {
-  if (piggyback_.has_gossip() && table_.size() > 1) return;
-  skip_to(now);
-  // It was no deadline meanwhile, so we are not late for it.
-  if (context_.delegate != nullptr) hurry_at_ = std::max(hurry_at_, now);
-}
-
-void Transmitter::on_deadline(TimePoint now) {
-  if (hurry_at_ <= now) {
-    hurry(now);
-  }
-  if (gossip_at_ > now) return;
-  skip_to(now);
-  // What has just been told at once was this interval's share.
-  const bool told = told_at_ > now - context_.config.gossip_interval && !context_.leaving;
-  if (piggyback_.has_gossip() && !told) choose_listeners(now);
-}
-
-bool Transmitter::hears_gossip(TimePoint now, MemberIndex member) const {
-  const Row& row = table_[member];
-  if (member == context_.self || !row.identity) return false;
-  // All others have left as well, lately perhaps: who leaves with us may still wait for our
-  // goodbye.
-  const bool last = context_.leaving && table_.live() == 0;
-  if (last) return true;
-  // If we were wrongly accused and all others seem to have left, that may be wrong too. Nobody else
-  // could hear our refutation, and they would never contact us again.
-  if (row.state == MemberState::left) {
-    return !context_.leaving && table_.count(MemberState::alive) == 1 &&
-           context_.refuted_at > now - context_.config.gossip_to_the_dead;
-  }
-  // The dead are told for a while, so that those who are not dead hear of it and refute.
-  return row.state != MemberState::dead || now - row.changed <= context_.config.gossip_to_the_dead;
-}
-
-// Mostly those who do not compare: they never notice what they have missed. One of the others, who
-// meet few to compare with where most do not.
-template <class Lacks>
-void Transmitter::choose_who_lacks(Lacks lacks) {
-  const std::uint32_t count = context_.config.gossip_nodes;
-  // In a mass start all members compare, but finding one that is known to would take O(n) draws.
-  if (comparison_.repairs_quickly() || phase_.mass_start) {
-    return table_.pick(count, lacks, gossip_to_);
-  }
-  const auto compares = [&](MemberIndex member) { return comparison_.compares(member); };
-  table_.pick(
-      count, [&](MemberIndex m) { return lacks(m) && compares(m); }, others_);
-  table_.pick(
-      count, [&](MemberIndex m) { return lacks(m) && !compares(m); }, gossip_to_);
-  if (!others_.empty() && gossip_to_.size() == count) gossip_to_.pop_back();
-  for (const MemberIndex member : others_) {
-    if (gossip_to_.size() < count) gossip_to_.push_back(member);
-  }
-}
-
-void Transmitter::choose_listeners(TimePoint now) {
-  const auto hears = [&](MemberIndex member) { return hears_gossip(now, member); };
-  const std::uint32_t count = context_.config.gossip_nodes;
-  if (!context_.config.eager_gossip) return table_.pick(count, hears, gossip_to_);
-  const auto lacks = [&](MemberIndex member) {
-    return hears(member) && dissemination_.lacks_something(member, all_knew_);
-  };
-  // What is in a delegate's queue we cannot see: so anybody may lack some of it.
-  gossip_to_.clear();
-  if (!piggyback_.delegate_waits()) choose_who_lacks(lacks);
-  if (gossip_to_.empty() && !dissemination_.empty()) {
-    // Few are left, if any: they are not found by chance.
-    const auto& all = table_.order();
-    const auto last = std::ranges::find_if(all, lacks);
-    if (last != all.end()) {
-      gossip_to_.push_back(*last);
-    } else if (std::ranges::any_of(all, hears)) {  // else who comes next will be told
-      dissemination_.finish_what_all_know(comparison_.repairs_quickly());
-      if (!dissemination_.empty()) choose_who_lacks(lacks);
-    }
-  }
-  if (piggyback_.delegate_waits()) table_.pick(count, hears, gossip_to_);
-}
-
-void Transmitter::tell_at_once(TimePoint now, std::uint32_t urgent) {
-  if (urgent > 0) {
-    hurries_ = std::max(hurries_, urgent);
-    if (now - told_at_ > calm) breath_ = breath;
-    if (hurry_at_ == never) hurry_at_ = std::max(now, told_at_ + breath_);
-    if (hurry_at_ <= now) hurry(now);
-  } else if (now - told_at_ >= context_.config.gossip_interval && dissemination_.size() <= few) {
-    // Where very much happens the ticks pack it into few packets.
-    choose_who_hears_at_once(now, at_once_);
-  }
-}
-
-void Transmitter::hurry(TimePoint now) {
-  choose_who_hears_at_once(now, urgent_);
-  --hurries_;
-  hurry_at_ = hurries_ > 0 && !gossip_to_.empty() ? now + breath_ : never;
-  // Where many die the packets get fewer and fuller.
-  breath_ = std::min<Duration>(2 * breath_, context_.config.gossip_interval);
-}
-
-void Transmitter::choose_who_hears_at_once(TimePoint now, TokenBucket& credit) {
-  if (!credit.covers(now, told_at_once)) return;
-  const auto lacks = [&](MemberIndex member) {
-    return !is_gone(table_[member].state) && member != context_.self &&
-           (delegate_news_ || dissemination_.lacks_something(member));
-  };
-  table_.pick(told_at_once, lacks, gossip_to_);
-  credit.spend(now, static_cast<std::uint32_t>(gossip_to_.size()));
-  if (!gossip_to_.empty()) told_at_ = now;
-}
-
-TimePoint Transmitter::next_deadline() const {
-  if (table_.size() == 1) return never;  // there is nobody to gossip to
-  return piggyback_.has_gossip() ? std::min(gossip_at_, hurry_at_) : never;
 }
 
 std::optional<Transmit> Transmitter::poll(TimePoint now, MutableBytes out) {
@@ -171,15 +43,7 @@ std::optional<Transmit> Transmitter::write_next(TimePoint now, MutableBytes out)
     if (polled_->kind == Intention::Kind::difference) continue;  // there is none by now
     context_.reporter.count(Counter::packets_not_sent);  // it does not fit the room that was lent
   }
-  const std::uint32_t urgent = dissemination_.take_urgent();
-  if (context_.delegate != nullptr) {
-    on_input(now);
-    delegate_news_ = piggyback_.ask_delegate();
-  }
-  const bool fresh = dissemination_.take_fresh() || delegate_news_;
-  if (fresh && context_.config.eager_gossip && context_.gossips()) {
-    if (gossip_to_.empty()) tell_at_once(now, urgent);
-  }
+  schedule_.check_for_news(now);
   auto gossip =
       context_.config.level == Level::basic ? write_direct(now, out) : write_gossip(now, out);
   context_.reporter.count(Counter::gossip_dropped, dissemination_.take_dropped());
@@ -362,20 +226,12 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
 }
 
 std::optional<Transmit> Transmitter::write_gossip(TimePoint now, MutableBytes out) {
-  while (!gossip_to_.empty()) {
-    const MemberIndex member = gossip_to_.back();
-    const Row& row = table_[member];
-    gossip_to_.pop_back();
-    if (!row.identity) continue;  // forgotten since it was chosen
+  while (const auto member = schedule_.poll()) {
+    if (!table_[*member].identity) continue;  // forgotten since it was chosen
     wire::PacketBuilder packet{out};
-    piggyback_.on_gossip(now, packet, member);
-    all_knew_ = packet.parts() == 0;
-    if (all_knew_) continue;
-    polled_.emplace();
-    polled_->peer = row.identity;
-    return Transmit{.to = {row.identity->endpoint(), polled_->peer->name()},
-                    .bytes = packet.finish(),
-                    .wants_crc = wants_crc(row.identity)};
+    piggyback_.on_gossip(now, packet, *member);
+    schedule_.on_packet(packet.parts() == 0);
+    if (packet.parts() > 0) return finish_for(*member, packet);
   }
   return std::nullopt;
 }
@@ -396,8 +252,12 @@ std::optional<Transmit> Transmitter::write_direct(TimePoint now, MutableBytes ou
   }
   if (!member) return std::nullopt;
   context_.reporter.count(Counter::messages_sent);
+  return finish_for(*member, packet);
+}
+
+Transmit Transmitter::finish_for(MemberIndex member, wire::PacketBuilder& packet) {
   polled_.emplace();
-  polled_->peer = table_[*member].identity;
+  polled_->peer = table_[member].identity;
   return Transmit{.to = {polled_->peer->endpoint(), polled_->peer->name()},
                   .bytes = packet.finish(),
                   .wants_crc = wants_crc(polled_->peer)};

@@ -2,10 +2,6 @@
 // answer that one); nothing is encoded before the packet is asked for, so that it carries the
 // freshest gossip.
 //
-// It also keeps the gossip tick: for claims that no ping happens to carry. What we have just
-// learned leaves at once, to a few, unless much is learned: then the tick packs it into fewer
-// packets.
-//
 // Threads: none. Allocates: when queues grow; they keep their memory.
 #pragma once
 
@@ -15,10 +11,10 @@
 #include <optional>
 #include <vector>
 
-#include "base/token_bucket.h"
 #include "swim/common/context.h"
 #include "swim/common/multicast_support.h"
 #include "swim/gossip/dissemination.h"
+#include "swim/gossip/gossip_schedule.h"
 #include "swim/gossip/piggyback.h"
 #include "swim/gossip/recent_broadcasts.h"
 #include "swim/health/observations.h"
@@ -73,22 +69,16 @@ struct TransmitterParts {
   RecentBroadcasts& broadcasts_;
   Piggyback& piggyback_;
   const Observations& observed_;
-  const JoinPhase& phase_;
+  GossipSchedule& schedule_;
 };
 
 class Transmitter : private TransmitterParts {
  public:
   explicit Transmitter(const TransmitterParts& parts) : TransmitterParts{parts} {}
 
-  void begin(TimePoint now);
-  // An accusation would leave at once, now.
-  [[nodiscard]] bool can_hurry(TimePoint now) const { return urgent_.covers(now, told_at_once); }
+  void begin();
   // Counted and dropped if we owe too much already.
   void queue(TimePoint now, Intention intention);
-  // Before an input changes anything: an idle gossip tick keeps its phase without ever firing.
-  void on_input(TimePoint now);
-  void on_deadline(TimePoint now);
-  [[nodiscard]] TimePoint next_deadline() const;
 
   [[nodiscard]] std::optional<Transmit> poll(TimePoint now, MutableBytes out);
   [[nodiscard]] SequenceNumber next_sequence() { return SequenceNumber{next_sequence_++}; }
@@ -97,21 +87,6 @@ class Transmitter : private TransmitterParts {
   // A ping of our own, and the acks of as many pings as may come in one turn where nothing happens.
   static constexpr std::size_t owed_when_idle = 4;
 
-  // To how many members we tell at once what we have just learned.
-  static constexpr std::uint32_t told_at_once = 5;
-  static constexpr std::size_t few = 8;  // things that are queued then, at most
-  // Between two packets of what cannot wait, at first, and again after a while without.
-  static constexpr Duration breath = std::chrono::milliseconds{10};
-  static constexpr Duration calm = std::chrono::milliseconds{150};
-
-  [[nodiscard]] bool hears_gossip(TimePoint now, MemberIndex member) const;
-  void choose_listeners(TimePoint now);
-  template <class Lacks>
-  void choose_who_lacks(Lacks lacks);
-  void tell_at_once(TimePoint now, std::uint32_t urgent);
-  void choose_who_hears_at_once(TimePoint now, TokenBucket& credit);
-  void hurry(TimePoint now);
-  void skip_to(TimePoint now);
   template <class M>
   [[nodiscard]] M asked_by_us(M message, const Intention& intention) const;
   // The number at which a suspect is to hear with its ping that it is one.
@@ -120,6 +95,7 @@ class Transmitter : private TransmitterParts {
   Transmit write(TimePoint now, const Intention& intention, MutableBytes out);
   std::optional<Transmit> write_gossip(TimePoint now, MutableBytes out);
   std::optional<Transmit> write_direct(TimePoint now, MutableBytes out);
+  Transmit finish_for(MemberIndex member, wire::PacketBuilder& packet);
   // With what we believe and have heard, if that fits.
   void add_ping(TimePoint now, wire::PacketBuilder& packet, const Intention& intention);
   void add_ack(TimePoint now, wire::PacketBuilder& packet, const Intention& intention);
@@ -129,17 +105,6 @@ class Transmitter : private TransmitterParts {
 
   Fifo<Intention> intentions_;
   std::optional<Intention> polled_;  // keeps alive what the last Transmit borrows
-  std::vector<MemberIndex> gossip_to_;
-  std::vector<MemberIndex> others_;  // scratch
-  TimePoint gossip_at_ = never;
-  TimePoint told_at_{};         // when something left at once
-  TimePoint hurry_at_ = never;  // the next packets of what cannot wait
-  Duration breath_ = breath;
-  std::uint32_t hurries_ = 0;                               // so often yet
-  bool all_knew_ = false;                                   // whom we chose last for gossip
-  bool delegate_news_ = false;                              // which anybody may lack
-  TokenBucket at_once_{40, std::chrono::milliseconds{60}};  // packets
-  TokenBucket urgent_{150, std::chrono::milliseconds{60}};  // the same, of life and death
   std::size_t user_bytes_ = 0;
   std::uint32_t next_sequence_ = 0;
 };
