@@ -6,8 +6,8 @@ gossipod_layer(swim UNIT protocol
           members/recent_changes.cc members/reconnect.cc
           health/history.cc
           gossip/dissemination.cc gossip/gossip_schedule.cc gossip/outgoing_names.cc
-          gossip/piggyback.cc gossip/recent_broadcasts.cc gossip/retransmission.cc
-          gossip/transmitter.cc
+          gossip/piggyback.cc gossip/recent_broadcasts.cc gossip/transmitter.cc
+          gossip/user_queue.cc
           unicast/exchanges.cc unicast/probes.cc unicast/user_messages.cc
           claims/claim_checks.cc claims/claims.cc claims/moving.cc claims/refutation.cc
           claims/stale_claims.cc claims/suspicions.cc

@@ -195,18 +195,19 @@ struct Node::Parts {
   JoinPhase phase;
   Suspicions suspicions;
   Dissemination dissemination{table, context.config.level};
+  DirectGossip direct{context, table, dissemination};
   Reconnect reconnect{context};
   Seeds seeds{context, table, !retries_seeds};
   RecentChanges changes;
   Comparison comparison{context, phase, table, changes};
-  Claims claims{
-      {context, table, suspicions, dissemination, reconnect, changes, comparison, observed}};
+  Claims claims{{context, table, suspicions, dissemination, reconnect, changes, comparison,
+                 observed, direct}};
   BroadcastLog broadcast_log;
   RecentBroadcasts recent_broadcasts{broadcast_log};
   Piggyback piggyback{{context, table, dissemination, changes, comparison, recent_broadcasts}};
   GossipSchedule gossip{{context, table, dissemination, comparison, piggyback, phase}};
-  Transmitter transmitter{
-      {context, table, dissemination, comparison, recent_broadcasts, piggyback, observed, gossip}};
+  Transmitter transmitter{{context, table, dissemination, comparison, recent_broadcasts, piggyback,
+                           observed, gossip, direct}};
   Exchanges exchanges{context, table, reconnect};
   Probes probes{{context, table, comparison, transmitter, exchanges, observed}};
   ForgottenMembers forgotten{context, table, claims, probes};

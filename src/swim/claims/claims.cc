@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "swim/claims/claim_checks.h"
+#include "swim/common/alive_message.h"
 #include "swim/common/formulas.h"
 
 namespace gossipod::swim {
@@ -118,17 +119,7 @@ void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& cl
 }
 
 void Claims::on_deferred_alive(TimePoint now, const Identity& who, Incarnation incarnation) {
-  const Versions& v = who.versions();
-  const std::array<std::uint8_t, limits::versions_bytes> versions{
-      v.protocol_min, v.protocol_max, v.protocol_current,
-      v.delegate_min, v.delegate_max, v.delegate_current};
-  on_alive(now, who.endpoint(),
-           {.incarnation = incarnation,
-            .node = who.name(),
-            .address = who.address(),
-            .port = who.endpoint().port,
-            .metadata = who.metadata(),
-            .versions = who.knows_versions() ? Bytes{versions} : Bytes{}});
+  on_alive(now, who.endpoint(), alive_message(who, incarnation));
 }
 
 // A name can move to another address only after its owner has left, or has been dead for
@@ -233,7 +224,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   if (context_.config.level != Level::basic) {
     if (!unknown || !to_ourselves_) dissemination_.tell_alive(member, 0, unknown);
   } else if (is_gone(before)) {
-    dissemination_.greet(member);  // without gossip, it would not learn of this node
+    direct_.greet(member);  // without gossip, it would not learn of this node
   }
   update_history(now, member, before == MemberState::dead);
   if (is_gone(before)) {

@@ -26,6 +26,7 @@
 #include "swim/claims/suspicions.h"
 #include "swim/common/context.h"
 #include "swim/detector/recent_senders.h"
+#include "swim/gossip/direct_gossip.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/health/observations.h"
 #include "swim/members/comparison.h"
@@ -68,6 +69,7 @@ struct ClaimsParts {
   RecentChanges& changes_;
   const Comparison& comparison_;
   Observations& observed_;
+  DirectGossip& direct_;
 };
 
 class Claims : private ClaimsParts {

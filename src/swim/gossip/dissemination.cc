@@ -8,27 +8,9 @@
 #include <limits>
 #include <type_traits>
 
-#include "swim/gossip/broadcast_number.h"
+#include "swim/common/alive_message.h"
 
 namespace gossipod::swim {
-namespace {
-
-std::array<std::uint8_t, 6> bytes_of(const Versions& versions) {
-  return {versions.protocol_min, versions.protocol_max, versions.protocol_current,
-          versions.delegate_min, versions.delegate_max, versions.delegate_current};
-}
-
-}  // namespace
-
-wire::Alive Dissemination::alive_of(const Item& item) const {
-  return wire::Alive{.incarnation = item.incarnation,
-                     .node = item.ref->name(),
-                     .address = item.ref->address(),
-                     .port = item.ref->endpoint().port,
-                     .metadata = item.ref->metadata(),
-                     .versions = {}};
-}
-
 void Dissemination::tell_alive(MemberIndex about, OperationId operation, bool first) {
   queue_alive(about, Rank::claim, operation, first);
 }
@@ -45,11 +27,9 @@ void Dissemination::queue_alive(MemberIndex about, Rank rank, OperationId operat
             .kind = Kind::alive,
             .rank = rank,
             .first = first};
-  wire::Alive message = alive_of(item);
-  const auto versions = bytes_of(item.ref->versions());
-  if (item.ref->knows_versions()) message.versions = versions;
-  item.length = static_cast<std::uint16_t>(wire::encoded_size(message));
-  queue(std::move(item), {}, operation);
+  item.length =
+      static_cast<std::uint16_t>(wire::encoded_size(alive_message(*item.ref, item.incarnation)));
+  queue(std::move(item), operation);
 }
 
 void Dissemination::tell_accusation(MemberIndex about, MemberState state, const IdentityRef& from,
@@ -92,31 +72,26 @@ void Dissemination::queue_accusation(Item item, OperationId operation) {
                            .from = item.ref->name(),
                            .removed = item.removed};
   item.length = static_cast<std::uint16_t>(wire::encoded_size(message));
-  queue(std::move(item), {}, operation);
+  queue(std::move(item), operation);
 }
 
 std::optional<Dissemination::Ticket> Dissemination::tell_user(Bytes payload, std::size_t bytes_max,
                                                               std::int64_t broadcast,
                                                               std::uint8_t told,
                                                               const Provenance& provenance) {
-  if (user_bytes_ + payload.size() > bytes_max) return std::nullopt;
-  if (users_live_ >= limits::user_broadcasts_max) return std::nullopt;  // they may be empty
-  user_bytes_ += payload.size();
-  ++users_live_;
-  Item item{.told = told, .kind = Kind::user, .rank = Rank::user};
-  item.length = static_cast<std::uint16_t>(
-      payload.size() + (broadcast == 0 ? 1 : broadcast_overhead) + provenance.id_bytes());
-  Extra& extra = extra_of(item);
-  extra.broadcast = broadcast;
-  extra.provenance = provenance;
-  extra.short_mark = broadcast != 0 && has_short_mark(broadcast, payload);
-  const std::uint32_t slot = queue(std::move(item), payload, 0);
+  const auto user = users_.add(payload, bytes_max, broadcast, provenance);
+  if (!user) return std::nullopt;
+  Item item{.user = *user, .told = told, .kind = Kind::user, .rank = Rank::user};
+  item.length = static_cast<std::uint16_t>(payload.size() +
+                                           (broadcast == 0 ? 1 : UserQueue::broadcast_overhead) +
+                                           provenance.id_bytes());
+  const std::uint32_t slot = queue(std::move(item), 0);
   return Ticket{slot, items_[slot].id};
 }
 
 bool Dissemination::tell_more_often(const Ticket& ticket) {
   if (!is_queued(ticket)) return false;
-  items_[ticket.slot].often = true;
+  users_[items_[ticket.slot].user].often = true;
   return true;
 }
 
@@ -130,11 +105,6 @@ bool Dissemination::tells_who_missed(const Ticket& ticket, std::optional<MemberI
 void Dissemination::forget(MemberIndex about) {
   const std::uint32_t slot = table_[about].told;
   if (slot == no_slot) return;
-  if (direct_) {
-    if (waiting_.front() == slot) place_ = 0;
-    std::erase(waiting_, slot);
-    return finish(slot);
-  }
   take_out(slot);
   finish(slot);
 }
@@ -142,46 +112,28 @@ void Dissemination::forget(MemberIndex about) {
 bool Dissemination::wait_for(MemberIndex about, OperationId operation) {
   const std::uint32_t slot = table_[about].told;
   if (slot == no_slot) return false;
-  extra_of(items_[slot]).operations.push_back(operation);
+  items_[slot].awaited = true;
+  waiters_.emplace_back(slot, operation);
   return true;
 }
 
 void Dissemination::release(MemberIndex about) {
   const std::uint32_t slot = table_[about].told;
-  if (slot == no_slot || items_[slot].extra == no_slot) return;
-  std::vector<OperationId>& operations = extras_[items_[slot].extra].operations;
-  finished_.insert(finished_.end(), operations.begin(), operations.end());
-  operations.clear();
+  if (slot == no_slot || !items_[slot].awaited) return;
+  std::erase_if(waiters_, [&](const auto& waiter) {
+    if (waiter.first == slot) finished_.push_back(waiter.second);
+    return waiter.first == slot;
+  });
 }
 
-Dissemination::Extra& Dissemination::extra_of(Item& item) {
-  if (item.extra == no_slot && free_extras_.empty()) {
-    item.extra = static_cast<std::uint32_t>(extras_.size());
-    extras_.emplace_back();
-  } else if (item.extra == no_slot) {
-    item.extra = free_extras_.back();
-    free_extras_.pop_back();
-  }
-  return extras_[item.extra];
-}
-
-std::uint32_t Dissemination::queue(Item item, Bytes payload, OperationId operation) {
+std::uint32_t Dissemination::queue(Item item, OperationId operation) {
   if (item.kind != Kind::user) forget(MemberIndex{item.about});
   item.id = next_id_++;
   item.hashed = table_.slots() > 64;
   fresh_ = true;
-  if (item.kind == Kind::user) extra_of(item).payload.assign(payload.begin(), payload.end());
-  if (operation != 0) extra_of(item).operations.push_back(operation);
-  std::uint32_t slot = static_cast<std::uint32_t>(items_.size());
-  if (free_.empty()) {
-    items_.push_back(std::move(item));
-  } else {
-    slot = free_.back();
-    free_.pop_back();
-    items_[slot] = std::move(item);
-  }
+  const std::uint32_t slot = items_.add(std::move(item));
   if (items_[slot].kind != Kind::user) table_.row(MemberIndex{items_[slot].about}).told = slot;
-  ++live_;
+  if (operation != 0) wait_for(MemberIndex{items_[slot].about}, operation);
   if (direct_) {
     waiting_.push_back(slot);
   } else {
@@ -193,20 +145,12 @@ std::uint32_t Dissemination::queue(Item item, Bytes payload, OperationId operati
 void Dissemination::finish(std::uint32_t slot) {
   Item& item = items_[slot];
   if (item.kind != Kind::user) {
+    release(MemberIndex{item.about});
     table_.row(MemberIndex{item.about}).told = no_slot;
   } else {
-    --users_live_;
+    users_.remove(item.user);
   }
-  if (item.extra != no_slot) {
-    Extra& extra = extras_[item.extra];
-    finished_.insert(finished_.end(), extra.operations.begin(), extra.operations.end());
-    user_bytes_ -= extra.payload.size();
-    extra = Extra{};
-    free_extras_.push_back(item.extra);
-  }
-  item = Item{};
-  free_.push_back(slot);
-  --live_;
+  items_.remove(slot);
 }
 
 bool Dissemination::before(std::uint32_t a, std::uint32_t b) const {
@@ -218,18 +162,18 @@ bool Dissemination::before(std::uint32_t a, std::uint32_t b) const {
 void Dissemination::take(wire::PacketBuilder& packet, std::uint32_t limit, Delegate* delegate,
                          const PacketTrace* trace, const Listener& to) {
   known_seen_ = 0;
-  if (live_ == 0 && delegate == nullptr) return;
+  if (size() == 0 && delegate == nullptr) return;
   taken_.clear();
   if (delegate != nullptr) delegate->begin_packet();
   take_from(Rank::own, packet, packet.room(), trace, to);
   // The claims first, but for what the users have saved up: something long has its turn as well.
-  const bool users_wait = users_live_ > 0 || delegate != nullptr;
-  users_credit_ = users_wait && live_ > users_live_
+  const bool users_wait = users_.size() > 0 || delegate != nullptr;
+  users_credit_ = users_wait && size() > users_.size()
                       ? std::min(users_credit_ + packet.room() / users_share, packet.room())
                       : 0;
   take_from(Rank::claim, packet, packet.room() - users_credit_, trace, to);
   std::size_t used = take_from(Rank::user, packet, packet.room(), trace, to);
-  if (delegate != nullptr) used += take_from(*delegate, packet, packet.room(), trace);
+  if (delegate != nullptr) used += users_.take_from(*delegate, packet, packet.room(), trace);
   users_credit_ -= std::min(users_credit_, used);
   const std::size_t left = packet.room();
   take_from(Rank::claim, packet, left, trace, to);
@@ -245,7 +189,7 @@ void Dissemination::take(wire::PacketBuilder& packet, std::uint32_t limit, Deleg
       insert(slot);
     }
   }
-  if (live_ == 0) give_up_memory();
+  if (size() == 0) give_up_memory();
 }
 
 std::size_t Dissemination::take_from(Rank rank, wire::PacketBuilder& packet, std::size_t bytes_max,
@@ -283,23 +227,6 @@ std::size_t Dissemination::take_from(Rank rank, wire::PacketBuilder& packet, std
   return used;
 }
 
-std::size_t Dissemination::take_from(Delegate& delegate, wire::PacketBuilder& packet,
-                                     std::size_t bytes_max, const PacketTrace* trace) {
-  const std::size_t room = packet.room();
-  std::size_t used = 0;
-  while (used + 1 < bytes_max && packet.room() > 1) {  // one byte is for the type
-    const std::size_t most = std::min(packet.room(), bytes_max - used) - 1;
-    const Bytes payload = delegate.next_broadcast(most);
-    // A delegate that ignores the limit is not listened to.
-    if (payload.data() == nullptr || payload.size() > most ||
-        !names_.add_own(packet, payload, trace)) {
-      break;
-    }
-    used = std::min(room - packet.room(), bytes_max);
-  }
-  return used;
-}
-
 std::uint64_t Dissemination::bit_of(MemberIndex member, const Item& item) const {
   constexpr std::uint64_t one = 1;
   if (!item.hashed) return member.value() < 64 ? one << member.value() : 0;
@@ -310,7 +237,7 @@ std::uint64_t Dissemination::bit_of(MemberIndex member, const Item& item) const 
 }
 
 std::uint32_t Dissemination::told_about(std::string_view member) const {
-  if (live_ == users_live_ || direct_) return no_slot;
+  if (size() == users_.size() || direct_) return no_slot;
   const auto known = table_.find(member);
   return known ? table_[*known].told : no_slot;
 }
@@ -348,7 +275,7 @@ void Dissemination::note_knowing(std::uint32_t slot, const Endpoint& who, std::u
   const std::uint64_t bit = bit_of(*member, item);
   if ((item.knows & bit) != 0) return;
   item.knows |= bit;
-  if (limit == 0 || item.extra != no_slot || is_farewell(item)) return;
+  if (limit == 0 || item.awaited || is_farewell(item)) return;
   take_out(slot);
   if (++item.told >= limit) {
     finish(slot);
@@ -359,7 +286,7 @@ void Dissemination::note_knowing(std::uint32_t slot, const Endpoint& who, std::u
 
 bool Dissemination::lacks_something(MemberIndex member, bool closely) const {
   constexpr std::size_t long_queue = 16;
-  if (live_ > long_queue && !closely) return true;
+  if (size() > long_queue && !closely) return true;
   for (const Tiers& tiers : tiers_) {
     for (const Tier& tier : tiers) {
       for (const std::uint32_t slot : tier) {
@@ -383,7 +310,7 @@ void Dissemination::finish_what_all_know(bool repairs_quickly) {
       });
     }
   }
-  if (live_ == 0) give_up_memory();
+  if (size() == 0) give_up_memory();
 }
 
 void Dissemination::drop_longer_than(std::size_t packet_bytes) {
@@ -400,71 +327,27 @@ void Dissemination::drop_longer_than(std::size_t packet_bytes) {
   }
 }
 
-std::optional<MemberIndex> Dissemination::tell_next(wire::PacketBuilder& packet, MemberIndex self,
-                                                    const PacketTrace* trace) {
-  while (!greeted_.empty()) {
-    const MemberIndex member = greeted_.back();
-    greeted_.pop_back();
-    Item us{.ref = table_[self].identity, .incarnation = table_[self].incarnation, .first = true};
-    if (!is_gone(table_[self].state) && table_[member].identity &&
-        add_directly(packet, us, member, trace)) {
-      return member;
-    }
-  }
-  for (; !waiting_.empty(); place_ = 0) {
-    const std::uint32_t slot = waiting_.front();
-    const bool fits = items_[slot].length <= packet.room();
-    dropped_ += fits ? 0 : 1;
-    while (fits && place_ < table_.slots()) {
-      const MemberIndex member{place_++};
-      if (must_hear(member, items_[slot], self) &&
-          add_directly(packet, items_[slot], member, trace)) {
-        return member;
-      }
-    }
-    waiting_.erase(waiting_.begin());
-    finish(slot);
-  }
-  return std::nullopt;
-}
-
-// The accused as well, or it could not answer.
-bool Dissemination::must_hear(MemberIndex member, const Item& item, MemberIndex self) const {
-  const Row& row = table_[member];
-  if (!row.identity || member == self) return false;
-  return !is_gone(row.state) || member.value() == item.about;
+void Dissemination::finish_oldest(bool dropped) {
+  const std::uint32_t slot = waiting_.front();
+  take_out(slot);
+  finish(slot);
+  dropped_ += dropped ? 1 : 0;
 }
 
 void Dissemination::give_up_memory() {
   constexpr std::size_t items_kept = 16;
-  if (items_.capacity() <= items_kept) return;
-  const auto give_up = [](auto& vector) {
-    std::remove_reference_t<decltype(vector)>{}.swap(vector);
-  };
-  give_up(items_);  // and not `= {}`, which would keep the memory
-  give_up(free_);
-  give_up(extras_);
-  give_up(free_extras_);
-  give_up(taken_);
-  for (Tiers& tiers : tiers_) give_up(tiers);
-}
-
-bool Dissemination::add_directly(wire::PacketBuilder& packet, const Item& item, MemberIndex to,
-                                 const PacketTrace* trace) {
-  if (trace == nullptr) return add_to(packet, item, nullptr);
-  const PacketTrace known{trace->reporter, trace->now, table_[to].identity->endpoint()};
-  return add_to(packet, item, &known);
+  if (items_.slots() <= items_kept) return;
+  items_ = {};
+  users_.give_up_memory();
+  taken_ = Tier{};  // and not `= {}`, which would keep the memory
+  tiers_ = {};
 }
 
 bool Dissemination::add_to(wire::PacketBuilder& packet, const Item& item, const PacketTrace* trace,
                            const Listener& to) {
   switch (item.kind) {
-    case Kind::alive: {
-      wire::Alive message = alive_of(item);
-      const auto versions = bytes_of(item.ref->versions());
-      if (item.ref->knows_versions()) message.versions = versions;
-      return add_traced(packet, message, trace, item.first);
-    }
+    case Kind::alive:
+      return add_traced(packet, alive_message(*item.ref, item.incarnation), trace, item.first);
     case Kind::suspect:
       return add_traced(packet,
                         wire::Suspect{.incarnation = item.incarnation,
@@ -478,28 +361,18 @@ bool Dissemination::add_to(wire::PacketBuilder& packet, const Item& item, const 
                                    .from = item.ref->name(),
                                    .removed = item.removed},
                         trace);
-    case Kind::user: {
-      const Extra& extra = extras_[item.extra];
-      // Both or neither: the item's length leaves room for the two.
-      if (packet.parts() + 2 > limits::compound_parts_max) return false;
-      if (extra.broadcast == 0) return names_.add_own(packet, extra.payload, trace);
-      return names_.add_broadcast(
-          packet, extra.broadcast,
-          mark_of(extra.broadcast, to.compares && extra.short_mark, to.now, extra.provenance),
-          extra.payload, trace);
-    }
+    case Kind::user:
+      return users_.add_to(packet, item.user, trace, to);
   }
   return false;
 }
 
 std::uint32_t Dissemination::limit_of(const Item& item, std::uint32_t claims_limit,
                                       const Listener& to) const {
-  const bool broadcast =
-      item.kind == Kind::user && item.extra != no_slot && extras_[item.extra].broadcast != 0;
+  if (item.kind == Kind::user) return users_.limit_of(item.user, claims_limit, to);
   const bool death = item.kind == Kind::dead && item.rank == Rank::claim;
   if (death && to.repairs_quickly) return deaths_limit(claims_limit);
-  if (!broadcast) return claims_limit;
-  return to.repairs_quickly && !item.often ? told_where_mended : claims_limit + claims_limit / 2;
+  return claims_limit;
 }
 
 Dissemination::Tier& Dissemination::tier_of(const Item& item) {
@@ -509,6 +382,7 @@ Dissemination::Tier& Dissemination::tier_of(const Item& item) {
 }
 
 void Dissemination::take_out(std::uint32_t slot) {
+  if (direct_) return static_cast<void>(waiting_.erase(std::ranges::find(waiting_, slot)));
   Tier& tier = tier_of(items_[slot]);
   const auto at = std::lower_bound(tier.begin(), tier.end(), slot,
                                    [this](auto a, auto b) { return before(a, b); });

@@ -14,7 +14,7 @@
 //
 // A claim is kept as a reference and encoded when it is told: 48 bytes each, whatever its length.
 // Without gossip (Level::basic) nothing rides along: each thing is told to each member once, in a
-// packet of its own, one thing after another: see tell_next().
+// packet of its own, one thing after another: see DirectGossip.
 //
 // Threads: none. Allocates: when something is queued; what a burst took is given back.
 #pragma once
@@ -33,26 +33,33 @@
 #include <vector>
 
 #include "swim/common/trace.h"
-#include "swim/gossip/broadcast_number.h"
-#include "swim/gossip/outgoing_names.h"
+#include "swim/gossip/user_queue.h"
 #include "swim/members/member_table.h"
-#include "swim/members/recent_changes.h"
 #include "wire/packet_builder.h"
 
 namespace gossipod::swim {
 
-struct Listener {                       // who hears a packet
-  std::optional<MemberIndex> member{};  // if known: passes over what it knows
-  bool compares = false;                // it has digests, and knows the short mark of a broadcast
-  // All have, and soon give each other what somebody missed: broadcasts are told less often.
-  bool repairs_quickly = false;
-  // Anybody may have asked for the packet: of a queue that the member knows not all is looked at.
-  bool asked_for = false;
-  TimePoint now{};  // for the ages of broadcasts
-};
-
 class Dissemination {
  public:
+  enum class Kind : std::uint8_t { alive, suspect, dead, user };
+  enum class Rank : std::uint8_t { own, claim, user };
+  struct Item {
+    std::uint64_t id = 0;     // grows, never used again
+    std::uint64_t knows = 0;  // who does: see bit_of
+    IdentityRef ref{};        // alive: who it is; suspect, dead: who says so
+    std::uint32_t about = no_slot;
+    Incarnation incarnation{};
+    std::uint32_t user = no_slot;  // slot in the UserQueue
+    std::uint16_t length = 0;
+    std::uint8_t told = 0;
+    Kind kind = Kind::alive;
+    Rank rank = Rank::claim;
+    bool first = false;        // alive: of a member that is new to us as well
+    bool awaited = false;      // by an operation, now or earlier
+    bool hashed = false;       // there are more members than bits
+    std::uint8_t removed = 0;  // see wire::Dead
+  };
+
   explicit Dissemination(MemberTable& table, Level level = Level::suspicion)
       : table_{table}, direct_{level == Level::basic} {}
 
@@ -75,8 +82,6 @@ class Dissemination {
   };
   std::optional<Ticket> tell_user(Bytes payload, std::size_t bytes_max, std::int64_t broadcast = 0,
                                   std::uint8_t told = 0, const Provenance& provenance = {});
-  // How often a broadcast is told where whoever misses it is soon given it.
-  static constexpr std::uint8_t told_where_mended = 4;
   // Nobody will be given that broadcast who misses it now: so it is told more often. False: it is
   // not queued any more.
   bool tell_more_often(const Ticket& ticket);
@@ -84,13 +89,15 @@ class Dissemination {
   [[nodiscard]] bool tells_who_missed(const Ticket& ticket, std::optional<MemberIndex> member);
   // Somebody sent us that broadcast, and so knows it.
   void on_heard(const Ticket& ticket, const Endpoint& from);
-  // What a broadcast may take of a packet besides its payload.
-  static constexpr std::size_t broadcast_overhead = 1 + 2 + (1 + 1 + 10 + 9 + 6 + 1) + 8;
+  [[nodiscard]] Ticket ticket_of(MemberIndex about) const {
+    const std::uint32_t slot = table_[about].told;
+    return {slot, slot == no_slot ? 0 : items_[slot].id};
+  }
   void forget(MemberIndex about);
   // Something is told of the member that nobody had said before, and no operation waits for it.
   [[nodiscard]] bool tells_of_newcomer(MemberIndex about) const {
     const std::uint32_t slot = table_[about].told;
-    return slot != no_slot && items_[slot].first && items_[slot].extra == no_slot;
+    return slot != no_slot && items_[slot].first && !items_[slot].awaited;
   }
   // Another operation waits for what is being told about the member; false: nothing is.
   bool wait_for(MemberIndex about, OperationId operation);
@@ -121,14 +128,6 @@ class Dissemination {
   // soon. Else it goes round again, until it was told often enough; so does a farewell, for we will
   // not be there to repeat it.
   void finish_what_all_know(bool repairs_quickly);
-  // Of recent changes those that are not queued any more. Those that are the member hears with the
-  // queue, if it has missed them.
-  [[nodiscard]] RecentChanges::Set not_queued(const RecentChanges& changes, RecentChanges::Set some,
-                                              std::optional<MemberIndex> missed_by = std::nullopt);
-  // Tells them once more, but nobody that it lives itself. How many fit.
-  std::size_t retransmit(TimePoint now, wire::PacketBuilder& packet, const RecentChanges& changes,
-                         RecentChanges::Set some, std::optional<MemberIndex> to,
-                         const PacketTrace* trace);
   // Something has been queued since this was last asked.
   [[nodiscard]] bool take_fresh() { return std::exchange(fresh_, false); }
   // What was queued last is about life and death: it goes first, where much happens.
@@ -140,45 +139,23 @@ class Dissemination {
   void drop_longer_than(std::size_t packet_bytes);
   // How many were dropped so since this was last asked.
   [[nodiscard]] std::size_t take_dropped() { return std::exchange(dropped_, 0); }
-  // Without gossip: adds the next thing that somebody has to be told to an empty packet.
-  std::optional<MemberIndex> tell_next(wire::PacketBuilder& packet, MemberIndex self,
-                                       const PacketTrace* trace = nullptr);
-  // Without gossip: this member has to be told of us, and of nothing else.
-  void greet(MemberIndex member) { greeted_.push_back(member); }
 
-  [[nodiscard]] OutgoingNames& names() { return names_; }
-  [[nodiscard]] bool empty() const { return live_ == 0; }
-  [[nodiscard]] std::size_t size() const { return live_; }
-  [[nodiscard]] std::size_t users() const { return users_live_; }
+  bool add_to(wire::PacketBuilder& packet, const Item& item, const PacketTrace* trace,
+              const Listener& to = {});
+  // For DirectGossip. Null if nothing is queued.
+  [[nodiscard]] const Item* oldest() const {
+    return waiting_.empty() ? nullptr : &items_[waiting_.front()];
+  }
+  void finish_oldest(bool dropped);
+
+  [[nodiscard]] OutgoingNames& names() { return users_.names(); }
+  [[nodiscard]] bool empty() const { return size() == 0; }
+  [[nodiscard]] std::size_t size() const { return items_.size(); }
+  [[nodiscard]] std::size_t users() const { return users_.size(); }
   // Operations whose claim has been told often enough or was replaced; cleared by the caller.
   [[nodiscard]] std::vector<OperationId>& finished() { return finished_; }
 
  private:
-  enum class Kind : std::uint8_t { alive, suspect, dead, user };
-  enum class Rank : std::uint8_t { own, claim, user };
-  struct Item {
-    std::uint64_t id = 0;     // grows, never used again
-    std::uint64_t knows = 0;  // who does: see bit_of
-    IdentityRef ref{};        // alive: who it is; suspect, dead: who says so
-    std::uint32_t about = no_slot;
-    Incarnation incarnation{};
-    std::uint32_t extra = no_slot;  // slot in extras_: a payload or an operation
-    std::uint16_t length = 0;
-    std::uint8_t told = 0;
-    Kind kind = Kind::alive;
-    Rank rank = Rank::claim;
-    bool first = false;        // alive: of a member that is new to us as well
-    bool often = false;        // a broadcast that nobody is given who misses it
-    bool hashed = false;       // there are more members than bits
-    std::uint8_t removed = 0;  // see wire::Dead
-  };
-  struct Extra {
-    std::vector<std::uint8_t> payload;
-    std::vector<OperationId> operations;  // that are over when it has been told
-    std::int64_t broadcast = 0;
-    Provenance provenance;
-    bool short_mark = false;  // it has one
-  };
   using Tier = std::vector<std::uint32_t>;  // slots of items told equally often, in order
   using Tiers = std::vector<Tier>;
 
@@ -188,12 +165,8 @@ class Dissemination {
   void queue_accusation(MemberIndex about, Kind kind, Rank rank, const IdentityRef& from,
                         OperationId operation);
   void queue_accusation(Item item, OperationId operation);
-  std::uint32_t queue(Item item, Bytes payload, OperationId operation);
-  Extra& extra_of(Item& item);
+  std::uint32_t queue(Item item, OperationId operation);
   void finish(std::uint32_t slot);  // already out of its tier
-  // A broadcast is told half as often again as a claim, where others do not compare: no push-pull
-  // brings what gossip has missed, and each member misses it with a probability of e^-(times it is
-  // told).
   [[nodiscard]] std::uint32_t limit_of(const Item& item, std::uint32_t claims_limit,
                                        const Listener& to) const;
   // Few find out themselves that somebody is dead: the others wait for their word. So of all deaths
@@ -204,9 +177,6 @@ class Dissemination {
   Tier& tier_of(const Item& item);
   std::size_t take_from(Rank rank, wire::PacketBuilder& packet, std::size_t bytes_max,
                         const PacketTrace* trace, const Listener& to);
-  std::size_t take_from(Delegate& delegate, wire::PacketBuilder& packet, std::size_t bytes_max,
-                        const PacketTrace* trace);
-  [[nodiscard]] bool must_hear(MemberIndex member, const Item& item, MemberIndex self) const;
   [[nodiscard]] bool before(std::uint32_t a, std::uint32_t b) const;
   // The member's among those who know the item. Among many members several share one: others than
   // at the next node, so that whom we pass over by mistake somebody else does not.
@@ -218,35 +188,23 @@ class Dissemination {
   }
   void take_out(std::uint32_t slot);  // of its tier
   [[nodiscard]] bool is_queued(const Ticket& ticket) const {
-    return ticket.id != 0 && ticket.slot < items_.size() && items_[ticket.slot].id == ticket.id;
+    return ticket.id != 0 && ticket.slot < items_.slots() && items_[ticket.slot].id == ticket.id;
   }
   // After a burst, when all is told: there may be hundreds of nodes in this process.
   void give_up_memory();
-  bool add_to(wire::PacketBuilder& packet, const Item& item, const PacketTrace* trace,
-              const Listener& to = {});
-  bool add_directly(wire::PacketBuilder& packet, const Item& item, MemberIndex to,
-                    const PacketTrace* trace);
   void insert(std::uint32_t slot);  // into the tier for how often it was told
-  [[nodiscard]] wire::Alive alive_of(const Item& item) const;
 
   MemberTable& table_;
-  OutgoingNames names_;
-  std::vector<Item> items_;
-  std::vector<std::uint32_t> free_;
-  std::vector<Extra> extras_;
-  std::vector<std::uint32_t> free_extras_;
-  std::array<Tiers, 3> tiers_;  // by rank
-  Tier taken_;                  // scratch
+  Slots<Item> items_;
+  UserQueue users_;
+  std::vector<std::pair<std::uint32_t, OperationId>> waiters_;  // with the slots of their items
+  std::array<Tiers, 3> tiers_;                                  // by rank
+  Tier taken_;                                                  // scratch
   const bool direct_;
-  std::vector<MemberIndex> greeted_;
   std::vector<std::uint32_t> waiting_;  // direct_: slots of items, in the order in which they came
-  std::uint32_t place_ = 0;             // direct_: who is next to hear the first of them
   std::size_t users_credit_ = 0;        // bytes that the users may take before the claims
   std::vector<OperationId> finished_;
   std::uint64_t next_id_ = 1;
-  std::size_t live_ = 0;
-  std::size_t users_live_ = 0;  // of them: users' messages
-  std::size_t user_bytes_ = 0;
   std::size_t dropped_ = 0;
   static constexpr std::size_t known_most = 64;
   std::size_t known_seen_ = 0;  // of the queue, for the packet that is being written

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include <bit>
 #include "swim/common/formulas.h"
 #include "swim/common/trace.h"
 #include "swim/gossip/broadcast_number.h"
@@ -58,7 +59,7 @@ void Piggyback::add(TimePoint now, wire::PacketBuilder& packet, const To& to, co
   const PacketTrace* trace = context_.reporter.wants(Fact::Level::trace) ? &known : nullptr;
   const std::size_t before = packet.parts();
   const auto missed_by = missed.certainly ? to.member : std::nullopt;
-  RecentChanges::Set changes = dissemination_.not_queued(changes_, missed.changes, missed_by);
+  RecentChanges::Set changes = changes_not_queued(missed.changes, missed_by);
   if (context_.moving) changes = changes_.without(changes, context_.self);  // leave goes first
   const RecentBroadcasts::Set broadcasts = not_queued(missed.broadcasts, missed_by);
 
@@ -70,9 +71,8 @@ void Piggyback::add(TimePoint now, wire::PacketBuilder& packet, const To& to, co
                        .repairs_quickly = comparison_.repairs_quickly(),
                        .asked_for = asked_for,
                        .now = now});
-  const std::size_t resent =
-      dissemination_.retransmit(now, packet, changes_, changes, to.member, trace) +
-      add_broadcasts(now, packet, broadcasts, trace);
+  const std::size_t resent = retransmit(now, packet, changes, to.member, trace) +
+                             add_broadcasts(now, packet, broadcasts, trace);
   if (missed.certainly) context_.reporter.count(Counter::changes_told_again, resent);
   context_.reporter.count(Counter::messages_sent, packet.parts() - before);
 }
@@ -99,13 +99,57 @@ std::size_t Piggyback::add_broadcasts(TimePoint now, wire::PacketBuilder& packet
     set = static_cast<RecentBroadcasts::Set>(set >> 1);
     // Add the mark and the message together or not at all.
     const bool fits = packet.parts() + 2 <= limits::compound_parts_max &&
-                      packet.room() >= one.payload.size() + Dissemination::broadcast_overhead +
+                      packet.room() >= one.payload.size() + UserQueue::broadcast_overhead +
                                            one.provenance.id_bytes();
     if (!lacking || !fits) continue;
     const wire::Nack marker =
         mark_of(one.number, has_short_mark(one.number, one.payload), now, one.provenance);
     if (dissemination_.names().add_broadcast(packet, one.number, marker, one.payload, trace))
       ++added;
+  }
+  return added;
+}
+
+RecentChanges::Set Piggyback::changes_not_queued(RecentChanges::Set some,
+                                                 std::optional<MemberIndex> missed_by) {
+  RecentChanges::Set left = 0;
+  for (; some != 0; some &= some - 1) {
+    const auto age = static_cast<std::size_t>(std::countr_zero(some));
+    const MemberIndex about = changes_[age].member;
+    if (dissemination_.tells_who_missed(dissemination_.ticket_of(about), missed_by)) continue;
+    if (table_[about].identity) left |= RecentChanges::Set{1} << age;
+  }
+  return left;
+}
+
+// Retransmission of updates that a peer has missed and that have left the gossip queue. It sends
+// the member's current state under the name of the original reporter. Under this node's name, a
+// death declared on one side of a partition would appear to come from the other side.
+std::size_t Piggyback::retransmit(TimePoint now, wire::PacketBuilder& packet,
+                                  RecentChanges::Set some, std::optional<MemberIndex> to,
+                                  const PacketTrace* trace) {
+  std::size_t added = 0;
+  for (RecentChanges::Set left = some; left != 0; left &= left - 1) {
+    const auto age = static_cast<std::size_t>(std::countr_zero(left));
+    const MemberIndex about = changes_[age].member;
+    std::size_t latest = 0;
+    while (changes_[latest].member != about) ++latest;
+    if (latest != age && (some >> latest & 1) != 0) continue;  // already sent
+    const Row& row = table_[about];
+    Dissemination::Item item{
+        .ref = row.identity, .about = about.value(), .incarnation = row.incarnation};
+    const MemberState state = row.shared_state();
+    if (state != MemberState::alive) {
+      const bool asks = state == MemberState::suspect ||
+                        (state == MemberState::dead && now - row.changed > dead_for_long);
+      item.kind = asks ? Dissemination::Kind::suspect : Dissemination::Kind::dead;
+      if (row.state != MemberState::left) item.ref = changes_[latest].accuser;
+      if (!item.ref) continue;
+      item.removed = row.removed;
+    } else if (about == to) {
+      continue;
+    }
+    added += dissemination_.add_to(packet, item, trace) ? 1 : 0;
   }
   return added;
 }

@@ -76,9 +76,13 @@ class Piggyback : private PiggybackParts {
   void add(TimePoint now, wire::PacketBuilder& packet, const To& to, const Missed& missed,
            bool asked_for = false);
   [[nodiscard]] Missed recent_for(TimePoint now, const To& to) const;
-  // Returns the broadcasts of `set` that the gossip queue will not send.
+  // These return the part of the set that the gossip queue will not send.
+  [[nodiscard]] RecentChanges::Set changes_not_queued(RecentChanges::Set some,
+                                                      std::optional<MemberIndex> missed_by);
   [[nodiscard]] RecentBroadcasts::Set not_queued(RecentBroadcasts::Set set,
                                                  std::optional<MemberIndex> missed_by);
+  std::size_t retransmit(TimePoint now, wire::PacketBuilder& packet, RecentChanges::Set some,
+                         std::optional<MemberIndex> to, const PacketTrace* trace);
   std::size_t add_broadcasts(TimePoint now, wire::PacketBuilder& packet, RecentBroadcasts::Set set,
                              const PacketTrace* trace);
 

@@ -238,18 +238,7 @@ std::optional<Transmit> Transmitter::write_gossip(TimePoint now, MutableBytes ou
 
 std::optional<Transmit> Transmitter::write_direct(TimePoint now, MutableBytes out) {
   wire::PacketBuilder packet{out};
-  const PacketTrace trace{context_.reporter, now, {}};
-  const PacketTrace* heard = context_.reporter.wants(Fact::Level::trace) ? &trace : nullptr;
-  auto member = dissemination_.tell_next(packet, context_.self, heard);
-  if (!member && context_.delegate != nullptr) {
-    const std::size_t room = context_.packet_room - 1;  // one byte is for the type
-    context_.delegate->begin_packet();
-    const Bytes payload = context_.delegate->next_broadcast(room);
-    const bool fits = payload.data() != nullptr && payload.size() <= room;
-    if (fits && dissemination_.tell_user(payload, limits::user_queue_bytes_max)) {
-      member = dissemination_.tell_next(packet, context_.self, heard);
-    }
-  }
+  const auto member = direct_.write(now, packet);
   if (!member) return std::nullopt;
   context_.reporter.count(Counter::messages_sent);
   return finish_for(*member, packet);

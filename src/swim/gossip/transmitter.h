@@ -13,6 +13,7 @@
 
 #include "swim/common/context.h"
 #include "swim/common/multicast_support.h"
+#include "swim/gossip/direct_gossip.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/gossip_schedule.h"
 #include "swim/gossip/piggyback.h"
@@ -70,6 +71,7 @@ struct TransmitterParts {
   Piggyback& piggyback_;
   const Observations& observed_;
   GossipSchedule& schedule_;
+  DirectGossip& direct_;
 };
 
 class Transmitter : private TransmitterParts {

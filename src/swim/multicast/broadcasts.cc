@@ -102,7 +102,7 @@ void Broadcasts::settle(TimePoint now) {
 std::optional<Dissemination::Ticket> Broadcasts::enqueue(const GossipedBroadcast& broadcast,
                                                          std::uint8_t transmissions) {
   Provenance provenance = broadcast.provenance;
-  const std::size_t bytes = broadcast.payload.size() + Dissemination::broadcast_overhead;
+  const std::size_t bytes = broadcast.payload.size() + UserQueue::broadcast_overhead;
   if (bytes + provenance.id_bytes() > context_.packet_room) provenance.message_id.clear();
   return dissemination_.tell_user(broadcast.payload, limits::user_queue_bytes_max, broadcast.number,
                                   transmissions, provenance);
@@ -251,7 +251,7 @@ void Broadcasts::keep(TimePoint now, const GossipedBroadcast& broadcast,
     const bool told_rarely = comparison_.repairs_quickly() && gone->ticket.id != 0;
     if (!told_rarely || dissemination_.tell_more_often(gone->ticket)) continue;
     const auto again =
-        enqueue({gone->number, gone->payload, gone->provenance}, Dissemination::told_where_mended);
+        enqueue({gone->number, gone->payload, gone->provenance}, UserQueue::told_where_mended);
     if (again) dissemination_.tell_more_often(*again);
   }
 }

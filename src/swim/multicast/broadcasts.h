@@ -48,7 +48,7 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
   Result<void> broadcast(TimePoint now, Bytes payload);
   Result<void> multicast(TimePoint now, Bytes payload, const MulticastOptions& options);
   [[nodiscard]] std::size_t max_bytes() const {
-    return context_.packet_room - Dissemination::broadcast_overhead;
+    return context_.packet_room - UserQueue::broadcast_overhead;
   }
   // As in Node.
   void begin_draining(TimePoint refuse_from);

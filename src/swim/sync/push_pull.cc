@@ -7,6 +7,7 @@
 #include <bit>
 #include <utility>
 
+#include "swim/common/alive_message.h"
 #include "swim/common/formulas.h"
 #include "swim/sync/compatibility.h"
 #include "wire/codec.h"
@@ -331,17 +332,13 @@ LargeBytes PushPull::encode(bool join, Bytes user_state, const About& about) con
     out.resize(start + writer.size());
   };
   const auto append_record = [&](const Identity& who, const Belief& belief) {
-    const Versions& v = who.versions();
-    const std::array<std::uint8_t, limits::versions_bytes> versions{
-        v.protocol_min, v.protocol_max, v.protocol_current,
-        v.delegate_min, v.delegate_max, v.delegate_current};
     const wire::Record record{.name = who.name(),
                               .address = who.address(),
                               .port = who.endpoint().port,
                               .metadata = who.metadata(),
                               .incarnation = belief.incarnation,
                               .state = static_cast<std::int64_t>(belief.state),
-                              .versions = versions};
+                              .versions = version_bytes(who)};
     append(record_overhead_max + record.name.size() + record.metadata.size(),
            [&](wire::Writer& writer) {
              if (about.form == Form::compact) return wire::encode_compact(writer, record);
