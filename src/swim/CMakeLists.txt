@@ -9,7 +9,7 @@ gossipod_layer(swim UNIT protocol
           gossip/piggyback.cc gossip/recent_broadcasts.cc gossip/transmitter.cc
           gossip/user_queue.cc
           unicast/exchanges.cc unicast/probes.cc unicast/user_messages.cc
-          claims/claim_checks.cc claims/claims.cc claims/moving.cc claims/refutation.cc
+          claims/claim_checks.cc claims/claims.cc claims/local_member.cc claims/refutation.cc
           claims/stale_claims.cc claims/suspicions.cc
           sync/catch_up.cc sync/compatibility.cc sync/forgotten_members.cc sync/join_retries.cc
           sync/push_pull.cc sync/reaper.cc sync/seeds.cc sync/strangers.cc sync/stream_handler.cc

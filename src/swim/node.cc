@@ -62,8 +62,7 @@ struct Node::Parts {
         table{*context.pool, context.rng} {
     const Endpoint told = advertised(config, given.local);
     context.started = now;
-    claims.begin(now, own_identity(config, *context.pool, told, config.metadata),
-                 given.incarnation);
+    local.begin(now, own_identity(config, *context.pool, told, config.metadata), given.incarnation);
     transmitter.begin();
     gossip.begin(now);
     dissemination.names().begin(context.config.name, given.layer_message_types);
@@ -92,27 +91,39 @@ struct Node::Parts {
     observed.isolation.on_stall(now, lateness);
     probes.on_stall(now, lateness);
     detector.on_stall(now, lateness);
-    claims.excuse(now, lateness);
+    suspicions.delay(lateness, now, context.config.ack_timeout / 2);
   }
 
   [[nodiscard]] TimePoint next_deadline() const {
-    return std::min({prober.next_deadline(), probes.next_deadline(), detector.next_deadline(),
-                     observed.isolation.next_deadline(), observed.history.next_deadline(),
-                     responder.next_deadline(), claims.next_deadline(), push_pull.next_deadline(),
-                     gossip.next_deadline(), reconnect.next_deadline(), seeds.next_deadline(),
-                     reaper.next_deadline(), streams.next_deadline(), join_retries.next_deadline(),
-                     strangers.next_deadline(), exchanges.next_deadline(),
-                     broadcasts.next_deadline(), state ? state->next_deadline() : never,
+    return std::min({prober.next_deadline(),
+                     probes.next_deadline(),
+                     detector.next_deadline(),
+                     observed.isolation.next_deadline(),
+                     observed.history.next_deadline(),
+                     responder.next_deadline(),
+                     claims.next_deadline(),
+                     local.next_deadline(),
+                     push_pull.next_deadline(),
+                     gossip.next_deadline(),
+                     reconnect.next_deadline(),
+                     seeds.next_deadline(),
+                     reaper.next_deadline(),
+                     streams.next_deadline(),
+                     join_retries.next_deadline(),
+                     strangers.next_deadline(),
+                     exchanges.next_deadline(),
+                     broadcasts.next_deadline(),
+                     state ? state->next_deadline() : never,
                      departure ? departure->next_deadline() : never});
   }
 
   // The datagram may have been in the socket for so long that the others have moved on. Not every
   // link reports arrival times, so an overdue deadline counts too.
-  [[nodiscard]] Claims::Sender sender_if_recent(TimePoint now, TimePoint arrived,
-                                                const Endpoint& sender) const {
+  [[nodiscard]] Sender sender_if_recent(TimePoint now, TimePoint arrived,
+                                        const Endpoint& sender) const {
     const TimePoint recent = now - 4 * context.config.probing_interval;
     const bool waited = arrived < recent || (last_turn < recent && next_deadline() < recent);
-    return waited && context.config.excuse_late_turns ? std::nullopt : Claims::Sender{sender};
+    return waited && context.config.excuse_late_turns ? std::nullopt : Sender{sender};
   }
 
   // Who told us something need not be told. If all compare, and often, whom gossip misses soon
@@ -175,7 +186,7 @@ struct Node::Parts {
     while (const auto accusation = claims.take_challenge()) {
       detector.challenge(now, accusation->who, accusation->belief.incarnation);
     }
-    if (claims.move_leave_sent()) claims.schedule_arrival(now, dissemination.finished());
+    if (local.move_leave_sent()) local.schedule_arrival(now, dissemination.finished());
     broadcasts.settle(now);
     if (context.has_left()) bonds.leave();  // until then they show a crash of a neighbour
     isolation_watch.update(now);
@@ -200,8 +211,10 @@ struct Node::Parts {
   Seeds seeds{context, table, !retries_seeds};
   RecentChanges changes;
   Comparison comparison{context, phase, table, changes};
+  ChangeReporter report{context, table, changes};
+  LocalMember local{{context, table, dissemination, report}};
   Claims claims{{context, table, suspicions, dissemination, reconnect, changes, comparison,
-                 observed, direct}};
+                 observed, direct, report, local}};
   BroadcastLog broadcast_log;
   RecentBroadcasts recent_broadcasts{broadcast_log};
   Piggyback piggyback{{context, table, dissemination, changes, comparison, recent_broadcasts}};
@@ -212,13 +225,15 @@ struct Node::Parts {
   Probes probes{{context, table, comparison, transmitter, exchanges, observed}};
   ForgottenMembers forgotten{context, table, claims, probes};
   Reaper reaper{context, table, dissemination, forgotten};
-  PushPull push_pull{context, phase, table, claims, exchanges, comparison, forgotten};
+  PushPull push_pull{context, local, phase, table, claims, exchanges, comparison, forgotten};
   JoinRetries join_retries{{context, claims, exchanges, transmitter}};
-  Detector detector{{context, table, claims, comparison, gossip, push_pull, probes, observed}};
+  Verdicts verdicts{{context, table, observed, suspicions, claims, report}};
+  Detector detector{
+      {context, table, claims, comparison, gossip, push_pull, probes, observed, verdicts}};
   Prober prober{{context, table, reaper, probes, detector, observed, phase}};
   Bonds bonds{{context, table, comparison, detector, exchanges, phase}};
   IsolationWatch isolation_watch{{context, table, reconnect, push_pull, detector, observed, phase}};
-  SenderWatch sender_watch{table, claims, probes, detector};
+  SenderWatch sender_watch{table, claims, verdicts, probes, detector};
   LostPings lost_pings{{context, reconnect, push_pull, probes, observed}};
   Strangers strangers{{context, table, push_pull, transmitter, phase}};
   UptimeQueries uptime_queries{context, observed, table, probes};
@@ -388,7 +403,10 @@ void Node::on_deadline(TimePoint now) {
   p.strangers.on_deadline(now);
   p.uptime_queries.on_deadline(now);
   p.bonds.look(now);
-  p.claims.on_deadline(now);
+  p.local.on_deadline(now);
+  p.claims.apply_due_accusations(now);
+  p.verdicts.expire_suspicions(now);
+  p.claims.apply_due_rejoins(now);
   p.reaper.on_deadline(now);
   p.join_retries.on_deadline(now);
   p.push_pull.on_deadline(now);
@@ -428,7 +446,7 @@ std::string_view Node::leave_obstacle() const {
 
 void Node::fail(TimePoint now, OperationId operation, std::string_view by) {
   Parts& p = *parts_;
-  if (by.empty() || by == p.claims.self()->name()) {
+  if (by.empty() || by == p.local.identity()->name()) {
     return p.context.done(operation,
                           Error{Errc::invalid_config, "by", "must be the name of another member"});
   }
@@ -452,22 +470,22 @@ void Node::set_metadata(TimePoint now, OperationId operation, std::string_view m
                           Error{Errc::stopped, "metadata", "this node has left the cluster"});
   }
   p.gossip.on_input(now);
-  const Endpoint endpoint = p.claims.self()->endpoint();
+  const Endpoint endpoint = p.local.identity()->endpoint();
   const bool alone = p.alone();
-  p.claims.announce(now, own_identity(p.context.config, *p.context.pool, endpoint, metadata),
-                    alone ? 0 : operation);
+  p.local.announce(now, own_identity(p.context.config, *p.context.pool, endpoint, metadata),
+                   alone ? 0 : operation);
   if (alone) p.context.done(operation);
   p.settle(now);
 }
 
 void Node::move(TimePoint now, OperationId operation, const Endpoint& to) {
   Parts& p = *parts_;
-  const Identity& self = *p.claims.self();
+  const Identity& self = *p.local.identity();
   if (p.context.leaving || to == self.endpoint()) return p.context.done(operation);
   p.gossip.on_input(now);
   p.context.answers_find_us = false;
   p.prober.begin(now);
-  p.claims.move(now, moved(self, *p.context.pool, to), operation);
+  p.local.move(now, moved(self, *p.context.pool, to), operation);
   p.settle(now);
 }
 
@@ -601,7 +619,7 @@ std::optional<Transmit> Node::poll_transmit(TimePoint now, MutableBytes out) {
   auto transmit = parts_->transmitter.poll(now, out);
   if (!transmit && parts_->state) transmit = parts_->state->poll(now, out);
   if (!transmit) transmit = parts_->broadcasts.poll(now, out);
-  const bool told = !parts_->dissemination.finished().empty() || parts_->claims.move_leave_sent() ||
+  const bool told = !parts_->dissemination.finished().empty() || parts_->local.move_leave_sent() ||
                     parts_->comparison.has_partner();
   if (told) parts_->settle(now);
   return transmit;

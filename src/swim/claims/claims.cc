@@ -39,29 +39,6 @@ std::string_view reason_of(Counter full) {
 
 }  // namespace
 
-void Claims::begin(TimePoint now, IdentityRef self, Incarnation incarnation) {
-  context_.self = table_.add(std::move(self), {MemberState::alive, incarnation}, now);
-  remember(now, context_.self);
-  if (context_.config.level != Level::basic)
-    dissemination_.tell_of_ourselves(context_.self, 0, true);
-  context_.reporter.count(Counter::claims_alive);
-  context_.reporter.count(Counter::joins);
-  tell(Event::Kind::join, context_.self);
-}
-
-void Claims::announce(TimePoint now, IdentityRef identity, OperationId operation) {
-  const Row& own = table_[context_.self];
-  const bool changed = !std::ranges::equal(own.identity->metadata(), identity->metadata());
-  table_.set_identity(context_.self, std::move(identity));
-  table_.set_incarnation(context_.self, next_of_ours(own.incarnation));
-  remember(now, context_.self);
-  gossip_self(operation);
-  context_.reporter.count(Counter::claims_alive);
-  if (!changed) return;
-  note(now, Fact::Id::updated, context_.self);
-  tell(Event::Kind::update, context_.self);
-}
-
 // --- Alive messages
 
 void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& claim) {
@@ -71,9 +48,11 @@ void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& cl
     with_port.port = context_.bind_port;
     return on_alive(now, from, with_port);
   }
-  if (!within_limits(claim)) return refuse(now, Counter::drop_invalid_claim, claim.node, "invalid");
+  if (!within_limits(claim))
+    return report_.refuse(now, Counter::drop_invalid_claim, claim.node, "invalid");
   if (!allowed(claim))
-    return refuse(now, Counter::drop_source, claim.node, "address is not in an allowed network");
+    return report_.refuse(now, Counter::drop_source, claim.node,
+                          "address is not in an allowed network");
 
   const auto known = table_.find(claim.node);
   if (known == context_.self && context_.leaving) return;
@@ -84,19 +63,19 @@ void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& cl
   }
   IdentityFields fields = fields_of(claim);
   if (delegate != nullptr && !delegate->accept_alive(fields)) {
-    return refuse(now, Counter::drop_invalid_claim, claim.node, "vetoed");
+    return report_.refuse(now, Counter::drop_invalid_claim, claim.node, "vetoed");
   }
 
   if (beyond_living(claim.incarnation)) {
-    return refuse(now, Counter::drop_invalid_claim, claim.node, "incarnation");
+    return report_.refuse(now, Counter::drop_invalid_claim, claim.node, "incarnation");
   }
   // Incarnation 0 is never newer than an existing entry, so it could not become a member.
   if (claim.incarnation == Incarnation{} && (!known || is_gone(table_[*known].state))) {
-    return refuse(now, Counter::drop_invalid_claim, claim.node, "incarnation 0");
+    return report_.refuse(now, Counter::drop_invalid_claim, claim.node, "incarnation 0");
   }
   if (!known) {
     if (const auto full = no_room(now, from, fields)) {
-      return refuse(now, *full, claim.node, reason_of(*full));
+      return report_.refuse(now, *full, claim.node, reason_of(*full));
     }
     const MemberIndex member =
         table_.add(context_.pool->intern(fields), {MemberState::dead, Incarnation{}}, now);
@@ -107,11 +86,11 @@ void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& cl
   if (row.identity->endpoint() != *Endpoint::from_address(claim.address, claim.port)) {
     if (!may_move(now, *known, claim, fields)) return;
   } else if (*known == context_.self) {
-    return on_alive_self(now, claim);
+    return refutation_.on_alive_self(now, claim);
   } else if (!overrides({MemberState::alive, claim.incarnation}, row.belief())) {
     return context_.reporter.count(Counter::claims_stale);
   } else if (const auto full = no_room_to_grow(now, from, row, fields)) {
-    return refuse(now, *full, claim.node, reason_of(*full));
+    return report_.refuse(now, *full, claim.node, reason_of(*full));
   }
   // An update without versions keeps the known ones.
   if (fields.versions == Versions{}) fields.versions = row.identity->versions();
@@ -129,7 +108,7 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
                       const IdentityFields& fields) {
   const Row& row = table_[known];
   const Endpoint to = *Endpoint::from_address(claim.address, claim.port);
-  if (known == context_.self && is_former_self(to, claim.incarnation)) {
+  if (known == context_.self && local_.is_former_self(to, claim.incarnation)) {
     context_.reporter.count(Counter::claims_stale);
     return false;
   }
@@ -167,9 +146,9 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
                                    {{"member", claim.node},
                                     {"known", to_string(row.identity->endpoint())},
                                     {"claimed", to_string(to)}});
-    tell(Event::Kind::conflict, known, context_.pool->intern(fields));
+    report_.emit(Event::Kind::conflict, known, context_.pool->intern(fields));
   }
-  if (known == context_.self) keep_our_name(now, claim.incarnation);
+  if (known == context_.self) refutation_.keep_our_name(now, claim.incarnation);
   return false;
 }
 
@@ -215,11 +194,11 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
     if (const Reconnect::Lost* lost = reconnect_.find(table_[member].identity->name())) {
       // If it has not refuted its death, an old report of that death applies to it again.
       const bool has_refuted = incarnation > lost->incarnation;
-      note_end_of_silence(now, has_refuted ? std::optional{member} : std::nullopt);
+      stale_.note_end_of_silence(now, has_refuted ? std::optional{member} : std::nullopt);
     }
-    note_state(member);
+    report_.log_state(member);
   }
-  remember(now, member);
+  report_.remember(now, member);
   context_.reporter.count(Counter::claims_alive);
   if (context_.config.level != Level::basic) {
     if (!unknown || !to_ourselves_) dissemination_.tell_alive(member, 0, unknown);
@@ -232,14 +211,34 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
     reconnect_.on_found(*table_[member].identity);
     if (member != context_.self) table_.absences().on_alive(now, *table_[member].identity);
     context_.reporter.count(Counter::joins);
-    note(now, Fact::Id::joined, member);
-    return tell(Event::Kind::join, member);
+    report_.log(now, Fact::Id::joined, member);
+    return report_.emit(Event::Kind::join, member);
   }
   if (before == MemberState::suspect) {
     dissemination_.hurry(1);
     report_alive_again(now, member, unreported);
   }
-  if (changed) tell(Event::Kind::update, member);
+  if (changed) report_.emit(Event::Kind::update, member);
+}
+
+// The member is alive at a new incarnation, or new to the table. It may have restarted.
+void Claims::update_history(TimePoint now, MemberIndex member, bool was_dead) {
+  const std::string_view name = table_[member].identity->name();
+  if (!observed_.history.has(name)) return;
+  if (was_dead && context_.config.adaptive_ack_timeout) {
+    observed_.history.on_return(now, name, suspicion_low(context_.config, table_.size()));
+  }
+  // Every member sends this query, so add jitter in proportion to the cluster size.
+  constexpr int askers_per_interval = 256;
+  const Duration spread = context_.config.probing_interval *
+                          static_cast<Duration::rep>(table_.size()) / askers_per_interval;
+  observed_.history.ask_at(name, now + context_.rng.below(spread + Duration{1}));
+}
+
+void Claims::apply_due_rejoins(TimePoint now) {
+  while (const auto back = deferred_rejoins_.poll(now)) {
+    on_deferred_alive(now, *back->who, back->incarnation);
+  }
 }
 
 void Claims::forget_newcomers() {
@@ -263,12 +262,14 @@ void Claims::on_suspect(TimePoint now, const wire::Suspect& claim, const Sender&
   const auto member = accused(now, claim.node, claim.from, claim.incarnation);
   if (!member) return;
   if (!sender &&
-      defers(now, *member, {MemberState::suspect, claim.incarnation}, claim.from, sender)) {
+      stale_.defers(now, *member, {MemberState::suspect, claim.incarnation}, claim.from, sender)) {
     return;
   }
-  const bool unreported = table_[*member].state == MemberState::alive &&
-                          may_be_stale(now, *member, MemberState::suspect, claim.from, sender);
-  accuse(now, *member, claim.incarnation, accuser(claim.from), Cause::claim, unreported);
+  const bool unreported =
+      table_[*member].state == MemberState::alive &&
+      stale_.may_be_stale(now, *member, MemberState::suspect, claim.from, sender);
+  accuse(now, *member, claim.incarnation, table_.identity_named(claim.from), Cause::claim,
+         unreported);
 }
 
 void Claims::on_indirect_suspect(TimePoint now, const wire::Suspect& claim) {
@@ -284,27 +285,22 @@ void Claims::on_indirect_suspect(TimePoint now, const wire::Suspect& claim) {
 std::optional<MemberIndex> Claims::accused(TimePoint now, std::string_view node,
                                            std::string_view from, Incarnation incarnation) {
   if (!within_limits(from)) {
-    refuse(now, Counter::drop_invalid_claim, "", "invalid reporter name");
+    report_.refuse(now, Counter::drop_invalid_claim, "", "invalid reporter name");
     return std::nullopt;
   }
   const auto member = table_.find(node);
   if (!member || incarnation < table_[*member].incarnation) {
     context_.reporter.count(Counter::claims_stale);
-    if (member == context_.self) refute_again(now);
+    if (member == context_.self) refutation_.refute_again(now);
     return std::nullopt;
   }
   // Refute a suspicion of this node whenever possible, even at an incarnation that would be
   // rejected for other members: a member whose probe failed may suspect us at any incarnation.
   if (member == context_.self ? !answerable(incarnation) : beyond_accusing(incarnation)) {
-    refuse(now, Counter::drop_invalid_claim, node, "incarnation");
+    report_.refuse(now, Counter::drop_invalid_claim, node, "incarnation");
     return std::nullopt;
   }
   return member;
-}
-
-IdentityRef Claims::accuser(std::string_view name) const {
-  if (const auto member = table_.find(name)) return table_[*member].identity;
-  return context_.pool->intern({.name = name, .address = {}, .metadata = {}, .versions = {}});
 }
 
 void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
@@ -312,7 +308,7 @@ void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
   const Row& row = table_[member];
   if (row.suspicion != no_slot && incarnation == row.incarnation) {
     const bool confirmed = suspicions_.confirm(row.suspicion, from, now);
-    if (confirmed) note(now, Fact::Id::confirmed, member, from->name());
+    if (confirmed) report_.log(now, Fact::Id::confirmed, member, from->name());
     if (row.local) {
       // Its timeout may have been set to start later.
       if (cause == Cause::claim) {
@@ -338,7 +334,7 @@ void Claims::accuse(TimePoint now, MemberIndex member, Incarnation incarnation,
   if (!overrides({MemberState::suspect, incarnation}, row.belief())) {
     return context_.reporter.count(Counter::claims_stale);
   }
-  if (member == context_.self) return refute(now, incarnation, from->name());
+  if (member == context_.self) return refutation_.refute(now, incarnation, from->name());
 
   begin_suspicion(now, member, incarnation, from, now);
   share_suspicion(now, member, from);
@@ -373,24 +369,24 @@ void Claims::begin_suspicion(TimePoint now, MemberIndex member, Incarnation inca
 
 void Claims::share_suspicion(TimePoint now, MemberIndex member, const IdentityRef& from) {
   table_.set_local(member, false);
-  remember(now, member, from);
+  report_.remember(now, member, from);
   spread_accusation(member, MemberState::suspect, from);
 }
 
 void Claims::report_suspect(TimePoint now, MemberIndex member, const IdentityRef& from,
                             Cause cause) {
   context_.reporter.count(Counter::claims_suspect);
-  note(now, Fact::Id::suspected, member, from->name());
-  note_state(member, from->name(), {cause});
-  tell(Event::Kind::suspect, member, from, {cause});
+  report_.log(now, Fact::Id::suspected, member, from->name());
+  report_.log_state(member, from->name(), {cause});
+  report_.emit(Event::Kind::suspect, member, from, {cause});
 }
 
 void Claims::report_alive_again(TimePoint now, MemberIndex member, bool unreported) {
   observed_.losses.on_sign(now);
   table_.absences().on_alive(now, *table_[member].identity);
   if (unreported) return;
-  note(now, Fact::Id::alive_again, member);
-  tell(Event::Kind::alive, member);
+  report_.log(now, Fact::Id::alive_again, member);
+  report_.emit(Event::Kind::alive, member);
 }
 
 // Without gossip, a node sends only the updates that it originates.
@@ -408,16 +404,37 @@ void Claims::lift_suspicion(TimePoint now, MemberIndex member) {
   if (slot == no_slot) return;
   suspicions_.lift(slot);
   slot = no_slot;
-  if (is_silent(now, member)) note_end_of_silence(now, member);
+  if (stale_.is_silent(now, member)) stale_.note_end_of_silence(now, member);
 }
 
-void Claims::on_deadline(TimePoint now) {
-  if (arrive_at_ <= now) arrive();
-  while (const auto accusation = deferred_.poll_due(now)) apply_deferred(now, *accusation);
-  expire_suspicions(now);
-  while (const auto back = deferred_rejoins_.poll(now)) {
-    on_deferred_alive(now, *back->who, back->incarnation);
+void Claims::reveal_suspicion(TimePoint now, MemberIndex member) {
+  if (!table_[member].unreported) return;
+  table_.set_unreported(member, false);
+  report_suspect(now, member, suspicions_.outcome(table_[member].suspicion).accuser, Cause::claim);
+}
+
+void Claims::apply_deferred(TimePoint now, const Accusation& accusation) {
+  const auto member = table_.find_unmoved(*accusation.who);
+  const auto [state, incarnation] = accusation.belief;
+  if (!member || !overrides(accusation.belief, table_[*member].belief())) return;
+  if (state == MemberState::left) {
+    return apply_death(now, *member, incarnation, accusation.reporter,
+                       {.cause = Cause::goodbye, .local = accusation.local, .removed = true});
   }
+  if (state == MemberState::dead && !accusation.answered) {
+    return apply_death(now, *member, incarnation, accusation.reporter, {Cause::claim});
+  }
+  // A member that answers is not dead. A suspicion reaches it on more paths than the challenge.
+  accuse(now, *member, incarnation, accusation.reporter, Cause::claim, accusation.answered);
+}
+
+Duration Claims::damped(TimePoint now, MemberIndex member, Duration timeout) const {
+  if (!context_.config.flap_damping) return timeout;
+  return observed_.history.damped(now, table_[member].identity->name(), timeout);
+}
+
+void Claims::apply_due_accusations(TimePoint now) {
+  while (const auto accusation = deferred_.poll_due(now)) apply_deferred(now, *accusation);
 }
 
 // --- Dead and leave messages
@@ -430,14 +447,14 @@ void Claims::on_dead(TimePoint now, const wire::Dead& claim, const Sender& sende
     if (is_leave && table_[*member].state == MemberState::dead) {
       return mark_dead_as_left(now, *member, claim.incarnation);
     }
-    if (is_leave && defers_leave(now, *member, claim, sender)) return;
+    if (is_leave && stale_.defers_leave(now, *member, claim, sender)) return;
     if (!is_leave &&
-        defers(now, *member, {MemberState::dead, claim.incarnation}, claim.from, sender)) {
+        stale_.defers(now, *member, {MemberState::dead, claim.incarnation}, claim.from, sender)) {
       return;
     }
     // Since an old leave, the member may have rejoined the others with the same incarnation.
     const bool is_old = is_leave && !sender && claim.removed == 0 && !has_conflict(now, *member);
-    apply_death(now, *member, claim.incarnation, accuser(claim.from),
+    apply_death(now, *member, claim.incarnation, table_.identity_named(claim.from),
                 {.cause = is_leave ? Cause::goodbye : Cause::claim,
                  .local = is_old,
                  .removed = is_old || (is_leave && claim.removed != 0)});
@@ -489,8 +506,8 @@ void Claims::mark_dead_as_left(TimePoint now, MemberIndex member, Incarnation in
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, MemberState::left, now);
   table_.set_removed(member, true);
-  note_state(member, {}, {Cause::removal});
-  remember(now, member, from);
+  report_.log_state(member, {}, {Cause::removal});
+  report_.remember(now, member, from);
   context_.reporter.count(Counter::claims_dead);
   spread_accusation(member, MemberState::left, from);
 }
@@ -513,16 +530,16 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   }
   if (member == context_.self && !context_.leaving) {
     if (context_.config.on_own_death == OwnDeath::leave) return give_up(now, from->name());
-    return refute(now, incarnation, from->name());
+    return refutation_.refute(now, incarnation, from->name());
   }
 
   // For flap damping. A crash that closes a bond is suspected only briefly.
   const TimePoint suspected_at = row.changed;
-  const bool was_silent = is_silent(now, member);
+  const bool was_silent = stale_.is_silent(now, member);
   lift_suspicion(now, member);
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, gone, now);
-  remember(now, member, from);
+  report_.remember(now, member, from);
   if (member == context_.self) {
     dissemination_.tell_farewell(member, 0, from);
   } else {
@@ -553,14 +570,14 @@ void Claims::mark_dead(TimePoint now, MemberIndex member, Incarnation incarnatio
   }
   context_.reporter.count(Counter::claims_dead);
   context_.reporter.count(Counter::leaves);
-  note(now, self_reported ? Fact::Id::member_left : Fact::Id::died, member, from->name());
-  note_state(member, from->name(), reason);
-  tell(self_reported ? Event::Kind::leave : Event::Kind::dead, member, from, reason);
+  report_.log(now, self_reported ? Fact::Id::member_left : Fact::Id::died, member, from->name());
+  report_.log_state(member, from->name(), reason);
+  report_.emit(self_reported ? Event::Kind::leave : Event::Kind::dead, member, from, reason);
 }
 
 IdentityRef Claims::leave(TimePoint now, std::string_view by) {
   context_.leaving = true;
-  IdentityRef from = by.empty() ? self() : accuser(by);
+  IdentityRef from = by.empty() ? self() : table_.identity_named(by);
   if (!is_gone(table_[context_.self].state)) {
     mark_dead(now, context_.self, table_[context_.self].incarnation, from,
               {by.empty() ? Cause::goodbye : Cause::claim});
@@ -572,47 +589,6 @@ IdentityRef Claims::leave(TimePoint now, std::string_view by) {
 void Claims::give_up(TimePoint now, std::string_view accuser) {
   context_.reporter.tell(now, Fact::Level::warning, Fact::Id::gave_up, {{"by", accuser}});
   leave(now);
-}
-
-// --- Events and log records
-
-void Claims::note(TimePoint now, Fact::Id id, MemberIndex member, std::string_view by) {
-  context_.reporter.tell(now, Fact::Level::info, id,
-                         {{"member", table_[member].identity->name()}, {"by", by}});
-}
-
-void Claims::note_state(MemberIndex member, std::string_view by, const Reason& reason) {
-  if (!context_.reporter.wants(Fact::Level::debug)) return;
-  const Row& row = table_[member];
-  context_.reporter.tell(row.changed, Fact::Level::debug, Fact::Id::state_changed,
-                         {{"member", row.identity->name()},
-                          {"state", static_cast<std::uint64_t>(row.state)},
-                          {"by", by},
-                          {"cause", static_cast<std::uint64_t>(reason.cause)},
-                          {"confirmations", std::uint64_t{reason.confirmations}},
-                          {"evidence", static_cast<std::uint64_t>(reason.evidence)}});
-}
-
-void Claims::tell(Event::Kind kind, MemberIndex member, const IdentityRef& by,
-                  const Reason& reason) {
-  Event event;
-  event.kind = kind;
-  event.who = table_[member].identity;
-  event.other = by;
-  event.incarnation = table_[member].incarnation;
-  event.cause = reason.cause;
-  event.accuser = reason.accuser;
-  event.confirmations = reason.confirmations;
-  event.evidence = reason.evidence;
-  event.state = table_[member].reported_state();
-  context_.events.push(std::move(event));
-}
-
-void Claims::refuse(TimePoint now, Counter counter, std::string_view member,
-                    std::string_view reason) {
-  context_.reporter.count(counter);
-  context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::claim_refused,
-                                 {{"member", member}, {"reason", reason}});
 }
 
 }  // namespace gossipod::swim

@@ -1,32 +1,26 @@
-// The handling of accusations that may be stale: they crossed a network partition that has healed,
-// waited in the socket during a stall, or were copied from another member list.
-//
-// The accused member gets the time to refute them before the application is notified. A gossiped
-// suspicion takes its usual course, but is not reported at first. Anything else is deferred while
-// the detector challenges the member. A leave counts as an accusation only if it may be a removal
-// or come from a namesake.
+#include "swim/claims/stale_claims.h"
+
 #include <algorithm>
 #include <chrono>
 #include <optional>
 #include <utility>
 
-#include "swim/claims/claims.h"
 #include "swim/common/formulas.h"
 
 namespace gossipod::swim {
 
 // A killed process is suspected for a fraction of a second, so crashes alone do not count.
-bool Claims::is_silent(TimePoint now, MemberIndex member) const {
+bool StaleClaims::is_silent(TimePoint now, MemberIndex member) const {
   const Row& row = table_[member];
   return row.state == MemberState::suspect && now - row.changed > std::chrono::seconds{1};
 }
 
-void Claims::note_end_of_silence(TimePoint now, std::optional<MemberIndex> except) {
+void StaleClaims::note_end_of_silence(TimePoint now, std::optional<MemberIndex> except) {
   if (last_silent_[0].member != except) last_silent_[1] = last_silent_[0];
   last_silent_[0] = {except, now};
 }
 
-bool Claims::others_were_silent(TimePoint now, MemberIndex except) const {
+bool StaleClaims::others_were_silent(TimePoint now, MemberIndex except) const {
   const auto is_recent = [&](const Silence& silence) {
     return silence.member != except && silence.ended > now - dead_for_long;
   };
@@ -36,8 +30,9 @@ bool Claims::others_were_silent(TimePoint now, MemberIndex except) const {
 }
 
 // True if the accusation may have come from the other side of a partition.
-bool Claims::may_have_crossed(TimePoint now, MemberIndex member, MemberState state,
-                              std::optional<MemberIndex> accuser, const Endpoint& sender) const {
+bool StaleClaims::may_have_crossed(TimePoint now, MemberIndex member, MemberState state,
+                                   std::optional<MemberIndex> accuser,
+                                   const Endpoint& sender) const {
   const auto from = table_.find(sender);
   const bool is_death = state == MemberState::dead;
   // Any member may be behind an unknown address, or behind memberlist, which turns the deaths in
@@ -55,8 +50,8 @@ bool Claims::may_have_crossed(TimePoint now, MemberIndex member, MemberState sta
   });
 }
 
-bool Claims::may_be_stale(TimePoint now, MemberIndex member, MemberState state,
-                          std::string_view accuser, const Sender& sender) const {
+bool StaleClaims::may_be_stale(TimePoint now, MemberIndex member, MemberState state,
+                               std::string_view accuser, const Sender& sender) const {
   const Identity& accused = *table_[member].identity;
   if (!context_.config.self_doubt || member == context_.self || sender == accused.endpoint()) {
     return false;
@@ -67,34 +62,28 @@ bool Claims::may_be_stale(TimePoint now, MemberIndex member, MemberState state,
     return true;
   }
   // The reporter of a leave is the member itself, or a process with the same name.
-  if (state == MemberState::left) return has_conflict(now, member);
+  if (state == MemberState::left) return conflicts_.has(now, *table_[member].identity);
   return (by && is_gone(table_[*by].state)) ||
          observed_.history.round_trip(accused.name()) > Duration{0};
 }
 
-void Claims::reveal_suspicion(TimePoint now, MemberIndex member) {
-  if (!table_[member].unreported) return;
-  table_.set_unreported(member, false);
-  report_suspect(now, member, suspicions_.outcome(table_[member].suspicion).accuser, Cause::claim);
-}
-
 // Allows for the TCP ping of the challenge, which takes two round trips.
-Duration Claims::time_to_refute(const Identity& who) const {
+Duration StaleClaims::time_to_refute(const Identity& who) const {
   const Duration round_trip =
       std::max(context_.config.ack_timeout, observed_.round_trip_to(who.name()));
   return challenge_gap(context_.config) + 2 * round_trip;
 }
 
 // A death normally follows its suspicion after a delay, in which the member could have refuted it.
-bool Claims::could_have_refuted(TimePoint now, MemberIndex member) const {
+bool StaleClaims::could_have_refuted(TimePoint now, MemberIndex member) const {
   constexpr Duration gossip_time = std::chrono::milliseconds{100};
   const Row& row = table_[member];
   return row.state == MemberState::suspect &&
          now - row.changed >= gossip_time + observed_.round_trip_to(row.identity->name());
 }
 
-bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
-                    std::string_view reporter, const Sender& sender) {
+bool StaleClaims::defers(TimePoint now, MemberIndex member, const Belief& belief,
+                         std::string_view reporter, const Sender& sender) {
   const Row& row = table_[member];
   if (!overrides(belief, row.belief())) return false;
   const bool is_death = belief.state == MemberState::dead;
@@ -105,13 +94,14 @@ bool Claims::defers(TimePoint now, MemberIndex member, const Belief& belief,
   if (!may_be_stale(now, member, belief.state, reporter, sender)) return false;
   deferred_.take(row.identity->name());
   if (!deferred_.has_room()) return false;
-  deferred_.add({row.identity, accuser(reporter), belief, now + time_to_refute(*row.identity)});
+  deferred_.add(
+      {row.identity, table_.identity_named(reporter), belief, now + time_to_refute(*row.identity)});
   return true;
 }
 
-bool Claims::defers_leave(TimePoint now, MemberIndex member, const wire::Dead& leave,
-                          const Sender& sender) {
-  const bool is_contested = has_conflict(now, member);
+bool StaleClaims::defers_leave(TimePoint now, MemberIndex member, const wire::Dead& leave,
+                               const Sender& sender) {
+  const bool is_contested = conflicts_.has(now, *table_[member].identity);
   const bool is_unmarked = leave.removed == 0 && !is_contested;
   // memberlist drops the mark when it forwards a removal.
   if (is_unmarked && (!sender || comparison_.is_ours(*sender))) return false;
@@ -135,7 +125,7 @@ bool Claims::defers_leave(TimePoint now, MemberIndex member, const wire::Dead& l
 }
 
 // The refutation may follow the first ack, or come with a second one: memberlist answers first.
-void Claims::extend_deferral(TimePoint now, const Identity& who) {
+void StaleClaims::extend_deferral(TimePoint now, const Identity& who) {
   const Accusation* const waiting = deferred_.find(who.name());
   if (waiting == nullptr || waiting->answered) return;
   Accusation again{waiting->who, waiting->reporter, waiting->belief, now + time_to_refute(who),
@@ -143,21 +133,6 @@ void Claims::extend_deferral(TimePoint now, const Identity& who) {
   again.answered = true;
   deferred_.take(who.name());
   deferred_.add(std::move(again));
-}
-
-void Claims::apply_deferred(TimePoint now, const Accusation& accusation) {
-  const auto member = table_.find_unmoved(*accusation.who);
-  const auto [state, incarnation] = accusation.belief;
-  if (!member || !overrides(accusation.belief, table_[*member].belief())) return;
-  if (state == MemberState::left) {
-    return apply_death(now, *member, incarnation, accusation.reporter,
-                       {.cause = Cause::goodbye, .local = accusation.local, .removed = true});
-  }
-  if (state == MemberState::dead && !accusation.answered) {
-    return apply_death(now, *member, incarnation, accusation.reporter, {Cause::claim});
-  }
-  // A member that answers is not dead. A suspicion reaches it on more paths than the challenge.
-  accuse(now, *member, incarnation, accusation.reporter, Cause::claim, accusation.answered);
 }
 
 }  // namespace gossipod::swim

@@ -110,7 +110,7 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
   const Config& config = context_.config;
   const bool nacked = probe.nacks() > 0;
   if (!config.private_checks && (nacked || !config.self_doubt)) {
-    return claims_.suspect(now, *member, {.suspect_at = now, .witnessed = nacked});
+    return verdicts_.suspect(now, *member, {.suspect_at = now, .witnessed = nacked});
   }
   Case* const one = open(now, *member, Trigger::probe_failed);
   if (one == nullptr) return;
@@ -121,10 +121,10 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
   one->witnessed = one->witnessed || nacked;
   // An existing suspicion must not expire later than it would in plain SWIM.
   if (table_[*member].state == MemberState::suspect) {
-    claims_.suspect(now, *member,
-                    {.suspect_at = one->suspect_at,
-                     .local = !nacked && config.self_doubt,
-                     .witnessed = nacked});
+    verdicts_.suspect(now, *member,
+                      {.suspect_at = one->suspect_at,
+                       .local = !nacked && config.self_doubt,
+                       .witnessed = nacked});
   }
   if (config.private_checks) return escalate(now, *one, Trigger::probe_failed);
   if (one->state == State::opened) on_silence(now, *one, *member, true);
@@ -138,7 +138,7 @@ void Detector::on_probe_answered(TimePoint now, const Probe& probe) {
   }
   const auto member = member_of(*probe.target);
   if (!member) return;
-  claims_.answered(now, *member);
+  verdicts_.answered(now, *member);
   // Where only TCP works, the challenge has not arrived, and no refutation can come by gossip.
   if (probe.stream_acked && probe.plan.accuses_at) {
     push_pull_.ask(now, *member, probe.plan.accuses_at);
@@ -292,7 +292,7 @@ void Detector::on_refusal(TimePoint now, Case& one, MemberIndex member) {
   wait(one, State::accused, one.dead_at - std::min((one.dead_at - now) / 2, confirmation_lead));
   // The verdict does not depend on confirmations, so none is sent.
   if (table_[member].state == MemberState::suspect) return;
-  claims_.suspect(now, member, finding(now, one, member, false));
+  verdicts_.suspect(now, member, finding(now, one, member, false));
 }
 
 Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
@@ -324,7 +324,7 @@ Finding Detector::finding(TimePoint now, const Case& one, MemberIndex member,
 }
 
 void Detector::on_silence(TimePoint now, Case& one, MemberIndex member, bool host_listens) {
-  claims_.suspect(now, member, finding(now, one, member, host_listens));
+  verdicts_.suspect(now, member, finding(now, one, member, host_listens));
   if (!table_[member].local) {
     // It is an ordinary suspect from here on. An ack in flight counts as an ack to a final probe.
     probes_.stop_all(*this, one.who->name(), now + final_probe_validity(*one.who));
@@ -375,7 +375,7 @@ void Detector::on_alive(TimePoint now, const Case& one) {
 void Detector::declare_dead(TimePoint now, const Case& one, MemberIndex member) {
   const bool witnessed = one.witnessed;
   close(one);
-  claims_.conclude_dead(now, member, Evidence::bond_ended, witnessed);
+  verdicts_.conclude_dead(now, member, Evidence::bond_ended, witnessed);
 }
 
 // --- Time

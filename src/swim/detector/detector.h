@@ -20,6 +20,7 @@
 
 #include "swim/claims/claims.h"
 #include "swim/common/context.h"
+#include "swim/detector/verdicts.h"
 #include "swim/gossip/gossip_schedule.h"
 #include "swim/health/observations.h"
 #include "swim/health/stall_shift.h"
@@ -39,6 +40,7 @@ struct DetectorParts {
   PushPull& push_pull_;
   Probes& probes_;
   Observations& observed_;
+  Verdicts& verdicts_;
 };
 
 class Detector final : private DetectorParts, private ProbeOwner {
@@ -71,7 +73,7 @@ class Detector final : private DetectorParts, private ProbeOwner {
   // Returns how many more checks a weak trigger may start.
   [[nodiscard]] std::size_t room() const;
 
-  // Must run before Claims expires suspicions.
+  // Must run before Verdicts expires suspicions.
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
   void on_stall(TimePoint now, Duration stall);

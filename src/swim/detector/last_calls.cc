@@ -40,7 +40,7 @@ bool requests_state(const Suspicions::Call& call) {
 }  // namespace
 
 void Detector::send_final_probes(TimePoint now) {
-  while (const auto call = claims_.poll_call(now)) {
+  while (const auto call = verdicts_.poll_call(now)) {
     const Row& row = table_[call->member];
     claims_.reveal_suspicion(now, call->member);
     if (verifies(now, *call)) {

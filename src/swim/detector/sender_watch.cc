@@ -68,7 +68,8 @@ void SenderWatch::on_heard(TimePoint now, const Endpoint& sender, std::string_vi
   if (!name.empty()) table_.index_endpoint(*member);
   if (row.state == MemberState::suspect || detector_.is_checking(row.identity->name()) ||
       probes_.is_waiting_for(row.identity->name())) {
-    if (!name.empty() || !claims_.is_address_disputed(now, *member)) claims_.on_heard(now, *member);
+    if (!name.empty() || !claims_.is_address_disputed(now, *member))
+      verdicts_.on_heard(now, *member);
   }
 }
 

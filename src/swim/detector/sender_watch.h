@@ -1,4 +1,4 @@
-// SenderWatch: finds the member that sent a message, and tells Claims if this node is waiting for
+// SenderWatch: finds the member that sent a message, and notifies Verdicts if this node waits for
 // that member. A ping or a push-pull names its sender. Anything else is known by its address,
 // which behind NAT is learned from the member's pings and acks.
 #pragma once
@@ -17,8 +17,9 @@ namespace gossipod::swim {
 
 class SenderWatch {
  public:
-  SenderWatch(MemberTable& table, Claims& claims, const Probes& probes, const Detector& detector)
-      : table_{table}, claims_{claims}, probes_{probes}, detector_{detector} {}
+  SenderWatch(MemberTable& table, const Claims& claims, Verdicts& verdicts, const Probes& probes,
+              const Detector& detector)
+      : table_{table}, claims_{claims}, verdicts_{verdicts}, probes_{probes}, detector_{detector} {}
 
   // Returns the address of the member that sends from `from`, which differs behind NAT.
   [[nodiscard]] Endpoint identify(TimePoint now, const Endpoint& from, const wire::Message& message,
@@ -36,7 +37,8 @@ class SenderWatch {
   void on_heard(TimePoint now, const Endpoint& sender, std::string_view name = {});
 
   MemberTable& table_;
-  Claims& claims_;
+  const Claims& claims_;
+  Verdicts& verdicts_;
   const Probes& probes_;
   const Detector& detector_;
 };

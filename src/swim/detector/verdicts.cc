@@ -1,32 +1,30 @@
-// The membership updates that the local failure detector creates, and which of them are gossiped.
-//
-// A suspicion is gossiped unless the fault may be local. A death is gossiped only if another member
-// agrees and our network worked recently. Otherwise the state stays local (Row::local).
+#include "swim/detector/verdicts.h"
+
 #include <algorithm>
 
-#include "swim/claims/claims.h"
 #include "swim/common/formulas.h"
 
 namespace gossipod::swim {
 
-void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) {
+void Verdicts::suspect(TimePoint now, MemberIndex member, const Finding& finding) {
   const Row& row = table_[member];
   if (context_.config.level != Level::suspicion) {
-    return mark_dead(now, member, row.incarnation, self(), {Cause::own_probe});
+    return claims_.mark_dead(now, member, row.incarnation, claims_.self(), {Cause::own_probe});
   }
   if (finding.local && row.state == MemberState::alive) {
-    begin_suspicion(now, member, row.incarnation, self(), std::max(now, finding.suspect_at));
+    claims_.begin_suspicion(now, member, row.incarnation, claims_.self(),
+                            std::max(now, finding.suspect_at));
     table_.set_local(member, true);
-    report_suspect(now, member, self(), Cause::own_probe);
+    claims_.report_suspect(now, member, claims_.self(), Cause::own_probe);
   } else if (row.suspicion == no_slot || (row.local && !finding.local)) {
-    accuse(now, member, row.incarnation, self(), Cause::own_probe);
+    claims_.accuse(now, member, row.incarnation, claims_.self(), Cause::own_probe);
   } else {
     confirm(now, member, finding);
   }
   if (row.suspicion == no_slot) return;
-  reveal_suspicion(now, member);
+  claims_.reveal_suspicion(now, member);
 
-  Suspicions::Course course = usual_course(now, member);
+  Suspicions::Course course = claims_.usual_course(now, member);
   course.checked = finding.checked;
   course.witnessed = finding.witnessed;
   course.refused = finding.refused;
@@ -36,12 +34,12 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
     course.wanted = std::min(course.wanted, confirmations_wanted(multiplier, finding.cluster_size));
   }
   // If this node has missed a change of address, the others cannot confirm the old one's silence.
-  if (finding.witnessed && has_conflict(now, member) &&
+  if (finding.witnessed && claims_.has_conflict(now, member) &&
       may_skip_confirmations(context_.config, course.low)) {
     course.wanted = 0;
   }
   TimePoint start = finding.suspect_at;
-  const Duration tolerated = damped(now, member, finding.tolerated);
+  const Duration tolerated = claims_.damped(now, member, finding.tolerated);
   const Duration round_trip = observed_.round_trip_to(row.identity->name());
   if (tolerated > Duration{0} && tolerated + round_trip <= course.low) {
     course.low = tolerated + round_trip;
@@ -56,63 +54,44 @@ void Claims::suspect(TimePoint now, MemberIndex member, const Finding& finding) 
   suspicions_.change(row.suspicion, course, start, now);
 }
 
-Duration Claims::damped(TimePoint now, MemberIndex member, Duration timeout) const {
-  if (!context_.config.flap_damping) return timeout;
-  return observed_.history.damped(now, table_[member].identity->name(), timeout);
-}
-
 // Our own confirmation always shortens our timeout, but is not sent if the fault may be ours.
-void Claims::confirm(TimePoint now, MemberIndex member, const Finding& finding) {
+void Verdicts::confirm(TimePoint now, MemberIndex member, const Finding& finding) {
   const std::uint32_t slot = table_[member].suspicion;
   const Suspicions::Outcome before = suspicions_.outcome(slot);
-  const bool counted = suspicions_.confirm(slot, self(), now);
-  if (counted) note(now, Fact::Id::confirmed, member, self()->name());
+  const bool counted = suspicions_.confirm(slot, claims_.self(), now);
+  if (counted) report_.log(now, Fact::Id::confirmed, member, claims_.self()->name());
   const bool withheld = context_.config.self_doubt && finding.witnessed && !before.witnessed &&
-                        suspicions_.is_accuser(slot, self()->name());
+                        suspicions_.is_accuser(slot, claims_.self()->name());
   if (!finding.local && (counted || withheld)) {
-    spread_accusation(member, MemberState::suspect, self());
+    claims_.spread_accusation(member, MemberState::suspect, claims_.self());
   }
 }
 
-void Claims::answered(TimePoint now, MemberIndex member) {
+void Verdicts::answered(TimePoint now, MemberIndex member) {
   const Row& row = table_[member];
-  extend_deferral(now, *row.identity);
+  claims_.extend_deferral(now, *row.identity);
   if (row.suspicion == no_slot) return;
   if (row.local) {
-    lift_suspicion(now, member);
+    claims_.lift_suspicion(now, member);
     table_.set_state(member, MemberState::alive, now);
-    note_state(member);
-    return report_alive_again(now, member);
+    report_.log_state(member);
+    return claims_.report_alive_again(now, member);
   }
   if (!context_.config.last_calls) return;
-  suspicions_.begin_anew(row.suspicion, usual_course(now, member), now);
+  suspicions_.begin_anew(row.suspicion, claims_.usual_course(now, member), now);
   context_.reporter.count(Counter::suspects_answered);
 }
 
-void Claims::conclude_dead(TimePoint now, MemberIndex member, Evidence evidence, bool witnessed) {
+void Verdicts::conclude_dead(TimePoint now, MemberIndex member, Evidence evidence, bool witnessed) {
   const Row& row = table_[member];
   if (row.suspicion == no_slot) return;
   const Suspicions::Outcome outcome = suspicions_.outcome(row.suspicion);
   const bool local = context_.config.self_doubt && !witnessed;
-  mark_dead(now, member, row.incarnation, self(),
-            {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence, local});
+  claims_.mark_dead(now, member, row.incarnation, claims_.self(),
+                    {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence, local});
 }
 
-// The member is alive at a new incarnation, or new to the table. It may have restarted.
-void Claims::update_history(TimePoint now, MemberIndex member, bool was_dead) {
-  const std::string_view name = table_[member].identity->name();
-  if (!observed_.history.has(name)) return;
-  if (was_dead && context_.config.adaptive_ack_timeout) {
-    observed_.history.on_return(now, name, suspicion_low(context_.config, table_.size()));
-  }
-  // Every member sends this query, so add jitter in proportion to the cluster size.
-  constexpr int askers_per_interval = 256;
-  const Duration spread = context_.config.probing_interval *
-                          static_cast<Duration::rep>(table_.size()) / askers_per_interval;
-  observed_.history.ask_at(name, now + context_.rng.below(spread + Duration{1}));
-}
-
-void Claims::on_heard(TimePoint now, MemberIndex member) {
+void Verdicts::on_heard(TimePoint now, MemberIndex member) {
   const Config& config = context_.config;
   if (!config.private_checks) return;
   Duration memory = suspicion_low(config, table_.size());
@@ -120,14 +99,14 @@ void Claims::on_heard(TimePoint now, MemberIndex member) {
   senders_.add(now, member, memory + observed_.round_trip_to(table_[member].identity->name()));
 }
 
-void Claims::expire_suspicions(TimePoint now) {
+void Verdicts::expire_suspicions(TimePoint now) {
   while (const auto member = suspicions_.poll_expired(now)) {
     const std::uint32_t slot = table_[*member].suspicion;
     const Suspicions::Outcome outcome = suspicions_.outcome(slot);
     // A member that still sends packets gets the longest timeout, which memberlist never exceeds.
     // If no other member has trouble with it, the fault is local and there is no limit.
     const TimePoint limit =
-        table_[*member].local ? never : outcome.start + usual_course(now, *member).high;
+        table_[*member].local ? never : outcome.start + claims_.usual_course(now, *member).high;
     const TimePoint extended = std::min(senders_.heard_until(*member), limit);
     if (extended > now) {
       suspicions_.postpone(slot, extended);
@@ -136,8 +115,8 @@ void Claims::expire_suspicions(TimePoint now) {
     if (outcome.confirmations < outcome.wanted) {
       context_.reporter.count(Counter::suspicions_degraded);
     }
-    const bool others_agree =
-        outcome.witnessed || outcome.confirmations > 0 || outcome.accuser->name() != self()->name();
+    const bool others_agree = outcome.witnessed || outcome.confirmations > 0 ||
+                              outcome.accuser->name() != claims_.self()->name();
     const bool connected =
         observed_.isolation.answered_since(now - context_.config.probing_interval);
     conclude_dead(now, *member, outcome.refused ? Evidence::refused : Evidence::silence,

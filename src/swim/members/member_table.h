@@ -92,6 +92,11 @@ class MemberTable {
     if (source != member && !find(source)) aliases_.add(source, member);
   }
   void forget_sources(const Endpoint& member) { aliases_.forget(member); }
+  // The identity of the member of that name, or else one that has only the name.
+  [[nodiscard]] IdentityRef identity_named(std::string_view name) const {
+    if (const auto member = find(name)) return (*this)[*member].identity;
+    return pool_.intern({.name = name, .address = {}, .metadata = {}, .versions = {}});
+  }
   // The member of that name, unless it has moved to another endpoint.
   [[nodiscard]] std::optional<MemberIndex> find_unmoved(const Identity& who) const;
   // These will be looked for: asks the memory for all of them together, or each would be waited for

@@ -30,8 +30,7 @@ bool ForgottenMembers::knows_of_end(const Endpoint& sender, const Entry& entry) 
   return table_[*member].state == MemberState::alive && table_[*member].changed < entry.gone_at;
 }
 
-bool ForgottenMembers::defers(TimePoint now, const wire::Alive& claim,
-                              const Claims::Sender& sender) {
+bool ForgottenMembers::defers(TimePoint now, const wire::Alive& claim, const Sender& sender) {
   if (entries_.empty() || table_.find(claim.node) || !within_limits(claim)) return false;
   const auto endpoint = Endpoint::from_address(claim.address, claim.port);
   const auto entry = std::ranges::find_if(entries_, [&](const Entry& one) {

@@ -28,7 +28,7 @@ class ForgottenMembers final : private ProbeOwner {
 
   void add(const Row& row);
   // Returns true if the claim waits for a ping. `sender` is the address of the reporting member.
-  [[nodiscard]] bool defers(TimePoint now, const wire::Alive& claim, const Claims::Sender& sender);
+  [[nodiscard]] bool defers(TimePoint now, const wire::Alive& claim, const Sender& sender);
 
  private:
   struct Entry {

@@ -245,7 +245,7 @@ std::optional<PushPull::Doubt> PushPull::find_doubt(const Endpoint& seed,
       is_another_node = is_another_node || is_seed || !table_.find(record->name);
       continue;
     }
-    const auto& former = claims_.former();
+    const auto& former = local_.former();
     ours = at == self.endpoint() || (former && at == former->who->endpoint());
     if (!at || ours || record->state == static_cast<std::int64_t>(MemberState::left)) continue;
     const bool lives = record->state == static_cast<std::int64_t>(MemberState::alive);
@@ -364,7 +364,7 @@ LargeBytes PushPull::encode(bool join, Bytes user_state, const About& about) con
       if (member != context_.self && table_[member].identity && !omitted) tell(member);
     }
   };
-  const auto& former = claims_.former();
+  const auto& former = local_.former();
   std::size_t count = former ? 2 : 1;
   for_each_told([&](MemberIndex) { ++count; });
   constexpr std::size_t header_bytes_max = 96;

@@ -41,9 +41,11 @@ namespace gossipod::swim {
 
 class PushPull {
  public:
-  PushPull(Context& context, JoinPhase& phase, MemberTable& table, Claims& claims,
-           Exchanges& exchanges, const Comparison& comparison, ForgottenMembers& forgotten)
+  PushPull(Context& context, const LocalMember& local, JoinPhase& phase, MemberTable& table,
+           Claims& claims, Exchanges& exchanges, const Comparison& comparison,
+           ForgottenMembers& forgotten)
       : context_{context},
+        local_{local},
         phase_{phase},
         table_{table},
         claims_{claims},
@@ -189,6 +191,7 @@ class PushPull {
     std::vector<std::uint8_t> user_state;
   };
   Context& context_;
+  const LocalMember& local_;
   JoinPhase& phase_;
   MemberTable& table_;
   Claims& claims_;

@@ -1,0 +1,74 @@
+// ChangeReporter: passes changes of the member table to the application, the log and RecentChanges.
+#pragma once
+
+#include <utility>
+#include "swim/common/context.h"
+#include "swim/members/member_table.h"
+#include "swim/members/recent_changes.h"
+
+namespace gossipod::swim {
+
+// Why a member is suspected or gone: for the application, not for the rule.
+struct Reason {
+  Cause cause = Cause::unknown;
+  IdentityRef accuser{};
+  std::uint32_t confirmations = 0;
+  Evidence evidence = Evidence::none;
+  bool local = false;    // others are not told
+  bool removed = false;  // see Row::removed
+};
+
+class ChangeReporter {
+ public:
+  ChangeReporter(Context& context, const MemberTable& table, RecentChanges& changes)
+      : context_{context}, table_{table}, changes_{changes} {}
+
+  void remember(TimePoint now, MemberIndex member, const IdentityRef& accuser = {}) {
+    changes_.add(now, member, table_.digest(), accuser);
+  }
+
+  void log(TimePoint now, Fact::Id id, MemberIndex member, std::string_view by = {}) {
+    context_.reporter.tell(now, Fact::Level::info, id,
+                           {{"member", table_[member].identity->name()}, {"by", by}});
+  }
+
+  void log_state(MemberIndex member, std::string_view by = {}, const Reason& reason = {}) {
+    if (!context_.reporter.wants(Fact::Level::debug)) return;
+    const Row& row = table_[member];
+    context_.reporter.tell(row.changed, Fact::Level::debug, Fact::Id::state_changed,
+                           {{"member", row.identity->name()},
+                            {"state", static_cast<std::uint64_t>(row.state)},
+                            {"by", by},
+                            {"cause", static_cast<std::uint64_t>(reason.cause)},
+                            {"confirmations", std::uint64_t{reason.confirmations}},
+                            {"evidence", static_cast<std::uint64_t>(reason.evidence)}});
+  }
+
+  void emit(Event::Kind kind, MemberIndex member, const IdentityRef& by = {},
+            const Reason& reason = {}) {
+    Event event;
+    event.kind = kind;
+    event.who = table_[member].identity;
+    event.other = by;
+    event.incarnation = table_[member].incarnation;
+    event.cause = reason.cause;
+    event.accuser = reason.accuser;
+    event.confirmations = reason.confirmations;
+    event.evidence = reason.evidence;
+    event.state = table_[member].reported_state();
+    context_.events.push(std::move(event));
+  }
+
+  void refuse(TimePoint now, Counter counter, std::string_view member, std::string_view reason) {
+    context_.reporter.count(counter);
+    context_.reporter.tell_limited(now, Fact::Level::warning, Fact::Id::claim_refused,
+                                   {{"member", member}, {"reason", reason}});
+  }
+
+ private:
+  Context& context_;
+  const MemberTable& table_;
+  RecentChanges& changes_;
+};
+
+}  // namespace gossipod::swim
