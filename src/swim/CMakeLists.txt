@@ -8,11 +8,11 @@ gossipod_layer(swim UNIT protocol
           gossip/dissemination.cc gossip/gossip_schedule.cc gossip/outgoing_names.cc
           gossip/piggyback.cc gossip/recent_broadcasts.cc gossip/transmitter.cc
           gossip/user_queue.cc
-          unicast/exchanges.cc unicast/probes.cc unicast/user_messages.cc
+          unicast/exchanges.cc unicast/probes.cc unicast/reliable_queue.cc unicast/user_messages.cc
           claims/claim_checks.cc claims/claims.cc claims/local_member.cc claims/refutation.cc
           claims/stale_claims.cc claims/suspicions.cc
           sync/catch_up.cc sync/compatibility.cc sync/forgotten_members.cc sync/join_retries.cc
-          sync/push_pull.cc sync/reaper.cc sync/seeds.cc sync/strangers.cc sync/stream_handler.cc
+          sync/push_pull.cc sync/push_pull_server.cc sync/reaper.cc sync/seeds.cc sync/strangers.cc
           detector/bonds.cc detector/detector.cc detector/isolation_watch.cc detector/last_calls.cc
           detector/lost_pings.cc detector/probe_schedule.cc detector/prober.cc
           detector/responder.cc detector/sender_watch.cc detector/verdicts.cc

@@ -30,11 +30,12 @@
 #include "swim/members/reconnect.h"
 #include "swim/multicast/broadcasts.h"
 #include "swim/state/replicator.h"
+#include "swim/sync/greeter.h"
 #include "swim/sync/push_pull.h"
+#include "swim/sync/push_pull_server.h"
 #include "swim/sync/reaper.h"
 #include "swim/sync/seeds.h"
 #include "swim/sync/strangers.h"
-#include "swim/sync/stream_handler.h"
 #include "swim/unicast/exchanges.h"
 #include "swim/unicast/probes.h"
 #include "swim/unicast/user_messages.h"
@@ -108,10 +109,10 @@ struct Node::Parts {
                      reconnect.next_deadline(),
                      seeds.next_deadline(),
                      reaper.next_deadline(),
-                     streams.next_deadline(),
+                     push_pull_server.next_deadline(),
                      join_retries.next_deadline(),
                      strangers.next_deadline(),
-                     exchanges.next_deadline(),
+                     reliable.next_deadline(),
                      broadcasts.next_deadline(),
                      state ? state->next_deadline() : never,
                      departure ? departure->next_deadline() : never});
@@ -149,6 +150,25 @@ struct Node::Parts {
                             .peer = table[*member].identity,
                             .digest = theirs,
                             .missed = missed});
+  }
+
+  // The message of a stream that a peer has opened.
+  void on_request(TimePoint now, StreamId stream, const Endpoint& from,
+                  const wire::StreamMessage& request) {
+    if (const auto* remote = std::get_if<wire::PushPull>(&request)) {
+      return push_pull_server.on_request(now, stream, from, *remote);
+    }
+    if (const auto* ping = std::get_if<wire::Ping>(&request)) {
+      const bool is_pull =
+          state && !ping->state_request.empty() && ping->node == local.identity()->name();
+      if (!is_pull) return responder.on_stream_ping(now, stream, from, *ping);
+      state->on_request(now, stream, *ping);
+    } else if (const auto* user = std::get_if<wire::User>(&request)) {
+      user_messages.on_reliable(now, from, *user);
+    } else {
+      context.reporter.count(Counter::stream_drop_type);
+    }
+    exchanges.finish(stream);
   }
 
   // In our own name, or as a death that `by` tells.
@@ -221,12 +241,16 @@ struct Node::Parts {
   GossipSchedule gossip{{context, table, dissemination, comparison, piggyback, phase}};
   Transmitter transmitter{{context, table, dissemination, comparison, recent_broadcasts, piggyback,
                            observed, gossip, direct}};
-  Exchanges exchanges{context, table, reconnect};
+  Exchanges exchanges{{context, table, reconnect, observed.history}};
+  ReliableQueue reliable{{context, table, exchanges}};
   Probes probes{{context, table, comparison, transmitter, exchanges, observed}};
   ForgottenMembers forgotten{context, table, claims, probes};
   Reaper reaper{context, table, dissemination, forgotten};
-  PushPull push_pull{context, local, phase, table, claims, exchanges, comparison, forgotten};
-  JoinRetries join_retries{{context, claims, exchanges, transmitter}};
+  JoinRetries join_retries{{context, local, transmitter}};
+  PushPull push_pull{context,   local,      phase,     table,        claims,
+                     exchanges, comparison, forgotten, join_retries, seeds};
+  PushPullServer push_pull_server{{context, exchanges, push_pull}};
+  Greeter greeter{{context, exchanges, push_pull}};
   Verdicts verdicts{{context, table, observed, suspicions, claims, report}};
   Detector detector{
       {context, table, claims, comparison, gossip, push_pull, probes, observed, verdicts}};
@@ -241,11 +265,9 @@ struct Node::Parts {
       {context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds}};
   AnnouncedNames announced;
   UserMessages user_messages{
-      {context, table, transmitter, exchanges, dissemination.names(), announced}};
+      {context, table, transmitter, reliable, dissemination.names(), announced}};
   Broadcasts broadcasts{{context, table, dissemination, comparison, broadcast_log,
                          recent_broadcasts, reconnect, probes, announced}};
-  StreamHandler streams{context, observed, table,     exchanges, push_pull,     join_retries,
-                        seeds,   probes,   responder, bonds,     user_messages, comparison};
   std::unique_ptr<Replicator> state;     // null without Config::state
   std::unique_ptr<Departure> departure;  // null until the node leaves
 };
@@ -355,11 +377,11 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
   p.settle(now);
 }
 
-void Node::expect_streams(std::size_t unheard) { parts_->streams.expect(unheard); }
+void Node::expect_streams(std::size_t unheard) { parts_->push_pull_server.expect(unheard); }
 
 void Node::on_stream_opened(TimePoint now, StreamId stream) {
   Parts& p = *parts_;
-  if (!p.state || !p.state->on_stream_opened(stream)) p.streams.on_opened(stream);
+  if (const Exchange* exchange = p.exchanges.find(stream)) exchange->owner->on_opened(*exchange);
   p.settle(now);
 }
 
@@ -369,19 +391,26 @@ void Node::on_stream_message(TimePoint now, StreamId stream, const Endpoint& fro
   p.gossip.on_input(now);
   p.sender_watch.on_stream_message(now, stream, from, message);
   if (const auto* ping = std::get_if<wire::Ping>(&message)) p.broadcasts.on_ping(*ping);
-  if (!p.state || !p.state->on_stream_message(now, stream, message)) {
-    p.streams.on_message(now, stream, from, message);
+  if (stream.incoming()) {
+    p.on_request(now, stream, from, message);
+  } else if (const auto exchange = p.exchanges.take(stream)) {
+    exchange->owner->on_reply(now, *exchange, message);
   }
   p.settle(now);
 }
 
-void Node::on_stream_refused(TimePoint, StreamId stream) { parts_->streams.on_refused(stream); }
+void Node::on_stream_refused(TimePoint, StreamId stream) {
+  if (Exchange* const exchange = parts_->exchanges.find(stream)) exchange->refused = true;
+}
 
 void Node::on_stream_closed(TimePoint now, StreamId stream, const Error* why) {
   Parts& p = *parts_;
   p.gossip.on_input(now);
-  if (!p.state || !p.state->on_stream_closed(now, stream, why))
-    p.streams.on_closed(now, stream, why);
+  if (stream.incoming()) {
+    p.bonds.on_accepted_end(now, stream, why);
+  } else if (const auto exchange = p.exchanges.take(stream)) {
+    exchange->owner->on_closed(now, *exchange, why);
+  }
   p.settle(now);
 }
 
@@ -408,11 +437,10 @@ void Node::on_deadline(TimePoint now) {
   p.verdicts.expire_suspicions(now);
   p.claims.apply_due_rejoins(now);
   p.reaper.on_deadline(now);
-  p.join_retries.on_deadline(now);
   p.push_pull.on_deadline(now);
-  p.streams.on_deadline(now);
-  p.exchanges.on_deadline(now);
-  if (const IdentityRef lost = p.reconnect.poll(now)) p.streams.greet(now, lost);
+  p.push_pull_server.on_deadline(now);
+  p.reliable.on_deadline(now);
+  if (const IdentityRef lost = p.reconnect.poll(now)) p.greeter.greet(now, lost);
   while (const auto seed = p.seeds.poll(now)) p.push_pull.dial(now, 0, {*seed, {}}, true);
   p.broadcasts.on_deadline(now);
   p.gossip.on_deadline(now);
@@ -626,7 +654,7 @@ std::optional<Transmit> Node::poll_transmit(TimePoint now, MutableBytes out) {
 }
 
 std::optional<StreamOrder> Node::poll_stream() {
-  parts_->streams.poll();
+  parts_->push_pull_server.poll();
   return parts_->exchanges.poll();
 }
 

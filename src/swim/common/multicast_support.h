@@ -1,4 +1,4 @@
-// What an ack says about its sender's multicast.
+// How a ping asks for its target's uptime and multicast, and what the ack says about the latter.
 #pragma once
 
 #include <gossipod/wire/message.h>
@@ -6,6 +6,10 @@
 #include <cstdint>
 
 namespace gossipod::swim {
+
+// The values of Ping::uptime.
+inline constexpr std::uint8_t uptime_query = 1;
+inline constexpr std::uint8_t support_query = 2;  // also asks whether the member has multicast
 
 // The values of Ack::multicast. A direct UDP ack omits the second, which older releases misread.
 inline constexpr std::uint8_t multicast_supported = 1;

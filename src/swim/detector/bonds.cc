@@ -91,9 +91,11 @@ void Bonds::open_next(TimePoint now) {
     const bool has = std::ranges::any_of(
         bonds_, [&](const Bond& bond) { return bond.who->name() == who->name(); });
     if (has) continue;
-    const StreamId stream = exchanges_.ping(
-        now + context_.config.stream_timeout, who,
-        SequenceNumber{static_cast<std::uint32_t>(context_.rng.next())}, Exchange::Asks::bond);
+    const StreamId stream = exchanges_.open(
+        now + context_.config.stream_timeout,
+        {.owner = this,
+         .peer = who,
+         .sequence = SequenceNumber{static_cast<std::uint32_t>(context_.rng.next())}});
     bonds_.push_back({who, stream, now});
     return;
   }
@@ -112,11 +114,26 @@ std::vector<std::uint8_t> Bonds::describe_ends(StreamId stream) const {
   return bytes;
 }
 
-void Bonds::on_kept(TimePoint now, StreamId stream, const wire::Ack& ack) {
-  const auto bond = std::ranges::find(bonds_, stream, &Bond::stream);
-  if (bond == bonds_.end()) return exchanges_.reset(stream);  // not needed any more
+void Bonds::on_opened(const Exchange& exchange) {
+  const std::vector<std::uint8_t> ends = describe_ends(exchange.stream);
+  wire::Ping ping = exchanges_.ping_for(exchange);
+  ping.keep = 1;
+  ping.ends = ends;
+  exchanges_.send(exchange.stream, ping);
+}
+
+void Bonds::on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) {
+  const wire::Ack* const ack = exchanges_.read_ack(now, exchange, reply);
+  if (ack == nullptr || ack->keep == 0) {
+    exchanges_.finish(exchange.stream);
+    const Error why = unexpected_reply(reply);
+    return end(now, exchange, &why, /*declined=*/ack != nullptr);
+  }
+  exchanges_.keep(exchange);
+  const auto bond = std::ranges::find(bonds_, exchange.stream, &Bond::stream);
+  if (bond == bonds_.end()) return exchanges_.reset(exchange.stream);  // not needed any more
   bond->holds = true;
-  bond->direct = ack.keep == keep_direct;
+  bond->direct = ack->keep == keep_direct;
   declined_ = 0;
   bond->since = now;
   if (const auto member = table_.find(bond->who->name())) comparison_.on_bond(*member);
@@ -132,7 +149,11 @@ void Bonds::skip(TimePoint now, IdentityRef who, Duration how_long) {
   seen_epoch_ = 0;
 }
 
-void Bonds::on_end(TimePoint now, const Exchange& exchange, const Error* why) {
+void Bonds::on_closed(TimePoint now, const Exchange& exchange, const Error* why) {
+  end(now, exchange, why);
+}
+
+void Bonds::end(TimePoint now, const Exchange& exchange, const Error* why, bool declined) {
   const bool refused = exchange.refused;
   const auto found = std::ranges::find(bonds_, exchange.stream, &Bond::stream);
   if (found == bonds_.end()) return;
@@ -142,7 +163,7 @@ void Bonds::on_end(TimePoint now, const Exchange& exchange, const Error* why) {
   const auto member = table_.find(bond.who->name());
   const bool dropped = bond.holds && now - bond.since < std::chrono::seconds{1};
   if (!bond.holds || dropped) {
-    const bool knows_bonds = why != nullptr || (member && comparison_.is_ours(*member));
+    const bool knows_bonds = !declined || (member && comparison_.is_ours(*member));
     skip(now, bond.who, knows_bonds ? failed_backoff : declined_backoff);
     // Back off after repeated failures: the nodes of one process run out of descriptors together,
     // and in a memberlist cluster this node would otherwise try thousands of members in turn.
@@ -152,7 +173,7 @@ void Bonds::on_end(TimePoint now, const Exchange& exchange, const Error* why) {
   if (!bond.holds && !refused) return;
   if (!member || table_[*member].identity->endpoint() != bond.who->endpoint()) return;
   using Trigger = Detector::Trigger;
-  const bool is_evidence = bond.direct && exchange.closed_by_peer;
+  const bool is_evidence = bond.direct && why == nullptr;
   detector_.check(now, *member, is_evidence ? Trigger::bond_closed : Trigger::bond_broken);
   // A peer that is short of descriptors accepts the bond and closes it at once.
   if (dropped) dropped_by_ = bond.who;

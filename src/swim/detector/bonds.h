@@ -42,7 +42,7 @@ struct BondsParts {
   const JoinPhase& phase_;
 };
 
-class Bonds : private BondsParts {
+class Bonds final : private BondsParts, private StreamOwner {
  public:
   explicit Bonds(const BondsParts& parts) : BondsParts{parts} {}
 
@@ -51,11 +51,7 @@ class Bonds : private BondsParts {
   void look(TimePoint now);
   void leave();
 
-  // --- Outgoing bonds. on_end() is also called if the peer responds without keeping the bond.
-  // Returns wire::Ping::ends for the stream, which is empty if the link does not know them.
-  [[nodiscard]] std::vector<std::uint8_t> describe_ends(StreamId stream) const;
-  void on_kept(TimePoint now, StreamId stream, const wire::Ack& ack);
-  void on_end(TimePoint now, const Exchange& exchange, const Error* why);
+  // --- Outgoing bonds
   // True if an outgoing bond to the member is established.
   [[nodiscard]] bool is_open(std::string_view name) const;
   [[nodiscard]] std::size_t size() const;
@@ -93,6 +89,13 @@ class Bonds : private BondsParts {
     std::string holder;  // the name that the peer gave
     bool direct = false;
   };
+  void on_opened(const Exchange& exchange) override;
+  void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
+  void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
+  // `declined`: the peer has sent an ack without keeping the bond.
+  void end(TimePoint now, const Exchange& exchange, const Error* why, bool declined = false);
+  // Returns wire::Ping::ends for the stream, which is empty if the link does not know them.
+  [[nodiscard]] std::vector<std::uint8_t> describe_ends(StreamId stream) const;
   [[nodiscard]] bool is_eligible(TimePoint now, MemberIndex member) const;
   void forget_failures_of_the_dead(TimePoint now);
   void open_next(TimePoint now);

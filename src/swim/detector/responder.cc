@@ -73,6 +73,23 @@ void Responder::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& p
                            .missed = missed});
 }
 
+void Responder::on_stream_ping(TimePoint now, StreamId stream, const Endpoint& from,
+                               const wire::Ping& ping) {
+  if (ping.node.empty() || ping.node == table_[context_.self].identity->name()) {
+    const std::uint8_t keep = ping.keep != 0 ? bonds_.accept(stream, from, ping) : 0;
+    const std::uint8_t support = comparison_.on() ? multicast_supported : multicast_unsupported;
+    exchanges_.send(stream, wire::Ack{.sequence = ping.sequence,
+                                      .payload = {},
+                                      .keep = keep,
+                                      .uptime = ping.uptime != 0 ? context_.uptime(now) : 0,
+                                      .multicast = ping.session != 0 ? support : std::uint8_t{0}});
+    if (keep != 0) return exchanges_.keep(stream);
+  } else {
+    context_.reporter.count(Counter::stream_drop_wrong_node);
+  }
+  exchanges_.finish(stream);
+}
+
 void Responder::on_indirect_ping(TimePoint now, const Endpoint& from,
                                  const wire::IndirectPing& request) {
   const bool no_port = request.port == 0 || context_.config.protocol_version < 2;
@@ -119,7 +136,8 @@ void Responder::on_indirect_ping(TimePoint now, const Endpoint& from,
   // Nobody can make us connect to where no member lives.
   if (request.refusal != 0 && is_member && context_.config.stream_fallback) {
     relays_.back().subject = subject;
-    exchanges_.ping(now + timeout, subject, relays_.back().ours, Exchange::Asks::relay);
+    exchanges_.open(now + timeout,
+                    {.owner = this, .peer = subject, .sequence = relays_.back().ours});
   }
   context_.reporter.count(Counter::pings_relayed);
 }
@@ -146,8 +164,18 @@ bool Responder::on_ack(TimePoint now, const wire::Ack& ack) {
   return true;
 }
 
-void Responder::on_stream_refused(TimePoint now, SequenceNumber sequence) {
-  Relay* const relay = find(sequence);
+void Responder::on_opened(const Exchange& exchange) {
+  exchanges_.send(exchange.stream, exchanges_.ping_for(exchange));
+}
+
+void Responder::on_reply(TimePoint now, const Exchange& exchange,
+                         const wire::StreamMessage& reply) {
+  exchanges_.finish(exchange.stream);
+  if (exchanges_.read_ack(now, exchange, reply)) on_ack(now, {.sequence = exchange.sequence});
+}
+
+void Responder::on_closed(TimePoint now, const Exchange& exchange, const Error* /*why*/) {
+  Relay* const relay = exchange.refused ? find(exchange.sequence) : nullptr;
   if (relay == nullptr || relay->answered || relay->nack_at == never) return;
   relay->refused = true;
   relay->nack_at =

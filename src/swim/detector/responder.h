@@ -40,21 +40,19 @@ struct ResponderParts {
   Comparison& comparison_;
   RecentBroadcasts& broadcasts_;
   Exchanges& exchanges_;
-  const Bonds& bonds_;
+  Bonds& bonds_;
 };
 
-class Responder : private ResponderParts {
+class Responder final : private ResponderParts, private StreamOwner {
  public:
   explicit Responder(const ResponderParts& parts) : ResponderParts{parts} {}
 
   // Another datagram: what was answered of the last one does not count any more.
   void on_datagram() { answered_ = 0; }
   void on_ping(TimePoint now, const Endpoint& from, const wire::Ping& ping);
+  void on_stream_ping(TimePoint now, StreamId stream, const Endpoint& from, const wire::Ping& ping);
   void on_indirect_ping(TimePoint now, const Endpoint& from, const wire::IndirectPing& request);
   bool on_ack(TimePoint now, const wire::Ack& ack);  // false: not ours
-  // A stream for somebody else was refused: that is told at once, and so is a bond of ours that is
-  // still open, since then the refusal may be a firewall's.
-  void on_stream_refused(TimePoint now, SequenceNumber sequence);
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
 
@@ -74,6 +72,11 @@ class Responder : private ResponderParts {
   };
   // A bond may end some milliseconds after its member's port is closed.
   static constexpr Duration ends_with_its_port = std::chrono::milliseconds{50};
+  void on_opened(const Exchange& exchange) override;
+  void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
+  // A stream for somebody else was refused: that is told at once, and so is a bond of ours that is
+  // still open, since then the refusal may be a firewall's.
+  void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
   [[nodiscard]] Relay* find(SequenceNumber ours);
   void say_nack(TimePoint now, const Relay& relay);
   [[nodiscard]] bool welcome(const Endpoint& answer, std::string_view claimed_name) const;

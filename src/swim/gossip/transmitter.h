@@ -24,10 +24,6 @@
 
 namespace gossipod::swim {
 
-// The values of Ping::uptime.
-inline constexpr std::uint8_t uptime_query = 1;
-inline constexpr std::uint8_t support_query = 2;  // also asks whether the member has multicast
-
 struct Intention {
   enum class Kind : std::uint8_t {
     ping,           // piggybacks; to a suspect with `buddy`: the suspicion instead of gossip

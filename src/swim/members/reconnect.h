@@ -4,7 +4,7 @@
 // enough: the two nodes merge their member lists, and gossip spreads the result.
 //
 // The address may have been reused by another cluster, so the peer must first answer a ping for the
-// member's name (StreamHandler::greet).
+// member's name (Greeter).
 //
 // Untried members come first, then random ones, so that permanently failed members do not starve
 // those that have come back.

@@ -43,7 +43,6 @@ bool SupportCheck::ask(TimePoint now, Recipient& recipient, MessageIndex end,
   if (!rate_.take(now)) return false;
   ProbePlan plan{.valid_for = 4 * context_.config.ack_timeout,
                  .owner_data = end,
-                 .asks_support = true,
                  .session = session_,
                  .only_through = relay};
   if (recipient.lacks_multicast()) {  // it has answered before, so silence is probably packet loss

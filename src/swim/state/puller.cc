@@ -117,9 +117,8 @@ void Puller::start(TimePoint now, Pull pull) {
   asked_silent_ = peer->support == Replica::Support::silent;
   pull.peer_stamp = peer->announced;
   // The connect and the transfer each have the timeout.
-  pull.stream = exchanges_.open(
-      now + 2 * context_.config.stream_timeout,
-      {.kind = Exchange::Kind::state, .to = pull.peer->endpoint(), .peer = pull.peer});
+  pull.stream = exchanges_.open(now + 2 * context_.config.stream_timeout,
+                                {.owner = &owner_, .peer = pull.peer});
   running_.push_back(std::move(pull));
 }
 
@@ -276,7 +275,6 @@ Pull Puller::take(TimePoint now, StreamId stream) {
   const auto found = std::ranges::find(running_, stream, &Pull::stream);
   Pull pull = std::move(*found);
   running_.erase(found);
-  exchanges_.end(now, stream);
   want_any(now);
   return pull;
 }
@@ -285,6 +283,7 @@ void Puller::cancel_pull_from(TimePoint now, MemberIndex member) {
   const auto found = std::ranges::find(running_, table_[member].identity->name(), name_of_peer);
   if (found == running_.end()) return;
   exchanges_.reset(found->stream);
+  exchanges_.take(found->stream);
   if (take(now, found->stream).kind == Pull::Kind::comparison) syncs_.on_comparison_failed(now);
 }
 

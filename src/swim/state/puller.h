@@ -41,6 +41,7 @@ struct PullerParts {
   Exchanges& exchanges_;
   Publisher& publisher_;
   SyncCalls& syncs_;
+  StreamOwner& owner_;
 };
 
 class Puller : private PullerParts {

@@ -7,7 +7,6 @@
 #include <variant>
 
 #include "swim/common/state_digest.h"
-#include "wire/codec.h"
 
 namespace gossipod::swim {
 namespace {
@@ -28,7 +27,7 @@ Replicator::Replicator(const ReplicatorParts& parts, TimePoint now, Duration wal
     : ReplicatorParts{parts},
       publisher_{context_, observed_, table_, replicas_},
       finder_{context_, table_, replicas_, probes_, *this},
-      puller_{{context_, table_, replicas_, exchanges_, publisher_, syncs_}, now} {
+      puller_{{context_, table_, replicas_, exchanges_, publisher_, syncs_, *this}, now} {
   table_.set_listener(this);
   replicas_.on_live(context_.self);
   own_map_.begin(wall_clock);
@@ -181,48 +180,6 @@ void Replicator::on_indirect_answer(TimePoint now, const Identity& target) {
 
 // --- Streams
 
-template <class Message>
-void Replicator::write(StreamId stream, const Message& message) {
-  wire::Writer counter{MutableBytes{}};
-  wire::encode(counter, message);
-  LargeBytes bytes(counter.needed());
-  wire::Writer writer{bytes};
-  wire::encode(writer, message);
-  exchanges_.write(stream, std::make_shared<const LargeBytes>(std::move(bytes)));
-}
-
-bool Replicator::on_stream_opened(StreamId stream) {
-  Pull* const pull = puller_.find(stream);
-  if (pull == nullptr) return false;
-  const LargeBytes request = wire::state_bytes_of(puller_.request_of(*pull));
-  write(stream, wire::Ping{.node = pull->peer->name(), .state_request = request});
-  return true;
-}
-
-bool Replicator::on_stream_message(TimePoint now, StreamId stream,
-                                   const wire::StreamMessage& message) {
-  if (const Pull* const pull = puller_.find(stream)) {
-    exchanges_.finish(stream);
-    on_response(now, *pull, message);
-    return true;
-  }
-  const auto* ping = std::get_if<wire::Ping>(&message);
-  if (ping == nullptr || ping->state_request.empty() || ping->node != replicas_.sender().name) {
-    return false;
-  }
-  on_request(now, stream, *ping);
-  exchanges_.finish(stream);
-  return true;
-}
-
-bool Replicator::on_stream_closed(TimePoint now, StreamId stream, const Error* why) {
-  if (puller_.find(stream) == nullptr) return false;
-  const Error early{
-      Errc::connection_failed, {}, "the peer closed the connection without responding"};
-  puller_.on_failure(now, stream, why != nullptr ? *why : early);
-  return true;
-}
-
 void Replicator::on_request(TimePoint now, StreamId stream, const wire::Ping& ping) {
   const auto request = wire::decode_pull_request(ping.state_request);
   if (!request) return context_.reporter.count(Counter::stream_drop_malformed);
@@ -234,11 +191,25 @@ void Replicator::on_request(TimePoint now, StreamId stream, const wire::Ping& pi
     on_capable(now, *sender);
   }
   const LargeBytes response = wire::state_bytes_of(server_.respond(now, *request));
-  write(stream, wire::Ack{.sequence = ping.sequence, .state_response = response});
+  exchanges_.send(stream, wire::Ack{.sequence = ping.sequence, .state_response = response});
 }
 
-void Replicator::on_response(TimePoint now, const Pull& pull, const wire::StreamMessage& message) {
-  const auto* ack = std::get_if<wire::Ack>(&message);
+void Replicator::on_opened(const Exchange& exchange) {
+  const LargeBytes request =
+      wire::state_bytes_of(puller_.request_of(*puller_.find(exchange.stream)));
+  exchanges_.send(exchange.stream,
+                  wire::Ping{.node = exchange.peer->name(), .state_request = request});
+}
+
+void Replicator::on_closed(TimePoint now, const Exchange& exchange, const Error* why) {
+  puller_.on_failure(now, exchange.stream, missing_reply(why));
+}
+
+void Replicator::on_reply(TimePoint now, const Exchange& exchange,
+                          const wire::StreamMessage& reply) {
+  exchanges_.finish(exchange.stream);
+  const Pull& pull = *puller_.find(exchange.stream);
+  const auto* ack = std::get_if<wire::Ack>(&reply);
   if (ack != nullptr && ack->state_response.empty())
     return puller_.on_unsupported(now, pull.stream);
   const auto response =

@@ -29,7 +29,10 @@ struct ReplicatorParts {
   const Observations& observed_;
 };
 
-class Replicator final : private ReplicatorParts, private LivenessListener, private ProbeOwner {
+class Replicator final : private ReplicatorParts,
+                         private LivenessListener,
+                         private ProbeOwner,
+                         private StreamOwner {
  public:
   Replicator(const ReplicatorParts& parts, TimePoint now, Duration wall_clock);
 
@@ -49,11 +52,8 @@ class Replicator final : private ReplicatorParts, private LivenessListener, priv
     return publisher_.poll(now, out);
   }
 
-  // --- Streams. Each returns false if the stream is not a pull.
-  [[nodiscard]] bool on_stream_opened(StreamId stream);
-  [[nodiscard]] bool on_stream_message(TimePoint now, StreamId stream,
-                                       const wire::StreamMessage& message);
-  [[nodiscard]] bool on_stream_closed(TimePoint now, StreamId stream, const Error* why);
+  // Answers a TCP ping that has a state_request.
+  void on_request(TimePoint now, StreamId stream, const wire::Ping& ping);
 
   // Runs whatever is due. Call after each input.
   void settle(TimePoint now);
@@ -64,18 +64,18 @@ class Replicator final : private ReplicatorParts, private LivenessListener, priv
   // The pings of SupportFinder.
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
   void on_timeout(TimePoint now, const Probe& probe) override;
+  // The streams of Puller.
+  void on_opened(const Exchange& exchange) override;
+  void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
+  void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
   void on_ping_answer(TimePoint now, MemberIndex member, bool has_state, Bytes payload);
   void on_capable(TimePoint now, MemberIndex member);
-  void on_request(TimePoint now, StreamId stream, const wire::Ping& ping);
-  void on_response(TimePoint now, const Pull& pull, const wire::StreamMessage& message);
   // Returns false if the record is malformed.
   bool apply(TimePoint now, MemberIndex member, const wire::StateRecord& record,
              Duration fetch_delay);
   void announce(TimePoint now, MemberIndex member, Stamp stamp);
   // Follows up on a change of the replica, which had the given support before.
   void on_changed(TimePoint now, MemberIndex member, Replica::Support before, Duration delay);
-  template <class Message>
-  void write(StreamId stream, const Message& message);
 
   Replicas replicas_{context_, table_};
   OwnMap own_map_{context_, replicas_};

@@ -21,19 +21,19 @@ constexpr Duration leave_propagation = std::chrono::seconds{1};
 
 }  // namespace
 
-bool JoinRetries::retry_closed(TimePoint now, const Exchange& join) {
+bool JoinRetries::retry_closed(TimePoint now, const PushPullRequest& join) {
   if (join.operation == 0 || context_.leaving || now - join.since > closed_timeout) return false;
   if (!has_answered(join.to, join.since)) {
     if (join.tries >= closed_retries_unanswered) return false;
     ping(now, join.to, join.peer);
   }
-  Exchange next = join;
+  PushPullRequest next = join;
   ++next.tries;
   schedule(now, closed_first_wait * (1 << std::min(join.tries, closed_doublings)), std::move(next));
   return true;
 }
 
-bool JoinRetries::retry_name(TimePoint now, const Exchange& join, const Namesake& namesake) {
+bool JoinRetries::retry_name(TimePoint now, const PushPullRequest& join, const Namesake& namesake) {
   if (context_.leaving || now - join.since > name_timeout) return false;
   if (join.operation == 0 && !retries_.empty()) return false;  // one background join is enough
   if (namesake.alive) {
@@ -41,29 +41,31 @@ bool JoinRetries::retry_name(TimePoint now, const Exchange& join, const Namesake
     const bool lives =
         !reachable || namesake.endpoint == join.to || has_answered(namesake.endpoint, join.since);
     if (lives && now - join.since >= leave_propagation) return false;
-    if (!lives) ping(now, namesake.endpoint, claims_.self());
+    if (!lives) ping(now, namesake.endpoint, local_.identity());
   }
   schedule(now, name_wait * static_cast<std::int64_t>(retries_.size() + 2), join);
   return true;
 }
 
-void JoinRetries::schedule(TimePoint now, Duration wait, Exchange join) {
+void JoinRetries::schedule(TimePoint now, Duration wait, PushPullRequest join) {
   const TimePoint at = now + wait + context_.rng.below(wait);
   next_at_ = std::min(next_at_, at);
   retries_.push_back({at, std::move(join)});
 }
 
-void JoinRetries::on_deadline(TimePoint now) {
-  if (next_at_ > now) return;
+std::vector<PushPullRequest> JoinRetries::take_due(TimePoint now) {
+  std::vector<PushPullRequest> due;
+  if (next_at_ > now) return due;
   next_at_ = never;
   std::erase_if(retries_, [&](Retry& retry) {
     if (retry.at > now) {
       next_at_ = std::min(next_at_, retry.at);
       return false;
     }
-    exchanges_.open(now + context_.config.stream_timeout, std::move(retry.join));
+    due.push_back(std::move(retry.join));
     return true;
   });
+  return due;
 }
 
 void JoinRetries::ping(TimePoint now, const Endpoint& to, const IdentityRef& expected) {

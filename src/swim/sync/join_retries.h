@@ -1,5 +1,5 @@
 // JoinRetries: repeats a join whose failure may be temporary. There are two such failures, and a
-// ping tells each from a permanent failure that looks the same:
+// ping distinguishes each from a permanent failure with the same symptom:
 //
 // - The seed closes the connection without responding. An overloaded member does that, but so does
 //   another service, or a member with another label. Only the overloaded member answers the ping.
@@ -16,17 +16,16 @@
 #include <optional>
 #include <vector>
 
-#include "swim/claims/claims.h"
+#include "swim/claims/local_member.h"
 #include "swim/common/context.h"
 #include "swim/gossip/transmitter.h"
-#include "swim/unicast/exchanges.h"
+#include "swim/sync/push_pull_request.h"
 
 namespace gossipod::swim {
 
 struct JoinRetriesParts {
   Context& context_;
-  const Claims& claims_;
-  Exchanges& exchanges_;
+  const LocalMember& local_;
   Transmitter& transmitter_;
 };
 
@@ -41,18 +40,20 @@ class JoinRetries : private JoinRetriesParts {
   explicit JoinRetries(const JoinRetriesParts& parts) : JoinRetriesParts{parts} {}
 
   // These return false if the failure is final.
-  [[nodiscard]] bool retry_closed(TimePoint now, const Exchange& join);
-  [[nodiscard]] bool retry_name(TimePoint now, const Exchange& join, const Namesake& namesake);
+  [[nodiscard]] bool retry_closed(TimePoint now, const PushPullRequest& join);
+  [[nodiscard]] bool retry_name(TimePoint now, const PushPullRequest& join,
+                                const Namesake& namesake);
 
   // Returns false if the ack does not answer one of these pings.
   bool on_ack(TimePoint now, SequenceNumber sequence);
-  void on_deadline(TimePoint now);
+  // Returns the joins to repeat now.
+  [[nodiscard]] std::vector<PushPullRequest> take_due(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const { return next_at_; }
 
  private:
   struct Retry {
     TimePoint at;
-    Exchange join;
+    PushPullRequest join;
   };
   struct Pinged {
     Endpoint endpoint;
@@ -61,7 +62,7 @@ class JoinRetries : private JoinRetriesParts {
     TimePoint answered_at = TimePoint::min();
   };
 
-  void schedule(TimePoint now, Duration wait, Exchange join);
+  void schedule(TimePoint now, Duration wait, PushPullRequest join);
   void ping(TimePoint now, const Endpoint& to, const IdentityRef& expected);
   [[nodiscard]] bool has_answered(const Endpoint& endpoint, TimePoint since) const;
 

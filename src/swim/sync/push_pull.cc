@@ -22,6 +22,7 @@ void PushPull::begin(TimePoint now) {
 }
 
 void PushPull::on_deadline(TimePoint now) {
+  for (PushPullRequest& join : retries_.take_due(now)) open(now, std::move(join));
   if (catch_up_.next_deadline() <= now) ask_again(now);
   if (next_at_ > now) return;
   next_at_ = now + interval_by_size();
@@ -119,8 +120,8 @@ void PushPull::ask_again(TimePoint now) {
   dial(now, partner_[context_.rng.below(count)], {.again = true});
 }
 
-void PushPull::on_unanswered(TimePoint now, const Exchange& exchange) {
-  if (exchange.incremental && exchange.refused) lose_source();
+void PushPull::on_unanswered(TimePoint now, bool source_refused) {
+  if (source_refused) lose_source();
   catch_up_.on_no_answer(now, table_.size());
 }
 
@@ -140,7 +141,7 @@ void PushPull::note_source(const wire::PushPull& remote) {
   catch_up_.set_source(static_cast<bool>(source_));
 }
 
-void PushPull::continue_catch_up(TimePoint now, const Exchange& ours,
+void PushPull::continue_catch_up(TimePoint now, const PushPullRequest& ours,
                                  const wire::PushPull& remote) {
   const bool agrees = remote.sync().digest == table_.digest();
   const bool ended = ours.incremental
@@ -169,45 +170,106 @@ bool PushPull::is_asked(MemberIndex member) const {
   return member != context_.self && table_[member].state == MemberState::alive;
 }
 
-void PushPull::dial(TimePoint now, MemberIndex member, Exchange exchange) {
-  exchange.peer = table_[member].identity;
-  exchange.to = exchange.peer->endpoint();
-  dial(now, std::move(exchange));
+void PushPull::dial(TimePoint now, MemberIndex member, PushPullRequest request) {
+  request.peer = table_[member].identity;
+  request.to = request.peer->endpoint();
+  dial(now, std::move(request));
 }
 
 void PushPull::dial(TimePoint now, OperationId operation, const Peer& to, bool join) {
-  Exchange exchange{.to = to.endpoint, .operation = operation, .join = join, .since = now};
+  PushPullRequest request{.to = to.endpoint, .operation = operation, .join = join, .since = now};
   if (!to.name.empty() && to.name.size() <= limits::name_bytes_max) {
-    exchange.peer =
+    request.peer =
         context_.pool->intern({.name = to.name, .address = {}, .metadata = {}, .versions = {}});
   }
   if (join && operation != 0) catch_up_.on_join(now);
-  dial(now, std::move(exchange));
+  dial(now, std::move(request));
 }
 
-void PushPull::dial(TimePoint now, Exchange exchange) {
+void PushPull::dial(TimePoint now, PushPullRequest request) {
   context_.reporter.count(Counter::push_pulls);
-  exchanges_.open(now + context_.config.stream_timeout, std::move(exchange));
+  open(now, std::move(request));
 }
 
-std::optional<Exchange> PushPull::repeat_of(TimePoint now, const Exchange& exchange,
-                                            const wire::PushPull& response) const {
-  if (exchange.is_repeat || context_.leaving) return std::nullopt;
-  const auto sender = sender_of(exchange.to, response);
+void PushPull::open(TimePoint now, PushPullRequest request) {
+  const StreamId stream = exchanges_.open(now + context_.config.stream_timeout,
+                                          {.owner = this, .peer = request.peer, .to = request.to});
+  running_[stream.value()] = std::move(request);
+}
+
+void PushPull::on_opened(const Exchange& exchange) {
+  exchanges_.write(exchange.stream, question(running_[exchange.stream.value()]));
+}
+
+void PushPull::on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) {
+  const PushPullRequest request = std::move(running_.extract(exchange.stream.value()).mapped());
+  const auto* remote = std::get_if<wire::PushPull>(&reply);
+  const auto objection = remote != nullptr ? doubt(now, request, *remote) : std::nullopt;
+  std::optional<Error> error;
+  if (remote == nullptr) {
+    error = unexpected_reply(reply);
+  } else if (!objection || objection->merge()) {  // a rejected node must not learn the members
+    error = merge(now, exchange.to, *remote, &request);
+  }
+  exchanges_.finish(exchange.stream);
+  if (error) return end(now, exchange, request, error);
+  if (objection) {
+    if (objection->namesake && retries_.retry_name(now, request, *objection->namesake)) {
+      return context_.delayed(request.operation, objection->why);
+    }
+    return end(now, exchange, request, objection->why, objection->reached_self);
+  }
+  end(now, exchange, request, std::nullopt);
+  if (auto repeat = repeat_of(now, request, *remote)) dial(now, *std::move(repeat));
+}
+
+void PushPull::on_closed(TimePoint now, const Exchange& exchange, const Error* why) {
+  const PushPullRequest request = std::move(running_.extract(exchange.stream.value()).mapped());
+  if (why != nullptr && why->code == Errc::busy && retries_.retry_closed(now, request)) {
+    return context_.delayed(request.operation, *why);
+  }
+  end(now, exchange, request, missing_reply(why));
+}
+
+void PushPull::end(TimePoint now, const Exchange& exchange, const PushPullRequest& request,
+                   const std::optional<Error>& why, bool reached_self) {
+  if (why && request.again) on_unanswered(now, request.incremental && exchange.refused);
+  if (why) report_failure(now, exchange, *why, request.operation);
+  seeds_.on_end(now, request.to, !why);
+  context_.done(request.operation, why, reached_self);
+}
+
+void PushPull::report_failure(TimePoint now, const Exchange& exchange, const Error& why,
+                              OperationId operation) {
+  context_.reporter.count(Counter::push_pulls_failed);
+  if (operation != 0) return;  // the caller gets the error
+  // `busy` is a connection that the peer closed or reset before it had sent anything.
+  const bool is_silent =
+      why.code == Errc::connection_failed || why.code == Errc::timed_out || why.code == Errc::busy;
+  const bool expected = is_silent && (exchange.peer_down || exchanges_.is_down(exchange.to));
+  context_.reporter.tell_limited(
+      now, expected ? Fact::Level::info : Fact::Level::warning, Fact::Id::push_pull_failed,
+      {{"peer", to_string(exchange.to)}, {"reason", std::string_view{why.detail}}});
+}
+
+std::optional<PushPullRequest> PushPull::repeat_of(TimePoint now, const PushPullRequest& request,
+                                                   const wire::PushPull& response) const {
+  if (request.is_repeat || context_.leaving) return std::nullopt;
+  const auto sender = sender_of(request.to, response);
   if (sender && sender->state != static_cast<std::int64_t>(MemberState::alive)) return std::nullopt;
-  const auto member = sender ? table_.find(sender->name) : table_.find(exchange.to);
+  const auto member = sender ? table_.find(sender->name) : table_.find(request.to);
   if (!member || table_[*member].state != MemberState::left) return std::nullopt;
   // A join stays one, so that the peer's delegate can refuse it again.
-  return Exchange{.to = exchange.to, .join = exchange.join, .is_repeat = true, .since = now};
+  return PushPullRequest{.to = request.to, .join = request.join, .is_repeat = true, .since = now};
 }
 
-std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const Exchange& exchange,
+std::optional<PushPull::Doubt> PushPull::doubt(TimePoint now, const PushPullRequest& request,
                                                const wire::PushPull& remote) {
   // Two halves of a cluster that find each other may both have the name: the others compare too.
   const bool outsider = table_.live() == 1 || name_in_use_;
-  const bool joins = exchange.join && (exchange.operation != 0 || outsider);
+  const bool joins = request.join && (request.operation != 0 || outsider);
   if (!joins && !name_in_use_) return std::nullopt;
-  auto found = find_doubt(exchange.to, remote);
+  auto found = find_doubt(request.to, remote);
   const std::string_view name = claims_.self()->name();
   // A peer may contact a restarted node before its own join is answered.
   const bool is_new = now - context_.started < context_.config.stream_timeout;
@@ -267,20 +329,20 @@ Bytes PushPull::user_state(bool join) const {
   return state.size() > limits::user_state_max ? Bytes{} : state;  // no peer would take it
 }
 
-SharedBytes PushPull::question(const Exchange& exchange) {
-  if (!exchange.again && !exchange.brief) return state({.join = exchange.join});
+SharedBytes PushPull::question(const PushPullRequest& request) {
+  if (!request.again && !request.brief) return state({.join = request.join});
   const auto places = static_cast<std::uint32_t>(table_.slots());
-  About about{.first = places, .accuses_at = exchange.accuses_at};
-  if (exchange.brief) about.also = table_.find(exchange.peer->name());
-  if (exchange.incremental) {
+  About about{.first = places, .accuses_at = request.accuses_at};
+  if (request.brief) about.also = table_.find(request.peer->name());
+  if (request.incremental) {
     // The seed also learns of the members that joined elsewhere.
     source_sending_ = places;
     about = {.first = source_sent_, .omitted = from_source_, .sync = {.since = source_next_}};
     return std::make_shared<const LargeBytes>(encode(false, {}, about));
   }
   // Only a complete response shows whether this node's name has become free.
-  if (exchange.again && !name_in_use_) about.sync.digest = table_.digest();
-  if (exchange.again && places > CatchUp::large_from) about.first = places - told_when_asking;
+  if (request.again && !name_in_use_) about.sync.digest = table_.digest();
+  if (request.again && places > CatchUp::large_from) about.first = places - told_when_asking;
   return std::make_shared<const LargeBytes>(encode(false, user_state(false), about));
 }
 
@@ -474,7 +536,7 @@ std::optional<wire::Record> PushPull::sender_of(const Endpoint& from,
 }
 
 std::optional<Error> PushPull::merge(TimePoint now, const Endpoint& from,
-                                     const wire::PushPull& remote, const Exchange* ours) {
+                                     const wire::PushPull& remote, const PushPullRequest* ours) {
   const Versions versions = table_[context_.self].identity->versions();
   if (const auto member = incompatible(versions, remote)) {
     return Error{Errc::protocol, "versions",

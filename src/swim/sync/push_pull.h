@@ -26,6 +26,7 @@
 #include <utility>
 #include <vector>
 
+#include <map>
 #include "swim/claims/claims.h"
 #include "swim/common/context.h"
 #include "swim/common/join_phase.h"
@@ -35,15 +36,16 @@
 #include "swim/sync/forgotten_members.h"
 #include "swim/sync/formation.h"
 #include "swim/sync/join_retries.h"
+#include "swim/sync/seeds.h"
 #include "swim/unicast/exchanges.h"
 
 namespace gossipod::swim {
 
-class PushPull {
+class PushPull final : private StreamOwner {
  public:
   PushPull(Context& context, const LocalMember& local, JoinPhase& phase, MemberTable& table,
            Claims& claims, Exchanges& exchanges, const Comparison& comparison,
-           ForgottenMembers& forgotten)
+           ForgottenMembers& forgotten, JoinRetries& retries, Seeds& seeds)
       : context_{context},
         local_{local},
         phase_{phase},
@@ -52,6 +54,8 @@ class PushPull {
         exchanges_{exchanges},
         comparison_{comparison},
         forgotten_{forgotten},
+        retries_{retries},
+        seeds_{seeds},
         catch_up_{context.rng} {}
 
   void begin(TimePoint now);
@@ -89,18 +93,19 @@ class PushPull {
     [[nodiscard]] bool merge() const { return namesake && !namesake->alive; }
   };
   // Also logs when this node's name turns out to be in use, and when it becomes free.
-  [[nodiscard]] std::optional<Doubt> doubt(TimePoint now, const Exchange& exchange,
+  [[nodiscard]] std::optional<Doubt> doubt(TimePoint now, const PushPullRequest& request,
                                            const wire::PushPull& remote);
   // True if the known members list another live process under this node's name.
   [[nodiscard]] bool name_is_taken() const { return name_is_taken_ && table_.live() > 1; }
   [[nodiscard]] bool name_in_use() const { return name_in_use_; }
   // Returns a second push-pull if the peer that has responded is still listed as left. It refutes
   // that only after its response, and does not gossip to this node if it has removed it too.
-  [[nodiscard]] std::optional<Exchange> repeat_of(TimePoint now, const Exchange& exchange,
-                                                  const wire::PushPull& response) const;
-  void dial(TimePoint now, Exchange exchange);
+  [[nodiscard]] std::optional<PushPullRequest> repeat_of(TimePoint now,
+                                                         const PushPullRequest& request,
+                                                         const wire::PushPull& response) const;
+  void dial(TimePoint now, PushPullRequest request);
   // A question of a burst got no answer: so it has not brought nothing.
-  void on_unanswered(TimePoint now, const Exchange& exchange);
+  void on_unanswered(TimePoint now, bool source_refused);
   // How the records of a message are written.
   enum class Form : std::uint8_t {
     memberlist,  // with keys; removed members are listed as dead
@@ -120,7 +125,7 @@ class PushPull {
   [[nodiscard]] Scope scope_of(const wire::PushPull& request) const;
   [[nodiscard]] SharedBytes state(const Scope& scope);
   // What we begin an exchange with.
-  [[nodiscard]] SharedBytes question(const Exchange& exchange);
+  [[nodiscard]] SharedBytes question(const PushPullRequest& request);
   // True if the request is brief and accuses this node, so the response must carry the refutation.
   [[nodiscard]] bool is_brief_accusation(const wire::PushPull& request) const;
   // True if the request is the join of a member whose leave is deferred. If it has a new address,
@@ -133,9 +138,19 @@ class PushPull {
   // teaches us what our side of the network knows already is not told on.
   [[nodiscard]] std::optional<Error> merge(TimePoint now, const Endpoint& from,
                                            const wire::PushPull& remote,
-                                           const Exchange* ours = nullptr);
+                                           const PushPullRequest* ours = nullptr);
+
+  void report_failure(TimePoint now, const Exchange& exchange, const Error& why,
+                      OperationId operation = 0);
 
  private:
+  void on_opened(const Exchange& exchange) override;
+  void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
+  void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
+  void open(TimePoint now, PushPullRequest request);
+  void end(TimePoint now, const Exchange& exchange, const PushPullRequest& request,
+           const std::optional<Error>& why, bool reached_self = false);
+
   static constexpr std::size_t told_on_up_to = 32;  // of an answer to one who was alone
   // In a large cluster a question that is asked again also says whom we learned of last: so those
   // who came last, whom all ask, soon know each other.
@@ -154,12 +169,12 @@ class PushPull {
   // Remembers where the member list of a seed ended.
   void note_source(const wire::PushPull& remote);
   void lose_source();
-  void continue_catch_up(TimePoint now, const Exchange& ours, const wire::PushPull& remote);
+  void continue_catch_up(TimePoint now, const PushPullRequest& ours, const wire::PushPull& remote);
   void pick_anybody();                              // into partner_
   [[nodiscard]] bool is_needless(TimePoint now);    // with partner_
   [[nodiscard]] Duration interval_by_size() const;  // between comparisons, by the size
   [[nodiscard]] bool is_asked(MemberIndex member) const;
-  void dial(TimePoint now, MemberIndex member, Exchange exchange = {});
+  void dial(TimePoint now, MemberIndex member, PushPullRequest request = {});
   // Allocates once for a response whose records are mostly new members.
   void make_room(std::size_t newcomers);
   // The next few, whose rows will be looked for together.
@@ -198,7 +213,10 @@ class PushPull {
   Exchanges& exchanges_;
   const Comparison& comparison_;
   ForgottenMembers& forgotten_;
-  std::array<Cached, 3> cached_;  // complete, for a join, compact
+  JoinRetries& retries_;
+  Seeds& seeds_;
+  std::map<std::uint32_t, PushPullRequest> running_;  // by stream
+  std::array<Cached, 3> cached_;                      // complete, for a join, compact
   std::vector<MemberIndex> partner_;
   bool name_in_use_ = false;           // at another address, according to the last reply
   bool rejected_while_alone_ = false;  // so no member has accepted this node under that name

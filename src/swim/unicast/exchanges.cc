@@ -1,23 +1,33 @@
 #include "swim/unicast/exchanges.h"
 
-#include <gossipod/limits.h>
-
 #include <algorithm>
 #include <string>
+#include <variant>
+#include "swim/common/multicast_support.h"
 
 namespace gossipod::swim {
-namespace {
 
-// An empty message takes memory too.
-std::size_t cost(std::size_t size) { return sizeof(Exchange) + size; }
+Error unexpected_reply(const wire::StreamMessage& reply) {
+  if (const auto* refusal = std::get_if<wire::ErrorReply>(&reply)) {
+    return {Errc::remote, {}, "the peer refused: " + std::string{refusal->text}};
+  }
+  return {Errc::protocol, {}, "the peer sent an unexpected response"};
+}
 
-}  // namespace
+Error missing_reply(const Error* why) {
+  if (why != nullptr) return *why;
+  return {Errc::connection_failed, {}, "the peer closed the connection without responding"};
+}
+
+std::optional<Duration> uptime_of(const wire::Ack& ack) {
+  constexpr auto longest = std::chrono::floor<std::chrono::milliseconds>(Duration::max());
+  if (ack.uptime <= 0) return std::nullopt;
+  return std::min(std::chrono::milliseconds{ack.uptime}, longest);
+}
 
 StreamId Exchanges::open(TimePoint deadline, Exchange exchange) {
   exchange.stream = StreamId{next_stream_++ & ~StreamId::incoming_bit};
-  // A live member may have taken over the address of the lost one that is greeted.
-  exchange.peer_down = exchange.asks == Exchange::Asks::greeting ||
-                       exchange.asks == Exchange::Asks::support || is_down(exchange.to);
+  exchange.peer_down = exchange.peer_down || is_down(exchange.to);
   StreamOrder order{.kind = StreamOrder::Kind::open,
                     .stream = exchange.stream,
                     .peer = {exchange.to, {}},
@@ -29,14 +39,35 @@ StreamId Exchanges::open(TimePoint deadline, Exchange exchange) {
   return running_.back().stream;
 }
 
-StreamId Exchanges::ping(TimePoint deadline, const IdentityRef& whom, SequenceNumber sequence,
-                         Exchange::Asks asks, std::uint64_t session) {
-  return open(deadline, {.kind = Exchange::Kind::ping,
-                         .to = whom->endpoint(),
-                         .peer = whom,
-                         .sequence = sequence,
-                         .session = session,
-                         .asks = asks});
+Exchange* Exchanges::find(StreamId stream) {
+  const auto found = std::ranges::find(running_, stream, &Exchange::stream);
+  return found == running_.end() ? nullptr : &*found;
+}
+
+std::optional<Exchange> Exchanges::take(StreamId stream) {
+  const auto found = std::ranges::find(running_, stream, &Exchange::stream);
+  if (found == running_.end()) return std::nullopt;
+  Exchange taken = std::move(*found);
+  running_.erase(found);
+  return taken;
+}
+
+wire::Ping Exchanges::ping_for(const Exchange& exchange) const {
+  const Identity& self = *table_[context_.self].identity;
+  return {.sequence = exchange.sequence,
+          .node = exchange.peer->name(),
+          .source_address = self.address(),
+          .source_port = self.endpoint().port,
+          .source_node = self.name(),
+          .uptime = history_.has(exchange.peer->name()) ? uptime_query : std::uint8_t{0}};
+}
+
+const wire::Ack* Exchanges::read_ack(TimePoint now, const Exchange& exchange,
+                                     const wire::StreamMessage& reply) {
+  const auto* ack = std::get_if<wire::Ack>(&reply);
+  if (ack == nullptr || ack->sequence != exchange.sequence) return nullptr;
+  if (ack->uptime > 0) history_.on_answer(now, exchange.peer->name(), uptime_of(*ack));
+  return ack;
 }
 
 bool Exchanges::is_down(const Endpoint& endpoint) const {
@@ -44,87 +75,6 @@ bool Exchanges::is_down(const Endpoint& endpoint) const {
   return std::ranges::any_of(reconnect_.all(), [&](const Reconnect::Lost& lost) {
     return lost.who->endpoint() == endpoint;
   });
-}
-
-LargeBytes Exchanges::buffer(std::size_t size) {
-  const bool fits = size >= SpareBuffers::bytes_min && size <= spares_.next_capacity();
-  LargeBytes bytes = fits ? spares_.take() : LargeBytes{};
-  bytes.resize(size);
-  return bytes;
-}
-
-Result<void> Exchanges::check_room(const Endpoint& to, std::size_t size) const {
-  const auto found = backlogs_.find(to);
-  const std::size_t own = found == backlogs_.end() ? 0 : found->second.bytes;
-  // The more a peer holds, the more it must leave free for the others.
-  const std::size_t reserve = 3 * own;
-  if (own + cost(size) <= limits::user_queue_bytes_max &&
-      user_bytes_ + cost(size) + reserve <= limits::reliable_queue_bytes_max) {
-    return {};
-  }
-  return Error{Errc::busy,
-               {},
-               "the queue of reliable messages is full: " + std::to_string(own) +
-                   " bytes wait for this member and " + std::to_string(user_bytes_ - own) +
-                   " for others"};
-}
-
-void Exchanges::send_user(TimePoint now, Exchange exchange) {
-  const auto [at, idle] = backlogs_.try_emplace(exchange.to);
-  Backlog& backlog = at->second;
-  backlog.bytes += cost(exchange.message->size());
-  user_bytes_ += cost(exchange.message->size());
-  if (idle) {
-    open(now + context_.config.stream_timeout, std::move(exchange));
-  } else {
-    backlog.waiting.push_back(std::move(exchange));
-  }
-}
-
-void Exchanges::fail_next(const Exchange& failed, const Error& why) {
-  Backlog& backlog = backlogs_[failed.to];
-  if (backlog.waiting.empty()) return;
-  release(backlog, backlog.waiting.front());
-  context_.done(backlog.waiting.front().operation, why);
-  backlog.waiting.pop_front();
-}
-
-void Exchanges::fail_waiting(const Exchange& failed, const Error& why) {
-  Backlog& backlog = backlogs_[failed.to];
-  backlog.waiting.remove_if([&](const Exchange& next) {
-    if (!next.peer || next.peer->name() != failed.peer->name()) return false;
-    release(backlog, next);
-    context_.done(next.operation, why);
-    return true;
-  });
-}
-
-void Exchanges::release(Backlog& backlog, const Exchange& exchange) {
-  backlog.bytes -= cost(exchange.message->size());
-  user_bytes_ -= cost(exchange.message->size());
-}
-
-Exchange* Exchanges::find(StreamId stream) {
-  const auto found = std::ranges::find(running_, stream, &Exchange::stream);
-  return found == running_.end() ? nullptr : &*found;
-}
-
-void Exchanges::end(TimePoint now, StreamId stream) {
-  const auto found = std::ranges::find(running_, stream, &Exchange::stream);
-  if (found == running_.end()) return;
-  const Exchange over = std::move(*found);
-  running_.erase(found);
-  if (over.kind != Exchange::Kind::user) return;
-  Backlog& backlog = backlogs_[over.to];
-  release(backlog, over);
-  // After a failure, the link may still be reading it.
-  if (over.message.use_count() == 1) spares_.keep(now, std::move(*over.message));
-  if (backlog.waiting.empty()) {
-    backlogs_.erase(over.to);
-    return;
-  }
-  open(now + context_.config.stream_timeout, std::move(backlog.waiting.front()));
-  backlog.waiting.pop_front();
 }
 
 void Exchanges::write(StreamId stream, SharedBytes bytes) {

@@ -17,12 +17,6 @@ bool is_valid(TimePoint now, const Probe& probe) {
 
 }  // namespace
 
-std::optional<Duration> uptime_of(const wire::Ack& ack) {
-  constexpr auto longest = std::chrono::floor<std::chrono::milliseconds>(Duration::max());
-  if (ack.uptime <= 0) return std::nullopt;
-  return std::min(std::chrono::milliseconds{ack.uptime}, longest);
-}
-
 SequenceNumber Probes::start(TimePoint now, ProbeOwner& owner, const IdentityRef& target,
                              const ProbePlan& plan) {
   const auto after = [now](Duration span) { return span > Duration{0} ? now + span : never; };
@@ -136,7 +130,7 @@ void Probes::ping(TimePoint now, const Probe& probe) {
                            .sequence = probe.sequence,
                            .incarnation = accused.value_or(Incarnation{}),
                            .buddy = accused.has_value(),
-                           .uptime = probe.plan.asks_support ? support_query : uptime,
+                           .uptime = probe.plan.session != 0 ? support_query : uptime,
                            .leave_by = probe.plan.leave_by,
                            .session = probe.plan.session});
 }
@@ -150,9 +144,11 @@ void Probes::ping_by_stream(TimePoint now, Probe& probe) {
   const Duration wait = std::min(probe.plan.valid_for, context_.config.stream_timeout);
   const TimePoint deadline =
       std::max(probe.timeout_at == never ? now : probe.timeout_at, probe.started + wait);
-  exchanges_.ping(deadline, probe.target, probe.sequence,
-                  probe.plan.asks_support ? Exchange::Asks::support : Exchange::Asks::probe,
-                  probe.plan.session);
+  exchanges_.open(deadline, {.owner = this,
+                             .peer = probe.target,
+                             .sequence = probe.sequence,
+                             .owner_data = probe.plan.session,
+                             .peer_down = probe.plan.session != 0});
 }
 
 void Probes::choose_helpers(const Probe& probe) {
@@ -194,7 +190,7 @@ void Probes::ask(TimePoint now, const Probe& probe, const Probe::Helper& helper)
                       .sequence = probe.sequence,
                       .nack = helper.knows_nacks && role != ProbePlan::Helpers::silent,
                       .refusal = context_.config.refusals && role == ProbePlan::Helpers::witnesses,
-                      .uptime = probe.plan.asks_support ? support_query : std::uint8_t{0}});
+                      .uptime = probe.plan.session != 0 ? support_query : std::uint8_t{0}});
 }
 
 void Probes::repeat(TimePoint now, Probe& probe) {
@@ -250,14 +246,23 @@ bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::ProbeNack&
   return true;
 }
 
-void Probes::on_stream_opened(SequenceNumber sequence) {
-  Probe* const probe = find(sequence);
+void Probes::on_opened(const Exchange& exchange) {
+  Probe* const probe = find(exchange.sequence);
   if (probe != nullptr) probe->listens = true;
+  wire::Ping request = exchanges_.ping_for(exchange);
+  request.session = exchange.owner_data;
+  exchanges_.send(exchange.stream, request);
 }
 
-void Probes::on_stream_ack(TimePoint now, SequenceNumber sequence) {
-  Probe* const found = find_valid(now, sequence);
-  if (found == nullptr) return;
+void Probes::on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) {
+  exchanges_.finish(exchange.stream);
+  const wire::Ack* const ack = exchanges_.read_ack(now, exchange, reply);
+  Probe* const found = find_valid(now, exchange.sequence);
+  if (ack == nullptr || found == nullptr) return;
+  if (found->plan.session != 0) {
+    found->support = ack->multicast;
+    return found->owner->on_evidence(now, Probe{*found});
+  }
   observed_.isolation.on_answer(now, found->target->endpoint(), found->started);
   found->stream_acked = true;
   measure(now, *found, now - found->stream_at);
@@ -268,16 +273,9 @@ void Probes::on_stream_ack(TimePoint now, SequenceNumber sequence) {
   probe.owner->on_ack(now, probe, now, {});
 }
 
-void Probes::on_stream_support(TimePoint now, const wire::Ack& ack) {
-  Probe* const probe = find_valid(now, ack.sequence);
-  if (probe == nullptr) return;
-  probe->support = ack.multicast;
-  probe->owner->on_evidence(now, Probe{*probe});
-}
-
-void Probes::on_stream_refused(TimePoint now, SequenceNumber sequence) {
-  Probe* const probe = find_valid(now, sequence);
-  if (probe == nullptr) return;
+void Probes::on_closed(TimePoint now, const Exchange& exchange, const Error* /*why*/) {
+  Probe* const probe = find_valid(now, exchange.sequence);
+  if (probe == nullptr || !exchange.refused || probe->plan.session != 0) return;
   probe->refused = true;
   probe->owner->on_evidence(now, Probe{*probe});
 }

@@ -53,8 +53,7 @@ struct ProbePlan {
   bool repeats_all = false;  // the stream and unanswered indirect pings are repeated too
   OperationId operation = 0;
   std::uint64_t owner_data = 0;  // any value that the owner needs with the result
-  bool asks_support = false;     // for Probe::support
-  std::uint64_t session = 0;     // with asks_support: wire::Ping::session
+  std::uint64_t session = 0;     // wire::Ping::session; unless 0, it asks for Probe::support
   IdentityRef only_through{};    // one indirect ping through this member, instead of a direct one
   IdentityRef leave_by{};        // the ping carries this node's leave, in that member's name
 };
@@ -97,7 +96,7 @@ class ProbeOwner {
   // The probe is over.
   virtual void on_ack(TimePoint /*now*/, const Probe& /*probe*/, TimePoint /*arrived*/,
                       Bytes /*payload*/) {}
-  // A nack arrived, or the TCP ping was refused or (with awaits_datagram or asks_support)
+  // A nack arrived, or the TCP ping was refused or (with awaits_datagram or a session)
   // acknowledged.
   virtual void on_evidence(TimePoint /*now*/, const Probe& /*probe*/) {}
   virtual void on_timeout(TimePoint /*now*/, const Probe& /*probe*/) {}
@@ -109,8 +108,6 @@ class ProbeOwner {
   ~ProbeOwner() = default;
 };
 
-[[nodiscard]] std::optional<Duration> uptime_of(const wire::Ack& ack);
-
 struct ProbesParts {
   Context& context_;
   MemberTable& table_;
@@ -120,7 +117,7 @@ struct ProbesParts {
   Observations& observed_;
 };
 
-class Probes : private ProbesParts {
+class Probes final : private ProbesParts, private StreamOwner {
  public:
   explicit Probes(const ProbesParts& parts) : ProbesParts{parts} { probes_.reserve(1); }
 
@@ -142,10 +139,6 @@ class Probes : private ProbesParts {
   // --- Replies. These return false if no probe has the sequence number.
   bool on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack);
   bool on_nack(TimePoint now, const Endpoint& from, const wire::ProbeNack& nack);
-  void on_stream_opened(SequenceNumber sequence);
-  void on_stream_ack(TimePoint now, SequenceNumber sequence);
-  void on_stream_support(TimePoint now, const wire::Ack& ack);
-  void on_stream_refused(TimePoint now, SequenceNumber sequence);
 
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
@@ -156,6 +149,11 @@ class Probes : private ProbesParts {
   [[nodiscard]] Duration slowest_ack() const;
 
  private:
+  // TCP pings. Their owner_data is ProbePlan::session.
+  void on_opened(const Exchange& exchange) override;
+  void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
+  void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
+
   [[nodiscard]] Probe* find_valid(TimePoint now, SequenceNumber sequence);
   [[nodiscard]] Probe take(Probe& probe);
   void measure(TimePoint now, const Probe& probe, Duration took);

@@ -103,32 +103,30 @@ void UserMessages::send_reliable(TimePoint now, OperationId operation, const Pee
   }
   // Receivers discard an empty reliable message.
   std::string_view name = payload.empty() ? std::string_view{} : names_.name_for(payload);
-  if (auto room = exchanges_.check_room(to.endpoint, encoded_bytes_max({payload, name})); !room) {
+  if (auto room = reliable_.check_room(to.endpoint, encoded_bytes_max({payload, name})); !room) {
     return context_.done(operation, room.error());
   }
   if (context_.has_keys && !name.empty() && may_fill_a_frame(payload, name.size())) {
     const auto bytes =
         wire::encode_announcement({std::exchange(name, {}), reliable_number(payload)});
-    Exchange announcement = exchange_for(0, to, {.sender_name = as_text(bytes)});
+    ReliableQueue::Message announcement = encode_reliable(0, to, {.sender_name = as_text(bytes)});
     announcement.announces_next = true;
-    exchanges_.send_user(now, std::move(announcement));
+    reliable_.send(now, to.endpoint, std::move(announcement));
   }
-  exchanges_.send_user(now, exchange_for(operation, to, {payload, name}));
+  reliable_.send(now, to.endpoint, encode_reliable(operation, to, {payload, name}));
 }
 
-Exchange UserMessages::exchange_for(OperationId operation, const Peer& to,
-                                    const wire::User& message) {
-  LargeBytes bytes = exchanges_.buffer(encoded_bytes_max(message));
+ReliableQueue::Message UserMessages::encode_reliable(OperationId operation, const Peer& to,
+                                                     const wire::User& message) {
+  LargeBytes bytes = reliable_.buffer(encoded_bytes_max(message));
   wire::Writer writer{bytes};
   wire::encode(writer, wire::UserHeader{.length = static_cast<std::int64_t>(message.payload.size()),
                                         .sender_name = message.sender_name});
   writer.raw(message.payload);
   bytes.resize(writer.size());
-  return {.kind = Exchange::Kind::user,
-          .to = to.endpoint,
-          .peer = known(to),
+  return {.peer = known(to),
           .operation = operation,
-          .message = std::make_shared<LargeBytes>(std::move(bytes))};
+          .bytes = std::make_shared<LargeBytes>(std::move(bytes))};
 }
 
 IdentityRef UserMessages::known(const Peer& peer) const {

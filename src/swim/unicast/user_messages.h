@@ -13,7 +13,7 @@
 #include "swim/gossip/announced_names.h"
 #include "swim/gossip/transmitter.h"
 #include "swim/members/member_table.h"
-#include "swim/unicast/exchanges.h"
+#include "swim/unicast/reliable_queue.h"
 
 namespace gossipod::swim {
 
@@ -21,7 +21,7 @@ struct UserMessagesParts {
   Context& context_;
   MemberTable& table_;
   Transmitter& transmitter_;
-  Exchanges& exchanges_;
+  ReliableQueue& reliable_;
   OutgoingNames& names_;
   AnnouncedNames& announced_;
 };
@@ -46,8 +46,8 @@ class UserMessages : private UserMessagesParts {
 
   [[nodiscard]] std::string_view member_at(const Endpoint& source) const;
   void hold(const Arrival& arrival, Bytes payload);
-  [[nodiscard]] Exchange exchange_for(OperationId operation, const Peer& to,
-                                      const wire::User& message);
+  [[nodiscard]] ReliableQueue::Message encode_reliable(OperationId operation, const Peer& to,
+                                                       const wire::User& message);
   [[nodiscard]] IdentityRef known(const Peer& peer) const;
   void refuse(OperationId operation, std::size_t bytes, std::size_t bytes_max);
 

@@ -8,7 +8,7 @@
 namespace gossipod::swim {
 namespace {
 
-// The handler of a response holds its exchange while a merge opens and ends others.
+// An owner holds its exchange while its callback opens and ends others.
 TEST(Exchanges, OneStaysInPlaceWhileOthersOpenAndEnd) {
   Counters counters;
   const NodeContext given{
@@ -16,13 +16,14 @@ TEST(Exchanges, OneStaysInPlaceWhileOthersOpenAndEnd) {
   Context context{Config{}, given};
   const MemberTable table{*context.pool, context.rng};
   const Reconnect reconnect{context};
-  Exchanges exchanges{context, table, reconnect};
-  const auto open = [&] { return exchanges.open(never, {.kind = Exchange::Kind::push_pull}); };
+  History history;
+  Exchanges exchanges{{context, table, reconnect, history}};
+  const auto open = [&] { return exchanges.open(never, {}); };
 
   const StreamId earlier = open();
   const StreamId stream = open();
   const Exchange* const held = exchanges.find(stream);
-  exchanges.end(TimePoint{}, earlier);
+  exchanges.take(earlier);
   EXPECT_EQ(exchanges.find(stream), held);
   for (int i = 0; i < 100; ++i) open();
   EXPECT_EQ(exchanges.find(stream), held);
