@@ -68,7 +68,8 @@ struct Node::Parts {
     gossip.begin(now);
     dissemination.names().begin(context.config.name, given.layer_message_types);
     prober.begin(now);
-    push_pull.begin(now);
+    mass_join.on_join(now);
+    anti_entropy.begin(now);
     reconnect.begin(now);
     reaper.begin(now);
     if (config.state) {
@@ -110,7 +111,7 @@ struct Node::Parts {
                      seeds.next_deadline(),
                      reaper.next_deadline(),
                      push_pull_server.next_deadline(),
-                     join_retries.next_deadline(),
+                     anti_entropy.next_deadline(),
                      strangers.next_deadline(),
                      reliable.next_deadline(),
                      broadcasts.next_deadline(),
@@ -173,7 +174,7 @@ struct Node::Parts {
 
   // In our own name, or as a death that `by` tells.
   void leave(TimePoint now, OperationId operation, std::string_view by) {
-    if (push_pull.name_is_taken() && !departure) {
+    if (names.name_is_taken() && !departure) {
       context.leaving = true;
       return context.done(operation);
     }
@@ -196,13 +197,15 @@ struct Node::Parts {
     settle(now);
   }
 
-  // After an input: what one part left for another.
+  // After an input, passes on what lower layers have left for higher ones. The order matters:
+  // MassJoin sets the phase that IsolationWatch reads, and a move takes its operations from the
+  // finished ones before those complete.
   void settle(TimePoint now) {
     seeds.watch(now, reconnect.lost());
     if (alone()) dissemination.release(context.self);  // nobody is left to hear it
-    push_pull.watch(now);
-    if (IdentityRef answered = prober.take_answered()) push_pull.on_reached(std::move(answered));
-    if (const auto other = comparison.take_partner()) push_pull.compare_all(now, *other);
+    mass_join.watch(now);
+    if (IdentityRef answered = prober.take_answered()) anti_entropy.on_reached(std::move(answered));
+    if (const auto other = comparison.take_partner()) anti_entropy.compare_all(now, *other);
     while (const auto accusation = claims.take_challenge()) {
       detector.challenge(now, accusation->who, accusation->belief.incarnation);
     }
@@ -247,16 +250,22 @@ struct Node::Parts {
   ForgottenMembers forgotten{context, table, claims, probes};
   Reaper reaper{context, table, dissemination, forgotten};
   JoinRetries join_retries{{context, local, transmitter}};
-  PushPull push_pull{context,   local,      phase,     table,        claims,
-                     exchanges, comparison, forgotten, join_retries, seeds};
-  PushPullServer push_pull_server{{context, exchanges, push_pull}};
+  NameCheck names{{context, table, local}};
+  MassJoin mass_join{{context, table, claims, comparison, names, phase}};
+  PushPullEncoder encoder{{context, table, local, comparison, names, mass_join}};
+  PushPullMerger merger{{context, table, claims, forgotten, mass_join}};
+  PushPull push_pull{
+      {context, table, exchanges, encoder, merger, names, mass_join, join_retries, seeds}};
+  PushPullSchedule anti_entropy{{context, table, comparison, encoder, push_pull}};
+  PushPullServer push_pull_server{{context, exchanges, encoder, merger}};
   Greeter greeter{{context, exchanges, push_pull}};
   Verdicts verdicts{{context, table, observed, suspicions, claims, report}};
   Detector detector{
-      {context, table, claims, comparison, gossip, push_pull, probes, observed, verdicts}};
+      {context, table, claims, comparison, gossip, anti_entropy, probes, observed, verdicts}};
   Prober prober{{context, table, reaper, probes, detector, observed, phase}};
   Bonds bonds{{context, table, comparison, detector, exchanges, phase}};
-  IsolationWatch isolation_watch{{context, table, reconnect, push_pull, detector, observed, phase}};
+  IsolationWatch isolation_watch{
+      {context, table, reconnect, anti_entropy, detector, observed, phase}};
   SenderWatch sender_watch{table, claims, verdicts, probes, detector};
   LostPings lost_pings{{context, reconnect, push_pull, probes, observed}};
   Strangers strangers{{context, table, push_pull, transmitter, phase}};
@@ -301,7 +310,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
 
     void operator()(const wire::Ping& m) const {
       p.responder.on_ping(now, arrival.from, m);
-      p.push_pull.on_ping(sender, m);
+      p.anti_entropy.on_ping(sender, m);
       p.broadcasts.on_ping(m);
       p.strangers.on_ping(now, answer_to(arrival.from, m.source_address, m.source_port), m);
       if (p.state) p.state->on_ping(now, m);
@@ -438,10 +447,11 @@ void Node::on_deadline(TimePoint now) {
   p.claims.apply_due_rejoins(now);
   p.reaper.on_deadline(now);
   p.push_pull.on_deadline(now);
+  p.anti_entropy.on_deadline(now);
   p.push_pull_server.on_deadline(now);
   p.reliable.on_deadline(now);
   if (const IdentityRef lost = p.reconnect.poll(now)) p.greeter.greet(now, lost);
-  while (const auto seed = p.seeds.poll(now)) p.push_pull.dial(now, 0, {*seed, {}}, true);
+  while (const auto seed = p.seeds.poll(now)) p.push_pull.join(now, {*seed, {}});
   p.broadcasts.on_deadline(now);
   p.gossip.on_deadline(now);
   p.settle(now);
@@ -455,7 +465,7 @@ void Node::join(TimePoint now, OperationId operation, const Peer& seed) {
     return parts_->context.done(operation, Error{Errc::left, {}, "this node has left the cluster"});
   }
   if (parts_->retries_seeds) parts_->seeds.on_join(now, seed.endpoint);
-  parts_->push_pull.dial(now, operation, seed, true);
+  parts_->push_pull.join(now, seed, operation);
 }
 
 void Node::on_seeds(TimePoint now, std::span<const Endpoint> all) {
@@ -466,7 +476,7 @@ void Node::on_wall_clock(Duration ahead) { parts_->prober.on_wall_clock(ahead); 
 
 void Node::leave(TimePoint now, OperationId operation) { parts_->leave(now, operation, {}); }
 
-bool Node::name_is_taken() const { return parts_->push_pull.name_is_taken(); }
+bool Node::name_is_taken() const { return parts_->names.name_is_taken(); }
 
 std::string_view Node::leave_obstacle() const {
   return parts_->departure ? parts_->departure->obstacle() : std::string_view{};
@@ -637,7 +647,7 @@ void Node::stop_looking_for(std::string_view name) {
 }
 
 void Node::push_pull_with(TimePoint now, std::string_view name) {
-  if (const auto member = parts_->table.find(name)) parts_->push_pull.compare_all(now, *member);
+  if (const auto member = parts_->table.find(name)) parts_->anti_entropy.compare_all(now, *member);
 }
 
 // --- Outputs
@@ -679,7 +689,7 @@ MemberView Node::member(MemberIndex index) const {
   return {row.identity.get(), row.incarnation, row.reported_state(), row.changed};
 }
 
-bool Node::name_in_use() const { return parts_->push_pull.name_in_use(); }
+bool Node::name_in_use() const { return parts_->names.name_in_use(); }
 
 std::optional<MemberIndex> Node::find(std::string_view name) const {
   return parts_->table.find(name);

@@ -26,7 +26,7 @@
 #include "swim/health/stall_shift.h"
 #include "swim/members/comparison.h"
 #include "swim/members/member_table.h"
-#include "swim/sync/push_pull.h"
+#include "swim/sync/push_pull_schedule.h"
 #include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
@@ -37,7 +37,7 @@ struct DetectorParts {
   Claims& claims_;
   Comparison& comparison_;
   const GossipSchedule& gossip_;
-  PushPull& push_pull_;
+  PushPullSchedule& push_pull_;
   Probes& probes_;
   Observations& observed_;
   Verdicts& verdicts_;

@@ -14,7 +14,7 @@
 #include "swim/health/observations.h"
 #include "swim/members/member_table.h"
 #include "swim/members/reconnect.h"
-#include "swim/sync/push_pull.h"
+#include "swim/sync/push_pull_schedule.h"
 
 namespace gossipod::swim {
 
@@ -22,7 +22,7 @@ struct IsolationWatchParts {
   Context& context_;
   MemberTable& table_;
   Reconnect& reconnect_;
-  PushPull& push_pull_;
+  PushPullSchedule& push_pull_;
   Detector& detector_;
   Observations& observed_;
   const JoinPhase& phase_;

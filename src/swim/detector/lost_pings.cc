@@ -34,7 +34,7 @@ void LostPings::on_ack(TimePoint now, const Probe& probe, TimePoint /*arrived*/,
   probes_.start(now, *this, probe.target,
                 {.valid_for = probe.plan.valid_for, .accuses_at = lost->incarnation});
   if (!rejoins_.take(now)) return;
-  push_pull_.dial(now, 0, {probe.target->endpoint(), probe.target->name()}, true);
+  push_pull_.join(now, {probe.target->endpoint(), probe.target->name()});
 }
 
 }  // namespace gossipod::swim

@@ -3,7 +3,7 @@
 #include <variant>
 
 #include "swim/detector/responder.h"
-#include "swim/sync/push_pull.h"
+#include "swim/sync/push_pull_merger.h"
 
 namespace gossipod::swim {
 
@@ -50,7 +50,7 @@ void SenderWatch::on_stream_message(TimePoint now, StreamId stream, const Endpoi
   if (!stream.incoming()) return on_heard(now, from);
   if (const auto* ping = std::get_if<wire::Ping>(&message)) return on_ping(now, from, *ping);
   const auto* request = std::get_if<wire::PushPull>(&message);
-  const auto sender = request != nullptr ? PushPull::sender_of(from, *request) : std::nullopt;
+  const auto sender = request != nullptr ? sender_of(from, *request) : std::nullopt;
   if (sender) on_heard(now, answer_to(from, sender->address, sender->port), sender->name);
 }
 

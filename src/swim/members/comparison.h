@@ -68,6 +68,8 @@ class Comparison {
   [[nodiscard]] bool on() const {
     return context_.config.eager_gossip && context_.config.level != Level::basic;
   }
+  // True if this node uses multicast and the extensions of push-pull.
+  [[nodiscard]] bool uses_extensions() const { return on() && context_.gossips(); }
   // True if the member supports gossipod's extensions, or is unknown and all recent peers do.
   [[nodiscard]] bool is_ours(MemberIndex member) const { return may_compare(member); }
   [[nodiscard]] bool is_ours(const Endpoint& address) const {

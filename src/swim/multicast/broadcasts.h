@@ -84,7 +84,7 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
   [[nodiscard]] std::vector<IdentityRef> waiting_origins() const {
     return multicast_ ? multicast_->inbox().waiting_origins() : std::vector<IdentityRef>{};
   }
-  [[nodiscard]] bool uses_multicast() const { return comparison_.on() && context_.gossips(); }
+  [[nodiscard]] bool uses_multicast() const { return comparison_.uses_extensions(); }
 
  private:
   struct Marker {

@@ -32,7 +32,7 @@ class Greeter final : private GreeterParts, private StreamOwner {
     if (!exchanges_.read_ack(now, exchange, reply)) {
       return push_pull_.report_failure(now, exchange, unexpected_reply(reply));
     }
-    push_pull_.dial(now, 0, {exchange.to, exchange.peer->name()}, true);
+    push_pull_.join(now, {exchange.to, exchange.peer->name()});
   }
   void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override {
     push_pull_.report_failure(now, exchange, missing_reply(why));

@@ -8,21 +8,21 @@ namespace gossipod::swim {
 void PushPullServer::on_request(TimePoint now, StreamId stream, const Endpoint& from,
                                 const wire::PushPull& request) {
   const bool merges_first =
-      push_pull_.is_brief_accusation(request) || push_pull_.is_rejoin_during_leave(request);
+      merger_.is_brief_accusation(request) || merger_.is_rejoin_during_leave(request);
   if (merges_first) merge_request(now, from, request);
   // Otherwise the response has the state before the merge. A refusal does not show on the wire.
   if (unheard_ == 0 && owed_.empty()) {
-    answer(stream, push_pull_.scope_of(request));
+    answer(stream, encoder_.scope_of(request));
   } else {
     if (owed_.empty()) answer_at_ = now + answer_longest;
-    owed_.push_back({stream, push_pull_.scope_of(request)});
+    owed_.push_back({stream, encoder_.scope_of(request)});
   }
   if (!merges_first) merge_request(now, from, request);
 }
 
 void PushPullServer::merge_request(TimePoint now, const Endpoint& from,
                                    const wire::PushPull& request) {
-  const auto error = push_pull_.merge(now, from, request);
+  const auto error = merger_.merge(now, from, request);
   if (!error) return;
   context_.reporter.count(Counter::push_pulls_failed);
   context_.reporter.tell_limited(
@@ -30,8 +30,8 @@ void PushPullServer::merge_request(TimePoint now, const Endpoint& from,
       {{"peer", to_string(from)}, {"reason", std::string_view{error->detail}}});
 }
 
-void PushPullServer::answer(StreamId stream, const PushPull::Scope& scope) {
-  exchanges_.write(stream, push_pull_.state(scope));
+void PushPullServer::answer(StreamId stream, const PushPullEncoder::Scope& scope) {
+  exchanges_.write(stream, encoder_.state(scope));
   exchanges_.finish(stream);
 }
 

@@ -3,14 +3,16 @@
 #pragma once
 
 #include <vector>
-#include "swim/sync/push_pull.h"
+#include "swim/sync/push_pull_encoder.h"
+#include "swim/sync/push_pull_merger.h"
 
 namespace gossipod::swim {
 
 struct PushPullServerParts {
   Context& context_;
   Exchanges& exchanges_;
-  PushPull& push_pull_;
+  PushPullEncoder& encoder_;
+  PushPullMerger& merger_;
 };
 
 class PushPullServer : private PushPullServerParts {
@@ -33,12 +35,12 @@ class PushPullServer : private PushPullServerParts {
  private:
   struct Owed {
     StreamId stream;
-    PushPull::Scope scope;
+    PushPullEncoder::Scope scope;
   };
   static constexpr Duration answer_longest = std::chrono::milliseconds{50};
 
   void merge_request(TimePoint now, const Endpoint& from, const wire::PushPull& request);
-  void answer(StreamId stream, const PushPull::Scope& scope);
+  void answer(StreamId stream, const PushPullEncoder::Scope& scope);
   void answer_owed();
 
   std::vector<Owed> owed_;       // push-pulls that were taken and not answered

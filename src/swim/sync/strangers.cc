@@ -28,7 +28,7 @@ void Strangers::on_deadline(TimePoint now) {
   join_at_ = never;
   // In a mass join, every node is pinged by members that it has not heard of yet.
   if (table_.find(name_) || context_.leaving || phase_.in_a_crowd || !joins_.take(now)) return;
-  push_pull_.dial(now, 0, {endpoint_, name_}, true);
+  push_pull_.join(now, {endpoint_, name_});
   if (has_address_) return;
   transmitter_.queue(now, {.kind = Intention::Kind::indirect_ping,
                            .to = endpoint_,
