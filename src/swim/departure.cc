@@ -122,15 +122,6 @@ void Departure::gossip_by_pings(TimePoint now) {
   }
 }
 
-std::vector<MemberIndex> Departure::next_live_members(std::size_t count) {
-  std::vector<MemberIndex> members;
-  for (std::size_t seen = 0; members.size() < count && seen < table_.slots(); ++seen) {
-    const MemberIndex member{next_slot_++ % static_cast<std::uint32_t>(table_.slots())};
-    if (table_[member].identity && !is_gone(table_[member].state)) members.push_back(member);
-  }
-  return members;
-}
-
 // All members that have heard of this leave may exit before they forward it. The more of them go,
 // the more announcements it takes to reach one that stays.
 void Departure::announce_if_others_leave(TimePoint now) {

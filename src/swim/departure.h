@@ -59,7 +59,9 @@ class Departure final : private DepartureParts, private ProbeOwner {
   void run_round(TimePoint now);
   void announce(TimePoint now);
   void gossip_by_pings(TimePoint now);
-  [[nodiscard]] std::vector<MemberIndex> next_live_members(std::size_t count);
+  [[nodiscard]] const std::vector<MemberIndex>& next_live_members(std::size_t count) {
+    return peers_.select(count, Peers::live, {}, InTurn{next_slot_});
+  }
   void announce_if_others_leave(TimePoint now);
   void announce_to(TimePoint now, const IdentityRef& member);
   void check(TimePoint now, MemberIndex member);
@@ -70,6 +72,7 @@ class Departure final : private DepartureParts, private ProbeOwner {
   [[nodiscard]] std::vector<Outbox::Laggard> laggards(TimePoint now) const;
   void finish(TimePoint now, bool succeeded);
 
+  PeerSelector peers_{context_, table_};
   IdentityRef by_;
   std::vector<OperationId> operations_;
   std::vector<IdentityRef> without_udp_;  // they have answered only over TCP since the request

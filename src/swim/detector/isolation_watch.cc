@@ -39,20 +39,21 @@ void IsolationWatch::on_deadline(TimePoint now) {
 // Starts with the member that answered last, because few others are reachable in a small partition.
 void IsolationWatch::check_others(TimePoint now, std::size_t count) {
   const auto is_unchecked = [&](MemberIndex member) {
-    const Row& row = table_[member];
-    return member != context_.self && row.state == MemberState::alive &&
-           !detector_.is_checking(row.identity->name());
+    return !detector_.is_checking(table_[member].identity->name());
   };
   // After an address was reused, two members have it.
   for (std::uint32_t place = 0; place < table_.slots(); ++place) {
     const MemberIndex member{place};
-    const IdentityRef& who = table_[member].identity;
-    if (who && who->endpoint() == observed_.isolation.answered_by() && is_unchecked(member)) {
+    if (!peers_.is_in(Peers::alive, member)) continue;
+    if (table_[member].identity->endpoint() == observed_.isolation.answered_by() &&
+        is_unchecked(member)) {
       detector_.check(now, member, Detector::Trigger::silence);
     }
   }
-  table_.pick(std::min(count, detector_.room()), is_unchecked, picked_);
-  for (const MemberIndex member : picked_) detector_.check(now, member, Detector::Trigger::silence);
+  count = std::min(count, detector_.room());
+  for (const MemberIndex member : peers_.select(count, Peers::alive, is_unchecked)) {
+    detector_.check(now, member, Detector::Trigger::silence);
+  }
 }
 
 void IsolationWatch::begin(TimePoint now) {

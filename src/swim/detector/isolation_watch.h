@@ -7,12 +7,10 @@
 #include <gossipod/swim/types.h>
 
 #include <cstddef>
-#include <vector>
 
-#include "swim/common/context.h"
 #include "swim/detector/detector.h"
 #include "swim/health/observations.h"
-#include "swim/members/member_table.h"
+#include "swim/members/peer_selector.h"
 #include "swim/members/reconnect.h"
 #include "swim/sync/push_pull_schedule.h"
 
@@ -43,7 +41,7 @@ class IsolationWatch : private IsolationWatchParts {
   void end(TimePoint now);
   void emit(Event::Kind kind);
 
-  std::vector<MemberIndex> picked_;  // scratch
+  PeerSelector peers_{context_, table_};
 };
 
 }  // namespace gossipod::swim

@@ -19,13 +19,7 @@ void Prober::on_deadline(TimePoint now) {
 }
 
 std::optional<MemberIndex> Prober::next_target(TimePoint now) {
-  const auto is_target = [&](MemberIndex member) {
-    return member != context_.self && !is_gone(table_[member].state);
-  };
-  if (context_.config.probe_order == ProbeOrder::random) {
-    table_.pick(1, is_target, picked_);
-    return picked_.empty() ? std::nullopt : std::optional{picked_.front()};
-  }
+  if (context_.config.probe_order == ProbeOrder::random) return peers_.select_one(Peers::live);
   if (schedule_.holds()) {
     if (schedule_.ends_round()) reaper_.reap(now);
     return schedule_.next_target(now);
@@ -35,7 +29,7 @@ std::optional<MemberIndex> Prober::next_target(TimePoint now) {
     const auto next = table_.next_in_order();
     if (!next) {
       reaper_.reap(now);
-    } else if (is_target(*next)) {
+    } else if (peers_.is_in(Peers::live, *next)) {
       return next;
     }
   }

@@ -12,13 +12,11 @@
 
 #include <optional>
 #include <utility>
-#include <vector>
 
-#include "swim/common/context.h"
 #include "swim/detector/detector.h"
 #include "swim/detector/probe_schedule.h"
 #include "swim/health/observations.h"
-#include "swim/members/member_table.h"
+#include "swim/members/peer_selector.h"
 #include "swim/sync/reaper.h"
 #include "swim/unicast/probes.h"
 
@@ -83,7 +81,7 @@ class Prober final : private ProberParts, private ProbeOwner {
   std::optional<Running> running_;
   IdentityRef answered_;
   IdentityRef answered_indirectly_;
-  std::vector<MemberIndex> picked_;  // scratch
+  PeerSelector peers_{context_, table_};
   TimePoint tick_at_ = never;
 };
 

@@ -62,23 +62,21 @@ void GossipSchedule::choose_who_lacks(Lacks lacks) {
   const std::uint32_t count = context_.config.gossip_nodes;
   // In a mass start all members compare, but finding one that is known to would take O(n) draws.
   if (comparison_.repairs_quickly() || phase_.mass_start) {
-    return table_.pick(count, lacks, gossip_to_);
+    return choose(lacks);
   }
   const auto compares = [&](MemberIndex member) { return comparison_.compares(member); };
-  table_.pick(
-      count, [&](MemberIndex m) { return lacks(m) && compares(m); }, others_);
-  table_.pick(
-      count, [&](MemberIndex m) { return lacks(m) && !compares(m); }, gossip_to_);
-  if (!others_.empty() && gossip_to_.size() == count) gossip_to_.pop_back();
-  for (const MemberIndex member : others_) {
+  const auto& others = comparing_.select(count, Peers::listed,
+                                         [&](MemberIndex m) { return lacks(m) && compares(m); });
+  choose([&](MemberIndex m) { return lacks(m) && !compares(m); });
+  if (!others.empty() && gossip_to_.size() == count) gossip_to_.pop_back();
+  for (const MemberIndex member : others) {
     if (gossip_to_.size() < count) gossip_to_.push_back(member);
   }
 }
 
 void GossipSchedule::choose_listeners(TimePoint now) {
   const auto hears = [&](MemberIndex member) { return hears_gossip(now, member); };
-  const std::uint32_t count = context_.config.gossip_nodes;
-  if (!context_.config.eager_gossip) return table_.pick(count, hears, gossip_to_);
+  if (!context_.config.eager_gossip) return choose(hears);
   const auto lacks = [&](MemberIndex member) {
     return hears(member) && dissemination_.lacks_something(member, all_knew_);
   };
@@ -96,7 +94,7 @@ void GossipSchedule::choose_listeners(TimePoint now) {
       if (!dissemination_.empty()) choose_who_lacks(lacks);
     }
   }
-  if (piggyback_.delegate_waits()) table_.pick(count, hears, gossip_to_);
+  if (piggyback_.delegate_waits()) choose(hears);
 }
 
 void GossipSchedule::tell_at_once(TimePoint now, std::uint32_t urgent) {
@@ -122,10 +120,9 @@ void GossipSchedule::hurry(TimePoint now) {
 void GossipSchedule::choose_who_hears_at_once(TimePoint now, TokenBucket& credit) {
   if (!credit.covers(now, told_at_once)) return;
   const auto lacks = [&](MemberIndex member) {
-    return !is_gone(table_[member].state) && member != context_.self &&
-           (delegate_news_ || dissemination_.lacks_something(member));
+    return delegate_news_ || dissemination_.lacks_something(member);
   };
-  table_.pick(told_at_once, lacks, gossip_to_);
+  gossip_to_ = peers_.select(told_at_once, Peers::live, lacks);
   credit.spend(now, static_cast<std::uint32_t>(gossip_to_.size()));
   if (!gossip_to_.empty()) told_at_ = now;
 }

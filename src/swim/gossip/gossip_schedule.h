@@ -7,6 +7,7 @@
 #include <vector>
 #include "base/token_bucket.h"
 #include "swim/gossip/piggyback.h"
+#include "swim/members/peer_selector.h"
 
 namespace gossipod::swim {
 
@@ -46,6 +47,10 @@ class GossipSchedule : private GossipScheduleParts {
   static constexpr Duration calm = std::chrono::milliseconds{150};
 
   [[nodiscard]] bool hears_gossip(TimePoint now, MemberIndex member) const;
+  template <class Filter>
+  void choose(Filter filter) {
+    gossip_to_ = peers_.select(context_.config.gossip_nodes, Peers::listed, filter);
+  }
   void choose_listeners(TimePoint now);
   template <class Lacks>
   void choose_who_lacks(Lacks lacks);
@@ -55,7 +60,8 @@ class GossipSchedule : private GossipScheduleParts {
   void skip_to(TimePoint now);
 
   std::vector<MemberIndex> gossip_to_;
-  std::vector<MemberIndex> others_;  // scratch
+  PeerSelector peers_{context_, table_};
+  PeerSelector comparing_{context_, table_};
   TimePoint gossip_at_ = never;
   TimePoint told_at_{};         // when something left at once
   TimePoint hurry_at_ = never;  // the next packets of what cannot wait

@@ -182,7 +182,7 @@ void MemberTable::set_unreported(MemberIndex index, bool unreported) {
 
 std::size_t MemberTable::bytes() const {
   return rows_.capacity() * sizeof(Row) + by_name_.bytes() + by_endpoint_.bytes() +
-         order_.capacity() * sizeof(MemberIndex) + draw_.capacity() * sizeof(MemberIndex);
+         order_.capacity() * sizeof(MemberIndex);
 }
 
 std::optional<MemberIndex> MemberTable::next_in_order() {

@@ -151,11 +151,6 @@ class MemberTable {
   [[nodiscard]] std::optional<MemberIndex> next_in_order();
   [[nodiscard]] const std::vector<MemberIndex>& order() const { return order_; }
 
-  // Up to `k` different members for which `wanted` holds, at random, into `out`. Exhaustive while
-  // the table is small, else drawn 3 N times at most; may be fewer. memberlist-compatible.
-  template <class Wanted>
-  void pick(std::size_t k, Wanted wanted, std::vector<MemberIndex>& out);
-
   [[nodiscard]] Absences& absences() { return absences_; }
 
   // Pages of 64 places that changed since this was asked last.
@@ -179,7 +174,6 @@ class MemberTable {
   std::vector<MemberIndex> order_;
   std::vector<std::uint32_t> changed_pages_;
   std::vector<bool> page_changed_;
-  std::vector<MemberIndex> draw_;
   std::array<std::size_t, 4> counts_{};
   SourceAliases aliases_;
   Absences absences_;
@@ -189,26 +183,5 @@ class MemberTable {
   std::size_t cursor_ = 0;
   std::uint32_t free_ = Row::no_place;
 };
-
-template <class Wanted>
-void MemberTable::pick(std::size_t k, Wanted wanted, std::vector<MemberIndex>& out) {
-  out.clear();
-  const std::size_t n = order_.size();
-  if (n < 3 * k) {
-    draw_ = order_;
-    for (std::size_t left = n; left > 0 && out.size() < k; --left) {
-      const std::uint32_t at = rng_.below(static_cast<std::uint32_t>(left));
-      if (wanted(draw_[at])) out.push_back(draw_[at]);
-      draw_[at] = draw_[left - 1];
-    }
-    return;
-  }
-  for (std::size_t tries = 0; tries < 3 * n && out.size() < k; ++tries) {
-    const MemberIndex drawn = order_[rng_.below(static_cast<std::uint32_t>(n))];
-    bool taken = false;
-    for (const MemberIndex other : out) taken = taken || other == drawn;
-    if (!taken && wanted(drawn)) out.push_back(drawn);
-  }
-}
 
 }  // namespace gossipod::swim

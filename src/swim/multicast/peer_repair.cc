@@ -156,9 +156,14 @@ void PeerRepair::follow_up(TimePoint now, ReceivedOrigin& origin) {
 }
 
 void PeerRepair::offer_in_turn(TimePoint now, ReceivedOrigin& origin) {
-  for (std::uint32_t sent = 0; origin.next_slot < table_.slots(); ++origin.next_slot) {
-    const MemberIndex member{origin.next_slot};
-    if (!gets_offers(member, origin)) continue;
+  const auto is_other = [&](MemberIndex member) {
+    return table_[member].identity->endpoint() != origin.endpoint;
+  };
+  const InTurn rest{origin.next_slot, table_.slots() - origin.next_slot};
+  std::uint32_t sent = 0;
+  for (const MemberIndex member :
+       peers_.select(offers_per_follow_up + 1, Peers::live, is_other, rest)) {
+    origin.next_slot = member.value();
     if (sent++ == offers_per_follow_up || !follow_ups_.take(now)) return;
     offer_to(now, table_[member].identity->endpoint(), origin);
   }
@@ -169,20 +174,13 @@ void PeerRepair::offer_in_turn(TimePoint now, ReceivedOrigin& origin) {
 
 // --- Offers and repairs
 
-bool PeerRepair::gets_offers(MemberIndex member, const ReceivedOrigin& origin) const {
-  const Row& row = table_[member];
-  return row.identity && member != context_.self && !is_gone(row.state) &&
-         row.identity->endpoint() != origin.endpoint;
-}
-
 void PeerRepair::offer_to_some(TimePoint now, const ReceivedOrigin& origin) {
-  table_.pick(
-      context_.config.gossip_nodes,
-      [&](MemberIndex member) {
-        return gets_offers(member, origin) && table_[member].compares != Row::Compares::no;
-      },
-      chosen_);
-  for (const MemberIndex member : chosen_) {
+  const auto may_repair = [&](MemberIndex member) {
+    const Row& row = table_[member];
+    return row.identity->endpoint() != origin.endpoint && row.compares != Row::Compares::no;
+  };
+  for (const MemberIndex member :
+       peers_.select(context_.config.gossip_nodes, Peers::live, may_repair)) {
     offer_to(now, table_[member].identity->endpoint(), origin);
   }
 }

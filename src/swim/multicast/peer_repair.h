@@ -10,9 +10,9 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
-#include <vector>
 
 #include "base/token_bucket.h"
+#include "swim/members/peer_selector.h"
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/received_origin.h"
 
@@ -60,7 +60,6 @@ class PeerRepair {
   [[nodiscard]] std::uint32_t cookie(const Endpoint& member) const;
   [[nodiscard]] wire::DataFrame peer_header(TimePoint now, const Endpoint& member,
                                             const ReceivedOrigin& origin) const;
-  [[nodiscard]] bool gets_offers(MemberIndex member, const ReceivedOrigin& origin) const;
   void offer_to_some(TimePoint now, const ReceivedOrigin& origin);
   void follow_up(TimePoint now, ReceivedOrigin& origin);
   void offer_in_turn(TimePoint now, ReceivedOrigin& origin);
@@ -71,7 +70,7 @@ class PeerRepair {
   TokenBucket budget_;
   std::uint64_t cookie_key_ = context_.rng.next();
   TokenBucket follow_ups_{64, std::chrono::milliseconds{30}};  // frames, for all origins
-  std::vector<MemberIndex> chosen_;
+  PeerSelector peers_{context_, table_};
 };
 
 }  // namespace gossipod::swim

@@ -223,19 +223,14 @@ bool Puller::is_ready(TimePoint now, MemberIndex member) {
 }
 
 std::optional<MemberIndex> Puller::choose(TimePoint now, bool prefers_working) {
-  std::optional<MemberIndex> chosen;
-  std::pair<bool, TimePoint> best{true, never};
-  std::uint32_t ties = 0;
-  for (std::uint32_t slot = 0; slot < replicas_.slots(); ++slot) {
-    const MemberIndex member{slot};
+  const auto rank = [&](MemberIndex member) {
     const PullSource& source = replicas_[member].source;
-    const std::pair rank{prefers_working && source.failures > 0, source.asked_at};
-    if (!replicas_.is_capable_peer(member) || rank > best || !is_ready(now, member)) continue;
-    ties = rank < best ? 1 : ties + 1;
-    best = rank;
-    if (context_.rng.below(ties) == 0) chosen = member;
-  }
-  return chosen;
+    return std::pair{prefers_working && source.failures > 0, source.asked_at};
+  };
+  const auto can_serve = [&](MemberIndex member) {
+    return replicas_.is_capable_peer(member) && is_ready(now, member);
+  };
+  return peers_.select_one(Peers::live, can_serve, Lowest{rank});
 }
 
 // --- Running pulls

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "base/token_bucket.h"
-#include "swim/common/context.h"
+#include "swim/members/peer_selector.h"
 #include "swim/state/publisher.h"
 #include "swim/state/replicas.h"
 #include "swim/state/sync_calls.h"
@@ -99,6 +99,7 @@ class Puller : private PullerParts {
   void back_off(const Pull& pull, PullSource& source) const;
   void on_comparison(TimePoint now, const Pull& pull, std::size_t covered, bool advanced);
 
+  PeerSelector peers_{context_, table_};
   std::vector<Pull> running_;    // oldest first
   std::vector<Pull> continued_;  // comparisons whose response was truncated
   TimePoint due_ = never;

@@ -35,24 +35,17 @@ std::optional<PushPullRequest> MassJoin::poll(TimePoint now) {
     catch_up_.on_asked(now, claims_.learned());
     return PushPullRequest{.peer = table_[*source].identity, .again = true, .incremental = true};
   }
-  partner_.clear();
-  const auto is_asked = [&](MemberIndex member) {
-    return member != context_.self && table_[member].state == MemberState::alive;
-  };
-  const auto places = static_cast<std::uint32_t>(table_.slots());
-  for (auto place = static_cast<std::uint32_t>(CatchUp::oldest_asked(places)); place < places;
-       ++place) {
-    const MemberIndex member{place};
-    if (table_[member].identity && is_asked(member)) partner_.push_back(member);
-  }
-  if (partner_.empty()) table_.pick(1, is_asked, partner_);
-  if (partner_.empty()) {
+  auto oldest = static_cast<std::uint32_t>(CatchUp::oldest_asked(table_.slots()));
+  const std::size_t newest = table_.slots() - oldest;
+  std::span partners{peers_.select(newest, Peers::alive, {}, InTurn{oldest, newest})};
+  if (partners.empty()) partners = peers_.select(1, Peers::alive);
+  if (partners.empty()) {
     catch_up_.on_no_answer(now, table_.size());
     return std::nullopt;
   }
-  const auto count = static_cast<std::uint32_t>(partner_.size());
+  const auto count = static_cast<std::uint32_t>(partners.size());
   catch_up_.on_asked(now, claims_.learned());
-  return PushPullRequest{.peer = table_[partner_[context_.rng.below(count)]].identity,
+  return PushPullRequest{.peer = table_[partners[context_.rng.below(count)]].identity,
                          .again = true};
 }
 

@@ -4,8 +4,8 @@
 #pragma once
 
 #include <optional>
-#include <vector>
 #include "swim/claims/claims.h"
+#include "swim/members/peer_selector.h"
 #include "swim/sync/catch_up.h"
 #include "swim/sync/formation.h"
 #include "swim/sync/name_check.h"
@@ -84,7 +84,7 @@ class MassJoin : private MassJoinParts {
   bool had_mass_start_ = false;
   std::uint32_t unexplained_seen_ = 0;  // of Comparison::unexplained()
   std::uint64_t taught_ = 0;            // learned by answers to our own questions
-  std::vector<MemberIndex> partner_;
+  PeerSelector peers_{context_, table_};
 };
 
 }  // namespace gossipod::swim

@@ -14,11 +14,11 @@ void PushPullSchedule::on_deadline(TimePoint now) {
   if (next_at_ > now) return;
   next_at_ = now + interval_by_size();
   const IdentityRef fallback = std::exchange(still_pinging_, IdentityRef{});
-  pick_anybody();
-  if (partner_.empty() && fallback) {
+  const auto partner = peers_.select_one(Peers::alive);
+  if (!partner && fallback) {
     if (const auto member = table_.find(fallback->name())) dial(now, *member);
-  } else if (!partner_.empty() && !is_needless(now)) {
-    dial(now, partner_.front());
+  } else if (partner && !is_needless(now, *partner)) {
+    dial(now, *partner);
   }
 }
 
@@ -32,15 +32,15 @@ void PushPullSchedule::on_ping(const Endpoint& from, const wire::Ping& ping) {
 
 // A member with the same digest has nothing new, unless a delegate has state. Some push-pulls run
 // anyway, because a digest omits dead members and two may be equal by chance.
-bool PushPullSchedule::is_needless(TimePoint now) {
+bool PushPullSchedule::is_needless(TimePoint now, MemberIndex partner) {
   const bool needless = left_out_ < left_out_most && encoder_.user_state(false).empty() &&
-                        comparison_.agrees(now, partner_.front());
+                        comparison_.agrees(now, partner);
   left_out_ = needless ? left_out_ + 1 : 0;
   return needless;
 }
 
 void PushPullSchedule::compare_all(TimePoint now, MemberIndex member) {
-  if (is_regular() && is_asked(member)) dial(now, member);
+  if (is_regular() && peers_.is_in(Peers::alive, member)) dial(now, member);
 }
 
 Duration PushPullSchedule::interval_by_size() const {
@@ -52,24 +52,12 @@ void PushPullSchedule::ask_for_an_opinion(TimePoint now) {
   // Where one way is closed, streams do not get through either. Once: the next time it may have
   // become unreachable as well.
   const IdentityRef reached = std::exchange(reached_, IdentityRef{});
-  partner_.clear();
-  if (const auto member = reached ? table_.find(reached->name()) : std::nullopt) {
-    if (is_asked(*member)) partner_.push_back(*member);
-  }
-  if (partner_.empty()) pick_anybody();
-  if (partner_.empty()) return;
+  auto partner = reached ? table_.find(reached->name()) : std::nullopt;
+  if (!partner || !peers_.is_in(Peers::alive, *partner)) partner = peers_.select_one(Peers::alive);
+  if (!partner) return;
   opinion_at_ = now + interval_by_size() / opinions_per_interval;
   context_.reporter.count(Counter::opinions_asked);
-  ask(now, partner_.front());
-}
-
-void PushPullSchedule::pick_anybody() {
-  const auto wanted = [&](MemberIndex member) { return is_asked(member); };
-  table_.pick(1, wanted, partner_);
-}
-
-bool PushPullSchedule::is_asked(MemberIndex member) const {
-  return member != context_.self && table_[member].state == MemberState::alive;
+  ask(now, *partner);
 }
 
 }  // namespace gossipod::swim

@@ -3,7 +3,7 @@
 
 #include <optional>
 #include <utility>
-#include <vector>
+#include "swim/members/peer_selector.h"
 #include "swim/sync/push_pull.h"
 
 namespace gossipod::swim {
@@ -44,15 +44,13 @@ class PushPullSchedule : private PushPullScheduleParts {
   static constexpr int opinions_per_interval = 16;
   static constexpr std::uint32_t left_out_most = 9;
 
-  void pick_anybody();                              // into partner_
-  [[nodiscard]] bool is_needless(TimePoint now);    // with partner_
+  [[nodiscard]] bool is_needless(TimePoint now, MemberIndex partner);
   [[nodiscard]] Duration interval_by_size() const;  // between comparisons, by the size
-  [[nodiscard]] bool is_asked(MemberIndex member) const;
   void dial(TimePoint now, MemberIndex member) {
     push_pull_.dial(now, {.peer = table_[member].identity});
   }
 
-  std::vector<MemberIndex> partner_;
+  PeerSelector peers_{context_, table_};
   TimePoint next_at_ = never;
   std::uint32_t left_out_ = 0;  // of the regular ones, in a row
   TimePoint opinion_at_{};      // not before

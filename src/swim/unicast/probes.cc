@@ -153,19 +153,14 @@ void Probes::ping_by_stream(TimePoint now, Probe& probe) {
 
 void Probes::choose_helpers(const Probe& probe) {
   const std::string_view target = probe.target->name();
-  const auto usable = [&](MemberIndex member) {
-    const Row& row = table_[member];
-    return member != context_.self && row.state == MemberState::alive &&
-           row.identity->name() != target;
-  };
-  table_.pick(context_.config.indirect_checks, usable, chosen_);
+  const auto usable = [&](MemberIndex member) { return table_[member].identity->name() != target; };
+  chosen_ = peers_.select(context_.config.indirect_checks, Peers::alive, usable);
   // Only a gossipod member reports a refusal at once, so one of them should be asked.
   const auto is_ours = [&](MemberIndex member) { return comparison_.is_ours(member); };
   if (probe.plan.helpers != ProbePlan::Helpers::witnesses) return;
   if (chosen_.empty() || std::ranges::any_of(chosen_, is_ours)) return;
-  table_.pick(
-      1, [&](MemberIndex member) { return usable(member) && is_ours(member); }, extra_);
-  if (!extra_.empty()) chosen_.front() = extra_.front();
+  const auto is_witness = [&](MemberIndex member) { return usable(member) && is_ours(member); };
+  if (const auto witness = peers_.select_one(Peers::alive, is_witness)) chosen_.front() = *witness;
 }
 
 void Probes::ask_helpers(TimePoint now, Probe& probe) {

@@ -18,11 +18,10 @@
 #include <optional>
 #include <vector>
 
-#include "swim/common/context.h"
 #include "swim/gossip/transmitter.h"
 #include "swim/health/observations.h"
 #include "swim/members/comparison.h"
-#include "swim/members/member_table.h"
+#include "swim/members/peer_selector.h"
 #include "swim/unicast/exchanges.h"
 #include "wire/nack_meaning.h"
 
@@ -166,7 +165,7 @@ class Probes final : private ProbesParts, private StreamOwner {
 
   std::vector<Probe> probes_;
   std::vector<MemberIndex> chosen_;  // scratch
-  std::vector<MemberIndex> extra_;   // scratch
+  PeerSelector peers_{context_, table_};
 };
 
 }  // namespace gossipod::swim

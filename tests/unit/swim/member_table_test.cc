@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 #include <string>
+#include "swim/members/peer_selector.h"
 
 namespace gossipod::swim {
 namespace {
@@ -29,6 +30,8 @@ class MemberTableTest : public testing::Test {
   IdentityPool pool{5};
   Rng rng{9};
   MemberTable table{pool, rng};
+  Context context{Config{}, {.seed = 9, .local = {}, .pool = {}}};
+  PeerSelector peers{context, table};
 };
 
 TEST_F(MemberTableTest, FindsByNameAcrossRemovals) {
@@ -164,7 +167,7 @@ TEST_F(MemberTableTest, PicksAllThereAreWhenFewAreWanted) {
     return m != MemberIndex{0} && table[m].state == MemberState::alive;
   };
   for (int i = 0; i < 50; ++i) {
-    table.pick(3, wanted, picked);
+    picked = peers.select(3, Peers::listed, wanted);
     ASSERT_EQ(picked.size(), 2u);  // exhaustive in a small table
     EXPECT_TRUE((picked[0] == b && picked[1] == c) || (picked[0] == c && picked[1] == b));
   }
@@ -173,11 +176,11 @@ TEST_F(MemberTableTest, PicksAllThereAreWhenFewAreWanted) {
 TEST_F(MemberTableTest, PicksEvenlyInALargeOne) {
   constexpr int members = 90;
   for (int i = 0; i < members; ++i) add("n" + std::to_string(i));
+  context.self = add("self");
   std::array<int, members> counts{};
   std::vector<MemberIndex> picked;
   for (int i = 0; i < 9000; ++i) {
-    table.pick(
-        3, [](MemberIndex) { return true; }, picked);
+    picked = peers.select(3, Peers::listed);
     ASSERT_EQ(picked.size(), 3u);
     for (const MemberIndex m : picked) ++counts[m.value()];
   }
