@@ -25,3 +25,14 @@ gossipod_layer(swim UNIT protocol
           state/change_log.cc state/own_map.cc state/publisher.cc state/pull_server.cc
           state/puller.cc state/records.cc state/replicas.cc state/replicator.cc
           state/support_finder.cc state/sync_calls.cc)
+
+# A build for tests compiles each source separately, so that tools/mutants can replace it. These
+# folders have no mutants, and compile faster as one unit each.
+if(GOSSIPOD_QUICK_BUILD AND GOSSIPOD_TESTS AND NOT GOSSIPOD_SANITIZE)
+  get_target_property(sources gossipod_swim_objects SOURCES)
+  foreach(source IN LISTS sources)
+    string(REGEX MATCH "^(multicast|state|sync)" folder ${source})
+    set_property(SOURCE ${source} PROPERTY UNITY_GROUP ${folder})
+  endforeach()
+  set_target_properties(gossipod_swim_objects PROPERTIES UNITY_BUILD ON)
+endif()
