@@ -6,7 +6,7 @@
 #include "base/rng.h"
 
 namespace gossipod::swim::test {
-namespace {
+namespace catch_up_test {
 
 using namespace std::chrono_literals;
 
@@ -199,5 +199,5 @@ TEST(CatchUp, AskedAreThoseWhoCameLast) {
   EXPECT_EQ(CatchUp::oldest_asked(5000), 4997u);
 }
 
-}  // namespace
+}  // namespace catch_up_test
 }  // namespace gossipod::swim::test
