@@ -20,8 +20,8 @@ void Rejoin::begin(const Snapshot& snapshot) {
   if (candidates_.empty()) return;
   context_.reporter.tell(context_.now, Fact::Level::debug, Fact::Id::serf_rejoining,
                          {{"members", std::uint64_t{candidates_.size()}}});
-  const std::size_t looked_for = std::min(candidates_.size(), limits::lost_members_max);
-  for (const Candidate& one : std::span{candidates_}.first(looked_for)) {
+  const std::size_t retried = std::min(candidates_.size(), limits::lost_members_max);
+  for (const Candidate& one : std::span{candidates_}.first(retried)) {
     context_.node.look_for(context_.now, {one.endpoint, one.name});
   }
   context_.call_in(context_.config.reconnect_timeout, [this] { forget(); });

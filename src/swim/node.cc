@@ -440,7 +440,7 @@ void Node::on_deadline(TimePoint now) {
   p.lost_pings.on_deadline(now);
   p.strangers.on_deadline(now);
   p.uptime_queries.on_deadline(now);
-  p.bonds.look(now);
+  p.bonds.scan(now);
   p.local.on_deadline(now);
   p.claims.apply_due_accusations(now);
   p.verdicts.expire_suspicions(now);

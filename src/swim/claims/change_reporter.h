@@ -14,7 +14,7 @@ struct Reason {
   IdentityRef accuser{};
   std::uint32_t confirmations = 0;
   Evidence evidence = Evidence::none;
-  bool local = false;    // others are not told
+  bool local = false;    // it is not gossiped
   bool removed = false;  // see Row::removed
 };
 

@@ -43,7 +43,7 @@ class Claims : private ClaimsParts {
   explicit Claims(const ClaimsParts& parts) : ClaimsParts{parts} {}
 
   // What others claim. Validated here: nothing outside the limits gets in.
-  // `from`: the address it came from, which may tell of so many new members only.
+  // `from`: the address it came from, which may introduce only a limited number of members.
   void on_alive(TimePoint now, const Endpoint& from, const wire::Alive& claim);
   void on_deferred_alive(TimePoint now, const Identity& who, Incarnation incarnation);
   void on_suspect(TimePoint now, const wire::Suspect& claim, const Sender& sender);
@@ -54,7 +54,7 @@ class Claims : private ClaimsParts {
 
   // A goodbye; or, if somebody else is named who says so, that we are dead. Returns who says so.
   IdentityRef leave(TimePoint now, std::string_view by = {});
-  // As if it had left. False: nobody of that name is known, nor looked for.
+  // As if it had left. False: nobody of that name is listed or lost.
   [[nodiscard]] bool remove(TimePoint now, std::string_view name);
 
   // True if any member is suspected, or an accusation is deferred.
@@ -85,13 +85,12 @@ class Claims : private ClaimsParts {
                      deferred_rejoins_.next_deadline()});
   }
 
-  // While this is on, new members are not told on: whoever could want to hear of them has heard, or
-  // asks for himself.
+  // While this is on, new members are not gossiped, because the others know or fetch them.
   void keep_to_ourselves(bool on) { to_ourselves_ = on; }
-  // Nor are those that we have begun to tell of.
+  // Removes the new members from the gossip queue.
   void forget_newcomers();
 
-  // Tells of a live member as if it were news.
+  // Gossips a live member again.
   void remind(MemberIndex member);
 
   // How many members were learned of so far; those that came back included.

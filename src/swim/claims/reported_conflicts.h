@@ -1,4 +1,4 @@
-// ReportedConflicts: the name conflicts that the application has been told of. A node that waits
+// ReportedConflicts: the name conflicts that were reported to the application. A node that waits
 // for its name repeats its claim several times per second, and that is one conflict.
 //
 // Bounded: limits::moved_names_max; the entry that was repeated least recently is evicted.

@@ -32,10 +32,10 @@ void Bonds::forget_failures_of_the_dead(TimePoint now) {
   if (!dropped_by_ || !has_died(dropped_by_)) return;
   dropped_by_ = {};
   drops_ = drops_allowed;
-  look_at_ = std::min(look_at_, now);
+  scan_at_ = std::min(scan_at_, now);
 }
 
-void Bonds::look(TimePoint now) {
+void Bonds::scan(TimePoint now) {
   const std::size_t count = context_.keeps_streams ? context_.config.bonds : 0;
   const bool changed = table_.epoch() != seen_epoch_ || now >= again_at_;
   if (count == 0 || context_.leaving) return;
@@ -44,13 +44,13 @@ void Bonds::look(TimePoint now) {
   if (phase_.in_a_crowd) {
     // All members of a mass join finish at about the same time, so jitter their connections.
     const Duration spread = opening_gap * static_cast<Duration::rep>(table_.size());
-    look_at_ = now + context_.rng.below(spread);
+    scan_at_ = now + context_.rng.below(spread);
     return;
   }
-  if (now < look_at_ || !changed) return;
+  if (now < scan_at_ || !changed) return;
   // Scan large tables less often.
   constexpr std::size_t rows_per_interval = 4096;
-  look_at_ = now + context_.config.probing_interval * (1 + table_.size() / rows_per_interval);
+  scan_at_ = now + context_.config.probing_interval * (1 + table_.size() / rows_per_interval);
   seen_epoch_ = table_.epoch();
   again_at_ = never;
   for (const Skipped& one : skipped_) {
@@ -61,7 +61,7 @@ void Bonds::look(TimePoint now) {
       table_, self, count, [&](MemberIndex member) { return is_eligible(now, member); }, wanted_);
 
   // The table's epoch does not change when a check ends or a member turns out to support bonds.
-  if (detector_.is_checking()) again_at_ = std::min(again_at_, look_at_);
+  if (detector_.is_checking()) again_at_ = std::min(again_at_, scan_at_);
   if (wanted_.size() < count) again_at_ = std::min<TimePoint>(again_at_, now + failed_backoff / 2);
 
   std::erase_if(bonds_, [&](const Bond& bond) {
@@ -167,7 +167,7 @@ void Bonds::end(TimePoint now, const Exchange& exchange, const Error* why, bool 
     skip(now, bond.who, knows_bonds ? failed_backoff : declined_backoff);
     // Back off after repeated failures: the nodes of one process run out of descriptors together,
     // and in a memberlist cluster this node would otherwise try thousands of members in turn.
-    if (!refused && ++declined_ >= declined_max) look_at_ = now + failed_backoff;
+    if (!refused && ++declined_ >= declined_max) scan_at_ = now + failed_backoff;
     tries_unknown_ = tries_unknown_ && declined_ < declined_max;
   }
   if (!bond.holds && !refused) return;
@@ -178,21 +178,21 @@ void Bonds::end(TimePoint now, const Exchange& exchange, const Error* why, bool 
   // A peer that is short of descriptors accepts the bond and closes it at once.
   if (dropped) dropped_by_ = bond.who;
   if (dropped && !drops_.take(now)) {
-    look_at_ = now + shortage_backoff;
+    scan_at_ = now + shortage_backoff;
     return;
   }
   // Rescan now: the next members in the ring have lost a bond holder and may have failed with it.
   // If the member is healthy, its bond is reopened.
-  look_at_ = now;
+  scan_at_ = now;
   seen_epoch_ = 0;
-  look(now);
+  scan(now);
   again_at_ = std::min(again_at_, now + context_.config.probing_interval);
 }
 
 // This process is short of descriptors.
 void Bonds::on_descriptor_shortage(TimePoint now, const Error& why) {
   wanted_.clear();  // otherwise each response would open the next bond
-  look_at_ = now + shortage_backoff;
+  scan_at_ = now + shortage_backoff;
   seen_epoch_ = 0;
   if (std::exchange(shortage_logged_, true)) return;
   context_.reporter.tell(now, Fact::Level::warning, Fact::Id::no_bonds,

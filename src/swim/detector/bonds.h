@@ -48,7 +48,7 @@ class Bonds final : private BondsParts, private StreamOwner {
 
   // Updates the bonds after membership changes. It needs no deadline, because the node runs at
   // least once per probing interval.
-  void look(TimePoint now);
+  void scan(TimePoint now);
   void leave();
 
   // --- Outgoing bonds
@@ -108,7 +108,7 @@ class Bonds final : private BondsParts, private StreamOwner {
   std::vector<MemberIndex> wanted_;    // scratch
   std::uint64_t seen_epoch_ = 0;       // of the table
   std::uint64_t seen_passages_ = 0;    // of the table
-  TimePoint look_at_{};                // earliest time of the next scan
+  TimePoint scan_at_{};                // earliest time of the next scan
   TimePoint again_at_ = never;         // forces a scan, as when a skip expires
   int declined_ = 0;                   // consecutive failed attempts
   TokenBucket drops_ = drops_allowed;  // limits bonds that close right after opening

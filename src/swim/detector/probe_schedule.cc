@@ -20,10 +20,10 @@ bool ProbeSchedule::holds() const {
 }
 
 void ProbeSchedule::refresh(TimePoint now) {
-  if (table_.passages() == seen_ || now < look_at_) return;
+  if (table_.passages() == seen_ || now < refresh_at_) return;
   // Sort large tables less often.
   constexpr std::size_t sorted_at_once = 512;
-  look_at_ = now + context_.config.probing_interval * (table_.size() / sorted_at_once);
+  refresh_at_ = now + context_.config.probing_interval * (table_.size() / sorted_at_once);
   seen_ = table_.passages();
   struct Place {
     std::uint64_t hash = 0;

@@ -61,7 +61,7 @@ class ProbeSchedule {
   std::size_t turn_ = 0;           // of the last probe
   std::optional<TimePoint> probed_at_;
   std::uint64_t seen_ = 0;  // of the table
-  TimePoint look_at_{};     // earliest time of the next refresh
+  TimePoint refresh_at_{};  // earliest time of the next refresh
   // Membership changes can make a round skip members. Those skipped in two rounds are probed first.
   std::vector<bool> asked_;  // by table row
   std::vector<MemberIndex> left_out_;

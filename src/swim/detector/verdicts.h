@@ -13,7 +13,7 @@ namespace gossipod::swim {
 // What our own probes found out about a member that does not answer.
 struct Finding {
   TimePoint suspect_at;    // the ordinary suspicion timeout counts from then
-  bool local = false;      // the fault may be ours, so nobody is told
+  bool local = false;      // the fault may be ours, so it is not gossiped
   bool witnessed = false;  // a helper could not reach it either
   bool checked = false;    // by all routes
   bool refused = false;    // its host refused a connection
@@ -38,7 +38,7 @@ class Verdicts : private VerdictsParts {
   explicit Verdicts(const VerdictsParts& parts) : VerdictsParts{parts} {}
 
   void suspect(TimePoint now, MemberIndex member, const Finding& finding);
-  // Ends a suspicion of ours early. Without a witness others are not told.
+  // Ends a suspicion of ours early. Without a witness the death is not gossiped.
   void conclude_dead(TimePoint now, MemberIndex member, Evidence evidence, bool witnessed);
   // It answered a ping of ours. If it is suspected, that is no contradiction, but nothing that the
   // dead do either: its suspicion begins anew, or ends if nobody else knows of it.

@@ -1,5 +1,5 @@
 // Absences: when this node first listed another member, and which members it has recently suspected
-// or lost. Multicast uses both to decide who is told about missed messages, and the detector
+// or lost. Multicast uses both to decide who is notified of missed messages, and the detector
 // to recognise a network partition.
 #pragma once
 

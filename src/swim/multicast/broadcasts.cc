@@ -248,8 +248,8 @@ void Broadcasts::keep(TimePoint now, const GossipedBroadcast& broadcast,
   recent_.add(now, broadcast.number, ticket.value_or(Dissemination::Ticket{}), broadcast.payload,
               broadcast.provenance);
   while (const auto gone = recent_.poll_evicted()) {
-    const bool told_rarely = comparison_.repairs_quickly() && gone->ticket.id != 0;
-    if (!told_rarely || dissemination_.tell_more_often(gone->ticket)) continue;
+    const bool sent_rarely = comparison_.repairs_quickly() && gone->ticket.id != 0;
+    if (!sent_rarely || dissemination_.tell_more_often(gone->ticket)) continue;
     const auto again =
         enqueue({gone->number, gone->payload, gone->provenance}, UserQueue::told_where_mended);
     if (again) dissemination_.tell_more_often(*again);

@@ -46,7 +46,7 @@ class Outbox {
     IdentityRef who;
     std::uint64_t messages = 0;
     TimePoint progress_at{};
-    bool joined_later = false;  // it is only told of the messages
+    bool joined_later = false;  // it is only notified of the messages
     bool responds = false;      // it is sending acks, even if it was declared dead
   };
   [[nodiscard]] std::vector<Laggard> laggards(TimePoint now);

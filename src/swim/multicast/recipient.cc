@@ -22,7 +22,7 @@ constexpr Duration round_trip_max = 1s;
 // The longest timeouts. They bound how late a member's return is noticed.
 constexpr Duration live_backoff_max = 500ms;
 constexpr Duration dead_backoff_max = 1s;
-constexpr Duration notice_backoff_max = 2s;  // no message is left, so it can only be told that
+constexpr Duration notice_backoff_max = 2s;  // no message is left, so it can only get a notice
 constexpr Duration unsupported_backoff_max = 20s;
 // A dead member is owed the messages of one outage, each for its retention.
 constexpr Duration dead_service = multicast_outage_max + multicast_retention;

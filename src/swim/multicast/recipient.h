@@ -20,7 +20,7 @@ namespace gossipod::swim {
 
 class Recipient {
  public:
-  // Where the member's messages begin. It is only told of earlier ones.
+  // Where the member's messages begin. It is only notified of earlier ones.
   struct Start {
     MessageIndex index = 0;
     TimePoint previous_accepted{};
@@ -50,7 +50,7 @@ class Recipient {
 
   // --- Output. Messages before `released` may be sent, and `stable` is as in wire::DataFrame.
   [[nodiscard]] bool has_frame(const SendWindow& window, MessageIndex released) const;
-  // Requests a frame if the member has not been told that much yet.
+  // Requests a frame if the member has not been sent that much yet.
   void announce_stable(MessageIndex stable, bool complete);
   void request_frame() { stable_due_ = true; }
   void request_ack() { poll_due_ = true; }

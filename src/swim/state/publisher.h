@@ -1,4 +1,4 @@
-// Publisher: tells each member directly of this node's newest stamp, until it acknowledges it. The
+// Publisher: sends this node's newest stamp directly to each member, until it acknowledges it. The
 // datagram has the changes since that member's last ack if they fit, and otherwise only a notice,
 // which makes the member pull. Each update replaces the earlier ones, so it does not wait for their
 // acks, and nothing is queued per write.
