@@ -7,7 +7,6 @@
 #include <gossipod/swim/types.h>
 
 #include <chrono>
-#include <optional>
 #include <string>
 #include <vector>
 

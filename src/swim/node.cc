@@ -616,12 +616,10 @@ void Node::ping_at(TimePoint now, OperationId operation, const Peer& peer) {
   if (peer.name.empty() || peer.name.size() > limits::name_bytes_max) {
     return p.context.done(operation, unknown_member(peer.name));
   }
-  p.prober.ping(now, operation,
-                p.context.pool->intern({.name = peer.name,
-                                        .address = peer.endpoint.address(),
-                                        .port = peer.endpoint.port,
-                                        .metadata = {},
-                                        .versions = {}}));
+  p.prober.ping(
+      now, operation,
+      p.context.pool->intern(
+          {.name = peer.name, .address = peer.endpoint.address(), .port = peer.endpoint.port}));
 }
 
 void Node::remove(TimePoint now, OperationId operation, std::string_view name) {

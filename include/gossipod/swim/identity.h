@@ -29,11 +29,11 @@ class IdentitySlab;
 
 // What an identity is made from; borrowed.
 struct IdentityFields {
-  std::string_view name;  // at most limits::name_bytes_max
-  Bytes address;          // 4 or 16 bytes, as received: forwarded unchanged; or none
+  std::string_view name{};  // at most limits::name_bytes_max
+  Bytes address{};          // 4 or 16 bytes, as received: forwarded unchanged; or none
   std::uint16_t port = 0;
-  Bytes metadata;     // at most limits::metadata_bytes_max; null data(): nil
-  Versions versions;  // all zero: unknown
+  Bytes metadata{};     // at most limits::metadata_bytes_max; null data(): nil
+  Versions versions{};  // all zero: unknown
 };
 
 class Identity {

@@ -113,28 +113,28 @@ struct Event {
     missed,       // `missed` multicast messages of `from` can no longer arrive
   };
   Kind kind = Kind::join;
-  IdentityRef who;
-  IdentityRef other;  // conflict: the claimant; suspect, dead, refuted: the reporter, if known
-  Incarnation incarnation;
+  IdentityRef who{};
+  IdentityRef other{};  // conflict: the claimant; suspect, dead, refuted: the reporter, if known
+  Incarnation incarnation{};
   Cause cause = Cause::unknown;        // suspect, dead, leave, refuted
-  IdentityRef accuser;                 // dead: the first member to suspect it, if any
+  IdentityRef accuser{};               // dead: the first member to suspect it, if any
   std::uint32_t confirmations = 0;     // dead by suspicion: number of confirmations
   Evidence evidence = Evidence::none;  // dead: how this node detected the failure
-  std::vector<std::uint8_t> payload;
-  Endpoint from;              // message: the sender's address
+  std::vector<std::uint8_t> payload{};
+  Endpoint from{};            // message: the sender's address
   bool reliable = false;      // message
   bool reached_self = false;  // done: a join failed because its seed is this node
   OperationId operation = 0;
-  std::optional<Error> error;
+  std::optional<Error> error{};
   Duration round_trip{};
   MemberState state = MemberState::alive;  // the state of `who` after this event
   // message: when its sender accepted it, if it came by multicast and therefore comes only once
-  std::optional<TimePoint> multicast_at;
+  std::optional<TimePoint> multicast_at{};
   std::uint64_t missed = 0;
   TimePoint arrived{};  // message: before it waited in the socket
   // missed: the sender's multicast session, if its number identifies the sender's name
-  std::optional<std::uint64_t> session;
-  std::string sender_name;  // message: empty if it is unknown
+  std::optional<std::uint64_t> session{};
+  std::string sender_name{};  // message: empty if it is unknown
 };
 
 }  // namespace gossipod::swim

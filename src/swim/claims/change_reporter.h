@@ -46,17 +46,15 @@ class ChangeReporter {
 
   void emit(Event::Kind kind, MemberIndex member, const IdentityRef& by = {},
             const Reason& reason = {}) {
-    Event event;
-    event.kind = kind;
-    event.who = table_[member].identity;
-    event.other = by;
-    event.incarnation = table_[member].incarnation;
-    event.cause = reason.cause;
-    event.accuser = reason.accuser;
-    event.confirmations = reason.confirmations;
-    event.evidence = reason.evidence;
-    event.state = table_[member].reported_state();
-    context_.events.push(std::move(event));
+    context_.events.push({.kind = kind,
+                          .who = table_[member].identity,
+                          .other = by,
+                          .incarnation = table_[member].incarnation,
+                          .cause = reason.cause,
+                          .accuser = reason.accuser,
+                          .confirmations = reason.confirmations,
+                          .evidence = reason.evidence,
+                          .state = table_[member].reported_state()});
   }
 
   void refuse(TimePoint now, Counter counter, std::string_view member, std::string_view reason) {

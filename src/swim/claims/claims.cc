@@ -3,7 +3,6 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <limits>
 #include <string>
@@ -42,8 +41,7 @@ std::string_view reason_of(Counter full) {
 // --- Alive messages
 
 void Claims::on_alive(TimePoint now, const Endpoint& from, const wire::Alive& claim) {
-  const bool no_port = claim.port == 0 || context_.config.protocol_version < 2;
-  if (no_port && claim.port != context_.bind_port) {
+  if (claim.port != context_.port_of(claim.port)) {
     wire::Alive with_port = claim;
     with_port.port = context_.bind_port;
     return on_alive(now, from, with_port);
@@ -115,7 +113,7 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
   if (moves_.take_back(now, row.identity, row.incarnation, to, claim.incarnation)) return true;
   // A member that is back at another address has left its old one, so that leave is not stale.
   // A known namesake is back only if its message is newer than the leave, which may be its own.
-  const Accusation* const waiting = deferred_.find(claim.node);
+  const DeferredClaim* const waiting = deferred_.find(claim.node);
   if (waiting != nullptr && waiting->belief.state == MemberState::left &&
       (claim.incarnation > waiting->belief.incarnation || !has_conflict(now, known))) {
     apply_deferred(now, *deferred_.take(claim.node));
@@ -132,9 +130,14 @@ bool Claims::may_move(TimePoint now, MemberIndex known, const wire::Alive& claim
   if (free && row.state == MemberState::dead) return true;
   if (free && moves_.move(now, row.identity, row.incarnation)) return true;
   if (!free && row.state == MemberState::dead && reclaim > Duration{0}) {
-    const TimePoint at = row.changed + reclaim + Duration{1};
-    if (claim.incarnation > row.incarnation) {
-      deferred_rejoins_.add({context_.pool->intern(fields), claim.incarnation, at});
+    // It is applied after the reclaim time, because it may not be gossiped again for long.
+    const Belief back{MemberState::alive, claim.incarnation};
+    if (claim.incarnation <= row.incarnation || deferred_rejoins_.covers(claim.node, back))
+      return false;
+    deferred_rejoins_.take(claim.node);
+    if (deferred_rejoins_.size() < limits::moved_names_max) {
+      deferred_rejoins_.add(
+          {context_.pool->intern(fields), {}, back, row.changed + reclaim + Duration{1}});
     }
     return false;
   }
@@ -236,8 +239,8 @@ void Claims::update_history(TimePoint now, MemberIndex member, bool was_dead) {
 }
 
 void Claims::apply_due_rejoins(TimePoint now) {
-  while (const auto back = deferred_rejoins_.poll(now)) {
-    on_deferred_alive(now, *back->who, back->incarnation);
+  while (const auto back = deferred_rejoins_.poll_due(now)) {
+    on_deferred_alive(now, *back->who, back->belief.incarnation);
   }
 }
 
@@ -413,7 +416,7 @@ void Claims::reveal_suspicion(TimePoint now, MemberIndex member) {
   report_suspect(now, member, suspicions_.outcome(table_[member].suspicion).accuser, Cause::claim);
 }
 
-void Claims::apply_deferred(TimePoint now, const Accusation& accusation) {
+void Claims::apply_deferred(TimePoint now, const DeferredClaim& accusation) {
   const auto member = table_.find_unmoved(*accusation.who);
   const auto [state, incarnation] = accusation.belief;
   if (!member || !overrides(accusation.belief, table_[*member].belief())) return;

@@ -9,13 +9,10 @@
 #include <gossipod/wire/message.h>
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <string_view>
-#include <vector>
 
 #include "swim/claims/admissions.h"
-#include "swim/claims/deferred_rejoins.h"
 #include "swim/claims/moves.h"
 #include "swim/claims/refutation.h"
 #include "swim/claims/stale_claims.h"
@@ -69,14 +66,16 @@ class Claims : private ClaimsParts {
     return rival && table_.find_unmoved(*rival);
   }
   [[nodiscard]] bool defers_leave_of(std::string_view name) const {
-    const Accusation* const waiting = deferred_.find(name);
+    const DeferredClaim* const waiting = deferred_.find(name);
     return waiting != nullptr && waiting->belief.state == MemberState::left;
   }
   // Reports a suspicion that was withheld from the application, if there is one.
   void reveal_suspicion(TimePoint now, MemberIndex member);
 
   // Returns a deferred accusation whose member has to be challenged.
-  [[nodiscard]] std::optional<Accusation> take_challenge() { return deferred_.poll_unchallenged(); }
+  [[nodiscard]] std::optional<DeferredClaim> take_challenge() {
+    return deferred_.poll_unchallenged();
+  }
 
   void apply_due_accusations(TimePoint now);
   void apply_due_rejoins(TimePoint now);
@@ -131,7 +130,7 @@ class Claims : private ClaimsParts {
   void share_suspicion(TimePoint now, MemberIndex member, const IdentityRef& from);
   void update_history(TimePoint now, MemberIndex member, bool was_dead);
 
-  void apply_deferred(TimePoint now, const Accusation& accusation);
+  void apply_deferred(TimePoint now, const DeferredClaim& accusation);
 
   // --- It failed, or left
   void apply_death(TimePoint now, MemberIndex member, Incarnation incarnation,
@@ -141,9 +140,9 @@ class Claims : private ClaimsParts {
   void mark_dead_as_left(TimePoint now, MemberIndex member, Incarnation incarnation);
 
   Moves moves_{context_.config.gossip_to_the_dead};
-  DeferredRejoins deferred_rejoins_;
+  DeferredClaims deferred_rejoins_;
   Admissions admissions_{context_.config.members_per_source_max};
-  DeferredAccusations deferred_;
+  DeferredClaims deferred_;
   ReportedConflicts conflicts_;
   StaleClaims stale_{{context_, table_, observed_, comparison_, suspicions_, conflicts_, deferred_,
                       dissemination_, changes_}};

@@ -93,7 +93,7 @@ bool StaleClaims::defers(TimePoint now, MemberIndex member, const Belief& belief
   if (is_death && sender && could_have_refuted(now, member)) return false;
   if (!may_be_stale(now, member, belief.state, reporter, sender)) return false;
   deferred_.take(row.identity->name());
-  if (!deferred_.has_room()) return false;
+  if (deferred_.size() >= limits::lost_members_max) return false;  // it is applied at once
   deferred_.add(
       {row.identity, table_.identity_named(reporter), belief, now + time_to_refute(*row.identity)});
   return true;
@@ -126,10 +126,10 @@ bool StaleClaims::defers_leave(TimePoint now, MemberIndex member, const wire::De
 
 // The refutation may follow the first ack, or come with a second one: memberlist answers first.
 void StaleClaims::extend_deferral(TimePoint now, const Identity& who) {
-  const Accusation* const waiting = deferred_.find(who.name());
+  const DeferredClaim* const waiting = deferred_.find(who.name());
   if (waiting == nullptr || waiting->answered) return;
-  Accusation again{waiting->who, waiting->reporter, waiting->belief, now + time_to_refute(who),
-                   waiting->local};
+  DeferredClaim again{waiting->who, waiting->reporter, waiting->belief, now + time_to_refute(who),
+                      waiting->local};
   again.answered = true;
   deferred_.take(who.name());
   deferred_.add(std::move(again));

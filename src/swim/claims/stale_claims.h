@@ -9,7 +9,7 @@
 
 #include <array>
 #include <optional>
-#include "swim/claims/deferred_accusations.h"
+#include "swim/claims/deferred_claims.h"
 #include "swim/claims/reported_conflicts.h"
 #include "swim/claims/suspicions.h"
 #include "swim/gossip/dissemination.h"
@@ -29,7 +29,7 @@ struct StaleClaimsParts {
   const Comparison& comparison_;
   const Suspicions& suspicions_;
   const ReportedConflicts& conflicts_;
-  DeferredAccusations& deferred_;
+  DeferredClaims& deferred_;
   Dissemination& dissemination_;
   RecentChanges& changes_;
 };

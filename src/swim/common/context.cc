@@ -41,12 +41,7 @@ void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t
   const std::string peer = to_string(origin);
   reporter.tell_limited(now, Fact::Level::warning, Fact::Id::messages_missed,
                         {{"peer", std::string_view{peer}}, {"count", count}});
-  Event event;
-  event.kind = Event::Kind::missed;
-  event.from = origin;
-  event.missed = count;
-  event.session = session;
-  events.push(std::move(event));
+  events.push({.kind = Event::Kind::missed, .from = origin, .missed = count, .session = session});
 }
 
 std::optional<Event> Context::next_event() {
@@ -54,9 +49,7 @@ std::optional<Event> Context::next_event() {
   if (event && event->kind == Event::Kind::message) {
     undelivered_bytes -= cost_of(event->payload.size() + event->sender_name.size());
   } else if (!event && dropped_messages > 0) {
-    event = Event{};
-    event->kind = Event::Kind::missed;
-    event->missed = std::exchange(dropped_messages, 0);
+    event = {.kind = Event::Kind::missed, .missed = std::exchange(dropped_messages, 0)};
   }
   return event;
 }

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <gossipod/config.h>
-#include <gossipod/limits.h>
 #include <gossipod/swim/delegate.h>
 #include <gossipod/swim/identity.h>
 #include <gossipod/swim/types.h>
@@ -50,22 +49,16 @@ struct Context {
   void done(OperationId operation, std::optional<Error> error = std::nullopt,
             bool reached_self = false) {
     if (operation == 0) return;
-    Event event;
-    event.kind = Event::Kind::done;
-    event.operation = operation;
-    event.error = std::move(error);
-    event.reached_self = reached_self;
-    events.push(std::move(event));
+    events.push({.kind = Event::Kind::done,
+                 .reached_self = reached_self,
+                 .operation = operation,
+                 .error = std::move(error)});
   }
 
   // It has not come to that yet.
   void delayed(OperationId operation, const Error& why) {
     if (operation == 0) return;
-    Event event;
-    event.kind = Event::Kind::delayed;
-    event.operation = operation;
-    event.error = why;
-    events.push(std::move(event));
+    events.push({.kind = Event::Kind::delayed, .operation = operation, .error = why});
   }
 
   struct UserMessage {
@@ -123,6 +116,10 @@ struct Context {
   // How late our turns have been of late. Others on this machine answer as late.
   Duration lateness{};
   void on_turn(Duration late) { lateness = std::max(late, lateness - lateness / 8); }
+  // The port that a message means by `stated`.
+  [[nodiscard]] std::uint16_t port_of(std::uint16_t stated) const {
+    return stated == 0 || config.protocol_version < 2 ? bind_port : stated;
+  }
   // For wire::Ack::uptime.
   [[nodiscard]] std::int64_t uptime(TimePoint now) const {
     return 1 + (now - started) / std::chrono::milliseconds{1};

@@ -4,7 +4,6 @@
 // still remembered.
 #pragma once
 
-#include <gossipod/assert.h>
 #include <gossipod/config.h>
 #include <gossipod/time.h>
 

@@ -1,7 +1,6 @@
 #include "swim/common/trace.h"
 
 #include <string>
-#include <type_traits>
 #include "wire/nack_meaning.h"
 
 namespace gossipod::swim {

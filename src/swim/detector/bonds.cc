@@ -24,10 +24,7 @@ bool Bonds::is_eligible(TimePoint now, MemberIndex member) const {
 
 // A failure that was caused by a crash does not apply to the next process of that name.
 void Bonds::forget_failures_of_the_dead(TimePoint now) {
-  const auto has_died = [&](const IdentityRef& who) {
-    const auto member = table_.find(who->name());
-    return !member || is_gone(table_[*member].state);
-  };
+  const auto has_died = [&](const IdentityRef& who) { return !table_.find_live(who->name()); };
   std::erase_if(skipped_, [&](const Skipped& one) { return has_died(one.who); });
   if (!dropped_by_ || !has_died(dropped_by_)) return;
   dropped_by_ = {};

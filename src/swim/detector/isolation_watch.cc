@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <string_view>
-#include <utility>
 
 namespace gossipod::swim {
 namespace {
@@ -80,12 +79,8 @@ void IsolationWatch::end(TimePoint now) {
 
 void IsolationWatch::emit(Event::Kind kind) {
   const Row& self = table_[context_.self];
-  Event event;
-  event.kind = kind;
-  event.who = self.identity;
-  event.incarnation = self.incarnation;
-  event.state = self.state;
-  context_.events.push(std::move(event));
+  context_.events.push(
+      {.kind = kind, .who = self.identity, .incarnation = self.incarnation, .state = self.state});
 }
 
 }  // namespace gossipod::swim

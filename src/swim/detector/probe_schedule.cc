@@ -1,7 +1,6 @@
 #include "swim/detector/probe_schedule.h"
 
 #include <algorithm>
-#include <string_view>
 #include <utility>
 
 #include "swim/detector/ring.h"

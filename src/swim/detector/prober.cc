@@ -85,12 +85,10 @@ void Prober::end(TimePoint now) {
 void Prober::on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) {
   const Duration took = arrived - probe.started;
   if (!probe.plan.helpers_after) {
-    Event event;
-    event.kind = Event::Kind::pong;
-    event.operation = probe.plan.operation;
-    event.who = probe.target;
-    event.round_trip = took;
-    return context_.events.push(std::move(event));
+    return context_.events.push({.kind = Event::Kind::pong,
+                                 .who = probe.target,
+                                 .operation = probe.plan.operation,
+                                 .round_trip = took});
   }
   if (!is_running(probe)) return detector_.on_probe_answered(now, probe);
   if (probe.asked_helpers) {

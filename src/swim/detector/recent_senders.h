@@ -1,7 +1,7 @@
 // RecentSenders: the members that have sent anything to this node while it was waiting for them.
 //
 // A packet is no proof that its sender can be reached, so it does not end a suspicion. It only
-// postpones the verdict: see Claims::expire_suspicions.
+// postpones the verdict: see Verdicts::expire_suspicions.
 //
 // Bounded: one entry for each such member that was heard within `memory`.
 #pragma once

@@ -92,9 +92,7 @@ void Responder::on_stream_ping(TimePoint now, StreamId stream, const Endpoint& f
 
 void Responder::on_indirect_ping(TimePoint now, const Endpoint& from,
                                  const wire::IndirectPing& request) {
-  const bool no_port = request.port == 0 || context_.config.protocol_version < 2;
-  const auto target =
-      Endpoint::from_address(request.target, no_port ? context_.bind_port : request.port);
+  const auto target = Endpoint::from_address(request.target, context_.port_of(request.port));
   if (!target || request.node.size() > limits::name_bytes_max) {
     return context_.reporter.count(Counter::drop_malformed);
   }
@@ -109,11 +107,8 @@ void Responder::on_indirect_ping(TimePoint now, const Endpoint& from,
   if (const auto member = table_.find(request.node)) subject = table_[*member].identity;
   const bool is_member = subject && subject->endpoint() == *target;
   if (!is_member) {
-    subject = context_.pool->intern({.name = request.node,
-                                     .address = request.target,
-                                     .port = target->port,
-                                     .metadata = {},
-                                     .versions = {}});
+    subject = context_.pool->intern(
+        {.name = request.node, .address = request.target, .port = target->port});
   }
   const Duration timeout = context_.config.ack_timeout;
   const bool asks_support = request.asks_support != 0 && comparison_.on();

@@ -17,8 +17,8 @@ class UptimeQueries final : private ProbeOwner {
   void on_deadline(TimePoint now) {
     const Config& config = context_.config;
     while (const IdentityRef who = observed_.history.poll_query(now, config.probing_interval)) {
-      const auto member = table_.find(who->name());
-      if (!member || is_gone(table_[*member].state)) continue;
+      const auto member = table_.find_live(who->name());
+      if (!member) continue;
       probes_.start(now, *this, table_[*member].identity,
                     {.valid_for = probes_.slowest_ack(), .measures = true});
     }

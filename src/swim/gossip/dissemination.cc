@@ -1,10 +1,8 @@
 #include "swim/gossip/dissemination.h"
 
 #include <gossipod/assert.h>
-#include <gossipod/limits.h>
 
 #include <algorithm>
-#include <array>
 #include <limits>
 #include <type_traits>
 

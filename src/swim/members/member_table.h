@@ -92,10 +92,15 @@ class MemberTable {
     if (source != member && !find(source)) aliases_.add(source, member);
   }
   void forget_sources(const Endpoint& member) { aliases_.forget(member); }
+  // By name or endpoint, if it is alive or suspect.
+  [[nodiscard]] std::optional<MemberIndex> find_live(const auto& key) const {
+    const auto member = find(key);
+    return member && !is_gone((*this)[*member].state) ? member : std::nullopt;
+  }
   // The identity of the member of that name, or else one that has only the name.
   [[nodiscard]] IdentityRef identity_named(std::string_view name) const {
     if (const auto member = find(name)) return (*this)[*member].identity;
-    return pool_.intern({.name = name, .address = {}, .metadata = {}, .versions = {}});
+    return pool_.intern({.name = name});
   }
   // The member of that name, unless it has moved to another endpoint.
   [[nodiscard]] std::optional<MemberIndex> find_unmoved(const Identity& who) const;

@@ -3,7 +3,6 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
-#include <string>
 
 namespace gossipod::swim {
 

@@ -29,11 +29,6 @@ void Replicas::on_gone(MemberIndex member) {
   (*this)[member] = {};
 }
 
-std::optional<MemberIndex> Replicas::find_live(std::string_view name) const {
-  const auto member = table_.find(name);
-  return member && !is_gone(table_[*member].state) ? member : std::nullopt;
-}
-
 std::optional<MemberIndex> Replicas::find_peer(const wire::StateSender& sender) const {
   const auto member = find_live(sender.name);
   if (!member || *member == context_.self) return std::nullopt;

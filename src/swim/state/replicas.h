@@ -42,7 +42,9 @@ class Replicas {
   // Makes refused maps wanted again if they fit by now. Returns true if there are any.
   [[nodiscard]] bool reconsider_refused();
 
-  [[nodiscard]] std::optional<MemberIndex> find_live(std::string_view name) const;
+  [[nodiscard]] std::optional<MemberIndex> find_live(std::string_view name) const {
+    return table_.find_live(name);
+  }
   // Another live member that has both this name and this address.
   [[nodiscard]] std::optional<MemberIndex> find_peer(const wire::StateSender& sender) const;
   [[nodiscard]] std::uint32_t slots() const { return static_cast<std::uint32_t>(replicas_.size()); }

@@ -8,7 +8,6 @@
 #include <gossipod/wire/message.h>
 
 #include <optional>
-#include <string_view>
 
 #include "swim/health/observations.h"
 #include "swim/state/own_map.h"

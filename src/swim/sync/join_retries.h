@@ -11,9 +11,6 @@
 
 #include <gossipod/swim/types.h>
 
-#include <chrono>
-#include <cstdint>
-#include <optional>
 #include <vector>
 
 #include "swim/claims/local_member.h"

@@ -41,9 +41,7 @@ std::optional<NameCheck::Doubt> NameCheck::find_doubt(const Endpoint& seed,
     const bool is_other = record->name != self.name();
     others = others || (is_other && !gone);
     if (is_other && others) continue;
-    const bool no_port = record->port == 0 || context_.config.protocol_version < 2;
-    const auto at =
-        Endpoint::from_address(record->address, no_port ? context_.bind_port : record->port);
+    const auto at = Endpoint::from_address(record->address, context_.port_of(record->port));
     if (is_other) {
       const bool is_seed = at == seed && seed != self.endpoint();
       is_another_node = is_another_node || is_seed || !table_.find(record->name);

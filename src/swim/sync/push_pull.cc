@@ -13,8 +13,7 @@ void PushPull::on_deadline(TimePoint now) {
 void PushPull::join(TimePoint now, const Peer& to, OperationId operation) {
   PushPullRequest request{.to = to.endpoint, .operation = operation, .join = true, .since = now};
   if (!to.name.empty() && to.name.size() <= limits::name_bytes_max) {
-    request.peer =
-        context_.pool->intern({.name = to.name, .address = {}, .metadata = {}, .versions = {}});
+    request.peer = context_.pool->intern({.name = to.name});
   }
   if (operation != 0) mass_join_.on_join(now);
   dial(now, std::move(request));

@@ -79,8 +79,7 @@ void ReliableQueue::on_closed(TimePoint now, const Exchange& exchange, const Err
   if (why != nullptr && sent.announces_next && !messages.empty()) complete(messages.begin());
   if (why != nullptr && sent.peer) {
     // The backlog of a dead member would hold its memory for one timeout per message.
-    const auto member = table_.find(sent.peer->name());
-    const bool is_dead = !member || is_gone(table_[*member].state);
+    const bool is_dead = !table_.find_live(sent.peer->name());
     for (auto next = messages.begin(); is_dead && next != messages.end();) {
       next =
           next->peer && next->peer->name() == sent.peer->name() ? complete(next) : std::next(next);

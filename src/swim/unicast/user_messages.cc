@@ -43,8 +43,8 @@ void UserMessages::on_datagram(TimePoint now, const Arrival& arrival, const wire
 }
 
 std::string_view UserMessages::member_at(const Endpoint& source) const {
-  const auto member = table_.find(table_.sender_at(source));
-  if (!member || is_gone(table_[*member].state)) return {};
+  const auto member = table_.find_live(table_.sender_at(source));
+  if (!member) return {};
   return table_[*member].identity->name();
 }
 
@@ -87,7 +87,7 @@ void UserMessages::on_reliable(TimePoint now, const Endpoint& from, const wire::
 
 void UserMessages::send(TimePoint now, OperationId operation, const Peer& to, Bytes payload) {
   if (payload.size() + 1 > context_.packet_room) {
-    return refuse(operation, payload.size(), context_.packet_room - 1);
+    return context_.done(operation, message_too_large(payload.size(), context_.packet_room - 1));
   }
   transmitter_.queue(now, {.kind = Intention::Kind::user,
                            .to = to.endpoint,
@@ -99,7 +99,7 @@ void UserMessages::send(TimePoint now, OperationId operation, const Peer& to, By
 void UserMessages::send_reliable(TimePoint now, OperationId operation, const Peer& to,
                                  Bytes payload) {
   if (payload.size() > limits::user_message_max) {
-    return refuse(operation, payload.size(), limits::user_message_max);
+    return context_.done(operation, message_too_large(payload.size(), limits::user_message_max));
   }
   // Receivers discard an empty reliable message.
   std::string_view name = payload.empty() ? std::string_view{} : names_.name_for(payload);
@@ -132,10 +132,6 @@ ReliableQueue::Message UserMessages::encode_reliable(OperationId operation, cons
 IdentityRef UserMessages::known(const Peer& peer) const {
   if (const auto member = table_.find(peer.name)) return table_[*member].identity;
   return {};
-}
-
-void UserMessages::refuse(OperationId operation, std::size_t bytes, std::size_t bytes_max) {
-  context_.done(operation, message_too_large(bytes, bytes_max));
 }
 
 }  // namespace gossipod::swim

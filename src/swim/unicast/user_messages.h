@@ -49,7 +49,6 @@ class UserMessages : private UserMessagesParts {
   [[nodiscard]] ReliableQueue::Message encode_reliable(OperationId operation, const Peer& to,
                                                        const wire::User& message);
   [[nodiscard]] IdentityRef known(const Peer& peer) const;
-  void refuse(OperationId operation, std::size_t bytes, std::size_t bytes_max);
 
   std::vector<Held> held_;
 };
