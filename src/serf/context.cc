@@ -124,17 +124,6 @@ void Context::originate(BroadcastQueue& queue, const std::string& message, Done 
   }
 }
 
-Result<void> Context::multicast(BroadcastQueue& queue, const std::string& message,
-                                TimePoint deadline) {
-  if (!node.uses_multicast()) {
-    enqueue(queue, as_bytes(message), {}, deadline, Sending{now});
-    return {};
-  }
-  // An occasional message is gossiped too, which masks a lost packet without a timeout.
-  const bool quiet = last_message_at <= now - config.gossip_interval && queue.is_short();
-  return node.multicast(now, as_bytes(message), {.deadline = deadline, .also_gossip = quiet});
-}
-
 std::vector<const swim::Identity*> Context::others() const {
   std::vector<const swim::Identity*> found;
   for (std::uint32_t place = 0; place < node.slots(); ++place) {

@@ -56,8 +56,6 @@ class Context {
   // Gossips a local message. Small clusters also get it directly, so that no member misses it.
   void originate(BroadcastQueue& queue, const std::string& message, Done done = {},
                  TimePoint deadline = never);
-  // Sends an event or a query to all members. The node returns a copy for those without multicast.
-  Result<void> multicast(BroadcastQueue& queue, const std::string& message, TimePoint deadline);
   // All live members except this node.
   [[nodiscard]] std::vector<const swim::Identity*> others() const;
   [[nodiscard]] const Endpoint& endpoint() const;

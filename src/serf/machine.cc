@@ -79,8 +79,8 @@ Machine::Machine(const Config& config, const Options& options, const Snapshot& s
     : vetoes_{given.delegate},
       context_{config, options, with_delegate(given, this), now},
       roster_{context_, vivaldi_, snapshot.member_time},
-      events_{context_, event_fallback_, snapshot},
-      queries_{context_, roster_, snapshot.query_time,
+      events_{context_, event_broadcaster_, snapshot},
+      queries_{context_, query_broadcaster_, roster_, snapshot.query_time,
                [this](Event query) { on_query(std::move(query)); }} {
   if (options.coordinates) ack_ = encode_coordinate(vivaldi_.own());
   settle(now);
@@ -99,7 +99,7 @@ void Machine::settle(TimePoint now, bool answered) {
       merge(as_bytes(state), join && answered);
     if (!before_join_.empty() && !awaits_first_join()) release_early_events();
   } while (context_.call_next());
-  send_gossip_copies();
+  flush_broadcasters();
   for (BroadcastQueue* queue : queues()) queue->expire(now);
   roster_.reap();
   context_.events.on_deadline(now);
@@ -108,19 +108,12 @@ void Machine::settle(TimePoint now, bool answered) {
 TimePoint Machine::next_deadline() const {
   return std::min({context_.next_deadline(), roster_.next_deadline(),
                    context_.query_queue.next_deadline(), context_.internal_queue.next_deadline(),
-                   event_fallback_.next_deadline(), query_fallback_.next_deadline()});
+                   event_broadcaster_.next_deadline(), query_broadcaster_.next_deadline()});
 }
 
-void Machine::send_gossip_copies() {
-  while (const auto copy = node().poll_gossip_copy()) {
-    if (const auto event = decode<UserEvent>(copy->payload)) {
-      event_fallback_.add(*copy, event->ltime);
-    } else if (const auto query = decode<Query>(copy->payload)) {
-      query_fallback_.add(*copy, query->ltime);
-    }
-  }
-  event_fallback_.flush();
-  query_fallback_.flush();
+void Machine::flush_broadcasters() {
+  event_broadcaster_.flush();
+  query_broadcaster_.flush();
 }
 
 void Machine::on_node_event(swim::Event event) {
@@ -240,10 +233,10 @@ void Machine::on_missed(const swim::Event& event) {
   // Without a sender it counts an overflow of the node's own messages, and the node reports that.
   if (event.from == Endpoint{}) return;
   std::vector<std::string> names;
-  for (const Member& member : roster_.list()) {
+  roster_.for_each([&](const Member& member) {
     const bool matches = !event.session || swim::is_session_of(*event.session, member.name);
     if (member.endpoint == event.from && matches) names.push_back(member.name);
-  }
+  });
   std::string sender = names.size() == 1 ? names.front() : to_string(event.from);
   context_.emit({.kind = Event::Kind::missed, .from = std::move(sender), .missed = event.missed});
 }
@@ -344,7 +337,7 @@ void Machine::set_tags(const Tags& tags, Done done) {
 
 Result<void> Machine::event(std::string_view name, std::string_view payload, bool coalesce) {
   auto sent = events_.send(name, payload, coalesce);
-  send_gossip_copies();
+  flush_broadcasters();
   return sent;
 }
 
@@ -354,7 +347,7 @@ Result<void> Machine::query(std::string_view name, std::string_view payload,
     return Error{Errc::invalid_config, {}, "Queries cannot contain the '_serf_' prefix"};
   }
   auto sent = queries_.ask(name, payload, options, std::move(on_reply));
-  send_gossip_copies();
+  flush_broadcasters();
   return sent;
 }
 

@@ -106,7 +106,7 @@ class Machine final : private swim::Delegate {
   void release_early_events();
   void take_held(Bytes message, const Copy& copy);
   void on_missed(const swim::Event& event);
-  void send_gossip_copies();
+  void flush_broadcasters();
   [[nodiscard]] bool awaits_first_join() const;
   template <class M, class Part>
   bool offer(Bytes message, Part& part, BroadcastQueue* queue = nullptr);
@@ -120,8 +120,8 @@ class Machine final : private swim::Delegate {
   Context context_;
   Vivaldi vivaldi_{context_.rng};
   Roster roster_;
-  GossipFallback event_fallback_{context_, context_.event_queue};
-  GossipFallback query_fallback_{context_, context_.query_queue};
+  Broadcaster event_broadcaster_{context_, context_.event_queue};
+  Broadcaster query_broadcaster_{context_, context_.query_queue};
   UserEvents events_;
   Queries queries_;
   HeldCopies held_{context_, [this](Bytes message, const Copy& copy) { take_held(message, copy); }};

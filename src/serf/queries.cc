@@ -48,9 +48,12 @@ bool has_large_filters(const Query& query) {
 
 }  // namespace
 
-Queries::Queries(Context& context, const Roster& roster, LamportTime remembered,
-                 std::function<void(Event)> on_query)
-    : context_{context}, roster_{roster}, on_query_{std::move(on_query)} {
+Queries::Queries(Context& context, Broadcaster& broadcaster, const Roster& roster,
+                 LamportTime remembered, std::function<void(Event)> on_query)
+    : context_{context},
+      broadcaster_{broadcaster},
+      roster_{roster},
+      on_query_{std::move(on_query)} {
   clock_.advance_to(remembered + 1);
   cutoff_.skip_to(clock_.time());
 }
@@ -97,7 +100,7 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
   const TimePoint deadline = context_.now + timeout;
   if (internal) {
     context_.originate(context_.internal_queue, message, {}, deadline);
-  } else if (auto sent = context_.multicast(context_.query_queue, message, deadline); !sent) {
+  } else if (auto sent = broadcaster_.send(message, query.ltime, deadline); !sent) {
     return sent;
   }
   outgoing_[query.ltime] = {query.id, std::move(on_reply)};

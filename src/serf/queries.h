@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "base/token_bucket.h"
-#include "serf/context.h"
+#include "serf/broadcaster.h"
 #include "serf/cutoff.h"
 #include "serf/history.h"
 #include "serf/lamport_clock.h"
@@ -29,7 +29,7 @@ class Queries {
   using OnReply = std::function<void(std::optional<Reply>)>;
 
   // `on_query` receives the queries whose filters match this node.
-  Queries(Context& context, const Roster& roster, LamportTime remembered,
+  Queries(Context& context, Broadcaster& broadcaster, const Roster& roster, LamportTime remembered,
           std::function<void(Event)> on_query);
 
   Result<void> ask(std::string_view name, std::string_view payload, const QueryOptions& options,
@@ -73,6 +73,7 @@ class Queries {
   [[nodiscard]] bool may_send_to(const Peer& peer);
 
   Context& context_;
+  Broadcaster& broadcaster_;
   const Roster& roster_;
   std::function<void(Event)> on_query_;
   LamportClock clock_;

@@ -44,6 +44,10 @@ class Roster {
   [[nodiscard]] const Member* find(std::string_view name) const;
   [[nodiscard]] const Member& self() const { return *find(context_.config.name); }
   [[nodiscard]] std::vector<Member> list() const;
+  template <class Visit>
+  void for_each(Visit visit) const {
+    for (const auto& [name, row] : rows_) visit(row.member);
+  }
   [[nodiscard]] std::size_t size() const { return rows_.size(); }
   void fill(Stats& stats) const;
 

@@ -8,8 +8,8 @@
 
 namespace gossipod::serf {
 
-UserEvents::UserEvents(Context& context, const GossipFallback& fallback, const Snapshot& snapshot)
-    : context_{context}, fallback_{fallback} {
+UserEvents::UserEvents(Context& context, Broadcaster& broadcaster, const Snapshot& snapshot)
+    : context_{context}, broadcaster_{broadcaster} {
   clock_.advance_to(snapshot.event_time + 1);
   skip_to(clock_.time());
   // The snapshot shows which events are new, including those sent while the member was down.
@@ -27,11 +27,11 @@ Result<void> UserEvents::send(std::string_view name, std::string_view payload, b
   const UserEvent event{clock_.time(), name, payload_of(payload), coalesce};
   const std::string message = encode(event);
   if (message.size() > limit) return exceeds("encoded user event", "after encoding");
-  if (fallback_.is_overloaded(event.ltime)) {
+  if (broadcaster_.is_overloaded(event.ltime)) {
     context_.reporter.count(Counter::broadcasts_refused);
     return Error{Errc::busy, {}, "too many events are queued for gossip; lower the event rate"};
   }
-  auto sent = context_.multicast(context_.event_queue, message, never);
+  auto sent = broadcaster_.send(message, event.ltime);
   if (sent) deliver(event, Copy::of(Path::local, context_.now));
   return sent;
 }

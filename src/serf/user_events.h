@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
+#include "serf/broadcaster.h"
 #include "serf/context.h"
 #include "serf/cutoff.h"
-#include "serf/gossip_fallback.h"
 #include "serf/history.h"
 #include "serf/lamport_clock.h"
 #include "serf/messages.h"
@@ -17,7 +17,7 @@ namespace gossipod::serf {
 
 class UserEvents {
  public:
-  UserEvents(Context& context, const GossipFallback& fallback, const Snapshot& snapshot);
+  UserEvents(Context& context, Broadcaster& broadcaster, const Snapshot& snapshot);
 
   Result<void> send(std::string_view name, std::string_view payload, bool coalesce);
   // Queues a new gossiped event for forwarding.
@@ -43,7 +43,7 @@ class UserEvents {
   void skip_to(LamportTime ltime);
 
   Context& context_;
-  const GossipFallback& fallback_;
+  Broadcaster& broadcaster_;
   LamportClock clock_;
   Cutoff cutoff_{context_.now, context_.node.uses_multicast(), context_.config.stream_timeout};
   History history_;

@@ -73,9 +73,14 @@ struct StreamOrder {
   bool peer_down = false;  // open: the peer is suspect, dead or left, so no response is expected
 };
 
+class GossipSink;
+
 struct MulticastOptions {
   TimePoint deadline = never;  // from then on the message is neither sent nor delivered
   bool also_gossip = false;    // produce a GossipCopy even if no member needs one
+  // Only for the library's own layers: the copy and the tag go there, not to poll_gossip_copy().
+  GossipSink* sink = nullptr;
+  std::uint64_t tag = 0;
 };
 
 // A multicast message that its sender must also gossip, for members without multicast.

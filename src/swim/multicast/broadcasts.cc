@@ -18,7 +18,7 @@ namespace gossipod::swim {
 Result<void> Broadcasts::broadcast(TimePoint now, Bytes payload) {
   if (payload.size() > max_bytes()) return message_too_large(payload.size(), max_bytes());
   if (uses_multicast()) {
-    auto accepted = accept(now, {.payload = {payload.begin(), payload.end()}}, false);
+    auto accepted = accept(now, {{.payload = {payload.begin(), payload.end()}}}, false);
     if (!accepted) return accepted;
   } else {
     // At Level::basic every member gets it directly, without a marker.
@@ -41,9 +41,11 @@ Result<void> Broadcasts::multicast(TimePoint now, Bytes payload, const Multicast
     return message_too_large(payload.size(), limits::datagram_bytes_max);
   }
   return accept(now,
-                {.payload = {payload.begin(), payload.end()},
-                 .deadline = options.deadline,
-                 .content = wire::Content::layer},
+                {{.payload = {payload.begin(), payload.end()},
+                  .deadline = options.deadline,
+                  .content = wire::Content::layer},
+                 options.sink,
+                 options.tag},
                 options.also_gossip);
 }
 
@@ -63,7 +65,7 @@ Multicast& Broadcasts::open_multicast() {
   return *multicast_;
 }
 
-Result<void> Broadcasts::accept(TimePoint now, StoredMessage message, bool also_gossip) {
+Result<void> Broadcasts::accept(TimePoint now, OwnMessage message, bool also_gossip) {
   message.accepted = now;
   Outbox& outbox = open_multicast().open_outbox(reconnect_, probes_);
   Result<void> accepted =
@@ -83,7 +85,7 @@ void Broadcasts::settle(TimePoint now) {
   Outbox* const outbox = multicast_->outbox();
   if (outbox == nullptr) return;
   while (const auto index = outbox->poll_gossip()) {
-    const StoredMessage& message = outbox->message(*index);
+    const OwnMessage& message = outbox->message(*index);
     std::string id = wire::encode_message_id(
         {outbox->session(), *index, table_[context_.self].identity->endpoint()});
     if (message.content != wire::Content::layer) {
@@ -91,6 +93,9 @@ void Broadcasts::settle(TimePoint now) {
                                    message.payload,
                                    {message.accepted, std::move(id), context_.config.name}};
       if (!gossip(now, copy)) context_.drop_overload(now);
+    } else if (message.sink != nullptr) {
+      message.sink->add_copy(
+          now, {message.payload, message.deadline, message.accepted, std::move(id)}, message.tag);
     } else if (gossip_copies_.size() < limits::user_broadcasts_max) {
       gossip_copies_.push({message.payload, message.deadline, message.accepted, std::move(id)});
     } else {

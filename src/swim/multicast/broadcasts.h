@@ -118,7 +118,7 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
   void on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) override;
 
   [[nodiscard]] Multicast& open_multicast();
-  Result<void> accept(TimePoint now, StoredMessage message, bool also_gossip);
+  Result<void> accept(TimePoint now, OwnMessage message, bool also_gossip);
   // Returns false if the gossip queue is full.
   bool gossip(TimePoint now, const GossipedBroadcast& broadcast);
   [[nodiscard]] Copy offer_to_multicast(TimePoint now, const GossipedBroadcast& broadcast);

@@ -55,7 +55,7 @@ Outbox::Outbox(Context& context, const MemberTable& table, std::uint64_t session
 
 // --- Admission and batching
 
-Result<void> Outbox::accept(TimePoint now, StoredMessage message, bool also_gossip) {
+Result<void> Outbox::accept(TimePoint now, OwnMessage message, bool also_gossip) {
   if (!recipients_.is_current()) review(now);
   if (!admission_.allows(now)) {
     return Error{Errc::busy, {}, "the rate exceeds broadcast_bandwidth; send less or raise it"};

@@ -24,7 +24,7 @@ class Outbox {
          Probes& probes);
 
   // With `also_gossip`, poll_gossip() returns it even if no member needs that. Errors: busy.
-  Result<void> accept(TimePoint now, StoredMessage message, bool also_gossip);
+  Result<void> accept(TimePoint now, OwnMessage message, bool also_gossip);
   void on_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& ack);
   // A receiver asks whether this node still serves the session.
   void on_inquiry(const Endpoint& from);
@@ -39,7 +39,7 @@ class Outbox {
   [[nodiscard]] std::optional<MessageIndex> poll_gossip();
 
   [[nodiscard]] std::uint64_t session() const { return session_; }
-  [[nodiscard]] const StoredMessage& message(MessageIndex index) const { return window_[index]; }
+  [[nodiscard]] const OwnMessage& message(MessageIndex index) const { return window_[index]; }
   // The members that may have multicast and have not acknowledged all messages. Those that are
   // gone are included while they get frames.
   struct Laggard {

@@ -6,19 +6,26 @@
 #include <deque>
 #include <utility>
 
+#include "swim/multicast/gossip_sink.h"
 #include "swim/multicast/stored_message.h"
 
 namespace gossipod::swim {
+
+struct OwnMessage : StoredMessage {
+  GossipSink* sink = nullptr;  // as in MulticastOptions
+  std::uint64_t tag = 0;
+  bool gossiped = false;
+};
 
 class SendWindow {
  public:
   [[nodiscard]] MessageIndex begin() const { return begin_; }
   [[nodiscard]] MessageIndex end() const { return begin_ + messages_.size(); }
   [[nodiscard]] bool empty() const { return messages_.empty(); }
-  [[nodiscard]] const StoredMessage& operator[](MessageIndex index) const {
+  [[nodiscard]] const OwnMessage& operator[](MessageIndex index) const {
     return messages_[index - begin_];
   }
-  [[nodiscard]] StoredMessage& operator[](MessageIndex index) { return messages_[index - begin_]; }
+  [[nodiscard]] OwnMessage& operator[](MessageIndex index) { return messages_[index - begin_]; }
   [[nodiscard]] bool has_room(std::size_t size) const {
     return bytes_ + StoredMessage::cost(size) <= limits::multicast_window_bytes;
   }
@@ -41,7 +48,7 @@ class SendWindow {
     return first_accepted_after((*this)[old.index].accepted + before_start - margin);
   }
 
-  void push(StoredMessage message) {
+  void push(OwnMessage message) {
     bytes_ += StoredMessage::cost(message.payload.size());
     messages_.push_back(std::move(message));
   }
@@ -53,7 +60,7 @@ class SendWindow {
   }
 
  private:
-  std::deque<StoredMessage> messages_;
+  std::deque<OwnMessage> messages_;
   MessageIndex begin_ = 0;
   std::size_t bytes_ = 0;
   TimePoint last_dropped_{};

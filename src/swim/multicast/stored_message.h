@@ -37,7 +37,6 @@ struct StoredMessage {
   TimePoint accepted{};  // by the origin, on this node's clock
   TimePoint deadline = never;
   wire::Content content = wire::Content::broadcast;
-  bool gossiped = false;  // at the origin: it was also passed to the gossip queue
 
   // The memory that a message of that size uses.
   [[nodiscard]] static std::size_t cost(std::size_t size) { return size + 96; }

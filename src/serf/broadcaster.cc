@@ -1,4 +1,4 @@
-#include "serf/gossip_fallback.h"
+#include "serf/broadcaster.h"
 
 #include <gossipod/limits.h>
 
@@ -6,12 +6,27 @@
 
 namespace gossipod::serf {
 
-bool GossipFallback::sends_directly() const {
+bool Broadcaster::sends_directly() const {
   return context_.node.uses_multicast() &&
          context_.node.live_members() <= limits::serf_told_directly_max;
 }
 
-void GossipFallback::add(const swim::GossipCopy& copy, LamportTime ltime) {
+Result<void> Broadcaster::send(const std::string& message, LamportTime ltime, TimePoint deadline) {
+  const TimePoint now = context_.now;
+  if (!context_.node.uses_multicast()) {
+    context_.enqueue(queue_, as_bytes(message), {}, deadline, Sending{now});
+    return {};
+  }
+  // An occasional message is gossiped too, which masks a lost packet without a timeout.
+  const bool quiet =
+      context_.last_message_at <= now - context_.config.gossip_interval && queue_.is_short();
+  return context_.node.multicast(
+      now, as_bytes(message),
+      {.deadline = deadline, .also_gossip = quiet, .sink = this, .tag = ltime});
+}
+
+void Broadcaster::add_copy(TimePoint now, const swim::GossipCopy& copy, LamportTime ltime) {
+  context_.now = now;
   const Bytes message = copy.payload;
   const Sending sending{.at = copy.accepted, .by_multicast = true, .id = copy.id};
   if (!context_.can_gossip(message, sending)) return;
@@ -23,7 +38,7 @@ void GossipFallback::add(const swim::GossipCopy& copy, LamportTime ltime) {
   waiting_.push_back({std::string{as_text(message)}, ltime, copy.deadline, sending});
 }
 
-void GossipFallback::flush() {
+void Broadcaster::flush() {
   if (queue_.size() >= check_from && check_at_ <= context_.now) check_reachability();
   if (waiting_.empty() || !rate_.covers(context_.now)) return;
   flushed_at_ = context_.now;
@@ -44,7 +59,7 @@ void GossipFallback::flush() {
 
 // A member behind a firewall that blocks UDP sends no acks either, and TCP pings keep it alive.
 // Backpressure cannot help it, so that applies only while one of the members answers a UDP ping.
-void GossipFallback::check_reachability() {
+void Broadcaster::check_reachability() {
   const std::vector<const swim::Identity*> members = context_.node.members_without_multicast();
   check_at_ = members.empty() ? context_.now + check_interval : never;
   if (members.empty()) return;
@@ -58,11 +73,11 @@ void GossipFallback::check_reachability() {
                      members[checked_ % members.size()]->name());
 }
 
-TimePoint GossipFallback::next_deadline() const {
+TimePoint Broadcaster::next_deadline() const {
   return waiting_.empty() ? never : flushed_at_ + gap;
 }
 
-bool GossipFallback::is_overloaded(LamportTime ltime) const {
+bool Broadcaster::is_overloaded(LamportTime ltime) const {
   if (queue_.size() < limits::serf_history || context_.node.live_members() <= 1) return false;
   if (!context_.node.uses_multicast()) return true;
   if (!context_.node.needs_gossip() || !reachable_) return false;

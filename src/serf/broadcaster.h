@@ -1,6 +1,6 @@
-// GossipFallback: carries local events or queries to the members that do not implement multicast,
-// such as Serf agents. Each message is gossiped. In small clusters it is also sent to those members
-// directly, at a limited rate.
+// Broadcaster: sends local events or queries to all members. They go by multicast, and are
+// gossiped for the members that lack it, such as Serf agents. In small clusters they are also sent
+// to those members directly, at a limited rate.
 #pragma once
 
 #include <gossipod/limits.h>
@@ -12,14 +12,15 @@
 
 #include "base/token_bucket.h"
 #include "serf/context.h"
+#include "swim/multicast/gossip_sink.h"
 
 namespace gossipod::serf {
 
-class GossipFallback {
+class Broadcaster final : private swim::GossipSink {
  public:
-  GossipFallback(Context& context, BroadcastQueue& queue) : context_{context}, queue_{queue} {}
+  Broadcaster(Context& context, BroadcastQueue& queue) : context_{context}, queue_{queue} {}
 
-  void add(const swim::GossipCopy& copy, LamportTime ltime);
+  Result<void> send(const std::string& message, LamportTime ltime, TimePoint deadline = never);
   // Sends what the rate limit allows.
   void flush();
   [[nodiscard]] TimePoint next_deadline() const;
@@ -39,6 +40,7 @@ class GossipFallback {
     TimePoint deadline;
     Sending sending;
   };
+  void add_copy(TimePoint now, const swim::GossipCopy& copy, LamportTime ltime) override;
   [[nodiscard]] bool sends_directly() const;
   void check_reachability();
 
