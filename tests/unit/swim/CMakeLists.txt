@@ -16,9 +16,13 @@ gossipod_test(unit_swim
           gossip/recent_broadcasts_test.cc
           health/history_test.cc health/loss_watch_test.cc
           members/comparison_test.cc members/identity_test.cc members/lost_members_test.cc
-          members/member_table_test.cc members/reconnect_test.cc members/source_aliases_test.cc
+          members/member_table_test.cc members/peer_selector_test.cc members/reconnect_test.cc
+          members/source_aliases_test.cc
           multicast/borrowed_address_test.cc multicast/broadcast_test.cc
-          multicast/origin_name_test.cc multicast/support_check_test.cc
+          multicast/frame_size_test.cc multicast/gossip_sink_test.cc multicast/origin_name_test.cc
+          multicast/received_session_test.cc multicast/reorder_window_test.cc
+          multicast/repair_plan_test.cc multicast/send_window_test.cc
+          multicast/session_number_test.cc multicast/support_check_test.cc
           sync/catch_up_test.cc sync/forgotten_members_test.cc sync/incremental_sync_test.cc
           sync/joins_test.cc sync/opinions_test.cc sync/push_pull_log_test.cc
           sync/push_pull_test.cc sync/seeds_test.cc

@@ -81,5 +81,18 @@ TEST_F(ReliableQueue, TheBacklogOfADeadMemberFailsTogether) {
   for (const Event& event : done) EXPECT_EQ(event.error.value_or(Error{}).detail, "stalled");
 }
 
+// The monotonic clock starts when the host boots.
+TEST_F(ReliableQueue, AResetMessageIsNotRetriedLikeAJoinInTheFirstMinuteOfTheClock) {
+  const TimePoint early{10s};
+  const Error reset{Errc::busy, {}, "reset"};
+  Node node{bench.config, {.local = endpoint_of(1), .pool = bench.pool}, early};
+  while (node.poll_event()) continue;
+  node.send_reliable(early, 1, {endpoint_of(2), "b"}, as_bytes("once"));
+  node.on_stream_closed(early, node.poll_stream().value_or(StreamOrder{}).stream, &reset);
+  const Event outcome = node.poll_event().value_or(Event{});
+  EXPECT_EQ(outcome.kind, Event::Kind::done);
+  EXPECT_EQ(outcome.error.value_or(Error{}).detail, "reset");
+}
+
 }  // namespace
 }  // namespace gossipod::swim::test
