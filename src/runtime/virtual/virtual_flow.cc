@@ -55,7 +55,7 @@ void VirtualStreams::reject(EndRef sender) {
 }
 
 void VirtualStreams::forget_flows(const Endpoint& host, VirtualUnknownFlow then) {
-  for (const auto& connection : connections_) {
+  for (const auto& connection : connections_.all()) {
     if (connection->ends[0].endpoint == host || connection->ends[1].endpoint == host) {
       connection->forgotten = then;
     }
@@ -79,7 +79,7 @@ void VirtualStreams::accept_by_proxy(EndRef ref) {
 }
 
 void VirtualStreams::close_flows(const Endpoint& host) {
-  for (std::uint32_t index = 0; index < connections_.size(); ++index) {
+  for (std::uint32_t index = 0; index < connections_.all().size(); ++index) {
     for (const std::uint32_t side : {0U, 1U}) {
       const EndRef ref{index, connections_[index]->generation, side};
       const End& end = *find(ref);
@@ -106,7 +106,7 @@ std::optional<StreamEnds> VirtualStreams::ends(LinkRef link, StreamId stream) {
 // --- Lost hosts
 
 void VirtualStreams::lose_all(const Endpoint& host) {
-  for (std::uint32_t index = 0; index < connections_.size(); ++index) {
+  for (std::uint32_t index = 0; index < connections_.all().size(); ++index) {
     for (const std::uint32_t side : {0U, 1U}) {
       const EndRef ref{index, connections_[index]->generation, side};
       const End& end = *find(ref);

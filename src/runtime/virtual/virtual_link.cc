@@ -30,14 +30,8 @@ VirtualLinks::VirtualLinks(VirtualNetwork& network, std::size_t turn_quota)
 Result<LinkRef> VirtualLinks::attach(const LinkOptions& options, Sink& sink) {
   auto local = choose_port(options.bind);
   if (!local) return local.error();
-  std::uint32_t slot = 0;
-  if (free_slots_.empty()) {
-    slot = static_cast<std::uint32_t>(ports_.size());
-    ports_.push_back(std::make_unique<VirtualPort>());
-  } else {
-    slot = free_slots_.back();
-    free_slots_.pop_back();
-  }
+  const std::uint32_t slot = ports_.acquire();
+  if (!ports_[slot]) ports_[slot] = std::make_unique<VirtualPort>();
   VirtualPort& port = *ports_[slot];
   const LinkRef link{slot, port.generation};
   port.local = *local;
@@ -73,7 +67,7 @@ void VirtualLinks::unbind(LinkRef link) {
   while (port.inbox_head != VirtualPort::none) {
     const std::uint32_t packet = port.inbox_head;
     port.inbox_head = packets_[packet].next;
-    free_packet(packet);
+    packets_.release(packet);
   }
   port.inbox_tail = VirtualPort::none;
   port.inbox_bytes = 0;
@@ -90,7 +84,7 @@ void VirtualLinks::detach(LinkRef link) {
   const std::uint32_t generation = port.generation + 1;
   port = VirtualPort{};
   port.generation = generation;
-  free_slots_.push_back(link.slot);
+  ports_.release(link.slot);
 }
 
 VirtualPort* VirtualLinks::port(LinkRef link) {
@@ -123,16 +117,6 @@ std::optional<LinkRef> VirtualLinks::of(const Sink& sink) const {
 
 // --- Datagrams
 
-std::uint32_t VirtualLinks::new_packet() {
-  if (free_packets_.empty()) {
-    packets_.emplace_back();
-    return static_cast<std::uint32_t>(packets_.size() - 1);
-  }
-  const std::uint32_t index = free_packets_.back();
-  free_packets_.pop_back();
-  return index;
-}
-
 std::size_t VirtualLinks::send(LinkRef link, std::span<const TxDatagram> batch) {
   const VirtualPort* from = port(link);
   if (from == nullptr) return 0;
@@ -155,7 +139,7 @@ std::size_t VirtualLinks::send(LinkRef link, std::span<const TxDatagram> batch) 
 }
 
 void VirtualLinks::launch(const Endpoint& from, const Endpoint& to, Bytes bytes) {
-  const std::uint32_t index = new_packet();
+  const std::uint32_t index = packets_.acquire();
   Packet& packet = packets_[index];
   packet.from = network_.conditions().outside_of(from);
   packet.to = to;
@@ -175,7 +159,7 @@ void VirtualLinks::arrive(std::uint32_t index) {
   VirtualPort* port = link ? ports_[link->slot].get() : nullptr;
   if (port == nullptr || port->inbox_bytes + packet.bytes.size() > port->inbox_bytes_max) {
     ++(port == nullptr ? tally_.unclaimed : tally_.overflowed);
-    free_packet(index);
+    packets_.release(index);
     return;
   }
   port->inbox_bytes += packet.bytes.size();
@@ -208,7 +192,7 @@ bool VirtualLinks::deliver(LinkRef link) {
   const bool drained = port.inbox_head == VirtualPort::none;
   if (drained) port.inbox_tail = VirtualPort::none;
   if (!batch.empty()) port.sink->on_packets(network_.now(), batch);
-  for (const std::uint32_t index : taken) free_packet(index);
+  for (const std::uint32_t index : taken) packets_.release(index);
   batch_ = std::move(batch);
   batch_packets_ = std::move(taken);
   return drained;

@@ -16,6 +16,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "base/slots.h"
 #include "runtime/virtual/endpoint_hash.h"
 #include "runtime/virtual/virtual_network.h"
 
@@ -75,23 +76,19 @@ class VirtualLinks {
 
   void unbind(LinkRef link);
   [[nodiscard]] Result<Endpoint> choose_port(Endpoint wanted);
-  std::uint32_t new_packet();
-  void free_packet(std::uint32_t index) { free_packets_.push_back(index); }
   void launch(const Endpoint& from, const Endpoint& to, Bytes bytes);
 
   VirtualNetwork& network_;
   std::size_t turn_quota_;
   VirtualTally tally_;
 
-  std::vector<std::unique_ptr<VirtualPort>> ports_;  // by slot
-  std::vector<std::uint32_t> free_slots_;
+  Slots<std::unique_ptr<VirtualPort>> ports_;  // by slot
   std::unordered_map<Endpoint, LinkRef, EndpointHash> bound_;
   std::unordered_map<const Sink*, LinkRef> sinks_;  // only searched
   std::size_t wildcards_ = 0;
   std::uint16_t next_port_ = 0;
 
-  std::vector<Packet> packets_;
-  std::vector<std::uint32_t> free_packets_;
+  Slots<Packet> packets_;
   std::vector<RxDatagram> batch_;  // scratch of deliver
   std::vector<std::uint32_t> batch_packets_;
 };

@@ -51,14 +51,8 @@ void VirtualStreams::open(LinkRef link, StreamId stream, const Endpoint& to) {
   VirtualPort* port = network_.links().port(link);
   if (port == nullptr) return;
   GOSSIPOD_ASSERT(!port->streams.contains(stream.value()));
-  std::uint32_t index = 0;
-  if (free_connections_.empty()) {
-    index = static_cast<std::uint32_t>(connections_.size());
-    connections_.push_back(std::make_unique<Connection>());
-  } else {
-    index = free_connections_.back();
-    free_connections_.pop_back();
-  }
+  const std::uint32_t index = connections_.acquire();
+  if (!connections_[index]) connections_[index] = std::make_unique<Connection>();
   Connection& connection = *connections_[index];
   const EndRef ref{index, connection.generation, 0};
   End& end = connection.ends[0];
@@ -183,15 +177,7 @@ void VirtualStreams::travel(EndRef from, Segment segment) {
       network_.now() + network_.conditions().latency(end.endpoint, find(other(from))->endpoint);
   if (network_.conditions().loses()) at += repeat_first;
   at = end.last_arrival = std::max(at, end.last_arrival);
-  std::uint32_t index = 0;
-  if (free_segments_.empty()) {
-    index = static_cast<std::uint32_t>(segments_.size());
-    segments_.push_back(std::move(segment));
-  } else {
-    index = free_segments_.back();
-    free_segments_.pop_back();
-    segments_[index] = std::move(segment);
-  }
+  const std::uint32_t index = segments_.add(std::move(segment));
   VirtualEvent event{.at = at, .kind = VirtualEvent::Kind::segment};
   event.index = index;
   network_.schedule(event);
@@ -223,8 +209,7 @@ void VirtualStreams::pump(EndRef ref) {
 }
 
 void VirtualStreams::arrive(std::uint32_t index) {
-  Segment segment = std::move(segments_[index]);
-  free_segments_.push_back(index);
+  Segment segment = std::move(segments_.release(index));
   const EndRef ref = segment.to;
   End* end = find(ref);
   if (end == nullptr) return;
@@ -401,7 +386,7 @@ void VirtualStreams::conclude(EndRef ref) {
   const std::uint32_t generation = connection.generation + 1;
   connection = Connection{};
   connection.generation = generation;
-  free_connections_.push_back(ref.connection);
+  connections_.release(ref.connection);
 }
 
 // A side that its link left ends when all is sent and the other side has finished too.

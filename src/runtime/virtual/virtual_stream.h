@@ -23,6 +23,7 @@
 #include <optional>
 #include <vector>
 
+#include "base/slots.h"
 #include "runtime/virtual/virtual_network.h"
 
 namespace gossipod::runtime {
@@ -139,10 +140,8 @@ class VirtualStreams {
   void abort(EndRef ref);
 
   VirtualNetwork& network_;
-  std::vector<std::unique_ptr<Connection>> connections_;
-  std::vector<std::uint32_t> free_connections_;
-  std::vector<Segment> segments_;  // on their way
-  std::vector<std::uint32_t> free_segments_;
+  Slots<std::unique_ptr<Connection>> connections_;
+  Slots<Segment> segments_;  // on their way
 };
 
 }  // namespace gossipod::runtime

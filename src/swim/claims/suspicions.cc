@@ -19,13 +19,7 @@ constexpr auto later = [](const auto& a, const auto& b) {
 
 std::uint32_t Suspicions::begin(MemberIndex member, IdentityRef accuser, const Course& course,
                                 TimePoint start) {
-  std::uint32_t slot = static_cast<std::uint32_t>(suspicions_.size());
-  if (free_.empty()) {
-    suspicions_.emplace_back();
-  } else {
-    slot = free_.back();
-    free_.pop_back();
-  }
+  const std::uint32_t slot = suspicions_.acquire();
   Suspicion& suspicion = suspicions_[slot];
   suspicion.member = member;
   suspicion.confirmations = 0;
@@ -35,7 +29,6 @@ std::uint32_t Suspicions::begin(MemberIndex member, IdentityRef accuser, const C
   suspicion.accusers.push_back(std::move(accuser));
   suspicion.deadline = never;
   suspicion.shift = StallShift{start};
-  ++count_;
   arm_end(slot, start);
   suspicion.calls = 0;
   suspicion.answered = suspicion.extended = false;
@@ -77,8 +70,8 @@ void Suspicions::lift(std::uint32_t slot) {
   ++suspicion.generation;
   ++suspicion.call_generation;
   suspicion.accusers.clear();
-  free_.push_back(slot);
-  if (--count_ > 0) return;
+  suspicions_.release(slot);
+  if (suspicions_.size() > 0) return;
   heap_.clear();  // whatever is left in them is stale
   calls_.clear();
 }
@@ -168,7 +161,7 @@ Suspicions::Outcome Suspicions::outcome(std::uint32_t slot) const {
 void Suspicions::delay(Duration lateness, TimePoint now, Duration grace) {
   heap_.clear();
   calls_.clear();
-  for (std::uint32_t slot = 0; slot < suspicions_.size(); ++slot) {
+  for (std::uint32_t slot = 0; slot < suspicions_.all().size(); ++slot) {
     Suspicion& suspicion = suspicions_[slot];
     if (!suspicion.running) continue;
     const Duration shift = suspicion.shift.add(now, lateness);
@@ -198,7 +191,7 @@ void Suspicions::arm_call(std::uint32_t slot, TimePoint at) {
 // to the top as long as an earlier suspicion runs.
 void Suspicions::push(Heap& heap, Generation generation, const Entry& entry) {
   constexpr std::size_t few = 64;
-  if (heap.size() >= 2 * count_ + few) {
+  if (heap.size() >= 2 * suspicions_.size() + few) {
     std::erase_if(heap, [&](const Entry& old) { return is_stale(old, generation); });
     std::make_heap(heap.begin(), heap.end(), later);
   }

@@ -18,6 +18,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/slots.h"
 #include "swim/health/stall_shift.h"
 #include "swim/members/member_table.h"
 
@@ -91,9 +92,9 @@ class Suspicions {
   template <class Predicate>  // of a MemberIndex
   [[nodiscard]] bool any_of(const Predicate& holds) const {
     return std::ranges::any_of(
-        suspicions_, [&](const Suspicion& one) { return one.running && holds(one.member); });
+        suspicions_.all(), [&](const Suspicion& one) { return one.running && holds(one.member); });
   }
-  [[nodiscard]] std::size_t size() const { return count_; }
+  [[nodiscard]] std::size_t size() const { return suspicions_.size(); }
   // Stale ones included, of both kinds: how much is kept.
   [[nodiscard]] std::size_t entries() const { return heap_.size() + calls_.size(); }
 
@@ -130,11 +131,9 @@ class Suspicions {
   }
   void drop_stale();
 
-  std::vector<Suspicion> suspicions_;
-  std::vector<std::uint32_t> free_;
+  Slots<Suspicion> suspicions_;
   Heap heap_;
   Heap calls_;
-  std::size_t count_ = 0;
 };
 
 }  // namespace gossipod::swim

@@ -148,7 +148,7 @@ void Dissemination::finish(std::uint32_t slot) {
   } else {
     users_.remove(item.user);
   }
-  items_.remove(slot);
+  items_.release(slot) = {};
 }
 
 bool Dissemination::before(std::uint32_t a, std::uint32_t b) const {
@@ -334,7 +334,7 @@ void Dissemination::finish_oldest(bool dropped) {
 
 void Dissemination::give_up_memory() {
   constexpr std::size_t items_kept = 16;
-  if (items_.slots() <= items_kept) return;
+  if (items_.all().size() <= items_kept) return;
   items_ = {};
   users_.give_up_memory();
   taken_ = Tier{};  // and not `= {}`, which would keep the memory

@@ -188,7 +188,8 @@ class Dissemination {
   }
   void take_out(std::uint32_t slot);  // of its tier
   [[nodiscard]] bool is_queued(const Ticket& ticket) const {
-    return ticket.id != 0 && ticket.slot < items_.slots() && items_[ticket.slot].id == ticket.id;
+    return ticket.id != 0 && ticket.slot < items_.all().size() &&
+           items_[ticket.slot].id == ticket.id;
   }
   // After a burst, when all is told: there may be hundreds of nodes in this process.
   void give_up_memory();

@@ -18,7 +18,7 @@ std::optional<std::uint32_t> UserQueue::add(Bytes payload, std::size_t bytes_max
 
 void UserQueue::remove(std::uint32_t slot) {
   bytes_ -= entries_[slot].payload.size();
-  entries_.remove(slot);
+  entries_.release(slot) = {};
 }
 
 bool UserQueue::add_to(wire::PacketBuilder& packet, std::uint32_t slot, const PacketTrace* trace,

@@ -5,7 +5,7 @@
 #include <gossipod/swim/delegate.h>
 #include <optional>
 #include <vector>
-#include "swim/common/slots.h"
+#include "base/slots.h"
 #include "swim/gossip/broadcast_number.h"
 #include "swim/gossip/outgoing_names.h"
 

@@ -1,35 +1,42 @@
-// Slots: a vector whose items keep their index. The index of a removed item is used again.
+// Slots: a vector whose items keep their index. The index of a released item is used again.
 #pragma once
 
 #include <cstdint>
 #include <utility>
 #include <vector>
 
-namespace gossipod::swim {
+namespace gossipod {
 
 template <class T>
 class Slots {
  public:
-  std::uint32_t add(T item) {
+  // Returns a slot whose item is new, or is as release() has left it.
+  std::uint32_t acquire() {
     ++size_;
     if (free_.empty()) {
-      items_.push_back(std::move(item));
+      items_.emplace_back();
       return static_cast<std::uint32_t>(items_.size() - 1);
     }
     const std::uint32_t slot = free_.back();
     free_.pop_back();
+    return slot;
+  }
+  std::uint32_t add(T item) {
+    const std::uint32_t slot = acquire();
     items_[slot] = std::move(item);
     return slot;
   }
-  void remove(std::uint32_t slot) {
-    items_[slot] = T{};
+  // Frees the slot, and returns its item for the caller to reset.
+  T& release(std::uint32_t slot) {
     free_.push_back(slot);
     --size_;
+    return items_[slot];
   }
+
   [[nodiscard]] T& operator[](std::uint32_t slot) { return items_[slot]; }
   [[nodiscard]] const T& operator[](std::uint32_t slot) const { return items_[slot]; }
   [[nodiscard]] std::size_t size() const { return size_; }
-  [[nodiscard]] std::size_t slots() const { return items_.size(); }
+  [[nodiscard]] const std::vector<T>& all() const { return items_; }  // also the free ones
 
  private:
   std::vector<T> items_;
@@ -37,4 +44,4 @@ class Slots {
   std::size_t size_ = 0;
 };
 
-}  // namespace gossipod::swim
+}  // namespace gossipod
