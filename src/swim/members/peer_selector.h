@@ -32,6 +32,7 @@ struct AtRandom {};
 struct InTurn {
   std::uint32_t& cursor;
   std::size_t examined_max = SIZE_MAX;
+  std::size_t rejected_max = SIZE_MAX;  // by the filter
 };
 // One member of the lowest rank, at random. The filter sees only those that could still win.
 template <class Rank>
@@ -93,7 +94,12 @@ class PeerSelector {
     std::size_t left = std::min(order.examined_max, table_.slots());
     for (; left > 0 && chosen_.size() < count; --left) {
       const MemberIndex member{order.cursor++ % static_cast<std::uint32_t>(table_.slots())};
-      if (is_in(group, member) && filter(member)) chosen_.push_back(member);
+      if (!is_in(group, member)) continue;
+      if (filter(member)) {
+        chosen_.push_back(member);
+      } else if (order.rejected_max-- == 0) {
+        return;
+      }
     }
   }
 

@@ -74,7 +74,7 @@ class Outbox {
   const std::uint64_t session_;
   SendWindow window_;
   Recipients recipients_;
-  RouteFinder routes_{recipients_};
+  RouteFinder routes_{context_, table_, recipients_};
   SupportCheck support_;
   SenderCheck senders_;
   Fifo<std::uint32_t> ready_;  // tokens of the recipients that have a frame

@@ -23,16 +23,16 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
   constexpr MessageIndex gossiped_to_newcomers = 16;
   const MessageIndex gossip_from = window.end() - std::min(window.end(), gossiped_to_newcomers);
 
-  std::vector<bool> known(table_.slots());
+  tokens_.assign(table_.slots(), 0);
   std::erase_if(all_, [&](Recipient& one) {
     const auto member = table_.find(one.who->name());
     // After a leave it would return as a new member.
-    if (one.has_left() || (member && known[member->value()])) return true;
+    if (one.has_left() || (member && tokens_[member->value()] != 0)) return true;
     if (!member) {
       if (one.is_live()) one.on_gone(now);
       return false;
     }
-    known[member->value()] = true;
+    tokens_[member->value()] = one.token();
     if (const Row& row = table_[*member]; is_gone(row.state)) {
       if (one.is_live()) one.on_gone(row.changed, row.state == MemberState::left);
       return false;
@@ -48,10 +48,11 @@ void Recipients::update(TimePoint now, const SendWindow& window) {
 
   for (const MemberIndex member : table_.order()) {
     const Row& row = table_[member];
-    if (known[member.value()] || member == context_.self || row.state == MemberState::left)
+    if (tokens_[member.value()] != 0 || member == context_.self || row.state == MemberState::left)
       continue;
     const MessageIndex from = window.first_accepted_after(row.changed - join_grace);
     Recipient& added = add(row.identity, {from, window.accepted_before(from)});
+    tokens_[member.value()] = added.token();
     added.on_join(now);
     if (is_gone(row.state)) added.on_gone(row.changed);
     added.row = member;

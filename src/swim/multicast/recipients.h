@@ -25,6 +25,8 @@ class Recipients {
   void update(TimePoint now, const SendWindow& window);
 
   [[nodiscard]] Recipient* find(std::uint32_t token);
+  // Null if the member has no recipient. It requires is_current().
+  [[nodiscard]] const Recipient* at(MemberIndex member) { return find(tokens_[member.value()]); }
   [[nodiscard]] Recipient* find_sender(const wire::AckFrame& ack);
   [[nodiscard]] std::vector<Recipient>& all() { return all_; }
   [[nodiscard]] const std::vector<Recipient>& all() const { return all_; }
@@ -36,7 +38,8 @@ class Recipients {
 
   const Context& context_;
   const MemberTable& table_;
-  std::vector<Recipient> all_;  // by token
+  std::vector<Recipient> all_;         // by token
+  std::vector<std::uint32_t> tokens_;  // by row; 0: none
   std::uint64_t epoch_ = UINT64_MAX;
   std::uint32_t last_token_ = 0;
   std::size_t live_ = 0;

@@ -24,21 +24,24 @@ void RouteFinder::on_timeout(TimePoint now, Recipient& recipient) {
   rate_.set_rate(burst,
                  Duration{std::chrono::seconds{1}} /
                      static_cast<Duration::rep>(std::max<std::size_t>(2 * all.size(), burst)));
-  const std::size_t wanted = all.size() / timeouts_per_search + 1;
-  std::size_t tried = 0;
-  for (std::size_t seen = 0; tried < wanted && seen < all.size(); ++seen) {
-    // Each member gets one trial even if many are unreachable.
-    if ((tried > 0 && !rate_.covers(now)) || seen - tried > relays_skipped_max) return;
-    // The token spreads the first trials for different members over the relays.
-    const Recipient& relay = all[(recipient.token() + recipient.route.trials++) % all.size()];
-    if (!relay.is_served() || relay.lacks_multicast() ||
-        relay.timeouts() >= timeouts_before_search) {
-      continue;
-    }
-    if (tried++ > 0) rate_.spend(now);
-    trials_.push({recipient.token(), relay.who});
-    if (split_mix(recipient.route.trials) % tried == 0) recipient.route.guess = relay.who;
-  }
+  // Each member gets one trial even if many are unreachable.
+  std::size_t count = 1;
+  while (count <= all.size() / timeouts_per_search && rate_.covers(now, count)) ++count;
+  const auto can_relay = [&](MemberIndex member) {
+    const Recipient* const relay = recipients_.at(member);
+    return relay != nullptr && relay->is_served() && !relay->lacks_multicast() &&
+           relay->timeouts() < timeouts_before_search;
+  };
+  // The token spreads the first trials for different members over the relays.
+  std::uint32_t cursor = recipient.token() + recipient.route.trials;
+  const auto& relays = peers_.select(count, Peers::listed, can_relay,
+                                     InTurn{.cursor = cursor, .rejected_max = relays_skipped_max});
+  recipient.route.trials = cursor - recipient.token();
+  if (relays.empty()) return;
+  rate_.spend(now, relays.size() - 1);
+  for (const MemberIndex relay : relays)
+    trials_.push({recipient.token(), recipients_.at(relay)->who});
+  recipient.route.guess = recipients_.at(relays[split_mix(cursor) % relays.size()])->who;
 }
 
 void RouteFinder::try_direct(TimePoint now, Recipient& recipient) {

@@ -7,6 +7,7 @@
 
 #include "base/token_bucket.h"
 #include "swim/common/fifo.h"
+#include "swim/members/peer_selector.h"
 #include "swim/multicast/recipients.h"
 
 namespace gossipod::swim {
@@ -19,7 +20,8 @@ class RouteFinder {
     IdentityRef relay{};  // null: the direct route
   };
 
-  explicit RouteFinder(const Recipients& recipients) : recipients_{recipients} {}
+  RouteFinder(Context& context, const MemberTable& table, Recipients& recipients)
+      : recipients_{recipients}, peers_{context, table} {}
 
   void on_timeout(TimePoint now, Recipient& recipient);
   // Call after each frame. While a relay is in use, it tries the direct route from time to time.
@@ -40,7 +42,8 @@ class RouteFinder {
 
   void try_direct(TimePoint now, Recipient& recipient);
 
-  const Recipients& recipients_;
+  Recipients& recipients_;
+  PeerSelector peers_;
   Fifo<Trial, 256> trials_;
   TokenBucket rate_{burst, Duration{1}};  // for all members together
 };

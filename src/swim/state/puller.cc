@@ -175,16 +175,12 @@ std::optional<Pull> Puller::next_direct(TimePoint now, bool compares, bool fetch
     const bool is_new = replica.support == Replica::Support::silent && replica.source.failures == 0;
     return std::pair{is_new && asked_silent_, replica.source.asked_at};
   };
-  std::optional<std::pair<MemberIndex, Pull::Kind>> best;
-  const std::uint32_t slots = replicas_.slots();
-  const std::uint32_t offset = context_.rng.below(slots);
-  for (std::uint32_t i = 0; i < slots; ++i) {
-    const MemberIndex member{(offset + i) % slots};
-    const auto kind = member != context_.self ? reason(replicas_[member]) : std::nullopt;
-    if (!kind || (best && rank(best->first) <= rank(member))) continue;
-    if (is_ready(now, member)) best = {member, *kind};
-  }
-  return best ? std::optional{pull_from(now, best->first, best->second)} : std::nullopt;
+  const auto is_due = [&](MemberIndex member) {
+    return reason(replicas_[member]) && is_ready(now, member);
+  };
+  const auto best = peers_.select_one(Peers::live, is_due, Lowest{rank});
+  const auto kind = best ? reason(replicas_[*best]) : std::nullopt;
+  return best && kind ? std::optional{pull_from(now, *best, *kind)} : std::nullopt;
 }
 
 Pull Puller::pull_from(TimePoint now, MemberIndex member, Pull::Kind kind) {
