@@ -30,6 +30,20 @@ LAW = {
     "capi": ["cluster"],
     "app": ["cluster"],
 }
+# The same for the folders of src/swim. Its own files ("") may use them all.
+SWIM_LAYERS = {
+    "common": [],
+    "members": ["common"],
+    "health": ["common"],
+    "gossip": ["members", "health"],
+    "unicast": ["gossip"],
+    "claims": ["gossip"],
+    "sync": ["unicast", "claims"],
+    "detector": ["sync"],
+    "multicast": ["unicast"],
+    "state": ["unicast"],
+    "": ["detector", "multicast", "state"],
+}
 PURE = ("base", "wire", "envelope", "swim", "session", "serf")  # no clock, chance or thread
 NO_SYSTEM = PURE[1:]  # and nothing of the operating system; base turns text into addresses with it
 
@@ -70,7 +84,8 @@ PUBLIC_ONLY = {
     "src/app": ["app/", "base/key_text.h", "base/option_table.h", "base/secret.h", "base/text.h",
                 "base/utf8.h", "base/value_text.h", "serf/machine.h", "serf/messages.h",
                 "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/struct_codec.h",
-                "wire/value_scanner.h", "cluster/events/serf_queue.h"],
+                "wire/value_scanner.h", "cluster/events/serf_queue.h",
+                "runtime/sockets/address.h", "runtime/sockets/routes.h"],
     "sim": ["sim/", "contract/", "schedules/", "runtime/virtual/", "runtime/driver.h",
             "runtime/turn_buffers.h"],
     "examples": [],
@@ -296,6 +311,21 @@ def arrows(root, sources):
                 yield Offence(source.path, line, "arrows", f"{layer} must not include {name}")
 
 
+def swim_layers(root, sources):
+    """A folder of src/swim includes only the folders below it."""
+    for source in sources:
+        if not source.is_code or not source.path.startswith("src/swim/"):
+            continue
+        folder = os.path.dirname(source.path.removeprefix("src/swim/"))
+        below = closure(SWIM_LAYERS, folder)
+        if folder not in SWIM_LAYERS or folder in below:
+            yield Offence(source.path, 1, "arrows", f"swim/{folder} is unlisted or in a cycle")
+        for line, quoted, name in source.includes():
+            target = os.path.dirname(name.removeprefix("swim/"))
+            if quoted and name.startswith("swim/") and target not in below | {folder}:
+                yield Offence(source.path, line, "arrows", f"swim/{folder} must not include {name}")
+
+
 def includes(root, sources):
     """Inner headers in quotes from src, public ones as <gossipod/...>, others where they may be."""
     for source in sources:
@@ -419,7 +449,7 @@ def words(root, sources):
                 yield Offence(source.path, number, "machine", "a path of one machine")
 
 
-RULES = [arrows, includes, purity, forgotten, shape, words]
+RULES = [arrows, swim_layers, includes, purity, forgotten, shape, words]
 
 
 def check(root):

@@ -3,8 +3,6 @@ add_subdirectory(base)
 add_subdirectory(wire)
 add_subdirectory(envelope)
 add_subdirectory(swim)
-# It defines the same local function as quirk_answers_test.cc.
-set_property(SOURCE swim/quirk_claims_test.cc DIRECTORY swim PROPERTY SKIP_UNITY_BUILD_INCLUSION ON)
 add_subdirectory(session)
 add_subdirectory(runtime)
 add_subdirectory(serf)

@@ -34,7 +34,8 @@ ROOT = Path(__file__).resolve().parent.parent.parent
 # The files of src/swim to mutate, by group. A file with a marker is mutated only from there on.
 GROUPS = {
     "rule": {"members/merge_rule.h": "", "claims/claims.cc": "", "claims/refutation.cc": "",
-             "claims/claim_checks.cc": "", "claims/moves.h": ""},
+             "claims/claim_checks.cc": "", "claims/moves.h": "", "claims/change_reporter.h": "",
+             "claims/local_member.cc": ""},
     "suspicion": {"claims/suspicions.h": "", "claims/suspicions.cc": "",
                   "detector/last_calls.cc": "", "health/loss_watch.h": "",
                   "common/formulas.h": "// The shortest suspicion"},

@@ -4,6 +4,7 @@
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import tidy
 
@@ -53,6 +54,20 @@ class Rules(unittest.TestCase):
     def test_a_layer_must_not_use_what_the_law_forbids(self):
         self.expect("arrows", "src/base/CMakeLists.txt",
                     "gossipod_layer(base USES wire SOURCES rng.cc)\n", 1)
+
+    def test_a_folder_of_swim_includes_only_lower_ones(self):
+        for upper, lower in (("state/", "members/"), ("multicast/", "gossip/"), ("", "sync/")):
+            with self.subTest(upper=upper, lower=lower):
+                files = {f"src/swim/{upper}a.h": HEADER + f'#include "swim/{lower}b.h"\n',
+                         f"src/swim/{lower}b.h": HEADER}
+                self.assertEqual([], self.offences(files))
+                self.expect("arrows", f"src/swim/{lower}b.h",
+                            HEADER + f'#include "swim/{upper}a.h"\n', 3)
+
+    def test_a_folder_of_swim_is_listed_and_in_no_cycle(self):
+        self.expect("arrows", "src/swim/cellar/a.h", HEADER, 1)
+        with mock.patch.dict(tidy.SWIM_LAYERS, members=["state"]):
+            self.expect("arrows", "src/swim/members/a.h", HEADER, 1)
 
     def test_a_layer_must_be_in_the_law(self):
         self.expect("arrows", "src/base/CMakeLists.txt",

@@ -9,7 +9,7 @@
 #include <optional>
 
 #include "base/token_bucket.h"
-#include "swim/multicast/burst_pacer.h"
+#include "swim/common/burst_pacer.h"
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/inbox.h"
 #include "swim/multicast/outbox.h"

@@ -15,9 +15,9 @@
 #include <vector>
 
 #include "base/token_bucket.h"
+#include "swim/common/burst_pacer.h"
 #include "swim/common/context.h"
 #include "swim/health/observations.h"
-#include "swim/multicast/burst_pacer.h"
 #include "swim/state/reader_pace.h"
 #include "swim/state/replicas.h"
 
