@@ -21,7 +21,7 @@ class CapacityQueue {
   // The send fails with `busy` if no attempt has succeeded by `deadline`.
   void add(const PendingPointer<void>& pending, TimePoint deadline, Attempt attempt) {
     if (waiting_.size() >= limits::sends_waiting_max) {
-      return pending->tell(Error{Errc::busy, {}, "too many sends are waiting for capacity"});
+      return pending->complete(Error{Errc::busy, {}, "too many sends are waiting for capacity"});
     }
     waiting_.push_back({pending, deadline, std::move(attempt)});
     if (waiting_.size() == 1) send_while_possible();
@@ -35,12 +35,12 @@ class CapacityQueue {
         expired.splice(expired.end(), waiting_, send);
       }
     }
-    for (const Send& send : expired) send.pending->tell(last_refusal_);
+    for (const Send& send : expired) send.pending->complete(last_refusal_);
     send_while_possible();
   }
 
   void fail_all(const Error& why) {
-    for (const Send& send : std::exchange(waiting_, {})) send.pending->tell(why);
+    for (const Send& send : std::exchange(waiting_, {})) send.pending->complete(why);
   }
 
   [[nodiscard]] bool empty() const { return waiting_.empty(); }

@@ -44,7 +44,7 @@ Result<Gossipod> Gossipod::Impl::start(const Config& config, const Parts& parts,
     auto core = std::make_shared<NodeCore>(parts, layer);
     const auto begun = core->open(*loop, config);
     if (!begun) core = nullptr;
-    opened->tell(begun ? Result<Core>{std::move(core)} : begun.error());
+    opened->complete(begun ? Result<Core>{std::move(core)} : begun.error());
   };
   Loop& turned = loop != nullptr ? loop->loop() : *parts.loop;
   if (loop == nullptr) {
@@ -102,7 +102,7 @@ void Gossipod::Impl::stop() {
     const auto closed = std::make_shared<Pending<void>>();
     const bool posted = loop_->post([this, closed] {
       core_->close();
-      closed->tell({});
+      closed->complete({});
     });
     if (posted) static_cast<void>(closed->wait(loop(), Duration::max()));
   }

@@ -78,7 +78,7 @@ class Gossipod::Impl : public std::enable_shared_from_this<Impl> {
           const auto held = std::move(core);
           if (!pending->cancelled()) command(*held);
         });
-    if (!posted) pending->tell(why_not());
+    if (!posted) pending->complete(why_not());
   }
   template <class T>
   Result<T> wait(cluster::Pending<T>& pending, Duration timeout) {

@@ -40,11 +40,11 @@ template <class T>
 NodeCore::Operation outcome_to(const PendingPointer<T>& pending) {
   return [pending](const swim::Event& event) {
     if (event.kind == swim::Event::Kind::delayed) return;
-    if (event.error) return pending->tell(*event.error);
+    if (event.error) return pending->complete(*event.error);
     if constexpr (std::is_void_v<T>) {
-      pending->tell({});
+      pending->complete({});
     } else {
-      pending->tell(event.round_trip);
+      pending->complete(event.round_trip);
     }
   };
 }
@@ -176,7 +176,7 @@ void NodeCore::make_runner(SharedLoop& shared) {
 void NodeCore::release_handlers(const PendingPointer<void>& pending) {
   if (layer_) layer_->release_handler();
   if (runner_ != nullptr) runner_->release();
-  pending->tell({});
+  pending->complete({});
 }
 
 Executor NodeCore::executor(SharedLoop& shared) {
@@ -223,7 +223,7 @@ void NodeCore::close() {
   if (waiting_sends_) waiting_sends_->fail_all(stopped());
   for (const auto& [id, operation] : std::exchange(operations_, {})) operation(stopped_event());
   events_->close(handled_);
-  for (const Watch& watch : std::exchange(watches_, {})) watch.pending->tell(stopped());
+  for (const Watch& watch : std::exchange(watches_, {})) watch.pending->complete(stopped());
 }
 
 swim::Event NodeCore::stopped_event() {
@@ -263,7 +263,7 @@ void NodeCore::join(const std::shared_ptr<Join>& request, bool replay,
       const auto held = weak.lock();  // a seed may answer after a timeout
       return held != nullptr && (!held->over() || held->given_up());
     });
-    if (!begun) return request->tell(begun.error());
+    if (!begun) return request->complete(begun.error());
   }
   request->start(*this);
 }
@@ -309,21 +309,21 @@ void NodeCore::explain_leaves() {
 
 void NodeCore::set_metadata(const PendingPointer<void>& pending, const std::string& metadata) {
   if (const Layer* const layer = open_layer()) {
-    if (auto checked = layer->check_metadata(metadata); !checked) return pending->tell(checked);
+    if (auto checked = layer->check_metadata(metadata); !checked) return pending->complete(checked);
   }
   operate(outcome_to(pending), &swim::Node::set_metadata, metadata);
 }
 
 void NodeCore::send(const PendingPointer<void>& pending, const std::string& member,
                     const std::string& data, bool reliable) {
-  if (loop_ == nullptr) return pending->tell(stopped());
-  if (auto checked = check_message(data); !checked) return pending->tell(checked);
+  if (loop_ == nullptr) return pending->complete(stopped());
+  if (auto checked = check_message(data); !checked) return pending->complete(checked);
   const swim::Node& known = machine();
   const auto index = known.find(member);
   const swim::MemberView found = index ? known.member(*index) : swim::MemberView{};
   const bool lives = found.state == MemberState::alive || found.state == MemberState::suspect;
   if (found.identity == nullptr || !lives) {
-    return pending->tell(Error{Errc::unknown_member, member, "no live member has that name"});
+    return pending->complete(Error{Errc::unknown_member, member, "no live member has that name"});
   }
   operate(outcome_to(pending), reliable ? &swim::Node::send_reliable : &swim::Node::send,
           Peer{found.identity->endpoint(), found.identity->name()}, as_bytes(data));
@@ -331,18 +331,19 @@ void NodeCore::send(const PendingPointer<void>& pending, const std::string& memb
 
 void NodeCore::send_to(const PendingPointer<void>& pending, const Endpoint& to,
                        const std::string& data) {
-  if (auto checked = check_message(data); !checked) return pending->tell(checked);
+  if (auto checked = check_message(data); !checked) return pending->complete(checked);
   if (to.port == 0 || to.is_unspecified()) {
-    return pending->tell(Error{Errc::invalid_address, to_string(to), "is not a valid destination"});
+    return pending->complete(
+        Error{Errc::invalid_address, to_string(to), "is not a valid destination"});
   }
   operate(outcome_to(pending), &swim::Node::send, Peer{to, {}}, as_bytes(data));
 }
 
 void NodeCore::broadcast(const PendingPointer<void>& pending, const std::string& data) {
-  if (auto checked = check_message(data); !checked) return pending->tell(checked);
+  if (auto checked = check_message(data); !checked) return pending->complete(checked);
   if (!bridge_) return operate(outcome_to(pending), &swim::Node::broadcast, as_bytes(data));
-  if (loop_ == nullptr) return pending->tell(stopped());
-  pending->tell(add_to_custom_queue(data));
+  if (loop_ == nullptr) return pending->complete(stopped());
+  pending->complete(add_to_custom_queue(data));
 }
 
 Result<void> NodeCore::add_to_custom_queue(const std::string& data) {
@@ -353,7 +354,7 @@ Result<void> NodeCore::add_to_custom_queue(const std::string& data) {
 
 void NodeCore::broadcast_within(const PendingPointer<void>& pending, const std::string& data,
                                 Duration longest) {
-  if (auto checked = check_message(data); !checked) return pending->tell(checked);
+  if (auto checked = check_message(data); !checked) return pending->complete(checked);
   send_within(pending, longest, [this, data] {
     return bridge_ ? add_to_custom_queue(data)
                    : machine().try_broadcast(loop_->loop().now(), as_bytes(data));
@@ -362,7 +363,7 @@ void NodeCore::broadcast_within(const PendingPointer<void>& pending, const std::
 
 void NodeCore::send_within(const PendingPointer<void>& pending, Duration longest,
                            CapacityQueue::Attempt attempt) {
-  if (loop_ == nullptr) return pending->tell(stopped());
+  if (loop_ == nullptr) return pending->complete(stopped());
   const bool retrying = waiting_sends_ != nullptr;
   if (!retrying) waiting_sends_ = std::make_unique<CapacityQueue>();
   waiting_sends_->add(pending, loop_->loop().now() + bounded(longest), std::move(attempt));
@@ -406,7 +407,7 @@ void NodeCore::ping_at(const PendingPointer<Duration>& pending, const std::strin
 void NodeCore::add_key(const PendingPointer<void>& pending,
                        const std::shared_ptr<const Secret>& key) {
   if (loop_ != nullptr && machine().live_members() > 1 && session_->keys().first_cuts_off()) {
-    return pending->tell(
+    return pending->complete(
         Error{Errc::invalid_config, "key",
               "the cluster is not encrypted, so a single member with a key would be "
               "cut off: see \"Encrypting a running cluster\" in docs/operating.md"});
@@ -416,27 +417,27 @@ void NodeCore::add_key(const PendingPointer<void>& pending,
 
 void NodeCore::change_keys(const PendingPointer<void>& pending, KeyChange change,
                            const std::shared_ptr<const Secret>& key) {
-  if (loop_ == nullptr) return pending->tell(stopped());
+  if (loop_ == nullptr) return pending->complete(stopped());
   auto changed = (session_->keys().*change)(key->bytes());
   if (changed && layer_) return layer_->store_keys(pending);
-  pending->tell(std::move(changed));
+  pending->complete(std::move(changed));
 }
 
 void NodeCore::list_keys(const PendingPointer<std::vector<Key>>& pending) {
-  if (loop_ == nullptr) return pending->tell(stopped());
-  pending->tell(session_->keys().list());
+  if (loop_ == nullptr) return pending->complete(stopped());
+  pending->complete(session_->keys().list());
 }
 
 void NodeCore::next_event(const PendingPointer<Event>& pending) {
-  if (loop_ == nullptr) return pending->tell(stopped());
+  if (loop_ == nullptr) return pending->complete(stopped());
   if (handled_)
-    return pending->tell(Error{Errc::unsupported, {}, "events are delivered to a handler"});
+    return pending->complete(Error{Errc::unsupported, {}, "events are delivered to a handler"});
   events_->async_pop(pending);
 }
 
 void NodeCore::wait_until(const PendingPointer<Members>& pending,
                           const std::function<bool(const Members&)>& holds) {
-  if (loop_ == nullptr) return pending->tell(stopped());
+  if (loop_ == nullptr) return pending->complete(stopped());
   Watch watch{pending, holds};
   if (!watch.told(members_.current())) watches_.push_back(std::move(watch));
 }
@@ -444,7 +445,7 @@ void NodeCore::wait_until(const PendingPointer<Members>& pending,
 bool NodeCore::Watch::told(const Members& members) const {
   if (pending->over()) return true;
   if (!holds(members)) return false;
-  pending->tell(members);
+  pending->complete(members);
   return true;
 }
 
@@ -508,10 +509,10 @@ void NodeCore::call_in(Duration span, std::function<void()> what) {
 }
 
 void NodeCore::set_seeds(const PendingPointer<void>& pending, const std::vector<Seed>& seeds) {
-  if (loop_ == nullptr) return pending->tell(stopped());
+  if (loop_ == nullptr) return pending->complete(stopped());
   sources_.replace(seeds);
   const auto wrong = std::ranges::find_if(seeds, [](const Seed& seed) { return !seed.place; });
-  pending->tell(wrong == seeds.end() ? Result<void>{} : wrong->place.error());
+  pending->complete(wrong == seeds.end() ? Result<void>{} : wrong->place.error());
 }
 
 void NodeCore::tell_seeds(std::vector<Endpoint> all) {

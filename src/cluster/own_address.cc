@@ -32,7 +32,7 @@ void OwnAddress::begin(Loop& loop, Uses uses) {
   uses_ = std::move(uses);
   settled_.emplace(loop, [this](TimePoint) {
     watch();  // first, so that no change is missed
-    look();
+    choose_again();
   });
   watch();
 }
@@ -49,14 +49,14 @@ void OwnAddress::on_seed(const Endpoint& seed) {
   const bool known = std::ranges::find(seeds_, seed) != seeds_.end();
   if (loop_ == nullptr || known || seeds_.size() >= limits::seeds_tried_max) return;
   seeds_.push_back(seed);
-  look();
+  choose_again();
 }
 
 void OwnAddress::on_seeds(std::span<const Endpoint> all) {
   all = all.first(std::min(all.size(), limits::seeds_tried_max));
   if (loop_ == nullptr || all.empty() || std::ranges::equal(all, seeds_)) return;
   seeds_.assign(all.begin(), all.end());
-  look();
+  choose_again();
 }
 
 // --- Reacting to network changes
@@ -78,7 +78,7 @@ void OwnAddress::unwatch() {
   watch_ = {};
 }
 
-void OwnAddress::look() {
+void OwnAddress::choose_again() {
   again_at_ = loop_->now() + recheck_interval;
   Choice found = find();
   if (!found.fits) {  // keep the advertised address if there is no better one

@@ -73,7 +73,7 @@ class OwnAddress {
   void on_failures(TimePoint now, std::uint64_t times) {
     if (times == failures_) return;
     failures_ = times;
-    if (loop_ != nullptr && !watch_ && now >= again_at_) look();
+    if (loop_ != nullptr && !watch_ && now >= again_at_) choose_again();
   }
 
  private:
@@ -89,7 +89,7 @@ class OwnAddress {
   [[nodiscard]] bool fits(const std::optional<Endpoint>& address) const;
   void watch();
   void unwatch();
-  void look();
+  void choose_again();
 
   NetworkQueries network_;
   std::vector<Prefix> allowed_;

@@ -66,7 +66,7 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
   Pending(const Pending&) = delete;
   Pending& operator=(const Pending&) = delete;
 
-  void tell(Result<T> result) {
+  void complete(Result<T> result) {
     complete_if([&] { return std::optional{std::move(result)}; });
   }
   // Calls make() under the lock unless the command is already complete. Returns false if make() has

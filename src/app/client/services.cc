@@ -25,7 +25,7 @@ std::string instances_text(const Report& report) {
   return rows.empty() ? "" : columns(std::move(rows));
 }
 
-int fail_if_blind(const Report& report) {
+int fail_if_isolated(const Report& report) {
   if (report.at("blind") != true) return 0;
   return fail("This agent is isolated, so the list may be wrong; query another agent");
 }
@@ -41,7 +41,7 @@ int run_services(Invocation& invocation) {
   if (invocation.arguments().size() > 1)
     return invocation.usage_error("At most one service name may be given, after the options");
   if (!invocation.arguments().empty()) request.name = invocation.arguments().front();
-  return show_report(invocation, format, request, instances_text, fail_if_blind);
+  return show_report(invocation, format, request, instances_text, fail_if_isolated);
 }
 
 }  // namespace gossipod::app::client

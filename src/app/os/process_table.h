@@ -1,4 +1,4 @@
-// What /proc tells about processes that need not be our children.
+// Reads from /proc the status of processes that need not be our children.
 #pragma once
 
 #include <sys/resource.h>

@@ -125,7 +125,7 @@ Process::Exit UnitRelay::await_exit(std::unique_ptr<Process>& first) {
   }
 }
 
-// For a main process that was not our child. Returns nullopt if it was not told to end after all.
+// For a main process that was not our child. Returns nullopt if it was never asked to stop.
 std::optional<Process::Exit> UnitRelay::presumed_exit() {
   if (ending_ == 0) return Process::Exit{.number = 1};
   if (aborted_) return Process::Exit{.signalled = true, .number = SIGABRT};

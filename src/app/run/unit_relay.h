@@ -62,7 +62,7 @@ class UnitRelay {
   std::atomic<pid_t> candidate_ = 0;
   std::atomic<bool> stopping_ = false;
   std::atomic<bool> aborted_ = false;
-  // The main process once it has been told to end. No predecessor may stand in for it.
+  // The main process once it has been asked to stop. No predecessor may stand in for it.
   std::atomic<pid_t> ending_ = 0;
   ManagerSignal last_signal_;
   std::optional<LocalInbox> inbox_;

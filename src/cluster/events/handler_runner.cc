@@ -61,7 +61,7 @@ void BasicHandlerRunner<Handler, Queue>::run() {
     scheduled_ = false;
     idle_.notify_all();
   }
-  // Also for what came between the last look into the queue and the end of this task.
+  // Events may have arrived since this task last checked the queue.
   if (queue_->size() > 0) wake();
 }
 

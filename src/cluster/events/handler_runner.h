@@ -41,7 +41,7 @@ void call_handler(serf::Handler& handler, Serf* node) noexcept;
 template <class Handler, class Queue>
 class BasicHandlerRunner : public std::enable_shared_from_this<BasicHandlerRunner<Handler, Queue>> {
  public:
-  // `on_failure` is told, on the thread of the handler, what a handler threw.
+  // `on_failure` receives the text of a handler's exception, on the handler's thread.
   BasicHandlerRunner(std::shared_ptr<Handler> handler, std::shared_ptr<Queue> queue,
                      Executor executor, std::function<void(std::string)> on_failure);
 

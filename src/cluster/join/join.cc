@@ -50,11 +50,11 @@ Join::Join(std::vector<Seed> seeds, const JoinOptions& options, Done done)
     }
   }
   if (at_once_ == 0) {
-    tell(Error{Errc::invalid_config, "at_once", "must be greater than zero"});
+    complete(Error{Errc::invalid_config, "at_once", "must be greater than zero"});
   } else if (rows_.empty()) {
-    tell(Error{Errc::invalid_address, "seeds", "at least one is required"});
+    complete(Error{Errc::invalid_address, "seeds", "at least one is required"});
   } else if (waiting_.empty()) {
-    tell(all_errors(Errc::invalid_address));
+    complete(all_errors(Errc::invalid_address));
   }
 }
 

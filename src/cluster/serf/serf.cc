@@ -159,11 +159,11 @@ class Serf::Impl {
     node_.impl_->begin(
         pending, cancel, [pending, core = core_, command = std::move(command)](cluster::NodeCore&) {
           const auto held =
-              finally(pending, [](auto& over) { over.tell(cluster::NodeCore::stopped()); });
+              finally(pending, [](auto& over) { over.complete(cluster::NodeCore::stopped()); });
           if (serf::Machine* const machine = core->command()) {
             command(*machine, [held, owner = core.get()](Result<T> outcome) {
               owner->when_sent([held, outcome = std::move(outcome)]() mutable {
-                held->tell(std::move(outcome));
+                held->complete(std::move(outcome));
               });
             });
           }

@@ -117,10 +117,10 @@ void SerfCore::post(std::function<void()> task) {
 // --- Commands that arrive through Serf::node()
 
 serf::Done SerfCore::completion(const PendingPointer<void>& pending) {
-  const PendingPointer<void> held{pending.get(),
-                                  [pending](const auto*) { pending->tell(NodeCore::stopped()); }};
+  const PendingPointer<void> held{
+      pending.get(), [pending](const auto*) { pending->complete(NodeCore::stopped()); }};
   return [this, held](const Result<void>& outcome) {
-    when_sent([held, outcome] { held->tell(outcome); });
+    when_sent([held, outcome] { held->complete(outcome); });
   };
 }
 
@@ -143,7 +143,7 @@ void SerfCore::leave(const PendingPointer<void>& pending, bool for_restart) {
 
 void SerfCore::remove(const PendingPointer<void>& pending, const std::string& member) {
   if (command()->roster().find(member) == nullptr) {
-    return pending->tell(Error{Errc::unknown_member, member, "no member has that name"});
+    return pending->complete(Error{Errc::unknown_member, member, "no member has that name"});
   }
   machine_->force_leave(member, false, completion(pending));
 }

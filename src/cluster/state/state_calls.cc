@@ -10,14 +10,15 @@
 namespace gossipod::cluster {
 
 void NodeCore::update_state(const PendingPointer<Stamp>& pending, const StateBatch& batch) {
-  if (loop_ == nullptr) return pending->tell(stopped());
+  if (loop_ == nullptr) return pending->complete(stopped());
   state_writes_.emplace_back(pending, machine().update_state(loop_->loop().now(), batch));
   publish_states();
   touch();
 }
 
 void NodeCore::complete_state_writes() {
-  for (auto& [pending, stamp] : std::exchange(state_writes_, {})) pending->tell(std::move(stamp));
+  for (auto& [pending, stamp] : std::exchange(state_writes_, {}))
+    pending->complete(std::move(stamp));
 }
 
 void NodeCore::publish_states() {

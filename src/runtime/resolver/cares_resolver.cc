@@ -44,7 +44,7 @@ class HostResolver final : public Resolver {
   HostResolver(Loop& loop, const Question& question, Done done)
       : loop_{loop},
         question_{question},
-        telling_{std::move(done)},
+        completion_{std::move(done)},
         channel_{loop, question, [this] { settle(); }} {
     if (find_in_hosts_file() || !open("b")) return;
     ask(AF_INET);
@@ -114,12 +114,12 @@ class HostResolver final : public Resolver {
 
   void finish(Answer answer) {
     channel_.close();
-    if (!telling_.told()) telling_.tell_soon(loop_, std::move(answer));
+    if (!completion_.told()) completion_.tell_soon(loop_, std::move(answer));
   }
 
   Loop& loop_;
   const Question question_;
-  Telling telling_;
+  Telling completion_;
   int pending_ = 0;
   AddressList addresses_;
   std::optional<int> status_;  // the error to report

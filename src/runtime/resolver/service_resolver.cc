@@ -27,7 +27,7 @@ class ServiceResolver final : public Resolver {
       : loop_{loop},
         question_{question},
         deadline_{loop.now() + question.timeout},
-        telling_{std::move(done)},
+        completion_{std::move(done)},
         alarm_{loop, [this](TimePoint) { finish(); }},
         query_{[this](int status, const auto& records) { take(status, records); }},
         channel_{loop, question, [this] { settle(); }} {
@@ -84,7 +84,7 @@ class ServiceResolver final : public Resolver {
   }
 
   void add(const Answer& found) {
-    if (telling_.told()) return;
+    if (completion_.told()) return;
     if (found) {
       for (const Endpoint& endpoint : *found) addresses_.add(endpoint);
       if (alarm_.at() == never) alarm_.set(loop_.now() + others_timeout);
@@ -96,15 +96,15 @@ class ServiceResolver final : public Resolver {
 
   void finish() {
     alarm_.set(never);
-    if (telling_.told()) return;
-    telling_.tell_soon(
+    if (completion_.told()) return;
+    completion_.tell_soon(
         loop_, addresses_.empty() ? Answer{*error_} : Answer{addresses_.take(question_.v4_first)});
   }
 
   Loop& loop_;
   const Question question_;
   const TimePoint deadline_;
-  Telling telling_;
+  Telling completion_;
   Alarm alarm_;  // set when the first host resolves
   bool answered_ = false;
   std::vector<SrvRecord> targets_;

@@ -22,7 +22,7 @@ struct ClockReading {
 };
 
 // Reads both clocks at one instant. If the thread was interrupted between them, waiting datagrams
-// would look younger by that time, so the reading is repeated.
+// would appear younger by that time, so the reading is repeated.
 template <class ReadWall, class ReadNow>
 [[nodiscard]] ClockReading read_together(ReadWall read_wall, ReadNow read_now) {
   constexpr Duration gap_max = std::chrono::microseconds{100};

@@ -21,8 +21,8 @@ TEST(Pending, CompletesOnce) {
       [&](const Result<int>& result) { reported.push_back(*result); });
   EXPECT_FALSE(pending->complete_if([]() -> std::optional<Result<int>> { return std::nullopt; }));
   EXPECT_FALSE(pending->over());
-  pending->tell(1);
-  pending->tell(2);
+  pending->complete(1);
+  pending->complete(2);
   pending->give_up(Errc::cancelled);
   EXPECT_EQ(reported, std::vector<int>{1});
   EXPECT_FALSE(pending->given_up());
@@ -45,13 +45,13 @@ TEST(Pending, IsCancelledByAToken) {
 TEST(Pending, WaitsInVirtualTime) {
   VirtualLoop loop{VirtualOptions{}};
   const auto answered = std::make_shared<Pending<int>>();
-  loop.post([&] { answered->tell(7); });
+  loop.post([&] { answered->complete(7); });
   EXPECT_EQ(*answered->wait(loop, 1h), 7);
   const TimePoint before = loop.now();
   const auto late = std::make_shared<Pending<int>>();
   EXPECT_EQ(late->wait(loop, 1h).error().code, Errc::timed_out);
   EXPECT_EQ(loop.now() - before, 1h);
-  late->tell(7);  // ignored
+  late->complete(7);  // ignored
 }
 
 }  // namespace

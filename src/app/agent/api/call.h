@@ -35,7 +35,7 @@ struct Call {
 };
 
 [[nodiscard]] http::Response problem_of(const Error& error);
-[[nodiscard]] http::Response blind_problem();
+[[nodiscard]] http::Response isolated_problem();
 // Passes each query parameter that has a value to `take`, which returns "" or a description of the
 // valid values. In that case, sends an error response and returns false.
 using TakeParameter = std::function<std::string(const std::string& name, const std::string& value)>;

@@ -54,7 +54,7 @@ void add_discovery(PrometheusWriter& writer, const Context& context, const Resou
   writer.sample(context.delays.http, {{"to", "http"}});
   writer.family("gossipod_blind", MetricType::gauge,
                 "1 while this agent expects peers but can reach none");
-  writer.sample(context.directory.blind() ? 1U : 0U);
+  writer.sample(context.directory.isolated() ? 1U : 0U);
   writer.family("gossipod_http_requests", MetricType::counter, "HTTP requests answered");
   for (const auto& [key, count] : resources.requests)
     writer.sample(count, {{"route", key.first}, {"code", std::to_string(key.second)}});
@@ -155,7 +155,7 @@ void get_ready(const Call& call) {
                 {loop_check(call),
                  {"leaving", !context.leaving, "leaving"},
                  {"name", !view.name_in_use, "name in use at another address"},
-                 {"blind", !view.blind, "blind"},
+                 {"blind", !view.isolated, "blind"},
                  {"joined", view.joined, "joining"},
                  {"members", std::cmp_greater_equal(live, wanted),
                   fmt::format("members {} of {}", live, wanted)}});

@@ -93,7 +93,7 @@ bool read_query(const Call& call, const TakeParameter& take) {
   });
 }
 
-http::Response blind_problem() {
+http::Response isolated_problem() {
   return http::problem(503, "blind", "this agent is isolated; query another agent");
 }
 
@@ -108,7 +108,7 @@ void get_self(const Call& call) {
   json["body"] = stats.body;
   json["health_score"] = stats.health_score;
   json["isolated"] = stats.isolated != 0;
-  json["blind"] = context.directory.blind();
+  json["blind"] = context.directory.isolated();
   json["leaving"] = context.leaving.load();
   json["label"] = context.config.label;
   json["encrypted"] = !context.config.keys.empty();
@@ -150,11 +150,11 @@ void get_members(const Call& call) {
         .append(json_line(member_json(at->second, call.context.monitor)));
     last = at->first;
   }
-  if (count == 0 && call.context.directory.blind()) return call.reply(blind_problem());
+  if (count == 0 && call.context.directory.isolated()) return call.reply(isolated_problem());
   Json rest;
   rest["next"] = next;
   rest["event"] = call.resources.events.last_id();
-  rest["blind"] = call.context.directory.blind();
+  rest["blind"] = call.context.directory.isolated();
   call.reply({200, "application/json",
               fmt::format(R"({{"members":[{}],{})", list, json_line(rest).substr(1))});
 }
@@ -181,7 +181,7 @@ void get_events(const Call& call) {
 void get_targets(const Call& call) {
   const auto parameters = parameters_of(call);
   if (!parameters) return;
-  if (call.context.directory.blind()) return call.reply(blind_problem());
+  if (call.context.directory.isolated()) return call.reply(isolated_problem());
   const Directory& directory = call.context.directory;
   const RoleTags role = call.context.catalog.role_tags();
   Targets found = parameters->services.empty() && parameters->service_tags.empty()

@@ -49,10 +49,10 @@ void get_services(const Call& call) {
     return select_services(selection, name, value);
   });
   if (!valid) return;
-  const bool blind = call.context.directory.blind();
+  const bool isolated = call.context.directory.isolated();
   ServicePage page =
-      service_page(call.context.catalog, selection, call.resources.events.last_id(), blind);
-  if (page.empty && blind) return call.reply(blind_problem());
+      service_page(call.context.catalog, selection, call.resources.events.last_id(), isolated);
+  if (page.empty && isolated) return call.reply(isolated_problem());
   call.reply({200, "application/json", std::move(page.json)});
 }
 

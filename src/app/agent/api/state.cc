@@ -76,7 +76,7 @@ void get_states(const Call& call) {
     maps.push_back(state_summary_json(member, summary_of(state)));
   Json json;
   json["maps"] = std::move(maps);
-  json["blind"] = call.context.directory.blind();
+  json["blind"] = call.context.directory.isolated();
   call.reply(http::json_response(json));
 }
 

@@ -63,7 +63,7 @@ class Directory {
   [[nodiscard]] std::uint64_t served_epoch() const { return served_epoch_; }
 
   [[nodiscard]] const View& view() const { return view_; }
-  [[nodiscard]] bool blind() const { return view_.blind; }
+  [[nodiscard]] bool isolated() const { return view_.isolated; }
   void set_view(const View& view) { view_ = view; }
 
  private:

@@ -102,11 +102,11 @@ void Dispatcher::publish(ServiceFeed::Changes changes, EventLog::Time happened) 
 }
 
 void Dispatcher::on_view(const View& view) {
-  const bool was_blind = context_.directory.blind();
+  const bool was_isolated = context_.directory.isolated();
   context_.directory.set_view(view);
   feed_.on_view(view);
   if (listeners_.view) context_.on_agent([&listener = listeners_.view, view] { listener(view); });
-  if (view.blind && !was_blind && context_.directory.members().size() > 1 &&
+  if (view.isolated && !was_isolated && context_.directory.members().size() > 1 &&
       !first_interface(context_.settings).empty())
     context_.warn("agent: No peer is reachable; service discovery returns errors until one is");
   target_file_.on_change();

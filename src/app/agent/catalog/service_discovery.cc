@@ -64,7 +64,7 @@ struct ServiceDiscovery::State final : EventHandler {
   void on_event(const Event& event) override { services->dispatcher.on_event(event, event_time); }
   void post(std::function<void()> call) { asio::post(io, std::move(call)); }
 
-  // Tells the event streams how many user events did not reach them.
+  // Reports to the event streams how many user events did not reach them.
   void report_missed() {
     Event notice;
     notice.kind = Event::Kind::missed;
@@ -195,7 +195,7 @@ void ServiceDiscovery::services(const std::string& name, bool all,
   if (!name.empty()) selection.names.push_back(name);
   state_->post([&s = *state_, selection, done] {
     done(service_page(s.context->catalog, selection, s.services->events.last_id(),
-                      s.context->directory.blind())
+                      s.context->directory.isolated())
              .json);
   });
 }

@@ -23,7 +23,7 @@ void ServiceFeed::add(const Changes& changes, Time happened) {
 }
 
 void ServiceFeed::on_view(const View& view) {
-  if (std::exchange(view_, view).blind && !view.blind) await_returns();
+  if (std::exchange(view_, view).isolated && !view.isolated) await_returns();
   release();
 }
 

@@ -20,7 +20,7 @@ class ServiceFeed {
   using Time = std::chrono::steady_clock::time_point;
   using Sink = std::function<void(Changes, Time happened)>;
 
-  // The first member that responds ends the blind state. The others have `return_time` to follow
+  // The first member that responds ends the isolation. The others have `return_time` to follow
   // before their instances are reported as removed.
   ServiceFeed(asio::io_context& io, Duration return_time, Sink sink)
       : return_time_{return_time}, sink_{std::move(sink)}, timer_{io} {}
@@ -29,7 +29,7 @@ class ServiceFeed {
   void on_view(const View& view);
 
  private:
-  [[nodiscard]] bool holds() const { return view_.blind || view_.in_doubt; }
+  [[nodiscard]] bool holds() const { return view_.isolated || view_.in_doubt; }
   void await_returns();
   void release();
 

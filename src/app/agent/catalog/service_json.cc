@@ -72,7 +72,7 @@ std::optional<ServiceCursor> ServiceCursor::parse(std::string_view text) {
 }
 
 ServicePage service_page(const ServiceCatalog& catalog, const ServiceSelection& selection,
-                         const std::string& event, bool blind) {
+                         const std::string& event, bool isolated) {
   std::string text = R"({"services":[)";
   std::size_t count = 0;
   const ServiceCatalog::Instance* last = nullptr;
@@ -88,7 +88,7 @@ ServicePage service_page(const ServiceCatalog& catalog, const ServiceSelection& 
     return true;
   });
   rest["event"] = event;
-  rest["blind"] = blind;
+  rest["blind"] = isolated;
   text.append("],").append(json_line(rest).substr(1));
   return {std::move(text), count == 0};
 }

@@ -40,7 +40,7 @@ struct ServicePage {
 // `event` is the id of the last event that the page reflects.
 [[nodiscard]] ServicePage service_page(const ServiceCatalog& catalog,
                                        const ServiceSelection& selection, const std::string& event,
-                                       bool blind);
+                                       bool isolated);
 [[nodiscard]] Json service_event_json(const ServiceChange& change);
 
 }  // namespace gossipod::app::agent

@@ -27,7 +27,7 @@ Result<void> TargetFile::check(const Settings& settings) {
   return {};
 }
 
-// Waits before writing, so that a mass failure makes the agent blind before the file changes.
+// Waits before writing, so that a mass failure counts as isolation before the file changes.
 void TargetFile::on_change() {
   if (context_.settings.sd_file.empty()) return;
   changed_ = true;
@@ -37,7 +37,7 @@ void TargetFile::on_change() {
 void TargetFile::write() {
   changed_ = busy_ = false;
   const View& view = context_.directory.view();
-  if (view.blind || view.in_doubt || context_.leaving) return;
+  if (view.isolated || view.in_doubt || context_.leaving) return;
   const auto port = static_cast<std::uint16_t>(context_.settings.sd_port);
   std::string json = targets(context_.directory, context_.catalog.role_tags(), {}, port).json;
   const std::size_t hash = std::hash<std::string>{}(json);

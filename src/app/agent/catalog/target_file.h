@@ -1,5 +1,5 @@
 // TargetFile: maintains sd_file. The file is replaced atomically, at most once a second, and never
-// while the agent is blind or leaving. It is not removed at exit.
+// while the agent is isolated or leaving. It is not removed at exit.
 #pragma once
 
 #include <asio/steady_timer.hpp>

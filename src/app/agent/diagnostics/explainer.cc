@@ -45,7 +45,7 @@ Result<Json> Explainer::report(const std::string& name, PortState port,
   const std::vector<Step> history = context_.recorder.history(name);
   std::string text =
       explanation(*member, history, context_.monitor.find(name).value_or(MemberStats{}), port);
-  if (context_.directory.blind())
+  if (context_.directory.isolated())
     text += " This agent is isolated, so its view of the cluster is unreliable.";
   Json json = member_json(*member, context_.monitor);
   // The incarnation increases without an event if this agent never received the suspicion.

@@ -32,7 +32,7 @@ void add_service_names(const Service& service, HostPort entry,
   for (const std::string& tag : service.tags) tags.insert(lower_case(tag));
   add(service.name + ".service", entry);
   add_rfc2782("tcp");
-  // Consul's users tell the TCP and UDP ports of one service apart with these tags.
+  // Consul's users distinguish the TCP and UDP ports of one service with these tags.
   if (tags.contains("udp") || !tags.contains("tcp")) add_rfc2782("udp");
   entry.by_tag = true;
   for (const std::string& tag : tags) {

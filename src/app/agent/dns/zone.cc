@@ -206,7 +206,7 @@ Rcode Zone::answer(const Query& query, const Endpoint& local, Response& response
       name || relative_name(query.name, "in-addr.arpa") || relative_name(query.name, "ip6.arpa");
   const bool transfer = query.type == DnsType::axfr || query.type == DnsType::ixfr;
   if (!in_zone || !query.internet || transfer) return Rcode::refused;
-  if (directory_.blind()) return Rcode::servfail;
+  if (directory_.isolated()) return Rcode::servfail;
   index_.update(directory_);
   Lookup lookup{*this, query, response};
   return name ? lookup.resolve(std::string{*name}, local) : lookup.reverse();

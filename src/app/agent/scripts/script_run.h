@@ -1,7 +1,7 @@
 // ScriptRun: one execution of an event handler, with its input, output and time limit.
 //
 // Output may follow the shell's exit, for example from `exec > >(tee log)`. A daemon that the
-// script started looks the same but never closes the pipe, so the wait for the rest is bounded.
+// script started is similar but never closes the pipe, so the wait for the rest is bounded.
 //
 // Threads: the io_context's. Create it with make_shared. The destructor kills a running script.
 #pragma once

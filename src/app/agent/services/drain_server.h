@@ -1,4 +1,4 @@
-// DrainServer: tells tied members what is drained of their services.
+// DrainServer: reports to tied members which of their services are drained.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once

@@ -16,7 +16,7 @@ namespace gossipod::app::agent {
 
 class MaintenanceFile {
  public:
-  // `port` is the configured gossip port. It tells apart agents that have the same name.
+  // `port` is the configured gossip port. It distinguishes agents that have the same name.
   MaintenanceFile(const Settings& settings, std::uint16_t port);
 
   // A missing or empty file has no drains.

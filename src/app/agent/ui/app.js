@@ -43,7 +43,7 @@ export class Page {
       },
       event: (event) => {
         this.events.add(event);
-        // Service events are held while the agent is blind.
+        // Service events are held while the agent is isolated.
         if (event.member || /^(service|reap)$/.test(event.kind)) this.services.reloader.stale = true;
         const own = event.node === this.cluster.self?.name;
         if (own && /^(service|update)$/.test(event.kind)) this.checks.reloader.stale = true;

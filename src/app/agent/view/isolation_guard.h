@@ -1,4 +1,4 @@
-// IsolationGuard: the rule by which ViewStatus derives the blind state from the numbers of hosts.
+// IsolationGuard: the rule by which ViewStatus derives the isolation from the numbers of hosts.
 #pragma once
 
 #include <gossipod/time.h>
@@ -55,7 +55,7 @@ class IsolationGuard {
     if (alive_ > 0) until_.reset();
   }
 
-  // When the blind state expires, or nullopt if the agent is not blind.
+  // When the isolation expires, or nullopt if the agent is not isolated.
   [[nodiscard]] std::optional<Time> until(Time now) const {
     return until_ > now ? until_ : std::nullopt;
   }

@@ -10,10 +10,10 @@ struct View {
   bool joined = false;
   bool name_in_use = false;  // at another address
   // It expects other hosts but reaches none. Clients then get errors, because they keep their last
-  // list on an error but accept an empty one.
-  bool blind = false;
+  // list on an error but accept an empty one. The released interfaces call this "blind".
+  bool isolated = false;
   bool alone = false;     // the same, but also after blind_max
-  bool in_doubt = false;  // it is finding out whether it is blind
+  bool in_doubt = false;  // it is finding out whether it is isolated
 
   friend bool operator==(const View&, const View&) = default;
 };

@@ -68,7 +68,7 @@ void ViewStatus::on_member(const Event& event) {
   if (member.name == config_.name) return update();
   if (hosts_.is_local(member.endpoint, member.metadata)) {
     if (seeds_are_local_) awaits_seed_ = false;
-    // A tied member may have an address of its own, which looked like another host.
+    // A tied member may have an address of its own, which was counted as another host.
     std::erase(snapshot_hosts_, member.endpoint);
   } else if ((is_dead || event.kind == Event::Kind::suspect) && !last_was_announced_ &&
              hosts_.has_local_peers() && guard_.has_enough_peers()) {
@@ -95,7 +95,7 @@ void ViewStatus::on_contact(bool cut_off) {
 
 void ViewStatus::update() {
   const auto now = std::chrono::steady_clock::now();
-  // A join adds many members at once. Stay blind until the events of all have arrived.
+  // A join adds many members at once. Stay isolated until the events of all have arrived.
   if (!guard_.until(now) || hosts_.live_members() + 1 >= node_.node().members().size()) {
     // At the start, the gossip of a local member may arrive before that member is known.
     const bool second_hand = starting_ || hosts_.has_local_peers();
@@ -109,17 +109,17 @@ void ViewStatus::update() {
   if (guard_.until(now) && !starting_ && hosts_.has_local_peers() && hosts_.lost_hosts() > 0)
     settled_at_ = now + config_.probing_interval;
   View view{.name_in_use = node_.name_in_use(),
-            .blind = guard_.until(now) || now < settled_at_,
+            .isolated = guard_.until(now) || now < settled_at_,
             .alone = guard_.misses_peers() || now < settled_at_,
             .in_doubt = contact_.state() == ContactTest::State::testing};
-  starting_ = starting_ && view.blind;
-  // After one attempt, the snapshot delays only the end of the blind state, so that a stopped
+  starting_ = starting_ && view.isolated;
+  // After one attempt, the snapshot delays only the end of the isolation, so that a stopped
   // cluster can be started one host at a time.
   const bool waits =
       starting_ && (awaits_seed_ || node_.rejoining() || node_.node().members().size() > 1);
   view.joined = !view.name_in_use && !in_start_join_ && !waits;
   // The node has no events for the progress of a join.
-  call_after(timer_, std::chrono::milliseconds{view.joined && !view.blind ? 2000 : 100},
+  call_after(timer_, std::chrono::milliseconds{view.joined && !view.isolated ? 2000 : 100},
              [this] { update(); });
   if (std::exchange(view_, view) != view) on_change_(view);
 }

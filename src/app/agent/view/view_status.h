@@ -1,7 +1,7 @@
 // ViewStatus: decides the View, for systemd, /readyz, DNS, handlers and all other interfaces.
 //
 // An agent with seeds or a snapshot waits for another host, for at most blind_max. After that it
-// is blind while it is cut off from all other hosts.
+// is isolated while it is cut off from all other hosts.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
@@ -46,11 +46,11 @@ class ViewStatus {
   asio::steady_timer timer_;
   std::optional<View> view_;
   std::vector<Endpoint> snapshot_hosts_;  // members of the snapshot on other hosts
-  IsolationGuard::Time settled_at_{};     // the blind state lasts at least until then
+  IsolationGuard::Time settled_at_{};     // the isolation lasts at least until then
   bool in_start_join_;
   bool awaits_seed_;
   bool seeds_are_local_ = true;
-  bool starting_ = true;  // the first blind period has not ended
+  bool starting_ = true;  // the first isolated period has not ended
   bool last_was_announced_ = false;
 };
 

@@ -110,7 +110,7 @@ TEST_F(DnsProtocol, QueriesAreCountedByTypeAndCode) {
   ask("ns");
   ask("x", DnsType::hinfo);
   send(std::string(12, '\0'));
-  directory.set_view({.blind = true});
+  directory.set_view({.isolated = true});
   ask("x", DnsType::srv);
   std::string counted;
   responder.counters().for_each([&](auto type, auto rcode, std::uint64_t count) {
