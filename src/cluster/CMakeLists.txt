@@ -5,10 +5,11 @@ gossipod_layer(cluster UNIT node
     $<$<BOOL:${GOSSIPOD_WITH_IO_URING}>:GOSSIPOD_WITH_IO_URING>
     $<$<BOOL:${GOSSIPOD_WITH_ASIO}>:GOSSIPOD_WITH_ASIO>
   SOURCES
-    async.cc gossipod.cc host.cc node_config.cc node_core.cc own_address.cc to_string.cc
+    async.cc commands.cc engine.cc gossipod.cc host.cc node_config.cc node_core.cc own_address.cc
+    publisher.cc to_string.cc
     events/handler_call.cc events/handler_runner.cc events/merge_waiting.cc events/serf_queue.cc
     events/waiting_event.cc
-    join/join.cc join/lookups.cc join/seed_sources.cc join/seeds.cc
+    join/addresses.cc join/join.cc join/lookups.cc join/seeds.cc
     loop/dispatcher.cc loop/loop_clock.cc loop/shared_loop.cc
     members/leader.cc members/members.cc members/members_builder.cc members/rendezvous.cc
     monitoring/member_monitor.cc monitoring/prometheus.cc

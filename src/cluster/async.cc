@@ -4,11 +4,10 @@
 #include <utility>
 
 #include "cluster/gossipod_impl.h"
-#include "cluster/join/join.h"
 
 namespace gossipod::inline v0 {
 
-using cluster::NodeCore;
+using cluster::Commands;
 
 void Async::join(const Gossipod& node, std::span<const std::string> seeds,
                  const JoinOptions& options, Done<JoinReport> done) {
@@ -21,96 +20,96 @@ void Async::join_within(const Gossipod& node, std::span<const std::string> seeds
 }
 
 void Async::leave(const Gossipod& node, std::stop_token cancel, Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::leave, false);
+  node.impl_->call(cancel, std::move(done), &Commands::leave, false);
 }
 
 void Async::send(const Gossipod& node, std::string_view member, std::string_view data,
                  std::stop_token cancel, Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::send, std::string{member}, std::string{data},
+  node.impl_->call(cancel, std::move(done), &Commands::send, std::string{member}, std::string{data},
                    false);
 }
 
 void Async::send_reliable(const Gossipod& node, std::string_view member, std::string_view data,
                           std::stop_token cancel, Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::send, std::string{member}, std::string{data},
+  node.impl_->call(cancel, std::move(done), &Commands::send, std::string{member}, std::string{data},
                    true);
 }
 
 void Async::broadcast(const Gossipod& node, std::string_view data, std::stop_token cancel,
                       Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::broadcast, std::string{data});
+  node.impl_->call(cancel, std::move(done), &Commands::broadcast, std::string{data});
 }
 
 void Async::broadcast_within(const Gossipod& node, std::string_view data, Duration longest,
                              const std::stop_token& cancel, Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::broadcast_within, std::string{data},
+  node.impl_->call(cancel, std::move(done), &Commands::broadcast_within, std::string{data},
                    longest);
 }
 
 void Async::set_metadata(const Gossipod& node, std::string_view metadata, std::stop_token cancel,
                          Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::set_metadata, std::string{metadata});
+  node.impl_->call(cancel, std::move(done), &Commands::set_metadata, std::string{metadata});
 }
 
 void Async::ping(const Gossipod& node, std::string_view member, std::stop_token cancel,
                  Done<Duration> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::ping, std::string{member});
+  node.impl_->call(cancel, std::move(done), &Commands::ping, std::string{member});
 }
 
 void Async::ping_at(const Gossipod& node, std::string_view member, const Endpoint& at,
                     std::stop_token cancel, Done<Duration> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::ping_at, std::string{member}, at);
+  node.impl_->call(cancel, std::move(done), &Commands::ping_at, std::string{member}, at);
 }
 
 void Async::probe(const Gossipod& node, std::string_view member, const std::stop_token& cancel,
                   Done<Duration> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::probe, std::string{member});
+  node.impl_->call(cancel, std::move(done), &Commands::probe, std::string{member});
 }
 
 void Async::next_event(const Gossipod& node, std::stop_token cancel, Done<Event> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::next_event);
+  node.impl_->call(cancel, std::move(done), &cluster::Publisher::next_event);
 }
 
 void Async::wait_until(const Gossipod& node, std::function<bool(const Members&)> holds,
                        std::stop_token cancel, Done<Members> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::wait_until, std::move(holds));
+  node.impl_->call(cancel, std::move(done), &cluster::Publisher::wait_until, std::move(holds));
 }
 
 void Async::fail(const Gossipod& node, std::string_view by, const std::stop_token& cancel,
                  Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::fail, std::string{by});
+  node.impl_->call(cancel, std::move(done), &Commands::fail, std::string{by});
 }
 
 void Async::remove(const Gossipod& node, std::string_view member, const std::stop_token& cancel,
                    Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::remove, std::string{member});
+  node.impl_->call(cancel, std::move(done), &Commands::remove, std::string{member});
 }
 
 void Async::send_to(const Gossipod& node, const Endpoint& to, std::string_view data,
                     const std::stop_token& cancel, Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::send_to, to, std::string{data});
+  node.impl_->call(cancel, std::move(done), &Commands::send_to, to, std::string{data});
 }
 
 void Async::add_key(const Gossipod& node, Bytes key, const std::stop_token& cancel,
                     Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::add_key,
+  node.impl_->call(cancel, std::move(done), &Commands::add_key,
                    std::make_shared<const Secret>(key));
 }
 
 void Async::use_key(const Gossipod& node, Bytes key, const std::stop_token& cancel,
                     Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::change_keys, &session::Keys::use,
+  node.impl_->call(cancel, std::move(done), &Commands::change_keys, &session::Keys::use,
                    std::make_shared<const Secret>(key));
 }
 
 void Async::remove_key(const Gossipod& node, Bytes key, const std::stop_token& cancel,
                        Done<void> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::change_keys, &session::Keys::remove,
+  node.impl_->call(cancel, std::move(done), &Commands::change_keys, &session::Keys::remove,
                    std::make_shared<const Secret>(key));
 }
 
 void Async::keys(const Gossipod& node, const std::stop_token& cancel, Done<Keys> done) {
-  node.impl_->call(cancel, std::move(done), &NodeCore::list_keys);
+  node.impl_->call(cancel, std::move(done), &Commands::list_keys);
 }
 
 }  // namespace gossipod::inline v0

@@ -8,11 +8,11 @@
 
 #include "base/secret.h"
 #include "cluster/gossipod_impl.h"
-#include "cluster/join/join.h"
 #include "cluster/node_config.h"
 
 namespace gossipod::inline v0 {
 
+using cluster::Commands;
 using cluster::NodeCore;
 using cluster::Pending;
 using cluster::SharedLoop;
@@ -155,7 +155,7 @@ Result<Members> Gossipod::wait_until(const std::function<bool(const Members&)>& 
     const auto changed = [seen = members.epoch()](const Members& now) {
       return now.epoch() != seen;
     };
-    auto next = impl->call(left.get(), &NodeCore::wait_until, changed);
+    auto next = impl->call(left.get(), &cluster::Publisher::wait_until, changed);
     if (!next && next.error().code == Errc::timed_out) {
       return Error{Errc::timed_out, {}, "timed out waiting for the membership condition"};
     }
@@ -196,13 +196,12 @@ std::shared_ptr<cluster::Join> Gossipod::Impl::begin_join(std::span<const std::s
                                                           std::optional<Duration> timeout,
                                                           bool replay) {
   auto join = std::make_shared<cluster::Join>(parse(seeds), options, std::move(done));
-  begin(join, options.cancel,
-        [join, replay, timeout](NodeCore& core) { core.join(join, replay, timeout); });
+  begin(join, options.cancel, bind(join, &Commands::join, replay, timeout));
   return join;
 }
 
 Result<void> Gossipod::set_seeds(std::span<const std::string> seeds) {
-  return impl_->call(Impl::answer_timeout, &NodeCore::set_seeds, impl_->parse(seeds));
+  return impl_->call(Impl::answer_timeout, &cluster::Addresses::set_seeds, impl_->parse(seeds));
 }
 
 std::vector<cluster::Seed> Gossipod::Impl::parse(std::span<const std::string> seeds) const {
@@ -215,50 +214,50 @@ std::vector<cluster::Seed> Gossipod::Impl::parse(std::span<const std::string> se
 }
 
 Result<void> Gossipod::leave(Duration longest) {
-  return impl_->call(longest, &NodeCore::leave, false);
+  return impl_->call(longest, &Commands::leave, false);
 }
 
 Result<void> Gossipod::fail(std::string_view by, Duration longest) {
-  return impl_->call(longest, &NodeCore::fail, std::string{by});
+  return impl_->call(longest, &Commands::fail, std::string{by});
 }
 
 Result<void> Gossipod::remove(std::string_view member) {
-  return impl_->call(Impl::answer_timeout, &NodeCore::remove, std::string{member});
+  return impl_->call(Impl::answer_timeout, &Commands::remove, std::string{member});
 }
 
 // --- Messages
 
 Result<void> Gossipod::send(std::string_view member, std::string_view data) {
-  return impl_->call(Impl::answer_timeout, &NodeCore::send, std::string{member}, std::string{data},
+  return impl_->call(Impl::answer_timeout, &Commands::send, std::string{member}, std::string{data},
                      false);
 }
 
 Result<void> Gossipod::send_reliable(std::string_view member, std::string_view data,
                                      Duration longest) {
-  return impl_->call(longest, &NodeCore::send, std::string{member}, std::string{data}, true);
+  return impl_->call(longest, &Commands::send, std::string{member}, std::string{data}, true);
 }
 
 Result<void> Gossipod::send_to(const Endpoint& to, std::string_view data) {
-  return impl_->call(Impl::answer_timeout, &NodeCore::send_to, to, std::string{data});
+  return impl_->call(Impl::answer_timeout, &Commands::send_to, to, std::string{data});
 }
 
 Result<void> Gossipod::broadcast(std::string_view data) {
-  return impl_->call(Impl::answer_timeout, &NodeCore::broadcast, std::string{data});
+  return impl_->call(Impl::answer_timeout, &Commands::broadcast, std::string{data});
 }
 
 Result<void> Gossipod::broadcast_within(std::string_view data, Duration longest) {
-  return impl_->call(cluster::bounded(longest) + Impl::answer_timeout, &NodeCore::broadcast_within,
+  return impl_->call(cluster::bounded(longest) + Impl::answer_timeout, &Commands::broadcast_within,
                      std::string{data}, longest);
 }
 
 std::size_t Gossipod::max_broadcast_bytes() const { return impl_->core().max_broadcast_bytes(); }
 
 Result<void> Gossipod::set_metadata(std::string_view metadata, Duration longest) {
-  return impl_->call(longest, &NodeCore::set_metadata, std::string{metadata});
+  return impl_->call(longest, &Commands::set_metadata, std::string{metadata});
 }
 
 Result<Duration> Gossipod::ping(std::string_view member) {
-  return impl_->call(Impl::answer_timeout, &NodeCore::ping, std::string{member});
+  return impl_->call(Impl::answer_timeout, &Commands::ping, std::string{member});
 }
 
 // --- Events
@@ -284,20 +283,20 @@ int Gossipod::event_descriptor() const {
 // --- Keys
 
 Result<void> Gossipod::add_key(Bytes key) {
-  return impl_->call(Impl::answer_timeout, &NodeCore::add_key, std::make_shared<const Secret>(key));
+  return impl_->call(Impl::answer_timeout, &Commands::add_key, std::make_shared<const Secret>(key));
 }
 Result<void> Gossipod::use_key(Bytes key) {
-  return impl_->call(Impl::answer_timeout, &NodeCore::change_keys, &session::Keys::use,
+  return impl_->call(Impl::answer_timeout, &Commands::change_keys, &session::Keys::use,
                      std::make_shared<const Secret>(key));
 }
 Result<void> Gossipod::remove_key(Bytes key) {
-  return impl_->call(Impl::answer_timeout, &NodeCore::change_keys, &session::Keys::remove,
+  return impl_->call(Impl::answer_timeout, &Commands::change_keys, &session::Keys::remove,
                      std::make_shared<const Secret>(key));
 }
 
 std::vector<std::vector<std::uint8_t>> Gossipod::keys() const {
-  auto list = impl_->call(Impl::answer_timeout, &NodeCore::list_keys);
-  return list ? *std::move(list) : std::vector<NodeCore::Key>{};
+  auto list = impl_->call(Impl::answer_timeout, &Commands::list_keys);
+  return list ? *std::move(list) : std::vector<Commands::Key>{};
 }
 
 }  // namespace gossipod::inline v0

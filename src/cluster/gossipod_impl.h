@@ -1,5 +1,5 @@
-// Gossipod::Impl: the face of one node. A command is a function of NodeCore's; call() runs it on
-// the loop's thread, and either waits for its outcome or has it told.
+// Gossipod::Impl: the face of one node. A command is a function of one of NodeCore's parts; call()
+// runs it on the loop's thread, and either waits for its outcome or has it told.
 #pragma once
 
 #include <gossipod/assert.h>
@@ -25,8 +25,8 @@ class Gossipod::Impl : public std::enable_shared_from_this<Impl> {
  public:
   // A command that can take no time worth naming still has to wait for its turn.
   static constexpr Duration answer_timeout = std::chrono::minutes{1};
-  template <class T, class... Parameters>
-  using Command = void (cluster::NodeCore::*)(const cluster::PendingPointer<T>&, Parameters...);
+  template <class Part, class T, class... Parameters>
+  using Command = void (Part::*)(const cluster::PendingPointer<T>&, Parameters...);
 
   // On Parts::loop, or on one of its own. `layer` may be null.
   static Result<Gossipod> start(const Config& config, const Parts& parts,
@@ -49,17 +49,18 @@ class Gossipod::Impl : public std::enable_shared_from_this<Impl> {
   }
 
   // Runs a command and waits for its outcome.
-  template <class T, class... Parameters, class... Arguments>
-  Result<T> call(Duration timeout, Command<T, Parameters...> command, Arguments... arguments) {
+  template <class Part, class T, class... Parameters, class... Arguments>
+  Result<T> call(Duration timeout, Command<Part, T, Parameters...> command,
+                 Arguments... arguments) {
     const auto self = shared_from_this();  // somebody may destroy the Gossipod meanwhile
     const auto pending = std::make_shared<cluster::Pending<T>>();
     begin(pending, {}, bind(pending, command, std::move(arguments)...));
     return wait(*pending, timeout);
   }
   // Runs a command and has its outcome told, unless it is cancelled before.
-  template <class T, class... Parameters, class... Arguments>
+  template <class Part, class T, class... Parameters, class... Arguments>
   void call(const std::stop_token& cancel, std::function<void(Result<T>)> done,
-            Command<T, Parameters...> command, Arguments... arguments) {
+            Command<Part, T, Parameters...> command, Arguments... arguments) {
     const auto pending = std::make_shared<cluster::Pending<T>>(std::move(done));
     begin(pending, cancel, bind(pending, command, std::move(arguments)...));
   }
@@ -103,12 +104,12 @@ class Gossipod::Impl : public std::enable_shared_from_this<Impl> {
   Impl(std::shared_ptr<cluster::SharedLoop> loop, std::shared_ptr<cluster::NodeCore> core,
        bool ends_loop)
       : loop_{std::move(loop)}, core_{std::move(core)}, ends_loop_{ends_loop} {}
-  template <class T, class... Parameters, class... Arguments>
-  static std::function<void(cluster::NodeCore&)> bind(const cluster::PendingPointer<T>& pending,
-                                                      Command<T, Parameters...> command,
+  template <class Pointer, class Part, class Function, class... Arguments>
+  static std::function<void(cluster::NodeCore&)> bind(const Pointer& pending,
+                                                      Function Part::*command,
                                                       Arguments... arguments) {
     return [pending, command, ... arguments = std::move(arguments)](cluster::NodeCore& core) {
-      (core.*command)(pending, arguments...);
+      (core.part<Part>().*command)(pending, arguments...);
     };
   }
   // Any thread, any time later: the node forgets those who no longer wait.

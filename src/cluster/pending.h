@@ -23,6 +23,8 @@
 
 namespace gossipod::cluster {
 
+[[nodiscard]] inline Error node_stopped() { return {Errc::stopped, {}, "the node has stopped"}; }
+
 // Clamps a timeout so that adding it to the current time cannot overflow.
 [[nodiscard]] inline Duration bounded(Duration timeout) {
   return std::clamp(timeout, Duration{0}, Duration{std::chrono::hours{24 * 365}});

@@ -5,8 +5,6 @@
 #include <string_view>
 #include <utility>
 
-#include "cluster/node_core.h"
-
 namespace gossipod::cluster {
 namespace {
 
@@ -87,40 +85,43 @@ void Join::Row::give_up(Errc code, std::string text) {
   error = Error{code, seed.address, std::move(text)};
 }
 
-void Join::start(NodeCore& core) {
-  for (const Row& row : rows_) core.remember(row.seed);
-  start_attempts(core);
+void Join::start(Engine& engine, Timers& timers, Addresses& addresses) {
+  engine_ = &engine;
+  timers_ = &timers;
+  addresses_ = &addresses;
+  for (const Row& row : rows_) addresses.add_seed(row.seed);
+  start_attempts();
 }
 
 // The callbacks keep this object alive, and run only while the node exists.
-void Join::start_attempts(NodeCore& core) {
+void Join::start_attempts() {
   if (starting_) return;  // re-entered by a synchronous result
   starting_ = true;
   while (!given_up() && !waiting_.empty() && running_ < at_once_) {
     const auto [index, where] = waiting_.front();
     waiting_.pop_front();
     ++running_;
-    where ? contact(core, index, *where) : look_up(core, index);
+    where ? contact(index, *where) : resolve(index);
   }
   starting_ = false;
 }
 
-void Join::contact(NodeCore& core, std::size_t index, const Endpoint& where) {
+void Join::contact(std::size_t index, const Endpoint& where) {
   const Seed& seed = rows_[index].seed;
-  if (core.is_own(where)) {
-    return on_result(core, index,
+  if (engine_->is_own(where)) {
+    return on_result(index,
                      Error{Errc::no_seed_answered, seed.address, "resolves only to this node"},
                      /*is_self=*/true);
   }
   // Once the seed has closed a connection, this attempt does not count towards `at_once`.
-  auto on_event = [this, self = shared_from_this(), &core, index,
+  auto on_event = [this, self = shared_from_this(), index,
                    closed = false](const swim::Event& event) mutable {
     if (event.kind != swim::Event::Kind::delayed) {
       if (closed) {
         --rows_[index].closed;
         ++running_;
       }
-      return on_result(core, index, event.error, event.reached_self);
+      return on_result(index, event.error, event.reached_self);
     }
     if (event.error->code == Errc::busy && !std::exchange(closed, true)) {
       ++rows_[index].closed;
@@ -130,26 +131,26 @@ void Join::contact(NodeCore& core, std::size_t index, const Endpoint& where) {
       rows_[index].delayed = event.error;
       return outcome_if_decided();
     });
-    start_attempts(core);
+    start_attempts();
   };
-  core.operate(std::move(on_event), &swim::Node::join, Peer{where, seed.name});
+  engine_->operate(std::move(on_event), &swim::Node::join, Peer{where, seed.name});
 }
 
-void Join::look_up(NodeCore& core, std::size_t index) {
+void Join::resolve(std::size_t index) {
   const auto self = shared_from_this();
-  const auto done = [this, self, &core, index](const Result<std::vector<Endpoint>>& found) {
-    if (!found) return on_result(core, index, found.error());
+  const auto done = [this, self, index](const Result<std::vector<Endpoint>>& found) {
+    if (!found) return on_result(index, found.error());
     // A name may resolve to the whole cluster, including this node.
     std::vector<Endpoint> others = *found;
-    std::erase_if(others, [&](const Endpoint& endpoint) { return core.is_own(endpoint); });
+    std::erase_if(others, [&](const Endpoint& endpoint) { return engine_->is_own(endpoint); });
     if (others.size() < found->size()) mark_self(index);
-    if (others.empty()) return contact(core, index, found->front());
+    if (others.empty()) return contact(index, found->front());
     for (const Endpoint& endpoint : others) waiting_.push_back({index, endpoint});
     rows_[index].attempts += others.size() - 1;  // the lookup counted as one
     --running_;
-    start_attempts(core);
+    start_attempts();
   };
-  core.look_up(
+  addresses_->resolve(
       *rows_[index].seed.place, [this, self] { return !given_up(); }, done);
 }
 
@@ -160,7 +161,7 @@ void Join::mark_self(std::size_t index) {
   });
 }
 
-void Join::on_result(NodeCore& core, std::size_t index, std::optional<Error> error, bool is_self) {
+void Join::on_result(std::size_t index, std::optional<Error> error, bool is_self) {
   --running_;
   if (error && error->code == Errc::stopped) give_up(Errc::stopped);
   const bool succeeded = !error;
@@ -169,8 +170,8 @@ void Join::on_result(NodeCore& core, std::size_t index, std::optional<Error> err
     rows_[index].settle(std::move(error), is_self);
     return outcome_if_decided();
   });
-  if (succeeded && !over) wait_for_others(core);
-  start_attempts(core);
+  if (succeeded && !over) wait_for_others();
+  start_attempts();
 }
 
 std::optional<Result<JoinReport>> Join::outcome_if_decided() {
@@ -187,8 +188,8 @@ Result<JoinReport> Join::outcome_so_far() {
 }
 
 // The node has joined, so silent seeds may delay the caller only by the grace period.
-void Join::wait_for_others(NodeCore& core) {
-  core.call_in(grace_, [this, self = shared_from_this(), seen = successes_] {
+void Join::wait_for_others() {
+  timers_->call_in(grace_, [this, self = shared_from_this(), seen = successes_] {
     if (seen != successes_) return;  // a later response restarted the grace period
     complete_if([&] { return std::optional{outcome_so_far()}; });
   });

@@ -17,18 +17,17 @@
 #include <string>
 #include <vector>
 
-#include "cluster/join/seeds.h"
+#include "cluster/join/addresses.h"
+#include "cluster/loop/timers.h"
 #include "cluster/pending.h"
 
 namespace gossipod::cluster {
-
-class NodeCore;
 
 class Join final : public Pending<JoinReport> {
  public:
   // Fails immediately if no seed is valid or options.at_once is 0.
   Join(std::vector<Seed> seeds, const JoinOptions& options, Done done = {});
-  void start(NodeCore& core);
+  void start(Engine& engine, Timers& timers, Addresses& addresses);
 
  private:
   struct Row {
@@ -50,23 +49,25 @@ class Join final : public Pending<JoinReport> {
     std::optional<Endpoint> where;
   };
 
-  void start_attempts(NodeCore& core);
-  void contact(NodeCore& core, std::size_t index, const Endpoint& where);
-  void look_up(NodeCore& core, std::size_t index);
-  void on_result(NodeCore& core, std::size_t index, std::optional<Error> error,
-                 bool is_self = false);
+  void start_attempts();
+  void contact(std::size_t index, const Endpoint& where);
+  void resolve(std::size_t index);
+  void on_result(std::size_t index, std::optional<Error> error, bool is_self = false);
   void mark_self(std::size_t index);
   [[nodiscard]] std::optional<Result<JoinReport>> outcome_if_decided();
   [[nodiscard]] Result<JoinReport> outcome_so_far();
   [[nodiscard]] Result<JoinReport> unfinished(Errc reason) override;
   [[nodiscard]] Result<JoinReport> outcome() const;
   [[nodiscard]] Error all_errors(Errc code) const;
-  void wait_for_others(NodeCore& core);
+  void wait_for_others();
 
   std::vector<Row> rows_;  // guarded by Pending's lock
   const std::size_t at_once_;
   const Duration grace_;
   // Event loop only.
+  Engine* engine_ = nullptr;
+  Timers* timers_ = nullptr;
+  Addresses* addresses_ = nullptr;
   std::deque<Attempt> waiting_;
   std::size_t running_ = 0;
   std::size_t successes_ = 0;

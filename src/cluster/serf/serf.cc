@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "cluster/gossipod_impl.h"
-#include "cluster/join/join.h"
 #include "cluster/serf/serf_core.h"
 
 namespace gossipod::inline v0 {
@@ -82,7 +81,7 @@ class Serf::Impl {
                           payload = std::string{payload},
                           coalesce] { return core->command()->event(name, payload, coalesce); };
     node_.impl_->begin(pending, cancel, [pending, longest, attempt](cluster::NodeCore& below) {
-      below.send_within(pending, longest, attempt);
+      below.part<cluster::Commands>().send_within(pending, longest, attempt);
     });
   }
   Result<void> event_within(std::string_view name, std::string_view payload, bool coalesce,
@@ -94,7 +93,7 @@ class Serf::Impl {
   }
 
   void leave_for_restart(const std::stop_token& cancel, Done<void> done) const {
-    node_.impl_->call(cancel, std::move(done), &cluster::NodeCore::leave, true);
+    node_.impl_->call(cancel, std::move(done), &cluster::Commands::leave, true);
   }
 
   // --- Commands
@@ -159,7 +158,7 @@ class Serf::Impl {
     node_.impl_->begin(
         pending, cancel, [pending, core = core_, command = std::move(command)](cluster::NodeCore&) {
           const auto held =
-              finally(pending, [](auto& over) { over.complete(cluster::NodeCore::stopped()); });
+              finally(pending, [](auto& over) { over.complete(cluster::node_stopped()); });
           if (serf::Machine* const machine = core->command()) {
             command(*machine, [held, owner = core.get()](Result<T> outcome) {
               owner->when_sent([held, outcome = std::move(outcome)]() mutable {
@@ -245,7 +244,7 @@ Result<Duration> Serf::rtt(std::string_view member, std::string_view other) cons
   const std::string second = other.empty() ? node().local_member().name : std::string{other};
   const auto a = coordinate(member), b = coordinate(second);
   if (a && b) return distance(*a, *b);
-  if (!is_running()) return cluster::NodeCore::stopped();
+  if (!is_running()) return cluster::node_stopped();
   return Error{Errc::unknown_member, a ? second : std::string{member}, "has no coordinate yet"};
 }
 
@@ -264,7 +263,7 @@ Result<JoinReport> Serf::join(std::span<const std::string> seeds, const JoinOpti
 Result<void> Serf::leave(Duration longest) { return node().leave(longest); }
 
 Result<void> Serf::leave_for_restart(Duration longest) {
-  return node().impl_->call(longest, &cluster::NodeCore::leave, true);
+  return node().impl_->call(longest, &cluster::Commands::leave, true);
 }
 
 Result<void> Serf::force_leave(std::string_view member, bool prune) {
@@ -409,7 +408,7 @@ void SerfAsync::next_event(const Serf& node, const std::stop_token& cancel,
   cluster::SerfCore& core = node.impl_->core();
   if (node.impl_->gives_events()) return tell_next(core.events(), cancel, std::move(done));
   done(core.has_handler() ? Error{Errc::unsupported, {}, "events are delivered to a handler"}
-                          : cluster::NodeCore::stopped());
+                          : cluster::node_stopped());
 }
 
 }  // namespace gossipod::inline v0

@@ -61,6 +61,7 @@ Result<void> SerfCore::load() {
 swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& config,
                            const swim::NodeContext& context, TimePoint now) {
   core_ = &core;
+  engine_ = &core.part<Engine>();
   loop_ = &loop;
   clock_ = std::make_shared<LoopClock>(loop.loop());
   events_ = std::make_shared<SerfQueue>(config.event_queue_bytes, limits::events_merged_above,
@@ -103,7 +104,7 @@ void SerfCore::finish() {
 serf::Machine* SerfCore::command() {
   if (machine_ == nullptr) return nullptr;
   machine_->settle(loop_->loop().now());
-  core_->touch();
+  engine_->touch();
   return machine_.get();
 }
 
@@ -117,8 +118,8 @@ void SerfCore::post(std::function<void()> task) {
 // --- Commands that arrive through Serf::node()
 
 serf::Done SerfCore::completion(const PendingPointer<void>& pending) {
-  const PendingPointer<void> held{
-      pending.get(), [pending](const auto*) { pending->complete(NodeCore::stopped()); }};
+  const PendingPointer<void> held{pending.get(),
+                                  [pending](const auto*) { pending->complete(node_stopped()); }};
   return [this, held](const Result<void>& outcome) {
     when_sent([held, outcome] { held->complete(outcome); });
   };
@@ -184,7 +185,7 @@ void SerfCore::publish() {
   rejoining_ = machine_->rejoin().in_progress();
   for (serf::KeyOrder& order : machine_->keys().take_orders()) take_key_order(std::move(order));
   deliver_events();
-  if (!outcomes_.empty()) core_->flush();
+  if (!outcomes_.empty()) engine_->flush();
   for (const auto& callback : std::exchange(outcomes_, {})) callback();
 }
 
@@ -229,13 +230,14 @@ void SerfCore::begin_key_order() {
   const KeyTask& order = key_orders_.front();
   const bool local = order.stored != nullptr;
   if (!local && order.action == serf::KeyAction::list) return end_key_order({});
-  KeyList keys = core_->keys().list();
+  KeyList keys = engine_->session().keys().list();
   const auto changed = local ? Result<bool>{true} : change_key_list(keys, order);
   if (changed && *changed) {
     files_.write_keyring(keys, [this, local](const Result<void>& written) {
       post([this, local, written] {
         if (written && local) return end_key_order({});
-        if (written) return end_key_order(change_keyring(core_->keys(), key_orders_.front()));
+        if (written)
+          return end_key_order(change_keyring(engine_->session().keys(), key_orders_.front()));
         end_key_order(
             Error{Errc::system, {}, "Failed to write keyring file: " + to_string(written.error())});
       });
@@ -252,11 +254,11 @@ void SerfCore::end_key_order(const Result<void>& outcome) {
   if (!key_orders_.empty()) post([this] { begin_key_order(); });
   if (order.stored) {
     order.stored(outcome);
-    return core_->touch();
+    return engine_->touch();
   }
   std::vector<std::string> texts;
   if (order.action == serf::KeyAction::list) {
-    for (auto& key : core_->keys().list()) {
+    for (auto& key : engine_->session().keys().list()) {
       texts.push_back(to_base64(key));
       wipe(key);
     }
@@ -267,8 +269,8 @@ void SerfCore::end_key_order(const Result<void>& outcome) {
 
 void SerfCore::log_file_problem(Fact::Level level, const std::string& file,
                                 const std::string& reason) {
-  core_->tell(loop_->loop().now(), level, Fact::Id::serf_file,
-              {{"file", file}, {"reason", reason}});
+  engine_->log(loop_->loop().now(), level, Fact::Id::serf_file,
+               {{"file", file}, {"reason", reason}});
 }
 
 }  // namespace gossipod::cluster

@@ -14,10 +14,10 @@
 #include <string>
 #include <vector>
 
+#include "cluster/engine.h"
 #include "cluster/events/handler_runner.h"
 #include "cluster/events/serf_queue.h"
 #include "cluster/loop/loop_clock.h"
-#include "cluster/protocol.h"
 #include "cluster/serf/state_files.h"
 #include "serf/machine.h"
 
@@ -85,6 +85,7 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   std::shared_ptr<SerfQueue> events_;
   std::shared_ptr<SerfHandlerRunner> runner_;
   NodeCore* core_ = nullptr;
+  Engine* engine_ = nullptr;
   SharedLoop* loop_ = nullptr;
   std::unique_ptr<serf::Machine> machine_;
   std::vector<std::function<void()>> outcomes_;
