@@ -115,15 +115,59 @@ void SerfCore::post(std::function<void()> task) {
   });
 }
 
-// --- Commands that arrive through Serf::node()
+// --- Serf's own commands
 
-serf::Done SerfCore::completion(const PendingPointer<void>& pending) {
-  const PendingPointer<void> held{pending.get(),
-                                  [pending](const auto*) { pending->complete(node_stopped()); }};
-  return [this, held](const Result<void>& outcome) {
-    when_sent([held, outcome] { held->complete(outcome); });
-  };
+void SerfCore::force_leave(const PendingPointer<void>& pending, const std::string& member,
+                           bool prune) {
+  auto done = completion(pending);
+  if (command()) machine_->force_leave(member, prune, std::move(done));
 }
+
+void SerfCore::set_tags(const PendingPointer<void>& pending, const serf::Tags& tags) {
+  auto done = completion(pending);
+  if (command()) machine_->set_tags(tags, std::move(done));
+}
+
+void SerfCore::event(const PendingPointer<void>& pending, std::string_view name,
+                     std::string_view payload, bool coalesce) {
+  evaluate(pending, [&](serf::Machine& machine) { return machine.event(name, payload, coalesce); });
+}
+
+void SerfCore::event_within(const PendingPointer<void>& pending, const std::string& name,
+                            const std::string& payload, bool coalesce, Duration timeout) {
+  core_->part<Commands>().send_within(
+      pending, timeout, [=, this] { return command()->event(name, payload, coalesce); });
+}
+
+void SerfCore::query(const PendingPointer<Serf::Query>& pending, const QueryHandle& handle,
+                     std::string_view name, std::string_view payload,
+                     const serf::QueryOptions& options) {
+  evaluate(pending, [&](serf::Machine& machine) {
+    // The queue closes when the state machine releases the callback, including at shutdown.
+    const std::shared_ptr<ReplyQueue> replies{
+        &handle.replies, [handle](auto*) { handle.replies.close(/*keep=*/true); }};
+    auto on_reply = [replies, &machine](std::optional<serf::Reply> reply) {
+      if (!reply) return;
+      if (!replies->offer(*std::move(reply))) machine.on_overflow("response");
+      replies->serve_waiters();
+    };
+    const auto sent = machine.query(name, payload, options, std::move(on_reply));
+    return sent ? Result<Serf::Query>{handle.query} : sent.error();
+  });
+}
+
+void SerfCore::respond(const PendingPointer<void>& pending, serf::QueryId query,
+                       std::string_view payload) {
+  evaluate(pending, [&](serf::Machine& machine) { return machine.respond(query, payload); });
+}
+
+void SerfCore::keys(const PendingPointer<serf::KeyReport>& pending, serf::KeyAction action,
+                    const std::shared_ptr<const Secret>& key) {
+  const auto done = completion(pending);
+  if (command()) machine_->keys().run(action, key, done);
+}
+
+// --- Commands that arrive through Serf::node()
 
 Result<void> SerfCore::begin_join(bool replay, std::function<bool()> running) {
   return command()->begin_join(replay, std::move(running));

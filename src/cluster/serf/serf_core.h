@@ -36,11 +36,32 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   [[nodiscard]] bool rejoining() const { return rejoining_; }
   [[nodiscard]] const std::vector<Endpoint>& snapshot_peers() const { return snapshot_peers_; }
 
-  // For a command between event-loop iterations. Null after close().
-  [[nodiscard]] serf::Machine* command();
-  // Runs `callback` after this iteration's packets are sent, because it may end the process.
-  void when_sent(std::function<void()> callback) { outcomes_.push_back(std::move(callback)); }
-  [[nodiscard]] const serf::Machine* machine() const { return machine_.get(); }
+  [[nodiscard]] const serf::Machine* machine() const {
+    return machine_.get();
+  }  // null after close()
+
+  // --- Commands, for Gossipod::Impl::call. After close() they fail with `stopped`.
+  struct QueryHandle {
+    Serf::Query query;
+    ReplyQueue& replies;  // owned by `query`
+  };
+  // Completes with the value that `function` returns for the state machine.
+  template <class T, class Function>
+  void evaluate(const PendingPointer<T>& pending, const Function& function) {
+    const auto done = completion(pending);
+    if (command()) done(function(*machine_));
+  }
+  void force_leave(const PendingPointer<void>& pending, const std::string& member, bool prune);
+  void set_tags(const PendingPointer<void>& pending, const serf::Tags& tags);
+  void event(const PendingPointer<void>& pending, std::string_view name, std::string_view payload,
+             bool coalesce);
+  void event_within(const PendingPointer<void>& pending, const std::string& name,
+                    const std::string& payload, bool coalesce, Duration timeout);
+  void query(const PendingPointer<Serf::Query>& pending, const QueryHandle& handle,
+             std::string_view name, std::string_view payload, const serf::QueryOptions& options);
+  void respond(const PendingPointer<void>& pending, serf::QueryId query, std::string_view payload);
+  void keys(const PendingPointer<serf::KeyReport>& pending, serf::KeyAction action,
+            const std::shared_ptr<const Secret>& key);
 
   // --- Layer
   swim::Node& open(NodeCore& core, SharedLoop& loop, const Config& config,
@@ -69,8 +90,20 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
     serf::Done stored{};
   };
 
+  // For a command between event-loop iterations. Null after close().
+  [[nodiscard]] serf::Machine* command();
+  // Runs `callback` after this iteration's packets are sent, because it may end the process.
+  void when_sent(std::function<void()> callback) { outcomes_.push_back(std::move(callback)); }
   // Completes `pending` after this iteration's packets, or with `stopped` if it is never called.
-  [[nodiscard]] serf::Done completion(const PendingPointer<void>& pending);
+  template <class T>
+  [[nodiscard]] SerfAsync::Done<T> completion(const PendingPointer<T>& pending) {
+    const PendingPointer<T> held{pending.get(),
+                                 [pending](auto*) { pending->complete(node_stopped()); }};
+    return [this, held](Result<T> result) {
+      when_sent(
+          [held, result = std::move(result)]() mutable { held->complete(std::move(result)); });
+    };
+  }
   // Any thread, until finish() returns: runs `task` on the loop, unless the node has closed.
   void post(std::function<void()> task);
   void deliver_events();
