@@ -2,46 +2,39 @@
 
 #include <gossipod/limits.h>
 
-#include <algorithm>
 #include <utility>
 
 #include "base/key_text.h"
 #include "cluster/node_core.h"
+#include "envelope/keyring.h"
 
 namespace gossipod::cluster {
 namespace {
 
 using KeyList = std::vector<std::vector<std::uint8_t>>;  // the primary key first
 
-// Applies an order to a copy of the keyring, and returns whether that changed it. Uses Serf's error
-// texts. As in Serf, removing an absent key succeeds.
-Result<bool> change_key_list(KeyList& keys, const serf::KeyOrder& order) {
-  const Bytes key = order.key->bytes();
-  const auto found =
-      std::ranges::find_if(keys, [&](const auto& each) { return std::ranges::equal(each, key); });
-  const bool present = found != keys.end();
-  const bool primary = present && found == keys.begin();
-  if (order.action == serf::KeyAction::install) {
-    if (!present) keys.emplace_back(key.begin(), key.end());
-    return !present;
-  }
-  if (order.action == serf::KeyAction::use) {
-    if (!present) return Error{Errc::key_absent, {}, "requested key is not in the keyring"};
-    std::rotate(keys.begin(), found, found + 1);
-    return !primary;
-  }
-  if (primary) return Error{Errc::key_in_use, {}, "removing the primary key is not allowed"};
-  if (present) {
-    wipe(*found);
-    keys.erase(found);
-  }
-  return present;
-}
-
-Result<void> change_keyring(session::Keys& keys, const serf::KeyOrder& order) {
+Result<void> change_keyring(auto& keys, const serf::KeyOrder& order) {
   if (order.action == serf::KeyAction::install) return keys.add(order.key->bytes());
   if (order.action == serf::KeyAction::use) return keys.use(order.key->bytes());
   return keys.remove(order.key->bytes());
+}
+
+// Applies an order to a copy of the keyring, and returns whether that changed it. Uses Serf's error
+// texts. As in Serf, removing an absent key succeeds.
+Result<bool> preview_order(KeyList& keys, const serf::KeyOrder& order) {
+  envelope::Keyring copy;
+  for (const auto& key : keys) static_cast<void>(copy.add(key));  // they are in use, so valid
+  if (const auto applied = change_keyring(copy, order); !applied) {
+    const Errc code = applied.error().code;
+    if (code == Errc::key_in_use) return Error{code, {}, "removing the primary key is not allowed"};
+    if (code != Errc::key_absent) return applied.error();
+    if (order.action == serf::KeyAction::remove) return false;
+    return Error{code, {}, "requested key is not in the keyring"};
+  }
+  KeyList before = std::exchange(keys, copy.list());
+  const bool changed = before != keys;
+  for (auto& key : before) wipe(key);
+  return changed;
 }
 
 }  // namespace
@@ -275,7 +268,7 @@ void SerfCore::begin_key_order() {
   const bool local = order.stored != nullptr;
   if (!local && order.action == serf::KeyAction::list) return end_key_order({});
   KeyList keys = engine_->session().keys().list();
-  const auto changed = local ? Result<bool>{true} : change_key_list(keys, order);
+  const auto changed = local ? Result<bool>{true} : preview_order(keys, order);
   if (changed && *changed) {
     files_.write_keyring(keys, [this, local](const Result<void>& written) {
       post([this, local, written] {
