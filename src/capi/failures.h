@@ -54,7 +54,7 @@ gossipod_status answer(gossipod_error* error, Call call) noexcept {
 // For functions that cannot report an error. Returns a default value if `call` throws.
 template <class Call>
 auto call_or_default(Call call) noexcept {
-  return guarded(std::move(call), [](const char*) { return decltype(call()){}; });
+  return guarded(std::move(call), [](const char*) { return decltype(call())(); });
 }
 
 }  // namespace gossipod::capi

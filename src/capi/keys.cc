@@ -9,9 +9,7 @@
 
 #include "base/key_text.h"
 #include "base/secret.h"
-#include "capi/failures.h"
-#include "capi/node.h"
-#include "capi/texts.h"
+#include "capi/calls.h"
 
 namespace gossipod::capi {
 namespace {
@@ -21,18 +19,6 @@ gossipod_key to_key(Bytes bytes) {
   key.size = static_cast<std::uint8_t>(bytes.size());
   std::ranges::copy(bytes, key.bytes);
   return key;
-}
-
-using Change = Result<void> (Gossipod::*)(Bytes key);
-
-gossipod_status change_keys(gossipod_node* node, Change change, const gossipod_key* key,
-                            gossipod_error* error) noexcept {
-  GOSSIPOD_ASSERT(node != nullptr);
-  return answer(error, [&]() -> Result<void> {
-    const auto bytes = key_of(key);
-    if (!bytes) return bytes.error();
-    return (node->running().*change)(*bytes);
-  });
 }
 
 }  // namespace
@@ -47,6 +33,8 @@ Result<Bytes> key_of(const gossipod_key* key) {
 }  // namespace gossipod::capi
 
 using gossipod::Gossipod;
+using gossipod::capi::checked;
+using gossipod::capi::plain;
 namespace capi = gossipod::capi;
 
 gossipod_status gossipod_key_parse(const char* text, gossipod_key* key, gossipod_error* error) {
@@ -64,17 +52,17 @@ gossipod_status gossipod_key_parse(const char* text, gossipod_key* key, gossipod
 
 gossipod_status gossipod_add_key(gossipod_node* node, const gossipod_key* key,
                                  gossipod_error* error) {
-  return capi::change_keys(node, &Gossipod::add_key, key, error);
+  return capi::call(error, &Gossipod::add_key, plain(node), checked(capi::key_of, key));
 }
 
 gossipod_status gossipod_use_key(gossipod_node* node, const gossipod_key* key,
                                  gossipod_error* error) {
-  return capi::change_keys(node, &Gossipod::use_key, key, error);
+  return capi::call(error, &Gossipod::use_key, plain(node), checked(capi::key_of, key));
 }
 
 gossipod_status gossipod_remove_key(gossipod_node* node, const gossipod_key* key,
                                     gossipod_error* error) {
-  return capi::change_keys(node, &Gossipod::remove_key, key, error);
+  return capi::call(error, &Gossipod::remove_key, plain(node), checked(capi::key_of, key));
 }
 
 size_t gossipod_keys(const gossipod_node* node, gossipod_key* keys, size_t room) {

@@ -8,13 +8,11 @@
 #include <new>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "capi/callbacks.h"
+#include "capi/calls.h"
 #include "capi/config.h"
-#include "capi/failures.h"
 #include "capi/struct_size.h"
-#include "capi/texts.h"
 
 using gossipod::Duration;
 using gossipod::Errc;
@@ -22,6 +20,8 @@ using gossipod::Error;
 using gossipod::Gossipod;
 using gossipod::Parts;
 using gossipod::Result;
+using gossipod::capi::checked;
+using gossipod::capi::plain;
 namespace capi = gossipod::capi;
 
 namespace {
@@ -104,25 +104,17 @@ gossipod_status capi::join(const char* const* seeds, std::size_t count, gossipod
 
 gossipod_status gossipod_set_seeds(gossipod_node* node, const char* const* seeds, size_t count,
                                    gossipod_error* error) {
-  GOSSIPOD_ASSERT(node != nullptr);
-  return capi::answer(error, [&]() -> Result<void> {
-    const auto copies = capi::seeds_of(seeds, count);
-    return copies ? node->running().set_seeds(*copies) : copies.error();
-  });
+  return capi::call(error, &Gossipod::set_seeds, plain(node),
+                    checked(capi::seeds_of, seeds, count));
 }
 
 gossipod_status gossipod_leave(gossipod_node* node, int64_t longest, gossipod_error* error) {
-  GOSSIPOD_ASSERT(node != nullptr);
-  return capi::answer(error, [&] { return node->running().leave(Duration{longest}); });
+  return capi::call(error, &Gossipod::leave, plain(node), Duration{longest});
 }
 
 gossipod_status gossipod_remove(gossipod_node* node, const char* member, size_t size,
                                 gossipod_error* error) {
-  GOSSIPOD_ASSERT(node != nullptr);
-  return capi::answer(error, [&]() -> Result<void> {
-    const auto name = capi::member_of(member, size);
-    return name ? node->running().remove(*name) : name.error();
-  });
+  return capi::call(error, &Gossipod::remove, plain(node), checked(capi::member_of, member, size));
 }
 
 void gossipod_stop(gossipod_node* node) {

@@ -8,18 +8,18 @@
 #include <span>
 #include <string>
 
-#include "capi/begin.h"
-#include "capi/failures.h"
-#include "capi/node.h"
+#include "capi/calls.h"
 #include "capi/state_views.h"
-#include "capi/texts.h"
 
 using gossipod::Async;
 using gossipod::Errc;
 using gossipod::Error;
+using gossipod::Gossipod;
 using gossipod::Result;
 using gossipod::Stamp;
 using gossipod::StateBatch;
+using gossipod::capi::checked;
+using gossipod::capi::plain;
 namespace capi = gossipod::capi;
 
 namespace {
@@ -61,17 +61,23 @@ Result<StateBatch> state_batch_of(const gossipod_state_edit* edits, std::size_t 
 
 }  // namespace
 
+namespace gossipod::capi {
+
+static void record(Operation& operation, Stamp stamp) {
+  operation.attachment().stamp = stamp_of(stamp);
+  operation.succeed(0);
+}
+
+}  // namespace gossipod::capi
+
 gossipod_status gossipod_update_state(gossipod_node* node, const gossipod_state_edit* edits,
                                       size_t count, gossipod_stamp* stamp, gossipod_error* error) {
-  GOSSIPOD_ASSERT(node != nullptr);
-  return capi::answer(error, [&]() -> Result<void> {
-    const auto batch = state_batch_of(edits, count);
-    if (!batch) return batch.error();
-    const auto written = node->running().update_state(*batch);
-    if (!written) return written.error();
-    if (stamp != nullptr) *stamp = capi::stamp_of(*written);
-    return {};
-  });
+  const auto update = [&](Gossipod* self, const StateBatch& batch) {
+    return self->update_state(batch).transform([&](Stamp written) {
+      if (stamp != nullptr) *stamp = capi::stamp_of(written);
+    });
+  };
+  return capi::call(error, update, plain(node), checked(state_batch_of, edits, count));
 }
 
 gossipod_status gossipod_set_state(gossipod_node* node, const char* key, size_t size,
@@ -90,31 +96,16 @@ gossipod_status gossipod_erase_state(gossipod_node* node, const char* key, size_
 }
 
 gossipod_status gossipod_sync_state(gossipod_node* node, int64_t longest, gossipod_error* error) {
-  GOSSIPOD_ASSERT(node != nullptr);
-  return capi::answer(error,
-                      [&] { return node->running().sync_state(gossipod::Duration{longest}); });
+  return capi::call(error, &Gossipod::sync_state, plain(node), gossipod::Duration{longest});
 }
 
 void gossipod_begin_update_state(gossipod_node* node, const gossipod_state_edit* edits,
                                  size_t count, uint64_t tag) {
-  capi::begin(node, tag, [&](const auto& operation) -> Result<void> {
-    const auto batch = state_batch_of(edits, count);
-    if (!batch) return batch.error();
-    Async::update_state(node->running(), *batch, operation->cancel(),
-                        [operation](const Result<Stamp>& written) {
-                          if (!written) return operation->fail(written.error());
-                          operation->attachment().stamp = capi::stamp_of(*written);
-                          operation->succeed(0);
-                        });
-    return {};
-  });
+  capi::begin(node, tag, &Async::update_state, plain(node), checked(state_batch_of, edits, count));
 }
 
 void gossipod_begin_sync_state(gossipod_node* node, uint64_t tag) {
-  capi::begin(node, tag, [&](const auto& operation) -> Result<void> {
-    Async::sync_state(node->running(), operation->cancel(), capi::completion<void>(operation));
-    return {};
-  });
+  capi::begin(node, tag, &Async::sync_state, plain(node));
 }
 
 const gossipod_stamp* gossipod_done_stamp(const gossipod_done* done) {

@@ -31,13 +31,4 @@ Result<serf::Tags> tags_of(const gossipod_tag* tags, std::size_t count) {
   return copies;
 }
 
-Result<NamedPayload> named_payload_of(const char* name, std::size_t size, const void* payload,
-                                      std::size_t payload_size) {
-  const auto title = text_of(name, size, {"name", limits::user_message_max});
-  if (!title) return title.error();
-  const auto data = text_of(payload, payload_size, {"payload", limits::user_message_max});
-  if (!data) return data.error();
-  return NamedPayload{*title, *data};
-}
-
 }  // namespace gossipod::capi

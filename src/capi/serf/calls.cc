@@ -1,15 +1,15 @@
 // The commands of a Serf member that return no value, each blocking and asynchronous.
 #include <gossipod/serf.h>
 
-#include "capi/begin.h"
+#include "capi/calls.h"
 #include "capi/serf/arguments.h"
-#include "capi/texts.h"
 
 using gossipod::Duration;
 using gossipod::JoinReport;
 using gossipod::Result;
 using gossipod::Serf;
 using gossipod::SerfAsync;
+using gossipod::capi::checked;
 namespace capi = gossipod::capi;
 namespace serf = gossipod::serf;
 
@@ -26,130 +26,87 @@ gossipod_status gossipod_join_replaying(gossipod_node* node, const char* const* 
 
 void gossipod_begin_join_replaying(gossipod_node* node, const char* const* seeds, size_t count,
                                    uint64_t tag) {
-  capi::begin_serf(node, tag, [&](const Serf& self, const auto& operation) -> Result<void> {
-    const auto copies = capi::seeds_of(seeds, count);
-    if (!copies) return copies.error();
-    SerfAsync::join(self, *copies, {.cancel = operation->cancel()}, serf::Replay::yes,
-                    capi::completion<JoinReport>(operation));
-    return {};
-  });
+  const auto join = [](const auto& self, const auto& copies, const auto& cancel, const auto& done) {
+    SerfAsync::join(self, copies, {.cancel = cancel}, serf::Replay::yes, done);
+  };
+  capi::begin(node, tag, join, checked(capi::serf_of, node), checked(capi::seeds_of, seeds, count));
 }
 
 gossipod_status gossipod_leave_for_restart(gossipod_node* node, int64_t longest,
                                            gossipod_error* error) {
-  return capi::answer_serf(node, error, [&](Serf& self) -> Result<void> {
-    return self.leave_for_restart(Duration{longest});
-  });
+  return capi::call(error, &Serf::leave_for_restart, checked(capi::serf_of, node),
+                    Duration{longest});
 }
 
 void gossipod_begin_leave_for_restart(gossipod_node* node, uint64_t tag) {
-  capi::begin_serf(node, tag, [&](const Serf& self, const auto& operation) -> Result<void> {
-    SerfAsync::leave_for_restart(self, operation->cancel(), capi::completion<void>(operation));
-    return {};
-  });
+  capi::begin(node, tag, &SerfAsync::leave_for_restart, checked(capi::serf_of, node));
 }
 
 gossipod_status gossipod_force_leave(gossipod_node* node, const char* member, size_t size,
                                      int32_t prune, gossipod_error* error) {
-  return capi::answer_serf(node, error, [&](Serf& self) -> Result<void> {
-    const auto name = capi::member_of(member, size);
-    if (!name) return name.error();
-    return self.force_leave(*name, prune != 0);
-  });
+  return capi::call(error, &Serf::force_leave, checked(capi::serf_of, node),
+                    checked(capi::member_of, member, size), prune != 0);
 }
 
 void gossipod_begin_force_leave(gossipod_node* node, const char* member, size_t size, int32_t prune,
                                 uint64_t tag) {
-  capi::begin_serf(node, tag, [&](const Serf& self, const auto& operation) -> Result<void> {
-    const auto name = capi::member_of(member, size);
-    if (!name) return name.error();
-    SerfAsync::force_leave(self, *name, prune != 0, operation->cancel(),
-                           capi::completion<void>(operation));
-    return {};
-  });
+  capi::begin(node, tag, &SerfAsync::force_leave, checked(capi::serf_of, node),
+              checked(capi::member_of, member, size), prune != 0);
 }
 
 gossipod_status gossipod_set_tags(gossipod_node* node, const gossipod_tag* tags, size_t count,
                                   gossipod_error* error) {
-  return capi::answer_serf(node, error, [&](Serf& self) -> Result<void> {
-    const auto copies = capi::tags_of(tags, count);
-    if (!copies) return copies.error();
-    return self.set_tags(*copies);
-  });
+  return capi::call(error, &Serf::set_tags, checked(capi::serf_of, node),
+                    checked(capi::tags_of, tags, count));
 }
 
 void gossipod_begin_set_tags(gossipod_node* node, const gossipod_tag* tags, size_t count,
                              uint64_t tag) {
-  capi::begin_serf(node, tag, [&](const Serf& self, const auto& operation) -> Result<void> {
-    const auto copies = capi::tags_of(tags, count);
-    if (!copies) return copies.error();
-    SerfAsync::set_tags(self, *copies, operation->cancel(), capi::completion<void>(operation));
-    return {};
-  });
+  capi::begin(node, tag, &SerfAsync::set_tags, checked(capi::serf_of, node),
+              checked(capi::tags_of, tags, count));
 }
 
 gossipod_status gossipod_send_event(gossipod_node* node, const char* name, size_t size,
                                     const void* payload, size_t payload_size, int32_t coalesce,
                                     gossipod_error* error) {
-  return capi::answer_serf(node, error, [&](Serf& self) -> Result<void> {
-    const auto event = capi::named_payload_of(name, size, payload, payload_size);
-    if (!event) return event.error();
-    return self.event(event->name, event->payload, coalesce != 0);
-  });
+  return capi::call(error, &Serf::event, checked(capi::serf_of, node),
+                    capi::name_argument(name, size), capi::payload_argument(payload, payload_size),
+                    coalesce != 0);
 }
 
 void gossipod_begin_send_event(gossipod_node* node, const char* name, size_t size,
                                const void* payload, size_t payload_size, int32_t coalesce,
                                uint64_t tag) {
-  capi::begin_serf(node, tag, [&](const Serf& self, const auto& operation) -> Result<void> {
-    const auto event = capi::named_payload_of(name, size, payload, payload_size);
-    if (!event) return event.error();
-    SerfAsync::event(self, event->name, event->payload, coalesce != 0, operation->cancel(),
-                     capi::completion<void>(operation));
-    return {};
-  });
+  capi::begin(node, tag, &SerfAsync::event, checked(capi::serf_of, node),
+              capi::name_argument(name, size), capi::payload_argument(payload, payload_size),
+              coalesce != 0);
 }
 
 gossipod_status gossipod_send_event_within(gossipod_node* node, const char* name, size_t size,
                                            const void* payload, size_t payload_size,
                                            int32_t coalesce, int64_t longest,
                                            gossipod_error* error) {
-  return capi::answer_serf(node, error, [&](Serf& self) -> Result<void> {
-    const auto event = capi::named_payload_of(name, size, payload, payload_size);
-    if (!event) return event.error();
-    return self.event_within(event->name, event->payload, coalesce != 0,
-                             gossipod::Duration{longest});
-  });
+  return capi::call(error, &Serf::event_within, checked(capi::serf_of, node),
+                    capi::name_argument(name, size), capi::payload_argument(payload, payload_size),
+                    coalesce != 0, Duration{longest});
 }
 
 void gossipod_begin_send_event_within(gossipod_node* node, const char* name, size_t size,
                                       const void* payload, size_t payload_size, int32_t coalesce,
                                       int64_t longest, uint64_t tag) {
-  capi::begin_serf(node, tag, [&](const Serf& self, const auto& operation) -> Result<void> {
-    const auto event = capi::named_payload_of(name, size, payload, payload_size);
-    if (!event) return event.error();
-    SerfAsync::event_within(self, event->name, event->payload, coalesce != 0,
-                            gossipod::Duration{longest}, operation->cancel(),
-                            capi::completion<void>(operation));
-    return {};
-  });
+  capi::begin(node, tag, &SerfAsync::event_within, checked(capi::serf_of, node),
+              capi::name_argument(name, size), capi::payload_argument(payload, payload_size),
+              coalesce != 0, Duration{longest});
 }
 
 gossipod_status gossipod_respond(gossipod_node* node, uint64_t query, const void* payload,
                                  size_t payload_size, gossipod_error* error) {
-  return capi::answer_serf(node, error, [&](Serf& self) -> Result<void> {
-    const auto data = capi::message_of(payload, payload_size);
-    if (!data) return data.error();
-    return self.respond(query, *data);
-  });
+  return capi::call(error, &Serf::respond, checked(capi::serf_of, node), query,
+                    checked(capi::message_of, payload, payload_size));
 }
 
 void gossipod_begin_respond(gossipod_node* node, uint64_t query, const void* payload,
                             size_t payload_size, uint64_t tag) {
-  capi::begin_serf(node, tag, [&](const Serf& self, const auto& operation) -> Result<void> {
-    const auto data = capi::message_of(payload, payload_size);
-    if (!data) return data.error();
-    SerfAsync::respond(self, query, *data, operation->cancel(), capi::completion<void>(operation));
-    return {};
-  });
+  capi::begin(node, tag, &SerfAsync::respond, checked(capi::serf_of, node), query,
+              checked(capi::message_of, payload, payload_size));
 }

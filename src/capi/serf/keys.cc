@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "capi/serf/arguments.h"
-#include "capi/texts.h"
 
 using gossipod::Bytes;
 using gossipod::Errc;
@@ -19,6 +18,7 @@ using gossipod::Error;
 using gossipod::Result;
 using gossipod::Serf;
 using gossipod::SerfAsync;
+using gossipod::capi::checked;
 namespace capi = gossipod::capi;
 namespace serf = gossipod::serf;
 
@@ -83,37 +83,37 @@ Result<Bytes> key_for(int32_t action, const gossipod_key* key) {
 
 }  // namespace
 
+namespace gossipod::capi {
+
+static void record(Operation& operation, serf::KeyReport answered) {
+  const auto view = std::make_shared<KeyReportView>(std::move(answered));
+  const Result<void> result = view->result();
+  operation.attachment().key_report = view;
+  if (!result) return operation.fail(result.error());
+  operation.succeed(0);
+}
+
+}  // namespace gossipod::capi
+
 gossipod_status gossipod_cluster_keys(gossipod_node* node, int32_t action, const gossipod_key* key,
                                       gossipod_key_report** report, gossipod_error* error) {
   if (report != nullptr) *report = nullptr;
-  return capi::answer_serf(node, error, [&](Serf& self) -> Result<void> {
-    const auto bytes = key_for(action, key);
-    if (!bytes) return bytes.error();
-    auto answered = self.keys(static_cast<serf::KeyAction>(action), *bytes);
+  const auto run = [&](Serf* self, serf::KeyAction what, Bytes bytes) -> Result<void> {
+    auto answered = self->keys(what, bytes);
     if (!answered) return answered.error();
     auto view = std::make_unique<KeyReportView>(*std::move(answered));
     Result<void> result = view->result();
     if (report != nullptr) *report = view.release();
     return result;
-  });
+  };
+  return capi::call(error, run, checked(capi::serf_of, node), static_cast<serf::KeyAction>(action),
+                    checked(key_for, action, key));
 }
 
 void gossipod_begin_cluster_keys(gossipod_node* node, int32_t action, const gossipod_key* key,
                                  uint64_t tag) {
-  const auto finish = [](capi::Operation& operation, serf::KeyReport answered) {
-    const auto view = std::make_shared<KeyReportView>(std::move(answered));
-    const Result<void> result = view->result();
-    operation.attachment().key_report = view;
-    if (!result) return operation.fail(result.error());
-    operation.succeed(0);
-  };
-  capi::begin_serf(node, tag, [&](const Serf& self, const auto& operation) -> Result<void> {
-    const auto bytes = key_for(action, key);
-    if (!bytes) return bytes.error();
-    SerfAsync::keys(self, static_cast<serf::KeyAction>(action), *bytes, operation->cancel(),
-                    capi::completion_with<serf::KeyReport>(operation, finish));
-    return {};
-  });
+  capi::begin(node, tag, &SerfAsync::keys, checked(capi::serf_of, node),
+              static_cast<serf::KeyAction>(action), checked(key_for, action, key));
 }
 
 const gossipod_key_report* gossipod_done_key_report(const gossipod_done* done) {

@@ -15,11 +15,11 @@
 #include "capi/config.h"
 #include "capi/serf/arguments.h"
 #include "capi/serf/views.h"
-#include "capi/texts.h"
 
 using gossipod::Duration;
 using gossipod::Result;
 using gossipod::Serf;
+using gossipod::capi::checked;
 namespace capi = gossipod::capi;
 namespace serf = gossipod::serf;
 
@@ -124,16 +124,14 @@ void gossipod_serf_members_free(gossipod_serf_members* members) { delete members
 gossipod_status gossipod_rtt(const gossipod_node* node, const char* member, size_t size,
                              const char* other, size_t other_size, int64_t* round_trip,
                              gossipod_error* error) {
-  return capi::answer_serf(node, error, [&](const Serf& self) -> Result<void> {
-    const auto first = capi::member_of(member, size);
-    if (!first) return first.error();
-    const auto second = capi::member_of(other, other_size);
-    if (!second) return second.error();
-    const auto estimate = self.rtt(*first, *second);
-    if (!estimate) return estimate.error();
-    if (round_trip != nullptr) *round_trip = estimate->count();
-    return {};
-  });
+  const auto estimate = [&](const Serf* self, std::string_view first, std::string_view second) {
+    return self->rtt(first, second).transform([&](Duration time) {
+      if (round_trip != nullptr) *round_trip = time.count();
+    });
+  };
+  return capi::call(error, estimate, checked(capi::serf_of, node),
+                    checked(capi::member_of, member, size),
+                    checked(capi::member_of, other, other_size));
 }
 
 // --- Events

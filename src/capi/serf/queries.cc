@@ -11,13 +11,13 @@
 
 #include "capi/serf/arguments.h"
 #include "capi/struct_size.h"
-#include "capi/texts.h"
 
 using gossipod::Errc;
 using gossipod::Error;
 using gossipod::Result;
 using gossipod::Serf;
 using gossipod::SerfAsync;
+using gossipod::capi::checked;
 namespace capi = gossipod::capi;
 namespace serf = gossipod::serf;
 
@@ -76,40 +76,42 @@ Result<serf::QueryOptions> query_options_of(const gossipod_query_options* given)
 
 }  // namespace
 
+namespace gossipod::capi {
+
+static void record(Operation& operation, Serf::Query sent) {
+  operation.attachment().query = {new gossipod_query{std::move(sent)}, gossipod_query_free};
+  operation.succeed(0);
+}
+
+static void record(Operation& operation, std::optional<serf::Reply> reply) {
+  operation.attachment().reply = view_of(std::move(reply));
+  operation.succeed(0);
+}
+
+}  // namespace gossipod::capi
+
 gossipod_status gossipod_send_query(gossipod_node* node, const char* name, size_t size,
                                     const void* payload, size_t payload_size,
                                     const gossipod_query_options* options, gossipod_query** query,
                                     gossipod_error* error) {
   GOSSIPOD_ASSERT(query != nullptr);
   *query = nullptr;
-  return capi::answer_serf(node, error, [&](Serf& self) -> Result<void> {
-    const auto request = capi::named_payload_of(name, size, payload, payload_size);
-    if (!request) return request.error();
-    const auto settings = query_options_of(options);
-    if (!settings) return settings.error();
-    auto sent = self.query(request->name, request->payload, *settings);
-    if (!sent) return sent.error();
-    *query = new gossipod_query{*std::move(sent)};
-    return {};
-  });
+  const auto send = [&](Serf* self, const auto&... request) {
+    return self->query(request...).transform([&](Serf::Query sent) {
+      *query = new gossipod_query{std::move(sent)};
+    });
+  };
+  return capi::call(error, send, checked(capi::serf_of, node), capi::name_argument(name, size),
+                    capi::payload_argument(payload, payload_size),
+                    checked(query_options_of, options));
 }
 
 void gossipod_begin_send_query(gossipod_node* node, const char* name, size_t size,
                                const void* payload, size_t payload_size,
                                const gossipod_query_options* options, uint64_t tag) {
-  const auto finish = [](capi::Operation& operation, Serf::Query sent) {
-    operation.attachment().query = {new gossipod_query{std::move(sent)}, gossipod_query_free};
-    operation.succeed(0);
-  };
-  capi::begin_serf(node, tag, [&](const Serf& self, const auto& operation) -> Result<void> {
-    const auto request = capi::named_payload_of(name, size, payload, payload_size);
-    if (!request) return request.error();
-    const auto settings = query_options_of(options);
-    if (!settings) return settings.error();
-    SerfAsync::query(self, request->name, request->payload, *settings, operation->cancel(),
-                     capi::completion_with<Serf::Query>(operation, finish));
-    return {};
-  });
+  capi::begin(node, tag, &SerfAsync::query, checked(capi::serf_of, node),
+              capi::name_argument(name, size), capi::payload_argument(payload, payload_size),
+              checked(query_options_of, options));
 }
 
 gossipod_query* gossipod_done_take_query(gossipod_done* done) {
@@ -127,15 +129,10 @@ const gossipod_reply* gossipod_query_next(gossipod_query* query) {
 
 void gossipod_begin_query_next(gossipod_node* node, gossipod_query* query, uint64_t tag) {
   GOSSIPOD_ASSERT(query != nullptr);
-  const auto finish = [](capi::Operation& operation, std::optional<serf::Reply> reply) {
-    operation.attachment().reply = view_of(std::move(reply));
-    operation.succeed(0);
+  const auto next = [&](const Serf&, const auto& cancel, const auto& done) {
+    SerfAsync::next_reply(query->query, cancel, done);
   };
-  capi::begin_serf(node, tag, [&](const Serf&, const auto& operation) -> Result<void> {
-    SerfAsync::next_reply(query->query, operation->cancel(),
-                          capi::completion_with<std::optional<serf::Reply>>(operation, finish));
-    return {};
-  });
+  capi::begin(node, tag, next, checked(capi::serf_of, node));
 }
 
 const gossipod_reply* gossipod_done_reply(const gossipod_done* done) {
