@@ -65,17 +65,22 @@ void Joiner::join(const std::vector<std::string>& seeds, SerfAsync::Done<JoinRep
   if (std::ranges::none_of(split, &SeedLists::is_list)) {
     return contact_configured(split, std::move(done));
   }
-  const auto on_read = [this, done = std::move(done)](const Result<SeedReader::Outcome>& read) {
+  using Strings = std::vector<std::string>;
+  const auto errors = std::make_shared<Strings>();
+  const auto on_read = [this, errors, done = std::move(done)](const Result<Strings>& read) {
     if (stopped_) return;
-    if (read->seeds.empty()) {
-      const std::string why = read->errors.empty() ? "the seed lists: they contain no seeds"
-                                                   : fmt::to_string(fmt::join(read->errors, "; "));
+    if (read->empty()) {
+      const std::string why = errors->empty() ? "the seed lists: they contain no seeds"
+                                              : fmt::to_string(fmt::join(*errors, "; "));
       return log_and_call(done, Error{Errc::no_seed_answered, {}, why});
     }
-    for (const std::string& error : read->errors) log_.warn("agent: error reading seeds: " + error);
-    contact_configured(read->seeds, done);
+    for (const std::string& error : *errors) log_.warn("agent: error reading seeds: " + error);
+    contact_configured(*read, done);
   };
-  reader_.emplace(std::move(split), shell_, on_io<SeedReader::Outcome>(io_, on_read));
+  SeedFeed::Listener listener{
+      [errors](const std::string& why) { errors->push_back(why); },
+      [post = on_io<Strings>(io_, on_read)](const Strings& read, bool) { post(read); }};
+  feed_.emplace(std::move(split), std::move(listener), nullptr, shell_);
 }
 
 void Joiner::contact(std::vector<std::string> seeds, serf::Replay replay,
@@ -116,7 +121,7 @@ serf::Replay Joiner::configured_replay() const {
 
 void Joiner::stop_retrying() {
   stopped_ = true;
-  if (reader_) reader_->cancel();
+  if (feed_) feed_->stop();
 }
 
 bool Joiner::reached_peer(const JoinReport& report) {

@@ -19,7 +19,7 @@
 
 #include "app/agent/config/settings.h"
 #include "app/agent/log/log.h"
-#include "app/seeds/seed_reader.h"
+#include "app/seeds/seed_feed.h"
 
 namespace gossipod::app::agent {
 
@@ -67,7 +67,7 @@ class Joiner {
   bool self_answered_ = false;  // then retry_max_attempts does not apply, as in Serf
   bool stopped_ = false;
   std::shared_ptr<Shell> shell_ = std::make_shared<Shell>();
-  std::optional<SeedReader> reader_;
+  std::optional<SeedFeed> feed_;
 };
 
 }  // namespace gossipod::app::agent

@@ -1,4 +1,3 @@
 gossipod_app_sources(commands
-  json_lines.cc node_command.cc node_console.cc node_start.cc people_lines.cc readiness.cc
-  seed_watch.cc trace_observer.cc
+  json_lines.cc node_command.cc node_console.cc node_start.cc people_lines.cc trace_observer.cc
   COLD node_options.cc)

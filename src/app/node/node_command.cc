@@ -16,8 +16,6 @@
 #include "app/node/node_console.h"
 #include "app/node/node_start.h"
 #include "app/node/people_lines.h"
-#include "app/node/readiness.h"
-#include "app/node/seed_watch.h"
 #include "app/node/trace_observer.h"
 #include "app/os/background_jobs.h"
 #include "app/os/line_buffer.h"
@@ -110,8 +108,8 @@ int run_node(NodeOptions& options, Parts brought) {
   Gossipod node = std::move(*started);
   BackgroundJobs jobs;
   NodeConsole console{node, *presenter, output, &jobs};
-  std::optional<Readiness> readiness;
-  std::optional<SeedWatch> seeds;  // if some are in lists
+  std::jthread readiness;
+  std::optional<SeedFeed> seeds;  // if some are in lists
 
   StopRequests requests;
   std::thread leaving;  // separate from the signal thread, which must still see a second signal
@@ -127,9 +125,9 @@ int run_node(NodeOptions& options, Parts brought) {
       }};
     }};
     console.print_ready();
-    readiness.emplace(node, options.wait_for, *presenter, output);
+    readiness = report_readiness(node, options.wait_for, *presenter, output);
     if (std::ranges::any_of(options.seeds, &SeedLists::is_list)) {
-      seeds.emplace(node, *presenter, output, options.seeds);
+      seeds.emplace(options.seeds, join_from_feed(node, *presenter, output), &node);
     } else if (!options.seeds.empty()) {
       console.join(options.seeds);
     }

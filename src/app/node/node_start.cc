@@ -2,6 +2,7 @@
 
 #include <sys/resource.h>
 
+#include "app/net/local_socket.h"
 #include "app/net/start_retry.h"
 #include "base/secret.h"
 
@@ -11,6 +12,35 @@ Result<Gossipod> start_node(Config& config, const Parts& parts) {
   auto node = start_with_retry([&] { return Gossipod::start(config, parts); });
   for (auto& key : config.keys) wipe(key);
   return node;
+}
+
+SeedFeed::Listener join_from_feed(Gossipod& node, const Presenter& presenter, Output& output) {
+  const auto on_error = [&](const std::string& why) {
+    output.write(presenter.failed("join", why));
+  };
+  const auto on_read = [&, on_error, joined = false](const auto& seeds, bool changed) mutable {
+    if (!joined && !seeds.empty()) {
+      output.write(presenter.joined(node.join(seeds, std::chrono::seconds{10})));
+      joined = true;
+    } else if (joined && changed) {
+      const auto set = node.set_seeds(seeds);
+      if (!set && set.error().code == Errc::invalid_address) on_error(to_string(set.error()));
+    }
+  };
+  return {on_error, on_read};
+}
+
+std::jthread report_readiness(Gossipod& node, std::size_t members, const Presenter& presenter,
+                              Output& output) {
+  return std::jthread{[&, members] {
+    const auto enough = [members](const Members& all) { return all.size() >= members; };
+    constexpr auto timeout = std::chrono::hours{24};
+    auto all = node.wait_until(enough, timeout);
+    while (!all && all.error().code == Errc::timed_out) all = node.wait_until(enough, timeout);
+    if (!all) return;  // the node was stopped
+    if (members > 0) output.write(presenter.gathered(all->size()));
+    notify_service_manager("READY=1");
+  }};
 }
 
 void raise_descriptor_limit() {

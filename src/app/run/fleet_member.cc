@@ -56,9 +56,6 @@ class FleetMember final : public RunMember {
   ~FleetMember() override { serf_.stop(); }
 
   Gossipod& node() override { return serf_.node(); }
-  Result<JoinReport> join(std::span<const std::string> seeds, Duration timeout) override {
-    return serf_.join(seeds, {.longest = timeout});
-  }
   Result<void> leave() override { return serf_.leave(std::chrono::seconds{15}); }
 
   [[nodiscard]] HealthWatch::Options watch_options(

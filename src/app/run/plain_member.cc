@@ -27,9 +27,6 @@ class PlainMember final : public RunMember {
       : node_{std::move(node)}, context_{context} {}
 
   Gossipod& node() override { return node_; }
-  Result<JoinReport> join(std::span<const std::string> seeds, Duration timeout) override {
-    return node_.join(seeds, timeout);
-  }
   Result<void> leave() override { return node_.leave(std::chrono::seconds{5}); }
 
   // The delay gives the service time to start.

@@ -16,8 +16,6 @@
 #include "app/node/json_lines.h"
 #include "app/node/node_start.h"
 #include "app/node/people_lines.h"
-#include "app/node/readiness.h"
-#include "app/node/seed_watch.h"
 #include "app/node/trace_observer.h"
 #include "app/os/output.h"
 #include "app/os/process.h"
@@ -60,11 +58,9 @@ class Membership {
     const NodeOptions& given = options.node;
     Gossipod& node = member.node();
     output.write(presenter.ready(node.local_member()));
-    if (given.wait_for > 0) readiness_.emplace(node, given.wait_for, presenter, output);
-    if (!given.seeds.empty()) {
-      seeds_.emplace(node, presenter, output, given.seeds,
-                     std::bind_front(&RunMember::join, &member));
-    }
+    if (given.wait_for > 0) readiness_ = report_readiness(node, given.wait_for, presenter, output);
+    if (!given.seeds.empty())
+      seeds_.emplace(given.seeds, join_from_feed(node, presenter, output), &node);
     if (const auto& check = options.check) {
       health_.emplace(checks_, *check, member.watch_options(*check),
                       std::bind_front(&Membership::on_check, this));
@@ -80,7 +76,7 @@ class Membership {
     check_thread_.reset();
     health_.reset();
     // A seed that is still processing our join would miss the message and list us as alive.
-    if (seeds_) seeds_->wait_tried(first_join_timeout);
+    if (seeds_) seeds_->await_first_read(first_join_timeout);
     const std::string_view by = failure_reporter(context_.options.node.config.name);
     context_.output.write(context_.presenter.left(
         graceful ? member_.leave() : member_.node().fail(by, failure_timeout)));
@@ -95,8 +91,8 @@ class Membership {
 
   RunMember& member_;
   const RunContext context_;
-  std::optional<Readiness> readiness_;
-  std::optional<SeedWatch> seeds_;
+  std::jthread readiness_;
+  std::optional<SeedFeed> seeds_;
   CheckLoop checks_;
   std::optional<HealthWatch> health_;
   std::optional<PollerThread> check_thread_;

@@ -6,7 +6,6 @@
 #include <gossipod/gossipod.h>
 
 #include <memory>
-#include <span>
 #include <string>
 
 #include "app/checks/health_watch.h"
@@ -34,7 +33,6 @@ class RunMember {
   virtual ~RunMember() = default;
 
   [[nodiscard]] virtual Gossipod& node() = 0;
-  virtual Result<JoinReport> join(std::span<const std::string> seeds, Duration timeout) = 0;
   virtual Result<void> leave() = 0;
 
   [[nodiscard]] virtual HealthWatch::Options watch_options(const CheckDefinition& check) const = 0;

@@ -1,1 +1,1 @@
-gossipod_app_sources(common seed_lists.cc seed_reader.cc)
+gossipod_app_sources(common seed_feed.cc seed_lists.cc)
