@@ -36,8 +36,6 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
       setup_{setup},
       node_{node},
       discovery_{discovery},
-      log_level_{*parse_level(settings.log_level)},
-      configured_tags_{settings.tags},
       tags_{io,
             node,
             setup.options,
@@ -53,7 +51,10 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
       watchdog_{io, node},
       pending_signals_{io, fcntl(signals_.descriptor(), F_DUPFD_CLOEXEC, 0)},
       events_{io, fcntl(node.event_descriptor(), F_DUPFD_CLOEXEC, 0)},
-      drain_timer_{io} {
+      drain_timer_{io},
+      backend_(joiner_, tags_, services_, discovery, scripts_,
+               {std::bind_front(&Agent::leave_cluster, this, false), leave_ended_.get_token(),
+                [this] { shut_down(); }}) {
   facts.set_listener([this](Fact::Id id, const std::string& message) {
     if (id == Fact::Id::name_in_use && !log_released_) console_.detail(message);
   });
@@ -64,7 +65,7 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
 Result<int> Agent::run() {
   discovery_.set_listeners({[this](const auto& changes) { on_service_changes(changes); },
                             [this](const View& view) { unit_.on_view(view); }});
-  const auto addresses = discovery_.start(node_, setup_.config, *this);
+  const auto addresses = discovery_.start(node_, setup_.config, backend_);
   if (!addresses) return addresses.error();
   if (auto started = start_log(); !started) return started.error();
   telemetry_.start(settings_);
@@ -87,7 +88,7 @@ Result<void> Agent::start_log() {
   const auto opened = settings_.enable_syslog ? open_syslog(settings_) : Log::Listener{};
   if (!opened) return opened.error();
   log_output_ = log_.subscribe(Log::Level::trace, [this, syslog = *opened](const Log::Line& line) {
-    if (line.level < log_level_) return;
+    if (line.level < reloader_.log_level()) return;
     console_.log(line);
     if (syslog) syslog(line);
   });
@@ -96,8 +97,7 @@ Result<void> Agent::start_log() {
 }
 
 Result<std::string> Agent::start_rpc() {
-  server_.emplace(io_, node_, setup_.config, static_cast<rpc::Backend&>(*this), log_,
-                  settings_.rpc_auth);
+  server_.emplace(io_, node_, setup_.config, backend_, log_, settings_.rpc_auth);
   const auto listen_error = [&](const std::string& key, const Error& error) {
     return settings_.complaint(key, "Error starting RPC listener: " + to_string(error));
   };
@@ -243,75 +243,6 @@ std::vector<Reading> Agent::readings() const {
   return all;
 }
 
-// --- RPC backend
-
-void Agent::join(std::vector<std::string> seeds, serf::Replay replay,
-                 SerfAsync::Done<JoinReport> done) {
-  joiner_.join(seeds, replay, std::move(done));
-}
-
-void Agent::change_tags(serf::Tags set, std::vector<std::string> remove,
-                        SerfAsync::Done<void> done) {
-  tags_.change({std::move(set), std::move(remove), std::move(done)});
-}
-
-void Agent::leave(SerfAsync::Done<void> done) { leave_cluster(false, std::move(done)); }
-
-void Agent::leave_cluster(bool for_restart, SerfAsync::Done<void> done) {
-  if (phase_ == Phase::running) {
-    call_after(leave_timer_, setup_.options.leave_timeout(),
-               [this] { leave_timeout_.request_stop(); });
-  }
-  begin_leaving();
-  const auto on_left = on_io<void>(io_, [this, done = std::move(done)](const Result<void>& left) {
-    if (left) return done(left);
-    Error error = left.error();
-    if (error.code == Errc::cancelled) error.code = Errc::timed_out;
-    log_.warn("agent: error leaving: " + to_string(error));
-    done(error);
-  });
-  const auto begin = for_restart ? SerfAsync::leave_for_restart : SerfAsync::leave;
-  begin(node_, leave_timeout_.get_token(),
-        [ended = leave_ended_, on_left](const Result<void>& left) mutable {
-          ended.request_stop();
-          on_left(left);
-        });
-}
-
-void Agent::shut_down() {
-  asio::post(io_, [this] { drain(); });
-}
-
-void Agent::maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done) {
-  services_.maintain(change, std::move(done));
-}
-
-std::string Agent::local_services() const { return services_.json(); }
-
-void Agent::services(const std::string& name, bool all, const SerfAsync::Done<std::string>& done) {
-  discovery_.services(name, all, done);
-}
-
-void Agent::explain(const std::string& member, const SerfAsync::Done<std::string>& done) {
-  discovery_.explain(member, done);
-}
-
-void Agent::reach(const std::vector<std::string>& members,
-                  const SerfAsync::Done<std::string>& done) {
-  discovery_.reach(members, done);
-}
-
-void Agent::on_streamed(const serf::Event& event) {
-  discovery_.on_delivered(event, ServiceDiscovery::Receiver::rpc);
-}
-
-std::map<std::string, std::string> Agent::event_handlers() const {
-  std::map<std::string, std::string> handlers;
-  for (const auto& [filter, command] : scripts_.configured())
-    handlers[filter.event + ":" + filter.name] = command;
-  return handlers;
-}
-
 // --- Signals
 
 void Agent::watch_signals() {
@@ -352,47 +283,14 @@ Result<void> Agent::reload() {
   if (phase_ != Phase::running) return Error{Errc::busy, "", "the agent is shutting down"};
   console_.say("Reloading configuration...");
   unit_.on_reloading();
-  Result<void> applied = apply_settings();
+  const auto fresh = reload_settings(command_line_, settings_, setup_);
+  Result<void> applied = fresh ? reloader_.apply(*fresh) : fresh.error();
   if (!applied) {
     for (const std::string& line : problem_lines(applied.error())) console_.error(line);
     console_.error("Failed to reload configs");
   }
   unit_.on_reloaded(applied.has_value());
   return applied;
-}
-
-// Changes nothing if it fails.
-Result<void> Agent::apply_settings() {
-  const auto read = reload_settings(command_line_, settings_, setup_);
-  if (!read) return read.error();
-  const Settings& fresh = *read;
-  // Tags and services change together, because either may need the room that the other gives up.
-  const serf::Tags tags = tags_.tags_after(reloaded_tags(fresh.tags));
-  auto accepted =
-      check_services_fit(fresh.services, services_.maintenance(), tags, tags_.protocol());
-  if (accepted && tags != tags_.tags())
-    accepted = tags_.store(tags, longest_services_tag(fresh.services, services_.maintenance()));
-  if (!accepted) return accepted;
-  configured_tags_ = fresh.tags;
-  for (const std::string& note : fresh.notes) console_.warn(note);
-  log_level_ = *parse_level(fresh.log_level);
-  scripts_.configure(fresh);
-  services_.configure(fresh.services);  // also gossips the tags
-  return {};
-}
-
-// Only the tags that changed in the files, so tags set by clients are preserved.
-TagKeeper::Change Agent::reloaded_tags(const serf::Tags& tags) const {
-  TagKeeper::Change change{tags};
-  for (const auto& [name, value] : configured_tags_) {
-    const auto now = tags.find(name);
-    if (now == tags.end()) {
-      change.remove.push_back(name);
-    } else if (now->second == value) {
-      change.set.erase(name);
-    }
-  }
-  return change;
 }
 
 // --- Shutdown
@@ -407,9 +305,30 @@ void Agent::begin_stopping() {
   mdns_.stop();
 }
 
-void Agent::begin_leaving() {
+void Agent::leave_cluster(bool for_restart, SerfAsync::Done<void> done) {
+  if (phase_ == Phase::running) {
+    call_after(leave_timer_, setup_.options.leave_timeout(),
+               [this] { leave_timeout_.request_stop(); });
+  }
   begin_stopping();
   log_.info("agent: requesting graceful leave from Serf");
+  const auto on_left = on_io<void>(io_, [this, done = std::move(done)](const Result<void>& left) {
+    if (left) return done(left);
+    Error error = left.error();
+    if (error.code == Errc::cancelled) error.code = Errc::timed_out;
+    log_.warn("agent: error leaving: " + to_string(error));
+    done(error);
+  });
+  const auto begin = for_restart ? SerfAsync::leave_for_restart : SerfAsync::leave;
+  begin(node_, leave_timeout_.get_token(),
+        [ended = leave_ended_, on_left](const Result<void>& left) mutable {
+          ended.request_stop();
+          on_left(left);
+        });
+}
+
+void Agent::shut_down() {
+  asio::post(io_, [this] { drain(); });
 }
 
 void Agent::stop_node() {

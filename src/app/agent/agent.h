@@ -11,6 +11,7 @@
 #include <optional>
 
 #include "app/agent/catalog/service_discovery.h"
+#include "app/agent/client_backend.h"
 #include "app/agent/config/command_line.h"
 #include "app/agent/config/node_setup.h"
 #include "app/agent/joiner.h"
@@ -18,6 +19,7 @@
 #include "app/agent/log/fact_log.h"
 #include "app/agent/log/telemetry.h"
 #include "app/agent/mdns/discovery.h"
+#include "app/agent/reloader.h"
 #include "app/agent/rpc/server.h"
 #include "app/agent/scripts/scripts.h"
 #include "app/agent/services/local_services.h"
@@ -28,7 +30,7 @@
 
 namespace gossipod::app::agent {
 
-class Agent final : private rpc::Backend {
+class Agent {
  public:
   // Borrows the arguments up to `discovery`. The io_context must not run after this object is
   // destroyed.
@@ -36,7 +38,7 @@ class Agent final : private rpc::Backend {
         const CommandLine& command_line, const Settings& settings, const NodeSetup& setup,
         Serf& node, DrainInbox& drain_inbox, ServiceDiscovery& discovery,
         const MaintenanceFile& maintenance_file, const Maintenance& maintenance);
-  ~Agent() override {
+  ~Agent() {
     node_.stop();
     discovery_.stop();
   }
@@ -46,23 +48,6 @@ class Agent final : private rpc::Backend {
 
  private:
   enum class Phase : std::uint8_t { running, leaving, draining, finished };
-
-  void join(std::vector<std::string> seeds, serf::Replay replay,
-            SerfAsync::Done<JoinReport> done) override;
-  void change_tags(serf::Tags set, std::vector<std::string> remove,
-                   SerfAsync::Done<void> done) override;
-  void leave(SerfAsync::Done<void> done) override;
-  [[nodiscard]] std::stop_token leave_ended() const override { return leave_ended_.get_token(); }
-  void shut_down() override;
-  void maintain(const rpc::MaintenanceChange& change, SerfAsync::Done<void> done) override;
-  [[nodiscard]] std::string local_services() const override;
-  void services(const std::string& name, bool all,
-                const SerfAsync::Done<std::string>& done) override;
-  void explain(const std::string& member, const SerfAsync::Done<std::string>& done) override;
-  void reach(const std::vector<std::string>& members,
-             const SerfAsync::Done<std::string>& done) override;
-  void on_streamed(const serf::Event& event) override;
-  [[nodiscard]] std::map<std::string, std::string> event_handlers() const override;
 
   Result<void> start_log();
   Result<std::string> start_rpc();
@@ -80,12 +65,10 @@ class Agent final : private rpc::Backend {
   void on_signal(const signalfd_siginfo& signal);
   void on_stop_signal(bool graceful);
   Result<void> reload();
-  Result<void> apply_settings();
-  [[nodiscard]] TagKeeper::Change reloaded_tags(const serf::Tags& tags) const;
 
   void begin_stopping();
-  void begin_leaving();
   void leave_cluster(bool for_restart, SerfAsync::Done<void> done);
+  void shut_down();
   void stop_node();
   void drain();
   void finish(int exit_code);
@@ -99,8 +82,6 @@ class Agent final : private rpc::Backend {
   Serf& node_;
   ServiceDiscovery& discovery_;
 
-  Log::Level log_level_;
-  serf::Tags configured_tags_;
   Phase phase_ = Phase::running;
   bool log_released_ = false;
   int exit_code_ = 0;
@@ -114,6 +95,7 @@ class Agent final : private rpc::Backend {
   MdnsDiscovery mdns_;
   Telemetry telemetry_;
   Scripts scripts_;
+  Reloader reloader_{settings_, console_, tags_, services_, scripts_};
   Watchdog watchdog_;
   Signals signals_{Signals::Set::daemon};
   asio::posix::stream_descriptor pending_signals_;
@@ -122,6 +104,7 @@ class Agent final : private rpc::Backend {
   asio::steady_timer leave_timer_{io_};
   std::stop_source leave_timeout_;
   std::stop_source leave_ended_;
+  ClientBackend backend_;
   std::optional<rpc::Server> server_;
 };
 
