@@ -32,7 +32,7 @@ class Client {
   void begin_endless_output();
 
   // Requires that no stream is open. Errc::remote is the agent's error; `response` may have
-  // details.
+  // details. Errc::unsupported means that the agent does not know the command.
   template <class Request>
   Result<void> call(const Request& request, typename Request::Response& response) {
     if (const auto seq = send(request); !seq) return seq.error();
@@ -43,6 +43,9 @@ class Client {
       if (!body) return body.error();
       response = *std::move(body);
     }
+    // Serf's RPC protocol has no error codes; this text is part of the protocol.
+    if (header->error == rpc::unsupported_command)
+      return Error{Errc::unsupported, "", header->error};
     if (!header->error.empty()) return Error{Errc::remote, "", header->error};
     return {};
   }

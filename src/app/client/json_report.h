@@ -19,9 +19,7 @@ int show_report(const Invocation& invocation, const std::string& format, const R
   auto client = invocation.connect();
   if (!client) return 1;
   const auto response = client->call(request);
-  // Serf's RPC protocol has no error codes; this text is part of the protocol.
-  if (!response && response.error().detail == rpc::unsupported_command)
-    return unsupported_command();
+  if (!response && response.error().code == Errc::unsupported) return unsupported_command();
   if (!response) return fail(failure, response.error());
   try {
     const Report report = Report::parse(response->json);

@@ -24,7 +24,7 @@ bool lacks_map(const rpc::StateRecord& response) {
 
 // Prints the error and returns the exit code.
 int fail_state(std::string_view what, const Error& error, const rpc::StateRecord& response = {}) {
-  if (error.detail == rpc::unsupported_command) return unsupported_command();
+  if (error.code == Errc::unsupported) return unsupported_command();
   const int code = fail(what, error);
   return lacks_map(response) ? exit_no_map : code;
 }

@@ -22,6 +22,8 @@ std::string member_message(const Fact& fact) {
                      with_ip ? fmt::format(" {}", fact.text("ip")) : "");
 }
 
+bool is_from_serf(Fact::Id id) { return std::string_view{to_string(id)}.starts_with("serf_"); }
+
 std::string record_message(const Fact& fact) {
   if (fact.id == Fact::Id::serf_member) return member_message(fact);
   if (fact.id == Fact::Id::serf_rejoined) {
@@ -39,7 +41,7 @@ std::string record_message(const Fact& fact) {
     return fmt::format("agent: The cluster has accepted the name '{}'", fact.text("member"));
   std::string text = to_string(fact);
   text.erase(0, text.find(' ') + 1);  // the level
-  return (text.starts_with("serf_") ? "serf: " : "memberlist: ") + text;
+  return (is_from_serf(fact.id) ? "serf: " : "memberlist: ") + text;
 }
 
 Log::Level record_level(const Fact& fact) {
