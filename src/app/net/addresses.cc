@@ -1,7 +1,6 @@
 #include "app/net/addresses.h"
 
 #include <arpa/inet.h>
-#include <ifaddrs.h>
 #include <net/if.h>
 #include <netdb.h>
 #include <netinet/in.h>
@@ -13,21 +12,10 @@
 #include <optional>
 
 #include "base/text.h"
+#include "runtime/sockets/address.h"
+#include "runtime/sockets/routes.h"
 
 namespace gossipod::app {
-namespace {
-
-std::optional<Endpoint> endpoint_at(const sockaddr* address, std::uint16_t port) {
-  const auto from = [port](const auto& ip) {
-    return Endpoint::from_address({reinterpret_cast<const std::uint8_t*>(&ip), sizeof ip}, port);
-  };
-  const int family = address != nullptr ? address->sa_family : AF_UNSPEC;
-  if (family == AF_INET) return from(reinterpret_cast<const sockaddr_in*>(address)->sin_addr);
-  if (family == AF_INET6) return from(reinterpret_cast<const sockaddr_in6*>(address)->sin6_addr);
-  return std::nullopt;
-}
-
-}  // namespace
 
 std::string host_name() {
   std::array<char, 256> name{};
@@ -86,7 +74,7 @@ Result<Endpoint> resolve(const std::string& address, std::uint16_t default_port)
   }
   const bool prefer_v4 = !address.starts_with('[');
   for (const addrinfo* entry = list; entry != nullptr; entry = entry->ai_next) {
-    const auto found = endpoint_at(entry->ai_addr, port);
+    const auto found = runtime::to_endpoint(entry->ai_addr, port);
     if (found && (!best || (best->is_v4() != prefer_v4 && found->is_v4() == prefer_v4)))
       best = found;
   }
@@ -99,29 +87,23 @@ Result<Interface> find_interface(const std::string& name) {
   Interface found{if_nametoindex(name.c_str())};
   if (found.index == 0)
     return Error{Errc::invalid_config, name, "no such network interface (see ip link)"};
-  ifaddrs* list = nullptr;
-  if (getifaddrs(&list) != 0)
-    return Error{Errc::system, name, "cannot list the interface's addresses"};
-  for (const ifaddrs* entry = list; entry != nullptr; entry = entry->ifa_next) {
-    const auto address = endpoint_at(entry->ifa_addr, 0);
-    if (address && name == entry->ifa_name) found.addresses.push_back(*address);
+  const auto all = runtime::interface_addresses();
+  if (!all) return Error{Errc::system, name, "cannot list the interface's addresses"};
+  for (const runtime::InterfaceAddress& entry : *all) {
+    if (entry.name == name) found.addresses.push_back(entry.address);
   }
-  freeifaddrs(list);
   return found;
 }
 
 std::optional<Endpoint> first_own_address(const Endpoint& wildcard) {
-  ifaddrs* list = nullptr;
-  if (getifaddrs(&list) != 0) return std::nullopt;
+  const auto all = runtime::interface_addresses();
+  if (!all) return std::nullopt;
   std::optional<Endpoint> best;
-  for (const ifaddrs* entry = list; entry != nullptr; entry = entry->ifa_next) {
-    const auto address = endpoint_at(entry->ifa_addr, 0);
-    if (!address || (entry->ifa_flags & IFF_UP) == 0 || address->is_v4() != wildcard.is_v4())
-      continue;
-    if (address->is_link_local() || ip_to_string(*address).starts_with("169.254.")) continue;
-    if (!best || (best->is_loopback() && !address->is_loopback())) best = address;
+  for (const auto& [name, address, flags] : *all) {
+    if ((flags & IFF_UP) == 0 || address.is_v4() != wildcard.is_v4()) continue;
+    if (address.is_link_local() || ip_to_string(address).starts_with("169.254.")) continue;
+    if (!best || (best->is_loopback() && !address.is_loopback())) best = address;
   }
-  freeifaddrs(list);
   return best;
 }
 

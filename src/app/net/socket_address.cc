@@ -13,6 +13,7 @@
 #include <system_error>
 
 #include "app/net/addresses.h"
+#include "runtime/sockets/address.h"
 
 namespace gossipod::app {
 namespace {
@@ -94,16 +95,8 @@ const char* SocketAddress::path() const {
 }
 
 std::optional<Endpoint> SocketAddress::endpoint() const {
-  if (storage.ss_family == AF_INET) {
-    sockaddr_in raw{};
-    std::memcpy(&raw, &storage, sizeof(raw));
-    return Endpoint::from_address({reinterpret_cast<const std::uint8_t*>(&raw.sin_addr), 4},
-                                  ntohs(raw.sin_port));
-  }
-  if (storage.ss_family != AF_INET6) return std::nullopt;
-  sockaddr_in6 raw{};
-  std::memcpy(&raw, &storage, sizeof(raw));
-  return Endpoint::from_address(raw.sin6_addr.s6_addr, ntohs(raw.sin6_port));
+  if (storage.ss_family != AF_INET && storage.ss_family != AF_INET6) return std::nullopt;
+  return runtime::from_sockaddr(storage);
 }
 
 std::string SocketAddress::text() const {

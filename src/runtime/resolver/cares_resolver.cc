@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstring>
 #include <optional>
 #include <utility>
 
@@ -14,30 +13,13 @@
 #include "runtime/resolver/resolver.h"
 #include "runtime/resolver/service_resolver.h"
 #include "runtime/resolver/telling.h"
+#include "runtime/sockets/address.h"
 
 namespace gossipod::runtime {
 namespace {
 
 // How long to wait for the second address family after the first has resolved.
 constexpr Duration other_family_timeout = std::chrono::milliseconds{300};
-
-std::optional<Endpoint> to_endpoint(const sockaddr* address, std::uint16_t port) {
-  const auto bytes = [&](const auto& field) {
-    return Endpoint::from_address({reinterpret_cast<const std::uint8_t*>(&field), sizeof field},
-                                  port);
-  };
-  if (address->sa_family == AF_INET) {
-    sockaddr_in v4{};
-    std::memcpy(&v4, address, sizeof v4);
-    return bytes(v4.sin_addr);
-  }
-  if (address->sa_family == AF_INET6) {
-    sockaddr_in6 v6{};
-    std::memcpy(&v6, address, sizeof v6);
-    return bytes(v6.sin6_addr);
-  }
-  return std::nullopt;
-}
 
 class HostResolver final : public Resolver {
  public:

@@ -42,4 +42,13 @@ Endpoint from_sockaddr(const sockaddr_storage& address) {
   return endpoint;
 }
 
+std::optional<Endpoint> to_endpoint(const sockaddr* address, std::uint16_t port) {
+  if (address == nullptr) return std::nullopt;
+  const bool v4 = address->sa_family == AF_INET;
+  if (!v4 && address->sa_family != AF_INET6) return std::nullopt;
+  sockaddr_storage copy{};
+  std::memcpy(&copy, address, v4 ? sizeof(sockaddr_in) : sizeof(sockaddr_in6));
+  return Endpoint{from_sockaddr(copy).ip, port};
+}
+
 }  // namespace gossipod::runtime

@@ -11,5 +11,7 @@ namespace gossipod::runtime {
 socklen_t to_sockaddr(const Endpoint& endpoint, int family, sockaddr_storage& out);
 
 [[nodiscard]] Endpoint from_sockaddr(const sockaddr_storage& address);
+// The IP address with the given port, or nullopt if `address` is null or of another family.
+[[nodiscard]] std::optional<Endpoint> to_endpoint(const sockaddr* address, std::uint16_t port);
 
 }  // namespace gossipod::runtime

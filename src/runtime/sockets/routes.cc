@@ -2,28 +2,14 @@
 
 #include <ifaddrs.h>
 #include <net/if.h>
-#include <netinet/in.h>
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <cstring>
 
 #include "runtime/posix/new_socket.h"
 #include "runtime/sockets/address.h"
 
 namespace gossipod::runtime {
-namespace {
-
-std::optional<Endpoint> to_endpoint(const sockaddr* address) {
-  if (address == nullptr) return std::nullopt;
-  const bool v4 = address->sa_family == AF_INET;
-  if (!v4 && address->sa_family != AF_INET6) return std::nullopt;
-  sockaddr_storage copy{};
-  std::memcpy(&copy, address, v4 ? sizeof(sockaddr_in) : sizeof(sockaddr_in6));
-  return from_sockaddr(copy);
-}
-
-}  // namespace
 
 // Connecting a datagram socket selects a source address without sending anything.
 std::optional<Endpoint> source_towards(const Endpoint& to) {
@@ -50,17 +36,24 @@ bool is_local_address(const Endpoint& address) {
   return std::ranges::count(own_addresses(), address.ip, &Endpoint::ip) > 0;
 }
 
-std::vector<Endpoint> own_addresses() {
-  std::vector<Endpoint> found;
+std::optional<std::vector<InterfaceAddress>> interface_addresses() {
   ifaddrs* first = nullptr;
-  if (::getifaddrs(&first) != 0) return found;
+  if (::getifaddrs(&first) != 0) return std::nullopt;
+  std::vector<InterfaceAddress> found;
   for (const ifaddrs* at = first; at != nullptr; at = at->ifa_next) {
-    constexpr unsigned usable = IFF_UP | IFF_RUNNING;  // excludes bridges without ports
-    if ((at->ifa_flags & usable) != usable) continue;
-    if (const auto endpoint = to_endpoint(at->ifa_addr)) found.push_back(*endpoint);
+    if (const auto address = to_endpoint(at->ifa_addr, 0))
+      found.push_back({at->ifa_name, *address, at->ifa_flags});
   }
   ::freeifaddrs(first);
-  for (Endpoint& endpoint : found) endpoint.port = 0;
+  return found;
+}
+
+std::vector<Endpoint> own_addresses() {
+  constexpr unsigned usable = IFF_UP | IFF_RUNNING;  // excludes bridges without ports
+  std::vector<Endpoint> found;
+  for (const auto& entry : interface_addresses().value_or(std::vector<InterfaceAddress>{})) {
+    if ((entry.flags & usable) == usable) found.push_back(entry.address);
+  }
   return found;
 }
 

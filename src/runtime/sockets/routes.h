@@ -7,6 +7,7 @@
 #include <gossipod/endpoint.h>
 
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "runtime/sockets/fd.h"
@@ -23,6 +24,13 @@ enum class Family { v4, v6 };
 // Returns the source address of the default route, or nullopt if there is none or netlink fails.
 [[nodiscard]] std::optional<Endpoint> default_source(Family family);
 
+struct InterfaceAddress {
+  std::string name;
+  Endpoint address;
+  unsigned flags = 0;  // IFF_UP and others
+};
+// The IP addresses of all interfaces, or nullopt if they cannot be listed.
+[[nodiscard]] std::optional<std::vector<InterfaceAddress>> interface_addresses();
 // The addresses of this machine's interfaces that are up and connected.
 [[nodiscard]] std::vector<Endpoint> own_addresses();
 
