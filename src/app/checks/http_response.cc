@@ -1,7 +1,6 @@
 #include "app/checks/http_response.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "app/checks/check.h"
@@ -14,13 +13,6 @@ namespace {
 constexpr std::string_view no_final_status = "the response has no final HTTP status";
 constexpr std::string_view invalid_chunk = "the response has an invalid chunk";
 
-std::optional<std::uint64_t> whole_number(std::string_view text, int base) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, base);
-  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return number;
-}
-
 void append_limited(std::string& text, std::string_view more) {
   text += more.substr(0, check_output_bytes_max - text.size());
 }
@@ -31,7 +23,7 @@ std::optional<unsigned> parse_status_line(std::string_view line) {
   if (!take_until(line, ' ').starts_with("HTTP/1.")) return std::nullopt;
   line = trimmed(line);
   const std::string_view digits = line.substr(0, line.find_first_of(" \t"));
-  const std::uint64_t status = whole_number(digits, 10).value_or(0);
+  const std::uint64_t status = parse_number(digits, 10).value_or(0);
   if (digits.size() != 3 || status < 100) return std::nullopt;
   return static_cast<unsigned>(status);
 }
@@ -82,7 +74,7 @@ void HttpResponse::on_line(std::string_view line) {
     if (has_final_status()) on_header(line);
     if (line.empty()) part_ = part_after_header();
   } else if (part_ == Part::chunk_size) {
-    remaining_ = whole_number(trimmed(take_until(line, ';')), 16);
+    remaining_ = parse_number(trimmed(take_until(line, ';')), 16);
     part_ = remaining_ == 0U ? Part::trailer : Part::body;
     if (!remaining_) fail(invalid_chunk);
   } else if (part_ == Part::chunk_end) {
@@ -98,7 +90,7 @@ void HttpResponse::on_header(std::string_view line) {
   const std::string name = upper_case(take_until(line, ':'));
   if (name == "TRANSFER-ENCODING") chunked_ = upper_case(line).ends_with("CHUNKED");
   if (name != "CONTENT-LENGTH") return;
-  remaining_ = whole_number(trimmed(take_until(line, ',')), 10);
+  remaining_ = parse_number(trimmed(take_until(line, ',')), 10);
   if (!remaining_) fail("the response has an invalid Content-Length");
 }
 

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "runtime/posix/replace_file.h"
 
 namespace gossipod::app::client {
 namespace {
@@ -101,19 +102,12 @@ std::string take_state_arguments(const Invocation& invocation, const StateFlags&
 }
 
 Result<std::string> read_state_value(const std::string& path) {
-  const auto failure = [] {
-    return Error{Errc::system, "", std::generic_category().message(errno)};
-  };
+  std::string value(limits::state_value_bytes_max + 1, '\0');
   const runtime::Fd file{path == "-" ? ::fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0)
                                      : ::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
-  if (!file) return failure();
-  std::string value(limits::state_value_bytes_max + 1, '\0');
-  for (std::size_t size = 0; size < value.size();) {
-    const ssize_t count = ::read(file.get(), &value[size], value.size() - size);
-    if (count == 0) return value.substr(0, size);
-    if (count < 0 && errno != EINTR) return failure();
-    if (count > 0) size += static_cast<std::size_t>(count);
-  }
+  if (!file || !runtime::read_into(file.get(), value))
+    return Error{Errc::system, "", std::generic_category().message(errno)};
+  if (value.size() <= limits::state_value_bytes_max) return value;
   return Error{Errc::too_large, "",
                fmt::format("a value is limited to {} bytes", limits::state_value_bytes_max)};
 }

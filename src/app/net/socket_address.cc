@@ -8,11 +8,11 @@
 #include <algorithm>
 #include <cctype>
 #include <cerrno>
-#include <charconv>
 #include <cstring>
 #include <system_error>
 
 #include "app/net/addresses.h"
+#include "app/text/text.h"
 #include "runtime/sockets/address.h"
 
 namespace gossipod::app {
@@ -24,11 +24,7 @@ Error bad_address(std::string_view text, std::string_view why) {
   return {Errc::invalid_address, "", fmt::format("address {}: {}", text, why)};
 }
 
-bool is_port(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-  return error == std::errc{} && end == text.data() + text.size();
-}
+bool is_port(std::string_view text) { return parse_number<std::uint16_t>(text).has_value(); }
 
 Result<std::vector<SocketAddress>> resolve_unix(std::string_view text) {
   const std::string_view path = text.substr(unix_scheme.size());

@@ -15,6 +15,7 @@
 #include "app/text/text.h"
 #include "app/text/words.h"
 #include "base/key_text.h"
+#include "runtime/posix/replace_file.h"
 
 namespace gossipod::app {
 namespace {
@@ -31,19 +32,6 @@ Error key_error(std::string_view source, std::string why) {
 std::string shown(const std::string& path) {
   const bool path_like = path.starts_with('/') || path.find('.') != std::string::npos;
   return path_like && !key_from_text(path) ? escaped(path) : "the file";
-}
-
-// Reads up to bytes.size() bytes. Returns 0 or errno.
-int read_into(std::string& bytes, int file) {
-  std::size_t size = 0;
-  while (size < bytes.size()) {
-    const ssize_t count = read(file, bytes.data() + size, bytes.size() - size);
-    if (count < 0) return errno;
-    if (count == 0) break;
-    size += static_cast<std::size_t>(count);
-  }
-  bytes.resize(size);
-  return 0;
 }
 
 class KeyCollector {
@@ -67,7 +55,7 @@ class KeyCollector {
       given_.warnings.push_back(escaped(path) + ": any user can read these keys; chmod o-r it");
     }
     std::string bytes(file_bytes_max + 1, '\0');
-    const int problem = read_into(bytes, file);
+    const int problem = runtime::read_into(file, bytes) ? 0 : errno;
     close(file);
     if (problem != 0) return unreadable(source, path, problem);
     if (bytes.size() > file_bytes_max) {

@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <string_view>
 #include <tuple>
@@ -13,6 +12,7 @@
 #include "app/options/cli.h"
 #include "app/options/optional_option.h"
 #include "app/run/health_metadata.h"
+#include "app/text/text.h"
 #include "app/text/words.h"
 #include "base/value_text.h"
 
@@ -35,9 +35,7 @@ Result<Duration> positive_duration(std::string_view option, std::string_view tex
 }
 
 Result<int> positive_count(std::string_view option, std::string_view text) {
-  int count = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-  if (error == std::errc{} && end == text.data() + text.size() && count > 0) return count;
+  if (const int count = parse_number<int>(text).value_or(0); count > 0) return count;
   return option_error(option, "must be a whole number of at least 1");
 }
 

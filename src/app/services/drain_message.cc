@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 
 #include "app/text/text.h"
@@ -43,12 +42,10 @@ std::optional<DrainMessage> decode_drain_message(std::string_view text) {
   const auto* keyword = std::ranges::find(drain_keywords, take_until(text, ','));
   if (keyword == drain_keywords.end()) return std::nullopt;
   std::string_view tags_digest = take_until(text, ',');
-  const std::string_view digits = take_until(tags_digest, '/');
-  std::uint64_t id = 0;
-  const auto [end, error] = std::from_chars(digits.begin(), digits.end(), id);
+  const auto id = parse_number(take_until(tags_digest, '/'));
   auto list = decode_services(take_until(text, ','));
-  if (error != std::errc{} || end != digits.end() || !list || text.empty()) return std::nullopt;
-  return DrainMessage{static_cast<DrainMessage::Kind>(keyword - drain_keywords.begin()), id,
+  if (!id || !list || text.empty()) return std::nullopt;
+  return DrainMessage{static_cast<DrainMessage::Kind>(keyword - drain_keywords.begin()), *id,
                       *std::move(list), std::string{text}, std::string{tags_digest}};
 }
 

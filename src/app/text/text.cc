@@ -5,7 +5,6 @@
 #include <gossipod/bytes.h>
 
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <ctime>
 
@@ -83,10 +82,9 @@ std::string to_hex(std::string_view bytes) {
 std::optional<std::string> from_hex(std::string_view text) {
   std::string bytes;
   for (; text.size() >= 2; text.remove_prefix(2)) {
-    std::uint8_t byte = 0;
-    const char* const end = text.data() + 2;
-    if (std::from_chars(text.data(), end, byte, 16).ptr != end) return std::nullopt;
-    bytes += static_cast<char>(byte);
+    const auto byte = parse_number(text.substr(0, 2), 16);
+    if (!byte) return std::nullopt;
+    bytes += static_cast<char>(*byte);
   }
   if (!text.empty()) return std::nullopt;
   return bytes;

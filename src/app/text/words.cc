@@ -1,10 +1,10 @@
 #include "app/text/words.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
-#include <cstdint>
 #include <system_error>
+
+#include "app/text/text.h"
 
 namespace gossipod::app {
 namespace {
@@ -16,10 +16,9 @@ constexpr std::string_view separators = ", \t\r\n";
 std::pair<char, std::size_t> escape(std::string_view text) {
   if (text.starts_with('"') || text.starts_with('\\')) return {text.front(), 1};
   if (!text.starts_with('x') || text.size() < 3) return {'\\', 0};
-  std::uint8_t byte = 0;
-  const auto [end, problem] = std::from_chars(text.data() + 1, text.data() + 3, byte, 16);
-  if (problem != std::errc{} || end != text.data() + 3) return {'\\', 0};
-  return {static_cast<char>(byte), 3};
+  const auto byte = parse_number(text.substr(1, 2), 16);
+  if (!byte) return {'\\', 0};
+  return {static_cast<char>(*byte), 3};
 }
 
 // Returns the leading quoted text and the remainder, or nullopt if there is no closed quote.

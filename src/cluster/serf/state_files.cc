@@ -55,12 +55,7 @@ Result<StateFiles::Loaded> StateFiles::load() {
                         std::to_string(limits::serf_snapshot_bytes_max >> 20U) + " MiB");
   }
   std::string text(static_cast<std::size_t>(about.st_size), '\0');
-  for (std::size_t at = 0; at < text.size();) {
-    const ssize_t got = ::read(file_.get(), &text[at], text.size() - at);
-    if (got < 0 && errno != EINTR) return unreadable();
-    if (got == 0) text.resize(at);
-    if (got > 0) at += static_cast<std::size_t>(got);
-  }
+  if (!runtime::read_into(file_.get(), text)) return unreadable();
   if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
     return invalid_file(":1: is UTF-16, and must be saved as UTF-8");
   }

@@ -32,7 +32,7 @@ struct Parameters {
 
   // Returns "" if the value is valid, or else a description of the valid values.
   std::string take(const std::string& name, const std::string& value) {
-    const auto number = http::parse_number(value);
+    const auto number = parse_number(value);
     if (name == "state") {
       constexpr std::array states{MemberState::alive, MemberState::suspect, MemberState::dead,
                                   MemberState::left};

@@ -5,6 +5,7 @@
 #include "app/agent/api/call.h"
 #include "app/agent/catalog/limits.h"
 #include "app/agent/catalog/service_json.h"
+#include "app/text/text.h"
 
 namespace gossipod::app::agent::api {
 namespace {
@@ -20,7 +21,7 @@ std::string select_services(ServiceSelection& selection, const std::string& name
     if (value != "true" && value != "false") return "true or false";
     selection.all = value == "true";
   } else if (name == "limit") {
-    const std::uint64_t number = http::parse_number(value).value_or(0);
+    const std::uint64_t number = parse_number(value).value_or(0);
     if (number < 1 || number > client_limits::instances_per_page)
       return fmt::format("from 1 to {}", client_limits::instances_per_page);
     selection.limit = static_cast<std::size_t>(number);

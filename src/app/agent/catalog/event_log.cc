@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/agent/catalog/limits.h"
+#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent {
@@ -112,7 +113,7 @@ std::uint64_t EventLog::start_of(const Selection& selection) const {
   std::string_view rest = *selection.after;
   if (rest == "0") return end_ - std::min<std::uint64_t>(selection.last, entries_.size());
   if (take_until(rest, '-') != process_) return 0;
-  const auto number = http::parse_number(rest);
+  const auto number = parse_number(rest);
   return number && *number < end_ ? *number + 1 : 0;
 }
 

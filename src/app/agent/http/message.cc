@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <ctime>
 
 #include "app/agent/http/request_parser.h"
+#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent::http {
@@ -80,13 +80,6 @@ std::string response_head(const Response& response, bool keep_alive) {
     head += fmt::format("Content-Length: {}\r\n", response.body.size());
   for (const auto& [name, value] : response.headers) head += fmt::format("{}: {}\r\n", name, value);
   return head + "\r\n";
-}
-
-std::optional<std::uint64_t> parse_number(std::string_view text, int base) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.begin(), text.end(), number, base);
-  if (error != std::errc{} || end != text.end()) return std::nullopt;
-  return number;
 }
 
 std::optional<std::string> percent_decoded(std::string_view text) {

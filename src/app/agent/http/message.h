@@ -3,7 +3,6 @@
 
 #include <gossipod/endpoint.h>
 
-#include <cstdint>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -69,7 +68,5 @@ struct Response {
 // Both return nullopt if a % is not followed by two hex digits.
 [[nodiscard]] std::optional<std::string> percent_decoded(std::string_view text);
 [[nodiscard]] std::optional<Pairs> parse_query(std::string_view query);
-// Accepts only digits.
-[[nodiscard]] std::optional<std::uint64_t> parse_number(std::string_view text, int base = 10);
 
 }  // namespace gossipod::app::agent::http
