@@ -1,6 +1,5 @@
 #include <gossipod/assert.h>
 
-#include <memory>
 #include <utility>
 
 #include "capi/failures.h"

@@ -3,16 +3,12 @@
 #include <gossipod/assert.h>
 #include <gossipod/members.h>
 
-#include <chrono>
-#include <string_view>
-
 #include "capi/failures.h"
 #include "capi/node.h"
 #include "capi/texts.h"
 #include "capi/views.h"
 
 using gossipod::Members;
-using gossipod::Result;
 namespace capi = gossipod::capi;
 
 gossipod_members* gossipod_members_take(const gossipod_node* node, int32_t everyone) {

@@ -1,7 +1,5 @@
 #include "capi/views.h"
 
-#include <algorithm>
-
 #include "capi/texts.h"
 
 namespace gossipod::capi {

@@ -1,6 +1,5 @@
 #include <gossipod/to_string.h>
 
-#include <cstdint>
 #include <string_view>
 
 #include "base/text.h"

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <array>
 #include <optional>
-#include <string>
 #include <type_traits>
 #include <utility>
 #include <variant>

@@ -1,7 +1,6 @@
 #include "capi/serf/views.h"
 
 #include <cstdint>
-#include <utility>
 
 #include "capi/texts.h"
 

@@ -4,7 +4,6 @@
 
 #include <array>
 #include <cstdint>
-#include <utility>
 
 #include "runtime/posix/set_flags.h"
 #include "runtime/posix/system.h"

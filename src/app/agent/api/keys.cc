@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 #include <openssl/sha.h>
 
-#include <algorithm>
 #include <array>
 #include <set>
 

@@ -1,6 +1,5 @@
 #include "app/agent/catalog/service_catalog.h"
 
-#include <algorithm>
 #include <span>
 #include <utility>
 

@@ -1,7 +1,6 @@
 // The agent's own settings, followed by the library's options. To add a setting, declare it in
 // Settings (which holds its type and default), add a row here, and run tools/command_files.py.
 #include <algorithm>
-#include <chrono>
 
 #include "app/agent/config/settings.h"
 #include "app/options/front_ends.h"

@@ -1,6 +1,5 @@
 #include "app/agent/view/view_status.h"
 
-#include <algorithm>
 #include <chrono>
 #include <utility>
 
