@@ -36,9 +36,8 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   [[nodiscard]] bool rejoining() const { return rejoining_; }
   [[nodiscard]] const std::vector<Endpoint>& snapshot_peers() const { return snapshot_peers_; }
 
-  [[nodiscard]] const serf::Machine* machine() const {
-    return machine_.get();
-  }  // null after close()
+  // Null after close().
+  [[nodiscard]] const serf::Machine* machine() const { return machine_.get(); }
 
   // --- Commands, for Gossipod::Impl::call. After close() they fail with `stopped`.
   struct QueryHandle {
