@@ -89,7 +89,7 @@ class GOSSIPOD_EXPORT LeaderHandler final : public EventHandler {
   };
   bool note(const Event& event);  // false if the event does not concern membership
   [[nodiscard]] const Member* first() const;
-  void tell();  // calls on_change_ if the leader has changed
+  void notify_if_changed();
 
   Change on_change_;
   std::shared_ptr<EventHandler> next_;

@@ -96,7 +96,7 @@ const Member* LeaderHandler::first() const {
 void LeaderHandler::on_event(const Event& event) {
   const bool concerns_members = note(event);  // first, because the next handler may throw
   if (next_) next_->on_event(event);
-  if (concerns_members) tell();
+  if (concerns_members) notify_if_changed();
 }
 
 bool LeaderHandler::note(const Event& event) {
@@ -120,7 +120,7 @@ bool LeaderHandler::note(const Event& event) {
   }
 }
 
-void LeaderHandler::tell() {
+void LeaderHandler::notify_if_changed() {
   const Member* const now = first();
   if (now != nullptr ? notified_ == now->name : !notified_) return;
   notified_ = now != nullptr ? std::optional{now->name} : std::nullopt;
