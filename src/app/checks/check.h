@@ -18,7 +18,8 @@ struct CheckResult {
   // Raw bytes. The first line is the HTTP status line, the command's exit status or the error. The
   // start of the body or the end of the command's output follows.
   std::string output;
-  std::string warning{};  // for the log; HealthWatch omits repetitions
+  std::string warning{};     // for the log; HealthWatch omits repetitions
+  unsigned http_status = 0;  // 0 without a complete HTTP response
 };
 
 // Destroying a run cancels it.

@@ -72,7 +72,11 @@ class HttpRun final : public CheckRun {
     }
     if (const int error = receive()) return fail(connection_.error_text(error));
     if (!response_.error().empty()) return fail(std::string{response_.error()});
-    if (response_.finished()) return done_({response_.status() / 100 == 2, response_.summary()});
+    if (response_.finished()) {
+      return done_({.passed = response_.status() / 100 == 2,
+                    .output = response_.summary(),
+                    .http_status = response_.status()});
+    }
     if (Poller::now() >= connection_.deadline()) return fail(connection_.error_text(ETIMEDOUT));
     wait_.start(connection_.deadline(),
                 {{.descriptor = connection_.socket(), .write = !unsent_.empty()}},

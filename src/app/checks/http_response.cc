@@ -17,8 +17,7 @@ void append_limited(std::string& text, std::string_view more) {
   text += more.substr(0, check_output_bytes_max - text.size());
 }
 
-}  // namespace
-
+// Returns the code of a line such as "HTTP/1.1 200 OK".
 std::optional<unsigned> parse_status_line(std::string_view line) {
   if (!take_until(line, ' ').starts_with("HTTP/1.")) return std::nullopt;
   line = trimmed(line);
@@ -27,6 +26,8 @@ std::optional<unsigned> parse_status_line(std::string_view line) {
   if (digits.size() != 3 || status < 100) return std::nullopt;
   return static_cast<unsigned>(status);
 }
+
+}  // namespace
 
 void HttpResponse::add(std::string_view bytes) {
   while (!bytes.empty() && !finished()) {

@@ -11,9 +11,6 @@
 
 namespace gossipod::app {
 
-// Returns the code of a line such as "HTTP/1.1 200 OK".
-[[nodiscard]] std::optional<unsigned> parse_status_line(std::string_view line);
-
 class HttpResponse {
  public:
   explicit HttpResponse(bool is_head) : is_head_{is_head} {}

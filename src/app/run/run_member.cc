@@ -1,13 +1,11 @@
 #include "app/run/run_member.h"
 
-#include "app/checks/http_response.h"
-
 namespace gossipod::app {
 
 void RunContext::report_failure(const CheckResult& result, const std::string& consequence) const {
-  const std::string line = result.output.substr(0, result.output.find('\n'));
-  const auto status = parse_status_line(line);
-  const std::string reason = status ? "answered " + std::to_string(*status) : line;
+  const std::string reason = result.http_status != 0
+                                 ? "answered " + std::to_string(result.http_status)
+                                 : result.output.substr(0, result.output.find('\n'));
   output.write(presenter.failed("check", reason + "; " + consequence));
 }
 
