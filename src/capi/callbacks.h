@@ -1,6 +1,6 @@
 // Adapts the callbacks in gossipod_handlers to EventHandler and Observer.
 //
-// Ownership: both adapters share one Callbacks, whose destructor calls on_end.
+// Ownership: the node and its event adapters share one Callbacks, whose destructor calls on_end.
 #pragma once
 
 #include <gossipod/c.h>
@@ -12,16 +12,19 @@
 
 namespace gossipod::capi {
 
-class Callbacks {
+class Callbacks final : public Observer {
  public:
   explicit Callbacks(const gossipod_handlers& given) noexcept : given_{given} {}
-  ~Callbacks() {
+  ~Callbacks() override {
     if (given_.on_end != nullptr) given_.on_end(given_.user);
   }
   Callbacks(const Callbacks&) = delete;
   Callbacks& operator=(const Callbacks&) = delete;
 
-  [[nodiscard]] const gossipod_handlers& given() const { return given_; }
+  [[nodiscard]] void* user() const { return given_.user; }
+  [[nodiscard]] Fact::Level level() const noexcept override;
+  // Logs to stderr if on_log is not set.
+  void on_fact(const Fact& fact) noexcept override;
 
   // Events are held back until the caller has the node handle, which on_event may use.
   void begin() noexcept {
@@ -35,24 +38,23 @@ class Callbacks {
   std::atomic<bool> begun_{false};
 };
 
-class EventCallback final : public EventHandler {
+// Passes each event of a `Handler` to a C function, as a `View`.
+template <class Handler, class View>
+class EventCallback final : public Handler {
  public:
-  explicit EventCallback(std::shared_ptr<Callbacks> callbacks) : callbacks_{std::move(callbacks)} {}
-  void on_event(const Event& event) override;
+  using Function = void (*)(void* user, const typename View::Struct* event);
+
+  EventCallback(std::shared_ptr<Callbacks> callbacks, Function function)
+      : callbacks_{std::move(callbacks)}, function_{function} {}
+  void on_event(const typename View::Source& event) override {
+    callbacks_->await_begin();
+    const View view{event};
+    function_(callbacks_->user(), &view);
+  }
 
  private:
   const std::shared_ptr<Callbacks> callbacks_;
-};
-
-// Logs to stderr if on_log is not set.
-class LogCallback final : public Observer {
- public:
-  explicit LogCallback(std::shared_ptr<Callbacks> callbacks) : callbacks_{std::move(callbacks)} {}
-  [[nodiscard]] Fact::Level level() const noexcept override;
-  void on_fact(const Fact& fact) noexcept override;
-
- private:
-  const std::shared_ptr<Callbacks> callbacks_;
+  const Function function_;
 };
 
 }  // namespace gossipod::capi

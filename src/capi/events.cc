@@ -6,22 +6,9 @@
 #include "capi/node.h"
 #include "capi/views.h"
 
-using gossipod::Event;
 namespace capi = gossipod::capi;
 
-namespace {
-
-struct Fetched {
-  Event event;
-};
-
-// One allocation holds the event and its view. The event is constructed first, because the view
-// points to it.
-struct FetchedEvent final : Fetched, capi::EventView {
-  explicit FetchedEvent(Event fetched) : Fetched{std::move(fetched)}, EventView{event} {}
-};
-
-}  // namespace
+using FetchedEvent = capi::Fetched<capi::EventView>;
 
 int32_t gossipod_event_descriptor(const gossipod_node* node) {
   GOSSIPOD_ASSERT(node != nullptr);

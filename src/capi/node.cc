@@ -13,6 +13,7 @@
 #include "capi/calls.h"
 #include "capi/config.h"
 #include "capi/struct_size.h"
+#include "capi/views.h"
 
 using gossipod::Duration;
 using gossipod::Errc;
@@ -46,9 +47,10 @@ Result<void> capi::start(const gossipod_config& config, const gossipod_handlers*
     callbacks = callbacks_of(*handlers);
     if (callbacks == nullptr) return Error{Errc::system, {}, "out of memory"};
     if (handlers->on_event != nullptr) {
-      parts.handler = std::make_shared<capi::EventCallback>(callbacks);
+      parts.handler =
+          std::make_shared<EventCallback<EventHandler, EventView>>(callbacks, handlers->on_event);
     }
-    parts.observer = std::make_shared<capi::LogCallback>(callbacks);
+    parts.observer = callbacks;
   }
   const auto built = config.builder.build();
   if (!built) return built.error();

@@ -7,6 +7,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "capi/state_views.h"
 
@@ -29,6 +30,9 @@ class MemberView {
 
 // A gossipod_event that points into this object and into the Event.
 struct EventView : gossipod_event {
+  using Source = Event;
+  using Struct = gossipod_event;
+
   explicit EventView(const Event& event);
   EventView(const EventView&) = delete;
   EventView& operator=(const EventView&) = delete;
@@ -37,6 +41,18 @@ struct EventView : gossipod_event {
   MemberView subject_;
   std::string from_;
   std::optional<StateChangeView> change_;
+};
+
+template <class Source>
+struct HeldEvent {
+  Source event;
+};
+
+// One allocation holds the event and its view. The event is constructed first, because the view
+// points to it.
+template <class View, class Source = typename View::Source>
+struct Fetched final : HeldEvent<Source>, View {
+  explicit Fetched(Source fetched) : HeldEvent<Source>{std::move(fetched)}, View{this->event} {}
 };
 
 }  // namespace gossipod::capi

@@ -15,6 +15,7 @@
 #include "capi/config.h"
 #include "capi/serf/arguments.h"
 #include "capi/serf/views.h"
+#include "capi/views.h"
 
 using gossipod::Duration;
 using gossipod::Result;
@@ -29,34 +30,8 @@ struct gossipod_serf_members {
   std::size_t next = 0;
 };
 
-namespace {
-
-class SerfCallback final : public serf::Handler {
- public:
-  SerfCallback(std::shared_ptr<capi::Callbacks> callbacks, gossipod_serf_callback call)
-      : callbacks_{std::move(callbacks)}, call_{call} {}
-  void on_event(const serf::Event& event) override {
-    callbacks_->await_begin();
-    const capi::SerfEventView view{event};
-    call_(callbacks_->given().user, &view);
-  }
-
- private:
-  std::shared_ptr<capi::Callbacks> callbacks_;
-  gossipod_serf_callback call_;
-};
-
-struct HeldSerfEvent {
-  serf::Event event;
-};
-
-// The event is constructed first, because the view points to it.
-struct FetchedSerfEvent final : HeldSerfEvent, capi::SerfEventView {
-  explicit FetchedSerfEvent(serf::Event fetched)
-      : HeldSerfEvent{std::move(fetched)}, SerfEventView{event} {}
-};
-
-}  // namespace
+using SerfCallback = capi::EventCallback<serf::Handler, capi::SerfEventView>;
+using FetchedSerfEvent = capi::Fetched<capi::SerfEventView>;
 
 gossipod_status gossipod_serf_start(const gossipod_config* config,
                                     const gossipod_handlers* handlers,

@@ -26,6 +26,9 @@ struct SerfMemberView : gossipod_serf_member {
 
 // Points into this object and into the source event.
 struct SerfEventView : gossipod_serf_event {
+  using Source = serf::Event;
+  using Struct = gossipod_serf_event;
+
   explicit SerfEventView(const serf::Event& event);
   SerfEventView(const SerfEventView&) = delete;
   SerfEventView& operator=(const SerfEventView&) = delete;
