@@ -77,7 +77,9 @@ Result<int> Agent::run() {
   print_banner(*rpc_address, *addresses);
   scripts_.configure(settings_);
   services_.configure(settings_.services);
-  watch_signals();
+  call_when_readable(pending_signals_, [this] {
+    if (const auto signal = signals_.next()) on_signal(*signal);
+  });
   watch_events();
   asio::post(io_, [this] { start_joining(); });  // after the records of the node's start
   io_.run();
@@ -244,15 +246,6 @@ std::vector<Reading> Agent::readings() const {
 }
 
 // --- Signals
-
-void Agent::watch_signals() {
-  pending_signals_.async_wait(asio::posix::descriptor_base::wait_read,
-                              [this](std::error_code error) {
-                                if (error) return;
-                                if (const auto signal = signals_.next()) on_signal(*signal);
-                                watch_signals();
-                              });
-}
 
 void Agent::on_signal(const signalfd_siginfo& signal) {
   switch (signal.ssi_signo) {

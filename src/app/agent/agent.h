@@ -61,7 +61,6 @@ class Agent {
   Scripts::Hooks script_hooks();
   [[nodiscard]] std::vector<Reading> readings() const;
 
-  void watch_signals();
   void on_signal(const signalfd_siginfo& signal);
   void on_stop_signal(bool graceful);
   Result<void> reload();

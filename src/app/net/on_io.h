@@ -20,6 +20,17 @@ SerfAsync::Done<T> on_io(asio::io_context& io, SerfAsync::Done<T> done) {
   };
 }
 
+// Calls `call` whenever the Asio descriptor is readable, until it is closed or released.
+template <class Descriptor>
+void call_when_readable(Descriptor& descriptor, std::function<void()> call) {
+  descriptor.async_wait(Descriptor::wait_read,
+                        [&descriptor, call = std::move(call)](std::error_code error) {
+                          if (error) return;
+                          call();
+                          call_when_readable(descriptor, call);
+                        });
+}
+
 // Replaces any pending wait on `timer`.
 inline void call_after(asio::steady_timer& timer, Duration time, std::function<void()> call) {
   timer.expires_after(time);

@@ -10,6 +10,8 @@
 #include <system_error>
 #include <utility>
 
+#include "app/net/on_io.h"
+
 namespace gossipod::app::agent::dns {
 namespace {
 
@@ -57,21 +59,15 @@ Result<runtime::Fd> UdpServer::bind(const SocketAddress& address) {
 
 UdpServer::UdpServer(asio::io_context& io, Responder& responder, runtime::Fd socket)
     : responder_{responder}, socket_{std::move(socket)}, watch_{io, socket_.get()} {
-  await_queries();
-}
-
-UdpServer::~UdpServer() { watch_.release(); }
-
-void UdpServer::await_queries() {
-  watch_.async_wait(asio::posix::descriptor_base::wait_read, [this](const asio::error_code& error) {
-    if (error) return;
+  call_when_readable(watch_, [this] {
     const Clock::time_point now = Clock::now();
     for (int i = 0; i < datagrams_per_batch; ++i) {
       if (!answer_one(now)) break;
     }
-    await_queries();
   });
 }
+
+UdpServer::~UdpServer() { watch_.release(); }
 
 bool UdpServer::answer_one(Clock::time_point now) {
   std::array<char, query_size_max> packet;

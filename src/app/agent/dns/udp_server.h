@@ -21,7 +21,6 @@ class UdpServer {
   ~UdpServer();
 
  private:
-  void await_queries();
   // Returns false if no datagram was waiting.
   bool answer_one(Clock::time_point now);
 

@@ -61,7 +61,7 @@ LocalServices::LocalServices(asio::io_context& io, Log& log, const Serf& node, D
       tags_{tags},
       drains_{io, log, node, inbox, settings, tags, std::move(file), std::move(maintenance)},
       checks_ready_{io, fcntl(checks_.poller().descriptor(), F_DUPFD_CLOEXEC, 0)} {
-  run_checks();
+  call_when_readable(checks_ready_, [this] { checks_.poller().run_ready(); });
 }
 
 LocalServices::~LocalServices() = default;
@@ -90,14 +90,6 @@ void LocalServices::configure(std::vector<ServiceDefinition> definitions) {
     instances_.push_back(instance);
   }
   advertise();
-}
-
-void LocalServices::run_checks() {
-  checks_ready_.async_wait(asio::posix::descriptor_base::wait_read, [this](std::error_code error) {
-    if (error) return;
-    checks_.poller().run_ready();
-    run_checks();
-  });
 }
 
 std::unique_ptr<LocalServices::Check> LocalServices::start_check(

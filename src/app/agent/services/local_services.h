@@ -54,7 +54,6 @@ class LocalServices {
 
   void run_requests();
   [[nodiscard]] bool run_request(const Request& request);
-  void run_checks();
   std::unique_ptr<Check> start_check(const NamedCheck& named,
                                      const std::shared_ptr<Instance>& instance);
   void on_health(const std::shared_ptr<Instance>& instance);
