@@ -133,8 +133,7 @@ Result<void> Router::check(const Settings& settings) {
   if (!access) return access.error();
   for (const std::string& given : settings.http_addr) {
     const auto resolved = SocketAddress::resolve(loopback_by_default(given));
-    if (!resolved)
-      return settings.complaint("http_addr", "Invalid http_addr: " + to_string(resolved.error()));
+    if (!resolved) return settings.invalid("http_addr", to_string(resolved.error()));
   }
   return {};
 }
@@ -151,8 +150,7 @@ Result<std::vector<std::string>> Router::start() {
     const std::string address = loopback_by_default(given);
     if (!seen.insert(address).second) continue;
     const auto opened = open(address);
-    if (!opened)
-      return settings.complaint("http_addr", "Invalid http_addr: " + to_string(opened.error()));
+    if (!opened) return settings.invalid("http_addr", to_string(opened.error()));
     bound.push_back(*opened);
   }
   if (!settings.rpc_auth.empty() && settings.http_read_token_file.empty()) {

@@ -42,7 +42,7 @@ serf::Tags ServiceDiscovery::tags(const Settings&) { return {}; }
 Result<void> ServiceDiscovery::check(const Settings& settings) {
   const std::string key = first_interface(settings);
   if (key.empty()) return {};
-  return settings.complaint(key, "Invalid " + key + ": " + not_built().detail);
+  return settings.invalid(key, not_built().detail);
 }
 
 Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf& node, const Config& config,

@@ -91,9 +91,8 @@ void check_settings(const Settings& settings, Problems& problems) {
     const std::int64_t number = setting.holds<Duration>() ? std::get<Duration>(value).count()
                                                           : std::get<std::int64_t>(value);
     if (number >= setting.range.least && number <= setting.range.most) continue;
-    problems.add(settings.complaint(
-        std::string{setting.key},
-        fmt::format("Invalid {}: must be from {}", setting.key, setting.range_text())));
+    problems.add(
+        settings.invalid(std::string{setting.key}, "must be from " + setting.range_text()));
   }
   for (const std::string& handler : settings.event_handlers) {
     for (const EventScript& script : parse_event_scripts({&handler, 1})) {

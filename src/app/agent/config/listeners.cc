@@ -95,9 +95,8 @@ Result<void> check_listeners(const Settings& settings, const std::optional<Endpo
     if (other != earlier.end()) {
       const std::string what = next.endpoint ? fmt::format("port {}", next.endpoint->port)
                                              : fmt::format("'{}'", next.path);
-      problems.add(settings.complaint(
-          next.key, fmt::format("Invalid {}: {} is also used by {}; change one of them", next.key,
-                                what, other->key)));
+      problems.add(settings.invalid(
+          next.key, fmt::format("{} is also used by {}; change one of them", what, other->key)));
     }
     earlier.push_back(next);
   }

@@ -18,6 +18,10 @@ Error Settings::complaint(const std::string& key, std::string what) const {
   return {Errc::invalid_config, "", std::move(what)};
 }
 
+Error Settings::invalid(const std::string& key, const std::string& why) const {
+  return complaint(key, "Invalid " + key + ": " + why);
+}
+
 Result<ConfigBuilder> Settings::config_builder() const {
   ConfigBuilder builder;
   if (!options::find("network_type")->set(builder, profile))

@@ -104,6 +104,8 @@ struct Settings {
   [[nodiscard]] Result<ConfigBuilder> config_builder() const;
   // An error with the text `what`, followed by the origin of `key`.
   [[nodiscard]] Error complaint(const std::string& key, std::string what) const;
+  // The same, with the text "Invalid KEY: WHY".
+  [[nodiscard]] Error invalid(const std::string& key, const std::string& why) const;
 };
 
 // Wipes a key after startup, and leaves 16 bits by which a reload notices a change. Idempotent.

@@ -84,8 +84,7 @@ void check_node(const Settings& settings, const NodeSetup& setup, Problems& prob
     problems.add(start_error(settings, config.error()));
   if (const Endpoint own = setup.config.advertise.value_or(setup.config.bind);
       !own.is_unspecified() && !setup.config.allows(own)) {
-    problems.add(
-        settings.complaint("allowed", "Invalid allowed: no network contains the agent's address"));
+    problems.add(settings.invalid("allowed", "no network contains the agent's address"));
   }
 }
 
@@ -120,8 +119,7 @@ Result<void> check_startup(const Settings& settings, const Result<NodeSetup>& se
        {std::pair{"snapshot_path", settings.snapshot_path}, {"rpc_socket", settings.rpc_socket}}) {
     const std::string folder = path.substr(0, path.rfind('/') + 1);
     if (folder.empty() || access(folder.c_str(), F_OK) == 0) continue;
-    problems.add(settings.complaint(
-        key, fmt::format("Invalid {}: the folder of '{}' does not exist", key, path)));
+    problems.add(settings.invalid(key, fmt::format("the folder of '{}' does not exist", path)));
   }
   if (settings.enable_syslog) problems.check(open_syslog(settings));
   problems.check(MdnsDiscovery::check(settings));
@@ -137,16 +135,14 @@ Result<void> check_later_steps(const Settings& settings) {
   }
   const auto check_seeds = [&](const std::string& key, const std::vector<std::string>& seeds) {
     if (seeds.empty() || std::ranges::any_of(split_seed_lists(seeds), can_be_seed)) return;
-    problems.add(settings.complaint(
-        key, fmt::format("Invalid {}: no seed has the form HOST or HOST:PORT", key)));
+    problems.add(settings.invalid(key, "no seed has the form HOST or HOST:PORT"));
   };
   check_seeds("start_join", settings.start_join);
   if (settings.retry_max_attempts > 0) check_seeds("retry_join", settings.retry_join);
   if (!can_be_snapshot(settings.snapshot_path)) {
-    problems.add(settings.complaint(
+    problems.add(settings.invalid(
         "snapshot_path",
-        fmt::format("Invalid snapshot_path: '{}' is not a snapshot; name another file",
-                    settings.snapshot_path)));
+        fmt::format("'{}' is not a snapshot; name another file", settings.snapshot_path)));
   }
   return problems.result();
 }

@@ -24,8 +24,4 @@ struct Options {
   [[nodiscard]] bool allows(const Endpoint& client) const;
 };
 
-// Returns "Invalid KEY: WHY", followed by where the key was set.
-[[nodiscard]] Error invalid_setting(const Settings& settings, const std::string& key,
-                                    const std::string& why);
-
 }  // namespace gossipod::app::agent::dns

@@ -15,12 +15,12 @@ constexpr int free_port_attempts = 16;
 
 Result<Endpoint> listen_endpoint(const Settings& settings, const std::string& text) {
   const auto resolved = SocketAddress::resolve(loopback_by_default(text));
-  if (!resolved) return invalid_setting(settings, "dns_addr", escaped(resolved.error().detail));
+  if (!resolved) return settings.invalid("dns_addr", escaped(resolved.error().detail));
   const auto endpoint = resolved->front().endpoint();
   if (endpoint && (endpoint->is_loopback() || !settings.dns_allow.empty())) return *endpoint;
   const char* const why = endpoint ? " is not loopback; set dns_allow to the client networks"
                                    : " must be a port or host:port";
-  return invalid_setting(settings, "dns_addr", escaped(text) + why);
+  return settings.invalid("dns_addr", escaped(text) + why);
 }
 
 }  // namespace

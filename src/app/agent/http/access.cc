@@ -20,9 +20,7 @@ namespace {
 Result<std::string> read_token(const Settings& settings, const std::string& key,
                                const std::string& path) {
   if (path.empty()) return std::string{};
-  const auto refusal = [&](const std::string& why) {
-    return settings.complaint(key, fmt::format("Invalid {}: {}", key, why));
-  };
+  const auto refusal = [&](const std::string& why) { return settings.invalid(key, why); };
   // The files of a Secret belong to root, so a pod without root can only read them as a group.
   const std::string for_secret =
       "; for a Kubernetes Secret, set defaultMode: 0440 on the volume and fsGroup on the pod";
@@ -95,10 +93,8 @@ Result<Access> Access::load(const Settings& settings) {
     access.origins_.add_name(own.data());
   for (const std::string& host : settings.http_hosts) {
     if (!access.origins_.add_name(host)) {
-      problems.add(settings.complaint(
-          "http_hosts",
-          fmt::format("Invalid http_hosts: '{}' is not a host name such as status.example.com",
-                      host)));
+      problems.add(settings.invalid(
+          "http_hosts", fmt::format("'{}' is not a host name such as status.example.com", host)));
     }
   }
   if (!problems.empty()) return problems.error();
