@@ -59,12 +59,12 @@ void add_discovery(PrometheusWriter& writer, const Context& context, const Resou
   for (const auto& [key, count] : resources.requests)
     writer.sample(count, {{"route", key.first}, {"code", std::to_string(key.second)}});
   writer.family("gossipod_dns_queries", MetricType::counter, "DNS queries by type and result");
-  resources.dns.for_each_count(
-      [&](std::string_view type, std::string_view rcode, std::uint64_t count) {
-        writer.sample(count, {{"type", type}, {"rcode", rcode}});
-      });
+  const dns::Counters queries = resources.dns.counters();
+  queries.for_each([&](std::string_view type, std::string_view rcode, std::uint64_t count) {
+    writer.sample(count, {{"type", type}, {"rcode", rcode}});
+  });
   writer.family("gossipod_dns_cut", MetricType::counter, "DNS answers truncated over TCP");
-  writer.sample(resources.dns.answers_cut());
+  writer.sample(queries.cut);
 }
 
 // Peers choose the names, so only a limited number of valid names get their own series.

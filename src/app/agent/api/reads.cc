@@ -74,10 +74,7 @@ struct Parameters {
 // Sends an error response and returns nullopt if a value is invalid. Ignores empty values.
 std::optional<Parameters> parameters_of(const Call& call) {
   Parameters parameters;
-  const bool valid = read_query(call, [&](const std::string& name, const std::string& value) {
-    return parameters.take(name, value);
-  });
-  if (!valid) return std::nullopt;
+  if (!read_query(call, std::bind_front(&Parameters::take, &parameters))) return std::nullopt;
   return parameters;
 }
 

@@ -46,10 +46,7 @@ SerfAsync::Done<std::string> answer_local_services(const Call& call) {
 
 void get_services(const Call& call) {
   ServiceSelection selection{.limit = client_limits::instances_per_page};
-  const bool valid = read_query(call, [&](const std::string& name, const std::string& value) {
-    return select_services(selection, name, value);
-  });
-  if (!valid) return;
+  if (!read_query(call, std::bind_front(select_services, std::ref(selection)))) return;
   const bool isolated = call.context.directory.isolated();
   ServicePage page =
       service_page(call.context.catalog, selection, call.resources.events.last_id(), isolated);

@@ -13,13 +13,14 @@ namespace gossipod::app::agent::dns {
 class Counters {
  public:
   std::uint64_t rate_limited = 0;
-  std::uint64_t cut = 0;
+  std::uint64_t cut = 0;  // answers that were too large even for TCP
 
   void add(DnsType type, Rcode rcode) {
     const std::size_t column = index_of(rcodes, rcode);
     ++counts_[column < typed_rcodes ? index_of(types, type) : other][column];
   }
 
+  // Always visits the same (type, rcode) pairs, including those with a count of 0.
   template <class Visit>
   void for_each(const Visit& visit) const {
     for (std::size_t row = 0; row < types.size(); ++row) {

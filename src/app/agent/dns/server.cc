@@ -83,10 +83,6 @@ Result<std::vector<std::string>> Server::start(const Settings& settings) {
   return bound;
 }
 
-void Server::for_each_count(const VisitCount& visit) const {
-  (state_ ? state_->responder.counters() : Counters{}).for_each(visit);
-}
-
-std::uint64_t Server::answers_cut() const { return state_ ? state_->responder.counters().cut : 0; }
+Counters Server::counters() const { return state_ ? state_->responder.counters() : Counters{}; }
 
 }  // namespace gossipod::app::agent::dns

@@ -7,23 +7,20 @@
 #include <gossipod/error.h>
 
 #include <asio/io_context.hpp>
-#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "app/agent/catalog/directory.h"
 #include "app/agent/config/settings.h"
+#include "app/agent/dns/counters.h"
 
 namespace gossipod::app::agent::dns {
 
 class Server {
  public:
   using Warn = std::function<void(std::string message)>;
-  using VisitCount =
-      std::function<void(std::string_view type, std::string_view rcode, std::uint64_t count)>;
 
   // Borrows `io` and `directory`.
   Server(asio::io_context& io, const Directory& directory, Warn warn);
@@ -35,10 +32,7 @@ class Server {
   // Returns the bound addresses. Errors name the offending config key.
   Result<std::vector<std::string>> start(const Settings& settings);
 
-  // Always visits the same (type, rcode) pairs, including those with a count of 0.
-  void for_each_count(const VisitCount& visit) const;
-  // The number of answers that were too large even for TCP.
-  [[nodiscard]] std::uint64_t answers_cut() const;
+  [[nodiscard]] Counters counters() const;
 
  private:
   struct State;

@@ -90,10 +90,8 @@ void TcpServer::listen(ListeningSocket socket) {
   // Connections inherit this. Otherwise the kernel buffers megabytes for a client that never reads.
   const int send_buffer_size = tcp_size;
   ::setsockopt(socket.descriptor(), SOL_SOCKET, SO_SNDBUF, &send_buffer_size, sizeof(int));
-  acceptors_.emplace_back(
-      io_, std::move(socket),
-      [this](int descriptor, const SocketAddress& remote) { serve(descriptor, remote); },
-      [this](const Error& error) { warn_(error.detail); });
+  acceptors_.emplace_back(io_, std::move(socket), std::bind_front(&TcpServer::serve, this),
+                          [this](const Error& error) { warn_(error.detail); });
 }
 
 void TcpServer::serve(int descriptor, const SocketAddress& remote) {

@@ -10,10 +10,8 @@
 namespace gossipod::app::agent::http {
 
 void Server::listen(ListeningSocket socket) {
-  acceptors_.emplace_back(
-      io_, std::move(socket),
-      [this](int descriptor, const SocketAddress& peer) { on_client(descriptor, peer); },
-      on_error_);
+  acceptors_.emplace_back(io_, std::move(socket), std::bind_front(&Server::on_client, this),
+                          on_error_);
 }
 
 void Server::on_client(int descriptor, const SocketAddress& peer) {

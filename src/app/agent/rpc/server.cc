@@ -73,10 +73,7 @@ Result<std::string> Server::listen(std::string_view address) {
                              " can read the keys and control the cluster; set rpc_auth");
   }
   state_->acceptors.emplace_back(
-      state_->context.io, *std::move(socket),
-      [this](int descriptor, const SocketAddress& peer) {
-        state_->begin_session(descriptor, peer);
-      },
+      state_->context.io, *std::move(socket), std::bind_front(&State::begin_session, state_.get()),
       [this](const Error& error) {
         state_->context.log.error("agent.ipc: Failed to accept client: " + error.detail);
       });
