@@ -8,6 +8,7 @@
 
 #include "app/client/invocation.h"
 #include "app/client/json_output.h"
+#include "app/services/service_tag.h"
 #include "app/text/text.h"
 #include "base/text.h"
 
@@ -17,11 +18,8 @@ namespace {
 std::string members_text(const std::vector<rpc::MemberRecord>& members, bool detailed) {
   std::vector<Row> rows;
   for (const rpc::MemberRecord& member : members) {
-    std::string tags;
-    for (const auto& [key, value] : member.tags) {
-      tags += fmt::format("{}{}={}", tags.empty() ? "" : ",", key, value);
-    }
-    Row& row = rows.emplace_back(Row{member.name, address_text(member), member.status, tags});
+    Row& row = rows.emplace_back(
+        Row{member.name, address_text(member), member.status, tags_text(member.tags)});
     if (!detailed) continue;
     row.push_back(fmt::format("Protocol Version: {}", member.delegate_current));
     row.push_back(fmt::format("Available Protocol Range: [{}, {}]", member.delegate_min,

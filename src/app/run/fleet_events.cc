@@ -12,11 +12,7 @@ void FleetEvents::on_event(const Event& event) {
   const serf::Tags tags =
       event.member.metadata.empty() ? serf::Tags{} : serf::tags_of(event.member.metadata);
   Event shown = event;
-  std::string& text = shown.member.metadata;
-  text.clear();
-  for (const auto& [key, value] : tags) {
-    text.append(text.empty() ? "" : ",").append(key).append("=").append(value);
-  }
+  shown.member.metadata = tags_text(tags);
   if (!context_.options.node.json) {
     context_.output.write(context_.presenter.event(shown));
     return;

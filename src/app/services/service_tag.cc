@@ -122,12 +122,19 @@ bool decode_entry(std::string_view entry, ServiceList& list) {
   return true;
 }
 
+}  // namespace
+
 std::string_view tag_value(const serf::Tags& tags, std::string_view name) {
   const auto tag = tags.find(name);
   return tag == tags.end() ? std::string_view{} : tag->second;
 }
 
-}  // namespace
+std::string tags_text(const serf::Tags& tags) {
+  std::string text;
+  for (const auto& [key, value] : tags)
+    text.append(text.empty() ? "" : ",").append(key).append("=").append(value);
+  return text;
+}
 
 std::string_view health_name(ServiceHealth health) {
   return health_names.at(static_cast<std::size_t>(health));

@@ -30,6 +30,11 @@ namespace gossipod::app {
 
 inline constexpr std::string_view services_tag = "gossipod_svc";
 
+// Empty if there is no such tag.
+[[nodiscard]] std::string_view tag_value(const serf::Tags& tags, std::string_view name);
+// "port=80,role=web"
+[[nodiscard]] std::string tags_text(const serf::Tags& tags);
+
 enum class ServiceHealth : std::uint8_t { starting, passing, failing, maintenance };
 [[nodiscard]] std::string_view health_name(ServiceHealth health);
 

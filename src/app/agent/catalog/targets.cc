@@ -86,8 +86,7 @@ Targets targets(const Directory& directory, RoleTags role, const MemberFilter& f
   for (const auto& [name, member] : directory.members()) {
     if (!is_target(member, filter)) continue;
     const serf::Tags tags = member.tags();
-    const auto tag = tags.find("metrics_port");
-    const std::uint16_t own = tag == tags.end() ? port : parse_port(tag->second).value_or(port);
+    const std::uint16_t own = parse_port(tag_value(tags, "metrics_port")).value_or(port);
     if (own == 0 || own == member.endpoint.port) {
       ++found.left_out;
       continue;

@@ -169,8 +169,7 @@ MemberIndex::Names MemberIndex::names_of(const std::string& member, Host& host) 
   }
   if (provided.host != ServiceHealth::passing) return names;
 
-  const auto port_tag = tags.find(options_.port_tag);
-  const auto tag_port = port_tag == tags.end() ? std::nullopt : parse_port(port_tag->second);
+  const auto tag_port = parse_port(tag_value(tags, options_.port_tag));
   for (const auto& [key, value] : tags)
     add_if_valid(fmt::format("{}.{}.tag", value, key), {&host, &host.own, tag_port.value_or(0)});
   return names;

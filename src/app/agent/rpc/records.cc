@@ -41,8 +41,7 @@ std::vector<MemberCondition> conditions_of(const FilteredMembersRequest& filter)
   if (!filter.status.empty()) conditions.push_back({filter.status, &MemberRecord::status});
   for (const auto& tag : filter.tags) {
     const auto value = [key = tag.first](const MemberRecord& member) {
-      const auto found = member.tags.find(key);
-      return found == member.tags.end() ? std::string_view{} : found->second;
+      return tag_value(member.tags, key);
     };
     conditions.push_back({tag.second, value});
   }

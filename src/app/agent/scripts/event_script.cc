@@ -13,11 +13,6 @@
 namespace gossipod::app::agent {
 namespace {
 
-std::string role_of(const serf::Member& member) {
-  const auto role = member.tags.find("role");
-  return role == member.tags.end() ? "" : role->second;
-}
-
 std::string tag_variable(std::string_view tag) {
   std::string name = upper_case(tag);
   std::erase_if(name, [](unsigned char byte) { return (byte & 0xC0) == 0x80; });  // UTF-8 tails
@@ -49,7 +44,7 @@ using ScriptVariables = std::map<std::string, std::string, std::less<>>;
 
 std::vector<std::string> handler_environment(ScriptVariables added, const serf::Member& self) {
   added["SERF_SELF_NAME"] = self.name;
-  added["SERF_SELF_ROLE"] = role_of(self);
+  added["SERF_SELF_ROLE"] = tag_value(self.tags, "role");
   for (const auto& [tag, value] : self.tags) added[tag_variable(tag)] = value;
 
   std::vector<std::string> all;
@@ -113,12 +108,9 @@ std::string script_input(const serf::Event& event) {
   std::string input = event.payload;
   if (!input.empty() && !input.ends_with('\n')) input += '\n';
   for (const serf::Member& member : event.members) {
-    std::string tags;
-    for (const auto& [tag, value] : member.tags)
-      tags += fmt::format("{}{}={}", tags.empty() ? "" : ",", tag, value);
-    input +=
-        fmt::format("{}\t{}\t{}\t{}\n", input_column(member.name), ip_to_string(member.endpoint),
-                    input_column(role_of(member)), input_column(tags));
+    input += fmt::format(
+        "{}\t{}\t{}\t{}\n", input_column(member.name), ip_to_string(member.endpoint),
+        input_column(tag_value(member.tags, "role")), input_column(tags_text(member.tags)));
   }
   return input;
 }

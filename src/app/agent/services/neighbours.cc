@@ -12,8 +12,7 @@ namespace gossipod::app::agent {
 namespace {
 
 bool is_tied_to(const std::string& agent, const serf::Member& member) {
-  const auto tag = member.tags.find(agent_tag);
-  return tag != member.tags.end() && tag->second == agent && member.name != agent;
+  return tag_value(member.tags, agent_tag) == agent && member.name != agent;
 }
 
 }  // namespace
