@@ -47,20 +47,18 @@ std::string reach_text(const Report& test) {
 }  // namespace
 
 int run_explain(Invocation& invocation) {
-  std::string format;
-  invocation.add_format_flag(format);
+  invocation.add_format_flag();
   if (const auto code = invocation.parse()) return *code;
   if (invocation.arguments().size() != 1)
     return invocation.usage_error("One node name must be specified");
-  return show_report(invocation, format, rpc::ExplainRequest{invocation.arguments().front()},
+  return show_report(invocation, rpc::ExplainRequest{invocation.arguments().front()},
                      explanation_text, [](const Report&) { return 0; });
 }
 
 int run_reach(Invocation& invocation) {
-  std::string format;
-  invocation.add_format_flag(format);
+  invocation.add_format_flag();
   if (const auto code = invocation.parse()) return *code;
-  return show_report(invocation, format, rpc::ReachRequest{invocation.arguments()}, reach_text,
+  return show_report(invocation, rpc::ReachRequest{invocation.arguments()}, reach_text,
                      [](const Report& test) { return test.at("ok") == true ? 0 : 1; });
 }
 

@@ -22,9 +22,8 @@ Invocation::Invocation(Flags flags, std::span<const std::string> words)
       address_{nonempty_variable("SERF_RPC_ADDR")},
       token_{nonempty_variable("SERF_RPC_AUTH").value_or("")} {}
 
-void Invocation::add_format_flag(std::string& format) {
-  format = "text";
-  flags_.add("format {text,json}", "Output format (default: text)", format);
+void Invocation::add_format_flag() {
+  flags_.add("format {text,json}", "Output format (default: text)", format_);
 }
 
 std::optional<int> Invocation::parse() {

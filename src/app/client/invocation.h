@@ -19,7 +19,10 @@ class Invocation {
   Invocation(Flags flags, std::span<const std::string> words);
 
   [[nodiscard]] Flags& flags() { return flags_; }
-  void add_format_flag(std::string& format);
+  void add_format_flag();
+  [[nodiscard]] const std::string& format() const { return format_; }
+  [[nodiscard]] bool wants_json() const { return format_ == "json"; }
+  [[nodiscard]] bool has_valid_format() const { return format_ == "text" || wants_json(); }
   // Adds -rpc-addr and -rpc-auth, then parses. Returns an exit code after help or a usage error.
   [[nodiscard]] std::optional<int> parse();
   // Like parse(), for a command that does not contact an agent.
@@ -50,6 +53,7 @@ class Invocation {
  private:
   Flags flags_;
   std::span<const std::string> words_;
+  std::string format_ = "text";
   std::string action_;
   std::vector<std::string> arguments_;
   std::optional<std::string> address_;

@@ -63,7 +63,6 @@ int warn_about_members(const Report& report) {
 }  // namespace
 
 int run_maint(Invocation& invocation) {
-  std::string format;
   bool enable = false;
   bool disable = false;
   bool has_service = false;
@@ -78,7 +77,7 @@ int run_maint(Invocation& invocation) {
               return !name.empty() && !std::exchange(has_service, true);
             });
   flags.add("reason TEXT", "Why it is drained; shown on this agent only", request.reason);
-  invocation.add_format_flag(format);
+  invocation.add_format_flag();
   if (const auto code = invocation.parse()) return *code;
   if (!invocation.arguments().empty())
     return invocation.usage_error("Unexpected argument; write: maint -enable -service NAME");
@@ -88,7 +87,7 @@ int run_maint(Invocation& invocation) {
     return invocation.usage_error("-service needs -enable or -disable");
   if (enable || disable) request.action = enable ? "enable" : "disable";
   return show_report(
-      invocation, format, request, maintenance_text, warn_about_members,
+      invocation, request, maintenance_text, warn_about_members,
       request.action.empty() ? "Error querying agent" : "Error changing maintenance");
 }
 

@@ -48,7 +48,6 @@ int run_query(Invocation& invocation) {
   Duration timeout{};
   bool no_ack = false;
   std::int64_t relay_factor = 0;
-  std::string format;
   Flags& flags = invocation.flags();
   flags.add("node NAME", "Query only this member; repeatable (default: all)", nodes);
   flags.add("tag KEY=REGEX", "Query only members whose tag contains a match; repeatable", pairs);
@@ -57,7 +56,7 @@ int run_query(Invocation& invocation) {
   flags.add("no-ack", "Do not request acknowledgements", no_ack);
   flags.add("relay-factor N", "Also relay each response through N other members (default: 0)",
             relay_factor);
-  invocation.add_format_flag(format);
+  invocation.add_format_flag();
   if (const auto code = invocation.parse()) return *code;
   const auto tags = parse_tags(pairs);
   if (!tags) return fail("Error", tags.error());
@@ -68,7 +67,7 @@ int run_query(Invocation& invocation) {
         "Too many command line arguments. Only a name and payload must be specified.");
   }
   if (relay_factor < 0 || relay_factor > 255) return fail("Relay factor must be between 0 and 255");
-  if (format != "text" && format != "json") return fail("Invalid format: " + format);
+  if (!invocation.has_valid_format()) return fail("Invalid format: " + invocation.format());
 
   const rpc::QueryRequest request{.nodes = nodes,
                                   .tags = *tags,
@@ -82,7 +81,7 @@ int run_query(Invocation& invocation) {
   client->catch_interrupt();
   if (const auto sent = client->call(request); !sent)
     return fail("Error sending query", sent.error());
-  return show_replies(*client, request, format == "json");
+  return show_replies(*client, request, invocation.wants_json());
 }
 
 }  // namespace gossipod::app::client

@@ -72,7 +72,7 @@ std::optional<serf::Coordinate> fetch_coordinate(Client& client, const std::stri
 int run_members(Invocation& invocation) {
   rpc::FilteredMembersRequest request;
   bool detailed = false;
-  std::string format, role;
+  std::string role;
   std::vector<std::string> pairs;
   Flags& flags = invocation.flags();
   flags.add("detailed", "Also show protocol versions", detailed);
@@ -82,9 +82,9 @@ int run_members(Invocation& invocation) {
             request.status);
   flags.add("tag KEY=REGEX", "Show only members whose whole tag value matches; repeatable", pairs);
   flags.add("role REGEX", "Deprecated form of -tag role=REGEX", role);
-  invocation.add_format_flag(format);
+  invocation.add_format_flag();
   if (const auto code = invocation.parse()) return *code;
-  if (format != "text" && format != "json") return unknown_format(format);
+  if (!invocation.has_valid_format()) return unknown_format(invocation.format());
   if (!role.empty()) {
     fail("Deprecation warning: 'Role' has been replaced with 'Tags'");
     pairs.push_back("role=" + role);
@@ -98,18 +98,17 @@ int run_members(Invocation& invocation) {
   warn_of_unknown_status(request.status);
   auto& members = response->members;
   std::ranges::sort(members, {}, &rpc::MemberRecord::name);
-  print_line(format == "json" ? members_json(members) : members_text(members, detailed));
+  print_line(invocation.wants_json() ? members_json(members) : members_text(members, detailed));
   return 0;
 }
 
 int run_info(Invocation& invocation) {
-  std::string format;
-  invocation.add_format_flag(format);
+  invocation.add_format_flag();
   if (const auto code = invocation.parse()) return *code;
-  if (format != "text" && format != "json") return unknown_format(format);
+  if (!invocation.has_valid_format()) return unknown_format(invocation.format());
   const auto stats = invocation.call(rpc::StatsRequest{}, "Error querying agent");
   if (!stats) return 1;
-  print_line(format == "json" ? info_json(*stats) : info_text(*stats));
+  print_line(invocation.wants_json() ? info_json(*stats) : info_text(*stats));
   return 0;
 }
 

@@ -33,15 +33,14 @@ int fail_if_isolated(const Report& report) {
 }  // namespace
 
 int run_services(Invocation& invocation) {
-  std::string format;
   rpc::ServicesRequest request;
   invocation.flags().add("all", "Also list instances that are not passing", request.all);
-  invocation.add_format_flag(format);
+  invocation.add_format_flag();
   if (const auto code = invocation.parse()) return *code;
   if (invocation.arguments().size() > 1)
     return invocation.usage_error("At most one service name may be given, after the options");
   if (!invocation.arguments().empty()) request.name = invocation.arguments().front();
-  return show_report(invocation, format, request, instances_text, fail_if_isolated);
+  return show_report(invocation, request, instances_text, fail_if_isolated);
 }
 
 }  // namespace gossipod::app::client

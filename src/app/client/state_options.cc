@@ -16,7 +16,6 @@ namespace {
 
 // The flags that have to be checked against the action.
 struct StateFlags {
-  std::string format;
   std::optional<std::string> file;
   std::vector<std::string> deleted;
   bool prefix = false;
@@ -34,7 +33,7 @@ void add_state_flags(Invocation& invocation, StateOptions& options, StateFlags& 
   flags.add("delete KEY", "set: delete this key in the same batch. Repeatable", given.deleted);
   flags.add("clear", "set, delete: first delete all keys, in the same batch", options.update.clear);
   flags.add("prefix", "delete: delete all keys that start with one of the arguments", given.prefix);
-  invocation.add_format_flag(given.format);
+  invocation.add_format_flag();
 }
 
 // These functions return a usage error, or "".
@@ -121,8 +120,8 @@ std::optional<int> StateOptions::parse(Invocation& invocation) {
   std::string error = check_state_flags(invocation.action(), *this, given);
   if (error.empty()) error = take_state_arguments(invocation, given, *this);
   if (!error.empty()) return invocation.usage_error(error);
-  if (given.format != "text" && given.format != "json") return unknown_format(given.format);
-  if (given.format == "json") format = StateFormat::json;
+  if (!invocation.has_valid_format()) return unknown_format(invocation.format());
+  if (invocation.wants_json()) format = StateFormat::json;
   if (!given.file) return std::nullopt;
   auto value = read_state_value(*given.file);
   if (!value) return fail("Error reading " + gossipod::quote(*given.file), value.error());
