@@ -24,11 +24,6 @@ bool write_escaped_line(int descriptor, std::string_view text) {
   return write_all(descriptor, line + '\n');
 }
 
-std::size_t code_points(std::string_view text) {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
-}
-
 }  // namespace
 
 void print_line(std::string_view text) {
@@ -60,14 +55,14 @@ std::string columns(std::vector<Row> rows) {
     widths.resize(std::max(widths.size(), row.size()));
     for (std::size_t i = 0; i < row.size(); ++i) {
       row[i] = trimmed(escaped(row[i]));
-      widths[i] = std::max(widths[i], code_points(row[i]));
+      widths[i] = std::max(widths[i], width_of(row[i]));
     }
   }
   std::string text;
   for (const Row& row : rows) {
     for (std::size_t i = 0; i < row.size(); ++i) {
       text += row[i];
-      if (i + 1 < row.size()) text.append(widths[i] - code_points(row[i]) + 2, ' ');
+      if (i + 1 < row.size()) text.append(widths[i] - width_of(row[i]) + 2, ' ');
     }
     text += '\n';
   }

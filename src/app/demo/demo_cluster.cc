@@ -54,7 +54,7 @@ void DemoCluster::read_for(std::chrono::milliseconds longest) {
 
 void DemoCluster::take_lines(Node& node) {
   std::string bytes;
-  if (!read_available(node.process.output().get(), bytes)) node.process.output() = {};
+  read_or_close(node.process.output(), bytes);
   node.lines.add(bytes);
   while (const auto line = node.lines.next()) {
     nlohmann::json object = nlohmann::json::parse(*line, nullptr, false);

@@ -2,10 +2,11 @@
 
 #include <unistd.h>
 
-#include <algorithm>
 #include <cstdlib>
 #include <string_view>
 #include <system_error>
+
+#include "base/text.h"
 
 namespace gossipod::app {
 
@@ -33,11 +34,9 @@ std::optional<Guest> find_guest(const std::string& named, const fs::path& self) 
   std::error_code ignored;
   std::string_view folders = path == nullptr ? "" : path;
   while (!folders.empty()) {
-    const auto end = std::min(folders.find(':'), folders.size());
-    const fs::path serf = fs::path{folders.substr(0, end)} / "serf";
+    const fs::path serf = fs::path{take_until(folders, ':')} / "serf";
     if (!fs::is_directory(serf, ignored) && access(serf.c_str(), X_OK) == 0)
       return Guest{serf, true};
-    folders.remove_prefix(std::min(end + 1, folders.size()));
   }
   return std::nullopt;
 }

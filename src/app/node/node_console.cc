@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <chrono>
 #include <cstddef>
 #include <utility>
 
+#include "app/text/text.h"
 #include "app/text/words.h"
 #include "base/key_text.h"
 
@@ -68,14 +68,11 @@ void NodeConsole::send(std::string_view arguments, bool reliable) {
 
 void NodeConsole::send_size(std::string_view arguments) {
   const auto [member, digits] = first_word(arguments);
-  std::size_t size = 0;
-  const auto [end, problem] = std::from_chars(digits.data(), digits.data() + digits.size(), size);
-  if (problem != std::errc{} || end != digits.data() + digits.size()) {
-    return fail("send-size", "expected NODE BYTES, where BYTES is a number");
-  }
-  if (size > limits::user_message_max)
+  const auto size = parse_number<std::size_t>(digits);
+  if (!size) return fail("send-size", "expected NODE BYTES, where BYTES is a number");
+  if (*size > limits::user_message_max)
     return fail("send-size", "BYTES exceeds the message size limit");
-  const std::string data(size, '\0');
+  const std::string data(*size, '\0');
   output_.write(presenter_.sent(node_.send_reliable(member, data, patience)));
 }
 

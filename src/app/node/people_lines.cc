@@ -64,12 +64,6 @@ fmt::terminal_color colour_of(Event::Kind kind) {
   return calm;
 }
 
-// How many columns it takes. Characters that are wide or have no width are not told apart.
-std::size_t width_of(std::string_view text) {
-  return static_cast<std::size_t>(std::count_if(
-      text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) >> 6) != 2; }));
-}
-
 std::string padded(std::string_view text, std::size_t width, bool to_the_right = false) {
   const std::string blanks(width - std::min(width, width_of(text)), ' ');
   return to_the_right ? blanks + std::string{text} : std::string{text} + blanks;

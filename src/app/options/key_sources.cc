@@ -74,9 +74,7 @@ class KeyCollector {
   Result<void> add_lines(std::string_view source, const std::string& path, std::string_view text) {
     const std::size_t before = given_.keys.size();
     for (std::size_t number = 1; !text.empty(); ++number) {
-      const std::size_t end = std::min(text.find('\n'), text.size());
-      const std::string_view line = text.substr(0, end);
-      text.remove_prefix(std::min(end + 1, text.size()));
+      const std::string_view line = take_until(text, '\n');
       const std::string_view content = line.substr(0, line.find('#'));
       if (trimmed(content).empty()) continue;
       auto key = key_from_text(content);

@@ -1,6 +1,7 @@
 #include "app/seeds/seed_lists.h"
 
 #include <fcntl.h>
+#include <fmt/format.h>
 #include <gossipod/endpoint.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -31,14 +32,8 @@ Error system_error() { return error(std::strerror(errno)); }
 Error too_long() { return error("larger than " + std::to_string(list_bytes_max / 1024) + " KiB"); }
 
 std::string version_of(const struct stat& found) {
-  std::string version;
-  for (const auto part :
-       {static_cast<long long>(found.st_dev), static_cast<long long>(found.st_ino),
-        static_cast<long long>(found.st_size), static_cast<long long>(found.st_mtim.tv_sec),
-        static_cast<long long>(found.st_mtim.tv_nsec)}) {
-    version += std::to_string(part) + ' ';
-  }
-  return version;
+  return fmt::format("{} {} {} {} {}", found.st_dev, found.st_ino, found.st_size,
+                     found.st_mtim.tv_sec, found.st_mtim.tv_nsec);
 }
 
 // Returns nullopt if the file still matches `version`; otherwise updates `version`.

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 #include <gossipod/bytes.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <ctime>
@@ -63,6 +64,11 @@ std::string escaped(std::string_view bytes) {
     at += length;
   }
   return text;
+}
+
+std::size_t width_of(std::string_view text) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
 }
 
 std::string plain_text(std::string_view bytes) {

@@ -16,6 +16,8 @@ namespace gossipod::app {
 // member's name or metadata cannot move the cursor or forge a line.
 [[nodiscard]] std::string escaped(std::string_view bytes);
 
+// The number of columns, if each UTF-8 character takes one.
+[[nodiscard]] std::size_t width_of(std::string_view text);
 // Removes a byte-order mark and converts line endings to \n. In UTF-16 input, characters outside
 // ASCII become JSON escapes.
 [[nodiscard]] std::string plain_text(std::string_view bytes);

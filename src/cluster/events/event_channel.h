@@ -312,7 +312,7 @@ class EventChannel {
       lock.unlock();
       const bool completed = waiter->complete_if([&]() -> std::optional<Result<Value>> {
         if (auto value = pop()) return *std::move(value);
-        if (closed) return Error{Errc::stopped, {}, "the node has stopped"};
+        if (closed) return node_stopped();
         return std::nullopt;
       });
       if (completed) waiter = nullptr;

@@ -96,7 +96,7 @@ ServicePage service_page(const ServiceCatalog& catalog, const ServiceSelection& 
 Json service_event_json(const ServiceChange& change) {
   Json json = json_of_kind("service");
   set_instance(json, change.name, change.node, change.host(), change.address.port);
-  json["health"] = change.after ? health_name(*change.after) : "removed";
+  json["health"] = change.after_name();
   json["previous"] = change.before ? Json(health_name(*change.before)) : Json();
   json["tags"] = change.tags();
   return json;

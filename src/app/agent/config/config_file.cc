@@ -22,10 +22,6 @@ using JsonKind = JsonValue::Kind;
 constexpr std::size_t shown_key_bytes_max = 64;
 constexpr double json_number_max = 1e15;  // larger numbers mean "no limit", and so does this one
 
-bool is_plain_string(const JsonValue& value) {
-  return value.kind == JsonKind::string && value.text.find('\0') == std::string::npos;
-}
-
 std::string key_advice(const std::string& key) {
   if (edit_distance(lower_case(key), "services") <= 2) return "the nearest is 'services'";
   if (key == "Name") return R"(write 'node_name', or put a service inside {"service": {...}})";
@@ -164,7 +160,7 @@ Result<Setting::Value> json_setting(const Setting& setting, const JsonValue& giv
   }
   if (setting.holds<std::string>()) {
     if (given.kind != JsonKind::string) return must_be("text in double quotes");
-    if (!is_plain_string(given)) return must_be(R"(text without a zero byte (\u0000))");
+    if (!given.is_text()) return must_be(R"(text without a zero byte (\u0000))");
     return Value{given.text};
   }
   if (setting.holds<serf::Tags>()) {
@@ -176,7 +172,7 @@ Result<Setting::Value> json_setting(const Setting& setting, const JsonValue& giv
   if (given.kind != JsonKind::list) return must_be(strings);
   std::vector<std::string> list;
   for (const JsonValue& item : given.items) {
-    if (item.kind != JsonKind::null && !is_plain_string(item)) return must_be(strings, item.line);
+    if (item.kind != JsonKind::null && !item.is_text()) return must_be(strings, item.line);
     list.push_back(item.text);
   }
   return Value{std::move(list)};

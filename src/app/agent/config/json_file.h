@@ -23,6 +23,10 @@ struct JsonValue {
   double number = 0;  // 0 or 1 for a boolean
   std::vector<JsonValue> items{};
 
+  // A string without a zero byte.
+  [[nodiscard]] bool is_text() const {
+    return kind == Kind::string && text.find('\0') == std::string::npos;
+  }
   // Templates write null, "", [] or {} for what they do not set.
   [[nodiscard]] bool is_blank() const {
     return kind != Kind::boolean && kind != Kind::number && text.empty() && items.empty();

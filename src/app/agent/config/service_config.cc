@@ -81,13 +81,13 @@ class DefinitionReader {
   void text(std::string_view key, std::string& target) {
     const JsonValue* value = find(key);
     if (value == nullptr) return;
-    if (!is_text(*value)) return must_be(*value, key, "text in double quotes");
+    if (!value->is_text()) return must_be(*value, key, "text in double quotes");
     target = value->text;
   }
 
   void texts(const JsonValue& list, std::string_view key, std::string_view example,
              std::vector<std::string>& target) {
-    if (list.kind != ValueKind::list || !std::ranges::all_of(list.items, is_text))
+    if (list.kind != ValueKind::list || !std::ranges::all_of(list.items, &JsonValue::is_text))
       return must_be(list, key, fmt::format("a list of strings such as {}", example));
     for (const JsonValue& item : list.items) target.push_back(item.text);
   }
@@ -121,10 +121,6 @@ class DefinitionReader {
 
  private:
   static constexpr std::size_t key_bytes_max = 64;
-
-  static bool is_text(const JsonValue& value) {
-    return value.kind == ValueKind::string && value.text.find('\0') == std::string::npos;
-  }
 
   static std::string advice(const std::string& key, std::span<const std::string_view> known) {
     const auto distance = [&](std::string_view name) { return edit_distance(key, name); };

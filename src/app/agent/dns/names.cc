@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "app/net/dns_wire.h"
+#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent::dns {
@@ -34,9 +35,7 @@ std::optional<std::string_view> relative_name(std::string_view name, std::string
 }
 
 std::string address_name(const Endpoint& endpoint) {
-  std::string name;
-  for (const std::uint8_t byte : endpoint.address()) name += fmt::format("{:02x}", byte);
-  return name + ".addr";
+  return to_hex(as_text(endpoint.address())) + ".addr";
 }
 
 std::string reverse_name(const Endpoint& endpoint) {

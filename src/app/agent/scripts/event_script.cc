@@ -1,13 +1,13 @@
 #include "app/agent/scripts/event_script.h"
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <cctype>
 #include <map>
 #include <utility>
 
+#include "app/os/process.h"
 #include "app/text/text.h"
 
 namespace gossipod::app::agent {
@@ -47,14 +47,9 @@ std::vector<std::string> handler_environment(ScriptVariables added, const serf::
   added["SERF_SELF_ROLE"] = tag_value(self.tags, "role");
   for (const auto& [tag, value] : self.tags) added[tag_variable(tag)] = value;
 
-  std::vector<std::string> all;
-  for (char** entry = environ; *entry != nullptr; ++entry) {
-    const std::string_view pair = *entry;
-    const std::string_view name = pair.substr(0, pair.find('='));
-    const bool agent_only =
-        name == "NOTIFY_SOCKET" || name == "WATCHDOG_USEC" || name == "WATCHDOG_PID";
-    if (!agent_only && !added.contains(name)) all.emplace_back(pair);
-  }
+  std::vector<std::string> omitted{"NOTIFY_SOCKET=", "WATCHDOG_USEC=", "WATCHDOG_PID="};
+  for (const auto& [name, value] : added) omitted.push_back(name + '=');
+  std::vector<std::string> all = environment_without(omitted);
   for (const auto& [name, value] : added) all.push_back(fmt::format("{}={}", name, value));
   return all;
 }
