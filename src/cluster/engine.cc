@@ -85,10 +85,7 @@ void Engine::fail_operations() {
 }
 
 void Engine::fail(const Operation& operation) {
-  swim::Event event;
-  event.kind = swim::Event::Kind::done;
-  event.error = node_stopped();
-  operation(event);
+  operation({.kind = swim::Event::Kind::done, .error = node_stopped()});
 }
 
 }  // namespace gossipod::cluster

@@ -13,8 +13,8 @@ gossipod_layer(swim UNIT protocol
           claims/stale_claims.cc claims/suspicions.cc
           sync/catch_up.cc sync/compatibility.cc sync/forgotten_members.cc sync/join_retries.cc
           sync/mass_join.cc sync/name_check.cc sync/push_pull.cc sync/push_pull_encoder.cc
-          sync/push_pull_merger.cc sync/push_pull_schedule.cc sync/push_pull_server.cc
-          sync/reaper.cc sync/seeds.cc sync/strangers.cc
+          sync/push_pull_merger.cc sync/push_pull_schedule.cc sync/reaper.cc sync/seeds.cc
+          sync/strangers.cc
           detector/bonds.cc detector/detector.cc detector/isolation_watch.cc detector/last_calls.cc
           detector/lost_pings.cc detector/probe_schedule.cc detector/prober.cc
           detector/responder.cc detector/sender_watch.cc detector/verdicts.cc

@@ -17,10 +17,11 @@ using std::chrono::steady_clock;
 SocketLoop::SocketLoop(Reactor& reactor)
     : reactor_{reactor},
       start_{steady_clock::now()},
-      links_{nullptr},
       stream_buffer_{std::make_unique_for_overwrite<std::uint8_t[]>(stream_buffer_bytes)},
       lingerers_{[this] { reschedule_lingerers(); }},
-      entropy_{system_entropy()} {}
+      entropy_{system_entropy()} {
+  links_.acquire();  // slot 0
+}
 
 SocketLoop::~SocketLoop() = default;
 
@@ -36,7 +37,7 @@ void SocketLoop::shut() {
   const auto tasks = std::exchange(tasks_, {});
   for (const auto& [descriptor, watch] : foreign_) watch->stop();
   foreign_.clear();
-  for (std::size_t slot = 0; slot < links_.size(); ++slot) {
+  for (std::uint32_t slot = 0; slot < links_.all().size(); ++slot) {
     if (links_[slot] != nullptr) links_[slot]->detach();
   }
   lingerers_.reset_all();
@@ -119,33 +120,22 @@ void SocketLoop::run_due() {
 // --- Links
 
 std::shared_ptr<Turnable> SocketLoop::drive(Sink& sink) {
-  auto driven = std::make_shared<DrivenSink>(*this, sink, take_slot());
+  auto driven = std::make_shared<DrivenSink>(*this, sink, links_.acquire());
   enter(*driven, sink);
   schedule(*driven);
   return driven;
 }
 
-std::uint32_t SocketLoop::take_slot() {
-  if (free_slots_.empty()) {
-    links_.push_back(nullptr);
-    return static_cast<std::uint32_t>(links_.size() - 1);
-  }
-  const std::uint32_t slot = free_slots_.back();
-  free_slots_.pop_back();
-  return slot;
-}
-
 void SocketLoop::enter(Turnable& link, Sink& sink) {
   links_[link.slot()] = &link;
   sinks_.emplace(&sink, &link);
-  due_.reserve(links_.capacity());  // all may be due at once
+  due_.reserve(links_.all().capacity());  // all may be due at once
 }
 
 void SocketLoop::forget(Turnable& link) {
   deadlines_.set(link.slot(), never);
   sinks_.erase(link.sink());
-  links_[link.slot()] = nullptr;
-  free_slots_.push_back(link.slot());
+  links_.release(link.slot()) = nullptr;
   arm();
 }
 
@@ -159,7 +149,7 @@ void SocketLoop::schedule(Turnable& link) {
 }
 
 bool SocketLoop::linger(const std::shared_ptr<SocketStream>& stream) {
-  const std::size_t nodes = links_.size() - 1 - free_slots_.size();  // slot 0 is none
+  const std::size_t nodes = links_.size() - 1;  // slot 0 is none
   const bool had_room = lingerers_.add(now(), stream, nodes);
   reschedule_lingerers();
   return had_room;

@@ -22,6 +22,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/slots.h"
 #include "runtime/deadline_heap.h"
 #include "runtime/fork_mark.h"
 #include "runtime/sockets/lingerers.h"
@@ -93,7 +94,7 @@ class SocketLoop : public std::enable_shared_from_this<SocketLoop> {
                                                  Make make) {
     auto sockets = open_sockets(options);
     if (!sockets) return sockets.error();
-    std::shared_ptr<SocketLink> link = make(std::move(*sockets), take_slot());
+    std::shared_ptr<SocketLink> link = make(std::move(*sockets), links_.acquire());
     enter(*link, sink);
     if (auto started = link->start(); !started) {
       link->detach();
@@ -107,7 +108,6 @@ class SocketLoop : public std::enable_shared_from_this<SocketLoop> {
   static constexpr std::uint32_t lingerers_slot = 0;
 
   void arm();
-  [[nodiscard]] std::uint32_t take_slot();
   void enter(Turnable& link, Sink& sink);
 
   Reactor& reactor_;
@@ -119,10 +119,9 @@ class SocketLoop : public std::enable_shared_from_this<SocketLoop> {
   int turns_ = 0;  // one within another: a task may turn the loop
   bool closed_ = false;
 
-  DeadlineHeap deadlines_;        // by slot
-  TimePoint armed_ = never;       // what the reactor was asked for
-  std::vector<Turnable*> links_;  // by slot; slot 0 is the lingerers'
-  std::vector<std::uint32_t> free_slots_;
+  DeadlineHeap deadlines_;                            // by slot
+  TimePoint armed_ = never;                           // what the reactor was asked for
+  Slots<Turnable*> links_;                            // by slot; slot 0 is the lingerers'
   std::vector<std::shared_ptr<Turnable>> due_;        // scratch of on_timer
   std::unordered_map<const Sink*, Turnable*> sinks_;  // only searched
 

@@ -44,8 +44,7 @@ std::optional<Transmit> Transmitter::write_next(TimePoint now, MutableBytes out)
     context_.reporter.count(Counter::packets_not_sent);  // it does not fit the room that was lent
   }
   schedule_.check_for_news(now);
-  auto gossip =
-      context_.config.level == Level::basic ? write_direct(now, out) : write_gossip(now, out);
+  auto gossip = write_gossip(now, out);
   context_.reporter.count(Counter::gossip_dropped, dissemination_.take_dropped());
   return gossip;
 }
@@ -226,6 +225,13 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
 }
 
 std::optional<Transmit> Transmitter::write_gossip(TimePoint now, MutableBytes out) {
+  if (context_.config.level == Level::basic) {
+    wire::PacketBuilder packet{out};
+    const auto member = direct_.write(now, packet);
+    if (!member) return std::nullopt;
+    context_.reporter.count(Counter::messages_sent);
+    return finish_for(*member, packet);
+  }
   while (const auto member = schedule_.poll()) {
     if (!table_[*member].identity) continue;  // forgotten since it was chosen
     wire::PacketBuilder packet{out};
@@ -234,14 +240,6 @@ std::optional<Transmit> Transmitter::write_gossip(TimePoint now, MutableBytes ou
     if (packet.parts() > 0) return finish_for(*member, packet);
   }
   return std::nullopt;
-}
-
-std::optional<Transmit> Transmitter::write_direct(TimePoint now, MutableBytes out) {
-  wire::PacketBuilder packet{out};
-  const auto member = direct_.write(now, packet);
-  if (!member) return std::nullopt;
-  context_.reporter.count(Counter::messages_sent);
-  return finish_for(*member, packet);
 }
 
 Transmit Transmitter::finish_for(MemberIndex member, wire::PacketBuilder& packet) {

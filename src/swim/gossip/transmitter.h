@@ -92,7 +92,6 @@ class Transmitter : private TransmitterParts {
   std::optional<Transmit> write_next(TimePoint now, MutableBytes out);
   Transmit write(TimePoint now, const Intention& intention, MutableBytes out);
   std::optional<Transmit> write_gossip(TimePoint now, MutableBytes out);
-  std::optional<Transmit> write_direct(TimePoint now, MutableBytes out);
   Transmit finish_for(MemberIndex member, wire::PacketBuilder& packet);
   // With what we believe and have heard, if that fits.
   void add_ping(TimePoint now, wire::PacketBuilder& packet, const Intention& intention);

@@ -48,24 +48,16 @@ bool JoinRetries::retry_name(TimePoint now, const PushPullRequest& join, const N
 }
 
 void JoinRetries::schedule(TimePoint now, Duration wait, PushPullRequest join) {
-  const TimePoint at = now + wait + context_.rng.below(wait);
-  next_at_ = std::min(next_at_, at);
-  retries_.push_back({at, std::move(join)});
+  retries_.push_back({now + wait + context_.rng.below(wait), std::move(join)});
 }
 
-std::vector<PushPullRequest> JoinRetries::take_due(TimePoint now) {
-  std::vector<PushPullRequest> due;
-  if (next_at_ > now) return due;
-  next_at_ = never;
-  std::erase_if(retries_, [&](Retry& retry) {
-    if (retry.at > now) {
-      next_at_ = std::min(next_at_, retry.at);
-      return false;
-    }
-    due.push_back(std::move(retry.join));
-    return true;
-  });
-  return due;
+std::optional<PushPullRequest> JoinRetries::poll(TimePoint now) {
+  const auto due =
+      std::ranges::find_if(retries_, [now](const Retry& one) { return one.at <= now; });
+  if (due == retries_.end()) return std::nullopt;
+  PushPullRequest join = std::move(due->join);
+  retries_.erase(due);
+  return join;
 }
 
 void JoinRetries::ping(TimePoint now, const Endpoint& to, const IdentityRef& expected) {

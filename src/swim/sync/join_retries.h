@@ -43,9 +43,11 @@ class JoinRetries : private JoinRetriesParts {
 
   // Returns false if the ack does not answer one of these pings.
   bool on_ack(TimePoint now, SequenceNumber sequence);
-  // Returns the joins to repeat now.
-  [[nodiscard]] std::vector<PushPullRequest> take_due(TimePoint now);
-  [[nodiscard]] TimePoint next_deadline() const { return next_at_; }
+  // Returns a join to repeat now.
+  [[nodiscard]] std::optional<PushPullRequest> poll(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const {
+    return retries_.empty() ? never : std::ranges::min_element(retries_, {}, &Retry::at)->at;
+  }
 
  private:
   struct Retry {
@@ -65,7 +67,6 @@ class JoinRetries : private JoinRetriesParts {
 
   std::vector<Retry> retries_;
   std::vector<Pinged> pinged_;
-  TimePoint next_at_ = never;
 };
 
 }  // namespace gossipod::swim

@@ -6,7 +6,7 @@
 namespace gossipod::swim {
 
 void PushPull::on_deadline(TimePoint now) {
-  for (PushPullRequest& retry : retries_.take_due(now)) open(now, std::move(retry));
+  while (auto retry = retries_.poll(now)) open(now, *std::move(retry));
   if (auto request = mass_join_.poll(now)) dial(now, *std::move(request));
 }
 

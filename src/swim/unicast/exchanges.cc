@@ -77,17 +77,10 @@ bool Exchanges::is_down(const Endpoint& endpoint) const {
   });
 }
 
-void Exchanges::write(StreamId stream, SharedBytes bytes) {
-  orders_.push({{.kind = StreamOrder::Kind::write,
-                 .stream = stream,
-                 .peer = {},
-                 .deadline = {},
-                 .bytes = std::move(bytes)},
-                {}});
-}
-
-void Exchanges::order(StreamOrder::Kind kind, StreamId stream) {
-  orders_.push({{.kind = kind, .stream = stream, .peer = {}, .deadline = {}, .bytes = {}}, {}});
+void Exchanges::order(StreamOrder::Kind kind, StreamId stream, SharedBytes bytes) {
+  orders_.push(
+      {{.kind = kind, .stream = stream, .peer = {}, .deadline = {}, .bytes = std::move(bytes)},
+       {}});
 }
 
 std::optional<StreamOrder> Exchanges::poll() {

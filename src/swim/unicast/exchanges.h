@@ -72,7 +72,9 @@ class Exchanges : private ExchangesParts {
                             const wire::StreamMessage& reply);
 
   // --- Orders for the link, also about incoming streams
-  void write(StreamId stream, SharedBytes bytes);
+  void write(StreamId stream, SharedBytes bytes) {
+    order(StreamOrder::Kind::write, stream, std::move(bytes));
+  }
   template <class Message>
   void send(StreamId stream, const Message& message) {
     wire::Writer counter{MutableBytes{}};
@@ -95,7 +97,7 @@ class Exchanges : private ExchangesParts {
     IdentityRef peer;  // whose name the order borrows
   };
 
-  void order(StreamOrder::Kind kind, StreamId stream);
+  void order(StreamOrder::Kind kind, StreamId stream, SharedBytes bytes = {});
 
   Fifo<Ordered, 0> orders_;
   Ordered polled_;
