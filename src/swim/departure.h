@@ -10,12 +10,12 @@
 #include <string>
 #include <vector>
 
-#include "swim/common/context.h"
 #include "swim/detector/bonds.h"
 #include "swim/detector/detector.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/piggyback.h"
 #include "swim/health/observations.h"
+#include "swim/members/node_view.h"
 #include "swim/members/reconnect.h"
 #include "swim/multicast/broadcasts.h"
 #include "swim/unicast/probes.h"
@@ -25,9 +25,7 @@ namespace gossipod::swim {
 // After this, a leave refuses new messages, because a steady stream is never all acknowledged.
 inline constexpr Duration leave_sending_grace = std::chrono::seconds{1};
 
-struct DepartureParts {
-  Context& context_;
-  MemberTable& table_;
+struct DepartureParts : NodeView {
   const Dissemination& dissemination_;
   const Piggyback& piggyback_;
   Broadcasts& broadcasts_;

@@ -181,10 +181,10 @@ struct Node::Parts {
     gossip.on_input(now);
     IdentityRef from = claims.leave(now, by);
     if (!departure) {
-      departure = std::make_unique<Departure>(
-          DepartureParts{context, table, dissemination, piggyback, broadcasts, reconnect, probes,
-                         detector, bonds, observed},
-          std::move(from));
+      departure =
+          std::make_unique<Departure>(DepartureParts{view, dissemination, piggyback, broadcasts,
+                                                     reconnect, probes, detector, bonds, observed},
+                                      std::move(from));
     }
     departure->begin(now, operation);
     settle_departure(now);
@@ -225,6 +225,7 @@ struct Node::Parts {
   TimePoint last_turn = TimePoint::min();  // all earlier deadlines have been handled
   Context context;
   MemberTable table;
+  const NodeView view{context, table};
   Observations observed{context};
   JoinPhase phase;
   Suspicions suspicions;
@@ -240,43 +241,38 @@ struct Node::Parts {
                  observed, direct, report, local}};
   BroadcastLog broadcast_log;
   RecentBroadcasts recent_broadcasts{broadcast_log};
-  Piggyback piggyback{{context, table, dissemination, changes, comparison, recent_broadcasts}};
-  GossipSchedule gossip{{context, table, dissemination, comparison, piggyback, phase}};
-  Transmitter transmitter{{context, table, dissemination, comparison, recent_broadcasts, piggyback,
-                           observed, gossip, direct}};
-  Exchanges exchanges{{context, table, reconnect, observed.history}};
-  ReliableQueue reliable{{context, table, exchanges}};
+  Piggyback piggyback{{view, dissemination, changes, comparison, recent_broadcasts}};
+  GossipSchedule gossip{{view, dissemination, comparison, piggyback, phase}};
+  Transmitter transmitter{
+      {view, dissemination, comparison, recent_broadcasts, piggyback, observed, gossip, direct}};
+  Exchanges exchanges{{view, reconnect, observed.history}};
+  ReliableQueue reliable{{view, exchanges}};
   Probes probes{{context, table, comparison, transmitter, exchanges, observed}};
   ForgottenMembers forgotten{context, table, claims, probes};
   Reaper reaper{context, table, dissemination, forgotten};
   JoinRetries join_retries{{context, local, transmitter}};
-  NameCheck names{{context, table, local}};
-  MassJoin mass_join{{context, table, claims, comparison, names, phase}};
-  PushPullEncoder encoder{{context, table, local, comparison, names, mass_join}};
+  NameCheck names{{view, local}};
+  MassJoin mass_join{{view, claims, comparison, names, phase}};
+  PushPullEncoder encoder{{view, local, comparison, names, mass_join}};
   PushPullMerger merger{{context, table, claims, forgotten, mass_join}};
-  PushPull push_pull{
-      {context, table, exchanges, encoder, merger, names, mass_join, join_retries, seeds}};
-  PushPullSchedule anti_entropy{{context, table, comparison, encoder, push_pull}};
+  PushPull push_pull{{view, exchanges, encoder, merger, names, mass_join, join_retries, seeds}};
+  PushPullSchedule anti_entropy{{view, comparison, encoder, push_pull}};
   PushPullServer push_pull_server{{context, exchanges, encoder, merger}};
   Greeter greeter{{context, exchanges, push_pull}};
   Verdicts verdicts{{context, table, observed, suspicions, claims, report}};
-  Detector detector{
-      {context, table, claims, comparison, gossip, anti_entropy, probes, observed, verdicts}};
+  Detector detector{{view, claims, comparison, gossip, anti_entropy, probes, observed, verdicts}};
   Prober prober{{context, table, reaper, probes, detector, observed, phase}};
-  Bonds bonds{{context, table, comparison, detector, exchanges, phase}};
-  IsolationWatch isolation_watch{
-      {context, table, reconnect, anti_entropy, detector, observed, phase}};
+  Bonds bonds{{view, comparison, detector, exchanges, phase}};
+  IsolationWatch isolation_watch{{view, reconnect, anti_entropy, detector, observed, phase}};
   SenderWatch sender_watch{table, claims, verdicts, probes, detector};
   LostPings lost_pings{{context, reconnect, push_pull, probes, observed}};
-  Strangers strangers{{context, table, push_pull, transmitter, phase}};
+  Strangers strangers{{view, push_pull, transmitter, phase}};
   UptimeQueries uptime_queries{context, observed, table, probes};
-  Responder responder{
-      {context, table, transmitter, comparison, recent_broadcasts, exchanges, bonds}};
+  Responder responder{{view, transmitter, comparison, recent_broadcasts, exchanges, bonds}};
   AnnouncedNames announced;
-  UserMessages user_messages{
-      {context, table, transmitter, reliable, dissemination.names(), announced}};
-  Broadcasts broadcasts{{context, table, dissemination, comparison, broadcast_log,
-                         recent_broadcasts, reconnect, probes, announced}};
+  UserMessages user_messages{{view, transmitter, reliable, dissemination.names(), announced}};
+  Broadcasts broadcasts{{view, dissemination, comparison, broadcast_log, recent_broadcasts,
+                         reconnect, probes, announced}};
   std::unique_ptr<Replicator> state;     // null without Config::state
   std::unique_ptr<Departure> departure;  // null until the node leaves
 };

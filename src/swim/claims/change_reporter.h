@@ -2,8 +2,7 @@
 #pragma once
 
 #include <utility>
-#include "swim/common/context.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "swim/members/recent_changes.h"
 
 namespace gossipod::swim {
@@ -18,10 +17,10 @@ struct Reason {
   bool removed = false;  // see Row::removed
 };
 
-class ChangeReporter {
+class ChangeReporter : private NodeView {
  public:
   ChangeReporter(Context& context, const MemberTable& table, RecentChanges& changes)
-      : context_{context}, table_{table}, changes_{changes} {}
+      : NodeView{context, table}, changes_{changes} {}
 
   void remember(TimePoint now, MemberIndex member, const IdentityRef& accuser = {}) {
     changes_.add(now, member, table_.digest(), accuser);
@@ -64,8 +63,6 @@ class ChangeReporter {
   }
 
  private:
-  Context& context_;
-  const MemberTable& table_;
   RecentChanges& changes_;
 };
 

@@ -144,8 +144,14 @@ class Claims : private ClaimsParts {
   Admissions admissions_{context_.config.members_per_source_max};
   DeferredClaims deferred_;
   ReportedConflicts conflicts_;
-  StaleClaims stale_{{context_, table_, observed_, comparison_, suspicions_, conflicts_, deferred_,
-                      dissemination_, changes_}};
+  StaleClaims stale_{{{context_, table_},
+                      observed_,
+                      comparison_,
+                      suspicions_,
+                      conflicts_,
+                      deferred_,
+                      dissemination_,
+                      changes_}};
   Refutation refutation_{{context_, table_, dissemination_, report_, local_, observed_}};
   std::uint64_t learned_ = 0;
   bool to_ourselves_ = false;

@@ -15,6 +15,7 @@
 #include "swim/gossip/dissemination.h"
 #include "swim/health/observations.h"
 #include "swim/members/comparison.h"
+#include "swim/members/node_view.h"
 
 namespace gossipod::swim {
 
@@ -22,9 +23,7 @@ namespace gossipod::swim {
 // stall, or is a record in the member list of a third member.
 using Sender = std::optional<Endpoint>;
 
-struct StaleClaimsParts {
-  const Context& context_;
-  MemberTable& table_;
+struct StaleClaimsParts : NodeView {
   const Observations& observed_;
   const Comparison& comparison_;
   const Suspicions& suspicions_;

@@ -53,7 +53,7 @@ void Bonds::scan(TimePoint now) {
   for (const Skipped& one : skipped_) {
     if (one.until > now) again_at_ = std::min(again_at_, one.until);
   }
-  const std::string_view self = table_[context_.self].identity->name();
+  const std::string_view self = local_identity()->name();
   find_neighbours(
       table_, self, count, [&](MemberIndex member) { return is_eligible(now, member); }, wanted_);
 

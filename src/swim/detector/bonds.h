@@ -25,17 +25,14 @@
 
 #include "base/source.h"
 #include "base/token_bucket.h"
-#include "swim/common/context.h"
 #include "swim/detector/detector.h"
 #include "swim/members/comparison.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "swim/unicast/exchanges.h"
 
 namespace gossipod::swim {
 
-struct BondsParts {
-  Context& context_;
-  MemberTable& table_;
+struct BondsParts : NodeView {
   Comparison& comparison_;
   Detector& detector_;
   Exchanges& exchanges_;

@@ -19,21 +19,18 @@
 #include <vector>
 
 #include "swim/claims/claims.h"
-#include "swim/common/context.h"
 #include "swim/detector/verdicts.h"
 #include "swim/gossip/gossip_schedule.h"
 #include "swim/health/observations.h"
 #include "swim/health/stall_shift.h"
 #include "swim/members/comparison.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "swim/sync/push_pull_schedule.h"
 #include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 
-struct DetectorParts {
-  Context& context_;
-  MemberTable& table_;
+struct DetectorParts : NodeView {
   Claims& claims_;
   Comparison& comparison_;
   const GossipSchedule& gossip_;

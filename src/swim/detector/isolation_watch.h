@@ -16,9 +16,7 @@
 
 namespace gossipod::swim {
 
-struct IsolationWatchParts {
-  Context& context_;
-  MemberTable& table_;
+struct IsolationWatchParts : NodeView {
   Reconnect& reconnect_;
   PushPullSchedule& push_pull_;
   Detector& detector_;

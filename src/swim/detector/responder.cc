@@ -47,7 +47,7 @@ std::optional<std::uint32_t> Responder::digest_of(const Endpoint& sender, Bytes 
 }
 
 void Responder::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& ping) {
-  if (!ping.node.empty() && ping.node != table_[context_.self].identity->name()) {
+  if (!ping.node.empty() && ping.node != local_identity()->name()) {
     return context_.reporter.count(Counter::drop_wrong_node);
   }
   const Endpoint to = answer_to(from, ping.source_address, ping.source_port);
@@ -75,7 +75,7 @@ void Responder::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& p
 
 void Responder::on_stream_ping(TimePoint now, StreamId stream, const Endpoint& from,
                                const wire::Ping& ping) {
-  if (ping.node.empty() || ping.node == table_[context_.self].identity->name()) {
+  if (ping.node.empty() || ping.node == local_identity()->name()) {
     const std::uint8_t keep = ping.keep != 0 ? bonds_.accept(stream, from, ping) : 0;
     const std::uint8_t support = comparison_.on() ? multicast_supported : multicast_unsupported;
     exchanges_.send(stream, wire::Ack{.sequence = ping.sequence,

@@ -21,10 +21,9 @@
 #include <vector>
 
 #include "base/source.h"
-#include "swim/common/context.h"
 #include "swim/detector/bonds.h"
 #include "swim/gossip/transmitter.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "swim/unicast/exchanges.h"
 
 namespace gossipod::swim {
@@ -33,9 +32,7 @@ namespace gossipod::swim {
 [[nodiscard]] Endpoint answer_to(const Endpoint& from, Bytes source_address,
                                  std::uint16_t source_port);
 
-struct ResponderParts {
-  Context& context_;
-  MemberTable& table_;
+struct ResponderParts : NodeView {
   Transmitter& transmitter_;
   Comparison& comparison_;
   RecentBroadcasts& broadcasts_;

@@ -2,17 +2,16 @@
 // it is still the same process, or still slow. Probes adds the question and passes the answer on.
 #pragma once
 
-#include "swim/common/context.h"
 #include "swim/health/observations.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 
-class UptimeQueries final : private ProbeOwner {
+class UptimeQueries final : private NodeView, private ProbeOwner {
  public:
   UptimeQueries(Context& context, Observations& observed, const MemberTable& table, Probes& probes)
-      : context_{context}, observed_{observed}, table_{table}, probes_{probes} {}
+      : NodeView{context, table}, observed_{observed}, probes_{probes} {}
 
   void on_deadline(TimePoint now) {
     const Config& config = context_.config;
@@ -25,9 +24,7 @@ class UptimeQueries final : private ProbeOwner {
   }
 
  private:
-  Context& context_;
   Observations& observed_;
-  const MemberTable& table_;
   Probes& probes_;
 };
 

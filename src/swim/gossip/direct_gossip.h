@@ -5,15 +5,15 @@
 #include <optional>
 #include <utility>
 #include <vector>
-#include "swim/common/context.h"
 #include "swim/gossip/dissemination.h"
+#include "swim/members/node_view.h"
 
 namespace gossipod::swim {
 
-class DirectGossip {
+class DirectGossip : private NodeView {
  public:
   DirectGossip(Context& context, const MemberTable& table, Dissemination& queue)
-      : context_{context}, table_{table}, queue_{queue} {}
+      : NodeView{context, table}, queue_{queue} {}
 
   // Sends this node's alive message to one member.
   void greet(MemberIndex member) { greeted_.push_back(member); }
@@ -59,8 +59,6 @@ class DirectGossip {
     return std::nullopt;
   }
 
-  Context& context_;
-  const MemberTable& table_;
   Dissemination& queue_;
   std::vector<MemberIndex> greeted_;
   std::uint64_t item_id_ = 0;    // the item that is being sent

@@ -11,9 +11,7 @@
 
 namespace gossipod::swim {
 
-struct GossipScheduleParts {
-  Context& context_;
-  MemberTable& table_;
+struct GossipScheduleParts : NodeView {
   Dissemination& dissemination_;
   const Comparison& comparison_;
   Piggyback& piggyback_;

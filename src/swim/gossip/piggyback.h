@@ -10,19 +10,16 @@
 #include <cstdint>
 #include <optional>
 
-#include "swim/common/context.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/recent_broadcasts.h"
 #include "swim/members/comparison.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "swim/members/recent_changes.h"
 #include "wire/packet_builder.h"
 
 namespace gossipod::swim {
 
-struct PiggybackParts {
-  Context& context_;
-  MemberTable& table_;
+struct PiggybackParts : NodeView {
   Dissemination& dissemination_;
   const RecentChanges& changes_;
   Comparison& comparison_;

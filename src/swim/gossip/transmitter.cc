@@ -61,7 +61,7 @@ bool Transmitter::add(TimePoint now, wire::PacketBuilder& packet, const M& messa
 // Who asks, and where the answer goes, unless it finds us anyway: that is half of a ping.
 template <class M>
 M Transmitter::asked_by_us(M message, const Intention& intention) const {
-  const Identity& self = *table_[context_.self].identity;
+  const Identity& self = *local_identity();
   message.source_node = self.name();
   // A node with failed probes may be suspected itself, and must be recognised even behind NAT.
   const bool with_address = intention.with_address || observed_.health.score() > 0;
@@ -143,7 +143,7 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
         add(now, packet,
             wire::Suspect{.incarnation = *accused,
                           .node = intention.subject->name(),
-                          .from = table_[context_.self].identity->name()},
+                          .from = local_identity()->name()},
             to);
         transmit.wants_crc = wants_crc(intention.peer);
       } else if (!intention.leave_by && intention.uptime != support_query) {

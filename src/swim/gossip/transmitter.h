@@ -11,7 +11,6 @@
 #include <optional>
 #include <vector>
 
-#include "swim/common/context.h"
 #include "swim/common/multicast_support.h"
 #include "swim/gossip/direct_gossip.h"
 #include "swim/gossip/dissemination.h"
@@ -20,7 +19,7 @@
 #include "swim/gossip/recent_broadcasts.h"
 #include "swim/health/observations.h"
 #include "swim/members/comparison.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 
 namespace gossipod::swim {
 
@@ -58,9 +57,7 @@ struct Intention {
   std::uint64_t session = 0;              // likewise
 };
 
-struct TransmitterParts {
-  Context& context_;
-  MemberTable& table_;
+struct TransmitterParts : NodeView {
   Dissemination& dissemination_;
   const Comparison& comparison_;
   RecentBroadcasts& broadcasts_;

@@ -157,6 +157,7 @@ class MemberTable {
   [[nodiscard]] const std::vector<MemberIndex>& order() const { return order_; }
 
   [[nodiscard]] Absences& absences() { return absences_; }
+  [[nodiscard]] const Absences& absences() const { return absences_; }
 
   // Pages of 64 places that changed since this was asked last.
   [[nodiscard]] std::optional<std::size_t> poll_changed_page();

@@ -8,8 +8,7 @@
 #include <optional>
 #include <utility>
 #include <vector>
-#include "swim/common/context.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 
 namespace gossipod::swim {
 
@@ -42,9 +41,9 @@ struct Lowest {
 template <class Rank>
 Lowest(Rank) -> Lowest<Rank>;
 
-class PeerSelector {
+class PeerSelector : private NodeView {
  public:
-  PeerSelector(Context& context, const MemberTable& table) : context_{context}, table_{table} {}
+  PeerSelector(Context& context, const MemberTable& table) : NodeView{context, table} {}
 
   // Returns up to `count` different members. The result is valid until the next call.
   template <class Filter = AnyPeer, class Order = AtRandom>
@@ -118,8 +117,6 @@ class PeerSelector {
     }
   }
 
-  Context& context_;
-  const MemberTable& table_;
   std::vector<MemberIndex> chosen_;
 };
 

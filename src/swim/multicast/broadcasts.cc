@@ -86,8 +86,8 @@ void Broadcasts::settle(TimePoint now) {
   if (outbox == nullptr) return;
   while (const auto index = outbox->poll_gossip()) {
     const OwnMessage& message = outbox->message(*index);
-    std::string id = wire::encode_message_id(
-        {outbox->session(), *index, table_[context_.self].identity->endpoint()});
+    std::string id =
+        wire::encode_message_id({outbox->session(), *index, local_identity()->endpoint()});
     if (message.content != wire::Content::layer) {
       const GossipedBroadcast copy{GossipNumber::of(outbox->session(), *index),
                                    message.payload,
@@ -227,7 +227,7 @@ bool Broadcasts::ask_for_message(TimePoint now, Bytes encoded_id) {
   const auto id = wire::decode_message_id(encoded_id);
   if (!id || !comparison_.on()) return true;
   // A message from this address is this process's own, or older than this process.
-  if (id->origin == table_[context_.self].identity->endpoint()) return false;
+  if (id->origin == local_identity()->endpoint()) return false;
   if (open_multicast().has(*id)) return false;
   multicast_->ask_origin(now, *id);
   return true;

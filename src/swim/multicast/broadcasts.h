@@ -15,22 +15,20 @@
 #include <optional>
 #include <vector>
 
-#include "swim/common/context.h"
 #include "swim/common/fifo.h"
 #include "swim/gossip/announced_names.h"
 #include "swim/gossip/broadcast_log.h"
 #include "swim/gossip/dissemination.h"
 #include "swim/gossip/recent_broadcasts.h"
 #include "swim/members/comparison.h"
+#include "swim/members/node_view.h"
 #include "swim/multicast/multicast.h"
 #include "swim/multicast/origin_names.h"
 #include "wire/nack_meaning.h"
 
 namespace gossipod::swim {
 
-struct BroadcastsParts {
-  Context& context_;
-  MemberTable& table_;
+struct BroadcastsParts : NodeView {
   Dissemination& dissemination_;
   Comparison& comparison_;
   BroadcastLog& log_;

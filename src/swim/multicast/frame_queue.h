@@ -9,9 +9,8 @@
 #include <optional>
 #include <vector>
 
-#include "swim/common/context.h"
 #include "swim/common/fifo.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "wire/multicast_frame.h"
 
 namespace gossipod::swim {
@@ -28,9 +27,9 @@ struct WrittenFrame {
   return frame_bytes + context.config.packet_bytes - context.packet_room;
 }
 
-class FrameQueue {
+class FrameQueue : private NodeView {
  public:
-  FrameQueue(Context& context, const MemberTable& table) : context_{context}, table_{table} {}
+  FrameQueue(Context& context, const MemberTable& table) : NodeView{context, table} {}
 
   // Queues the frame that `write` puts into a wire::FrameWriter. With `relay_to`, the member at
   // `to` is asked to forward it there. The datagram is at least `reduction` bytes shorter than
@@ -67,8 +66,6 @@ class FrameQueue {
     std::vector<std::uint8_t> bytes;
   };
 
-  Context& context_;
-  const MemberTable& table_;
   Fifo<Queued, 256> frames_;
 };
 

@@ -180,7 +180,7 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
     return context_.reporter.count(Counter::drop_wrong_node);
   }
   // An inquiry for an earlier process at this address.
-  if (frame.from_peer && frame.origin == table_[context_.self].identity->endpoint()) return;
+  if (frame.from_peer && frame.origin == local_identity()->endpoint()) return;
   Origin* const origin = find_or_add(now, frame);
   if (origin == nullptr) return context_.drop_overload(now);
   if (frame.from_peer) {

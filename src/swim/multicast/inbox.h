@@ -24,10 +24,10 @@ class MulticastReceiver {
   virtual void on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) = 0;
 };
 
-class Inbox {
+class Inbox : private NodeView {
  public:
-  Inbox(Context& context, MemberTable& table, FrameQueue& frames, MulticastReceiver& receiver)
-      : context_{context}, table_{table}, receiver_{receiver}, frames_{frames} {}
+  Inbox(Context& context, const MemberTable& table, FrameQueue& frames, MulticastReceiver& receiver)
+      : NodeView{context, table}, receiver_{receiver}, frames_{frames} {}
 
   void on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame);
   // An ack for a frame that this node sent as a peer.
@@ -82,8 +82,6 @@ class Inbox {
   void count_sender(TimePoint now, Origin& origin);
   void report_missed(TimePoint now, const Origin& origin, std::uint64_t count);
 
-  Context& context_;
-  MemberTable& table_;
   MulticastReceiver& receiver_;
   FrameQueue& frames_;
   PeerRepair peers_{context_, table_, frames_};

@@ -11,9 +11,8 @@
 
 namespace gossipod::swim {
 
-Multicast::Multicast(Context& context, MemberTable& table, MulticastReceiver& receiver)
-    : context_{context},
-      table_{table},
+Multicast::Multicast(Context& context, const MemberTable& table, MulticastReceiver& receiver)
+    : NodeView{context, table},
       inbox_{context, table, replies_, receiver},
       bandwidth_{TokenBucket::per_second(context.config.broadcast_bandwidth,
                                          std::chrono::milliseconds{100})} {}

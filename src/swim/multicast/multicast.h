@@ -16,9 +16,9 @@
 
 namespace gossipod::swim {
 
-class Multicast {
+class Multicast : private NodeView {
  public:
-  Multicast(Context& context, MemberTable& table, MulticastReceiver& receiver);
+  Multicast(Context& context, const MemberTable& table, MulticastReceiver& receiver);
 
   // Creates the outbox at first use.
   [[nodiscard]] Outbox& open_outbox(const Reconnect& failed, Probes& probes);
@@ -54,8 +54,6 @@ class Multicast {
                std::string_view origin_name);
   [[nodiscard]] std::optional<WrittenFrame> poll_outbox(TimePoint now, MutableBytes out);
 
-  Context& context_;
-  MemberTable& table_;
   FrameQueue replies_{context_, table_};
   Inbox inbox_;
   std::unique_ptr<Outbox> outbox_;

@@ -41,8 +41,7 @@ std::optional<Endpoint> relayed_to(const Recipient& recipient, const IdentityRef
 
 Outbox::Outbox(Context& context, const MemberTable& table, std::uint64_t session,
                const Reconnect& failed, Probes& probes)
-    : context_{context},
-      table_{table},
+    : NodeView{context, table},
       session_{session},
       recipients_{context, table, failed},
       support_{context, probes, recipients_, session},
@@ -221,7 +220,7 @@ wire::DataFrame Outbox::header_for(const IdentityRef& relay) const {
   return {.relayed = static_cast<bool>(relay),
           .coverage = complete_ ? wire::Coverage::complete : wire::Coverage::incomplete,
           .session = session_,
-          .origin = table_[context_.self].identity->endpoint(),
+          .origin = local_identity()->endpoint(),
           .stable = announced_,
           .origin_name = context_.config.name};
 }

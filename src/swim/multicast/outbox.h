@@ -18,7 +18,7 @@
 
 namespace gossipod::swim {
 
-class Outbox {
+class Outbox : private NodeView {
  public:
   Outbox(Context& context, const MemberTable& table, std::uint64_t session, const Reconnect& failed,
          Probes& probes);
@@ -69,8 +69,6 @@ class Outbox {
   void release(TimePoint now);
   void queue_if_ready(Recipient& recipient);
 
-  Context& context_;
-  const MemberTable& table_;
   const std::uint64_t session_;
   SendWindow window_;
   Recipients recipients_;

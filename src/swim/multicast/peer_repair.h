@@ -18,13 +18,12 @@
 
 namespace gossipod::swim {
 
-class PeerRepair {
+class PeerRepair : private NodeView {
  public:
   static constexpr Duration origin_silence = std::chrono::milliseconds{1500};  // until it begins
 
-  PeerRepair(Context& context, MemberTable& table, FrameQueue& frames)
-      : context_{context},
-        table_{table},
+  PeerRepair(Context& context, const MemberTable& table, FrameQueue& frames)
+      : NodeView{context, table},
         frames_{frames},
         budget_{
             TokenBucket::per_second(std::max(context.config.broadcast_bandwidth / 4, bandwidth_min),
@@ -64,8 +63,6 @@ class PeerRepair {
   void follow_up(TimePoint now, ReceivedOrigin& origin);
   void offer_in_turn(TimePoint now, ReceivedOrigin& origin);
 
-  Context& context_;
-  MemberTable& table_;
   FrameQueue& frames_;
   TokenBucket budget_;
   std::uint64_t cookie_key_ = context_.rng.next();

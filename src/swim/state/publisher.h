@@ -16,18 +16,18 @@
 
 #include "base/token_bucket.h"
 #include "swim/common/burst_pacer.h"
-#include "swim/common/context.h"
 #include "swim/health/observations.h"
+#include "swim/members/node_view.h"
 #include "swim/state/reader_pace.h"
 #include "swim/state/replicas.h"
 
 namespace gossipod::swim {
 
-class Publisher {
+class Publisher : private NodeView {
  public:
   Publisher(Context& context, const Observations& observed, const MemberTable& table,
             Replicas& replicas)
-      : context_{context}, observed_{observed}, table_{table}, replicas_{replicas} {}
+      : NodeView{context, table}, observed_{observed}, replicas_{replicas} {}
 
   // The member is new, or has just shown that it has replicated state.
   void greet(MemberIndex member);
@@ -86,9 +86,7 @@ class Publisher {
   [[nodiscard]] std::optional<Transmit> write(TimePoint now, MemberIndex member, Bytes frame,
                                               MutableBytes out);
 
-  Context& context_;
   const Observations& observed_;
-  const MemberTable& table_;
   Replicas& replicas_;
   std::vector<Reader> readers_;  // by member
   Fifo<MemberIndex> acks_;

@@ -34,9 +34,7 @@ struct Pull {
   std::vector<MemberIndex> listed{};  // in the request
 };
 
-struct PullerParts {
-  Context& context_;
-  MemberTable& table_;
+struct PullerParts : NodeView {
   Replicas& replicas_;
   Exchanges& exchanges_;
   Publisher& publisher_;

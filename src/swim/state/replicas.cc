@@ -36,7 +36,7 @@ std::optional<MemberIndex> Replicas::find_peer(const wire::StateSender& sender) 
 }
 
 wire::StateSender Replicas::sender() const {
-  const Identity& self = *table_[context_.self].identity;
+  const Identity& self = *local_identity();
   return {self.name(), self.endpoint()};
 }
 

@@ -14,8 +14,7 @@
 #include <string_view>
 #include <vector>
 
-#include "swim/common/context.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "swim/state/replica.h"
 #include "swim/state/retired_stamps.h"
 #include "swim/state/write_load.h"
@@ -26,9 +25,9 @@ namespace gossipod::swim {
   return {Errc::left, {}, "this node has left the cluster"};
 }
 
-class Replicas {
+class Replicas : private NodeView {
  public:
-  Replicas(Context& context, const MemberTable& table) : context_{context}, table_{table} {}
+  Replicas(Context& context, const MemberTable& table) : NodeView{context, table} {}
 
   void on_live(MemberIndex member);
   void on_gone(MemberIndex member);
@@ -78,8 +77,6 @@ class Replicas {
   void replace(MemberIndex member, Content content);
   void refuse(TimePoint now, MemberIndex member, const wire::StateRecord& record);
 
-  Context& context_;
-  const MemberTable& table_;
   std::vector<Replica> replicas_;
   RetiredStamps retired_;
   WriteLoad load_;

@@ -26,7 +26,7 @@ Replicator::Replicator(const ReplicatorParts& parts, TimePoint now, Duration wal
     : ReplicatorParts{parts},
       publisher_{context_, observed_, table_, replicas_},
       finder_{context_, table_, replicas_, probes_, *this},
-      puller_{{context_, table_, replicas_, exchanges_, publisher_, syncs_, *this}, now} {
+      puller_{{{context_, table_}, replicas_, exchanges_, publisher_, syncs_, *this}, now} {
   table_.set_listener(this);
   replicas_.on_live(context_.self);
   own_map_.begin(wall_clock);

@@ -5,18 +5,18 @@
 #include <chrono>
 
 #include "base/token_bucket.h"
-#include "swim/common/context.h"
+#include "swim/members/node_view.h"
 #include "swim/state/replicas.h"
 #include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 
-class SupportFinder {
+class SupportFinder : private NodeView {
  public:
   // `owner` gets the results.
   SupportFinder(Context& context, const MemberTable& table, Replicas& replicas, Probes& probes,
                 ProbeOwner& owner)
-      : context_{context}, table_{table}, replicas_{replicas}, probes_{probes}, owner_{owner} {}
+      : NodeView{context, table}, replicas_{replicas}, probes_{probes}, owner_{owner} {}
 
   void add(TimePoint now, MemberIndex member);
   // The application waits for the results.
@@ -27,8 +27,6 @@ class SupportFinder {
  private:
   static constexpr Duration ping_gap = std::chrono::milliseconds{2};
 
-  Context& context_;
-  const MemberTable& table_;
   Replicas& replicas_;
   Probes& probes_;
   ProbeOwner& owner_;

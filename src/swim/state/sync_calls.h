@@ -11,15 +11,15 @@
 #include <optional>
 #include <vector>
 
-#include "swim/common/context.h"
+#include "swim/members/node_view.h"
 #include "swim/state/replicas.h"
 
 namespace gossipod::swim {
 
-class SyncCalls {
+class SyncCalls : private NodeView {
  public:
   SyncCalls(Context& context, const MemberTable& table, const Replicas& replicas)
-      : context_{context}, table_{table}, replicas_{replicas} {}
+      : NodeView{context, table}, replicas_{replicas} {}
 
   void add(TimePoint now, OperationId operation);
 
@@ -51,8 +51,6 @@ class SyncCalls {
   // Nothing while the call goes on.
   [[nodiscard]] std::optional<Result<void>> advance(TimePoint now, Call& call) const;
 
-  Context& context_;
-  const MemberTable& table_;
   const Replicas& replicas_;
   std::vector<Call> calls_;
   std::uint64_t last_call_ = 0;

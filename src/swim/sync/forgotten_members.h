@@ -15,16 +15,15 @@
 #include <vector>
 
 #include "swim/claims/claims.h"
-#include "swim/common/context.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "swim/unicast/probes.h"
 
 namespace gossipod::swim {
 
-class ForgottenMembers final : private ProbeOwner {
+class ForgottenMembers final : private NodeView, private ProbeOwner {
  public:
   ForgottenMembers(Context& context, const MemberTable& table, Claims& claims, Probes& probes)
-      : context_{context}, table_{table}, claims_{claims}, probes_{probes} {}
+      : NodeView{context, table}, claims_{claims}, probes_{probes} {}
 
   void add(const Row& row);
   // Returns true if the claim waits for a ping. `sender` is the address of the reporting member.
@@ -42,8 +41,6 @@ class ForgottenMembers final : private ProbeOwner {
   [[nodiscard]] bool knows_of_end(const Endpoint& sender, const Entry& entry) const;
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
 
-  Context& context_;
-  const MemberTable& table_;
   Claims& claims_;
   Probes& probes_;
   std::vector<Entry> entries_;

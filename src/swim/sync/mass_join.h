@@ -12,9 +12,7 @@
 
 namespace gossipod::swim {
 
-struct MassJoinParts {
-  Context& context_;
-  MemberTable& table_;
+struct MassJoinParts : NodeView {
   Claims& claims_;
   const Comparison& comparison_;
   const NameCheck& names_;

@@ -6,9 +6,7 @@
 
 namespace gossipod::swim {
 
-struct NameCheckParts {
-  Context& context_;
-  const MemberTable& table_;
+struct NameCheckParts : NodeView {
   const LocalMember& local_;
 };
 

@@ -10,9 +10,7 @@
 
 namespace gossipod::swim {
 
-struct PushPullParts {
-  Context& context_;
-  const MemberTable& table_;
+struct PushPullParts : NodeView {
   Exchanges& exchanges_;
   PushPullEncoder& encoder_;
   PushPullMerger& merger_;

@@ -10,9 +10,7 @@
 
 namespace gossipod::swim {
 
-struct PushPullEncoderParts {
-  const Context& context_;
-  const MemberTable& table_;
+struct PushPullEncoderParts : NodeView {
   const LocalMember& local_;
   const Comparison& comparison_;
   const NameCheck& names_;

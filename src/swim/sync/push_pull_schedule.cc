@@ -23,8 +23,7 @@ void PushPullSchedule::on_deadline(TimePoint now) {
 }
 
 void PushPullSchedule::on_ping(const Endpoint& from, const wire::Ping& ping) {
-  if (table_.count(MemberState::alive) > 1 || ping.node != table_[context_.self].identity->name())
-    return;
+  if (table_.count(MemberState::alive) > 1 || ping.node != local_identity()->name()) return;
   const auto member = table_.find(ping.source_node);
   if (!member || table_[*member].state != MemberState::left) return;
   if (table_[*member].identity->endpoint() == from) still_pinging_ = table_[*member].identity;

@@ -8,9 +8,7 @@
 
 namespace gossipod::swim {
 
-struct PushPullScheduleParts {
-  Context& context_;
-  MemberTable& table_;
+struct PushPullScheduleParts : NodeView {
   const Comparison& comparison_;
   const PushPullEncoder& encoder_;
   PushPull& push_pull_;

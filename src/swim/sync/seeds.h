@@ -19,16 +19,15 @@
 #include <vector>
 
 #include "base/retry_timer.h"
-#include "swim/common/context.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 
 namespace gossipod::swim {
 
-class Seeds {
+class Seeds : private NodeView {
  public:
   // `skips_left`: a seed whose member has left is not retried until a member joins there again.
-  Seeds(Context& context, MemberTable& table, bool skips_left)
-      : context_{context}, table_{table}, skips_left_{skips_left} {}
+  Seeds(Context& context, const MemberTable& table, bool skips_left)
+      : NodeView{context, table}, skips_left_{skips_left} {}
 
   // A join through this seed has started or ended.
   void on_join(TimePoint now, const Endpoint& seed);
@@ -62,8 +61,6 @@ class Seeds {
   void begin_round(TimePoint now);
   void ask_sources(TimePoint now);
 
-  Context& context_;
-  MemberTable& table_;
   const bool skips_left_;
   std::vector<Seed> seeds_;
   std::size_t next_seed_ = 0;  // round-robin position

@@ -14,7 +14,7 @@ void Strangers::on_ping(TimePoint now, const Endpoint& sender, const wire::Ping&
   const Config& config = context_.config;
   const bool is_new = now - context_.started < intervals_after_start * config.probing_interval;
   if ((!is_new && table_.live() > 1) || join_at_ != never) return;
-  if (ping.node != table_[context_.self].identity->name()) return;
+  if (ping.node != local_identity()->name()) return;
   if (ping.source_node.empty() || ping.source_node.size() > limits::name_bytes_max) return;
   if (table_.find(ping.source_node) || config.answer_members_only || !config.allows(sender)) return;
   endpoint_ = sender;
@@ -32,7 +32,7 @@ void Strangers::on_deadline(TimePoint now) {
   if (has_address_) return;
   transmitter_.queue(now, {.kind = Intention::Kind::indirect_ping,
                            .to = endpoint_,
-                           .subject = table_[context_.self].identity,
+                           .subject = local_identity(),
                            .sequence = transmitter_.next_sequence()});
 }
 

@@ -15,16 +15,13 @@
 #include <string>
 
 #include "base/token_bucket.h"
-#include "swim/common/context.h"
 #include "swim/gossip/transmitter.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "swim/sync/push_pull.h"
 
 namespace gossipod::swim {
 
-struct StrangersParts {
-  Context& context_;
-  const MemberTable& table_;
+struct StrangersParts : NodeView {
   PushPull& push_pull_;
   Transmitter& transmitter_;
   const JoinPhase& phase_;

@@ -53,7 +53,7 @@ std::optional<Exchange> Exchanges::take(StreamId stream) {
 }
 
 wire::Ping Exchanges::ping_for(const Exchange& exchange) const {
-  const Identity& self = *table_[context_.self].identity;
+  const Identity& self = *local_identity();
   return {.sequence = exchange.sequence,
           .node = exchange.peer->name(),
           .source_address = self.address(),

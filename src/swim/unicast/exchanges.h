@@ -9,7 +9,7 @@
 #include <optional>
 #include <utility>
 #include "swim/health/observations.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "swim/members/reconnect.h"
 #include "wire/codec.h"
 
@@ -46,9 +46,7 @@ class StreamOwner {
 [[nodiscard]] Error unexpected_reply(const wire::StreamMessage& reply);
 [[nodiscard]] Error missing_reply(const Error* why);  // as passed to on_closed()
 
-struct ExchangesParts {
-  const Context& context_;
-  const MemberTable& table_;
+struct ExchangesParts : NodeView {
   const Reconnect& reconnect_;
   History& history_;
 };

@@ -10,9 +10,7 @@
 
 namespace gossipod::swim {
 
-struct ReliableQueueParts {
-  Context& context_;
-  const MemberTable& table_;
+struct ReliableQueueParts : NodeView {
   Exchanges& exchanges_;
 };
 

@@ -9,17 +9,14 @@
 #include <string_view>
 #include <vector>
 
-#include "swim/common/context.h"
 #include "swim/gossip/announced_names.h"
 #include "swim/gossip/transmitter.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 #include "swim/unicast/reliable_queue.h"
 
 namespace gossipod::swim {
 
-struct UserMessagesParts {
-  Context& context_;
-  MemberTable& table_;
+struct UserMessagesParts : NodeView {
   Transmitter& transmitter_;
   ReliableQueue& reliable_;
   OutgoingNames& names_;

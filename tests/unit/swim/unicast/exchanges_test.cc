@@ -17,7 +17,7 @@ TEST(Exchanges, OneStaysInPlaceWhileOthersOpenAndEnd) {
   const MemberTable table{*context.pool, context.rng};
   const Reconnect reconnect{context};
   History history;
-  Exchanges exchanges{{context, table, reconnect, history}};
+  Exchanges exchanges{{{context, table}, reconnect, history}};
   const auto open = [&] { return exchanges.open(never, {}); };
 
   const StreamId earlier = open();
