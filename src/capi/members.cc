@@ -6,7 +6,6 @@
 #include "capi/failures.h"
 #include "capi/node.h"
 #include "capi/texts.h"
-#include "capi/views.h"
 
 using gossipod::Members;
 namespace capi = gossipod::capi;

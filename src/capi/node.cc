@@ -9,7 +9,6 @@
 #include <string>
 #include <utility>
 
-#include "capi/callbacks.h"
 #include "capi/calls.h"
 #include "capi/config.h"
 #include "capi/struct_size.h"

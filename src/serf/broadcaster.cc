@@ -1,7 +1,5 @@
 #include "serf/broadcaster.h"
 
-#include <gossipod/limits.h>
-
 #include <algorithm>
 
 namespace gossipod::serf {

@@ -3,7 +3,6 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 namespace gossipod::swim {

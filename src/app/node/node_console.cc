@@ -1,7 +1,6 @@
 #include "app/node/node_console.h"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <cstddef>
 #include <utility>

@@ -1,7 +1,5 @@
 #include "app/run/fleet_events.h"
 
-#include <string>
-
 #include "app/text/event_json.h"
 
 namespace gossipod::app {

@@ -18,7 +18,6 @@
 #include <gossipod/endpoint.h>
 #include <gossipod/serf/types.h>
 
-#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <span>

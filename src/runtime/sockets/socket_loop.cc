@@ -1,6 +1,5 @@
 #include "runtime/sockets/socket_loop.h"
 
-#include <gossipod/assert.h>
 #include <gossipod/entropy.h>
 
 #include <algorithm>

@@ -21,7 +21,6 @@
 #include <deque>
 #include <memory>
 #include <optional>
-#include <vector>
 
 #include "base/slots.h"
 #include "runtime/virtual/virtual_network.h"

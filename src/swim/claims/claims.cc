@@ -2,7 +2,6 @@
 
 #include <gossipod/limits.h>
 
-#include <algorithm>
 #include <cstdint>
 #include <limits>
 #include <string>

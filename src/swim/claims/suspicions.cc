@@ -2,7 +2,6 @@
 
 #include <gossipod/assert.h>
 
-#include <algorithm>
 #include <utility>
 
 #include "swim/common/formulas.h"

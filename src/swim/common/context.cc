@@ -1,8 +1,6 @@
 #include "swim/common/context.h"
 
-#include <algorithm>
 #include <string>
-#include <utility>
 
 #include "wire/name_trailer.h"
 

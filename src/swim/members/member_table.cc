@@ -1,9 +1,6 @@
 #include "swim/members/member_table.h"
 
-#include <gossipod/assert.h>
-
 #include <algorithm>
-#include <array>
 
 #include "swim/common/digest.h"
 

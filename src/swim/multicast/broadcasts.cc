@@ -3,13 +3,11 @@
 #include <gossipod/assert.h>
 #include <gossipod/limits.h>
 
-#include <algorithm>
 #include <utility>
 
 #include "swim/gossip/broadcast_number.h"
 #include "swim/multicast/gossip_number.h"
 #include "swim/multicast/session_number.h"
-#include "wire/name_trailer.h"
 
 namespace gossipod::swim {
 

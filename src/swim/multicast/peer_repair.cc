@@ -1,6 +1,5 @@
 #include "swim/multicast/peer_repair.h"
 
-#include <algorithm>
 #include <span>
 
 #include "swim/common/digest.h"

@@ -1,6 +1,5 @@
 #include "swim/multicast/recipient.h"
 
-#include <algorithm>
 #include <chrono>
 #include <utility>
 
