@@ -150,14 +150,7 @@ void Machine::on_node_event(swim::Event event) {
     default:
       break;
   }
-  node_events_.push_back(std::move(event));
-}
-
-std::optional<swim::Event> Machine::poll_node_event() {
-  if (node_events_.empty()) return std::nullopt;
-  swim::Event event = std::move(node_events_.front());
-  node_events_.pop_front();
-  return event;
+  node_events_.push(std::move(event));
 }
 
 // Returns false if the message is not an M. New messages are forwarded with unknown fields intact.

@@ -6,7 +6,6 @@
 // executes keys().take_orders() and writes take_snapshot_lines().
 #pragma once
 
-#include <deque>
 #include <functional>
 #include <optional>
 #include <string>
@@ -23,6 +22,7 @@
 #include "serf/roster.h"
 #include "serf/user_events.h"
 #include "serf/vivaldi.h"
+#include "swim/common/fifo.h"
 
 namespace gossipod::serf {
 
@@ -70,7 +70,7 @@ class Machine final : private swim::Delegate {
   // --- Outputs
   [[nodiscard]] std::optional<Event> poll_event() { return context_.events.poll(); }
   // The node's events, except Serf's messages and the outcomes of internal operations.
-  [[nodiscard]] std::optional<swim::Event> poll_node_event();
+  [[nodiscard]] std::optional<swim::Event> poll_node_event() { return node_events_.pop(); }
   [[nodiscard]] std::string take_snapshot_lines() {
     return std::exchange(context_.snapshot_lines, {});
   }
@@ -129,7 +129,7 @@ class Machine final : private swim::Delegate {
   NameVote vote_{context_, roster_, queries_};
   Rejoin rejoin_{context_, roster_};
 
-  std::deque<swim::Event> node_events_;
+  swim::Fifo<swim::Event, 2> node_events_;
   std::vector<std::pair<std::string, bool>> remote_states_;  // state, and its join flag
   std::vector<Joining> joins_;
   std::vector<swim::Event> before_join_;  // multicast events that overtook the first join reply

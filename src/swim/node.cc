@@ -250,7 +250,7 @@ struct Node::Parts {
   Probes probes{{context, table, comparison, transmitter, exchanges, observed}};
   ForgottenMembers forgotten{context, table, claims, probes};
   Reaper reaper{context, table, dissemination, forgotten};
-  JoinRetries join_retries{{context, local, transmitter}};
+  JoinRetries join_retries{{view, transmitter}};
   NameCheck names{{view, local}};
   MassJoin mass_join{{view, claims, comparison, names, phase}};
   PushPullEncoder encoder{{view, local, comparison, names, mass_join}};

@@ -43,7 +43,7 @@ void IsolationWatch::check_others(TimePoint now, std::size_t count) {
   // After an address was reused, two members have it.
   for (std::uint32_t place = 0; place < table_.slots(); ++place) {
     const MemberIndex member{place};
-    if (!peers_.is_in(Peers::alive, member)) continue;
+    if (!is_in(Peers::alive, member)) continue;
     if (table_[member].identity->endpoint() == observed_.isolation.answered_by() &&
         is_unchecked(member)) {
       detector_.check(now, member, Detector::Trigger::silence);

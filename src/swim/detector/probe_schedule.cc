@@ -47,11 +47,6 @@ void ProbeSchedule::refresh(TimePoint now) {
   }
 }
 
-bool ProbeSchedule::is_target(MemberIndex member) const {
-  const Row& row = table_[member];
-  return member != context_.self && row.identity && !is_gone(row.state);
-}
-
 Duration ProbeSchedule::phase() const {
   if (ring_.empty()) return Duration{0};
   const std::size_t at = std::size_t{steps} * rank_ / ring_.size();
@@ -72,7 +67,7 @@ std::optional<MemberIndex> ProbeSchedule::next_target(TimePoint now) {
   while (!left_out_.empty()) {
     const MemberIndex member = left_out_.back();
     left_out_.pop_back();
-    if (!is_target(member) || asked_[member.value()]) continue;
+    if (!is_in(Peers::live, member) || asked_[member.value()]) continue;
     asked_[member.value()] = true;
     return member;
   }
@@ -86,7 +81,7 @@ std::optional<MemberIndex> ProbeSchedule::next_target(TimePoint now) {
   const std::size_t first = rank_ + 2 * size - 1 - turn_ % (size - 1);
   for (std::size_t back = 0; back < size; ++back) {
     const MemberIndex member = ring_[(first - back) % size];
-    if (!is_target(member)) continue;
+    if (!is_in(Peers::live, member)) continue;
     asked_[member.value()] = true;
     return member;
   }
@@ -100,7 +95,7 @@ void ProbeSchedule::end_round() {
   left_out_.clear();
   for (const MemberIndex member : ring_) {
     const bool asked = member.value() < asked_.size() && asked_[member.value()];
-    if (!asked && is_target(member)) left_out_.push_back(member);
+    if (!asked && is_in(Peers::live, member)) left_out_.push_back(member);
   }
   asked_.assign(table_.slots(), false);
 }

@@ -16,18 +16,17 @@
 #include <optional>
 #include <vector>
 
-#include "swim/common/context.h"
 #include "swim/common/join_phase.h"
 #include "swim/health/observations.h"
-#include "swim/members/member_table.h"
+#include "swim/members/node_view.h"
 
 namespace gossipod::swim {
 
-class ProbeSchedule {
+class ProbeSchedule : private NodeView {
  public:
-  ProbeSchedule(const Context& context, const Observations& observed, const JoinPhase& phase,
+  ProbeSchedule(Context& context, const Observations& observed, const JoinPhase& phase,
                 const MemberTable& table)
-      : context_{context}, observed_{observed}, phase_{phase}, table_{table} {}
+      : NodeView{context, table}, observed_{observed}, phase_{phase} {}
 
   // `ahead` is the offset of the wall clock from the monotonic clock.
   void on_wall_clock(Duration ahead);
@@ -47,14 +46,11 @@ class ProbeSchedule {
 
   void refresh(TimePoint now);
   void end_round();
-  [[nodiscard]] bool is_target(MemberIndex member) const;
   [[nodiscard]] std::size_t interval_at(TimePoint now) const;
   [[nodiscard]] Duration phase() const;
 
-  const Context& context_;
   const Observations& observed_;
   const JoinPhase& phase_;
-  const MemberTable& table_;
   std::optional<Duration> ahead_;  // rounded to whole steps
   std::vector<MemberIndex> ring_;  // alive and suspect members
   std::size_t rank_ = 0;           // this node's position in ring_

@@ -87,7 +87,7 @@ void Prober::on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes 
   if (!probe.plan.helpers_after) {
     return context_.events.push({.kind = Event::Kind::pong,
                                  .who = probe.target,
-                                 .operation = probe.plan.operation,
+                                 .operation = probe.plan.owner_data,
                                  .round_trip = took});
   }
   if (!is_running(probe)) return detector_.on_probe_answered(now, probe);
@@ -112,8 +112,9 @@ void Prober::on_evidence(TimePoint now, const Probe& probe) {
 
 void Prober::on_timeout(TimePoint now, const Probe& probe) {
   if (is_running(probe)) return judge(now, probe);
-  context_.done(probe.plan.operation, Error{Errc::timed_out, "ping",
-                                            std::string{probe.target->name()} + " did not answer"});
+  context_.done(
+      probe.plan.owner_data,
+      Error{Errc::timed_out, "ping", std::string{probe.target->name()} + " did not answer"});
 }
 
 void Prober::succeed(TimePoint now, const Probe& probe, Duration took) {
@@ -169,7 +170,8 @@ std::optional<MemberIndex> Prober::asked_helper(SequenceNumber sequence, const E
 
 void Prober::ping(TimePoint now, OperationId operation, const IdentityRef& target, bool stream) {
   const Duration timeout = stream ? context_.config.probing_interval : context_.config.ack_timeout;
-  probes_.start(now, *this, target, {.timeout = timeout, .stream = stream, .operation = operation});
+  probes_.start(now, *this, target,
+                {.timeout = timeout, .stream = stream, .owner_data = operation});
 }
 
 }  // namespace gossipod::swim

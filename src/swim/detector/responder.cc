@@ -42,7 +42,7 @@ std::optional<std::uint32_t> Responder::digest_of(const Endpoint& sender, Bytes 
   const auto member = comparison_.on() ? table_.find(table_.sender_at(sender)) : std::nullopt;
   if (!member) return std::nullopt;
   const auto theirs = DigestField::read(digest);
-  comparison_.on_ping(*member, theirs.has_value());
+  comparison_.note_partner(*member, theirs.has_value());
   return theirs;
 }
 

@@ -41,32 +41,23 @@ void Dissemination::tell_farewell(MemberIndex self, OperationId operation,
   queue_accusation(self, Kind::dead, Rank::own, from ? from : table_[self].identity, operation);
 }
 
-void Dissemination::queue_accusation(MemberIndex about, Kind kind, Rank rank,
-                                     const IdentityRef& from, OperationId operation) {
-  const Row& row = table_[about];
-  queue_accusation({.ref = from,
-                    .about = about.value(),
-                    .incarnation = row.incarnation,
-                    .kind = kind,
-                    .rank = rank,
-                    .removed = row.removed},
-                   operation);
-}
-
 void Dissemination::forward_leave(MemberIndex about, Incarnation incarnation) {
-  queue_accusation({.ref = table_[about].identity,
-                    .about = about.value(),
-                    .incarnation = incarnation,
-                    .kind = Kind::dead,
-                    .rank = Rank::claim,
-                    .removed = wire::Dead::unchecked},
-                   0);
+  queue_accusation(about, Kind::dead, Rank::claim, table_[about].identity, 0, incarnation);
 }
 
-void Dissemination::queue_accusation(Item item, OperationId operation) {
+void Dissemination::queue_accusation(MemberIndex about, Kind kind, Rank rank,
+                                     const IdentityRef& from, OperationId operation,
+                                     std::optional<Incarnation> unchecked) {
+  const Row& row = table_[about];
+  Item item{.ref = from,
+            .about = about.value(),
+            .incarnation = unchecked.value_or(row.incarnation),
+            .kind = kind,
+            .rank = rank,
+            .removed = unchecked ? wire::Dead::unchecked : std::uint8_t{row.removed}};
   // Both kinds have the same shape, and so the same length.
   const wire::Dead message{.incarnation = item.incarnation,
-                           .node = table_[MemberIndex{item.about}].identity->name(),
+                           .node = row.identity->name(),
                            .from = item.ref->name(),
                            .removed = item.removed};
   item.length = static_cast<std::uint16_t>(wire::encoded_size(message));

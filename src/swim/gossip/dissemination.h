@@ -163,8 +163,7 @@ class Dissemination {
 
   void queue_alive(MemberIndex about, Rank rank, OperationId operation, bool first);
   void queue_accusation(MemberIndex about, Kind kind, Rank rank, const IdentityRef& from,
-                        OperationId operation);
-  void queue_accusation(Item item, OperationId operation);
+                        OperationId operation, std::optional<Incarnation> unchecked = {});
   std::uint32_t queue(Item item, OperationId operation);
   void finish(std::uint32_t slot);  // already out of its tier
   [[nodiscard]] std::uint32_t limit_of(const Item& item, std::uint32_t claims_limit,

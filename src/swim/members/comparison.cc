@@ -33,7 +33,7 @@ std::size_t Comparison::comparing(TimePoint now) {
   count_at_ = now + context_.config.probing_interval;
   comparing_ =
       static_cast<std::size_t>(std::ranges::count_if(table_.order(), [&](MemberIndex member) {
-        return !is_gone(table_[member].state) && may_compare(member);
+        return !is_gone(table_[member].state) && is_ours(member);
       }));
   return comparing_;
 }
@@ -85,7 +85,7 @@ bool Comparison::may_ask(TimePoint now) {
 
 RecentChanges::Set Comparison::remind(TimePoint now, MemberIndex member) const {
   if (phase_.mass_start && table_[member].compares != Row::Compares::no) return 0;
-  return may_compare(member) ? 0 : changes_.since(now - recent_window(), resent_max);
+  return is_ours(member) ? 0 : changes_.since(now - recent_window(), resent_max);
 }
 
 bool Comparison::agrees(TimePoint now, MemberIndex member) const {

@@ -36,8 +36,8 @@ class Comparison {
       : context_{context}, phase_{phase}, table_{table}, changes_{changes} {}
 
   // --- Input
-  // `compares` is true if the ping had a digest.
-  void on_ping(MemberIndex from, bool compares) { note_partner(from, compares); }
+  // `compares` is true if its ping or ack had a digest.
+  void note_partner(MemberIndex member, bool compares);
   // Handles an ack from the target of a ping. Returns its digest if that differs from ours.
   [[nodiscard]] std::optional<std::uint32_t> on_answer(TimePoint now, MemberIndex from,
                                                        Bytes digest);
@@ -71,7 +71,10 @@ class Comparison {
   // True if this node uses multicast and the extensions of push-pull.
   [[nodiscard]] bool uses_extensions() const { return on() && context_.gossips(); }
   // True if the member supports gossipod's extensions, or is unknown and all recent peers do.
-  [[nodiscard]] bool is_ours(MemberIndex member) const { return may_compare(member); }
+  [[nodiscard]] bool is_ours(MemberIndex member) const {
+    const Row::Compares known = table_[member].compares;
+    return known == Row::Compares::yes || (known == Row::Compares::unknown && partners_ == all);
+  }
   [[nodiscard]] bool is_ours(const Endpoint& address) const {
     const auto member = table_.find(address);
     return member ? is_ours(*member) : partners_ == all;
@@ -103,11 +106,6 @@ class Comparison {
   static constexpr Duration settled = std::chrono::milliseconds{1500};      // without any change
   static constexpr Duration unexplained_timeout = std::chrono::seconds{2};  // even with changes
 
-  [[nodiscard]] bool may_compare(MemberIndex member) const {
-    const Row::Compares known = table_[member].compares;
-    return known == Row::Compares::yes || (known == Row::Compares::unknown && partners_ == all);
-  }
-  void note_partner(MemberIndex member, bool compares);
   // How long a change counts as recent: pings reach every member within two probing intervals.
   [[nodiscard]] Duration recent_window() const {
     return std::clamp<Duration>(2 * context_.config.probing_interval, std::chrono::seconds{3},

@@ -12,12 +12,6 @@
 
 namespace gossipod::swim {
 
-enum class Peers : std::uint8_t {
-  alive,
-  live,    // alive or suspect
-  listed,  // in any state
-};
-
 struct AnyPeer {
   bool operator()(MemberIndex /*member*/) const { return true; }
 };
@@ -59,12 +53,7 @@ class PeerSelector : private NodeView {
     return chosen_.front();
   }
 
-  [[nodiscard]] bool is_in(Peers group, MemberIndex member) const {
-    const Row& row = table_[member];
-    if (member == context_.self || !row.identity) return false;
-    return group == Peers::alive ? row.state == MemberState::alive
-                                 : group == Peers::listed || !is_gone(row.state);
-  }
+  using NodeView::is_in;
 
  private:
   template <class Filter>

@@ -139,16 +139,7 @@ void Replicas::replace(MemberIndex member, Content content) {
   replica.detours = 0;
   if (!replica.map) replica.log.reset(0);
   const Row& row = table_[member];
-  if (visible)
-    updates_.push_back({row.identity, row.incarnation, row.reported_state(), replica.map});
-}
-
-std::optional<StateUpdate> Replicas::poll_update() {
-  std::optional<StateUpdate> update;
-  if (updates_.empty()) return update;
-  update = std::move(updates_.front());
-  updates_.pop_front();
-  return update;
+  if (visible) updates_.push({row.identity, row.incarnation, row.reported_state(), replica.map});
 }
 
 // Part of the wire format.

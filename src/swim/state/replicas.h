@@ -8,7 +8,6 @@
 #include <gossipod/swim/types.h>
 
 #include <cstdint>
-#include <list>
 #include <optional>
 #include <span>
 #include <string_view>
@@ -61,7 +60,7 @@ class Replicas : private NodeView {
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   [[nodiscard]] WriteLoad& load() { return load_; }
 
-  [[nodiscard]] std::optional<StateUpdate> poll_update();
+  [[nodiscard]] std::optional<StateUpdate> poll_update() { return updates_.pop(); }
   [[nodiscard]] std::size_t maps() const { return maps_; }
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
   void check_invariants() const;
@@ -80,7 +79,7 @@ class Replicas : private NodeView {
   std::vector<Replica> replicas_;
   RetiredStamps retired_;
   WriteLoad load_;
-  std::list<StateUpdate> updates_;
+  Fifo<StateUpdate, 0> updates_;
   std::uint64_t digest_ = 0;
   std::size_t maps_ = 0;
   std::size_t bytes_ = 0;  // of the other members' maps

@@ -41,7 +41,7 @@ bool JoinRetries::retry_name(TimePoint now, const PushPullRequest& join, const N
     const bool lives =
         !reachable || namesake.endpoint == join.to || has_answered(namesake.endpoint, join.since);
     if (lives && now - join.since >= leave_propagation) return false;
-    if (!lives) ping(now, namesake.endpoint, local_.identity());
+    if (!lives) ping(now, namesake.endpoint, local_identity());
   }
   schedule(now, name_wait * static_cast<std::int64_t>(retries_.size() + 2), join);
   return true;

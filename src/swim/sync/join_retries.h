@@ -13,16 +13,13 @@
 
 #include <vector>
 
-#include "swim/claims/local_member.h"
-#include "swim/common/context.h"
 #include "swim/gossip/transmitter.h"
+#include "swim/members/node_view.h"
 #include "swim/sync/push_pull_request.h"
 
 namespace gossipod::swim {
 
-struct JoinRetriesParts {
-  Context& context_;
-  const LocalMember& local_;
+struct JoinRetriesParts : NodeView {
   Transmitter& transmitter_;
 };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include "swim/claims/local_member.h"
 #include "swim/sync/join_retries.h"
 
 namespace gossipod::swim {

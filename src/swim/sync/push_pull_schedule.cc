@@ -16,9 +16,10 @@ void PushPullSchedule::on_deadline(TimePoint now) {
   const IdentityRef fallback = std::exchange(still_pinging_, IdentityRef{});
   const auto partner = peers_.select_one(Peers::alive);
   if (!partner && fallback) {
-    if (const auto member = table_.find(fallback->name())) dial(now, *member);
+    if (const auto member = table_.find(fallback->name()))
+      push_pull_.dial(now, {table_[*member].identity});
   } else if (partner && !is_needless(now, *partner)) {
-    dial(now, *partner);
+    push_pull_.dial(now, {table_[*partner].identity});
   }
 }
 
@@ -39,7 +40,7 @@ bool PushPullSchedule::is_needless(TimePoint now, MemberIndex partner) {
 }
 
 void PushPullSchedule::compare_all(TimePoint now, MemberIndex member) {
-  if (is_regular() && peers_.is_in(Peers::alive, member)) dial(now, member);
+  if (is_regular() && is_in(Peers::alive, member)) push_pull_.dial(now, {table_[member].identity});
 }
 
 Duration PushPullSchedule::interval_by_size() const {
@@ -52,7 +53,7 @@ void PushPullSchedule::ask_for_an_opinion(TimePoint now) {
   // become unreachable as well.
   const IdentityRef reached = std::exchange(reached_, IdentityRef{});
   auto partner = reached ? table_.find(reached->name()) : std::nullopt;
-  if (!partner || !peers_.is_in(Peers::alive, *partner)) partner = peers_.select_one(Peers::alive);
+  if (!partner || !is_in(Peers::alive, *partner)) partner = peers_.select_one(Peers::alive);
   if (!partner) return;
   opinion_at_ = now + interval_by_size() / opinions_per_interval;
   context_.reporter.count(Counter::opinions_asked);

@@ -44,9 +44,6 @@ class PushPullSchedule : private PushPullScheduleParts {
 
   [[nodiscard]] bool is_needless(TimePoint now, MemberIndex partner);
   [[nodiscard]] Duration interval_by_size() const;  // between comparisons, by the size
-  void dial(TimePoint now, MemberIndex member) {
-    push_pull_.dial(now, {.peer = table_[member].identity});
-  }
 
   PeerSelector peers_{context_, table_};
   TimePoint next_at_ = never;

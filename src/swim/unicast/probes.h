@@ -49,8 +49,7 @@ struct ProbePlan {
   // repeat_max (0: only once).
   Duration repeat_after{};
   Duration repeat_max{};
-  bool repeats_all = false;  // the stream and unanswered indirect pings are repeated too
-  OperationId operation = 0;
+  bool repeats_all = false;      // the stream and unanswered indirect pings are repeated too
   std::uint64_t owner_data = 0;  // any value that the owner needs with the result
   std::uint64_t session = 0;     // wire::Ping::session; unless 0, it asks for Probe::support
   IdentityRef only_through{};    // one indirect ping through this member, instead of a direct one
@@ -101,9 +100,6 @@ class ProbeOwner {
   virtual void on_timeout(TimePoint /*now*/, const Probe& /*probe*/) {}
 
  protected:
-  ProbeOwner() = default;
-  ProbeOwner(const ProbeOwner&) = default;
-  ProbeOwner& operator=(const ProbeOwner&) = default;
   ~ProbeOwner() = default;
 };
 

@@ -81,7 +81,7 @@ TEST_F(ReliableQueue, TheBacklogOfADeadMemberFailsTogether) {
   for (const Event& event : done) EXPECT_EQ(event.error.value_or(Error{}).detail, "stalled");
 }
 
-// The monotonic clock starts when the host boots.
+// An event loop's clock starts at zero.
 TEST_F(ReliableQueue, AResetMessageIsNotRetriedLikeAJoinInTheFirstMinuteOfTheClock) {
   const TimePoint early{10s};
   const Error reset{Errc::busy, {}, "reset"};
