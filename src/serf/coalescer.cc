@@ -43,7 +43,7 @@ void Coalescer::add(TimePoint now, Event event) {
     if (!newest.empty() && newest.front().ltime < event.ltime) newest.clear();
     if (newest.empty() || newest.front().ltime == event.ltime) newest.push_back(std::move(event));
   } else {
-    ready_.push_back(std::move(event));
+    ready_.push(std::move(event));
   }
   on_deadline(now);
 }
@@ -79,7 +79,7 @@ void Coalescer::flush_members() {
     by_kind[kind].push_back(std::move(member));
   }
   for (auto& [kind, members] : by_kind) {
-    ready_.push_back({.kind = kind, .members = std::move(members)});
+    ready_.push({.kind = kind, .members = std::move(members)});
   }
 }
 
@@ -88,7 +88,7 @@ void Coalescer::flush_users() {
   for (auto& [name, events] : std::exchange(users_, {})) {
     for (Event& event : events) in_order.emplace(LamportTime{event.ltime}, std::move(event));
   }
-  for (auto& [ltime, event] : in_order) ready_.push_back(std::move(event));
+  for (auto& [ltime, event] : in_order) ready_.push(std::move(event));
 }
 
 void Coalescer::on_deadline(TimePoint now) {
@@ -98,13 +98,6 @@ void Coalescer::on_deadline(TimePoint now) {
 
 TimePoint Coalescer::next_deadline() const {
   return std::min(member_window_.ends, user_window_.ends);
-}
-
-std::optional<Event> Coalescer::poll() {
-  if (ready_.empty()) return std::nullopt;
-  Event event = std::move(ready_.front());
-  ready_.pop_front();
-  return event;
 }
 
 }  // namespace gossipod::serf

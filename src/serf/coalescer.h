@@ -4,12 +4,12 @@
 
 #include <gossipod/serf/types.h>
 
-#include <deque>
 #include <map>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
+#include "swim/common/fifo.h"
 
 namespace gossipod::serf {
 
@@ -21,7 +21,7 @@ class Coalescer {
   // Passing `never` flushes all buffered events.
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
-  [[nodiscard]] std::optional<Event> poll();
+  [[nodiscard]] std::optional<Event> poll() { return ready_.pop(); }
 
  private:
   struct Window {
@@ -42,7 +42,7 @@ class Coalescer {
   std::map<std::string, std::pair<Event::Kind, Member>> members_;
   std::map<std::string, std::pair<Event::Kind, Member>> emitted_;  // last event, until reaped
   std::map<std::string, std::vector<Event>> users_;
-  std::deque<Event> ready_;
+  swim::Fifo<Event, 512> ready_;
 };
 
 }  // namespace gossipod::serf

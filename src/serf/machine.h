@@ -129,7 +129,7 @@ class Machine final : private swim::Delegate {
   NameVote vote_{context_, roster_, queries_};
   Rejoin rejoin_{context_, roster_};
 
-  swim::Fifo<swim::Event, 2> node_events_;
+  swim::Fifo<swim::Event, 512> node_events_;
   std::vector<std::pair<std::string, bool>> remote_states_;  // state, and its join flag
   std::vector<Joining> joins_;
   std::vector<swim::Event> before_join_;  // multicast events that overtook the first join reply

@@ -301,11 +301,7 @@ std::optional<LinkOrder> StreamTable::poll() {
 }
 
 void StreamTable::reply_error(TimePoint now, Stream& stream, std::string_view text) {
-  LargeBytes message(64 + text.size());
-  wire::Writer writer{message};
-  wire::encode(writer, wire::ErrorReply{.text = text});
-  GOSSIPOD_ASSERT(writer.ok());
-  message.resize(writer.size());
+  LargeBytes message = wire::encoded_bytes(wire::ErrorReply{.text = text});
   stream.finishing = true;
   stop_reading(stream);
   if (write(now, stream, std::make_shared<const LargeBytes>(std::move(message)))) {

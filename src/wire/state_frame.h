@@ -97,21 +97,6 @@ void encode(Writer& out, const UpdateAck& ack);
 void encode(Writer& out, const PullRequest& request);
 void encode(Writer& out, const PullResponse& response);
 
-template <class Message>
-[[nodiscard]] std::size_t state_size_of(const Message& message) {
-  Writer counter{MutableBytes{}};
-  encode(counter, message);
-  return counter.needed();
-}
-
-template <class Message>
-[[nodiscard]] LargeBytes state_bytes_of(const Message& message) {
-  LargeBytes bytes(state_size_of(message));
-  Writer writer{bytes};
-  encode(writer, message);
-  return bytes;
-}
-
 [[nodiscard]] std::optional<StateFrame> decode_state_frame(Bytes bytes);
 [[nodiscard]] std::optional<PullRequest> decode_pull_request(Bytes bytes);
 [[nodiscard]] std::optional<PullResponse> decode_pull_response(Bytes bytes);

@@ -110,4 +110,20 @@ class Writer {
   std::size_t missing_ = 0;
 };
 
+// For any message that has an encode(Writer&, message).
+template <class Message>
+[[nodiscard]] std::size_t counted_size(const Message& message) {
+  Writer counter{MutableBytes{}};
+  encode(counter, message);
+  return counter.needed();
+}
+
+template <class Message>
+[[nodiscard]] LargeBytes encoded_bytes(const Message& message) {
+  LargeBytes bytes(counted_size(message));
+  Writer writer{bytes};
+  encode(writer, message);
+  return bytes;
+}
+
 }  // namespace gossipod::wire

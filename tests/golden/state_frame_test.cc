@@ -20,7 +20,7 @@ Endpoint state_host(int last) {
 
 template <class Message>
 Octets state_octets(const Message& message) {
-  const LargeBytes bytes = state_bytes_of(message);
+  const LargeBytes bytes = encoded_bytes(message);
   return {bytes.begin(), bytes.end()};
 }
 

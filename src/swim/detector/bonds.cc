@@ -146,10 +146,6 @@ void Bonds::skip(TimePoint now, IdentityRef who, Duration how_long) {
   seen_epoch_ = 0;
 }
 
-void Bonds::on_closed(TimePoint now, const Exchange& exchange, const Error* why) {
-  end(now, exchange, why);
-}
-
 void Bonds::end(TimePoint now, const Exchange& exchange, const Error* why, bool declined) {
   const bool refused = exchange.refused;
   const auto found = std::ranges::find(bonds_, exchange.stream, &Bond::stream);

@@ -88,7 +88,9 @@ class Bonds final : private BondsParts, private StreamOwner {
   };
   void on_opened(const Exchange& exchange) override;
   void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
-  void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
+  void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override {
+    end(now, exchange, why);
+  }
   // `declined`: the peer has sent an ack without keeping the bond.
   void end(TimePoint now, const Exchange& exchange, const Error* why, bool declined = false);
   // Returns wire::Ping::ends for the stream, which is empty if the link does not know them.

@@ -184,27 +184,22 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
       }
       if (intention.uptime != support_query) answer();  // that ack must be as short as its ping
       break;
-    case Intention::Kind::relayed_ack: {
-      const DigestField digest = comparison_.answer(intention.digest);
+    case Intention::Kind::relayed_ack:
       add(now, packet,
           wire::Ack{.sequence = intention.sequence,
-                    .payload = {},
-                    .digest = digest.bytes(),
+                    .digest = comparison_.answer(intention.digest).bytes(),
                     .multicast = intention.support},
           to);
       if (intention.support == 0) answer();
       break;
-    }
-    case Intention::Kind::nack: {
-      const DigestField digest = comparison_.answer(intention.digest);
+    case Intention::Kind::nack:
       add(now, packet,
           wire::Nack{.sequence = intention.sequence,
-                     .digest = digest.bytes(),
+                     .digest = comparison_.answer(intention.digest).bytes(),
                      .refused = intention.refused},
           to);
       answer();
       break;
-    }
     case Intention::Kind::difference:
       if (const auto member = table_.find(intention.peer->name())) {
         piggyback_.on_difference(now, packet, *member, intention.digest, intention.missed);

@@ -200,7 +200,7 @@ std::optional<Transmit> Publisher::write_ack(TimePoint now, MemberIndex member, 
     reader.owed_request = false;
     if (replica.map) ack.held = replica.stamp;
   }
-  return replica.live ? write(now, member, wire::state_bytes_of(ack), out) : std::nullopt;
+  return replica.live ? write(now, member, wire::encoded_bytes(ack), out) : std::nullopt;
 }
 
 std::optional<Transmit> Publisher::write_update(TimePoint now, MemberIndex member,
@@ -235,7 +235,7 @@ std::optional<Transmit> Publisher::write_update(TimePoint now, MemberIndex membe
   update_.frame.endpoint = self.endpoint;
   update_.frame.record.owner = self.name;
   update_.frame.time_ms = update_time(now);
-  return write(now, member, wire::state_bytes_of(update_.frame), out);
+  return write(now, member, wire::encoded_bytes(update_.frame), out);
 }
 
 void Publisher::build_update(Stamp base, std::size_t room) {
@@ -247,7 +247,7 @@ void Publisher::build_update(Stamp base, std::size_t room) {
   const auto take = [&](std::optional<wire::StateRecord> record) {
     if (!record) return false;
     update_.frame.record = *std::move(record);
-    update_.bytes = wire::state_size_of(update_.frame) + state_nack_overhead;
+    update_.bytes = wire::counted_size(update_.frame) + state_nack_overhead;
     return update_.bytes <= room;
   };
   if (take(delta_of(self.name, own, base))) return;

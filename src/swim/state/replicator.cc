@@ -128,7 +128,7 @@ void Replicator::on_frame(TimePoint now, const Endpoint& from, Bytes encoded) {
 
 void Replicator::on_ping(TimePoint now, const wire::Ping& ping) {
   if (ping.state_digest.empty()) return;
-  const auto member = replicas_.find_live(ping.source_node);
+  const auto member = table_.find_live(ping.source_node);
   if (member && *member != context_.self) on_ping_answer(now, *member, /*has_state=*/true, {});
 }
 
@@ -146,7 +146,7 @@ void Replicator::on_ack(TimePoint now, const Probe& probe, TimePoint /*arrived*/
 }
 
 void Replicator::on_timeout(TimePoint now, const Probe& probe) {
-  const auto member = replicas_.find_live(probe.target->name());
+  const auto member = table_.find_live(probe.target->name());
   if (!member || replicas_[*member].support != Replica::Support::unknown) return;
   replicas_[*member].support = Replica::Support::silent;
   puller_.want_any(now);
@@ -185,17 +185,17 @@ void Replicator::on_request(TimePoint now, StreamId stream, const wire::Ping& pi
   // The request also shows what this node lacks, unless it comes from a duplicate of a name.
   if (const auto sender = replicas_.find_peer(request->sender)) {
     for (const wire::PullEntry& entry : request->entries) {
-      if (const auto member = replicas_.find_live(entry.owner)) announce(now, *member, entry.stamp);
+      if (const auto member = table_.find_live(entry.owner)) announce(now, *member, entry.stamp);
     }
     on_capable(now, *sender);
   }
-  const LargeBytes response = wire::state_bytes_of(server_.respond(now, *request));
+  const LargeBytes response = wire::encoded_bytes(server_.respond(now, *request));
   exchanges_.send(stream, wire::Ack{.sequence = ping.sequence, .state_response = response});
 }
 
 void Replicator::on_opened(const Exchange& exchange) {
   const LargeBytes request =
-      wire::state_bytes_of(puller_.request_of(*puller_.find(exchange.stream)));
+      wire::encoded_bytes(puller_.request_of(*puller_.find(exchange.stream)));
   exchanges_.send(exchange.stream,
                   wire::Ping{.node = exchange.peer->name(), .state_request = request});
 }
@@ -223,7 +223,7 @@ void Replicator::on_reply(TimePoint now, const Exchange& exchange,
   }
   const std::uint64_t digest = replicas_.digest();
   for (const wire::StateRecord& record : response->records) {
-    const auto member = replicas_.find_live(record.owner);
+    const auto member = table_.find_live(record.owner);
     const Duration delay = pull.kind == Pull::Kind::fetch ? Duration{0} : second_hand_delay;
     if (member && !apply(now, *member, record, delay)) {
       context_.reporter.count(Counter::stream_drop_malformed);

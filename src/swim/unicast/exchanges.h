@@ -75,12 +75,7 @@ class Exchanges : private ExchangesParts {
   }
   template <class Message>
   void send(StreamId stream, const Message& message) {
-    wire::Writer counter{MutableBytes{}};
-    wire::encode(counter, message);
-    LargeBytes bytes(counter.needed());
-    wire::Writer writer{bytes};
-    wire::encode(writer, message);
-    write(stream, std::make_shared<const LargeBytes>(std::move(bytes)));
+    write(stream, std::make_shared<const LargeBytes>(wire::encoded_bytes(message)));
   }
   void finish(StreamId stream) { order(StreamOrder::Kind::finish, stream); }
   void keep(StreamId stream) { order(StreamOrder::Kind::keep, stream); }

@@ -31,7 +31,7 @@ class StateNode : public testing::Test, private Observer {
   }
   template <class Frame>
   void receive(const Frame& frame) {
-    const LargeBytes bytes = wire::state_bytes_of(frame);
+    const LargeBytes bytes = wire::encoded_bytes(frame);
     node.on_message(now, {peer, now}, wire::Nack{.state_frame = bytes});
     node.check_invariants();
   }
@@ -52,7 +52,7 @@ class StateNode : public testing::Test, private Observer {
     return {};
   }
   void respond(StreamId stream, const wire::PullResponse& response) {
-    const LargeBytes bytes = wire::state_bytes_of(response);
+    const LargeBytes bytes = wire::encoded_bytes(response);
     node.on_stream_message(now, stream, peer, wire::Ack{.state_response = bytes});
   }
   std::optional<Event> next_outcome() {
