@@ -198,7 +198,10 @@ int run_subcommand(int argc, char** argv) {
   }
   if (const auto exit_code = words.empty() ? std::nullopt : run_as_serf(words)) return *exit_code;
   Action action = parse(std::move(words));
-  if (auto* options = std::get_if<NodeOptions>(&action)) return run_node(*options);
+  if (auto* options = std::get_if<NodeOptions>(&action)) {
+    Output output{STDOUT_FILENO};
+    return run_node(*options, output);
+  }
   if (auto* options = std::get_if<RunOptions>(&action)) return run_service(*options);
   forget_key_variable();  // the demo's guests do not use it
   if (const auto* options = std::get_if<DemoOptions>(&action)) return run_demo(*options);

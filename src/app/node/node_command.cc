@@ -19,7 +19,6 @@
 #include "app/node/trace_observer.h"
 #include "app/os/background_jobs.h"
 #include "app/os/line_buffer.h"
-#include "app/os/output.h"
 #include "app/os/signals.h"
 #include "app/seeds/seed_lists.h"
 
@@ -92,12 +91,11 @@ End obey_input(NodeConsole& console, const Bell& end) {
 
 }  // namespace
 
-int run_node(NodeOptions& options, Parts brought) {
+int run_node(NodeOptions& options, Output& output, Parts brought) {
   reserve_standard_streams();
   Signals::block(Signals::Set::stop);
   raise_descriptor_limit();
   const std::unique_ptr<Presenter> presenter = make_presenter(options.json);
-  Output output{STDOUT_FILENO};
   const Bell end;
 
   Parts parts = std::move(brought);  // ends before what its handler and observer borrow

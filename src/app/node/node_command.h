@@ -7,11 +7,12 @@
 #include <gossipod/gossipod.h>
 
 #include "app/node/node_options.h"
+#include "app/os/output.h"
 
 namespace gossipod::app {
 
 // The exit code of the process. Handler and observer are the command's own; other parts may be
 // brought along.
-[[nodiscard]] int run_node(NodeOptions& options, Parts parts = {});
+[[nodiscard]] int run_node(NodeOptions& options, Output& output, Parts parts = {});
 
 }  // namespace gossipod::app

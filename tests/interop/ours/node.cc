@@ -39,7 +39,8 @@ std::vector<std::uint8_t> state_of(std::string_view name, std::size_t size) {
 
 class StateKeeper final : public gossipod::swim::Delegate {
  public:
-  StateKeeper(std::string_view name, std::size_t size) : state_{state_of(name, size)} {}
+  StateKeeper(std::string_view name, std::size_t size, gossipod::app::Output& output)
+      : state_{state_of(name, size)}, output_{output} {}
 
   Bytes local_state(bool /*join*/) noexcept override { return state_; }
 
@@ -52,13 +53,12 @@ class StateKeeper final : public gossipod::swim::Delegate {
                       "\n",
                       time.count(), state.size(), static_cast<unsigned long long>(fnv1a(state)),
                       join ? "true" : "false");
-    // Short enough for a pipe to take it in one piece, between the lines of the command.
-    [[maybe_unused]] const ssize_t written =
-        write(STDOUT_FILENO, line, static_cast<std::size_t>(size));
+    output_.write({line, static_cast<std::size_t>(size)});
   }
 
  private:
   std::vector<std::uint8_t> state_;
+  gossipod::app::Output& output_;
 };
 
 }  // namespace
@@ -75,7 +75,8 @@ int main(int argc, char** argv) {
     std::fprintf(stderr, "%s\n", to_string(options.error()).c_str());
     return 2;
   }
+  gossipod::app::Output output{STDOUT_FILENO};
   gossipod::Parts parts;
-  parts.delegate = std::make_shared<StateKeeper>(options->config.name, state_bytes);
-  return gossipod::app::run_node(*options, std::move(parts));
+  parts.delegate = std::make_shared<StateKeeper>(options->config.name, state_bytes, output);
+  return gossipod::app::run_node(*options, output, std::move(parts));
 }
