@@ -93,6 +93,23 @@ class WithServices(PageCase):
             page.until(lambda: "suspected now" not in page.texts("#verdict")[0], "the recovery")
         self.assertLess(server.check_requests, rounds)  # the periodic refresh may add one
 
+    def test_a_suspicion_does_not_reload_the_instances(self):
+        agent = self.enterContext(PageAgent("files"))
+        server = self.enterContext(StandIn(agent.http, 3))
+        server.services = [instance("api", 1)]
+        page = self.watch(server.url.removesuffix("ui/"))
+        page.open(server.url)
+        page.expect("#service-count", ["1 instance"])
+        server.emit("suspect", "web-2")
+        server.emit("alive", "web-2")
+        page.expect("#event-list", "recovered")
+        server.services = [instance("api", 1), instance("api", 2)]
+        server.emit("suspect", "web-1")
+        page.expect("#event-list", "web-1")
+        self.assertEqual(1, server.service_pages)
+        server.emit("dead", "web-1")
+        page.expect("#service-count", ["2 instances"])
+
     def test_5000_instances_are_reloaded_only_after_a_change(self):
         agent = self.enterContext(PageAgent("files"))
         server = self.enterContext(StandIn(agent.http, 3))

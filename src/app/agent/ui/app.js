@@ -43,8 +43,9 @@ export class Page {
       },
       event: (event) => {
         this.events.add(event);
-        // Service events are held while the agent is isolated.
-        if (event.member || /^(service|reap)$/.test(event.kind)) this.services.reloader.stale = true;
+        // Service events are held while the agent is isolated. A suspect keeps its instances.
+        const changed = event.member && !/^(suspect|alive)$/.test(event.kind);
+        if (changed || /^(service|reap)$/.test(event.kind)) this.services.reloader.stale = true;
         const own = event.node === this.cluster.self?.name;
         if (own && /^(service|update)$/.test(event.kind)) this.checks.reloader.stale = true;
         this.#drawSoon();
