@@ -9,7 +9,7 @@ if(GOSSIPOD_REPOSITORY)
     GIT_TAG 03536118e568d023a6158539043565aa131cdbf0)
   FetchContent_MakeAvailable(gossipod)
 else()
-  find_package(gossipod 0.14 REQUIRED)
+  find_package(gossipod 0.15 REQUIRED)
 endif()
 
 add_library(sharded_cache STATIC cache.cc)
