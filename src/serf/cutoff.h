@@ -1,6 +1,6 @@
 // Cutoff: separates new events or queries from those that precede this process, which an earlier
 // process of the member may have delivered. A copy's age decides. Lamport times are only the
-// broadcaster, because the clocks of clusters that merge are unrelated.
+// fallback, because the clocks of clusters that merge are unrelated.
 #pragma once
 
 #include <gossipod/serf/types.h>

@@ -15,10 +15,10 @@ namespace {
 
 // Remaining successful allocations on this thread. Negative means unlimited.
 thread_local int left = -1;
-thread_local bool refused = false;
+thread_local bool was_starved = false;
 
 void* allocate(std::size_t size) noexcept {
-  refused = refused || left == 0;
+  was_starved = was_starved || left == 0;
   if (left == 0) return nullptr;
   if (left > 0) --left;
   return std::malloc(size);
@@ -43,12 +43,12 @@ namespace {
 // Runs `call` with 0, 1, 2, ... allocations allowed until none fails. It returns true on success.
 void starve(const char* what, const std::function<bool()>& call) {
   for (int room = 0; room < 1000; ++room) {
-    refused = false;
+    was_starved = false;
     left = room;
     const bool good = call();
     left = -1;
-    EXPECT_EQ(good, !refused) << what << " with memory for " << room;
-    if (!refused) return;
+    EXPECT_EQ(good, !was_starved) << what << " with memory for " << room;
+    if (!was_starved) return;
   }
   ADD_FAILURE() << what << " never has enough";
 }
