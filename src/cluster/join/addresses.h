@@ -33,6 +33,10 @@ class Addresses {
   void add_seed(const Seed& seed);
   void set_seeds(const PendingPointer<void>& pending, const std::vector<Seed>& seeds);
   void resolve_seeds();
+  // For a join that has ended before it contacted all of its seeds.
+  void retry_seeds() {
+    if (retries_seeds_) publish();
+  }
   void clear_seeds() { sources_.clear(); }
   // As in Lookups.
   void resolve(const Place& place, std::function<bool()> wanted, Lookups::Done done,

@@ -104,6 +104,7 @@ void Join::start_attempts() {
     where ? contact(index, *where) : resolve(index);
   }
   starting_ = false;
+  if (given_up() && !std::exchange(waiting_, {}).empty()) addresses_->retry_seeds();
 }
 
 void Join::contact(std::size_t index, const Endpoint& where) {

@@ -29,6 +29,21 @@ class Timeouts : public testing::Test {
   const std::vector<std::string> seeds{"10.0.0.2"};
 };
 
+TEST(JoinTimeout, SeedsThatWereNeverContactedAreRetried) {
+  const auto network = std::make_shared<VirtualLoop>();
+  Components components;
+  components.loop = network;
+  std::vector<Gossipod> nodes;
+  for (const char* ip : {"10.0.0.1", "10.0.0.2", "10.0.0.3"}) {
+    nodes.push_back(
+        *Gossipod::start(*ConfigBuilder{}.with_name(ip).with_addr(ip).build(), components));
+  }
+  network->set_group(nodes[1].local_endpoint(), 1);
+  ASSERT_FALSE(nodes[0].join({"10.0.0.2", "10.0.0.3"}, {.longest = 1s, .at_once = 1}));
+  network->run_for(15s);
+  EXPECT_EQ(nodes[2].members().size(), 2U);
+}
+
 TEST_F(Timeouts, OnlyJoinWithinEndsAtItsTimeout) {
   network->set_group(b.node().local_endpoint(), 1);
   const Errc blocking = a.join(seeds[0], 1s).error().code;
