@@ -50,6 +50,25 @@ TEST_F(SerfKeys, RotationUpdatesAllMembersAndTheKeyringFile) {
   EXPECT_EQ(n(2).node().keys(), std::vector<std::vector<std::uint8_t>>{key(1)});
 }
 
+TEST_F(SerfKeys, AJoinerDoesNotReplayChangesThatLaterOnesHaveUndone) {
+  start_cluster(2);
+  for (int round = 1; round <= 6; ++round) {
+    const int last = 2 * round;
+    for (const int number : {last - 1, last}) {
+      Serf& member = n(1 + number % 2);
+      ASSERT_FALSE(member.keys(KeyAction::install, key(number))->error);
+      ASSERT_FALSE(member.keys(KeyAction::use, key(number))->error);
+      ASSERT_FALSE(member.keys(KeyAction::remove, key(number - 1))->error);
+    }
+    config = ConfigBuilder{};
+    config.with_key(key(last));
+    start(3);
+    join(3);
+    pass(10s);
+    ASSERT_EQ(n(3).node().keys(), std::vector<std::vector<std::uint8_t>>{key(last)}) << round;
+  }
+}
+
 TEST_F(SerfKeys, UseNamesTheMembersThatLackTheKey) {
   start(2);
   config.with_key(key(1));
