@@ -1,7 +1,6 @@
 #include "capi/members.h"
 
 #include <gossipod/assert.h>
-#include <gossipod/members.h>
 
 #include "capi/failures.h"
 #include "capi/node.h"

@@ -4,10 +4,7 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <memory>
 #include <new>
-#include <string>
-#include <utility>
 
 #include "capi/calls.h"
 #include "capi/config.h"

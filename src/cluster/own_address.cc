@@ -3,7 +3,6 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "cluster/node_config.h"
 #include "runtime/sockets/routes.h"

@@ -10,14 +10,11 @@
 #include <array>
 #include <cerrno>
 #include <cstdlib>
-#include <string>
 #include <utility>
-#include <vector>
 
 #include "app/os/process_table.h"
 #include "app/os/shell_command.h"
 #include "app/os/signals.h"
-#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app {

@@ -6,8 +6,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdint>
-#include <ctime>
 
 #include "base/utf8.h"
 

@@ -1,7 +1,6 @@
 #include "capi/serf/arguments.h"
 
 #include <gossipod/assert.h>
-#include <gossipod/limits.h>
 
 #include <span>
 #include <string>

@@ -4,8 +4,6 @@
 
 #include <fcntl.h>
 
-#include <utility>
-
 #include "runtime/sockets/fd.h"
 
 namespace gossipod::runtime {

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <utility>
 
 #include "app/agent/config/consul_keys.h"
 #include "app/agent/config/problems.h"

@@ -3,7 +3,6 @@
 
 #include <gossipod/member_monitor.h>
 
-#include <cstdint>
 #include <span>
 #include <string>
 

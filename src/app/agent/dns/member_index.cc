@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <tuple>
-#include <utility>
 
 #include "app/agent/dns/names.h"
 #include "base/text.h"

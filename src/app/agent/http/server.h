@@ -3,7 +3,6 @@
 
 #include <list>
 #include <memory>
-#include <string>
 #include <vector>
 
 #include "app/agent/http/connection.h"

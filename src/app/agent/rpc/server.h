@@ -7,7 +7,6 @@
 
 #include <asio/io_context.hpp>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <memory>
 #include <string>
