@@ -16,17 +16,18 @@ namespace {
 constexpr std::array<std::string_view, 5> key_queries{
     "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
 
-// True if the queued message is an earlier key change that would undo `later`, a change of `key`.
+// True if the queued message is an earlier key change that could undo `later`, a change of `key`.
+// The removal of the primary key is refused, but would succeed after a `use`.
 bool undoes(Bytes queued, const Event& later, Bytes key) {
   const auto query = decode<Query>(queued);
   const auto request = query ? decode<KeyRequest>(query->payload) : std::nullopt;
   if (!query || !request || query->ltime >= later.ltime) return false;
-  const auto count = [&](KeyAction action) {
-    const std::array<std::string_view, 2> names{query->name, later.name};
-    return std::ranges::count(names, key_queries[static_cast<std::size_t>(action)]);
+  const auto is = [](std::string_view name, KeyAction action) {
+    return name == key_queries[static_cast<std::size_t>(action)];
   };
-  return std::ranges::equal(request->key, key) ? count(KeyAction::remove) == 1
-                                               : count(KeyAction::use) == 2;
+  const bool removes = is(query->name, KeyAction::remove), uses = is(query->name, KeyAction::use);
+  if (is(later.name, KeyAction::use)) return removes || uses;
+  return !uses && query->name != later.name && std::ranges::equal(request->key, key);
 }
 
 std::string first_names(const std::map<std::string, std::string>& messages) {

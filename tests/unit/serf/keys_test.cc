@@ -69,6 +69,21 @@ TEST_F(SerfKeys, AJoinerDoesNotReplayChangesThatLaterOnesHaveUndone) {
   }
 }
 
+TEST_F(SerfKeys, ARefusedRemovalDoesNotTakeEffectOnAJoiner) {
+  config.with_key(key(1));
+  start_cluster(2);
+  for (const bool switches_back : {true, false}) {
+    ASSERT_EQ(run(KeyAction::use, 1), "");
+    ASSERT_EQ(run(KeyAction::remove, 1), "2/2 nodes reported failure");
+    if (switches_back) run(KeyAction::use, 0);
+    start(3);
+    join(3);
+    pass(10s);
+    EXPECT_EQ(n(3).node().keys(), n(1).node().keys()) << switches_back;
+    ASSERT_TRUE(n(3).leave(30s));
+  }
+}
+
 TEST_F(SerfKeys, UseNamesTheMembersThatLackTheKey) {
   start(2);
   config.with_key(key(1));
