@@ -24,10 +24,6 @@ class BroadcastQueue {
            std::optional<Sending> sending = {});
   // Calls each `on_sent` now. The messages stay queued.
   void release_waiters();
-  void remove_if(const auto& is_obsolete) {
-    const auto matches = [&](const auto& one) { return is_obsolete(as_bytes(one.second.message)); };
-    for (Items* items : {&waiting_, &in_packet_}) std::erase_if(*items, matches);
-  }
   // Removes the messages whose deadline has passed.
   void expire(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const { return first_deadline_; }

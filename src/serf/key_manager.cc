@@ -16,20 +16,6 @@ namespace {
 constexpr std::array<std::string_view, 5> key_queries{
     "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
 
-// True if the queued message is an earlier key change that could undo `later`, a change of `key`.
-// The removal of the primary key is refused, but would succeed after a `use`.
-bool undoes(Bytes queued, const Event& later, Bytes key) {
-  const auto query = decode<Query>(queued);
-  const auto request = query ? decode<KeyRequest>(query->payload) : std::nullopt;
-  if (!query || !request || query->ltime >= later.ltime) return false;
-  const auto is = [](std::string_view name, KeyAction action) {
-    return name == key_queries[static_cast<std::size_t>(action)];
-  };
-  const bool removes = is(query->name, KeyAction::remove), uses = is(query->name, KeyAction::use);
-  if (is(later.name, KeyAction::use)) return removes || uses;
-  return !uses && query->name != later.name && std::ranges::equal(request->key, key);
-}
-
 std::string first_names(const std::map<std::string, std::string>& messages) {
   constexpr std::size_t shown_max = 10;
   std::string names;
@@ -159,8 +145,6 @@ bool KeyManager::take(const Event& query) {
   } else if (action == KeyAction::install && !is_key_size(request->key.size())) {
     refuse("key size must be 16, 24 or 32 bytes");
   } else {
-    // Gossip outlasts a change, and a new member would apply the changes in any order.
-    context_.internal_queue.remove_if([&](Bytes old) { return undoes(old, query, request->key); });
     orders_.push_back({action, std::make_shared<const Secret>(request->key), query.query});
   }
   return true;

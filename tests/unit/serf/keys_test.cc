@@ -69,19 +69,37 @@ TEST_F(SerfKeys, AJoinerDoesNotReplayChangesThatLaterOnesHaveUndone) {
   }
 }
 
-TEST_F(SerfKeys, ARefusedRemovalDoesNotTakeEffectOnAJoiner) {
-  config.with_key(key(1));
+TEST_F(SerfKeys, ARefusedChangeDoesNotTakeEffectOnAJoiner) {
   start_cluster(2);
-  for (const bool switches_back : {true, false}) {
-    ASSERT_EQ(run(KeyAction::use, 1), "");
-    ASSERT_EQ(run(KeyAction::remove, 1), "2/2 nodes reported failure");
-    if (switches_back) run(KeyAction::use, 0);
+  const auto expect_same_keys_after_join = [this] {
+    config = ConfigBuilder{};
+    for (const auto& one : n(1).node().keys()) config.with_key(one);
     start(3);
     join(3);
     pass(10s);
-    EXPECT_EQ(n(3).node().keys(), n(1).node().keys()) << switches_back;
-    ASSERT_TRUE(n(3).leave(30s));
-  }
+    EXPECT_EQ(n(3).node().keys(), n(1).node().keys());
+  };
+  ASSERT_NE(run(KeyAction::force_use, 1), "");
+  ASSERT_EQ(run(KeyAction::install, 1), "");
+  expect_same_keys_after_join();
+  ASSERT_NE(run(KeyAction::remove, 0), "");
+  ASSERT_EQ(run(KeyAction::use, 1), "");
+  expect_same_keys_after_join();
+}
+
+TEST_F(SerfKeys, AChangeThatIsStillRunningNamesAJoinerThatSkipsIt) {
+  start_cluster(2);
+  loop->stall(n(2).node().local_endpoint(), 500ms);
+  SerfAsync::keys(n(1), KeyAction::install, key(1), {},
+                  [this](const Result<KeyReport>& done) { report = *done; });
+  pass(100ms);
+  start(3);
+  join(3);
+  pass(10s);
+  EXPECT_TRUE(report.error);
+  EXPECT_EQ(report.silent, Texts{"n3"});
+  EXPECT_EQ(run(KeyAction::install, 1), "");
+  EXPECT_EQ(n(3).node().keys().size(), 2U);
 }
 
 TEST_F(SerfKeys, UseNamesTheMembersThatLackTheKey) {
