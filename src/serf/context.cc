@@ -112,9 +112,11 @@ void Context::adopt(Bytes message, Bytes rest, const Copy& copy, TimePoint deadl
   node.on_gossip_copy(now, {{payload.begin(), payload.end()}, deadline, sending->at, sending->id});
 }
 
-void Context::originate(BroadcastQueue& queue, const std::string& message, Done done,
-                        TimePoint deadline) {
-  enqueue(queue, as_bytes(message), std::move(done), deadline);
+void Context::originate(BroadcastQueue& queue, std::string message, Done done, TimePoint deadline,
+                        const std::optional<Sending>& sending) {
+  enqueue(queue, as_bytes(message), std::move(done), deadline, sending);
+  if (const auto age = fitting(as_bytes(message), sending))
+    append_age(message, now, *age, endpoint());
   if (message.size() > message_bytes_max || !config.eager_gossip || !queue.is_short() ||
       node.live_members() > limits::serf_told_directly_max) {
     return;

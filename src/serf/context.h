@@ -54,8 +54,8 @@ class Context {
   // False if only a push-pull can carry it. An event of multicast is not gossiped without its age.
   [[nodiscard]] bool can_gossip(Bytes message, const std::optional<Sending>& sending) const;
   // Gossips a local message. Small clusters also get it directly, so that no member misses it.
-  void originate(BroadcastQueue& queue, const std::string& message, Done done = {},
-                 TimePoint deadline = never);
+  void originate(BroadcastQueue& queue, std::string message, Done done = {},
+                 TimePoint deadline = never, const std::optional<Sending>& sending = {});
   // All live members except this node.
   [[nodiscard]] std::vector<const swim::Identity*> others() const;
   [[nodiscard]] const Endpoint& endpoint() const;

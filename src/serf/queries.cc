@@ -46,11 +46,6 @@ bool has_large_filters(const Query& query) {
   return bytes > limits::serf_pattern_bytes_max;
 }
 
-bool changes_keys(const Query& query) {
-  const auto request = is_internal(query.name) ? decode<KeyRequest>(query.payload) : std::nullopt;
-  return request && !request->key.empty();
-}
-
 }  // namespace
 
 Queries::Queries(Context& context, Broadcaster& broadcaster, const Roster& roster,
@@ -64,7 +59,6 @@ Queries::Queries(Context& context, Broadcaster& broadcaster, const Roster& roste
 }
 
 void Queries::merge(const State& state) {
-  first_merge_at_ = std::min(first_merge_at_, context_.now);
   clock_.advance_to(state.query_time);
   if (state.query_time <= clock_.time()) cutoff_.on_peer_clock(state.query_time);
 }
@@ -105,7 +99,10 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
 
   const TimePoint deadline = context_.now + timeout;
   if (internal) {
-    context_.originate(context_.internal_queue, message, {}, deadline);
+    // Gossip outlasts a key change. Without its age, a new process would apply it again.
+    const auto sending =
+        name.ends_with("-key") ? std::optional{Sending{context_.now}} : std::nullopt;
+    context_.originate(context_.internal_queue, message, {}, deadline, sending);
   } else if (auto sent = broadcaster_.send(message, query.ltime, deadline); !sent) {
     return sent;
   }
@@ -154,13 +151,7 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   // multicast query is left to multicast.
   const bool is_spare = copy.path == Path::gossip && (query.id & Query::by_multicast) != 0 &&
                         context_.node.uses_multicast();
-  // Gossip outlasts a key change, so a joiner would apply earlier ones again, in any order. The
-  // check ends soon, because a cluster that merges later has an unrelated clock.
-  const bool may_precede_join =
-      first_merge_at_ == never || (cut == Cutoff::Verdict::withhold &&
-                                   context_.now - first_merge_at_ < std::chrono::minutes{1});
-  const bool is_old_change = may_precede_join && changes_keys(query);
-  const bool wanted = copy.age ? cut == Cutoff::Verdict::deliver : !is_spare && !is_old_change;
+  const bool wanted = copy.age ? cut == Cutoff::Verdict::deliver : !is_spare;
   const History::Verdict verdict =
       history_.add(clock_.time(), query.ltime, std::to_string(query.id), {}, copy, wanted);
   if (verdict.too_old) context_.drop("query", "too old");

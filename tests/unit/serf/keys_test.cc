@@ -60,6 +60,7 @@ TEST_F(SerfKeys, AJoinerDoesNotReplayChangesThatLaterOnesHaveUndone) {
       ASSERT_FALSE(member.keys(KeyAction::use, key(number))->error);
       ASSERT_FALSE(member.keys(KeyAction::remove, key(number - 1))->error);
     }
+    pass(10ms);
     config = ConfigBuilder{};
     config.with_key(key(last));
     start(3);
@@ -72,6 +73,7 @@ TEST_F(SerfKeys, AJoinerDoesNotReplayChangesThatLaterOnesHaveUndone) {
 TEST_F(SerfKeys, ARefusedChangeDoesNotTakeEffectOnAJoiner) {
   start_cluster(2);
   const auto expect_same_keys_after_join = [this] {
+    pass(10ms);
     config = ConfigBuilder{};
     for (const auto& one : n(1).node().keys()) config.with_key(one);
     start(3);
@@ -100,6 +102,19 @@ TEST_F(SerfKeys, AChangeThatIsStillRunningNamesAJoinerThatSkipsIt) {
   EXPECT_EQ(report.silent, Texts{"n3"});
   EXPECT_EQ(run(KeyAction::install, 1), "");
   EXPECT_EQ(n(3).node().keys().size(), 2U);
+}
+
+TEST_F(SerfKeys, AChangeReachesAMemberFromAClusterWithAHigherClock) {
+  start_cluster(2);
+  start(3);
+  for (int i = 0; i < 30; ++i) ASSERT_TRUE(n(3).query("q", ""));
+  pass(10s);
+  start(4);
+  join(4, 3);
+  join(4, 2);
+  pass(500ms);
+  EXPECT_EQ(run(KeyAction::install, 1), "");
+  EXPECT_EQ(n(4).node().keys().size(), 2U);
 }
 
 TEST_F(SerfKeys, UseNamesTheMembersThatLackTheKey) {
