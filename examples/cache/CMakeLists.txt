@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG 6f85f15d64439bc33314731f97daf30430b3ab8d)
+    GIT_TAG 87cf36672bc6c20e30fa486e3a4eaaed5fc1d9d4)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.15 REQUIRED)
