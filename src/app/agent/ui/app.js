@@ -43,11 +43,11 @@ export class Page {
       },
       event: (event) => {
         this.events.add(event);
-        // Service events are held while the agent is isolated. A suspect keeps its instances.
-        const changed = event.member && !/^(suspect|alive)$/.test(event.kind);
-        if (changed || /^(service|reap)$/.test(event.kind)) this.services.reloader.stale = true;
+        // Isolation holds service events.
+        const kinds = event.member ? /^(?!suspect|alive)/ : /^(service|reap)$/;
+        this.services.reloader.stale ||= kinds.test(event.kind);
         const own = event.node === this.cluster.self?.name;
-        if (own && /^(service|update)$/.test(event.kind)) this.checks.reloader.stale = true;
+        this.checks.reloader.stale ||= own && /^(service|update)$/.test(event.kind);
         this.#drawSoon();
       },
       refused: () => {

@@ -1,4 +1,4 @@
-// Reloads data after it has changed, one request at a time.
+// Reloads changed data, one request at a time.
 
 const RETRY_MS = 5000;
 

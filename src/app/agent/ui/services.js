@@ -1,4 +1,4 @@
-// The cluster's services. Each row expands to a list of instances.
+// The cluster's services. Each row expands to its instances.
 import {deadline} from './api.js';
 import {compare, natural} from './cluster.js';
 import {arrange, byId, el, fill, say, untrusted} from './dom.js';
