@@ -7,6 +7,6 @@ gossipod_layer(serf UNIT serf
   LINKS ${re2}
   DEFINES $<$<BOOL:${GOSSIPOD_WITH_RE2}>:GOSSIPOD_WITH_RE2>
   SOURCES
-    broadcast_queue.cc coalescer.cc context.cc cutoff.cc broadcaster.cc history.cc
+    broadcast_queue.cc broadcaster.cc coalescer.cc context.cc cutoff.cc history.cc
     key_manager.cc machine.cc message_age.cc messages.cc name_vote.cc pattern.cc queries.cc
     rejoin.cc roster.cc snapshot.cc types.cc user_events.cc vivaldi.cc)

@@ -265,13 +265,10 @@ void Queries::send_relayed(const Peer& to, Bytes message) {
 void Queries::relay(const Incoming& query, Bytes response) {
   const std::string message =
       encode(Relay{{query.endpoint.address(), query.endpoint.port}, query.source, response});
-  std::vector<const swim::Identity*> relays = context_.others();
-  std::erase_if(relays, [&](const swim::Identity* who) {
-    return who->versions().delegate_max < 5 || who->name() == query.source;
-  });
-  context_.rng.shuffle(std::span{relays});
-  relays.resize(std::min<std::size_t>(relays.size(), query.relay_factor));
-  for (const swim::Identity* who : relays) {
+  const auto can_relay = [&](const swim::Identity& who) {
+    return who.versions().delegate_max >= 5 && who.name() != query.source;
+  };
+  for (const swim::Identity* who : context_.node.choose_peers(query.relay_factor, can_relay)) {
     send_relayed({who->endpoint(), who->name()}, as_bytes(message));
   }
 }

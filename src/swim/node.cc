@@ -576,6 +576,18 @@ std::vector<const Identity*> Node::members_without_multicast() const {
   return outbox != nullptr ? outbox->unconfirmed_members() : std::vector<const Identity*>{};
 }
 
+std::vector<const Identity*> Node::choose_peers(
+    std::size_t count, const std::function<bool(const Identity&)>& filter) {
+  PeerSelector peers{parts_->context, parts_->table};
+  std::vector<const Identity*> chosen;
+  // Asking for all of them makes the search exhaustive.
+  for (const MemberIndex member : peers.select(parts_->table.slots(), Peers::live)) {
+    const Identity& who = *parts_->table[member].identity;
+    if (chosen.size() < count && filter(who)) chosen.push_back(&who);
+  }
+  return chosen;
+}
+
 Result<Stamp> Node::update_state(TimePoint now, const StateBatch& batch) {
   if (!parts_->state) return state_is_off();
   return parts_->state->update(now, batch);

@@ -121,6 +121,10 @@ class GOSSIPOD_EXPORT Node {
   // The live members that have not responded to multicast yet. Valid until the next input.
   [[nodiscard]] std::vector<const Identity*> members_without_multicast() const;
 
+  // Up to `count` other live members that pass the filter, at random. Valid until the next input.
+  [[nodiscard]] std::vector<const Identity*> choose_peers(
+      std::size_t count, const std::function<bool(const Identity&)>& filter);
+
   // --- Replicated state, like the same functions of Gossipod
   Result<Stamp> update_state(TimePoint now, const StateBatch& batch);
   void sync_state(TimePoint now, OperationId operation);
