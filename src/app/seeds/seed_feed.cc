@@ -33,7 +33,7 @@ struct SeedFeed::Shared {
   const Gossipod* node = nullptr;
   std::mutex mutex;
   Listener listener;  // empty once the feed is destroyed
-  std::promise<void> stop, first_read;
+  std::promise<void> stop, first_read, finished;
   const std::future<void> stop_requested = stop.get_future();
 };
 
@@ -42,10 +42,11 @@ SeedFeed::SeedFeed(std::vector<std::string> seeds, Listener listener, const Goss
     : shared_{std::make_shared<Shared>()}, first_read_{shared_->first_read.get_future()} {
   shared_->node = node;
   shared_->listener = std::move(listener);
-  std::packaged_task<void(std::shared_ptr<Shell>)> task{
-      std::bind_front(&Shared::run, shared_, std::move(seeds))};
-  finished_ = task.get_future();
-  std::thread{std::move(task), std::move(shell)}.detach();
+  finished_ = shared_->finished.get_future();
+  std::thread{[shared = shared_, seeds = std::move(seeds), shell = std::move(shell)]() mutable {
+    shared->run(seeds, std::move(shell));
+    shared->finished.set_value();
+  }}.detach();
 }
 
 SeedFeed::~SeedFeed() {
