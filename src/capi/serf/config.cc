@@ -5,13 +5,11 @@
 
 #include <algorithm>
 #include <array>
-#include <optional>
 #include <type_traits>
 #include <utility>
 #include <variant>
 
-#include "base/option_table.h"
-#include "base/value_text.h"
+#include "base/option_value.h"
 #include "capi/failures.h"
 #include "capi/serf/arguments.h"
 #include "capi/texts.h"
@@ -26,40 +24,14 @@ namespace serf = gossipod::serf;
 namespace {
 
 using gossipod::options::Kind;
+using gossipod::options::kind_of;
+using gossipod::options::read_value;
 using gossipod::options::Value;
 using serf::Options;
 
-template <class T>
-constexpr Kind kind_of = std::is_same_v<T, bool>       ? Kind::flag
-                         : std::is_same_v<T, Duration> ? Kind::time
-                         : std::is_integral_v<T>       ? Kind::number
-                                                       : Kind::text;
-
-template <class T>
-std::optional<T> parse_value(std::int64_t number) {
-  if constexpr (kind_of<T> == Kind::time) {
-    if (number >= 0) return T{number};
-  } else if constexpr (kind_of<T> == Kind::flag) {
-    if (number == 0 || number == 1) return number == 1;
-  } else if constexpr (kind_of<T> == Kind::number) {
-    if (std::in_range<T>(number)) return static_cast<T>(number);
-  }
-  return std::nullopt;
-}
-
-template <class T>
-std::optional<T> parse_value(std::string_view text) {
-  if constexpr (kind_of<T> == Kind::time) {
-    if (const auto span = gossipod::parse_duration(text)) return parse_value<T>(span->count());
-  } else if constexpr (kind_of<T> == Kind::flag) {
-    return gossipod::parse_bool(text);
-  } else if constexpr (kind_of<T> == Kind::number) {
-    if (const auto number = gossipod::parse_integer(text)) return parse_value<T>(*number);
-  } else if (text.find('\0') == std::string_view::npos) {
-    return T{text};
-  }
-  return std::nullopt;
-}
+bool is_allowed(std::uint64_t /*number*/) { return true; }
+bool is_allowed(Duration time) { return time >= Duration{0}; }
+bool is_allowed(const std::string& path) { return path.find('\0') == std::string::npos; }
 
 struct SerfOption {
   const char* name;
@@ -72,8 +44,8 @@ template <auto... path>
 constexpr SerfOption option(const char* name) {
   using T = std::remove_reference_t<decltype((std::declval<Options&>().*....*path))>;
   return {name, kind_of<T>, [](Options& options, const Value& value) {
-            auto parsed = std::visit([](auto given) { return parse_value<T>(given); }, value);
-            if (!parsed) return false;
+            auto parsed = std::visit([](auto given) { return read_value<T>(given); }, value);
+            if (!parsed || !is_allowed(*parsed)) return false;
             (options.*....*path) = *std::move(parsed);
             return true;
           }};
