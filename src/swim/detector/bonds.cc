@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "swim/detector/ring.h"
+#include "swim/members/peer_selector.h"
 
 namespace gossipod::swim {
 
@@ -53,9 +53,8 @@ void Bonds::scan(TimePoint now) {
   for (const Skipped& one : skipped_) {
     if (one.until > now) again_at_ = std::min(again_at_, one.until);
   }
-  const std::string_view self = local_identity()->name();
-  find_neighbours(
-      table_, self, count, [&](MemberIndex member) { return is_eligible(now, member); }, wanted_);
+  const auto can_bond = [&](MemberIndex member) { return is_eligible(now, member); };
+  wanted_ = PeerSelector{context_, table_}.select(count, Peers::listed, can_bond, AlongRing{});
 
   // The table's epoch does not change when a check ends or a member turns out to support bonds.
   if (detector_.is_checking()) again_at_ = std::min(again_at_, scan_at_);

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "swim/detector/ring.h"
+#include "swim/common/digest.h"
 #include "swim/members/merge_rule.h"
 
 namespace gossipod::swim {

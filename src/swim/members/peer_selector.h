@@ -8,6 +8,8 @@
 #include <optional>
 #include <utility>
 #include <vector>
+
+#include "swim/common/digest.h"
 #include "swim/members/node_view.h"
 
 namespace gossipod::swim {
@@ -34,6 +36,9 @@ struct Lowest {
 };
 template <class Rank>
 Lowest(Rank) -> Lowest<Rank>;
+// The successors of this node, nearest first, when all members are ordered cyclically by a hash of
+// their names. The hash must never change, or releases would disagree on neighbours.
+struct AlongRing {};
 
 class PeerSelector : private NodeView {
  public:
@@ -103,6 +108,21 @@ class PeerSelector : private NodeView {
       ties = rank == best ? ties + 1 : 1;
       best = rank;
       if (context_.rng.below(ties) == 0) chosen_ = {member};
+    }
+  }
+
+  template <class Filter>
+  void collect(std::size_t count, Peers group, Filter& filter, AlongRing /*order*/) {
+    const auto distance = [this, own = common_hash(local_identity()->name())](MemberIndex member) {
+      return common_hash(table_[member].identity->name()) - own;
+    };
+    std::uint64_t farthest = UINT64_MAX;
+    for (std::uint32_t slot = 0; slot < table_.slots(); ++slot) {
+      const MemberIndex member{slot};
+      if (!is_in(group, member) || distance(member) > farthest || !filter(member)) continue;
+      chosen_.insert(std::ranges::upper_bound(chosen_, distance(member), {}, distance), member);
+      if (chosen_.size() > count) chosen_.pop_back();
+      if (chosen_.size() == count) farthest = distance(chosen_.back());
     }
   }
 

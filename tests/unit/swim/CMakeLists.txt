@@ -11,7 +11,7 @@ gossipod_test(unit_swim
           detector/bonds_test.cc detector/detector_details_test.cc detector/detector_test.cc
           detector/isolation_test.cc detector/last_calls_test.cc detector/nat_test.cc
           detector/probe_details_test.cc detector/probe_schedule_test.cc detector/prober_test.cc
-          detector/quirk_answers_test.cc detector/quirk_probe_test.cc detector/ring_test.cc
+          detector/quirk_answers_test.cc detector/quirk_probe_test.cc members/ring_test.cc
           gossip/dissemination_test.cc gossip/gossip_skipping_test.cc
           gossip/recent_broadcasts_test.cc
           health/history_test.cc health/loss_watch_test.cc

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "swim/detector/ring.h"
+#include "swim/members/peer_selector.h"
 #include "unit/swim/machine_bench.h"
 #include "wire/codec.h"
 #include "wire/writer.h"

@@ -1,13 +1,11 @@
 // All members of all releases compute the same ring.
-#include "swim/detector/ring.h"
+#include "swim/members/peer_selector.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <string>
 #include <vector>
-
-#include "base/rng.h"
 
 namespace gossipod::swim {
 namespace {
@@ -26,24 +24,24 @@ class RingTest : public testing::Test {
   RingTest() {
     for (int i = 0; i < 40; ++i) {
       names.push_back("m" + std::to_string(i));
-      table.add(pool.intern({.name = names.back(), .address = {}, .metadata = {}, .versions = {}}),
+      table.add(context.pool->intern(
+                    {.name = names.back(), .address = {}, .metadata = {}, .versions = {}}),
                 {MemberState::alive, Incarnation{1}}, TimePoint{});
     }
     std::ranges::sort(names, {}, [](const std::string& name) { return common_hash(name); });
   }
   std::vector<std::string> neighbours(std::string_view of, std::size_t count) {
-    std::vector<MemberIndex> found;
-    find_neighbours(
-        table, of, count, [](MemberIndex) { return true; }, found);
+    context.self = *table.find(of);
+    const auto& found = peers.select(count, Peers::live, {}, AlongRing{});
     std::vector<std::string> text;
     text.reserve(found.size());
     for (const MemberIndex member : found) text.emplace_back(table[member].identity->name());
     return text;
   }
 
-  IdentityPool pool{1};
-  Rng rng{1};
-  MemberTable table{pool, rng};
+  Context context{Config{}, {.local = {}, .pool = std::make_shared<IdentityPool>(1)}};
+  MemberTable table{*context.pool, context.rng};
+  PeerSelector peers{context, table};
   std::vector<std::string> names;  // in the order of the ring
 };
 
