@@ -9,10 +9,11 @@
 namespace gossipod::serf {
 
 bool BroadcastQueue::add(std::string message, std::function<void()> on_sent, TimePoint deadline,
-                         std::optional<Sending> sending) {
+                         std::optional<Sending> sending, TimePoint now) {
   const bool full = size() >= limits::serf_queue_max;
   shrink_to(limits::serf_queue_max - 1);
-  waiting_[{0, ++added_}] = {std::move(message), std::move(on_sent), deadline, std::move(sending)};
+  waiting_[{0, ++added_}] = {std::move(message), std::move(on_sent), deadline, std::move(sending),
+                             now};
   first_deadline_ = std::min(first_deadline_, deadline);
   return !full;
 }
@@ -52,6 +53,7 @@ Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare, Ti
   auto at = waiting_.begin();
   for (std::size_t seen = 0; at != waiting_.end() && seen < scan_max; ++at, ++seen) {
     if (at->first.first >= limit && !spare) break;
+    if (at->second.added_at < withheld_before_) continue;
     const std::optional<Sending>& sending = at->second.sending;
     if (at->second.message.size() + (sending ? sending->trailer_bytes_max() : 0) > room) continue;
     auto taken = waiting_.extract(at);

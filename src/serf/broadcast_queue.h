@@ -21,7 +21,7 @@ class BroadcastQueue {
   // next() calls `on_sent` at the `limit`th transmission. Returns false if the queue was full and
   // the most transmitted message was evicted.
   bool add(std::string message, std::function<void()> on_sent = {}, TimePoint deadline = never,
-           std::optional<Sending> sending = {});
+           std::optional<Sending> sending = {}, TimePoint now = {});
   // Calls each `on_sent` now. The messages stay queued.
   void release_waiters();
   // Removes the messages whose deadline has passed.
@@ -31,6 +31,8 @@ class BroadcastQueue {
   void shrink_to(std::size_t most);
 
   void begin_packet();
+  // next() skips the messages that were added before that time.
+  void withhold_before(TimePoint time) { withheld_before_ = time; }
   // Returns a message that fits and is not yet in this packet, or nil. Valid until the next call.
   // With `spare` (the room is otherwise unused), messages past `limit` also qualify. One whose
   // sending is known gets its age at `now`, written by `self`.
@@ -53,6 +55,7 @@ class BroadcastQueue {
     std::function<void()> on_sent;
     TimePoint deadline;
     std::optional<Sending> sending;
+    TimePoint added_at;
   };
   using Items = std::map<std::pair<std::uint32_t, std::uint64_t>, Item>;  // by transmits, age
 
@@ -61,6 +64,7 @@ class BroadcastQueue {
   std::string current_;
   std::uint64_t added_ = 0;
   TimePoint first_deadline_ = never;
+  TimePoint withheld_before_ = TimePoint::min();
 };
 
 }  // namespace gossipod::serf

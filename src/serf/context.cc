@@ -89,7 +89,7 @@ void Context::enqueue(BroadcastQueue& queue, Bytes message, Done done, TimePoint
     on_sent = [this, done = std::move(done)] { call_in({}, [done] { done({}); }); };
   }
   if (!queue.add(std::string{as_text(message)}, std::move(on_sent), deadline,
-                 fitting(message, std::move(sending)))) {
+                 fitting(message, std::move(sending)), now)) {
     drop("gossip", "the broadcast queue is full");
   }
   has_new_broadcast = has_new_broadcast || queue.is_short();

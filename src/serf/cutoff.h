@@ -40,6 +40,8 @@ class Cutoff {
   void on_peer_clock(LamportTime ltime) { first_clock_ = first_clock_.value_or(ltime); }
 
   [[nodiscard]] Verdict judge(LamportTime ltime, const Copy& copy) const;
+  // A key change has no other path, so Lamport times count only while old gossip can still arrive.
+  [[nodiscard]] bool is_old_key_change(LamportTime ltime, const Copy& copy, bool just_joined) const;
 
  private:
   TimePoint started_;

@@ -49,6 +49,7 @@ void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnRepo
 void KeyManager::begin() {
   const Job& job = jobs_.front();
   const auto round = std::make_shared<Round>();
+  had_join_ = false;
   round->silent.insert(context_.config.name);
   for (const swim::Identity* other : context_.others()) round->silent.emplace(other->name());
   const KeyAction action = job.action == KeyAction::use ? KeyAction::list : job.action;
@@ -101,6 +102,8 @@ void KeyManager::end(Round& round) {
     report.silent.push_back(name);
     ++report.nodes;
   }
+  // A change is not gossiped to a member that has joined after it.
+  if (had_join_ && !report.silent.empty() && jobs_.front().repeats_left-- > 0) return begin();
   const std::string of_all = "/" + std::to_string(report.nodes) + " nodes reported ";
   if (report.errors > 0) {
     report.error = Error{Errc::remote, {}, std::to_string(report.errors) + of_all + "failure"};

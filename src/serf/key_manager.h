@@ -29,6 +29,8 @@ class KeyManager {
 
   void run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done);
 
+  void on_join() { had_join_ = true; }
+
   // Returns false if this is not a key query.
   bool take(const Event& query);
   [[nodiscard]] std::vector<KeyOrder> take_orders() { return std::exchange(orders_, {}); }
@@ -40,6 +42,7 @@ class KeyManager {
     KeyAction action;
     std::shared_ptr<const Secret> key;
     OnReport done;
+    int repeats_left = 2;
   };
   struct Round;
 
@@ -52,6 +55,7 @@ class KeyManager {
   Queries& queries_;
   std::deque<Job> jobs_;  // the first one is running
   std::vector<KeyOrder> orders_;
+  bool had_join_ = false;  // during the running query
 };
 
 }  // namespace gossipod::serf

@@ -108,7 +108,8 @@ void Machine::settle(TimePoint now, bool answered) {
 TimePoint Machine::next_deadline() const {
   return std::min({context_.next_deadline(), roster_.next_deadline(),
                    context_.query_queue.next_deadline(), context_.internal_queue.next_deadline(),
-                   event_broadcaster_.next_deadline(), query_broadcaster_.next_deadline()});
+                   context_.key_change_queue.next_deadline(), event_broadcaster_.next_deadline(),
+                   query_broadcaster_.next_deadline()});
 }
 
 void Machine::flush_broadcasters() {
@@ -129,6 +130,7 @@ void Machine::on_node_event(swim::Event event) {
       break;
     case Kind::join:
       roster_.on_join(*event.who);
+      keys_.on_join();
       break;
     case Kind::update:
       roster_.on_update(*event.who);
@@ -381,12 +383,16 @@ void Machine::ping_complete(const swim::Identity& who, Duration round_trip,
   }
 }
 
-std::array<BroadcastQueue*, 5> Machine::queues() {
-  return {&context_.own_leave_queue, &context_.intent_queue, &context_.internal_queue,
-          &context_.query_queue, &context_.event_queue};
+std::array<BroadcastQueue*, 6> Machine::queues() {
+  return {&context_.own_leave_queue, &context_.intent_queue, &context_.key_change_queue,
+          &context_.internal_queue,  &context_.query_queue,  &context_.event_queue};
 }
 
 void Machine::begin_packet() noexcept {
+  // A member that has joined after a rotation would replay its changes in any order.
+  const auto to = context_.key_change_queue.size() > 0 ? node().packet_receiver() : std::nullopt;
+  context_.key_change_queue.withhold_before(
+      to ? roster_.live_since(node().member(*to).identity->name()) : never);
   for (BroadcastQueue* queue : queues()) queue->begin_packet();
 }
 
@@ -423,7 +429,8 @@ Stats Machine::stats() const {
   stats.query_time = queries_.time();
   stats.intent_queue = context_.own_leave_queue.size() + context_.intent_queue.size();
   stats.event_queue = context_.event_queue.size();
-  stats.query_queue = context_.query_queue.size() + context_.internal_queue.size();
+  stats.query_queue = context_.query_queue.size() + context_.internal_queue.size() +
+                      context_.key_change_queue.size();
   stats.coordinate_resets = vivaldi_.resets();
   return stats;
 }

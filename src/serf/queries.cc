@@ -40,6 +40,13 @@ bool is_internal(std::string_view name) {
   return name.starts_with(internal_prefix) && name != ping_query;
 }
 
+bool changes_keys(std::string_view name) { return is_internal(name) && name.ends_with("-key"); }
+
+BroadcastQueue& queue_for(Context& context, std::string_view name) {
+  if (changes_keys(name)) return context.key_change_queue;
+  return is_internal(name) ? context.internal_queue : context.query_queue;
+}
+
 bool has_large_filters(const Query& query) {
   std::size_t bytes = 0;
   for (const Bytes filter : items(query.filters)) bytes += filter.size();
@@ -59,6 +66,7 @@ Queries::Queries(Context& context, Broadcaster& broadcaster, const Roster& roste
 }
 
 void Queries::merge(const State& state) {
+  first_merge_at_ = std::min(first_merge_at_, context_.now);
   clock_.advance_to(state.query_time);
   if (state.query_time <= clock_.time()) cutoff_.on_peer_clock(state.query_time);
 }
@@ -99,10 +107,8 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
 
   const TimePoint deadline = context_.now + timeout;
   if (internal) {
-    // Gossip outlasts a key change. Without its age, a new process would apply it again.
-    const auto sending =
-        name.ends_with("-key") ? std::optional{Sending{context_.now}} : std::nullopt;
-    context_.originate(context_.internal_queue, message, {}, deadline, sending);
+    const auto sending = changes_keys(name) ? std::optional{Sending{context_.now}} : std::nullopt;
+    context_.originate(queue_for(context_, name), message, {}, deadline, sending);
   } else if (auto sent = broadcaster_.send(message, query.ltime, deadline); !sent) {
     return sent;
   }
@@ -147,20 +153,22 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   }
   const Cutoff::Verdict cut = cutoff_.judge(query.ltime, copy);
   if (cut == Cutoff::Verdict::ignore) return;
-  // As in Serf, a query without an age is run even if it precedes the join. But a spare copy of a
-  // multicast query is left to multicast.
+  const Duration timeout = std::clamp(Duration{query.timeout_ns}, Duration{0}, max_timeout);
+  const bool is_key_change = changes_keys(query.name) && !query.payload.empty();
+  const bool just_joined = first_merge_at_ > context_.now - timeout;
+  if (is_key_change && cutoff_.is_old_key_change(query.ltime, copy, just_joined)) return;
+  // As in Serf, any other query without an age is run even if it precedes the join. But a spare
+  // copy of a multicast query is left to multicast.
   const bool is_spare = copy.path == Path::gossip && (query.id & Query::by_multicast) != 0 &&
                         context_.node.uses_multicast();
-  const bool wanted = copy.age ? cut == Cutoff::Verdict::deliver : !is_spare;
+  const bool wanted = copy.age && !is_key_change ? cut == Cutoff::Verdict::deliver : !is_spare;
   const History::Verdict verdict =
       history_.add(clock_.time(), query.ltime, std::to_string(query.id), {}, copy, wanted);
   if (verdict.too_old) context_.drop("query", "too old");
   const TimePoint sent_at = copy.age ? copy.age->sending.at : context_.now;
-  const TimePoint deadline =
-      sent_at + std::clamp(Duration{query.timeout_ns}, Duration{0}, max_timeout);
+  const TimePoint deadline = sent_at + timeout;
   if (verdict.forward && (query.flags & Query::no_broadcast) == 0) {
-    context_.forward(is_internal(query.name) ? context_.internal_queue : context_.query_queue,
-                     encoded, query.rest, copy, deadline);
+    context_.forward(queue_for(context_, query.name), encoded, query.rest, copy, deadline);
   }
   if (!verdict.deliver) return;
   context_.adopt(encoded, query.rest, copy, deadline);

@@ -77,6 +77,7 @@ class Queries {
   const Roster& roster_;
   std::function<void(Event)> on_query_;
   LamportClock clock_;
+  TimePoint first_merge_at_ = never;
   Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
   History history_;
   std::map<LamportTime, Outgoing> outgoing_;

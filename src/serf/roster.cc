@@ -45,6 +45,12 @@ void Roster::on_join(const swim::Identity& who) {
   emit(Event::Kind::member_join, row.member);
 }
 
+TimePoint Roster::live_since(std::string_view name) const {
+  const auto row = rows_.find(name);
+  const Status status = row != rows_.end() ? row->second.member.status : Status::none;
+  return status == Status::alive || status == Status::leaving ? row->second.joined_at : never;
+}
+
 void Roster::on_update(const swim::Identity& who) {
   Row* const row = row_of(who.name());
   if (row == nullptr) return;

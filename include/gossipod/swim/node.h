@@ -121,6 +121,9 @@ class GOSSIPOD_EXPORT Node {
   // The live members that have not responded to multicast yet. Valid until the next input.
   [[nodiscard]] std::vector<const Identity*> members_without_multicast() const;
 
+  // --- For a layer
+  // During Delegate::next_broadcast(): the member that will get the packet, if it is known.
+  [[nodiscard]] std::optional<MemberIndex> packet_receiver() const;
   // Up to `count` other live members that pass the filter, at random. Valid until the next input.
   [[nodiscard]] std::vector<const Identity*> choose_peers(
       std::size_t count, const std::function<bool(const Identity&)>& filter);

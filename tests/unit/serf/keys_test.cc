@@ -3,6 +3,7 @@
 
 #include "base/key_text.h"
 #include "folder.h"
+#include "lone_machine.h"
 #include "virtual_fleet.h"
 
 namespace gossipod::serf::test {
@@ -70,6 +71,57 @@ TEST_F(SerfKeys, AJoinerDoesNotReplayChangesThatLaterOnesHaveUndone) {
   }
 }
 
+TEST_F(SerfKeys, AClusterThatMergesAfterARotationDoesNotReplayIt) {
+  for (int round = 0; round < 100; ++round) {
+    nodes.clear();
+    config = ConfigBuilder{}.with_key(key(0));
+    start_cluster(2);
+    config = ConfigBuilder{}.with_key(key(2));
+    start(3);
+    start(4);
+    join(4, 3);
+    pass(10s);
+    for (const int number : {1, 2}) {
+      ASSERT_EQ(run(KeyAction::install, number), "");
+      ASSERT_EQ(run(KeyAction::use, number), "");
+      ASSERT_EQ(run(KeyAction::remove, number - 1), "");
+    }
+    join(3);
+    pass(10s);
+    for (const int member : {3, 4}) {
+      // Only the two queries that list the keys may arrive.
+      EXPECT_LE(n(member).stats().queries, 2U) << round;
+      EXPECT_EQ(n(member).node().keys(), n(1).node().keys()) << round;
+    }
+  }
+}
+
+// Serf gives a change no age, and forwards that of another member unchanged.
+TEST_F(SerfKeys, LamportTimesRejectChangesFromSerfOnlyJustAfterTheJoin) {
+  for (const bool has_stale_age : {false, true}) {
+    LoneMachine lone;
+    const auto applies = [&](LamportTime ltime) {
+      const Endpoint sender = LoneMachine::at(2);
+      std::string message = encode(Query{.ltime = ltime,
+                                         .address = sender.address(),
+                                         .port = sender.port,
+                                         .timeout_ns = 3'000'000'000,
+                                         .name = "_serf_install-key",
+                                         .payload = as_bytes(encode(KeyRequest{key(1)}))});
+      if (has_stale_age) append_age(message, lone.now, {lone.now}, sender);
+      lone.receive_bytes(as_bytes(message));
+      return !lone.machine.keys().take_orders().empty();
+    };
+    lone.pass(1min);
+    EXPECT_FALSE(applies(28));
+    lone.merge(as_bytes(encode(State{.query_time = 30})));
+    EXPECT_FALSE(applies(29));
+    EXPECT_TRUE(applies(30));
+    lone.pass(3s);
+    EXPECT_TRUE(applies(2)) << "a cluster that merges later has its own clock";
+  }
+}
+
 TEST_F(SerfKeys, ARefusedChangeDoesNotTakeEffectOnAJoiner) {
   start_cluster(2);
   const auto expect_same_keys_after_join = [this] {
@@ -89,7 +141,7 @@ TEST_F(SerfKeys, ARefusedChangeDoesNotTakeEffectOnAJoiner) {
   expect_same_keys_after_join();
 }
 
-TEST_F(SerfKeys, AChangeThatIsStillRunningNamesAJoinerThatSkipsIt) {
+TEST_F(SerfKeys, AChangeThatIsStillRunningReachesAJoiner) {
   start_cluster(2);
   loop->stall(n(2).node().local_endpoint(), 500ms);
   SerfAsync::keys(n(1), KeyAction::install, key(1), {},
@@ -98,9 +150,8 @@ TEST_F(SerfKeys, AChangeThatIsStillRunningNamesAJoinerThatSkipsIt) {
   start(3);
   join(3);
   pass(10s);
-  EXPECT_TRUE(report.error);
-  EXPECT_EQ(report.silent, Texts{"n3"});
-  EXPECT_EQ(run(KeyAction::install, 1), "");
+  EXPECT_FALSE(report.error);
+  EXPECT_EQ(report.responses, 3U);
   EXPECT_EQ(n(3).node().keys().size(), 2U);
 }
 
