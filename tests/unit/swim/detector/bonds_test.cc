@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "swim/members/peer_selector.h"
+#include "swim/common/digest.h"
 #include "unit/swim/machine_bench.h"
 #include "wire/codec.h"
 #include "wire/writer.h"
@@ -106,7 +106,8 @@ class BondsTest : public testing::Test {
     std::map<std::uint64_t, std::string> ring;
     for (char name = 'b'; name <= last; ++name) {
       const std::string text(1, name);
-      if (but.find(name) == std::string_view::npos) ring[ring_distance("a", text)] = text;
+      if (but.find(name) == std::string_view::npos)
+        ring[common_hash(text) - common_hash("a")] = text;
     }
     const auto first = ring.begin();
     return {first->second, std::next(first)->second};
