@@ -50,6 +50,7 @@ void KeyManager::begin() {
   const Job& job = jobs_.front();
   const auto round = std::make_shared<Round>();
   had_join_ = false;
+  changes_ = 0;
   round->silent.insert(context_.config.name);
   for (const swim::Identity* other : context_.others()) round->silent.emplace(other->name());
   const KeyAction action = job.action == KeyAction::use ? KeyAction::list : job.action;
@@ -102,8 +103,9 @@ void KeyManager::end(Round& round) {
     report.silent.push_back(name);
     ++report.nodes;
   }
-  // A change is not gossiped to a member that has joined after it.
-  if (had_join_ && !report.silent.empty() && jobs_.front().repeats_left-- > 0) return begin();
+  // A change is not gossiped to a member that has joined after it. A repeat would undo a later one.
+  const bool may_repeat = had_join_ && changes_ <= 1;
+  if (may_repeat && !report.silent.empty() && jobs_.front().repeats_left-- > 0) return begin();
   const std::string of_all = "/" + std::to_string(report.nodes) + " nodes reported ";
   if (report.errors > 0) {
     report.error = Error{Errc::remote, {}, std::to_string(report.errors) + of_all + "failure"};
@@ -137,6 +139,7 @@ bool KeyManager::take(const Event& query) {
   if (found == key_queries.end()) return false;
   const auto action = static_cast<KeyAction>(found - key_queries.begin());
   const bool lists = action == KeyAction::list;
+  if (!lists) ++changes_;
   const auto request = lists ? KeyRequest{} : decode<KeyRequest>(as_bytes(query.payload));
   const auto refuse = [&](const char* why) { answer(query.query, Error{Errc::remote, {}, why}); };
   if (!request) {

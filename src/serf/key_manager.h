@@ -55,7 +55,9 @@ class KeyManager {
   Queries& queries_;
   std::deque<Job> jobs_;  // the first one is running
   std::vector<KeyOrder> orders_;
-  bool had_join_ = false;  // during the running query
+  // During the running query. The changes include its own.
+  bool had_join_ = false;
+  int changes_ = 0;
 };
 
 }  // namespace gossipod::serf

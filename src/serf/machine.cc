@@ -255,7 +255,7 @@ void Machine::merge(Bytes remote, bool we_join) {
       one.skip = std::min(one.skip, Skip::history);  // for the replies of its other seeds
     }
   }
-  merged_ = true;
+  if (!std::exchange(merged_, true)) queries_.on_first_join();
   roster_.merge(*state);
   queries_.merge(*state);
   events_.merge(*state, skip.value_or(Skip::nothing));
@@ -271,6 +271,7 @@ Result<void> Machine::begin_join(bool replay, std::function<bool()> running) {
   // If this node has a cluster already, two clusters merge, and all of them get the same events.
   const Skip without_replay = roster_.size() == 1 ? Skip::everything : Skip::history;
   const Skip skip = replay ? Skip::nothing : without_replay;
+  if (!merged_) queries_.on_first_join();
   if (replay) events_.allow_replay();
   if (skip == Skip::everything) events_.on_join_call();
   joins_.push_back({skip, std::move(running)});

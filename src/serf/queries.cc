@@ -66,7 +66,6 @@ Queries::Queries(Context& context, Broadcaster& broadcaster, const Roster& roste
 }
 
 void Queries::merge(const State& state) {
-  first_merge_at_ = std::min(first_merge_at_, context_.now);
   clock_.advance_to(state.query_time);
   if (state.query_time <= clock_.time()) cutoff_.on_peer_clock(state.query_time);
 }
@@ -155,7 +154,7 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   if (cut == Cutoff::Verdict::ignore) return;
   const Duration timeout = std::clamp(Duration{query.timeout_ns}, Duration{0}, max_timeout);
   const bool is_key_change = changes_keys(query.name) && !query.payload.empty();
-  const bool just_joined = first_merge_at_ > context_.now - timeout;
+  const bool just_joined = joined_at_ > context_.now - timeout;
   if (is_key_change && cutoff_.is_old_key_change(query.ltime, copy, just_joined)) return;
   // As in Serf, any other query without an age is run even if it precedes the join. But a spare
   // copy of a multicast query is left to multicast.

@@ -41,6 +41,7 @@ class Queries {
   void take(const QueryResponse& response);
   void take(const Relay& relay);
 
+  void on_first_join() { joined_at_ = context_.now; }  // at its start and at its end
   void merge(const State& state);
   [[nodiscard]] LamportTime time() const { return clock_.time(); }
 
@@ -77,7 +78,7 @@ class Queries {
   const Roster& roster_;
   std::function<void(Event)> on_query_;
   LamportClock clock_;
-  TimePoint first_merge_at_ = never;
+  TimePoint joined_at_ = TimePoint::min();
   Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
   History history_;
   std::map<LamportTime, Outgoing> outgoing_;

@@ -113,6 +113,8 @@ TEST_F(SerfKeys, LamportTimesRejectChangesFromSerfOnlyJustAfterTheJoin) {
       return !lone.machine.keys().take_orders().empty();
     };
     lone.pass(1min);
+    EXPECT_TRUE(applies(27)) << "a restarted member may have no seed";
+    ASSERT_TRUE(lone.machine.begin_join(false, [] { return true; }));
     EXPECT_FALSE(applies(28));
     lone.merge(as_bytes(encode(State{.query_time = 30})));
     EXPECT_FALSE(applies(29));
@@ -153,6 +155,21 @@ TEST_F(SerfKeys, AChangeThatIsStillRunningReachesAJoiner) {
   EXPECT_FALSE(report.error);
   EXPECT_EQ(report.responses, 3U);
   EXPECT_EQ(n(3).node().keys().size(), 2U);
+}
+
+TEST_F(SerfKeys, AChangeIsNotRepeatedAfterALaterOne) {
+  start_cluster(2);
+  loop->stall(n(2).node().local_endpoint(), 500ms);
+  SerfAsync::keys(n(1), KeyAction::install, key(1), {},
+                  [this](const Result<KeyReport>& done) { report = *done; });
+  pass(100ms);
+  start(3);
+  join(3);
+  pass(1s);
+  ASSERT_FALSE(n(2).keys(KeyAction::remove, key(1))->error);
+  pass(10s);
+  EXPECT_EQ(report.silent, Texts{"n3"});
+  for (const int member : {1, 2, 3}) EXPECT_EQ(n(member).node().keys().size(), 1U);
 }
 
 TEST_F(SerfKeys, AChangeReachesAMemberFromAClusterWithAHigherClock) {
