@@ -393,7 +393,7 @@ void Machine::begin_packet() noexcept {
   // A member that has joined after a rotation would replay its changes in any order.
   const auto to = context_.key_change_queue.size() > 0 ? node().packet_receiver() : std::nullopt;
   context_.key_change_queue.withhold_before(
-      to ? roster_.live_since(node().member(*to).identity->name()) : never);
+      to ? roster_.member_since(node().member(*to).identity->name()) : never);
   for (BroadcastQueue* queue : queues()) queue->begin_packet();
 }
 

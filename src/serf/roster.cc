@@ -39,16 +39,17 @@ void Roster::on_join(const swim::Identity& who) {
   const auto early = early_.extract(row.member.name);
   if (early) row.ltime = early.mapped().ltime;
   row.joined_at = context_.now;
+  if (row.member.status != Status::failed) row.member_since = context_.now;
   set_status(row, early && early.mapped().leave ? Status::leaving : Status::alive);
   ++context_.stats.member_joins;
   context_.record(who.name(), who.endpoint(), Status::alive);
   emit(Event::Kind::member_join, row.member);
 }
 
-TimePoint Roster::live_since(std::string_view name) const {
+TimePoint Roster::member_since(std::string_view name) const {
   const auto row = rows_.find(name);
-  const Status status = row != rows_.end() ? row->second.member.status : Status::none;
-  return status == Status::alive || status == Status::leaving ? row->second.joined_at : never;
+  const bool is_member = row != rows_.end() && row->second.member.status != Status::left;
+  return is_member ? row->second.member_since : never;
 }
 
 void Roster::on_update(const swim::Identity& who) {
