@@ -256,7 +256,7 @@ Result<void> Queries::reply(const Incoming& query, std::uint32_t flags, std::str
 
 void Queries::send_over_tcp(const Peer& member, Bytes message) {
   const auto sent = context_.operation([this](const Result<void>& outcome) {
-    if (!outcome) context_.drop("response", to_string(outcome.error()));
+    if (!outcome) context_.drop("response", outcome.error().detail);
   });
   context_.node.send_reliable(context_.now, sent, member, message);
 }

@@ -34,7 +34,7 @@ std::string seed_failures(const JoinReport& report) {
   for (const JoinReport::Seed& seed : report.seeds) {
     if (!seed.error) continue;
     const std::string why = to_string(*seed.error);
-    text += "; " + (seed.error->field.starts_with(seed.address) ? why : seed.address + ": " + why);
+    text += "; " + (why.starts_with(seed.address) ? why : seed.address + ": " + why);
   }
   return text;
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <string_view>
 #include <utility>
 
 namespace gossipod::cluster {
@@ -18,11 +19,16 @@ const char* unfinished_text(Errc reason) {
   }
 }
 
-// The error's text, without its field if that only repeats the seed.
-std::string reason(const Seed& seed, Error error) {
-  if (error.field == seed.address || (seed.place && error.field == to_string(seed.place->endpoint)))
-    error.field.clear();
-  return to_string(error);
+// The error's text without its leading address.
+std::string reason(const Seed& seed, const Error& error) {
+  std::string text = to_string(error);
+  const std::string endpoint = seed.place ? to_string(seed.place->endpoint) : std::string{};
+  for (const std::string_view address :
+       {std::string_view{seed.address}, std::string_view{endpoint}}) {
+    const std::string prefix = std::string{address} + ": ";
+    if (text.starts_with(prefix)) text.erase(0, prefix.size());
+  }
+  return text;
 }
 
 }  // namespace

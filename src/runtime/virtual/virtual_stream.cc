@@ -228,9 +228,10 @@ void VirtualStreams::arrive(std::uint32_t index) {
     case What::reset:
       if (!end->attached) return conclude(ref);
       end->refused = segment.what == What::refuse && !end->connected;
-      end->broken =
-          Error{Errc::connection_failed, to_string(find(other(ref))->endpoint),
-                segment.what == What::refuse ? "connection refused" : "connection reset by peer"};
+      end->broken = Error{Errc::connection_failed, "",
+                          to_string(find(other(ref))->endpoint) +
+                              (segment.what == What::refuse ? ": connection refused"
+                                                            : ": connection reset by peer")};
       return eventful(ref);
     case What::data:
     case What::finish:

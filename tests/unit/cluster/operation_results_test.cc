@@ -105,15 +105,6 @@ TEST_F(OperationResults, ReportsTheErrorOfEverySeed) {
             "a..b: an empty part in the host name");
 }
 
-TEST_F(OperationResults, AConnectionErrorHasThePeerInItsField) {
-  Gossipod a = start("a", 1);
-  const Gossipod b = start("b", 2);
-  const auto error = a.join({"10.0.0.7:1", "10.0.0.2"}, 5s)->seeds[0].error;
-  ASSERT_TRUE(error);
-  EXPECT_EQ(error->field, "10.0.0.7:1");
-  EXPECT_EQ(error->detail, "connection refused");
-}
-
 TEST_F(OperationResults, OneSilentSeedDoesNotKeepTheOthersWaiting) {
   Gossipod a = start("a", 1);
   const Gossipod b = start("b", 2);
