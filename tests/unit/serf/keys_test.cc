@@ -145,10 +145,11 @@ TEST_F(SerfKeys, ARefusedChangeDoesNotTakeEffectOnAJoiner) {
 
 TEST_F(SerfKeys, AChangeThatIsStillRunningReachesAJoiner) {
   start_cluster(2);
-  loop->stall(n(2).node().local_endpoint(), 500ms);
+  loop->cut_datagrams(n(2).node().local_endpoint(), n(1).node().local_endpoint());
   SerfAsync::keys(n(1), KeyAction::install, key(1), {},
                   [this](const Result<KeyReport>& done) { report = *done; });
   pass(100ms);
+  loop->heal_all();
   start(3);
   join(3);
   pass(10s);
@@ -159,16 +160,17 @@ TEST_F(SerfKeys, AChangeThatIsStillRunningReachesAJoiner) {
 
 TEST_F(SerfKeys, AChangeIsNotRepeatedAfterALaterOne) {
   start_cluster(2);
-  loop->stall(n(2).node().local_endpoint(), 500ms);
+  loop->cut_datagrams(n(2).node().local_endpoint(), n(1).node().local_endpoint());
   SerfAsync::keys(n(1), KeyAction::install, key(1), {},
                   [this](const Result<KeyReport>& done) { report = *done; });
   pass(100ms);
+  loop->heal_all();
   start(3);
   join(3);
   pass(1s);
   ASSERT_FALSE(n(2).keys(KeyAction::remove, key(1))->error);
   pass(10s);
-  EXPECT_EQ(report.silent, Texts{"n3"});
+  EXPECT_EQ(report.silent, (Texts{"n2", "n3"}));
   for (const int member : {1, 2, 3}) EXPECT_EQ(n(member).node().keys().size(), 1U);
 }
 
