@@ -80,7 +80,7 @@ PUBLIC_LAYER = {
 # These folders meet the library as a user does; the exceptions are theirs by design.
 PUBLIC_ONLY = {
     "src/capi": ["capi/", "base/key_text.h", "base/option_table.h", "base/secret.h",
-                 "base/option_value.h", "runtime/posix/ready_flag.h"],
+                 "base/value_text.h", "runtime/posix/ready_flag.h"],
     "src/app": ["app/", "base/key_text.h", "base/option_table.h", "base/secret.h", "base/text.h",
                 "base/utf8.h", "base/value_text.h", "serf/machine.h", "serf/messages.h",
                 "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/struct_codec.h",

@@ -7,13 +7,37 @@
 #include <utility>
 
 #include "base/long_timeouts.h"
-#include "base/option_value.h"
 #include "base/text.h"
 
 namespace gossipod::options {
 namespace {
 
 using namespace std::chrono_literals;
+using options::read_value;
+
+// The names of an enumeration's values, in the order of their numbers.
+template <class T>
+constexpr std::array<const char*, 0> choices_of{};
+template <>
+constexpr std::array choices_of<NetworkType>{"local", "lan", "wan"};
+template <>
+constexpr std::array choices_of<Level>{"basic", "infection", "suspicion"};
+template <>
+constexpr std::array choices_of<ProbeOrder>{"round_robin", "random"};
+template <>
+constexpr std::array choices_of<OwnDeath>{"refute", "leave"};
+template <>
+constexpr std::array choices_of<Body>{"automatic", "asio", "io_uring"};
+
+template <class T>
+std::optional<T> read_value(std::string_view text) requires std::is_enum_v<T> {
+  // "auto" and "round-robin" are the command line's spellings.
+  std::string name{trimmed(text) == "auto" ? "automatic" : trimmed(text)};
+  std::ranges::replace(name, '-', '_');
+  const auto found = std::ranges::find(choices_of<T>, name);
+  if (found != choices_of<T>.end()) return static_cast<T>(found - choices_of<T>.begin());
+  return std::nullopt;
+}
 
 template <class T>
 std::string to_value_text(const T& value) {

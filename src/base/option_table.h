@@ -9,7 +9,10 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
+
+#include "base/value_text.h"
 
 namespace gossipod::options {
 
@@ -47,6 +50,35 @@ constexpr Range from(Duration least) {
   return {least.count(), Duration{std::chrono::hours{limits::duration_hours_max}}.count()};
 }
 constexpr Range zero_or_from(Duration least) { return {least.count(), from(least).most, true}; }
+
+template <class T>
+constexpr Kind kind_of = std::is_same_v<T, bool>       ? Kind::flag
+                         : std::is_same_v<T, Duration> ? Kind::time
+                         : std::is_enum_v<T>           ? Kind::choice
+                         : std::is_integral_v<T>       ? Kind::number
+                                                       : Kind::text;
+
+template <class T>
+std::optional<T> read_value(std::int64_t number) {
+  if constexpr (kind_of<T> == Kind::time) return T{number};
+  if constexpr (kind_of<T> == Kind::flag) {
+    if (number == 0 || number == 1) return number == 1;
+  } else if constexpr (kind_of<T> == Kind::number) {
+    if (std::in_range<T>(number)) return static_cast<T>(number);
+  }
+  return std::nullopt;
+}
+
+template <class T>
+std::optional<T> read_value(std::string_view text) {
+  if constexpr (kind_of<T> == Kind::text) return T{text};
+  if constexpr (kind_of<T> == Kind::time) return parse_duration(text);
+  if constexpr (kind_of<T> == Kind::flag) return parse_bool(text);
+  if constexpr (kind_of<T> == Kind::number) {
+    if (const auto number = parse_integer(text)) return read_value<T>(*number);
+  }
+  return std::nullopt;
+}
 
 struct Option {
   const char* name;

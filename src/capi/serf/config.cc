@@ -9,7 +9,7 @@
 #include <utility>
 #include <variant>
 
-#include "base/option_value.h"
+#include "base/option_table.h"
 #include "capi/failures.h"
 #include "capi/serf/arguments.h"
 #include "capi/texts.h"
