@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG 47e256131302ddbb042e74c644c4f61329c3bd65)
+    GIT_TAG fb64db91295b282c62c126e88b411bddc30de80b)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.15 REQUIRED)
