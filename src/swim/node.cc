@@ -603,7 +603,7 @@ void Node::sync_state(TimePoint now, OperationId operation) {
 std::optional<State> Node::state(std::string_view member) const {
   if (!parts_->state) return std::nullopt;
   const Replicas& replicas = parts_->state->replicas();
-  const auto index = replicas.find_live(member);
+  const auto index = parts_->table.find_live(member);
   return index ? replicas[*index].map : std::nullopt;
 }
 

@@ -13,7 +13,7 @@ wire::PullResponse PullServer::respond(TimePoint now, const wire::PullRequest& r
       .status = request.digest == replicas_.digest() ? Status::same_digest : Status::other_digest};
   std::size_t bytes = 0;
   for (const wire::PullEntry& entry : request.entries) {
-    const auto member = replicas_.find_live(entry.owner);
+    const auto member = replicas_.table().find_live(entry.owner);
     auto record = member ? record_for(entry, replicas_[*member]) : std::nullopt;
     if (member && entry.owner == request.sender.name &&
         replicas_[*member].announced > entry.stamp) {

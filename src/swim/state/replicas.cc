@@ -30,7 +30,7 @@ void Replicas::on_gone(MemberIndex member) {
 }
 
 std::optional<MemberIndex> Replicas::find_peer(const wire::StateSender& sender) const {
-  const auto member = find_live(sender.name);
+  const auto member = table_.find_live(sender.name);
   if (!member || *member == context_.self) return std::nullopt;
   return table_[*member].identity->endpoint() == sender.endpoint ? member : std::nullopt;
 }

@@ -27,6 +27,7 @@ namespace gossipod::swim {
 class Replicas : private NodeView {
  public:
   Replicas(Context& context, const MemberTable& table) : NodeView{context, table} {}
+  [[nodiscard]] const MemberTable& table() const { return table_; }
 
   void on_live(MemberIndex member);
   void on_gone(MemberIndex member);
@@ -40,9 +41,6 @@ class Replicas : private NodeView {
   // Makes refused maps wanted again if they fit by now. Returns true if there are any.
   [[nodiscard]] bool reconsider_refused();
 
-  [[nodiscard]] std::optional<MemberIndex> find_live(std::string_view name) const {
-    return table_.find_live(name);
-  }
   // Another live member that has both this name and this address.
   [[nodiscard]] std::optional<MemberIndex> find_peer(const wire::StateSender& sender) const;
   [[nodiscard]] std::uint32_t slots() const { return static_cast<std::uint32_t>(replicas_.size()); }
