@@ -61,7 +61,8 @@ Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare, Ti
     wipe(current_);
     current_ = item.message;
     if (item.sending) append_age(current_, now, *item.sending, self);
-    const std::uint32_t transmits = ++taken.key().first;
+    const std::uint32_t transmits = ++item.transmits;
+    if (!keeps_order) taken.key().first = transmits;
     if (transmits >= limit && item.on_sent) std::exchange(item.on_sent, nullptr)();
     if (transmits < limit + (is_short() ? extra_transmits : 0)) in_packet_.insert(std::move(taken));
     return as_bytes(current_);

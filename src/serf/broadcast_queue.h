@@ -18,6 +18,8 @@ namespace gossipod::serf {
 
 class BroadcastQueue {
  public:
+  bool keeps_order = false;  // the oldest message always goes first
+
   // next() calls `on_sent` at the `limit`th transmission. Returns false if the queue was full and
   // the most transmitted message was evicted.
   bool add(std::string message, std::function<void()> on_sent = {}, TimePoint deadline = never,
@@ -56,6 +58,7 @@ class BroadcastQueue {
     TimePoint deadline;
     std::optional<Sending> sending;
     TimePoint added_at;
+    std::uint32_t transmits = 0;
   };
   using Items = std::map<std::pair<std::uint32_t, std::uint64_t>, Item>;  // by transmits, age
 

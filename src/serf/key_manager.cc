@@ -104,8 +104,8 @@ void KeyManager::end(Round& round) {
     ++report.nodes;
   }
   // A change is not gossiped to a member that has joined after it. A repeat would undo a later one.
-  const bool may_repeat = had_join_ && changes_ <= 1;
-  if (may_repeat && !report.silent.empty() && jobs_.front().repeats_left-- > 0) return begin();
+  const bool may_repeat = had_join_ && changes_ <= 1 && !report.silent.empty();
+  if (may_repeat && jobs_.front().repeats_left-- > 0) return begin();
   const std::string of_all = "/" + std::to_string(report.nodes) + " nodes reported ";
   if (report.errors > 0) {
     report.error = Error{Errc::remote, {}, std::to_string(report.errors) + of_all + "failure"};

@@ -174,13 +174,16 @@ TEST_F(SerfKeys, AChangeIsNotRepeatedAfterALaterOne) {
   for (const int member : {1, 2, 3}) EXPECT_EQ(n(member).node().keys().size(), 1U);
 }
 
-TEST_F(SerfKeys, AFailedMemberThatReturnsSoonGetsTheChange) {
+TEST_F(SerfKeys, AFailedMemberThatReturnsSoonGetsTheChangesInOrder) {
   start_cluster(3);
   for (const int other : {1, 2})
     loop->cut_both_ways(n(3).node().local_endpoint(), n(other).node().local_endpoint());
   pass(2min);
   ASSERT_EQ(seen(1, 3).status, Status::failed);
   ASSERT_EQ(run(KeyAction::install, 1), "");
+  ASSERT_EQ(run(KeyAction::install, 2), "");
+  pass(600ms);  // so that the changes differ in their transmissions
+  ASSERT_EQ(run(KeyAction::remove, 2), "");
   loop->heal_all();
   join(3);
   pass(10s);
