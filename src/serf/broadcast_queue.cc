@@ -53,7 +53,7 @@ Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare, Ti
   auto at = waiting_.begin();
   for (std::size_t seen = 0; at != waiting_.end() && seen < scan_max; ++at, ++seen) {
     if (at->first.first >= limit && !spare) break;
-    if (at->second.added_at < withheld_before_) continue;
+    if (at->second.added_at < withheld_before) continue;
     const std::optional<Sending>& sending = at->second.sending;
     if (at->second.message.size() + (sending ? sending->trailer_bytes_max() : 0) > room) continue;
     auto taken = waiting_.extract(at);

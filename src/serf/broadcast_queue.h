@@ -18,7 +18,8 @@ namespace gossipod::serf {
 
 class BroadcastQueue {
  public:
-  bool keeps_order = false;  // the oldest message always goes first
+  bool keeps_order = false;                      // the oldest message always goes first
+  TimePoint withheld_before = TimePoint::min();  // next() skips messages that were added earlier
 
   // next() calls `on_sent` at the `limit`th transmission. Returns false if the queue was full and
   // the most transmitted message was evicted.
@@ -33,8 +34,6 @@ class BroadcastQueue {
   void shrink_to(std::size_t most);
 
   void begin_packet();
-  // next() skips the messages that were added before that time.
-  void withhold_before(TimePoint time) { withheld_before_ = time; }
   // Returns a message that fits and is not yet in this packet, or nil. Valid until the next call.
   // With `spare` (the room is otherwise unused), messages past `limit` also qualify. One whose
   // sending is known gets its age at `now`, written by `self`.
@@ -67,7 +66,6 @@ class BroadcastQueue {
   std::string current_;
   std::uint64_t added_ = 0;
   TimePoint first_deadline_ = never;
-  TimePoint withheld_before_ = TimePoint::min();
 };
 
 }  // namespace gossipod::serf

@@ -392,8 +392,8 @@ std::array<BroadcastQueue*, 6> Machine::queues() {
 void Machine::begin_packet() noexcept {
   // A member that has joined after a rotation would replay some of its changes.
   const auto to = context_.key_change_queue.size() > 0 ? node().packet_receiver() : std::nullopt;
-  context_.key_change_queue.withhold_before(
-      to ? roster_.member_since(node().member(*to).identity->name()) : never);
+  context_.key_change_queue.withheld_before =
+      to ? roster_.member_since(node().member(*to).identity->name()) : never;
   for (BroadcastQueue* queue : queues()) queue->begin_packet();
 }
 
