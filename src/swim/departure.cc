@@ -195,7 +195,7 @@ bool Departure::doubts_death(TimePoint now, const Row& member) const {
 std::vector<Outbox::Laggard> Departure::laggards(TimePoint now) const {
   Outbox* const outbox = broadcasts_.outbox();
   if (outbox == nullptr) return {};
-  std::vector<Outbox::Laggard> behind = outbox->laggards(now);
+  std::vector<Outbox::Laggard> behind = outbox->laggards(now, began_);
   std::erase_if(behind, [&](const Outbox::Laggard& one) {
     const auto member = table_.find(one.who->name());
     if (!member) return true;

@@ -65,6 +65,8 @@ constexpr auto rare_schedules = std::to_array<RareSchedule>({
     {15405, 0x8c397356, "AMergeThatCancelsAPullKeepsItsOwnExchange"},
     {13861, 0x1cc2bc1f, "ADeathLearnedByGossipDoesNotCompleteALeaveThatIsCutOff"},
     {19702, 0x837d72bd, "ARefutationInThePacketThatEndsALeaveCounts"},
+    {1044, 0xe7e8bbac, "ALeaveWaitsForItsTimeoutForAMemberWithoutMulticast"},
+    {4489, 0x25e40e13, "EarlierMessagesToAMemberWithoutMulticastDoNotShortenALeave"},
 });
 
 class RareSchedules : public testing::TestWithParam<RareSchedule> {};

@@ -282,7 +282,7 @@ std::optional<MessageIndex> Outbox::poll_gossip() {
   return std::nullopt;
 }
 
-std::vector<Outbox::Laggard> Outbox::laggards(TimePoint now) {
+std::vector<Outbox::Laggard> Outbox::laggards(TimePoint now, TimePoint leave_began) {
   if (!recipients_.is_current()) review(now);
   std::vector<Laggard> members;
   for (const Recipient& one : recipients_.all()) {
@@ -290,8 +290,10 @@ std::vector<Outbox::Laggard> Outbox::laggards(TimePoint now) {
                            one.support.exempt_from <= now;
     if (one.is_served() && !is_exempt && one.acked() < window_.end()) {
       const MessageIndex exempt_to = std::min(one.support.exempt_to, window_.end() - 1);
+      const bool never_acks = one.support.exempt_to > 0 && !one.is_confirmed();
       members.push_back({one.who, window_.end() - std::max(one.acked(), exempt_to),
-                         one.progress_at(), one.needs_from() == window_.end(),
+                         never_acks ? leave_began : one.progress_at(),
+                         one.needs_from() == window_.end(),
                          one.is_confirmed() && !one.is_silent()});
     }
   }

@@ -49,7 +49,7 @@ class Outbox : private NodeView {
     bool joined_later = false;  // it is only notified of the messages
     bool responds = false;      // it is sending acks, even if it was declared dead
   };
-  [[nodiscard]] std::vector<Laggard> laggards(TimePoint now);
+  [[nodiscard]] std::vector<Laggard> laggards(TimePoint now, TimePoint leave_began);
   [[nodiscard]] bool needs_gossip() const { return needs_gossip_; }
   [[nodiscard]] std::vector<const Identity*> unconfirmed_members() const;
 
