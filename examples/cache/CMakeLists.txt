@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG fb64db91295b282c62c126e88b411bddc30de80b)
+    GIT_TAG afd62509e1ce2d2c3ce2d6d8ef6e5e505e722401)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.15 REQUIRED)
