@@ -4,7 +4,6 @@
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "base/link_local.h"
 #include "base/text.h"
@@ -18,13 +17,6 @@ Error bad(const char* part, std::string_view text, const char* why) {
   return {.code = Errc::invalid_address, .field = part, .detail = quote(text) + ": " + why};
 }
 
-std::optional<std::uint16_t> parse_port(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return port;
-}
-
 bool has_blanks(std::string_view text) {
   return std::any_of(text.begin(), text.end(),
                      [](char c) { return static_cast<unsigned char>(c) <= ' ' || c == '\x7f'; });
@@ -34,7 +26,8 @@ bool has_blanks(std::string_view text) {
 // Empty: it was not meant like that.
 std::string with_brackets(std::string_view text) {
   const auto colon = text.rfind(':');
-  if (colon == std::string_view::npos || !parse_port(text.substr(colon + 1))) return {};
+  if (colon == std::string_view::npos || !parse_number<std::uint16_t>(text.substr(colon + 1)))
+    return {};
   const std::string_view host = text.substr(0, colon);
   if (host.find(':') == std::string_view::npos || !Endpoint::from_ip(host, 0)) return {};
   const auto whole = Endpoint::from_ip(text, 0);
@@ -160,7 +153,7 @@ Result<HostPort> parse_host_port(std::string_view text) {
     return bad("host", text, "the host must not contain /");
   result.host = host;
   if (port) {
-    result.port = parse_port(*port);
+    result.port = parse_number<std::uint16_t>(*port);
     if (!result.port) return bad("port", text, "the port is not a number from 0 to 65535");
   }
   return result;

@@ -1,7 +1,5 @@
 #include <gossipod/prefix.h>
 
-#include <charconv>
-
 #include "base/text.h"
 
 namespace gossipod::inline v0 {
@@ -37,13 +35,10 @@ Result<Prefix> Prefix::parse(std::string_view given) {
   if (slash == std::string_view::npos) return bad(text, "must be ADDRESS/BITS");
   const auto base = Endpoint::from_ip(text.substr(0, slash), 0);
   if (!base) return bad(text, "must begin with an IP address");
-  const std::string_view digits = text.substr(slash + 1);
-  unsigned bits = 0;
-  const auto [end, problem] = std::from_chars(digits.data(), digits.data() + digits.size(), bits);
+  const unsigned bits = parse_number<unsigned>(text.substr(slash + 1)).value_or(~0U);
   const bool v4 = base->is_v4();
   const unsigned most = v4 ? 32 : 128;
-  const bool number = problem == std::errc{} && end == digits.data() + digits.size();
-  if (!number || bits > most)
+  if (bits > most)
     return bad(text,
                v4 ? "the prefix length must be 0 to 32" : "the prefix length must be 0 to 128");
 

@@ -4,6 +4,9 @@
 
 #include <gossipod/time.h>
 
+#include <charconv>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,6 +30,15 @@ void append_word(std::string& out, std::string_view text);
 
 // What stands before the first `separator`, or all; `rest` is what follows it then.
 [[nodiscard]] std::string_view take_until(std::string_view& rest, char separator);
+
+// The whole text must be a number in the range of T, without blanks, a plus sign or a prefix.
+template <class T = std::uint64_t, class... Base>
+[[nodiscard]] std::optional<T> parse_number(std::string_view text, Base... base) {
+  T number{};
+  const char* const end = text.data() + text.size();
+  const auto [stop, error] = std::from_chars(text.data(), end, number, base...);
+  return error == std::errc{} && stop == end ? std::optional{number} : std::nullopt;
+}
 
 // Of ASCII only.
 [[nodiscard]] std::string lower_case(std::string_view text);

@@ -1,20 +1,11 @@
 #include "base/value_text.h"
 
-#include <charconv>
 #include <cmath>
 
 #include "base/text.h"
 
 namespace gossipod {
 namespace {
-
-template <class Number, class... Base>
-std::optional<Number> parse_whole_text(std::string_view text, Base... base) {
-  Number number{};
-  const char* const end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, number, base...);
-  return error == std::errc{} && stop == end ? std::optional{number} : std::nullopt;
-}
 
 std::optional<double> nanoseconds_in(std::string_view unit) {
   if (unit == "ns") return 1;
@@ -33,7 +24,7 @@ std::optional<Duration> parse_duration(std::string_view text) {
   text = trimmed(text);
   const bool negative = text.starts_with('-');
   if (negative || text.starts_with('+')) text.remove_prefix(1);
-  if (parse_whole_text<double>(text) == 0.0) return Duration{};
+  if (parse_number<double>(text) == 0.0) return Duration{};
   double total = 0;
   do {
     const std::string_view number = text.substr(0, text.find_first_not_of(digits));
@@ -41,7 +32,7 @@ std::optional<Duration> parse_duration(std::string_view text) {
     const std::string_view unit = text.substr(0, text.find_first_of(digits));
     text.remove_prefix(unit.size());
     const auto scale = nanoseconds_in(trimmed(unit));
-    const auto count = parse_whole_text<double>(number);
+    const auto count = parse_number<double>(number);
     if (!scale || !count) return std::nullopt;
     total += *count * *scale;
   } while (!text.empty());
@@ -60,7 +51,7 @@ std::optional<std::int64_t> parse_integer(std::string_view text) {
   text = trimmed(text);
   if (text.starts_with('+')) text.remove_prefix(1);
   const bool hex = text.starts_with("0x");
-  return parse_whole_text<std::int64_t>(text.substr(hex ? 2 : 0), hex ? 16 : 10);
+  return parse_number<std::int64_t>(text.substr(hex ? 2 : 0), hex ? 16 : 10);
 }
 
 }  // namespace gossipod

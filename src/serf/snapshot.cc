@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "base/text.h"
 #include "serf/lamport_clock.h"
@@ -35,13 +34,9 @@ bool read_member(Snapshot& snapshot, std::string_view text, bool failed) {
 }
 
 bool read_time(LamportTime& time, std::string_view text) {
-  text = trimmed(text);
-  LamportTime value = 0;
-  const char* const end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, value);
-  if (read.ec != std::errc{} || read.ptr != end) return false;
-  if (value < LamportClock::latest) time = value;
-  return true;
+  const auto value = parse_number<LamportTime>(trimmed(text));
+  if (value && *value < LamportClock::latest) time = *value;
+  return value.has_value();
 }
 
 bool read_line(Snapshot& snapshot, std::string_view line) {

@@ -1,12 +1,13 @@
 // Text helpers for all commands: escaping untrusted bytes, and normalising text files.
 #pragma once
 
-#include <charconv>
 #include <cstdint>
 #include <ctime>
 #include <optional>
 #include <string>
 #include <string_view>
+
+#include "base/text.h"
 
 namespace gossipod::app {
 
@@ -21,15 +22,6 @@ namespace gossipod::app {
 // Removes a byte-order mark and converts line endings to \n. In UTF-16 input, characters outside
 // ASCII become JSON escapes.
 [[nodiscard]] std::string plain_text(std::string_view bytes);
-
-// The whole text must be a number in the range of T, without blanks, a plus sign or a prefix.
-template <class T = std::uint64_t>
-[[nodiscard]] std::optional<T> parse_number(std::string_view text, int base = 10) {
-  T number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, base);
-  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return number;
-}
 
 [[nodiscard]] std::string to_hex(std::string_view bytes);
 [[nodiscard]] std::optional<std::string> from_hex(std::string_view text);

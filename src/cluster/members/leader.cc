@@ -9,6 +9,8 @@
 #include "serf/codec.h"
 #include "serf/messages.h"
 
+#include "base/text.h"
+
 namespace gossipod::inline v0 {
 namespace {
 
@@ -32,13 +34,6 @@ std::optional<std::uint64_t> number_in_text(std::string_view metadata) {
   return std::nullopt;
 }
 
-std::optional<std::uint64_t> number_in_tag(std::string_view value) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
-  if (error != std::errc{} || end != value.data() + value.size()) return std::nullopt;
-  return number;
-}
-
 // Metadata is arbitrary and may come from another program. This does not call serf::tags_of, which
 // would link the Serf layer into every program.
 std::optional<std::uint64_t> number_in(std::string_view metadata) {
@@ -50,7 +45,7 @@ std::optional<std::uint64_t> number_in(std::string_view metadata) {
   if (!in.ok() || in.consumed() != bytes.size() - 1) return number_in_text(metadata);
   std::optional<std::uint64_t> number;
   for (const auto& [key, value] : serf::items(tags.value)) {
-    if (const auto own = key == "candidate" ? number_in_tag(value) : std::nullopt) return own;
+    if (const auto own = key == "candidate" ? parse_number(value) : std::nullopt) return own;
     if (!number) number = number_in_text(value);
   }
   return number;
