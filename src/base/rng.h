@@ -13,18 +13,14 @@
 #include <span>
 #include <utility>
 
+#include "base/hash.h"
+
 namespace gossipod {
 
 class Rng {
  public:
   explicit constexpr Rng(std::uint64_t seed) {
-    for (std::uint64_t& word : state_) {
-      seed += 0x9e37'79b9'7f4a'7c15u;
-      std::uint64_t z = seed;
-      z = (z ^ (z >> 30)) * 0xbf58'476d'1ce4'e5b9u;
-      z = (z ^ (z >> 27)) * 0x94d0'49bb'1331'11ebu;
-      word = z ^ (z >> 31);
-    }
+    for (std::uint64_t& word : state_) word = split_mix(seed += golden_ratio);
   }
 
   constexpr std::uint64_t next() {

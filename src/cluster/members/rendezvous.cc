@@ -4,32 +4,20 @@
 #include <string>
 #include <utility>
 
+#include "base/hash.h"
+
 namespace gossipod::inline v0 {
 namespace {
 
-std::uint64_t fnv(std::string_view text) {
-  std::uint64_t hash = 0xcbf2'9ce4'8422'2325u;
-  for (const char letter : text) {
-    hash = (hash ^ static_cast<std::uint8_t>(letter)) * 0x0000'0100'0000'01b3u;
-  }
-  return hash;
-}
-
-std::uint64_t mix(std::uint64_t z) {
-  z = (z ^ (z >> 30)) * 0xbf58'476d'1ce4'e5b9u;
-  z = (z ^ (z >> 27)) * 0x94d0'49bb'1331'11ebu;
-  return z ^ (z >> 31);
-}
-
 std::uint64_t place_hash(std::uint64_t name, std::uint32_t place) {
-  return mix(name + place * std::uint64_t{0x9e37'79b9'7f4a'7c15u});
+  return split_mix(name + place * golden_ratio);
 }
 
 }  // namespace
 
 std::uint64_t Rendezvous::score(std::string_view member, std::string_view key,
                                 std::uint32_t place) {
-  return mix(place_hash(fnv(member), place) + mix(fnv(key)));
+  return split_mix(place_hash(fnv(member), place) + split_mix(fnv(key)));
 }
 
 Rendezvous::Rendezvous(Members members, const Weigh& weigh) : members_{std::move(members)} {
@@ -53,9 +41,9 @@ bool Rendezvous::precedes(const Scored& a, const Scored& b) const {
 
 // `places` must not be empty.
 std::size_t Rendezvous::first(const std::vector<Place>& places, std::uint64_t key) const {
-  Scored best{mix(places[0].hash + key), places[0].candidate};
+  Scored best{split_mix(places[0].hash + key), places[0].candidate};
   for (const Place& place : places) {
-    const Scored next{mix(place.hash + key), place.candidate};
+    const Scored next{split_mix(place.hash + key), place.candidate};
     if (precedes(next, best)) best = next;
   }
   return best.candidate;
@@ -63,15 +51,15 @@ std::size_t Rendezvous::first(const std::vector<Place>& places, std::uint64_t ke
 
 const MemberEntry* Rendezvous::owner(std::string_view key) const {
   if (places_.empty()) return nullptr;
-  return candidates_[first(places_, mix(fnv(key)))].member;
+  return candidates_[first(places_, split_mix(fnv(key)))].member;
 }
 
 std::vector<const MemberEntry*> Rendezvous::owners(std::string_view key, std::size_t count) const {
-  const std::uint64_t hash = mix(fnv(key));
+  const std::uint64_t hash = split_mix(fnv(key));
   std::vector<Scored> order;
   order.reserve(candidates_.size());
   for (const Place& place : places_) {  // a member's places are contiguous
-    const Scored next{mix(place.hash + hash), place.candidate};
+    const Scored next{split_mix(place.hash + hash), place.candidate};
     if (order.size() == place.candidate) {
       order.push_back(next);
     } else {
@@ -101,7 +89,7 @@ std::vector<const MemberEntry*> Rendezvous::partitions(std::uint32_t count,
   // Members are removed from `open` when they reach their capacity.
   std::vector<Place> open = places_;
   for (std::uint32_t partition = 0; partition < count; ++partition) {
-    const std::size_t owner = first(open, mix(fnv(std::to_string(partition))));
+    const std::size_t owner = first(open, split_mix(fnv(std::to_string(partition))));
     owners[partition] = candidates_[owner].member;
     if (--room[owner] > 0) continue;
     std::erase_if(open, [owner](const Place& place) { return place.candidate == owner; });

@@ -16,24 +16,14 @@
 #include <span>
 #include <string_view>
 
-namespace gossipod::swim {
+#include "base/hash.h"
 
-inline constexpr std::uint64_t golden_ratio = 0x9e37'79b9'7f4a'7c15u;
+namespace gossipod::swim {
 
 // FNV-1a with a final mix, so that every bit depends on the whole name.
 [[nodiscard]] constexpr std::uint64_t common_hash(std::string_view name) {
-  std::uint64_t hash = 0xcbf2'9ce4'8422'2325u;
-  for (const char letter : name) {
-    hash = (hash ^ static_cast<std::uint8_t>(letter)) * 0x0000'0100'0000'01b3u;
-  }
+  const std::uint64_t hash = fnv(name);
   return (hash ^ (hash >> 31)) * golden_ratio;
-}
-
-// The output function of SplitMix64.
-[[nodiscard]] constexpr std::uint64_t split_mix(std::uint64_t x) {
-  x = (x ^ (x >> 30)) * 0xbf58'476d'1ce4'e5b9u;
-  x = (x ^ (x >> 27)) * 0x94d0'49bb'1331'11ebu;
-  return x ^ (x >> 31);
 }
 
 // Mixed with SplitMix64. Otherwise an incarnation increment would change the digest by the same
