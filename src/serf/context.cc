@@ -9,7 +9,6 @@
 #include "base/packet_overhead.h"
 #include "base/secret.h"
 #include "serf/messages.h"
-#include "swim/members/merge_rule.h"
 
 namespace gossipod::serf {
 namespace {
@@ -122,19 +121,9 @@ void Context::originate(BroadcastQueue& queue, std::string message, Done done, T
       node.live_members() > limits::serf_told_directly_max) {
     return;
   }
-  for (const swim::Identity* other : others()) {
+  for (const swim::Identity* other : node.live_peers()) {
     node.send(now, 0, {other->endpoint(), other->name()}, as_bytes(message));
   }
-}
-
-std::vector<const swim::Identity*> Context::others() const {
-  std::vector<const swim::Identity*> found;
-  for (std::uint32_t place = 0; place < node.slots(); ++place) {
-    const swim::MemberView member = node.member(MemberIndex{place});
-    if (member.identity == nullptr || swim::is_gone(member.state)) continue;
-    if (MemberIndex{place} != node.self()) found.push_back(member.identity);
-  }
-  return found;
 }
 
 const Endpoint& Context::endpoint() const { return node.member(node.self()).identity->endpoint(); }

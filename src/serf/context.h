@@ -56,8 +56,6 @@ class Context {
   // Gossips a local message. Small clusters also get it directly, so that no member misses it.
   void originate(BroadcastQueue& queue, std::string message, Done done = {},
                  TimePoint deadline = never, const std::optional<Sending>& sending = {});
-  // All live members except this node.
-  [[nodiscard]] std::vector<const swim::Identity*> others() const;
   [[nodiscard]] const Endpoint& endpoint() const;
 
   // --- Output to the application, the log and the snapshot

@@ -52,7 +52,8 @@ void KeyManager::begin() {
   had_join_ = false;
   changes_ = 0;
   round->silent.insert(context_.config.name);
-  for (const swim::Identity* other : context_.others()) round->silent.emplace(other->name());
+  for (const swim::Identity* other : context_.node.live_peers())
+    round->silent.emplace(other->name());
   const KeyAction action = job.action == KeyAction::use ? KeyAction::list : job.action;
   const KeyRequest request{action == KeyAction::list ? as_bytes("") : job.key->bytes()};
   const auto asked = queries_.ask(key_queries[static_cast<std::size_t>(action)], encode(request),
@@ -93,7 +94,8 @@ void KeyManager::end(Round& round) {
   round.finished = true;
   KeyReport& report = round.report;
   // Members that joined during the query need the key too. Members that left do not.
-  for (const swim::Identity* other : context_.others()) round.silent.emplace(other->name());
+  for (const swim::Identity* other : context_.node.live_peers())
+    round.silent.emplace(other->name());
   report.nodes = report.responses = round.answered.size();
   for (const std::string& name : round.silent) {
     const auto known = context_.node.find(name);

@@ -289,7 +289,7 @@ void Machine::leave(Done done, Peers peers) {
   constexpr Duration gap = std::chrono::milliseconds{200};
   const TimePoint earliest = context_.now + gap;
   roster_.announce_leave(context_.config.name, false, [this, earliest](const auto&) {
-    if (earliest <= context_.now || context_.others().empty()) return leave_swim();
+    if (earliest <= context_.now || context_.node.live_peers(1).empty()) return leave_swim();
     in_leave_gap_ = true;
     context_.call_in(earliest - context_.now, [this] { end_leave_gap(); });
   });

@@ -151,7 +151,7 @@ void Roster::announce_leave(const std::string& name, bool prune, Done done) {
   const LeaveIntent intent{clock_.time(), name, prune && !present};
   const bool is_new = take(intent);
   if (prune && present && name != context_.config.name) row->prune = Prune::everywhere;
-  if (!is_new || context_.others().empty()) return done({});
+  if (!is_new || context_.node.live_peers(1).empty()) return done({});
   context_.originate(
       name == context_.config.name ? context_.own_leave_queue : context_.intent_queue,
       encode(intent),

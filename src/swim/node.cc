@@ -576,6 +576,15 @@ std::vector<const Identity*> Node::members_without_multicast() const {
   return outbox != nullptr ? outbox->unconfirmed_members() : std::vector<const Identity*>{};
 }
 
+std::vector<const Identity*> Node::live_peers(std::size_t count) const {
+  PeerSelector peers{parts_->context, parts_->table};
+  std::vector<const Identity*> chosen;
+  std::uint32_t first = 0;
+  for (const MemberIndex member : peers.select(count, Peers::live, {}, InTurn{first}))
+    chosen.push_back(parts_->table[member].identity.get());
+  return chosen;
+}
+
 std::vector<const Identity*> Node::choose_peers(
     std::size_t count, const std::function<bool(const Identity&)>& filter) {
   PeerSelector peers{parts_->context, parts_->table};

@@ -124,6 +124,8 @@ class GOSSIPOD_EXPORT Node {
   // --- For a layer
   // During Delegate::next_broadcast(): the member that will get the packet, if it is known.
   [[nodiscard]] std::optional<MemberIndex> packet_receiver() const;
+  // The first `count` other live members, in table order. Valid until the next input.
+  [[nodiscard]] std::vector<const Identity*> live_peers(std::size_t count = SIZE_MAX) const;
   // Up to `count` other live members that pass the filter, at random. Valid until the next input.
   [[nodiscard]] std::vector<const Identity*> choose_peers(
       std::size_t count, const std::function<bool(const Identity&)>& filter);

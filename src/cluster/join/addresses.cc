@@ -139,15 +139,9 @@ void Addresses::log_choice(const OwnAddress::Choice& choice) {
 }
 
 std::vector<Endpoint> Addresses::some_neighbours() const {
-  const swim::Node& node = engine_.machine();
   std::vector<Endpoint> found;
-  for (std::uint32_t place = 0; place < node.slots(); ++place) {
-    const swim::MemberView member = node.member(MemberIndex{place});
-    const bool lives = member.state == MemberState::alive || member.state == MemberState::suspect;
-    if (member.identity == nullptr || !lives || MemberIndex{place} == node.self()) continue;
-    found.push_back(member.identity->endpoint());
-    if (found.size() == limits::seeds_tried_max) break;
-  }
+  for (const swim::Identity* peer : engine_.machine().live_peers(limits::seeds_tried_max))
+    found.push_back(peer->endpoint());
   return found;
 }
 

@@ -11,13 +11,13 @@ gossipod_test(unit_swim
           detector/bonds_test.cc detector/detector_details_test.cc detector/detector_test.cc
           detector/isolation_test.cc detector/last_calls_test.cc detector/nat_test.cc
           detector/probe_details_test.cc detector/probe_schedule_test.cc detector/prober_test.cc
-          detector/quirk_answers_test.cc detector/quirk_probe_test.cc members/ring_test.cc
+          detector/quirk_answers_test.cc detector/quirk_probe_test.cc
           gossip/dissemination_test.cc gossip/gossip_skipping_test.cc
           gossip/recent_broadcasts_test.cc
           health/history_test.cc health/loss_watch_test.cc
           members/comparison_test.cc members/identity_test.cc members/lost_members_test.cc
           members/member_table_test.cc members/peer_selector_test.cc members/reconnect_test.cc
-          members/source_aliases_test.cc
+          members/ring_test.cc members/source_aliases_test.cc
           multicast/borrowed_address_test.cc multicast/broadcast_test.cc
           multicast/frame_size_test.cc multicast/gossip_sink_test.cc multicast/origin_name_test.cc
           multicast/received_session_test.cc multicast/reorder_window_test.cc
