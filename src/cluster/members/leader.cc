@@ -6,10 +6,9 @@
 #include <system_error>
 #include <utility>
 
+#include "base/text.h"
 #include "serf/codec.h"
 #include "serf/messages.h"
-
-#include "base/text.h"
 
 namespace gossipod::inline v0 {
 namespace {
