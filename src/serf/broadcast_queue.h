@@ -1,5 +1,4 @@
-// BroadcastQueue: gossips each message a limited number of times. The message with the fewest
-// transmissions goes first, then the oldest. Messages never invalidate each other.
+// BroadcastQueue: gossips each message a limited number of times.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -16,15 +15,24 @@
 
 namespace gossipod::serf {
 
+// How long the receiver of a packet has been in the cluster. With the defaults it gets everything.
+struct Tenure {
+  TimePoint member_since = TimePoint::min();  // it gets no message that was added earlier
+  TimePoint known_alive_since = never;        // it gets no complete message that was added later
+};
+
 class BroadcastQueue {
  public:
-  bool keeps_order = false;                      // the oldest message always goes first
-  TimePoint withheld_before = TimePoint::min();  // next() skips messages that were added earlier
+  enum class Order : std::uint8_t { fewest_transmits, arrival };
+
+  explicit BroadcastQueue(Order order = Order::fewest_transmits) : order_{order} {}
 
   // next() calls `on_sent` at the `limit`th transmission. Returns false if the queue was full and
   // the most transmitted message was evicted.
   bool add(std::string message, std::function<void()> on_sent = {}, TimePoint deadline = never,
            std::optional<Sending> sending = {}, TimePoint now = {});
+  // Marks the messages that every live member has received.
+  void mark_complete(const std::function<bool(Bytes)>& is_complete);
   // Calls each `on_sent` now. The messages stay queued.
   void release_waiters();
   // Removes the messages whose deadline has passed.
@@ -33,7 +41,7 @@ class BroadcastQueue {
   // Evicts the most transmitted messages.
   void shrink_to(std::size_t most);
 
-  void begin_packet();
+  void begin_packet(Tenure receiver = {});
   // Returns a message that fits and is not yet in this packet, or nil. Valid until the next call.
   // With `spare` (the room is otherwise unused), messages past `limit` also qualify. One whose
   // sending is known gets its age at `now`, written by `self`.
@@ -58,9 +66,12 @@ class BroadcastQueue {
     std::optional<Sending> sending;
     TimePoint added_at;
     std::uint32_t transmits = 0;
+    bool complete = false;
   };
-  using Items = std::map<std::pair<std::uint32_t, std::uint64_t>, Item>;  // by transmits, age
+  using Items = std::map<std::pair<std::uint32_t, std::uint64_t>, Item>;  // by rank, arrival
 
+  Order order_;
+  Tenure receiver_;
   Items waiting_;
   Items in_packet_;
   std::string current_;

@@ -28,7 +28,6 @@ Context::Context(const Config& configuration, Options chosen, const swim::NodeCo
       rng{~given.seed},
       reporter{given.observer, given.counters},
       events{options.member_coalescing, options.user_coalescing} {
-  key_change_queue.keeps_order = true;
   stats.encrypted = !configuration.keys.empty();
 }
 

@@ -75,7 +75,8 @@ class Context {
   Coalescer events;
   // In the order of priority. Internal queries, such as key operations, have their own queues.
   BroadcastQueue own_leave_queue;  // so that other intents cannot hold this node's leave back
-  BroadcastQueue intent_queue, key_change_queue, internal_queue, query_queue, event_queue;
+  BroadcastQueue intent_queue, key_change_queue{BroadcastQueue::Order::arrival};
+  BroadcastQueue internal_queue, query_queue, event_queue;
   std::string snapshot_lines;
   TimePoint last_message_at = TimePoint::min();  // the last event or query, sent or received
   bool has_new_broadcast = false;                // queued since the node last polled

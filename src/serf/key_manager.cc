@@ -3,7 +3,6 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "base/key_text.h"
@@ -11,10 +10,6 @@
 
 namespace gossipod::serf {
 namespace {
-
-// Indexed by KeyAction.
-constexpr std::array<std::string_view, 5> key_queries{
-    "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
 
 std::string first_names(const std::map<std::string, std::string>& messages) {
   constexpr std::size_t shown_max = 10;
@@ -49,8 +44,7 @@ void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnRepo
 void KeyManager::begin() {
   const Job& job = jobs_.front();
   const auto round = std::make_shared<Round>();
-  had_join_ = false;
-  changes_ = 0;
+  had_join_ = had_other_change_ = false;
   round->silent.insert(context_.config.name);
   for (const swim::Identity* other : context_.node.live_peers())
     round->silent.emplace(other->name());
@@ -106,7 +100,7 @@ void KeyManager::end(Round& round) {
     ++report.nodes;
   }
   // A change is not gossiped to a member that has joined after it. A repeat would undo a later one.
-  const bool may_repeat = had_join_ && changes_ <= 1 && !report.silent.empty();
+  const bool may_repeat = had_join_ && !had_other_change_ && !report.silent.empty();
   if (may_repeat && jobs_.front().repeats_left-- > 0) return begin();
   const std::string of_all = "/" + std::to_string(report.nodes) + " nodes reported ";
   if (report.errors > 0) {
@@ -141,7 +135,7 @@ bool KeyManager::take(const Event& query) {
   if (found == key_queries.end()) return false;
   const auto action = static_cast<KeyAction>(found - key_queries.begin());
   const bool lists = action == KeyAction::list;
-  if (!lists) ++changes_;
+  if (!lists && query.from != context_.config.name) had_other_change_ = true;
   const auto request = lists ? KeyRequest{} : decode<KeyRequest>(as_bytes(query.payload));
   const auto refuse = [&](const char* why) { answer(query.query, Error{Errc::remote, {}, why}); };
   if (!request) {

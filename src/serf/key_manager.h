@@ -55,9 +55,8 @@ class KeyManager {
   Queries& queries_;
   std::deque<Job> jobs_;  // the first one is running
   std::vector<KeyOrder> orders_;
-  // During the running query. The changes include its own.
-  bool had_join_ = false;
-  int changes_ = 0;
+  bool had_join_ = false;          // during the running query
+  bool had_other_change_ = false;  // during the running query, from another member
 };
 
 }  // namespace gossipod::serf

@@ -390,11 +390,11 @@ std::array<BroadcastQueue*, 6> Machine::queues() {
 }
 
 void Machine::begin_packet() noexcept {
-  // A member that has joined after a rotation would replay some of its changes.
-  const auto to = context_.key_change_queue.size() > 0 ? node().packet_receiver() : std::nullopt;
-  context_.key_change_queue.withheld_before =
-      to ? roster_.member_since(node().member(*to).identity->name()) : never;
-  for (BroadcastQueue* queue : queues()) queue->begin_packet();
+  // A member that has joined or restarted after a rotation would replay some of its changes.
+  BroadcastQueue& keys = context_.key_change_queue;
+  const auto to = keys.size() > 0 ? node().packet_receiver() : std::nullopt;
+  const Tenure tenure = to ? roster_.tenure(node().member(*to).identity->name()) : Tenure{never};
+  for (BroadcastQueue* queue : queues()) queue->begin_packet(queue == &keys ? tenure : Tenure{});
 }
 
 Bytes Machine::next_broadcast(std::size_t room) noexcept {

@@ -40,7 +40,9 @@ bool is_internal(std::string_view name) {
   return name.starts_with(internal_prefix) && name != ping_query;
 }
 
-bool changes_keys(std::string_view name) { return is_internal(name) && name.ends_with("-key"); }
+bool changes_keys(std::string_view name) {
+  return name != key_queries.back() && std::ranges::count(key_queries, name) > 0;
+}
 
 BroadcastQueue& queue_for(Context& context, std::string_view name) {
   if (changes_keys(name)) return context.key_change_queue;
@@ -154,8 +156,7 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   if (cut == Cutoff::Verdict::ignore) return;
   const Duration timeout = std::clamp(Duration{query.timeout_ns}, Duration{0}, max_timeout);
   const bool is_key_change = changes_keys(query.name) && !query.payload.empty();
-  const bool just_joined = joined_at_ > context_.now - timeout;
-  if (is_key_change && cutoff_.is_old_key_change(query.ltime, copy, just_joined)) return;
+  if (is_key_change && cutoff_.is_old_key_change(query.ltime, copy, context_.now - timeout)) return;
   // As in Serf, any other query without an age is run even if it precedes the join. But a spare
   // copy of a multicast query is left to multicast.
   const bool is_spare = copy.path == Path::gossip && (query.id & Query::by_multicast) != 0 &&
@@ -170,6 +171,7 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
     context_.forward(queue_for(context_, query.name), encoded, query.rest, copy, deadline);
   }
   if (!verdict.deliver) return;
+  if (is_key_change) complete_earlier_key_changes(query);
   context_.adopt(encoded, query.rest, copy, deadline);
   ++context_.stats.queries;
   context_.last_message_at = context_.now;
@@ -178,6 +180,15 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
       std::ranges::all_of(items(query.filters), [&](Bytes filter) { return passes(filter); })) {
     run(query, *endpoint, deadline);
   }
+}
+
+// A member runs one key command at a time, so its live peers have answered the earlier ones.
+void Queries::complete_earlier_key_changes(const Query& query) {
+  if (roster_.tenure(query.source).known_alive_since > context_.now) return;
+  context_.key_change_queue.mark_complete([&](Bytes message) {
+    const auto queued = decode<Query>(message);
+    return queued && queued->source == query.source && queued->ltime < query.ltime;
+  });
 }
 
 void Queries::run(const Query& query, const Endpoint& source, TimePoint deadline) {

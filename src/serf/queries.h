@@ -1,6 +1,7 @@
 // Queries: sends queries to all members and the replies directly to the originator.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <map>
 #include <optional>
@@ -22,6 +23,9 @@ namespace gossipod::serf {
 // The name prefix of queries that members answer without involving the application.
 inline constexpr std::string_view internal_prefix = "_serf_";
 inline constexpr std::string_view ping_query = "_serf_ping";
+// Indexed by KeyAction.
+inline constexpr std::array<std::string_view, 5> key_queries{
+    "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
 
 class Queries {
  public:
@@ -41,7 +45,7 @@ class Queries {
   void take(const QueryResponse& response);
   void take(const Relay& relay);
 
-  void on_first_join() { joined_at_ = context_.now; }  // at its start and at its end
+  void on_first_join() { cutoff_.on_first_join(context_.now); }
   void merge(const State& state);
   [[nodiscard]] LamportTime time() const { return clock_.time(); }
 
@@ -64,6 +68,7 @@ class Queries {
     bool answered = false;
   };
 
+  void complete_earlier_key_changes(const Query& query);
   void run(const Query& query, const Endpoint& source, TimePoint deadline);
   [[nodiscard]] bool passes(Bytes filter);
   Result<void> reply(const Incoming& query, std::uint32_t flags, std::string_view payload);
@@ -78,7 +83,6 @@ class Queries {
   const Roster& roster_;
   std::function<void(Event)> on_query_;
   LamportClock clock_;
-  TimePoint joined_at_ = TimePoint::min();
   Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
   History history_;
   std::map<LamportTime, Outgoing> outgoing_;

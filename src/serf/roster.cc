@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "serf/codec.h"
+#include "swim/common/formulas.h"
 
 namespace gossipod::serf {
 namespace {
@@ -46,10 +47,14 @@ void Roster::on_join(const swim::Identity& who) {
   emit(Event::Kind::member_join, row.member);
 }
 
-TimePoint Roster::member_since(std::string_view name) const {
-  const auto row = rows_.find(name);
-  const bool is_member = row != rows_.end() && row->second.member.status != Status::left;
-  return is_member ? row->second.member_since : never;
+Tenure Roster::tenure(std::string_view name) const {
+  const auto found = rows_.find(name);
+  if (found == rows_.end() || found->second.member.status == Status::left) return {never};
+  const Row& row = found->second;
+  if (row.member.status != Status::alive) return {row.member_since};
+  // The other members may not know it until the gossip about its join has ended.
+  const auto rounds = swim::retransmit_limit(context_.config.retransmit_multiplier, size());
+  return {row.member_since, row.joined_at + context_.config.gossip_interval * rounds};
 }
 
 void Roster::on_update(const swim::Identity& who) {

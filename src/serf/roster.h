@@ -41,7 +41,7 @@ class Roster {
   void reap();
   [[nodiscard]] TimePoint next_deadline() const;
 
-  [[nodiscard]] TimePoint member_since(std::string_view name) const;  // or never
+  [[nodiscard]] Tenure tenure(std::string_view name) const;
   [[nodiscard]] const Member* find(std::string_view name) const;
   [[nodiscard]] const Member& self() const { return *find(context_.config.name); }
   [[nodiscard]] std::vector<Member> list() const;

@@ -158,6 +158,23 @@ TEST_F(SerfKeys, AChangeThatIsStillRunningReachesAJoiner) {
   EXPECT_EQ(n(3).node().keys().size(), 2U);
 }
 
+TEST_F(SerfKeys, UseIsNotRepeatedAfterAChangeDuringItsCheck) {
+  config.with_key(key(1)).with_key(key(2));
+  start_cluster(2);
+  loop->cut_datagrams(n(2).node().local_endpoint(), n(1).node().local_endpoint());
+  SerfAsync::keys(n(1), KeyAction::use, key(1), {},
+                  [this](const Result<KeyReport>& done) { report = *done; });
+  pass(100ms);
+  loop->heal_all();
+  start(3);
+  join(3);
+  pass(1s);
+  ASSERT_FALSE(n(2).keys(KeyAction::use, key(2))->error);
+  pass(10s);
+  EXPECT_TRUE(report.error);
+  for (const int member : {1, 2, 3}) EXPECT_EQ(n(member).node().keys().front(), key(2));
+}
+
 TEST_F(SerfKeys, AChangeIsNotRepeatedAfterALaterOne) {
   start_cluster(2);
   loop->cut_datagrams(n(2).node().local_endpoint(), n(1).node().local_endpoint());
