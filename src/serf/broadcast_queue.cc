@@ -9,20 +9,12 @@
 namespace gossipod::serf {
 
 bool BroadcastQueue::add(std::string message, std::function<void()> on_sent, TimePoint deadline,
-                         std::optional<Sending> sending, TimePoint now) {
+                         std::optional<Sending> sending) {
   const bool full = size() >= limits::serf_queue_max;
   shrink_to(limits::serf_queue_max - 1);
-  waiting_[{0, ++added_}] = {std::move(message), std::move(on_sent), deadline, std::move(sending),
-                             now};
+  waiting_[{0, ++added_}] = {std::move(message), std::move(on_sent), deadline, std::move(sending)};
   first_deadline_ = std::min(first_deadline_, deadline);
   return !full;
-}
-
-void BroadcastQueue::mark_complete(const std::function<bool(Bytes)>& is_complete) {
-  for (Items* items : {&waiting_, &in_packet_}) {
-    for (auto& [key, item] : *items)
-      item.complete = item.complete || is_complete(as_bytes(item.message));
-  }
 }
 
 void BroadcastQueue::release_waiters() {
@@ -43,12 +35,16 @@ void BroadcastQueue::expire(TimePoint now) {
   }
 }
 
+void BroadcastQueue::remove_if(const std::function<bool(Bytes)>& matches) {
+  for (Items* items : {&waiting_, &in_packet_})
+    std::erase_if(*items, [&](const auto& one) { return matches(as_bytes(one.second.message)); });
+}
+
 void BroadcastQueue::shrink_to(std::size_t most) {
   while (size() > most && !waiting_.empty()) waiting_.erase(std::prev(waiting_.end()));
 }
 
-void BroadcastQueue::begin_packet(Tenure receiver) {
-  receiver_ = receiver;
+void BroadcastQueue::begin_packet() {
   waiting_.merge(in_packet_);
   wipe(current_);  // it may be a query that carries a key
 }
@@ -58,27 +54,20 @@ Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare, Ti
   while (!is_short() && !waiting_.empty() && waiting_.rbegin()->first.first >= limit) {
     waiting_.erase(std::prev(waiting_.end()));
   }
-  std::size_t too_large = 0;
-  for (auto following = waiting_.begin(); following != waiting_.end();) {
-    const auto at = following++;
-    Item& item = at->second;
+  auto at = waiting_.begin();
+  for (std::size_t seen = 0; at != waiting_.end() && seen < scan_max; ++at, ++seen) {
     if (at->first.first >= limit && !spare) break;
-    if (item.added_at < receiver_.member_since) continue;
-    if (item.message.size() + (item.sending ? item.sending->trailer_bytes_max() : 0) > room) {
-      if (order_ == Order::arrival || ++too_large == scan_max) break;
-      continue;
-    }
+    const std::optional<Sending>& sending = at->second.sending;
+    if (at->second.message.size() + (sending ? sending->trailer_bytes_max() : 0) > room) continue;
+    auto taken = waiting_.extract(at);
+    Item& item = taken.mapped();
     wipe(current_);
     current_ = item.message;
     if (item.sending) append_age(current_, now, *item.sending, self);
-    // A needless transmission still counts, so that a message does not outlast later ones.
-    const bool is_needed = !item.complete || item.added_at < receiver_.known_alive_since;
-    const std::uint32_t transmits = ++item.transmits;
+    const std::uint32_t transmits = ++taken.key().first;
     if (transmits >= limit && item.on_sent) std::exchange(item.on_sent, nullptr)();
-    auto taken = waiting_.extract(at);
-    if (order_ == Order::fewest_transmits) taken.key().first = transmits;
     if (transmits < limit + (is_short() ? extra_transmits : 0)) in_packet_.insert(std::move(taken));
-    if (is_needed) return as_bytes(current_);
+    return as_bytes(current_);
   }
   return {};
 }

@@ -1,4 +1,5 @@
-// BroadcastQueue: gossips each message a limited number of times.
+// BroadcastQueue: gossips each message a limited number of times. The message with the fewest
+// transmissions goes first, then the oldest.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -15,33 +16,22 @@
 
 namespace gossipod::serf {
 
-// How long the receiver of a packet has been in the cluster. With the defaults it gets everything.
-struct Tenure {
-  TimePoint member_since = TimePoint::min();  // it gets no message that was added earlier
-  TimePoint known_alive_since = never;        // it gets no complete message that was added later
-};
-
 class BroadcastQueue {
  public:
-  enum class Order : std::uint8_t { fewest_transmits, arrival };
-
-  explicit BroadcastQueue(Order order = Order::fewest_transmits) : order_{order} {}
-
   // next() calls `on_sent` at the `limit`th transmission. Returns false if the queue was full and
   // the most transmitted message was evicted.
   bool add(std::string message, std::function<void()> on_sent = {}, TimePoint deadline = never,
-           std::optional<Sending> sending = {}, TimePoint now = {});
-  // Marks the messages that every live member has received.
-  void mark_complete(const std::function<bool(Bytes)>& is_complete);
+           std::optional<Sending> sending = {});
   // Calls each `on_sent` now. The messages stay queued.
   void release_waiters();
   // Removes the messages whose deadline has passed.
   void expire(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const { return first_deadline_; }
+  void remove_if(const std::function<bool(Bytes)>& matches);
   // Evicts the most transmitted messages.
   void shrink_to(std::size_t most);
 
-  void begin_packet(Tenure receiver = {});
+  void begin_packet();
   // Returns a message that fits and is not yet in this packet, or nil. Valid until the next call.
   // With `spare` (the room is otherwise unused), messages past `limit` also qualify. One whose
   // sending is known gets its age at `now`, written by `self`.
@@ -64,14 +54,9 @@ class BroadcastQueue {
     std::function<void()> on_sent;
     TimePoint deadline;
     std::optional<Sending> sending;
-    TimePoint added_at;
-    std::uint32_t transmits = 0;
-    bool complete = false;
   };
-  using Items = std::map<std::pair<std::uint32_t, std::uint64_t>, Item>;  // by rank, arrival
+  using Items = std::map<std::pair<std::uint32_t, std::uint64_t>, Item>;  // by transmits, age
 
-  Order order_;
-  Tenure receiver_;
   Items waiting_;
   Items in_packet_;
   std::string current_;

@@ -88,7 +88,7 @@ void Context::enqueue(BroadcastQueue& queue, Bytes message, Done done, TimePoint
     on_sent = [this, done = std::move(done)] { call_in({}, [done] { done({}); }); };
   }
   if (!queue.add(std::string{as_text(message)}, std::move(on_sent), deadline,
-                 fitting(message, std::move(sending)), now)) {
+                 fitting(message, std::move(sending)))) {
     drop("gossip", "the broadcast queue is full");
   }
   has_new_broadcast = has_new_broadcast || queue.is_short();
@@ -111,11 +111,9 @@ void Context::adopt(Bytes message, Bytes rest, const Copy& copy, TimePoint deadl
   node.on_gossip_copy(now, {{payload.begin(), payload.end()}, deadline, sending->at, sending->id});
 }
 
-void Context::originate(BroadcastQueue& queue, std::string message, Done done, TimePoint deadline,
-                        const std::optional<Sending>& sending) {
-  enqueue(queue, as_bytes(message), std::move(done), deadline, sending);
-  if (const auto age = fitting(as_bytes(message), sending))
-    append_age(message, now, *age, endpoint());
+void Context::originate(BroadcastQueue& queue, const std::string& message, Done done,
+                        TimePoint deadline) {
+  enqueue(queue, as_bytes(message), std::move(done), deadline);
   if (message.size() > message_bytes_max || !config.eager_gossip || !queue.is_short() ||
       node.live_members() > limits::serf_told_directly_max) {
     return;

@@ -54,8 +54,8 @@ class Context {
   // False if only a push-pull can carry it. An event of multicast is not gossiped without its age.
   [[nodiscard]] bool can_gossip(Bytes message, const std::optional<Sending>& sending) const;
   // Gossips a local message. Small clusters also get it directly, so that no member misses it.
-  void originate(BroadcastQueue& queue, std::string message, Done done = {},
-                 TimePoint deadline = never, const std::optional<Sending>& sending = {});
+  void originate(BroadcastQueue& queue, const std::string& message, Done done = {},
+                 TimePoint deadline = never);
   [[nodiscard]] const Endpoint& endpoint() const;
 
   // --- Output to the application, the log and the snapshot
@@ -73,10 +73,9 @@ class Context {
   Reporter reporter;
   Stats stats;
   Coalescer events;
-  // In the order of priority. Internal queries, such as key operations, have their own queues.
+  // In the order of priority. Internal queries, such as key operations, have their own queue.
   BroadcastQueue own_leave_queue;  // so that other intents cannot hold this node's leave back
-  BroadcastQueue intent_queue, key_change_queue{BroadcastQueue::Order::arrival};
-  BroadcastQueue internal_queue, query_queue, event_queue;
+  BroadcastQueue intent_queue, internal_queue, query_queue, event_queue;
   std::string snapshot_lines;
   TimePoint last_message_at = TimePoint::min();  // the last event or query, sent or received
   bool has_new_broadcast = false;                // queued since the node last polled

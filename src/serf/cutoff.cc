@@ -46,9 +46,4 @@ Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
   return is_old ? Verdict::withhold : Verdict::deliver;
 }
 
-bool Cutoff::is_old_key_change(LamportTime ltime, const Copy& copy, TimePoint sent_after) const {
-  if (copy.age && copy.age->sending.at < started_) return true;
-  return sent_after < joined_at_ && !copy.sending() && (!first_clock_ || ltime < *first_clock_);
-}
-
 }  // namespace gossipod::serf

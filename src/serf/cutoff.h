@@ -36,14 +36,10 @@ class Cutoff {
   void skip_multicast_to(TimePoint now, LamportTime ltime);
   // False if the last join cannot skip a multicast message that was sent then.
   [[nodiscard]] bool may_skip(TimePoint sent_at) const { return sent_at <= skippable_until_; }
-  void on_first_join(TimePoint now) { joined_at_ = now; }  // at its start and at its end
   // A peer's clock. What the first peer has seen counts as old, unless its age shows otherwise.
   void on_peer_clock(LamportTime ltime) { first_clock_ = first_clock_.value_or(ltime); }
 
   [[nodiscard]] Verdict judge(LamportTime ltime, const Copy& copy) const;
-  // A key change has no other path, so Lamport times count only if it can be older than the join.
-  [[nodiscard]] bool is_old_key_change(LamportTime ltime, const Copy& copy,
-                                       TimePoint sent_after) const;
 
  private:
   TimePoint started_;
@@ -54,7 +50,6 @@ class Cutoff {
   LamportTime multicast_skipped_to_ = 0;
   TimePoint multicast_skipped_at_{};
   TimePoint skippable_until_{};
-  TimePoint joined_at_ = TimePoint::min();
   std::optional<LamportTime> first_clock_;
 };
 

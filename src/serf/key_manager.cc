@@ -3,6 +3,7 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "base/key_text.h"
@@ -10,6 +11,10 @@
 
 namespace gossipod::serf {
 namespace {
+
+// Indexed by KeyAction.
+constexpr std::array<std::string_view, 5> key_queries{
+    "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
 
 std::string first_names(const std::map<std::string, std::string>& messages) {
   constexpr std::size_t shown_max = 10;
@@ -44,7 +49,6 @@ void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnRepo
 void KeyManager::begin() {
   const Job& job = jobs_.front();
   const auto round = std::make_shared<Round>();
-  had_join_ = had_other_change_ = false;
   round->silent.insert(context_.config.name);
   for (const swim::Identity* other : context_.node.live_peers())
     round->silent.emplace(other->name());
@@ -99,9 +103,6 @@ void KeyManager::end(Round& round) {
     report.silent.push_back(name);
     ++report.nodes;
   }
-  // A change is not gossiped to a member that has joined after it. A repeat would undo a later one.
-  const bool may_repeat = had_join_ && !had_other_change_ && !report.silent.empty();
-  if (may_repeat && jobs_.front().repeats_left-- > 0) return begin();
   const std::string of_all = "/" + std::to_string(report.nodes) + " nodes reported ";
   if (report.errors > 0) {
     report.error = Error{Errc::remote, {}, std::to_string(report.errors) + of_all + "failure"};
@@ -135,7 +136,6 @@ bool KeyManager::take(const Event& query) {
   if (found == key_queries.end()) return false;
   const auto action = static_cast<KeyAction>(found - key_queries.begin());
   const bool lists = action == KeyAction::list;
-  if (!lists && query.from != context_.config.name) had_other_change_ = true;
   const auto request = lists ? KeyRequest{} : decode<KeyRequest>(as_bytes(query.payload));
   const auto refuse = [&](const char* why) { answer(query.query, Error{Errc::remote, {}, why}); };
   if (!request) {
@@ -147,13 +147,16 @@ bool KeyManager::take(const Event& query) {
   } else if (action == KeyAction::install && !is_key_size(request->key.size())) {
     refuse("key size must be 16, 24 or 32 bytes");
   } else {
-    orders_.push_back({action, std::make_shared<const Secret>(request->key), query.query});
+    orders_.push_back(
+        {action, std::make_shared<const Secret>(request->key), query.query, query.ltime});
+    if (!lists) history_.add(orders_.back(), query);
   }
   return true;
 }
 
 void KeyManager::answer(QueryId query, const Result<void>& outcome,
                         std::span<const std::string> keys) {
+  if (!history_.on_result(query, outcome.has_value(), orders_)) return;
   KeyResponse response{.result = outcome.has_value()};
   if (!outcome) response.message = outcome.error().detail;
   if (!keys.empty()) {

@@ -9,17 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "base/secret.h"
-#include "serf/context.h"
+#include "serf/key_history.h"
 #include "serf/queries.h"
 
 namespace gossipod::serf {
-
-struct KeyOrder {
-  KeyAction action = KeyAction::list;  // never force_use
-  std::shared_ptr<const Secret> key;
-  QueryId query = 0;
-};
 
 class KeyManager {
  public:
@@ -29,11 +22,10 @@ class KeyManager {
 
   void run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done);
 
-  void on_join() { had_join_ = true; }
-
   // Returns false if this is not a key query.
   bool take(const Event& query);
   [[nodiscard]] std::vector<KeyOrder> take_orders() { return std::exchange(orders_, {}); }
+  [[nodiscard]] const KeyHistory& history() const { return history_; }
   // Reports the result of an order. For a list, `keys` holds the base64 keys, primary first.
   void answer(QueryId query, const Result<void>& outcome, std::span<const std::string> keys = {});
 
@@ -42,7 +34,6 @@ class KeyManager {
     KeyAction action;
     std::shared_ptr<const Secret> key;
     OnReport done;
-    int repeats_left = 2;
   };
   struct Round;
 
@@ -55,8 +46,7 @@ class KeyManager {
   Queries& queries_;
   std::deque<Job> jobs_;  // the first one is running
   std::vector<KeyOrder> orders_;
-  bool had_join_ = false;          // during the running query
-  bool had_other_change_ = false;  // during the running query, from another member
+  KeyHistory history_{context_};
 };
 
 }  // namespace gossipod::serf

@@ -108,8 +108,7 @@ void Machine::settle(TimePoint now, bool answered) {
 TimePoint Machine::next_deadline() const {
   return std::min({context_.next_deadline(), roster_.next_deadline(),
                    context_.query_queue.next_deadline(), context_.internal_queue.next_deadline(),
-                   context_.key_change_queue.next_deadline(), event_broadcaster_.next_deadline(),
-                   query_broadcaster_.next_deadline()});
+                   event_broadcaster_.next_deadline(), query_broadcaster_.next_deadline()});
 }
 
 void Machine::flush_broadcasters() {
@@ -130,7 +129,6 @@ void Machine::on_node_event(swim::Event event) {
       break;
     case Kind::join:
       roster_.on_join(*event.who);
-      keys_.on_join();
       break;
     case Kind::update:
       roster_.on_update(*event.who);
@@ -255,7 +253,7 @@ void Machine::merge(Bytes remote, bool we_join) {
       one.skip = std::min(one.skip, Skip::history);  // for the replies of its other seeds
     }
   }
-  if (!std::exchange(merged_, true)) queries_.on_first_join();
+  merged_ = true;
   roster_.merge(*state);
   queries_.merge(*state);
   events_.merge(*state, skip.value_or(Skip::nothing));
@@ -271,7 +269,6 @@ Result<void> Machine::begin_join(bool replay, std::function<bool()> running) {
   // If this node has a cluster already, two clusters merge, and all of them get the same events.
   const Skip without_replay = roster_.size() == 1 ? Skip::everything : Skip::history;
   const Skip skip = replay ? Skip::nothing : without_replay;
-  if (!merged_) queries_.on_first_join();
   if (replay) events_.allow_replay();
   if (skip == Skip::everything) events_.on_join_call();
   joins_.push_back({skip, std::move(running)});
@@ -384,17 +381,13 @@ void Machine::ping_complete(const swim::Identity& who, Duration round_trip,
   }
 }
 
-std::array<BroadcastQueue*, 6> Machine::queues() {
-  return {&context_.own_leave_queue, &context_.intent_queue, &context_.key_change_queue,
-          &context_.internal_queue,  &context_.query_queue,  &context_.event_queue};
+std::array<BroadcastQueue*, 5> Machine::queues() {
+  return {&context_.own_leave_queue, &context_.intent_queue, &context_.internal_queue,
+          &context_.query_queue, &context_.event_queue};
 }
 
 void Machine::begin_packet() noexcept {
-  // A member that has joined or restarted after a rotation would replay some of its changes.
-  BroadcastQueue& keys = context_.key_change_queue;
-  const auto to = keys.size() > 0 ? node().packet_receiver() : std::nullopt;
-  const Tenure tenure = to ? roster_.tenure(node().member(*to).identity->name()) : Tenure{never};
-  for (BroadcastQueue* queue : queues()) queue->begin_packet(queue == &keys ? tenure : Tenure{});
+  for (BroadcastQueue* queue : queues()) queue->begin_packet();
 }
 
 Bytes Machine::next_broadcast(std::size_t room) noexcept {
@@ -430,8 +423,7 @@ Stats Machine::stats() const {
   stats.query_time = queries_.time();
   stats.intent_queue = context_.own_leave_queue.size() + context_.intent_queue.size();
   stats.event_queue = context_.event_queue.size();
-  stats.query_queue = context_.query_queue.size() + context_.internal_queue.size() +
-                      context_.key_change_queue.size();
+  stats.query_queue = context_.query_queue.size() + context_.internal_queue.size();
   stats.coordinate_resets = vivaldi_.resets();
   return stats;
 }

@@ -114,7 +114,7 @@ class Machine final : private swim::Delegate {
   void merge(Bytes remote, bool we_join);
   void end_leave_gap();
   void leave_swim();
-  [[nodiscard]] std::array<BroadcastQueue*, 6> queues();
+  [[nodiscard]] std::array<BroadcastQueue*, 5> queues();
 
   swim::Delegate* const vetoes_;  // may be null
   Context context_;

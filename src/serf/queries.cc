@@ -40,15 +40,6 @@ bool is_internal(std::string_view name) {
   return name.starts_with(internal_prefix) && name != ping_query;
 }
 
-bool changes_keys(std::string_view name) {
-  return name != key_queries.back() && std::ranges::count(key_queries, name) > 0;
-}
-
-BroadcastQueue& queue_for(Context& context, std::string_view name) {
-  if (changes_keys(name)) return context.key_change_queue;
-  return is_internal(name) ? context.internal_queue : context.query_queue;
-}
-
 bool has_large_filters(const Query& query) {
   std::size_t bytes = 0;
   for (const Bytes filter : items(query.filters)) bytes += filter.size();
@@ -108,8 +99,7 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
 
   const TimePoint deadline = context_.now + timeout;
   if (internal) {
-    const auto sending = changes_keys(name) ? std::optional{Sending{context_.now}} : std::nullopt;
-    context_.originate(queue_for(context_, name), message, {}, deadline, sending);
+    context_.originate(context_.internal_queue, message, {}, deadline);
   } else if (auto sent = broadcaster_.send(message, query.ltime, deadline); !sent) {
     return sent;
   }
@@ -154,24 +144,22 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   }
   const Cutoff::Verdict cut = cutoff_.judge(query.ltime, copy);
   if (cut == Cutoff::Verdict::ignore) return;
-  const Duration timeout = std::clamp(Duration{query.timeout_ns}, Duration{0}, max_timeout);
-  const bool is_key_change = changes_keys(query.name) && !query.payload.empty();
-  if (is_key_change && cutoff_.is_old_key_change(query.ltime, copy, context_.now - timeout)) return;
-  // As in Serf, any other query without an age is run even if it precedes the join. But a spare
-  // copy of a multicast query is left to multicast.
+  // As in Serf, a query without an age is run even if it precedes the join. But a spare copy of a
+  // multicast query is left to multicast.
   const bool is_spare = copy.path == Path::gossip && (query.id & Query::by_multicast) != 0 &&
                         context_.node.uses_multicast();
-  const bool wanted = copy.age && !is_key_change ? cut == Cutoff::Verdict::deliver : !is_spare;
+  const bool wanted = copy.age ? cut == Cutoff::Verdict::deliver : !is_spare;
   const History::Verdict verdict =
       history_.add(clock_.time(), query.ltime, std::to_string(query.id), {}, copy, wanted);
   if (verdict.too_old) context_.drop("query", "too old");
   const TimePoint sent_at = copy.age ? copy.age->sending.at : context_.now;
-  const TimePoint deadline = sent_at + timeout;
+  const TimePoint deadline =
+      sent_at + std::clamp(Duration{query.timeout_ns}, Duration{0}, max_timeout);
   if (verdict.forward && (query.flags & Query::no_broadcast) == 0) {
-    context_.forward(queue_for(context_, query.name), encoded, query.rest, copy, deadline);
+    context_.forward(is_internal(query.name) ? context_.internal_queue : context_.query_queue,
+                     encoded, query.rest, copy, deadline);
   }
   if (!verdict.deliver) return;
-  if (is_key_change) complete_earlier_key_changes(query);
   context_.adopt(encoded, query.rest, copy, deadline);
   ++context_.stats.queries;
   context_.last_message_at = context_.now;
@@ -180,15 +168,6 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
       std::ranges::all_of(items(query.filters), [&](Bytes filter) { return passes(filter); })) {
     run(query, *endpoint, deadline);
   }
-}
-
-// A member runs one key command at a time, so its live peers have answered the earlier ones.
-void Queries::complete_earlier_key_changes(const Query& query) {
-  if (roster_.tenure(query.source).known_alive_since > context_.now) return;
-  context_.key_change_queue.mark_complete([&](Bytes message) {
-    const auto queued = decode<Query>(message);
-    return queued && queued->source == query.source && queued->ltime < query.ltime;
-  });
 }
 
 void Queries::run(const Query& query, const Endpoint& source, TimePoint deadline) {

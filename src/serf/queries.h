@@ -1,7 +1,6 @@
 // Queries: sends queries to all members and the replies directly to the originator.
 #pragma once
 
-#include <array>
 #include <functional>
 #include <map>
 #include <optional>
@@ -23,9 +22,6 @@ namespace gossipod::serf {
 // The name prefix of queries that members answer without involving the application.
 inline constexpr std::string_view internal_prefix = "_serf_";
 inline constexpr std::string_view ping_query = "_serf_ping";
-// Indexed by KeyAction.
-inline constexpr std::array<std::string_view, 5> key_queries{
-    "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
 
 class Queries {
  public:
@@ -45,7 +41,6 @@ class Queries {
   void take(const QueryResponse& response);
   void take(const Relay& relay);
 
-  void on_first_join() { cutoff_.on_first_join(context_.now); }
   void merge(const State& state);
   [[nodiscard]] LamportTime time() const { return clock_.time(); }
 
@@ -68,7 +63,6 @@ class Queries {
     bool answered = false;
   };
 
-  void complete_earlier_key_changes(const Query& query);
   void run(const Query& query, const Endpoint& source, TimePoint deadline);
   [[nodiscard]] bool passes(Bytes filter);
   Result<void> reply(const Incoming& query, std::uint32_t flags, std::string_view payload);

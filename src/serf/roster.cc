@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "serf/codec.h"
-#include "swim/common/formulas.h"
 
 namespace gossipod::serf {
 namespace {
@@ -40,21 +39,10 @@ void Roster::on_join(const swim::Identity& who) {
   const auto early = early_.extract(row.member.name);
   if (early) row.ltime = early.mapped().ltime;
   row.joined_at = context_.now;
-  if (row.member.status != Status::failed) row.member_since = context_.now;
   set_status(row, early && early.mapped().leave ? Status::leaving : Status::alive);
   ++context_.stats.member_joins;
   context_.record(who.name(), who.endpoint(), Status::alive);
   emit(Event::Kind::member_join, row.member);
-}
-
-Tenure Roster::tenure(std::string_view name) const {
-  const auto found = rows_.find(name);
-  if (found == rows_.end() || found->second.member.status == Status::left) return {never};
-  const Row& row = found->second;
-  if (row.member.status != Status::alive) return {row.member_since};
-  // The other members may not know it until the gossip about its join has ended.
-  const auto rounds = swim::retransmit_limit(context_.config.retransmit_multiplier, size());
-  return {row.member_since, row.joined_at + context_.config.gossip_interval * rounds};
 }
 
 void Roster::on_update(const swim::Identity& who) {

@@ -41,7 +41,6 @@ class Roster {
   void reap();
   [[nodiscard]] TimePoint next_deadline() const;
 
-  [[nodiscard]] Tenure tenure(std::string_view name) const;
   [[nodiscard]] const Member* find(std::string_view name) const;
   [[nodiscard]] const Member& self() const { return *find(context_.config.name); }
   [[nodiscard]] std::vector<Member> list() const;
@@ -68,7 +67,6 @@ class Roster {
     LamportTime ltime = 0;       // of its latest intent
     LamportTime left_ltime = 0;  // the same, without the join intents since it has left
     TimePoint joined_at{};
-    TimePoint member_since{};  // a failure does not interrupt it
     TimePoint gone_at{};
     TimePoint reap_at = never;
     Prune prune = Prune::no;

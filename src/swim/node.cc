@@ -597,8 +597,6 @@ std::vector<const Identity*> Node::choose_peers(
   return chosen;
 }
 
-std::optional<MemberIndex> Node::packet_receiver() const { return parts_->piggyback.receiver(); }
-
 Result<Stamp> Node::update_state(TimePoint now, const StateBatch& batch) {
   if (!parts_->state) return state_is_off();
   return parts_->state->update(now, batch);

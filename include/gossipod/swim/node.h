@@ -122,8 +122,6 @@ class GOSSIPOD_EXPORT Node {
   [[nodiscard]] std::vector<const Identity*> members_without_multicast() const;
 
   // --- For a layer
-  // During Delegate::next_broadcast(): the member that will get the packet, if it is known.
-  [[nodiscard]] std::optional<MemberIndex> packet_receiver() const;
   // The first `count` other live members, in table order. Valid until the next input.
   [[nodiscard]] std::vector<const Identity*> live_peers(std::size_t count = SIZE_MAX) const;
   // Up to `count` other live members that pass the filter, at random. Valid until the next input.

@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <array>
 
-#include "base/hash.h"
 #include "base/utf8.h"
 
 namespace gossipod::app {
@@ -95,7 +94,11 @@ std::optional<std::string> from_hex(std::string_view text) {
   return bytes;
 }
 
-std::string digest(std::string_view bytes) { return fmt::format("{:016x}", fnv(bytes)); }
+std::string digest(std::string_view bytes) {
+  std::uint64_t hash = 0xcbf29ce484222325U;
+  for (const std::uint8_t byte : as_bytes(bytes)) hash = (hash ^ byte) * 0x100000001b3U;
+  return fmt::format("{:016x}", hash);
+}
 
 bool is_same_token(std::string_view given, std::string_view expected) {
   if (expected.empty()) return given.empty();

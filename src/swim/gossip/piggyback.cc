@@ -65,7 +65,6 @@ void Piggyback::add(TimePoint now, wire::PacketBuilder& packet, const To& to, co
 
   // Without gossip ticks there is no early stop, so send each update up to its limit, to anyone.
   const bool passes_over = context_.config.eager_gossip && context_.gossips();
-  receiver_ = to.member;
   dissemination_.take(packet, limit(), context_.delegate, trace,
                       {.member = passes_over ? to.member : std::nullopt,
                        .compares = to.member && comparison_.compares(*to.member),

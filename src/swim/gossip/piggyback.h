@@ -57,9 +57,6 @@ class Piggyback : private PiggybackParts {
                      std::optional<std::uint32_t> theirs,
                      const RecentBroadcasts::Difference& missed);
 
-  // The member that the last packet was for, if it is known.
-  [[nodiscard]] std::optional<MemberIndex> receiver() const { return receiver_; }
-
  private:
   // The lower bound of limit() with eager gossip, for small clusters.
   static constexpr std::uint32_t transmissions_min = 4;
@@ -87,7 +84,6 @@ class Piggyback : private PiggybackParts {
                              const PacketTrace* trace);
 
   bool delegate_waits_ = context_.delegate != nullptr;
-  std::optional<MemberIndex> receiver_;
 };
 
 }  // namespace gossipod::swim

@@ -1,9 +1,12 @@
 // Cluster-wide keyring operations.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <array>
+
 #include "base/key_text.h"
 #include "folder.h"
-#include "lone_machine.h"
+#include "serf/codec.h"
 #include "virtual_fleet.h"
 
 namespace gossipod::serf::test {
@@ -89,39 +92,69 @@ TEST_F(SerfKeys, AClusterThatMergesAfterARotationDoesNotReplayIt) {
     join(3);
     pass(10s);
     for (const int member : {3, 4}) {
-      // Only the two queries that list the keys may arrive.
-      EXPECT_LE(n(member).stats().queries, 2U) << round;
+      // Of the eight queries, the install and the use of key 1 are reversed.
+      EXPECT_LE(n(member).stats().queries, 6U) << round;
       EXPECT_EQ(n(member).node().keys(), n(1).node().keys()) << round;
     }
   }
 }
 
-// Serf gives a change no age, and forwards that of another member unchanged.
-TEST_F(SerfKeys, LamportTimesRejectChangesFromSerfOnlyJustAfterTheJoin) {
-  for (const bool has_stale_age : {false, true}) {
-    LoneMachine lone;
-    const auto applies = [&](LamportTime ltime) {
-      const Endpoint sender = LoneMachine::at(2);
-      std::string message = encode(Query{.ltime = ltime,
-                                         .address = sender.address(),
-                                         .port = sender.port,
-                                         .timeout_ns = 3'000'000'000,
-                                         .name = "_serf_install-key",
-                                         .payload = as_bytes(encode(KeyRequest{key(1)}))});
-      if (has_stale_age) append_age(message, lone.now, {lone.now}, sender);
-      lone.receive_bytes(as_bytes(message));
-      return !lone.machine.keys().take_orders().empty();
-    };
-    lone.pass(1min);
-    EXPECT_TRUE(applies(27)) << "a restarted member may have no seed";
-    ASSERT_TRUE(lone.machine.begin_join(false, [] { return true; }));
-    EXPECT_FALSE(applies(28));
-    lone.merge(as_bytes(encode(State{.query_time = 30})));
-    EXPECT_FALSE(applies(29));
-    EXPECT_TRUE(applies(30));
-    lone.pass(3s);
-    EXPECT_TRUE(applies(2)) << "a cluster that merges later has its own clock";
-  }
+// Serf and older releases also gossip the changes that later ones have reversed.
+TEST_F(SerfKeys, ChangesHaveTheSameResultInEveryOrder) {
+  const std::vector<std::pair<const char*, int>> changes{
+      {"_serf_install-key", 1}, {"_serf_use-key", 1}, {"_serf_remove-key", 0},
+      {"_serf_install-key", 2}, {"_serf_use-key", 2}, {"_serf_remove-key", 1}};
+  std::array<std::size_t, 6> order{0, 1, 2, 3, 4, 5};
+  do {
+    for (const int first_key : {0, 2}) {
+      nodes.clear();
+      config = ConfigBuilder{}.with_key(key(first_key)).with_key(key(9));
+      start(1);
+      auto sender = *Gossipod::start(
+          *ConfigBuilder{}.with_name("sender").with_addr(address(2)).with_key(key(9)).build(),
+          parts);
+      const Endpoint from = sender.local_endpoint();
+      for (const std::size_t index : order) {
+        const std::string request = encode(KeyRequest{key(changes[index].second)});
+        const Query query{.ltime = 10 + index,
+                          .address = from.address(),
+                          .port = from.port,
+                          .timeout_ns = 3'000'000'000,
+                          .name = changes[index].first,
+                          .payload = as_bytes(request)};
+        ASSERT_TRUE(sender.send_to(n(1).node().local_endpoint(), encode(query)));
+        pass(10ms);
+      }
+      ASSERT_EQ(n(1).node().keys(), (std::vector{key(2), key(9)}))
+          << first_key << testing::PrintToString(order);
+    }
+  } while (std::next_permutation(order.begin(), order.end()));
+}
+
+TEST_F(SerfKeys, AMemberThatRestartsDuringAChangeGetsIt) {
+  start_cluster(2);
+  pass(10s);
+  loop->cut_both_ways(n(2).node().local_endpoint(), n(1).node().local_endpoint());
+  SerfAsync::keys(n(1), KeyAction::install, key(1), {},
+                  [this](const Result<KeyReport>& done) { report = *done; });
+  pass(100ms);
+  start(2);
+  loop->heal_all();
+  join(2);
+  pass(10s);
+  EXPECT_EQ(report.responses, 2U);
+  EXPECT_EQ(n(2).node().keys().size(), 2U);
+}
+
+TEST_F(SerfKeys, AMemberThatTheSourceDidNotKnowGetsTheChanges) {
+  start_cluster(2);
+  start(3);
+  ASSERT_EQ(run(KeyAction::install, 1), "");
+  ASSERT_EQ(run(KeyAction::install, 2), "");
+  pass(10ms);
+  join(3, 2);
+  pass(10s);
+  EXPECT_EQ(n(3).node().keys().size(), 3U);
 }
 
 TEST_F(SerfKeys, ARefusedChangeDoesNotTakeEffectOnAJoiner) {
@@ -145,11 +178,10 @@ TEST_F(SerfKeys, ARefusedChangeDoesNotTakeEffectOnAJoiner) {
 
 TEST_F(SerfKeys, AChangeThatIsStillRunningReachesAJoiner) {
   start_cluster(2);
-  loop->cut_datagrams(n(2).node().local_endpoint(), n(1).node().local_endpoint());
+  loop->stall(n(2).node().local_endpoint(), 500ms);
   SerfAsync::keys(n(1), KeyAction::install, key(1), {},
                   [this](const Result<KeyReport>& done) { report = *done; });
   pass(100ms);
-  loop->heal_all();
   start(3);
   join(3);
   pass(10s);
@@ -158,24 +190,7 @@ TEST_F(SerfKeys, AChangeThatIsStillRunningReachesAJoiner) {
   EXPECT_EQ(n(3).node().keys().size(), 2U);
 }
 
-TEST_F(SerfKeys, UseIsNotRepeatedAfterAChangeDuringItsCheck) {
-  config.with_key(key(1)).with_key(key(2));
-  start_cluster(2);
-  loop->cut_datagrams(n(2).node().local_endpoint(), n(1).node().local_endpoint());
-  SerfAsync::keys(n(1), KeyAction::use, key(1), {},
-                  [this](const Result<KeyReport>& done) { report = *done; });
-  pass(100ms);
-  loop->heal_all();
-  start(3);
-  join(3);
-  pass(1s);
-  ASSERT_FALSE(n(2).keys(KeyAction::use, key(2))->error);
-  pass(10s);
-  EXPECT_TRUE(report.error);
-  for (const int member : {1, 2, 3}) EXPECT_EQ(n(member).node().keys().front(), key(2));
-}
-
-TEST_F(SerfKeys, AChangeIsNotRepeatedAfterALaterOne) {
+TEST_F(SerfKeys, AChangeThatIsStillRunningDoesNotUndoALaterOne) {
   start_cluster(2);
   loop->cut_datagrams(n(2).node().local_endpoint(), n(1).node().local_endpoint());
   SerfAsync::keys(n(1), KeyAction::install, key(1), {},
@@ -187,7 +202,7 @@ TEST_F(SerfKeys, AChangeIsNotRepeatedAfterALaterOne) {
   pass(1s);
   ASSERT_FALSE(n(2).keys(KeyAction::remove, key(1))->error);
   pass(10s);
-  EXPECT_EQ(report.silent, (Texts{"n2", "n3"}));
+  EXPECT_EQ(report.silent, Texts{"n2"});
   for (const int member : {1, 2, 3}) EXPECT_EQ(n(member).node().keys().size(), 1U);
 }
 

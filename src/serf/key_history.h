@@ -1,0 +1,47 @@
+// KeyHistory: the key changes that may still be gossiped, with their results on this member. Gossip
+// outlasts a command and has no order, so an old change could otherwise undo a later one.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <vector>
+
+#include "base/secret.h"
+#include "serf/context.h"
+
+namespace gossipod::serf {
+
+struct KeyOrder {
+  KeyAction action = KeyAction::list;  // never force_use
+  std::shared_ptr<const Secret> key;
+  QueryId query = 0;
+  LamportTime ltime = 0;
+};
+
+class KeyHistory {
+ public:
+  explicit KeyHistory(Context& context) : context_{context} {}
+
+  void add(const KeyOrder& order, const Event& query);
+  // True if a change with a later Lamport time has succeeded, and this one would undo it.
+  [[nodiscard]] bool is_reversed(const KeyOrder& order, LamportTime before = UINT64_MAX) const;
+  // Ends the gossip of obsolete changes, and appends to `retries` those that were refused because
+  // they came early. Returns false if this is the result of a retry.
+  bool on_result(QueryId query, bool succeeded, std::vector<KeyOrder>& retries);
+
+ private:
+  enum class Outcome : std::uint8_t { pending, applied, refused, reversed };
+  struct Change : KeyOrder {
+    std::string source;
+    Outcome outcome = Outcome::pending;
+  };
+
+  // True if it would have succeeded, had the changes arrived in order.
+  [[nodiscard]] bool came_early(const Change& refused) const;
+  void end_gossip(const Change& change);
+
+  Context& context_;
+  std::map<QueryId, Change> changes_;
+};
+
+}  // namespace gossipod::serf
