@@ -20,13 +20,6 @@ Key key_with_room_for(std::string_view text) {
 }
 
 // The value of a digit, or -1.
-int hex_digit(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
-
 int base64_digit(char c) {
   if (c >= 'A' && c <= 'Z') return c - 'A';
   if (c >= 'a' && c <= 'z') return c - 'a' + 26;
@@ -34,18 +27,6 @@ int base64_digit(char c) {
   if (c == '+') return 62;
   if (c == '/') return 63;
   return -1;
-}
-
-std::optional<Key> from_hex(std::string_view text) {
-  if (text.size() % 2 != 0) return std::nullopt;
-  Key key = key_with_room_for(text);
-  for (std::size_t i = 0; i < text.size(); i += 2) {
-    const int high = hex_digit(text[i]);
-    const int low = hex_digit(text[i + 1]);
-    if (high < 0 || low < 0) return std::nullopt;
-    key.push_back(static_cast<std::uint8_t>(high << 4 | low));
-  }
-  return key;
 }
 
 // An encoder leaves the unused bits of the last digit zero, but a person who makes up a key may
@@ -100,7 +81,7 @@ std::optional<Key> from_base64(std::string_view text) {
 Result<Key> key_from_text(std::string_view given, KeySyntax syntax) {
   const std::string_view text = trimmed(given);
   // 32 hex digits could be the base64 of 24 bytes, too, but nobody draws such bytes by chance.
-  std::optional<Key> key = syntax == KeySyntax::base64 ? std::nullopt : from_hex(text);
+  std::optional<Key> key = syntax == KeySyntax::base64 ? std::nullopt : from_hex<Key>(text);
   const bool hex = key.has_value();
   if (syntax == KeySyntax::base64) {
     std::string joined;  // Go's decoder skips line breaks

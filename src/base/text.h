@@ -40,6 +40,19 @@ template <class T = std::uint64_t, class... Base>
   return error == std::errc{} && stop == end ? std::optional{number} : std::nullopt;
 }
 
+template <class Container = std::string>
+[[nodiscard]] std::optional<Container> from_hex(std::string_view text) {
+  Container bytes;
+  bytes.reserve(text.size() / 2);  // growing would leave parts of a key in freed memory
+  for (; text.size() >= 2; text.remove_prefix(2)) {
+    const auto byte = parse_number(text.substr(0, 2), 16);
+    if (!byte) return std::nullopt;
+    bytes.push_back(static_cast<typename Container::value_type>(*byte));
+  }
+  if (!text.empty()) return std::nullopt;
+  return bytes;
+}
+
 // Of ASCII only.
 [[nodiscard]] std::string lower_case(std::string_view text);
 

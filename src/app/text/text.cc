@@ -83,17 +83,6 @@ std::string to_hex(std::string_view bytes) {
   return fmt::format("{:02x}", fmt::join(as_bytes(bytes), ""));
 }
 
-std::optional<std::string> from_hex(std::string_view text) {
-  std::string bytes;
-  for (; text.size() >= 2; text.remove_prefix(2)) {
-    const auto byte = parse_number(text.substr(0, 2), 16);
-    if (!byte) return std::nullopt;
-    bytes += static_cast<char>(*byte);
-  }
-  if (!text.empty()) return std::nullopt;
-  return bytes;
-}
-
 std::string digest(std::string_view bytes) {
   std::uint64_t hash = 0xcbf29ce484222325U;
   for (const std::uint8_t byte : as_bytes(bytes)) hash = (hash ^ byte) * 0x100000001b3U;

@@ -24,7 +24,6 @@ namespace gossipod::app {
 [[nodiscard]] std::string plain_text(std::string_view bytes);
 
 [[nodiscard]] std::string to_hex(std::string_view bytes);
-[[nodiscard]] std::optional<std::string> from_hex(std::string_view text);
 
 inline constexpr std::size_t shown_message_bytes = 4096;  // longer messages show only their size
 // 64 bit FNV-1a in hex: identifies a message that is too long to show.

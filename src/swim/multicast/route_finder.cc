@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "swim/common/digest.h"
+#include "base/hash.h"
 
 namespace gossipod::swim {
 namespace {

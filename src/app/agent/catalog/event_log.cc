@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "app/agent/catalog/limits.h"
-#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent {

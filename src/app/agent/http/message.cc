@@ -7,7 +7,6 @@
 #include <ctime>
 
 #include "app/agent/http/request_parser.h"
-#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent::http {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent::http {
