@@ -7,10 +7,6 @@
 #include "capi/calls.h"
 
 using gossipod::Async;
-using gossipod::Duration;
-using gossipod::capi::checked;
-using gossipod::capi::plain;
-namespace capi = gossipod::capi;
 
 void gossipod_begin_join(gossipod_node* node, const char* const* seeds, size_t count,
                          uint64_t tag) {

@@ -89,3 +89,12 @@ void begin(gossipod_node* node, std::uint64_t tag, Function function,
 }
 
 }  // namespace gossipod::capi
+
+// The C functions are defined in the global namespace.
+namespace capi = gossipod::capi;
+using gossipod::Duration;
+using gossipod::Errc;
+using gossipod::Error;
+using gossipod::Result;
+using gossipod::capi::checked;
+using gossipod::capi::plain;

@@ -33,9 +33,6 @@ Result<Bytes> key_of(const gossipod_key* key) {
 }  // namespace gossipod::capi
 
 using gossipod::Gossipod;
-using gossipod::capi::checked;
-using gossipod::capi::plain;
-namespace capi = gossipod::capi;
 
 gossipod_status gossipod_key_parse(const char* text, gossipod_key* key, gossipod_error* error) {
   GOSSIPOD_ASSERT(key != nullptr);

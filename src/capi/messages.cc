@@ -4,11 +4,7 @@
 
 #include "capi/calls.h"
 
-using gossipod::Duration;
 using gossipod::Gossipod;
-using gossipod::capi::checked;
-using gossipod::capi::plain;
-namespace capi = gossipod::capi;
 
 gossipod_status gossipod_send(gossipod_node* node, const char* member, size_t size,
                               const void* data, size_t data_size, gossipod_error* error) {

@@ -11,15 +11,8 @@
 #include "capi/struct_size.h"
 #include "capi/views.h"
 
-using gossipod::Duration;
-using gossipod::Errc;
-using gossipod::Error;
 using gossipod::Gossipod;
 using gossipod::Parts;
-using gossipod::Result;
-using gossipod::capi::checked;
-using gossipod::capi::plain;
-namespace capi = gossipod::capi;
 
 namespace {
 

@@ -12,15 +12,9 @@
 #include "capi/state_views.h"
 
 using gossipod::Async;
-using gossipod::Errc;
-using gossipod::Error;
 using gossipod::Gossipod;
-using gossipod::Result;
 using gossipod::Stamp;
 using gossipod::StateBatch;
-using gossipod::capi::checked;
-using gossipod::capi::plain;
-namespace capi = gossipod::capi;
 
 namespace {
 

@@ -4,13 +4,9 @@
 #include "capi/calls.h"
 #include "capi/serf/arguments.h"
 
-using gossipod::Duration;
 using gossipod::JoinReport;
-using gossipod::Result;
 using gossipod::Serf;
 using gossipod::SerfAsync;
-using gossipod::capi::checked;
-namespace capi = gossipod::capi;
 namespace serf = gossipod::serf;
 
 gossipod_status gossipod_join_replaying(gossipod_node* node, const char* const* seeds, size_t count,

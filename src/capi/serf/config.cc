@@ -14,11 +14,6 @@
 #include "capi/serf/arguments.h"
 #include "capi/texts.h"
 
-using gossipod::Duration;
-using gossipod::Errc;
-using gossipod::Error;
-using gossipod::Result;
-namespace capi = gossipod::capi;
 namespace serf = gossipod::serf;
 
 namespace {

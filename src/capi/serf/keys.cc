@@ -13,13 +13,8 @@
 #include "capi/serf/arguments.h"
 
 using gossipod::Bytes;
-using gossipod::Errc;
-using gossipod::Error;
-using gossipod::Result;
 using gossipod::Serf;
 using gossipod::SerfAsync;
-using gossipod::capi::checked;
-namespace capi = gossipod::capi;
 namespace serf = gossipod::serf;
 
 namespace {

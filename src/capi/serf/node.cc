@@ -17,11 +17,7 @@
 #include "capi/serf/views.h"
 #include "capi/views.h"
 
-using gossipod::Duration;
-using gossipod::Result;
 using gossipod::Serf;
-using gossipod::capi::checked;
-namespace capi = gossipod::capi;
 namespace serf = gossipod::serf;
 
 struct gossipod_serf_members {

@@ -12,13 +12,8 @@
 #include "capi/serf/arguments.h"
 #include "capi/struct_size.h"
 
-using gossipod::Errc;
-using gossipod::Error;
-using gossipod::Result;
 using gossipod::Serf;
 using gossipod::SerfAsync;
-using gossipod::capi::checked;
-namespace capi = gossipod::capi;
 namespace serf = gossipod::serf;
 
 struct gossipod_query {

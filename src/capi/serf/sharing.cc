@@ -18,13 +18,9 @@
 #include "capi/texts.h"
 #include "capi/views.h"
 
-using gossipod::Errc;
-using gossipod::Error;
 using gossipod::MemberEntry;
 using gossipod::Members;
 using gossipod::Rendezvous;
-using gossipod::Result;
-namespace capi = gossipod::capi;
 namespace serf = gossipod::serf;
 
 struct gossipod_rendezvous {
