@@ -10,6 +10,7 @@
 #include <limits>
 #include <utility>
 
+#include "cluster/loop/system_errors.h"
 #include "cluster/node_config.h"
 #include "swim/common/own_identity.h"
 
@@ -72,9 +73,17 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   node.counters = &published_.counters();
   // In Serf whoever has left stays out until it joins again, also if it was a seed.
   node.retries_seeds = layer_ == nullptr || config.join_retry > Duration{0};
-  engine_.open(shared, *fitted,
-               layer_ ? Protocol{*layer_, layer_->open(*this, shared, *fitted, node, now)}
-                      : Protocol{swim::Node{*fitted, node, now}});
+  auto opened = catch_system_error([&]() -> Result<void> {
+    if (has_handler()) static_cast<void>(executor(shared));  // starts its thread
+    engine_.open(shared, *fitted,
+                 layer_ ? Protocol{*layer_, layer_->open(*this, shared, *fitted, node, now)}
+                        : Protocol{swim::Node{*fitted, node, now}});
+    return {};
+  });
+  if (!opened) {
+    engine_.release();
+    return opened;
+  }
   max_broadcast_bytes_ = engine_.machine().max_broadcast_bytes();
 
   shared.nodes().push_back(this);

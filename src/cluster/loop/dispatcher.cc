@@ -18,11 +18,10 @@ struct Dispatcher::State {
   std::thread thread;
   bool stopping = false;
 
-  void post(const std::shared_ptr<State>& self, std::function<void()> task) {
+  void post(std::function<void()> task) {
     const std::lock_guard lock{mutex};
     if (stopping) return;
     tasks.push_back(std::move(task));
-    if (!thread.joinable()) thread = own_thread([self] { self->run(); });
     changed.notify_one();
   }
 
@@ -63,9 +62,11 @@ Dispatcher::~Dispatcher() {
 }
 
 std::function<void(std::function<void()>)> Dispatcher::executor() const {
+  const std::lock_guard lock{state_->mutex};
+  if (!state_->thread.joinable()) state_->thread = own_thread([self = state_] { self->run(); });
   // Not owned: a thread that owned itself would never end.
   return [weak = std::weak_ptr<State>{state_}](std::function<void()> task) {
-    if (const auto state = weak.lock()) state->post(state, std::move(task));
+    if (const auto state = weak.lock()) state->post(std::move(task));
   };
 }
 

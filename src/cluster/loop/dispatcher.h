@@ -1,5 +1,5 @@
 // Dispatcher: a thread that runs tasks in the order given: the handlers of all nodes of a loop. It
-// begins with the first task, for many a node has no handler.
+// begins with the first executor, for many a node has no handler.
 //
 // Threads: any. It may be destroyed by one of its own tasks: that is the last one it runs.
 #pragma once

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "cluster/loop/own_thread.h"
+#include "cluster/loop/system_errors.h"
 #include "cluster/node_core.h"
 
 #if defined(GOSSIPOD_WITH_ASIO)
@@ -68,11 +69,13 @@ SharedLoop::SharedLoop(OwnLoop loop)
     : own_{std::move(loop)}, pool_{std::make_shared<swim::IdentityPool>(draw(*own_.loop))} {}
 
 Result<std::shared_ptr<SharedLoop>> SharedLoop::start(Body body) {
-  auto own = make_own_loop(body);
-  if (!own) return own.error();
-  std::shared_ptr<SharedLoop> made{new SharedLoop{*std::move(own)}, LeaveInFork{}};
-  made->thread_ = own_thread([loop = made.get()] { loop->run(); });
-  return made;
+  return catch_system_error([body]() -> Result<std::shared_ptr<SharedLoop>> {
+    auto own = make_own_loop(body);
+    if (!own) return own.error();
+    std::shared_ptr<SharedLoop> made{new SharedLoop{*std::move(own)}, LeaveInFork{}};
+    made->thread_ = own_thread([loop = made.get()] { loop->run(); });
+    return made;
+  });
 }
 
 std::shared_ptr<SharedLoop> SharedLoop::around(const std::shared_ptr<Loop>& loop) {

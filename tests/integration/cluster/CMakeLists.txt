@@ -7,7 +7,7 @@ gossipod_test(integration_cluster
 gossipod_test(integration_faults
   USES cluster
   SOURCES fork_test.cc host_faults_test.cc idle_connections_test.cc keys_test.cc network_test.cc
-          restart_test.cc signals_test.cc
+          restart_test.cc signals_test.cc start_failures_test.cc
   BODIES ${gossipod_bodies}
   LABELS integration threads)
 gossipod_test(integration_state
