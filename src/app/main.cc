@@ -13,6 +13,7 @@
 #include <optional>
 #include <sstream>
 #include <string>
+#include <system_error>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -187,7 +188,7 @@ Action parse(Words words) {
   return refuse("a subcommand is required: agent, node, run, demo or keygen; see gossipod help");
 }
 
-int run_subcommand(int argc, char** argv) {
+int run_subcommand(int argc, char** argv) try {
   Words words = take_arguments(argc, argv);
   if (!words.empty() && words.front() == "help") {
     if (words.size() == 1) {
@@ -206,6 +207,8 @@ int run_subcommand(int argc, char** argv) {
   forget_key_variable();  // the demo's guests do not use it
   if (const auto* options = std::get_if<DemoOptions>(&action)) return run_demo(*options);
   return std::get<int>(action);
+} catch (const std::system_error& error) {  // no more descriptors or threads
+  return print_error(error.what());
 }
 
 // The signals that a long-running subcommand handles; nullopt for the other subcommands.

@@ -23,7 +23,7 @@ class KeyHistory {
   explicit KeyHistory(Context& context) : context_{context} {}
 
   void add(const KeyOrder& order, const Event& query);
-  // True if a change with a later Lamport time has succeeded, and this one would undo it.
+  // True if it would undo a later, successful change whose Lamport time is below `before`.
   [[nodiscard]] bool is_reversed(const KeyOrder& order, LamportTime before = UINT64_MAX) const;
   // Ends the gossip of obsolete changes, and appends to `retries` those that were refused because
   // they came early. Returns false if this is the result of a retry.

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <memory>
-#include <system_error>
 #include <utility>
 
 #include "app/agent/agent.h"
@@ -101,18 +100,14 @@ int run_agent(std::vector<std::string> words) {
     return (flag == "-validate" || flag == "--validate") && parse_bool(word).value_or(true);
   });
   Console console;
-  try {
-    const auto exit_code = start_and_run(std::move(words), std::move(given->keys), console);
-    if (exit_code) return *exit_code;
-    for (const std::string& line : problem_lines(exit_code.error())) {
-      if (validates) {
-        print_error(line);
-      } else {
-        console.error(line);
-      }
+  const auto exit_code = start_and_run(std::move(words), std::move(given->keys), console);
+  if (exit_code) return *exit_code;
+  for (const std::string& line : problem_lines(exit_code.error())) {
+    if (validates) {
+      print_error(line);
+    } else {
+      console.error(line);
     }
-  } catch (const std::system_error& error) {  // no more descriptors or threads
-    print_error(error.what());
   }
   return 1;
 }

@@ -32,7 +32,8 @@ SeedFeed::Listener join_from_feed(Gossipod& node, const Presenter& presenter, Ou
 
 std::jthread report_readiness(Gossipod& node, std::size_t members, const Presenter& presenter,
                               Output& output) {
-  return std::jthread{[&, members] {
+  return std::jthread{[&, members](const std::stop_token& destroyed) {
+    const std::stop_callback end_wait{destroyed, [&] { node.stop(); }};
     const auto enough = [members](const Members& all) { return all.size() >= members; };
     constexpr auto timeout = std::chrono::hours{24};
     auto all = node.wait_until(enough, timeout);

@@ -23,6 +23,7 @@ namespace gossipod::app {
 
 // Waits until the cluster has that many members, then reports it in the output and to the service
 // manager (sd_notify(3), Type=notify). With 0, it only notifies the service manager, immediately.
+// Destroying the thread while it waits stops the node.
 [[nodiscard]] std::jthread report_readiness(Gossipod& node, std::size_t members,
                                             const Presenter& presenter, Output& output);
 

@@ -94,11 +94,11 @@ void Poller::arm_timer() {
   timerfd_settime(timer_.get(), 0, &setting, nullptr);
 }
 
-PollerThread::PollerThread(Poller& poller)
-    : stop_{or_throw(eventfd(0, EFD_CLOEXEC))}, thread_{[this, &poller] {
-        std::array<pollfd, 2> polled{{{poller.descriptor(), POLLIN, 0}, {stop_.get(), POLLIN, 0}}};
-        while (poll(polled.data(), polled.size(), -1) < 0 || polled[1].revents == 0)
-          poller.run_ready();
+PollerThread::PollerThread(int descriptor, std::function<void()> on_readable)
+    : stop_{or_throw(eventfd(0, EFD_CLOEXEC))},
+      thread_{[this, descriptor, call = std::move(on_readable)] {
+        std::array<pollfd, 2> polled{{{descriptor, POLLIN, 0}, {stop_.get(), POLLIN, 0}}};
+        while (poll(polled.data(), polled.size(), -1) < 0 || polled[1].revents == 0) call();
       }} {}
 
 PollerThread::~PollerThread() {

@@ -73,10 +73,12 @@ class Poller {
   std::set<std::pair<Time, std::uint64_t>> deadlines_;
 };
 
-// Runs a Poller on a new thread. The destructor waits for a running callback.
+// Calls `on_readable`, or runs a Poller, on a new thread. The destructor waits for the call.
 class PollerThread {
  public:
-  explicit PollerThread(Poller& poller);
+  PollerThread(int descriptor, std::function<void()> on_readable);
+  explicit PollerThread(Poller& poller)
+      : PollerThread{poller.descriptor(), [&poller] { poller.run_ready(); }} {}
   ~PollerThread();
 
  private:

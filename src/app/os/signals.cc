@@ -1,9 +1,5 @@
 #include "app/os/signals.h"
 
-#include <poll.h>
-#include <sys/eventfd.h>
-
-#include <array>
 #include <csignal>
 #include <utility>
 
@@ -81,19 +77,9 @@ std::optional<signalfd_siginfo> Signals::next() const {
 }
 
 SignalThread::SignalThread(std::function<void(const signalfd_siginfo&)> handler, Signals::Set set)
-    : signals_{set}, stop_{eventfd(0, EFD_CLOEXEC)} {
-  thread_ = std::thread{[this, handler = std::move(handler)] {
-    std::array<pollfd, 2> polled{{{signals_.descriptor(), POLLIN, 0}, {stop_.get(), POLLIN, 0}}};
-    while (poll(polled.data(), polled.size(), -1) < 0 || polled[1].revents == 0) {
-      if (const auto info = signals_.next()) handler(*info);
-    }
-  }};
-}
-
-SignalThread::~SignalThread() {
-  eventfd_write(stop_.get(), 1);
-  thread_.join();
-}
+    : signals_{set}, thread_{signals_.descriptor(), [this, handler = std::move(handler)] {
+                               if (const auto info = signals_.next()) handler(*info);
+                             }} {}
 
 StopRequests::Kind StopRequests::on_signal() {
   const auto now = std::chrono::steady_clock::now();

@@ -7,8 +7,8 @@
 #include <csignal>
 #include <functional>
 #include <optional>
-#include <thread>
 
+#include "app/os/poller.h"
 #include "runtime/sockets/fd.h"
 
 namespace gossipod::app {
@@ -47,12 +47,10 @@ class SignalThread {
  public:
   explicit SignalThread(std::function<void(const signalfd_siginfo&)> handler,
                         Signals::Set set = Signals::Set::stop);
-  ~SignalThread();
 
  private:
   Signals signals_;
-  runtime::Fd stop_;  // an eventfd
-  std::thread thread_;
+  PollerThread thread_;
 };
 
 // The first stop signal requests a graceful shutdown, and a later one an immediate exit. Signals

@@ -10,7 +10,6 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <system_error>
 
 #include "app/checks/health_watch.h"
 #include "app/node/json_lines.h"
@@ -140,13 +139,9 @@ Process::Exit supervise(RunOptions& options) {
 }  // namespace
 
 int run_service(RunOptions& options) {
-  try {
-    const Process::Exit exit = supervise(options);
-    UnitRelay::repeat_death(exit);
-    return exit.code();
-  } catch (const std::system_error& error) {  // no more descriptors or threads
-    return print_error(error.what());
-  }
+  const Process::Exit exit = supervise(options);
+  UnitRelay::repeat_death(exit);
+  return exit.code();
 }
 
 }  // namespace gossipod::app

@@ -20,6 +20,19 @@ class Host(CommandStory):
             files = next(line for line in limits if line.startswith("Max open files"))
         self.assertEqual(files.split()[3:5], [str(hard)] * 2)
 
+    def test_too_few_descriptors_cause_neither_a_crash_nor_a_hang(self):
+        for subcommand, *rest in (["node"], ["run", "--", "true"],
+                                  ["run", "--wait-for=2", "--check=true", "--", "true"]):
+            for limit in range(4, 21):
+                done = subprocess.run(
+                    ["prlimit", f"--nofile={limit}", self.command, subcommand,
+                     "--bind", "127.0.0.1:0", *rest],
+                    input="quit\n", capture_output=True, text=True, timeout=PATIENCE, check=False)
+                self.assertIn(done.returncode, (0, 1, 126), (subcommand, limit, done.stderr))
+                if done.returncode != 0:
+                    self.assertIn("Too many open files", done.stderr)
+            self.assertEqual(done.returncode, 0)
+
     def test_an_idle_node_exits_when_stdout_is_closed(self):
         child = subprocess.Popen(
             [self.command, "node", "--json", "--name", "a", "--bind", "127.0.0.1:0"],
