@@ -3,6 +3,7 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
+#include <tuple>
 
 #include "serf/codec.h"
 
@@ -14,7 +15,7 @@ bool have_same_key(const KeyOrder& a, const KeyOrder& b) {
 }
 
 bool reverses(const KeyOrder& later, const KeyOrder& earlier) {
-  if (later.ltime <= earlier.ltime) return false;
+  if (std::tie(later.ltime, later.source) <= std::tie(earlier.ltime, earlier.source)) return false;
   if (later.action == earlier.action)
     return later.action == KeyAction::use && !have_same_key(later, earlier);
   const bool removes = later.action == KeyAction::remove || earlier.action == KeyAction::remove;
@@ -30,10 +31,10 @@ bool enables(const KeyOrder& change, const KeyOrder& refused) {
 
 }  // namespace
 
-void KeyHistory::add(const KeyOrder& order, const Event& query) {
+void KeyHistory::add(const KeyOrder& order, Duration timeout) {
   if (changes_.size() >= limits::serf_key_changes_max) changes_.erase(changes_.begin());
-  changes_[order.query] = {order, query.from};
-  context_.call_in(query.timeout, [this, id = order.query] { changes_.erase(id); });
+  changes_[order.query] = {order};
+  context_.call_in(timeout, [this, id = order.query] { changes_.erase(id); });
 }
 
 bool KeyHistory::is_reversed(const KeyOrder& order, LamportTime before) const {
@@ -52,20 +53,25 @@ bool KeyHistory::came_early(const Change& refused) const {
   });
 }
 
-bool KeyHistory::on_result(QueryId query, bool succeeded, std::vector<KeyOrder>& retries) {
+bool KeyHistory::on_result(QueryId query, const Result<void>& result,
+                           std::vector<KeyOrder>& retries) {
   const auto found = changes_.find(query);
   if (found == changes_.end()) return true;
   Change& change = found->second;
   const bool is_first = change.outcome == Outcome::pending;
-  const Outcome failure = is_reversed(change) ? Outcome::reversed : Outcome::refused;
-  change.outcome = succeeded ? Outcome::applied : failure;
-  if (change.outcome == Outcome::refused) return is_first;
-  if (change.outcome == Outcome::reversed) end_gossip(change);
+  if (!result && !is_reversed(change)) {
+    const Errc code = result.error().code;
+    const bool refused = code == Errc::key_absent || code == Errc::key_in_use;
+    change.outcome = refused ? Outcome::refused : Outcome::not_stored;
+    return is_first;
+  }
+  change.outcome = result ? Outcome::applied : Outcome::reversed;
+  if (!result) end_gossip(change);
   for (const auto& [id, other] : changes_) {
     const bool enabled = other.outcome == Outcome::refused && enables(change, other);
     if (enabled && came_early(other)) {
       retries.push_back(other);
-    } else if (succeeded && other.ltime < change.ltime && (enabled || reverses(change, other))) {
+    } else if (result && other.ltime <= change.ltime && (enabled || reverses(change, other))) {
       end_gossip(other);
     }
   }

@@ -16,23 +16,23 @@ struct KeyOrder {
   std::shared_ptr<const Secret> key;
   QueryId query = 0;
   LamportTime ltime = 0;
+  std::string source{};  // orders changes with equal Lamport times
 };
 
 class KeyHistory {
  public:
   explicit KeyHistory(Context& context) : context_{context} {}
 
-  void add(const KeyOrder& order, const Event& query);
+  void add(const KeyOrder& order, Duration timeout);
   // True if it would undo a later, successful change whose Lamport time is below `before`.
   [[nodiscard]] bool is_reversed(const KeyOrder& order, LamportTime before = UINT64_MAX) const;
   // Ends the gossip of obsolete changes, and appends to `retries` those that were refused because
   // they came early. Returns false if this is the result of a retry.
-  bool on_result(QueryId query, bool succeeded, std::vector<KeyOrder>& retries);
+  bool on_result(QueryId query, const Result<void>& result, std::vector<KeyOrder>& retries);
 
  private:
-  enum class Outcome : std::uint8_t { pending, applied, refused, reversed };
+  enum class Outcome : std::uint8_t { pending, applied, refused, reversed, not_stored };
   struct Change : KeyOrder {
-    std::string source;
     Outcome outcome = Outcome::pending;
   };
 

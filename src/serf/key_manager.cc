@@ -147,16 +147,16 @@ bool KeyManager::take(const Event& query) {
   } else if (action == KeyAction::install && !is_key_size(request->key.size())) {
     refuse("key size must be 16, 24 or 32 bytes");
   } else {
-    orders_.push_back(
-        {action, std::make_shared<const Secret>(request->key), query.query, query.ltime});
-    if (!lists) history_.add(orders_.back(), query);
+    orders_.push_back({action, std::make_shared<const Secret>(request->key), query.query,
+                       query.ltime, query.from});
+    if (!lists) history_.add(orders_.back(), query.timeout);
   }
   return true;
 }
 
 void KeyManager::answer(QueryId query, const Result<void>& outcome,
                         std::span<const std::string> keys) {
-  if (!history_.on_result(query, outcome.has_value(), orders_)) return;
+  if (!history_.on_result(query, outcome, orders_)) return;
   KeyResponse response{.result = outcome.has_value()};
   if (!outcome) response.message = outcome.error().detail;
   if (!keys.empty()) {

@@ -131,6 +131,29 @@ TEST_F(SerfKeys, ChangesHaveTheSameResultInEveryOrder) {
   } while (std::next_permutation(order.begin(), order.end()));
 }
 
+TEST_F(SerfKeys, SimultaneousChangesLeaveOnePrimaryKey) {
+  config.with_key(key(1)).with_key(key(2));
+  start_cluster(2);
+  for (const int member : {1, 2})
+    SerfAsync::keys(n(member), KeyAction::force_use, key(member), {}, [](const auto&) {});
+  pass(10s);
+  for (const int member : {1, 2}) EXPECT_EQ(n(member).node().keys().front(), key(2));
+}
+
+TEST_F(SerfKeys, AChangeThatCouldNotBeStoredIsNotRetried) {
+  const Folder folder;
+  std::filesystem::create_directory(folder / "keys");
+  options.keyring_path = folder / "keys/keyring";
+  start(1);
+  ASSERT_EQ(run(KeyAction::install, 1), "");
+  std::filesystem::rename(folder / "keys", folder / "moved");
+  ASSERT_NE(run(KeyAction::use, 1), "");
+  std::filesystem::rename(folder / "moved", folder / "keys");
+  ASSERT_EQ(run(KeyAction::install, 1), "");
+  pass(10s);
+  EXPECT_EQ(n(1).node().keys().front(), key(0));
+}
+
 TEST_F(SerfKeys, AMemberThatRestartsDuringAChangeGetsIt) {
   start_cluster(2);
   pass(10s);
