@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <memory>
 #include <optional>
+#include <system_error>
 #include <thread>
 #include <utility>
 
@@ -116,11 +117,16 @@ int run_node(NodeOptions& options, Output& output, Parts brought) {
       const auto request = requests.on_signal();
       if (request == StopRequests::Kind::force) _exit(128 + static_cast<int>(signal.ssi_signo));
       if (request != StopRequests::Kind::first) return;
-      leaving = std::thread{[&] {
+      const auto leave = [&] {
         console.leave();
         node.stop();  // also cancels a command that blocks the main thread
         end.ring();
-      }};
+      };
+      try {
+        leaving = std::thread{leave};
+      } catch (const std::system_error&) {
+        leave();
+      }
     }};
     console.print_ready();
     readiness = report_readiness(node, options.wait_for, *presenter, output);

@@ -33,6 +33,18 @@ class Host(CommandStory):
                     self.assertIn("Too many open files", done.stderr)
             self.assertEqual(done.returncode, 0)
 
+    def test_a_node_leaves_when_it_cannot_start_another_thread(self):
+        # RLIMIT_NPROC does not apply to root, so leave no address space for another stack.
+        stack = 1 << 28
+        node = self.node("a", through=["prlimit", f"--stack={stack}"])
+        node.ask("members", "members")
+        with open(f"/proc/{node.pid()}/statm", encoding="ascii") as sizes:
+            used = int(sizes.read().split()[0]) * resource.getpagesize()
+        resource.prlimit(node.pid(), resource.RLIMIT_AS, (used + stack // 2,) * 2)
+        node.signal(signal.SIGTERM)
+        self.assertEqual(node.exit_code(), 0)
+        node.wait_kind("left")
+
     def test_an_idle_node_exits_when_stdout_is_closed(self):
         child = subprocess.Popen(
             [self.command, "node", "--json", "--name", "a", "--bind", "127.0.0.1:0"],
