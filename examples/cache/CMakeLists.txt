@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG 3efb9d396c099eed18e562bd4266fa7c12eb0492)
+    GIT_TAG a16da1314d7fc7d6a88eb3627efcc0adf4ea92c2)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.15 REQUIRED)
