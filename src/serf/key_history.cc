@@ -48,8 +48,8 @@ bool KeyHistory::came_early(const Change& refused) const {
   return std::ranges::any_of(changes_, [&](const auto& one) {
     const Change& earlier = one.second;
     return (earlier.outcome == Outcome::applied || earlier.outcome == Outcome::reversed) &&
-           earlier.ltime < refused.ltime && enables(earlier, refused) &&
-           !is_reversed(earlier, refused.ltime);
+           earlier.source == refused.source && earlier.ltime < refused.ltime &&
+           enables(earlier, refused) && !is_reversed(earlier, refused.ltime);
   });
 }
 

@@ -36,7 +36,7 @@ class KeyHistory {
     Outcome outcome = Outcome::pending;
   };
 
-  // True if it would have succeeded, had the changes arrived in order.
+  // True if it would have succeeded, had the changes of its source arrived in order.
   [[nodiscard]] bool came_early(const Change& refused) const;
   void end_gossip(const Change& change);
 

@@ -268,7 +268,7 @@ void SerfCore::begin_key_order() {
   const bool local = order.stored != nullptr;
   if (!local && order.action == serf::KeyAction::list) return end_key_order({});
   if (!local && machine_->keys().history().is_reversed(order))
-    return end_key_order(Error{Errc::remote, {}, "a later key change has reversed this one"});
+    return end_key_order(Error{Errc::remote, {}, "conflicts with a concurrent key change"});
   KeyList keys = engine_->session().keys().list();
   const auto changed = local ? Result<bool>{true} : preview_order(keys, order);
   if (changed && *changed) {

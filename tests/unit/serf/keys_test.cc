@@ -140,6 +140,18 @@ TEST_F(SerfKeys, SimultaneousChangesLeaveOnePrimaryKey) {
   for (const int member : {1, 2}) EXPECT_EQ(n(member).node().keys().front(), key(2));
 }
 
+TEST_F(SerfKeys, AMemberWhoseClockLagsDoesNotReviveARefusedChange) {
+  config.with_key(key(1));
+  start(1);
+  start(2);
+  ASSERT_EQ(run(KeyAction::list), "");
+  ASSERT_NE(run(KeyAction::remove, 0), "");
+  ASSERT_FALSE(n(2).keys(KeyAction::force_use, key(1))->error);
+  join(2);
+  pass(10s);
+  EXPECT_EQ(n(1).node().keys(), (std::vector{key(1), key(0)}));
+}
+
 TEST_F(SerfKeys, AChangeThatCouldNotBeStoredIsNotRetried) {
   const Folder folder;
   std::filesystem::create_directory(folder / "keys");
