@@ -11,6 +11,7 @@ import re
 import shutil
 import subprocess
 import sys
+from collections import defaultdict
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
@@ -60,10 +61,14 @@ def build(folder, commit=None):
 
 
 def is_false_positive(entry, public_headers):
-    """Whether an entry of abidiff's report is one of two kinds that libabigail 2.2 gets wrong."""
+    """Whether an entry of abidiff's report is of a kind that libabigail 2.2 gets wrong."""
     # It does not apply the suppression of private types to enumerations.
     if enum := re.match(r"'enum .* at ([^:]+):\d+:\d+' changed:\n", entry):
         return enum[1] not in public_headers
+    # It confuses the instances of these containers. They are private unless a header uses them.
+    for file, users in (("stl_deque", "deque|queue|stack"), ("unordered_map", r"unordered_\w*map")):
+        if re.match(rf"'\w+ std::.* at {file}\.h:\d+:\d+' changed:\n", entry):
+            return not any(re.search(f"std::({users})<", text) for text in public_headers.values())
     # It lists a union without any change. A real change to a member's type has its own entry.
     return bool(re.fullmatch(r"'union .*' changed:\n  type size hasn't changed\n"
                              r"  there are data member changes:\s*", entry))
@@ -80,7 +85,9 @@ def incompatibilities(old, new, include=ROOT / "include"):
     # Every unindented line after the summary starts an entry.
     summary, _, changes = done.stdout.partition("\n\n")
     entries = re.split(r"^(?=\S)", changes, flags=re.M)[1:]
-    public_headers = {header.name for header in include.rglob("*.h")}
+    public_headers = defaultdict(str)
+    for header in include.rglob("*.h"):
+        public_headers[header.name] += header.read_text()
     breaks = [entry for entry in entries if not is_false_positive(entry, public_headers)]
     if entries and not breaks and not done.returncode & ABIDIFF_ERROR:
         return ""

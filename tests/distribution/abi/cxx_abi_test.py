@@ -81,6 +81,13 @@ class CxxAbi(unittest.TestCase):
                 report = cxx_abi.incompatibilities(old, new, self.folder / "include")
                 self.assertEqual(change in BREAKS, bool(report), report)
 
+    def test_a_container_counts_once_a_public_header_uses_it(self):
+        for name, place in (("deque<int>", "_Deque_iterator<int> at stl_deque.h"),
+                            ("unordered_map<int, int>", "unordered_map<int> at unordered_map.h")):
+            entry = f"'struct std::{place}:113:1' changed:\n  type size hasn't changed\n"
+            self.assertTrue(cxx_abi.is_false_positive(entry, {"node.h": "std::vector<int> a;"}))
+            self.assertFalse(cxx_abi.is_false_positive(entry, {"node.h": f"std::{name} a;"}))
+
     def test_releases_are_the_commits_with_the_same_soname(self):
         def git(*words):
             return cxx_abi.run("git", "-c", "user.name=a", "-c", "user.email=a@example.org", *words,
