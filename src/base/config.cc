@@ -127,10 +127,6 @@ class ConfigCheck {
 #define ALIAS(...)
 #define CUSTOM(...)
 #include "base/option_list.inc"
-#undef OPTION
-#undef DERIVED
-#undef ALIAS
-#undef CUSTOM
   }
 
   void check_identity() {
@@ -354,10 +350,6 @@ Result<Config> ConfigBuilder::build() const { return ConfigCheck{*this}.run(); }
 #define DERIVED OPTION
 #define CUSTOM(...)
 #include "base/option_list.inc"
-#undef OPTION
-#undef DERIVED
-#undef ALIAS
-#undef CUSTOM
 
 ConfigBuilder& ConfigBuilder::with_delegate_versions(std::uint8_t least, std::uint8_t most,
                                                      std::uint8_t current) {

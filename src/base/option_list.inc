@@ -190,3 +190,8 @@ ALIAS(watch_connections, bonds)
 ALIAS(final_probes, last_calls)
 ALIAS(confirmation_probes, private_checks)
 ALIAS(isolation_detection, self_doubt)
+
+#undef OPTION
+#undef DERIVED
+#undef CUSTOM
+#undef ALIAS

@@ -117,10 +117,6 @@ constexpr Option row(const char* name, const char* heading, Range range, const c
 constexpr std::array option_rows{
 #include "base/option_list.inc"
 };
-#undef OPTION
-#undef CUSTOM
-#undef DERIVED
-#undef ALIAS
 
 #define OPTION(...)
 #define CUSTOM(...)
@@ -129,10 +125,6 @@ constexpr std::array option_rows{
 constexpr std::array alias_rows{
 #include "base/option_list.inc"
 };
-#undef OPTION
-#undef CUSTOM
-#undef DERIVED
-#undef ALIAS
 
 std::string expected_value(const Option& option) {
   if (option.kind == Kind::flag) return "true or false (on or off)";
