@@ -73,8 +73,9 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   node.counters = &published_.counters();
   // In Serf whoever has left stays out until it joins again, also if it was a seed.
   node.retries_seeds = layer_ == nullptr || config.join_retry > Duration{0};
+  Executor handler_executor;
   auto opened = catch_system_error([&]() -> Result<void> {
-    if (has_handler()) static_cast<void>(executor(shared));  // starts its thread
+    if (has_handler()) handler_executor = executor(shared);
     engine_.open(shared, *fitted,
                  layer_ ? Protocol{*layer_, layer_->open(*this, shared, *fitted, node, now)}
                         : Protocol{swim::Node{*fitted, node, now}});
@@ -89,7 +90,12 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   shared.nodes().push_back(this);
   timers_.open(loop);
   publisher_.open(config);
-  make_runner(shared);
+  if (has_handler()) {
+    runner_ =
+        std::make_shared<HandlerRunner>(parts_.handler, publisher_.events(),
+                                        std::move(handler_executor), on_handler_failure(shared));
+    runner_->hold();
+  }
   published_.set_self(engine_.machine().self(), loop.body());
   published_.set_running(true);
   tell_started(now, config);
@@ -103,13 +109,6 @@ swim::Delegate* NodeCore::delegate() {
   if (parts_.user_broadcasts == nullptr) return parts_.delegate.get();
   bridge_.emplace(*parts_.user_broadcasts, parts_.delegate.get());
   return &*bridge_;
-}
-
-void NodeCore::make_runner(SharedLoop& shared) {
-  if (!has_handler()) return;
-  runner_ = std::make_shared<HandlerRunner>(parts_.handler, publisher_.events(), executor(shared),
-                                            on_handler_failure(shared));
-  runner_->hold();
 }
 
 void NodeCore::release_handlers(const PendingPointer<void>& pending) {

@@ -64,7 +64,6 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   [[nodiscard]] std::size_t max_broadcast_bytes() const { return max_broadcast_bytes_; }
 
  private:
-  void make_runner(SharedLoop& loop);
   [[nodiscard]] swim::Delegate* delegate();
   void after_iteration(TimePoint now);
   void tell_started(TimePoint now, const Config& config);

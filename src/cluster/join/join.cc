@@ -1,7 +1,6 @@
 #include "cluster/join/join.h"
 
 #include <algorithm>
-#include <memory>
 #include <string_view>
 #include <utility>
 

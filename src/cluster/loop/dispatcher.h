@@ -1,5 +1,5 @@
 // Dispatcher: a thread that runs tasks in the order given: the handlers of all nodes of a loop. It
-// begins with the first executor, for many a node has no handler.
+// starts at the first call of executor(), because many nodes have no handler.
 //
 // Threads: any. It may be destroyed by one of its own tasks: that is the last one it runs.
 #pragma once

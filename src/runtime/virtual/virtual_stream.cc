@@ -4,7 +4,6 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
-#include <string>
 #include <utility>
 
 #include "runtime/virtual/virtual_link.h"

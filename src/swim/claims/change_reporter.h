@@ -1,7 +1,6 @@
 // ChangeReporter: passes changes of the member table to the application, the log and RecentChanges.
 #pragma once
 
-#include <utility>
 #include "swim/members/node_view.h"
 #include "swim/members/recent_changes.h"
 

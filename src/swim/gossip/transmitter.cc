@@ -2,8 +2,6 @@
 
 #include <gossipod/limits.h>
 
-#include <algorithm>
-
 #include "swim/common/state_digest.h"
 #include "swim/common/trace.h"
 
