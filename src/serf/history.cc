@@ -39,7 +39,8 @@ History::Verdict History::add(LamportTime clock, LamportTime ltime, std::string_
     return {.deliver = multicast, .too_old = wanted && !is_spare};
   }
 
-  const auto [at, first] = slots_[ltime].try_emplace(Item{name, payload});
+  auto& slot = slots_[ltime];
+  const auto [at, first] = slot.try_emplace(Item{name, payload});
   Seen& seen = at->second;
   // Each push-pull can make an event look older, which must not accumulate.
   if (const auto sending = copy.sending(); sending && (path != Path::push_pull || !seen.sent_at)) {
@@ -47,7 +48,8 @@ History::Verdict History::add(LamportTime clock, LamportTime ltime, std::string_
   }
   // Members without multicast depend on every member forwarding the gossiped copy.
   const Verdict verdict{.deliver = wanted && (multicast || !seen.delivered),
-                        .forward = path == Path::gossip && !seen.forwarded};
+                        .forward = path == Path::gossip && !seen.forwarded,
+                        .shares_ltime = slot.size() > 1};
   seen.delivered = seen.delivered || wanted;
   seen.forwarded = seen.forwarded || verdict.forward || (first && !multicast);
   if (first) {

@@ -32,6 +32,7 @@ class History {
     bool deliver = false;
     bool forward = false;
     bool too_old = false;
+    bool shares_ltime = false;  // with another message
   };
 
   // `clock` must already have witnessed `ltime`. A copy that is not `wanted` is only remembered.

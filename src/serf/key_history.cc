@@ -3,7 +3,6 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
-#include <tuple>
 
 #include "serf/codec.h"
 
@@ -14,12 +13,9 @@ bool have_same_key(const KeyOrder& a, const KeyOrder& b) {
   return std::ranges::equal(a.key->bytes(), b.key->bytes());
 }
 
-bool reverses(const KeyOrder& later, const KeyOrder& earlier) {
-  if (std::tie(later.ltime, later.source) <= std::tie(earlier.ltime, earlier.source)) return false;
-  if (later.action == earlier.action)
-    return later.action == KeyAction::use && !have_same_key(later, earlier);
-  const bool removes = later.action == KeyAction::remove || earlier.action == KeyAction::remove;
-  return removes && have_same_key(later, earlier);
+bool contradicts(const KeyOrder& a, const KeyOrder& b) {
+  if (a.action == b.action) return a.action == KeyAction::use && !have_same_key(a, b);
+  return (a.action == KeyAction::remove || b.action == KeyAction::remove) && have_same_key(a, b);
 }
 
 // A key must be installed before it is used, and another must be used before it is removed.
@@ -31,17 +27,27 @@ bool enables(const KeyOrder& change, const KeyOrder& refused) {
 
 }  // namespace
 
-void KeyHistory::add(const KeyOrder& order, Duration timeout) {
+void KeyHistory::add(const KeyOrder& order, const IncomingQuery& query) {
   if (changes_.size() >= limits::serf_key_changes_max) changes_.erase(changes_.begin());
-  changes_[order.query] = {order};
-  context_.call_in(timeout, [this, id = order.query] { changes_.erase(id); });
+  changes_[order.query] = {order, query};
+  if (query.is_local) own_change_ = order.query;
+  context_.call_in(query.deadline - context_.now, [this, id = order.query] { changes_.erase(id); });
 }
 
-bool KeyHistory::is_reversed(const KeyOrder& order, LamportTime before) const {
-  return std::ranges::any_of(changes_, [&](const auto& one) {
-    const Change& later = one.second;
-    return later.outcome == Outcome::applied && later.ltime < before && reverses(later, order);
-  });
+bool KeyHistory::outranks(const Change& applied, const Change& other) const {
+  if (applied.is_local && applied.precedes_join && other.precedes_join) return !other.is_local;
+  if (applied.ltime != other.ltime) return other.may_be_late && applied.ltime > other.ltime;
+  return applied.action == other.action && applied.source > other.source &&
+         other.deadline - applied.deadline < context_.config.gossip_interval;
+}
+
+bool KeyHistory::is_reversed(QueryId query, LamportTime before) const {
+  const auto found = changes_.find(query);
+  return found != changes_.end() && std::ranges::any_of(changes_, [&](const auto& one) {
+           const Change& later = one.second;
+           return later.outcome == Outcome::applied && later.ltime < before &&
+                  contradicts(later, found->second) && outranks(later, found->second);
+         });
 }
 
 bool KeyHistory::came_early(const Change& refused) const {
@@ -49,7 +55,7 @@ bool KeyHistory::came_early(const Change& refused) const {
     const Change& earlier = one.second;
     return (earlier.outcome == Outcome::applied || earlier.outcome == Outcome::reversed) &&
            earlier.source == refused.source && earlier.ltime < refused.ltime &&
-           enables(earlier, refused) && !is_reversed(earlier, refused.ltime);
+           enables(earlier, refused) && !is_reversed(earlier.query, refused.ltime);
   });
 }
 
@@ -59,7 +65,7 @@ bool KeyHistory::on_result(QueryId query, const Result<void>& result,
   if (found == changes_.end()) return true;
   Change& change = found->second;
   const bool is_first = change.outcome == Outcome::pending;
-  if (!result && !is_reversed(change)) {
+  if (!result && !is_reversed(query)) {
     const Errc code = result.error().code;
     const bool refused = code == Errc::key_absent || code == Errc::key_in_use;
     change.outcome = refused ? Outcome::refused : Outcome::not_stored;
@@ -71,8 +77,10 @@ bool KeyHistory::on_result(QueryId query, const Result<void>& result,
     const bool enabled = other.outcome == Outcome::refused && enables(change, other);
     if (enabled && came_early(other)) {
       retries.push_back(other);
-    } else if (result && other.ltime <= change.ltime && (enabled || reverses(change, other))) {
+    } else if (result && (enabled || contradicts(change, other)) &&
+               (other.outcome == Outcome::applied || (id < query && other.ltime <= change.ltime))) {
       end_gossip(other);
+      if (id == own_change_) own_change_ = 0;
     }
   }
   return is_first;
@@ -81,7 +89,7 @@ bool KeyHistory::on_result(QueryId query, const Result<void>& result,
 void KeyHistory::end_gossip(const Change& change) {
   context_.internal_queue.remove_if([&](Bytes message) {
     const auto query = decode<Query>(message);
-    return query && query->ltime == change.ltime && query->source == change.source;
+    return query && query->ltime == change.ltime && query->id == change.id;
   });
 }
 

@@ -19,8 +19,7 @@ constexpr std::array<std::string_view, 5> key_queries{
 std::string first_names(const std::map<std::string, std::string>& messages) {
   constexpr std::size_t shown_max = 10;
   std::string names;
-  std::size_t shown = 0;
-  for (const auto& [name, message] : messages) {
+  for (std::size_t shown = 0; const auto& [name, message] : messages) {
     if (shown == shown_max) return names + " and more";
     names += (shown++ == 0 ? "" : ", ") + name;
   }
@@ -34,6 +33,7 @@ struct KeyManager::Round {
   KeyReport report;
   std::set<std::string> silent, answered;
   bool finished = false;
+  bool lists = false;
 };
 
 void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done) {
@@ -52,14 +52,14 @@ void KeyManager::begin() {
   round->silent.insert(context_.config.name);
   for (const swim::Identity* other : context_.node.live_peers())
     round->silent.emplace(other->name());
-  const KeyAction action = job.action == KeyAction::use ? KeyAction::list : job.action;
-  const KeyRequest request{action == KeyAction::list ? as_bytes("") : job.key->bytes()};
-  const auto asked = queries_.ask(key_queries[static_cast<std::size_t>(action)], encode(request),
-                                  {}, [this, round](const std::optional<Reply>& reply) {
-                                    if (round->finished) return;
-                                    if (reply && !reply->ack) count(*round, *reply);
-                                    if (!reply || round->silent.empty()) end(*round);
-                                  });
+  round->lists = job.action == KeyAction::use || job.action == KeyAction::list;
+  const auto action = static_cast<std::size_t>(round->lists ? KeyAction::list : job.action);
+  const std::string request = encode(KeyRequest{round->lists ? as_bytes("") : job.key->bytes()});
+  const auto asked = queries_.ask(key_queries[action], request, {}, [this, round](auto reply) {
+    if (round->finished) return;
+    if (reply && !reply->ack) count(*round, *reply);
+    if (!reply || round->silent.empty()) end(*round);
+  });
   if (!asked) finish(asked.error());
 }
 
@@ -109,6 +109,8 @@ void KeyManager::end(Round& round) {
   } else if (report.responses < report.nodes) {
     report.error =
         Error{Errc::timed_out, {}, std::to_string(report.responses) + of_all + "success"};
+  } else if (!round.lists && !history_.own_change_holds()) {
+    report.error = Error{Errc::remote, {}, "conflicts with a concurrent key change"};
   }
   if (Job& job = jobs_.front(); job.action == KeyAction::use) {
     if (!report.error) {
@@ -147,9 +149,8 @@ bool KeyManager::take(const Event& query) {
   } else if (action == KeyAction::install && !is_key_size(request->key.size())) {
     refuse("key size must be 16, 24 or 32 bytes");
   } else {
-    orders_.push_back({action, std::make_shared<const Secret>(request->key), query.query,
-                       query.ltime, query.from});
-    if (!lists) history_.add(orders_.back(), query.timeout);
+    orders_.push_back({action, std::make_shared<const Secret>(request->key), query.query});
+    if (!lists) history_.add(orders_.back(), queries_.incoming(query.query));
   }
   return true;
 }
@@ -159,10 +160,7 @@ void KeyManager::answer(QueryId query, const Result<void>& outcome,
   if (!history_.on_result(query, outcome, orders_)) return;
   KeyResponse response{.result = outcome.has_value()};
   if (!outcome) response.message = outcome.error().detail;
-  if (!keys.empty()) {
-    response.keys.emplace(keys.begin(), keys.end());
-    response.primary = keys.front();
-  }
+  if (!keys.empty()) response.primary = response.keys.emplace(keys.begin(), keys.end()).front();
   const auto sent = queries_.respond(query, encode(response));
   if (!sent) context_.drop("key response", sent.error().detail);
 }

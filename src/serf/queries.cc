@@ -59,6 +59,7 @@ Queries::Queries(Context& context, Broadcaster& broadcaster, const Roster& roste
 }
 
 void Queries::merge(const State& state) {
+  if (state.query_time > clock_.time()) skipped_at_ = context_.now;
   clock_.advance_to(state.query_time);
   if (state.query_time <= clock_.time()) cutoff_.on_peer_clock(state.query_time);
 }
@@ -137,6 +138,7 @@ void Queries::take(const QueryResponse& response) {
 // --- Incoming queries
 
 void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
+  if (query.ltime > clock_.time()) skipped_at_ = context_.now;
   const auto endpoint = Endpoint::from_address(query.address, query.port);
   if (!endpoint || query.source.size() > limits::name_bytes_max || has_large_filters(query) ||
       !clock_.witness(query.ltime)) {
@@ -166,29 +168,31 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   context_.record(Snapshot::Clock::query, query.ltime);
   if (deadline >= context_.now &&
       std::ranges::all_of(items(query.filters), [&](Bytes filter) { return passes(filter); })) {
-    run(query, *endpoint, deadline);
+    const bool precedes_join = cut != Cutoff::Verdict::deliver || roster_.size() == 1;
+    const bool may_be_late = !verdict.shares_ltime && skipped_at_ + (deadline - sent_at) > sent_at;
+    run(query, {query.ltime, query.id, std::string{query.source}, *endpoint, query.relay_factor,
+                deadline, copy.path == Path::local, precedes_join, may_be_late});
   }
 }
 
-void Queries::run(const Query& query, const Endpoint& source, TimePoint deadline) {
+void Queries::run(const Query& query, const IncomingQuery& incoming) {
   const auto is_expired = [&](const auto& one) { return one.second.deadline < context_.now; };
   if (incoming_.size() >= limits::serf_queries_max) std::erase_if(incoming_, is_expired);
   while (!incoming_.empty() &&
          (incoming_.size() >= limits::serf_queries_max || is_expired(*incoming_.begin()))) {
     incoming_.erase(incoming_.begin());
   }
-  Incoming& open = incoming_[++last_id_];
-  open = {query.ltime, query.id, std::string{query.source}, source, query.relay_factor, deadline};
+  incoming_[++last_id_] = incoming;
   if ((query.flags & Query::wants_ack) != 0) {
-    static_cast<void>(reply(open, QueryResponse::is_ack, {}));
+    static_cast<void>(reply(incoming, QueryResponse::is_ack, {}));
   }
   on_query_({.kind = Event::Kind::query,
              .name = std::string{query.name},
              .payload = std::string{as_text(query.payload)},
              .ltime = query.ltime,
              .query = last_id_,
-             .from = open.source,
-             .timeout = deadline - context_.now,
+             .from = incoming.source,
+             .timeout = incoming.deadline - context_.now,
              .nodes = named_nodes(query)});
 }
 
@@ -222,7 +226,8 @@ Result<void> Queries::respond(QueryId query, std::string_view payload) {
   return sent;
 }
 
-Result<void> Queries::reply(const Incoming& query, std::uint32_t flags, std::string_view payload) {
+Result<void> Queries::reply(const IncomingQuery& query, std::uint32_t flags,
+                            std::string_view payload) {
   const std::string message = encode(
       QueryResponse{query.ltime, query.id, context_.config.name, flags, payload_of(payload)});
   const Peer to{query.endpoint, query.source};
@@ -259,7 +264,7 @@ void Queries::send_relayed(const Peer& to, Bytes message) {
   context_.node.send(context_.now, 0, to, message);
 }
 
-void Queries::relay(const Incoming& query, Bytes response) {
+void Queries::relay(const IncomingQuery& query, Bytes response) {
   const std::string message =
       encode(Relay{{query.endpoint.address(), query.endpoint.port}, query.source, response});
   const auto can_relay = [&](const swim::Identity& who) {

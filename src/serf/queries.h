@@ -23,6 +23,19 @@ namespace gossipod::serf {
 inline constexpr std::string_view internal_prefix = "_serf_";
 inline constexpr std::string_view ping_query = "_serf_ping";
 
+struct IncomingQuery {
+  LamportTime ltime = 0;
+  std::uint32_t id = 0;
+  std::string source;
+  Endpoint endpoint;
+  std::uint8_t relay_factor = 0;
+  TimePoint deadline;
+  bool is_local = false;
+  bool precedes_join = false;
+  bool may_be_late = false;  // otherwise a low Lamport time means that its source's clock lags
+  bool answered = false;
+};
+
 class Queries {
  public:
   // Called for each reply, then with nullopt at the timeout. Never called from ask() or respond().
@@ -42,6 +55,7 @@ class Queries {
   void take(const Relay& relay);
 
   void merge(const State& state);
+  [[nodiscard]] const IncomingQuery& incoming(QueryId query) const { return incoming_.at(query); }
   [[nodiscard]] LamportTime time() const { return clock_.time(); }
 
  private:
@@ -53,21 +67,12 @@ class Queries {
     OnReply on_reply;
     std::set<std::pair<std::string, bool>> replied{};  // sender, and whether it was an ack
   };
-  struct Incoming {
-    LamportTime ltime = 0;
-    std::uint32_t id = 0;
-    std::string source;
-    Endpoint endpoint;
-    std::uint8_t relay_factor = 0;
-    TimePoint deadline;
-    bool answered = false;
-  };
 
-  void run(const Query& query, const Endpoint& source, TimePoint deadline);
+  void run(const Query& query, const IncomingQuery& incoming);
   [[nodiscard]] bool passes(Bytes filter);
-  Result<void> reply(const Incoming& query, std::uint32_t flags, std::string_view payload);
+  Result<void> reply(const IncomingQuery& query, std::uint32_t flags, std::string_view payload);
   void send_over_tcp(const Peer& member, Bytes message);
-  void relay(const Incoming& query, Bytes response);
+  void relay(const IncomingQuery& query, Bytes response);
   void send_relayed(const Peer& to, Bytes message);
   [[nodiscard]] bool is_member(const Peer& peer) const;
   [[nodiscard]] bool may_send_to(const Peer& peer);
@@ -77,10 +82,11 @@ class Queries {
   const Roster& roster_;
   std::function<void(Event)> on_query_;
   LamportClock clock_;
+  TimePoint skipped_at_ = TimePoint::min();  // when the clock last passed an unseen query
   Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
   History history_;
   std::map<LamportTime, Outgoing> outgoing_;
-  std::map<QueryId, Incoming> incoming_;
+  std::map<QueryId, IncomingQuery> incoming_;
   QueryId last_id_ = 0;
   // Replies to non-members (such as new nodes) are rate limited to prevent reflection attacks.
   TokenBucket non_member_budget_{32, std::chrono::milliseconds{250}};

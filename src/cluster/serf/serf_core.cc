@@ -267,7 +267,7 @@ void SerfCore::begin_key_order() {
   const KeyTask& order = key_orders_.front();
   const bool local = order.stored != nullptr;
   if (!local && order.action == serf::KeyAction::list) return end_key_order({});
-  if (!local && machine_->keys().history().is_reversed(order))
+  if (!local && machine_->keys().history().is_reversed(order.query))
     return end_key_order(Error{Errc::remote, {}, "conflicts with a concurrent key change"});
   KeyList keys = engine_->session().keys().list();
   const auto changed = local ? Result<bool>{true} : preview_order(keys, order);

@@ -26,6 +26,24 @@ class SerfKeys : public VirtualFleet {
     report = *n(1).keys(action, key(number));
     return report.error ? report.error->detail : "";
   }
+  // Delivers a change to member 1, which must have key 9, as if a peer had forwarded it.
+  void forward(const char* action, int number, LamportTime ltime, const std::string& source) {
+    auto sender = *Gossipod::start(
+        *ConfigBuilder{}.with_name("sender").with_addr(address(9)).with_key(key(9)).build(), parts);
+    const Endpoint from = sender.local_endpoint();
+    const std::string request = encode(KeyRequest{key(number)});
+    const Query query{.ltime = ltime,
+                      .id = ++forwarded,
+                      .address = from.address(),
+                      .port = from.port,
+                      .source = source,
+                      .timeout_ns = 3'000'000'000,
+                      .name = action,
+                      .payload = as_bytes(request)};
+    ASSERT_TRUE(sender.send_to(n(1).node().local_endpoint(), encode(query)));
+    pass(10ms);
+  }
+  std::uint32_t forwarded = 0;
   KeyReport report;
 };
 
@@ -110,25 +128,38 @@ TEST_F(SerfKeys, ChangesHaveTheSameResultInEveryOrder) {
       nodes.clear();
       config = ConfigBuilder{}.with_key(key(first_key)).with_key(key(9));
       start(1);
-      auto sender = *Gossipod::start(
-          *ConfigBuilder{}.with_name("sender").with_addr(address(2)).with_key(key(9)).build(),
-          parts);
-      const Endpoint from = sender.local_endpoint();
       for (const std::size_t index : order) {
-        const std::string request = encode(KeyRequest{key(changes[index].second)});
-        const Query query{.ltime = 10 + index,
-                          .address = from.address(),
-                          .port = from.port,
-                          .timeout_ns = 3'000'000'000,
-                          .name = changes[index].first,
-                          .payload = as_bytes(request)};
-        ASSERT_TRUE(sender.send_to(n(1).node().local_endpoint(), encode(query)));
-        pass(10ms);
+        const auto [action, number] = changes[index];
+        forward(action, number, 10 + index, "serf");
       }
       ASSERT_EQ(n(1).node().keys(), (std::vector{key(2), key(9)}))
           << first_key << testing::PrintToString(order);
     }
   } while (std::next_permutation(order.begin(), order.end()));
+}
+
+TEST_F(SerfKeys, ALowLamportTimeIsOutdatedOnlyIfTheMemberRecentlySkippedIt) {
+  config.with_key(key(9));
+  start(1);
+  forward("_serf_remove-key", 1, 20, "a");
+  forward("_serf_install-key", 1, 19, "b");
+  EXPECT_EQ(n(1).node().keys().size(), 2U);
+  forward("_serf_install-key", 1, 19, "c");
+  EXPECT_EQ(n(1).node().keys().size(), 3U);
+  pass(10s);
+  forward("_serf_remove-key", 1, 21, "a");
+  EXPECT_EQ(n(1).node().keys().size(), 2U);
+  forward("_serf_install-key", 1, 1, "a");
+  EXPECT_EQ(n(1).node().keys().size(), 3U);
+}
+
+TEST_F(SerfKeys, AMemberThatMissedAUseCanChooseAnotherKey) {
+  config.with_key(key(1)).with_key(key(9));
+  start(1);
+  forward("_serf_use-key", 1, 1, "b");
+  pass(1s);
+  forward("_serf_use-key", 9, 1, "a");
+  EXPECT_EQ(n(1).node().keys().front(), key(9));
 }
 
 TEST_F(SerfKeys, SimultaneousChangesLeaveOnePrimaryKey) {
@@ -150,6 +181,65 @@ TEST_F(SerfKeys, AMemberWhoseClockLagsDoesNotReviveARefusedChange) {
   join(2);
   pass(10s);
   EXPECT_EQ(n(1).node().keys(), (std::vector{key(1), key(0)}));
+}
+
+TEST_F(SerfKeys, AMemberThatMissedARemovalCanInstallTheKeyAgain) {
+  start_cluster(3);
+  for (const int other : {1, 3})
+    loop->cut_both_ways(n(other).node().local_endpoint(), n(2).node().local_endpoint());
+  for (const auto& [member, action] : {std::pair{1, KeyAction::install}, {3, KeyAction::remove}}) {
+    SerfAsync::keys(n(member), action, key(1), {}, [](const auto&) {});
+    pass(10ms);
+  }
+  loop->heal_all();
+  EXPECT_FALSE(n(2).keys(KeyAction::install, key(1))->error);
+  pass(10s);
+  for (const int member : {1, 2, 3}) EXPECT_EQ(n(member).node().keys().size(), 2U) << member;
+}
+
+TEST_F(SerfKeys, ACommandFailsIfAnotherUndoesItWhileItRuns) {
+  config.with_key(key(9));
+  start_cluster(2);
+  loop->stall(n(2).node().local_endpoint(), 500ms);
+  SerfAsync::keys(n(1), KeyAction::install, key(1), {},
+                  [this](const Result<KeyReport>& done) { report = *done; });
+  pass(10ms);
+  forward("_serf_remove-key", 1, 2, "a");
+  pass(10s);
+  EXPECT_EQ(report.error.value_or(Error{}).detail, "conflicts with a concurrent key change");
+  EXPECT_EQ(run(KeyAction::list), "");
+  EXPECT_EQ(run(KeyAction::install, 1), "");
+}
+
+TEST_F(SerfKeys, AnInstallAfterARestartSurvivesTheJoin) {
+  for (const int restarted : {1, 2}) {
+    nodes.clear();
+    start_cluster(2);
+    ASSERT_EQ(run(KeyAction::install, 1), "");
+    ASSERT_EQ(run(KeyAction::remove, 1), "");
+    pass(10ms);
+    ASSERT_FALSE(start(restarted).keys(KeyAction::install, key(1))->error);
+    join(2);
+    pass(10s);
+    for (const int member : {1, 2}) EXPECT_EQ(n(member).node().keys().size(), 2U) << restarted;
+  }
+}
+
+TEST_F(SerfKeys, ClustersThatMergeDuringTheirRotationsKeepAllKeys) {
+  config.with_key(key(1)).with_key(key(2));
+  start_cluster(2);
+  start(3);
+  start(4);
+  join(4, 3);
+  pass(10s);
+  ASSERT_EQ(run(KeyAction::list), "");  // raises the Lamport time of the earlier change
+  ASSERT_EQ(run(KeyAction::use, 1), "");
+  ASSERT_FALSE(n(3).keys(KeyAction::use, key(2))->error);
+  join(3);
+  pass(10s);
+  EXPECT_EQ(run(KeyAction::list), "");
+  EXPECT_EQ(report.keys, (Counts{{text(0), 4}, {text(1), 4}, {text(2), 4}}));
+  EXPECT_FALSE(report.primary_keys.contains(text(0)));
 }
 
 TEST_F(SerfKeys, AChangeThatCouldNotBeStoredIsNotRetried) {
@@ -241,7 +331,7 @@ TEST_F(SerfKeys, AChangeThatIsStillRunningDoesNotUndoALaterOne) {
   for (const int member : {1, 2, 3}) EXPECT_EQ(n(member).node().keys().size(), 1U);
 }
 
-TEST_F(SerfKeys, AFailedMemberThatReturnsSoonGetsTheChangesInOrder) {
+TEST_F(SerfKeys, AFailedMemberThatReturnsSoonGetsTheCurrentKeys) {
   start_cluster(3);
   for (const int other : {1, 2})
     loop->cut_both_ways(n(3).node().local_endpoint(), n(other).node().local_endpoint());
