@@ -82,7 +82,8 @@ void gateway(Plan& plan, Duration at) {
   if (plan.percent(75)) fault.tcp = Tcp::pass;
   if (plan.percent(30)) plan.setups[relay].packet_bytes = plan.pick<std::size_t>({512, 1000});
   plan.inject(at, plan.percent(60) ? 0s : plan.between(20s, 60s), fault);
-  const Hosts senders = only(plan.one_of(fault.to)) | (plan.percent(30) ? only(behind) : 0);
+  Hosts senders = only(plan.one_of(fault.to));
+  if (plan.percent(30)) senders |= only(behind);
   plan.traffic(at, 15s, senders, 30);
 }
 
@@ -216,8 +217,8 @@ void crash(Plan& plan, Duration at) {
   const Duration last = at + plan.between(0s, 2s);
   plan.traffic(at, 2s, only(host), 4);
   plan.send(last, host, flood(plan, 600));
-  plan.end(last + plan.between(0s, 10ms), host,
-           plan.pick({Ending::stop, Ending::kill, Ending::lost_host}));
+  const Ending how = plan.pick({Ending::stop, Ending::kill, Ending::lost_host});
+  plan.end(last + plan.between(0s, 10ms), host, how);
 }
 
 void restart(Plan& plan, Duration at) {

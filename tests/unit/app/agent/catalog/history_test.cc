@@ -76,7 +76,8 @@ class Tracking : public serf::test::VirtualFleet {
 TEST_F(Tracking, TheDirectoryEqualsSerfsListHoweverEventsLag) {
   Rng rng{20};
   for (int round = 1; round <= 600; ++round) {
-    change(2 + static_cast<int>(rng.below(5U)), rng.below(6U));
+    const auto kind = rng.below(6U);
+    change(2 + static_cast<int>(rng.below(5U)), kind);
     pass(rng.below(Duration{round % 2 == 0 ? 6s : 20ms}));
     if (round % 3 == 0) catch_up(rng.below(3U));
     if (round % 10 != 0) continue;

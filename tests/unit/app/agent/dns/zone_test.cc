@@ -59,8 +59,10 @@ Texts texts(const std::string& response) {
 TEST_F(DnsZone, AnswersFollowEveryChange) {
   std::mt19937 random{7};
   for (int step = 0; step < 2000; ++step) {
-    const std::string name = fmt::format("{}{}", random() % 2 ? 'm' : 'M', random() % 6);
-    put(name, fmt::format("10.0.0.{}", random() % 20), {{"role", random() % 3 ? "web" : "db"}});
+    const auto number = random() % 6;
+    const std::string name = fmt::format("{}{}", random() % 2 ? 'm' : 'M', number);
+    const char* role = random() % 3 ? "web" : "db";
+    put(name, fmt::format("10.0.0.{}", random() % 20), {{"role", role}});
     MemberRecord changed = *directory.find(name);
     changed.state = static_cast<MemberState>(random() % 4);
     changed.leaving = random() % 8 == 0;
