@@ -62,10 +62,12 @@ class Bonds final : private BondsParts, private StreamOwner {
  private:
   static constexpr std::uint8_t keep_direct = 2;                       // wire::Ack::keep
   static constexpr Duration declined_backoff = std::chrono::hours{1};  // the peer has no bonds
-  static constexpr Duration failed_backoff = std::chrono::minutes{1};  // any other failure
+  static constexpr Duration first_backoff = std::chrono::seconds{2};   // any other failure
+  static constexpr Duration failed_backoff = std::chrono::minutes{1};  // repeated failures
   static constexpr Duration shortage_backoff = std::chrono::minutes{10};
   static constexpr Duration opening_gap = std::chrono::milliseconds{6};  // per member
   static constexpr std::size_t skipped_max = 256;
+  static constexpr std::size_t brief_skips_max = 8;
   static constexpr int declined_max = 3;  // consecutive failures before backing off
   static constexpr TokenBucket drops_allowed{2, failed_backoff / 2};
 
@@ -79,6 +81,7 @@ class Bonds final : private BondsParts, private StreamOwner {
   struct Skipped {
     IdentityRef who;
     TimePoint until;
+    Duration length;
   };
   struct Accepted {
     StreamId stream;
@@ -99,7 +102,8 @@ class Bonds final : private BondsParts, private StreamOwner {
   void forget_failures_of_the_dead(TimePoint now);
   void open_next(TimePoint now);
   void on_descriptor_shortage(TimePoint now, const Error& why);
-  void skip(TimePoint now, IdentityRef who, Duration how_long);
+  // Returns whether the failure counts towards a general backoff, which an early retry's does not.
+  bool skip(TimePoint now, IdentityRef who, Duration at_least);
 
   std::vector<Bond> bonds_;
   std::vector<Accepted> accepted_;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "swim/common/digest.h"
@@ -60,7 +61,9 @@ class BondsTest : public testing::Test {
       case StreamOrder::Kind::open:
         ++opened;
         to[order.stream.value()] = order.peer.endpoint;
-        return bench.node.on_stream_opened(bench.now, order.stream);
+        if (!connect_error) return bench.node.on_stream_opened(bench.now, order.stream);
+        if (is_refused) bench.node.on_stream_refused(bench.now, order.stream);
+        return bench.node.on_stream_closed(bench.now, order.stream, &*connect_error);
       case StreamOrder::Kind::write: {
         const wire::Ping ping = ping_in(order);
         const std::uint8_t keep = keeps && ping.keep != 0 ? kept_as : std::uint8_t{0};
@@ -76,6 +79,17 @@ class BondsTest : public testing::Test {
         return;
       default:
         if (held.erase(order.stream.value()) > 0) ended_by.insert(order.kind);
+    }
+  }
+  // Closes all bonds and fails new connections, as a stopped TCP proxy does. UDP keeps working.
+  void stop_proxies(bool refuse) {
+    connect_error = Error{Errc::connection_failed, {}, "the proxy is down"};
+    is_refused = refuse;
+    close_bonds();
+  }
+  void close_bonds() {
+    for (const auto& [stream, endpoint] : std::exchange(held, {})) {
+      bench.node.on_stream_closed(bench.now, StreamId{stream}, nullptr);
     }
   }
   // Counts bond requests while every peer closes the connection.
@@ -126,6 +140,8 @@ class BondsTest : public testing::Test {
   bool hang_up = false;  // right after accepting the bond
   const Error* hang_up_with = nullptr;
   int hung_up = 0;
+  std::optional<Error> connect_error;  // fails every new connection
+  bool is_refused = false;
 };
 
 TEST_F(BondsTest, AreHeldToTheNextTwoInTheRing) {
@@ -211,6 +227,71 @@ TEST_F(BondsTest, AMemberInACrashLoopIsHeldAgainAfterEachRestart) {
     bench.hear_alive("b", 2, incarnation + 1);
     for (int i = 0; i < 25 && !names().contains("b"); ++i) pass(100ms);
   }
+}
+
+TEST_F(BondsTest, AreReopenedSoonAfterAnAttemptDuringAShortOutage) {
+  kept_as = 1;
+  meet(3);
+  for (const bool refuse : {true, false}) {
+    pass(3min);
+    stop_proxies(refuse);
+    pass(6s);
+    connect_error.reset();
+    ASSERT_EQ(bonds(), 0u);
+    pass(10s);
+    EXPECT_EQ(names(), next_two('c')) << refuse;
+  }
+}
+
+TEST_F(BondsTest, AreReopenedSoonIfTheyCloseRightAfterOpening) {
+  kept_as = 1;
+  meet(3);
+  for (int i = 0; i < 500 && bonds() < 2; ++i) pass(10ms);
+  ASSERT_EQ(bonds(), 2u);
+  close_bonds();
+  pass(5s);
+  EXPECT_EQ(names(), next_two('c'));
+}
+
+TEST_F(BondsTest, ALastingRefusalIsRetriedOnceAMinute) {
+  kept_as = 1;
+  meet(3);
+  pass(5s);
+  stop_proxies(true);
+  pass(2min);
+  const int before = opened;
+  pass(10min);
+  EXPECT_LE(opened - before, 2 * 10 * 2);  // each attempt also causes a check
+  connect_error.reset();
+  pass(63s);
+  EXPECT_EQ(bonds(), 2u);
+}
+
+// Its early retries must not count as the failures of several peers.
+TEST_F(BondsTest, OnePeerThatClosesImmediatelyIsStillRetriedEveryMinute) {
+  meet(2);
+  hang_up = true;
+  pass(3min);
+  EXPECT_LE(hung_up, 8);
+  hang_up = false;
+  pass(62s);
+  EXPECT_EQ(bonds(), 1u);
+}
+
+// A refusal leads to the next member at once, because the neighbours may have crashed together.
+TEST_F(BondsTest, RefusalsByAllMembersOfALargeClusterCauseFewConnections) {
+  kept_as = 1;
+  constexpr int members = 400;
+  for (int i = 0; i < members; ++i) bench.hear_alive("m" + std::to_string(i), 2, 1);
+  pass(3min);
+  ASSERT_EQ(bonds(), 2u);
+  const int before = opened;
+  stop_proxies(true);
+  pass(55s);
+  EXPECT_LE(opened - before, 2 * members);  // each attempt also causes a check
+  connect_error.reset();
+  pass(70s);
+  EXPECT_EQ(bonds(), 2u);
 }
 
 TEST_F(BondsTest, APeerThatDeclinesIsRetriedAfterAMinute) {

@@ -200,31 +200,53 @@ TEST(DetectorDetails, ARefusedBondStartsACheck) {
   EXPECT_EQ(bench.counters[Counter::checks], 1u);
 }
 
-TEST(DetectorDetails, ANeighborThatDeclinedABondIsAskedAgainThoughOthersAccepted) {
-  MachineBench bench = bench_with_bonds();
-  add_members(bench);
-  const StreamOrder first = wait_for_connection(bench);
-  const Error failed{Errc::connection_failed, {}, "failed"};
-  bench.node.on_stream_closed(bench.now, first.stream, &failed);
-  const TimePoint declined_at = bench.now;
+void answer_bond(MachineBench& bench, const StreamOrder& request, const Endpoint& peer,
+                 std::uint8_t keep) {
+  wire::Ping ping;
+  wire::Reader in{Bytes{*request.bytes}.subspan(1)};
+  ASSERT_TRUE(decode(in, ping));
+  bench.node.on_stream_message(bench.now, request.stream, peer,
+                               wire::Ack{.sequence = ping.sequence, .keep = keep});
+}
+
+// Accepts all further bonds, and returns the time until the node connects to `wanted`.
+Duration time_until_asked_again(MachineBench& bench, const Endpoint& wanted) {
+  const TimePoint start = bench.now;
   Endpoint peer;
-  while (peer != first.peer.endpoint && bench.now < declined_at + 2min) {
+  while (peer != wanted && bench.now < start + 2min) {
     bench.live(100ms);
     for (const StreamOrder& order : bench.streams()) {
       if (order.kind == StreamOrder::Kind::open) {
         peer = order.peer.endpoint;
         bench.node.on_stream_opened(bench.now, order.stream);
       } else if (order.kind == StreamOrder::Kind::write) {
-        wire::Ping ping;
-        wire::Reader in{Bytes{*order.bytes}.subspan(1)};
-        ASSERT_TRUE(decode(in, ping));
-        bench.node.on_stream_message(bench.now, order.stream, peer,
-                                     wire::Ack{.sequence = ping.sequence, .keep = ping.keep});
+        answer_bond(bench, order, peer, 1);
       }
     }
   }
-  EXPECT_GE(bench.now - declined_at, 60s);
-  EXPECT_LE(bench.now - declined_at, 62s);
+  return bench.now - start;
+}
+
+TEST(DetectorDetails, ANeighborThatDeclinedABondIsAskedAgainThoughOthersAccepted) {
+  MachineBench bench = bench_with_bonds();
+  add_members(bench);
+  const StreamOrder first = wait_for_connection(bench);
+  bench.node.on_stream_opened(bench.now, first.stream);
+  answer_bond(bench, bench.streams().at(0), first.peer.endpoint, 0);
+  const Duration wait = time_until_asked_again(bench, first.peer.endpoint);
+  EXPECT_GE(wait, 60s);
+  EXPECT_LE(wait, 62s);
+}
+
+TEST(DetectorDetails, ANeighborWhoseConnectionFailedIsAskedAgainSoon) {
+  MachineBench bench = bench_with_bonds();
+  add_members(bench);
+  const StreamOrder first = wait_for_connection(bench);
+  const Error failed{Errc::connection_failed, {}, "failed"};
+  bench.node.on_stream_closed(bench.now, first.stream, &failed);
+  const Duration wait = time_until_asked_again(bench, first.peer.endpoint);
+  EXPECT_GE(wait, 2s);
+  EXPECT_LE(wait, 4s);
 }
 
 TEST(DetectorDetails, AnIsolatedNodeRejoinsWithAJoinPushPull) {
