@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cctype>
 #include <cerrno>
 #include <nlohmann/json.hpp>
 #include <sstream>
@@ -23,22 +24,33 @@ namespace {
 constexpr std::size_t json_bytes_max = 1 << 20;
 constexpr std::size_t json_depth_max = 32;  // Consul's files have about ten levels
 
-// `read` ends with the byte at which parsing failed; `message` is the parser's error.
-std::string syntax_remedy(std::string_view read, std::string_view message) {
-  const auto mentions = [&](std::string_view words) {
-    return message.find(words) != std::string_view::npos;
-  };
-  if (mentions("unexpected end of input") || mentions("missing closing quote")) {
-    return "the file ends too early; complete it, or restore it from a copy";
+bool ends_in_unquoted_text(std::string_view text) {
+  return !text.empty() && text.find_last_of("\"{}[]:,0123456789 \t\n") != text.size() - 1 &&
+         !text.ends_with("true") && !text.ends_with("false") && !text.ends_with("null");
+}
+
+// `read` ends with the byte at which parsing failed. `is_complete`: it begins with a whole value.
+const char* syntax_remedy(std::string_view read, bool at_end, bool is_complete) {
+  bool in_string = false;
+  std::size_t escape_end = 0;
+  for (std::size_t at = 0; at + 1 < read.size(); ++at) {
+    if (read[at] == '"') in_string = !in_string;
+    if (read[at] != '\\') continue;
+    ++at;
+    escape_end = at + (read[at] == 'u' ? 5 : 1);
   }
-  if (mentions("UTF-8")) return "this is not UTF-8; save the file as UTF-8";
-  if (mentions("backslash") || mentions("'\\u'")) return "an unescaped backslash; write \\\\";
-  if (mentions("control character"))
+  if (!in_string && (read.ends_with('/') || read.ends_with('#')))
+    return "JSON has no comments; remove it";
+  if (is_complete) return "there is text after the end of the JSON; remove it";
+  if (at_end) return "the file ends too early; complete it, or restore it from a copy";
+  if (read.size() <= escape_end) return "an unescaped backslash; write \\\\";
+  if (in_string && !is_utf8(read)) return "this is not UTF-8; save the file as UTF-8";
+  if (in_string && static_cast<std::uint8_t>(read.back()) < ' ')
     return R"(a string is not closed; end it with ", or write \n and \t)";
-  if (read.ends_with('/') || read.ends_with('#')) return "JSON has no comments; remove it";
-  if (mentions("expected end of input"))
-    return "there is text after the end of the JSON; remove it";
-  if (mentions("invalid literal"))
+  // A word that begins like `true` or `null` fails at the byte after that beginning.
+  const bool is_letter = std::isalpha(static_cast<std::uint8_t>(read.back())) != 0;
+  if (!in_string && (ends_in_unquoted_text(read) ||
+                     (!is_letter && ends_in_unquoted_text(read.substr(0, read.size() - 1)))))
     return "this is not JSON; put keys and strings in straight double quotes";
   return "this is not JSON; look for a missing comma, colon, quote or bracket here or just before";
 }
@@ -86,14 +98,16 @@ class JsonReader final : public nlohmann::ordered_json::json_sax_t {
   }
 
   bool parse_error(std::size_t end, const std::string&,
-                   const nlohmann::ordered_json::exception& error) override {
+                   const nlohmann::ordered_json::exception&) override {
     const std::string_view read = std::string_view{text_}.substr(0, std::max<std::size_t>(end, 1));
     const auto before = read.substr(0, read.size() - 1).find_last_not_of(" \t\r\n");
     if ((read.ends_with('}') || read.ends_with(']')) && before < read.size() &&
         read[before] == ',') {
       error_ = decoding_error(path_, line_at(before), "a comma after the last item; remove it");
     } else {
-      error_ = decoding_error(path_, line_at(read.size() - 1), syntax_remedy(read, error.what()));
+      const bool is_complete = open_.size() == 1 && !top_.items.empty();
+      error_ = decoding_error(path_, line_at(read.size() - 1),
+                              syntax_remedy(read, end > text_.size(), is_complete));
     }
     return false;
   }

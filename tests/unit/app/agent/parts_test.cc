@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <csignal>
+#include <map>
 
 #include "app/agent/config/adjustments.h"
 #include "app/agent/config/config_file.h"
@@ -26,6 +27,26 @@ Settings merged(const Texts& files) {
   for (const std::string& file : files)
     EXPECT_TRUE(merge_config(settings, *parse_json(file, "f"), "f")) << file;
   return settings;
+}
+
+TEST(AgentConfig, ASyntaxErrorNamesItsRemedy) {
+  const std::map<std::string, Texts> files_by_remedy{
+      {"ends too early",
+       {R"({"a": 1)", R"({"a": "b/)", R"({"a": "\u00)", R"({"a": tr)", "[-", "[\"\xc3"}},
+      {"as UTF-8", {"[\"K\xf6ln\"]", "[\"caf\xe9\"]"}},
+      {"unescaped backslash", {R"(["C:\data"])", R"(["C:\users"])", "[\"C:\\\xc3\x9c\"]"}},
+      {"not closed", {"{\"a\": \"b,\n\"c\": 1}", "[\"\\\\\t\"]"}},
+      {"no comments", {"{ // a\n}", "# a\n{}", "{} // a"}},
+      {"text after the end", {"{} {}", "{}}", "{}\"", "{}n"}},
+      {"straight double quotes",
+       {"{a: 1}", "{n: 1}", "['a']", "[n1]", "[10.0.0.1]", "[\xe2\x80\x9cz\xe2\x80\x9d]"}},
+      {"missing comma", {R"({"a": 1 "b": 2})", R"({"a\"" 1})", "[1 true]", "[null}", "[1,,2]"}}};
+  for (const auto& [remedy, files] : files_by_remedy) {
+    for (const std::string& file : files) {
+      const std::string message = parse_json(file, "f").error_or({}).detail;
+      EXPECT_NE(message.find(remedy), std::string::npos) << file << ": " << message;
+    }
+  }
 }
 
 TEST(AgentConfig, EachKeyChangesItsOwnSettingOnly) {
