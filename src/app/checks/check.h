@@ -30,7 +30,8 @@ class CheckRun {
   virtual ~CheckRun() = default;
 };
 
-// Does no I/O. Fails with invalid_config; the detail names the cause and the remedy.
+// Validates the target and the HTTP request; the parsers of flags and files check the rest. Does no
+// I/O. Fails with invalid_config; the detail names the cause and the remedy.
 [[nodiscard]] Result<void> validate_check(const CheckDefinition& check);
 
 }  // namespace gossipod::app
