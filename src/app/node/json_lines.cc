@@ -18,19 +18,20 @@ Json problem(const Result<T>& result) {
   return result ? Json{} : Json(to_string(result.error()));
 }
 
-}  // namespace
-
-std::string JsonLines::ready(const Member& self) const {
-  Json json = json_of_kind("ready");
-  json["name"] = self.name;
-  json["addr"] = to_string(self.endpoint);
+std::string line_of(std::string_view kind, const Json& fields) {
+  Json json = json_of_kind(kind);
+  json.update(fields);
   return json_line(json);
 }
 
+}  // namespace
+
+std::string JsonLines::ready(const Member& self) const {
+  return line_of("ready", {{"name", self.name}, {"addr", to_string(self.endpoint)}});
+}
+
 std::string JsonLines::gathered(std::size_t members) const {
-  Json json = json_of_kind("gathered");
-  json["members"] = members;
-  return json_line(json);
+  return line_of("gathered", {{"members", members}});
 }
 
 std::string JsonLines::event(const Event& event) const { return json_line(event_json(event)); }
@@ -51,30 +52,21 @@ std::string JsonLines::members(std::span<const Member> members) const {
     row["state"] = to_string(member.state);
     list.push_back(std::move(row));
   }
-  Json json = json_of_kind("members");
-  json["list"] = std::move(list);
-  return json_line(json);
+  return line_of("members", {{"list", std::move(list)}});
 }
 
 std::string JsonLines::sent(const Result<void>& result) const {
-  Json json = json_of_kind("sent");
-  json["error"] = problem(result);
-  return json_line(json);
+  return line_of("sent", {{"error", problem(result)}});
 }
 
 std::string JsonLines::pinged(std::string_view node, const Result<Duration>& round_trip) const {
-  Json json = json_of_kind("pinged");
-  json["node"] = node;
-  json["us"] =
+  const Json us =
       round_trip ? Json(std::chrono::duration<double, std::micro>(*round_trip).count()) : Json{};
-  json["error"] = problem(round_trip);
-  return json_line(json);
+  return line_of("pinged", {{"node", node}, {"us", us}, {"error", problem(round_trip)}});
 }
 
 std::string JsonLines::left(const Result<void>& result) const {
-  Json json = json_of_kind("left");
-  json["error"] = problem(result);
-  return json_line(json);
+  return line_of("left", {{"error", problem(result)}});
 }
 
 std::string JsonLines::stats(const Stats& stats) const {
@@ -93,10 +85,7 @@ std::string JsonLines::keys(std::span<const std::vector<std::uint8_t>> keys) con
 }
 
 std::string JsonLines::removed(std::string_view node, const Result<void>& result) const {
-  Json json = json_of_kind("removed");
-  json["node"] = node;
-  json["error"] = problem(result);
-  return json_line(json);
+  return line_of("removed", {{"node", node}, {"error", problem(result)}});
 }
 
 std::string JsonLines::state(std::string_view node, const State& state) const {
@@ -125,10 +114,7 @@ std::string JsonLines::trace(const Fact& fact) const {
 }
 
 std::string JsonLines::failed(std::string_view command, std::string_view why) const {
-  Json json = json_of_kind("error");
-  json["command"] = command;
-  json["error"] = why;
-  return json_line(json);
+  return line_of("error", {{"command", command}, {"error", why}});
 }
 
 }  // namespace gossipod::app
