@@ -137,7 +137,8 @@ def python_tests(root: Path, entries: list[Entry]) -> Iterator[str]:
             yield f"{name}: nothing runs it"
             continue
         cases = cases_in(modules[name])
-        if "unittest.main(" in text or commands and path.stem.endswith("_cases"):
+        is_program = "unittest.main(" in text and (bool(commands) or name in scripts)
+        if is_program or commands and path.stem.endswith("_cases"):
             missed = unselected(cases, commands, modules[name])
         else:  # a script lists the classes to run
             missed = sorted(cases.keys() - used_names(path, modules))

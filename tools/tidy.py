@@ -321,8 +321,9 @@ def swim_layers(root, sources):
         if folder not in SWIM_LAYERS or folder in below:
             yield Offence(source.path, 1, "arrows", f"swim/{folder} is unlisted or in a cycle")
         for line, quoted, name in source.includes():
-            target = os.path.dirname(name.removeprefix("swim/"))
-            if quoted and name.startswith("swim/") and target not in below | {folder}:
+            is_node = name == "gossipod/swim/node.h"  # it belongs to node.cc, above all folders
+            target = "" if is_node else os.path.dirname(name.removeprefix("swim/"))
+            if (is_node or quoted and name.startswith("swim/")) and target not in below | {folder}:
                 yield Offence(source.path, line, "arrows", f"swim/{folder} must not include {name}")
 
 

@@ -69,6 +69,10 @@ class Rules(unittest.TestCase):
         self.expect("tests/agent_test.py", "[Life]", "[]", "life_cases.py: nothing runs Life")
         self.expect("tests/new_cases.py", "", CASE.format("Life"), "new_cases.py: nothing runs")
 
+    def test_a_file_of_cases_that_could_run_itself(self) -> None:
+        self.expect("tests/new_cases.py", "", CASE.format("New") + "unittest.main()\n",
+                    "new_cases.py: nothing runs New")
+
     def test_a_class_that_no_entry_selects(self) -> None:
         self.expect("tests/page_test.py", "unittest", CASE.format("New") + "unittest",
                     "nothing runs New.test_x")

@@ -64,6 +64,10 @@ class Rules(unittest.TestCase):
                 self.expect("arrows", f"src/swim/{lower}b.h",
                             HEADER + f'#include "swim/{upper}a.h"\n', 3)
 
+    def test_a_folder_of_swim_does_not_include_the_node(self):
+        include = "#include <gossipod/swim/node.h>\n"
+        self.expect("arrows", "src/swim/members/a.h", HEADER + include, 3)
+
     def test_a_folder_of_swim_is_listed_and_in_no_cycle(self):
         self.expect("arrows", "src/swim/cellar/a.h", HEADER, 1)
         with mock.patch.dict(tidy.SWIM_LAYERS, members=["state"]):
