@@ -1,4 +1,5 @@
-# unit/ mirrors src/: a test of a layer links that layer and what it uses, and nothing else.
+# unit/ mirrors src/: a test of a layer links that layer and what it uses. serf/ also links cluster,
+# because it covers src/cluster/serf too and runs whole members on the virtual network.
 add_subdirectory(base)
 add_subdirectory(wire)
 add_subdirectory(envelope)
