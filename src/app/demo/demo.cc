@@ -14,6 +14,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -115,19 +116,10 @@ class Demo {
     return false;
   }
 
-  // All of our own nodes that still take part, but for one of them.
-  [[nodiscard]] std::vector<Node*> others(const Node* than) const {
-    std::vector<Node*> found;
-    for (Node* node : ours_) {
-      if (node != than) found.push_back(node);
-    }
-    return found;
-  }
   bool all_others_said(const Node& node, std::string_view kind) {
-    for (const Node* other : others(&node)) {
-      if (!other->has_said(kind, node.name)) return false;
-    }
-    return true;
+    return std::ranges::all_of(ours_, [&](const Node* other) {
+      return other == &node || other->has_said(kind, node.name);
+    });
   }
   void remove(const Node* gone, MemberState why) {
     std::erase(ours_, gone);
@@ -168,7 +160,7 @@ class Demo {
   bool join() {
     seed_ = (*ours_.front()->last("ready"))["addr"];
     say(fmt::format("the others join node-1 at {}", seed_));
-    for (Node* node : others(ours_.front())) node->process.write_line("join " + seed_);
+    for (Node* node : std::span{ours_}.subspan(1)) node->process.write_line("join " + seed_);
     return expect("every node lists all five members", [this] {
       return std::all_of(ours_.begin(), ours_.end(),
                          [this](const Node* node) { return all_others_said(*node, "join"); });

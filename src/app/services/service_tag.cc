@@ -57,19 +57,14 @@ std::string encode_address_fields(const ServiceList& list, std::string_view name
 
 // `text` is empty or starts with "+".
 bool decode_service_tags(std::string_view text, std::vector<std::string>& tags) {
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    if (text[at] == '+') {
-      tags.emplace_back();
-    } else if (text[at] == '%') {
-      const auto byte = from_hex(text.substr(at + 1, 2));
-      if (!byte || byte->size() != 1) return false;
-      tags.back() += *byte;
-      at += 2;
-    } else {
-      tags.back() += text[at];
-    }
+  while (!text.empty()) {
+    const std::string_view part = text.substr(1, text.find('+', 1) - 1);
+    auto tag = percent_decoded(part);
+    if (!tag || tag->empty()) return false;
+    tags.push_back(*std::move(tag));
+    text.remove_prefix(1 + part.size());
   }
-  return std::ranges::none_of(tags, [](const std::string& tag) { return tag.empty(); });
+  return true;
 }
 
 // A canonical IP address, or a lowercase host name without a trailing dot.

@@ -83,6 +83,21 @@ std::string to_hex(std::string_view bytes) {
   return fmt::format("{:02x}", fmt::join(as_bytes(bytes), ""));
 }
 
+std::optional<std::string> percent_decoded(std::string_view text) {
+  std::string decoded;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (text[at] != '%') {
+      decoded += text[at];
+      continue;
+    }
+    const auto byte = parse_number(text.substr(at + 1, 2), 16);
+    at += 2;
+    if (!byte || at >= text.size()) return std::nullopt;
+    decoded += static_cast<char>(*byte);
+  }
+  return decoded;
+}
+
 std::string digest(std::string_view bytes) {
   std::uint64_t hash = 0xcbf29ce484222325U;
   for (const std::uint8_t byte : as_bytes(bytes)) hash = (hash ^ byte) * 0x100000001b3U;

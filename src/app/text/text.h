@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <ctime>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -23,6 +24,8 @@ namespace gossipod::app {
 [[nodiscard]] std::string plain_text(std::string_view bytes);
 
 [[nodiscard]] std::string to_hex(std::string_view bytes);
+// Returns nullopt if a % is not followed by two hex digits.
+[[nodiscard]] std::optional<std::string> percent_decoded(std::string_view text);
 
 inline constexpr std::size_t shown_message_bytes = 4096;  // longer messages show only their size
 // 64 bit FNV-1a in hex: identifies a message that is too long to show.

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "app/agent/catalog/limits.h"
+#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent::api {
@@ -229,7 +230,7 @@ void Router::on_request(const http::Request& request, const http::Reply& send) {
   if (auto refusal = access_.refuse_caller(request, route->right, std::chrono::steady_clock::now()))
     return reply(*std::move(refusal));
 
-  auto name = http::percent_decoded(path.substr(route->prefix().size()));
+  auto name = percent_decoded(path.substr(route->prefix().size()));
   auto query = http::parse_query(request.query());
   if (!name || !query)
     return reply(problem(400, "bad_query", "invalid percent-encoding; write a literal % as %25"));

@@ -2,15 +2,14 @@
 
 #include <fmt/format.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 
 #include "app/agent/catalog/limits.h"
 #include "app/agent/config/json_file.h"
 #include "app/agent/config/problems.h"
+#include "app/net/addresses.h"
 #include "app/text/text.h"
 #include "base/text.h"
 
@@ -89,8 +88,7 @@ Result<Access> Access::load(const Settings& settings) {
   Access access;
   if (problems.check(token)) access.token_ = *token;
   if (problems.check(to_read)) access.read_token_ = *to_read;
-  if (std::array<char, 256> own{}; ::gethostname(own.data(), own.size() - 1) == 0)
-    access.origins_.add_name(own.data());
+  access.origins_.add_name(host_name());
   for (const std::string& host : settings.http_hosts) {
     if (!access.origins_.add_name(host)) {
       problems.add(settings.invalid(

@@ -7,6 +7,7 @@
 #include <ctime>
 
 #include "app/agent/http/request_parser.h"
+#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent::http {
@@ -79,21 +80,6 @@ std::string response_head(const Response& response, bool keep_alive) {
     head += fmt::format("Content-Length: {}\r\n", response.body.size());
   for (const auto& [name, value] : response.headers) head += fmt::format("{}: {}\r\n", name, value);
   return head + "\r\n";
-}
-
-std::optional<std::string> percent_decoded(std::string_view text) {
-  std::string decoded;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    if (text[at] != '%') {
-      decoded += text[at];
-      continue;
-    }
-    const auto byte = parse_number(text.substr(at + 1, 2), 16);
-    at += 2;
-    if (!byte || at >= text.size()) return std::nullopt;
-    decoded += static_cast<char>(*byte);
-  }
-  return decoded;
 }
 
 std::optional<Pairs> parse_query(std::string_view query) {

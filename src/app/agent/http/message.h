@@ -65,8 +65,7 @@ struct Response {
 // The status line and the headers.
 [[nodiscard]] std::string response_head(const Response& response, bool keep_alive);
 
-// Both return nullopt if a % is not followed by two hex digits.
-[[nodiscard]] std::optional<std::string> percent_decoded(std::string_view text);
+// Returns nullopt if a % is not followed by two hex digits.
 [[nodiscard]] std::optional<Pairs> parse_query(std::string_view query);
 
 }  // namespace gossipod::app::agent::http
