@@ -59,17 +59,12 @@ Result<Place> find_place(HostPort parsed, std::string_view address, std::uint16_
   };
   const runtime::NameOf kind = take_kind(parsed.host);
   if (parsed.port == 0) return wrong("the port must not be 0");
-  if (kind != runtime::NameOf::host) {
-    if (Endpoint::from_ip(parsed.host, 0)) return wrong("an SRV lookup needs a DNS name");
-    if (const char* why = flaw(parsed.host)) return wrong(why);
-    Place place{parsed.host, {}, kind};
-    place.endpoint.port = parsed.port.value_or(0);
-    return place;
-  }
-  const std::uint16_t at = parsed.port.value_or(port);
+  const bool is_host = kind == runtime::NameOf::host;
+  const std::uint16_t at = parsed.port.value_or(is_host ? port : 0);
   // By definition, wherever we run and whatever can be looked up there.
-  const std::string host = parsed.host == "localhost" ? "127.0.0.1" : parsed.host;
+  const std::string host = is_host && parsed.host == "localhost" ? "127.0.0.1" : parsed.host;
   if (const auto endpoint = Endpoint::from_ip(host, at)) {
+    if (!is_host) return wrong("an SRV lookup needs a DNS name");
     if (endpoint->is_unspecified() || endpoint->is_group()) return wrong("not a unicast address");
     return Place{{}, *endpoint, kind};
   }

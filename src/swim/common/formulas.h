@@ -23,6 +23,11 @@ namespace gossipod::swim {
   return tick > now ? tick : tick + step;
 }
 
+// The timestamp that a frame carries and its ack echoes, in milliseconds.
+[[nodiscard]] constexpr std::uint16_t wire_time(TimePoint now) {
+  return static_cast<std::uint16_t>(now.time_since_epoch() / std::chrono::milliseconds{1});
+}
+
 // How often a change is told: multiplier * ceil(log10(members + 1)). memberlist-compatible.
 [[nodiscard]] constexpr std::uint32_t retransmit_limit(std::uint32_t multiplier,
                                                        std::size_t members) {

@@ -150,8 +150,7 @@ void Inbox::find_member(Origin& origin) {
 
 // By name, because another member may have taken the address.
 bool Inbox::is_absent(const Origin& origin) const {
-  const auto member = origin.member ? table_.find(origin.member->name()) : std::nullopt;
-  return !member || is_gone(table_[*member].state);
+  return !origin.member || !table_.find_live(origin.member->name());
 }
 
 std::vector<IdentityRef> Inbox::waiting_origins() const {

@@ -241,9 +241,7 @@ std::optional<WrittenFrame> Outbox::poll_trial(TimePoint now, MutableBytes out) 
 }
 
 std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out) {
-  if (routes_.has_trials()) {
-    if (auto trial = poll_trial(now, out)) return trial;
-  }
+  if (auto trial = poll_trial(now, out)) return trial;
   while (const auto token = ready_.pop()) {
     Recipient* const recipient = recipients_.find(*token);
     if (recipient == nullptr) continue;

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <utility>
 
+#include "swim/common/formulas.h"
 #include "swim/multicast/addressed_token.h"
 #include "swim/multicast/serial_number.h"
 
@@ -30,10 +31,6 @@ constexpr Duration confirmation_timeout = 10s;
 constexpr Duration stall_timeout = std::chrono::seconds{limits::multicast_stall_seconds};
 // If even the shortest frames with data are lost, retransmissions continue at a low rate.
 constexpr std::uint32_t fruitless_repairs_max = 8;
-
-std::uint16_t wire_time(TimePoint now) {
-  return static_cast<std::uint16_t>(now.time_since_epoch() / 1ms);
-}
 
 }  // namespace
 

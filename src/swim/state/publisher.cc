@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "swim/common/formulas.h"
 #include "swim/common/trace.h"
 #include "swim/state/records.h"
 #include "wire/codec.h"
@@ -28,10 +29,6 @@ constexpr Duration short_update_delay_max = std::chrono::milliseconds{400};
 constexpr std::uint64_t notice_cost = 5;  // in packets, because it causes a TCP connection
 constexpr std::size_t state_nack_overhead = 13;
 
-std::uint16_t update_time(TimePoint now) {
-  return static_cast<std::uint16_t>(now.time_since_epoch() / std::chrono::milliseconds{1});
-}
-
 }  // namespace
 
 void Publisher::greet(MemberIndex member) {
@@ -55,7 +52,7 @@ void Publisher::on_ack(TimePoint now, MemberIndex member, const wire::UpdateAck&
   Reader& reader = readers_[member.value()];
   if (ack.stamp <= reader.acked) return;
   reader.acked = ack.stamp;
-  const auto elapsed = static_cast<std::uint16_t>(update_time(now) - ack.time_ms);
+  const auto elapsed = static_cast<std::uint16_t>(wire_time(now) - ack.time_ms);
   reader.pace.add_sample(now, std::chrono::milliseconds{elapsed}, context_.config.ack_timeout / 2);
   reader.unanswered = reader.timeouts = 0;
   reader.given_up = false;
@@ -234,7 +231,7 @@ std::optional<Transmit> Publisher::write_update(TimePoint now, MemberIndex membe
   const wire::StateSender self = replicas_.sender();
   update_.frame.endpoint = self.endpoint;
   update_.frame.record.owner = self.name;
-  update_.frame.time_ms = update_time(now);
+  update_.frame.time_ms = wire_time(now);
   return write(now, member, wire::encoded_bytes(update_.frame), out);
 }
 
