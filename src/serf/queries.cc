@@ -168,7 +168,9 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   context_.record(Snapshot::Clock::query, query.ltime);
   if (deadline >= context_.now &&
       std::ranges::all_of(items(query.filters), [&](Bytes filter) { return passes(filter); })) {
-    const bool precedes_join = cut != Cutoff::Verdict::deliver || roster_.size() == 1;
+    // The seed's gossip can overtake its reply, so the roster may grow before the join is complete.
+    const bool precedes_join =
+        cut != Cutoff::Verdict::deliver || roster_.size() == 1 || !cutoff_.has_peer_clock();
     const bool may_be_late = !verdict.shares_ltime && skipped_at_ + (deadline - sent_at) > sent_at;
     run(query, {query.ltime, query.id, std::string{query.source}, *endpoint, query.relay_factor,
                 deadline, copy.path == Path::local, precedes_join, may_be_late});

@@ -225,6 +225,23 @@ TEST_F(SerfKeys, AnInstallAfterARestartSurvivesTheJoin) {
   }
 }
 
+// The seed's gossip can overtake its reply to the join.
+TEST_F(SerfKeys, AnInstallSurvivesARemovalThatArrivesDuringTheJoin) {
+  for (int round = 0; round < 50; ++round) {
+    nodes.clear();
+    start(1);
+    start(2);
+    join(2);
+    ASSERT_EQ(run(KeyAction::install, 1), "");
+    ASSERT_EQ(run(KeyAction::remove, 1), "");
+    pass(round * 10ms);
+    ASSERT_FALSE(start(3).keys(KeyAction::install, key(1))->error);
+    join(3);
+    pass(10s);
+    for (const int member : {1, 2, 3}) ASSERT_EQ(n(member).node().keys().size(), 2U) << round;
+  }
+}
+
 TEST_F(SerfKeys, ClustersThatMergeDuringTheirRotationsKeepAllKeys) {
   config.with_key(key(1)).with_key(key(2));
   start_cluster(2);
