@@ -138,13 +138,12 @@ void Bonds::on_reply(TimePoint now, const Exchange& exchange, const wire::Stream
 
 // Skips a member for a while. The next member in the ring is used instead. The failure may be a
 // proxy's restart, so the time starts short and doubles, unless many members have failed.
-bool Bonds::skip(TimePoint now, IdentityRef who, Duration at_least) {
+Duration Bonds::skip(TimePoint now, IdentityRef who, Duration at_least) {
   std::erase_if(skipped_, [&](const Skipped& old) { return old.until + failed_backoff <= now; });
   const auto earlier = std::ranges::find_if(
       skipped_, [&](const Skipped& old) { return old.who->name() == who->name(); });
-  const bool is_repeat = earlier != skipped_.end();
   Duration length = skipped_.size() < brief_skips_max ? first_backoff : failed_backoff;
-  if (is_repeat) {
+  if (earlier != skipped_.end()) {
     length = std::min(2 * earlier->length, failed_backoff);
     skipped_.erase(earlier);
   }
@@ -153,7 +152,7 @@ bool Bonds::skip(TimePoint now, IdentityRef who, Duration at_least) {
   skipped_.push_back({std::move(who), now + length, length});
   again_at_ = std::min<TimePoint>(again_at_, now + length);
   seen_epoch_ = 0;
-  return !is_repeat || length >= failed_backoff;
+  return length;
 }
 
 void Bonds::end(TimePoint now, const Exchange& exchange, const Error* why, bool declined) {
@@ -165,14 +164,14 @@ void Bonds::end(TimePoint now, const Exchange& exchange, const Error* why, bool 
   if (why != nullptr && why->code == Errc::system) return on_descriptor_shortage(now, *why);
   const auto member = table_.find(bond.who->name());
   const bool dropped = bond.holds && now - bond.since < std::chrono::seconds{1};
-  bool counts = false;
+  Duration backoff{};
   if (!bond.holds || dropped) {
     const Duration if_declined =
         member && comparison_.is_ours(*member) ? failed_backoff : declined_backoff;
-    counts = skip(now, bond.who, declined ? if_declined : Duration{0});
+    backoff = skip(now, bond.who, declined ? if_declined : Duration{0});
     // Back off after repeated failures: the nodes of one process run out of descriptors together,
     // and in a memberlist cluster this node would otherwise try thousands of members in turn.
-    if (counts && !refused && ++declined_ >= declined_max) scan_at_ = now + failed_backoff;
+    if (!refused && ++declined_ >= declined_max) scan_at_ = now + std::min(backoff, failed_backoff);
     tries_unknown_ = tries_unknown_ && declined_ < declined_max;
   }
   if (!bond.holds && !refused) return;
@@ -182,7 +181,8 @@ void Bonds::end(TimePoint now, const Exchange& exchange, const Error* why, bool 
   detector_.check(now, *member, is_evidence ? Trigger::bond_closed : Trigger::bond_broken);
   // A peer that is short of descriptors accepts the bond and closes it at once.
   if (dropped) dropped_by_ = bond.who;
-  if (dropped && counts && !drops_.take(now)) {
+  const bool was_early_retry = backoff > first_backoff && backoff < failed_backoff;
+  if (dropped && !was_early_retry && !drops_.take(now)) {
     scan_at_ = now + shortage_backoff;
     return;
   }

@@ -102,8 +102,7 @@ class Bonds final : private BondsParts, private StreamOwner {
   void forget_failures_of_the_dead(TimePoint now);
   void open_next(TimePoint now);
   void on_descriptor_shortage(TimePoint now, const Error& why);
-  // Returns whether the failure counts towards a general backoff, which an early retry's does not.
-  bool skip(TimePoint now, IdentityRef who, Duration at_least);
+  Duration skip(TimePoint now, IdentityRef who, Duration at_least);  // returns for how long
 
   std::vector<Bond> bonds_;
   std::vector<Accepted> accepted_;

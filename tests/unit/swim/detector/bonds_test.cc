@@ -243,6 +243,19 @@ TEST_F(BondsTest, AreReopenedSoonAfterAnAttemptDuringAShortOutage) {
   }
 }
 
+// As when this node's own proxy accepts connections and then closes them.
+TEST_F(BondsTest, AreReopenedSoonAfterAttemptsToSeveralMembersFail) {
+  kept_as = 1;
+  meet(9);
+  for (std::uint8_t i = 2; i <= 9; ++i) bench.let_compare(i);
+  pass(5s);
+  stop_proxies(false);
+  pass(8s);
+  connect_error.reset();
+  pass(10s);
+  EXPECT_EQ(names(), next_two('i'));
+}
+
 TEST_F(BondsTest, AreReopenedSoonIfTheyCloseRightAfterOpening) {
   kept_as = 1;
   meet(3);
@@ -354,6 +367,16 @@ TEST_F(BondsTest, ALateAckOpensNoStreamDuringAMassJoin) {
 TEST_F(BondsTest, TriesOnlyAFewUnknownMembers) {
   for (int i = 0; i < 200; ++i) bench.hear_alive("m" + std::to_string(i), 2, 1);
   EXPECT_EQ(count_declined_requests(5min), 3);
+}
+
+TEST_F(BondsTest, ANewMemberGetsOneSoonAfterUnknownMembersHaveDeclined) {
+  meet(4);
+  pass(5s, false);
+  ASSERT_EQ(opened, 3);
+  bench.hear_alive("e", 5, 1);
+  bench.let_compare(5);
+  pass(62s);
+  EXPECT_TRUE(names().contains("e"));
 }
 
 // Members that are known to run memberlist are not tried at all.
