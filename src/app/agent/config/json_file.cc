@@ -24,12 +24,16 @@ namespace {
 constexpr std::size_t json_bytes_max = 1 << 20;
 constexpr std::size_t json_depth_max = 32;  // Consul's files have about ten levels
 
+bool ends_in_letter(std::string_view text) {
+  return !text.empty() && std::isalpha(static_cast<std::uint8_t>(text.back())) != 0;
+}
+
 bool ends_in_unquoted_text(std::string_view text) {
-  return !text.empty() && text.find_last_of("\"{}[]:,0123456789 \t\n") != text.size() - 1 &&
+  return text.find_last_of("\"{}[]:,0123456789 \t\n") != text.size() - 1 &&
          !text.ends_with("true") && !text.ends_with("false") && !text.ends_with("null");
 }
 
-// `read` ends with the byte at which parsing failed. `is_complete`: it begins with a whole value.
+// `read` ends with the byte at which parsing failed. `is_complete`: after a whole object or list.
 const char* syntax_remedy(std::string_view read, bool at_end, bool is_complete) {
   bool in_string = false;
   std::size_t escape_end = 0;
@@ -48,9 +52,9 @@ const char* syntax_remedy(std::string_view read, bool at_end, bool is_complete) 
   if (in_string && static_cast<std::uint8_t>(read.back()) < ' ')
     return R"(a string is not closed; end it with ", or write \n and \t)";
   // A word that begins like `true` or `null` fails at the byte after that beginning.
-  const bool is_letter = std::isalpha(static_cast<std::uint8_t>(read.back())) != 0;
-  if (!in_string && (ends_in_unquoted_text(read) ||
-                     (!is_letter && ends_in_unquoted_text(read.substr(0, read.size() - 1)))))
+  const std::string_view before = read.substr(0, read.size() - 1);
+  const bool ends_word = ends_in_letter(before) && !ends_in_letter(read);
+  if (!in_string && (ends_in_unquoted_text(read) || (ends_word && ends_in_unquoted_text(before))))
     return "this is not JSON; put keys and strings in straight double quotes";
   return "this is not JSON; look for a missing comma, colon, quote or bracket here or just before";
 }
@@ -105,7 +109,9 @@ class JsonReader final : public nlohmann::ordered_json::json_sax_t {
         read[before] == ',') {
       error_ = decoding_error(path_, line_at(before), "a comma after the last item; remove it");
     } else {
-      const bool is_complete = open_.size() == 1 && !top_.items.empty();
+      const bool is_complete =
+          open_.size() == 1 && !top_.items.empty() &&
+          (top_.items[0].kind == Kind::object || top_.items[0].kind == Kind::list);
       error_ = decoding_error(path_, line_at(read.size() - 1),
                               syntax_remedy(read, end > text_.size(), is_complete));
     }

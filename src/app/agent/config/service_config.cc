@@ -81,7 +81,8 @@ class DefinitionReader {
   void text(std::string_view key, std::string& target) {
     const JsonValue* value = find(key);
     if (value == nullptr) return;
-    if (!value->is_text()) return must_be(*value, key, "text in double quotes");
+    if (value->kind != ValueKind::string) return must_be(*value, key, "text in double quotes");
+    if (!value->is_text()) return must_be(*value, key, R"(text without a zero byte (\u0000))");
     target = value->text;
   }
 

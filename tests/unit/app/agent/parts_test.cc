@@ -39,8 +39,10 @@ TEST(AgentConfig, ASyntaxErrorNamesItsRemedy) {
       {"no comments", {"{ // a\n}", "# a\n{}", "{} // a"}},
       {"text after the end", {"{} {}", "{}}", "{}\"", "{}n"}},
       {"straight double quotes",
-       {"{a: 1}", "{n: 1}", "['a']", "[n1]", "[10.0.0.1]", "[\xe2\x80\x9cz\xe2\x80\x9d]"}},
-      {"missing comma", {R"({"a": 1 "b": 2})", R"({"a\"" 1})", "[1 true]", "[null}", "[1,,2]"}}};
+       {"{a: 1}", "{n: 1}", "['a']", "[n1]", "4key=", "[10.0.0.1]", "[\xe2\x80\x9cz\xe2\x80\x9d]"}},
+      {"missing comma",
+       {R"({"a": 1 "b": 2})", R"({"a\"" 1})", "[1 true]", "[null}", "[1,,2]", "[1.]",
+        R"("a": 1)"}}};
   for (const auto& [remedy, files] : files_by_remedy) {
     for (const std::string& file : files) {
       const std::string message = parse_json(file, "f").error_or({}).detail;
