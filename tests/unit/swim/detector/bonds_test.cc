@@ -369,14 +369,13 @@ TEST_F(BondsTest, TriesOnlyAFewUnknownMembers) {
   EXPECT_EQ(count_declined_requests(5min), 3);
 }
 
-TEST_F(BondsTest, ANewMemberGetsOneSoonAfterUnknownMembersHaveDeclined) {
-  meet(4);
-  pass(5s, false);
-  ASSERT_EQ(opened, 3);
-  bench.hear_alive("e", 5, 1);
-  bench.let_compare(5);
+// Those members are skipped for an hour, but the others are not.
+TEST_F(BondsTest, ThePauseAfterUnknownMembersDeclineIsAMinute) {
+  meet(26);
+  pass(10s, false);
+  ASSERT_EQ(bonds(), 0u);
   pass(62s);
-  EXPECT_TRUE(names().contains("e"));
+  EXPECT_EQ(bonds(), 2u);
 }
 
 // Members that are known to run memberlist are not tried at all.
