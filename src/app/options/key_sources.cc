@@ -15,6 +15,7 @@
 #include "app/text/words.h"
 #include "base/key_text.h"
 #include "runtime/posix/replace_file.h"
+#include "runtime/sockets/fd.h"
 
 namespace gossipod::app {
 namespace {
@@ -48,15 +49,13 @@ class KeyCollector {
 
   // One key per line.
   Result<void> add_file(std::string_view source, const std::string& path) {
-    const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC);
-    if (file < 0) return unreadable(source, path, errno);
-    if (is_open_to_all(file)) {
+    const runtime::Fd file{open(path.c_str(), O_RDONLY | O_CLOEXEC)};
+    if (!file) return unreadable(source, path, errno);
+    if (is_open_to_all(file.get())) {
       given_.warnings.push_back(escaped(path) + ": any user can read these keys; chmod o-r it");
     }
     std::string bytes(file_bytes_max + 1, '\0');
-    const int problem = runtime::read_into(file, bytes) ? 0 : errno;
-    close(file);
-    if (problem != 0) return unreadable(source, path, problem);
+    if (!runtime::read_into(file.get(), bytes)) return unreadable(source, path, errno);
     if (bytes.size() > file_bytes_max) {
       return key_error(source, escaped(path) + ": too large for a key file");
     }

@@ -35,14 +35,7 @@ std::string without_mark(std::string_view bytes) {
 
 }  // namespace
 
-bool is_utf8(std::string_view bytes) {
-  for (std::size_t at = 0; at < bytes.size();) {
-    const std::size_t length = character_at(bytes, at).length;
-    if (length == 0) return false;
-    at += length;
-  }
-  return true;
-}
+bool is_utf8(std::string_view bytes) { return valid_utf8(bytes) == bytes; }
 
 std::string escaped(std::string_view bytes) {
   std::string text;

@@ -74,10 +74,8 @@ void get_states(const Call& call) {
   Json maps = Json::array();
   for (const auto& [member, state] : call.context.node.states())
     maps.push_back(state_summary_json(member, summary_of(state)));
-  Json json;
-  json["maps"] = std::move(maps);
-  json["blind"] = call.context.directory.isolated();
-  call.reply(http::json_response(json));
+  const bool isolated = call.context.directory.isolated();
+  call.reply(http::json_response({{"maps", std::move(maps)}, {"blind", isolated}}));
 }
 
 void get_state(const Call& call) { answer_map(call, call.name); }

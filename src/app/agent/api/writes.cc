@@ -57,10 +57,8 @@ void post_join(const Call& call) {
   if (const auto fault = body.fault()) return call.reply(*fault);
   const auto done = unless_failed<JoinReport>(
       call.context, call.reply, [reply = call.reply](const Result<JoinReport>& report) {
-        Json json;
-        json["contacted"] = report->contacted();
-        json["seeds"] = seeds_json(*report);
-        reply(http::json_response(json));
+        reply(http::json_response(
+            {{"contacted", report->contacted()}, {"seeds", seeds_json(*report)}}));
       });
   call.context.on_agent(
       [=, &backend = call.context.backend] { backend.join(seeds, replay, done); });
@@ -99,9 +97,8 @@ void patch_tags(const Call& call) {
   Context& context = call.context;
   const auto done =
       unless_failed<void>(context, call.reply, [&context, reply = call.reply](const auto&) {
-        Json json;
-        json["tags"] = tags_json(serf::tags_of(context.node.node().local_member().metadata));
-        reply(http::json_response(json));
+        const Member self = context.node.node().local_member();
+        reply(http::json_response({{"tags", tags_json(serf::tags_of(self.metadata))}}));
       });
   context.on_agent([=, &context] { context.backend.change_tags(set, remove, done); });
 }
@@ -113,9 +110,7 @@ void post_ping(const Call& call) {
   const MemberRecord* member = call.context.directory.find(to);
   if (member == nullptr) return call.reply(problem_of(unknown_member(to)));
   const auto answer = [reply = call.reply](const Result<Duration>& time) {
-    Json json;
-    json["us"] = microseconds_json(*time);
-    reply(http::json_response(json));
+    reply(http::json_response({{"us", microseconds_json(*time)}}));
   };
   Async::ping_at(call.context.node.node(), to, member->endpoint, {},
                  unless_failed<Duration>(call.context, call.reply, answer));
@@ -139,9 +134,7 @@ void post_reach(const Call& call) {
   };
   if (stream) {
     listener.on_start = [stream, reply = call.reply](const ReachTable& table) {
-      Json json;
-      json["members"] = table.names();
-      reply(http::stream_response(stream, stream_event("start", json)));
+      reply(http::stream_response(stream, stream_event("start", {{"members", table.names()}})));
     };
     listener.on_row = [stream](const auto& member) { stream->add("row", reach_json(member)); };
   }
