@@ -35,6 +35,11 @@ void BroadcastQueue::expire(TimePoint now) {
   }
 }
 
+void BroadcastQueue::for_each(const std::function<void(Bytes)>& visit) const {
+  for (const Items* items : {&waiting_, &in_packet_})
+    for (const auto& [order, item] : *items) visit(as_bytes(item.message));
+}
+
 void BroadcastQueue::remove_if(const std::function<bool(Bytes)>& matches) {
   for (Items* items : {&waiting_, &in_packet_})
     std::erase_if(*items, [&](const auto& one) { return matches(as_bytes(one.second.message)); });

@@ -27,6 +27,7 @@ class BroadcastQueue {
   // Removes the messages whose deadline has passed.
   void expire(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const { return first_deadline_; }
+  void for_each(const std::function<void(Bytes)>& visit) const;
   void remove_if(const std::function<bool(Bytes)>& matches);
   // Evicts the most transmitted messages.
   void shrink_to(std::size_t most);

@@ -114,12 +114,16 @@ void Context::adopt(Bytes message, Bytes rest, const Copy& copy, TimePoint deadl
 void Context::originate(BroadcastQueue& queue, const std::string& message, Done done,
                         TimePoint deadline) {
   enqueue(queue, as_bytes(message), std::move(done), deadline);
+  send_directly(queue, as_bytes(message));
+}
+
+void Context::send_directly(const BroadcastQueue& queue, Bytes message) {
   if (message.size() > message_bytes_max || !config.eager_gossip || !queue.is_short() ||
       node.live_members() > limits::serf_told_directly_max) {
     return;
   }
   for (const swim::Identity* other : node.live_peers()) {
-    node.send(now, 0, {other->endpoint(), other->name()}, as_bytes(message));
+    node.send(now, 0, {other->endpoint(), other->name()}, message);
   }
 }
 

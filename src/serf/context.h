@@ -56,6 +56,7 @@ class Context {
   // Gossips a local message. Small clusters also get it directly, so that no member misses it.
   void originate(BroadcastQueue& queue, const std::string& message, Done done = {},
                  TimePoint deadline = never);
+  void send_directly(const BroadcastQueue& queue, Bytes message);
   [[nodiscard]] const Endpoint& endpoint() const;
 
   // --- Output to the application, the log and the snapshot

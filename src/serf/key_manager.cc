@@ -31,7 +31,7 @@ std::string first_names(const std::map<std::string, std::string>& messages) {
 // The state of one query. `use` first lists the keys, then runs `force_use` if all have the key.
 struct KeyManager::Round {
   KeyReport report;
-  std::set<std::string> silent, answered;
+  std::set<std::string, std::less<>> silent, answered;
   bool finished = false;
   bool lists = false;
 };
@@ -50,17 +50,24 @@ void KeyManager::begin() {
   const Job& job = jobs_.front();
   const auto round = std::make_shared<Round>();
   round->silent.insert(context_.config.name);
-  for (const swim::Identity* other : context_.node.live_peers())
-    round->silent.emplace(other->name());
+  add_silent_peers(*round);
   round->lists = job.action == KeyAction::use || job.action == KeyAction::list;
   const auto action = static_cast<std::size_t>(round->lists ? KeyAction::list : job.action);
   const std::string request = encode(KeyRequest{round->lists ? as_bytes("") : job.key->bytes()});
   const auto asked = queries_.ask(key_queries[action], request, {}, [this, round](auto reply) {
     if (round->finished) return;
     if (reply && !reply->ack) count(*round, *reply);
+    // Members that joined during the query need the key too.
+    if (!reply || round->silent.empty()) add_silent_peers(*round);
     if (!reply || round->silent.empty()) end(*round);
   });
   if (!asked) finish(asked.error());
+}
+
+void KeyManager::add_silent_peers(Round& round) const {
+  for (const swim::Identity* other : context_.node.live_peers()) {
+    if (!round.answered.contains(other->name())) round.silent.emplace(other->name());
+  }
 }
 
 void KeyManager::count(Round& round, const Reply& reply) const {
@@ -91,14 +98,10 @@ void KeyManager::count(Round& round, const Reply& reply) const {
 void KeyManager::end(Round& round) {
   round.finished = true;
   KeyReport& report = round.report;
-  // Members that joined during the query need the key too. Members that left do not.
-  for (const swim::Identity* other : context_.node.live_peers())
-    round.silent.emplace(other->name());
   report.nodes = report.responses = round.answered.size();
   for (const std::string& name : round.silent) {
     const auto known = context_.node.find(name);
-    const bool left = known && context_.node.member(*known).state == MemberState::left;
-    if (left || round.answered.contains(name)) continue;
+    if (known && context_.node.member(*known).state == MemberState::left) continue;
     report.messages[name] = "no response";
     report.silent.push_back(name);
     ++report.nodes;

@@ -38,6 +38,7 @@ class KeyManager {
   struct Round;
 
   void begin();
+  void add_silent_peers(Round& round) const;
   void count(Round& round, const Reply& reply) const;
   void end(Round& round);
   void finish(Result<KeyReport> outcome);

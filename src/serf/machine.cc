@@ -95,8 +95,10 @@ void Machine::settle(TimePoint now, bool answered) {
   do {
     while (auto event = node().poll_event()) on_node_event(*std::move(event));
     // Merge Serf's state only after the membership updates of the same push-pull.
-    for (const auto& [state, join] : std::exchange(remote_states_, {}))
+    for (const auto& [state, join] : std::exchange(remote_states_, {})) {
+      if (join && !answered) queries_.on_join_served();
       merge(as_bytes(state), join && answered);
+    }
     if (!before_join_.empty() && !awaits_first_join()) release_early_events();
   } while (context_.call_next());
   flush_broadcasters();
@@ -253,6 +255,10 @@ void Machine::merge(Bytes remote, bool we_join) {
       one.skip = std::min(one.skip, Skip::history);  // for the replies of its other seeds
     }
   }
+  // By gossip alone, a key change from before the first join could arrive after the next one. A
+  // seed does not do this, because a removal could make its reply unreadable.
+  if (const BroadcastQueue& queue = context_.internal_queue; we_join && !merged_)
+    queue.for_each([&](Bytes message) { context_.send_directly(queue, message); });
   merged_ = true;
   roster_.merge(*state);
   queries_.merge(*state);

@@ -160,6 +160,8 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   if (verdict.forward && (query.flags & Query::no_broadcast) == 0) {
     context_.forward(is_internal(query.name) ? context_.internal_queue : context_.query_queue,
                      encoded, query.rest, copy, deadline);
+    if (is_internal(query.name) && context_.now < relays_until_)
+      context_.send_directly(context_.internal_queue, encoded);
   }
   if (!verdict.deliver) return;
   context_.adopt(encoded, query.rest, copy, deadline);

@@ -55,6 +55,9 @@ class Queries {
   void take(const Relay& relay);
 
   void merge(const State& state);
+  // Until gossip announces the newcomer, the source of a key command may not know it. This node
+  // therefore passes new internal queries on directly for a while.
+  void on_join_served() { relays_until_ = context_.now + 10 * context_.config.gossip_interval; }
   [[nodiscard]] const IncomingQuery& incoming(QueryId query) const { return incoming_.at(query); }
   [[nodiscard]] LamportTime time() const { return clock_.time(); }
 
@@ -83,6 +86,7 @@ class Queries {
   std::function<void(Event)> on_query_;
   LamportClock clock_;
   TimePoint skipped_at_ = TimePoint::min();  // when the clock last passed an unseen query
+  TimePoint relays_until_ = TimePoint::min();
   Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
   History history_;
   std::map<LamportTime, Outgoing> outgoing_;

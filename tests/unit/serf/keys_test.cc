@@ -242,6 +242,48 @@ TEST_F(SerfKeys, AnInstallSurvivesARemovalThatArrivesDuringTheJoin) {
   }
 }
 
+// A rotation takes milliseconds, so it can be over before gossip announces the new member.
+TEST_F(SerfKeys, ARotationReachesAMemberThatOnlyItsSeedKnows) {
+  for (int round = 0; round < 50; ++round) {
+    nodes.clear();
+    start(1);
+    for (const int member : {2, 3}) {
+      start(member);
+      join(member, member - 1);
+    }
+    pass(round * 100us);
+    ASSERT_EQ(run(KeyAction::install, 1), "") << round;
+    ASSERT_EQ(run(KeyAction::use, 1), "") << round;
+    ASSERT_EQ(run(KeyAction::remove, 0), "") << round;
+    pass(10s);
+    ASSERT_EQ(n(3).node().keys(), std::vector<std::vector<std::uint8_t>>{key(1)}) << round;
+  }
+}
+
+TEST_F(SerfKeys, ACommandWaitsForAMemberThatJoinsWhileItRuns) {
+  start_cluster(2);
+  loop->stall(n(2).node().local_endpoint(), 20ms);
+  SerfAsync::keys(n(1), KeyAction::install, key(1), {},
+                  [this](const Result<KeyReport>& done) { report = *done; });
+  pass(10ms);
+  start(3);
+  join(3);
+  loop->stall(n(3).node().local_endpoint(), 500ms);
+  pass(10s);
+  EXPECT_FALSE(report.error);
+  EXPECT_EQ(report.responses, 3U);
+}
+
+// By gossip alone it could arrive after the next command, and undo it.
+TEST_F(SerfKeys, AChangeFromBeforeAJoinReachesAllMembersAtOnce) {
+  start_cluster(30);
+  ASSERT_FALSE(start(31).keys(KeyAction::install, key(1))->error);
+  join(31);
+  pass(1500us);  // one hop
+  for (int member = 1; member <= 30; ++member)
+    ASSERT_EQ(n(member).node().keys().size(), 2U) << member;
+}
+
 TEST_F(SerfKeys, ClustersThatMergeDuringTheirRotationsKeepAllKeys) {
   config.with_key(key(1)).with_key(key(2));
   start_cluster(2);
