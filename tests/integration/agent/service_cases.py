@@ -173,6 +173,7 @@ class ServiceDefinitions(ServiceCase):
             '{"name": "web", "check": {"http": "https://127.0.0.1/"}}': "curl",
             '{"name": "web", "check": {"args": "true"}}': "a list of strings",
             r'{"name": "web", "check": {"command": "tr\u0000ue"}}': "without a zero byte",
+            r'{"name": "web", "check": {"args": ["tr\u0000ue"]}}': "without a zero byte",
             '{"name": "web", "check": {"script": "true"}}': "write 'command'",
             '{"name": "web", "check": {"command": "true", "interval": 10}}': '"10s"',
             '{"name": "web", "check": {"command": "true", "timeout": "0s"}}': 'from "1ms"',

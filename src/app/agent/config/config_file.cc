@@ -159,7 +159,7 @@ Result<Setting::Value> json_setting(const Setting& setting, const JsonValue& giv
   }
   if (setting.holds<std::string>()) {
     if (given.kind != JsonKind::string) return must_be("text in double quotes");
-    if (!given.is_text()) return must_be(R"(text without a zero byte (\u0000))");
+    if (!given.is_text()) return must_be(no_zero_byte);
     return Value{given.text};
   }
   if (setting.holds<serf::Tags>()) {
@@ -171,7 +171,8 @@ Result<Setting::Value> json_setting(const Setting& setting, const JsonValue& giv
   if (given.kind != JsonKind::list) return must_be(strings);
   std::vector<std::string> list;
   for (const JsonValue& item : given.items) {
-    if (item.kind != JsonKind::null && !item.is_text()) return must_be(strings, item.line);
+    if (item.kind != JsonKind::null && !item.is_text())
+      return must_be(item.kind == JsonKind::string ? no_zero_byte : strings, item.line);
     list.push_back(item.text);
   }
   return Value{std::move(list)};

@@ -82,14 +82,17 @@ class DefinitionReader {
     const JsonValue* value = find(key);
     if (value == nullptr) return;
     if (value->kind != ValueKind::string) return must_be(*value, key, "text in double quotes");
-    if (!value->is_text()) return must_be(*value, key, R"(text without a zero byte (\u0000))");
+    if (!value->is_text()) return must_be(*value, key, no_zero_byte);
     target = value->text;
   }
 
   void texts(const JsonValue& list, std::string_view key, std::string_view example,
              std::vector<std::string>& target) {
-    if (list.kind != ValueKind::list || !std::ranges::all_of(list.items, &JsonValue::is_text))
+    const auto is_string = [](const JsonValue& item) { return item.kind == ValueKind::string; };
+    if (list.kind != ValueKind::list || !std::ranges::all_of(list.items, is_string))
       return must_be(list, key, fmt::format("a list of strings such as {}", example));
+    if (!std::ranges::all_of(list.items, &JsonValue::is_text))
+      return must_be(list, key, no_zero_byte);
     for (const JsonValue& item : list.items) target.push_back(item.text);
   }
 
