@@ -35,7 +35,13 @@ void Acceptor::accept() {
       ::setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
       ::setsockopt(descriptor, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof(on));
     }
-    on_client_(descriptor, own.is_unix() ? own : peer);
+    ClientSocket client{watch_.get_executor()};
+    std::error_code error;
+    client.assign({own.storage.ss_family, 0}, descriptor, error);
+    if (error) ::close(descriptor);
+    if (!error) client.non_blocking(true, error);
+    error ? on_error_(own.failure("accept", "assign", error.value()))
+          : on_client_(std::move(client), own.is_unix() ? own : peer);
   } else if (errno != EAGAIN && errno != EINTR && errno != ECONNABORTED) {
     // Probably out of descriptors. The connection stays queued, so retrying now would spin.
     on_error_(own.failure("accept", "accept4", errno));

@@ -4,6 +4,7 @@
 // Threads: the io_context's.
 #pragma once
 
+#include <asio/generic/stream_protocol.hpp>
 #include <asio/io_context.hpp>
 #include <asio/posix/stream_descriptor.hpp>
 #include <asio/steady_timer.hpp>
@@ -14,10 +15,12 @@
 
 namespace gossipod::app {
 
+using ClientSocket = asio::generic::stream_protocol::socket;
+
 class Acceptor {
  public:
-  // The callee owns the non-blocking descriptor. For a Unix socket, `peer` is the local address.
-  using OnClient = std::function<void(int descriptor, const SocketAddress& peer)>;
+  // The socket is non-blocking. For a Unix socket, `peer` is the local address.
+  using OnClient = std::function<void(ClientSocket socket, const SocketAddress& peer)>;
   using OnError = std::function<void(const Error&)>;
 
   Acceptor(asio::io_context& io, ListeningSocket socket, OnClient on_client, OnError on_error);

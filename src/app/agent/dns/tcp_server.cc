@@ -3,7 +3,6 @@
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <asio/generic/stream_protocol.hpp>
 #include <asio/read.hpp>
 #include <asio/steady_timer.hpp>
 #include <asio/write.hpp>
@@ -16,9 +15,7 @@ namespace gossipod::app::agent::dns {
 // Reads the next query only after writing the last answer, so it buffers at most one message.
 class TcpServer::Connection : public std::enable_shared_from_this<Connection> {
  public:
-  using Socket = asio::generic::stream_protocol::socket;
-
-  Connection(TcpServer& server, Socket socket, const Client& client)
+  Connection(TcpServer& server, ClientSocket socket, const Client& client)
       : server_{server}, socket_{std::move(socket)}, deadline_{server.io_}, client_{client} {}
 
   // One deadline covers a query and its answer. Partial reads do not extend it.
@@ -73,7 +70,7 @@ class TcpServer::Connection : public std::enable_shared_from_this<Connection> {
   }
 
   TcpServer& server_;
-  Socket socket_;
+  ClientSocket socket_;
   asio::steady_timer deadline_;
   Client client_;
   std::string buffer_;
@@ -94,16 +91,9 @@ void TcpServer::listen(ListeningSocket socket) {
                           [this](const Error& error) { warn_(error.detail); });
 }
 
-void TcpServer::serve(int descriptor, const SocketAddress& remote) {
-  Connection::Socket socket{io_};
-  asio::error_code error;
-  socket.assign({remote.storage.ss_family, 0}, descriptor, error);
-  if (error) {
-    ::close(descriptor);
-    return;
-  }
+void TcpServer::serve(ClientSocket socket, const SocketAddress& remote) {
   SocketAddress local;
-  if (::getsockname(descriptor, local.get(), &local.size) != 0) return;
+  if (::getsockname(socket.native_handle(), local.get(), &local.size) != 0) return;
   const Client client{*remote.endpoint(), *local.endpoint(), true};
   connections_.push_back(std::make_shared<Connection>(*this, std::move(socket), client));
   connections_.back()->read_length();

@@ -22,7 +22,7 @@ class TcpServer {
  private:
   class Connection;
 
-  void serve(int descriptor, const SocketAddress& remote);
+  void serve(ClientSocket socket, const SocketAddress& remote);
 
   asio::io_context& io_;
   Responder& responder_;

@@ -11,16 +11,13 @@
 namespace gossipod::app::agent::http {
 namespace {
 
-using Wait = asio::posix::descriptor_base::wait_type;
-
 constexpr std::chrono::seconds response_timeout{120};  // a join may try many seeds
 constexpr std::chrono::seconds linger_time{2};
 constexpr std::chrono::seconds heartbeat_interval{15};
 
 }  // namespace
 
-Connection::Connection(asio::posix::stream_descriptor socket, std::optional<Endpoint> peer,
-                       Owner& owner)
+Connection::Connection(ClientSocket socket, std::optional<Endpoint> peer, Owner& owner)
     : socket_{std::move(socket)}, timer_{socket_.get_executor()}, peer_{peer}, owner_{owner} {}
 
 void Connection::start() {
@@ -77,7 +74,8 @@ void Connection::parse() {
   using Status = RequestParser::Status;
   if (!parser_) {
     input_.erase(0, input_.find_first_not_of("\r\n"));  // some clients send CRLF after a body
-    if (input_.empty()) return socket_.async_wait(Wait::wait_read, handler_for(&Connection::read));
+    if (input_.empty())
+      return socket_.async_wait(ClientSocket::wait_read, handler_for(&Connection::read));
     begin_request();
   }
   switch (parser_->parse(input_)) {
@@ -89,7 +87,7 @@ void Connection::parse() {
       [[fallthrough]];
     }
     case Status::more:
-      return socket_.async_wait(Wait::wait_read, handler_for(&Connection::read));
+      return socket_.async_wait(ClientSocket::wait_read, handler_for(&Connection::read));
     case Status::malformed:
       return refuse(problem(400, "bad_request", "send valid HTTP/1.0 or HTTP/1.1, without TLS"));
     case Status::header_too_large:
@@ -156,7 +154,7 @@ void Connection::write() {
   }
   if (errno != EAGAIN && errno != EINTR) return close();
   stalled_ = true;
-  socket_.async_wait(Wait::wait_write, handler_for(&Connection::on_writable));
+  socket_.async_wait(ClientSocket::wait_write, handler_for(&Connection::on_writable));
   owner_.on_stalled(*this);
 }
 
@@ -183,7 +181,7 @@ void Connection::end_response() {
 void Connection::discard() {
   if (!receive()) return close();
   input_.clear();
-  socket_.async_wait(Wait::wait_read, handler_for(&Connection::discard));
+  socket_.async_wait(ClientSocket::wait_read, handler_for(&Connection::discard));
 }
 
 // --- Streams

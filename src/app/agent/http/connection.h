@@ -3,7 +3,6 @@
 // Ownership: owned only by the server; destroying it closes the socket.
 #pragma once
 
-#include <asio/posix/stream_descriptor.hpp>
 #include <asio/steady_timer.hpp>
 #include <chrono>
 #include <functional>
@@ -13,6 +12,7 @@
 
 #include "app/agent/catalog/limits.h"
 #include "app/agent/http/request_parser.h"
+#include "app/net/acceptor.h"
 
 namespace gossipod::app::agent::http {
 
@@ -37,7 +37,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
     virtual void on_closed(const Connection& connection) = 0;
   };
 
-  Connection(asio::posix::stream_descriptor socket, std::optional<Endpoint> peer, Owner& owner);
+  Connection(ClientSocket socket, std::optional<Endpoint> peer, Owner& owner);
   void start();
 
   // True while streaming or waiting for the handler's response.
@@ -67,7 +67,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void discard();
   void close();
 
-  asio::posix::stream_descriptor socket_;
+  ClientSocket socket_;
   asio::steady_timer timer_;
   std::optional<Endpoint> peer_;
   Owner& owner_;

@@ -1,7 +1,5 @@
 #include "app/agent/http/server.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -14,14 +12,7 @@ void Server::listen(ListeningSocket socket) {
                           on_error_);
 }
 
-void Server::on_client(int descriptor, const SocketAddress& peer) {
-  asio::posix::stream_descriptor socket{io_};
-  std::error_code error;
-  socket.assign(descriptor, error);
-  if (error) {
-    ::close(descriptor);
-    return;
-  }
+void Server::on_client(ClientSocket socket, const SocketAddress& peer) {
   if (connections_.size() >= client_limits::http_connections) {
     connections_.erase(std::ranges::min_element(connections_, {}, [](const auto& each) {
       return std::pair{each->is_busy(), each->last_served()};

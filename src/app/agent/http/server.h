@@ -19,7 +19,7 @@ class Server : private Connection::Owner {
   void listen(ListeningSocket socket);
 
  private:
-  void on_client(int descriptor, const SocketAddress& peer);
+  void on_client(ClientSocket socket, const SocketAddress& peer);
   void on_stalled(const Connection& connection) override;
   void on_closed(const Connection& connection) override;
 

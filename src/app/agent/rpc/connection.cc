@@ -13,7 +13,7 @@ constexpr auto no_deadline = asio::steady_timer::time_point::max();
 
 }  // namespace
 
-Connection::Connection(Socket socket, std::size_t preauth_bytes_max)
+Connection::Connection(ClientSocket socket, std::size_t preauth_bytes_max)
     : socket_{std::move(socket)},
       read_deadline_{socket_.get_executor()},
       write_deadline_{socket_.get_executor()},
@@ -79,7 +79,7 @@ void Connection::read() {
   if (!requests_.empty() && read_deadline_.expiry() == no_deadline) {
     set_deadline(read_deadline_, "timed out reading a request");
   }
-  socket_.async_wait(Socket::wait_read, [self = shared_from_this()](const asio::error_code& error) {
+  socket_.async_wait(ClientSocket::wait_read, [self = shared_from_this()](std::error_code error) {
     error ? self->close() : self->on_readable();
   });
 }

@@ -4,20 +4,18 @@
 // that a client that never reads fills only the kernel's buffers. Runs on the io_context's thread.
 #pragma once
 
-#include <asio/generic/stream_protocol.hpp>
 #include <asio/steady_timer.hpp>
 #include <memory>
 #include <string>
 #include <string_view>
 
 #include "app/agent/rpc/request_reader.h"
+#include "app/net/acceptor.h"
 
 namespace gossipod::app::agent::rpc {
 
 class Connection : public std::enable_shared_from_this<Connection> {
  public:
-  using Socket = asio::generic::stream_protocol::socket;
-
   // Callbacks are never invoked from within a call to the connection.
   class Handler {
    public:
@@ -29,7 +27,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   };
 
   // `socket` must be non-blocking. Until admit(), each value is limited to `preauth_bytes_max`.
-  Connection(Socket socket, std::size_t preauth_bytes_max);
+  Connection(ClientSocket socket, std::size_t preauth_bytes_max);
 
   void start(std::weak_ptr<Handler> handler);
   void admit();
@@ -50,7 +48,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void on_written(std::size_t size);
   void set_deadline(asio::steady_timer& timer, const char* reason);
 
-  Socket socket_;
+  ClientSocket socket_;
   asio::steady_timer read_deadline_;
   asio::steady_timer write_deadline_;
   std::weak_ptr<Handler> handler_;

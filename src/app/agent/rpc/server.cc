@@ -14,7 +14,7 @@ namespace gossipod::app::agent::rpc {
 struct Server::State {
   explicit State(Session::Context shared) : context{std::move(shared)} {}
 
-  void begin_session(int descriptor, const SocketAddress& peer);
+  void begin_session(ClientSocket socket, const SocketAddress& peer);
   bool evict_if_full();
 
   Session::Context context;
@@ -22,19 +22,9 @@ struct Server::State {
   std::vector<std::shared_ptr<Session>> sessions;  // oldest first
 };
 
-void Server::State::begin_session(int descriptor, const SocketAddress& peer) {
-  Connection::Socket socket{context.io};
-  asio::error_code error;
-  socket.assign({peer.storage.ss_family, 0}, descriptor, error);
-  if (error) {
-    ::close(descriptor);
-  } else {
-    socket.non_blocking(true, error);
-  }
-  if (error || !evict_if_full()) {
-    return context.log.warn("agent.ipc: Refused client " + peer.text() + ": " +
-                            (error ? error.message() : "too many connections"));
-  }
+void Server::State::begin_session(ClientSocket socket, const SocketAddress& peer) {
+  if (!evict_if_full())
+    return context.log.warn("agent.ipc: Refused client " + peer.text() + ": too many connections");
   ++context.counts.accepted;
   context.log.info("agent.ipc: Accepted client: " + peer.text());
   const auto connection = std::make_shared<Connection>(
