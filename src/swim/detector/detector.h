@@ -18,6 +18,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/token_bucket.h"
 #include "swim/claims/claims.h"
 #include "swim/detector/verdicts.h"
 #include "swim/gossip/gossip_schedule.h"
@@ -143,11 +144,10 @@ class Detector final : private DetectorParts, private ProbeOwner {
   }
   [[nodiscard]] bool verifies(TimePoint now, const Suspicions::Call& call);
   [[nodiscard]] bool calls_by_stream(const Suspicions::Call& call) const;
-  [[nodiscard]] bool may_call(TimePoint now);
 
   std::vector<Case> cases_;
-  TimePoint calls_since_ = TimePoint::min();
-  std::size_t calls_ = 0;  // since calls_since_
+  // 16 per ack timeout: enough for a lossy network, and little when half of the cluster is cut off.
+  TokenBucket final_probes_{16, context_.config.ack_timeout / 16};
 };
 
 }  // namespace gossipod::swim

@@ -21,8 +21,6 @@
 namespace gossipod::swim {
 namespace {
 
-// Enough for what a lossy network causes, and little when half of the cluster is cut off.
-constexpr std::size_t calls_per_ack_timeout = 16;
 // The fourth probe is the last before the earliest expiry, when all confirmations have arrived.
 // From then on one probe in eight also requests state, about five times until the latest expiry.
 constexpr std::uint32_t calls_before_sync = 3;
@@ -52,7 +50,7 @@ void Detector::send_final_probes(TimePoint now) {
     if (!lossy && !call->alone && !call->checked) continue;
     const bool syncs = lossy && !row.local;
     if (syncs && call->doubtful && requests_state(*call)) push_pull_.ask_for_an_opinion(now);
-    if (!may_call(now)) continue;
+    if (!final_probes_.take(now)) continue;
     if (call->answered || (syncs && calls_by_stream(*call))) push_pull_.ask(now, call->member);
     context_.reporter.count(Counter::last_calls);
     ProbePlan plan{.valid_for = final_probe_validity(*row.identity),
@@ -76,14 +74,6 @@ bool Detector::verifies(TimePoint now, const Suspicions::Call& call) {
   if (call.accuser->name() == table_[context_.self].identity->name()) return true;
   const auto ours = static_cast<std::uint32_t>(comparison_.comparing(now));
   return ours <= verifiers || context_.rng.below(ours) < verifiers;
-}
-
-bool Detector::may_call(TimePoint now) {
-  if (now - context_.config.ack_timeout >= calls_since_) {
-    calls_since_ = now;
-    calls_ = 0;
-  }
-  return calls_++ < calls_per_ack_timeout;
 }
 
 bool Detector::calls_by_stream(const Suspicions::Call& call) const {
