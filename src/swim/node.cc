@@ -485,9 +485,7 @@ void Node::fail(TimePoint now, OperationId operation, std::string_view by) {
                           Error{Errc::invalid_config, "by", "must be the name of another member"});
   }
   if (!within_limits(by)) {
-    return p.context.done(operation, Error{Errc::too_large, "by",
-                                           std::to_string(by.size()) + " bytes; at most " +
-                                               std::to_string(limits::name_bytes_max)});
+    return p.context.done(operation, over_limit("by", by.size(), limits::name_bytes_max));
   }
   p.leave(now, operation, by);
 }
@@ -495,9 +493,8 @@ void Node::fail(TimePoint now, OperationId operation, std::string_view by) {
 void Node::set_metadata(TimePoint now, OperationId operation, std::string_view metadata) {
   Parts& p = *parts_;
   if (metadata.size() > limits::metadata_bytes_max) {
-    return p.context.done(operation, Error{Errc::too_large, "metadata",
-                                           std::to_string(metadata.size()) + " bytes; at most " +
-                                               std::to_string(limits::metadata_bytes_max)});
+    return p.context.done(operation,
+                          over_limit("metadata", metadata.size(), limits::metadata_bytes_max));
   }
   if (p.context.leaving) {
     return p.context.done(operation,

@@ -98,7 +98,6 @@ std::vector<int> open_descriptors() {
     std::signal(SIGCHLD, launch.inherited_sigchld);
     if (const auto& mask = launch.options.signal_mask) sigprocmask(SIG_SETMASK, &*mask, nullptr);
     Signals::unblock(Signals::Set::stop);
-    execvpe(launch.argv[0], launch.argv.data(), environment);
   } else {
     setpgid(0, 0);
     Signals::reset_all();
@@ -111,8 +110,8 @@ std::vector<int> open_descriptors() {
     for (const int descriptor : launch.open_descriptors) {
       if (descriptor > report) close(descriptor);
     }
-    execvpe(launch.argv[0], launch.argv.data(), environment);
   }
+  execvpe(launch.argv[0], launch.argv.data(), environment);
   const int error = errno;
   [[maybe_unused]] const ssize_t written = write(report, &error, sizeof error);
   _exit(1);

@@ -26,12 +26,7 @@ void FleetEvents::on_event(const serf::Event& event) {
         "name",
         "another member has this name, so the service is not advertised; choose another --name"));
   } else if (event.kind == serf::Event::Kind::user && context_.options.node.json) {
-    Json json = json_of_kind("user");
-    json["name"] = event.name;
-    set_bytes(json, "payload", event.payload);
-    json["ltime"] = event.ltime;
-    json["coalesce"] = event.coalesce;
-    context_.output.write(json_line(json));
+    context_.output.write(json_line(user_event_json(event)));
   }
 }
 

@@ -75,6 +75,14 @@ Json event_json(const Event& event, std::size_t data_bytes_max) {
   return json;
 }
 
+Json user_event_json(const serf::Event& event) {
+  Json json = json_of_kind("user");
+  json["name"] = event.name;
+  set_bytes(json, "payload", event.payload);
+  json.update({{"ltime", event.ltime}, {"coalesce", event.coalesce}});
+  return json;
+}
+
 Json seeds_json(const JoinReport& report) {
   Json seeds = Json::array();
   for (const JoinReport::Seed& seed : report.seeds) {

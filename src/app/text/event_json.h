@@ -3,6 +3,7 @@
 
 #include <gossipod/event.h>
 #include <gossipod/join.h>
+#include <gossipod/serf/types.h>
 #include <nlohmann/json.hpp>
 
 #include <chrono>
@@ -26,6 +27,7 @@ void set_member(Json& into, const char* name, const Member& member);
 
 // A longer message is represented only by its size and hash.
 [[nodiscard]] Json event_json(const Event& event, std::size_t data_bytes_max = SIZE_MAX);
+[[nodiscard]] Json user_event_json(const serf::Event& event);
 [[nodiscard]] Json seeds_json(const JoinReport& report);
 
 }  // namespace gossipod::app

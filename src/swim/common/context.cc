@@ -52,6 +52,11 @@ std::optional<Event> Context::next_event() {
   return event;
 }
 
+Error over_limit(const char* field, std::size_t size, std::size_t most, const char* unit) {
+  return {Errc::too_large, field,
+          std::to_string(size) + " " + unit + "; at most " + std::to_string(most)};
+}
+
 Error message_too_large(std::size_t bytes, std::size_t bytes_max) {
   return {Errc::too_large, "data",
           std::to_string(bytes) + " bytes; at most " + std::to_string(bytes_max) + " fit"};

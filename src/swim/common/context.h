@@ -142,6 +142,8 @@ struct Context {
   return peer && peer->versions().protocol_max >= 5;
 }
 
+[[nodiscard]] Error over_limit(const char* field, std::size_t size, std::size_t most,
+                               const char* unit = "bytes");
 [[nodiscard]] Error message_too_large(std::size_t bytes, std::size_t bytes_max);
 
 }  // namespace gossipod::swim

@@ -16,19 +16,14 @@ constexpr unsigned generation_random_bits = 20;
 constexpr std::uint64_t generation_epoch_max =
     (wire::generation_limit >> generation_random_bits) - 1;
 
-Error over_state_limit(const char* field, std::size_t size, const char* unit, std::size_t most) {
-  return {Errc::too_large, field,
-          std::to_string(size) + " " + unit + "; at most " + std::to_string(most)};
-}
-
 Result<void> check_state_entries(const StateBatch& batch) {
   for (const auto& [key, value] : batch.changes()) {
     if (key.empty()) return Error{Errc::invalid_config, "key", "must not be empty"};
     if (key.size() > limits::state_key_bytes_max) {
-      return over_state_limit("key", key.size(), "bytes", limits::state_key_bytes_max);
+      return over_limit("key", key.size(), limits::state_key_bytes_max);
     }
     if (value && value->size() > limits::state_value_bytes_max) {
-      return over_state_limit("value", value->size(), "bytes", limits::state_value_bytes_max);
+      return over_limit("value", value->size(), limits::state_value_bytes_max);
     }
   }
   return {};
@@ -69,10 +64,10 @@ Result<Stamp> OwnMap::update(const StateBatch& batch) {
   const Stamp stamp{before.stamp().generation, before.stamp().version + 1};
   State after = StateEditor::apply(before, stamp, changes);
   if (after.size() > limits::state_keys_max) {
-    return over_state_limit("state", after.size(), "keys", limits::state_keys_max);
+    return over_limit("state", after.size(), limits::state_keys_max, "keys");
   }
   if (after.bytes() > limits::state_map_bytes_max) {
-    return over_state_limit("state", after.bytes(), "bytes", limits::state_map_bytes_max);
+    return over_limit("state", after.bytes(), limits::state_map_bytes_max);
   }
   replicas_.set_own(std::move(after), changes);
   return stamp;

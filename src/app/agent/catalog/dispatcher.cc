@@ -47,12 +47,7 @@ void Dispatcher::on_event(const Event& event, EventLog::Time happened) {
 }
 
 void Dispatcher::on_user_event(const serf::Event& event) {
-  Json json = json_of_kind("user");
-  json["name"] = event.name;
-  set_bytes(json, "payload", event.payload);
-  json["ltime"] = event.ltime;
-  json["coalesce"] = event.coalesce;
-  events_.add(json, notices_.steady_time(event.at));
+  events_.add(user_event_json(event), notices_.steady_time(event.at));
 }
 
 void Dispatcher::publish(const Event& event, const MemberRecord* member) {

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "app/agent/scripts/event_script.h"
+#include "app/net/on_io.h"
 #include "app/os/process_table.h"
 #include "base/text.h"
 
@@ -184,12 +185,11 @@ void ScriptRun::advance_to(State state) {
 }
 
 void ScriptRun::after(asio::steady_timer& timer, Duration delay, std::function<void()> act) {
-  timer.expires_after(delay);
-  timer.async_wait([weak = weak_from_this(), was_running = state_ == State::running,
-                    act = std::move(act)](std::error_code cancelled) {
+  const bool was_running = state_ == State::running;
+  call_after(timer, delay, [weak = weak_from_this(), was_running, act = std::move(act)] {
     // A timer that has already expired cannot be cancelled, so compare the state too.
     const auto run = weak.lock();
-    if (!cancelled && run && was_running == (run->state_ == State::running)) act();
+    if (run && was_running == (run->state_ == State::running)) act();
   });
 }
 
