@@ -183,7 +183,7 @@ void Bonds::end(TimePoint now, const Exchange& exchange, const Error* why, bool 
   if (dropped) dropped_by_ = bond.who;
   const bool was_early_retry = backoff > first_backoff && backoff < failed_backoff;
   if (dropped && !was_early_retry && !drops_.take(now)) {
-    scan_at_ = now + shortage_backoff;
+    scan_at_ = now + (bond.direct ? shortage_backoff : failed_backoff);  // or it was a proxy
     return;
   }
   // More refusals would displace skipped members, and the search would never end.

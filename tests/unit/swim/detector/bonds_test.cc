@@ -338,6 +338,18 @@ TEST_F(BondsTest, BacksOffAfterSeveralPeersCloseImmediately) {
   EXPECT_EQ(names(), next_two('t'));
 }
 
+// Behind a proxy, the proxy is a likelier cause than the peers' file descriptors.
+TEST_F(BondsTest, AreReopenedWithinAMinuteAfterAProxyStopsFlapping) {
+  kept_as = 1;
+  meet(20);
+  hang_up = true;
+  pass(5min);
+  EXPECT_LE(hung_up, 60);  // one in 5 s
+  hang_up = false;
+  pass(63s);
+  EXPECT_EQ(bonds(), 2u);
+}
+
 TEST_F(BondsTest, BacksOffIfTheLinkCannotKeepStreams) {
   meet(9);
   const Error few{Errc::system, {}, "too few file descriptors are available"};
