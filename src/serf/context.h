@@ -80,6 +80,7 @@ class Context {
   std::string snapshot_lines;
   TimePoint last_message_at = TimePoint::min();  // the last event or query, sent or received
   bool has_new_broadcast = false;                // queued since the node last polled
+  bool merged = false;                           // true once any remote state was merged
   bool leaving = false;                          // never reset
 
  private:

@@ -38,7 +38,6 @@ class Cutoff {
   [[nodiscard]] bool may_skip(TimePoint sent_at) const { return sent_at <= skippable_until_; }
   // A peer's clock. What the first peer has seen counts as old, unless its age shows otherwise.
   void on_peer_clock(LamportTime ltime) { first_clock_ = first_clock_.value_or(ltime); }
-  [[nodiscard]] bool has_peer_clock() const { return first_clock_.has_value(); }
 
   [[nodiscard]] Verdict judge(LamportTime ltime, const Copy& copy) const;
 

@@ -8,6 +8,7 @@
 
 #include "base/key_text.h"
 #include "serf/codec.h"
+#include "swim/common/formulas.h"
 
 namespace gossipod::serf {
 namespace {
@@ -15,6 +16,9 @@ namespace {
 // Indexed by KeyAction.
 constexpr std::array<std::string_view, 5> key_queries{
     "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
+
+// In gossip intervals, scaled by the cluster size: how long gossip may need to announce a join.
+constexpr std::uint32_t announcement_multiplier = 5;
 
 std::string first_names(const std::map<std::string, std::string>& messages) {
   constexpr std::size_t shown_max = 10;
@@ -30,10 +34,15 @@ std::string first_names(const std::map<std::string, std::string>& messages) {
 
 // The state of one query. `use` first lists the keys, then runs `force_use` if all have the key.
 struct KeyManager::Round {
-  KeyReport report;
-  std::set<std::string, std::less<>> silent, answered;
-  bool finished = false;
+  LamportTime ltime = 0;
   bool lists = false;
+  KeyReport report{};
+  std::set<std::string, std::less<>> silent{}, answered{};
+  // A responder may have accepted a join that this node has not heard of. The round therefore waits
+  // for as many members as any responder knows, or until gossip has had time to announce them.
+  std::size_t expected = 0;
+  bool lacks_count = false;  // Serf sends none
+  bool has_waited = false;
 };
 
 void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done) {
@@ -48,26 +57,33 @@ void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnRepo
 
 void KeyManager::begin() {
   const Job& job = jobs_.front();
-  const auto round = std::make_shared<Round>();
+  const bool lists = job.action == KeyAction::use || job.action == KeyAction::list;
+  const auto round = std::make_shared<Round>(Round{queries_.time(), lists});
   round->silent.insert(context_.config.name);
-  add_silent_peers(*round);
-  round->lists = job.action == KeyAction::use || job.action == KeyAction::list;
-  const auto action = static_cast<std::size_t>(round->lists ? KeyAction::list : job.action);
-  const std::string request = encode(KeyRequest{round->lists ? as_bytes("") : job.key->bytes()});
+  for (const swim::Identity* other : context_.node.live_peers())
+    round->silent.emplace(other->name());
+  const auto action = static_cast<std::size_t>(lists ? KeyAction::list : job.action);
+  const std::string request = encode(KeyRequest{lists ? as_bytes("") : job.key->bytes()});
   const auto asked = queries_.ask(key_queries[action], request, {}, [this, round](auto reply) {
-    if (round->finished) return;
-    if (reply && !reply->ack) count(*round, *reply);
-    // Members that joined during the query need the key too.
-    if (!reply || round->silent.empty()) add_silent_peers(*round);
-    if (!reply || round->silent.empty()) end(*round);
+    if (round != round_) return;
+    if (!reply) return end();
+    if (!reply->ack) count(*round, *reply);
+    end_if_complete();
   });
-  if (!asked) finish(asked.error());
+  if (!asked) return finish(asked.error());
+  round_ = round;
+  const auto intervals = swim::retransmit_limit(announcement_multiplier, round->silent.size());
+  context_.call_in(context_.config.gossip_interval * intervals, [this, round] {
+    round->has_waited = true;
+    if (round == round_) end_if_complete();
+  });
 }
 
-void KeyManager::add_silent_peers(Round& round) const {
-  for (const swim::Identity* other : context_.node.live_peers()) {
-    if (!round.answered.contains(other->name())) round.silent.emplace(other->name());
-  }
+void KeyManager::on_join(const swim::Identity& who) {
+  if (!round_ || round_->answered.contains(who.name())) return;
+  round_->silent.emplace(who.name());
+  if (round_->lists || history_.own_change_holds())
+    queries_.repeat(round_->ltime, {who.endpoint(), who.name()});
 }
 
 void KeyManager::count(Round& round, const Reply& reply) const {
@@ -77,7 +93,13 @@ void KeyManager::count(Round& round, const Reply& reply) const {
   KeyResponse response =
       decode<KeyResponse>(as_bytes(reply.payload))
           .value_or(KeyResponse{.message = "Failed to decode key query response"});
-  if (const Job& job = jobs_.front(); job.action == KeyAction::use && response.result) {
+  const Job& job = jobs_.front();
+  const std::size_t known = wire::Reader{response.rest}.unsigned_integer(UINT32_MAX);
+  if (known > std::max(round.expected, context_.node.live_members()))
+    context_.node.push_pull_with(context_.now, reply.from);
+  round.expected = std::max(round.expected, known);
+  if (known == 0 && job.action != KeyAction::list) round.lacks_count = true;
+  if (job.action == KeyAction::use && response.result) {
     const std::string key = to_base64(job.key->bytes());
     const bool has = std::ranges::count(items(response.keys), std::string_view{key}) > 0;
     // Serf truncates long key lists and reports that in the message.
@@ -95,8 +117,13 @@ void KeyManager::count(Round& round, const Reply& reply) const {
   if (!response.primary.empty()) ++report.primary_keys[std::string{response.primary}];
 }
 
-void KeyManager::end(Round& round) {
-  round.finished = true;
+void KeyManager::end_if_complete() {
+  const bool has_all = !round_->lacks_count && round_->answered.size() >= round_->expected;
+  if (round_->silent.empty() && (has_all || round_->has_waited)) end();
+}
+
+void KeyManager::end() {
+  Round round = std::move(*std::exchange(round_, nullptr));
   KeyReport& report = round.report;
   report.nodes = report.responses = round.answered.size();
   for (const std::string& name : round.silent) {
@@ -115,6 +142,7 @@ void KeyManager::end(Round& round) {
   } else if (!round.lists && !history_.own_change_holds()) {
     report.error = Error{Errc::remote, {}, "conflicts with a concurrent key change"};
   }
+  const std::size_t succeeded = report.responses - report.errors;
   if (Job& job = jobs_.front(); job.action == KeyAction::use) {
     if (!report.error) {
       job.action = KeyAction::force_use;
@@ -126,6 +154,8 @@ void KeyManager::end(Round& round) {
                               first_names(report.messages) +
                               ": install the key first, or force the change";
     }
+  } else if (job.action == KeyAction::force_use && report.nodes > succeeded && succeeded > 0) {
+    report.error->detail += "; the members that succeeded have changed their primary key";
   }
   finish(std::move(report));
 }
@@ -161,7 +191,9 @@ bool KeyManager::take(const Event& query) {
 void KeyManager::answer(QueryId query, const Result<void>& outcome,
                         std::span<const std::string> keys) {
   if (!history_.on_result(query, outcome, orders_)) return;
-  KeyResponse response{.result = outcome.has_value()};
+  const std::string known = wire::write_string(
+      [&](wire::Writer& out) { out.unsigned_integer(context_.node.live_members()); });
+  KeyResponse response{.result = outcome.has_value(), .rest = as_bytes(known)};
   if (!outcome) response.message = outcome.error().detail;
   if (!keys.empty()) response.primary = response.keys.emplace(keys.begin(), keys.end()).front();
   const auto sent = queries_.respond(query, encode(response));

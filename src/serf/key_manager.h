@@ -21,6 +21,8 @@ class KeyManager {
   KeyManager(Context& context, Queries& queries) : context_{context}, queries_{queries} {}
 
   void run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done);
+  // Includes a new member in the running operation.
+  void on_join(const swim::Identity& who);
 
   // Returns false if this is not a key query.
   bool take(const Event& query);
@@ -38,14 +40,15 @@ class KeyManager {
   struct Round;
 
   void begin();
-  void add_silent_peers(Round& round) const;
   void count(Round& round, const Reply& reply) const;
-  void end(Round& round);
+  void end_if_complete();
+  void end();
   void finish(Result<KeyReport> outcome);
 
   Context& context_;
   Queries& queries_;
-  std::deque<Job> jobs_;  // the first one is running
+  std::deque<Job> jobs_;          // the first one is running
+  std::shared_ptr<Round> round_;  // null while no query is running
   std::vector<KeyOrder> orders_;
   KeyHistory history_{context_};
 };

@@ -96,7 +96,6 @@ void Machine::settle(TimePoint now, bool answered) {
     while (auto event = node().poll_event()) on_node_event(*std::move(event));
     // Merge Serf's state only after the membership updates of the same push-pull.
     for (const auto& [state, join] : std::exchange(remote_states_, {})) {
-      if (join && !answered) queries_.on_join_served();
       merge(as_bytes(state), join && answered);
     }
     if (!before_join_.empty() && !awaits_first_join()) release_early_events();
@@ -131,6 +130,7 @@ void Machine::on_node_event(swim::Event event) {
       break;
     case Kind::join:
       roster_.on_join(*event.who);
+      keys_.on_join(*event.who);
       break;
     case Kind::update:
       roster_.on_update(*event.who);
@@ -172,7 +172,7 @@ bool Machine::awaits_first_join() const {
   const auto skips_old = [](const Joining& one) {
     return one.skip != UserEvents::Skip::nothing && one.running();
   };
-  return !merged_ && std::ranges::any_of(joins_, skips_old);
+  return !context_.merged && std::ranges::any_of(joins_, skips_old);
 }
 
 void Machine::on_message(const swim::Event& event) {
@@ -257,9 +257,9 @@ void Machine::merge(Bytes remote, bool we_join) {
   }
   // By gossip alone, a key change from before the first join could arrive after the next one. A
   // seed does not do this, because a removal could make its reply unreadable.
-  if (const BroadcastQueue& queue = context_.internal_queue; we_join && !merged_)
+  if (const BroadcastQueue& queue = context_.internal_queue; we_join && !context_.merged)
     queue.for_each([&](Bytes message) { context_.send_directly(queue, message); });
-  merged_ = true;
+  context_.merged = true;
   roster_.merge(*state);
   queries_.merge(*state);
   events_.merge(*state, skip.value_or(Skip::nothing));

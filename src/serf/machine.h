@@ -137,7 +137,6 @@ class Machine final : private swim::Delegate {
       retry_skip_;  // Config::join_retry continues after a join call ends
   std::vector<Done> wait_for_leave_;
   bool passes_other_messages_ = false;
-  bool merged_ = false;        // true once any remote state was merged
   bool in_leave_gap_ = false;  // between the leave intent and the SWIM leave
   bool left_ = false;
   std::string state_, ack_;  // buffers that the node borrows

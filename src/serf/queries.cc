@@ -104,12 +104,16 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
   } else if (auto sent = broadcaster_.send(message, query.ltime, deadline); !sent) {
     return sent;
   }
-  outgoing_[query.ltime] = {query.id, std::move(on_reply)};
+  outgoing_[query.ltime] = {query.id, std::move(on_reply), internal ? message : ""};
   context_.call_in(timeout, [this, ltime = query.ltime] {
     outgoing_.extract(ltime).mapped().on_reply(std::nullopt);
   });
   take(query, {}, Copy::of(Path::local, context_.now));
   return {};
+}
+
+void Queries::repeat(LamportTime ltime, const Peer& to) {
+  context_.node.send(context_.now, 0, to, as_bytes(outgoing_.at(ltime).message));
 }
 
 void Queries::take(const QueryResponse& response) {
@@ -160,8 +164,6 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   if (verdict.forward && (query.flags & Query::no_broadcast) == 0) {
     context_.forward(is_internal(query.name) ? context_.internal_queue : context_.query_queue,
                      encoded, query.rest, copy, deadline);
-    if (is_internal(query.name) && context_.now < relays_until_)
-      context_.send_directly(context_.internal_queue, encoded);
   }
   if (!verdict.deliver) return;
   context_.adopt(encoded, query.rest, copy, deadline);
@@ -172,7 +174,7 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
       std::ranges::all_of(items(query.filters), [&](Bytes filter) { return passes(filter); })) {
     // The seed's gossip can overtake its reply, so the roster may grow before the join is complete.
     const bool precedes_join =
-        cut != Cutoff::Verdict::deliver || roster_.size() == 1 || !cutoff_.has_peer_clock();
+        cut != Cutoff::Verdict::deliver || roster_.size() == 1 || !context_.merged;
     const bool may_be_late = !verdict.shares_ltime && skipped_at_ + (deadline - sent_at) > sent_at;
     run(query, {query.ltime, query.id, std::string{query.source}, *endpoint, query.relay_factor,
                 deadline, copy.path == Path::local, precedes_join, may_be_late});

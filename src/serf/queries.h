@@ -47,6 +47,8 @@ class Queries {
 
   Result<void> ask(std::string_view name, std::string_view payload, const QueryOptions& options,
                    OnReply on_reply);
+  // Sends a running internal query to a member directly, because its gossip may have ended.
+  void repeat(LamportTime ltime, const Peer& to);
   Result<void> respond(QueryId query, std::string_view payload);
 
   // Queues a new gossiped query for forwarding. Its timeout includes its age.
@@ -55,9 +57,6 @@ class Queries {
   void take(const Relay& relay);
 
   void merge(const State& state);
-  // Until gossip announces the newcomer, the source of a key command may not know it. This node
-  // therefore passes new internal queries on directly for a while.
-  void on_join_served() { relays_until_ = context_.now + 10 * context_.config.gossip_interval; }
   [[nodiscard]] const IncomingQuery& incoming(QueryId query) const { return incoming_.at(query); }
   [[nodiscard]] LamportTime time() const { return clock_.time(); }
 
@@ -68,6 +67,7 @@ class Queries {
   struct Outgoing {
     std::uint32_t id = 0;
     OnReply on_reply;
+    std::string message;                               // of an internal query
     std::set<std::pair<std::string, bool>> replied{};  // sender, and whether it was an ack
   };
 
@@ -86,7 +86,6 @@ class Queries {
   std::function<void(Event)> on_query_;
   LamportClock clock_;
   TimePoint skipped_at_ = TimePoint::min();  // when the clock last passed an unseen query
-  TimePoint relays_until_ = TimePoint::min();
   Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
   History history_;
   std::map<LamportTime, Outgoing> outgoing_;

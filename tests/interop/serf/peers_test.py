@@ -1,5 +1,6 @@
 """Interoperability tests of the Serf layer that need a running Serf agent."""
 
+import base64
 import json
 import signal
 import unittest
@@ -41,6 +42,20 @@ class Peers(unittest.TestCase):
             self.assertEqual({"dc": "east", "role": "web"}, host.members()["host"]["tags"])
             for key in json.loads(files["keyring"]):
                 self.assertIn(key, host.ask("keys", "-list").stdout)
+
+    def test_a_rotation_reaches_a_member_that_has_just_joined_through_serf(self):
+        old, new = (base64.b64encode(bytes([byte] * 32)).decode() for byte in (1, 2))
+        files = {"keyring": json.dumps([old])}
+        for program in (OURS, SERF):
+            seed = self.agent("seed", "-keyring-file=keyring", files=files, program=SERF)
+            source = self.agent("source", "-keyring-file=keyring", "-join", seed.address,
+                                files=files)
+            newcomer = self.agent("newcomer", "-keyring-file=keyring", files=files, program=program)
+            source.wait_for_status("seed")
+            newcomer.ask("join", seed.address)
+            for step in (("-install", new), ("-use", new), ("-remove", old)):
+                source.ask("keys", *step)
+            self.assertEqual([new], json.loads(newcomer.read("keyring")))
 
     def test_serf_accepts_relays_coordinates_and_large_responses(self):
         theirs = self.agent("theirs", program=SERF)

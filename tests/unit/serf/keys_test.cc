@@ -7,6 +7,7 @@
 #include "base/key_text.h"
 #include "folder.h"
 #include "serf/codec.h"
+#include "serf/machine.h"
 #include "virtual_fleet.h"
 
 namespace gossipod::serf::test {
@@ -42,6 +43,15 @@ class SerfKeys : public VirtualFleet {
                       .payload = as_bytes(request)};
     ASSERT_TRUE(sender.send_to(n(1).node().local_endpoint(), encode(query)));
     pass(10ms);
+  }
+  // Starts a member and joins it, while member 1 misses the gossip about it.
+  void join_unnoticed(int member, int seed) {
+    start(member);
+    for (const int from : {member, seed})
+      loop->cut_datagrams(n(from).node().local_endpoint(), n(1).node().local_endpoint());
+    join(member, seed);
+    pass(10ms);
+    loop->heal_all();
   }
   std::uint32_t forwarded = 0;
   KeyReport report;
@@ -258,6 +268,62 @@ TEST_F(SerfKeys, ARotationReachesAMemberThatOnlyItsSeedKnows) {
     pass(10s);
     ASSERT_EQ(n(3).node().keys(), std::vector<std::vector<std::uint8_t>>{key(1)}) << round;
   }
+}
+
+TEST_F(SerfKeys, UseIsRefusedIfAMemberThatOnlyItsSeedKnowsLacksTheKey) {
+  for (int round = 0; round < 50; ++round) {
+    nodes.clear();
+    start_cluster(2);
+    ASSERT_EQ(run(KeyAction::install, 1), "");
+    pass(10s + round * 20ms);
+    join_unnoticed(3, 2);
+    ASSERT_NE(run(KeyAction::use, 1).find("would cut off n3:"), std::string::npos) << round;
+    ASSERT_EQ(n(1).node().keys().front(), key(0)) << round;
+  }
+}
+
+// Serf's response does not say whether it has accepted a join that gossip has yet to announce.
+TEST_F(SerfKeys, AChangeWaitsForGossipIfAResponseHasNoMemberCount) {
+  start_cluster(2);
+  auto serf = *Gossipod::start(
+      *configure(*config.with_name("serf").with_addr(address(9)).build(), options), parts);
+  ASSERT_TRUE(serf.join(address(1), 5s));
+  pass(10s);
+  const auto begin = [&](KeyAction action) {
+    report = {};
+    SerfAsync::keys(n(1), action, key(1), {},
+                    [this](const Result<KeyReport>& done) { report = *done; });
+    pass(10ms);
+    while (const auto event = serf.next_event()) {
+      const auto query = decode<Query>(as_bytes(event->data));
+      if (!query) continue;
+      const std::string result = encode(KeyResponse{.result = true});
+      const QueryResponse response{query->ltime, query->id, "serf", 0, as_bytes(result)};
+      ASSERT_TRUE(serf.send_to(n(1).node().local_endpoint(), encode(response)));
+    }
+    pass(10ms);
+  };
+  begin(KeyAction::list);
+  EXPECT_EQ(report.responses, 3U);
+  begin(KeyAction::install);
+  pass(900ms);
+  EXPECT_EQ(report.responses, 0U);
+  start(3);
+  join(3, 2);
+  pass(100ms);
+  EXPECT_FALSE(report.error);
+  EXPECT_EQ(report.responses, 4U);
+  EXPECT_EQ(n(3).node().keys().size(), 2U);
+}
+
+TEST_F(SerfKeys, AUseThatFailsOnSomeMembersSaysThatTheOthersHaveChanged) {
+  start(2);
+  config.with_key(key(1));
+  start(1);
+  join(2);
+  EXPECT_EQ(
+      run(KeyAction::force_use, 1),
+      "1/2 nodes reported failure; the members that succeeded have changed their primary key");
 }
 
 TEST_F(SerfKeys, ACommandWaitsForAMemberThatJoinsWhileItRuns) {
