@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG 76e155d9240ed8bf4799ce2f18f52032296d1956)
+    GIT_TAG 7fda46021886c407297ae8886a92001592e682f7)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.15 REQUIRED)
