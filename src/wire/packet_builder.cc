@@ -27,12 +27,6 @@ bool PacketBuilder::commit(std::size_t bytes) {
   return true;
 }
 
-bool PacketBuilder::add_encoded(Bytes message) {
-  if (message.empty() || message.size() > room()) return false;
-  std::memcpy(next().data(), message.data(), message.size());
-  return commit(message.size());
-}
-
 std::size_t PacketBuilder::finish() {
   const std::size_t used = used_;
   const std::size_t count = count_;

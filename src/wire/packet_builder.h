@@ -33,7 +33,9 @@ class PacketBuilder {
     return writer.ok() && commit(writer.size());
   }
   // A message that is encoded already.
-  bool add_encoded(Bytes message);
+  bool add_encoded(Bytes message) {
+    return !message.empty() && Writer{next()}.raw(message).ok() && commit(message.size());
+  }
 
   // The packet's length; 0 if nothing was added. The builder is spent.
   [[nodiscard]] std::size_t finish();

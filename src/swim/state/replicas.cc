@@ -3,7 +3,6 @@
 #include <gossipod/assert.h>
 #include <gossipod/limits.h>
 
-#include <algorithm>
 #include <utility>
 
 #include "swim/common/digest.h"

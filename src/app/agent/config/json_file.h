@@ -14,7 +14,7 @@
 
 namespace gossipod::app::agent {
 
-inline constexpr std::string_view no_zero_byte = R"(text without a zero byte (\u0000))";
+inline constexpr std::string_view no_zero_byte = R"(written without a zero byte (\u0000))";
 
 struct JsonValue {
   enum class Kind : std::uint8_t { null, boolean, number, string, list, object };

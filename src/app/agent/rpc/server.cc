@@ -15,7 +15,6 @@ struct Server::State {
   explicit State(Session::Context shared) : context{std::move(shared)} {}
 
   void begin_session(ClientSocket socket, const SocketAddress& peer);
-  bool evict_if_full();
 
   Session::Context context;
   std::list<Acceptor> acceptors;
@@ -23,23 +22,20 @@ struct Server::State {
 };
 
 void Server::State::begin_session(ClientSocket socket, const SocketAddress& peer) {
-  if (!evict_if_full())
-    return context.log.warn("agent.ipc: Refused client " + peer.text() + ": too many connections");
+  if (sessions.size() >= limits::rpc_connections_max) {
+    // Evict the oldest unauthenticated session, so that such clients cannot lock out the operator.
+    const auto oldest = std::ranges::find_if_not(sessions, &Session::admitted);
+    if (oldest == sessions.end())
+      return context.log.warn("agent.ipc: Refused client " + peer.text() +
+                              ": too many connections");
+    sessions.erase(oldest);
+  }
   ++context.counts.accepted;
   context.log.info("agent.ipc: Accepted client: " + peer.text());
   const auto connection = std::make_shared<Connection>(
       std::move(socket), limits::rpc_greeting_bytes_max + context.auth_token.size());
   sessions.push_back(std::make_shared<Session>(context, connection, peer.text()));
   connection->start(sessions.back());
-}
-
-// Evicts the oldest unauthenticated session, so that such clients cannot lock out the operator.
-bool Server::State::evict_if_full() {
-  if (sessions.size() < limits::rpc_connections_max) return true;
-  const auto oldest = std::ranges::find_if_not(sessions, &Session::admitted);
-  if (oldest == sessions.end()) return false;
-  sessions.erase(oldest);
-  return true;
 }
 
 Server::Server(asio::io_context& io, Serf& node, const Config& config, Backend& backend, Log& log,
