@@ -8,6 +8,7 @@
 
 #include "base/key_text.h"
 #include "serf/codec.h"
+#include "swim/common/digest.h"
 #include "swim/common/formulas.h"
 
 namespace gossipod::serf {
@@ -19,6 +20,7 @@ constexpr std::array<std::string_view, 5> key_queries{
 
 // In gossip intervals, scaled by the cluster size: how long gossip may need to announce a join.
 constexpr std::uint32_t announcement_multiplier = 5;
+constexpr std::size_t exchanges_max = 8;  // of state, at once
 
 std::string first_names(const std::map<std::string, std::string>& messages) {
   constexpr std::size_t shown_max = 10;
@@ -38,10 +40,9 @@ struct KeyManager::Round {
   bool lists = false;
   KeyReport report{};
   std::set<std::string, std::less<>> silent{}, answered{};
-  // A responder may have accepted a join that this node has not heard of. The round therefore waits
-  // for as many members as any responder knows, or until gossip has had time to announce them.
-  std::size_t expected = 0;
-  bool lacks_count = false;  // Serf sends none
+  // A responder may have accepted a join that this node has not heard of. These are the digests of
+  // members that do not match `answered`, each with a responder to exchange state with, if any.
+  std::map<std::uint64_t, std::string> views{};
   bool has_waited = false;
 };
 
@@ -93,13 +94,10 @@ void KeyManager::count(Round& round, const Reply& reply) const {
   KeyResponse response =
       decode<KeyResponse>(as_bytes(reply.payload))
           .value_or(KeyResponse{.message = "Failed to decode key query response"});
-  const Job& job = jobs_.front();
-  const std::size_t known = wire::Reader{response.rest}.unsigned_integer(UINT32_MAX);
-  if (known > std::max(round.expected, context_.node.live_members()))
-    context_.node.push_pull_with(context_.now, reply.from);
-  round.expected = std::max(round.expected, known);
-  if (known == 0 && job.action != KeyAction::list) round.lacks_count = true;
-  if (job.action == KeyAction::use && response.result) {
+  const std::uint64_t view = wire::Reader{response.rest}.unsigned_integer(UINT64_MAX);
+  const bool may_exchange = view != 0 && round.views.size() < exchanges_max;  // Serf sends none
+  round.views.emplace(view, may_exchange ? reply.from : "");
+  if (const Job& job = jobs_.front(); job.action == KeyAction::use && response.result) {
     const std::string key = to_base64(job.key->bytes());
     const bool has = std::ranges::count(items(response.keys), std::string_view{key}) > 0;
     // Serf truncates long key lists and reports that in the message.
@@ -118,8 +116,18 @@ void KeyManager::count(Round& round, const Reply& reply) const {
 }
 
 void KeyManager::end_if_complete() {
-  const bool has_all = !round_->lacks_count && round_->answered.size() >= round_->expected;
-  if (round_->silent.empty() && (has_all || round_->has_waited)) end();
+  Round& round = *round_;
+  if (!round.silent.empty()) return;
+  std::uint64_t all = 0;
+  for (const std::string& name : round.answered) all += swim::common_hash(name);
+  round.views.erase(all);
+  // A responder that only lacks one member hides none.
+  for (const std::string& name : round.answered) round.views.erase(all - swim::common_hash(name));
+  if (round.views.empty() || round.has_waited) return end();
+  for (auto& [view, responder] : round.views) {
+    if (!responder.empty())
+      context_.node.push_pull_with(context_.now, std::exchange(responder, {}));
+  }
 }
 
 void KeyManager::end() {
@@ -142,7 +150,6 @@ void KeyManager::end() {
   } else if (!round.lists && !history_.own_change_holds()) {
     report.error = Error{Errc::remote, {}, "conflicts with a concurrent key change"};
   }
-  const std::size_t succeeded = report.responses - report.errors;
   if (Job& job = jobs_.front(); job.action == KeyAction::use) {
     if (!report.error) {
       job.action = KeyAction::force_use;
@@ -154,8 +161,8 @@ void KeyManager::end() {
                               first_names(report.messages) +
                               ": install the key first, or force the change";
     }
-  } else if (job.action == KeyAction::force_use && report.nodes > succeeded && succeeded > 0) {
-    report.error->detail += "; the members that succeeded have changed their primary key";
+  } else if (job.action == KeyAction::force_use && report.error && report.errors < report.nodes) {
+    report.error->detail += "; the other members may have changed their primary key";
   }
   finish(std::move(report));
 }
@@ -191,9 +198,11 @@ bool KeyManager::take(const Event& query) {
 void KeyManager::answer(QueryId query, const Result<void>& outcome,
                         std::span<const std::string> keys) {
   if (!history_.on_result(query, outcome, orders_)) return;
-  const std::string known = wire::write_string(
-      [&](wire::Writer& out) { out.unsigned_integer(context_.node.live_members()); });
-  KeyResponse response{.result = outcome.has_value(), .rest = as_bytes(known)};
+  std::uint64_t view = swim::common_hash(context_.config.name);
+  for (const swim::Identity* other : context_.node.live_peers())
+    view += swim::common_hash(other->name());
+  const std::string rest = wire::write_string([&](auto& out) { out.unsigned_integer(view); });
+  KeyResponse response{.result = outcome.has_value(), .rest = as_bytes(rest)};
   if (!outcome) response.message = outcome.error().detail;
   if (!keys.empty()) response.primary = response.keys.emplace(keys.begin(), keys.end()).front();
   const auto sent = queries_.respond(query, encode(response));

@@ -183,7 +183,7 @@ struct KeyResponse {
   std::string_view message{};
   List<std::string_view> keys{};  // base64
   std::string_view primary{};
-  Bytes rest{};  // the number of live members that the sender knows
+  Bytes rest{};  // the digest of the live members that the sender knows
   using M = KeyResponse;
   static constexpr std::tuple fields{field("Keys", &M::keys), field("Message", &M::message),
                                      field("PrimaryKey", &M::primary), field("Result", &M::result)};

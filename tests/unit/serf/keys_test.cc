@@ -282,8 +282,30 @@ TEST_F(SerfKeys, UseIsRefusedIfAMemberThatOnlyItsSeedKnowsLacksTheKey) {
   }
 }
 
+// The seeds know equally many members, but not the same ones.
+TEST_F(SerfKeys, ARotationReachesMembersThatHaveJustJoinedThroughDifferentSeeds) {
+  for (int round = 0; round < 20; ++round) {
+    nodes.clear();
+    start_cluster(7);
+    for (int member = 8; member <= 13; ++member) start(member);
+    for (const auto& [from, sender] : nodes) {
+      for (const auto& [to, receiver] : nodes)
+        loop->cut_datagrams(sender.node().local_endpoint(), receiver.node().local_endpoint());
+    }
+    for (int member = 8; member <= 13; ++member) join(member, member - 6);
+    pass(round * 10ms);
+    loop->heal_all();
+    ASSERT_EQ(run(KeyAction::install, 1), "") << round;
+    ASSERT_EQ(report.responses, 13U) << round;
+    ASSERT_EQ(run(KeyAction::use, 1), "") << round;
+    ASSERT_EQ(run(KeyAction::remove, 0), "") << round;
+    for (const auto& [member, serf] : nodes)
+      ASSERT_EQ(serf.node().keys(), std::vector<std::vector<std::uint8_t>>{key(1)}) << member;
+  }
+}
+
 // Serf's response does not say whether it has accepted a join that gossip has yet to announce.
-TEST_F(SerfKeys, AChangeWaitsForGossipIfAResponseHasNoMemberCount) {
+TEST_F(SerfKeys, ACommandWaitsForGossipIfAResponseHasNoDigest) {
   start_cluster(2);
   auto serf = *Gossipod::start(
       *configure(*config.with_name("serf").with_addr(address(9)).build(), options), parts);
@@ -304,6 +326,8 @@ TEST_F(SerfKeys, AChangeWaitsForGossipIfAResponseHasNoMemberCount) {
     pass(10ms);
   };
   begin(KeyAction::list);
+  EXPECT_EQ(report.responses, 0U);
+  pass(1s);
   EXPECT_EQ(report.responses, 3U);
   begin(KeyAction::install);
   pass(900ms);
@@ -316,14 +340,13 @@ TEST_F(SerfKeys, AChangeWaitsForGossipIfAResponseHasNoMemberCount) {
   EXPECT_EQ(n(3).node().keys().size(), 2U);
 }
 
-TEST_F(SerfKeys, AUseThatFailsOnSomeMembersSaysThatTheOthersHaveChanged) {
+TEST_F(SerfKeys, AUseThatFailsOnSomeMembersSaysThatTheOthersMayHaveChanged) {
   start(2);
   config.with_key(key(1));
   start(1);
   join(2);
-  EXPECT_EQ(
-      run(KeyAction::force_use, 1),
-      "1/2 nodes reported failure; the members that succeeded have changed their primary key");
+  EXPECT_EQ(run(KeyAction::force_use, 1),
+            "1/2 nodes reported failure; the other members may have changed their primary key");
 }
 
 TEST_F(SerfKeys, ACommandWaitsForAMemberThatJoinsWhileItRuns) {
