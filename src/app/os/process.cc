@@ -30,7 +30,7 @@ struct Launch {
   std::vector<char*> argv{}, environment{};
   std::vector<char*> pid_values{};  // within `environment`
   std::array<Fd, 3> streams{};
-  std::vector<int> open_descriptors{};
+  std::vector<int> open_descriptors{};  // that the child must close one by one
   Fd report{};  // receives the errno of a failed exec; a successful exec closes it
   pid_t parent = getpid();
   void (*inherited_sigchld)(int) = SIG_DFL;
@@ -72,18 +72,6 @@ bool close_descriptors_from([[maybe_unused]] unsigned first) {
 #else
   return false;
 #endif
-}
-
-// The descriptors that the child must close one by one.
-std::vector<int> open_descriptors() {
-  std::vector<int> all;
-  if (close_descriptors_from(~0U)) return all;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry{"/proc/self/fd", error}, end; entry != end;
-       entry.increment(error)) {
-    all.push_back(std::atoi(entry->path().filename().c_str()));
-  }
-  return all;
 }
 
 // Runs in the child, which may share our memory until exec: system calls only.
@@ -143,7 +131,7 @@ int Process::start(std::vector<std::string> argv, Options options) {
                         open_errors(options.errors, out, errors_, errors);
     if (!opened) return errno;
     fcntl(output_.get(), F_SETFL, O_NONBLOCK);
-    launch.open_descriptors = open_descriptors();
+    if (!close_descriptors_from(~0U)) launch.open_descriptors = open_descriptors();
   }
   if (!open_pipe(report_, launch.report)) return errno;
   // While SIGCHLD is ignored, which a process can inherit, the kernel discards exit statuses.
@@ -213,6 +201,16 @@ std::string Process::error_tail() const {
   const ssize_t count = pread(errors_.get(), text.data(), text.size(), from);
   text.resize(static_cast<std::size_t>(std::max<ssize_t>(0, count)));
   return text;
+}
+
+std::vector<int> open_descriptors() {
+  std::vector<int> all;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry{"/proc/self/fd", error}, end; entry != end;
+       entry.increment(error)) {
+    all.push_back(std::atoi(entry->path().filename().c_str()));
+  }
+  return all;
 }
 
 Fd open_exit_notice(pid_t pid) { return Fd{static_cast<int>(syscall(SYS_pidfd_open, pid, 0))}; }

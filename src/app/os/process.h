@@ -81,6 +81,7 @@ class Process {
   runtime::Fd input_, output_, errors_, report_;
 };
 
+[[nodiscard]] std::vector<int> open_descriptors();  // includes the one used to list them
 // Becomes readable when the process exits. Empty before Linux 5.3.
 [[nodiscard]] runtime::Fd open_exit_notice(pid_t pid);
 

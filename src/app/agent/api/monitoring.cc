@@ -7,11 +7,11 @@
 #include <algorithm>
 #include <array>
 #include <ctime>
-#include <filesystem>
 #include <fstream>
 
 #include "app/agent/api/call.h"
 #include "app/agent/catalog/limits.h"
+#include "app/os/process.h"
 
 namespace gossipod::app::agent::api {
 namespace {
@@ -35,14 +35,9 @@ void add_process(PrometheusWriter& writer, WallTime started) {
     writer.family("process_resident_memory_bytes", MetricType::gauge, "resident memory");
     writer.sample(pages * static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE)));
   }
-  std::error_code error;
-  std::uint64_t open = 0;
-  for (std::filesystem::directory_iterator entry{"/proc/self/fd", error}, end; entry != end;
-       entry.increment(error))
-    ++open;
-  if (open > 0) {
+  if (const std::uint64_t open = open_descriptors().size(); open > 0) {
     writer.family("process_open_fds", MetricType::gauge, "open file descriptors");
-    writer.sample(open - 1);  // excludes the directory iterator's own
+    writer.sample(open - 1);  // excludes the one used to list them
   }
 }
 

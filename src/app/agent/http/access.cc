@@ -49,15 +49,11 @@ Result<std::string> read_token(const Settings& settings, const std::string& key,
 // needed for the login at a proxy.
 constexpr std::string_view token_header = "x-gossipod-token";
 
-std::string bearer_token(const Request& request) {
+std::string token_of(const Request& request) {
+  if (std::string own = request.header(token_header).value_or(""); !own.empty()) return own;
   const std::string header = request.header("authorization").value_or("");
   std::string_view rest = header;
   return std::string{lower_case(take_until(rest, ' ')) == "bearer" ? trimmed(rest) : ""};
-}
-
-std::string token_of(const Request& request) {
-  const std::string token = request.header(token_header).value_or("");
-  return token.empty() ? bearer_token(request) : token;
 }
 
 // After a 401, a browser would discard the password that it has for a proxy and ask for it again.

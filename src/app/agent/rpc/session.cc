@@ -138,15 +138,11 @@ void Session::handle(const LeaveRequest&) {
         const auto self = weak.lock();
         if (!self) return backend.shut_down();
         self->answer(left ? "" : error_text(left.error()));
-        self->await_disconnect();
+        if (self->shutdown_timer_) return;
+        // Go's client may fail if the response and the EOF arrive together, so it closes first.
+        self->shutdown_timer_.emplace(self->context_.io, std::chrono::seconds{1})
+            .async_wait([connection = self->connection_](const auto&) { connection->close(); });
       });
-}
-
-// Go's client may report an error if the response and the EOF arrive together, so it closes first.
-void Session::await_disconnect() {
-  if (shutdown_timer_) return;
-  shutdown_timer_.emplace(context_.io, std::chrono::seconds{1});
-  shutdown_timer_->async_wait([connection = connection_](const auto&) { connection->close(); });
 }
 
 void Session::handle(const ForceLeaveRequest& request) {
@@ -397,27 +393,25 @@ void Session::handle(const RespondRequest& request) {
 // --- Keys
 
 void Session::handle(const InstallKeyRequest& request) {
-  context_.log.info("agent: Initiating key installation");
-  run_key_action(serf::KeyAction::install, request.key);
+  run_key_action("key installation", serf::KeyAction::install, request.key);
 }
 
 void Session::handle(const UseKeyRequest& request) {
-  context_.log.info("agent: Initiating primary key change");
   const bool force = request.force.value.value_or(false);
-  run_key_action(force ? serf::KeyAction::force_use : serf::KeyAction::use, request.key);
+  run_key_action("primary key change", force ? serf::KeyAction::force_use : serf::KeyAction::use,
+                 request.key);
 }
 
 void Session::handle(const RemoveKeyRequest& request) {
-  context_.log.info("agent: Initiating key removal");
-  run_key_action(serf::KeyAction::remove, request.key);
+  run_key_action("key removal", serf::KeyAction::remove, request.key);
 }
 
 void Session::handle(const ListKeysRequest&) {
-  context_.log.info("agent: Initiating key listing");
-  run_key_action(serf::KeyAction::list, {});
+  run_key_action("key listing", serf::KeyAction::list, {});
 }
 
-void Session::run_key_action(serf::KeyAction action, std::string base64) {
+void Session::run_key_action(const std::string& title, serf::KeyAction action, std::string base64) {
+  context_.log.info("agent: Initiating " + title);
   std::erase_if(base64, [](char c) { return c == '\r' || c == '\n'; });  // as Go's decoder does
   const auto key = from_base64(base64);
   if (!key) return answer(base64_error(base64), KeyResponse{});
