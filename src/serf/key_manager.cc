@@ -10,6 +10,8 @@
 #include "serf/codec.h"
 #include "swim/common/digest.h"
 #include "swim/common/formulas.h"
+#include "swim/members/merge_rule.h"
+#include "wire/codec.h"
 
 namespace gossipod::serf {
 namespace {
@@ -18,9 +20,12 @@ namespace {
 constexpr std::array<std::string_view, 5> key_queries{
     "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
 
-// In gossip intervals, scaled by the cluster size: how long gossip may need to announce a join.
-constexpr std::uint32_t announcement_multiplier = 5;
 constexpr std::size_t exchanges_max = 8;  // of state, at once
+
+// How long gossip may need to announce a join.
+Duration announcement_time(const Context& context) {
+  return context.config.gossip_interval * swim::retransmit_limit(5, context.node.live_members());
+}
 
 std::string first_names(const std::map<std::string, std::string>& messages) {
   constexpr std::size_t shown_max = 10;
@@ -38,8 +43,8 @@ std::string first_names(const std::map<std::string, std::string>& messages) {
 struct KeyManager::Round {
   LamportTime ltime = 0;
   bool lists = false;
-  KeyReport report{};
   std::set<std::string, std::less<>> silent{}, answered{};
+  KeyReport report{};
   // A responder may have accepted a join that this node has not heard of. These are the digests of
   // members that do not match `answered`, each with a responder to exchange state with, if any.
   std::map<std::uint64_t, std::string> views{};
@@ -59,8 +64,7 @@ void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnRepo
 void KeyManager::begin() {
   const Job& job = jobs_.front();
   const bool lists = job.action == KeyAction::use || job.action == KeyAction::list;
-  const auto round = std::make_shared<Round>(Round{queries_.time(), lists});
-  round->silent.insert(context_.config.name);
+  const auto round = std::make_shared<Round>(Round{queries_.time(), lists, {context_.config.name}});
   for (const swim::Identity* other : context_.node.live_peers())
     round->silent.emplace(other->name());
   const auto action = static_cast<std::size_t>(lists ? KeyAction::list : job.action);
@@ -73,8 +77,7 @@ void KeyManager::begin() {
   });
   if (!asked) return finish(asked.error());
   round_ = round;
-  const auto intervals = swim::retransmit_limit(announcement_multiplier, round->silent.size());
-  context_.call_in(context_.config.gossip_interval * intervals, [this, round] {
+  context_.call_in(announcement_time(context_), [this, round] {
     round->has_waited = true;
     if (round == round_) end_if_complete();
   });
@@ -87,6 +90,16 @@ void KeyManager::on_join(const swim::Identity& who) {
     queries_.repeat(round_->ltime, {who.endpoint(), who.name()});
 }
 
+// A member that returns is listed as gone until its refutation arrives, so no digest shows it.
+void KeyManager::on_join_exchange(const wire::PushPull& remote) {
+  for (wire::Records records{remote}; const auto record = records.next();) {
+    const auto known = context_.node.find(record->name);
+    const bool is_alive = record->state == static_cast<std::int64_t>(MemberState::alive);
+    if (is_alive && known && swim::is_gone(context_.node.member(*known).state))
+      expects_return_until_ = context_.now + announcement_time(context_);
+  }
+}
+
 void KeyManager::count(Round& round, const Reply& reply) const {
   KeyReport& report = round.report;
   round.silent.erase(reply.from);
@@ -95,7 +108,7 @@ void KeyManager::count(Round& round, const Reply& reply) const {
       decode<KeyResponse>(as_bytes(reply.payload))
           .value_or(KeyResponse{.message = "Failed to decode key query response"});
   const std::uint64_t view = wire::Reader{response.rest}.unsigned_integer(UINT64_MAX);
-  const bool may_exchange = view != 0 && round.views.size() < exchanges_max;  // Serf sends none
+  const bool may_exchange = view != 0 && round.views.size() < exchanges_max;  // 0: it sent none
   round.views.emplace(view, may_exchange ? reply.from : "");
   if (const Job& job = jobs_.front(); job.action == KeyAction::use && response.result) {
     const std::string key = to_base64(job.key->bytes());
@@ -122,7 +135,8 @@ void KeyManager::end_if_complete() {
   for (const std::string& name : round.answered) all += swim::common_hash(name);
   round.views.erase(all);
   // A responder that only lacks one member hides none.
-  for (const std::string& name : round.answered) round.views.erase(all - swim::common_hash(name));
+  for (const std::string& name : round.answered)
+    if (round.answered.size() > 1) round.views.erase(all - swim::common_hash(name));
   if (round.views.empty() || round.has_waited) return end();
   for (auto& [view, responder] : round.views) {
     if (!responder.empty())
@@ -141,6 +155,8 @@ void KeyManager::end() {
     report.silent.push_back(name);
     ++report.nodes;
   }
+  // After a merge, they may ignore this node's queries as too old until it has their clock.
+  if (!report.silent.empty()) context_.node.push_pull_with(context_.now, report.silent.front());
   const std::string of_all = "/" + std::to_string(report.nodes) + " nodes reported ";
   if (report.errors > 0) {
     report.error = Error{Errc::remote, {}, std::to_string(report.errors) + of_all + "failure"};
@@ -202,7 +218,8 @@ void KeyManager::answer(QueryId query, const Result<void>& outcome,
   for (const swim::Identity* other : context_.node.live_peers())
     view += swim::common_hash(other->name());
   const std::string rest = wire::write_string([&](auto& out) { out.unsigned_integer(view); });
-  KeyResponse response{.result = outcome.has_value(), .rest = as_bytes(rest)};
+  KeyResponse response{.result = outcome.has_value()};
+  if (context_.now >= expects_return_until_) response.rest = as_bytes(rest);
   if (!outcome) response.message = outcome.error().detail;
   if (!keys.empty()) response.primary = response.keys.emplace(keys.begin(), keys.end()).front();
   const auto sent = queries_.respond(query, encode(response));

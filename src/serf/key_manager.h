@@ -23,6 +23,7 @@ class KeyManager {
   void run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done);
   // Includes a new member in the running operation.
   void on_join(const swim::Identity& who);
+  void on_join_exchange(const wire::PushPull& remote);
 
   // Returns false if this is not a key query.
   bool take(const Event& query);
@@ -49,6 +50,7 @@ class KeyManager {
   Queries& queries_;
   std::deque<Job> jobs_;          // the first one is running
   std::shared_ptr<Round> round_;  // null while no query is running
+  TimePoint expects_return_until_ = TimePoint::min();
   std::vector<KeyOrder> orders_;
   KeyHistory history_{context_};
 };

@@ -358,6 +358,7 @@ bool Machine::accept_alive(const swim::IdentityFields& claimed) noexcept {
 }
 
 std::string Machine::refuse_merge(const wire::PushPull& remote) noexcept {
+  keys_.on_join_exchange(remote);
   return vetoes_ == nullptr ? std::string{} : vetoes_->refuse_merge(remote);
 }
 
@@ -373,8 +374,6 @@ Bytes Machine::local_state(bool /*join*/) noexcept {
 void Machine::merge_remote_state(Bytes state, bool join) noexcept {
   remote_states_.emplace_back(as_text(state), join);
 }
-
-Bytes Machine::ack_payload() noexcept { return payload_of(ack_); }
 
 void Machine::ping_complete(const swim::Identity& who, Duration round_trip,
                             Bytes payload) noexcept {

@@ -92,7 +92,7 @@ class Machine final : private swim::Delegate {
   std::string refuse_merge(const wire::PushPull& remote) noexcept override;
   Bytes local_state(bool join) noexcept override;
   void merge_remote_state(Bytes state, bool join) noexcept override;
-  Bytes ack_payload() noexcept override;
+  Bytes ack_payload() noexcept override { return payload_of(ack_); }
   void ping_complete(const swim::Identity& who, Duration round_trip,
                      Bytes payload) noexcept override;
   void begin_packet() noexcept override;

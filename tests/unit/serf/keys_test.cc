@@ -304,6 +304,42 @@ TEST_F(SerfKeys, ARotationReachesMembersThatHaveJustJoinedThroughDifferentSeeds)
   }
 }
 
+// All members, even its seed, list it as left until its refutation arrives.
+TEST_F(SerfKeys, ARotationReachesAMemberThatHasJustReturned) {
+  for (const int last : {2, 3}) {
+    nodes.clear();
+    start_cluster(last);
+    ASSERT_TRUE(n(last).leave(5s));
+    nodes.erase(last);
+    pass(10s);
+    start(last);
+    for (int other = 1; other < last; ++other)
+      loop->cut_datagrams(n(last).node().local_endpoint(), n(other).node().local_endpoint());
+    join(last, last - 1);
+    pass(10ms);
+    loop->heal_all();
+    ASSERT_EQ(run(KeyAction::install, 1), "");
+    EXPECT_EQ(report.responses, nodes.size());
+    ASSERT_EQ(run(KeyAction::use, 1), "");
+    ASSERT_EQ(run(KeyAction::remove, 0), "");
+    EXPECT_EQ(n(last).node().keys(), std::vector<std::vector<std::uint8_t>>{key(1)});
+  }
+}
+
+// They ignore queries whose Lamport time is far behind theirs.
+TEST_F(SerfKeys, ARepeatedCommandSucceedsAfterAMergeWithAMuchBusierCluster) {
+  start_cluster(2);
+  start(3);
+  for (int i = 0; i < 600; ++i) ASSERT_FALSE(n(3).keys(KeyAction::list, {})->error);
+  pass(10s);
+  join(3, 2);
+  pass(500ms);
+  run(KeyAction::install, 1);
+  pass(10ms);
+  EXPECT_EQ(run(KeyAction::install, 1), "");
+  EXPECT_EQ(report.responses, 3U);
+}
+
 // Serf's response does not say whether it has accepted a join that gossip has yet to announce.
 TEST_F(SerfKeys, ACommandWaitsForGossipIfAResponseHasNoDigest) {
   start_cluster(2);
@@ -338,6 +374,27 @@ TEST_F(SerfKeys, ACommandWaitsForGossipIfAResponseHasNoDigest) {
   EXPECT_FALSE(report.error);
   EXPECT_EQ(report.responses, 4U);
   EXPECT_EQ(n(3).node().keys().size(), 2U);
+}
+
+TEST_F(SerfKeys, AResponseEndsWithTheDigestOfTheLiveMembers) {
+  start_cluster(2);
+  auto asker = *Gossipod::start(*config.with_name("asker").with_addr(address(9)).build(), parts);
+  const Endpoint from = asker.local_endpoint();
+  const Query query{.ltime = 1,
+                    .address = from.address(),
+                    .port = from.port,
+                    .source = "asker",
+                    .flags = Query::no_broadcast,
+                    .timeout_ns = 3'000'000'000,
+                    .name = "_serf_list-keys"};
+  ASSERT_TRUE(asker.send_to(n(1).node().local_endpoint(), encode(query)));
+  pass(10ms);
+  std::string digest;
+  while (const auto event = asker.next_event()) {
+    if (const auto response = decode<QueryResponse>(as_bytes(event->data)))
+      digest = as_text(decode<KeyResponse>(response->payload).value_or(KeyResponse{}).rest);
+  }
+  EXPECT_EQ(digest, std::string("\xcf\x73\x0f\xed\x91\x00\x13\xe1\x89", 9));
 }
 
 TEST_F(SerfKeys, AUseThatFailsOnSomeMembersSaysThatTheOthersMayHaveChanged) {
